@@ -153,7 +153,7 @@ export interface WaitView {
   readonly sinceMs: number | null;
   /** 0 is routine; higher values are served sooner. */
   readonly urgency: number | null;
-  /** The time from now, estimated from the pad's recent stays; null without an estimate. */
+  /** The time from now, by the occupant's forecast and recent stays; null without an estimate. */
   readonly expectedMs: number | null;
 }
 

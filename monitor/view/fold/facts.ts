@@ -212,7 +212,7 @@ export interface PadFacts extends MemberFacts {
   occupant: OccupantView | null;
   queue: readonly WaitView[];
   /** Durations of recent stays, oldest first. */
-  readonly staysMs: number[];
+  pastStays: { readonly robot: string; readonly ms: number }[];
   /** Since when robots have been waiting while the pad is empty, or null. */
   stalledSinceMs: number | null;
   /** Since when two robots have both claimed the pad, or null. */
@@ -363,7 +363,7 @@ export function newPad(id: string, expected: boolean): PadFacts {
     askers: new Set(),
     occupant: null,
     queue: [],
-    staysMs: [],
+    pastStays: [],
     stalledSinceMs: null,
     overlapSinceMs: null,
     crowded: null,

@@ -5,6 +5,7 @@ import { formatDuration, formatList, waitText } from '../format.ts';
 import { isOnCable } from '../members.ts';
 import { type Condition, condition } from './condition.ts';
 import { isAcknowledged, isDown, isUnconfirmed, nameOf, type PadFacts } from './facts.ts';
+import { lengthsFor } from './stay-lengths.ts';
 import { deadPadOf } from './take-alarms.ts';
 import { causesOfSilence, isBeingServed, waitAdvice } from './wait-conditions.ts';
 import { obstaclesAt } from './waiting.ts';
@@ -72,9 +73,10 @@ function stallHint({ id, guard }: PadFacts): string {
 
 /** A robot keeps the pad for much longer than usual while others wait. */
 export function longStay(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
-  const { occupant, queue, staysMs } = pad;
+  const { occupant, queue } = pad;
   const { nowMs } = zone.context;
   if (!occupant || queue.length === 0 || nowMs - occupant.sinceMs <= MIN_LONG_STAY_MS) return null;
+  const staysMs = lengthsFor(pad, zone.context.registry.robots.get(occupant.robot));
   const limitMs =
     staysMs.length < MIN_STAYS
       ? DEFAULT_LONG_STAY_MS

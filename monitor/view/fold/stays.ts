@@ -17,6 +17,7 @@ import {
   type Stay,
 } from './facts.ts';
 import type { Registry } from './registry.ts';
+import { recordLength } from './stay-lengths.ts';
 import { alarmOf } from './take-alarms.ts';
 import { mayPrecede } from './timestamp.ts';
 
@@ -26,7 +27,6 @@ const SLACK_MS = 1500;
 const OVERLAP_MS = 1000;
 /** A lease longer than this, such as a docked one, outlasts a lost `exit` by far. */
 const LONG_LEASE_MS = 10_000;
-const MAX_STAYS = 16;
 
 const ELSEWHERE: ReadonlySet<string> = new Set(['working', 'parked', 'requesting', 'waiting']);
 const ON_THE_PAD: ReadonlySet<string> = new Set(['approaching', 'charging', 'leaving']);
@@ -99,14 +99,7 @@ export function endStay(registry: Registry, robot: RobotFacts, endMs: number | n
   if (!pad) return;
   pad.guests.delete(robot.id);
   registry.dirtyPads.add(pad);
-  if (endMs !== null) recordLength(pad, stay, endMs);
-}
-
-function recordLength(pad: PadFacts, stay: Stay, endMs: number): void {
-  if (!stay.isWhole) return;
-  stay.isWhole = false;
-  pad.staysMs.push(Math.max(0, endMs - stay.sinceMs));
-  if (pad.staysMs.length > MAX_STAYS) pad.staysMs.shift();
+  if (endMs !== null) recordLength(pad, robot, stay, endMs);
 }
 
 /** Updates a robot's stay from a live state, in case events were lost. */
@@ -132,7 +125,7 @@ export function stayByState(
   // Hours on standby say nothing about how long a robot makes others wait.
   const isIdle = robot.standby || (phase === 'parked' && isStrandedAtPad(robot));
   const standsBy = isIdle && robot.stay && registry.pads.get(robot.stay.pad);
-  if (standsBy) recordLength(standsBy, robot.stay!, atMs);
+  if (standsBy) recordLength(standsBy, robot, robot.stay!, atMs);
   const own = stay || hasLeft ? null : padsByState(robot)[0];
   const pad = own ? registry.pads.get(own.pad) : undefined;
   if (!own || !pad) return;

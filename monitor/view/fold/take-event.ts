@@ -9,6 +9,7 @@ import { compareFences, type FencePair, type PadFacts, type RobotFacts } from '.
 import { isNewCard, noteMaintenance, UPDATE_REASON } from './maintenance-steps.ts';
 import { noteAdmission, noteRequest } from './radio-conditions.ts';
 import type { Registry } from './registry.ts';
+import { dropLengths } from './stay-lengths.ts';
 import {
   admitted,
   beginStay,
@@ -135,6 +136,7 @@ function restart(registry: Registry, member: RobotFacts | PadFacts, event: Trace
   member.waitReport = null;
   endRequest(registry, member);
   endStay(registry, member, null);
+  dropLengths(registry, member);
   markPadsDirty(registry, member);
 }
 

@@ -5,6 +5,7 @@ import type { MemberFacts, PadFacts, RobotFacts } from './facts.ts';
 import { type CounterIncrease, increaseOf } from './frames.ts';
 import { isMaintenanceStep, noteMaintenance, STEP_MS } from './maintenance-steps.ts';
 import type { Registry } from './registry.ts';
+import { dropOutdatedLengths } from './stay-lengths.ts';
 import { placeByRetainedState, stayByState } from './stays.ts';
 import { takeAlarms } from './take-alarms.ts';
 import { takeSoftware } from './take-software.ts';
@@ -72,6 +73,7 @@ export function takeState(
   if (state.zone !== undefined) registry.moveTo(member, state.zone);
   if (member.kind === 'robots' && state.boot !== undefined && state.boot !== member.boot)
     forgetClock(member);
+  if (member.kind === 'robots') dropOutdatedLengths(registry, member, state);
   const isRecent = !retained || atMs - (state.t ?? 0) < STEP_MS;
   if (isRecent && isMaintenanceStep(member, state)) noteMaintenance(registry, member, atMs);
   takeCommon(registry, member, state, retained ? null : atMs);

@@ -3,13 +3,14 @@
  *
  * The order is: the token holder if it has not entered yet, the token's queue, then robots whose
  * requests are in no reported queue. Each robot ahead is expected to take the median of recent
- * stays. The occupant is expected to take the median remainder of the stays that lasted longer than
- * its own so far.
+ * stays. Unless the occupant reports when its charge ends, it is expected to take the median remainder
+ * of the stays that lasted longer than its own so far.
  */
 import { median } from '../../../src/runtime/median.ts';
 import type { WaitView } from '../view.ts';
 import { isDown, isLive, type PadFacts, type PendingRequest, type RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
+import { lengthsFor } from './stay-lengths.ts';
 import { obstacleOf } from './waiting.ts';
 
 const ASKING: ReadonlySet<string> = new Set(['requesting', 'waiting']);
@@ -77,6 +78,7 @@ export function queueOf(registry: Registry, pad: PadFacts, nowMs: number): WaitV
   );
   if (occupant) queued.delete(occupant.robot);
   const order = [...queued, ...others.map(({ id }) => id).filter((id) => id !== occupant?.robot)];
+  const waitsMs = expectedWaitsMs(registry, pad, order, nowMs);
   return order.map((id, at) => {
     const robot = registry.robots.get(id);
     const ask = robot?.ask?.pad === pad.id ? robot.ask : null;
@@ -86,7 +88,7 @@ export function queueOf(registry: Registry, pad: PadFacts, nowMs: number): WaitV
       place: queued.has(id) || reported(robot) !== null ? at + 1 : null,
       sinceMs: ask?.sinceMs ?? (robot && isAsking(robot) ? robot.phaseSinceMs : null),
       urgency: ask?.urgency ?? null,
-      expectedMs: obstacleOf(robot, pad) ? null : expectedMs(registry, pad, at, nowMs),
+      expectedMs: obstacleOf(robot, pad) ? null : (waitsMs[at] ?? null),
     };
   });
 }
@@ -123,24 +125,33 @@ function askersOf(registry: Registry, pad: PadFacts): RobotFacts[] {
   return found;
 }
 
-/** The expected time until `ahead` robots have been served; null if unknown. */
-function expectedMs(
+/** The expected time until the turn of each robot in `order`. The list ends where that is unknown. */
+function expectedWaitsMs(
   registry: Registry,
   pad: PadFacts,
-  ahead: number,
+  order: readonly string[],
   nowMs: number,
-): number | null {
-  const stayMs = median(pad.staysMs);
+): number[] {
   const admitsNobody = isDown(pad) || pad.fault !== null || pad.service === 'held';
   const mayBeBlocked = pad.lost.length > 0 || pad.leftBehind !== null;
-  if (stayMs === null || admitsNobody || pad.waking || mayBeBlocked) return null;
-  const { occupant } = pad;
-  const isCharging = occupant && !registry.robots.get(occupant.robot)?.standby;
-  const restMs = isCharging ? restOf(pad.staysMs, nowMs - occupant.sinceMs) : 0;
-  return restMs === null ? null : Math.round(restMs + ahead * stayMs);
+  if (admitsNobody || pad.waking || mayBeBlocked) return [];
+  const waitsMs: number[] = [];
+  let waitMs = freeInMs(registry, pad, nowMs);
+  for (const id of order) {
+    if (waitMs === null) break;
+    waitsMs.push(Math.round(waitMs));
+    const stayMs = median(lengthsFor(pad, registry.robots.get(id)));
+    waitMs = stayMs === null ? null : waitMs + stayMs;
+  }
+  return waitsMs;
 }
 
-/** The expected remainder of a stay that has lasted `sinceMs`. Null if no stay was that long. */
-function restOf(staysMs: readonly number[], sinceMs: number): number | null {
-  return median(staysMs.filter((stayMs) => stayMs > sinceMs).map((stayMs) => stayMs - sinceMs));
+/** The expected remainder of the occupant's stay; null if unknown. */
+function freeInMs(registry: Registry, pad: PadFacts, nowMs: number): number | null {
+  const { occupant } = pad;
+  const robot = registry.robots.get(occupant?.robot ?? '');
+  if (!occupant || robot?.standby) return pad.pastStays.length > 0 ? 0 : null;
+  if (robot?.chargeEnd && robot.chargeEnd.atMs > nowMs) return robot.chargeEnd.atMs - nowMs;
+  const restsMs = lengthsFor(pad, robot).map((stayMs) => occupant.sinceMs + stayMs - nowMs);
+  return median(restsMs.filter((restMs) => restMs > 0));
 }

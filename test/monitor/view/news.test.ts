@@ -72,7 +72,7 @@ describe('nobody can tell when it is whose turn', () => {
   });
 
   test('behind a robot that stays for longer than any before it', () => {
-    const stage = waiting().enter('r3', 'p1', [2, 4], 600).at(35);
+    const stage = waiting().fast('r3').enter('r3', 'p1', [2, 4], 600).at(35);
     // Told in steps of five seconds.
     expect(turnMs(stage)).toBe(9750);
     expect(turnMs(stage.at(45))).toBeNull();

@@ -59,6 +59,12 @@ export class Stage {
     return this;
   }
 
+  /** These robots report batteries that fill within seconds, so that short stays apply to them. */
+  fast(...ids: string[]): this {
+    for (const id of ids) this.state(id, { chargeSeconds: 20 });
+    return this;
+  }
+
   offline(id: string): this {
     return this.feed({
       what: 'availability',

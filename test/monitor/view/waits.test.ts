@@ -39,7 +39,7 @@ function stay(stage: Stage, id: string, counter: number, from: number, seconds: 
 }
 
 test('the expected wait is the rest of the present stay, and a usual stay for each ahead', () => {
-  const stage = five();
+  const stage = five().fast(...R);
   const ask = (id: string, urgency = 0) => stage.event(id, 'request', { pad: 'p1', urgency });
   ask('r2');
   expect(stage.pads()).toBe('p1: free; token ?; ? r2!0');
