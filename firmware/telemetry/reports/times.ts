@@ -26,7 +26,7 @@ export interface ReportTimes {
 
 /** Pauses between pieces are stretched by a random factor from 1 to 1.5 (report-pace.ts). */
 const MEAN_SPREAD = 1.25;
-/** A state has two pieces at most, as long as there are few pads. */
+/** The usual size of a state with few pads. A larger one only takes longer. */
 const STATE_PIECES = 2;
 const COUNTS_PIECES = 5;
 const SOONEST_STATE_MS = 100;
