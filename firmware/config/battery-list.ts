@@ -1,5 +1,6 @@
 /** Splits a list such as `turtlebot4,rest=0,6` into the keys of a scenario's `battery`. */
 
+import { chemistryLabeled } from '../../hardware/board/chemistry.ts';
 import { isMapping } from './path.ts';
 
 export type Entry = readonly [key: string, value: unknown];
@@ -14,18 +15,9 @@ interface Context {
 
 const MEMBER: Context = { exists: () => false, presets: [], isValid: () => true };
 
-/** The names on battery labels, in lowercase and without separators. */
-const CHEMISTRY_LABELS = {
-  'lithium-ion': /^(?:li|lithium)(?:ion|po|poly|polymer)$/,
-  lifepo4: /^(?:lifepo4?|lfp)$/,
-  'lead-acid': /^(?:leadacid|sla|agm)$/,
-  nimh: /^nimh$/,
-  ideal: /^ideal$/,
-};
-
 export function chemistryNamed(name: unknown): string | undefined {
-  const label = typeof name === 'string' ? name.toLowerCase().replace(/[\s_-]/g, '') : '';
-  return Object.entries(CHEMISTRY_LABELS).find(([, labels]) => labels.test(label))?.[0];
+  if (typeof name !== 'string') return undefined;
+  return name.trim().toLowerCase() === 'ideal' ? 'ideal' : chemistryLabeled(name);
 }
 
 /** Null if the value is neither a list nor a mapping. */

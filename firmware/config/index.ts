@@ -4,6 +4,7 @@
  */
 
 export { batteryPaths } from './battery-entry.ts';
+export { batteryEntries, chemistryNamed, type Entry, isWholeBattery } from './battery-list.ts';
 export { parseBoard, readBoardFile } from './board-file.ts';
 export { boardSchemaJson } from './board-schema.ts';
 export type { ChargingConfig } from './charging-config.ts';

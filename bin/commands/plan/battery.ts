@@ -4,10 +4,14 @@ import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import {
   type BatterySetting,
+  batteryEntries,
   chargingFractions,
+  chemistryNamed,
   configError,
   describe,
+  type Entry,
   isMapping,
+  isWholeBattery,
   type SwarmConfig,
   shownPath,
 } from '../../../firmware/config/index.ts';
@@ -16,7 +20,6 @@ import { parseScenario } from '../../../sim/file/index.ts';
 import { BATTERY_PRESETS, type Battery } from '../../../sim/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
-import { chemistryNamed, type Entry, entriesOf } from './battery-list.ts';
 
 /** The option has no folder, because its paths are used as typed. */
 type Description = Pick<BatterySetting, 'value' | 'where'> & { readonly folder: string | null };
@@ -111,7 +114,7 @@ function layersOf(descriptions: readonly Description[], id: string): Layer[] {
   const last = descriptions.at(-1);
   if (last === undefined) return [];
   const entries = entriesIn(last, id);
-  const isWhole = entries.some(([key]) => ['preset', 'log', 'recording'].includes(key));
+  const isWhole = isWholeBattery(entries);
   return [...(isWhole ? [] : layersOf(descriptions.slice(0, -1), id)), { ...last, entries }];
 }
 
@@ -123,11 +126,10 @@ function entriesIn(description: Description, id: string): Entry[] {
   const { value, folder } = description;
   const pathOf = (log: string): string =>
     folder === null ? log : shownPath(resolve(folder, log.replaceAll('%id', id)));
-  if (!isMapping(value) && typeof value !== 'string')
+  const exists = (path: string): boolean => path !== '' && existsSync(pathOf(path));
+  const entries = batteryEntries(value, { exists, presets: Object.keys(BATTERY_PRESETS), isValid });
+  if (entries === null)
     refuse(description, `battery cannot be ${describe(value)}`, `specify ${CHOICES}`);
-  const entries: Entry[] = isMapping(value)
-    ? Object.entries(value)
-    : entriesOf(value, (path) => path !== '' && existsSync(pathOf(path)));
   if (entries.filter(([key]) => key === 'log').length > 1)
     refuse(description, 'specify only one log', 'each robot in a file can have a separate one');
   return entries.map(([key, given]) => {
@@ -137,6 +139,18 @@ function entriesIn(description: Description, id: string): Entry[] {
       key === 'log' && typeof given === 'string' && given !== '' ? pathOf(given) : given,
     ];
   });
+}
+
+function isValid([key, value]: Entry): boolean {
+  // Voltages can be checked only together with the other properties.
+  if (/^(?:empty|full|charger)Volts$/.test(key)) return typeof value === 'number';
+  try {
+    parseScenario(JSON.stringify({ battery: { [key]: value } }), '');
+    return true;
+  } catch (error) {
+    if (error instanceof ConfigError) return false;
+    throw error;
+  }
 }
 
 function read(layers: readonly Layer[]): Battery {

@@ -18,10 +18,11 @@ export async function capacityWarnings(
 ): Promise<string[]> {
   const config = asListed(zone);
   const robots = allRobots(config.roster);
+  // A board's copy of the file has at most one robot's measured values.
+  if (process.env.ROOST_RELEASE && (!config.batteries || config.statedBatteries)) return [];
   if (!config.batteries) {
     const isSimulated = robots.every(({ id }) => config.boards.get(id)!.kind === 'virtual');
-    // A board's copy of the file never has the setting.
-    if (isSimulated || process.env.ROOST_RELEASE) return [];
+    if (isSimulated) return [];
     return [
       ...missingPresetWarnings(config),
       ...(await shortages(
@@ -42,7 +43,7 @@ export async function capacityWarnings(
     return [...batteryWarnings(config, undefined), ...(await shortages(config, batteries))];
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
-    return [`${error.message} (members ignore this setting, but roost sim and roost plan need it)`];
+    return [`${error.message} (members still start, but roost sim and roost plan fail)`];
   }
 }
 

@@ -60,7 +60,8 @@ function withBodies(scenario: Scenario, kind: Battery | undefined, flags: RobotF
   const { workMs, chargeMs, ...battery } = kind ?? {};
   const { work = workMs, charge = chargeMs, drive, start } = flags;
   const given = bodiesOf({
-    ...scenario.charging,
+    requestBelow: scenario.charging.requestBelow,
+    chargeTo: scenario.charging.chargeTo,
     batteryMs: work ?? DUTY_DEFAULTS.batteryMs,
     chargeMs: charge ?? DUTY_DEFAULTS.chargeMs,
     wayMs: drive ?? DUTY_DEFAULTS.wayMs,
