@@ -13,6 +13,7 @@ import {
   useOfAttempt,
 } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
+import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { FaultNote, Interruption } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
@@ -146,7 +147,10 @@ export class ChargeCompletion implements Check {
 
   onChargeEnd(host: Host, cause: Interruption | null): void {
     const { swarm, streaks } = this;
-    const streak = cause === null || !this.watched(host) ? 0 : (streaks.get(host) ?? 0) + 1;
+    const isExcused = cause === 'misjudged' && this.readsEnough(host);
+    if (isExcused) swarm.countException('formula-reads-high');
+    const streak =
+      cause === null || isExcused || !this.watched(host) ? 0 : (streaks.get(host) ?? 0) + 1;
     streaks.set(host, streak);
     if (streak >= MAX_INTERRUPTIONS)
       swarm.fail(
@@ -160,6 +164,12 @@ export class ChargeCompletion implements Check {
         `${host.name} had to leave the pad, although no outage outlasted its docked lease`,
       );
     this.expectRequest(host);
+  }
+
+  /** No robot can see that its owner's formula is too high. The outcomes count what that costs. */
+  private readsEnough(host: Host): boolean {
+    const { jobs, battery, batteryPercent } = robotBodyOf(host)!;
+    return !!jobs?.couldWorkWith(battery!.apparentLevel(batteryPercent!));
   }
 
   private expectRequest(host: Host): void {

@@ -68,15 +68,12 @@ const CELLS = {
   nimh: { charger: [1.5, 1.55], lift: [0.05, 0.1], sag: [0.02, 0.05], peak: [0.02, 0.08], reserve: [4, 10] },
 } as const;
 
-/**
- * The traits of a voltage gauge that the scenario names. Drawn gauges keep the plain model, so their
- * seeds stay comparable between releases. A formula reaches 0 before the cut-off.
- */
+/** The traits of a voltage gauge. A formula reaches 0 before the cut-off. */
 function randomVoltages(drawn: Battery, known: Battery, random: Chance): Battery {
   const drawnChemistry = random.happens(0.25) ? 'nimh' : drawn.chemistry!;
   const { chemistry = drawnChemistry } = known;
-  const { emptyAt = 0 } = { ...drawn, ...known };
-  if (known.gauge !== 'voltage' || chemistry === 'ideal') return {};
+  const { emptyAt = 0, gauge } = { ...drawn, ...known };
+  if (gauge !== 'voltage' || chemistry === 'ideal') return {};
   const draw = ([low, high]: readonly [number, number]): number =>
     Math.round(1000 * random.between(low, high)) / 1000;
   const ranges = CELLS[chemistry];

@@ -17,6 +17,8 @@ export const EXCEPTIONS = {
   'already-charged':
     'L3: no robot was admitted, because each was busy or had charged since the heal',
   'gauge-reads-high': 'L4: a top-up was not resumed, because the gauge hid a low battery',
+  'formula-reads-high':
+    "L4: a charge ended early, because the reading under load met the job's need",
 } as const;
 
 export type ExceptionName = keyof typeof EXCEPTIONS;

@@ -169,12 +169,10 @@ export class OutcomeCounter implements Observer {
 
   /** Another robot wants a pad, or the program has a job for which the battery is charged. */
   private hasReasonToLeave(host: Host): boolean {
-    const { jobs, battery, batteryPercent } = robotBodyOf(host)!;
-    // No robot can see that its owner's formula is too high. `falseReady` counts what that costs.
-    const percent = battery!.apparentLevel(batteryPercent!);
+    const { jobs, batteryPercent } = robotBodyOf(host)!;
     const isQueued = (other: Host): boolean =>
       other !== host &&
       ['requesting', 'waiting', 'approaching'].includes(other.role?.describe().phase as string);
-    return !!jobs?.couldWorkWith(percent) || this.swarm.robots.some(isQueued);
+    return !!jobs?.couldWorkWith(batteryPercent!) || this.swarm.robots.some(isQueued);
   }
 }

@@ -15,6 +15,8 @@ const BIASED_PERCENT = 40;
 /** With these alarms, the body itself says why its gauge is silent. */
 const GAUGE_FAILURES: readonly unknown[] = ['gauge-silent', 'battery-sensor-failed'];
 
+const minutes = (ms: number): string => `${Math.ceil(ms / 60_000)}m`;
+
 export class BatteryAlarms {
   /** When the gauge will count as frozen unless it moves; infinite for never. */
   dueMs = Number.POSITIVE_INFINITY;
@@ -41,10 +43,11 @@ export class BatteryAlarms {
   private updateTime(): void {
     const { alarms } = this;
     const { betterMs, statedMs } = this.estimator.time;
-    if (betterMs === null) return alarms.set('time', null);
-    const [better, stated] = [betterMs, statedMs!].map((ms) => Math.ceil(ms / 60_000));
-    const reason = `the charges of ${alarms.id} suggest "charge: ${better}m" for its battery, but the swarm file states ${stated}m`;
-    alarms.set('time', 'charge-time-wrong', null, reason);
+    const reason =
+      betterMs &&
+      `the charges of ${alarms.id} suggest "charge: ${minutes(betterMs)}" for its battery, but the swarm file states ${minutes(statedMs!)}`;
+    if (reason) alarms.set('time', 'charge-time-wrong', null, reason);
+    else alarms.set('time', null);
   }
 
   private isFrozen(isWorking: boolean, nowMs: number): boolean {

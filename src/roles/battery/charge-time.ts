@@ -51,8 +51,12 @@ export class ChargeTime {
   }
 
   learn(pad: PadIndex, cycle: Cycle, nowMs: number): void {
-    const { estimate, full, statedMs } = this;
-    if (!statedMs) return estimate.learn(pad, cycle, nowMs);
+    if (this.statedMs) this.review(pad, cycle, this.statedMs, nowMs);
+    else this.estimate.learn(pad, cycle, nowMs);
+  }
+
+  private review(pad: PadIndex, cycle: Cycle, statedMs: number, nowMs: number): void {
+    const { estimate, full } = this;
     const { from, to, expected, isRising } = cycle;
     estimate.isProven[pad] = to > expected - JUMP;
     full.noteLevel(to, { isRising: true });

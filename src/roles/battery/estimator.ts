@@ -105,6 +105,13 @@ export class Estimator implements BatteryForecast {
     Object.assign(this, new Estimator(null, this.settleMs, undefined, this.stated));
   }
 
+  /** The swarm file describes the real battery, and applies again after `forget`. */
+  private ignoreStated(): void {
+    const { stated, gauge, settleMs } = this;
+    if (stated.gauge || stated.chargeMs)
+      Object.assign(this, new Estimator(gauge.reading, settleMs), { stated });
+  }
+
   get percent(): number | null {
     return this.cycle.percent;
   }
@@ -142,6 +149,7 @@ export class Estimator implements BatteryForecast {
     nowMs: number,
     criticalBelow: number,
   ): void {
+    if (report.isSimulated && !this.isBodySimulated) this.ignoreStated();
     const { gauge, rates, cycle, settleMs } = this;
     const { batteryPercent: reading, place, fault, alarm } = report;
     this.isBodySimulated = report.isSimulated === true;

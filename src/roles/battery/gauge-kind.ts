@@ -66,7 +66,8 @@ export class GaugeKind {
 
   /** A test program may compute a voltage too, and must not wait for the timer of a real battery. */
   noteBody(name: GaugeKindName | undefined, { isReal }: Pick<Fall, 'isReal'>): void {
-    this.fromBody = name;
+    // A program that restarts says nothing for a moment.
+    this.fromBody = name ?? this.fromBody;
     if (name === 'voltage' && isReal) this.offset ??= SUDDEN;
   }
 

@@ -67,7 +67,8 @@ export function decideLeave(
   // A charge that is overdue is expected to take as long again.
   const fullAtMs =
     chargeMs === null ? NEVER : pad.atMs + Math.abs(visit.peakAtMs + chargeMs - pad.atMs);
-  const expectedAtMs = visit.hasGained && fullAtMs < NEVER ? Math.min(fullAtMs, sharedAtMs) : null;
+  const hasProgressed = visit.hasGained || (visit.isTimed && percent > visit.firstPercent!);
+  const expectedAtMs = hasProgressed && fullAtMs < NEVER ? Math.min(fullAtMs, sharedAtMs) : null;
   return { reason, atMs, goal, expectedAtMs };
 }
 

@@ -35,7 +35,7 @@ test('any value with a valid checksum is rejected or usable', () => {
       const estimator = new Estimator(50, 3000, learned);
       expect(estimator.percent).toBe(50);
       expect(estimator.uncertainty).toBeGreaterThanOrEqual(1);
-      expect(estimator.model.chargeMs(0, 0, 100)).toBeGreaterThan(0);
+      expect(estimator.estimate.chargeMs(0, 0, 100)).toBeGreaterThan(0);
     }),
     { seed: SEED },
   );

@@ -109,7 +109,6 @@ describe('a queued robot', () => {
     ['withdraws after a dip', 40, { demand: { askedAtPercent: 35, withdrawals: 2 } }, 'not-needed'],
     ['withdraws at most three times', 40, { demand: { askedAtPercent: 35, withdrawals: 3 } }, 'low'],
     ['withdraws for a new job', 30, BUSY, 'not-needed'],
-    ['resumes no job because its voltage has recovered', 30, { ...BUSY, lowestPercent: 15 }, 'low'],
     ['withdraws when its need is gone', 70, { demand: { reason: 'job' } }, 'not-needed'],
     ['keeps a top-up at a free pad', 50, TOP_UP, 'top-up'],
     ['withdraws a top-up without a reading', null, TOP_UP, 'not-needed'],

@@ -30,7 +30,6 @@ export function situationAt(percent: number | null, change: Change = {}): Situat
     timing: { ...LAN },
     settleMs: 3000,
     targets: targetsOf(levels, null),
-    lowestPercent: percent ?? 100,
     isCritical: percent !== null && percent <= levels.criticalBelow,
     defect: null,
     report: {},
