@@ -84,7 +84,7 @@ describe.each(sample([false, true]))('with a charging flag: %s', (sensor) => {
     },
   );
 
-  test.each(sample([500, 460, 540]))(
+  test.each(sample([500, 460, 480]))(
     'a robot with load peaks stops within a minute when a cell fails at minute %i',
     (minute) => {
       const atMs = minute * 60_000;

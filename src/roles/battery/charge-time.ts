@@ -6,6 +6,8 @@ import { JUMP, SAME_LEVEL, SUDDEN } from './gauge.ts';
 import type { Cycle } from './settling.ts';
 import { effortTo, type TimeEstimate } from './time-estimate.ts';
 
+/** Many formulas read high in their middle, where a charge begins. */
+const MARGIN = 1.04;
 /** With its taper, no charge takes longer than this multiple of the stated time. */
 export const MAX_STAY = 1.25;
 /** So many charges must show a time beyond these multiples of the stated one. */
@@ -47,7 +49,7 @@ export class ChargeTime {
     const { statedMs } = this;
     if (!statedMs) return this.estimate.chargeMs(pad, from, to);
     const effort = Math.max(0, effortTo(Math.min(to, 100)) - effortTo(from));
-    return Math.ceil(Math.min(effort / 100, MAX_STAY) * statedMs);
+    return Math.ceil(Math.min((MARGIN * effort) / 100, MAX_STAY) * statedMs);
   }
 
   learn(pad: PadIndex, cycle: Cycle, nowMs: number): void {

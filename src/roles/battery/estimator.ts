@@ -57,7 +57,7 @@ export class Estimator implements BatteryForecast {
     this.curve = new WorkCurve(learned?.workCurve);
     this.full = new FullLevel(this.curve, this.kind, learned);
     const { gauge, kind, rates, curve, full } = this;
-    this.estimate = new TimeEstimate({ kind, rates, curve, full }, learned);
+    this.estimate = new TimeEstimate({ kind, rates, curve, full, settleMs }, learned);
     this.time = new ChargeTime(this.estimate, full, stated.chargeMs);
     this.cycle = new CycleWatch({ gauge, kind, rates, curve, full, time: this.time, settleMs });
     this.trips = new Trips(learned?.tripMs);

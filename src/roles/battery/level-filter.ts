@@ -64,6 +64,7 @@ export class LevelFilter {
     this.last = { level, value };
     const maySag = hidesSags && nowMs < this.restsSinceMs + everyMs;
     this.percent = Math.min(this.floor, maySag ? median : value);
+    if (maySag && median <= sample.criticalBelow + SUDDEN) this.floor = this.percent;
     const isSteady = !maySag || (value === median && samples.at(-1) === value);
     this.dueMs = Math.min(floorAtMs, isSteady ? NEVER : this.sampleAtMs);
   }

@@ -1,5 +1,6 @@
 /** Learns from whole charges how much work a time on the pad adds. Each result corrects that time. */
 import type { PadIndex } from '../../protocol/index.ts';
+import { SETTLE_MS } from '../charging/levels.ts';
 import type { FullLevel } from './full-level.ts';
 import { JUMP, SAME_LEVEL, SUDDEN } from './gauge.ts';
 import type { GaugeKind } from './gauge-kind.ts';
@@ -13,6 +14,7 @@ interface Parts {
   readonly curve: WorkCurve;
   readonly kind: GaugeKind;
   readonly rates: Rates;
+  readonly settleMs: number;
 }
 
 /** The time for a percent: half an hour for a usual charge at first, and at most two days in all. */
@@ -66,6 +68,13 @@ export class TimeEstimate {
     return 'last' in this.timedMs;
   }
 
+  /** A voltage that settles ten times as fast as a real one belongs to an accelerated simulation. */
+  private get assumedMs(): number {
+    const { kind, settleMs } = this.parts;
+    const share = settleMs / SETTLE_MS;
+    return PERCENT_MS.assumed * (kind.followsVoltage && share <= 1 / 10 ? share : 1);
+  }
+
   /** The time in which the full current adds one percent. */
   percentMs(pad: PadIndex | 'last'): number {
     const { pointMs, recent } = this.parts.rates;
@@ -73,7 +82,7 @@ export class TimeEstimate {
     const shownMs = this.parts.kind.followsVoltage ? undefined : (charging ?? blind);
     // A test program's battery is fast in both directions. A few quick points are only a sag.
     const fastMs = recent.working.samples >= JUMP ? 3 * pointMs.working! : PERCENT_MS.assumed;
-    const usualMs = Math.max(this.minGuessMs, Math.min(PERCENT_MS.assumed, fastMs));
+    const usualMs = Math.max(this.minGuessMs, Math.min(this.assumedMs, fastMs));
     const guessMs = shownMs ?? this.rampMs ?? usualMs;
     return Math.min(this.timedMs[pad] ?? this.timedMs.last ?? guessMs, PERCENT_MS.max);
   }
@@ -150,11 +159,8 @@ export class TimeEstimate {
     const points = Math.min(REACH.factor * gain, gain + REACH.points);
     if (isTimed && !isRising) return Math.max(1, (points * this.fastestMs) / ms);
     // The next charge may be a test, with the whole taper.
-    const share = Math.min(1, (LONGER * (100 - from)) / (effortTo(100) - from));
-    return Math.max(
-      1,
-      ((this.parts.full.hasTested() ? LONGER : share) * pointMs) / this.percentMs(pad),
-    );
+    const share = this.parts.full.hasTested() ? 1 : (100 - from) / (effortTo(100) - from);
+    return Math.max(LONGER ** 2, (LONGER * share * pointMs) / this.percentMs(pad));
   }
 
   /** The time that a charge took, relative to the time that the model gives for its result. */
