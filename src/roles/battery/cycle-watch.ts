@@ -161,7 +161,7 @@ export class CycleWatch {
     else this.filter ??= new LevelFilter(level, settleMs, nowMs);
     const { filter, hidesSags } = this;
     if (!filter) return;
-    filter.update({ ...load, level, followsVoltage: kind.followsVoltage, hidesSags }, nowMs);
+    filter.update({ ...load, level, lift: kind.lift, hidesSags }, nowMs);
     if (filter.hasSagged) kind.noteSag();
     [this.percent, this.dueMs] = [filter.percent, filter.dueMs];
   }

@@ -19,7 +19,8 @@ interface Sample {
   readonly criticalBelow: number;
   /** The robot works or drives, so a voltage shows nothing that it has only regained. */
   readonly isLoaded: boolean;
-  readonly followsVoltage: boolean;
+  /** How far a charger lifts the reading, which rest cannot exceed; 0 unless it is a voltage. */
+  readonly lift: number;
   /** Otherwise every fall counts at once, because the battery may be a test program's fast one. */
   readonly hidesSags: boolean;
 }
@@ -52,12 +53,12 @@ export class LevelFilter {
   }
 
   update(sample: Sample, nowMs: number): void {
-    const { level, isLoaded, followsVoltage, hidesSags } = sample;
+    const { level, isLoaded, lift, hidesSags } = sample;
     const everyMs = LOAD_SETTLES * this.settleMs;
     this.takeSamples(everyMs, nowMs);
     const { median, samples } = this;
     this.restsSinceMs = isLoaded ? NEVER : Math.min(this.restsSinceMs, nowMs);
-    const isRegained = followsVoltage && !isLoaded && level <= median + MAX_RECOVERY;
+    const isRegained = lift > 0 && !isLoaded && level <= median + Math.max(lift, MAX_RECOVERY);
     const value = isRegained ? Math.min(level, median) : level;
     this.noteSag(sample);
     const floorAtMs = this.updateFloor(sample, nowMs);

@@ -8,7 +8,7 @@ const REST = { isLoaded: false };
 /** Returns a function that shows a reading for some seconds. */
 function start(first: number, isVoltage = true) {
   const filter = new LevelFilter(first, SETTLE_MS, 0);
-  const kind = { followsVoltage: isVoltage, hidesSags: isVoltage, criticalBelow: 10 };
+  const kind = { lift: isVoltage ? 15 : 0, hidesSags: isVoltage, criticalBelow: 10 };
   let nowMs = 0;
   return (level: number, seconds: number, load = { isLoaded: true }) => {
     const endMs = nowMs + 1000 * seconds;
