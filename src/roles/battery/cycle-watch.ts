@@ -50,6 +50,8 @@ export class CycleWatch {
   private hasRisenAtWork = false;
   /** A `charging` that is always true says nothing. */
   private hasBeenOff = false;
+  /** Otherwise the program may work while it states a need. */
+  private reportsJobs = false;
   /** Such a stay teaches nothing: its power may pause, and a departure may not have taken place. */
   private wasStranded = false;
   private result: Result | null = null;
@@ -124,9 +126,12 @@ export class CycleWatch {
     if (!this.timer) kind.noteBody(report.gauge, { isReal: this.isReal });
     if (!full.hasTested()) kind.ruleOutStep();
     const mayWork = place === 'away' && this.mayWork(report);
+    this.reportsJobs ||= report.activity === 'busy';
+    const awaitsJob = this.reportsJobs && report.activity !== 'busy' && !!report.needPercent;
+    const isLoaded = mayWork && lastCommand === 'work' && !awaitsJob;
     this.percent = gauge.level;
     this.dueMs = NEVER;
-    this.applyFilter(report, { isLoaded: mayWork && lastCommand === 'work', criticalBelow }, nowMs);
+    this.applyFilter(report, { isLoaded, criticalBelow }, nowMs);
     const level = this.percent ?? this.last.level;
     const workedMs = this.noteWork(lastCommand, nowMs);
     if (place === 'docked') this.time(report, nowMs);
