@@ -48,9 +48,9 @@ export function bodyOptionsOf(
   };
 }
 
-/** Tells the robot called `name` what is true of a measured battery, unless the scenario states otherwise. */
+/** Tells the robot called `name` a measured battery's time on the slowest pad, unless the scenario does. */
 export function withMeasuredBattery(
-  options: PaceOptions,
+  options: PaceOptions & Pick<SwarmOptions, 'padRates'>,
   profile: RobotProfile,
   name: string,
 ): RobotProfile {
@@ -60,7 +60,7 @@ export function withMeasuredBattery(
   const pace = batteryPaceOf(withBattery(bodyModelOf(options, name), battery), options.speed);
   const {
     gauge = isVoltage ? 'voltage' : 'fuel',
-    chargeMs = Math.max(1, Math.round(pace.chargeMs)),
+    chargeMs = Math.max(1, Math.round(pace.chargeMs / Math.min(1, ...(options.padRates ?? [])))),
   } = charging.battery ?? {};
   return { ...profile, charging: { ...charging, battery: { gauge, chargeMs } } };
 }

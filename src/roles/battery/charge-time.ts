@@ -19,6 +19,8 @@ export class ChargeTime {
   /** What the owner should state instead; null unless the charges contradict the stated time. */
   betterMs: number | null = null;
   private doubts = 0;
+  /** By pad: how far below a stated timer the last charge settled, and whether that was foreseen. */
+  private readonly misses: { readonly points: number; readonly wasForeseen: boolean }[] = [];
   private readonly full: FullLevel;
 
   constructor(estimate: TimeEstimate, full: FullLevel, statedMs?: number) {
@@ -52,15 +54,26 @@ export class ChargeTime {
     return Math.ceil(Math.min((MARGIN * effort) / 100, MAX_STAY) * statedMs);
   }
 
+  /** Whether `settledLevel` may count before the reading has settled. */
+  isProven(pad: PadIndex): boolean {
+    return !!(this.statedMs ? this.misses[pad]?.wasForeseen : this.estimate.isProven[pad]);
+  }
+
+  /** The reading to expect after a charge whose timer has reached `level`. */
+  settledLevel(pad: PadIndex, level: number): number {
+    return level - (this.misses[pad]?.points ?? 0);
+  }
+
   learn(pad: PadIndex, cycle: Cycle, nowMs: number): void {
     if (this.statedMs) this.review(pad, cycle, this.statedMs, nowMs);
     else this.estimate.learn(pad, cycle, nowMs);
   }
 
   private review(pad: PadIndex, cycle: Cycle, statedMs: number, nowMs: number): void {
-    const { estimate, full } = this;
+    const { full } = this;
     const { from, to, expected, isRising } = cycle;
-    estimate.isProven[pad] = to > expected - JUMP;
+    const wasForeseen = to > this.settledLevel(pad, expected) - SUDDEN;
+    this.misses[pad] = { points: Math.max(0, expected - to), wasForeseen };
     full.noteLevel(to, { isRising: true });
     // A return to the pad that gets no further shows the highest reading of this battery.
     const isShort = to - from < Math.min(JUMP, (expected - from) / 2);

@@ -40,6 +40,8 @@ export class CycleWatch {
   percent: number | null;
   /** The level may still be too high after a charge. */
   isSettling = false;
+  /** The level at the end of the last charge, before the wait for the reading used some. */
+  chargedTo = 0;
   dueMs = NEVER;
   timer: ChargeTimer | null = null;
   timed: TimedLevel | null = null;
@@ -263,13 +265,16 @@ export class CycleWatch {
     // A program may smooth its reading, or measure only once a minute.
     const watchMs = Math.max(quietMs, this.isReal ? LATE_FALL_SETTLES * settleMs : 0);
     const endMs = sinceMs + (kind.followsVoltage ? timedMs : charge.sudden < SUDDEN ? 0 : watchMs);
-    const isProven = expected !== null && time.estimate.isProven[rates.pad];
+    const isProven = expected !== null && time.isProven(rates.pad);
     const sureAtMs = Math.min(endMs, sinceMs + (isProven ? LOAD_SETTLES * settleMs : quietMs));
     this.isSettling &&= nowMs < sureAtMs;
     if (nowMs >= endMs) this.conclude(settling, this.percent!, isFree ? nowMs : null, nowMs);
     else this.dueMs = Math.min(this.dueMs, this.isSettling ? sureAtMs : endMs);
-    if (this.settling && kind.followsVoltage && expected !== null)
-      this.percent = Math.min(this.percent!, Math.round(curve.levelBefore(expected, -usedMs)));
+    if (this.settling && kind.followsVoltage && expected !== null) {
+      const end = isProven ? Math.max(charge.from, time.settledLevel(rates.pad, expected)) : expected;
+      this.percent = Math.min(this.percent!, Math.round(curve.levelBefore(end, -usedMs)));
+    }
+    this.chargedTo = curve.levelBefore(this.percent!, usedMs);
   }
 
   private conclude(

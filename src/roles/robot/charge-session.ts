@@ -257,7 +257,8 @@ export class ChargeSession {
       return hasNews ? battery.learned : null;
     const { percent, limit, followsVoltage } = battery;
     if (this.pending.wasTimed || followsVoltage) {
-      const isAtLimit = record.verdict === 'limit' || percent >= (limit ?? 100) - SAME_LEVEL;
+      const top = followsVoltage ? battery.cycle.chargedTo : percent;
+      const isAtLimit = record.verdict === 'limit' || top >= (limit ?? 100) - SAME_LEVEL;
       record.correctLastVisit({ percent, atMs: nowMs }, isAtLimit ? 100 : percent + SAME_LEVEL);
       // A wrong or missing reading has ended the charge far too early.
       const wasPlanned = followsVoltage && this.pending.wasTimed;
