@@ -52,8 +52,8 @@ export class BatteryAlarms {
 
   private isFrozen(isWorking: boolean, nowMs: number): boolean {
     const { settleMs } = this;
-    const { gauge, percent, rates, cycle } = this.estimator;
-    const pointMs = rates.isMeasured('working') ? cycle.workPointMs : null;
+    const { gauge, percent, rates, review } = this.estimator;
+    const pointMs = rates.isMeasured('working') ? review.workPointMs : null;
     const never = Number.POSITIVE_INFINITY;
     const isWatched = isWorking && percent !== null && settleMs > 0;
     this.workingSinceMs = isWatched ? Math.min(this.workingSinceMs, nowMs) : never;

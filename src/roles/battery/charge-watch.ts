@@ -150,7 +150,7 @@ export class ChargeWatch {
       isTimeUp: !!cycle.timed?.isOver,
       isUnlifted: cycle.timed?.isRunning === false,
       gain,
-      restPointMs: (cycle.workPointMs ?? 0) / MIN_REST_SHARE,
+      restPointMs: (estimator.review.workPointMs ?? 0) / MIN_REST_SHARE,
       ...turn,
     };
   }

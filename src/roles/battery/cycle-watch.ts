@@ -1,35 +1,15 @@
-/**
- * Follows a battery from docking to docking. Where a charger lifts the reading or hides it, the level
- * comes from the time on the pad, and the settled reading afterwards corrects the estimate.
- */
-import type { PadIndex } from '../../protocol/index.ts';
+/** Owns the battery's level from docking to docking: filtered at work, and timed where a charger lifts or hides the reading. */
 import type { BodyCommand, BodyReport } from '../body.ts';
-import type { ChargeTime } from './charge-time.ts';
+import type { ChargeReview, ReviewParts } from './charge-review.ts';
 import { ChargeTimer } from './charge-timer.ts';
-import type { FullLevel } from './full-level.ts';
-import { FULL_READING, type Gauge, JUMP, LOAD_SETTLES, SAME_LEVEL, SUDDEN } from './gauge.ts';
-import type { GaugeKind } from './gauge-kind.ts';
+import { type Gauge, LOAD_SETTLES, SUDDEN } from './gauge.ts';
 import { LAG_SETTLES, LevelFilter } from './level-filter.ts';
-import type { Rates } from './rates.ts';
-import { type Cycle, Settling, WARM_UP_SETTLES } from './settling.ts';
+import { Settling, WARM_UP_SETTLES } from './settling.ts';
 import { type TimedLevel, timedLevel } from './timed-level.ts';
-import type { WorkCurve } from './work-curve.ts';
 
-interface Parts {
+interface Parts extends ReviewParts {
   readonly gauge: Gauge;
-  readonly kind: GaugeKind;
-  readonly rates: Rates;
-  readonly curve: WorkCurve;
-  readonly full: FullLevel;
-  readonly time: ChargeTime;
-  readonly settleMs: number;
-}
-
-interface Result {
-  readonly pad: PadIndex;
-  readonly tookMs: number;
-  /** Null if the charge was too short to tell, or the battery may have been full. */
-  readonly hasWorked: boolean | null;
+  readonly review: ChargeReview;
 }
 
 const LATE_FALL_SETTLES = 40;
@@ -47,18 +27,10 @@ export class CycleWatch {
   timed: TimedLevel | null = null;
   private settling: Settling | null = null;
   private filter: LevelFilter | null = null;
-  /** The lowest level at work since the last charge. */
-  private lowest = 100;
-  private hasRisenAtWork = false;
   /** A `charging` that is always true says nothing. */
   private hasBeenOff = false;
   /** Otherwise the program may work while it states a need. */
   private reportsJobs = false;
-  /** Such a stay teaches nothing: its power may pause, and a departure may not have taken place. */
-  private wasStranded = false;
-  private result: Result | null = null;
-  /** Without a work curve, only the discharge shows what the work while settling has used. */
-  private unlearned: (Cycle & { readonly usedMs: number }) | null = null;
   private last: { level: number | null; atMs: number; mayWork: boolean; workedMs: number };
   private readonly parts: Parts;
 
@@ -66,13 +38,6 @@ export class CycleWatch {
     this.parts = parts;
     this.percent = parts.gauge.level;
     this.last = { level: this.percent, atMs: 0, mayWork: false, workedMs: 0 };
-  }
-
-  /** The time in which work uses a point; null if unknown. */
-  get workPointMs(): number | null {
-    const { kind, curve, rates } = this.parts;
-    const meanMs = kind.followsVoltage || kind.isSagging ? curve.meanMs : null;
-    return meanMs ?? rates.pointMs.working ?? null;
   }
 
   /** A charger lifts the reading, or has just done so. */
@@ -92,11 +57,6 @@ export class CycleWatch {
     return kind.isSagging || (kind.followsVoltage && isSlow);
   }
 
-  /** The battery is as slow as a real one. */
-  private get isReal(): boolean {
-    return (this.workPointMs ?? 0) > LOAD_SETTLES * this.parts.settleMs;
-  }
-
   private isCharging({ charging, isPlugged }: BodyReport): boolean {
     return !!isPlugged || (!!charging && this.hasBeenOff);
   }
@@ -109,12 +69,6 @@ export class CycleWatch {
     );
   }
 
-  takeResult(): Result | null {
-    const { result } = this;
-    this.result = null;
-    return result;
-  }
-
   /** Called after the gauge has read `report`. */
   update(
     report: BodyReport,
@@ -122,10 +76,10 @@ export class CycleWatch {
     criticalBelow: number,
     nowMs: number,
   ): void {
-    const { gauge, kind, full } = this.parts;
+    const { gauge, kind, full, review } = this.parts;
     const { place, batteryPercent } = report;
     this.hasBeenOff ||= report.charging === false;
-    if (!this.timer) kind.noteBody(report.gauge, { isReal: this.isReal });
+    if (!this.timer) kind.noteBody(report.gauge, review);
     if (!full.hasTested()) kind.ruleOutStep();
     const mayWork = place === 'away' && this.mayWork(report);
     this.reportsJobs ||= report.activity === 'busy';
@@ -175,14 +129,11 @@ export class CycleWatch {
 
   /** Returns for how long the robot has worked without a break. */
   private noteWork(lastCommand: BodyCommand['do'], nowMs: number): number {
-    const { kind, rates, curve, settleMs } = this.parts;
+    const { rates, curve, settleMs } = this.parts;
     const { level, atMs, mayWork, workedMs } = this.last;
     const isWorking = mayWork && (lastCommand === 'work' || rates.activity === 'working');
     if (level === null) return 0;
     const isWarm = isWorking && workedMs >= WARM_UP_SETTLES * settleMs;
-    if (isWorking && !kind.isSagging) this.lowest = Math.min(this.lowest, level);
-    // A cable that nobody reports has raised the level, so the rest of this discharge is ignored.
-    this.hasRisenAtWork ||= isWarm && !!curve.meanMs && level >= this.lowest + JUMP + SUDDEN;
     // For a moment after a rest, the level is still the recovered one.
     const isLoaded = isWorking && workedMs + nowMs - atMs >= LOAD_SETTLES * settleMs;
     if (this.settling)
@@ -190,28 +141,23 @@ export class CycleWatch {
         isWorking: isLoaded,
         lagMs: this.hidesSags ? LAG_SETTLES * settleMs : 0,
       });
-    else if (isWarm && !this.hasRisenAtWork) curve.note(level, this.percent ?? level, nowMs - atMs);
+    else if (isWarm) curve.note(level, this.percent ?? level, nowMs - atMs);
     return isWorking ? workedMs + nowMs - atMs : 0;
   }
 
-  private dock(nowMs: number): void {
-    const { gauge, curve } = this.parts;
-    if (this.settling && gauge.level !== null)
-      this.conclude(this.settling, this.last.level!, null, nowMs);
+  private dock(isStranded: boolean, nowMs: number): void {
+    const { gauge, review } = this.parts;
+    if (this.settling && gauge.level !== null && !isStranded)
+      review.conclude(this.settling, this.last.level!, null, nowMs);
     this.settling = null;
     this.isSettling = false;
-    curve.endDischarge();
-    this.learn(nowMs);
+    review.noteDocking(nowMs);
   }
 
   private time({ charging, isStranded = false }: BodyReport, nowMs: number): void {
-    const { gauge, kind, rates, time, full, settleMs } = this.parts;
+    const { gauge, kind, rates, time, full, review, settleMs } = this.parts;
     const { level } = gauge;
-    this.wasStranded ||= isStranded;
-    if (!this.timer) {
-      this.dock(nowMs);
-      this.wasStranded = isStranded;
-    }
+    if (!this.timer) this.dock(isStranded, nowMs);
     const isBlind = level === null && !kind.followsVoltage;
     const from = this.timer?.isBlind ? level : (this.last.level ?? level);
     if (from !== null && this.timer?.isBlind !== isBlind)
@@ -219,7 +165,7 @@ export class CycleWatch {
     const { timer } = this;
     if (!timer) return;
     const isOff = level === null && this.timed !== null && rates.activity !== 'charging';
-    if (!this.wasStranded) this.learnKind(() => kind.learnOnPad(timer));
+    review.noteStay(timer, { isStranded });
     timer.update({ level, charging: isOff ? false : charging, offset: kind.lift }, nowMs);
     const charge = { timer, time, full, pad: rates.pad, level, charging };
     this.timed = kind.followsVoltage || isBlind ? timedLevel(charge, nowMs) : null;
@@ -234,8 +180,6 @@ export class CycleWatch {
     timer.update({ level: null, charging: false, offset: timer.offset }, nowMs);
     const end = { expected: this.expectedOf(timer), isFast: time.estimate.rampMs !== null };
     this.settling = new Settling(timer, end, curve, nowMs);
-    this.lowest = 100;
-    this.hasRisenAtWork = false;
     this.isSettling = kind.followsVoltage || (kind.name === null && timer.sudden >= SUDDEN);
     this.timer = this.timed = null;
   }
@@ -258,74 +202,26 @@ export class CycleWatch {
   }
 
   private settle(settling: Settling, report: BodyReport, isFree: boolean, nowMs: number): void {
-    const { kind, rates, curve, time, settleMs } = this.parts;
+    const { kind, rates, curve, time, review, settleMs } = this.parts;
     const { charge, expected, sinceMs, windowMs, usedMs } = settling;
     const quietMs = kind.isSagging && this.mayWork(report) ? windowMs : settling.quietMs;
     const timedMs = settling.hasWorked ? windowMs : 2 * windowMs;
     // A program may smooth its reading, or measure only once a minute.
-    const watchMs = Math.max(quietMs, this.isReal ? LATE_FALL_SETTLES * settleMs : 0);
+    const watchMs = Math.max(quietMs, review.isReal ? LATE_FALL_SETTLES * settleMs : 0);
     const endMs = sinceMs + (kind.followsVoltage ? timedMs : charge.sudden < SUDDEN ? 0 : watchMs);
     const isProven = expected !== null && time.isProven(rates.pad);
     const sureAtMs = Math.min(endMs, sinceMs + (isProven ? LOAD_SETTLES * settleMs : quietMs));
     this.isSettling &&= nowMs < sureAtMs;
-    if (nowMs >= endMs) this.conclude(settling, this.percent!, isFree ? nowMs : null, nowMs);
-    else this.dueMs = Math.min(this.dueMs, this.isSettling ? sureAtMs : endMs);
+    if (nowMs >= endMs) {
+      review.conclude(settling, this.percent!, isFree ? nowMs : null, nowMs);
+      this.settling = null;
+    } else this.dueMs = Math.min(this.dueMs, this.isSettling ? sureAtMs : endMs);
     if (this.settling && kind.followsVoltage && expected !== null) {
-      const end = isProven ? Math.max(charge.from, time.settledLevel(rates.pad, expected)) : expected;
+      const end = isProven
+        ? Math.max(charge.from, time.settledLevel(rates.pad, expected))
+        : expected;
       this.percent = Math.min(this.percent!, Math.round(curve.levelBefore(end, -usedMs)));
     }
     this.chargedTo = curve.levelBefore(this.percent!, usedMs);
-  }
-
-  private conclude(
-    settling: Settling,
-    level: number,
-    workedUntilMs: number | null,
-    nowMs: number,
-  ): void {
-    const { kind, rates, full, time } = this.parts;
-    const { from, peak, offset, isBlind, hasClimbed, mayBeRecovery } = settling.charge;
-    const { level: to, usedMs } = settling.resultAt(level);
-    this.settling = null;
-    if (this.wasStranded) return;
-    // A battery that is far emptier than before has been swapped.
-    if (to <= from - JUMP && !isBlind) return;
-    const { isReal } = this;
-    const fall = {
-      to: to + (isReal ? usedMs / this.workPointMs! : 0),
-      isReal,
-      hasLevelled: settling.hasLevelled(workedUntilMs),
-    };
-    this.learnKind(() => kind.learnAfterCharge(settling, fall));
-    // A voltage that settles slowly looks like a ramp too, but loses that gain again.
-    const { ramp, jump } = settling.charge;
-    const isGained = settling.isEven || to - from >= ramp.points - SAME_LEVEL;
-    if (isReal) time.estimate.rampMs = null;
-    else if (!offset && jump >= JUMP && isGained) time.estimate.rampMs = ramp.pointMs;
-    const cycle = kind.followsVoltage || isBlind ? settling.cycleTo(to, nowMs) : null;
-    if (!cycle) return;
-    const mayBeDead = isBlind || mayBeRecovery || (!hasClimbed && peak < FULL_READING.worn);
-    const hasFailed = mayBeDead && cycle.expected > from + SUDDEN && !full.mayBeFullAt(to);
-    const hasWorked = to > from + 1 || (hasFailed ? false : null);
-    this.result = { pad: rates.pad, tookMs: cycle.ms, hasWorked };
-    this.unlearned = { ...cycle, usedMs };
-    if (usedMs === 0 || settling.workedMs === 0) this.learn(nowMs);
-  }
-
-  private learnKind(learn: () => void): void {
-    const { kind, full } = this.parts;
-    const { followsVoltage } = kind;
-    learn();
-    if (kind.followsVoltage !== followsVoltage) full.forget();
-  }
-
-  private learn(nowMs: number): void {
-    const { time, curve, rates } = this.parts;
-    if (!this.unlearned) return;
-    const { to: level, usedMs } = this.unlearned;
-    const guess = Math.min(100, level + SUDDEN, level + usedMs / (this.workPointMs ?? NEVER));
-    const to = curve.meanMs ? curve.levelBefore(level, usedMs) : guess;
-    time.learn(rates.pad, { ...this.unlearned, to }, nowMs);
-    this.unlearned = null;
   }
 }

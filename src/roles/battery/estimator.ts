@@ -4,6 +4,7 @@
  */
 import type { PadIndex } from '../../protocol/index.ts';
 import type { BodyCommand, BodyReport } from '../body.ts';
+import { ChargeReview } from './charge-review.ts';
 import { ChargeTime } from './charge-time.ts';
 import { CycleWatch } from './cycle-watch.ts';
 import type { BatteryFacts, StatedBattery } from './facts.ts';
@@ -38,6 +39,7 @@ export class Estimator implements BatteryForecast {
   readonly curve: WorkCurve;
   readonly full: FullLevel;
   readonly time: ChargeTime;
+  readonly review: ChargeReview;
   readonly cycle: CycleWatch;
   readonly trips: Trips;
   private readonly stated: StatedBattery;
@@ -59,7 +61,9 @@ export class Estimator implements BatteryForecast {
     const { gauge, kind, rates, curve, full } = this;
     this.estimate = new TimeEstimate({ kind, rates, curve, full, settleMs }, learned);
     this.time = new ChargeTime(this.estimate, full, stated.chargeMs);
-    this.cycle = new CycleWatch({ gauge, kind, rates, curve, full, time: this.time, settleMs });
+    const parts = { gauge, kind, rates, curve, full, time: this.time, settleMs };
+    this.review = new ChargeReview(parts);
+    this.cycle = new CycleWatch({ ...parts, review: this.review });
     this.trips = new Trips(learned?.tripMs);
     this.settleMs = settleMs;
   }
@@ -157,7 +161,7 @@ export class Estimator implements BatteryForecast {
     const isDocked = place === 'docked';
     const isDriving = !isDocked && place !== 'away';
     const { first, max } = BRIDGE_SETTLES;
-    const usualMs = SUDDEN * (cycle.workPointMs ?? (first * settleMs) / SUDDEN);
+    const usualMs = SUDDEN * (this.review.workPointMs ?? (first * settleMs) / SUDDEN);
     const bridgeMs = isDocked || alarm !== null ? 0 : Math.min(usualMs, max * settleMs);
     const maySag = !isDocked && cycle.hidesSags;
     gauge.update({ reading, hasFault: fault !== null, isDriving, bridgeMs, maySag }, nowMs);
@@ -214,15 +218,15 @@ export class Estimator implements BatteryForecast {
   }
 
   private get stepPointMs(): number {
-    return this.cycle.workPointMs ?? UNLEARNED_WORK_MS;
+    return this.review.workPointMs ?? UNLEARNED_WORK_MS;
   }
 
   workMs(from: number, to: number): number | null {
-    return this.lastsMs(from, to, this.cycle.workPointMs);
+    return this.lastsMs(from, to, this.review.workPointMs);
   }
 
   restMs(from: number, to: number): number | null {
-    return this.lastsMs(from, to, this.rates.restPointMs(this.cycle.workPointMs));
+    return this.lastsMs(from, to, this.rates.restPointMs(this.review.workPointMs));
   }
 
   private lastsMs(from: number, to: number, pointMs: number | null): number | null {

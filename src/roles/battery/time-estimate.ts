@@ -6,7 +6,7 @@ import { JUMP, SAME_LEVEL, SUDDEN } from './gauge.ts';
 import type { GaugeKind } from './gauge-kind.ts';
 import type { Learned } from './learned.ts';
 import type { Rates } from './rates.ts';
-import type { Cycle } from './settling.ts';
+import type { Cycle, Settling } from './settling.ts';
 import type { WorkCurve } from './work-curve.ts';
 
 interface Parts {
@@ -48,20 +48,12 @@ export class TimeEstimate {
   /** The charges in a row that have filled the battery. */
   private fulls = 0;
   private last: Cycle | null = null;
-  /** A robot that restarts before each result has settled knows only the rate that it has seen. */
-  private readonly minGuessMs: number;
   private readonly parts: Parts;
 
   constructor(parts: Parts, learned?: Learned) {
     this.parts = parts;
     this.timedMs = learned?.timedMs ?? {};
     this.fastestMs = learned?.fastestMs;
-    // A saved rate is from the slow end of a charge, and `blind` may be far too long.
-    const { charging = 0, blind } = parts.rates.pointMs;
-    this.minGuessMs = Math.min(
-      2 * TAPER.min * (blind ?? charging),
-      (blind ? 2 : 4) * PERCENT_MS.assumed,
-    );
   }
 
   get isKnown(): boolean {
@@ -82,8 +74,7 @@ export class TimeEstimate {
     const shownMs = this.parts.kind.followsVoltage ? undefined : (charging ?? blind);
     // A test program's battery is fast in both directions. A few quick points are only a sag.
     const fastMs = recent.working.samples >= JUMP ? 3 * pointMs.working! : PERCENT_MS.assumed;
-    const usualMs = Math.max(this.minGuessMs, Math.min(this.assumedMs, fastMs));
-    const guessMs = shownMs ?? this.rampMs ?? usualMs;
+    const guessMs = shownMs ?? this.rampMs ?? Math.min(this.assumedMs, fastMs);
     return Math.min(this.timedMs[pad] ?? this.timedMs.last ?? guessMs, PERCENT_MS.max);
   }
 
@@ -96,6 +87,14 @@ export class TimeEstimate {
     const start = Math.min(latest, full.percentAt(from));
     const effort = effortTo(isTest ? 100 + SAME_LEVEL : full.percentAt(to)) - effortTo(start);
     return Math.ceil(Math.max(0, effort) * this.percentMs(pad));
+  }
+
+  learnRamp({ charge, isEven }: Settling, { to, isReal }: { to: number; isReal: boolean }): void {
+    const { from, offset, ramp, jump } = charge;
+    // A voltage that settles slowly looks like a ramp too, but loses that gain again.
+    const isGained = isEven || to - from >= ramp.points - SAME_LEVEL;
+    if (isReal) this.rampMs = null;
+    else if (!offset && jump >= JUMP && isGained) this.rampMs = ramp.pointMs;
   }
 
   learn(pad: PadIndex, cycle: Cycle, atMs: number): void {

@@ -95,7 +95,7 @@ export class ChargeSession {
     if (watch.visit?.hasGained) this.noteGain(watch.visit.pad);
     if (watch.isKnownToPause) record.noteSlip(false);
     if (!record.isGaugeFlat && alarms.has('charge', 'gauge-stuck')) alarms.set('charge', null);
-    const result = situation.battery.cycle.takeResult();
+    const result = situation.battery.review.takeResult();
     this.hasNews ||= result !== null;
     if (result?.hasWorked) this.noteGain(result.pad);
     else if (result?.hasWorked === false) {

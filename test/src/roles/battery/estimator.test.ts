@@ -338,11 +338,11 @@ describe('a charge that the gauge did not show', () => {
 
   /** Stays for the time planned for `goal`. Returns whether the pad has worked. */
   function charge(bench: Bench, { from = 30, to = 90, goal = 90 }) {
-    const { estimate, cycle } = bench.estimator;
+    const { estimate, review } = bench.estimator;
     bench.read(from, MINUTE_MS);
     bench.at('docked').read(null, SETTLE_MS + estimate.chargeMs(0, from, goal));
     bench.at('away').read(to, MINUTE_MS);
-    return cycle.takeResult()?.hasWorked;
+    return review.takeResult()?.hasWorked;
   }
 
   test('sets a limit when it stops at one level twice, until a charge exceeds that', () => {
