@@ -153,7 +153,8 @@ export class TimeEstimate {
     const gain = Math.max(1, to - from);
     const pointMs = ms / gain;
     const hasSlowed = !!last && ms < LONGER * last.ms && to < last.to - JUMP;
-    this.fastestMs = isRising || hasSlowed ? pointMs : Math.min(fastestMs, pointMs);
+    // A cold battery also reads lower, so one poor result slows the pace only a little.
+    this.fastestMs = Math.min(pointMs, fastestMs * (isRising || hasSlowed ? LONGER ** 2 : 1));
     this.last = cycle;
     const points = Math.min(REACH.factor * gain, gain + REACH.points);
     if (isTimed && !isRising) return Math.max(1, (points * this.fastestMs) / ms);
