@@ -215,6 +215,7 @@ export class CycleWatch {
     if (nowMs >= endMs) {
       review.conclude(settling, this.percent!, isFree ? nowMs : null, nowMs);
       this.settling = null;
+      if (!charge.offset && kind.followsVoltage && !settling.hasWorked) this.retime(charge, nowMs);
     } else this.dueMs = Math.min(this.dueMs, this.isSettling ? sureAtMs : endMs);
     if (this.settling && kind.followsVoltage && expected !== null) {
       const end = isProven
@@ -223,5 +224,12 @@ export class CycleWatch {
       this.percent = Math.min(this.percent!, Math.round(curve.levelBefore(end, -usedMs)));
     }
     this.chargedTo = curve.levelBefore(this.percent!, usedMs);
+  }
+
+  /** A charge that was believed had no timer, and the reading at rest overstates its result. */
+  private retime({ from, flowedMs }: ChargeTimer, nowMs: number): void {
+    const { time, rates, settleMs } = this.parts;
+    this.percent = Math.min(this.percent!, from + Math.floor(flowedMs / time.percentMs(rates.pad)));
+    this.filter = new LevelFilter(this.percent, settleMs, nowMs);
   }
 }

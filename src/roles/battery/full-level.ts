@@ -68,8 +68,7 @@ export class FullLevel {
       Math.round(curve.levelAt((curve.workAt(level) * percent) / 100));
     const test = Math.min(100, targets.chargeTo + JUMP);
     const isShare = this.hasTested(test) && targets.chargeTo < 100;
-    // In the taper, a point too many costs more time than a point too few saves.
-    const chargeTo = isShare ? shareOf(full, targets.chargeTo - 1) : test;
+    const chargeTo = isShare ? shareOf(full, targets.chargeTo) : test;
     const topUpBelow = Math.min(shareOf(targets.topUpBelow, full), Math.max(0, chargeTo - SUDDEN));
     return { ...targets, chargeTo, topUpBelow };
   }

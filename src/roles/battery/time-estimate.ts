@@ -124,11 +124,11 @@ export class TimeEstimate {
 
     let factor = this.slowness(pad, cycle);
     if (isTimed && isTest && isFull) {
-      // A stay that has bought no more than the last was too long. A flat curve can hide a
+      // A longer stay that has bought no more was too long. A flat curve can hide a
       // shortfall, so a shorter stay is tried only if this one costs much work.
       const isSame = limit
         ? this.fulls > 1 && to > top - 1 && cycle.hasPlateau
-        : stop && to <= stop.percent + 1;
+        : stop && to <= stop.percent + 1 && ms > LONGER * (stop.gain?.ms ?? 0);
       const isWasteful = isSame && factor >= 1 && 4 * this.percentMs(pad) > (curve.meanMs ?? 0);
       if (to > top + SUDDEN) factor = LONGER;
       else

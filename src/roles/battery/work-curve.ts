@@ -73,6 +73,9 @@ export class WorkCurve {
     const seen = discharge.map(({ ms, points }) =>
       points >= SAME_LEVEL && ms > minMs ? ms / points : 0,
     );
+    // Load peaks may hide the fall in the bands where the robot has spent its time.
+    const times = discharge.map(({ ms }) => ms);
+    if (sum(times.filter((_, band) => seen[band])) < sum(times) / 4) seen.fill(0);
     const shared = (bands: readonly number[]): number =>
       sum(bands.filter((_, band) => seen[band] && measured[band]));
     const coverage = Math.min(1, (2 * shared(measured)) / sum(measured));
