@@ -128,7 +128,7 @@ export class TimeEstimate {
       // shortfall, so a shorter stay is tried only if this one costs much work.
       const isSame = limit
         ? this.fulls > 1 && to > top - 1 && cycle.hasPlateau
-        : stop && to <= stop.percent + 1 && ms > LONGER * (stop.gain?.ms ?? 0);
+        : stop && to <= stop.percent + 1 && ms > LONGER ** 2 * (stop.gain?.ms ?? 0);
       const isWasteful = isSame && factor >= 1 && 4 * this.percentMs(pad) > (curve.meanMs ?? 0);
       if (to > top + SUDDEN) factor = LONGER;
       else
@@ -157,7 +157,9 @@ export class TimeEstimate {
     this.fastestMs = Math.min(pointMs, fastestMs * (isRising || hasSlowed ? LONGER ** 2 : 1));
     this.last = cycle;
     const points = Math.min(REACH.factor * gain, gain + REACH.points);
-    if (isTimed && !isRising) return Math.max(1, (points * this.fastestMs) / ms);
+    // Only a longer stay shows whether a much higher result was the battery's limit.
+    const isNewHigh = to > (last?.to ?? 0) + JUMP && !this.parts.full.limit;
+    if (isTimed && !isRising) return Math.max(isNewHigh ? LONGER : 1, (points * this.fastestMs) / ms);
     // The next charge may be a test, with the whole taper.
     const share = this.parts.full.hasTested() ? 1 : (100 - from) / (effortTo(100) - from);
     return Math.max(LONGER ** 2, (LONGER * share * pointMs) / this.percentMs(pad));
