@@ -45,6 +45,24 @@ test.each([0.45, 3])('a time that is wrong by a factor of %d causes one warning'
 });
 
 test.each(sample([0.3, 0.25, 0.35]))(
+  'a robot gets ready after nearly every charge, although a sag of %d V hides its need',
+  (sagVolts) => {
+    const pack = {
+      ...PACKS.resistive,
+      emptyVolts: 3.1,
+      sagVolts,
+      workMs: 90 * MINUTE_MS,
+      rest: 0.8,
+    };
+    const jobs = { jobMs: 25 * MINUTE_MS, idleMs: 0, reports: true, needPercent: 85 };
+    const { all, outcomes } = run(pack, 1, { jobs, forMs: 1440 * MINUTE_MS });
+    const late = (what: string) => all(what).filter(({ minute }) => minute > 720).length;
+    expect(late('ready')).toBeGreaterThan(0.6 * late('dock'));
+    expect(outcomes.falseReady).toBe(0);
+  },
+);
+
+test.each(sample([0.3, 0.25, 0.35]))(
   'without a stated time, a battery that sags by %d V stays no longer than 1.5 whole charges',
   (sagVolts) => {
     const pack = {

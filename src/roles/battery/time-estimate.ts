@@ -159,7 +159,8 @@ export class TimeEstimate {
     const points = Math.min(REACH.factor * gain, gain + REACH.points);
     // Only a longer stay shows whether a much higher result was the battery's limit.
     const isNewHigh = to > (last?.to ?? 0) + JUMP && !this.parts.full.limit;
-    if (isTimed && !isRising) return Math.max(isNewHigh ? LONGER : 1, (points * this.fastestMs) / ms);
+    if (isTimed && !isRising)
+      return Math.max(isNewHigh ? LONGER : 1, (points * this.fastestMs) / ms);
     // The next charge may be a test, with the whole taper.
     const share = this.parts.full.hasTested() ? 1 : (100 - from) / (effortTo(100) - from);
     return Math.max(LONGER ** 2, (LONGER * share * pointMs) / this.percentMs(pad));

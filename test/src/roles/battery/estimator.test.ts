@@ -393,3 +393,37 @@ test.each([0, 1, 100])('the point below a voltage reading of %i takes some work'
   const voltage = { ...learned, offset: 20, pointMs: { working: MINUTE_MS } };
   expect(new Estimator(level, SETTLE_MS, voltage).workMs(level, level - 1)).toBeGreaterThan(0);
 });
+
+describe('a stated battery', () => {
+  const stated = () =>
+    new Estimator(50, SETTLE_MS, undefined, { gauge: 'voltage', chargeMs: 100 * MINUTE_MS });
+  const minutesFor50 = (estimator: Estimator) =>
+    Math.round(estimator.chargeMs(0, 0, 50)! / MINUTE_MS / 10) * 10;
+
+  test('outlasts what the robot forgets', () => {
+    const estimator = stated();
+    estimator.forget();
+    expect([estimator.followsVoltage, minutesFor50(estimator)]).toEqual([true, 50]);
+  });
+
+  test('applies only after the sample motors are gone', () => {
+    const estimator = stated();
+    estimator.read({ ...AWAY, isSimulated: true }, 'work', 0, 0);
+    expect([estimator.followsVoltage, estimator.chargeMs(0, 0, 50)]).toEqual([false, null]);
+    estimator.forget();
+    expect([estimator.followsVoltage, minutesFor50(estimator)]).toEqual([true, 50]);
+  });
+});
+
+test('the work curve learns nothing from the fall within a load peak', () => {
+  const { curve } = new Estimator(60, SETTLE_MS);
+  for (const [from, to, ms] of [
+    [58, 55, 1000],
+    [55, 30, 500_000],
+    [45, 44, 1000],
+    [25, 20, 40_000],
+  ] as const)
+    curve.note(from, to, ms);
+  curve.endDischarge();
+  expect(curve.meanMs).toBeNull();
+});
