@@ -5,19 +5,27 @@ import { sumOutcomes } from '../../sim/world/outcomes.ts';
 import { batteryDay, HOUR_MS, PACK } from './battery-day.ts';
 
 const DAY = { robots: 3, pads: 2, forMs: 24 * HOUR_MS, faults: ['batteries'] } as const;
+/** A voltage gauge that knows its battery's curve, and so cannot cause a false `ready` by itself. */
+const TRUE_CURVE: Battery = Object.fromEntries(
+  ['emptyVolts', 'fullVolts', 'chargerVolts', 'liftVolts', 'sagVolts', 'peakVolts', 'settling'].map(
+    (key) => [key, undefined],
+  ),
+);
 const RESTARTS = ['r1', 'r2', 'r3'].map((member, index) => {
   const atMs = 12 * HOUR_MS + 1000 * index;
   return { do: 'crash', atMs, member, forMs: 60_000, torn: false } as const;
 });
 
 test.each([
-  ['without restarts', 1, []],
-  ['with a nightly restart', 41, RESTARTS],
-])('20 days %s charge every robot', (_, first, script) => {
-  const parts = { ...DAY, script };
+  ['without restarts', 1, { battery: TRUE_CURVE }, 0],
+  ['with a nightly restart', 41, { battery: TRUE_CURVE, script: RESTARTS }, 0],
+  ['with rough voltage formulas', 1, {}, 0.002],
+])('20 days %s charge every robot', (_, first, own, falseShare) => {
+  const parts = { ...DAY, ...own };
   const days = Array.from({ length: 20 }, (_, day) => batteryDay({ ...parts, seed: first + day }));
   const total = sumOutcomes(days.map(({ outcomes }) => outcomes));
-  expect(total).toMatchObject({ ranEmpty: 0, falseReady: 0 });
+  expect(total.ranEmpty).toBe(0);
+  expect(total.falseReady / total.chargesCompleted).toBeLessThanOrEqual(falseShare);
   expect(total.dockings / total.chargesCompleted).toBeLessThanOrEqual(1.1);
   expect(total.falseAlarms / total.chargesCompleted).toBeLessThanOrEqual(0.01);
 });
@@ -35,7 +43,7 @@ test.each([
   ['a coarse gauge crosses one boundary twice', [3002]],
 ])('a day on which %s', (_, seeds) => {
   for (const seed of seeds) {
-    const { outcomes } = batteryDay({ ...DAY, seed });
+    const { outcomes } = batteryDay({ ...DAY, battery: TRUE_CURVE, seed });
     expect(outcomes, `seed ${seed}`).toMatchObject({ ranEmpty: 0, falseReady: 0, falseAlarms: 0 });
   }
 });

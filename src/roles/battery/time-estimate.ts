@@ -149,20 +149,23 @@ export class TimeEstimate {
   /** The largest factor on the time. A stay that has bought little for its length was not too short. */
   private boundOf(pad: PadIndex, cycle: Cycle): number {
     const { from, to, ms, isTimed, isRising } = cycle;
+    const { full, kind } = this.parts;
     const { last, fastestMs = Number.POSITIVE_INFINITY } = this;
     const gain = Math.max(1, to - from);
     const pointMs = ms / gain;
-    const hasSlowed = !!last && ms < LONGER * last.ms && to < last.to - JUMP;
-    // A cold battery also reads lower, so one poor result slows the pace only a little.
-    this.fastestMs = Math.min(pointMs, fastestMs * (isRising || hasSlowed ? LONGER ** 2 : 1));
+    const hasFallen = !!last && ms < LONGER * last.ms && to < last.to - JUMP;
+    const hasSlowed = isRising || hasFallen || to < full.highest - 2 * JUMP;
+    // A cold battery's voltage also reads lower, so one poor result slows the pace only a little.
+    const slowedMs = kind.followsVoltage ? fastestMs * LONGER ** 2 : pointMs;
+    this.fastestMs = Math.min(pointMs, hasSlowed ? slowedMs : fastestMs);
     this.last = cycle;
     const points = Math.min(REACH.factor * gain, gain + REACH.points);
     // Only a longer stay shows whether a much higher result was the battery's limit.
-    const isNewHigh = to > (last?.to ?? 0) + JUMP && !this.parts.full.limit;
+    const isNewHigh = to > (last?.to ?? 0) + JUMP && !full.limit;
     if (isTimed && !isRising)
       return Math.max(isNewHigh ? LONGER : 1, (points * this.fastestMs) / ms);
     // The next charge may be a test, with the whole taper.
-    const share = this.parts.full.hasTested() ? 1 : (100 - from) / (effortTo(100) - from);
+    const share = full.hasTested() ? 1 : (100 - from) / (effortTo(100) - from);
     return Math.max(LONGER ** 2, (LONGER * share * pointMs) / this.percentMs(pad));
   }
 
