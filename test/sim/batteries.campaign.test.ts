@@ -85,6 +85,11 @@ test.each(WORN)(
   },
 );
 
+test('a lift that looks like a fast charge causes no series of short visits', () => {
+  const { outcomes } = batteryDay({ ...DAY, forMs: 2 * HOUR_MS, battery: TRUE_CURVE, seed: 57 });
+  expect(outcomes.chargesInterrupted).toBeLessThanOrEqual(4);
+});
+
 test('a stalled robot makes room for a critical one, whose noisy gauge raises one alarm', () => {
   const { outcomes, alarms } = batteryDay({ ...DAY, seed: 2519, battery: { fullAt: 79 } });
   expect(outcomes.ranEmpty).toBe(0);

@@ -53,6 +53,8 @@ export class CycleWatch {
 
   get hidesSags(): boolean {
     const { kind, time, settleMs } = this.parts;
+    // The median would still show the charger's lift when a short charge is judged.
+    if (this.settling && this.settling.windowMs < 2 * LAG_SETTLES * settleMs) return false;
     const isSlow = !!time.statedMs && time.percentMs('last') > 2 * settleMs;
     return kind.isSagging || (kind.followsVoltage && isSlow);
   }
