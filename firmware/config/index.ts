@@ -84,7 +84,12 @@ export { shownPath } from './shown-path.ts';
 export { simulatedAmongReal } from './simulated-robots.ts';
 export { type FileHints, parseSource, readSettings, readSource, type Source } from './source.ts';
 export { isSshTemplate, parseSshAddress, SSH_FORMS, sshAddressOf } from './ssh-entry.ts';
-export { GAUGE_NAMES, measuredEntry, unmeasuredBatteryHints } from './stated-battery.ts';
+export {
+  GAUGE_NAMES,
+  measuredEntry,
+  resolveStatedBatteries,
+  unmeasuredBatteryHints,
+} from './stated-battery.ts';
 export type { StoredNumbering } from './stored-numbering.ts';
 export {
   asListed,

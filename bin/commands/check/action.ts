@@ -85,13 +85,8 @@ async function withCapacityChecked(
   config: SwarmConfig,
   logTexts: Set<string>,
 ): Promise<SwarmConfig> {
-  const { warnings = [], batteries = [] } = config;
-  const isAt = (text: string, where: string): boolean => text.startsWith(`${where}: `);
-  // The forecast would report a measured battery's mistake a second time.
-  const reported = batteries.filter(({ where }) => warnings.some((text) => isAt(text, where)));
-  const forecast = (await capacityWarnings(config, (text) => logTexts.add(text))).filter(
-    (text) => !reported.some(({ where }) => isAt(text, where)),
-  );
+  const { warnings = [] } = config;
+  const forecast = await capacityWarnings(config, (text) => logTexts.add(text));
   return { ...config, warnings: [...warnings, ...forecast, ...unmeasuredBatteryHints(config)] };
 }
 

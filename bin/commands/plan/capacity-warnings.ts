@@ -1,6 +1,11 @@
 /** The warnings of `roost init` and `roost check` about a fleet that does not fit its pads. */
 
-import { asListed, type SwarmConfig, shownPath } from '../../../firmware/config/index.ts';
+import {
+  asListed,
+  resolveStatedBatteries,
+  type SwarmConfig,
+  shownPath,
+} from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
 import type { Battery } from '../../../sim/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
@@ -11,7 +16,7 @@ import { HOW_TO_DESCRIBE, missingPresetWarnings } from './missing-battery.ts';
 /** Larger logs would make `check` slow. */
 const MAX_LOG_BYTES = 2 ** 20;
 
-/** An invalid `battery` is only a warning, because members ignore it. The planner loads on demand. */
+/** An invalid `battery` is only a warning, because members still start. The planner loads on demand. */
 export async function capacityWarnings(
   zone: SwarmConfig,
   onLog?: (assumptions: string) => void,
@@ -43,6 +48,8 @@ export async function capacityWarnings(
     return [...batteryWarnings(config, undefined), ...(await shortages(config, batteries))];
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
+    // Loading the file has already reported a measured battery's mistake.
+    if (resolveStatedBatteries(config.batteries, config).warnings.length > 0) return [];
     return [`${error.message} (members still start, but roost sim and roost plan fail)`];
   }
 }
