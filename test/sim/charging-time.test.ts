@@ -39,6 +39,14 @@ describe.each(sample(Object.entries(PACKS).reverse()))('the %s pack', (_, pack) 
   });
 });
 
+test('a stated charge goes on after the robot is told to relearn', () => {
+  const { scenario } = trialOf({ ...PACKS.resistive, measured: true }, 'steady');
+  const { all } = batteryDay({ ...scenario, forMs: 360 * MINUTE_MS }, (swarm) => ({
+    onDock: (host) => void swarm.schedule.after(20 * MINUTE_MS, () => host.command('relearn')),
+  }));
+  expect(all('leave')[0]!.percent).toBeGreaterThanOrEqual(85);
+});
+
 test.each([0.45, 3])('a time that is wrong by a factor of %d causes one warning', (factor) => {
   const pack = { ...PACKS['light load'], sensor: true };
   expect(run(pack, factor).alarms).toEqual(['charge-time-wrong']);

@@ -106,7 +106,9 @@ export class Estimator implements BatteryForecast {
 
   /** Copies a new instance, so that no field can be left out. */
   forget(): void {
-    Object.assign(this, new Estimator(null, this.settleMs, undefined, this.stated));
+    // A timed charge goes on from its level, because the lifted reading would end it.
+    const isTimed = this.followsVoltage && !this.isBodySimulated && this.cycle.timed?.isRunning;
+    Object.assign(this, new Estimator(isTimed ? this.percent : null, this.settleMs, undefined, this.stated));
   }
 
   /** The swarm file describes the real battery, and applies again after `forget`. */
