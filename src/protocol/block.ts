@@ -89,7 +89,9 @@ export class Block {
     }
     const isInLane = this.waitsUntilClear && isInFront(context.roster, pads);
     const felt = this.feel(!isInLane);
-    if (!sensor.isOpen || isInLane)
+    // A robot that names only this pad may have left the contacts before this member heard of it.
+    const isCertain = this.waitsUntilClear && pads.length === 1;
+    if (!sensor.isOpen || isInLane || isCertain)
       record.notePresent({ robot, boot, hasLeft: false, ...felt }, sequence);
     if (sensor.isFitted) record.noteFelt(robot, !felt.isUnfelt);
   }

@@ -108,7 +108,10 @@ export class Estimator implements BatteryForecast {
   forget(): void {
     // A timed charge goes on from its level, because the lifted reading would end it.
     const isTimed = this.followsVoltage && !this.isBodySimulated && this.cycle.timed?.isRunning;
-    Object.assign(this, new Estimator(isTimed ? this.percent : null, this.settleMs, undefined, this.stated));
+    Object.assign(
+      this,
+      new Estimator(isTimed ? this.percent : null, this.settleMs, undefined, this.stated),
+    );
   }
 
   /** The swarm file describes the real battery, and applies again after `forget`. */

@@ -61,8 +61,6 @@ export class Occupancy {
     this.hasKnownPosition ||= raw.fault === null || raw.place === 'away';
     this.isUnderWay = filtered.place !== 'away' && !raw.isPlaceGuessed && this.hasKnownPosition;
     this.isStranded = !!raw.isStranded;
-    this.isOffContacts =
-      raw.place !== 'docked' && (this.isStranded || raw.reachablePad !== undefined);
     this.hasBeenAway ||= raw.place === 'away' && !raw.isPlaceGuessed;
     const isInFront = raw.place === 'leaving' && this.isStranded && this.hasBeenAway;
     if (isInFront || (raw.place === 'docked' && !this.reportedDocked)) this.arrivedAt = boundFor;
@@ -74,6 +72,11 @@ export class Occupancy {
     else if (raw.place === 'leaving' && raw.reachablePad !== undefined) this.pad = raw.reachablePad;
     else if (!this.isReportedOnPad) this.pad = this.arrivedAt ?? this.onlyPad;
     this.isReportedOnPad = isOnPad;
+    // No sensor can rule out its own lane for a body that is leaving an unknown pad.
+    const mayBeInAnyLane = raw.place === 'leaving' && this.pad === null;
+    this.isOffContacts =
+      raw.place !== 'docked' &&
+      (this.isStranded || raw.reachablePad !== undefined || mayBeInAnyLane);
   }
 
   /** Blocks the pads that the body may be on, although it reports none (dock-doubt.ts). */
