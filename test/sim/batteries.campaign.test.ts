@@ -90,6 +90,11 @@ test('a lift that looks like a fast charge causes no series of short visits', ()
   expect(outcomes.chargesInterrupted).toBeLessThanOrEqual(4);
 });
 
+test.each([1098, 610095])('a believed first charge causes no false signal (seed %d)', (seed) => {
+  const { outcomes } = batteryDay({ ...DAY, forMs: HOUR_MS, seed });
+  expect(outcomes).toMatchObject({ falseReady: 0, falseAlarms: 0 });
+});
+
 test('a stalled robot makes room for a critical one, whose noisy gauge raises one alarm', () => {
   const { outcomes, alarms } = batteryDay({ ...DAY, seed: 2519, battery: { fullAt: 79 } });
   expect(outcomes.ranEmpty).toBe(0);

@@ -97,7 +97,8 @@ export class CycleWatch {
     this.timer?.ramp.note(batteryPercent, nowMs);
     if (this.settling && batteryPercent !== null) {
       this.settling.follow(batteryPercent, place !== 'away', nowMs);
-      this.settle(this.settling, report, lastCommand === 'work' || lastCommand === 'leave', nowMs);
+      const isFree = lastCommand === 'work' || lastCommand === 'leave';
+      this.settle(this.settling, report, { isFree, criticalBelow }, nowMs);
     }
     this.last = { level, atMs: nowMs, mayWork, workedMs };
   }
@@ -203,7 +204,12 @@ export class CycleWatch {
     return hasPlateau ? 100 : from;
   }
 
-  private settle(settling: Settling, report: BodyReport, isFree: boolean, nowMs: number): void {
+  private settle(
+    settling: Settling,
+    report: BodyReport,
+    { isFree, criticalBelow }: { isFree: boolean; criticalBelow: number },
+    nowMs: number,
+  ): void {
     const { kind, rates, curve, time, review, settleMs } = this.parts;
     const { charge, expected, sinceMs, windowMs, usedMs } = settling;
     const quietMs = kind.isSagging && this.mayWork(report) ? windowMs : settling.quietMs;
@@ -217,7 +223,8 @@ export class CycleWatch {
     if (nowMs >= endMs) {
       review.conclude(settling, this.percent!, isFree ? nowMs : null, nowMs);
       this.settling = null;
-      if (!charge.offset && kind.followsVoltage && !settling.hasWorked) this.retime(charge, nowMs);
+      if (!charge.offset && kind.followsVoltage && !settling.hasWorked)
+        this.retime(charge, criticalBelow, nowMs);
     } else this.dueMs = Math.min(this.dueMs, this.isSettling ? sureAtMs : endMs);
     if (this.settling && kind.followsVoltage && expected !== null) {
       const end = isProven
@@ -229,9 +236,11 @@ export class CycleWatch {
   }
 
   /** A charge that was believed had no timer, and the reading at rest overstates its result. */
-  private retime({ from, flowedMs }: ChargeTimer, nowMs: number): void {
+  private retime({ from, flowedMs }: ChargeTimer, criticalBelow: number, nowMs: number): void {
     const { time, rates, settleMs } = this.parts;
-    this.percent = Math.min(this.percent!, from + Math.floor(flowedMs / time.percentMs(rates.pad)));
+    const guess = from + Math.floor(flowedMs / time.percentMs(rates.pad));
+    // Only a reading may raise the alarm.
+    this.percent = Math.min(this.percent!, Math.max(guess, criticalBelow + 1));
     this.filter = new LevelFilter(this.percent, settleMs, nowMs);
   }
 }
