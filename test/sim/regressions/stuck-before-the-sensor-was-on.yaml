@@ -13,7 +13,7 @@ script:
   - { at: 20s, crash: p1, for: 60s }
   - { at: 25s, carry: r1, pad: p1 }
   - { at: 26s, switch-off: r1, for: 14s }
-  - { at: 45s, stick: r1, both: true }
-  - { at: 3m, switch-off: r1 }
+  - { at: 45s, stick: r1, both: true, for: 7m }
+  - { at: 3m, switch-off: r1, for: 5m }
   - { at: 4m, charge-robot: r2 }
   - { at: 4m, charge-robot: r3 }
