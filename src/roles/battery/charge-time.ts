@@ -7,7 +7,7 @@ import type { Cycle } from './settling.ts';
 import { effortTo, type TimeEstimate } from './time-estimate.ts';
 
 /** Many formulas read high in their middle, where a charge begins. */
-const MARGIN = 1.04;
+const MARGIN = 1.03;
 /** With its taper, no charge takes longer than this multiple of the stated time. */
 export const MAX_STAY = 1.25;
 /** So many charges must show a time beyond these multiples of the stated one. */
