@@ -47,6 +47,14 @@ test('a stated charge goes on after the robot is told to relearn', () => {
   expect(all('leave')[0]!.percent).toBeGreaterThanOrEqual(85);
 });
 
+test('a robot returns for a charge that an update has cut short', () => {
+  const { scenario } = trialOf({ ...PACKS.resistive, measured: true }, 'steady');
+  const day = { ...scenario, forMs: 360 * MINUTE_MS };
+  const minute = batteryDay(day).all('dock')[1]!.minute + 5;
+  const script = [{ do: 'update', robot: 'r1', atMs: minute * MINUTE_MS, forMs: 5000 }] as const;
+  expect(batteryDay({ ...day, script }).all('dock')[2]!.minute).toBeLessThan(minute + 20);
+});
+
 test.each([0.45, 3])('a time that is wrong by a factor of %d causes one warning', (factor) => {
   const pack = { ...PACKS['light load'], sensor: true };
   expect(run(pack, factor).alarms).toEqual(['charge-time-wrong']);

@@ -7,7 +7,7 @@ import {
   stallTimes,
 } from '../battery/charge-verdict.ts';
 import { ChargeWatch } from '../battery/charge-watch.ts';
-import { SAME_LEVEL } from '../battery/gauge.ts';
+import { LOAD_SETTLES, SAME_LEVEL } from '../battery/gauge.ts';
 import type { Learned } from '../battery/learned.ts';
 import type { Activity } from '../battery/rates.ts';
 import { midpointOf, WORTHWHILE_PERCENT } from '../charging/levels.ts';
@@ -37,7 +37,7 @@ export class ChargeSession {
   /** When `review` must run again without new input, and when the robot expects to leave. */
   plan: { readonly dueMs: number; readonly expectedAtMs: number | null } | null = null;
   /** A visit has ended, and the gauge has yet to show its result. */
-  private pending: { readonly wasTimed: boolean } | null = null;
+  private pending: { readonly wasTimed: boolean; readonly wasPlanned: boolean } | null = null;
   /** The body's alarm may have stopped the last charge, which is then no evidence against the pad. */
   private hadAlarm = false;
   /** The estimator has learned something that is not saved yet. */
@@ -235,8 +235,13 @@ export class ChargeSession {
   /** The robot is off the contacts, or about to leave them. */
   end(): void {
     const { visit } = this.watch;
-    const wasTimed = !!visit && this.parts.situation.battery.cycle.timed !== null;
-    if (this.hasGained || wasTimed) this.pending = { wasTimed };
+    const { battery, settleMs } = this.parts.situation;
+    const { timed, timer } = battery.cycle;
+    const wasTimed = !!visit && timed !== null;
+    // After a restart on the pad, the lifted reading ends the charge before its timer has run.
+    const wasPlanned =
+      wasTimed && battery.followsVoltage && timer!.flowedMs > LOAD_SETTLES * settleMs;
+    if (this.hasGained || wasTimed) this.pending = { wasTimed, wasPlanned };
     if (visit) this.hadAlarm = visit.alarm !== null;
     this.plan = null;
     this.watch.end();
@@ -261,8 +266,7 @@ export class ChargeSession {
       const isAtLimit = record.verdict === 'limit' || top >= (limit ?? 100) - SAME_LEVEL;
       record.correctLastVisit({ percent, atMs: nowMs }, isAtLimit ? 100 : percent + SAME_LEVEL);
       // A wrong or missing reading has ended the charge far too early.
-      const wasPlanned = followsVoltage && this.pending.wasTimed;
-      if (record.wasMeantFull && !this.hasEnough && !isAtLimit && !wasPlanned)
+      if (record.wasMeantFull && !this.hasEnough && !isAtLimit && !this.pending.wasPlanned)
         demand.update({ isUnfinished: true });
     }
     this.pending = null;
