@@ -38,8 +38,8 @@ export class ChargeSession {
   plan: { readonly dueMs: number; readonly expectedAtMs: number | null } | null = null;
   /** A visit has ended, and the gauge has yet to show its result. */
   private pending: { readonly wasTimed: boolean; readonly wasPlanned: boolean } | null = null;
-  /** The body's alarm may have stopped the last charge, which is then no evidence against the pad. */
-  private hadAlarm = false;
+  /** What to raise if the last charge has gained nothing. A pause or an alarm of the body excuses the pad. */
+  private blame: AlarmCode | null = 'no-charge';
   /** The estimator has learned something that is not saved yet. */
   private hasNews = false;
   private readonly watch: ChargeWatch;
@@ -98,9 +98,9 @@ export class ChargeSession {
     const result = situation.battery.review.takeResult();
     this.hasNews ||= result !== null;
     if (result?.hasWorked) this.noteGain(result.pad);
-    else if (result?.hasWorked === false) {
+    else if (result?.hasWorked === false && this.blame) {
       failures.noteFailure(result.pad, result.tookMs, nowMs);
-      this.noteNoGain(result.pad, this.hadAlarm ? 'charge-paused' : 'no-charge', null);
+      this.noteNoGain(result.pad, this.blame, null);
     }
   }
 
@@ -242,7 +242,8 @@ export class ChargeSession {
     const wasPlanned =
       wasTimed && battery.followsVoltage && timer!.flowedMs > LOAD_SETTLES * settleMs;
     if (this.hasGained || wasTimed) this.pending = { wasTimed, wasPlanned };
-    if (visit) this.hadAlarm = visit.alarm !== null;
+    if (visit)
+      this.blame = visit.alarm !== null ? 'charge-paused' : visit.isPaused ? null : 'no-charge';
     this.plan = null;
     this.watch.end();
   }
