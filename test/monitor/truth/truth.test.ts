@@ -130,7 +130,12 @@ if (isCampaign())
       const settings = `seed: ${seed}\nrobots: 4\npads: 2\nfaults: [batteries]\nbattery: { fullAt: 100 }`;
       const run = new MonitoredRun(parseScenario(`${SITE}\n${TIMING}\n${settings}`, 'day'));
       await run.advance((WHOLE ? 24 : 2) * 60 * MINUTE_MS);
-      expect(run.notifications.map(lineOf)).toEqual([]);
+      // So does a voltage formula that a charger lifts by 40 points, until its owner states a time.
+      const others = run.notifications.filter(({ alarms }) =>
+        alarms.some(({ code }) => code !== 'gauge-biased'),
+      );
+      expect(others.map(lineOf)).toEqual([]);
+      expect(run.swarm.signals.falseAlarms).toBe(0);
       expect(run.fold.view().zones.z1!.online).toBe(6);
     },
   );
