@@ -15,6 +15,9 @@ export interface Clock {
 /** Reads the log with a clock. Throws LogError. */
 type Reader = (clock: Clock) => BatteryLog;
 
+/** Whether a full battery can last this long, if the log counts `unit`. */
+type Fit = (workS: number, counter: Counter, unit: TimeUnit) => boolean;
+
 /** A column of times, in its own unit. */
 interface Counter {
   readonly columns: Columns;
@@ -47,8 +50,10 @@ export const SPECIFY_UNIT = `specify the time unit with timeUnit=UNIT (${TIME_UN
 const LIKELY_WORK_S = { min: 900, max: 900_000 };
 /** A working time outside this range could also be a real one in the next unit. */
 const USUAL_WORK_S = { min: 180, max: 2 * DAY_S };
+const MAX_DOUBTFUL_WORK_S = 100 * DAY_S;
 const MAX_WORK_S = 2 * 365 * DAY_S;
 const DEEP_POINTS = 60;
+const SPARSE_STEP_S = 20;
 const LONG_LOG_S = 30 * DAY_S;
 const MAX_DATED_LOG_S = 3 * 365 * DAY_S;
 
@@ -71,35 +76,33 @@ export function readWithClock(
   });
   if (given) return log;
   const workS = workSecondsOf(log);
-  if (workS > (suggestsFinerUnit(counter, unit) ? LIKELY_WORK_S.max : MAX_WORK_S))
-    throw implausible(counter, unit, workS);
+  if (!isPossible(workS, counter, unit)) throw implausible(counter, unit, workS);
   const isCertain = (named ?? unix) && isUsual(workS);
   return isCertain ? log : withAssumption(log, counter, unit);
 }
 
 /** Starts with the coarsest unit in which the log is not both long and sparse. */
 function readGuessing(counter: Counter, read: Reader): BatteryLog {
-  const stepIn = (unit: TimeUnit) => counter.step * UNITS[unit].seconds;
   const isSparse = (unit: TimeUnit) =>
-    stepIn(unit) >= 20 && counter.span * UNITS[unit].seconds > LONG_LOG_S;
+    stepIn(counter, unit) >= SPARSE_STEP_S && isLong(counter, unit);
   const at = GUESSED_UNITS.findIndex((unit) => unit === 'ns' || !isSparse(unit));
+  const [coarser, first, finer] = [-1, 0, 1].map((offset) => GUESSED_UNITS[at + offset]);
   let refusal: LogError | undefined;
-  const attempt = (unit: TimeUnit | undefined): BatteryLog | undefined => {
+  const attempt = (unit: TimeUnit | undefined, fits: Fit): BatteryLog | undefined => {
     try {
-      return unit && readIfLikely(counter, unit, read);
+      return unit && readIf(fits, counter, unit, read);
     } catch (error) {
       if (!(error instanceof LogError)) throw error;
       refusal ??= error;
       return undefined;
     }
   };
-  const log = attempt(GUESSED_UNITS[at]) ?? attempt(GUESSED_UNITS[at + 1]);
+  const log = attempt(first, isLikely) ?? attempt(finer, isLikely) ?? attempt(first, isPossible);
   // In too fine a unit, months of cycles look like noise on at most one shallow discharge.
-  const coarser = GUESSED_UNITS[at - 1];
   const mayBeLong = (stepS: number) =>
     log ? depthIn(log) < DEEP_POINTS && isClockInterval(stepS) : stepS <= HOUR_S;
-  if (coarser && mayBeLong(stepIn(coarser))) {
-    const long = attempt(coarser);
+  if (coarser && mayBeLong(stepIn(counter, coarser))) {
+    const long = attempt(coarser, isLikely);
     const isDoubtful = log !== undefined || suggestsFinerUnit(counter, coarser);
     if (long && (!isDoubtful || depthIn(long) >= DEEP_POINTS)) return long;
   }
@@ -107,7 +110,7 @@ function readGuessing(counter: Counter, read: Reader): BatteryLog {
   throw refusal;
 }
 
-function readIfLikely(counter: Counter, unit: TimeUnit, read: Reader): BatteryLog {
+function readIf(fits: Fit, counter: Counter, unit: TimeUnit, read: Reader): BatteryLog {
   const unitS = UNITS[unit].seconds;
   // A log that seems this short may count minutes or hours. One of a few rows has another error.
   const totalS = counter.total * unitS;
@@ -115,11 +118,22 @@ function readIfLikely(counter: Counter, unit: TimeUnit, read: Reader): BatteryLo
     throw implausible(counter, unit, totalS, 'the log');
   const log = read({ unitS, kind: 'elapsed' });
   const workS = workSecondsOf(log);
-  const isSlowLogger = unit === 's' && counter.span <= LONG_LOG_S && isClockInterval(counter.step);
-  const { max } = suggestsFinerUnit(counter, unit) ? USUAL_WORK_S : LIKELY_WORK_S;
-  if (workS < LIKELY_WORK_S.min || (workS > max && !isSlowLogger))
+  if (workS < LIKELY_WORK_S.min || !fits(workS, counter, unit))
     throw implausible(counter, unit, workS);
   return withAssumption(log, counter, unit);
+}
+
+function isLikely(workS: number, counter: Counter, unit: TimeUnit): boolean {
+  if (suggestsFinerUnit(counter, unit)) return workS <= USUAL_WORK_S.max;
+  const stepS = stepIn(counter, unit);
+  const isLoggerInterval = stepS <= SPARSE_STEP_S || isClockInterval(stepS);
+  return workS <= LIKELY_WORK_S.max || (isLoggerInterval && !isLong(counter, unit));
+}
+
+/** A battery may really last for weeks, so a doubt alone only adds a warning. */
+function isPossible(workS: number, counter: Counter, unit: TimeUnit): boolean {
+  if (hasMicrosecondNames(counter, unit)) return workS <= USUAL_WORK_S.max;
+  return workS <= (suggestsFinerUnit(counter, unit) ? MAX_DOUBTFUL_WORK_S : MAX_WORK_S);
 }
 
 function counterOf(values: readonly number[], columns: Columns): Counter {
@@ -147,13 +161,18 @@ function isSpreadsheetDate({ middle, step, length }: Counter): boolean {
 }
 
 /** Loggers write every 100 or 5,000 milliseconds, but not every 100 or 5,000 seconds. */
-function suggestsFinerUnit({ step, isRegular, columns }: Counter, unit: TimeUnit): boolean {
-  const { time, reading, voltage = reading } = columns;
-  // These are the names of PX4, which counts microseconds.
-  if (unit === 'ms' && time.name === 'timestamp' && voltage.name === 'voltage_v') return true;
-  const stepS = step * UNITS[unit].seconds;
+function suggestsFinerUnit(counter: Counter, unit: TimeUnit): boolean {
+  if (hasMicrosecondNames(counter, unit)) return true;
+  const stepS = stepIn(counter, unit);
   const isRound = [stepS, 2 * stepS].some((value) => isNear(value, Number(value.toPrecision(1))));
-  return isRegular && isRound && stepS > 48 && !isClockInterval(stepS);
+  return counter.isRegular && isRound && stepS > 48 && !isClockInterval(stepS);
+}
+
+/** The columns are those of PX4, which counts from its boot. */
+function hasMicrosecondNames(counter: Counter, unit: TimeUnit): boolean {
+  const { time, reading, voltage = reading } = counter.columns;
+  const isPx4 = time.name === 'timestamp' && voltage.name === 'voltage_v';
+  return isPx4 && unit === 'ms' && !isUnixTime(counter, unit);
 }
 
 /** The intervals of slow loggers. */
@@ -163,6 +182,9 @@ function isClockInterval(stepS: number): boolean {
   );
 }
 
+const stepIn = ({ step }: Counter, unit: TimeUnit): number => step * UNITS[unit].seconds;
+const isLong = ({ span }: Counter, unit: TimeUnit): boolean =>
+  span * UNITS[unit].seconds > LONG_LOG_S;
 const isNear = (value: number, other: number): boolean => Math.abs(value / other - 1) < 0.03;
 const isUsual = (workS: number): boolean => workS >= USUAL_WORK_S.min && workS <= USUAL_WORK_S.max;
 
@@ -177,8 +199,8 @@ function depthIn({ summary }: BatteryLog): number {
 
 function withAssumption(log: BatteryLog, { columns }: Counter, unit: TimeUnit): BatteryLog {
   const workS = workSecondsOf(log);
-  const doubt = isUsual(workS) ? '' : `, although a full battery then lasts ${duration(workS)}`;
-  const text = `${columns.time.label} counts ${UNITS[unit].name}${doubt} (timeUnit=${unit})`;
+  const doubt = `, although a full battery then lasts ${duration(workS)}; if it does not, ${SPECIFY_UNIT}`;
+  const text = `${columns.time.label} counts ${UNITS[unit].name} (timeUnit=${unit})${isUsual(workS) ? '' : doubt}`;
   return { ...log, summary: { ...log.summary, assumed: [text, ...log.summary.assumed] } };
 }
 

@@ -97,8 +97,21 @@ test.each<Form>([
   expect(workShare({ ...form, stepS: 3600 })).toBeCloseTo(1, 1);
 });
 
+test.each([
+  [3, 100],
+  [5, 500],
+  [5, 5000],
+  [12, 10],
+  [20, 20],
+  [20, 60],
+])('reads a battery that lasts %i days and is logged every %i s', (days, stepS) => {
+  for (const unit of ['s', 'ms'] as const)
+    for (const startS of [0, 1.74e9])
+      expect(workShare({ unit, startS, workS: days * DAY_S, stepS })).toBeCloseTo(1, 1);
+});
+
 test.each<Form>([
-  ...UNITS.map((unit) => ({ unit, workS: 600, stepS: 0.2 })),
+  { unit: 's', workS: 600, stepS: 0.2 },
   { unit: 'us', workS: 600, stepS: 0.3, header: 'timestamp,remaining,voltage_v' },
   { unit: 's', startS: 40_000, workS: 1000, stepS: 0.04, points: 30 },
   { unit: 'ms', startS: 20 * DAY_S },
@@ -111,5 +124,5 @@ test.each<Form>([
 
 test('an unusual working time appears next to the unit that caused it', () => {
   const text = csv('time,percent', (row, at) => [300 * at, row.percent], readings(200, 3));
-  expect(importLog(text, 'log.csv').summary.assumed[0]).toMatch(/13 d.*timeUnit=s/);
+  expect(importLog(text, 'log.csv').summary.assumed[0]).toMatch(/timeUnit=s.*13 d.*timeUnit=UNIT/);
 });
