@@ -25,13 +25,16 @@ const STRETCHES = 16;
 const MIN_UNEVENNESS = 0.15;
 const MIN_CORRELATION = { pace: 0.8, level: 0.9995 };
 
+/** A true level under a changing load can also give `weak` evidence. */
+export type VoltageEvidence = 'strong' | 'weak' | 'none';
+
 /** `voltages` are by row, in any unit, and may be empty. */
-export function isComputedFromVoltage(
+export function voltageEvidence(
   parts: readonly Part[],
   voltages: readonly number[],
-): boolean {
+): VoltageEvidence {
   const jumps = jumpsOnCharger(parts);
-  if (median(jumps) > MIN_JUMP_POINTS) return true;
+  if (median(jumps) > MIN_JUMP_POINTS) return 'strong';
   const voltageOf = ({ row }: Sample): number => voltages[row] ?? Number.NaN;
   // A formula is usually clamped.
   const isTelling = (one: Sample) => voltageOf(one) > 0 && one.reading > 0 && one.reading !== 100;
@@ -39,11 +42,11 @@ export function isComputedFromVoltage(
     .filter(({ kind }) => kind === 'discharge')
     .map(({ samples }) => samples.filter(isTelling))
     .filter(({ length }) => length >= 2 * STRETCHES);
-  // A changing load can imitate the pace, so a charge without a jump outweighs it.
-  const follows = (one: readonly Sample[]) =>
-    recoversWithVoltage(one, voltageOf) ||
-    (jumps.length === 0 && fallsAtPaceOfVoltage(one, voltageOf));
-  return shareOf(discharges, follows) > 0.5;
+  const mostly = (test: typeof recoversWithVoltage): boolean =>
+    shareOf(discharges, (one) => test(one, voltageOf)) > 0.5;
+  if (mostly(recoversWithVoltage)) return 'strong';
+  // A charge without a jump outweighs the pace.
+  return jumps.length === 0 && mostly(fallsAtPaceOfVoltage) ? 'weak' : 'none';
 }
 
 type VoltageOf = (sample: Sample) => number;

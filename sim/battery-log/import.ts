@@ -4,7 +4,7 @@ import type { BatteryRecording } from '../world/battery-recording.ts';
 import { type Clock, readWithClock } from './clock.ts';
 import type { Columns } from './columns.ts';
 import { assumedCharge, curveOf } from './curves.ts';
-import { isComputedFromVoltage } from './gauge.ts';
+import { voltageEvidence } from './gauge.ts';
 import { depthOf, gaugeLevels, type LeveledPart, ofKind, voltageLevels } from './levels.ts';
 import {
   type BatteryLog,
@@ -43,8 +43,9 @@ function logOf(values: Values, clock: Clock, file: string, settings: LogSettings
   const durationS = samples.at(-1)!.seconds;
   requireDischarge(found.parts, samples, columns);
   const pack = columns.isVoltage ? packOf(found.parts.map(voltageProgress), settings) : null;
-  const followsVoltage =
-    pack !== null || (settings.followsVoltage ?? isComputedFromVoltage(found.parts, voltages));
+  const known = pack ? true : settings.followsVoltage;
+  const evidence = known === undefined ? voltageEvidence(found.parts, voltages) : 'none';
+  const followsVoltage = known ?? evidence === 'strong';
   const scale = pack ? voltageScale(pack) : percentScale(followsVoltage);
   const parts = (
     followsVoltage ? voltageLevels(found.parts, scale) : gaugeLevels(found.parts)
@@ -63,11 +64,17 @@ function logOf(values: Values, clock: Clock, file: string, settings: LogSettings
       ...notes.found,
       ...partsTexts(parts, used, found, columns),
     ],
-    assumed: [...notes.assumed, ...gaugeTexts(pack, followsVoltage), ...levelTexts(used)],
+    assumed: [...notes.assumed, ...gaugeTexts(pack, followsVoltage, evidence), ...levelTexts(used)],
   };
   const hasSensor =
     found.by === 'current' || (found.by === 'flag' && columns.charging!.meaning !== 'docked');
-  return { summary, recording, hasSensor, samples: outlineOf(samples) };
+  return {
+    summary,
+    recording,
+    hasSensor,
+    isGaugeDoubtful: evidence === 'weak',
+    samples: outlineOf(samples),
+  };
 }
 
 function isUsable(part: LeveledPart, isVoltage: boolean): boolean {

@@ -76,6 +76,8 @@ export interface BatteryLog {
   readonly recording: BatteryRecording;
   /** The log shows that the robot knows whether current flows. */
   readonly hasSensor: boolean;
+  /** The percentage is played as the true level, despite weak evidence against that. */
+  readonly isGaugeDoubtful: boolean;
   /** Enough of them for a plot. */
   readonly samples: readonly Sample[];
 }

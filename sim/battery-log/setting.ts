@@ -15,7 +15,7 @@ interface MeasuredSetting {
 const MAX_START_PERCENT = 50;
 const MIN_POINTS = 30;
 
-export function settingOf({ recording, summary }: BatteryLog): MeasuredSetting {
+export function settingOf({ recording, summary, isGaugeDoubtful }: BatteryLog): MeasuredSetting {
   const charges = summary.parts
     .filter(({ kind, isUsed }) => kind === 'charge' && isUsed)
     .flatMap(({ fromPercent, toPercent }, at) =>
@@ -25,7 +25,8 @@ export function settingOf({ recording, summary }: BatteryLog): MeasuredSetting {
     );
   const { workMs, chargeMs } = recordedBattery({ ...recording, charges });
   return {
-    gauge: recording.followsVoltage ? 'voltage' : 'fuel',
+    // Believing a voltage ends charges early, which is the worse mistake.
+    gauge: recording.followsVoltage || isGaugeDoubtful ? 'voltage' : 'fuel',
     ...(charges.length > 0 && { charge: timeText(chargeMs) }),
     work: timeText(workMs),
     measured: true,
@@ -47,6 +48,8 @@ export function settingText(log: BatteryLog): string {
     lines.push(
       `The line has no charging time. To measure it, log a charge from below ${MAX_START_PERCENT} % to full.`,
     );
+  if (log.isGaugeDoubtful)
+    lines.push('The log does not prove the kind of gauge. For a fuel gauge, write gauge: fuel.');
   if (gauge === 'fuel')
     lines.push(
       'If the robot computes its percentage from a voltage, repeat this with --battery FILE,followsVoltage=true.',

@@ -1,8 +1,10 @@
 /** Describes what the importer found in a log, and what it had to assume. */
+
 import { formatCount, plural } from '../../src/runtime/format.ts';
 import { formatRoughDuration } from '../scenario/duration.ts';
 import type { Columns } from './columns.ts';
 import { ASSUMED_CHARGE_S } from './curves.ts';
+import type { VoltageEvidence } from './gauge.ts';
 import { depthOf, type LeveledPart, ofKind } from './levels.ts';
 import type { BatteryLog, Pack, PartKind, Sample } from './log.ts';
 import { highest, lowest } from './series.ts';
@@ -78,11 +80,19 @@ export function partsTexts(
   return [`${counts.join(' and ')}, judging by ${evidence}`, ...played];
 }
 
-export function gaugeTexts(pack: Pack | null, followsVoltage: boolean): string[] {
+export function gaugeTexts(
+  pack: Pack | null,
+  followsVoltage: boolean,
+  evidence: VoltageEvidence,
+): string[] {
   if (pack)
     return [
       `the pack has ${plural(pack.cells, `${pack.chemistry} cell`)} in series, whose typical curve gives the levels at the ends of each discharge (chemistry=${pack.chemistry},cells=${pack.cells})`,
       `the robot converts volts linearly, with 0 % at ${pack.emptyVolts} V and 100 % at ${pack.fullVolts} V (emptyVolts=${pack.emptyVolts},fullVolts=${pack.fullVolts})`,
+    ];
+  if (evidence === 'weak')
+    return [
+      'the percentage is the true level, although it falls as unevenly as the voltage; if it is computed from the voltage, add followsVoltage=true',
     ];
   return [
     followsVoltage

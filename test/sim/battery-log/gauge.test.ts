@@ -1,6 +1,7 @@
 /** A discharge with a percentage and a voltage shows whether one is computed from the other. */
 import { expect, test } from 'vitest';
 import { importLog } from '../../../sim/battery-log/import.ts';
+import { settingOf } from '../../../sim/battery-log/setting.ts';
 import { csv, type Reading, readings } from './synthetic.ts';
 
 const linear = (volts: number) => Math.round(35 * (volts - 9.4));
@@ -8,8 +9,8 @@ const sagged = ({ volts }: Reading, at: number) => volts - (at % 9 === 4 ? 0.3 :
 const uneven = ({ percent }: Reading) => percent + 4 * Math.sin(percent / 8);
 const load = ({ percent }: Reading) => 1 + Math.cos(percent / 8) / 2;
 
-test.each<[string, boolean, (row: Reading, at: number) => number[]]>([
-  ['a linear formula', true, (row) => [linear(row.volts), row.volts]],
+test.each<[string, boolean | 'perhaps', (row: Reading, at: number) => number[]]>([
+  ['a linear formula', 'perhaps', (row) => [linear(row.volts), row.volts]],
   [
     'a curve that dips under load',
     true,
@@ -34,5 +35,9 @@ test.each<[string, boolean, (row: Reading, at: number) => number[]]>([
     (row, at) => [row.seconds, ...cellsOf(row, at)],
     readings(200),
   );
-  expect(importLog(text, 'log.csv').recording.followsVoltage).toBe(follows);
+  const log = importLog(text, 'log.csv');
+  const { recording, summary } = log;
+  expect(settingOf(log).gauge).toBe(follows ? 'voltage' : 'fuel');
+  expect(recording.followsVoltage).toBe(follows === true);
+  expect(summary.assumed.join().includes('add followsVoltage=true')).toBe(follows === 'perhaps');
 });
