@@ -63,6 +63,7 @@ export class CycleWatch {
     return !!isPlugged || (!!charging && this.hasBeenOff);
   }
 
+  /** Nothing in the report rules out a load. The last command decides whether there is one. */
   private mayWork(report: BodyReport): boolean {
     const { activity, needPercent } = report;
     const awaitsReady = (this.isSettling || !!this.timer) && needPercent !== undefined;
@@ -138,10 +139,10 @@ export class CycleWatch {
     if (level === null) return 0;
     const isWarm = isWorking && workedMs >= WARM_UP_SETTLES * settleMs;
     // For a moment after a rest, the level is still the recovered one.
-    const isLoaded = isWorking && workedMs + nowMs - atMs >= LOAD_SETTLES * settleMs;
+    const showsLoad = isWorking && workedMs + nowMs - atMs >= LOAD_SETTLES * settleMs;
     if (this.settling)
       this.settling.pass(level, nowMs - atMs, {
-        isWorking: isLoaded,
+        isWorking: showsLoad,
         lagMs: this.hidesSags ? LAG_SETTLES * settleMs : 0,
       });
     else if (isWarm) curve.note(level, this.percent ?? level, nowMs - atMs);
