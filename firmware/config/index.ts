@@ -87,7 +87,6 @@ export { isSshTemplate, parseSshAddress, SSH_FORMS, sshAddressOf } from './ssh-e
 export {
   GAUGE_NAMES,
   measuredEntry,
-  resolveStatedBatteries,
   unmeasuredBatteryHints,
 } from './stated-battery.ts';
 export type { StoredNumbering } from './stored-numbering.ts';

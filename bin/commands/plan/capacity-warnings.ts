@@ -1,11 +1,6 @@
 /** The warnings of `roost init` and `roost check` about a fleet that does not fit its pads. */
 
-import {
-  asListed,
-  resolveStatedBatteries,
-  type SwarmConfig,
-  shownPath,
-} from '../../../firmware/config/index.ts';
+import { asListed, type SwarmConfig, shownPath } from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
 import type { Battery } from '../../../sim/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
@@ -48,8 +43,9 @@ export async function capacityWarnings(
     return [...batteryWarnings(config, undefined), ...(await shortages(config, batteries))];
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
-    // Loading the file has already reported a measured battery's mistake.
-    if (resolveStatedBatteries(config.batteries, config).warnings.length > 0) return [];
+    // Loading the file reports the mistakes of a measured entry.
+    const { where } = error.problems[0]!;
+    if (config.warnings?.some((warning) => warning.startsWith(`${where}: `))) return [];
     return [`${error.message} (members still start, but roost sim and roost plan fail)`];
   }
 }

@@ -10,11 +10,13 @@ const cwd = scratchFolder();
 let swarms = 0;
 
 /** Enables the line that `init` has commented out. `$1` is its value. */
-async function checked(board: string, battery = '$1') {
+async function checked(board: string, battery = '$1', ofRobot = '') {
   const name = `swarm${swarms++}`;
   await roostHere(['init', name, '--board', board, '--robots', '1'], { cwd });
   const file = join(cwd, name, 'swarm.yaml');
-  const text = readFileSync(file, 'utf8').replace(/^battery: .*/m, '');
+  const text = readFileSync(file, 'utf8')
+    .replace(/^battery: .*/m, '')
+    .replace('id: r1,', `$& ${ofRobot}`);
   writeFileSync(file, text.replace(/^# battery: (.*)/m, `battery: ${battery}`));
   const { code, stdout } = await roostHere(['check', '--json', '-c', file], { cwd });
   expect(code).toBe(0);
@@ -42,4 +44,11 @@ test.each([
 ])('with a %s robot and battery: %s, check warns %j', async (board, battery, texts) => {
   const { warnings } = await checked(board, battery);
   expect(warnings).toEqual(texts.map((text) => expect.stringContaining(text)));
+});
+
+test("a measured entry's mistake does not hide that of another entry", async () => {
+  const { warnings } = await checked('program', '{ measured: true }', 'battery: { chrage: 90m },');
+  expect(warnings).toEqual(
+    ['add at least one', "did you mean 'charge'"].map((text) => expect.stringContaining(text)),
+  );
 });
