@@ -50,6 +50,8 @@ import { type NumberOptions, zoneNumbers } from './zone-numbers.ts';
 import { readZone, readZones } from './zones.ts';
 
 export interface LoadOptions extends NumberOptions {
+  /** Used instead of the file's content. */
+  readonly text?: string | undefined;
   /** The values of --set: `path=value`. */
   readonly set?: readonly string[] | undefined;
   /** Supplies ROOST_STATE and ROOST_KEY. Defaults to the environment of the process. */

@@ -3,7 +3,14 @@
 import type { Roster } from '../../src/protocol/index.ts';
 import { chosenNumbering } from './known-numbering.ts';
 import type { Locations } from './locations.ts';
-import { lockKey, lockPath, MEMBERS_LOCK, readLocks, zoneLocks } from './members-lock.ts';
+import {
+  lockKey,
+  lockPath,
+  MEMBERS_LOCK,
+  type MembersLock,
+  readLocks,
+  zoneLocks,
+} from './members-lock.ts';
 import { numberSources } from './number-sources.ts';
 import {
   isCompatible,
@@ -22,6 +29,8 @@ export interface NumberOptions {
   readonly self?: string | undefined;
   /** What the running swarm has reported, by zone. */
   readonly reported?: ReadonlyMap<string, KnownNumbering | null> | undefined;
+  /** Entries of `members.lock` that are not written yet, and replace those in the file. */
+  readonly plannedLock?: MembersLock | undefined;
   /** Leaves out this machine's state files, which may change or be deleted later. */
   readonly ignoresState?: boolean | undefined;
 }
@@ -39,11 +48,13 @@ interface ZoneNumbers {
 export function zoneNumbers(
   file: SwarmFile,
   places: Locations,
-  { self, reported, ignoresState }: NumberOptions,
+  { self, reported, plannedLock, ignoresState }: NumberOptions,
 ): ZoneNumbers | null {
   const ids = [...file.robots, ...file.pads, ...(file.corridors ?? [])].map(({ id }) => id);
   if (new Set(ids).size < ids.length) return null;
-  const found = readLocks(places);
+  const found = plannedLock?.[lockKey(file)]
+    ? { intact: [plannedLock], damaged: [] }
+    : readLocks(places);
   const locks = zoneLocks(found, lockKey(file));
   const swarm = reported?.get(file.zone);
   // A mark may name a deleted line. Only a known numbering makes such a file valid.

@@ -15,10 +15,12 @@ import { expandIds } from './id-range.ts';
 import { withListedRobots } from './identical-robots.ts';
 import { suggestion } from './nearest.ts';
 import { describe, isMapping, type Path, valueAt } from './path.ts';
-import { readSource, type Source } from './source.ts';
+import { parseSource, readSource, type Source } from './source.ts';
 import { withoutZone, zoneIn } from './zone-setting.ts';
 
 interface ZoneChoice {
+  /** Used instead of the file's content. */
+  readonly text?: string | undefined;
   /** The values of --set. `zone=east` among them selects a zone. */
   readonly set?: readonly string[] | undefined;
   /** Selects this member's zones, beginning with the one in which it starts. */
@@ -43,9 +45,9 @@ const LISTS = ['robots', 'pads'] as const;
 /** The selected zones of a swarm file; all by default. Throws ConfigError. */
 export function readZones(
   path: string,
-  { set = [], member, zone, isWhole = false }: ZoneChoice = {},
+  { text, set = [], member, zone, isWhole = false }: ZoneChoice = {},
 ): ChosenZones {
-  const source = readSource(path);
+  const source = text === undefined ? readSource(path) : parseSource(text, path);
   const { zones } = source.value;
   if (zones === undefined && zone !== undefined)
     throw configError(
