@@ -1,4 +1,5 @@
 /** Shows the plans for a swarm's zones, asks about removals, and records the result. */
+
 import { UserError } from '../../firmware/index.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
 import type { Confirm } from './ask-leader.ts';
@@ -13,11 +14,35 @@ export async function adoptPlans(
   confirm: Confirm,
   say: (line: string) => void,
 ): Promise<void> {
-  for (const line of planLines(plans)) say(line);
+  recordPlans(
+    plans,
+    { isConfirmed: await confirmMembers(reviewMembers(plans), confirm, say) },
+    say,
+  );
+}
+
+/** What the owner sees of the plans. */
+export interface MembersReview {
+  readonly lines: readonly string[];
+  readonly removed: readonly string[];
+  readonly removesPad: boolean;
+}
+
+export function reviewMembers(plans: readonly MembersPlan[]): MembersReview {
   const removed = plans.flatMap((plan) => plan.removed);
-  const hasPad = plans.some(({ lock }) =>
+  const removesPad = plans.some(({ lock }) =>
     lock.members.some(({ id, kind }) => kind === 'pad' && removed.includes(id)),
   );
+  return { lines: planLines(plans), removed, removesPad };
+}
+
+/** Resolves to false if the owner cannot be asked, and rejects if the owner declines. */
+export async function confirmMembers(
+  { lines, removed, removesPad }: MembersReview,
+  confirm: Confirm,
+  say: (line: string) => void,
+): Promise<boolean> {
+  for (const line of lines) say(line);
   const ids = removed.join(', ');
   const consent =
     removed.length === 0
@@ -33,8 +58,16 @@ export async function adoptPlans(
   const isConfirmed = consent === 'yes';
   if (!isConfirmed)
     say(
-      `warning: not removing ${ids}${hasPad ? ', but robots use only the pads in the file' : ''}; confirm with --yes, or restore the deleted lines`,
+      `warning: not removing ${ids}${removesPad ? ', but robots use only the pads in the file' : ''}; confirm with --yes, or restore the deleted lines`,
     );
+  return isConfirmed;
+}
+
+export function recordPlans(
+  plans: readonly MembersPlan[],
+  { isConfirmed }: { readonly isConfirmed: boolean },
+  say: (line: string) => void,
+): void {
   for (const { config, lock, unconfirmed } of plans) {
     const members = isConfirmed ? lock.members : unconfirmed;
     try {
