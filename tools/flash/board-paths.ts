@@ -8,14 +8,8 @@
 
 import { basename, isAbsolute, posix, relative, resolve, sep } from 'node:path';
 import { Document, isAlias, isMap, isNode, isSeq, type Node, parseDocument } from 'yaml';
-import type { Path } from '../../firmware/config/index.ts';
-import {
-  applySettings,
-  batteryPaths,
-  readSettings,
-  readSource,
-  startsWith,
-} from '../../firmware/config/index.ts';
+import { applySettings, batteryPaths, type Path, startsWith } from '../../firmware/config/index.ts';
+import { type SwarmFile, textOf, writtenSettings } from './swarm-file.ts';
 import { textWithoutBatteries, withoutBatteries } from './without-batteries.ts';
 
 interface BoardPath {
@@ -75,19 +69,15 @@ export interface Change {
  * Returns the swarm file's text with some values replaced, without `battery`, and otherwise
  * byte-identical. `--set` overrides are also written in, and their sections lose their comments.
  */
-export function changedText(
-  file: string,
-  set: readonly string[],
-  changes: readonly Change[],
-): string {
+export function changedText(file: SwarmFile, changes: readonly Change[]): string {
   const removed = changes.filter(({ to }) => to === undefined);
-  const text = textWith(file, set, removed);
+  const text = textWith(file, removed);
   const document = parseDocument(text);
   const splices = new Map<number, { readonly end: number; readonly to: string }>();
   for (const { path, to } of changes) {
     if (to === undefined) continue;
     const node = nodeAt(document, path);
-    if (!node?.range) throw new Error(`${file}: setting ${path.join('.')} not found`);
+    if (!node?.range) throw new Error(`${file.config}: setting ${path.join('.')} not found`);
     splices.set(node.range[0], { end: endOf(node), to: JSON.stringify(to) });
   }
   let changed = text;
@@ -106,10 +96,10 @@ export function newText(value: unknown, changes: readonly Change[]): string {
   return String(document);
 }
 
-function textWith(file: string, set: readonly string[], removed: readonly Change[]): string {
-  const { value: written } = readSource(file);
-  const text = textWithoutBatteries(readSettings(file), written);
-  const applied = applySettings(written, set);
+function textWith(file: SwarmFile, removed: readonly Change[]): string {
+  const written = writtenSettings(file);
+  const text = textWithoutBatteries(textOf(file), written);
+  const applied = applySettings(written, file.set);
   const batteries = batteryPaths(written);
   const settings = applied.filter(({ path }) => !batteries.some((one) => startsWith(path, one)));
   if (settings.length + removed.length === 0) return text;

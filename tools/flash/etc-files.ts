@@ -9,19 +9,19 @@
 import { createHash } from 'node:crypto';
 import { bodyOf } from '../../firmware/body/index.ts';
 import { parseBrokerUrl } from '../../firmware/config/choices.ts';
-import type { BoardConfig, SwarmConfig } from '../../firmware/config/index.ts';
 import {
   applySettings,
+  type BoardConfig,
   configError,
   findMember,
   IDENTICAL_ID,
-  loadSwarm,
   MEMBERS_LOCK,
   numberingOf,
   parseSource,
   predatesCables,
   readZones,
   robotCharging,
+  type SwarmConfig,
   shownPath,
   simulatedAmongReal,
   valueAt,
@@ -45,6 +45,7 @@ import {
 } from './named-files.ts';
 import type { SecretSources } from './program/private-files.ts';
 import { NO_PROGRAM, type Program, programOf } from './program-files.ts';
+import { selectedZone } from './swarm-file.ts';
 import { type SystemNeeds, systemNeedsOf } from './system-needs.ts';
 
 export const MEMBER_ENV = 'member.env';
@@ -86,8 +87,8 @@ interface EtcRequest extends NamedFilesRequest, SecretSources {
 
 /** Throws a ConfigError that lists all problems. */
 export function etcFilesOf(request: EtcRequest): Etc {
-  const { id, set, env = process.env } = request;
-  const config = loadSwarm(request.config, { set, env, member: id });
+  const { id, env = process.env } = request;
+  const config = selectedZone(request, { env, member: id });
   const member = memberToFlash(config, id);
   const role = isRobot(config.roster, member) ? 'robot' : 'pad';
   if (role === 'pad') needController(config, id);
@@ -201,17 +202,17 @@ interface MemberZone {
 
 /** Most members have one zone. A visitor has several, beginning with the one in which it starts. */
 function memberZones(request: EtcRequest, start: SwarmConfig): MemberZone[] {
-  const { config: path, set, id, env = process.env } = request;
+  const { config: path, set, text, id, env = process.env } = request;
   const choice = { set, member: start.anonymous ? undefined : id, isWhole: !start.anonymous };
-  const { zones, set: settings } = readZones(path, choice);
+  const { zones, set: settings } = readZones(path, { ...choice, text });
   return zones.map((zone) => {
     const name = String(zone.value.zone);
     const config =
-      zones.length === 1 ? start : loadSwarm(path, { set: settings, env, member: id, zone: name });
-    const { text, warning } = boardKey(config, id, env);
+      zones.length === 1 ? start : selectedZone(request, { env, member: id, zone: name });
+    const { text: keyText, warning } = boardKey(config, id, env);
     applySettings(zone.value, settings);
     const into = zones.length === 1 ? '' : `${name}/`;
-    return { config, warning, named: namedFiles(request, { zone, config, keyText: text, into }) };
+    return { config, warning, named: namedFiles(request, { zone, config, keyText, into }) };
   });
 }
 

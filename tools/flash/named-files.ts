@@ -5,7 +5,6 @@
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parseDocument } from 'yaml';
-import type { Source } from '../../firmware/config/index.ts';
 import {
   configError,
   IDENTICAL_ID,
@@ -14,6 +13,7 @@ import {
   notifyPaths,
   type Path,
   robotCharging,
+  type Source,
   type SwarmConfig,
   shownPath,
   valueAt,
@@ -21,6 +21,7 @@ import {
 import { brokerCredentials, MONITOR_USER, memberCredentials } from '../../firmware/mqtt/index.ts';
 import { TOKENS_FILE, tokensPath, usesHub } from '../broker/hub-settings.ts';
 import { BoardPaths, type Change, changedText, newText } from './board-paths.ts';
+import type { SwarmFile } from './swarm-file.ts';
 import { withoutBatteries } from './without-batteries.ts';
 
 /** The board's file for a key that the administrator takes from the environment. */
@@ -35,10 +36,7 @@ export interface EtcFile {
   readonly isExecutable?: boolean;
 }
 
-export interface NamedFilesRequest {
-  /** The path of the swarm file. */
-  readonly config: string;
-  readonly set: readonly string[];
+export interface NamedFilesRequest extends SwarmFile {
   readonly id: string;
   /** The board also runs the monitor. */
   readonly monitor?: boolean | undefined;
@@ -64,7 +62,7 @@ interface ZoneTarget {
 }
 
 export function namedFiles(
-  { config: file, set, id, monitor, env = process.env }: NamedFilesRequest,
+  { id, monitor, env = process.env, ...file }: NamedFilesRequest,
   { zone, config, keyText, into }: ZoneTarget,
 ): NamedFiles {
   const value = withoutBatteries(zone.value);
@@ -118,7 +116,7 @@ export function namedFiles(
     const at = relocate([...path, 'file']);
     if (at !== null) add(at, who, contentOf(board.file), false);
   }
-  const text = zone.isWritten ? changedText(file, set, changes) : newText(value, changes);
+  const text = zone.isWritten ? changedText(file, changes) : newText(value, changes);
   const battery = ownBattery(config, id);
   if (!battery) return { files, text, changes, value };
   const document = parseDocument(text);

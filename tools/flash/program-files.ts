@@ -8,7 +8,6 @@ import {
   type BoardConfig,
   configError,
   IDENTICAL_ID,
-  loadZones,
   type SwarmConfig,
   shownPath,
 } from '../../firmware/config/index.ts';
@@ -26,6 +25,7 @@ import {
 import type { ProgramNotes } from './program/notes.ts';
 import type { SecretSources } from './program/private-files.ts';
 import { byPath } from './release/sums.ts';
+import { selectedZones } from './swarm-file.ts';
 
 export type { ProgramFile };
 
@@ -111,7 +111,7 @@ function boardsOf({ anonymous, boards, roster }: SwarmConfig, id: string): Board
 /** All zones without `--set`, because their keys and state lie in the same folder. */
 function writtenZones({ file }: SwarmConfig): readonly SwarmConfig[] {
   try {
-    return loadZones(file);
+    return selectedZones({ config: file, set: [] });
   } catch (error) {
     // The file may be valid only with `--set`. Names and contents still identify its secrets.
     if (error instanceof ConfigError) return [];

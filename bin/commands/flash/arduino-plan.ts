@@ -6,10 +6,11 @@
 
 import { realpathSync } from 'node:fs';
 import { bodyOf } from '../../../firmware/body/index.ts';
-import { findMember, loadSwarm, serialLink, shownPath } from '../../../firmware/config/index.ts';
+import { findMember, serialLink, shownPath } from '../../../firmware/config/index.ts';
 import { OWN_FIRMWARE } from '../../../hardware/link/identity.ts';
 import { type Image, imageOf } from '../../../tools/flash/arduino/image.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { selectedZone } from '../../../tools/flash/swarm-file.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
 import { firmwareText } from './firmware-text.ts';
@@ -66,7 +67,7 @@ function checkOptions({ all, rollback, ota, ssh, sd, here, image, monitor }: Fla
 /** The firmware that the named member's board file requires, or null if no member is named. */
 function needOf({ id, config: file, set }: FlashCommand, path: string): string | null {
   if (id === undefined) return null;
-  const config = loadSwarm(file, { set, member: id });
+  const config = selectedZone({ config: file, set }, { member: id });
   findMember(config, id);
   const radio = serialLink(config.links)?.serial.path.replaceAll('%id', id);
   const where = shownPath(config.file);

@@ -1,0 +1,54 @@
+/** The swarm file as flashing sees it. All functions throw a ConfigError if it is invalid. */
+
+import {
+  type LoadOptions,
+  loadSwarm,
+  loadZones,
+  parseSource,
+  readSettings,
+  type SwarmConfig,
+  withoutZone,
+} from '../../firmware/config/index.ts';
+
+/** With a planned `text` or `plannedLock`, it describes the swarm as it will be. */
+export interface SwarmFile extends Pick<LoadOptions, 'text' | 'plannedLock'> {
+  /** The path as the owner typed it. */
+  readonly config: string;
+  /** The values of --set. */
+  readonly set: readonly string[];
+}
+
+/** Keeps the text, so that an edit during a run cannot give the boards different files. */
+export function readSwarmFile({ config, set }: SwarmFile): SwarmFile {
+  return { config, set, text: textOf({ config, set }) };
+}
+
+export function textOf({ config, text }: SwarmFile): string {
+  return text ?? readSettings(config);
+}
+
+/** Unvalidated, and without --set. */
+export function writtenSettings(file: SwarmFile): Record<string, unknown> {
+  return parseSource(textOf(file), file.config).value;
+}
+
+export function selectedZone(
+  { config, set, text, plannedLock }: SwarmFile,
+  choice: Pick<LoadOptions, 'member' | 'zone' | 'env'> = {},
+): SwarmConfig {
+  return loadSwarm(config, { set, text, plannedLock, ...choice });
+}
+
+/** All zones, or the one that --set names. */
+export function selectedZones({
+  config,
+  set,
+  text,
+  plannedLock,
+}: SwarmFile): readonly SwarmConfig[] {
+  return loadZones(config, { set, text, plannedLock });
+}
+
+export function allZones(file: SwarmFile): readonly SwarmConfig[] {
+  return selectedZones({ ...file, set: withoutZone(file.set) });
+}
