@@ -1,8 +1,8 @@
 /** An error whose message is written for the user: what failed, where, and how to fix it. */
 export class UserError extends Error {
   override readonly name = 'UserError';
-  /** `config` is a local problem. `unreachable` refers to a broker, a port or a board. */
-  readonly about: 'config' | 'unreachable';
+  /** `usage` is a wrong option, `config` a local problem, and `unreachable` a broker, port or board. */
+  readonly about: 'usage' | 'config' | 'unreachable';
 
   constructor(message: string, about: UserError['about']) {
     super(message);

@@ -3,11 +3,16 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { newKeyText, writeNewSecret } from '../../firmware/config/key.ts';
+import { type FlashReport, factsLine, planBoard } from '../../tools/flash/board-plan.ts';
 import type { BoardShell } from '../../tools/flash/board-shell.ts';
+import { surveyBoard } from '../../tools/flash/board-survey.ts';
 import { etcFilesOf } from '../../tools/flash/etc-files.ts';
-import { type FlashReport, flashBoard } from '../../tools/flash/flash-board.ts';
-import { shippedGuard } from '../../tools/flash/guard-files.ts';
+import { flashBoard } from '../../tools/flash/flash-board.ts';
 import { parseSums } from '../../tools/flash/release/sums.ts';
+import type { LocalRelease } from '../../tools/flash/release-source.ts';
+import { readBoard } from '../../tools/flash/run/connections.ts';
+import type { FlashReporter } from '../../tools/flash/run/context.ts';
+import { printSteps } from '../../tools/flash/run/present.ts';
 import { runProgram } from '../../tools/flash/run-program.ts';
 import type { FakeRelease, GuardBoard } from './guard-board.ts';
 
@@ -35,16 +40,41 @@ export async function flashFolderBoard(
   const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
   const manifest = JSON.parse(read('manifest.json'));
   const lines: string[] = [];
-  const report = await flashBoard({
-    ...{ shell: shellOf(board), id: 'r1', guard: shippedGuard(), dryRun, force: false },
-    etcFor: () => etcFilesOf({ config: file, set: [], id: 'r1' }),
-    release: async () => ({ id, folder, manifest, files: parseSums(read('SHA256SUMS'))! }),
+  const log = (line: string) => void lines.push(line);
+  const release = { id, folder, manifest, files: parseSums(read('SHA256SUMS'))! };
+  const report = await flashOverShell(shellOf(board), file, release, {
+    dryRun,
     waitMs: 60_000,
-    log: (line) => lines.push(line),
-    warn: (line) => lines.push(line),
-    onBytes: () => {},
+    log,
+    warn: log,
   });
   return { ...report, log: lines.join('\n') };
+}
+
+/** Surveys, plans and flashes only the board of r1, without the steps for the rest of the swarm. */
+export async function flashOverShell(
+  shell: BoardShell,
+  config: string,
+  release: LocalRelease,
+  {
+    dryRun,
+    waitMs,
+    ...output
+  }: { dryRun: boolean; waitMs: number } & Omit<FlashReporter, 'onBytes'>,
+): Promise<FlashReport> {
+  const id = 'r1';
+  const reporter = { ...output, onBytes: () => {} };
+  const target = {
+    ...(await readBoard({ id, shell })),
+    etc: etcFilesOf({ config, set: [], id }),
+    release,
+  };
+  reporter.log(factsLine(id, shell.shown, target.facts));
+  const survey = await surveyBoard(target);
+  const board = planBoard(survey);
+  const steps = [{ kind: 'flash-board', zone: 0, board }] as const;
+  if (dryRun) return printSteps({ reviews: [], overview: [], steps }, reporter)[0]!;
+  return flashBoard({ ...target, ...reporter, programHashes: survey.programHashes, waitMs }, board);
 }
 
 function shellOf(board: GuardBoard): BoardShell {

@@ -3,7 +3,6 @@
 import type { Etc } from './etc-files.ts';
 import { type Facts, isHealthy, isRunning } from './facts.ts';
 import type { Separation } from './network.ts';
-import { programVersion } from './program-files.ts';
 
 const CHANGE_TEXTS = {
   install: 'install Roost',
@@ -19,10 +18,15 @@ const CHANGE_TEXTS = {
 
 export type BoardChange = keyof typeof CHANGE_TEXTS;
 
+/** What identifies a configuration and its program. */
+export interface EtcVersions extends Pick<Etc, 'id' | 'digest' | 'fixedDigest'> {
+  readonly program: { readonly version: string | null };
+}
+
 /** Empty if the board is up to date. `settings` never comes with a change that needs a restart. */
 export function boardChanges(
   facts: Facts,
-  etc: Etc,
+  etc: EtcVersions,
   release: string,
   moves: readonly Separation[] = [],
 ): BoardChange[] {
@@ -30,8 +34,7 @@ export function boardChanges(
   if (current === null || facts.id !== etc.id) return ['install'];
   const changes: BoardChange[] = [...moves];
   if (current.release !== release) changes.push('release');
-  if (programVersion(etc.program.files) !== (facts.program?.version ?? null))
-    changes.push('program');
+  if (etc.program.version !== (facts.program?.version ?? null)) changes.push('program');
   if (!hasConfiguration(facts, etc) && moves.length === 0) {
     const isLive = health.settings !== undefined && facts.fixedDigest === etc.fixedDigest;
     changes.push(

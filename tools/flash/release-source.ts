@@ -3,9 +3,18 @@
  * architecture.
  */
 
-import type { Manifest } from '../../firmware/update/index.ts';
-import type { LocalRelease } from './flash-board.ts';
+import type { Manifest, ReleaseFile } from '../../firmware/update/index.ts';
 import { readRelease } from './release/read-release.ts';
+
+/** A local release, verified against its checksum list. */
+export interface LocalRelease {
+  readonly id: string;
+  /** The release's root folder. */
+  readonly folder: string;
+  readonly manifest: Manifest;
+  /** All files except SHA256SUMS. */
+  readonly files: readonly ReleaseFile[];
+}
 
 export interface ReleaseSource extends AsyncDisposable {
   /** Reads the given package, so that a broken one is reported before any board is contacted. */

@@ -5,10 +5,9 @@
 
 import type { KeyObject } from 'node:crypto';
 import { dirname, join } from 'node:path';
-import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import {
   findMember,
-  loadSwarm,
+  type SwarmConfig,
   shownPath,
   simulatedAmongReal,
 } from '../../../firmware/config/index.ts';
@@ -26,11 +25,12 @@ import {
 import { isRobot } from '../../../src/protocol/index.ts';
 import { signatureWarnings } from '../../../tools/doctor/signature-warnings.ts';
 import { settingsText } from '../../../tools/flash/apply-settings.ts';
+import { DeploymentBase, type RemoteBoard } from '../../../tools/flash/base/deployment-base.ts';
 import type { Versions } from '../../../tools/flash/base/record.ts';
 import { mqttVersions } from '../../../tools/flash/base/versions.ts';
 import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
-import { flashingOrder } from '../../../tools/flash/flash-all.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { flashingOrder } from '../../../tools/flash/flashing-order.ts';
 import { type LocalProgram, localProgram } from '../../../tools/flash/ota/local-program.ts';
 import {
   abortUpdate,
@@ -43,12 +43,13 @@ import {
 import { type ProgramNotes, reportNotes } from '../../../tools/flash/program/notes.ts';
 import { NO_PROGRAM, programOf } from '../../../tools/flash/program-files.ts';
 import { openReleaseSource } from '../../../tools/flash/release-source.ts';
+import type { FlashReporter } from '../../../tools/flash/run/context.ts';
+import { selectedZone } from '../../../tools/flash/swarm-file.ts';
 import { EXIT, ExitError } from '../../errors.ts';
-import { DeploymentBase, type RemoteBoard } from './base.ts';
 import type { FlashCommand } from './command.ts';
 import { listenForInterruption } from './interruption.ts';
-import { createFlashReporter, type FlashReporter } from './reporter.ts';
 import { type FlashResult, runAndReport } from './result.ts';
+import { terminalRun } from './terminal-run.ts';
 
 /** How long the guard lets pip install a program's requirements, before the trial. */
 const INSTALL_MS = 30 * 60_000;
@@ -57,9 +58,10 @@ export async function run(command: FlashCommand): Promise<void> {
   checkOptions(command);
   const interruption = listenForInterruption();
   await runAndReport(command, interruption, async () => {
-    const reporter = createFlashReporter();
+    const flashRun = terminalRun(command, interruption.signal);
+    const { reporter } = flashRun;
     const { id, all = false, without = [] } = command;
-    const config = loadSwarm(command.config, { set: command.set, member: id });
+    const config = selectedZone(command, { member: id });
     if (id !== undefined) requireOtaRoute(config, id);
     const key = trustedKey(command, config);
     const sending = (one: string): SendUpdateOptions => ({
@@ -81,7 +83,7 @@ export async function run(command: FlashCommand): Promise<void> {
     const programs = readPrograms(config, ids, dryRun, reporter);
     await using packages = openReleaseSource(command, reporter);
     await packages.check();
-    const base = new DeploymentBase({ command, reporter, signal: interruption.signal }, config);
+    const base = new DeploymentBase(flashRun, config);
     const local = (one: string): Versions => {
       const program = programs.get(one)!;
       const settings = settingsDigest(liveSettingsOf(config, one));

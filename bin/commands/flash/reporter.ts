@@ -1,14 +1,7 @@
 /** Progress of `roost flash`, on stderr: log lines, and a progress bar on a terminal. */
 
+import type { FlashReporter } from '../../../tools/flash/run/context.ts';
 import { withInvokedCommand } from '../../terminal/shell.ts';
-
-export interface FlashReporter {
-  log(line: string): void;
-  warn(line: string): void;
-  onBytes(sent: number, total: number): void;
-}
-
-export const SILENT: FlashReporter = { log() {}, warn() {}, onBytes() {} };
 
 const REDRAW_MS = 100;
 

@@ -17,11 +17,15 @@ import {
 } from '../../../firmware/config/index.ts';
 import { commandFor } from '../../../firmware/index.ts';
 import { formatBytes } from '../../../src/runtime/format.ts';
+import { DeploymentBase } from '../../../tools/flash/base/deployment-base.ts';
 import type { Etc } from '../../../tools/flash/etc-files.ts';
 import { hostnameProblem } from '../../../tools/flash/host-names.ts';
+import { etcOf } from '../../../tools/flash/member-etc.ts';
 import { monitorLines, NEW_MONITOR_OPTIONS } from '../../../tools/flash/monitor-address.ts';
 import { reportNotes } from '../../../tools/flash/program/notes.ts';
 import { describeProgram, planProgram } from '../../../tools/flash/program/transfer.ts';
+import { confirmRemovals, surveyMembers } from '../../../tools/flash/run/members.ts';
+import { completeSecrets, keepSecrets } from '../../../tools/flash/run/secrets.ts';
 import { type Card, readCard } from '../../../tools/flash/sd/card.ts';
 import { cardPackage } from '../../../tools/flash/sd/card-package.ts';
 import type { CardRequest } from '../../../tools/flash/sd/card-request.ts';
@@ -44,18 +48,16 @@ import {
 } from '../../../tools/flash/ssh/known-address.ts';
 import { etcTar } from '../../../tools/flash/tar-stream.ts';
 import { NewSecrets } from '../../../tools/hub/secrets.ts';
+import { recordPlans, reviewMembers } from '../../../tools/members/adopt-plans.ts';
 import { flashAllCommand } from '../../../tools/members/next-steps.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { quoted } from '../../terminal/shell.ts';
 import { askSecret } from './ask-secret.ts';
-import { DeploymentBase } from './base.ts';
 import type { FlashCommand } from './command.ts';
-import { completeSecrets, keepSecrets } from './hub-secrets.ts';
 import { listenForInterruption } from './interruption.ts';
-import { planMembers } from './members.ts';
-import { etcOf, idOf } from './one-board.ts';
-import { createFlashReporter } from './reporter.ts';
 import { type FlashResult, runAndReport } from './result.ts';
+import { terminalRun } from './terminal-run.ts';
+import { idOf } from './usage.ts';
 
 /** A first boot, including joining the Wi-Fi, takes longer than a restart. */
 const FIRST_WAIT_MS = 120_000;
@@ -77,8 +79,11 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   completeSecrets(secrets, command);
   const checked = etcOf(command, id);
   const settings = await settingsOf(command, checked);
-  const reporter = createFlashReporter();
-  await planMembers({ command, reporter, signal }, checked.zones, []);
+  const flashRun = terminalRun(command, signal);
+  const { reporter } = flashRun;
+  const members = await surveyMembers(flashRun, checked.zones, []);
+  const isConfirmed = await confirmRemovals(flashRun, reviewMembers(members));
+  if (!command.dryRun) recordPlans(members, { isConfirmed }, reporter.log);
   const etc = etcOf(command, id, undefined, checked.program);
   const program = planProgram(etc.program, null);
   const request: CardRequest = {
@@ -108,9 +113,9 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   if (program.version !== null) reporter.log(describeProgram(program, isDry));
   if (program.hasNewRequirements) reporter.warn(NEEDS_NETWORK);
   if (!isDry) {
-    keepSecrets(secrets, { command, reporter });
+    keepSecrets(secrets, flashRun);
     await writeCard(card, plan, { onBytes: reporter.onBytes, signal });
-    new DeploymentBase({ command, reporter, signal }, zone).recordEtc(etc);
+    new DeploymentBase(flashRun, zone).recordEtc(etc);
     if (!reachesCard(knownAddress(zone, id), settings))
       rememberAddress(zone, id, cardAddress(settings));
     const size = formatBytes(bytesOf(plan));

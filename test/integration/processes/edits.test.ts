@@ -6,10 +6,11 @@ import { isDeepStrictEqual } from 'node:util';
 import { connectAsync } from 'mqtt';
 import { type TestContext, test } from 'vitest';
 import type { FlashCommand } from '../../../bin/commands/flash/command.ts';
-import { updateMembers } from '../../../bin/commands/flash/members.ts';
 import { createFlashReporter } from '../../../bin/commands/flash/reporter.ts';
+import { terminalRun } from '../../../bin/commands/flash/terminal-run.ts';
 import { loadSwarm, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { writeNewKey } from '../../../firmware/config/key.ts';
+import { updateMembers } from '../../../tools/flash/run/members.ts';
 import { type ShownState, shownStateOf } from '../../../tools/members/zone-states.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import {
@@ -179,7 +180,7 @@ test.concurrent('with --yes, a robot that cannot be added fails the command with
   const flash = (options: Partial<FlashCommand>) => {
     const reporter = { ...createFlashReporter(), log: () => {}, warn: () => {} };
     const command = { all: true, ...options } as FlashCommand;
-    return updateMembers({ command, reporter, signal: context.signal }, lab.load(), []);
+    return updateMembers({ ...terminalRun(command, context.signal), reporter }, lab.load(), []);
   };
   await expect(flash({ yes: true })).rejects.toThrow(fix);
   await expect(flash({})).resolves.toBeUndefined();

@@ -8,6 +8,7 @@ import { boardChanges, planLines } from '../../../tools/flash/board-change.ts';
 import { type Etc, etcFilesOf } from '../../../tools/flash/etc-files.ts';
 import { parseFacts } from '../../../tools/flash/facts.ts';
 import { networkOf, separations } from '../../../tools/flash/network.ts';
+import { programVersion } from '../../../tools/flash/program-files.ts';
 import { writeProgramSwarm } from '../../support/folder-flash.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { SEED } from '../../support/seed.ts';
@@ -25,7 +26,8 @@ async function changesOf(etc: Etc, health = CURRENT, release = 'one'): Promise<s
     networkOf('r1', async (path) => files.find((file) => file.path === path)!.content.toString());
   const facts = `current=1 current_release=one id=r1 configuration=${installed.digest} fixed=${installed.fixedDigest} ${health.replaceAll(/\w+=/g, 'health_$&')}`;
   const moves = separations(await network(installed), await network(etc));
-  return boardChanges(parseFacts(facts.replaceAll(' ', '\n')), etc, release, moves);
+  const wanted = { ...etc, program: { version: programVersion(etc.program.files) } };
+  return boardChanges(parseFacts(facts.replaceAll(' ', '\n')), wanted, release, moves);
 }
 
 test.each([

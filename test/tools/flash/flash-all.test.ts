@@ -2,11 +2,12 @@
 
 import { describe, expect, test } from 'vitest';
 import type { Roster } from '../../../src/protocol/index.ts';
+import type { FlashReport } from '../../../tools/flash/board-plan.ts';
 import type { BoardShell, RunOptions } from '../../../tools/flash/board-shell.ts';
-import { parseFacts } from '../../../tools/flash/facts.ts';
-import { type FlashAllRequest, flashAll, flashingOrder } from '../../../tools/flash/flash-all.ts';
-import type { FlashReport } from '../../../tools/flash/flash-board.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { flashingOrder } from '../../../tools/flash/flashing-order.ts';
+import { type ConnectedBoard, Connections } from '../../../tools/flash/run/connections.ts';
+import { rollOut } from '../../../tools/flash/run/rollout.ts';
 
 const WELL = { pid: '7', radio: 'joined', store: 'ok', body: 'ok' };
 
@@ -20,6 +21,8 @@ interface Given {
   readonly health?: (id: string, flashed: readonly string[]) => Record<string, string>;
   /** The members that get a new link or key. */
   readonly moving?: readonly string[];
+  /** Answers that come before the usual facts. */
+  readonly firstFacts?: string[];
   readonly flash?: (id: string) => Partial<FlashReport>;
 }
 
@@ -28,11 +31,22 @@ function stage(given: Given) {
   const flashed: string[] = [];
   const alone: string[] = [];
   const held = new Set<string>();
+  const factsOf = (id: string): string =>
+    given.firstFacts?.shift() ??
+    Object.entries(given.health?.(id, flashed) ?? WELL)
+      .map(([key, value]) => `health_${key}=${value}`)
+      .join('\n');
   const shellOf = (id: string): BoardShell => ({
     shown: `pi@${id}`,
     manualCommand: (command) => command,
-    // The lock is all that is run.
-    async run(_script: string, { input, onLine }: RunOptions = {}) {
+    async run(script: string, { args = [], input, onLine }: RunOptions = {}) {
+      if (!script.includes('flock'))
+        return {
+          code: 0,
+          stdout: args[0] === 'facts' ? factsOf(id) : 'yes',
+          stderr: '',
+          isCut: false,
+        };
       onLine?.(id === given.taken ? 'taken' : 'held');
       if (id === given.taken) return { code: 0, stdout: 'taken\n', stderr: '', isCut: false };
       held.add(id);
@@ -44,30 +58,21 @@ function stage(given: Given) {
       log.push(`close ${id}`);
     },
   });
-  const request: FlashAllRequest = {
+  const request = {
     ids: given.ids ?? ['r1', 'r2', 'p1'],
-    async open(id) {
+    async open(id: string) {
       if (id === given.away) throw new FlashError('unreachable', `pi@${id}: it does not answer`);
       return shellOf(id);
     },
-    async facts({ shown }) {
-      const health = given.health?.(shown.slice(3), flashed) ?? WELL;
-      return parseFacts(
-        Object.entries(health)
-          .map(([key, value]) => `health_${key}=${value}`)
-          .join('\n'),
-      );
-    },
-    plan: async () => given.moving ?? [],
-    hasOthers: false,
-    async flash(id, { shown }, mayBeAlone) {
+    moving: given.moving ?? [],
+    async flash({ id, shell }: ConnectedBoard, mayBeAlone: boolean): Promise<FlashReport> {
       if (mayBeAlone) alone.push(id);
       log.push(`flash ${id} (${[...held].join(' ')} held)`);
       const report = given.flash?.(id) ?? {};
       flashed.push(id);
       return {
         id,
-        board: shown,
+        board: shell.shown,
         verdict: 'good',
         release: '0.2.0-0123456789ab',
         deployment: 2,
@@ -80,11 +85,19 @@ function stage(given: Given) {
         ...report,
       };
     },
-    waitMs: 30,
-    dryRun: false,
-    log: () => {},
+    options: { config: 'swarm.yaml', set: [], all: true, waitMs: 600_000 },
+    reporter: { log() {}, warn() {}, onBytes() {} },
   };
   return { request, log, alone };
+}
+
+async function flashAll(request: ReturnType<typeof stage>['request']): Promise<FlashReport[]> {
+  await using connections = new Connections(request);
+  const boards = await connections.reach(request.ids);
+  return await rollOut(
+    { boards, moving: request.moving, hasOthers: false, waitMs: 30 },
+    request.flash,
+  );
 }
 
 async function refusal(given: Given): Promise<FlashError & { log: string[] }> {
@@ -253,17 +266,6 @@ test('a member need not rejoin if all its peers have stopped', async () => {
 });
 
 test('the plan waits for the health check of an interrupted run', async () => {
-  const { request } = stage({ ids: ['r1'] });
-  const answers = ['trial=2'];
-  const trials: unknown[] = [];
-  await flashAll({
-    ...request,
-    waitMs: 600_000,
-    facts: async () => parseFacts(answers.shift() ?? ''),
-    async plan([board]) {
-      trials.push(board!.facts.trial);
-      return [];
-    },
-  });
-  expect(trials).toEqual([null]);
+  await using connections = new Connections(stage({ firstFacts: ['trial=2'] }).request);
+  expect(await connections.reach(['r1'])).toMatchObject([{ facts: { trial: null } }]);
 });

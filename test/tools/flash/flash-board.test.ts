@@ -5,14 +5,13 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import type { FlashCommand } from '../../../bin/commands/flash/command.ts';
-import { boardStatus } from '../../../bin/commands/flash/one-board.ts';
+import { boardStatus } from '../../../bin/commands/flash/status.ts';
 import type { BoardShell, CommandResult } from '../../../tools/flash/board-shell.ts';
-import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
-import { flashBoard } from '../../../tools/flash/flash-board.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { rollBack } from '../../../tools/flash/installed-board.ts';
 import { readRelease } from '../../../tools/flash/release/read-release.ts';
 import { makeRelease } from '../../support/fake-release.ts';
+import { flashOverShell } from '../../support/folder-flash.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { linkSwarm } from '../link-swarm.ts';
 
@@ -71,19 +70,13 @@ async function flash(
 ): Promise<string[]> {
   const lines: string[] = [];
   const log = (line: string) => void lines.push(line);
-  await flashBoard({
-    shell: boardWith(facts, answers).shell,
-    id: 'r1',
-    etcFor: () => etcFilesOf({ config: file, set: [], id: 'r1' }),
-    guard: new Map(),
-    release: () => readRelease(image),
-    waitMs: 1000,
-    dryRun,
-    force: false,
-    log,
-    warn: () => {},
-    onBytes: () => {},
-  }).catch((error: FlashError) => log(`${error.kind}: ${error.message}`));
+  const options = { waitMs: 1000, dryRun, log, warn: () => {} };
+  await flashOverShell(
+    boardWith(facts, answers).shell,
+    file,
+    await readRelease(image),
+    options,
+  ).catch((error: FlashError) => log(`${error.kind}: ${error.message}`));
   return lines.map(stable);
 }
 

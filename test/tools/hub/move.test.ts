@@ -41,8 +41,7 @@ function write(text: string): string {
 function move(text: string, set: string[] = []) {
   const path = write(text);
   const planned = planMove({
-    path,
-    set,
+    file: { config: path, set },
     zones: loadZones(path, { set }),
     url: URL,
     udp: '%id.local:7440',

@@ -13,7 +13,6 @@ import {
   raiseSizeLimit,
 } from '../../../firmware/mqtt/index.ts';
 import type { TopicOwner } from '../../../firmware/telemetry/index.ts';
-import type { Manifest, Order, SignedText, UpdateBoard } from '../../../firmware/update/index.ts';
 import {
   CHUNK_BYTES,
   CHUNK_OVERHEAD_BYTES,
@@ -22,15 +21,19 @@ import {
   type LiveSettings,
   MAX_FILES,
   MAX_RELEASE_BYTES,
+  type Manifest,
+  type Order,
   type Phase,
   type Progress,
   publicKeyText,
+  type SignedText,
   settingsDigest,
   signAbort,
   signSettings,
+  type UpdateBoard,
 } from '../../../firmware/update/index.ts';
-import type { LocalRelease } from '../flash-board.ts';
 import { FlashError } from '../flash-error.ts';
+import type { LocalRelease } from '../release-source.ts';
 import { type LocalProgram, localProgram } from './local-program.ts';
 import { orderOf, Sender } from './sender.ts';
 import { openUpdateConnection, type UpdateConnection } from './update-connection.ts';

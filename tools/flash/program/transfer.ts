@@ -25,6 +25,9 @@ interface ProgramTransfer {
   readonly hasNewRequirements: boolean;
 }
 
+/** Without the contents, which may be large. */
+export type ProgramSummary = Omit<ProgramTransfer, 'files'>;
+
 const MAX_SHOWN_PATHS = 5;
 
 /** `onBoard` has the hashes of the board's program by path, or is null if there is none. */
@@ -48,7 +51,7 @@ export function planProgram(
 }
 
 /** A dry run names every file, so that the user can see what would leave this machine. */
-export function describeProgram(transfer: ProgramTransfer, isDryRun: boolean): string {
+export function describeProgram(transfer: ProgramSummary, isDryRun: boolean): string {
   const { version, command, changed, totalFiles, bytes } = transfer;
   const verb = isDryRun ? 'would send' : 'sending';
   if (version === null)

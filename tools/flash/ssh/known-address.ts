@@ -1,24 +1,72 @@
-/** Finds a board's SSH address when the command line has none. */
+/** Finds a board's SSH address: on the command line, in the swarm file, or in the folder's record. */
 
 import {
   findMember,
   IDENTICAL_ID,
-  loadSwarm,
-  loadZones,
   type SwarmConfig,
   sshAddressOf,
 } from '../../../firmware/config/index.ts';
+import { UserError } from '../../../firmware/index.ts';
 import { memberOf } from '../../../src/protocol/index.ts';
 import { readRecord, updateRecord } from '../base/record.ts';
+import { namedBoards } from '../flashing-order.ts';
+import { type SwarmFile, selectedZone, selectedZones } from '../swarm-file.ts';
+import { boardAddress } from './address.ts';
+
+export interface AddressOptions extends Partial<SwarmFile> {
+  /** The value of --ssh. */
+  readonly ssh?: string | undefined;
+}
+
+/** The address of a member of any zone. Throws if it is unknown or invalid. */
+export function addressOf(
+  { ssh, config = 'swarm.yaml', set = [], text }: AddressOptions,
+  id: string,
+): string {
+  if (ssh !== undefined) return boardAddress(ssh, id);
+  const zone = zoneWith({ config, set, text }, id);
+  const address = knownAddress(zone, id);
+  if (address !== null) return address;
+  const fix = zone.ssh
+    ? `add "ssh: pi@${id}.local" to its entry`
+    : 'add the line "ssh: pi@%id.local"';
+  const problem = isIdentical(zone, id)
+    ? 'identical robots have no SSH address in the swarm file; use'
+    : `${config} has no SSH address for ${id}; ${fix} with your login and hostname, or use`;
+  throw new UserError(`${problem} --ssh user@host`, 'usage');
+}
+
+/** Every board to be reached needs an address that no other member has. Null stands for all boards. */
+export function checkAddresses(
+  file: SwarmFile,
+  only: string | null,
+  without: readonly string[],
+): void {
+  const { config } = file;
+  const named = () =>
+    selectedZones(file).flatMap((zone) => namedBoards(zone, without).map((id) => ({ zone, id })));
+  const ids = only === null ? named().map(({ id }) => id) : [only];
+  const targets = ids.map((id) => ({ id, address: addressOf(file, id) }));
+  const listed = named().map(({ zone, id }) => ({ id, address: sshAddressOf(zone, id) }));
+  for (const { id, address } of targets) {
+    const other = [...targets, ...listed].find((one) => one.id !== id && one.address === address);
+    if (other !== undefined)
+      throw new UserError(
+        `${config}: ${id} and ${other.id} have the same SSH address, ${address}, but a board runs only one member; use %id, as in "ssh: pi@%id.local", or set ssh for each member`,
+        'config',
+      );
+  }
+}
 
 /** The member's zone, even if `set` selects another one. Throws a ConfigError. */
-export function zoneWith(path: string, set: readonly string[], id: string): SwarmConfig {
+function zoneWith(file: SwarmFile, id: string): SwarmConfig {
+  const { set } = file;
   const isSelected =
     !set.some((one) => one.startsWith('zone=')) ||
-    loadZones(path, { set }).some(({ roster }) => memberOf(roster, id) !== null);
+    selectedZones(file).some(({ roster }) => memberOf(roster, id) !== null);
   // Overrides of the selected zone may be invalid in another one.
   const applied = isSelected ? set : set.filter((one) => /^(ssh|swarm)=/.test(one));
-  const zone = loadSwarm(path, { set: applied, member: id });
+  const zone = selectedZone({ ...file, set: applied }, { member: id });
   if (!(zone.anonymous && id === IDENTICAL_ID)) findMember(zone, id);
   return zone;
 }

@@ -3,9 +3,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { summary } from '../../../../bin/commands/flash/all.ts';
+import { summary } from '../../../../bin/commands/flash/boards.ts';
 import type { FlashCommand } from '../../../../bin/commands/flash/command.ts';
-import { programRows } from '../../../../bin/commands/flash/one-board.ts';
+import { programRows } from '../../../../bin/commands/flash/status.ts';
 import { writeNewKey } from '../../../../firmware/config/key.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 

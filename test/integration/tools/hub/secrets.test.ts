@@ -2,8 +2,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { FlashCommand } from '../../../../bin/commands/flash/command.ts';
-import { etcOf } from '../../../../bin/commands/flash/one-board.ts';
 import { loadZones } from '../../../../firmware/config/index.ts';
+import { etcOf } from '../../../../tools/flash/member-etc.ts';
 import { brokerFiles } from '../../../../tools/hub/broker-files.ts';
 import { NewSecrets } from '../../../../tools/hub/secrets.ts';
 import { roost, run } from '../../../bin/run-roost.ts';

@@ -1,15 +1,15 @@
-/** Asks before `roost flash` undoes changes that the folder lacks, and records what it deploys. */
+/** Finds changes on the boards that the folder lacks, and records what `roost flash` deploys. */
 
 import { IDENTICAL_ID, type SwarmConfig } from '../../../firmware/config/index.ts';
-import { UserError } from '../../../firmware/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
-import { describeDifference } from '../../../tools/flash/base/difference.ts';
-import { isOldByLock } from '../../../tools/flash/base/lock-history.ts';
-import {
-  type ComparedBoard,
-  newerParts,
-  unknownParts,
-} from '../../../tools/flash/base/newer-parts.ts';
+import { type Etc, SWARM_FILE } from '../etc-files.ts';
+import { keptFor, type PreservedSettings } from '../facts.ts';
+import { readInstalled } from '../installed-board.ts';
+import type { ConnectedBoard } from '../run/connections.ts';
+import type { FlashRun } from '../run/context.ts';
+import { describeDifference } from './difference.ts';
+import { isOldByLock } from './lock-history.ts';
+import { type ComparedBoard, newerParts, unknownParts } from './newer-parts.ts';
 import {
   type DeploymentRecord,
   RECORD_FILE,
@@ -17,21 +17,16 @@ import {
   readRecord,
   updateRecord,
   type Versions,
-} from '../../../tools/flash/base/record.ts';
+} from './record.ts';
+import { confirmUndo, type UndoReview } from './undo.ts';
 import {
   type InstalledVersions,
   localVersions,
   readInstalledVersions,
   SETTINGS,
-} from '../../../tools/flash/base/versions.ts';
-import { type Etc, SWARM_FILE } from '../../../tools/flash/etc-files.ts';
-import { keptFor, type PreservedSettings } from '../../../tools/flash/facts.ts';
-import type { SurveyedBoard } from '../../../tools/flash/flash-all.ts';
-import { readInstalled } from '../../../tools/flash/installed-board.ts';
-import { confirmation } from '../../terminal/confirm.ts';
-import { type FlashRun, unlessInterrupted } from './members.ts';
+} from './versions.ts';
 
-type ShellBoard = Pick<SurveyedBoard, 'id' | 'shell' | 'facts'>;
+type ShellBoard = Pick<ConnectedBoard, 'id' | 'shell' | 'facts'>;
 
 /** A member as it describes itself over MQTT. */
 export interface RemoteBoard {
@@ -51,7 +46,6 @@ interface Finding {
   readonly difference: readonly string[];
 }
 
-const MAX_DIFFERENCES = 3;
 const UPDATE_FOLDER = `update this folder, including ${RECORD_FILE}, from the one that flashed last`;
 
 export class DeploymentBase {
@@ -60,6 +54,7 @@ export class DeploymentBase {
   /** By member: the installed versions that the folder is based on, or that the owner gave up. */
   private readonly accepted = new Map<string, Versions[]>();
   private readonly sent = new Map<string, Versions>();
+  private findings: readonly Finding[] = [];
   private isWritable = true;
 
   constructor(run: FlashRun, config: SwarmConfig) {
@@ -67,16 +62,16 @@ export class DeploymentBase {
     this.config = config;
   }
 
-  /** Changes nothing. Rejects with a UserError if the owner declines. */
-  async check(
+  /** Changes nothing. Resolves to null if flashing undoes nothing. */
+  async survey(
     boards: readonly ShellBoard[],
     etcFor: (id: string, kept: PreservedSettings) => Etc,
-  ): Promise<void> {
-    const etcOf = ({ id, facts }: ShellBoard): Etc => etcFor(id, keptFor(facts, id));
+  ): Promise<UndoReview | null> {
+    const wanted = ({ id, facts }: ShellBoard): Etc => etcFor(id, keptFor(facts, id));
     const compared: (ComparedBoard & { board: ShellBoard; installed: InstalledVersions })[] = [];
     // Another member's board is replaced only with --force, which is explicit enough.
     for (const board of boards.filter(({ id, facts }) => facts.id === id)) {
-      const etc = etcOf(board);
+      const etc = wanted(board);
       const installed = await readInstalledVersions(board.shell, board.facts, etc);
       compared.push({
         board,
@@ -96,28 +91,38 @@ export class DeploymentBase {
       const difference =
         newer.length === 0
           ? []
-          : await describeDifference(etcOf(one.board), newer, { read, settings });
+          : await describeDifference(wanted(one.board), newer, { read, settings });
       const isNew = newer.length === 0 && !isRolledBack && !record.has(one.member, SWARM_FILE);
       findings.push({ id, installed: current, newer, difference, ...(isNew && { previous }) });
     }
-    await this.confirm(findings, (id) => {
+    this.findings = findings;
+    return this.review((id) => {
       const { shell } = boards.find((board) => board.id === id)!;
       const command = shell.manualCommand(`sudo cat /etc/roost/${SWARM_FILE}`);
       return `${UPDATE_FOLDER}, or copy them from /etc/roost on the board, as in: ${command}`;
     });
   }
 
-  /** Like `check`. A member reports only checksums, so no lines can be shown. */
+  /** Surveys, asks and accepts. A member reports only checksums, so no lines can be shown. */
   async checkRemote(boards: readonly RemoteBoard[]): Promise<void> {
     const record = readRecord(this.config.file);
-    const findings = boards.map(({ id, local, installed }): Finding => {
+    this.findings = boards.map(({ id, local, installed }): Finding => {
       const newer = unknownParts(record, this.member(id), local, installed);
       const difference = newer.map((part) =>
         part === SETTINGS ? 'the levels, schedule or names differ' : 'the program differs',
       );
       return { id, installed, newer, difference };
     });
-    await this.confirm(findings, () => `${UPDATE_FOLDER}; --ssh with --dry-run shows the lines`);
+    const review = this.review(() => `${UPDATE_FOLDER}; --ssh with --dry-run shows the lines`);
+    this.accept({ isConfirmed: review !== null && (await confirmUndo(this.run, review)) });
+  }
+
+  /** Bases the folder on the surveyed versions. Newer ones count only if the owner gave them up. */
+  accept({ isConfirmed }: { readonly isConfirmed: boolean }): void {
+    for (const { id, installed, previous = new Map(), newer } of this.findings) {
+      const kept = [...installed].filter(([part]) => isConfirmed || !newer.includes(part));
+      this.accepted.set(id, [previous, new Map(kept)]);
+    }
   }
 
   /** Call this before a board changes, because it may complete an interrupted flashing by itself. */
@@ -129,10 +134,9 @@ export class DeploymentBase {
     });
   }
 
-  /** Like `recordSending`. Returns `etc`. */
-  recordEtc(etc: Etc): Etc {
+  /** Like `recordSending`. */
+  recordEtc(etc: Etc): void {
     this.recordSending(etc.id, localVersions(etc));
-    return etc;
   }
 
   recordSuccess(id: string): void {
@@ -141,37 +145,15 @@ export class DeploymentBase {
     this.update((record) => record.settle(this.member(id), this.sent.get(id)!));
   }
 
-  private async confirm(findings: readonly Finding[], fix: (id: string) => string): Promise<void> {
-    const ahead = findings.filter(({ newer }) => newer.length > 0);
-    const isConfirmed = ahead.length > 0 && (await this.ask(ahead, fix(ahead[0]!.id)));
-    for (const { id, installed, previous = new Map(), newer } of findings) {
-      const kept = [...installed].filter(([part]) => isConfirmed || !newer.includes(part));
-      this.accepted.set(id, [previous, new Map(kept)]);
-    }
-  }
-
-  /** False if the owner was not asked. */
-  private async ask(ahead: readonly Finding[], fix: string): Promise<boolean> {
-    const { command, reporter, signal } = this.run;
-    const idsOf = (findings: readonly Finding[]): string => findings.map(({ id }) => id).join(', ');
-    const groups = [...Map.groupBy(ahead, ({ difference }) => difference.join('\n')).values()];
-    reporter.warn(`this folder may be an old copy: it lacks changes that are on ${idsOf(ahead)}`);
-    for (const group of groups.slice(0, MAX_DIFFERENCES)) {
-      reporter.log(`${idsOf(group)} (-) compared with this folder (+):`);
-      for (const line of group[0]!.difference) reporter.log(`  ${line}`);
-    }
-    reporter.log(`to keep the changes, ${fix}`);
-    if (command.dryRun) return false;
-    const question = confirmation(command.yes)(`flashing will undo the changes on ${idsOf(ahead)}`);
-    const consent = await unlessInterrupted(question, signal);
-    if (consent === 'no') throw new UserError('canceled; nothing was changed', 'config');
-    if (consent === 'unasked')
-      reporter.warn('undoing the changes, because there is no terminal to ask on');
-    return consent === 'yes';
+  private review(fix: (id: string) => string): UndoReview | null {
+    const ahead = this.findings
+      .filter(({ newer }) => newer.length > 0)
+      .map(({ id, difference }) => ({ id, difference }));
+    return ahead.length === 0 ? null : { ahead, fix: fix(ahead[0]!.id) };
   }
 
   private update(change: (record: DeploymentRecord) => void): void {
-    if (this.run.command.dryRun || !this.isWritable) return;
+    if (this.run.options.dryRun || !this.isWritable) return;
     try {
       updateRecord(this.config.file, change);
     } catch (error) {

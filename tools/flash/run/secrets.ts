@@ -1,29 +1,23 @@
 /** Gives every flashing method the secrets that a swarm with a hub lacks, such as a new robot's password. */
 
 import { dirname } from 'node:path';
-import {
-  configError,
-  loadZones,
-  readSource,
-  shownPath,
-  withoutZone,
-} from '../../../firmware/config/index.ts';
+import { configError, shownPath } from '../../../firmware/config/index.ts';
 import { MONITOR_USER } from '../../../firmware/mqtt/index.ts';
-import { TOKENS_FILE, usesHub } from '../../../tools/broker/hub-settings.ts';
-import { type NewSecrets, passwordPath } from '../../../tools/hub/secrets.ts';
-import { ignoreSecrets } from '../../../tools/keys/ignore-secrets.ts';
-import type { FlashCommand } from './command.ts';
-import type { FlashRun } from './members.ts';
+import { TOKENS_FILE, usesHub } from '../../broker/hub-settings.ts';
+import { type NewSecrets, passwordPath } from '../../hub/secrets.ts';
+import { ignoreSecrets } from '../../keys/ignore-secrets.ts';
+import { allZones, writtenSettings } from '../swarm-file.ts';
+import type { FlashOptions, FlashRun } from './context.ts';
 
 /** Throws a ConfigError instead of giving a board new credentials that the broker will not get. */
 export function completeSecrets(
   secrets: NewSecrets,
-  command: FlashCommand,
+  options: FlashOptions,
   { updatesBroker = false } = {},
 ): void {
-  const { config: path, set, status, rollback } = command;
-  if (readSource(path).value.hub === undefined) return;
-  const zones = loadZones(path, { set: withoutZone(set) });
+  const { status, rollback } = options;
+  if (writtenSettings(options).hub === undefined) return;
+  const zones = allZones(options);
   secrets.complete(zones);
   const config = zones[0]!;
   if (updatesBroker || status || rollback || !usesHub(config)) return;
@@ -41,10 +35,10 @@ export function completeSecrets(
 /** Call this before a secret leaves the computer. */
 export function keepSecrets(
   secrets: NewSecrets,
-  { command, reporter }: Pick<FlashRun, 'command' | 'reporter'>,
+  { options, reporter }: Pick<FlashRun, 'options' | 'reporter'>,
 ): void {
-  const paths = command.dryRun ? [] : secrets.keep();
+  const paths = secrets.keep();
   if (paths.length === 0) return;
-  ignoreSecrets(dirname(command.config), [TOKENS_FILE]);
+  ignoreSecrets(dirname(options.config), [TOKENS_FILE]);
   reporter.log(`created ${paths.map(shownPath).join(', ')}; update your backup of this folder`);
 }

@@ -2,22 +2,21 @@
 
 import { rmSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { loadZones, type SwarmConfig, withoutZone } from '../../../firmware/config/index.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
 import { listedPads, listedRobots } from '../../../src/protocol/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
-import { newPassword } from '../../../tools/broker/mosquitto/passwords.ts';
-import { awaitDepartures, leavers } from '../../../tools/hub/leavers.ts';
-import { passwordPath } from '../../../tools/hub/secrets.ts';
-import { localLock } from '../../../tools/members/plan.ts';
-import { openZoneConnection } from '../../../tools/members/zone-connection.ts';
-import { confirmation } from '../../terminal/confirm.ts';
-import { rotateWithout } from '../rotate/action.ts';
-import { type FlashRun, unlessInterrupted } from './members.ts';
+import { newPassword } from '../../broker/mosquitto/passwords.ts';
+import { awaitDepartures, leavers } from '../../hub/leavers.ts';
+import { passwordPath } from '../../hub/secrets.ts';
+import { localLock } from '../../members/plan.ts';
+import { openZoneConnection } from '../../members/zone-connection.ts';
+import { allZones } from '../swarm-file.ts';
+import { type FlashRun, type ShellRun, unlessInterrupted } from './context.ts';
 
 /** Returns the members whose accounts the hub must delete now. `replaced` no longer have a board. */
 export async function lockOut(
-  run: FlashRun,
+  run: ShellRun,
   config: SwarmConfig,
   replaced: readonly string[],
 ): Promise<readonly string[]> {
@@ -57,7 +56,7 @@ export async function lockOut(
 
 /** Robots that never learn of their removal could form a second majority for a pad that robots guard. */
 async function mayStayUnaware(
-  { command, reporter, signal }: FlashRun,
+  { options, reporter, confirm, signal }: FlashRun,
   { roster }: SwarmConfig,
   unaware: readonly string[],
 ): Promise<boolean> {
@@ -66,10 +65,10 @@ async function mayStayUnaware(
   const ids = unaware.join(', ');
   const risk = `once locked out, ${ids} cannot learn of the removal, and could drive onto an occupied pad that has no controller`;
   const condition = `${risk}. Erase or replace the SD card of ${ids} before the next start`;
-  const consent = await unlessInterrupted(confirmation(command.yes)(condition), signal);
+  const consent = await unlessInterrupted(confirm(condition), signal);
   if (consent !== 'yes')
     reporter.warn(`not locking out ${ids}: ${risk}; switch on ${ids}, and run this command again`);
-  else if (command.yes) reporter.warn(condition);
+  else if (options.yes) reporter.warn(condition);
   return consent === 'yes';
 }
 
@@ -88,21 +87,18 @@ function rotationObstacle(
 
 /** Returns false if the next run must try again. */
 async function replaceKey(
-  { command, reporter, signal }: FlashRun,
+  { options, reporter, rotateKey, signal }: ShellRun,
   config: SwarmConfig,
   removed: readonly string[],
 ): Promise<boolean> {
   const stillValid = `the key on ${removed.join(', ')} is still valid`;
-  const obstacle = rotationObstacle(
-    config,
-    loadZones(command.config, { set: withoutZone(command.set) }),
-  );
+  const obstacle = rotationObstacle(config, allZones(options));
   if (obstacle !== null) {
     reporter.warn(`${stillValid}, because ${obstacle}; to replace it, see docs/run/keys.md`);
     return true;
   }
-  if (command.without?.length) {
-    const skipped = command.without.join(',');
+  if (options.without?.length) {
+    const skipped = options.without.join(',');
     reporter.warn(
       `${stillValid} until you flash all members, because ${skipped} could not charge with an old key. ` +
         `To replace it regardless, run: roost rotate --without ${skipped}`,
@@ -110,8 +106,8 @@ async function replaceKey(
     return false;
   }
   const visitors = listedRobots(config.roster).flatMap(({ id, visitor }) => (visitor ? id : []));
-  const options = { config: command.config, set: command.set, without: visitors };
-  const rotation = rotateWithout(removed, options).then(
+  const request = { config: options.config, set: options.set, without: visitors };
+  const rotation = rotateKey(removed, request).then(
     () => true,
     (error: unknown) => {
       reporter.warn(`${stillValid}: ${errorMessage(error)}. Then run this command again`);

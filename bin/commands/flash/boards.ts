@@ -1,0 +1,85 @@
+/** Runs `roost flash` through a shell, local or over SSH, and prints the result. */
+
+import { stripVTControlCharacters } from 'node:util';
+import type { FlashReport } from '../../../tools/flash/board-plan.ts';
+import type { BoardShell } from '../../../tools/flash/board-shell.ts';
+import { flashSwarm, withBoard } from '../../../tools/flash/flash-swarm.ts';
+import { shippedGuard } from '../../../tools/flash/guard-files.ts';
+import { rollBack } from '../../../tools/flash/installed-board.ts';
+import type { ShellRun } from '../../../tools/flash/run/context.ts';
+import type { SwarmFile } from '../../../tools/flash/swarm-file.ts';
+import { linksText } from '../../../tools/hub/monitor.ts';
+import type { FlashCommand } from './command.ts';
+import { listenForInterruption } from './interruption.ts';
+import { type FlashResult, runAndReport } from './result.ts';
+import { boardStatus } from './status.ts';
+import { terminalRun } from './terminal-run.ts';
+import { idOf } from './usage.ts';
+
+type OpenShell = (id: string, file: SwarmFile, signal: AbortSignal) => Promise<BoardShell>;
+
+/** `open` is called only after all local checks have passed. */
+export function runWithShell(
+  command: FlashCommand,
+  open: OpenShell,
+  act: (run: ShellRun, command: FlashCommand) => Promise<FlashResult>,
+): Promise<void> {
+  const interruption = listenForInterruption();
+  const { signal } = interruption;
+  const run: ShellRun = {
+    ...terminalRun(command, signal),
+    open: (id, file) => open(id, file, signal),
+    rotateKey: async (...args) => (await import('../rotate/action.ts')).rotateWithout(...args),
+  };
+  return runAndReport(command, interruption, () => act(run, command));
+}
+
+export async function oneBoard(run: ShellRun, command: FlashCommand): Promise<FlashResult> {
+  const id = idOf(command);
+  if (command.status) {
+    const status = await withBoard(run, id, (shell) => boardStatus(shell, command, id));
+    return { schemaVersion: 1, verdict: 'status', ...status };
+  }
+  if (command.rollback) {
+    const request = { guard: shippedGuard(), id, waitMs: command.waitMs, ...run.reporter };
+    const now = await withBoard(run, id, (shell) => rollBack({ ...request, shell }));
+    return { schemaVersion: 1, verdict: 'rolled-back', ...now };
+  }
+  const { reports } = await flashSwarm(run, id);
+  return { schemaVersion: 1, ...reports[0]! };
+}
+
+export async function allBoards(run: ShellRun): Promise<FlashResult> {
+  const { options, reporter } = run;
+  const { reports: members, hub } = await flashSwarm(run, null);
+  reporter.log(summary(members));
+  if (hub === null) return { schemaVersion: 1, members };
+  const { links, notLockedOut } = hub;
+  if (links.length === 0) return { schemaVersion: 1, members, links, notLockedOut };
+  if (!hub.hasNotifications)
+    reporter.log(
+      `notifications are off; to get alarms on your phone, set notify in ${options.config}`,
+    );
+  const text = linksText(links);
+  return {
+    schemaVersion: 1,
+    members,
+    links,
+    notLockedOut,
+    text: process.stdout.isTTY ? text : stripVTControlCharacters(text),
+  };
+}
+
+export function summary(reports: readonly Pick<FlashReport, 'id' | 'verdict'>[]): string {
+  const by = (verdict: FlashReport['verdict']) =>
+    reports.filter((report) => report.verdict === verdict).map(({ id }) => id);
+  const parts = [
+    ['flashed', by('good')],
+    ['already up to date', by('unchanged')],
+    ['would be flashed', by('planned')],
+  ] as const;
+  return parts
+    .filter(([, ids]) => ids.length > 0)
+    .map(([what, ids]) => `${what}: ${ids.join(', ')}`)
+    .join('; ');
+}

@@ -1,0 +1,90 @@
+/** The output of `roost flash ID --status`. */
+
+import { ConfigError } from '../../../firmware/index.ts';
+import { formatBytes, plural } from '../../../src/runtime/format.ts';
+import type { BoardShell } from '../../../tools/flash/board-shell.ts';
+import { type Facts, healthText } from '../../../tools/flash/facts.ts';
+import { FlashError } from '../../../tools/flash/flash-error.ts';
+import type { Verdict } from '../../../tools/flash/guard.ts';
+import { shippedGuard } from '../../../tools/flash/guard-files.ts';
+import { readBoardStatus } from '../../../tools/flash/installed-board.ts';
+import { etcOf } from '../../../tools/flash/member-etc.ts';
+import { programVersion } from '../../../tools/flash/program-files.ts';
+import type { FlashCommand } from './command.ts';
+import type { FlashResult } from './result.ts';
+
+export async function boardStatus(
+  shell: BoardShell,
+  command: FlashCommand,
+  id: string,
+): Promise<FlashResult> {
+  const { facts, verdict } = await readBoardStatus(shell, shippedGuard());
+  const { current, previous, trial, arch, freeKib, health, program } = facts;
+  const rows: [string, string][] = [
+    ['member', facts.id === null ? 'none yet' : `${facts.role} ${facts.id}`],
+    [
+      'running',
+      current === null ? 'no firmware yet' : `${current.release}, deployment ${current.deployment}`,
+    ],
+    ...programRows(facts, command, id),
+    [
+      'previous',
+      previous === null
+        ? 'none (cannot roll back)'
+        : `${previous.release ?? 'unknown release'}, deployment ${previous.deployment}`,
+    ],
+    ...(trial === null ? [] : [['checking', `deployment ${trial}`] as [string, string]]),
+    ['last check', verdictText(verdict)],
+    ['health', healthText(health)],
+    ...(health.lostlinks ? [['links down', health.lostlinks] as [string, string]] : []),
+    [
+      'board',
+      `${arch}, ${freeKib === null ? 'free space unknown' : `${formatBytes(freeKib * 1024)} free`}`,
+    ],
+  ];
+  if (facts.id !== null && facts.id !== id)
+    throw new FlashError(
+      'refused',
+      `${shell.shown}: this board is ${facts.id}, not ${id}; check the address`,
+    );
+  return {
+    id,
+    board: shell.shown,
+    current,
+    program,
+    previous,
+    trial,
+    lastTrial: verdict,
+    health,
+    freeKib,
+    arch,
+    text: rows.map(([name, text]) => `${name.padEnd(10)}  ${text}`).join('\n'),
+  };
+}
+
+function verdictText(verdict: Verdict): string {
+  if (verdict.end === 'rolled-back') return `rolled back: ${verdict.reason}`;
+  return { good: 'passed', trial: 'in progress', none: 'none' }[verdict.end];
+}
+
+/** The board's program, compared with the one on this machine. No row if neither has one. */
+export function programRows(
+  { program }: Pick<Facts, 'program'>,
+  command: FlashCommand,
+  id: string,
+): [string, string][] {
+  const onBoard =
+    program === null ? 'none deployed' : `${program.version}, ${plural(program.files, 'file')}`;
+  try {
+    const local = programVersion(etcOf({ ...command, status: false }, id).program.files);
+    if (local === (program?.version ?? null))
+      return local === null ? [] : [['program', `${onBoard}, same as on this machine`]];
+    const here = local === null ? 'no program' : `version ${local}`;
+    return [['program', `${onBoard}; this machine has ${here}`]];
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    return [
+      ['program', `${onBoard}; the version on this machine cannot be deployed: ${error.message}`],
+    ];
+  }
+}

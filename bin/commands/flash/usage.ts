@@ -1,0 +1,34 @@
+/** Rejects options of `roost flash` that cannot be combined. */
+
+import { EXIT, ExitError } from '../../errors.ts';
+import type { FlashCommand } from './command.ts';
+
+/** Checks the options for a single board, and returns the member's id. */
+export function idOf({ id, all, status, rollback, dryRun }: FlashCommand): string {
+  const modes = [status && '--status', rollback && '--rollback', dryRun && '--dry-run'].filter(
+    Boolean,
+  );
+  if (modes.length > 1)
+    throw new ExitError(`${modes.join(' and ')} cannot be used together; choose one`, EXIT.usage);
+  if (all)
+    throw new ExitError(
+      '--all requires an SSH address for every board; use --ssh user@%id.local',
+      EXIT.usage,
+    );
+  if (id !== undefined) return id;
+  throw new ExitError('a member ID is required: roost flash ID', EXIT.usage);
+}
+
+export function checkAllOptions({ id, status, rollback, monitor }: FlashCommand): void {
+  const usage = (message: string) => new ExitError(message, EXIT.usage);
+  if (id !== undefined)
+    throw usage(`--all cannot be used with a member ID; remove either ${id} or --all`);
+  if (status || rollback)
+    throw usage(
+      `--${status ? 'status' : 'rollback'} cannot be used with --all; use roost flash ID --${status ? 'status' : 'rollback'}`,
+    );
+  if (monitor)
+    throw usage(
+      '--monitor cannot be used with --all; enable it on one board with roost flash ID --monitor',
+    );
+}

@@ -1,0 +1,87 @@
+/** Reads what the plan for one board depends on, without changing the board. */
+
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { SUMS_FILE } from '../../firmware/update/index.ts';
+import type { EtcVersions } from './board-change.ts';
+import { type BoardSurvey, leastAction } from './board-plan.ts';
+import type { BoardShell } from './board-shell.ts';
+import { warnOfDevices } from './devices.ts';
+import type { Etc } from './etc-files.ts';
+import type { Facts } from './facts.ts';
+import type { Guard } from './guard.ts';
+import { warnOfHostNames } from './host-names.ts';
+import { isTracked } from './installed-board.ts';
+import { leakWarning } from './program/notes.ts';
+import { planProgram } from './program/transfer.ts';
+import type { LocalRelease } from './release-source.ts';
+import { warnOfSystem } from './system-needs.ts';
+
+export interface BoardTarget {
+  readonly shell: BoardShell;
+  readonly guard: Guard;
+  readonly facts: Facts;
+  readonly etc: Etc;
+  readonly release: LocalRelease;
+}
+
+/** Rejects with a FlashError. */
+export async function surveyBoard(target: BoardTarget): Promise<BoardSurvey> {
+  const { shell, guard, facts, etc, release } = target;
+  const warnings: string[] = [];
+  const collector = { shell, warn: (line: string) => void warnings.push(line) };
+  await warnOfDevices(collector, etc.devices, facts.groups);
+  await warnOfSystem(collector, etc.needs);
+  await warnOfHostNames(collector, etc);
+  const programHashes = facts.program ? await guard.programHashes() : null;
+  const leak = leakWarning(etc.id, etc.program, programHashes);
+  if (leak !== null) warnings.push(leak);
+  const survey: BoardSurvey = {
+    ...summarize(etc, programHashes),
+    board: shell.shown,
+    facts,
+    release: { id: release.id, manifest: release.manifest, fileCount: release.files.length + 1 },
+    warnings,
+    wire: await guard.wire(),
+    programHashes,
+    isReusable: false,
+    transfer: { paths: [], bytes: 0 },
+  };
+  const action = leastAction(survey);
+  if (action === 'none') return survey;
+  // A deployment of only the program keeps member.env, which must first get its mark.
+  const isShort = action === 'settings' || (action === 'program' && (await isTracked(shell)));
+  if (isShort && (await guard.isReleaseIntact())) return { ...survey, isReusable: true };
+  return { ...survey, transfer: missingFiles(release, await guard.fileHashes()) };
+}
+
+/** Updates a survey with newer facts and files. It reads the board again only if it must. */
+export async function refreshSurvey(
+  before: BoardSurvey,
+  target: BoardTarget,
+): Promise<BoardSurvey> {
+  const { facts, etc } = target;
+  const now = { ...before, ...summarize(etc, before.programHashes), facts };
+  const isSameDeployment = isDeepStrictEqual(facts.current, before.facts.current);
+  return isSameDeployment && leastAction(now) === leastAction(before) ? now : surveyBoard(target);
+}
+
+function summarize(
+  etc: Etc,
+  onBoard: BoardSurvey['programHashes'],
+): Pick<BoardSurvey, keyof EtcVersions | 'etcPaths'> {
+  const { id, digest, fixedDigest } = etc;
+  const { files, ...program } = planProgram(etc.program, onBoard);
+  const etcPaths = etc.files.map(({ path }) => path);
+  return { id, digest, fixedDigest, etcPaths, program: { ...program, fileCount: files.length } };
+}
+
+function missingFiles(release: LocalRelease, there: ReadonlySet<string>): BoardSurvey['transfer'] {
+  const lacking = release.files.filter(({ sha256 }) => !there.has(sha256)).map(({ path }) => path);
+  const paths = [SUMS_FILE, ...lacking];
+  return {
+    paths,
+    bytes: paths.reduce((sum, path) => sum + statSync(join(release.folder, path)).size, 0),
+  };
+}

@@ -1,0 +1,92 @@
+/** Flashes one board or all of them through a shell: load, survey, plan, confirm and apply. */
+
+import { usesHub } from '../broker/hub-settings.ts';
+import { leavers } from '../hub/leavers.ts';
+import { NewSecrets } from '../hub/secrets.ts';
+import type { FlashReport } from './board-plan.ts';
+import type { BoardShell } from './board-shell.ts';
+import { openReleaseSource } from './release-source.ts';
+import { type Applied, applyStep } from './run/apply.ts';
+import { Connections } from './run/connections.ts';
+import type { ShellRun } from './run/context.ts';
+import { loadAll, loadOne, type Targets } from './run/load.ts';
+import { planFlash } from './run/plan.ts';
+import { confirmPlan, printSteps } from './run/present.ts';
+import { withProgress } from './run/progress.ts';
+import { type Session, surveySwarm } from './run/survey.ts';
+import { readSwarmFile, selectedZones, textOf } from './swarm-file.ts';
+
+export interface FlashOutcome {
+  readonly reports: readonly FlashReport[];
+  /** Null for a single board, and for a swarm without a hub. */
+  readonly hub: {
+    /** The monitor's links. Empty unless the hub's board was part of the run. */
+    readonly links: readonly string[];
+    /** Deleted members that still have credentials. */
+    readonly notLockedOut: string[];
+    readonly hasNotifications: boolean;
+  } | null;
+}
+
+/** `id` is null for all boards. Rejects with a FlashError, a ConfigError or a UserError. */
+export async function flashSwarm(request: ShellRun, id: string | null): Promise<FlashOutcome> {
+  const options = { ...request.options, ...readSwarmFile(request.options), all: id === null };
+  const run = { ...request, options };
+  using secrets = new NewSecrets();
+  const targets = id === null ? loadAll(run, secrets) : loadOne(run, id, secrets);
+  await using packages = openReleaseSource(options, run.reporter);
+  await packages.check();
+  await using connections = new Connections(run);
+  const { text, links, ...applied } = await converge(
+    { ...run, secrets, packages, connections },
+    targets,
+  );
+  const reports = [...applied.reports.values()];
+  const { hub, notify } = targets.zones[0]!.config;
+  if (id !== null || hub === undefined) return { reports, hub: null };
+  const notLockedOut = selectedZones({ ...options, text })
+    .filter(usesHub)
+    .flatMap(leavers);
+  return { reports, hub: { links, notLockedOut, hasNotifications: notify !== undefined } };
+}
+
+async function converge(
+  session: Session,
+  targets: Targets,
+  lockedOut: readonly string[] = [],
+): Promise<Applied> {
+  const { options, ids } = targets.zones[0]!;
+  const { survey, opened } = await surveySwarm(session, targets, lockedOut);
+  const plan = planFlash(survey, options);
+  const confirmed = await confirmPlan(session, plan).catch((error: unknown) => {
+    throw withProgress(error, options, { ids });
+  });
+  const applied: Applied = { text: textOf(options), reports: new Map(), links: [] };
+  if (options.dryRun) {
+    for (const report of printSteps(plan, session.reporter)) applied.reports.set(report.id, report);
+    return applied;
+  }
+  for (const step of plan.steps) {
+    const lockout = await applyStep({ session, survey, opened, confirmed, applied }, step);
+    if (lockout === null) continue;
+    // The second plan deletes the accounts, and stores the new key in each board's configuration.
+    const { reports } = await converge(session, { ...targets, zones: [lockout.zone] }, lockout.ids);
+    for (const [id, report] of reports)
+      if (report.verdict === 'good') applied.reports.set(id, report);
+  }
+  return applied;
+}
+
+/** Opens a board for a status report or a rollback, after the same local checks as for flashing. */
+export async function withBoard<T>(
+  run: ShellRun,
+  id: string,
+  act: (shell: BoardShell) => Promise<T>,
+): Promise<T> {
+  using secrets = new NewSecrets();
+  loadOne(run, id, secrets);
+  await using packages = openReleaseSource(run.options, run.reporter);
+  await packages.check();
+  await using connections = new Connections(run);
+  return await act(await connections.shell(id));
+}

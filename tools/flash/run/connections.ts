@@ -1,0 +1,84 @@
+/** The shells and locks of a run. They last until its end, so no board asks for a password twice. */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type BoardLock, lockBoard } from '../board-lock.ts';
+import type { BoardShell } from '../board-shell.ts';
+import type { Facts } from '../facts.ts';
+import { Guard } from '../guard.ts';
+import { shippedGuard } from '../guard-files.ts';
+import type { ShellRun } from './context.ts';
+import { withUnavailable } from './progress.ts';
+
+export interface ConnectedBoard {
+  readonly id: string;
+  readonly shell: BoardShell;
+  readonly guard: Guard;
+  readonly facts: Facts;
+  /** When the facts were read, on this machine's wall clock. */
+  readonly atMs: number;
+}
+
+type ConnectionRun = Pick<ShellRun, 'options' | 'reporter' | 'open'>;
+
+const ASK_EVERY_MS = 1000;
+
+/** The methods reject with a FlashError. */
+export class Connections implements AsyncDisposable {
+  private readonly run: ConnectionRun;
+  private readonly shells = new Map<string, BoardShell>();
+  private readonly locks = new Map<string, BoardLock>();
+
+  constructor(run: ConnectionRun) {
+    this.run = run;
+  }
+
+  async shell(id: string): Promise<BoardShell> {
+    const shell = this.shells.get(id) ?? (await this.run.open(id, this.run.options));
+    this.shells.set(id, shell);
+    return shell;
+  }
+
+  /** Locks the boards, except in a dry run, and reads their facts. */
+  async reach(ids: readonly string[]): Promise<ConnectedBoard[]> {
+    const boards: ConnectedBoard[] = [];
+    for (const id of ids) {
+      try {
+        boards.push(await this.reachOne(id));
+      } catch (error) {
+        throw this.run.options.all ? withUnavailable(error, id, ids) : error;
+      }
+    }
+    return boards;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    for (const [id, shell] of this.shells) {
+      await this.locks.get(id)?.release();
+      await shell.close();
+    }
+  }
+
+  private async reachOne(id: string): Promise<ConnectedBoard> {
+    const { all, dryRun, waitMs } = this.run.options;
+    const shell = await this.shell(id);
+    if (!dryRun && !this.locks.has(id)) this.locks.set(id, await lockBoard(shell));
+    let board = await readBoard({ id, shell });
+    if (!all || board.facts.trial === null) return board;
+    // A board finishes the health check of an interrupted run automatically.
+    this.run.reporter.log(`waiting for ${id} to finish an earlier health check`);
+    const untilMs = performance.now() + waitMs;
+    while (board.facts.trial !== null && performance.now() < untilMs) {
+      await sleep(ASK_EVERY_MS);
+      board = await readBoard(board);
+    }
+    return board;
+  }
+}
+
+export async function readBoard({
+  id,
+  shell,
+}: Pick<ConnectedBoard, 'id' | 'shell'>): Promise<ConnectedBoard> {
+  const guard = await Guard.of(shell, shippedGuard());
+  return { id, shell, guard, facts: await guard.facts(), atMs: Date.now() };
+}

@@ -1,0 +1,60 @@
+/** What a flashing run needs from its caller. */
+
+import { addAbortListener } from 'node:events';
+import type { Confirm } from '../../members/ask-leader.ts';
+import type { BoardShell } from '../board-shell.ts';
+import { FlashError } from '../flash-error.ts';
+import type { SwarmFile } from '../swarm-file.ts';
+
+export interface FlashOptions extends SwarmFile {
+  /** `%id` stands for the member's ID. */
+  readonly ssh?: string | undefined;
+  /** A package from `roost build` (.deb or .tar.gz). By default one is built. */
+  readonly image?: string | undefined;
+  readonly all?: boolean | undefined;
+  /** With --all: ids to skip. */
+  readonly without?: readonly string[] | undefined;
+  readonly dryRun?: boolean | undefined;
+  /** Confirms removals and repairs. */
+  readonly yes?: boolean | undefined;
+  readonly rollback?: boolean | undefined;
+  readonly status?: boolean | undefined;
+  readonly waitMs: number;
+  readonly monitor?: boolean | undefined;
+  /** A file that must not be deployed with a program. */
+  readonly wifiPasswordFile?: string | undefined;
+  /** Overwrites unknown firmware, or a board or card that belongs to another member. */
+  readonly force?: boolean | undefined;
+}
+
+export interface FlashReporter {
+  log(line: string): void;
+  warn(line: string): void;
+  onBytes(sent: number, total: number): void;
+}
+
+export interface FlashRun {
+  readonly options: FlashOptions;
+  readonly reporter: FlashReporter;
+  readonly confirm: Confirm;
+  readonly signal: AbortSignal;
+}
+
+/** A run that reaches its boards through a shell. */
+export interface ShellRun extends FlashRun {
+  /** May ask for a password. Rejects with a FlashError. */
+  readonly open: (id: string, file: SwarmFile) => Promise<BoardShell>;
+  /** Gives the running zone a key that `removed` do not get. */
+  readonly rotateKey: (
+    removed: readonly string[],
+    options: SwarmFile & { readonly without: readonly string[] },
+  ) => Promise<void>;
+}
+
+export async function unlessInterrupted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+  const { promise, reject } = Promise.withResolvers<never>();
+  using _listener = addAbortListener(signal, () =>
+    reject(new FlashError('interrupted', 'interrupted; run the same command again to continue')),
+  );
+  return await Promise.race([work, promise]);
+}

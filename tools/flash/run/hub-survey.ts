@@ -1,0 +1,145 @@
+/** Compares the hub's board with the swarm file. */
+
+import { dirname } from 'node:path';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import type { BrokerAddress } from '../../../firmware/mqtt/index.ts';
+import {
+  BROKER_PORT,
+  hostTemplate,
+  mainBroker,
+  secureBrokerUrl,
+  udpSetting,
+  usesHub,
+} from '../../broker/hub-settings.ts';
+import { hasBroker } from '../../hub/broker-service.ts';
+import { deletedMembers, isRevoked, leavers } from '../../hub/leavers.ts';
+import { hubMonitor } from '../../hub/monitor.ts';
+import { type Move, planMove } from '../../hub/move.ts';
+import type { NewSecrets } from '../../hub/secrets.ts';
+import { brokerHost, type HubFacts, surveyHub } from '../../hub/survey.ts';
+import type { BoardShell } from '../board-shell.ts';
+import { keptFor, type PreservedSettings } from '../facts.ts';
+import { FlashError } from '../flash-error.ts';
+import { namedBoards } from '../flashing-order.ts';
+import { readInstalled } from '../installed-board.ts';
+import { networkOf } from '../network.ts';
+import { addressOf } from '../ssh/known-address.ts';
+import { allZones } from '../swarm-file.ts';
+import type { ConnectedBoard } from './connections.ts';
+import type { FlashOptions } from './context.ts';
+
+interface HubRequest {
+  readonly options: FlashOptions;
+  readonly id: string;
+  readonly shell: BoardShell;
+  /** The boards that will be flashed, by zone. The hub is in the first zone, if in any. */
+  readonly boardsByZone: readonly (readonly ConnectedBoard[])[];
+  readonly secrets: NewSecrets;
+  /** Removed members whose accounts must go. */
+  readonly lockedOut: readonly string[];
+}
+
+export interface HubSurvey {
+  readonly id: string;
+  readonly facts: HubFacts;
+  /** All zones, as they will be. */
+  readonly zones: readonly SwarmConfig[];
+  /** The broker in the swarm file so far. */
+  readonly before: BrokerAddress | null;
+  /** Null if the swarm file already names the hub's broker. */
+  readonly move: Move | null;
+  /** Other boards that still run Roost's broker. */
+  readonly formerHubs: readonly string[];
+  /** Members whose lines are deleted, but that still need their accounts. */
+  readonly leaving: readonly string[];
+  /** The previous hub, if it had another board and its line is deleted. */
+  readonly deletedHub: string | undefined;
+}
+
+/** Changes no board, and its new secrets last only if they are kept. Rejects with a FlashError or a ConfigError. */
+export async function compareHub(request: HubRequest): Promise<HubSurvey> {
+  const { options, id, shell, boardsByZone, secrets, lockedOut } = request;
+  const boards = boardsByZone[0]!;
+  const current = allZones(options);
+  const config = current[0]!;
+  const before = mainBroker(config);
+  const sshHost = hostTemplate(addressOf(options, id));
+  const facts = await surveyHub(shell, [before?.host ?? sshHost, sshHost]);
+  const host = brokerHost(facts, before?.host ?? null, sshHost);
+  const port = before?.scheme === 'mqtts' ? before.port : BROKER_PORT;
+  requireFreePort(shell, facts, host, port);
+  const members = namedBoards(current.find((zone) => zone.boards.has(id)) ?? config, []);
+  const installed = await installedHubs(boards);
+  // A swarm with its own secured broker already has some of the hub's settings, but not all.
+  const isAdoption =
+    boards.some((board) => board.id === id) && installed.length > 0 && !installed.some(Boolean);
+  const move =
+    current.every(usesHub) && host === before!.host && !isAdoption
+      ? null
+      : planMove({
+          file: options,
+          zones: current,
+          url: secureBrokerUrl(host, port),
+          udp: udpSetting(new Map(members.map((one) => [one, addressOf(options, one)]))),
+          publicKey: () => secrets.addReleaseKey(dirname(config.file)),
+        });
+  const zones = move?.zones ?? current;
+  secrets.complete(zones);
+  // These members have the swarm key, although this folder has no password that marks them.
+  for (const zone of zones)
+    for (const deleted of deletedMembers(zone))
+      if (!usesHub(config) || (hasAccount(facts, zone, deleted) && lockedOut.length === 0))
+        secrets.addPassword(zone, deleted);
+  const formerHubs: string[] = [];
+  for (const board of boardsByZone.flat())
+    if (board.id !== id && (await hasBroker(board.shell))) formerHubs.push(board.id);
+  const isGone = (hub: string | undefined): boolean =>
+    hub !== undefined && !zones.some((zone) => zone.boards.has(hub));
+  const deletedHub = facts.accounts === null ? installed.find(isGone) : undefined;
+  const leaving = leavingAccounts(zones, facts).filter((one) => !lockedOut.includes(one));
+  return { id, leaving, facts, zones, before, move, formerHubs, deletedHub };
+}
+
+/** The setting `hub` on each board that has a swarm file. */
+async function installedHubs(boards: readonly ConnectedBoard[]): Promise<(string | undefined)[]> {
+  const hubs: (string | undefined)[] = [];
+  for (const { id, shell } of boards) {
+    const network = await networkOf(id, (path) => readInstalled(shell, path));
+    if (network !== null) hubs.push(network.hub);
+  }
+  return hubs;
+}
+
+function requireFreePort(shell: BoardShell, facts: HubFacts, host: string, port: number): void {
+  let free = port;
+  while (facts.takenPorts.includes(free)) free += 1;
+  if (free === port) return;
+  throw new FlashError(
+    'refused',
+    `${shell.shown}: another program listens on port ${port}, which the broker needs; stop and disable that program, ` +
+      `or use "${secureBrokerUrl(host, free)}" in the radio and telemetry settings. No board was changed`,
+  );
+}
+
+function hasAccount({ accounts }: HubFacts, { broker }: SwarmConfig, id: string): boolean {
+  return accounts?.includes((broker.user ?? '%id').replaceAll('%id', id)) ?? false;
+}
+
+/** An account that the hub has deleted never comes back for a deleted member. */
+function leavingAccounts(zones: readonly SwarmConfig[], facts: HubFacts): string[] {
+  return zones.flatMap((zone) =>
+    leavers(zone)
+      .filter((id) => !isRevoked(zone, id))
+      .filter((id) => facts.accounts === null || hasAccount(facts, zone, id)),
+  );
+}
+
+/** The settings that a board keeps. The monitor moves to the hub, so that no notification is sent twice. */
+export function keptSettings(
+  hub: HubSurvey | null,
+  { id, facts }: ConnectedBoard,
+): PreservedSettings {
+  const kept = keptFor(facts, id);
+  if (id === hub?.id) return hubMonitor(kept, hub.facts.takenPorts);
+  return hub?.formerHubs.includes(id) ? { ...kept, monitor: false } : kept;
+}

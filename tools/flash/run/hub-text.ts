@@ -1,0 +1,51 @@
+/** Describes the planned changes to the hub, and what they leave for the owner to do. */
+
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { commandFor } from '../../../firmware/index.ts';
+import { listedRobots } from '../../../src/protocol/index.ts';
+import { mainBroker } from '../../broker/hub-settings.ts';
+import type { BoardSurvey } from '../board-plan.ts';
+import type { HubSurvey } from './hub-survey.ts';
+
+export function hubLines({ id, facts, move, formerHubs }: HubSurvey, path: string): string[] {
+  return [
+    ...(move?.lines ?? []).map((line) => `${path}: set ${line}`),
+    ...(facts.hasMosquitto ? [] : [`${id}: install the Debian package mosquitto`]),
+    ...(facts.accounts === null ? [`${id}: set up the broker and the monitor`] : []),
+    ...(facts.accounts !== null && !facts.isBrokerRunning ? [`${id}: start the broker`] : []),
+    ...formerHubs.map((former) => `${former}: remove the broker and the monitor`),
+  ];
+}
+
+export function moveWarnings(hub: HubSurvey, boards: readonly BoardSurvey[]): string[] {
+  const { zones, before, formerHubs } = hub;
+  const url = mainBroker(zones[0]!)!.shown;
+  const monitors = boards.filter(
+    ({ id, facts }) => id !== hub.id && facts.kept.monitor && !formerHubs.includes(id),
+  );
+  return [
+    ...new Set(before?.shown === url ? [] : zones.flatMap((zone) => manualSteps(zone, url))),
+    ...monitors.map(
+      ({ id }) =>
+        `${id} runs a second monitor, which repeats notifications; stop it with: ${commandFor('flash', id, '--no-monitor')}`,
+    ),
+  ];
+}
+
+/** The clients that `roost flash --all` cannot move to the broker at `url`. */
+function manualSteps({ telemetry, boards, roster, anonymous }: SwarmConfig, url: string): string[] {
+  const clients = [
+    ...(telemetry!.homeAssistant ? ['Home Assistant'] : []),
+    ...(telemetry!.vda5050 ? ['your fleet manager'] : []),
+    ...[...boards].flatMap(([id, one]) =>
+      one.kind === 'plug' && !one.broker ? `the smart plug of ${id}` : [],
+    ),
+  ];
+  const robots = anonymous
+    ? ['each robot']
+    : listedRobots(roster).flatMap(({ id, visitor }) => (visitor ? id : []));
+  return [
+    ...clients.map((client) => `connect ${client} to ${url} (see docs/run/hub.md)`),
+    ...robots.map((robot) => `${robot} stays on the previous broker until it is flashed`),
+  ];
+}

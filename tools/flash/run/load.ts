@@ -1,0 +1,90 @@
+/** Selects the boards of a run, and checks their local files before any board is contacted. */
+
+import { findMember, type SwarmConfig } from '../../../firmware/config/index.ts';
+import { usesHub } from '../../broker/hub-settings.ts';
+import type { NewSecrets } from '../../hub/secrets.ts';
+import type { Etc } from '../etc-files.ts';
+import { namedBoards } from '../flashing-order.ts';
+import { etcOf } from '../member-etc.ts';
+import { reportNotes } from '../program/notes.ts';
+import type { Program } from '../program-files.ts';
+import { selectedZone, selectedZones, writtenSettings } from '../swarm-file.ts';
+import type { FlashOptions, FlashRun } from './context.ts';
+import { completeSecrets } from './secrets.ts';
+
+/** The boards to flash in one zone. */
+export interface ZoneTarget {
+  /** The options, narrowed to this zone. */
+  readonly options: FlashOptions;
+  readonly config: SwarmConfig;
+  /** In flashing order. */
+  readonly ids: readonly string[];
+  /** Kept only for a single board, because each member's program may be large. */
+  readonly etc?: Etc;
+}
+
+export interface Targets {
+  readonly zones: readonly ZoneTarget[];
+  /** Null if the run leaves the broker unchanged. */
+  readonly hubId: string | null;
+}
+
+/** Throws a ConfigError. */
+export function loadOne({ options }: FlashRun, id: string, secrets: NewSecrets): Targets {
+  completeSecrets(secrets, options);
+  const etc = etcOf(options, id);
+  return { zones: [{ options, config: etc.zones[0]!, ids: [id], etc }], hubId: null };
+}
+
+/** With a hub, all zones are one installation, and the hub's zone comes first. Throws a ConfigError. */
+export function loadAll({ options, reporter }: FlashRun, secrets: NewSecrets): Targets {
+  const { set, without = [] } = options;
+  const hasHub = writtenSettings(options).hub !== undefined;
+  const zones = hasHub ? selectedZones(options) : [selectedZone(options)];
+  const { hub = null } = zones[0]!;
+  for (const id of without) findMember(zones.find(({ boards }) => boards.has(id)) ?? zones[0]!, id);
+  const hubId = hub === null || without.includes(hub) ? null : hub;
+  if (hubId !== hub) reporter.warn(`${hub} is the hub, so no broker account is added or revoked`);
+  const isHome = ({ boards }: SwarmConfig): number => Number(boards.has(hub ?? ''));
+  const narrowed = ({ zone, boards }: SwarmConfig): FlashOptions => ({
+    ...options,
+    set: [...set, `zone=${zone}`],
+    without: without.filter((id) => boards.has(id)),
+  });
+  const targets = zones
+    .toSorted((a, b) => isHome(b) - isHome(a))
+    .map((config) => ({
+      options: zones.length === 1 ? options : narrowed(config),
+      config,
+      ids: namedBoards(config, without),
+    }));
+  completeSecrets(secrets, options, { updatesBroker: hubId !== null });
+  for (const target of targets) {
+    const notes = checkFiles(target.options, target.ids);
+    // The move to the hub resolves some warnings, such as those about a shared key.
+    if (hubId === null || usesHub(target.config)) reportFiles({ options, reporter }, notes);
+  }
+  return { zones: targets, hubId };
+}
+
+interface FileNotes {
+  readonly warnings: readonly string[];
+  readonly program: Pick<Program, 'leftOut' | 'exposed'>;
+}
+
+/** Throws a ConfigError if a member's files cannot be deployed. */
+export function checkFiles(options: FlashOptions, ids: readonly string[]): FileNotes[] {
+  return ids.map((id) => {
+    const { warnings, program } = etcOf(options, id);
+    return { warnings, program: { leftOut: program.leftOut, exposed: program.exposed } };
+  });
+}
+
+export function reportFiles(
+  { options, reporter }: Pick<FlashRun, 'options' | 'reporter'>,
+  notes: readonly FileNotes[],
+): void {
+  for (const warning of new Set(notes.flatMap(({ warnings }) => warnings))) reporter.warn(warning);
+  const programs = notes.map(({ program }) => program);
+  reportNotes(programs, options.dryRun ?? false, reporter);
+}

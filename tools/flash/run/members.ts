@@ -1,0 +1,67 @@
+/** Makes the swarm's members match the swarm file, before and after boards are flashed. */
+
+import { MEMBERS_LOCK, type SwarmConfig } from '../../../firmware/config/index.ts';
+import { ConfigError } from '../../../firmware/index.ts';
+import { confirmMembers, type MembersReview } from '../../members/adopt-plans.ts';
+import { askSwarm } from '../../members/ask-swarm.ts';
+import { type BoardFiles, type MembersPlan, planForBoards } from '../../members/plan.ts';
+import { failureText, reconcileMembers } from '../../members/reconcile.ts';
+import type { BoardShell } from '../board-shell.ts';
+import { SWARM_FILE } from '../etc-files.ts';
+import { FlashError } from '../flash-error.ts';
+import { readInstalled } from '../installed-board.ts';
+import { type FlashRun, unlessInterrupted } from './context.ts';
+
+/** Changes nothing. */
+export async function surveyMembers(
+  { options, signal }: FlashRun,
+  zones: readonly SwarmConfig[],
+  shells: readonly BoardShell[],
+): Promise<MembersPlan[]> {
+  const boards: BoardFiles[] = [];
+  for (const shell of shells)
+    boards.push({
+      swarmFile: await readInstalled(shell, SWARM_FILE),
+      lock: await readInstalled(shell, MEMBERS_LOCK),
+    });
+  const isPartial = !options.all || (options.without ?? []).length > 0;
+  const planning = zones.map(async (zone) =>
+    planForBoards(zone, boards, { answer: await askSwarm(zone, { isPartial }), isPartial }),
+  );
+  return unlessInterrupted(Promise.all(planning), signal);
+}
+
+/** Prints the changes, and resolves to whether the removals are confirmed. A dry run does not ask. */
+export async function confirmRemovals(
+  { options, reporter, confirm, signal }: FlashRun,
+  review: MembersReview,
+): Promise<boolean> {
+  if (!options.dryRun)
+    return unlessInterrupted(confirmMembers(review, confirm, reporter.log), signal);
+  for (const line of review.lines) reporter.log(line);
+  return false;
+}
+
+/**
+ * Adds, removes and repairs members. The boards are flashed by now, so a problem is a warning, unless
+ * `--all --yes` has left robots unable to charge.
+ */
+export async function updateMembers(
+  { options, reporter, confirm, signal }: FlashRun,
+  zone: SwarmConfig,
+  started: readonly string[],
+): Promise<void> {
+  const request = { started, confirm, say: reporter.log };
+  try {
+    const result = await unlessInterrupted(reconcileMembers(zone, request), signal);
+    const { problems, stranded } = result;
+    if (stranded.length > 0 && options.all && options.yes && !options.without?.length)
+      throw new FlashError('time-out', `the boards are flashed, but ${failureText(result)}`);
+    if (stranded.length > 0) reporter.warn(failureText(result));
+    else for (const { text } of problems) reporter.warn(text);
+  } catch (error) {
+    // Flashing does not need this computer's own broker password.
+    if (!(error instanceof ConfigError)) throw error;
+    reporter.warn(`cannot check the members: ${error.message}`);
+  }
+}

@@ -1,0 +1,144 @@
+/** Turns a survey into a plan. It reads and changes nothing. */
+
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { connectsToBroker } from '../../../firmware/mqtt/index.ts';
+import { usesHub } from '../../broker/hub-settings.ts';
+import type { MembersReview } from '../../members/adopt-plans.ts';
+import type { UndoReview } from '../base/undo.ts';
+import { type BoardChange, boardChanges, planLines } from '../board-change.ts';
+import { type BoardSurvey, planBoard } from '../board-plan.ts';
+import { isHub } from '../member-etc.ts';
+import type { Separation } from '../network.ts';
+import type { FlashOptions } from './context.ts';
+import type { HubSurvey } from './hub-survey.ts';
+import { hubLines, moveWarnings } from './hub-text.ts';
+import type { FlashPlan, InZone, Review, Step } from './steps.ts';
+
+export interface Survey {
+  /** In flashing order. */
+  readonly zones: readonly ZoneSurvey[];
+  /** Null if the run leaves the broker unchanged. */
+  readonly hub: HubSurvey | null;
+  /** The members that this run has just locked out. */
+  readonly lockedOut: readonly string[];
+}
+
+export interface ZoneSurvey {
+  /** The zone before any move to the hub. */
+  readonly config: SwarmConfig;
+  readonly without: readonly string[];
+  readonly boards: readonly (BoardSurvey & { readonly moves: readonly Separation[] })[];
+  readonly undo: UndoReview | null;
+  readonly members: MembersReview;
+}
+
+type PlanOptions = Pick<FlashOptions, 'config' | 'all' | 'monitor' | 'ssh'>;
+
+export function planFlash(survey: Survey, options: PlanOptions): FlashPlan {
+  const { zones, hub, lockedOut } = survey;
+  const { all, ssh } = options;
+  const perZone = <T>(items: (zone: ZoneSurvey) => T[]): InZone<T>[] =>
+    zones.flatMap((one, zone) => items(one).map((item) => ({ ...item, zone })));
+  const preparation: Step[] = hub ? hubSteps(hub, zones) : [{ kind: 'keep-secrets' }];
+  return {
+    reviews: perZone(reviewsOf),
+    overview: [
+      ...(hub ? hubLines(hub, options.config) : []),
+      ...(all ? zones.flatMap((zone) => planLines(changesIn(zone))) : []),
+    ],
+    steps: [
+      ...perZone<Step>(() => [{ kind: 'record-members' }]),
+      ...preparation.map((step) => ({ ...step, zone: 0 })),
+      ...perZone((zone) =>
+        all
+          ? [...rolloutSteps(zone), ...handoverSteps(survey, zone), ...memberSteps(survey, zone)]
+          : singleSteps(zone, options),
+      ),
+      ...(ssh === undefined || lockedOut.length > 0
+        ? []
+        : perZone<Step>(() => [{ kind: 'remember-address', ssh }])),
+    ],
+  };
+}
+
+function reviewsOf({ undo, members }: ZoneSurvey): Review[] {
+  const review: Review = { kind: 'members', ...members };
+  return undo ? [{ kind: 'undo', ...undo }, review] : [review];
+}
+
+function changesIn({ boards }: ZoneSurvey): Map<string, BoardChange[]> {
+  return new Map(
+    boards.map((one) => [one.id, boardChanges(one.facts, one, one.release.id, one.moves)]),
+  );
+}
+
+function idsWith(zone: ZoneSurvey, ...wanted: BoardChange[]): string[] {
+  return [...changesIn(zone)].flatMap(([id, changes]) =>
+    changes.some((change) => wanted.includes(change)) ? id : [],
+  );
+}
+
+function singleSteps({ config, boards }: ZoneSurvey, { monitor }: PlanOptions): Step[] {
+  const board = planBoard(boards[0]!);
+  const steps: Step[] = [{ kind: 'flash-board', board }, { kind: 'update-members' }];
+  if (config.hub !== undefined) {
+    const text = 'only roost flash --all sets up the broker and its accounts on the hub';
+    steps.push({ kind: 'note', level: 'log', text });
+  }
+  if (monitor && !isHub(config, board.id)) steps.push({ kind: 'show-monitor', id: board.id });
+  return steps;
+}
+
+function rolloutSteps(zone: ZoneSurvey): Step[] {
+  const { config, without, boards } = zone;
+  const moving = idsWith(zone, 'key', 'link');
+  const hasOthers = without.length > 0 || config.anonymous;
+  const rollout: Step = { kind: 'roll-out', boards: boards.map(planBoard), moving, hasOthers };
+  if (moving.length === 0 || without.length === 0) return [rollout];
+  const text = `flash ${without.join(', ')} too: a member with the previous link or key cannot reach the others`;
+  return [{ kind: 'note', level: 'warn', text }, rollout];
+}
+
+/**
+ * The swarm file changes only after the newcomers have reached the broker, because a member with a
+ * second link passes its health check even without it.
+ */
+function hubSteps(hub: HubSurvey, zones: readonly ZoneSurvey[]): Step[] {
+  const { facts, deletedHub, leaving, move } = hub;
+  const steps: Step[] = [];
+  if (!facts.hasMosquitto) steps.push({ kind: 'install-mosquitto' });
+  if (deletedHub !== undefined) steps.push({ kind: 'replace-hub-secrets', deletedHub });
+  steps.push(
+    { kind: 'renew-certificates' },
+    { kind: 'keep-secrets' },
+    { kind: 'configure-broker', leaving },
+  );
+  const newcomers = zones.flatMap((zone) =>
+    facts.accounts === null ? zone.boards.map(({ id }) => id) : idsWith(zone, 'install', 'link'),
+  );
+  for (const id of newcomers)
+    if (hub.zones.some((zone) => zone.boards.has(id) && connectsToBroker(zone, id)))
+      steps.push({ kind: 'check-broker', id });
+  if (move) steps.push({ kind: 'write-swarm-file', warnings: moveWarnings(hub, zones[0]!.boards) });
+  return steps;
+}
+
+/** These follow once the zone's boards use the hub's broker. */
+function handoverSteps({ hub, zones }: Survey, zone: ZoneSurvey): Step[] {
+  if (hub === null) return [];
+  const isHere = (id: string): boolean => zone.boards.some((board) => board.id === id);
+  // A skipped board may still need its broker.
+  const retired = zone.without.length > 0 ? [] : hub.formerHubs.filter(isHere);
+  const steps = retired.map((id): Step => ({ kind: 'remove-broker', id }));
+  if (zone === zones[0]) steps.push({ kind: 'check-old-listener' });
+  if (isHere(hub.id)) steps.push({ kind: 'start-monitor' });
+  if (!usesHub(zone.config)) steps.push({ kind: 'report-files' });
+  return steps;
+}
+
+function memberSteps({ hub, lockedOut }: Survey, { boards }: ZoneSurvey): Step[] {
+  if (lockedOut.length > 0) return [{ kind: 'clear-retained', ids: lockedOut }];
+  if (hub === null) return [{ kind: 'update-members' }];
+  const replaced = boards.flatMap(({ id, facts }) => (facts.id === id ? [] : (facts.id ?? [])));
+  return [{ kind: 'update-members' }, { kind: 'lock-out', replaced }];
+}

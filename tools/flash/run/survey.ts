@@ -1,0 +1,165 @@
+/** Reads everything that the plan depends on, and refuses a board that cannot be flashed. */
+
+import { lockKey } from '../../../firmware/config/index.ts';
+import type { Manifest } from '../../../firmware/update/index.ts';
+import type { NewSecrets } from '../../hub/secrets.ts';
+import { reviewMembers } from '../../members/adopt-plans.ts';
+import type { MembersPlan } from '../../members/plan.ts';
+import { DeploymentBase } from '../base/deployment-base.ts';
+import type { UndoReview } from '../base/undo.ts';
+import { checkBoardPlan, factsLine, planBoard } from '../board-plan.ts';
+import type { BoardShell } from '../board-shell.ts';
+import { surveyBoard } from '../board-survey.ts';
+import type { Etc } from '../etc-files.ts';
+import { checkFacts } from '../facts.ts';
+import { FlashError } from '../flash-error.ts';
+import { readInstalled } from '../installed-board.ts';
+import { etcOf } from '../member-etc.ts';
+import { hasNewerKey, networkOf, type Separation, separations } from '../network.ts';
+import type { ReleaseSource } from '../release-source.ts';
+import type { SwarmFile } from '../swarm-file.ts';
+import type { ConnectedBoard, Connections } from './connections.ts';
+import type { ShellRun } from './context.ts';
+import { compareHub, type HubSurvey, keptSettings } from './hub-survey.ts';
+import { reportFiles, type Targets, type ZoneTarget } from './load.ts';
+import { surveyMembers } from './members.ts';
+import type { Survey, ZoneSurvey } from './plan.ts';
+import { withProgress } from './progress.ts';
+
+/** A run with the resources that last until its end. */
+export interface Session extends ShellRun {
+  readonly connections: Connections;
+  readonly packages: ReleaseSource;
+  readonly secrets: NewSecrets;
+}
+
+/** A zone's open boards and local records, which the steps need but the plan does not. */
+export interface OpenZone extends ZoneTarget {
+  readonly boards: readonly ConnectedBoard[];
+  readonly base: DeploymentBase;
+  readonly undo: UndoReview | null;
+  readonly members: readonly MembersPlan[];
+}
+
+export interface Surveyed {
+  readonly survey: Survey;
+  /** In the order of `survey.zones`. */
+  readonly opened: readonly OpenZone[];
+}
+
+/** Changes no board. The hub must delete the accounts of `lockedOut`. */
+export async function surveySwarm(
+  session: Session,
+  targets: Targets,
+  lockedOut: readonly string[],
+): Promise<Surveyed> {
+  const failIn =
+    (zone: ZoneTarget) =>
+    (error: unknown): never => {
+      throw withProgress(error, session.options, zone);
+    };
+  const opened: OpenZone[] = [];
+  for (const target of targets.zones) {
+    const boards = await session.connections.reach(target.ids);
+    opened.push(await openZone(session, target, boards).catch(failIn(target)));
+  }
+  const hub = await surveyHubOf(session, targets, opened, lockedOut).catch(failIn(opened[0]!));
+  const zones: ZoneSurvey[] = [];
+  for (const zone of opened) {
+    const text = hub?.move?.text ?? zone.options.text;
+    const options = { ...zone.options, text, plannedLock: plannedLockOf(opened) };
+    zones.push(await surveyZone(session, { ...zone, options }, hub).catch(failIn(zone)));
+  }
+  return { survey: { zones, hub, lockedOut }, opened };
+}
+
+async function openZone(
+  session: Session,
+  target: ZoneTarget,
+  boards: readonly ConnectedBoard[],
+): Promise<OpenZone> {
+  const { options, config, etc } = target;
+  const run = { ...session, options };
+  if (etc) {
+    reportFiles(run, [etc]);
+    for (const line of etc.moved) run.reporter.log(line);
+    run.reporter.log(factsLine(etc.id, boards[0]!.shell.shown, boards[0]!.facts));
+  }
+  for (const { id, shell, facts, atMs } of boards)
+    checkFacts(facts, { shell, id, nowMs: atMs, force: options.force ?? false });
+  const base = new DeploymentBase(run, config);
+  const undo = await base.survey(boards, (id, kept) => etcOf(options, id, kept, etc?.program));
+  const shells = boards.map(({ shell }) => shell);
+  const members = await surveyMembers(run, etc?.zones ?? [config], shells);
+  return { ...target, boards, base, undo, members };
+}
+
+function plannedLockOf(zones: readonly OpenZone[]): SwarmFile['plannedLock'] {
+  const plans = zones.flatMap(({ members }) => members);
+  return Object.fromEntries(plans.map(({ config, lock }) => [lockKey(config), lock]));
+}
+
+async function surveyHubOf(
+  { connections, secrets }: Session,
+  { hubId }: Targets,
+  zones: readonly OpenZone[],
+  lockedOut: readonly string[],
+): Promise<HubSurvey | null> {
+  if (hubId === null) return null;
+  return compareHub({
+    options: { ...zones[0]!.options, plannedLock: plannedLockOf(zones) },
+    id: hubId,
+    shell: await connections.shell(hubId),
+    boardsByZone: zones.map(({ boards }) => boards),
+    secrets,
+    lockedOut,
+  });
+}
+
+async function surveyZone(
+  { packages }: Session,
+  zone: OpenZone,
+  hub: HubSurvey | null,
+): Promise<ZoneSurvey> {
+  const { options, config, undo, members } = zone;
+  const { all, dryRun, without = [] } = options;
+  const boards: ZoneSurvey['boards'][number][] = [];
+  for (const board of zone.boards) {
+    const { id, shell, facts } = board;
+    const etc = etcOf(options, id, keptSettings(hub, board), zone.etc?.program);
+    const moves = all || config.hub !== undefined ? await compareNetworks(shell, etc) : [];
+    const release = await packages.of(facts.arch as Manifest['arch']);
+    const survey = await surveyBoard({ ...board, etc, release });
+    checkBoardPlan(planBoard(survey));
+    if (all && !dryRun) await requirePython(board, etc);
+    boards.push({ ...survey, moves });
+  }
+  return { config, without, boards, undo, members: reviewMembers(members) };
+}
+
+/** Rejects with a FlashError if a swarm with a hub has rotated its key since this folder was copied. */
+async function compareNetworks(shell: BoardShell, etc: Etc): Promise<Separation[]> {
+  const { id } = etc;
+  const installed = await networkOf(id, (path) => readInstalled(shell, path));
+  const wanted = await networkOf(
+    id,
+    async (path) => etc.files.find((file) => file.path === path)?.content.toString() ?? null,
+  );
+  // Such a folder would give a removed robot its account back.
+  if (etc.zones[0]!.hub !== undefined && hasNewerKey(installed, wanted))
+    throw new FlashError(
+      'refused',
+      `this folder has an older swarm key than ${id}; copy the folder that flashed last, or see "Replace lost keys" in docs/run/keys.md. No board was changed`,
+    );
+  return separations(installed, wanted);
+}
+
+async function requirePython({ id, shell, facts }: ConnectedBoard, etc: Etc): Promise<void> {
+  if (facts.current !== null || etc.program.command[0] !== 'python3') return;
+  const { stdout } = await shell.run('command -v python3 >/dev/null || echo missing');
+  if (stdout.trim() !== 'missing') return;
+  throw new FlashError(
+    'refused',
+    `${shell.shown}: the program of ${id} requires python3; install it: ${shell.manualCommand('sudo apt-get install -y python3')}`,
+  );
+}
