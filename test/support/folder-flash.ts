@@ -73,7 +73,7 @@ export async function flashOverShell(
   const survey = await surveyBoard(target);
   const board = planBoard(survey);
   const steps = [{ kind: 'flash-board', zone: 0, board }] as const;
-  if (dryRun) return printSteps({ reviews: [], overview: [], steps }, reporter)[0]!;
+  if (dryRun) return printSteps({ steps }, reporter)[0]!;
   return flashBoard({ ...target, ...reporter, programHashes: survey.programHashes, waitMs }, board);
 }
 

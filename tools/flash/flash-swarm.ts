@@ -11,7 +11,7 @@ import { Connections } from './run/connections.ts';
 import type { ShellRun } from './run/context.ts';
 import { loadAll, loadOne, type Targets } from './run/load.ts';
 import { planFlash } from './run/plan.ts';
-import { confirmPlan, printSteps } from './run/present.ts';
+import { confirmPlan, printSteps, remembering } from './run/present.ts';
 import { withProgress } from './run/progress.ts';
 import { type Session, surveySwarm } from './run/survey.ts';
 import { readSwarmFile, selectedZones, textOf } from './swarm-file.ts';
@@ -31,7 +31,7 @@ export interface FlashOutcome {
 /** `id` is null for all boards. Rejects with a FlashError, a ConfigError or a UserError. */
 export async function flashSwarm(request: ShellRun, id: string | null): Promise<FlashOutcome> {
   const options = { ...request.options, ...readSwarmFile(request.options), all: id === null };
-  const run = { ...request, options };
+  const run = { ...request, options, confirm: remembering(request.confirm) };
   using secrets = new NewSecrets();
   const targets = id === null ? loadAll(run, secrets) : loadOne(run, id, secrets);
   await using packages = openReleaseSource(options, run.reporter);

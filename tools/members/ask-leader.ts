@@ -33,7 +33,19 @@ export interface ZoneClient {
 export type Consent = 'yes' | 'no' | 'unasked';
 
 /** Asks the owner to confirm a statement. */
-export type Confirm = (statement: string) => Promise<Consent>;
+export type Confirm = (statement: string, condition?: string) => Promise<Consent>;
+
+/** One answer holds for all statements with the same `condition`. */
+export interface Question {
+  readonly statement: string;
+  readonly condition: string;
+}
+
+/** Null for a repair that is safe in any case. */
+export function repairQuestion({ order, condition }: Repair): Question | null {
+  const statement = `too few robots can agree to ${order.how} ${order.id}. To do it anyway, ${condition}`;
+  return condition === null ? null : { statement, condition };
+}
 
 type Outcome =
   | { readonly done: true; readonly version: number; readonly robots: readonly string[] }
@@ -95,9 +107,9 @@ export async function changeMembers(
       continue;
     } else if (nowMs() >= repairAtMs) {
       const { condition } = repair;
-      const statement = `too few robots can agree to ${order.how} ${order.id}. To do it anyway, ${condition}`;
+      const statement = repairQuestion(repair)?.statement ?? '';
       const leftMs = endMs - nowMs();
-      if (!answers.has(condition)) answers.set(condition, await confirm(statement));
+      if (!answers.has(condition)) answers.set(condition, await confirm(statement, condition!));
       endMs = nowMs() + leftMs;
       if (answers.get(condition) === 'unasked' && !repair.needsConsent) {
         zone.warn?.(`warning: ${statement}`);

@@ -2,6 +2,7 @@
  * The changes that make the members of a running zone match its swarm file. They follow from the
  * file and the members' states, so an interrupted run is continued by the next one.
  */
+import type { ZoneLock } from '../../firmware/config/index.ts';
 import {
   allRobots,
   listedPads,
@@ -23,6 +24,11 @@ export interface Wanted {
   readonly leaving: readonly string[];
   /** The robots whose rank was edited in the file. */
   readonly reranked?: readonly string[] | undefined;
+}
+
+export function wantedOf(roster: Roster, lock: ZoneLock | null | undefined): Wanted {
+  const leaving = (lock?.members ?? []).filter(({ unlisted }) => unlisted).map(({ id }) => id);
+  return { roster, returning: lock?.returning ?? [], leaving, reranked: lock?.reranked };
 }
 
 /** The robots that the file lists as voters. */

@@ -12,6 +12,7 @@ import {
   nextChange,
   stuckChange,
   type Wanted,
+  wantedOf,
 } from './differences.ts';
 import { JOIN_LINE } from './histories.ts';
 import { awaitControllers, isForked, joinHistories } from './join-histories.ts';
@@ -57,10 +58,9 @@ export async function reconcileMembers(
   if (config.anonymous) return NOTHING_TO_DO;
   const lock = localLock(config);
   const { roster, telemetry } = config;
-  const leaving = (lock?.members ?? []).filter(({ unlisted }) => unlisted).map(({ id }) => id);
-  const wanted = { roster, returning: lock?.returning ?? [], leaving, reranked: lock?.reranked };
+  const wanted = wantedOf(roster, lock);
   const unchecked = (code: MemberProblem['code'], text: string): Reconciled =>
-    differences(wanted, new Map()).length + leaving.length + wanted.returning.length > 0
+    differences(wanted, new Map()).length + wanted.leaving.length + wanted.returning.length > 0
       ? { problems: [{ code, text }], stranded: [] }
       : NOTHING_TO_DO;
   if (telemetry === null)

@@ -16,8 +16,8 @@ export function assumingConsent(
   isSafe: () => boolean,
   say: (line: string) => void,
 ): Confirm {
-  return async (statement) => {
-    const consent = await confirm(statement);
+  return async (statement, condition) => {
+    const consent = await confirm(statement, condition);
     if (consent !== 'unasked' || !isSafe()) return consent;
     say(`warning: ${statement}. Continuing without --yes, so that the robots can charge`);
     return 'yes';

@@ -1,6 +1,7 @@
 /** Watches and commands the robots of a zone through their telemetry broker. */
 import { randomUUID } from 'node:crypto';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { ConfigError } from '../../firmware/index.ts';
 import { brokerCredentials, MONITOR_USER, openClusterLink } from '../../firmware/mqtt/index.ts';
 import { commandSigner, telemetryUrls } from '../../firmware/telemetry/index.ts';
 import { allRobots, rollCallMs } from '../../src/protocol/index.ts';
@@ -10,7 +11,8 @@ import {
   receivedReply,
 } from '../../src/runtime/command-sender.ts';
 import { byName, FLAG, fields, list, maybe, orNull, TEXT, WHOLE } from '../../src/runtime/shape.ts';
-import type { ZoneClient } from './ask-leader.ts';
+import { GATHER_MS, type ZoneClient } from './ask-leader.ts';
+import { REAL_TIME } from './zone-clock.ts';
 import { type ShownState, shownStateOf } from './zone-states.ts';
 
 export interface ZoneConnection extends ZoneClient {
@@ -129,6 +131,23 @@ export function openZoneConnection(
     },
     close: () => link.close(),
   };
+}
+
+/** What the members last published. Empty if the broker cannot say, or this folder has no password. */
+export async function readZoneStates(
+  config: SwarmConfig,
+): Promise<Pick<ZoneClient, 'states' | 'witnesses'>> {
+  if (config.telemetry === null) return { states: new Map() };
+  try {
+    const zone = openZoneConnection(config);
+    await zone.triedAllNodes?.();
+    if (zone.downReason === null) await REAL_TIME.sleep(GATHER_MS);
+    await zone.close();
+    return zone;
+  } catch (error) {
+    if (error instanceof ConfigError) return { states: new Map() };
+    throw error;
+  }
 }
 
 function statusTopics(member: string): string[] {

@@ -4,11 +4,12 @@ import { rmSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
-import { listedPads, listedRobots } from '../../../src/protocol/index.ts';
+import { listedPads, listedRobots, type Roster } from '../../../src/protocol/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
 import { newPassword } from '../../broker/mosquitto/passwords.ts';
 import { awaitDepartures, leavers } from '../../hub/leavers.ts';
 import { passwordPath } from '../../hub/secrets.ts';
+import type { Question } from '../../members/ask-leader.ts';
 import { localLock } from '../../members/plan.ts';
 import { openZoneConnection } from '../../members/zone-connection.ts';
 import { allZones } from '../swarm-file.ts';
@@ -55,20 +56,32 @@ export async function lockOut(
 }
 
 /** Robots that never learn of their removal could form a second majority for a pad that robots guard. */
+export function lockoutQuestion(roster: Roster, unaware: readonly string[]): Question | null {
+  const hasControllers = listedPads(roster).every(({ guard }) => guard === 'controller');
+  if (hasControllers || unaware.length === 0) return null;
+  const ids = unaware.join(', ');
+  const condition = `Erase or replace the SD card of ${ids} before the next start`;
+  return { statement: `${riskText(ids)}. ${condition}`, condition };
+}
+
+function riskText(ids: string): string {
+  return `once locked out, ${ids} cannot learn of the removal, and could drive onto an occupied pad that has no controller`;
+}
+
 async function mayStayUnaware(
   { options, reporter, confirm, signal }: FlashRun,
   { roster }: SwarmConfig,
   unaware: readonly string[],
 ): Promise<boolean> {
-  const hasControllers = listedPads(roster).every(({ guard }) => guard === 'controller');
-  if (hasControllers || unaware.length === 0) return true;
+  const question = lockoutQuestion(roster, unaware);
+  if (question === null) return true;
   const ids = unaware.join(', ');
-  const risk = `once locked out, ${ids} cannot learn of the removal, and could drive onto an occupied pad that has no controller`;
-  const condition = `${risk}. Erase or replace the SD card of ${ids} before the next start`;
-  const consent = await unlessInterrupted(confirm(condition), signal);
+  const consent = await unlessInterrupted(confirm(question.statement, question.condition), signal);
   if (consent !== 'yes')
-    reporter.warn(`not locking out ${ids}: ${risk}; switch on ${ids}, and run this command again`);
-  else if (options.yes) reporter.warn(condition);
+    reporter.warn(
+      `not locking out ${ids}: ${riskText(ids)}; switch on ${ids}, and run this command again`,
+    );
+  else if (options.yes) reporter.warn(question.statement);
   return consent === 'yes';
 }
 

@@ -10,6 +10,7 @@ import { type BoardSurvey, planBoard } from '../board-plan.ts';
 import { isHub } from '../member-etc.ts';
 import type { Separation } from '../network.ts';
 import type { FlashOptions } from './context.ts';
+import { foreseeQuestions, type RunningZone } from './foresee.ts';
 import type { HubSurvey } from './hub-survey.ts';
 import { hubLines, moveWarnings } from './hub-text.ts';
 import type { FlashPlan, InZone, Review, Step } from './steps.ts';
@@ -30,6 +31,8 @@ export interface ZoneSurvey {
   readonly boards: readonly (BoardSurvey & { readonly moves: readonly Separation[] })[];
   readonly undo: UndoReview | null;
   readonly members: MembersReview;
+  /** Absent if no repair can become necessary, or the owner is not asked. */
+  readonly running?: RunningZone | undefined;
 }
 
 type PlanOptions = Pick<FlashOptions, 'config' | 'all' | 'monitor' | 'ssh'>;
@@ -42,6 +45,9 @@ export function planFlash(survey: Survey, options: PlanOptions): FlashPlan {
   const preparation: Step[] = hub ? hubSteps(hub, zones) : [{ kind: 'keep-secrets' }];
   return {
     reviews: perZone(reviewsOf),
+    questions: zones.flatMap(({ running, boards }) =>
+      running ? foreseeQuestions(running, boards, { locksOut: hub !== null }) : [],
+    ),
     overview: [
       ...(hub ? hubLines(hub, options.config) : []),
       ...(all ? zones.flatMap((zone) => planLines(changesIn(zone))) : []),

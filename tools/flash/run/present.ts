@@ -1,5 +1,6 @@
 /** Shows a plan to the owner: as questions, or as a dry run. */
 
+import type { Confirm, Consent } from '../../members/ask-leader.ts';
 import { confirmUndo } from '../base/undo.ts';
 import {
   actionLines,
@@ -8,9 +9,19 @@ import {
   factsLine,
   plannedReport,
 } from '../board-plan.ts';
-import type { FlashReporter, FlashRun } from './context.ts';
+import { type FlashReporter, type FlashRun, unlessInterrupted } from './context.ts';
 import { confirmRemovals } from './members.ts';
 import type { FlashPlan, InZone, Review } from './steps.ts';
+
+/** Asks about each condition once, so that a step finds the answer that the plan obtained. */
+export function remembering(confirm: Confirm): Confirm {
+  const answers = new Map<string, Consent>();
+  return async (statement, condition) => {
+    if (condition === undefined) return confirm(statement);
+    if (!answers.has(condition)) answers.set(condition, await confirm(statement));
+    return answers.get(condition)!;
+  };
+}
 
 /** Resolves to the confirmed reviews. Rejects with a UserError if the owner declines one. */
 export async function confirmPlan(run: FlashRun, plan: FlashPlan): Promise<InZone<Review>[]> {
@@ -19,12 +30,17 @@ export async function confirmPlan(run: FlashRun, plan: FlashPlan): Promise<InZon
     const answer = review.kind === 'undo' ? confirmUndo(run, review) : confirmRemovals(run, review);
     if (await answer) confirmed.push(review);
   }
+  for (const { statement, condition } of plan.questions)
+    await unlessInterrupted(run.confirm(statement, condition), run.signal);
   for (const line of plan.overview) run.reporter.log(`plan: ${line}`);
   return confirmed;
 }
 
 /** Prints what the overview leaves out, and returns the reports of a dry run. */
-export function printSteps({ steps }: FlashPlan, reporter: FlashReporter): FlashReport[] {
+export function printSteps(
+  { steps }: Pick<FlashPlan, 'steps'>,
+  reporter: FlashReporter,
+): FlashReport[] {
   const printBoard = (board: BoardPlan): FlashReport => {
     for (const warning of board.warnings) reporter.warn(warning);
     for (const line of actionLines(board, { dryRun: true })) reporter.log(line);

@@ -1,12 +1,15 @@
 /** A flashing plan is plain data. `plan.ts` makes it, and `apply.ts` carries it out. */
 
 import type { MembersReview } from '../../members/adopt-plans.ts';
+import type { Question } from '../../members/ask-leader.ts';
 import type { UndoReview } from '../base/undo.ts';
 import type { BoardPlan } from '../board-plan.ts';
 
 export interface FlashPlan {
   /** What the owner sees, and may decline, before the first step. */
   readonly reviews: readonly InZone<Review>[];
+  /** What the member steps are expected to ask. A no skips only that repair or lockout. */
+  readonly questions: readonly Question[];
   /** The changes in a few lines. Empty for a single board. */
   readonly overview: readonly string[];
   readonly steps: readonly InZone<Step>[];
@@ -49,7 +52,7 @@ type BoardStep =
     }
   | { readonly kind: 'show-monitor'; readonly id: string };
 
-/** What these steps do, and whether they must ask, depends on what the flashed members report. */
+/** What these steps do depends on what the flashed members report. */
 type MemberStep =
   | { readonly kind: 'update-members' }
   /** The boards of `replaced` now run other members. */

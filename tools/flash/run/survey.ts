@@ -4,7 +4,8 @@ import { lockKey } from '../../../firmware/config/index.ts';
 import type { Manifest } from '../../../firmware/update/index.ts';
 import type { NewSecrets } from '../../hub/secrets.ts';
 import { reviewMembers } from '../../members/adopt-plans.ts';
-import type { MembersPlan } from '../../members/plan.ts';
+import { localLock, type MembersPlan } from '../../members/plan.ts';
+import { readZoneStates } from '../../members/zone-connection.ts';
 import { DeploymentBase } from '../base/deployment-base.ts';
 import type { UndoReview } from '../base/undo.ts';
 import { checkBoardPlan, factsLine, planBoard } from '../board-plan.ts';
@@ -17,9 +18,9 @@ import { readInstalled } from '../installed-board.ts';
 import { etcOf } from '../member-etc.ts';
 import { hasNewerKey, networkOf, type Separation, separations } from '../network.ts';
 import type { ReleaseSource } from '../release-source.ts';
-import type { SwarmFile } from '../swarm-file.ts';
+import { type SwarmFile, selectedZone } from '../swarm-file.ts';
 import type { ConnectedBoard, Connections } from './connections.ts';
-import type { ShellRun } from './context.ts';
+import { type ShellRun, unlessInterrupted } from './context.ts';
 import { compareHub, type HubSurvey, keptSettings } from './hub-survey.ts';
 import { reportFiles, type Targets, type ZoneTarget } from './load.ts';
 import { surveyMembers } from './members.ts';
@@ -68,7 +69,12 @@ export async function surveySwarm(
   for (const zone of opened) {
     const text = hub?.move?.text ?? zone.options.text;
     const options = { ...zone.options, text, plannedLock: plannedLockOf(opened) };
-    zones.push(await surveyZone(session, { ...zone, options }, hub).catch(failIn(zone)));
+    const survey = await surveyZone(session, { ...zone, options }, hub).catch(failIn(zone));
+    const isAsked = !options.yes && !options.dryRun && lockedOut.length === 0;
+    const running = isAsked
+      ? await unlessInterrupted(readRunning(zone), session.signal)
+      : undefined;
+    zones.push({ ...survey, running });
   }
   return { survey: { zones, hub, lockedOut }, opened };
 }
@@ -97,6 +103,20 @@ async function openZone(
 function plannedLockOf(zones: readonly OpenZone[]): SwarmFile['plannedLock'] {
   const plans = zones.flatMap(({ members }) => members);
   return Object.fromEntries(plans.map(({ config, lock }) => [lockKey(config), lock]));
+}
+
+/** Only a change of the members or a new card can lead to a repair. */
+async function readRunning(zone: OpenZone): Promise<ZoneSurvey['running']> {
+  const { options, members, boards, etc } = zone;
+  const { lock, steps } = members[0]!;
+  const isUnchanged = steps.length === 0 && boards.every(({ id, facts }) => facts.id === id);
+  if (isUnchanged || zone.config.anonymous || !localLock(zone.config)?.deployed) return undefined;
+  const config = selectedZone(
+    { ...options, plannedLock: plannedLockOf([zone]) },
+    { member: etc?.id },
+  );
+  const { states, witnesses } = await readZoneStates(config);
+  return { config, lock, states, witnesses };
 }
 
 async function surveyHubOf(

@@ -1,0 +1,46 @@
+/**
+ * Predicts what a repair or a lockout will ask once the boards are flashed, so that the owner can
+ * answer first. A condition that arises later is still asked, because it protects the pads.
+ */
+
+import type { SwarmConfig, ZoneLock } from '../../../firmware/config/index.ts';
+import { type Question, repairQuestion } from '../../members/ask-leader.ts';
+import { listedVoters, nextChange, wantedOf } from '../../members/differences.ts';
+import { repairFor } from '../../members/repair.ts';
+import { newestRoster, type Witnesses, type ZoneStates } from '../../members/zone-states.ts';
+import type { BoardSurvey } from '../board-plan.ts';
+import { lockoutQuestion } from './lock-out.ts';
+
+/** A zone with its planned numbering, and what its members report before the first change. */
+export interface RunningZone {
+  readonly config: SwarmConfig;
+  readonly lock: ZoneLock;
+  readonly states: ZoneStates;
+  readonly witnesses?: Witnesses | undefined;
+}
+
+export function foreseeQuestions(
+  { config: { roster }, lock, states, witnesses }: RunningZone,
+  boards: readonly Pick<BoardSurvey, 'id' | 'facts'>[],
+  { locksOut }: { readonly locksOut: boolean },
+): Question[] {
+  if (states.size === 0) return [];
+  const newest = newestRoster(states, roster);
+  const replaced = boards.flatMap(({ id, facts }) => (facts.id === id ? [] : (facts.id ?? [])));
+  const after = new Map([...states].filter(([id]) => !replaced.includes(id)));
+  for (const { id, facts } of boards) {
+    if (!listedVoters(roster).some((robot) => robot.id === id)) continue;
+    const standing = facts.id === id ? (states.get(id)?.standing ?? 'member') : 'outsider';
+    after.set(id, { leader: null, epoch: 0, ...states.get(id), standing });
+  }
+  const wanted = wantedOf(roster, lock);
+  const order = nextChange(wanted, after);
+  const repair = order && repairFor(order, after, roster, witnesses);
+  const unaware = wanted.leaving.filter(
+    (id) => Object.hasOwn(newest.robots, id) && !states.has(id) && !replaced.includes(id),
+  );
+  return [
+    repair?.refusal === null ? repairQuestion(repair) : null,
+    locksOut ? lockoutQuestion(roster, unaware) : null,
+  ].filter((question) => question !== null);
+}
