@@ -29,6 +29,8 @@ interface Watch {
   /** The pad for which the robot has the turn, and since when. */
   turn: { readonly pad: number; readonly sinceMs: number } | null;
   trips: number;
+  /** The trips from which the current deadline follows. A bouncing signal does not shorten it. */
+  tripsBefore: number;
   slowestTripMs: number;
   turnsWithoutDocking: number;
   blockage: { readonly kind: Blockage; readonly sinceMs: number } | null;
@@ -62,7 +64,7 @@ export class BlockedPads implements Check {
 
   onStart(host: Host): void {
     if (!robotBodyOf(host)) return;
-    const turns = { turn: null, trips: 0, slowestTripMs: 0, turnsWithoutDocking: 0 };
+    const turns = { turn: null, trips: 0, tripsBefore: 0, slowestTripMs: 0, turnsWithoutDocking: 0 };
     this.watches.set(host, {
       ...turns,
       command: null,
@@ -83,7 +85,7 @@ export class BlockedPads implements Check {
     const isAdapters =
       !!host.program && command.do === 'leave' && host.role!.describe().phase !== 'leaving';
     if (!isAdapters) watch.command = command.do;
-    if (command.do === 'approach') watch.blockage = null;
+    if (command.do === 'approach') [watch.blockage, watch.tripsBefore] = [null, watch.trips];
     this.check(host, watch);
   }
 
@@ -111,6 +113,7 @@ export class BlockedPads implements Check {
       watch.trips += 1;
       watch.slowestTripMs = Math.max(watch.slowestTripMs, nowMs - watch.turn.sinceMs);
     }
+    if (robotBodyOf(host)!.onPad !== null) watch.tripsBefore = watch.trips;
     watch.turnsWithoutDocking = 0;
     watch.isNamed = false;
   }
@@ -148,7 +151,7 @@ export class BlockedPads implements Check {
     const keptMs = watch.mayKeepPad ? 2 * dockedLeaseOf(timing) : 0;
     if (kind === 'docked out of turn')
       return MARGIN * (settleMs + CLAIM_BEATS * timing.beatMs + keptMs);
-    const { trips, slowestTripMs, turnsWithoutDocking } = watch;
+    const { tripsBefore: trips, slowestTripMs, turnsWithoutDocking } = watch;
     const tripMs = Math.max(slowestTripMs, trips < FIRST_TRIPS ? FIRST_TRIPS_MS : 0);
     const tripsMs = trips === 0 ? UNKNOWN_TRIP_MS : TRIP_FACTOR * tripMs;
     const derivedMs = (DOCKING_MS + tripsMs) * 2 ** Math.max(0, turnsWithoutDocking - 1);
