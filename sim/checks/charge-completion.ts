@@ -98,6 +98,8 @@ export class ChargeCompletion implements Check {
   }
 
   private noteRenewal(host: Host, pad: number): void {
+    // A robot that was put on a pad can leave it without an exit, and approach again later.
+    if (robotBodyOf(host)?.onPad === null) return;
     const { nowMs } = host;
     const dockedMs = nowMs - (this.dockedAtMs.get(host) ?? nowMs);
     if (Math.min(dockedMs, this.contactMs(host, pad)) > this.swarm.options.timing.leaseMs)
