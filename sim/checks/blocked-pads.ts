@@ -64,7 +64,13 @@ export class BlockedPads implements Check {
 
   onStart(host: Host): void {
     if (!robotBodyOf(host)) return;
-    const turns = { turn: null, trips: 0, tripsBefore: 0, slowestTripMs: 0, turnsWithoutDocking: 0 };
+    const turns = {
+      turn: null,
+      trips: 0,
+      tripsBefore: 0,
+      slowestTripMs: 0,
+      turnsWithoutDocking: 0,
+    };
     this.watches.set(host, {
       ...turns,
       command: null,
