@@ -11,6 +11,8 @@ import {
   isControllerFence,
   isSame,
   type Message,
+  robotMembers,
+  rosterAfter,
 } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
@@ -27,11 +29,22 @@ interface Use {
   readonly history: History;
 }
 
+interface Mint extends Use {
+  readonly lostDisks: number;
+  readonly isRepeated: boolean;
+}
+
+/** A sole voter needs no peer in order to lead, so only its own disk records its epochs. */
+function isForgotten(mint: Mint, host: Host): boolean {
+  const isRestored = mint.host === host && host.disk.restored && host.lostDisks > mint.lostDisks;
+  return isRestored && robotMembers(rosterAfter(host.config.roster, host.history)).length === 1;
+}
+
 export class EpochUniqueness implements Check {
   readonly promise = 'S2';
   private readonly swarm: Swarm;
   private readonly leaders = new RecentMap<Use>();
-  private readonly mints = new RecentMap<Use & { readonly isRepeated: boolean }>();
+  private readonly mints = new RecentMap<Mint>();
   /** By controller: the last token that it sent, and how many disks it had lost by then. */
   private readonly issued = new Map<Host, { readonly fence: Fence; readonly lostDisks: number }>();
   /** By fence: the member that first used it, and in which message. */
@@ -59,13 +72,15 @@ export class EpochUniqueness implements Check {
       );
     if (!host.isRobot) return;
     const key = this.mintKey(event.pad, event.fence);
-    const before = this.onSideOf(host, this.mints.get(key))?.host;
-    if (before)
+    const before = this.onSideOf(host, this.mints.get(key));
+    if (before && isForgotten(before, host)) this.swarm.countException('only-voter-restored');
+    else if (before)
       this.swarm.fail(
         'S2',
-        `${before.name} and then ${host.name} issued a token for the same pad in epoch ${event.fence.epoch}`,
+        `${before.host.name} and then ${host.name} issued a token for the same pad in epoch ${event.fence.epoch}`,
       );
-    this.mints.set(key, { host, history: host.history, isRepeated: !!this.mints.get(key) });
+    const { history, lostDisks } = host;
+    this.mints.set(key, { host, history, lostDisks, isRepeated: !!this.mints.get(key) });
   }
 
   private mintKey(pad: number, { epoch }: Fence): number {

@@ -11,6 +11,7 @@ export const EXCEPTIONS = {
   'released-lease': 'S1: a person released the pad of a running robot that it could not hear',
   'split-swarm': 'S1: separately repaired robots each admitted one to a pad without a controller',
   'admitted-in-place': 'S1: a pad admitted the robot that was already on its contacts',
+  'only-voter-restored': 'S2: the only voting robot repeated an epoch after a backup was restored',
   'hold-not-saved': 'S6: a restart lost a hold that was still waiting for the disk',
   'stop-restored': 'L1: a backup brought back a hold or parking without an alarm',
   'docked-unaware': 'L1: a robot was owed no turn, because it was at a pad without knowing that',

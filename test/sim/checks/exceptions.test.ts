@@ -56,6 +56,18 @@ test('S1 counts the lease of a running robot whose pad is released during an out
   expect(exceptions['released-lease']).toBe(1);
 });
 
+test('S2 counts an epoch that the only voter repeats from a backup, while the pad stays exclusive', () => {
+  const restore = [
+    '20s, back-up: r1',
+    '21s, crash: r1, for: 1s',
+    '40s, partition: [r1], for: 30s',
+    '41s, restore: r1, for: 1s',
+  ];
+  const { exceptions, outcomes } = play([...restore, '1m, charge-robot: r1'], { visitors: 1 });
+  expect(exceptions['only-voter-restored']).toBe(1);
+  expect(outcomes).toMatchObject({ dockings: 1, sentToOccupiedPad: 0 });
+});
+
 test('L3 counts a wait in which one robot is full and the other busy', () => {
   const file = new URL('../regressions/one-full-and-one-busy.yaml', import.meta.url);
   const result = run(parseScenario(readFileSync(file, 'utf8'), 'busy.yaml'), {
