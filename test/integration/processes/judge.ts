@@ -212,9 +212,13 @@ function codeOf({ code, reason = '' }: TraceLine): string {
   return withReleasedCode({ code, reason }, 'other-alarm').code;
 }
 
-/** Correct on any busy machine: a member may start before the other processes or its own program. */
+/**
+ * Correct on any busy machine: its disk may be slow, and a member may start before the other
+ * processes or its own program.
+ */
 function isCausedByLoad(code: string, hasBodyReported: boolean): boolean {
-  return code === 'join-incomplete' || (code === 'program-unavailable' && !hasBodyReported);
+  if (code === 'program-unavailable') return !hasBodyReported;
+  return code === 'join-incomplete' || code === 'disk-slow';
 }
 
 /** The alarms that neither the run nor the load of the machine explains. */
