@@ -39,7 +39,7 @@ function stable(text: string): string {
     .replace(/\b[\d.]+ (s|[kM]?B)\b/g, 'N $1')
     .replace(/(all|of) \d+ files/g, '$1 N files')
     .replace(/("(?:pid|bytesSent|filesSent)":"?)[1-9]\d*/g, '$1N')
-    .replace(/(cannot change the members): .*/g, '$1')
+    .replace(/(warning: .* members): .*/g, '$1')
     .replace(/\(state \w+, /g, '(')
     .replace(/roost-guard-\w+/g, 'GUARD');
 }
