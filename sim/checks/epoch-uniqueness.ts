@@ -79,8 +79,10 @@ export class EpochUniqueness implements Check {
         'S2',
         `${before.host.name} and then ${host.name} issued a token for the same pad in epoch ${event.fence.epoch}`,
       );
+    // Only a token from the other side of a fork excuses a fence that two robots use.
+    const isRepeated = before?.isRepeated ?? !!this.mints.get(key);
     const { history, lostDisks } = host;
-    this.mints.set(key, { host, history, lostDisks, isRepeated: !!this.mints.get(key) });
+    this.mints.set(key, { host, history, lostDisks, isRepeated });
   }
 
   private mintKey(pad: number, { epoch }: Fence): number {
