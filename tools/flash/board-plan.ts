@@ -91,6 +91,11 @@ export function planBoard(survey: BoardSurvey): BoardPlan {
   return { id, board, action, facts, release, program, etcPaths, transfer, isOtherWire, warnings };
 }
 
+/** The members whose boards will run other members. */
+export function replacedMembers(boards: readonly Pick<BoardSurvey, 'id' | 'facts'>[]): string[] {
+  return boards.flatMap(({ id, facts }) => (facts.id === id ? [] : (facts.id ?? [])));
+}
+
 function sendsFiles({ action }: BoardPlan): boolean {
   return action === 'program' || action === 'release';
 }

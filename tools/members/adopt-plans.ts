@@ -80,7 +80,7 @@ export function recordPlans(
   }
 }
 
-export function planLines(plans: readonly MembersPlan[]): string[] {
+function planLines(plans: readonly MembersPlan[]): string[] {
   return [
     ...new Set(plans.flatMap(({ warnings }) => warnings.map((text) => `warning: ${text}`))),
     ...plans.flatMap(({ steps }) => steps.map((step) => `plan: ${step}`)),

@@ -8,7 +8,7 @@ import { type Question, repairQuestion } from '../../members/ask-leader.ts';
 import { listedVoters, nextChange, wantedOf } from '../../members/differences.ts';
 import { repairFor } from '../../members/repair.ts';
 import { newestRoster, type Witnesses, type ZoneStates } from '../../members/zone-states.ts';
-import type { BoardSurvey } from '../board-plan.ts';
+import { type BoardSurvey, replacedMembers } from '../board-plan.ts';
 import { lockoutQuestion } from './lock-out.ts';
 
 /** A zone with its planned numbering, and what its members report before the first change. */
@@ -26,7 +26,7 @@ export function foreseeQuestions(
 ): Question[] {
   if (states.size === 0) return [];
   const newest = newestRoster(states, roster);
-  const replaced = boards.flatMap(({ id, facts }) => (facts.id === id ? [] : (facts.id ?? [])));
+  const replaced = replacedMembers(boards);
   const after = new Map([...states].filter(([id]) => !replaced.includes(id)));
   for (const { id, facts } of boards) {
     if (!listedVoters(roster).some((robot) => robot.id === id)) continue;

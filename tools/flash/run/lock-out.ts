@@ -10,6 +10,7 @@ import { newPassword } from '../../broker/mosquitto/passwords.ts';
 import { awaitDepartures, leavers } from '../../hub/leavers.ts';
 import { passwordPath } from '../../hub/secrets.ts';
 import type { Question } from '../../members/ask-leader.ts';
+import { wantedOf } from '../../members/differences.ts';
 import { localLock } from '../../members/plan.ts';
 import { openZoneConnection } from '../../members/zone-connection.ts';
 import { allZones } from '../swarm-file.ts';
@@ -22,8 +23,8 @@ export async function lockOut(
   replaced: readonly string[],
 ): Promise<readonly string[]> {
   const { reporter, signal } = run;
-  const confirmed = (localLock(config)?.members ?? []).filter(({ unlisted }) => unlisted);
-  const ids = leavers(config).filter((id) => confirmed.some((member) => member.id === id));
+  const { leaving } = wantedOf(config.roster, localLock(config));
+  const ids = leavers(config).filter((id) => leaving.includes(id));
   if (ids.length === 0) return [];
   reporter.log(`locking out ${ids.join(', ')}`);
   const zone = openZoneConnection(config, reporter.warn);

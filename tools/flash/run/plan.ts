@@ -6,7 +6,7 @@ import { usesHub } from '../../broker/hub-settings.ts';
 import type { MembersReview } from '../../members/adopt-plans.ts';
 import type { UndoReview } from '../base/undo.ts';
 import { type BoardChange, boardChanges, planLines } from '../board-change.ts';
-import { type BoardSurvey, planBoard } from '../board-plan.ts';
+import { type BoardSurvey, planBoard, replacedMembers } from '../board-plan.ts';
 import { isHub } from '../member-etc.ts';
 import type { Separation } from '../network.ts';
 import type { FlashOptions } from './context.ts';
@@ -145,6 +145,5 @@ function handoverSteps({ hub, zones }: Survey, zone: ZoneSurvey): Step[] {
 function memberSteps({ hub, lockedOut }: Survey, { boards }: ZoneSurvey): Step[] {
   if (lockedOut.length > 0) return [{ kind: 'clear-retained', ids: lockedOut }];
   if (hub === null) return [{ kind: 'update-members' }];
-  const replaced = boards.flatMap(({ id, facts }) => (facts.id === id ? [] : (facts.id ?? [])));
-  return [{ kind: 'update-members' }, { kind: 'lock-out', replaced }];
+  return [{ kind: 'update-members' }, { kind: 'lock-out', replaced: replacedMembers(boards) }];
 }
