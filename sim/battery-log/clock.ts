@@ -88,9 +88,11 @@ function readGuessing(counter: Counter, read: Reader): BatteryLog {
   const at = GUESSED_UNITS.findIndex((unit) => unit === 'ns' || !isSparse(unit));
   const [coarser, first, finer] = [-1, 0, 1].map((offset) => GUESSED_UNITS[at + offset]);
   let refusal: LogError | undefined;
+  let firstLog: BatteryLog | undefined;
+  const readFirst: Reader = (clock) => (firstLog ??= read(clock));
   const attempt = (unit: TimeUnit | undefined, fits: Fit): BatteryLog | undefined => {
     try {
-      return unit && readIf(fits, counter, unit, read);
+      return unit && readIf(fits, counter, unit, unit === first ? readFirst : read);
     } catch (error) {
       if (!(error instanceof LogError)) throw error;
       refusal ??= error;
