@@ -21,8 +21,7 @@ import type { BoardShell } from '../board-shell.ts';
 import { keptFor, type PreservedSettings } from '../facts.ts';
 import { FlashError } from '../flash-error.ts';
 import { namedBoards } from '../flashing-order.ts';
-import { readInstalled } from '../installed-board.ts';
-import { networkOf } from '../network.ts';
+import type { Network } from '../network.ts';
 import { addressOf } from '../ssh/known-address.ts';
 import { allZones } from '../swarm-file.ts';
 import type { ConnectedBoard } from './connections.ts';
@@ -34,6 +33,8 @@ interface HubRequest {
   readonly shell: BoardShell;
   /** The boards that will be flashed, by zone. The hub is in the first zone, if in any. */
   readonly boardsByZone: readonly (readonly ConnectedBoard[])[];
+  /** What the boards of the first zone use so far. */
+  readonly networks: readonly Network[];
   readonly secrets: NewSecrets;
   /** Removed members whose accounts must go. */
   readonly lockedOut: readonly string[];
@@ -58,7 +59,7 @@ export interface HubSurvey {
 
 /** Changes no board, and its new secrets last only if they are kept. Rejects with a FlashError or a ConfigError. */
 export async function compareHub(request: HubRequest): Promise<HubSurvey> {
-  const { options, id, shell, boardsByZone, secrets, lockedOut } = request;
+  const { options, id, shell, boardsByZone, networks, secrets, lockedOut } = request;
   const boards = boardsByZone[0]!;
   const current = allZones(options);
   const config = current[0]!;
@@ -69,7 +70,7 @@ export async function compareHub(request: HubRequest): Promise<HubSurvey> {
   const port = before?.scheme === 'mqtts' ? before.port : BROKER_PORT;
   requireFreePort(shell, facts, host, port);
   const members = namedBoards(current.find((zone) => zone.boards.has(id)) ?? config, []);
-  const installed = await installedHubs(boards);
+  const installed = networks.map(({ hub }) => hub);
   // A swarm with its own secured broker already has some of the hub's settings, but not all.
   const isAdoption =
     boards.some((board) => board.id === id) && installed.length > 0 && !installed.some(Boolean);
@@ -98,16 +99,6 @@ export async function compareHub(request: HubRequest): Promise<HubSurvey> {
   const deletedHub = facts.accounts === null ? installed.find(isGone) : undefined;
   const leaving = leavingAccounts(zones, facts).filter((one) => !lockedOut.includes(one));
   return { id, leaving, facts, zones, before, move, formerHubs, deletedHub };
-}
-
-/** The setting `hub` on each board that has a swarm file. */
-async function installedHubs(boards: readonly ConnectedBoard[]): Promise<(string | undefined)[]> {
-  const hubs: (string | undefined)[] = [];
-  for (const { id, shell } of boards) {
-    const network = await networkOf(id, (path) => readInstalled(shell, path));
-    if (network !== null) hubs.push(network.hub);
-  }
-  return hubs;
 }
 
 function requireFreePort(shell: BoardShell, facts: HubFacts, host: string, port: number): void {

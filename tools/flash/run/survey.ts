@@ -9,14 +9,13 @@ import { readZoneStates } from '../../members/zone-connection.ts';
 import { DeploymentBase } from '../base/deployment-base.ts';
 import type { UndoReview } from '../base/undo.ts';
 import { checkBoardPlan, factsLine, planBoard } from '../board-plan.ts';
-import type { BoardShell } from '../board-shell.ts';
 import { surveyBoard } from '../board-survey.ts';
 import type { Etc } from '../etc-files.ts';
 import { checkFacts } from '../facts.ts';
 import { FlashError } from '../flash-error.ts';
 import { readInstalled } from '../installed-board.ts';
 import { etcOf } from '../member-etc.ts';
-import { hasNewerKey, networkOf, type Separation, separations } from '../network.ts';
+import { hasNewerKey, type Network, networkOf, type Separation, separations } from '../network.ts';
 import type { ReleaseSource } from '../release-source.ts';
 import { type SwarmFile, selectedZone } from '../swarm-file.ts';
 import type { ConnectedBoard, Connections } from './connections.ts';
@@ -37,6 +36,8 @@ export interface Session extends ShellRun {
 /** A zone's open boards and local records, which the steps need but the plan does not. */
 export interface OpenZone extends ZoneTarget {
   readonly boards: readonly ConnectedBoard[];
+  /** By member, for the boards that have a swarm file. */
+  readonly networks: ReadonlyMap<string, Network>;
   readonly base: DeploymentBase;
   readonly undo: UndoReview | null;
   readonly members: readonly MembersPlan[];
@@ -97,7 +98,12 @@ async function openZone(
   const undo = await base.survey(boards, (id, kept) => etcOf(options, id, kept, etc?.program));
   const shells = boards.map(({ shell }) => shell);
   const members = await surveyMembers(run, etc?.zones ?? [config], shells);
-  return { ...target, boards, base, undo, members };
+  const networks = new Map<string, Network>();
+  for (const { id, shell } of options.all || config.hub !== undefined ? boards : []) {
+    const network = await networkOf(id, (path) => readInstalled(shell, path));
+    if (network !== null) networks.set(id, network);
+  }
+  return { ...target, boards, networks, base, undo, members };
 }
 
 function plannedLockOf(zones: readonly OpenZone[]): SwarmFile['plannedLock'] {
@@ -131,6 +137,7 @@ async function surveyHubOf(
     id: hubId,
     shell: await connections.shell(hubId),
     boardsByZone: zones.map(({ boards }) => boards),
+    networks: [...zones[0]!.networks.values()],
     secrets,
     lockedOut,
   });
@@ -145,9 +152,9 @@ async function surveyZone(
   const { all, dryRun, without = [] } = options;
   const boards: ZoneSurvey['boards'][number][] = [];
   for (const board of zone.boards) {
-    const { id, shell, facts } = board;
+    const { id, facts } = board;
     const etc = etcOf(options, id, keptSettings(hub, board), zone.etc?.program);
-    const moves = all || config.hub !== undefined ? await compareNetworks(shell, etc) : [];
+    const moves = await compareNetworks(zone.networks.get(id) ?? null, etc);
     const release = await packages.of(facts.arch as Manifest['arch']);
     const survey = await surveyBoard({ ...board, etc, release });
     checkBoardPlan(planBoard(survey));
@@ -158,9 +165,8 @@ async function surveyZone(
 }
 
 /** Rejects with a FlashError if a swarm with a hub has rotated its key since this folder was copied. */
-async function compareNetworks(shell: BoardShell, etc: Etc): Promise<Separation[]> {
+async function compareNetworks(installed: Network | null, etc: Etc): Promise<Separation[]> {
   const { id } = etc;
-  const installed = await networkOf(id, (path) => readInstalled(shell, path));
   const wanted = await networkOf(
     id,
     async (path) => etc.files.find((file) => file.path === path)?.content.toString() ?? null,
