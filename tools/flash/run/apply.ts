@@ -67,7 +67,10 @@ export async function applyStep(
     const ids = await lockOut(run, currentConfig(zone), step.replaced);
     return ids.length === 0
       ? null
-      : { ids, zone: { options, config: currentConfig(zone), ids: zone.ids } };
+      : {
+          ids,
+          zone: { options, config: currentConfig(zone), ids: zone.ids, programs: zone.programs },
+        };
   }
   try {
     await dispatch({ ...application, session: run }, zone, step);
@@ -169,7 +172,7 @@ async function flashMember(
   const kept = keptSettings(survey.hub, board);
   // A new value voids the settings that the member received over MQTT.
   const settings = { ...kept.settings, ROOST_FLASHED: randomBytes(6).toString('hex') };
-  const etc = etcOf(options, id, { ...kept, settings }, zone.etc?.program);
+  const etc = etcOf(options, id, { ...kept, settings }, zone.programs.get(id));
   const target = { ...board, etc, release: await packages.of(facts.arch as Manifest['arch']) };
   const before = survey.zones.flatMap(({ boards }) => boards).find((one) => one.id === id)!;
   const now = await refreshSurvey(before, target);

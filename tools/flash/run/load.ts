@@ -7,7 +7,7 @@ import type { Etc } from '../etc-files.ts';
 import { namedBoards } from '../flashing-order.ts';
 import { etcOf } from '../member-etc.ts';
 import { reportNotes } from '../program/notes.ts';
-import type { Program } from '../program-files.ts';
+import type { Program, ProgramFile } from '../program-files.ts';
 import { selectedZone, selectedZones, writtenSettings } from '../swarm-file.ts';
 import type { FlashOptions, FlashRun } from './context.ts';
 import { completeSecrets } from './secrets.ts';
@@ -19,7 +19,9 @@ export interface ZoneTarget {
   readonly config: SwarmConfig;
   /** In flashing order. */
   readonly ids: readonly string[];
-  /** Kept only for a single board, because each member's program may be large. */
+  /** By member. Empty before a move to the hub, which adds files to the folder. */
+  readonly programs: ReadonlyMap<string, Program>;
+  /** Only for a single board. */
   readonly etc?: Etc;
 }
 
@@ -33,7 +35,8 @@ export interface Targets {
 export function loadOne({ options }: FlashRun, id: string, secrets: NewSecrets): Targets {
   completeSecrets(secrets, options);
   const etc = etcOf(options, id);
-  return { zones: [{ options, config: etc.zones[0]!, ids: [id], etc }], hubId: null };
+  const programs = new Map([[id, etc.program]]);
+  return { zones: [{ options, config: etc.zones[0]!, ids: [id], programs, etc }], hubId: null };
 }
 
 /** With a hub, all zones are one installation, and the hub's zone comes first. Throws a ConfigError. */
@@ -57,26 +60,32 @@ export function loadAll({ options, reporter }: FlashRun, secrets: NewSecrets): T
       options: zones.length === 1 ? options : narrowed(config),
       config,
       ids: namedBoards(config, without),
+      programs: new Map<string, Program>(),
     }));
   completeSecrets(secrets, options, { updatesBroker: hubId !== null });
   for (const target of targets) {
     const notes = checkFiles(target.options, target.ids);
     // The move to the hub resolves some warnings, such as those about a shared key.
-    if (hubId === null || usesHub(target.config)) reportFiles({ options, reporter }, notes);
+    if (hubId !== null && !usesHub(target.config)) continue;
+    reportFiles({ options, reporter }, notes);
+    for (const { id, program } of notes) target.programs.set(id, program);
   }
   return { zones: targets, hubId };
 }
 
-interface FileNotes {
-  readonly warnings: readonly string[];
-  readonly program: Pick<Program, 'leftOut' | 'exposed'>;
-}
+type FileNotes = Pick<Etc, 'id' | 'warnings' | 'program'>;
 
 /** Throws a ConfigError if a member's files cannot be deployed. */
 export function checkFiles(options: FlashOptions, ids: readonly string[]): FileNotes[] {
+  // Programs may be large, so members share the memory of equal files.
+  const latest = new Map<string, Buffer>();
+  const shared = (file: ProgramFile): ProgramFile => {
+    if (!latest.get(file.path)?.equals(file.content)) latest.set(file.path, file.content);
+    return { ...file, content: latest.get(file.path)! };
+  };
   return ids.map((id) => {
     const { warnings, program } = etcOf(options, id);
-    return { warnings, program: { leftOut: program.leftOut, exposed: program.exposed } };
+    return { id, warnings, program: { ...program, files: program.files.map(shared) } };
   });
 }
 

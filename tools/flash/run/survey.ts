@@ -85,7 +85,7 @@ async function openZone(
   target: ZoneTarget,
   boards: readonly ConnectedBoard[],
 ): Promise<OpenZone> {
-  const { options, config, etc } = target;
+  const { options, config, programs, etc } = target;
   const run = { ...session, options };
   if (etc) {
     reportFiles(run, [etc]);
@@ -95,7 +95,7 @@ async function openZone(
   for (const { id, shell, facts, atMs } of boards)
     checkFacts(facts, { shell, id, nowMs: atMs, force: options.force ?? false });
   const base = new DeploymentBase(run, config);
-  const undo = await base.survey(boards, (id, kept) => etcOf(options, id, kept, etc?.program));
+  const undo = await base.survey(boards, (id, kept) => etcOf(options, id, kept, programs.get(id)));
   const shells = boards.map(({ shell }) => shell);
   const members = await surveyMembers(run, etc?.zones ?? [config], shells);
   const networks = new Map<string, Network>();
@@ -153,7 +153,7 @@ async function surveyZone(
   const boards: ZoneSurvey['boards'][number][] = [];
   for (const board of zone.boards) {
     const { id, facts } = board;
-    const etc = etcOf(options, id, keptSettings(hub, board), zone.etc?.program);
+    const etc = etcOf(options, id, keptSettings(hub, board), zone.programs.get(id));
     const moves = await compareNetworks(zone.networks.get(id) ?? null, etc);
     const release = await packages.of(facts.arch as Manifest['arch']);
     const survey = await surveyBoard({ ...board, etc, release });
