@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { shownPath, writeNewSecret } from '../../../firmware/config/index.ts';
 import { UserError } from '../../../firmware/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
+import type { KeyPair } from './certificate-request.ts';
 import {
-  type KeyPair,
   newAuthority,
   newServer,
   renewedAuthority,

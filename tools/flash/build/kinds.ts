@@ -51,7 +51,10 @@ export const ASSETS: readonly string[] = [
 
 export const BOARD: BundleKind = {
   entryPoints: { roost: 'bin/member-main.ts' },
-  replaced: Object.fromEntries(NOT_ON_BOARDS.map((path) => [path, 'tools/flash/build/absent.ts'])),
+  replaced: {
+    ...Object.fromEntries(NOT_ON_BOARDS.map((path) => [path, 'tools/flash/build/absent.ts'])),
+    'tools/broker/mosquitto/issue.ts': 'tools/broker/mosquitto/issue-openssl.ts',
+  },
   target: 'node24',
   shims: [],
   assets: ASSETS,

@@ -1,5 +1,6 @@
 // `roost init --mosquitto` for new and existing swarms, with certificates that already exist.
 
+import { X509Certificate } from 'node:crypto';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { run } from '../../../../bin/commands/init/action.ts';
@@ -107,14 +108,16 @@ describe('the command refuses', () => {
     expect(refusal(() => setUp(lines))).toMatchSnapshot();
     expect(existsSync(path('broker'))).toBe(false);
   });
+});
 
-  test('a machine without openssl', () => {
-    vi.stubEnv('PATH', path());
-    onTestFinished(() => void vi.unstubAllEnvs());
-    expect(refusal(() => setUp())).toMatchInlineSnapshot(
-      `"openssl is required to create certificates, but was not found; install it with: sudo apt install openssl"`,
-    );
-  });
+test('creates the certificates on a computer without openssl', () => {
+  vi.stubEnv('PATH', path());
+  onTestFinished(() => void vi.unstubAllEnvs());
+  setUp();
+  const [ca, server] = ['ca', 'server'].map(
+    (name) => new X509Certificate(read(`broker/${name}.crt`)),
+  );
+  expect(server!.verify(ca!.publicKey)).toBe(true);
 });
 
 describe('a list of links', () => {

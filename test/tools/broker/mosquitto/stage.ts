@@ -37,7 +37,7 @@ export function stage() {
     read: (...parts: string[]) => readFileSync(path(...parts), 'utf8'),
     inBroker,
 
-    /** Provides certificates for HOSTS, valid until 2126, so that the setup needs no openssl. */
+    /** Provides certificates for HOSTS, valid until 2126. */
     addCertificates(): void {
       mkdirSync(path('broker'));
       for (const name of ['ca', 'server']) {

@@ -6,7 +6,14 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { renewCertificates } from '../../../../../tools/broker/mosquitto/broker-certificates.ts';
-import { newKey, YEAR_MS } from '../../../../../tools/broker/mosquitto/certificates.ts';
+import {
+  newAuthority,
+  newKey,
+  newServer,
+  YEAR_MS,
+} from '../../../../../tools/broker/mosquitto/certificates.ts';
+import { issue } from '../../../../../tools/broker/mosquitto/issue.ts';
+import { issue as issueOnBoard } from '../../../../../tools/broker/mosquitto/issue-openssl.ts';
 import { stage } from '../../../../tools/broker/mosquitto/stage.ts';
 
 const { path, read } = stage();
@@ -97,4 +104,41 @@ test("without the CA's key, warns when renewal is due and refuses a certificate 
   expect(() => renew(0, ['new.test'])).toThrow('new.test');
   writeFileSync(path('ca.key'), newKey());
   expect(() => renew(11)).toThrow('ca.key does not match');
+});
+
+test.each(['rsa:2048', 'ed25519', 'ed448', 'ec -pkeyopt ec_paramgen_curve:P-384'])(
+  "an owner's CA with the key type %s signs a certificate",
+  (type) => {
+    const command = `req -x509 -nodes -newkey ${type} -keyout ca.key -utf8 -subj /C=DE/O=Gärtnerei/CN=Old -addext keyUsage=keyCertSign -addext subjectKeyIdentifier=0102 -addext basicConstraints=critical,CA:TRUE -config /dev/null -out ca.crt`;
+    execFileSync('openssl', command.split(' '), { cwd: path(), stdio: 'pipe' });
+    const authority = { certificate: read('ca.crt'), key: read('ca.key') };
+    writeFileSync(path('server.crt'), newServer(authority, ['10.0.0.2'], Date.now()).certificate);
+    expect(isValid(Date.now())).toBe(true);
+  },
+);
+
+test.each([newKey(), 'damaged'])(
+  "a CA's key that does not fit is the owner's error (%#)",
+  (key) => {
+    expect(() => newServer({ ...newAuthority('lab', 0), key }, ['hub.test'], 0)).toThrow(
+      expect.objectContaining({ name: 'UserError' }),
+    );
+  },
+);
+
+const CA = newAuthority('lab', 0);
+
+test.each([
+  ['a new CA', { subject: { name: 'CA' }, issuer: null, hosts: [] }],
+  ['a renewed CA', { subject: CA, key: CA.key, issuer: null, hosts: [] }],
+  ['a server', { subject: { name: 'a' }, issuer: CA, hosts: ['a', '10.0.0.2', 'fd00::2'] }],
+])('a computer and a board issue the same certificate for %s', (_, terms) => {
+  const dates = { notBefore: new Date(0), notAfter: new Date('2060-01-01') };
+  const request = { key: newKey(), serial: Buffer.of(0x7f, 1), ...dates, ...terms };
+  const lines = (input: string) =>
+    execFileSync('openssl', ['x509', '-noout', '-text', '-certopt', 'no_sigdump'], { input })
+      .toString()
+      .split('\n')
+      .sort();
+  expect(lines(issue(request))).toEqual(lines(issueOnBoard(request)));
 });

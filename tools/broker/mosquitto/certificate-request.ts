@@ -1,0 +1,19 @@
+/** What a certificate must state, and who signs it. Keys and certificates are PEM texts. */
+
+export interface KeyPair {
+  readonly certificate: string;
+  readonly key: string;
+}
+
+export interface CertificateRequest {
+  readonly key: string;
+  /** A common name, or the certificate whose subject is kept. */
+  readonly subject: { readonly name: string } | { readonly certificate: string };
+  /** Null for a CA, which signs itself. */
+  readonly issuer: KeyPair | null;
+  /** The names and addresses of a server. */
+  readonly hosts: readonly string[];
+  readonly serial: Buffer;
+  readonly notBefore: Date;
+  readonly notAfter: Date;
+}
