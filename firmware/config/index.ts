@@ -21,6 +21,7 @@ export {
   timingWith,
   zoneSharers,
 } from './defaults.ts';
+export { deriveSettings, isDerivedAddress, udpAddressesOf } from './derived-settings.ts';
 export { schemaJson } from './file-schema.ts';
 export { findMember } from './find-member.ts';
 export { type Finding, locate, type Setting, withCause, withoutReported } from './finding.ts';
@@ -83,7 +84,14 @@ export { IDENTICAL_ID } from './shared-id.ts';
 export { shownPath } from './shown-path.ts';
 export { simulatedAmongReal } from './simulated-robots.ts';
 export { type FileHints, parseSource, readSettings, readSource, type Source } from './source.ts';
-export { isSshTemplate, parseSshAddress, SSH_FORMS, sshAddressOf } from './ssh-entry.ts';
+export {
+  bracketed,
+  isSshTemplate,
+  parseSshAddress,
+  SSH_FORMS,
+  sshAddressOf,
+  sshDestination,
+} from './ssh-entry.ts';
 export {
   GAUGE_NAMES,
   measuredEntry,

@@ -20,6 +20,7 @@ import {
   timingWith,
   zoneSharers,
 } from './defaults.ts';
+import { deriveSettings, validateDerived, type ZoneSource } from './derived-settings.ts';
 import {
   type Finding,
   locate,
@@ -38,7 +39,7 @@ import { rosterOf } from './roster.ts';
 import type { SwarmFile } from './schema.ts';
 import { applySettings } from './settings.ts';
 import { checkShape } from './shape.ts';
-import type { Source } from './source.ts';
+import { sshDestination } from './ssh-entry.ts';
 import { resolveStatedBatteries } from './stated-battery.ts';
 import type { BoardConfig, SwarmConfig } from './swarm-config.ts';
 import { resolveTelemetry } from './telemetry-entry.ts';
@@ -106,10 +107,11 @@ function deduplicate(problems: readonly Problem[]): Problem[] {
   return [...reported.values()];
 }
 
-function loadZone(source: Source, path: string, options: LoadOptions): SwarmConfig {
+function loadZone(source: ZoneSource, path: string, options: LoadOptions): SwarmConfig {
   const { member, env = process.env } = options;
   const { value: written } = source;
   const settings = applySettings(written, options.set ?? []);
+  deriveSettings(source, options.set ?? []);
   const shape = checkShape(written);
   const { value, anonymous } = withListedRobots(written);
   const located = (findings: readonly Finding[]): Problem[] =>
@@ -124,6 +126,7 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
   const unmarked = numbers ? withoutOrderMarks(value, numbers.replacesMarks) : value;
   const found = [
     ...validateSwarm(unmarked, boards),
+    ...validateDerived(value),
     ...addedPads(unmarked, anonymous),
     ...udpWithIdenticalRobots(value, anonymous),
     ...boards.findings,
@@ -230,7 +233,7 @@ function complete(
     ...(file.corridors ?? []),
   ];
   const addresses = members.flatMap(({ id, ssh = file.ssh }) =>
-    ssh === undefined ? [] : [[id, ssh.replaceAll('%id', id)] as const],
+    ssh === undefined ? [] : [[id, sshDestination(ssh.replaceAll('%id', id))] as const],
   );
   return {
     file: locations.file,

@@ -5,8 +5,10 @@ import type { SwarmConfig } from './swarm-config.ts';
 
 const PLAIN = /^(?:([A-Za-z0-9_][\w.-]*)@)?([A-Za-z0-9_[][\w.:%\]-]*)$/;
 const URL_FORM = /^ssh:\/\/(?:([A-Za-z0-9_][\w.-]*)@)?([A-Za-z0-9_[][\w.%:\]-]*?)(?::\d+)?\/?$/;
+/** `host:2222` and `[fd00::1]`, which ssh accepts only in a URL. */
+const NEEDS_URL = /^(?:[^@/]+@)?(?:[\w.-]+:\d+|\[[^\]]+\](?::\d+)?)$/;
 
-export const SSH_FORMS = 'use user@host, ssh://user@host:port, or a host alias from ~/.ssh/config';
+export const SSH_FORMS = 'use user@host, user@host:port, or a host alias from ~/.ssh/config';
 
 export interface SshAddress {
   readonly user: string | null;
@@ -16,8 +18,17 @@ export interface SshAddress {
 
 /** Null for an address that ssh would reject or read as an option. `%id` must be replaced first. */
 export function parseSshAddress(address: string): SshAddress | null {
-  const [, user = null, host] = URL_FORM.exec(address) ?? PLAIN.exec(address) ?? [];
+  const [, user = null, host] = URL_FORM.exec(sshDestination(address)) ?? PLAIN.exec(address) ?? [];
   return host === undefined ? null : { user, host: host.replace(/^\[(.*)\]$/, '$1') };
+}
+
+/** The address in a form that ssh accepts. */
+export function sshDestination(address: string): string {
+  return NEEDS_URL.test(address) ? `ssh://${address}` : address;
+}
+
+export function bracketed(host: string): string {
+  return host.includes(':') ? `[${host}]` : host;
 }
 
 export function isSshTemplate(text: string): boolean {

@@ -9,6 +9,7 @@
 import { keepOwnUdpAddresses } from '../radio/udp/file-rules.ts';
 import { serialNumber } from '../telemetry/vda5050/topics.ts';
 import { ConfigError, configError } from './config-error.ts';
+import type { ZoneSource } from './derived-settings.ts';
 import { shareNames, validateNames } from './display-names.ts';
 import { type Finding, locate, withCause } from './finding.ts';
 import { expandIds } from './id-range.ts';
@@ -32,7 +33,7 @@ interface ZoneChoice {
 }
 
 interface ChosenZones {
-  readonly zones: readonly Source[];
+  readonly zones: readonly ZoneSource[];
   /** The values of --set, without the one that selected the zone. */
   readonly set: readonly string[];
 }
@@ -71,7 +72,7 @@ export function readZones(
         : [source.shown, `unknown zone '${given}'`];
     throw configError(where, what, suggestion(given, names));
   }
-  const all = names.map((name) => zoneSource(source, name));
+  const all = withHubZone(names.map((name) => zoneSource(source, name)));
   keepOwnUdpAddresses(all.map(({ value }) => value));
   refuseDuplicateIds(all);
   refuse(source, validateHub(all));
@@ -96,8 +97,13 @@ export function readZones(
   throw configError(path, `member '${member}' not found in any of the ${all.length} zones`, hint);
 }
 
+function withHubZone(zones: readonly Source[]): ZoneSource[] {
+  const home = zones.find((zone) => membersIn(zone).some(({ id }) => id === zone.value.hub));
+  return zones.map((zone) => ({ ...zone, hubZone: home?.value }));
+}
+
 /** The zones of a member. It starts in the first: its own, or else the first that it visits. */
-function zonesOf(all: readonly Source[], member: string): Source[] {
+function zonesOf(all: readonly ZoneSource[], member: string): ZoneSource[] {
   const found = all.flatMap((zone) =>
     membersIn(zone).flatMap(({ id, visits }) => (id === member ? [{ zone, visits }] : [])),
   );
@@ -111,7 +117,7 @@ function zonesOf(all: readonly Source[], member: string): Source[] {
 export function readZone(
   path: string,
   choice: ZoneChoice = {},
-): { readonly zone: Source; readonly set: readonly string[] } {
+): { readonly zone: ZoneSource; readonly set: readonly string[] } {
   const { zones, set } = readZones(path, choice);
   const [zone, ...others] = zones;
   const isMeant = others.length === 0 || choice.member !== undefined;

@@ -19,6 +19,7 @@ export {
   type ClusterLink,
   openClusterLink,
 } from './cluster-link.ts';
+export { HUB_BROKER_FOLDER, LOCAL_BROKER_VARIABLE } from './local-broker.ts';
 export { type ClientConnection, clientOpener } from './open-client.ts';
 export {
   acceptsWill,

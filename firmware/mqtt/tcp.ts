@@ -2,6 +2,7 @@
 
 import { connect, type LookupFunction, type Socket } from 'node:net';
 import { lookup } from './host-lookup.ts';
+import { hostToDial } from './local-broker.ts';
 
 /** Two seconds, with a margin. */
 export const MAX_ROUND_TRIP_MS = 2500;
@@ -33,7 +34,12 @@ export function connectTcp({
   readonly host: string;
   readonly port: number;
 }): Socket {
-  const socket = connect({ ...TCP_OPTIONS, host, port, lookup: lookUpInOrder });
+  const socket = connect({
+    ...TCP_OPTIONS,
+    host: hostToDial(host, port),
+    port,
+    lookup: lookUpInOrder,
+  });
   socket.once('connect', () => lastReached.set(host, socket.remoteAddress));
   socket.on('error', () => {}); // The stream on top of the socket reports the error.
   return socket.setNoDelay(true);

@@ -26,7 +26,7 @@ export const udpTransport: Transport<LinkConfigs['udp']> = {
       ])
       .meta({
         description:
-          "The UDP addresses of the members. Use one host:port pattern, in which %id is replaced with each member's ID, or map each ID to a host:port.",
+          "The UDP addresses of the members. Use one host:port pattern, in which %id is replaced with each member's ID and %host with the host of its ssh address, or map each ID to a host:port.",
         examples: ['%id.local:7440'],
       }),
     validate: validateUdp,

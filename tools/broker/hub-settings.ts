@@ -6,7 +6,12 @@
 import { basename, dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { parseBrokerUrl } from '../../firmware/config/choices.ts';
-import { parseSshAddress, type SwarmConfig } from '../../firmware/config/index.ts';
+import {
+  bracketed,
+  parseSshAddress,
+  type SwarmConfig,
+  udpAddressesOf,
+} from '../../firmware/config/index.ts';
 import type { BrokerAddress } from '../../firmware/mqtt/index.ts';
 
 /** Top-level settings of a swarm file, as they are written. */
@@ -14,6 +19,8 @@ export type Settings = Readonly<Record<string, unknown>>;
 
 export const BROKER_PORT = 8883;
 export const UDP_PORT = 7440;
+/** The value of `radio.udp` that follows each member's `ssh`. */
+export const DERIVED_UDP = `%host:${UDP_PORT}`;
 export const TOKENS_FILE = 'monitor.tokens';
 export const NOTIFY_FILE = 'notify.url';
 /** The other commands stay open to the accounts of Home Assistant and fleet managers, which cannot sign. */
@@ -30,7 +37,7 @@ export function tokensPath({ file }: Pick<SwarmConfig, 'file'>): string {
 }
 
 export function hostAndPort(host: string, port: number): string {
-  return `${host.includes(':') ? `[${host}]` : host}:${port}`;
+  return `${bracketed(host)}:${port}`;
 }
 
 export function secureBrokerUrl(host: string, port: number = BROKER_PORT): string {
@@ -57,12 +64,6 @@ function hasGeneratedCredentials({ broker: { passwordFile, caFile } }: SwarmConf
   return passwordFile?.includes('%id') === true && basename(caFile ?? '') === 'ca.crt';
 }
 
-/** The host in an SSH address, which may contain `%id`. */
-export function hostTemplate(ssh: string): string {
-  const marker = 'MEMBER-ID';
-  return parseSshAddress(ssh.replaceAll('%id', marker))!.host.replaceAll(marker, '%id');
-}
-
 /**
  * The value of `radio.udp` for boards with these SSH addresses, by ID. Null if some share a host,
  * as they do behind a tunnel.
@@ -70,16 +71,13 @@ export function hostTemplate(ssh: string): string {
 export function udpSetting(
   addresses: ReadonlyMap<string, string>,
 ): string | Record<string, string> | null {
-  const hosts = [...addresses].map(([id, ssh]) => [id, hostTemplate(ssh)] as const);
+  const hosts = [...addresses].map(([id, ssh]) => [id, parseSshAddress(ssh)!.host] as const);
   if (new Set(hosts.map(([, host]) => host)).size < hosts.length) return null;
-  const [firstId, firstHost] = hosts[0]!;
-  const template = firstHost.replace(firstId, '%id');
-  const fitsAll = hosts.every(([id, host]) => template.replace('%id', id) === host);
-  if (fitsAll && template.includes('%id')) return hostAndPort(template, UDP_PORT);
-  return Object.fromEntries(hosts.map(([id, host]) => [id, hostAndPort(host, UDP_PORT)]));
+  return udpAddressesOf(new Map(hosts), `:${UDP_PORT}`);
 }
 
 export interface HubTarget {
+  /** As it is written, possibly with `%hub`. */
   readonly url: string;
   /** The second link for a swarm that has only its broker, or null. */
   readonly udp: ReturnType<typeof udpSetting>;

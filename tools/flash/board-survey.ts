@@ -11,7 +11,7 @@ import { warnOfDevices } from './devices.ts';
 import type { Etc } from './etc-files.ts';
 import type { Facts } from './facts.ts';
 import type { Guard } from './guard.ts';
-import { warnOfHostNames } from './host-names.ts';
+import { warnOfHostNames, warnOfUdpAddress } from './host-names.ts';
 import { isTracked } from './installed-board.ts';
 import { leakWarning } from './program/notes.ts';
 import { planProgram } from './program/transfer.ts';
@@ -34,6 +34,7 @@ export async function surveyBoard(target: BoardTarget): Promise<BoardSurvey> {
   await warnOfDevices(collector, etc.devices, facts.groups);
   await warnOfSystem(collector, etc.needs);
   await warnOfHostNames(collector, etc);
+  if (etc.zones[0]!.hub !== undefined) await warnOfUdpAddress(collector, etc);
   const programHashes = facts.program ? await guard.programHashes() : null;
   const leak = leakWarning(etc.id, etc.program, programHashes);
   if (leak !== null) warnings.push(leak);

@@ -4,6 +4,9 @@
  * file may provide the names.
  */
 
+import { isIP } from 'node:net';
+import { isLoopbackHost } from '../../firmware/radio/index.ts';
+import { DERIVED_UDP } from '../broker/hub-settings.ts';
 import type { BoardShell } from './board-shell.ts';
 
 export interface UdpHost {
@@ -12,6 +15,7 @@ export interface UdpHost {
   readonly udp: { readonly host: string; readonly usesMdns: boolean } | null;
 }
 
+const FOLLOW_SSH = `put the board's address in its ssh setting and use udp: "${DERIVED_UDP}" in radio`;
 const SCRIPT = 'uname -n; [ -S /run/avahi-daemon/socket ] || echo avahi-daemon';
 
 /** The hostname that makes a board answer to `name`. Null if `name` is not an mDNS name. */
@@ -37,13 +41,28 @@ export async function warnOfHostNames(
   const problem = hostnameProblem(etc, hostname);
   if (problem !== null) {
     const rename = `sudo hostnamectl set-hostname ${mdnsHostname(etc.udp.host)}`;
-    warn(
-      `${problem}; change radio.udp, or run ${shell.manualCommand(rename)} and reboot the board`,
-    );
+    warn(`${problem}; ${FOLLOW_SSH}, or run ${shell.manualCommand(rename)} and reboot the board`);
   }
   if (missing !== undefined)
     warn(
       `${shell.shown} has no working ${missing}, which is required for the .local names in radio.udp; ` +
         `run ${shell.manualCommand('sudo apt install avahi-daemon')}, or use IP addresses`,
     );
+}
+
+/** Beside a hub, UDP that has never worked raises no alarm, so a wrong address would go unnoticed. */
+export async function warnOfUdpAddress(
+  { shell, warn }: { readonly shell: BoardShell; readonly warn: (line: string) => void },
+  { id, udp }: UdpHost,
+): Promise<void> {
+  if (udp === null || mdnsHostname(udp.host) !== null || /%/.test(udp.host)) return;
+  const { host } = udp;
+  const lookup = isIP(host) === 0 ? 'timeout 10 getent ahosts "$1" | cut -d " " -f 1' : 'echo "$1"';
+  const { stdout } = await shell.run(`echo $(hostname -I); ${lookup}`, { args: [host] });
+  const [own = '', ...found] = stdout.split('\n');
+  if (own === '' || found.some((one) => own.split(' ').includes(one) || isLoopbackHost(one)))
+    return;
+  warn(
+    `other members expect ${id} at ${host}, but its board is at ${own.split(' ')[0]}, so it may not charge while the broker is down; ${FOLLOW_SSH}`,
+  );
 }

@@ -2,7 +2,9 @@
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { UserError } from '../../firmware/index.ts';
-import { usesHub } from '../broker/hub-settings.ts';
+import { LOCAL_BROKER_VARIABLE } from '../../firmware/mqtt/index.ts';
+import { isLoopbackHost } from '../../firmware/radio/index.ts';
+import { mainBroker, usesHub } from '../broker/hub-settings.ts';
 import { hubMonitor } from '../hub/monitor.ts';
 import { type Etc, etcFilesOf } from './etc-files.ts';
 import type { PreservedSettings } from './facts.ts';
@@ -23,8 +25,8 @@ export function etcOf(
   program?: Program,
 ): Etc {
   const { config, set, text, plannedLock, status, rollback, wifiPasswordFile } = options;
-  const runsHub =
-    writtenSettings(options).hub === id && isHub(selectedZone(options, { member: id }), id);
+  const home = writtenSettings(options).hub === id ? selectedZone(options, { member: id }) : null;
+  const runsHub = home !== null && isHub(home, id);
   if (runsHub && options.monitor === false)
     throw new UserError(
       `${id} is the hub, which always runs the monitor; remove --no-monitor`,
@@ -44,9 +46,15 @@ export function etcOf(
       // A monitor that already runs is never opened to the network unasked.
       ...(monitor && !kept?.monitor && { ROOST_MONITOR_OPTIONS: NEW_MONITOR_OPTIONS }),
       ...kept?.settings,
+      ...(runsHub && localBroker(home)),
     },
     isInspection,
     wifiPasswordFile,
     program,
   });
+}
+
+function localBroker(config: SwarmConfig): Record<string, string> {
+  const { host, port } = mainBroker(config)!;
+  return isLoopbackHost(host) ? {} : { [LOCAL_BROKER_VARIABLE]: `${host}:${port}` };
 }

@@ -7,6 +7,7 @@ import { dirname } from 'node:path';
 import { parseDocument } from 'yaml';
 import {
   configError,
+  deriveSettings,
   IDENTICAL_ID,
   isWired,
   measuredEntry,
@@ -65,6 +66,7 @@ export function namedFiles(
   { id, monitor, env = process.env, ...file }: NamedFilesRequest,
   { zone, config, keyText, into }: ZoneTarget,
 ): NamedFiles {
+  const derived = deriveSettings(zone, file.set);
   const value = withoutBatteries(zone.value);
   const paths = new BoardPaths(dirname(config.file));
   const files: EtcFile[] = [];
@@ -116,7 +118,9 @@ export function namedFiles(
     const at = relocate([...path, 'file']);
     if (at !== null) add(at, who, contentOf(board.file), false);
   }
-  const text = zone.isWritten ? changedText(file, changes) : newText(value, changes);
+  const text = zone.isWritten
+    ? changedText(file, [...derived, ...changes])
+    : newText(value, changes);
   const battery = ownBattery(config, id);
   if (!battery) return { files, text, changes, value };
   const document = parseDocument(text);

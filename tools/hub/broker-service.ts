@@ -1,15 +1,16 @@
 /** Installs, updates and removes the broker's service on a board. All functions reject with a FlashError. */
 
+import { HUB_BROKER_FOLDER } from '../../firmware/mqtt/index.ts';
 import { type BoardShell, errorSummary } from '../flash/board-shell.ts';
 import { FlashError } from '../flash/flash-error.ts';
 import type { EtcFile } from '../flash/named-files.ts';
 import { etcTar } from '../flash/tar-stream.ts';
-import { BROKER_DATA, BROKER_FOLDER, BROKER_UNIT } from './broker-files.ts';
+import { BROKER_DATA, BROKER_UNIT } from './broker-files.ts';
 import { runAsRoot } from './survey.ts';
 
 /** The scripts finish even if the connection breaks. */
 const PROLOGUE = `trap "" HUP PIPE
-unit=${BROKER_UNIT} folder=$ROOST_ROOT${BROKER_FOLDER} units=$ROOST_ROOT/etc/systemd/system`;
+unit=${BROKER_UNIT} folder=$ROOST_ROOT${HUB_BROKER_FOLDER} units=$ROOST_ROOT/etc/systemd/system`;
 
 /** The package starts an anonymous broker on loopback, which the owner did not ask for. */
 const INSTALL_PACKAGE = `${PROLOGUE}

@@ -29,6 +29,7 @@ export interface Move {
 }
 
 interface MoveRequest extends HubTarget {
+  readonly resolvedUrl: string;
   readonly file: SwarmFile;
   readonly zones: readonly SwarmConfig[];
 }
@@ -60,7 +61,7 @@ function requireSeparatePlugs(path: string, config: SwarmConfig): void {
 }
 
 function moveWith(request: MoveRequest): Move {
-  const { file, url } = request;
+  const { file } = request;
   const written = writtenSettings(file);
   const changes = changedSettings(written, request.zones[0]!, request);
   const entries = Object.entries(changes);
@@ -77,7 +78,7 @@ function moveWith(request: MoveRequest): Move {
   const text = editedText(file, written, changes);
   if (text === null) throw refuse('the file is read-only, or its YAML cannot be edited safely');
   const zones = allZones({ ...file, text });
-  if (!zones.every((zone) => usesHub(zone) && zone.telemetry!.urls[0] === url))
+  if (!zones.every((zone) => usesHub(zone) && zone.telemetry!.urls[0] === request.resolvedUrl))
     throw refuse('--set overrides them');
   return { text, lines, zones };
 }

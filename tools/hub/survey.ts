@@ -1,10 +1,11 @@
 /** Finds out what the hub's board has and how it can be reached, without changing anything. */
 
 import { isIP, isIPv4 } from 'node:net';
+import { HUB_BROKER_FOLDER } from '../../firmware/mqtt/index.ts';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
 import type { BoardShell, CommandResult, RunOptions } from '../flash/board-shell.ts';
 import { cutOff } from '../flash/guard.ts';
-import { BROKER_FOLDER, BROKER_UNIT } from './broker-files.ts';
+import { BROKER_UNIT } from './broker-files.ts';
 
 /** Where the manual of earlier releases had owners open their broker to anonymous clients. */
 export const ANONYMOUS_FILE = '/etc/mosquitto/conf.d/roost.conf';
@@ -25,7 +26,7 @@ export interface HubFacts {
   readonly accounts: readonly string[] | null;
 }
 
-const SURVEY = `folder=$ROOST_ROOT${BROKER_FOLDER}
+const SURVEY = `folder=$ROOST_ROOT${HUB_BROKER_FOLDER}
 echo hostname $(uname -n)
 echo addresses $(hostname -I)
 for host; do echo "@$host" $(timeout 10 getent ahosts "$host" | cut -d " " -f 1); done

@@ -59,12 +59,14 @@ export function addToFile(path: string, set: readonly string[], newcomer: Newcom
   validateNewcomer(path, before, newcomer);
   const warning = checkStoredMembers(before, storedStates(before));
   const key = role === 'robot' ? 'robots' : 'pads';
-  const written = readZones(path).zones[all.indexOf(before)]!.value[key] as Entry[];
+  const { value } = readZones(path).zones[all.indexOf(before)]!;
+  const written = value[key] as Entry[];
   const sibling = siblingOf(path, before, written, newcomer);
   const entry = entryFor(asListed(before), written, sibling, newcomer);
   const hasProcess = entry.guard !== 'robots';
   const given = newcomer.address;
-  const address = newUdpAddress({ path, zones: all, zone: before, id, hasProcess, given });
+  const udp = linksIn(value).find(({ transport }) => transport.name === 'udp')?.written;
+  const address = newUdpAddress({ path, zones: all, zone: before, udp, id, hasProcess, given });
   const listed = editedText(path, listPath(path, before, key, all.length), entry);
   const text = address === null ? listed : withAddress(path, listed, before, id, address);
   const after = loadEdited(path, before, text, id).find(({ zone }) => zone === before.zone)!;

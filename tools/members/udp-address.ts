@@ -1,6 +1,6 @@
 /** Chooses the UDP address of a new member, for a swarm file that lists addresses by member. */
 
-import { configError, type SwarmConfig } from '../../firmware/config/index.ts';
+import { configError, isDerivedAddress, type SwarmConfig } from '../../firmware/config/index.ts';
 import { formatUdpAddress, isLoopbackHost } from '../../firmware/radio/index.ts';
 import { udpAddresses } from '../doctor/udp-port.ts';
 
@@ -10,6 +10,8 @@ interface AddressRequest {
   /** All zones, because they may share a machine. */
   readonly zones: readonly SwarmConfig[];
   readonly zone: SwarmConfig;
+  /** The zone's `radio.udp` as it is written. */
+  readonly udp: unknown;
   readonly id: string;
   /** False for a pad without a controller. */
   readonly hasProcess: boolean;
@@ -19,8 +21,7 @@ interface AddressRequest {
 
 /** Null if the file needs no address for the member. Throws ConfigError. */
 export function newUdpAddress(request: AddressRequest): string | null {
-  const { path, zones, zone, id, hasProcess, given } = request;
-  const udp = zone.links.find((link) => link.udp !== undefined)?.udp;
+  const { path, zones, zone, udp, id, hasProcess, given } = request;
   if (typeof udp !== 'object' || !hasProcess) {
     if (given === undefined) return null;
     const why = !hasProcess
@@ -31,7 +32,7 @@ export function newUdpAddress(request: AddressRequest): string | null {
     throw configError(
       '--address',
       `${id} does not need an address, because ${why}`,
-      'omit --address',
+      isDerivedAddress(udp) ? `omit --address, and add ssh to the line of ${id}` : 'omit --address',
     );
   }
   if (given !== undefined) return given;

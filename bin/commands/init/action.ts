@@ -5,12 +5,12 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import {
   type BoardRole,
   boardSchemaJson,
-  isSshTemplate,
   loadSwarm,
   loadZones,
   type SwarmConfig,
   schemaJson,
   shippedBoardFile,
+  sshAddressOf,
   writeNewKey,
   writeNewSecret,
 } from '../../../firmware/config/index.ts';
@@ -25,9 +25,11 @@ import { say } from '../../terminal/say.ts';
 import { onFile, quoted, withInvokedCommand } from '../../terminal/shell.ts';
 import { capacityWarnings } from '../plan/capacity-warnings.ts';
 import { addBroker, secureUrl } from './add-broker.ts';
+import { parseAddresses } from './addresses.ts';
 import { hubSteps, hubUrl, newTopic, notifyUrlText } from './hub.ts';
 import {
   BOARD_ADDRESS,
+  boardIds,
   hasBoardFiles,
   isOnOneMachine,
   LOCAL_BROKER,
@@ -37,7 +39,7 @@ import {
 import { type OwnProgram, ownProgramOf, programFilesOf } from './own-program.ts';
 import { turtlebotFiles, turtlebotSteps } from './turtlebot4.ts';
 
-interface Options extends Omit<NewSwarm, 'swarm' | 'broker' | 'access' | 'publicKey'> {
+interface Options extends Omit<NewSwarm, 'swarm' | 'broker' | 'access' | 'publicKey' | 'ownSsh'> {
   readonly folder: string;
   readonly swarm?: string;
   readonly broker?: string;
@@ -89,20 +91,13 @@ function newSwarm(
     const hint = 'remove --speed or --board';
     throw new ExitError(`--speed applies only to simulated robots; ${hint}`, EXIT.usage);
   }
-  if (rest.ssh !== undefined && !(isSshTemplate(rest.ssh) && rest.ssh.includes('%id'))) {
-    const hint =
-      'use, for example, --ssh pi@%id.local, and put any differing addresses in the swarm file';
-    throw new ExitError(
-      `--ssh must be an SSH address with %id, but got '${rest.ssh}'; ${hint}`,
-      EXIT.usage,
-    );
-  }
   const hasHub = rest.hub !== undefined;
   const options: Plan = {
     ...rest,
     broker: mosquitto === null ? (broker ?? null) : secureUrl(broker ?? SECURE_BROKER),
     access: mosquitto === null ? null : brokerLine(resolve(folder), resolve(mosquitto)),
     ...(hasHub && { broker: hubUrl(rest, broker), access: `broker: ${flowText(CREDENTIALS)}` }),
+    ...(rest.ssh !== undefined && parseAddresses(rest.ssh, boardIds(rest), rest.hub ?? 'r1')),
   };
   const name = swarm ?? nameOf(folder);
   if (!NAME.test(name)) {
@@ -156,6 +151,10 @@ function newSwarm(
     ...secrets.keep().map((path) => join(folder, relative(folder, path))),
   ];
   say(`wrote ${[...written, ...(ignored ? [ignored] : [])].join(', ')}`);
+  if (options.ownSsh?.size) {
+    const addresses = boardIds(options).map((id) => `${id} is ${sshAddressOf(config, id)}`);
+    say(`${addresses.join(', ')}; to change an address, edit ssh in ${swarmFile}`);
+  }
   for (const warning of guardWarnings(config)) say(`warning: ${warning}`);
   if (mosquitto !== null) addBroker({ zones: [config], folder: mosquitto, url: null });
   if (hasHub) process.stdout.write(hubSteps(swarmFile, options, topic));
@@ -263,7 +262,7 @@ function simulationStep(config: string): string[] {
 function programSteps(
   swarmFile: string,
   { main, motors }: OwnProgram,
-  { radio, broker, robots, speed, ssh }: Plan,
+  { radio, broker, robots, speed, ownSsh }: Plan,
 ): string {
   const config = onFile(swarmFile);
   const url = radio === 'udp' ? broker : radio === 'mqtt' ? (broker ?? LOCAL_BROKER) : null;
@@ -288,7 +287,7 @@ function programSteps(
       edits.length > 0
         ? `To deploy to the robot, replace ${edits.join(', and ')}. Then run:`
         : "Deploy the program to the robot's board:",
-      `  roost flash r1${ssh === undefined ? ' --ssh pi@r1.local' : ''}${config}`,
+      `  roost flash r1${ownSsh === undefined ? ' --ssh pi@r1.local' : ''}${config}`,
       '',
     ].join('\n'),
   );

@@ -1,7 +1,7 @@
 /** What `roost init --hub` checks, adds to the swarm file, and prints. */
 
 import { randomBytes } from 'node:crypto';
-import { hostTemplate, secureBrokerUrl } from '../../../tools/broker/hub-settings.ts';
+import { secureBrokerUrl } from '../../../tools/broker/hub-settings.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { onFile, withInvokedCommand } from '../../terminal/shell.ts';
 import { secureUrl } from './add-broker.ts';
@@ -11,18 +11,18 @@ import { turtlebotHubSteps } from './turtlebot4.ts';
 
 const TOPIC_BYTES = 12;
 
-type HubOptions = Pick<NewSwarm, 'hub' | 'ssh' | 'robots' | 'pads' | 'guard'>;
+type HubOptions = Pick<NewSwarm, 'hub' | 'robots' | 'pads' | 'guard'>;
 
 /** The URL of the hub's broker. `given` is the option --broker. Throws ExitError. */
 export function hubUrl(options: HubOptions, given: string | undefined): string {
-  const { hub = '', ssh = '%id.local' } = options;
+  const { hub = '' } = options;
   const ids = boardIds(options);
   if (!ids.includes(hub))
     throw new ExitError(
       `--hub must name a robot or a pad with a controller, but got '${hub}'; use, for example, --hub ${ids.at(-1)}`,
       EXIT.usage,
     );
-  if (given === undefined) return secureBrokerUrl(hostTemplate(ssh).replaceAll('%id', hub));
+  if (given === undefined) return secureBrokerUrl('%hub');
   if (given.startsWith('mqtts://')) return secureUrl(given);
   throw new ExitError(
     "the hub's broker uses TLS; remove --broker, or use --broker mqtts://HOST:8883",
@@ -41,11 +41,11 @@ export function notifyUrlText(topic: string): string {
 
 export function hubSteps(
   swarmFile: string,
-  { board, ssh }: Pick<NewSwarm, 'board' | 'ssh'>,
+  { board, ssh, ownSsh }: Pick<NewSwarm, 'board' | 'ssh' | 'ownSsh'>,
   topic: string | null,
 ): string {
   const own = ownProgramOf(board);
-  const login = ssh ?? `${board === 'turtlebot4' ? 'ubuntu' : 'pi'}@%id.local`;
+  const login = ownSsh?.get('r1') ?? ssh ?? `${board === 'turtlebot4' ? 'ubuntu' : 'pi'}@%id.local`;
   const subscribe = topic === null ? '' : `subscribe to ${topic} in the ntfy app, and `;
   return withInvokedCommand(
     [
@@ -55,7 +55,7 @@ export function hubSteps(
       ...(board === 'turtlebot4' ? turtlebotHubSteps(swarmFile, login) : []),
       `To get alarms on your phone, ${subscribe}remove the # before notify in ${swarmFile}.`,
       'Next, install Roost, the broker and the monitor on the boards:',
-      `  roost flash --all${ssh === undefined ? ` --ssh ${login}` : ''}${onFile(swarmFile)}`,
+      `  roost flash --all${ownSsh === undefined ? ` --ssh ${login}` : ''}${onFile(swarmFile)}`,
       '',
     ].join('\n'),
   );

@@ -14,7 +14,7 @@ import { TIMING_PROFILES, type TimingProfile } from '../../../src/radio/timing.t
 import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/index.ts';
 import {
   ADMINISTRATIVE_COMMANDS,
-  hostTemplate,
+  DERIVED_UDP,
   UDP_PORT,
 } from '../../../tools/broker/hub-settings.ts';
 import { flowText } from '../../../tools/members/append-entry.ts';
@@ -38,6 +38,8 @@ export interface NewSwarm {
   readonly speed?: number | undefined;
   /** The boards' SSH address, with `%id`. */
   readonly ssh?: string | undefined;
+  /** By ID, the addresses that differ from `ssh`. Absent without --ssh. */
+  readonly ownSsh?: ReadonlyMap<string, string> | undefined;
   /** The member whose board runs the broker and the monitor. */
   readonly hub?: string | undefined;
   /** With a hub: the public release key. */
@@ -70,7 +72,9 @@ export const LOCAL_BROKER = 'mqtt://localhost:1883';
 export const BOARD_ADDRESS = `%id.local:${UDP_PORT}`;
 
 export function swarmFileText(plan: NewSwarm): string {
-  const { swarm, robots, pads, guard, access, board, speed } = plan;
+  const { swarm, robots, pads, guard, access, board, speed, ownSsh } = plan;
+  const named = (id: string): string =>
+    `id: ${id}${ownSsh?.has(id) ? `, ssh: ${JSON.stringify(ownSsh.get(id))}` : ''}`;
   const computed = (factor: number) => `{ virtual: { speed: ${factor} } }`;
   const own = ownProgramOf(board);
   const robotBoard = (number: number): string => {
@@ -84,8 +88,13 @@ export function swarmFileText(plan: NewSwarm): string {
     Array.from({ length: count }, (_, index) => `  - { ${line(index + 1)} }`).join('\n');
   const isTurtleBot = board === 'turtlebot4';
   const robotLines = isTurtleBot
-    ? Array.from({ length: robots }, (_, index) => turtlebotEntry(index + 1, pads)).join('\n')
-    : list(robots, (number) => `id: r${number}, rank: ${number}, board: ${robotBoard(number)}`);
+    ? Array.from({ length: robots }, (_, index) =>
+        turtlebotEntry(index + 1, pads, ownSsh?.get(`r${index + 1}`)),
+      ).join('\n')
+    : list(
+        robots,
+        (number) => `${named(`r${number}`)}, rank: ${number}, board: ${robotBoard(number)}`,
+      );
   return `# yaml-language-server: $schema=./swarm.schema.json
 #
 # Roost swarm file. Every member (robot or pad controller) uses the same file and the same key.
@@ -118,7 +127,7 @@ ${robotLines}
 # If a robot stops responding on a pad or on its way there, waitUntilClear
 # keeps the others away until that robot reports or you run: roost release p1
 pads:
-${list(pads, (number) => `id: p${number}, board: ${padBoard}, guard: ${guard}, waitUntilClear: true`)}
+${list(pads, (number) => `${named(`p${number}`)}, board: ${padBoard}, guard: ${guard}, waitUntilClear: true`)}
 
 # Battery levels, in percent:
 #   requestBelow   the robot stops working and requests a pad
@@ -152,12 +161,13 @@ battery: turtlebot4
 
 function installationLines({ ssh, hub }: NewSwarm): string {
   const login = `
-# Where Roost logs in to each board. %id is replaced with the member's ID. To give one board a
+# The login and address of each board. %id is replaced with the member's ID. To give one board a
 # different address, add for example ssh: pi@192.168.1.21 to its line.
 ssh: ${JSON.stringify(ssh)}
 `;
   const services = `
 # The board on which roost flash --all installs the broker and the monitor. Keep it switched on.
+# In the broker's URL, %hub stands for the host in that board's ssh address.
 hub: ${hub}
 
 # To send alarms to the URL in notify.url, remove the # from the next line.
@@ -297,16 +307,20 @@ export function isOnOneMachine({ board, hub }: Pick<NewSwarm, 'board' | 'hub'>):
   return board === 'virtual' || ownProgramOf(board) !== null;
 }
 
+function followsSsh(plan: NewSwarm): boolean {
+  return !isOnOneMachine(plan) && (plan.hub ?? plan.ownSsh) !== undefined;
+}
+
 function udpNote(plan: NewSwarm): string {
+  if (followsSsh(plan))
+    return "# %host stands for the host in each member's ssh address, or for ID.local without one.";
   return isOnOneMachine(plan)
     ? `# These addresses work on one machine. If each member has its own board, with its ID as the\n# hostname, use udp: "${BOARD_ADDRESS}".`
     : "# %id is replaced with the member's ID, which must be its hostname. roost flash --sd sets this up.";
 }
 
 function udpEntry(plan: NewSwarm, indent: string): string {
-  const host = hostTemplate(plan.ssh ?? '%id.local');
-  if (!isOnOneMachine(plan))
-    return `udp: "${host.includes('%id') ? `${host}:${UDP_PORT}` : BOARD_ADDRESS}"`;
+  if (!isOnOneMachine(plan)) return `udp: "${followsSsh(plan) ? DERIVED_UDP : BOARD_ADDRESS}"`;
   const lines = boardIds(plan).map(
     (id, index) => `${indent}${id}: "127.0.0.1:${UDP_PORT + 1 + index}"`,
   );

@@ -12,6 +12,7 @@ Existing files are never overwritten. With -c, --mosquitto adds only what is mis
 Examples:
   roost init orchard --speed 600
   roost init --robots 2 --board program --hub p1 --ssh pi@%id.local
+  roost init --robots 1 --board program --hub p1 --ssh r1=pi@10.0.0.5,p1=pi@10.0.0.6
   roost init orchard --board typescript
   roost init orchard --radio udp
   roost init orchard --radio udp --broker mqtt://hub.local:1883
@@ -51,7 +52,11 @@ export function addInitCommand(program: Command): void {
       bodySpeed,
     )
     .option('--hub <id>', 'member whose board runs a secured broker and the monitor, such as p1')
-    .option('--ssh <address>', "SSH address of the boards; %id is replaced with the member's ID")
+    .option(
+      '--ssh <address>',
+      "SSH address of the boards; %id is replaced with the member's ID. Or a list of ID=ADDRESS (comma-separated or repeated)",
+      (text: string, earlier?: string) => (earlier === undefined ? text : `${earlier},${text}`),
+    )
     .option('--broker <url>', 'URL of the MQTT broker (default: mqtt://localhost:1883)', brokerUrl)
     .addOption(
       new Option(

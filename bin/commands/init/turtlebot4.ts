@@ -2,6 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { sshDestination } from '../../../firmware/config/index.ts';
 import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/index.ts';
 import { exampleDockPose, exampleWaitingPose } from '../../../tools/bench/record/example-poses.ts';
 import { flowText } from '../../../tools/members/append-entry.ts';
@@ -36,13 +37,13 @@ export const TURTLEBOT_NOTE = `# Replace the example poses with poses on your ma
 #   waitingPose  where the robot goes after charging, out of the other robots' way
 # If the robot's topics have a namespace, add for example namespace: /r1.`;
 
-export function turtlebotEntry(number: number, pads: number): string {
+export function turtlebotEntry(number: number, pads: number, ssh?: string): string {
   const poses = Array.from(
     { length: pads },
     (_, index) => `        p${index + 1}: ${flowText(exampleDockPose(index))}`,
   );
   return `  - id: r${number}
-    rank: ${number}
+    rank: ${number}${ssh === undefined ? '' : `\n    ssh: ${JSON.stringify(ssh)}`}
     board:
       ros2: "ws://localhost:9090"
       dockPoses:
@@ -70,8 +71,7 @@ function recordingSteps(config: string): string[] {
 
 /** The poses are recorded before flashing, because a flashed robot would drive to the examples. */
 export function turtlebotHubSteps(swarmFile: string, ssh: string): string[] {
-  const address = ssh.replaceAll('%id', 'r1');
-  const login = quoted(/:\d+$/.test(address) ? `ssh://${address}` : address);
+  const login = quoted(sshDestination(ssh.replaceAll('%id', 'r1')));
   return [
     `Copy ${join(dirname(swarmFile), ROSBRIDGE_UNIT)} to each robot, and install rosbridge there:`,
     ...INSTALL_ROSBRIDGE,

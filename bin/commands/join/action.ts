@@ -96,6 +96,10 @@ function targetOf(
   id: string,
   { ssh, out, qr }: JoinOptions,
 ): SshTarget | null {
+  if (ssh !== undefined && /^[^:]+:\d+$/.test(ssh))
+    say(
+      `warning: the number in --ssh is a file name; for a port, put ${ssh} in the ssh setting of ${id}, and omit --ssh`,
+    );
   if (ssh !== undefined) return parseSshTarget(ssh.replaceAll('%id', id));
   const host = out !== undefined || qr ? null : sshAddressOf(config, id);
   return host === null ? null : { host, path: DEFAULT_PATH };

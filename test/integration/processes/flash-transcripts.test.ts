@@ -60,7 +60,7 @@ async function transcript(swarm: string) {
       `exit ${code}; wrote ${written.map(([path]) => path).join(', ') || 'nothing'}\n`,
     ];
     runs.push(
-      stable(lines.join('\n').replace(new RegExp(`(?<=1:|port )${site.port}`, 'g'), 'PORT')),
+      stable(lines.join('\n').replace(new RegExp(`(?<=1:|hub:|port )${site.port}`, 'g'), 'PORT')),
     );
   }
   return {

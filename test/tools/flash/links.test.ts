@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
 import type { Guard } from '../../../tools/flash/guard.ts';
-import { warnOfHostNames } from '../../../tools/flash/host-names.ts';
+import { warnOfHostNames, warnOfUdpAddress } from '../../../tools/flash/host-names.ts';
 import { runTrial } from '../../../tools/flash/trial.ts';
 import { makeRelease } from '../../support/fake-release.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -92,7 +92,7 @@ describe('host names', () => {
     expect(await warnings([HUB, UDP], 'R1.lan\n')).toEqual([]);
     expect(await warnings([HUB, UDP], 'raspberrypi\navahi-daemon\n')).toMatchInlineSnapshot(`
       [
-        "other members expect r1 at r1.local, but its board has the hostname raspberrypi; change radio.udp, or run sudo hostnamectl set-hostname r1 and reboot the board",
+        "other members expect r1 at r1.local, but its board has the hostname raspberrypi; put the board's address in its ssh setting and use udp: "%host:7440" in radio, or run sudo hostnamectl set-hostname r1 and reboot the board",
         "the board has no working avahi-daemon, which is required for the .local names in radio.udp; run sudo apt install avahi-daemon, or use IP addresses",
       ]
     `);
@@ -118,3 +118,21 @@ describe('host names', () => {
     expect((await flash('--host', 'rover')).stderr).toContain('expect r1 at farm-r1.local');
   });
 });
+
+test.each([
+  ['its own IP address', '10.0.0.4', '10.0.0.4', 0],
+  ['a former IP address', '10.0.0.40', '10.0.0.40', 1],
+  ['a name that DNS knows', 'red.lan', 'fd00::4', 0],
+  ['an SSH alias', 'red', '', 1],
+])(
+  'a board whose UDP host is %s (%s) is warned about only if that is wrong',
+  async (_, host, resolved, warnings) => {
+    const lines: string[] = [];
+    const shell = shellSaying(`10.0.0.4 fd00::4\n${resolved}\n`);
+    await warnOfUdpAddress(
+      { shell, warn: (line) => lines.push(line) },
+      { id: 'r1', udp: { host, usesMdns: false } },
+    );
+    expect(lines).toHaveLength(warnings);
+  },
+);

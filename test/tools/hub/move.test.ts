@@ -43,8 +43,9 @@ function move(text: string, set: string[] = []) {
   const planned = planMove({
     file: { config: path, set },
     zones: loadZones(path, { set }),
-    url: URL,
-    udp: '%id.local:7440',
+    url: 'mqtts://%hub:8883',
+    resolvedUrl: `mqtts://${loadZones(path)[0]!.hub}.local:8883`,
+    udp: '%host:7440',
     publicKey: () => 'ed25519:MFYMDspwGJYFxLmQtWMEm7kwz5c2ZHM0pEqUQg2MsOY=',
   });
   expect(readFileSync(path, 'utf8')).toBe(text);

@@ -1,11 +1,12 @@
 /** Compares the hub's board with the swarm file. */
 
 import { dirname } from 'node:path';
-import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { parseSshAddress, type SwarmConfig, sshAddressOf } from '../../../firmware/config/index.ts';
 import type { BrokerAddress } from '../../../firmware/mqtt/index.ts';
 import {
   BROKER_PORT,
-  hostTemplate,
+  DERIVED_UDP,
+  type HubTarget,
   mainBroker,
   secureBrokerUrl,
   udpSetting,
@@ -64,12 +65,11 @@ export async function compareHub(request: HubRequest): Promise<HubSurvey> {
   const current = allZones(options);
   const config = current[0]!;
   const before = mainBroker(config);
-  const sshHost = hostTemplate(addressOf(options, id));
+  const sshHost = parseSshAddress(addressOf(options, id))!.host;
   const facts = await surveyHub(shell, [before?.host ?? sshHost, sshHost]);
   const host = brokerHost(facts, before?.host ?? null, sshHost);
   const port = before?.scheme === 'mqtts' ? before.port : BROKER_PORT;
   requireFreePort(shell, facts, host, port);
-  const members = namedBoards(current.find((zone) => zone.boards.has(id)) ?? config, []);
   const installed = networks.map(({ hub }) => hub);
   // A swarm with its own secured broker already has some of the hub's settings, but not all.
   const isAdoption =
@@ -80,8 +80,8 @@ export async function compareHub(request: HubRequest): Promise<HubSurvey> {
       : planMove({
           file: options,
           zones: current,
-          url: secureBrokerUrl(host, port),
-          udp: udpSetting(new Map(members.map((one) => [one, addressOf(options, one)]))),
+          ...hubAddresses(request, current, { host, port }),
+          resolvedUrl: secureBrokerUrl(host, port),
           publicKey: () => secrets.addReleaseKey(dirname(config.file)),
         });
   const zones = move?.zones ?? current;
@@ -99,6 +99,25 @@ export async function compareHub(request: HubRequest): Promise<HubSurvey> {
   const deletedHub = facts.accounts === null ? installed.find(isGone) : undefined;
   const leaving = leavingAccounts(zones, facts).filter((one) => !lockedOut.includes(one));
   return { id, leaving, facts, zones, before, move, formerHubs, deletedHub };
+}
+
+/** Refers to the file's `ssh` settings where they apply, so that a new address takes one edit. */
+function hubAddresses(
+  { options, id }: HubRequest,
+  zones: readonly SwarmConfig[],
+  { host, port }: Pick<BrokerAddress, 'host' | 'port'>,
+): Pick<HubTarget, 'url' | 'udp'> {
+  const home = zones.find((zone) => zone.boards.has(id))!;
+  const addresses = new Map(namedBoards(home, []).map((one) => [one, addressOf(options, one)]));
+  const isInFile =
+    options.set.every((one) => !one.includes('ssh')) &&
+    [...addresses].every(([one, address]) => sshAddressOf(home, one) === address);
+  const isHubAddress = isInFile && parseSshAddress(addresses.get(id)!)!.host === host;
+  const udp = udpSetting(addresses);
+  return {
+    url: secureBrokerUrl(isHubAddress ? '%hub' : host, port),
+    udp: udp && isInFile ? DERIVED_UDP : udp,
+  };
 }
 
 function requireFreePort(shell: BoardShell, facts: HubFacts, host: string, port: number): void {

@@ -26,7 +26,7 @@ export function addressOf(
   if (ssh !== undefined) return boardAddress(ssh, id);
   const zone = zoneWith({ config, set, text }, id);
   const address = knownAddress(zone, id);
-  if (address !== null) return address;
+  if (address !== null) return boardAddress(address, id);
   const fix = zone.ssh
     ? `add "ssh: pi@${id}.local" to its entry`
     : 'add the line "ssh: pi@%id.local"';

@@ -14,6 +14,9 @@ describe('an address', () => {
     ['pi@fe80::1%eth0', 'pi@fe80::1%eth0'],
     ['ssh://pi@%id.local:2222', 'ssh://pi@r3.local:2222'],
     ['ssh://r3', 'ssh://r3'],
+    ['pi@%id.local:2222', 'ssh://pi@r3.local:2222'],
+    ['[fd00::1]:2222', 'ssh://[fd00::1]:2222'],
+    ['pi@fd00::22', 'pi@fd00::22'],
   ])('%s', (typed, address) => {
     expect(boardAddress(typed, 'r3')).toBe(address);
   });

@@ -1,0 +1,113 @@
+/**
+ * The settings that follow from others. A board has one address, its `ssh`, for which `%host` stands
+ * in `radio.udp`, and `%hub` in a broker's URL. Boards receive the results, as every release reads them.
+ */
+
+import { linksIn } from '../radio/transports.ts';
+import { isLoopbackHost, parseUdpAddress } from '../radio/udp/address.ts';
+import { membersIn } from '../radio/udp/validation.ts';
+import { brokerUrlPaths } from './broker-entry.ts';
+import type { Finding } from './finding.ts';
+import { membersAt, type Path, valueAt } from './path.ts';
+import type { Source } from './source.ts';
+import { bracketed, parseSshAddress } from './ssh-entry.ts';
+
+export interface ZoneSource extends Source {
+  /** The settings of the hub's zone, in a file with several. */
+  readonly hubZone?: Source['value'] | undefined;
+}
+
+interface Derived {
+  readonly path: Path;
+  readonly to: unknown;
+}
+
+const HUB = /(?<=^\w+:\/\/)%hub(?=[:/]|$)/;
+const HOST = /^%host(?=:|$)/;
+
+/** Whether a written URL or UDP address follows `ssh`. */
+export function isDerivedAddress(written: unknown): boolean {
+  return typeof written === 'string' && (HUB.test(written) || HOST.test(written));
+}
+
+/** Completes the zone in place, and returns the changes. `set` must already be applied. */
+export function deriveSettings(
+  { value, hubZone = value }: ZoneSource,
+  set: readonly string[],
+): Derived[] {
+  const derived: Derived[] = [];
+  const { hub, ssh } = value;
+  const home = set.some((one) => one.startsWith('ssh=')) ? { ...hubZone, ssh } : hubZone;
+  if (typeof hub === 'string')
+    for (const path of hubUrlPaths(value)) {
+      const host = sshHosts(home).get(hub) ?? `${hub}.local`;
+      derived.push({ path, to: String(valueAt(value, path)).replace(HUB, bracketed(host)) });
+    }
+  for (const { transport, path, written } of linksIn(value))
+    if (transport.name === 'udp' && typeof written === 'string' && HOST.test(written))
+      derived.push({ path, to: udpAddressesOf(udpHosts(value), written.replace(HOST, '')) });
+  for (const { path, to } of derived)
+    Object.assign(valueAt(value, path.slice(0, -1)) as object, { [path.at(-1)!]: to });
+  return derived;
+}
+
+/** Reports what `deriveSettings` could not complete. */
+export function validateDerived(value: unknown): Finding[] {
+  const what = '%hub stands for the address of the hub, but the file names no hub';
+  const fix = "replace %hub with the broker's hostname, or add for example hub: p1";
+  return hubUrlPaths(value).map((path) => ({ path, what, mend: fix }));
+}
+
+/**
+ * A value for `radio.udp`, where `suffix` is the colon and the port. A template is preferred, because
+ * it also covers the members that a board does not know yet.
+ */
+export function udpAddressesOf(
+  hosts: ReadonlyMap<string, string>,
+  suffix: string,
+): string | Record<string, string> {
+  const all = [...hosts];
+  const [firstId, firstHost] = all[0] ?? ['%id', '%id.local'];
+  const template = firstHost.replace(firstId, '%id');
+  const fitsAll = all.every(([id, host]) => template.replace('%id', id) === host);
+  if (fitsAll && template.includes('%id')) return bracketed(template) + suffix;
+  return Object.fromEntries(all.map(([id, host]) => [id, bracketed(host) + suffix]));
+}
+
+function hubUrlPaths(value: unknown): Path[] {
+  return brokerUrlPaths(value).filter((path) => {
+    const url = valueAt(value, path);
+    return typeof url === 'string' && HUB.test(url);
+  });
+}
+
+/** By ID, for the members that have a valid address. */
+function sshHosts(zone: unknown): Map<unknown, string> {
+  const kinds = ['robots', 'pads', 'corridors'] as const;
+  const hosts = new Map<unknown, string>();
+  for (const { member } of kinds.flatMap((kind) => membersAt(zone, kind))) {
+    const id = valueAt(member, ['id']);
+    const ssh = valueAt(member, ['ssh']) ?? valueAt(zone, ['ssh']);
+    if (typeof id !== 'string' || typeof ssh !== 'string') continue;
+    const address = parseSshAddress(ssh.replaceAll('%id', id));
+    if (address !== null) hosts.set(id, address.host);
+  }
+  return hosts;
+}
+
+/** A loopback or shared host is a tunnel, and an invalid one an alias. Neither is a board's address. */
+function udpHosts(zone: unknown): Map<string, string> {
+  const ssh = sshHosts(zone);
+  const { running } = membersIn(zone);
+  const users = Map.groupBy(running, (id) => ssh.get(id));
+  const isOwn = (host: string): boolean =>
+    users.get(host)!.length === 1 &&
+    !isLoopbackHost(host) &&
+    'host' in parseUdpAddress(`${bracketed(host)}:1`);
+  return new Map(
+    running.map((id) => {
+      const host = ssh.get(id);
+      return [id, host !== undefined && isOwn(host) ? host : `${id}.local`];
+    }),
+  );
+}
