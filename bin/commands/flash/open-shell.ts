@@ -8,6 +8,9 @@ import { openSshShell } from '../../../tools/flash/ssh/ssh-shell.ts';
 import { confirmation } from '../../terminal/confirm.ts';
 import { askSecret } from './ask-secret.ts';
 
+/** Held in memory until the command exits. */
+const sudoPasswords: string[] = [];
+
 /** Rejects with a FlashError. */
 export async function openShell(
   command: AddressOptions,
@@ -18,6 +21,7 @@ export async function openShell(
     address: addressOf(command, id),
     isInteractive: process.stdin.isTTY === true && process.stderr.isTTY === true,
     askSecret,
+    sudoPasswords,
     async confirmHostKey({ name, fingerprint }) {
       // --yes does not apply, because flashing sends keys to the machine that responds.
       const answer = confirmation()(

@@ -21,17 +21,17 @@ import { FlashError } from '../flash-error.ts';
 import { runProgram } from '../run-program.ts';
 import { type ChangedHostKey, changedHostKey, replaceHostKey } from './host-key.ts';
 import { sshError } from './ssh-error.ts';
-import { type RootAccess, rootAccess, type SudoPrefix, sudoPrefix } from './sudo.ts';
+import {
+  type PromptOptions,
+  type RootAccess,
+  rootAccess,
+  type SudoPrefix,
+  sudoPrefix,
+} from './sudo.ts';
 
-interface SshOptions {
-  /** A result of `boardAddress`. */
-  readonly address: string;
+interface SshOptions extends PromptOptions {
   /** Overrides the ssh program, as ROOST_SSH does. */
   readonly program?: string | undefined;
-  /** Whether a user can answer prompts from ssh and sudo. */
-  readonly isInteractive: boolean;
-  /** Prompts for input without echoing it. */
-  readonly askSecret: (question: string) => Promise<string>;
   /** Asks whether a changed host key may replace the known one. By default, it may not. */
   readonly confirmHostKey?: (key: ChangedHostKey) => Promise<boolean>;
   /** Receives ssh's own output while it connects. */

@@ -1,6 +1,6 @@
 /**
  * Determines how the login user becomes root on a board: already root, passwordless sudo, or sudo
- * with a password that is prompted for once.
+ * with a password.
  */
 
 import type { CommandResult } from '../board-shell.ts';
@@ -17,11 +17,19 @@ export interface SudoPrefix {
   readonly first: string;
 }
 
-interface PromptOptions {
+export interface PromptOptions {
+  /** A result of `boardAddress`. */
   readonly address: string;
+  /** Whether a user can answer prompts from ssh and sudo. */
   readonly isInteractive: boolean;
+  /** Prompts for input without echoing it. */
   readonly askSecret: (question: string) => Promise<string>;
+  /** The passwords that other boards have accepted. They are tried first, and a new one is added. */
+  readonly sudoPasswords?: string[];
 }
+
+/** By default, pam_faillock locks an account after the third wrong password. */
+const MAX_GUESSES = 2;
 
 /**
  * The prefixes for a command and for its stdin. `-k` makes sudo ignore cached credentials: a
@@ -44,7 +52,7 @@ export function sudoPrefix(access: RootAccess | null): SudoPrefix {
  */
 export async function rootAccess(
   seen: string,
-  { address, isInteractive, askSecret }: PromptOptions,
+  { address, isInteractive, askSecret, sudoPasswords = [] }: PromptOptions,
   send: (argv: readonly string[], first: string) => Promise<CommandResult>,
 ): Promise<RootAccess> {
   const [user, sudo] = seen.trim().split('\n').slice(-2);
@@ -62,11 +70,18 @@ export async function rootAccess(
       'refused',
       `${address}: this user cannot run sudo without a password, and there is no terminal to prompt for one; ${hint}`,
     );
+  const attempt = (password: string): Promise<CommandResult> => {
+    const { argv, first } = sudoPrefix({ by: 'password', password });
+    return send([...argv, 'true'], first);
+  };
+  for (const password of sudoPasswords.slice(-MAX_GUESSES))
+    if ((await attempt(password)).code === 0) return { by: 'password', password };
   const password = await askSecret(`sudo password for ${address}: `);
-  const access: RootAccess = { by: 'password', password };
-  const { argv, first } = sudoPrefix(access);
-  const tried = await send([...argv, 'true'], first);
-  if (tried.code === 0) return access;
+  const tried = await attempt(password);
+  if (tried.code === 0) {
+    sudoPasswords.push(password);
+    return { by: 'password', password };
+  }
   const may = /not in the sudoers|not allowed|may not run sudo/.test(tried.stderr);
   throw new FlashError(
     'refused',

@@ -109,3 +109,27 @@ describe('root', () => {
     await expect(become(...args)).rejects.toThrowErrorMatchingSnapshot();
   });
 });
+
+test.each([
+  ['aaa', [0]],
+  ['abab', [0, 1]],
+  ['abcd', [0, 1, 2, 3]],
+])('boards with the sudo passwords %s cause prompts at %j, and no lockout', async (words, at) => {
+  const sudoPasswords: string[] = [];
+  const prompts: number[] = [];
+  for (const [index, password] of [...words].entries()) {
+    let attempts = 0;
+    const askSecret = async () => {
+      prompts.push(index);
+      return password;
+    };
+    const options = { address: 'pi@r3', isInteractive: true, askSecret, sudoPasswords };
+    const access = await rootAccess('1000\nasks\n', options, async (_, first) => {
+      attempts += 1;
+      const code = attempts <= 3 && first === `${password}\n` ? 0 : 1;
+      return { code, stdout: '', stderr: '', isCut: false };
+    });
+    expect(access).toEqual({ by: 'password', password });
+  }
+  expect(prompts).toEqual(at);
+});
