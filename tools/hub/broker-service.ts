@@ -12,13 +12,32 @@ import { runAsRoot } from './survey.ts';
 const PROLOGUE = `trap "" HUP PIPE
 unit=${BROKER_UNIT} folder=$ROOST_ROOT${HUB_BROKER_FOLDER} units=$ROOST_ROOT/etc/systemd/system`;
 
-/** The package starts an anonymous broker on loopback, which the owner did not ask for. */
+/** A new system upgrades itself after its first boot, which is slow on an SD card. */
+const APT_WAIT_MINUTES = 20;
+const APT_POLL_S = 5;
+const APT_BUSY = 75;
+
+/**
+ * apt can wait only for some of its locks, and has no exit code for them. The package starts an
+ * anonymous broker on loopback, which the owner did not ask for.
+ */
 const INSTALL_PACKAGE = `${PROLOGUE}
-export DEBIAN_FRONTEND=noninteractive
-apt="apt-get -qq -o DPkg::Lock::Timeout=180 -o Acquire::Retries=1 -o Dpkg::Options::=--force-confold"
+export DEBIAN_FRONTEND=noninteractive LC_ALL=C
+apt="apt-get -qq -o Acquire::Retries=1 -o Dpkg::Options::=--force-confold"
+waited=0
+when_free() {
+  until output=$("$@" 2>&1); do
+    case $output in *"Could not get lock"*) ;; *) return 1 ;; esac
+    [ $waited != 0 ] || echo waiting
+    [ $waited -lt ${APT_WAIT_MINUTES * 60} ] || { echo "$output" >&2; exit ${APT_BUSY}; }
+    sleep ${APT_POLL_S}
+    waited=$((waited + ${APT_POLL_S}))
+  done
+}
 before=$(systemctl cat mosquitto.service 2>/dev/null)
-timeout 180 $apt update >/dev/null 2>&1
-output=$($apt install -y --no-install-recommends --no-remove mosquitto 2>&1) || { echo "$output"; exit 1; }
+when_free timeout 180 $apt update
+echo "$output" >&2
+when_free $apt install -y --no-install-recommends --no-remove mosquitto || { echo "$output" >&2; exit 1; }
 [ -n "$before" ] || systemctl disable --now mosquitto.service || true`;
 
 /**
@@ -63,13 +82,24 @@ systemctl disable -q --now $unit
 rm -rf "$units/$unit" "$folder" "$folder.d" "$ROOST_ROOT${BROKER_DATA}"
 systemctl daemon-reload`;
 
-export async function installMosquitto(shell: BoardShell): Promise<void> {
-  const result = await runAsRoot(shell, INSTALL_PACKAGE);
+export async function installMosquitto(
+  shell: BoardShell,
+  { log }: { readonly log: (line: string) => void },
+): Promise<void> {
+  const result = await runAsRoot(shell, INSTALL_PACKAGE, {
+    onLine(line) {
+      if (line === 'waiting')
+        log(`waiting up to ${APT_WAIT_MINUTES} minutes for another apt command on ${shell.shown}`);
+    },
+  });
   if (result.code === 0) return;
+  const fix =
+    result.code === APT_BUSY
+      ? 'Let the other apt command on the hub finish'
+      : 'Connect the hub to the internet, or install mosquitto and its dependencies there from .deb files with sudo apt-get install ./*.deb';
   throw new FlashError(
     'refused',
-    `${shell.shown}: cannot install the Debian package mosquitto (${errorSummary(result)}). No board was flashed.\n` +
-      'Connect the hub to the internet, or install mosquitto and its dependencies there from .deb files with sudo apt-get install ./*.deb',
+    `${shell.shown}: cannot install the Debian package mosquitto (${errorSummary(result)}). No board was flashed.\n${fix}`,
   );
 }
 

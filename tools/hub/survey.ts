@@ -18,6 +18,8 @@ export interface HubFacts {
   readonly resolved: ReadonlyMap<string, readonly string[]>;
   readonly hasMdns: boolean;
   readonly hasMosquitto: boolean;
+  /** The installed version, or else the one that apt offers. */
+  readonly mosquittoVersion?: string | undefined;
   readonly isBrokerRunning: boolean;
   readonly hasAnonymousFile: boolean;
   /** The TCP ports on which programs other than Roost's broker listen. */
@@ -32,6 +34,8 @@ echo addresses $(hostname -I)
 for host; do echo "@$host" $(timeout 10 getent ahosts "$host" | cut -d " " -f 1); done
 [ ! -S /run/avahi-daemon/socket ] || echo mdns
 [ ! -x /usr/sbin/mosquitto ] || ! id mosquitto >/dev/null || echo mosquitto
+if [ -x /usr/sbin/mosquitto ]; then /usr/sbin/mosquitto -h; else LC_ALL=C apt-cache policy mosquitto; fi |
+  sed -n -E "s/^(mosquitto version| *Candidate:) /version /p"
 [ ! -f "$ROOST_ROOT${ANONYMOUS_FILE}" ] || echo anonymous
 echo listening $(cat /proc/net/tcp /proc/net/tcp6 | sed -n "s/.*:\\(....\\) 0*:0000 0A .*/\\1/p")
 [ -d "$folder" ] || exit 0
@@ -60,6 +64,7 @@ export async function surveyHub(shell: BoardShell, hosts: readonly string[]): Pr
     resolved: new Map(hosts.map((host) => [host, rows.get(`@${host}`) ?? []])),
     hasMdns: rows.has('mdns'),
     hasMosquitto: rows.has('mosquitto'),
+    mosquittoVersion: rows.get('version')?.[0],
     isBrokerRunning: rows.has('listener'),
     hasAnonymousFile: rows.has('anonymous'),
     takenPorts: listening.filter((port) => port !== Number(rows.get('listener')?.[0])),

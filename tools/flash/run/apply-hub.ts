@@ -33,7 +33,7 @@ export async function applyHubStep(
       reporter.log(`installing mosquitto on ${id}; this can take a few minutes`);
       // apt rejects package lists that seem to come from the future.
       await advanceClock(shell, reporter);
-      await installMosquitto(shell);
+      await installMosquitto(shell, reporter);
       return [];
     case 'replace-hub-secrets':
       discardHubSecrets(config);

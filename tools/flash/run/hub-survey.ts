@@ -19,6 +19,7 @@ import { type Move, planMove } from '../../hub/move.ts';
 import type { NewSecrets } from '../../hub/secrets.ts';
 import { brokerHost, type HubFacts, surveyHub } from '../../hub/survey.ts';
 import type { BoardShell } from '../board-shell.ts';
+import { checkMosquitto } from '../board-software.ts';
 import { keptFor, type PreservedSettings } from '../facts.ts';
 import { FlashError } from '../flash-error.ts';
 import { namedBoards } from '../flashing-order.ts';
@@ -67,6 +68,7 @@ export async function compareHub(request: HubRequest): Promise<HubSurvey> {
   const before = mainBroker(config);
   const sshHost = parseSshAddress(addressOf(options, id))!.host;
   const facts = await surveyHub(shell, [before?.host ?? sshHost, sshHost]);
+  checkMosquitto(shell, facts.mosquittoVersion);
   const host = brokerHost(facts, before?.host ?? null, sshHost);
   const port = before?.scheme === 'mqtts' ? before.port : BROKER_PORT;
   requireFreePort(shell, facts, host, port);

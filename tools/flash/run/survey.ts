@@ -9,6 +9,7 @@ import { readZoneStates } from '../../members/zone-connection.ts';
 import { DeploymentBase } from '../base/deployment-base.ts';
 import type { UndoReview } from '../base/undo.ts';
 import { checkBoardPlan, factsLine, planBoard } from '../board-plan.ts';
+import { checkSoftware } from '../board-software.ts';
 import { surveyBoard } from '../board-survey.ts';
 import type { Etc } from '../etc-files.ts';
 import { checkFacts } from '../facts.ts';
@@ -158,8 +159,10 @@ async function surveyZone(
     const release = await packages.of(facts.arch as Manifest['arch']);
     const survey = await surveyBoard({ ...board, etc, release });
     checkBoardPlan(planBoard(survey));
-    if (all && !dryRun) await requirePython(board, etc);
-    boards.push({ ...survey, moves });
+    const mayRefuse = Boolean(all && !dryRun) && facts.current === null;
+    const { command } = etc.program;
+    const software = await checkSoftware(board.shell, { id, command, mayRefuse });
+    boards.push({ ...survey, moves, warnings: [...survey.warnings, ...software] });
   }
   return { config, without, boards, undo, members: reviewMembers(members) };
 }
@@ -178,14 +181,4 @@ async function compareNetworks(installed: Network | null, etc: Etc): Promise<Sep
       `this folder has an older swarm key than ${id}; copy the folder that flashed last, or see "Replace lost keys" in docs/run/keys.md. No board was changed`,
     );
   return separations(installed, wanted);
-}
-
-async function requirePython({ id, shell, facts }: ConnectedBoard, etc: Etc): Promise<void> {
-  if (facts.current !== null || etc.program.command[0] !== 'python3') return;
-  const { stdout } = await shell.run('command -v python3 >/dev/null || echo missing');
-  if (stdout.trim() !== 'missing') return;
-  throw new FlashError(
-    'refused',
-    `${shell.shown}: the program of ${id} requires python3; install it: ${shell.manualCommand('sudo apt-get install -y python3')}`,
-  );
 }
