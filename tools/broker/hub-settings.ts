@@ -60,7 +60,9 @@ export function usesHub(config: SwarmConfig): boolean {
   );
 }
 
-function hasGeneratedCredentials({ broker: { passwordFile, caFile } }: SwarmConfig): boolean {
+export function hasGeneratedCredentials({
+  broker: { passwordFile, caFile },
+}: SwarmConfig): boolean {
   return passwordFile?.includes('%id') === true && basename(caFile ?? '') === 'ca.crt';
 }
 

@@ -20,6 +20,8 @@ export interface Network {
   /** Members that have one of these in common share a link. */
   readonly links: readonly string[];
   readonly hub?: string;
+  /** With a hub: the broker's URL. */
+  readonly hubUrl?: string;
   /** With a hub: the broker's URL and the member's credentials. */
   readonly hubAccess?: string;
 }
@@ -42,6 +44,7 @@ export async function networkOf(id: string, read: ReadEtc): Promise<Network | nu
     links: linksIn(swarm).flatMap(({ transport, written }) => endpoints(transport.name, written)),
     ...(valueAt(swarm, ['hub']) !== undefined && {
       hub: String(valueAt(swarm, ['hub'])),
+      hubUrl: String(valueAt(swarm, ['telemetry', 'mqtt'])),
       hubAccess: [
         valueAt(swarm, ['telemetry', 'mqtt']),
         await named('broker', 'passwordFile'),

@@ -5,12 +5,27 @@ import { type BoardShell, errorSummary } from '../flash/board-shell.ts';
 import { FlashError } from '../flash/flash-error.ts';
 import type { EtcFile } from '../flash/named-files.ts';
 import { etcTar } from '../flash/tar-stream.ts';
-import { BROKER_DATA, BROKER_UNIT } from './broker-files.ts';
-import { runAsRoot } from './survey.ts';
+import {
+  BROKER_BACKUPS,
+  BROKER_DATA,
+  BROKER_UNIT,
+  CONFINED_DATA,
+  CONFINED_FOLDER,
+} from './broker-files.ts';
+import { LIST_EDITS, runAsRoot } from './survey.ts';
 
 /** The scripts finish even if the connection breaks. */
 const PROLOGUE = `trap "" HUP PIPE
-unit=${BROKER_UNIT} folder=$ROOST_ROOT${HUB_BROKER_FOLDER} units=$ROOST_ROOT/etc/systemd/system`;
+unit=${BROKER_UNIT} folder=$ROOST_ROOT${HUB_BROKER_FOLDER} units=$ROOST_ROOT/etc/systemd/system
+confined=$ROOST_ROOT${CONFINED_FOLDER}`;
+
+const BACK_UP_EDITS = `edits=$(${LIST_EDITS})
+if [ -n "$edits" ]; then
+  mkdir -p "$ROOST_ROOT${BROKER_BACKUPS}"
+  backup=$(mktemp -d "$ROOST_ROOT${BROKER_BACKUPS}/$(date +%F)-XXXXXX")
+  cp -R "$folder/." "$backup"
+  [ ! -f "$units/$unit" ] || cp "$units/$unit" "$backup"
+fi`;
 
 /** A new system upgrades itself after its first boot, which is slow on an SD card. */
 const APT_WAIT_MINUTES = 20;
@@ -42,7 +57,8 @@ when_free $apt install -y --no-install-recommends --no-remove mosquitto || { ech
 
 /**
  * The folder is a link, so that a power cut leaves all of the old files or all of the new ones.
- * A reload disconnects only the clients whose accounts have changed.
+ * A reload disconnects only the clients whose accounts have changed. 0.5.0 kept the files in
+ * `$folder.d`, which also serves if the owner has made /etc/mosquitto private.
  */
 const APPLY = `${PROLOGUE}
 set -e
@@ -54,13 +70,18 @@ activate() {
   sync
   systemctl daemon-reload
 }
-mkdir -p -m 755 "$folder.d"
-new=$(mktemp -d "$folder.d/XXXXXX")
+${BACK_UP_EDITS}
+umask 022
+parent=$confined
+mkdir -p "$parent" "$ROOST_ROOT${CONFINED_DATA}"
+[ -z "$(find "$parent" "$parent/.." "$parent/../.." -maxdepth 0 ! -perm -001)" ] || parent=$folder.d
+mkdir -p "$parent"
+new=$(mktemp -d "$parent/XXXXXX")
 old=$(readlink -e "$folder" || true)
 tar -x -f - -C "$new"
 chown -R mosquitto: "$new"
 action=restart
-if [ -n "$old" ] && systemctl is-active -q $unit && cmp -s "$new/$unit" "$units/$unit"; then
+if [ -n "$old" ] && [ -z "$edits" ] && systemctl is-active -q $unit && cmp -s "$new/$unit" "$units/$unit"; then
   ! diff -r -x "roost.*" "$old" "$new" >/dev/null || action=reload
   ! diff -r "$old" "$new" >/dev/null || action=none
 fi
@@ -73,13 +94,15 @@ if [ $action != none ]; then
   fi
 fi
 systemctl is-enabled -q $unit || systemctl enable -q $unit
-for each in "$folder.d"/*; do [ "$each" -ef "$folder" ] || rm -rf "$each"; done
+for each in "$confined"/* "$folder.d"/*; do [ "$each" -ef "$folder" ] || rm -rf "$each"; done
+rmdir "$confined" "$folder.d" 2>/dev/null || true
 sync
 echo $action`;
 
 const REMOVE = `${PROLOGUE}
+${BACK_UP_EDITS}
 systemctl disable -q --now $unit
-rm -rf "$units/$unit" "$folder" "$folder.d" "$ROOST_ROOT${BROKER_DATA}"
+rm -rf "$units/$unit" "$folder" "$folder.d" "$confined" "$ROOST_ROOT${BROKER_DATA}"
 systemctl daemon-reload`;
 
 export async function installMosquitto(

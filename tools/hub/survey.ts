@@ -26,7 +26,15 @@ export interface HubFacts {
   readonly takenPorts: readonly number[];
   /** The users of Roost's broker, or null if it is not installed. */
   readonly accounts: readonly string[] | null;
+  /** The broker's files that were changed or added on the board. */
+  readonly edited: readonly string[];
 }
+
+/** Roost's archives date every file at the start of 1970, so a later date shows an edit. */
+export const LIST_EDITS = `cd "$ROOST_ROOT${HUB_BROKER_FOLDER}" 2>/dev/null || exit 0
+find . -type f -newermt @1 | cut -c 3-
+installed=$ROOST_ROOT/etc/systemd/system/${BROKER_UNIT}
+[ ! -f "$installed" ] || cmp -s ${BROKER_UNIT} "$installed" || echo ${BROKER_UNIT}`;
 
 const SURVEY = `folder=$ROOST_ROOT${HUB_BROKER_FOLDER}
 echo hostname $(uname -n)
@@ -39,6 +47,7 @@ if [ -x /usr/sbin/mosquitto ]; then /usr/sbin/mosquitto -h; else LC_ALL=C apt-ca
 [ ! -f "$ROOST_ROOT${ANONYMOUS_FILE}" ] || echo anonymous
 echo listening $(cat /proc/net/tcp /proc/net/tcp6 | sed -n "s/.*:\\(....\\) 0*:0000 0A .*/\\1/p")
 [ -d "$folder" ] || exit 0
+echo edited $(${LIST_EDITS})
 echo accounts $(cut -d : -f 1 "$folder/roost.passwd")
 ! systemctl is-active -q ${BROKER_UNIT} || grep "^listener " "$folder/mosquitto.conf"`;
 
@@ -68,6 +77,7 @@ export async function surveyHub(shell: BoardShell, hosts: readonly string[]): Pr
     isBrokerRunning: rows.has('listener'),
     hasAnonymousFile: rows.has('anonymous'),
     takenPorts: listening.filter((port) => port !== Number(rows.get('listener')?.[0])),
+    edited: rows.get('edited') ?? [],
     accounts: rows.get('accounts') ?? null,
   };
 }

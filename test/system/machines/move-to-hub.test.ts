@@ -24,7 +24,7 @@ function ownersMosquitto(): Promise<string> {
   return site
     .board('p1')
     .run(
-      'find /etc/mosquitto -type f -exec sha256sum {} + | sort; systemctl show -p MainPID mosquitto',
+      'find /etc/mosquitto -name roost-broker -prune -o -type f -exec sha256sum {} + | sort; systemctl show -p MainPID mosquitto',
     );
 }
 

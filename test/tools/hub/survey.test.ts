@@ -16,6 +16,7 @@ const HUB: HubFacts = {
   hasAnonymousFile: false,
   takenPorts: [],
   accounts: null,
+  edited: [],
 };
 
 test.each([

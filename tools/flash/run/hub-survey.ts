@@ -1,12 +1,19 @@
 /** Compares the hub's board with the swarm file. */
 
 import { dirname } from 'node:path';
-import { parseSshAddress, type SwarmConfig, sshAddressOf } from '../../../firmware/config/index.ts';
+import {
+  isDerivedAddress,
+  parseSshAddress,
+  type SwarmConfig,
+  sshAddressOf,
+  valueAt,
+} from '../../../firmware/config/index.ts';
 import type { BrokerAddress } from '../../../firmware/mqtt/index.ts';
 import {
   BROKER_PORT,
   DERIVED_UDP,
   type HubTarget,
+  hasGeneratedCredentials,
   mainBroker,
   secureBrokerUrl,
   udpSetting,
@@ -25,7 +32,7 @@ import { FlashError } from '../flash-error.ts';
 import { namedBoards } from '../flashing-order.ts';
 import type { Network } from '../network.ts';
 import { addressOf } from '../ssh/known-address.ts';
-import { allZones } from '../swarm-file.ts';
+import { allZones, writtenSettings } from '../swarm-file.ts';
 import type { ConnectedBoard } from './connections.ts';
 import type { FlashOptions } from './context.ts';
 
@@ -51,6 +58,8 @@ export interface HubSurvey {
   readonly before: BrokerAddress | null;
   /** Null if the swarm file already names the hub's broker. */
   readonly move: Move | null;
+  /** The move replaces a broker that the owner has put in place of the hub's. */
+  readonly isBrokerEdited: boolean;
   /** Other boards that still run Roost's broker. */
   readonly formerHubs: readonly string[];
   /** Members whose lines are deleted, but that still need their accounts. */
@@ -100,7 +109,19 @@ export async function compareHub(request: HubRequest): Promise<HubSurvey> {
     hub !== undefined && !zones.some((zone) => zone.boards.has(hub));
   const deletedHub = facts.accounts === null ? installed.find(isGone) : undefined;
   const leaving = leavingAccounts(zones, facts).filter((one) => !lockedOut.includes(one));
-  return { id, leaving, facts, zones, before, move, formerHubs, deletedHub };
+  const isBrokerEdited =
+    before?.shown !== mainBroker(zones[0]!)!.shown && namesOtherBroker(request, config);
+  return { id, leaving, facts, zones, before, move, isBrokerEdited, formerHubs, deletedHub };
+}
+
+/** False for a swarm's first move, and for the URL of an earlier hub that the boards still have. */
+function namesOtherBroker({ options, networks }: HubRequest, config: SwarmConfig): boolean {
+  const written = valueAt(writtenSettings(options), ['telemetry', 'mqtt']);
+  if (written === undefined || isDerivedAddress(written)) return false;
+  const installed = networks.flatMap(({ hubUrl }) => hubUrl ?? []);
+  return installed.length > 0
+    ? !installed.includes(String(written))
+    : hasGeneratedCredentials(config);
 }
 
 /** Refers to the file's `ssh` settings where they apply, so that a new address takes one edit. */

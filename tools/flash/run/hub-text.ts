@@ -3,7 +3,9 @@
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { commandFor } from '../../../firmware/index.ts';
 import { listedRobots } from '../../../src/protocol/index.ts';
+import { plainLines } from '../../../src/runtime/plain-text.ts';
 import { mainBroker } from '../../broker/hub-settings.ts';
+import { BROKER_BACKUPS } from '../../hub/broker-files.ts';
 import type { BoardSurvey } from '../board-plan.ts';
 import type { HubSurvey } from './hub-survey.ts';
 
@@ -15,6 +17,22 @@ export function hubLines({ id, facts, move, formerHubs }: HubSurvey, path: strin
     ...(facts.accounts !== null && !facts.isBrokerRunning ? [`${id}: start the broker`] : []),
     ...formerHubs.map((former) => `${former}: remove the broker and the monitor`),
   ];
+}
+
+/** What the owner must agree to, because it discards an edit. */
+export function overwriteStatements(hub: HubSurvey, path: string): string[] {
+  const { id, facts, before, isBrokerEdited } = hub;
+  const statements: string[] = [];
+  if (isBrokerEdited)
+    statements.push(
+      `${path} names the broker ${before!.shown}, which flashing replaces with that of the hub ${id}. ` +
+        `To reach Home Assistant or a plug there, add bridge: "${before!.shown}"`,
+    );
+  if (facts.edited.length > 0)
+    statements.push(
+      `the broker's files were edited on ${id} (${plainLines(facts.edited.join(', '))}). Flashing replaces them, and keeps a copy in ${BROKER_BACKUPS}`,
+    );
+  return statements;
 }
 
 export function moveWarnings(hub: HubSurvey, boards: readonly BoardSurvey[]): string[] {

@@ -12,7 +12,7 @@ import type { Separation } from '../network.ts';
 import type { FlashOptions } from './context.ts';
 import { foreseeQuestions, type RunningZone } from './foresee.ts';
 import type { HubSurvey } from './hub-survey.ts';
-import { hubLines, moveWarnings } from './hub-text.ts';
+import { hubLines, moveWarnings, overwriteStatements } from './hub-text.ts';
 import type { FlashPlan, InZone, Review, Step } from './steps.ts';
 
 export interface Survey {
@@ -43,8 +43,12 @@ export function planFlash(survey: Survey, options: PlanOptions): FlashPlan {
   const perZone = <T>(items: (zone: ZoneSurvey) => T[]): InZone<T>[] =>
     zones.flatMap((one, zone) => items(one).map((item) => ({ ...item, zone })));
   const preparation: Step[] = hub ? hubSteps(hub, zones) : [{ kind: 'keep-secrets' }];
+  const overwrites = hub ? overwriteStatements(hub, options.config) : [];
   return {
-    reviews: perZone(reviewsOf),
+    reviews: [
+      ...perZone(reviewsOf),
+      ...overwrites.map((statement) => ({ kind: 'overwrite' as const, statement, zone: 0 })),
+    ],
     questions: zones.flatMap(({ running, boards }) =>
       running ? foreseeQuestions(running, boards, { locksOut: hub !== null }) : [],
     ),

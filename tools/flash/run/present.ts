@@ -1,5 +1,6 @@
 /** Shows a plan to the owner: as questions, or as a dry run. */
 
+import { UserError } from '../../../firmware/index.ts';
 import type { Confirm, Consent } from '../../members/ask-leader.ts';
 import { confirmUndo } from '../base/undo.ts';
 import {
@@ -27,13 +28,24 @@ export function remembering(confirm: Confirm): Confirm {
 export async function confirmPlan(run: FlashRun, plan: FlashPlan): Promise<InZone<Review>[]> {
   const confirmed: InZone<Review>[] = [];
   for (const review of plan.reviews) {
-    const answer = review.kind === 'undo' ? confirmUndo(run, review) : confirmRemovals(run, review);
-    if (await answer) confirmed.push(review);
+    if (await confirmReview(run, review)) confirmed.push(review);
   }
   for (const { statement, condition } of plan.questions)
     await unlessInterrupted(run.confirm(statement, condition), run.signal);
   for (const line of plan.overview) run.reporter.log(`plan: ${line}`);
   return confirmed;
+}
+
+async function confirmReview(run: FlashRun, review: Review): Promise<boolean> {
+  if (review.kind === 'undo') return confirmUndo(run, review);
+  if (review.kind === 'members') return confirmRemovals(run, review);
+  const { options, reporter, confirm, signal } = run;
+  const consent = options.dryRun
+    ? 'unasked'
+    : await unlessInterrupted(confirm(review.statement), signal);
+  if (consent === 'no') throw new UserError('canceled; nothing was changed', 'config');
+  if (consent === 'unasked' || options.yes) reporter.warn(review.statement);
+  return consent === 'yes';
 }
 
 /** Prints what the overview leaves out, and returns the reports of a dry run. */

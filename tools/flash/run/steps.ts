@@ -20,7 +20,8 @@ export type InZone<T> = T & { readonly zone: number };
 
 export type Review =
   | ({ readonly kind: 'undo' } & UndoReview)
-  | ({ readonly kind: 'members' } & MembersReview);
+  | ({ readonly kind: 'members' } & MembersReview)
+  | { readonly kind: 'overwrite'; readonly statement: string };
 
 export type Step = FolderStep | HubStep | BoardStep | MemberStep | Note;
 

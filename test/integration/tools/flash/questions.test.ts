@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { appendFileSync, chmodSync, globSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { flashSwarm } from '../../../../tools/flash/flash-swarm.ts';
@@ -16,12 +16,9 @@ zones:
   east: { robots: [{ ids: r2..3, board: virtual }], pads: [{ id: p2, board: virtual }] }
 `;
 
-/** A swarm that is about to move to its hub, and whose second zone has lost a line. */
-async function siteWithRemoval() {
-  const site = await recordedSite(scratch, ZONES);
+async function siteOf(swarm: string) {
+  const site = await recordedSite(scratch, swarm);
   const options = { config: site.file, set: [], image: site.path('one'), waitMs: 60_000 };
-  for (const zone of selectedZones(options)) saveLock(planForBoards(zone, []));
-  site.edit('ids: r2..3', 'id: r2');
   const run: Omit<ShellRun, 'confirm'> = {
     options,
     reporter: { log() {}, warn() {}, onBytes() {} },
@@ -37,6 +34,22 @@ async function siteWithRemoval() {
       }),
   };
   return { site, flash: (confirm: ShellRun['confirm']) => flashSwarm({ ...run, confirm }, null) };
+}
+
+/** A swarm that is about to move to its hub, and whose second zone has lost a line. */
+async function siteWithRemoval() {
+  const { site, flash } = await siteOf(ZONES);
+  for (const zone of selectedZones({ config: site.file, set: [] }))
+    saveLock(planForBoards(zone, []));
+  site.edit('ids: r2..3', 'id: r2');
+  return { site, flash };
+}
+
+async function installedSite() {
+  const { site, flash } = await siteOf(ZONES.replace(/ +east.*/, ''));
+  await flash(async () => 'no');
+  site.takeChanges();
+  return { site, flash };
 }
 
 test('declining a removal in the last zone leaves all boards and files unchanged', async () => {
@@ -60,4 +73,41 @@ test('the move to a hub does not overwrite an edit made during a question', asyn
     message: expect.stringContaining(site.file),
   });
   expect(readFileSync(site.file, 'utf8')).toContain('# edited');
+});
+
+test("another broker in telemetry is replaced only with the owner's consent", async () => {
+  const { site, flash } = await installedSite();
+  const url = `mqtt://127.0.0.1:${site.port}`;
+  site.edit(/^telemetry: .*/m, `telemetry: { mqtt: "${url}" }`);
+  await expect(flash(async (text) => (text.includes(url) ? 'no' : 'yes'))).rejects.toMatchObject({
+    name: 'UserError',
+  });
+  expect(readFileSync(site.file, 'utf8')).toContain(url);
+  expect(site.takeChanges()).toEqual([]);
+});
+
+test.each(['roost-broker/mosquitto.conf', 'systemd/system/roost-broker.service'])(
+  'an edit of %s on the hub is replaced after a question, and backed up',
+  async (name) => {
+    const { site, flash } = await installedSite();
+    const isEdited = (path: string) => readFileSync(path, 'utf8').includes('# mine');
+    const file = site.path('p1/etc', name);
+    appendFileSync(file, '# mine\n');
+    await expect(flash(async () => 'no')).rejects.toMatchObject({ name: 'UserError' });
+    expect(isEdited(file)).toBe(true);
+    await flash(async () => 'yes');
+    await flash(async () => 'no');
+    expect(isEdited(file)).toBe(false);
+    expect(globSync(site.path('p1/var/backups/roost-broker/*/*')).filter(isEdited)).toHaveLength(1);
+  },
+);
+
+test("the broker's files are in conf.d, unless that is private", async () => {
+  const { site, flash } = await installedSite();
+  const folder = () => realpathSync(site.path('p1/etc/roost-broker'));
+  expect(folder()).toContain('/etc/mosquitto/conf.d/');
+  chmodSync(site.path('p1/etc/mosquitto/conf.d'), 0o700);
+  site.edit('id: r1', 'ids: r1..2');
+  await flash(async () => 'yes');
+  expect(folder()).not.toContain('/etc/mosquitto/');
 });
