@@ -8,7 +8,7 @@ import { isLoopbackHost, parseUdpAddress } from '../radio/udp/address.ts';
 import { membersIn } from '../radio/udp/validation.ts';
 import { brokerUrlPaths } from './broker-entry.ts';
 import type { Finding } from './finding.ts';
-import { membersAt, type Path, valueAt } from './path.ts';
+import { isMapping, membersAt, type Path, valueAt } from './path.ts';
 import type { Source } from './source.ts';
 import { bracketed, parseSshAddress } from './ssh-entry.ts';
 
@@ -48,7 +48,12 @@ export function deriveSettings(
       derived.push({ path, to: udpAddressesOf(udpHosts(value), written.replace(HOST, '')) });
   for (const { path, to } of derived)
     Object.assign(valueAt(value, path.slice(0, -1)) as object, { [path.at(-1)!]: to });
-  return derived;
+  // A bridge is mostly for Home Assistant, so it turns discovery on by default.
+  const { bridge, telemetry } = value;
+  if (bridge === undefined || !isMapping(telemetry) || 'homeAssistant' in telemetry) return derived;
+  telemetry.homeAssistant = true;
+  const others = derived.filter(({ path }) => path[0] !== 'telemetry');
+  return [...others, { path: ['telemetry'], to: telemetry }];
 }
 
 /** Reports what `deriveSettings` could not complete. */

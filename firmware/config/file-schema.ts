@@ -45,7 +45,7 @@ const lists = {
     .meta({ ...pads.meta() }),
 };
 
-const { swarm, zone, hub, update, notify, ...ofZones } = others;
+const { swarm, zone, hub, bridge, update, notify, ...ofZones } = others;
 
 const fileSchema = z
   .strictObject({
@@ -69,6 +69,7 @@ const fileSchema = z
     ...ofZones,
     ...lists,
     hub,
+    bridge,
     update,
     notify,
   })

@@ -135,4 +135,4 @@ export { chargingFractions, validateCharging } from './validate-charging.ts';
 export { misleadingValues } from './warnings.ts';
 export { type NotifyFormat, parseWebhookUrl } from './webhook-url.ts';
 export { withoutZone } from './zone-setting.ts';
-export { readZones } from './zones.ts';
+export { NOT_OF_ZONES, readZones } from './zones.ts';

@@ -11,6 +11,7 @@ import { udpWithIdenticalRobots } from '../radio/udp/file-rules.ts';
 import { resolveBatteries } from './battery-entry.ts';
 import { resolveBoard } from './board-entry.ts';
 import { readBoards, type SwarmBoards } from './boards.ts';
+import { validateBridge } from './bridge-entry.ts';
 import { ConfigError, type Problem, problemText } from './config-error.ts';
 import {
   chargingOf,
@@ -127,6 +128,7 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
   const found = [
     ...validateSwarm(unmarked, boards),
     ...validateDerived(value),
+    ...validateBridge(value),
     ...addedPads(unmarked, anonymous),
     ...udpWithIdenticalRobots(value, anonymous),
     ...boards.findings,
@@ -224,6 +226,7 @@ function complete(
     ]);
   const boards = new Map([...boardsOf('robots'), ...boardsOf('pads'), ...noBoards]);
   const notify = resolveNotify(file.notify, find, folder);
+  const bridge = typeof file.bridge === 'string' ? { mqtt: file.bridge } : file.bridge;
   const names = [...file.robots, ...file.pads].flatMap(({ id, name }) =>
     name === undefined ? [] : [[id, name] as const],
   );
@@ -242,6 +245,7 @@ function complete(
     key: keyOf(file.key, find, env),
     ...(addresses.length > 0 && { ssh: addresses }),
     ...(file.hub !== undefined && { hub: file.hub }),
+    ...(bridge && { bridge: { url: bridge.mqtt, ...brokerOf(bridge, find) } }),
     links,
     telemetry: resolveTelemetry(file),
     ...(file.signedCommands && { signedCommands: file.signedCommands }),

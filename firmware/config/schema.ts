@@ -9,6 +9,7 @@ import { TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { SIGNED_NAMES } from '../telemetry/signed-commands.ts';
 import { batteryEntry } from './battery-entry.ts';
 import { boardEntry } from './board-entry.ts';
+import { bridgeSchema } from './bridge-entry.ts';
 import { brokerSchema } from './broker-entry.ts';
 import { chargingSchema, robotChargingSchema } from './charging-entry.ts';
 import { robotsEntry } from './identical-robots.ts';
@@ -278,6 +279,7 @@ export const swarmSchema = z.strictObject({
     'The member on whose board roost flash installs the broker and the monitor.',
     'p1',
   ).optional(),
+  bridge: bridgeSchema,
   radio: radioSchema,
   telemetry: telemetrySchema,
   signedCommands: z

@@ -219,6 +219,8 @@ export interface SwarmConfig {
   readonly ssh?: readonly (readonly [id: string, address: string])[];
   /** The member whose board runs the broker and the monitor. It may be in another zone. */
   readonly hub?: string;
+  /** An existing broker that the hub connects to. No board's swarm file has it. */
+  readonly bridge?: BrokerConfig & { readonly url: string };
   /** The links that `radio` names, at least one. A member sends every frame on all of them. */
   readonly links: readonly LinkConfig[];
   readonly telemetry: TelemetryConfig | null;

@@ -55,7 +55,7 @@ export const telemetrySchema = z
       .boolean()
       .optional()
       .meta({
-        description: 'Enables Home Assistant MQTT discovery. Defaults to false.',
+        description: 'Enables Home Assistant MQTT discovery. Defaults to true only with a bridge.',
         examples: [true],
       }),
     vda5050: z

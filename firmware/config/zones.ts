@@ -39,7 +39,15 @@ interface ChosenZones {
 }
 
 /** Settings of the whole swarm, which a zone cannot override. */
-const NOT_OF_ZONES = ['swarm', 'zone', 'zones', 'hub', 'update', 'notify'];
+export const NOT_OF_ZONES: readonly string[] = [
+  'swarm',
+  'zone',
+  'zones',
+  'hub',
+  'bridge',
+  'update',
+  'notify',
+];
 const EXAMPLE = 'for example, use zones: { east: {}, west: {} }';
 const LISTS = ['robots', 'pads'] as const;
 

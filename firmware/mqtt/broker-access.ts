@@ -65,9 +65,8 @@ function readPassword(path: string): string {
   const where = shownPath(path);
   const bytes = readSecret(path, {
     what: 'the broker password',
-    missing:
-      'copy it from the directory that roost init --mosquitto created, or fix broker.passwordFile',
-    folder: 'set broker.passwordFile to a file',
+    missing: 'save the password there, copy the file that roost init created, or fix passwordFile',
+    folder: 'set passwordFile to a file',
   });
   const text = textOf(bytes, where).replace(/[\r\n]+$/, '');
   const refuse = (what: string): never => {

@@ -7,6 +7,7 @@ import {
   loadZones,
   secretWarnings,
 } from '../../firmware/config/index.ts';
+import { brokerCredentials } from '../../firmware/mqtt/index.ts';
 import { radioWarnings } from '../../firmware/radio/index.ts';
 import { isCorridor, listedRobots, memberIds } from '../../src/protocol/index.ts';
 import { checkKeys } from '../keys/check-keys.ts';
@@ -17,6 +18,8 @@ import { signatureWarnings } from './signature-warnings.ts';
 export function checkedZones(file: string, set: readonly string[]): readonly SwarmConfig[] {
   const zones = loadZones(file, { set });
   for (const zone of zones) checkKeys(zone);
+  const { bridge, hub } = zones[0]!;
+  if (bridge) brokerCredentials({ broker: bridge }, hub!, {});
   return zones;
 }
 

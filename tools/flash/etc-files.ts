@@ -16,6 +16,7 @@ import {
   findMember,
   IDENTICAL_ID,
   MEMBERS_LOCK,
+  NOT_OF_ZONES,
   numberingOf,
   parseSource,
   predatesCables,
@@ -29,9 +30,11 @@ import {
 import { isLoopbackHost, radioBrokerUrls, radioDevice } from '../../firmware/radio/index.ts';
 import { withoutLiveSettings } from '../../firmware/update/index.ts';
 import { isRobot, type MemberIndex, memberId } from '../../src/protocol/index.ts';
+import { usesHub } from '../broker/hub-settings.ts';
 import { brokerUrlsOf } from '../broker/urls.ts';
 import { signatureWarnings } from '../doctor/signature-warnings.ts';
 import { udpAddresses } from '../doctor/udp-port.ts';
+import { bridgeFiles } from '../hub/bridge/plan.ts';
 import { boardLockText } from '../members/plan.ts';
 import { accessFiles, accessVariables, assertDeployable } from './access.ts';
 import { type Change, newText } from './board-paths.ts';
@@ -45,7 +48,7 @@ import {
 } from './named-files.ts';
 import type { SecretSources } from './program/private-files.ts';
 import { NO_PROGRAM, type Program, programOf } from './program-files.ts';
-import { selectedZone } from './swarm-file.ts';
+import { allZones, selectedZone } from './swarm-file.ts';
 import { type SystemNeeds, systemNeedsOf } from './system-needs.ts';
 
 export const MEMBER_ENV = 'member.env';
@@ -102,7 +105,9 @@ export function etcFilesOf(request: EtcRequest): Etc {
     .some((url) => typeof url !== 'string' && url.password !== null);
   const isSecret = hasPassword || (request.monitor === true && config.notify !== undefined);
   const all: EtcFile[] = [{ path: SWARM_FILE, content: Buffer.from(text), isSecret }];
-  for (const file of [...files, ...accessFiles(config, id)])
+  const hasBridge = config.bridge && config.hub === id && usesHub(config) && !request.isInspection;
+  const bridge = hasBridge ? bridgeFiles(allZones(request)) : [];
+  for (const file of [...files, ...bridge, ...accessFiles(config, id)])
     if (!all.some(({ path }) => path === file.path)) all.push(file);
   all.sort((a, b) => (a.path < b.path ? -1 : 1));
   const variables = accessVariables(config, id);
@@ -221,12 +226,12 @@ function memberZones(request: EtcRequest, start: SwarmConfig): MemberZone[] {
  */
 function mergeZones(stays: readonly MemberZone[]): Pick<NamedFiles, 'files' | 'text' | 'changes'> {
   const zones = stays.map(({ config, named }) => {
-    const { swarm: _, update: __, zone: ___, notify: ____, hub: _____, ...own } = named.value;
-    return [config.zone, own] as const;
+    const own = Object.entries(named.value).filter(([key]) => !NOT_OF_ZONES.includes(key));
+    return [config.zone, Object.fromEntries(own)] as const;
   });
   const changes = stays.flatMap((stay, index) =>
     stay.named.changes.flatMap(({ path, to }): Change[] => {
-      if (path[0] === 'hub') return [];
+      if (path[0] === 'hub' || path[0] === 'bridge') return [];
       if (path[0] === 'notify') return index === 0 ? [{ path, to }] : [];
       return [{ path: ['zones', stay.config.zone, ...path], to }];
     }),

@@ -101,6 +101,7 @@ export function namedFiles(
 
   if (config.hub === id && monitor && usesHub(config))
     add(TOKENS_FILE, id, contentOf(tokensPath(config)), true);
+  if (config.bridge) changes.push({ path: ['bridge'], to: undefined });
   // The board's copy has only its zone, in which a hub from another zone would be unknown.
   if (config.hub !== undefined && !config.boards.has(config.hub))
     changes.push({ path: ['hub'], to: undefined });

@@ -2,6 +2,7 @@
 
 import { isIP } from 'node:net';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
+import { plainLines } from '../../src/runtime/plain-text.ts';
 import { hostAndPort, TOKENS_FILE } from '../broker/hub-settings.ts';
 import type { BoardShell } from '../flash/board-shell.ts';
 import { MEMBER_ENV } from '../flash/etc-files.ts';
@@ -15,6 +16,7 @@ import {
   networkAddress,
 } from '../flash/monitor-address.ts';
 import { qrPicture } from '../keys/qr.ts';
+import { BRIDGE_FILE, STATUS_FILE } from './bridge/plan.ts';
 import { runAsRoot } from './survey.ts';
 
 /** Options that the owner has set on the board are kept, so a private monitor stays private. */
@@ -32,11 +34,8 @@ export function hubMonitor(
   return { monitor: true, settings: { ...settings, ROOST_MONITOR_OPTIONS: options.trim() } };
 }
 
-/**
- * Waits until the monitor runs, and returns its links. The last one has an IP address if the board
- * has one. Rejects with a FlashError.
- */
-export async function startMonitor(shell: BoardShell, name: string): Promise<string[]> {
+/** Waits until the monitor runs. Rejects with a FlashError. */
+export async function startMonitor(shell: BoardShell): Promise<void> {
   if ((await runAsRoot(shell, 'systemctl start roost-monitor.service')).code !== 0) {
     const log = await runAsRoot(shell, 'journalctl -t roost-monitor -n 1 -o cat');
     throw new FlashError(
@@ -45,6 +44,24 @@ export async function startMonitor(shell: BoardShell, name: string): Promise<str
         `check its log: ${shell.manualCommand('sudo journalctl -u roost-monitor -n 50')}`,
     );
   }
+}
+
+/** Waits for the first attempt of a monitor that has just started. */
+const BRIDGE_STATUS = `[ -f "$ROOST_ROOT/opt/roost/current/etc/${BRIDGE_FILE}" ] || exit 0
+systemctl is-active -q roost-monitor.service || { echo the monitor is not running; exit 0; }
+for second in $(seq 15); do
+  ! grep -s . "$ROOST_ROOT/var/lib/roost/${STATUS_FILE}" || exit 0
+  sleep 1
+done
+echo the other broker has not answered yet`;
+
+/** `CONNECTED`, why the bridge is down, or null if the board has none. */
+export async function bridgeStatus(shell: BoardShell): Promise<string | null> {
+  return plainLines((await runAsRoot(shell, BRIDGE_STATUS)).stdout).trim() || null;
+}
+
+/** The last link has an IP address if the board has one. */
+export async function monitorLinks(shell: BoardShell, name: string): Promise<string[]> {
   const variables = (await readInstalled(shell, MEMBER_ENV)) ?? '';
   const options = /^ROOST_MONITOR_OPTIONS=(.*)$/m.exec(variables)?.[1] ?? '';
   const tokens = await readInstalled(shell, monitorOption(options, 'tokens') ?? TOKENS_FILE);

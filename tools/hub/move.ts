@@ -52,11 +52,11 @@ export function planMove(request: MoveRequest): Move {
 /** A plug would stay connected to the previous broker, where its controller no longer is. */
 function requireSeparatePlugs(path: string, config: SwarmConfig): void {
   const [pad] = [...config.boards].find(([, one]) => one.kind === 'plug' && !one.broker) ?? [];
-  if (pad === undefined) return;
+  if (pad === undefined || config.bridge) return;
   throw configError(
     path,
     `the smart plug of ${pad} would stop working, because Roost cannot move it to the hub's broker`,
-    `add broker: "${mainBroker(config)?.shown}" to the board of ${pad}, with USER:PASSWORD@ if that broker requires it`,
+    `add bridge: "${mainBroker(config)?.shown}" to the swarm file, with USER:PASSWORD@ if that broker requires it`,
   );
 }
 

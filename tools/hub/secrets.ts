@@ -17,6 +17,7 @@ import {
   RELEASE_KEY_FILE,
   readReleaseKey,
 } from '../../firmware/update/index.ts';
+import { BRIDGE_USER } from '../broker/bridge-routes.ts';
 import { mainBroker, tokensPath, usesHub } from '../broker/hub-settings.ts';
 import { renewCertificates } from '../broker/mosquitto/broker-certificates.ts';
 import { LOOPBACK_HOSTS } from '../broker/mosquitto/configuration.ts';
@@ -46,6 +47,7 @@ export function discardHubSecrets(config: SwarmConfig): void {
   const server = existsSync(join(folder, 'ca.key')) ? ['server.crt', 'server.key'] : [];
   const paths = [
     passwordPath(config, MONITOR_USER),
+    ...(config.bridge ? [passwordPath(config, BRIDGE_USER)] : []),
     tokensPath(config),
     ...server.map((name) => join(folder, name)),
   ];

@@ -302,7 +302,8 @@ function hubRows(config: SwarmConfig): [string, string][] {
   const text = usesHub(config)
     ? `${config.hub} runs the broker and the monitor`
     : `${config.hub}, once the whole swarm has been flashed`;
-  return [['hub', text]];
+  const { bridge } = config;
+  return [['hub', bridge ? `${text}, with a bridge to ${shownUrl(bridge.url)}` : text]];
 }
 
 function telemetryText({

@@ -170,6 +170,9 @@ ssh: ${JSON.stringify(ssh)}
 # In the broker's URL, %hub stands for the host in that board's ssh address.
 hub: ${hub}
 
+# To appear in Home Assistant, or to use a smart plug on your existing broker, name that broker:
+#bridge: { mqtt: "mqtt://homeassistant.local", user: roost, passwordFile: ./bridge.password }
+
 # To send alarms to the URL in notify.url, remove the # from the next line.
 #notify: { urlFile: ./notify.url }
 `;

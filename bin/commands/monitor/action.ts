@@ -17,6 +17,7 @@ import { openTargets } from '../../../monitor/host/notify-targets.ts';
 import { defaultHistory, openHub } from '../../../monitor/host/open-hub.ts';
 import { parseTokens, TokensError } from '../../../monitor/web/tokens.ts';
 import { mainBroker, tokensPath, usesHub } from '../../../tools/broker/hub-settings.ts';
+import { startBridge } from '../../../tools/hub/bridge/relay.ts';
 import { withReportedNumbers } from '../../../tools/members/ask-swarm.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { sendTest, targetsOfOptions } from './notify.ts';
@@ -77,6 +78,7 @@ export async function run(command: MonitorCommand): Promise<void> {
   const mode =
     tokens === null ? 'read-only; commands require --tokens FILE' : 'commands require a token';
   process.stderr.write(`monitor: ${opened.url} (${mode})\n`);
+  const bridge = startBridge(config, log);
   const service = startMonitorService({
     status: () => `${opened.url} (${mode}); ${brokerState(opened.hub.broker)}`,
     idleMs: opened.idleMs,
@@ -85,6 +87,7 @@ export async function run(command: MonitorCommand): Promise<void> {
   await ended.promise;
   service.stopping();
   await opened.close();
+  await bridge?.close();
   process.exit(EXIT.done);
 }
 

@@ -218,17 +218,17 @@ describe('names', () => {
   test('keys that mean something to JavaScript', () => {
     expect(complaint(withLines({ x: '__proto__: { zone: x }' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:1: unknown setting '__proto__'; use one of: swarm, zone, key, ssh, hub, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, battery, queue, state
+      swarm.yaml:10:1: unknown setting '__proto__'; use one of: swarm, zone, key, ssh, hub, bridge, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, battery, queue, state
       "
     `);
     expect(complaint(withLines({ x: 'constructor: 1' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:1: unknown setting 'constructor'; use one of: swarm, zone, key, ssh, hub, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, battery, queue, state
+      swarm.yaml:10:1: unknown setting 'constructor'; use one of: swarm, zone, key, ssh, hub, bridge, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, battery, queue, state
       "
     `);
     expect(aboutSet('__proto__.polluted=1')).toMatchInlineSnapshot(`
       "
-      --set __proto__.polluted=1: unknown setting '__proto__'; use one of: swarm, zone, key, ssh, hub, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, battery, queue, state
+      --set __proto__.polluted=1: unknown setting '__proto__'; use one of: swarm, zone, key, ssh, hub, bridge, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, battery, queue, state
       "
     `);
     expect(({} as Record<string, unknown>).polluted).toBeUndefined();

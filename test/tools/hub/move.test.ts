@@ -105,7 +105,8 @@ describe('moving a swarm file to its hub', () => {
   test('is refused while a smart plug depends on the old broker', () => {
     const withPlug = (more: string) =>
       OLD.replace('p1, board: virtual', `p1, board: { plug: tasmota, topic: dock${more} }`);
-    expect(() => move(withPlug(''))).toThrow('add broker: "mqtt://p1.local:1883"');
+    expect(() => move(withPlug(''))).toThrow('add bridge: "mqtt://p1.local:1883"');
+    expect(usesHub(move(`${withPlug('')}bridge: mqtt://p1.local:1883`).config)).toBe(true);
     expect(usesHub(move(withPlug(', broker: "mqtt://p1.local:1883"')).config)).toBe(true);
   });
 
@@ -144,4 +145,13 @@ test.each([
   ['ssh://gate:2201', 'ssh://gate:2202', null],
 ])('boards at %s and %s get the UDP setting %j', (r1, p1, udp) => {
   expect(udpSetting(new Map(Object.entries({ r1, p1 })))).toEqual(udp);
+});
+
+test.each([
+  ['without a hub', OLD.replace('hub: p1', 'bridge: mqtt://home'), /requires a hub/],
+  ['with only a user', `${OLD}bridge: { mqtt: "mqtt://home", user: me }`, /passwordFile/],
+  ['with a CA but no TLS', `${OLD}bridge: { mqtt: "mqtt://home", caFile: a }`, /TLS/],
+  ['without a scheme', `${OLD}bridge: me:secret@home`, /^(?!.*secret).*mqtt:\/\/HOST/s],
+])('a bridge %s is rejected', (_, text, error) => {
+  expect(() => loadSwarm(write(text))).toThrow(error);
 });

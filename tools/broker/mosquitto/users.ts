@@ -29,6 +29,7 @@ import {
   updateTopic,
 } from '../../../firmware/update/index.ts';
 import { allRobots, listedPads, type RobotEntry } from '../../../src/protocol/index.ts';
+import { BRIDGE_USER, bridgeRoutes } from '../bridge-routes.ts';
 
 export interface BrokerUser {
   /** Replaces `%id`: the member's id, or the user's purpose. */
@@ -72,7 +73,7 @@ export function brokerUsers(
   zones: readonly SwarmConfig[],
   leaving: readonly string[] = [],
 ): BrokerUser[] {
-  const { broker, file } = zones[0]!;
+  const { broker, bridge, file } = zones[0]!;
   const template = broker.user ?? '%id';
   if (!template.includes('%id') || UNFIT.test(template)) {
     throw configError(
@@ -90,11 +91,14 @@ export function brokerUsers(
       const rights = distinct([...others, ...memberRights(config, member)]);
       members.set(id, { kind: member.kind, rights });
     }
-  const clash = [...members.keys()].find((id) => Object.hasOwn(OTHERS, id));
+  const others: typeof OTHERS = bridge
+    ? { ...OTHERS, [BRIDGE_USER]: 'the bridge to another broker' }
+    : OTHERS;
+  const clash = [...members.keys()].find((id) => Object.hasOwn(others, id));
   if (clash) {
     throw configError(
       shownPath(file),
-      `the ID ${clash} is reserved for another broker user (${OTHERS[clash]})`,
+      `the ID ${clash} is reserved for another broker user (${others[clash]})`,
       'give the member a different ID',
     );
   }
@@ -105,7 +109,7 @@ export function brokerUsers(
       who: kind === 'robots' ? `robot ${id}` : `pad ${id}`,
     })),
     ...zones.flatMap(plugUsers).map((user) => ({ ...user, name: nameOf(user.id) })),
-    ...Object.entries(OTHERS).map(([id, who]) => ({
+    ...Object.entries(others).map(([id, who]) => ({
       id,
       name: nameOf(id),
       who,
@@ -250,6 +254,11 @@ function rightsOfOthers(config: SwarmConfig, id: string): Right[] {
           ...buttonCommands(kind).map((verb): Right => ['write', `${base}/${kind}/+/cmd/${verb}`]),
         ]),
       ];
+    case BRIDGE_USER:
+      return bridgeRoutes([config]).flatMap(({ outgoing, incoming }) => [
+        ...outgoing.map((topic): Right => ['read', topic]),
+        ...incoming.map((topic): Right => ['write', topic]),
+      ]);
     case 'fleet':
       // Covers every robot at this broker, so that a new robot does not change the fleet's rights.
       return vdaRights('+', '+').map(([access, topic]) => [

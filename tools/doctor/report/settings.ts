@@ -93,7 +93,7 @@ export class SettingsFilter {
     if (isSecretFile(setting)) return isPlainArgument(text) || /\.(key|password|url)$/.test(text);
     if (setting === 'key.env') return /^[A-Z_]+$/.test(text);
     if (/^(notify|url|command|key)$/.test(key) || path.includes('notify')) return false;
-    if (/^(mqtt|broker|ros2)$/.test(key)) return /^\w+:\/\/\S+$/.test(text);
+    if (/^(mqtt|broker|bridge|ros2)$/.test(key)) return /^\w+:\/\/\S+$/.test(text);
     const isKnown = (name: string, at: number): boolean =>
       this.known.has(name) ||
       /^\d+$/.test(name) ||

@@ -132,7 +132,7 @@ export class PrivateFiles {
   }
 
   private addZone(zone: SwarmConfig, env: NodeJS.ProcessEnv): void {
-    const { key, broker, boards, state, notify = [] } = zone;
+    const { key, broker, bridge, boards, state, notify = [] } = zone;
     const ids = [...boards.keys(), ADMINISTRATOR_ID, IDENTICAL_ID, MONITOR_USER];
     const pathsOf = (path: string) => new Set(ids.map((id) => path.replaceAll('%id', id)));
     if ('env' in key) this.addKey(Buffer.from(env[key.env] ?? ''), 'a swarm key');
@@ -141,9 +141,12 @@ export class PrivateFiles {
         this.addKey(this.protect(path, 'a swarm key'), 'a swarm key');
         this.addKey(this.protect(masterPathBeside(path), 'the master key'), 'the master key');
       }
-    for (const path of broker.passwordFile === null ? [] : pathsOf(broker.passwordFile))
+    const passwordFiles = [broker.passwordFile, bridge?.passwordFile];
+    for (const path of passwordFiles.flatMap((file) => (file ? [...pathsOf(file)] : [])))
       this.addSecret(this.protect(path, 'a password file').toString('latin1'), 'a password');
-    for (const url of brokerUrlsOf(zone).map((one) => parseBrokerUrl(one)))
+    for (const url of brokerUrlsOf(zone)
+      .concat(bridge?.url ?? [])
+      .map((one) => parseBrokerUrl(one)))
       if (typeof url !== 'string')
         this.addSecret(latin1(url.password ?? ''), 'a password', 'withheld');
     // `init --hub` writes this file before the owner turns notifications on.

@@ -2,9 +2,10 @@
 
 import { shownPath } from '../../../firmware/config/index.ts';
 import { hostAndPort, mainBroker } from '../../broker/hub-settings.ts';
+import { CONNECTED } from '../../hub/bridge/plan.ts';
 import { brokerFiles } from '../../hub/broker-files.ts';
 import { applyBroker, installMosquitto, removeBroker } from '../../hub/broker-service.ts';
-import { startMonitor } from '../../hub/monitor.ts';
+import { bridgeStatus, monitorLinks, startMonitor } from '../../hub/monitor.ts';
 import { discardHubSecrets, renewHubCertificates } from '../../hub/secrets.ts';
 import { ANONYMOUS_FILE, acceptsAnonymous, canReach } from '../../hub/survey.ts';
 import { advanceClock } from '../board-clock.ts';
@@ -66,7 +67,14 @@ export async function applyHubStep(
       await warnOfOldListener(hub, shell, reporter);
       return [];
     case 'start-monitor':
-      return startMonitor(shell, broker.host);
+      await startMonitor(shell);
+      return monitorLinks(shell, broker.host);
+    case 'check-bridge': {
+      const status = await bridgeStatus(shell);
+      if (status === CONNECTED) reporter.log('the bridge is connected');
+      else if (status !== null) reporter.warn(`the bridge is down, and keeps trying: ${status}`);
+      return [];
+    }
   }
 }
 

@@ -51,10 +51,10 @@ export function moveWarnings(hub: HubSurvey, boards: readonly BoardSurvey[]): st
 }
 
 /** The clients that `roost flash --all` cannot move to the broker at `url`. */
-function manualSteps({ telemetry, boards, roster, anonymous }: SwarmConfig, url: string): string[] {
-  const clients = [
+function manualSteps(zone: SwarmConfig, url: string): string[] {
+  const { telemetry, boards, roster, anonymous, bridge } = zone;
+  const bridgeable = [
     ...(telemetry!.homeAssistant ? ['Home Assistant'] : []),
-    ...(telemetry!.vda5050 ? ['your fleet manager'] : []),
     ...[...boards].flatMap(([id, one]) =>
       one.kind === 'plug' && !one.broker ? `the smart plug of ${id}` : [],
     ),
@@ -63,7 +63,11 @@ function manualSteps({ telemetry, boards, roster, anonymous }: SwarmConfig, url:
     ? ['each robot']
     : listedRobots(roster).flatMap(({ id, visitor }) => (visitor ? id : []));
   return [
-    ...clients.map((client) => `connect ${client} to ${url} (see docs/run/hub.md)`),
+    ...(bridge ? [] : bridgeable).map(
+      (client) =>
+        `set bridge to the broker of ${client}, or connect it to ${url} (see docs/run/hub.md)`,
+    ),
+    ...(telemetry!.vda5050 ? [`connect your fleet manager to ${url} (see docs/run/hub.md)`] : []),
     ...robots.map((robot) => `${robot} stays on the previous broker until it is flashed`),
   ];
 }

@@ -140,8 +140,10 @@ function handoverSteps({ hub, zones }: Survey, zone: ZoneSurvey): Step[] {
   // A skipped board may still need its broker.
   const retired = zone.without.length > 0 ? [] : hub.formerHubs.filter(isHere);
   const steps = retired.map((id): Step => ({ kind: 'remove-broker', id }));
-  if (zone === zones[0]) steps.push({ kind: 'check-old-listener' });
+  // A bridge shows that the owner still needs another broker.
+  if (zone === zones[0] && !zone.config.bridge) steps.push({ kind: 'check-old-listener' });
   if (isHere(hub.id)) steps.push({ kind: 'start-monitor' });
+  if (isHere(hub.id) && zone.config.bridge) steps.push({ kind: 'check-bridge' });
   if (!usesHub(zone.config)) steps.push({ kind: 'report-files' });
   return steps;
 }

@@ -41,7 +41,8 @@ export type HubStep =
   | { readonly kind: 'check-broker'; readonly id: string }
   | { readonly kind: 'remove-broker'; readonly id: string }
   | { readonly kind: 'check-old-listener' }
-  | { readonly kind: 'start-monitor' };
+  | { readonly kind: 'start-monitor' }
+  | { readonly kind: 'check-bridge' };
 
 type BoardStep =
   | { readonly kind: 'flash-board'; readonly board: BoardPlan }

@@ -1,0 +1,64 @@
+/** The key `bridge` of the swarm file: an existing broker, which the hub connects to. */
+
+import * as z from 'zod';
+import { shownUrl } from '../mqtt/broker-url.ts';
+import { brokerUrl } from './broker-entry.ts';
+import type { Finding } from './finding.ts';
+import { valueAt } from './path.ts';
+
+const URL_EXAMPLE = 'mqtt://homeassistant.local:1883';
+
+function text(description: string, example: string): z.ZodOptional<z.ZodString> {
+  return z
+    .string()
+    .min(1)
+    .optional()
+    .meta({ description, examples: [example] });
+}
+
+const url = brokerUrl('The URL of the existing broker.');
+
+const mapping = z
+  .strictObject({
+    mqtt: url,
+    user: text("The hub's username at that broker.", 'roost'),
+    passwordFile: text('The file that contains its password, with mode 0600.', './bridge.password'),
+    caFile: text(
+      "The CA certificate of that broker. Defaults to the system's trusted CAs.",
+      './home.crt',
+    ),
+  })
+  .meta({ examples: [{ mqtt: URL_EXAMPLE }] });
+
+export const bridgeSchema = z
+  .union([url, mapping])
+  .optional()
+  .meta({
+    description:
+      'An existing broker, to which the hub relays the topics of Home Assistant and of smart plugs.',
+    examples: [URL_EXAMPLE],
+  });
+
+/** `value` may be invalid: values of the wrong type are skipped. */
+export function validateBridge(value: unknown): Finding[] {
+  const at = (...path: string[]): unknown => valueAt(value, path);
+  const finding = (what: string, fix: string): Finding[] => [{ path: ['bridge'], what, mend: fix }];
+  const other = at('bridge', 'mqtt') ?? at('bridge');
+  if (typeof other !== 'string') return [];
+  if (at('hub') === undefined)
+    return finding(
+      'bridge requires a hub',
+      'add for example hub: p1, or use this broker in telemetry',
+    );
+  if ((at('bridge', 'user') === undefined) !== (at('bridge', 'passwordFile') === undefined))
+    return finding(
+      'bridge needs both user and passwordFile',
+      'add the missing one, or remove both',
+    );
+  if (at('bridge', 'caFile') !== undefined && /^(mqtt|ws):/i.test(other))
+    return finding(
+      `bridge.caFile is set, but the connection to ${shownUrl(other)} does not use TLS`,
+      'use an mqtts:// or wss:// URL, or remove caFile',
+    );
+  return [];
+}
