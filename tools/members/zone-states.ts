@@ -13,6 +13,8 @@ export interface ShownState {
   readonly leader: string | null;
   readonly epoch: number;
   readonly phase?: string;
+  readonly place?: string;
+  readonly parkedBy?: string;
   readonly standing?: Standing;
   readonly member?: false;
   readonly pendingChange?: number;

@@ -8,6 +8,7 @@ import { shippedGuard } from '../../../tools/flash/guard-files.ts';
 import { rollBack } from '../../../tools/flash/installed-board.ts';
 import type { ShellRun } from '../../../tools/flash/run/context.ts';
 import type { SwarmFile } from '../../../tools/flash/swarm-file.ts';
+import { uninstall } from '../../../tools/flash/uninstall.ts';
 import { linksText } from '../../../tools/hub/monitor.ts';
 import type { FlashCommand } from './command.ts';
 import { listenForInterruption } from './interruption.ts';
@@ -36,6 +37,7 @@ export function runWithShell(
 
 export async function oneBoard(run: ShellRun, command: FlashCommand): Promise<FlashResult> {
   const id = idOf(command);
+  if (command.uninstall) return { schemaVersion: 1, ...(await uninstall(run, id))[0]! };
   if (command.status) {
     const status = await withBoard(run, id, (shell) => boardStatus(shell, command, id));
     return { schemaVersion: 1, verdict: 'status', ...status };
@@ -49,7 +51,8 @@ export async function oneBoard(run: ShellRun, command: FlashCommand): Promise<Fl
   return { schemaVersion: 1, ...reports[0]! };
 }
 
-export async function allBoards(run: ShellRun): Promise<FlashResult> {
+export async function allBoards(run: ShellRun, command: FlashCommand): Promise<FlashResult> {
+  if (command.uninstall) return { schemaVersion: 1, members: await uninstall(run, null) };
   const { options, reporter } = run;
   const { reports: members, hub } = await flashSwarm(run, null);
   reporter.log(summary(members));

@@ -14,6 +14,7 @@ export interface FlashCommand extends FlashOptions {
   readonly ota?: boolean | undefined;
   readonly arduino?: string | undefined;
   readonly here?: boolean | undefined;
+  readonly uninstall?: boolean | undefined;
   readonly json?: boolean | undefined;
   /** Options for --sd. */
   readonly host?: string | undefined;

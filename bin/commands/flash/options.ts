@@ -34,6 +34,12 @@ export function addFlashCommand(program: Command): void {
     .option('--rollback', 'roll back to the previous deployment')
     .option('--status', 'show what is installed on the board')
     .addOption(
+      new Option(
+        '--uninstall',
+        'remove Roost from the board, but keep its state and data',
+      ).conflicts(['sd', 'ota', 'arduino', 'status', 'rollback']),
+    )
+    .addOption(
       new Option('--wait <time>', 'time allowed for the member to pass its health check')
         .argParser(duration('90s or 5min'))
         .default(60_000, '1m'),
@@ -77,7 +83,7 @@ export function addFlashCommand(program: Command): void {
     )
     .option(
       '--force',
-      "overwrite another member's board, existing SD card settings or unknown Arduino firmware",
+      "overwrite another member's board, existing SD card settings or unknown Arduino firmware; uninstall even if that blocks a pad",
     )
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)

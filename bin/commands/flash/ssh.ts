@@ -2,6 +2,7 @@
 
 import { namesMembers } from '../../../tools/flash/ssh/address.ts';
 import { checkAddresses } from '../../../tools/flash/ssh/known-address.ts';
+import { allZones } from '../../../tools/flash/swarm-file.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { setFlashMethod } from '../../terminal/advice.ts';
 import { quoted } from '../../terminal/shell.ts';
@@ -12,6 +13,7 @@ import { checkAllOptions, idOf } from './usage.ts';
 
 export async function run(command: FlashCommand): Promise<void> {
   const { all, ssh, without = [] } = command;
+  if (ssh === undefined && command.uninstall && !all) requireListed(command, idOf(command));
   if (ssh === undefined) checkAddresses(command, all ? null : idOf(command), without);
   else if (all && command.id === undefined && !namesMembers(ssh))
     throw new ExitError(
@@ -28,5 +30,13 @@ export async function run(command: FlashCommand): Promise<void> {
     command,
     (id, file, signal) => openShell({ ...file, ssh }, id, signal),
     all ? allBoards : oneBoard,
+  );
+}
+
+function requireListed(command: FlashCommand, id: string): void {
+  if (allZones(command).some(({ boards }) => boards.has(id))) return;
+  throw new ExitError(
+    `${command.config} has no line for ${id}; to uninstall its board, add --ssh user@host`,
+    EXIT.usage,
   );
 }

@@ -45,7 +45,7 @@ export function loadAll({ options, reporter }: FlashRun, secrets: NewSecrets): T
   const hasHub = writtenSettings(options).hub !== undefined;
   const zones = hasHub ? selectedZones(options) : [selectedZone(options)];
   const { hub = null } = zones[0]!;
-  for (const id of without) findMember(zones.find(({ boards }) => boards.has(id)) ?? zones[0]!, id);
+  requireMembers(zones, without);
   const hubId = hub === null || without.includes(hub) ? null : hub;
   if (hubId !== hub) reporter.warn(`${hub} is the hub, so no broker account is added or revoked`);
   const isHome = ({ boards }: SwarmConfig): number => Number(boards.has(hub ?? ''));
@@ -71,6 +71,11 @@ export function loadAll({ options, reporter }: FlashRun, secrets: NewSecrets): T
     for (const { id, program } of notes) target.programs.set(id, program);
   }
   return { zones: targets, hubId };
+}
+
+/** Throws a ConfigError for an ID that none of the zones has. */
+export function requireMembers(zones: readonly SwarmConfig[], ids: readonly string[]): void {
+  for (const id of ids) findMember(zones.find(({ boards }) => boards.has(id)) ?? zones[0]!, id);
 }
 
 type FileNotes = Pick<Etc, 'id' | 'warnings' | 'program'>;

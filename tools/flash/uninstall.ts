@@ -1,0 +1,160 @@
+/** Removes Roost from boards. It keeps their state and data, and leaves no pad blocked. */
+
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { UserError } from '../../firmware/index.ts';
+import { listedRobots } from '../../src/protocol/index.ts';
+import { hasBroker, removeBroker } from '../hub/broker-service.ts';
+import { runAsRoot } from '../hub/survey.ts';
+import { readZoneStates } from '../members/zone-connection.ts';
+import { errorSummary } from './board-shell.ts';
+import { isRunning } from './facts.ts';
+import { FlashError } from './flash-error.ts';
+import { namedBoards } from './flashing-order.ts';
+import { type ConnectedBoard, Connections } from './run/connections.ts';
+import { type ShellRun, unlessInterrupted } from './run/context.ts';
+import { requireMembers } from './run/load.ts';
+import { allZones, selectedZones } from './swarm-file.ts';
+import { harmsOf, isAtPad, type ObservedZone } from './uninstall-effects.ts';
+
+export interface UninstallReport {
+  readonly id: string;
+  readonly board: string;
+  readonly verdict: 'uninstalled' | 'unchanged' | 'planned';
+}
+
+const KEPT =
+  "The state, the history and the program's data stay in /var/lib/roost and /var/lib/roost-data";
+
+/** A robot leaves its pad when it is stopped. The byte in ID.pad is 0 once it has (store/pad-file.ts). */
+const STOP_ROBOT = `systemctl stop roost-robot.service
+cat "$ROOST_ROOT/var/lib/roost/$1.pad" "$ROOST_ROOT"/var/lib/roost/*/"$1.pad" | od -An -tu1`;
+
+/** A card from --sd has the Debian package. The guard goes last, so that a second run can finish. */
+const REMOVE = `trap "" HUP PIPE
+set -e
+[ ! -d "$ROOST_ROOT/usr/lib/roost/release" ] || dpkg -r roost
+"$ROOST_ROOT/opt/roost/guard/slots" remove
+for part in deployments releases ""; do rm -rf "$ROOST_ROOT/opt/roost/$part"; done
+sync`;
+
+interface Target extends ConnectedBoard {
+  /** Differs from `id` for an identical robot, which has drawn a slot. */
+  readonly member: string;
+  readonly isHub: boolean;
+}
+
+/** `only` is null for all boards. Rejects with a FlashError, a ConfigError or a UserError. */
+export async function uninstall(run: ShellRun, only: string | null): Promise<UninstallReport[]> {
+  const { options, reporter } = run;
+  const { without = [], dryRun } = options;
+  requireMembers(allZones(options), without);
+  const ids =
+    only === null ? selectedZones(options).flatMap((zone) => namedBoards(zone, without)) : [only];
+  await using connections = new Connections(run);
+  const targets: Target[] = [];
+  for (const board of await connections.reach(ids)) targets.push(await targetOf(board));
+  if (targets.some(hasRoost)) await removeFrom(run, targets);
+  else reporter.log(`Roost is not installed on ${ids.join(', ')}`);
+  const verdict = dryRun ? 'planned' : 'uninstalled';
+  return targets.map((one) => ({
+    id: one.id,
+    board: one.shell.shown,
+    verdict: hasRoost(one) ? verdict : 'unchanged',
+  }));
+}
+
+async function targetOf(board: ConnectedBoard): Promise<Target> {
+  const { id, shell, facts } = board;
+  if (facts.id !== null && facts.id !== id)
+    throw new FlashError(
+      'refused',
+      `${shell.shown}: this board is ${facts.id}, not ${id}; check the address`,
+    );
+  return { ...board, member: facts.health.id ?? id, isHub: await hasBroker(shell) };
+}
+
+function hasRoost({ guard, isHub }: Target): boolean {
+  return guard.isInstalled || isHub;
+}
+
+async function removeFrom(run: ShellRun, targets: readonly Target[]): Promise<void> {
+  const { options, reporter, signal } = run;
+  const configs = allZones(options);
+  const observing = configs.map(async (config) => ({ config, ...(await readZoneStates(config)) }));
+  const zones = await unlessInterrupted(Promise.all(observing), signal);
+  await confirmUninstall(
+    run,
+    zones,
+    targets.map(({ member }) => member),
+  );
+  if (options.dryRun) return;
+  // Robots go first, because they need their controllers and the broker to free their pads.
+  await stopRobots(run, configs, targets);
+  for (const { id, shell, guard, isHub } of targets.filter(hasRoost)) {
+    const result = guard.isInstalled ? await runAsRoot(shell, REMOVE) : null;
+    if (result !== null && result.code !== 0)
+      throw new FlashError(
+        'refused',
+        `${shell.shown}: cannot remove Roost (${errorSummary(result)}); fix that, and repeat this command`,
+      );
+    if (isHub) await removeBroker(shell);
+    reporter.log(`removed Roost from ${id}`);
+    if (!options.all && configs.some(({ boards }) => boards.has(id)))
+      reporter.log(`${id} counts as offline until you delete its line, and run roost flash --all`);
+  }
+}
+
+async function confirmUninstall(
+  { options, reporter, confirm, signal }: ShellRun,
+  zones: readonly ObservedZone[],
+  ids: readonly string[],
+): Promise<void> {
+  for (const { what, fix, isCertain } of zones.flatMap((zone) => harmsOf(zone, ids))) {
+    if (isCertain && !options.force)
+      throw new FlashError(
+        'refused',
+        `${what}; ${fix}. To uninstall the whole swarm, use --all. Nothing was changed`,
+      );
+    reporter.warn(`${what}; to avoid that, ${fix}`);
+  }
+  const statement = `uninstalling deletes Roost, its settings and the deployed program from ${ids.join(', ')}. A docked robot leaves its pad first. ${KEPT}`;
+  if (options.dryRun || options.yes) reporter.log(statement);
+  if (options.dryRun) return;
+  const consent = await unlessInterrupted(confirm(statement), signal);
+  if (consent === 'no') throw new UserError('canceled; nothing was changed', 'config');
+  if (consent === 'unasked') throw new UserError(`${statement}. To confirm, add --yes`, 'usage');
+}
+
+/** Only a running robot can report that its pad is clear, so a refusal starts the robots again. */
+async function stopRobots(
+  { options, reporter }: ShellRun,
+  zones: readonly SwarmConfig[],
+  targets: readonly Target[],
+): Promise<void> {
+  const robots = targets.filter(({ facts }) => facts.role === 'robot');
+  const blocking: string[] = [];
+  for (const { member, shell } of robots) {
+    reporter.log(`stopping ${member}`);
+    const saved = (await runAsRoot(shell, STOP_ROBOT, { args: [member] })).stdout.trim();
+    const zone = zones.find(({ boards }) => boards.has(member)) ?? zones[0]!;
+    const isLast = listedRobots(zone.roster).every(({ id }) =>
+      targets.some((one) => one.member === id),
+    );
+    if (!isLast && (saved === '' ? await wasLastAtPad(zone, member) : /[1-9]/.test(saved)))
+      blocking.push(member);
+  }
+  if (blocking.length === 0) return;
+  const problem = `${blocking.join(', ')} may still be on a pad; move the robot away, and run roost release for that pad`;
+  if (options.force) return reporter.warn(problem);
+  for (const { shell, facts } of robots)
+    if (isRunning(facts.health)) await runAsRoot(shell, 'systemctl start roost-robot.service');
+  throw new FlashError(
+    'refused',
+    `${problem}. Then repeat this command with --force. Nothing was removed`,
+  );
+}
+
+async function wasLastAtPad(zone: SwarmConfig, id: string): Promise<boolean> {
+  const { states, witnesses } = await readZoneStates(zone);
+  return isAtPad(states.get(id) ?? witnesses?.offline.get(id));
+}
