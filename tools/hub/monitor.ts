@@ -2,7 +2,6 @@
 
 import { isIP } from 'node:net';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
-import { plainLines } from '../../src/runtime/plain-text.ts';
 import { hostAndPort, TOKENS_FILE } from '../broker/hub-settings.ts';
 import type { BoardShell } from '../flash/board-shell.ts';
 import { MEMBER_ENV } from '../flash/etc-files.ts';
@@ -16,7 +15,6 @@ import {
   networkAddress,
 } from '../flash/monitor-address.ts';
 import { qrPicture } from '../keys/qr.ts';
-import { BRIDGE_FILE, STATUS_FILE } from './bridge/plan.ts';
 import { runAsRoot } from './survey.ts';
 
 /** Options that the owner has set on the board are kept, so a private monitor stays private. */
@@ -46,22 +44,9 @@ export async function startMonitor(shell: BoardShell): Promise<void> {
   }
 }
 
-/** Waits for the first attempt of a monitor that has just started. */
-const BRIDGE_STATUS = `[ -f "$ROOST_ROOT/opt/roost/current/etc/${BRIDGE_FILE}" ] || exit 0
-systemctl is-active -q roost-monitor.service || { echo the monitor is not running; exit 0; }
-for second in $(seq 15); do
-  ! grep -s . "$ROOST_ROOT/var/lib/roost/${STATUS_FILE}" || exit 0
-  sleep 1
-done
-echo the other broker has not answered yet`;
-
-/** `CONNECTED`, why the bridge is down, or null if the board has none. */
-export async function bridgeStatus(shell: BoardShell): Promise<string | null> {
-  return plainLines((await runAsRoot(shell, BRIDGE_STATUS)).stdout).trim() || null;
-}
-
 /** The last link has an IP address if the board has one. */
-export async function monitorLinks(shell: BoardShell, name: string): Promise<string[]> {
+export async function monitorLinks(shell: BoardShell, known: string | null): Promise<string[]> {
+  const name = known ?? (await networkAddress(shell)) ?? 'localhost';
   const variables = (await readInstalled(shell, MEMBER_ENV)) ?? '';
   const options = /^ROOST_MONITOR_OPTIONS=(.*)$/m.exec(variables)?.[1] ?? '';
   const tokens = await readInstalled(shell, monitorOption(options, 'tokens') ?? TOKENS_FILE);

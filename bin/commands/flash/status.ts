@@ -2,14 +2,18 @@
 
 import { ConfigError } from '../../../firmware/index.ts';
 import { formatBytes, plural } from '../../../src/runtime/format.ts';
+import { mainBroker } from '../../../tools/broker/hub-settings.ts';
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { type Facts, healthText } from '../../../tools/flash/facts.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 import type { Verdict } from '../../../tools/flash/guard.ts';
 import { shippedGuard } from '../../../tools/flash/guard-files.ts';
 import { readBoardStatus } from '../../../tools/flash/installed-board.ts';
-import { etcOf } from '../../../tools/flash/member-etc.ts';
+import { etcOf, isHub } from '../../../tools/flash/member-etc.ts';
 import { programVersion } from '../../../tools/flash/program-files.ts';
+import { selectedZone } from '../../../tools/flash/swarm-file.ts';
+import { bridgeStatus } from '../../../tools/hub/bridge/status.ts';
+import { monitorLinks } from '../../../tools/hub/monitor.ts';
 import type { FlashCommand } from './command.ts';
 import type { FlashResult } from './result.ts';
 
@@ -47,6 +51,10 @@ export async function boardStatus(
       'refused',
       `${shell.shown}: this board is ${facts.id}, not ${id}; check the address`,
     );
+  const links = facts.kept.monitor ? await monitorLinks(shell, monitorHost(command, id)) : [];
+  const bridge = facts.kept.monitor ? await bridgeStatus(shell) : null;
+  for (const link of links) rows.push(['page', link]);
+  if (bridge !== null) rows.push(['bridge', bridge]);
   return {
     id,
     board: shell.shown,
@@ -58,8 +66,16 @@ export async function boardStatus(
     health,
     freeKib,
     arch,
+    links,
+    bridge,
     text: rows.map(([name, text]) => `${name.padEnd(10)}  ${text}`).join('\n'),
   };
+}
+
+/** Null if only the board knows its address. */
+function monitorHost(command: FlashCommand, id: string): string | null {
+  const zone = selectedZone(command, { member: id });
+  return isHub(zone, id) ? mainBroker(zone)!.host : null;
 }
 
 function verdictText(verdict: Verdict): string {

@@ -3,9 +3,10 @@
 import { shownPath } from '../../../firmware/config/index.ts';
 import { hostAndPort, mainBroker } from '../../broker/hub-settings.ts';
 import { CONNECTED } from '../../hub/bridge/plan.ts';
+import { bridgeStatus } from '../../hub/bridge/status.ts';
 import { brokerFiles } from '../../hub/broker-files.ts';
 import { applyBroker, installMosquitto, removeBroker } from '../../hub/broker-service.ts';
-import { bridgeStatus, monitorLinks, startMonitor } from '../../hub/monitor.ts';
+import { monitorLinks, startMonitor } from '../../hub/monitor.ts';
 import { discardHubSecrets, renewHubCertificates } from '../../hub/secrets.ts';
 import { ANONYMOUS_FILE, acceptsAnonymous, canReach } from '../../hub/survey.ts';
 import { advanceClock } from '../board-clock.ts';
