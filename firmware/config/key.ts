@@ -15,6 +15,7 @@ import { KEY_BYTES, sendingKey } from '../../src/wire/keyring.ts';
 import { quoted } from '../platform/shell-word.ts';
 import { flushFolder } from '../store/files.ts';
 import { type ConfigError, configError } from './config-error.ts';
+import { chmodCommand, isExposed } from './exposed-secrets.ts';
 import { KEY_TEXT_START, type KeyFile, parseKeyFile } from './key-text.ts';
 import { shownPath } from './shown-path.ts';
 import type { KeyConfig } from './swarm-config.ts';
@@ -24,7 +25,6 @@ import { type FileHints, MAX_SECRET_BYTES, readBytes } from './text/read-file.ts
 const HEX = /^[0-9a-f]{64}$/i;
 /** 32 bytes in base64 or its variant for URLs, with or without the padding. */
 const BASE64 = /^[A-Za-z0-9+/_-]{42}[AEIMQUYcgkosw048]=?$/;
-const OTHERS = 0o077;
 /** Replaces `%id` in the key's path for a process that is not a member. */
 export const ADMINISTRATOR_ID = 'swarm';
 
@@ -173,13 +173,12 @@ export function readSecret(
 ): Uint8Array {
   const where = shownPath(path);
   const { bytes, mode } = readBytes(path, maxBytes, hints);
-  // Windows uses access control lists, and reports the same mode for all files.
-  if ((mode & OTHERS) === 0 || process.platform === 'win32') return bytes;
+  if (!isExposed(mode)) return bytes;
   const octal = (mode & 0o777).toString(8).padStart(4, '0');
   throw configError(
     where,
     `${hints.what} is accessible to other users (mode ${octal})`,
-    `run: chmod 600 ${quoted(where)}`,
+    `run: ${chmodCommand(path)}`,
   );
 }
 
