@@ -41,6 +41,7 @@ import { addUpdateVerifyCommand } from './commands/update-verify/options.ts';
 import { manualFolder } from './manual.ts';
 import { type Invocation, setInvocation } from './terminal/advice.ts';
 import { withInvokedCommand } from './terminal/shell.ts';
+import { requirePlatform } from './windows.ts';
 
 /** Grouped and ordered as the help lists them. */
 const COMMANDS: Readonly<Record<string, readonly ((program: Command) => void)[]>> = {
@@ -100,6 +101,7 @@ export function buildProgram(): Command {
     .helpOption('-h, --help', 'print this help')
     .addHelpText('after', helpFooter)
     .exitOverride()
+    .hook('preAction', (_, command) => requirePlatform(command.name(), command.opts()))
     .hook('preAction', (_, command) => setInvocation(invocationOf(command)))
     .configureOutput({
       writeOut: (text) => process.stdout.write(withInvokedCommand(text)),

@@ -23,3 +23,15 @@ jobs:
       # The checkout belongs to the runner's user, and the tests call git as root.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
+
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      - run: .ci/macos

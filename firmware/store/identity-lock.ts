@@ -48,7 +48,7 @@ export interface Identity {
 }
 
 /** Throws a StoreError on a platform that has no identity lock. */
-export function requireMemberPlatform(platform: NodeJS.Platform = process.platform): void {
+function requireMemberPlatform(platform: NodeJS.Platform): void {
   if (platform === 'win32')
     throw new StoreError(
       'robots and pads cannot run on Windows; use WSL (https://learn.microsoft.com/windows/wsl/install)',

@@ -1,7 +1,7 @@
 /** Entry point for state files and atomic writes. */
 
 export { type FileLayer, flushFolder, systemFiles } from './files.ts';
-export { acquireIdentity, IdentityTaken, requireMemberPlatform } from './identity-lock.ts';
+export { acquireIdentity, IdentityTaken } from './identity-lock.ts';
 export { replaceFile } from './replace-file.ts';
 export { describeFileError } from './store-error.ts';
 export { writeAtomically } from './write-atomically.ts';

@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadSwarm, writeNewKey } from '../../../firmware/config/index.ts';
 import { pathArgument } from '../../../firmware/index.ts';
-import { requireMemberPlatform } from '../../../firmware/store/index.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
 import type { Launched } from '../../../tools/up/launch.ts';
 import { EXIT, ExitError } from '../../errors.ts';
@@ -18,7 +17,6 @@ import { virtualStage } from './virtual-stage.ts';
 
 export async function run(command: DemoCommand): Promise<void> {
   validateTraceOptions(command);
-  requireMemberPlatform();
   const { guard, trace, http, forMs, json } = command;
   const folder = mkdtempSync(join(tmpdir(), 'roost-demo-'));
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));

@@ -6,6 +6,7 @@ import { type AddressOptions, addressOf } from '../../../tools/flash/ssh/known-a
 import { CHANGED_KEY_CAUSES } from '../../../tools/flash/ssh/ssh-error.ts';
 import { openSshShell } from '../../../tools/flash/ssh/ssh-shell.ts';
 import { confirmation } from '../../terminal/confirm.ts';
+import { requireUnix } from '../../windows.ts';
 import { askSecret } from './ask-secret.ts';
 
 /** Held in memory until the command exits. */
@@ -17,6 +18,7 @@ export async function openShell(
   id: string,
   signal?: AbortSignal,
 ): Promise<BoardShell> {
+  requireUnix();
   return openSshShell({
     address: addressOf(command, id),
     isInteractive: process.stdin.isTTY === true && process.stderr.isTTY === true,

@@ -6,7 +6,6 @@ import { bodyOf } from '../../../firmware/body/index.ts';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { loadZones, resolveMemberId, shownPath } from '../../../firmware/config/index.ts';
 import { transportOf } from '../../../firmware/radio/index.ts';
-import { requireMemberPlatform } from '../../../firmware/store/index.ts';
 import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
 import { listedRobots } from '../../../src/protocol/index.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
@@ -50,7 +49,6 @@ export async function run({
   json,
   ...command
 }: UpCommand): Promise<void> {
-  requireMemberPlatform();
   const ids = command.ids.map((id) => resolveMemberId(file, id, command.set));
   const written = loadZones(file, { set: command.set });
   const isTrial = written.some(({ hub }) => hub !== undefined);
