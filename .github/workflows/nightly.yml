@@ -24,6 +24,7 @@ jobs:
           - .ci/full simulations
           - .ci/full package
           - .ci/full hub
+          - .ci/full sites
           - .ci/full installation
           - .ci/full machines
           - .ci/full upstream
@@ -48,6 +49,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # The area sites installs an earlier release.
+          fetch-depth: 0
       # The checkout belongs to the runner's user, and the tests call git as root.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: echo "ROOST_SEED=$(($(date +%s) / 86400))" >> "$GITHUB_ENV"

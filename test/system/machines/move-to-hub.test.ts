@@ -163,3 +163,10 @@ test('the broker and the monitor move to the member that hub names', async () =>
   await expectTurns(site, 'r1', 'r2');
   expect(await listeners()).toBe('');
 });
+
+test("uninstalling removes a card's Debian package, and keeps the state", async () => {
+  await site.run('roost flash --all --uninstall --yes');
+  const p1 = site.board('p1');
+  expect(await p1.run('find /opt /usr/lib /usr/bin -maxdepth 1 -name roost')).toBe('');
+  expect(await p1.run('ls /var/lib/roost')).toContain('p1.state');
+});

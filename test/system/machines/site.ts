@@ -141,6 +141,10 @@ export class Site {
     );
   }
 
+  setAddress(id: BoardId, address: string): void {
+    this.#network.sh(id, `ip -4 address flush dev eth0; ip address add ${address}/24 dev eth0`);
+  }
+
   /** Replaces a host's nftables rules for incoming packets. */
   setFirewall(host: keyof typeof ADDRESSES, ...rules: string[]): void {
     const additions = rules.map((rule) => `nft 'add rule inet test input ${rule}'`);

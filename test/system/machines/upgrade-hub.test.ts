@@ -1,0 +1,74 @@
+// Upgrades a hub that 0.5.0 has installed. The tests share the site and run in order.
+
+import { mkdirSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { must } from './must.ts';
+import { useSite } from './site.ts';
+import { expectTurns, recordCharges } from './site-charges.ts';
+import { expectHealthy, expectWorkingPage, linksIn } from './site-monitor.ts';
+
+const CHECKOUT = join(import.meta.dirname, '../../..');
+/** The baseline in test/released has only a member, so this test needs the git history. */
+const RELEASE = '41b7202';
+const SUMS = 'sha256sum swarm.yaml *.key *.master *.tokens broker/*.* broker/passwords/*';
+
+const site = useSite('bookworm');
+let links: string[];
+
+const brokerFolder = () => site.board('p1').run('readlink /etc/roost-broker');
+
+/** Omits the texts, which change when a charge in progress ends. */
+async function logbook(): Promise<string[]> {
+  const { entries } = JSON.parse((await site.run('roost logs r1 --since yesterday --json')).stdout);
+  return entries.map(({ id, atMs }: { id: string; atMs: number }) => `${id} at ${atMs}`);
+}
+
+test('robots charge with 0.5.0', async () => {
+  const old = join(site.home, 'old');
+  mkdirSync(old);
+  must('git', '-C', CHECKOUT, 'archive', '-o', `${old}.tar`, RELEASE);
+  must('tar', '-xf', `${old}.tar`, '-C', old);
+  symlinkSync(join(CHECKOUT, 'node_modules'), join(old, 'node_modules'));
+  await site.run('~/old/bin/roost init --robots 2 --board program --hub p1 --ssh pi@%id.local');
+  recordCharges(site);
+  links = linksIn((await site.run('~/old/bin/roost flash --all')).stdout);
+  await expectTurns(site, 'r1', 'r2');
+  await site.run('npm install -g ~/roost-*.tgz');
+});
+
+test('a broker that cannot start in its new folder returns to the old one', async () => {
+  const p1 = site.board('p1');
+  const before = await brokerFolder();
+  const dropIns = '/run/systemd/system/roost-broker.service.d';
+  await p1.run(`mkdir ${dropIns}; cat >${dropIns}/test.conf`, {
+    input: '[Service]\nInaccessiblePaths=/etc/mosquitto\n',
+  });
+  expect(await site.exec('roost flash --all')).toMatchObject({ code: 3 });
+  expect(await brokerFolder()).toBe(before);
+  await expectHealthy(site, links[0]!, 'r1', 'r2');
+  await p1.run(`rm -r ${dropIns}`);
+});
+
+test('one flash upgrades the hub, and keeps its secrets, link and history', async () => {
+  const [sums, entries] = [await site.run(SUMS), await logbook()];
+  const { stdout, stderr } = await site.run('roost flash --all');
+  expect(stderr).not.toMatch(/\bwarn/i);
+  expect(linksIn(stdout)).toEqual(links);
+  expect(await site.run(SUMS)).toEqual(sums);
+  expect(entries).not.toEqual([]);
+  expect(await logbook()).toEqual(expect.arrayContaining(entries));
+  await expectTurns(site, 'r1', 'r2');
+  await expectWorkingPage(site, links[0]!);
+});
+
+test("after a reboot, the broker runs beside the package's own, and keeps its data apart", async () => {
+  const p1 = site.board('p1');
+  await p1.reboot();
+  await expectHealthy(site, links[0]!, 'r1', 'r2');
+  expect(await brokerFolder()).toMatch(/^\/etc\/mosquitto\/conf\.d\//);
+  await p1.run('test ! -e /etc/roost-broker.d && systemctl restart mosquitto roost-broker');
+  expect(await p1.run('grep -rl roost/lab /var/lib/mosquitto /var/lib/roost-broker')).toBe(
+    '/var/lib/roost-broker/mosquitto.db',
+  );
+});
