@@ -97,7 +97,7 @@ async function dispatch(
     case 'keep-secrets':
       return keepSecrets(session.secrets, session);
     case 'write-swarm-file':
-      return writeSwarmFile(application, step.warnings);
+      return writeSwarmFile(application);
     case 'report-files':
       return reportFiles(session, checkFiles(options, zone.ids));
     case 'remember-address':
@@ -139,10 +139,7 @@ function recordMembers({ session, opened, confirmed }: Application, zone: number
   recordPlans(members, answerTo('members'), session.reporter.log);
 }
 
-function writeSwarmFile(
-  { session, survey, applied }: Application,
-  warnings: readonly string[],
-): void {
+function writeSwarmFile({ session, survey, applied }: Application): void {
   const { options, reporter } = session;
   // The new text was planned before the questions, which may have been open for a long time.
   if (readSwarmFile(options).text !== applied.text)
@@ -153,7 +150,6 @@ function writeSwarmFile(
   applied.text = survey.hub!.move!.text;
   writeAtomically(options.config, applied.text);
   reporter.log(`updated ${options.config}`);
-  for (const warning of warnings) reporter.warn(warning);
 }
 
 /** Earlier steps can renew a board's secrets or affect its health, so its plan is refreshed first. */

@@ -8,7 +8,7 @@ import {
   sshAddressOf,
   valueAt,
 } from '../../../firmware/config/index.ts';
-import type { BrokerAddress } from '../../../firmware/mqtt/index.ts';
+import { type BrokerAddress, shownUrl } from '../../../firmware/mqtt/index.ts';
 import {
   BROKER_PORT,
   DERIVED_UDP,
@@ -58,6 +58,8 @@ export interface HubSurvey {
   readonly before: BrokerAddress | null;
   /** Null if the swarm file already names the hub's broker. */
   readonly move: Move | null;
+  /** The swarm file or a board has named another broker so far. */
+  readonly isNewUrl: boolean;
   /** The move replaces a broker that the owner has put in place of the hub's. */
   readonly isBrokerEdited: boolean;
   /** Other boards that still run Roost's broker. */
@@ -109,9 +111,22 @@ export async function compareHub(request: HubRequest): Promise<HubSurvey> {
     hub !== undefined && !zones.some((zone) => zone.boards.has(hub));
   const deletedHub = facts.accounts === null ? installed.find(isGone) : undefined;
   const leaving = leavingAccounts(zones, facts).filter((one) => !lockedOut.includes(one));
-  const isBrokerEdited =
-    before?.shown !== mainBroker(zones[0]!)!.shown && namesOtherBroker(request, config);
-  return { id, leaving, facts, zones, before, move, isBrokerEdited, formerHubs, deletedHub };
+  const url = mainBroker(zones[0]!)!.shown;
+  const isReplaced = before?.shown !== url;
+  const isNewUrl = isReplaced || networks.some(({ hubUrl = url }) => shownUrl(hubUrl) !== url);
+  const isBrokerEdited = isReplaced && namesOtherBroker(request, config);
+  return {
+    id,
+    leaving,
+    facts,
+    zones,
+    before,
+    move,
+    isNewUrl,
+    isBrokerEdited,
+    formerHubs,
+    deletedHub,
+  };
 }
 
 /** False for a swarm's first move, and for the URL of an earlier hub that the boards still have. */

@@ -36,13 +36,13 @@ export function overwriteStatements(hub: HubSurvey, path: string): string[] {
 }
 
 export function moveWarnings(hub: HubSurvey, boards: readonly BoardSurvey[]): string[] {
-  const { zones, before, formerHubs } = hub;
+  const { zones, isNewUrl, formerHubs } = hub;
   const url = mainBroker(zones[0]!)!.shown;
   const monitors = boards.filter(
     ({ id, facts }) => id !== hub.id && facts.kept.monitor && !formerHubs.includes(id),
   );
   return [
-    ...new Set(before?.shown === url ? [] : zones.flatMap((zone) => manualSteps(zone, url))),
+    ...new Set(isNewUrl ? zones.flatMap((zone) => manualSteps(zone, url)) : []),
     ...monitors.map(
       ({ id }) =>
         `${id} runs a second monitor, which repeats notifications; stop it with: ${commandFor('flash', id, '--no-monitor')}`,

@@ -129,7 +129,9 @@ function hubSteps(hub: HubSurvey, zones: readonly ZoneSurvey[]): Step[] {
   for (const id of newcomers)
     if (hub.zones.some((zone) => zone.boards.has(id) && connectsToBroker(zone, id)))
       steps.push({ kind: 'check-broker', id });
-  if (move) steps.push({ kind: 'write-swarm-file', warnings: moveWarnings(hub, zones[0]!.boards) });
+  if (move) steps.push({ kind: 'write-swarm-file' });
+  for (const text of move || hub.isNewUrl ? moveWarnings(hub, zones[0]!.boards) : [])
+    steps.push({ kind: 'note', level: 'warn', text });
   return steps;
 }
 

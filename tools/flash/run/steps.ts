@@ -29,7 +29,7 @@ export type Step = FolderStep | HubStep | BoardStep | MemberStep | Note;
 type FolderStep =
   | { readonly kind: 'record-members' }
   | { readonly kind: 'keep-secrets' }
-  | { readonly kind: 'write-swarm-file'; readonly warnings: readonly string[] }
+  | { readonly kind: 'write-swarm-file' }
   | { readonly kind: 'report-files' }
   | { readonly kind: 'remember-address'; readonly ssh: string };
 

@@ -68,6 +68,7 @@ function hub(more: Partial<HubSurvey> = {}, facts: Partial<HubSurvey['facts']> =
     zones: [config],
     before: null,
     move: null,
+    isNewUrl: false,
     isBrokerEdited: false,
     formerHubs: [],
     leaving: [],
@@ -168,6 +169,13 @@ describe('the plan of a run', () => {
       { id: 'r2' },
     ]);
     expect(steps.find(({ kind }) => kind === 'roll-out')).toMatchObject({ moving: ['r2'] });
+  });
+
+  test("warns about a plug when the hub's address changes, although the file needs no edit", () => {
+    const set = ['pads.p1.board={ plug: shelly, topic: dock }'];
+    const zones = [selectedZone({ config: config.file, set, text })];
+    expect(stepsOf({ hub: hub({ zones, isNewUrl: true }) })).toContain('note');
+    expect(stepsOf({ hub: hub({ zones }) })).not.toContain('note');
   });
 
   test('removes a former broker after the rollout, unless a board is skipped', () => {
