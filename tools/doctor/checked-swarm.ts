@@ -19,6 +19,7 @@ export function checkedZones(file: string, set: readonly string[]): readonly Swa
   const zones = loadZones(file, { set });
   for (const zone of zones) checkKeys(zone);
   const { bridge, hub } = zones[0]!;
+  // This throws if the bridge's password file is unusable.
   if (bridge) brokerCredentials({ broker: bridge }, hub!, {});
   return zones;
 }

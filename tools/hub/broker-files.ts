@@ -15,7 +15,7 @@ import { passwordLine, SALT_BYTES } from '../broker/mosquitto/passwords.ts';
 import { brokerUsers } from '../broker/mosquitto/users.ts';
 import type { EtcFile } from '../flash/named-files.ts';
 
-/** A separate instance of Mosquitto, so that the owner's own one is unaffected. */
+/** A separate instance of Mosquitto, so that the owner's broker is unaffected. */
 export const BROKER_UNIT = 'roost-broker.service';
 export const BROKER_DATA = '/var/lib/roost-broker';
 /**

@@ -40,7 +40,7 @@ export async function prepareTrial(file: string, zones: readonly SwarmConfig[]):
     key: { file: key },
     state: join(folder, 'state'),
     radio: { mqtt: broker.url },
-    telemetry: { mqtt: broker.url },
+    telemetry: { mqtt: broker.url, homeAssistant: false },
     broker: {},
   };
   const set = Object.entries(settings).map(([name, value]) => `${name}=${JSON.stringify(value)}`);

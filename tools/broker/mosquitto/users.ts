@@ -91,14 +91,14 @@ export function brokerUsers(
       const rights = distinct([...others, ...memberRights(config, member)]);
       members.set(id, { kind: member.kind, rights });
     }
-  const others: typeof OTHERS = bridge
+  const clients: typeof OTHERS = bridge
     ? { ...OTHERS, [BRIDGE_USER]: 'the bridge to another broker' }
     : OTHERS;
-  const clash = [...members.keys()].find((id) => Object.hasOwn(others, id));
+  const clash = [...members.keys()].find((id) => Object.hasOwn(clients, id));
   if (clash) {
     throw configError(
       shownPath(file),
-      `the ID ${clash} is reserved for another broker user (${others[clash]})`,
+      `the ID ${clash} is reserved for another broker user (${clients[clash]})`,
       'give the member a different ID',
     );
   }
@@ -109,7 +109,7 @@ export function brokerUsers(
       who: kind === 'robots' ? `robot ${id}` : `pad ${id}`,
     })),
     ...zones.flatMap(plugUsers).map((user) => ({ ...user, name: nameOf(user.id) })),
-    ...Object.entries(others).map(([id, who]) => ({
+    ...Object.entries(clients).map(([id, who]) => ({
       id,
       name: nameOf(id),
       who,

@@ -73,7 +73,10 @@ export async function applyHubStep(
     case 'check-bridge': {
       const status = await bridgeStatus(shell);
       if (status === CONNECTED) reporter.log('the bridge is connected');
-      else if (status !== null) reporter.warn(`the bridge is down, and keeps trying: ${status}`);
+      else if (status !== null)
+        reporter.warn(
+          `the bridge is down, and keeps trying: ${status}. The login and caFile of the other broker belong under bridge`,
+        );
       return [];
     }
   }

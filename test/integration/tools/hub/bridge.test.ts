@@ -1,8 +1,11 @@
 // The bridge between a hub's Mosquitto and a second one, with the files that the boards receive.
 
+import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { connect, createServer, type Socket } from 'node:net';
 import { dirname, join } from 'node:path';
 import { connectAsync, type IClientOptions } from 'mqtt';
+import { generate } from 'mqtt-packet';
 import { expect, onTestFinished, test } from 'vitest';
 import { loadSwarm, loadZones } from '../../../../firmware/config/index.ts';
 import { monotonicClock } from '../../../../firmware/platform/clock.ts';
@@ -126,6 +129,33 @@ test("the hub gets only fresh commands of the buttons, even from the bridge's ac
       await sender.send(topic, name);
     await monitor.receives(`${R1}/cmd/park`, name);
   }
+  expect([...monitor.seen.keys()]).toEqual([`${R1}/cmd/park`]);
+});
+
+test('a retained command is dropped even if the other broker delivers it late', async () => {
+  const port = await freePort();
+  const site = await siteOf(`bridge.mqtt=mqtt://127.0.0.1:${port}`);
+  let bridge: Socket | undefined;
+  const proxy = createServer((socket) => {
+    bridge = socket.on('error', () => {});
+    socket.pipe(connect(site.other.port, '127.0.0.1').on('error', () => {})).pipe(socket);
+  }).listen(port, '127.0.0.1');
+  onTestFinished(() => void proxy.close());
+  await once(proxy, 'listening');
+  const monitor = await site.atHub('monitor');
+  await site.start();
+  for (const [name, retain] of Object.entries({ hold: true, park: false }))
+    bridge!.write(
+      generate({
+        cmd: 'publish',
+        topic: `${R1}/cmd/${name}`,
+        payload: '{}',
+        qos: 0,
+        dup: false,
+        retain,
+      }),
+    );
+  await monitor.receives(`${R1}/cmd/park`, '{}');
   expect([...monitor.seen.keys()]).toEqual([`${R1}/cmd/park`]);
 });
 
