@@ -122,7 +122,7 @@ describe('flashing fails and leaves the board unchanged with', () => {
     [
       'an address that is an option',
       3,
-      /-oProxyCommand.*ssh:\/\/user@host/,
+      /-oProxyCommand.*user@host:port/,
       () => ['r1', '--ssh', `-oProxyCommand=touch ${orchard}/x`],
     ],
     [

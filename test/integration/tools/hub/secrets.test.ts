@@ -49,7 +49,7 @@ test.each([
 test.each([
   '--hub p2',
   '--guard robots',
-  '--ssh pi@p1.local',
+  '--ssh p2=pi@p2.local',
   '--broker mqtt://p1.local',
   '--mosquitto broker',
 ])('init --hub with %s is a usage error, and writes nothing', async (options) => {
