@@ -2,28 +2,23 @@
 
 import * as z from 'zod';
 import { shownUrl } from '../mqtt/broker-url.ts';
-import { brokerUrl } from './broker-entry.ts';
+import { brokerUrl, optionalText } from './broker-entry.ts';
 import type { Finding } from './finding.ts';
 import { valueAt } from './path.ts';
 
 const URL_EXAMPLE = 'mqtt://homeassistant.local:1883';
-
-function text(description: string, example: string): z.ZodOptional<z.ZodString> {
-  return z
-    .string()
-    .min(1)
-    .optional()
-    .meta({ description, examples: [example] });
-}
 
 const url = brokerUrl('The URL of the existing broker.');
 
 const mapping = z
   .strictObject({
     mqtt: url,
-    user: text("The hub's username at that broker.", 'roost'),
-    passwordFile: text('The file that contains its password, with mode 0600.', './bridge.password'),
-    caFile: text(
+    user: optionalText("The hub's username at that broker.", 'roost'),
+    passwordFile: optionalText(
+      'The file that contains its password, with mode 0600.',
+      './bridge.password',
+    ),
+    caFile: optionalText(
       "The CA certificate of that broker. Defaults to the system's trusted CAs.",
       './home.crt',
     ),

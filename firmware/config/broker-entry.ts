@@ -28,7 +28,7 @@ export function brokerUrl(description: string) {
     .meta({ description, examples: ['mqtt://localhost:1883'] });
 }
 
-function path(description: string, example: string) {
+export function optionalText(description: string, example: string): z.ZodOptional<z.ZodString> {
   return z
     .string()
     .min(1)
@@ -46,11 +46,11 @@ export const brokerSchema = z
         description: `The username that members use to log in to the broker. ${OWN}`,
         examples: [EXAMPLE.user],
       }),
-    passwordFile: path(
+    passwordFile: optionalText(
       `The file that contains the member's broker password on one line, with mode 0600. ${OWN}`,
       EXAMPLE.passwordFile,
     ),
-    caFile: path(
+    caFile: optionalText(
       "The CA certificate that verifies the broker's certificate. Defaults to the system's trusted CAs.",
       EXAMPLE.caFile,
     ),

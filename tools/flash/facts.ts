@@ -138,6 +138,15 @@ export function radioText(radio = 'unknown'): string {
   return HEALTH_WORDS[`radio=${radio}`] ?? `radio ${radio}`;
 }
 
+/** Throws a FlashError if the board runs another member than `id`. */
+export function requireBoardOf(id: string, shell: BoardShell, facts: Facts): void {
+  if (facts.id !== null && facts.id !== id)
+    throw new FlashError(
+      'refused',
+      `${shell.shown}: this board is ${facts.id}, not ${id}; check the address`,
+    );
+}
+
 export interface PreflightOptions {
   readonly shell: Pick<BoardShell, 'shown' | 'manualCommand'>;
   readonly id: string;

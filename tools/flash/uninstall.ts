@@ -7,7 +7,7 @@ import { hasBroker, removeBroker } from '../hub/broker-service.ts';
 import { runAsRoot } from '../hub/survey.ts';
 import { readZoneStates } from '../members/zone-connection.ts';
 import { errorSummary } from './board-shell.ts';
-import { isRunning } from './facts.ts';
+import { isRunning, requireBoardOf } from './facts.ts';
 import { FlashError } from './flash-error.ts';
 import { namedBoards } from './flashing-order.ts';
 import { type ConnectedBoard, Connections } from './run/connections.ts';
@@ -47,13 +47,14 @@ interface Target extends ConnectedBoard {
 export async function uninstall(run: ShellRun, only: string | null): Promise<UninstallReport[]> {
   const { options, reporter } = run;
   const { without = [], dryRun } = options;
-  requireMembers(allZones(options), without);
+  const configs = allZones(options);
+  requireMembers(configs, without);
   const ids =
     only === null ? selectedZones(options).flatMap((zone) => namedBoards(zone, without)) : [only];
   await using connections = new Connections(run);
   const targets: Target[] = [];
   for (const board of await connections.reach(ids)) targets.push(await targetOf(board));
-  if (targets.some(hasRoost)) await removeFrom(run, targets);
+  if (targets.some(hasRoost)) await removeFrom(run, configs, targets);
   else reporter.log(`Roost is not installed on ${ids.join(', ')}`);
   const verdict = dryRun ? 'planned' : 'uninstalled';
   return targets.map((one) => ({
@@ -65,11 +66,7 @@ export async function uninstall(run: ShellRun, only: string | null): Promise<Uni
 
 async function targetOf(board: ConnectedBoard): Promise<Target> {
   const { id, shell, facts } = board;
-  if (facts.id !== null && facts.id !== id)
-    throw new FlashError(
-      'refused',
-      `${shell.shown}: this board is ${facts.id}, not ${id}; check the address`,
-    );
+  requireBoardOf(id, shell, facts);
   return { ...board, member: facts.health.id ?? id, isHub: await hasBroker(shell) };
 }
 
@@ -77,9 +74,12 @@ function hasRoost({ guard, isHub }: Target): boolean {
   return guard.isInstalled || isHub;
 }
 
-async function removeFrom(run: ShellRun, targets: readonly Target[]): Promise<void> {
+async function removeFrom(
+  run: ShellRun,
+  configs: readonly SwarmConfig[],
+  targets: readonly Target[],
+): Promise<void> {
   const { options, reporter, signal } = run;
-  const configs = allZones(options);
   const observing = configs.map(async (config) => ({ config, ...(await readZoneStates(config)) }));
   const zones = await unlessInterrupted(Promise.all(observing), signal);
   await confirmUninstall(

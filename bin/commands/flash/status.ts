@@ -4,8 +4,7 @@ import { ConfigError } from '../../../firmware/index.ts';
 import { formatBytes, plural } from '../../../src/runtime/format.ts';
 import { mainBroker } from '../../../tools/broker/hub-settings.ts';
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
-import { type Facts, healthText } from '../../../tools/flash/facts.ts';
-import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { type Facts, healthText, requireBoardOf } from '../../../tools/flash/facts.ts';
 import type { Verdict } from '../../../tools/flash/guard.ts';
 import { shippedGuard } from '../../../tools/flash/guard-files.ts';
 import { readBoardStatus } from '../../../tools/flash/installed-board.ts';
@@ -46,11 +45,7 @@ export async function boardStatus(
       `${arch}, ${freeKib === null ? 'free space unknown' : `${formatBytes(freeKib * 1024)} free`}`,
     ],
   ];
-  if (facts.id !== null && facts.id !== id)
-    throw new FlashError(
-      'refused',
-      `${shell.shown}: this board is ${facts.id}, not ${id}; check the address`,
-    );
+  requireBoardOf(id, shell, facts);
   const links = facts.kept.monitor ? await monitorLinks(shell, monitorHost(command, id)) : [];
   const bridge = facts.kept.monitor ? await bridgeStatus(shell) : null;
   for (const link of links) rows.push(['page', link]);
