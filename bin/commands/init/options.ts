@@ -6,6 +6,13 @@ import { bodySpeed, brokerUrl, wholeNumber } from '../../arguments.ts';
 import { guardOption } from '../../shared-options.ts';
 import { NEW_BOARDS, NEW_RADIOS } from './new-swarm.ts';
 
+/** A later template overrides earlier values, as scripts expect, unless they name their members. */
+function addAddresses(text: string, earlier?: string): string {
+  const isTemplate = text.includes('%id') && !text.includes('=');
+  if (earlier === undefined || (isTemplate && !earlier.includes('='))) return text;
+  return `${earlier},${text}`;
+}
+
 const HELP = `
 Existing files are never overwritten. With -c, --mosquitto adds only what is missing, such as users for new robots.
 
@@ -55,7 +62,7 @@ export function addInitCommand(program: Command): void {
     .option(
       '--ssh <address>',
       "SSH address of the boards; %id is replaced with the member's ID. Or a list of ID=ADDRESS (comma-separated or repeated)",
-      (text: string, earlier?: string) => (earlier === undefined ? text : `${earlier},${text}`),
+      addAddresses,
     )
     .option('--broker <url>', 'URL of the MQTT broker (default: mqtt://localhost:1883)', brokerUrl)
     .addOption(

@@ -41,6 +41,9 @@ test.each([
     '[fd00::2]',
     { r1: 'r1.lan:7440', r2: 'r2.lan:7440', p1: '[fd00::2]:7440' },
   ],
+  ['--ssh old.lan --ssh pi@%id.lan', 'p1.lan', '%id.lan:7440'],
+  ['--ssh a,b --ssh pi@%id.lan', 'p1.lan', '%id.lan:7440'],
+  ['--ssh p1=10.0.0.2 --ssh %id.lan', '10.0.0.2', { ...UDP, r1: 'r1.lan:7440', r2: 'r2.lan:7440' }],
   ['--ssh r1=gate:2201,r2=gate:2202', 'p1.local', '%id.local:7440'],
 ])('init %s gives the boards the broker %s', async (options, host, udp) => {
   expect(await init(options)).toMatchObject({ code: 0 });
