@@ -30,7 +30,10 @@ export function addFlashCommand(program: Command): void {
     .option('--all', 'apply the swarm file to all members, one at a time')
     .option('--without <ids>', 'with --all: skip these members (comma-separated)', commaSeparated)
     .option('--dry-run', 'show what would be done without changing anything')
-    .option('--yes', 'confirm removals, repairs, and undoing newer changes on the boards')
+    .option(
+      '--yes',
+      'confirm removals, repairs, uninstalling, and undoing newer changes on the boards',
+    )
     .option('--rollback', 'roll back to the previous deployment')
     .option('--status', 'show what is installed on the board')
     .addOption(
