@@ -3,6 +3,7 @@
  * in `radio.udp`, and `%hub` in a broker's URL. Boards receive the results, as every release reads them.
  */
 
+import { bracketed } from '../../src/runtime/format.ts';
 import { linksIn } from '../radio/transports.ts';
 import { isLoopbackHost, parseUdpAddress } from '../radio/udp/address.ts';
 import { membersIn } from '../radio/udp/validation.ts';
@@ -10,7 +11,7 @@ import { brokerUrlPaths } from './broker-entry.ts';
 import type { Finding } from './finding.ts';
 import { isMapping, membersAt, type Path, valueAt } from './path.ts';
 import type { Source } from './source.ts';
-import { bracketed, parseSshAddress } from './ssh-entry.ts';
+import { parseSshAddress } from './ssh-entry.ts';
 
 export interface ZoneSource extends Source {
   /** The settings of the hub's zone, in a file with several. */
@@ -38,11 +39,11 @@ export function deriveSettings(
   const derived: Derived[] = [];
   const { hub, ssh } = value;
   const home = set.some((one) => one.startsWith('ssh=')) ? { ...hubZone, ssh } : hubZone;
-  if (typeof hub === 'string')
-    for (const path of hubUrlPaths(value)) {
-      const host = sshHosts(home).get(hub) ?? `${hub}.local`;
+  if (typeof hub === 'string') {
+    const host = sshHosts(home).get(hub) ?? `${hub}.local`;
+    for (const path of hubUrlPaths(value))
       derived.push({ path, to: String(valueAt(value, path)).replace(HUB, bracketed(host)) });
-    }
+  }
   for (const { transport, path, written } of linksIn(value))
     if (transport.name === 'udp' && typeof written === 'string' && HOST.test(written))
       derived.push({ path, to: udpAddressesOf(udpHosts(value), written.replace(HOST, '')) });

@@ -85,7 +85,6 @@ export { shownPath } from './shown-path.ts';
 export { simulatedAmongReal } from './simulated-robots.ts';
 export { type FileHints, parseSource, readSettings, readSource, type Source } from './source.ts';
 export {
-  bracketed,
   isSshTemplate,
   parseSshAddress,
   SSH_FORMS,

@@ -27,10 +27,6 @@ export function sshDestination(address: string): string {
   return NEEDS_URL.test(address) ? `ssh://${address}` : address;
 }
 
-export function bracketed(host: string): string {
-  return host.includes(':') ? `[${host}]` : host;
-}
-
 export function isSshTemplate(text: string): boolean {
   return parseSshAddress(text.replaceAll('%id', 'id')) !== null;
 }

@@ -12,6 +12,7 @@ import { isIP, type Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
 import type { IClientOptions, MqttClient } from 'mqtt';
+import { bracketed } from '../../src/runtime/format.ts';
 import type { BrokerAddress, BrokerCredentials } from './broker-url.ts';
 import { Client } from './client-class.ts';
 import { connectTcp, MAX_HANDSHAKE_MS, watchProgress } from './tcp.ts';
@@ -128,7 +129,7 @@ async function overWebSocket(protocol: 'ws' | 'wss'): Promise<ClientFactory> {
     connect({
       ...options,
       protocol,
-      hostname: at.host.includes(':') ? `[${at.host}]` : at.host,
+      hostname: bracketed(at.host),
       port: at.port,
       path: at.path,
       wsOptions: {

@@ -2,9 +2,11 @@
  * Serves a member's Prometheus metrics (`--metrics`). Values are read at scrape time. The server is
  * off by default to save a board's resources, and no error here stops the member.
  */
+
 import { createServer, type Server } from 'node:http';
 import type { MemberStatus } from '../../src/roles/index.ts';
 import { CONTENT_TYPE, Exposition, Histogram, labelled } from '../../src/runtime/exposition.ts';
+import { bracketed } from '../../src/runtime/format.ts';
 import type { FrameCounts } from '../../src/runtime/frame-counts.ts';
 import type { LinkStatus } from '../radio/link-status.ts';
 import type { MemberHealth } from './health.ts';
@@ -62,7 +64,7 @@ export async function openMetrics(options: MetricsOptions): Promise<Metrics> {
   server.maxConnections = MAX_CONNECTIONS;
   const problem = await listening(server, at);
   // An IPv6 address needs brackets before a port.
-  const shown = at.host.includes(':') ? `[${at.host}]` : at.host;
+  const shown = bracketed(at.host);
   if (problem !== null)
     log.error(
       `metrics: cannot listen on ${shown}:${at.port} (${problem}); continuing without metrics. Restart with a different --metrics address`,

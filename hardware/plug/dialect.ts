@@ -22,6 +22,8 @@ export interface PlugUpdate {
 }
 
 export interface Dialect {
+  /** A filter for the topics on which the plug takes commands. */
+  readonly commandTopic: string;
   /** The topics on which the plug replies. */
   readonly topics: readonly string[];
   /** How late the plug's timer can be at worst. */

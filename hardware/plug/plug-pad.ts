@@ -65,7 +65,7 @@ const NO_LOAD_MS = 60_000;
  * The same limit before any sign of arrival: power is on from admission, and the trip may be long.
  */
 const NO_ARRIVAL_MS = 30 * 60_000;
-const DIALECTS = { shelly, tasmota };
+export const DIALECTS = { shelly, tasmota };
 
 /**
  * Resolves when the plug has responded, or after a timeout with a fault in the report. The pad

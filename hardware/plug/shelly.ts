@@ -31,8 +31,9 @@ const FAILED_PRECONDITION = -109;
 export function shelly(topic: string, outlet: number): Dialect {
   const id = outlet - 1;
   const source = `${topic}/roost`;
+  const commandTopic = `${topic}/rpc`;
   const call = (name: string, method: string, params: object): Message => ({
-    topic: `${topic}/rpc`,
+    topic: commandTopic,
     text: JSON.stringify({ id: name, src: source, method, params: { id, ...params } }),
   });
   const status = call(STATUS, 'Switch.GetStatus', {});
@@ -78,6 +79,7 @@ export function shelly(topic: string, outlet: number): Dialect {
   }
 
   return {
+    commandTopic,
     topics: [`${source}/rpc`, `${topic}/events/rpc`],
     timerLagMs: 0,
     setUp: () => [

@@ -67,6 +67,7 @@ export function tasmota(topic: string, outlet: number): Dialect {
   }
 
   return {
+    commandTopic: `cmnd/${topic}/+`,
     topics: [`stat/${topic}/+`],
     timerLagMs: TIMER_LAG_MS,
     // Off after a power cut, and after a restart of Tasmota itself. An empty PulseTime is a query.

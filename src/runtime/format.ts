@@ -63,3 +63,8 @@ export function alignColumns(
     isRightAligned(column) ? cell.padStart(widths[column]!) : cell.padEnd(widths[column]!);
   return rows.map((row) => row.map(pad).join('  ').trimEnd());
 }
+
+/** A host as written before a port, where an IPv6 address needs brackets. */
+export function bracketed(host: string): string {
+  return host.includes(':') ? `[${host}]` : host;
+}

@@ -2,8 +2,11 @@
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { buttonCommands, problemSensorTopics } from '../../firmware/telemetry/index.ts';
+import { DIALECTS } from '../../hardware/plug/plug-pad.ts';
 
 export const BRIDGE_USER = 'bridge';
+
+export type Right = readonly [access: 'read' | 'write' | 'readwrite', topic: string];
 
 /** No topic is in both directions, so no message can circle. */
 export interface Route {
@@ -19,10 +22,8 @@ export function bridgeRoutes(zones: readonly SwarmConfig[]): Route[] {
     .flatMap(({ boards }) => [...boards.values()])
     .flatMap((board): Route[] => {
       if (board.kind !== 'plug' || board.broker !== null) return [];
-      const { topic } = board;
-      return board.plug === 'shelly'
-        ? [{ outgoing: [`${topic}/rpc`], incoming: [`${topic}/roost/rpc`, `${topic}/events/rpc`] }]
-        : [{ outgoing: [`cmnd/${topic}/+`], incoming: [`stat/${topic}/+`] }];
+      const { commandTopic, topics } = DIALECTS[board.plug](board.topic, board.outlet);
+      return [{ outgoing: [commandTopic], incoming: topics }];
     });
   const ofPlugs = (side: 'outgoing' | 'incoming'): string[] => [
     ...new Set(plugs.flatMap((plug) => plug[side])),
@@ -36,13 +37,26 @@ export function bridgeRoutes(zones: readonly SwarmConfig[]): Route[] {
 }
 
 function homeAssistantRoute(swarm: string): Route {
+  const topicsTo = (wanted: Right[0]): string[] =>
+    homeAssistantRights(swarm).flatMap(([access, topic]) => (access === wanted ? topic : []));
+  return {
+    outgoing: ['homeassistant/device/+/config', ...topicsTo('read')],
+    incoming: ['homeassistant/status', ...topicsTo('write')],
+    availability: problemSensorTopics(swarm).availability,
+  };
+}
+
+/** What Home Assistant does with the swarm's topics, directly or through the bridge. */
+export function homeAssistantRights(swarm: string): Right[] {
   const { state, availability } = problemSensorTopics(swarm);
-  const outgoing = ['homeassistant/device/+/config', state, availability];
-  const incoming = ['homeassistant/status'];
+  const rights: Right[] = [
+    ['read', state],
+    ['read', availability],
+  ];
   for (const kind of ['robots', 'pads'] as const) {
     const member = `roost/${swarm}/${kind}/+`;
-    outgoing.push(`${member}/availability`, `${member}/state`);
-    incoming.push(...buttonCommands(kind).map((name) => `${member}/cmd/${name}`));
+    rights.push(['read', `${member}/availability`], ['read', `${member}/state`]);
+    for (const name of buttonCommands(kind)) rights.push(['write', `${member}/cmd/${name}`]);
   }
-  return { outgoing, incoming, availability };
+  return rights;
 }

@@ -6,13 +6,9 @@
 import { basename, dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { parseBrokerUrl } from '../../firmware/config/choices.ts';
-import {
-  bracketed,
-  parseSshAddress,
-  type SwarmConfig,
-  udpAddressesOf,
-} from '../../firmware/config/index.ts';
+import { parseSshAddress, type SwarmConfig, udpAddressesOf } from '../../firmware/config/index.ts';
 import type { BrokerAddress } from '../../firmware/mqtt/index.ts';
+import { bracketed } from '../../src/runtime/format.ts';
 
 /** Top-level settings of a swarm file, as they are written. */
 export type Settings = Readonly<Record<string, unknown>>;

@@ -3,8 +3,6 @@
 import type { BoardShell } from './board-shell.ts';
 import { FlashError } from './flash-error.ts';
 
-type Version = readonly [major: number, minor: number];
-
 /** Node.js 24 needs this glibc, and the hub's password hashes need this Mosquitto. */
 const OLDEST = { glibc: [2, 28], Python: [3, 8], Mosquitto: [2, 0] } as const;
 const NEWER_SYSTEM = 'install Raspberry Pi OS or Debian 12, Ubuntu 22.04, or a later version';
@@ -54,7 +52,7 @@ export function checkMosquitto({ shown }: BoardShell, version: string | undefine
 
 function outdated(name: keyof typeof OLDEST, version = ''): string | null {
   const found = /(\d+)\.(\d+)/.exec(version);
-  const [major, minor]: Version = OLDEST[name];
+  const [major, minor] = OLDEST[name];
   if (found === null || (Number(found[1]) - major || Number(found[2]) - minor) >= 0) return null;
   return `requires ${name} ${major}.${minor} or later, but this system has ${found[0]}`;
 }

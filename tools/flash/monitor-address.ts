@@ -1,7 +1,7 @@
 /** Explains how to reach the monitor that a board serves. */
 
-import { isIPv6 } from 'node:net';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
+import { bracketed } from '../../src/runtime/format.ts';
 import type { BoardShell } from './board-shell.ts';
 
 /** The options of a newly enabled monitor. A board has no screen, so its page is for the network. */
@@ -30,7 +30,7 @@ export function monitorLines(address: string | null, options: string): string[] 
   const isLocal = isLoopbackHost(listens);
   const isAny = isLocal || ['0.0.0.0', '::'].includes(listens);
   const host = isAny ? (address ?? 'BOARD-IP-ADDRESS') : listens;
-  const url = `http://${isIPv6(host) ? `[${host}]` : host}:${option('http') ?? MONITOR_PORT}`;
+  const url = `http://${bracketed(host)}:${option('http') ?? MONITOR_PORT}`;
   return [
     isLocal
       ? `the monitor accepts connections only from the board itself. To open it at ${url}, add ${NEW_MONITOR_OPTIONS} to ${HOW}`

@@ -11,7 +11,7 @@ import { isRunning, requireBoardOf } from './facts.ts';
 import { FlashError } from './flash-error.ts';
 import { namedBoards } from './flashing-order.ts';
 import { type ConnectedBoard, Connections } from './run/connections.ts';
-import { type ShellRun, unlessInterrupted } from './run/context.ts';
+import { confirmOrCancel, type ShellRun, unlessInterrupted } from './run/context.ts';
 import { requireMembers } from './run/load.ts';
 import { allZones, selectedZones } from './swarm-file.ts';
 import { harmsOf, isAtPad, type ObservedZone } from './uninstall-effects.ts';
@@ -105,10 +105,11 @@ async function removeFrom(
 }
 
 async function confirmUninstall(
-  { options, reporter, confirm, signal }: ShellRun,
+  run: ShellRun,
   zones: readonly ObservedZone[],
   ids: readonly string[],
 ): Promise<void> {
+  const { options, reporter } = run;
   for (const { what, fix, isCertain } of zones.flatMap((zone) => harmsOf(zone, ids))) {
     if (isCertain && !options.force)
       throw new FlashError(
@@ -120,8 +121,7 @@ async function confirmUninstall(
   const statement = `uninstalling deletes Roost, its settings and the deployed program from ${ids.join(', ')}. A docked robot leaves its pad first. ${KEPT}`;
   if (options.dryRun || options.yes) reporter.log(statement);
   if (options.dryRun) return;
-  const consent = await unlessInterrupted(confirm(statement), signal);
-  if (consent === 'no') throw new UserError('canceled; nothing was changed', 'config');
+  const consent = await confirmOrCancel(run, statement);
   if (consent === 'unasked') throw new UserError(`${statement}. To confirm, add --yes`, 'usage');
 }
 

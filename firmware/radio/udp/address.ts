@@ -1,6 +1,7 @@
 /** Parses and classifies the `host:port` addresses of the UDP transport. */
 
 import { isIPv4, isIPv6, SocketAddress } from 'node:net';
+import { bracketed } from '../../../src/runtime/format.ts';
 import type { LinkConfigs } from '../../config/swarm-config.ts';
 
 export const EXAMPLE_PORT = 7440;
@@ -25,7 +26,7 @@ export function udpAddressOf({ udp }: LinkConfigs['udp'], id: string): UdpAddres
 }
 
 export function formatUdpAddress({ host, port }: UdpAddress): string {
-  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
+  return `${bracketed(host)}:${port}`;
 }
 
 /** Whether the host is loopback by definition, without asking a resolver (RFC 6761). */

@@ -1,13 +1,7 @@
 import { expect, test } from 'vitest';
-import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { checkMosquitto, checkSoftware } from '../../../tools/flash/board-software.ts';
+import { shellSaying } from './shell-saying.ts';
 
-const shellSaying = (stdout: string): BoardShell => ({
-  shown: 'pi@r1',
-  manualCommand: String,
-  run: async () => ({ code: 0, stdout, stderr: '', isCut: false }),
-  close: async () => {},
-});
 const check = (stdout: string, mayRefuse = true) =>
   checkSoftware(shellSaying(stdout), { id: 'r1', command: ['python3'], mayRefuse });
 

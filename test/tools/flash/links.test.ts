@@ -3,7 +3,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
 import type { Guard } from '../../../tools/flash/guard.ts';
 import { warnOfHostNames, warnOfUdpAddress } from '../../../tools/flash/host-names.ts';
@@ -12,6 +11,7 @@ import { makeRelease } from '../../support/fake-release.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { linkSwarm, loopbackUdp } from '../link-swarm.ts';
 import { fakeCard, SSH_KEY } from './sd/fake-card.ts';
+import { shellSaying } from './shell-saying.ts';
 
 const scratch = scratchFolder();
 const HUB = { mqtt: 'mqtt://hub' };
@@ -56,15 +56,6 @@ test('the board needs the port of a serial link in a list', () => {
   expect(etcOf([HUB, { serial }]).devices).toEqual(['/dev/ttyUSB0']);
 });
 
-function shellSaying(stdout: string): BoardShell {
-  return {
-    shown: 'the board',
-    manualCommand: (command) => command,
-    run: async () => ({ code: 0, stdout, stderr: '', isCut: false }),
-    close: async () => {},
-  };
-}
-
 test.each([
   'no other swarm member is reachable',
   // The wording of released guards.
@@ -93,7 +84,7 @@ describe('host names', () => {
     expect(await warnings([HUB, UDP], 'raspberrypi\navahi-daemon\n')).toMatchInlineSnapshot(`
       [
         "other members expect r1 at r1.local, but its board has the hostname raspberrypi; put the board's address in its ssh setting and use udp: "%host:7440" in radio, or run sudo hostnamectl set-hostname r1 and reboot the board",
-        "the board has no working avahi-daemon, which is required for the .local names in radio.udp; run sudo apt install avahi-daemon, or use IP addresses",
+        "pi@r1 has no working avahi-daemon, which is required for the .local names in radio.udp; run sudo apt install avahi-daemon, or use IP addresses",
       ]
     `);
   });

@@ -18,7 +18,6 @@ import {
   MONITOR_USER,
 } from '../../../firmware/mqtt/index.ts';
 import {
-  buttonCommands,
   discoveryTopic,
   problemSensorTopics,
   vdaTopics,
@@ -29,7 +28,7 @@ import {
   updateTopic,
 } from '../../../firmware/update/index.ts';
 import { allRobots, listedPads, type RobotEntry } from '../../../src/protocol/index.ts';
-import { BRIDGE_USER, bridgeRoutes } from '../bridge-routes.ts';
+import { BRIDGE_USER, bridgeRoutes, homeAssistantRights, type Right } from '../bridge-routes.ts';
 
 export interface BrokerUser {
   /** Replaces `%id`: the member's id, or the user's purpose. */
@@ -40,8 +39,6 @@ export interface BrokerUser {
   readonly who: string;
   readonly rights: readonly Right[];
 }
-
-type Right = readonly [access: 'read' | 'write' | 'readwrite', topic: string];
 
 interface Member {
   readonly kind: 'robots' | 'pads';
@@ -244,16 +241,7 @@ function rightsOfOthers(config: SwarmConfig, id: string): Right[] {
     case 'viewer':
       return [...KINDS, 'hub'].map((kind) => ['read', `${base}/${kind}/#`]);
     case 'homeassistant':
-      return [
-        ['readwrite', 'homeassistant/#'],
-        ['read', sensor.state],
-        ['read', sensor.availability],
-        ...KINDS.flatMap((kind): Right[] => [
-          ['read', `${base}/${kind}/+/availability`],
-          ['read', `${base}/${kind}/+/state`],
-          ...buttonCommands(kind).map((verb): Right => ['write', `${base}/${kind}/+/cmd/${verb}`]),
-        ]),
-      ];
+      return [['readwrite', 'homeassistant/#'], ...homeAssistantRights(swarm)];
     case BRIDGE_USER:
       return bridgeRoutes([config]).flatMap(({ outgoing, incoming }) => [
         ...outgoing.map((topic): Right => ['read', topic]),

@@ -1,7 +1,6 @@
 /** Asks before `roost flash` undoes changes that the folder lacks. */
 
-import { UserError } from '../../../firmware/index.ts';
-import { type FlashRun, unlessInterrupted } from '../run/context.ts';
+import { confirmOrCancel, type FlashRun } from '../run/context.ts';
 
 export interface UndoReview {
   /** The boards that have such changes, each with lines for the owner. */
@@ -13,10 +12,8 @@ export interface UndoReview {
 const MAX_DIFFERENCES = 3;
 
 /** Resolves to false if the owner was not asked. Rejects with a UserError if the owner declines. */
-export async function confirmUndo(
-  { options, reporter, confirm, signal }: FlashRun,
-  { ahead, fix }: UndoReview,
-): Promise<boolean> {
+export async function confirmUndo(run: FlashRun, { ahead, fix }: UndoReview): Promise<boolean> {
+  const { options, reporter } = run;
   const idsOf = (boards: UndoReview['ahead']): string => boards.map(({ id }) => id).join(', ');
   const groups = [...Map.groupBy(ahead, ({ difference }) => difference.join('\n')).values()];
   reporter.warn(`this folder may be an old copy: it lacks changes that are on ${idsOf(ahead)}`);
@@ -26,9 +23,7 @@ export async function confirmUndo(
   }
   reporter.log(`to keep the changes, ${fix}`);
   if (options.dryRun) return false;
-  const question = confirm(`flashing will undo the changes on ${idsOf(ahead)}`);
-  const consent = await unlessInterrupted(question, signal);
-  if (consent === 'no') throw new UserError('canceled; nothing was changed', 'config');
+  const consent = await confirmOrCancel(run, `flashing will undo the changes on ${idsOf(ahead)}`);
   if (consent === 'unasked')
     reporter.warn('undoing the changes, because there is no terminal to ask on');
   return consent === 'yes';

@@ -1,7 +1,8 @@
 /** What a flashing run needs from its caller. */
 
 import { addAbortListener } from 'node:events';
-import type { Confirm } from '../../members/ask-leader.ts';
+import { UserError } from '../../../firmware/index.ts';
+import type { Confirm, Consent } from '../../members/ask-leader.ts';
 import type { BoardShell } from '../board-shell.ts';
 import { FlashError } from '../flash-error.ts';
 import type { SwarmFile } from '../swarm-file.ts';
@@ -57,4 +58,14 @@ export async function unlessInterrupted<T>(work: Promise<T>, signal: AbortSignal
     reject(new FlashError('interrupted', 'interrupted; run the same command again to continue')),
   );
   return await Promise.race([work, promise]);
+}
+
+/** Asks before the first change. Rejects with a UserError if the owner declines. */
+export async function confirmOrCancel(
+  { confirm, signal }: FlashRun,
+  statement: string,
+): Promise<Exclude<Consent, 'no'>> {
+  const consent = await unlessInterrupted(confirm(statement), signal);
+  if (consent === 'no') throw new UserError('canceled; nothing was changed', 'config');
+  return consent;
 }

@@ -1,6 +1,5 @@
 /** Shows a plan to the owner: as questions, or as a dry run. */
 
-import { UserError } from '../../../firmware/index.ts';
 import type { Confirm, Consent } from '../../members/ask-leader.ts';
 import { confirmUndo } from '../base/undo.ts';
 import {
@@ -10,7 +9,12 @@ import {
   factsLine,
   plannedReport,
 } from '../board-plan.ts';
-import { type FlashReporter, type FlashRun, unlessInterrupted } from './context.ts';
+import {
+  confirmOrCancel,
+  type FlashReporter,
+  type FlashRun,
+  unlessInterrupted,
+} from './context.ts';
 import { confirmRemovals } from './members.ts';
 import type { FlashPlan, InZone, Review } from './steps.ts';
 
@@ -39,11 +43,8 @@ export async function confirmPlan(run: FlashRun, plan: FlashPlan): Promise<InZon
 async function confirmReview(run: FlashRun, review: Review): Promise<boolean> {
   if (review.kind === 'undo') return confirmUndo(run, review);
   if (review.kind === 'members') return confirmRemovals(run, review);
-  const { options, reporter, confirm, signal } = run;
-  const consent = options.dryRun
-    ? 'unasked'
-    : await unlessInterrupted(confirm(review.statement), signal);
-  if (consent === 'no') throw new UserError('canceled; nothing was changed', 'config');
+  const { options, reporter } = run;
+  const consent = options.dryRun ? 'unasked' : await confirmOrCancel(run, review.statement);
   if (consent === 'unasked' || options.yes) reporter.warn(review.statement);
   return consent === 'yes';
 }

@@ -169,6 +169,7 @@ async function surveyZone(
 
 /** Rejects with a FlashError if a swarm with a hub has rotated its key since this folder was copied. */
 async function compareNetworks(installed: Network | null, etc: Etc): Promise<Separation[]> {
+  if (installed === null) return [];
   const { id } = etc;
   const wanted = await networkOf(
     id,
