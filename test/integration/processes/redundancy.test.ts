@@ -14,15 +14,14 @@ import { logMessages } from './stable-text.ts';
 import { steppedBoard } from './stepped-robot.ts';
 import { type Launch, monoMs, roost, type Swarm, withSwarm } from './swarm.ts';
 
-const LEASE_MS = 8000;
-const LEASES = `leaseMs: ${LEASE_MS}, dockedLeaseMs: ${LEASE_MS}`;
-/** A charge takes longer than the lease, and another robot is always waiting. */
-const CHARGING = { robots: 3, chargeMs: 10_000, battery: () => 34, traceFrames: true };
+const LAN = { profile: 'lan, slotMs: 150, retryMs: 400, beatMs: 800', leaseMs: 8000 };
+/** This is the profile's own lease, which leaves time to repeat a renewal on a slow radio. */
+const HC12 = { profile: 'hc12', leaseMs: 15_000 };
 
 const SETUPS = {
-  'two brokers': brokerLink,
-  'a broker and UDP': udpLink,
-  'a broker and a serial radio': serialLink,
+  'two brokers': { open: brokerLink, ...LAN },
+  'a broker and UDP': { open: udpLink, ...LAN },
+  'a broker and a serial radio': { open: serialLink, ...HC12 },
 };
 
 /** Starts a member with a health file next to its swarm file. */
@@ -41,12 +40,12 @@ function padLoses(swarm: Swarm, ...names: string[]): Promise<void> {
   });
 }
 
-const CASES = Object.entries(SETUPS).flatMap(([setup, open]) =>
-  [0, 1].map((index) => ({ setup, open, index, which: ['first', 'second'][index] })),
+const CASES = Object.entries(SETUPS).flatMap(([setup, links]) =>
+  [0, 1].map((index) => ({ setup, ...links, index, which: ['first', 'second'][index] })),
 );
 
 /** Starts an outage during a charge, and returns once it has outlasted the lease and a hand-over. */
-async function chargesThrough(swarm: Swarm, fail: () => unknown): Promise<void> {
+async function chargesThrough(swarm: Swarm, leaseMs: number, fail: () => unknown): Promise<void> {
   const isCharging = ({ event, phase }: TraceLine) => event === 'body' && phase === 'charging';
   await swarm.line('a robot charges', isCharging);
   const since = swarm.mark();
@@ -54,20 +53,23 @@ async function chargesThrough(swarm: Swarm, fail: () => unknown): Promise<void> 
   const failedMs = monoMs();
   const isLater = ({ event, mono }: TraceLine) => event === 'enter' && mono > failedMs;
   await swarm.line('another entry', isLater, since);
-  const isRenewal = ({ event, mono }: TraceLine) => event === 'renew' && mono > failedMs + LEASE_MS;
+  const isRenewal = ({ event, mono }: TraceLine) => event === 'renew' && mono > failedMs + leaseMs;
   await swarm.line('a lease is renewed after the outage has outlasted it', isRenewal, since);
 }
 
 test.concurrent.each(CASES)(
   'with $setup, no charge is interrupted when the $which link is frozen or killed',
-  async ({ open, index }) => {
+  async ({ open, index, profile, leaseMs }) => {
     const isSerial = open === serialLink;
-    const profile = isSerial ? 'hc12' : 'lan, slotMs: 150, retryMs: 400, beatMs: 800';
     const options = {
-      ...CHARGING,
+      robots: 3,
+      // A charge takes longer than the lease, and another robot is always waiting.
+      chargeMs: leaseMs + 2000,
+      battery: () => 34,
+      traceFrames: true,
       launch,
       name: `redundancy-${open.name}-${index}`,
-      timing: `{ profile: ${profile}, ${LEASES} }`,
+      timing: `{ profile: ${profile}, leaseMs: ${leaseMs}, dockedLeaseMs: ${leaseMs} }`,
       // Each member gets its links from --set. Only `roost ether` uses this entry.
       radio: `[{ mqtt: "mqtt://127.0.0.1:${await freePort()}" }${isSerial ? `, ${SERIAL_LINK}` : ''}]`,
     };
@@ -80,10 +82,10 @@ test.concurrent.each(CASES)(
         links.every(({ name }) => swarm.process(id).log().includes(linkConnectedText(name)));
       await swarm.until('all links connect', () => swarm.members.every(allConnected));
 
-      await chargesThrough(swarm, () => link.freeze());
+      await chargesThrough(swarm, leaseMs, () => link.freeze());
       const thawed = swarm.mark();
       link.thaw();
-      await chargesThrough(swarm, () => link.kill());
+      await chargesThrough(swarm, leaseMs, () => link.kill());
       await padLoses(swarm, link.name);
 
       const lines = swarm.lines();

@@ -175,7 +175,6 @@ test.each([
   const site = await siteOf(
     `pads.p1.board={ plug: ${make}, topic: plug-barn }`,
     'robots.r1.board={ virtual: { speed: 60, battery: 20 } }',
-    'timing={ leaseMs: 4000 }',
   );
   const clock = monotonicClock();
   const plug = new Plug({ clock, makeTimer: (ring) => clockTimer(clock, ring) });
