@@ -24,7 +24,7 @@ export async function checkSoftware(
   shell: BoardShell,
   { id, command, mayRefuse }: SoftwareCheck,
 ): Promise<string[]> {
-  const { stdout } = await shell.run(VERSIONS, { args: [command[0] ?? ''] });
+  const { stdout } = await shell.run(VERSIONS, { args: [command[0] ?? ''], asRoot: true });
   const glibc = outdated('glibc', /^glibc (\S+)/m.exec(stdout)?.[1]);
   const python = outdated('Python', /^Python (\S+)/m.exec(stdout)?.[1]);
   const problems: string[] = [];

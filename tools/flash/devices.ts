@@ -24,7 +24,7 @@ export async function warnOfDevices(
           `run ${shell.manualCommand(`sudo groupadd --system ${group}`)}, and assign the device to the group with a udev rule`,
       );
   const script = 'for device; do [ -e "$device" ] || echo "$device"; done';
-  const { stdout } = await shell.run(script, { args: devices });
+  const { stdout } = await shell.run(script, { args: devices, asRoot: true });
   for (const device of stdout.split('\n').filter((line) => line !== '')) {
     const hint = device.startsWith('/dev/gpiochip')
       ? 'the swarm file expects the GPIO pins of a Raspberry Pi'

@@ -35,7 +35,7 @@ export async function warnOfHostNames(
   etc: UdpHost,
 ): Promise<void> {
   if (!etc.udp?.usesMdns) return;
-  const { code, stdout } = await shell.run(SCRIPT);
+  const { code, stdout } = await shell.run(SCRIPT, { asRoot: true });
   if (code !== 0) return;
   const [hostname = '', missing] = stdout.trim().split('\n');
   const problem = hostnameProblem(etc, hostname);
@@ -58,7 +58,10 @@ export async function warnOfUdpAddress(
   if (udp === null || mdnsHostname(udp.host) !== null || /%/.test(udp.host)) return;
   const { host } = udp;
   const lookup = isIP(host) === 0 ? 'timeout 10 getent ahosts "$1" | cut -d " " -f 1' : 'echo "$1"';
-  const { stdout } = await shell.run(`echo $(hostname -I); ${lookup}`, { args: [host] });
+  const { stdout } = await shell.run(`echo $(hostname -I); ${lookup}`, {
+    args: [host],
+    asRoot: true,
+  });
   const [own = '', ...found] = stdout.split('\n');
   if (own === '' || found.some((one) => own.split(' ').includes(one) || isLoopbackHost(one)))
     return;

@@ -68,7 +68,7 @@ export async function warnOfSystem(
       'the hardware watchdog is off, so the board does not restart if it hangs; set RuntimeWatchdogSec=15 in /etc/systemd/system.conf, then reboot',
     ],
   ]);
-  const { stdout } = await shell.run(SCRIPT, { args: [sensor ?? '', uart ?? ''] });
+  const { stdout } = await shell.run(SCRIPT, { args: [sensor ?? '', uart ?? ''], asRoot: true });
   for (const missing of stdout.split('\n')) {
     const problem = problems.get(missing);
     if (problem) warn(`${shell.shown}: ${problem}`);

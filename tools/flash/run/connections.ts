@@ -35,7 +35,7 @@ export class Connections implements AsyncDisposable {
   async shell(id: string): Promise<BoardShell> {
     const shell = this.shells.get(id) ?? (await this.run.open(id, this.run.options));
     this.shells.set(id, shell);
-    return shell;
+    return this.locks.get(id)?.shell ?? shell;
   }
 
   /** Locks the boards, except in a dry run, and reads their facts. */
@@ -60,9 +60,8 @@ export class Connections implements AsyncDisposable {
 
   private async reachOne(id: string): Promise<ConnectedBoard> {
     const { all, dryRun, waitMs } = this.run.options;
-    const shell = await this.shell(id);
-    if (!dryRun && !this.locks.has(id)) this.locks.set(id, await lockBoard(shell));
-    let board = await readBoard({ id, shell });
+    if (!dryRun && !this.locks.has(id)) this.locks.set(id, await lockBoard(await this.shell(id)));
+    let board = await readBoard({ id, shell: await this.shell(id) });
     if (!all || board.facts.trial === null) return board;
     // A board finishes the health check of an interrupted run automatically.
     this.run.reporter.log(`waiting for ${id} to finish an earlier health check`);
