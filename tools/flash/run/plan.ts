@@ -30,6 +30,8 @@ export interface ZoneSurvey {
   readonly without: readonly string[];
   readonly boards: readonly (BoardSurvey & { readonly moves: readonly Separation[] })[];
   readonly undo: UndoReview | null;
+  /** In files that the programs may never load. */
+  readonly syntaxErrors?: readonly string[];
   readonly members: MembersReview;
   /** Absent if no repair can become necessary, or the owner is not asked. */
   readonly running?: RunningZone | undefined;
@@ -44,10 +46,11 @@ export function planFlash(survey: Survey, options: PlanOptions): FlashPlan {
     zones.flatMap((one, zone) => items(one).map((item) => ({ ...item, zone })));
   const preparation: Step[] = hub ? hubSteps(hub, zones) : [{ kind: 'keep-secrets' }];
   const overwrites = hub ? overwriteStatements(hub, options.config) : [];
+  const risks = new Set([...overwrites, ...zones.flatMap(({ syntaxErrors = [] }) => syntaxErrors)]);
   return {
     reviews: [
       ...perZone(reviewsOf),
-      ...overwrites.map((statement) => ({ kind: 'overwrite' as const, statement, zone: 0 })),
+      ...[...risks].map((statement) => ({ kind: 'risk' as const, statement, zone: 0 })),
     ],
     questions: zones.flatMap(({ running, boards }) =>
       running ? foreseeQuestions(running, boards, { locksOut: hub !== null }) : [],

@@ -21,7 +21,7 @@ export type InZone<T> = T & { readonly zone: number };
 export type Review =
   | ({ readonly kind: 'undo' } & UndoReview)
   | ({ readonly kind: 'members' } & MembersReview)
-  | { readonly kind: 'overwrite'; readonly statement: string };
+  | { readonly kind: 'risk'; readonly statement: string };
 
 export type Step = FolderStep | HubStep | BoardStep | MemberStep | Note;
 

@@ -17,6 +17,7 @@ import { FlashError } from '../flash-error.ts';
 import { readInstalled } from '../installed-board.ts';
 import { etcOf } from '../member-etc.ts';
 import { hasNewerKey, type Network, networkOf, type Separation, separations } from '../network.ts';
+import { checkSyntax } from '../program/syntax.ts';
 import type { ReleaseSource } from '../release-source.ts';
 import { type SwarmFile, selectedZone } from '../swarm-file.ts';
 import type { ConnectedBoard, Connections } from './connections.ts';
@@ -152,6 +153,7 @@ async function surveyZone(
   const { options, config, undo, members } = zone;
   const { all, dryRun, without = [] } = options;
   const boards: ZoneSurvey['boards'][number][] = [];
+  const syntaxErrors: string[] = [];
   for (const board of zone.boards) {
     const { id, facts } = board;
     const etc = etcOf(options, id, keptSettings(hub, board), zone.programs.get(id));
@@ -162,9 +164,10 @@ async function surveyZone(
     const mayRefuse = Boolean(all && !dryRun) && facts.current === null;
     const { command } = etc.program;
     const software = await checkSoftware(board.shell, { id, command, mayRefuse });
+    syntaxErrors.push(...(await checkSyntax(board.shell, etc.program, survey.program.changed)));
     boards.push({ ...survey, moves, warnings: [...survey.warnings, ...software] });
   }
-  return { config, without, boards, undo, members: reviewMembers(members) };
+  return { config, without, boards, undo, syntaxErrors, members: reviewMembers(members) };
 }
 
 /** Rejects with a FlashError if a swarm with a hub has rotated its key since this folder was copied. */
