@@ -62,6 +62,11 @@ export class DockStateTracker {
     if (this.crossingUntilMs !== null && nowMs >= this.crossingUntilMs) this.crossingUntilMs = null;
   }
 
+  /** A docked robot stays docked, although its next program may not know that. */
+  keepDocked(): void {
+    this.isKnownDocked = this.place === 'docked';
+  }
+
   /** The program has exited, and its successor will start without its state. */
   lost(): void {
     this.ignored = null;

@@ -1,10 +1,43 @@
 /** Splits a program's output into lines, and defines the buffer limits for both directions. */
 
+import type { Readable } from 'node:stream';
+
 /** A program that never writes a newline must not exhaust the memory. */
 export const MAX_LINE_BYTES = 64 * 1024;
 
 /** Further input is dropped. A program that leaves this much unread has long been hung. */
 export const MAX_UNREAD_BYTES = 1024 * 1024;
+
+/** Even with the shortest lines, this much takes only milliseconds. */
+const SLICE_BYTES = 512;
+/** More than a pipe holds. A process that the program left behind may keep writing. */
+const MAX_BACKLOG_BYTES = 512 * 1024;
+
+/**
+ * Reads one slice per turn of the event loop, so that endless output delays no frame. The returned
+ * function resolves when the output so far has been read.
+ */
+export function readInSlices(
+  stream: Readable,
+  hear: (slice: Uint8Array) => void,
+): () => Promise<void> {
+  let isScheduled = false;
+  const read = (): void => {
+    const slice = stream.read(Math.min(SLICE_BYTES, stream.readableLength));
+    isScheduled = slice !== null;
+    if (slice === null) return;
+    setImmediate(read);
+    hear(slice);
+  };
+  stream.on('readable', () => isScheduled || read());
+  return async () => {
+    let bytes = 0;
+    do {
+      await new Promise(setImmediate);
+      bytes += SLICE_BYTES;
+    } while (isScheduled && bytes < MAX_BACKLOG_BYTES);
+  };
+}
 
 export class LineReader {
   private readonly onLine: (line: string) => void;
@@ -15,7 +48,7 @@ export class LineReader {
   private isTooLong = false;
 
   /**
-   * `onLine` receives each non-empty line, trimmed. `onSkipped` receives the size of each chunk of
+   * `onLine` receives each non-empty line, with its indentation. `onSkipped` receives the size of each chunk of
    * an overlong line.
    */
   constructor(
@@ -45,7 +78,7 @@ export class LineReader {
     this.bytes = 0;
     this.isTooLong = false;
     if (isTooLong) return;
-    const line = Buffer.concat(parts).toString('utf8').trim();
+    const line = Buffer.concat(parts).toString('utf8').trimEnd();
     if (line !== '') this.onLine(line);
   }
 

@@ -20,13 +20,21 @@ export type ProgramConnection =
   /** The path of a Unix socket, and the group whose members may connect to it. */
   | { readonly kind: 'socket'; readonly path: string; readonly group?: string };
 
+/** `error` is part of a traceback. Roost itself adds `start` and `exit`. */
+export const OUTPUT_KINDS = ['print', 'error', 'start', 'exit'] as const;
+export type OutputKind = (typeof OUTPUT_KINDS)[number];
+
 export interface ProgramLinkPorts {
   readonly clock: Clock;
   makeTimer(fire: () => void): Timer;
   /** Receives a message for the operator. */
   onNotice(text: string): void;
+  /** Whether the program responds. */
+  onBoard?(answers: boolean): void;
   /** A line that the program has written to stderr, for the log. */
   onStderr?(line: string): void;
+  /** Like `onStderr` without its rate limit, and with the prints on stdout. Not escaped. */
+  onOutput?(line: string, kind: OutputKind): void;
 }
 
 export interface ProgramLinkListener {
@@ -46,4 +54,10 @@ export interface ProgramLink {
   /** The program has missed its response timeout. */
   hung(): void;
   close(): Promise<void>;
+}
+
+/** A body whose program Roost starts. */
+export interface ProgramBody {
+  /** Stops the program without a fault, and resolves just before it starts from the current files. */
+  replaceProgram(): Promise<void>;
 }

@@ -72,8 +72,8 @@ export class OwnPad implements PadBody {
     this.switch();
   }
 
-  /** Switches off: a new program does not know what its predecessor left on. */
-  begin(): void {
+  /** Call between two programs, because the new one does not know what the old one left on. */
+  switchOff(): void {
     this.sentUntilMs = null;
     this.send({ do: 'power', on: false });
   }

@@ -70,6 +70,8 @@ export class OwnRobot implements Body {
   /** Why the program is unreachable; null while it responds. */
   private lostReason: string | null;
   private isStarting = true;
+  /** The report is still that of a program that has been replaced. */
+  private awaitsSuccessor = false;
   /** The role's last command. A role starts at `work` without sending it. */
   private desired: BodyCommand = { do: 'work' };
   /** The running program has been sent `desired`. */
@@ -99,6 +101,12 @@ export class OwnRobot implements Body {
     this.reports = new ReportQueue(this.report());
     this.hasRoleStarted = ports.roleStarted === undefined;
     void ports.roleStarted?.then(() => this.noteRoleStarted());
+  }
+
+  /** The robot is driving onto a pad or off it. */
+  get isMoving(): boolean {
+    const { place } = this.tracker;
+    return this.isOpen && (place === 'approaching' || place === 'leaving') && this.fault() === null;
   }
 
   report(): BodyReport {
@@ -160,6 +168,7 @@ export class OwnRobot implements Body {
 
   /** The program has sent a report, or an acknowledgement (messages.ts). */
   hear(values: RobotFields, bad: readonly BadField[] = [], isAcknowledgement = false): void {
+    if (this.awaitsSuccessor) this.forgetProgram();
     this.lostReason = null;
     this.isStarting = false;
     this.reported.update(values, bad, this.ports.clock.nowMs());
@@ -183,16 +192,28 @@ export class OwnRobot implements Body {
     this.isStarting = false;
     this.isSent = false;
     this.cancelPendingApproach();
-    if (hasEnded) {
-      this.tracker.lost();
-      this.reported = new Reported();
-    }
+    if (hasEnded) this.forgetProgram();
     this.change();
+  }
+
+  /** The program is being replaced while the robot is at rest, so its last report remains valid. */
+  awaitSuccessor(): void {
+    this.awaitsSuccessor = true;
+    if (this.lostReason === null) this.tracker.keepDocked();
+    // A new program may start to work unless it is told otherwise.
+    if (this.desired.do === 'approach') this.desired = { do: 'stop' };
   }
 
   async close(): Promise<void> {
     this.isOpen = false;
     this.timer.set(null);
+  }
+
+  private forgetProgram(): void {
+    this.awaitsSuccessor = false;
+    this.isSent = false;
+    this.tracker.lost();
+    this.reported = new Reported();
   }
 
   private noteRoleStarted(): void {

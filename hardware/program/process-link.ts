@@ -10,7 +10,7 @@ import type { ChildProcessWithoutNullStreams as Child } from 'node:child_process
 import type { Timer } from '../../src/runtime/ports.ts';
 import { Retry } from '../link/retry.ts';
 import { launch } from './launch.ts';
-import { MAX_UNREAD_BYTES } from './line-reader.ts';
+import { MAX_UNREAD_BYTES, readInSlices } from './line-reader.ts';
 import type {
   ProgramConnection,
   ProgramLink,
@@ -99,8 +99,10 @@ export class ProcessLink implements ProgramLink {
     const log = this.stderr.newReader();
     // A broken stdin is handled when the program exits.
     child.stdin.on('error', () => {});
-    child.stdout.on('data', (chunk: Uint8Array) => this.listener.onBytes(chunk));
-    child.stderr.on('data', (chunk: Uint8Array) => log.hear(chunk));
+    const backlogs = [
+      readInSlices(child.stdout, (slice) => this.child === child && this.listener.onBytes(slice)),
+      readInSlices(child.stderr, (slice) => log.hear(slice)),
+    ];
     child.stderr.once('end', () => log.end());
     child.once('error', (error: NodeJS.ErrnoException) => this.ended(child, this.whyNot(error)));
     child.once('exit', (code, signal) => {
@@ -108,13 +110,14 @@ export class ProcessLink implements ProgramLink {
       killGroup(child);
       const how = signal === null ? `exit code ${code}` : `signal ${signal}`;
       const why = this.hasHung ? 'stopped responding and was killed' : `exited (${how})`;
-      setImmediate(() => {
+      void Promise.all(backlogs.map((drain) => drain())).then(() => {
         const exception = code ? this.stderr.recentException : null;
         this.ended(child, `${this.name} ${why}${exception ? `: ${exception}` : ''}`);
       });
     });
     if (child.pid === undefined) return;
     this.retry.succeeded();
+    this.ports.onOutput?.(`${this.name} started`, 'start');
     this.listener.onUp();
   }
 
@@ -127,6 +130,7 @@ export class ProcessLink implements ProgramLink {
       return;
     }
     this.stderr.reportDropped();
+    this.ports.onOutput?.(reason, 'exit');
     this.listener.onDown(reason);
     this.retry.schedule();
   }

@@ -1,34 +1,28 @@
 /** Opens the body of a pad that a user's program switches, over JSON lines. */
 
 import type { PadBody } from '../../src/runtime/ports.ts';
-import type { ProgramConnection, ProgramLinkPorts } from './link.ts';
+import type { ProgramBody, ProgramConnection, ProgramLinkPorts } from './link.ts';
 import type { PadFields, PadOrder } from './messages.ts';
 import { OwnPad, type OwnPadPorts } from './own-pad.ts';
 import { Program } from './program.ts';
 import { readPadLine } from './read-report.ts';
 import { StartupWait } from './startup-wait.ts';
 
-interface ProgramPadPorts extends OwnPadPorts, ProgramLinkPorts {
-  /** Whether the program responds. */
-  onBoard?(answers: boolean): void;
-}
+interface ProgramPadPorts extends OwnPadPorts, ProgramLinkPorts {}
 
 /** Like `openProgramRobot`, for a pad. */
 export async function openProgramPad(
   connection: ProgramConnection,
   ports: ProgramPadPorts,
-): Promise<PadBody> {
-  ports.onBoard?.(false);
+): Promise<PadBody & ProgramBody> {
   const start = new StartupWait(ports);
   const program = await Program.open<PadOrder, PadFields>(connection, readPadLine, ports, {
-    onUp: () => pad.begin(),
+    onUp: () => pad.switchOff(),
     onReport(values, _line, bad) {
       pad.hear(values, bad);
-      ports.onBoard?.(true);
       start.heard();
     },
     onLost(reason) {
-      ports.onBoard?.(false);
       pad.lost(reason);
     },
   });
@@ -37,6 +31,10 @@ export async function openProgramPad(
   return {
     report: () => pad.report(),
     command: (command) => pad.command(command),
+    replaceProgram() {
+      pad.switchOff();
+      return program.replace();
+    },
     async close() {
       await pad.close();
       await program.close();

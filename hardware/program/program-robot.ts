@@ -1,7 +1,7 @@
 /** Opens the body of a robot that a user's program drives, over JSON lines. */
 
 import type { Body } from '../../src/runtime/ports.ts';
-import type { ProgramConnection, ProgramLinkPorts } from './link.ts';
+import type { ProgramBody, ProgramConnection, ProgramLinkPorts } from './link.ts';
 import type { RobotFields, RobotOrder } from './messages.ts';
 import { OwnRobot, type OwnRobotPorts } from './own-robot.ts';
 import { Program } from './program.ts';
@@ -9,10 +9,11 @@ import { readRobotLine } from './read-report.ts';
 import { HANG_NOTICED_MS } from './session.ts';
 import { StartupWait } from './startup-wait.ts';
 
-interface ProgramRobotPorts extends Omit<OwnRobotPorts, 'onNotice'>, ProgramLinkPorts {
-  /** Whether the program responds. */
-  onBoard?(answers: boolean): void;
-}
+interface ProgramRobotPorts extends Omit<OwnRobotPorts, 'onNotice'>, ProgramLinkPorts {}
+
+/** The new program could not continue a move, but the old one may never finish it. */
+export const FINISH_MOVE_MS = 30_000;
+const MOVE_POLL_MS = 100;
 
 /**
  * Resolves on the program's first report, or after a timeout with a fault in the report. Rejects
@@ -21,17 +22,14 @@ interface ProgramRobotPorts extends Omit<OwnRobotPorts, 'onNotice'>, ProgramLink
 export async function openProgramRobot(
   connection: ProgramConnection,
   ports: ProgramRobotPorts,
-): Promise<Body> {
-  ports.onBoard?.(false);
+): Promise<Body & ProgramBody> {
   const start = new StartupWait(ports);
   const program = await Program.open<RobotOrder, RobotFields>(connection, readRobotLine, ports, {
     onReport(values, _line, bad, isAcknowledgement) {
       robot.hear(values, bad, isAcknowledgement);
-      ports.onBoard?.(true);
       start.heard();
     },
     onLost(reason, hasEnded) {
-      ports.onBoard?.(false);
       robot.lost(reason, hasEnded);
     },
   });
@@ -41,11 +39,29 @@ export async function openProgramRobot(
     undockMs: robot.undockMs,
     staleMs: HANG_NOTICED_MS,
     report: () => robot.report(),
-    command: (command) => robot.command(command),
+    command(command) {
+      // A move cannot wait for a program that is starting, because its lease is running.
+      if (command.do === 'approach' || command.do === 'leave') program.endGrace();
+      robot.command(command);
+    },
+    async replaceProgram() {
+      const untilMs = ports.clock.nowMs() + FINISH_MOVE_MS;
+      while (robot.isMoving && ports.clock.nowMs() < untilMs) await pause(ports);
+      const { isMoving } = robot;
+      program.send({ do: 'stop' });
+      const replacing = program.replace();
+      if (isMoving) program.endGrace();
+      else robot.awaitSuccessor();
+      await replacing;
+    },
     async close() {
       program.send({ do: 'stop' });
       await robot.close();
       await program.close();
     },
   };
+}
+
+function pause({ clock, makeTimer }: ProgramRobotPorts): Promise<void> {
+  return new Promise((resolve) => makeTimer(resolve).set(clock.nowMs() + MOVE_POLL_MS));
 }

@@ -1,5 +1,6 @@
 /** Communicates with a user's program across its restarts: one link, and a session for each run. */
 
+import type { Timer } from '../../src/runtime/ports.ts';
 import type {
   ProgramConnection,
   ProgramLink,
@@ -8,7 +9,7 @@ import type {
 } from './link.ts';
 import type { BadField, Reading, ReportIssue } from './messages.ts';
 import { ProcessLink } from './process-link.ts';
-import { formatIssue, Session } from './session.ts';
+import { formatIssue, Session, START_WITHIN_MS } from './session.ts';
 import { SocketLink } from './socket-link.ts';
 import { StaleField } from './stale-field.ts';
 
@@ -33,6 +34,7 @@ const MAX_LOGGED = 5;
 const LOG_WINDOW_MS = 60_000;
 
 export class Program<Order extends { readonly do: string }, Values extends object> {
+  private readonly connection: ProgramConnection;
   private readonly ports: ProgramLinkPorts;
   private readonly read: (line: string) => Reading<Values>;
   private readonly listener: ProgramListener<Values>;
@@ -40,15 +42,23 @@ export class Program<Order extends { readonly do: string }, Values extends objec
   private session: Session<Order, Values> | null = null;
   /** Kept across restarts, since a restart rarely repairs a sensor. */
   private readonly measurements = ['battery', 'contact'].map((key) => new StaleField(key));
+  /** During a replacement, the reason that the listener gets unless the new program reports in time. */
+  private withheldLoss: string | null = null;
+  private readonly graceTimer: Timer;
+  private closing: Promise<void> | null = null;
+  private isOpen = true;
   private loggedCount = 0;
   private windowStartMs = Number.NEGATIVE_INFINITY;
 
   private constructor(
+    connection: ProgramConnection,
     ports: ProgramLinkPorts,
     read: (line: string) => Reading<Values>,
     listener: ProgramListener<Values>,
   ) {
+    this.connection = connection;
     this.ports = ports;
+    this.graceTimer = ports.makeTimer(() => this.endGrace());
     this.read = read;
     this.listener = listener;
   }
@@ -63,12 +73,9 @@ export class Program<Order extends { readonly do: string }, Values extends objec
     ports: ProgramLinkPorts,
     listener: ProgramListener<Values>,
   ): Promise<Program<Order, Values>> {
-    const program = new Program<Order, Values>(ports, read, listener);
-    program.link = await openProgramLink(connection, ports, {
-      onUp: () => program.begin(),
-      onBytes: (chunk) => program.session?.hear(chunk),
-      onDown: (reason) => program.end(reason),
-    });
+    const program = new Program<Order, Values>(connection, ports, read, listener);
+    ports.onBoard?.(false);
+    await program.connect();
     return program;
   }
 
@@ -82,10 +89,46 @@ export class Program<Order extends { readonly do: string }, Values extends objec
     this.session?.send(order);
   }
 
+  /**
+   * Starts the program anew. Until it reports, it does not count as lost, even if it crashes: the
+   * owner sees that in the terminal, and the board rolls back. Calls must not overlap.
+   */
+  async replace(): Promise<void> {
+    if (!this.isOpen) return;
+    const closing = this.disconnect();
+    if (this.withheldLoss === null) this.graceTimer.set(this.ports.clock.nowMs() + START_WITHIN_MS);
+    this.withheldLoss = this.waitsFor;
+    await closing;
+    if (this.isOpen) await this.connect();
+  }
+
+  /** A program that is still being replaced counts as lost from now on. */
+  endGrace(): void {
+    const reason = this.withheldLoss;
+    this.withheldLoss = null;
+    if (reason !== null) this.listener.onLost(reason, true);
+  }
+
   async close(): Promise<void> {
+    this.isOpen = false;
+    this.graceTimer.set(null);
+    await this.disconnect();
+  }
+
+  private async connect(): Promise<void> {
+    this.link = await openProgramLink(this.connection, this.ports, {
+      onUp: () => this.begin(),
+      onBytes: (chunk) => this.session?.hear(chunk),
+      onDown: (reason) => this.end(reason),
+    });
+    this.closing = null;
+  }
+
+  private disconnect(): Promise<void> {
     this.session?.close();
     this.session = null;
-    await this.link!.close();
+    this.closing ??= this.link!.close();
+    return this.closing;
   }
 
   private begin(): void {
@@ -104,6 +147,8 @@ export class Program<Order extends { readonly do: string }, Values extends objec
         },
         onReport: ({ values, bad, isAcknowledgement }, line) => {
           this.link!.answered();
+          this.withheldLoss = null;
+          ports.onBoard?.(true);
           // A program that acknowledges polls sends its measurements only when they change.
           const stale = isAcknowledgement
             ? []
@@ -114,12 +159,14 @@ export class Program<Order extends { readonly do: string }, Values extends objec
           listener.onIssue?.(issue, line);
           this.log(formatIssue(issue, line));
         },
+        onPrint: (line) => ports.onOutput?.(line, 'print'),
         onUnknown: (key) =>
           this.log(
             `the program reported ${key}, a key that this version of Roost does not support`,
           ),
         onHung: (isHung) => {
           if (!isHung) return;
+          ports.onBoard?.(false);
           listener.onLost('the program is not responding', false);
           this.link!.hung();
         },
@@ -131,7 +178,9 @@ export class Program<Order extends { readonly do: string }, Values extends objec
   private end(reason: string): void {
     this.session?.close();
     this.session = null;
-    this.listener.onLost(reason, true);
+    this.ports.onBoard?.(false);
+    if (this.withheldLoss === null) this.listener.onLost(reason, true);
+    else this.withheldLoss = reason;
   }
 
   /** Rate-limited, so that a program that keeps writing invalid output cannot fill the log. */

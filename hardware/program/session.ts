@@ -43,6 +43,8 @@ interface SessionListener<Values> {
   onReport(report: Report<Values>, line: string): void;
   /** A bad field, or a line that is not a report. `line` is null if it was too long to keep. */
   onIssue(issue: ReportIssue, line: string | null): void;
+  /** A line that is not a report. */
+  onPrint?(line: string): void;
   /** A key that this version does not know and ignores. Called once per key. */
   onUnknown?(key: string): void;
   /** The program has missed its timeout, or responds again. */
@@ -79,7 +81,7 @@ export class Session<Order extends { readonly do: string }, Values> {
     this.ports = ports;
     this.listener = listener;
     this.lines = new LineReader(
-      (line) => this.take(line),
+      (line) => this.take(line.trimStart()),
       () => this.tooLong(),
     );
     this.timer = ports.makeTimer(() => this.check());
@@ -141,6 +143,7 @@ export class Session<Order extends { readonly do: string }, Values> {
     if (!this.isOpen) return;
     const reading = this.read(line);
     if (reading.issue !== undefined) {
+      this.listener.onPrint?.(line);
       this.noise(reading.issue, line);
       return;
     }

@@ -4,7 +4,7 @@
  */
 
 import { createServer, type Server, type Socket } from 'node:net';
-import { MAX_UNREAD_BYTES } from './line-reader.ts';
+import { MAX_UNREAD_BYTES, readInSlices } from './line-reader.ts';
 import type { ProgramLink, ProgramLinkListener, ProgramLinkPorts } from './link.ts';
 import { shareSocket } from './socket-group.ts';
 import { listenAt } from './socket-path.ts';
@@ -87,7 +87,7 @@ export class SocketLink implements ProgramLink {
     this.socket = socket;
     this.answers = false;
     socket.on('error', () => {});
-    socket.on('data', (chunk) => {
+    readInSlices(socket, (chunk) => {
       if (this.socket === socket) listener.onBytes(chunk);
     });
     socket.once('close', () => this.leave(socket, 'the program has disconnected'));

@@ -1,10 +1,11 @@
 /**
  * Passes a program's stderr to the log at a limited rate, so that a repeated complaint cannot fill
- * the disk that holds the member's state. The limit spans restarts of the program.
+ * the disk that holds the member's state. The limit spans restarts of the program. Tracebacks have a
+ * separate allowance, so that prints cannot crowd them out.
  */
 
 import { hidePossibleCredentials } from '../../src/runtime/credentials.ts';
-import { plainLine } from '../../src/runtime/plain-text.ts';
+import { plainLine, plainLines } from '../../src/runtime/plain-text.ts';
 import type { Timer } from '../../src/runtime/ports.ts';
 import { LineReader, MAX_LINE_BYTES } from './line-reader.ts';
 import type { ProgramLinkPorts } from './link.ts';
@@ -15,15 +16,22 @@ export const MAX_BYTES_PER_WINDOW = MAX_LINE_BYTES;
 const MAX_LAST_LINE_CHARACTERS = 500;
 /** How Python and Node.js name an uncaught exception. Other output stays in the log. */
 const EXCEPTION = /^[\w.]*(?:Error|Exception)(?: \[\w+\])?(?::|$)/;
+/** The lines of a traceback that need no context: Python's headings, and stack frames. */
+const TRACEBACK =
+  /Traceback \(most recent call last\):$|^During handling of |^The above exception |^ +(File "|at .*:\d)/;
 const MAX_EXCEPTION_CHARACTERS = 160;
 /** A program that keeps running for longer has survived its exception. */
 const FATAL_WITHIN_MS = 3000;
+
+const NOTHING_LOGGED = { print: { lines: 0, bytes: 0 }, error: { lines: 0, bytes: 0 } };
 
 export class StderrLog {
   private readonly ports: ProgramLinkPorts;
   private readonly reportTimer: Timer;
   private windowEndMs = Number.NEGATIVE_INFINITY;
-  private logged = { lines: 0, bytes: 0 };
+  private logged = { ...NOTHING_LOGGED };
+  /** The last line was inside a traceback, which ends with its first unindented line. */
+  private isInTraceback = false;
   private dropped = { lines: 0, bytes: 0 };
   private lastDroppedLine: string | null = null;
   private exception: { readonly text: string; readonly atMs: number } | null = null;
@@ -77,19 +85,24 @@ export class StderrLog {
   private log(line: string): void {
     if (!this.isOpen) return;
     this.advanceWindow();
-    if (EXCEPTION.test(line.slice(0, MAX_EXCEPTION_CHARACTERS))) {
+    const head = line.slice(0, MAX_EXCEPTION_CHARACTERS);
+    const [isFrame, isException] = [TRACEBACK.test(head), EXCEPTION.test(head.trimStart())];
+    const kind = isFrame || isException || this.isInTraceback ? 'error' : 'print';
+    this.isInTraceback = isFrame || (this.isInTraceback && line.startsWith(' '));
+    this.ports.onOutput?.(line, kind);
+    if (isException) {
       // The text reaches notification services, and exceptions often quote a URL.
-      const text = hidePossibleCredentials(line);
+      const text = hidePossibleCredentials(line.trimStart());
       const atMs = this.ports.clock.nowMs();
       this.exception = { text: plainLine(text.slice(0, MAX_EXCEPTION_CHARACTERS)), atMs };
     }
-    const { logged } = this;
+    const logged = this.logged[kind];
     if (logged.lines < MAX_LINES_PER_WINDOW) {
       // Counted after escaping, which makes a control character several times longer.
-      const text = plainLine(line);
+      const text = plainLines(line);
       const bytes = logged.bytes + Buffer.byteLength(text);
       if (bytes <= MAX_BYTES_PER_WINDOW) {
-        this.logged = { lines: logged.lines + 1, bytes };
+        this.logged[kind] = { lines: logged.lines + 1, bytes };
         this.ports.onStderr?.(text);
         return;
       }
@@ -111,6 +124,6 @@ export class StderrLog {
     if (nowMs < this.windowEndMs) return;
     this.reportDropped();
     this.windowEndMs = nowMs + WINDOW_MS;
-    this.logged = { lines: 0, bytes: 0 };
+    this.logged = { ...NOTHING_LOGGED };
   }
 }

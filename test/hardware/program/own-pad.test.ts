@@ -40,7 +40,7 @@ test('a restarted program switches off first, then on for the rest of the lease'
   const { time, pad, orders } = await chargingPad();
   pad.lost('killed');
   await time.pass(4000);
-  pad.begin();
+  pad.switchOff();
   expect(orders).toEqual([OFF]);
   pad.hear({ contact: true });
   expect(orders).toEqual([OFF, { do: 'power', on: true, forMs: LEASE_MS - 4000 }]);
@@ -52,7 +52,7 @@ test('a program that restarts after the end of the lease is not switched on', as
   pad.lost('killed');
   await time.pass(LEASE_MS);
   expect(orders.splice(0)).toEqual([OFF]);
-  pad.begin();
+  pad.switchOff();
   pad.hear({ contact: true });
   expect(orders).toEqual([OFF]);
 });

@@ -96,3 +96,44 @@ test('a restart of the program does not reset the limit', async () => {
   // Only the last dropped line is added.
   expect(lines.length).toBeLessThanOrEqual(MAX_LINES_PER_WINDOW + 2);
 });
+
+test.each([
+  'Traceback (most recent call last):\n  File "a.py", line 2, in dock\n    turn()\nwheels.Stuck: left',
+  'TypeError: stuck\n    at dock (file:///a.js:2:3)',
+])('a traceback is logged whole, with its indentation, during a flood: %j', (traceback) => {
+  const { lines, write } = setUp();
+  write(`${'x\n'.repeat(1000)}${traceback}\n`);
+  expect(lines.slice(MAX_LINES_PER_WINDOW).join('\n')).toBe(traceback);
+  write(`${traceback}\n`.repeat(1000));
+  expect(lines.length).toBe(2 * MAX_LINES_PER_WINDOW);
+});
+
+test('a flood is read in small parts between other work, and its last error is the reason for the exit', async () => {
+  const { time, ports } = setUp();
+  let [sinceTurn, most, total, reason] = [0, 0, 0, ''];
+  const count = (bytes: number) => {
+    sinceTurn += bytes;
+    total += bytes;
+  };
+  const script =
+    'y=$(seq 100000 | sed s/.*/y/); echo "$y"; echo "$y" >&2; echo OSError: x >&2; exit 1';
+  const link = new ProcessLink(
+    { kind: 'program', program: ['sh', '-c', script], name: 'a', folder },
+    { ...ports, onOutput: (line) => count(line === 'y' ? 2 : 0) },
+    {
+      onUp() {},
+      onBytes: ({ length }) => count(length),
+      onDown(text) {
+        reason = text;
+      },
+    },
+  );
+  onTestFinished(() => link.close());
+  void time.pass(0);
+  while (reason === '') {
+    await new Promise(setImmediate);
+    [most, sinceTurn] = [Math.max(most, sinceTurn), 0];
+  }
+  expect([total, reason]).toEqual([400_000, expect.stringContaining('OSError: x')]);
+  expect(most).toBeLessThanOrEqual(4096);
+});
