@@ -29,6 +29,7 @@ export interface BodyContext {
   onSpot?(spot: Spot): void;
   /** Receives each line that the user's program writes to stderr. */
   onStderr?(line: string): void;
+  readonly onOutput?: ProgramLinkPorts['onOutput'];
   /** Stores whether the robot may be on a pad, for a program that cannot tell. */
   readonly memory?: PadMemory;
   /** Set if the previous incarnation left the robot docked, to continue its charge. */
@@ -55,11 +56,18 @@ export function usablePads(config: SwarmConfig, id: string): string[] {
 }
 
 export function portsOf<Report>(
-  { clock, timers, onNotice, onStderr = () => {}, onBoard = () => {} }: BodyContext,
+  {
+    clock,
+    timers,
+    onNotice,
+    onStderr = () => {},
+    onOutput = () => {},
+    onBoard = () => {},
+  }: BodyContext,
   onReport: (report: Report) => void,
 ): BodyPorts<Report> & ProgramLinkPorts {
   const makeTimer = (fire: () => void) => clockTimer(clock, fire, timers);
-  return { clock, makeTimer, onReport, onNotice, onStderr, onBoard };
+  return { clock, makeTimer, onReport, onNotice, onStderr, onOutput, onBoard };
 }
 
 /** The ports of a robot that the user's own software drives. */

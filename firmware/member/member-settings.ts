@@ -96,6 +96,11 @@ export class MemberSettings {
     this.listeners.add(listener);
   }
 
+  /** The files now belong to another deployment, which the listeners publish. */
+  noteDeployment(): void {
+    for (const listener of this.listeners) listener();
+  }
+
   /** Saves and applies an authenticated update. Resolves to the reason for a refusal, or null. */
   async accept(update: SettingsUpdate): Promise<string | null> {
     const { config, disk } = this.options;

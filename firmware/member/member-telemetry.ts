@@ -25,6 +25,8 @@ import { type RadioTelemetry, startRadioTelemetry } from '../telemetry/gateway/r
 import type { MemberHealth } from '../telemetry/health.ts';
 import type { NumberingSource } from '../telemetry/numbering-report.ts';
 import { openTelemetry } from '../telemetry/open-telemetry.ts';
+import type { OutputBuffer } from '../telemetry/output/buffer.ts';
+import { outputResponder } from '../telemetry/output/messages.ts';
 import { PublishedNames } from '../telemetry/published-names.ts';
 import type { Telemetry, TelemetryPlatform } from '../telemetry/telemetry.ts';
 import { updateListener } from '../update/listener.ts';
@@ -48,6 +50,7 @@ interface MemberTelemetryOptions {
   /** The keys that the member accepts now. */
   readonly ring: () => KeyRing;
   readonly settings: MemberSettings;
+  readonly output?: OutputBuffer | null;
   /** Absent for identical robots, whose numbers never change. */
   readonly numbering?: NumberingSource;
   /** Encodes a service frame. Returns null while the member may not send. */
@@ -87,7 +90,10 @@ export class MemberTelemetry {
     this.software = softwareOf(options);
     settings.onChange(() => {
       names.set(settings.current.names);
+      const { program } = this.software;
       this.software = softwareOf(options);
+      if (this.software.program !== program) this.programError = null;
+      this.changed();
     });
     const isGateway = gateway === memberId(roster, self);
     this.own = gateway === null || isGateway ? ownTelemetry(options, names) : null;
@@ -178,6 +184,7 @@ function ownTelemetry(
     platform,
     settings,
     ring,
+    output,
     timeline,
   }: MemberTelemetryOptions,
   names: PublishedNames,
@@ -187,6 +194,7 @@ function ownTelemetry(
   const kind = isRobot(roster, self) ? 'robots' : 'pads';
   const owner = { swarm, kind, id: memberId(roster, self) } as const;
   const board = config.boards.get(owner.id);
+  const nowMs = (): number => timeline.nowMs;
   const listening = {
     ...owner,
     version,
@@ -204,9 +212,10 @@ function ownTelemetry(
     platform,
     names,
     ring,
-    nowMs: () => timeline.nowMs,
+    nowMs,
     ...owner,
     numbering,
+    output: output ? outputResponder(owner, output, { ring, nowMs }) : undefined,
     updates: update === null ? undefined : updateListener({ ...listening, ...update }),
     log,
     moment: () => ({ t: clock.wallMs(), mono: clock.monoMs(), health: health() }),

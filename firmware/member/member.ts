@@ -276,6 +276,7 @@ class MemberProcess implements RunningMember, ResourceListener {
       isProgramStarting: () => resources.report().report.isStarting === true,
       ring: this.keys.ring,
       settings: resources.settings,
+      output: resources.output,
       ...(!config.anonymous && { numbering: this.numbering }),
       seal: (frame) => this.driver.sealServiceFrame(frame),
       describe: () => ({ ...this.describe(), ...(resources.spot.at && { at: resources.spot.at }) }),

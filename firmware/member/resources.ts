@@ -1,5 +1,6 @@
 /** Opens and closes a member's resources: identity lock, durable state, trace and body. */
 
+import type { ProgramBody } from '../../hardware/program/link.ts';
 import {
   atNewSlot,
   type Durable,
@@ -24,7 +25,9 @@ import { clockTimer } from '../platform/timer.ts';
 import type { LinkMemory } from '../radio/link-watch.ts';
 import { MemberService } from '../service/member-service.ts';
 import { openFileStore } from '../store/file-store.ts';
+import { OutputBuffer } from '../telemetry/output/buffer.ts';
 import { PositionFilter } from '../telemetry/position-filter.ts';
+import { watchDeployment } from '../update/deployment-watch.ts';
 import { type BatteryMemory, openBatteryMemory } from './battery-memory.ts';
 import { loadDurable } from './durable.ts';
 import { openLinkMemory } from './link-memory.ts';
@@ -79,6 +82,8 @@ export interface MemberResources {
   readonly trace: Trace | null;
   readonly body: Body | PadBody;
   readonly spot: PositionFilter;
+  /** Null unless Roost starts a program for this member. */
+  readonly output: OutputBuffer | null;
   /** Returns the body's current report. */
   report(): BodyInput;
   /** The role has made its first decision, so a body without a command may work. */
@@ -169,6 +174,8 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     const hasLanes = config.places.some(([, , lane]) => lane);
     const spot = new PositionFilter(() => listener?.moved(), hasLanes);
     const roleStarted = Promise.withResolvers<void>();
+    const startsProgram = config.boards.get(id)?.kind === 'program' && !options.makeBody;
+    const output = startsProgram ? new OutputBuffer(clock) : null;
     const body = await openBody(
       {
         ...{ config, self, clock, timers, makeBody: options.makeBody },
@@ -177,6 +184,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
         keptCharge: notesOf(durable).charge,
         onNotice: (text) => log.warn(`board: ${text}`),
         onStderr: (line) => log.info(`program: ${line}`),
+        onOutput: (line, kind) => output?.add(line, kind),
         onBoard: (answers) => service.setBoard(answers),
         onSpot: (at) => spot.hear(at),
       },
@@ -184,8 +192,19 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     );
     closers.push(() => body.close());
 
+    const replaceProgram = async (deployment: number): Promise<void> => {
+      log.info(`switching to the program of deployment ${deployment}`);
+      await (body as typeof body & ProgramBody).replaceProgram();
+      service.setDeployment(deployment);
+      settings.noteDeployment();
+    };
+    const deployments = startsProgram ? watchDeployment(config.file, replaceProgram) : null;
+    closers.push(() => deployments?.close());
+    if (deployments) service.setDeployment(deployments.first);
+
     return {
       ...{ platform, service, settings, store: watch, battery, links, trace, body, spot, close },
+      output,
       durable: options.isNewSlot ? atNewSlot(durable) : durable,
       noteRoleStarted: roleStarted.resolve,
       report: () =>

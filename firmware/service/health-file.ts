@@ -30,6 +30,8 @@ export interface ServiceHealth {
   readonly blockedLinks?: string;
   /** The digest of the configuration whose levels, schedule and names apply, or `mqtt`. */
   readonly settings?: string | undefined;
+  /** The deployment whose program runs, if the member can replace it without a restart. */
+  readonly deployment?: number | undefined;
 }
 
 export interface HealthFile {
@@ -86,6 +88,7 @@ function healthText(health: ServiceHealth): string {
     body,
     ...(losses && { losses }),
     ...(settings && { settings }),
+    ...(health.deployment && { deployment: health.deployment }),
     // Released guards forward only keys in lower case.
     ...(lostLinks && { lostlinks: lostLinks }),
     ...(health.blockedLinks && { blockedlinks: health.blockedLinks }),

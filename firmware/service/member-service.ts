@@ -115,6 +115,12 @@ export class MemberService {
     this.note({ settings: source });
   }
 
+  /** Records whose program runs. A replacement does not inherit its predecessor's health. */
+  setDeployment(deployment: number): void {
+    const isReplacement = this.health.deployment !== undefined;
+    this.note({ deployment, ...(isReplacement && { body: 'lost', losses: 0 }) });
+  }
+
   /** Another member was heard. */
   heard(): void {
     if (this.health.radio === 'joined') return;

@@ -87,7 +87,7 @@ export function commandSigner(
   };
 }
 
-function zonesOfMembers(zones: readonly SwarmConfig[]): Map<string, SwarmConfig[]> {
+export function zonesOfMembers(zones: readonly SwarmConfig[]): Map<string, SwarmConfig[]> {
   const byMember = new Map<string, SwarmConfig[]>();
   for (const zone of zones)
     for (const id of memberIds(zone.roster)) byMember.set(id, [...(byMember.get(id) ?? []), zone]);
@@ -107,7 +107,7 @@ function firstRing(zones: readonly SwarmConfig[], ringOf: RingReader): KeyRing |
   return ring;
 }
 
-function ringReader(env: NodeJS.ProcessEnv): RingReader {
+export function ringReader(env: NodeJS.ProcessEnv): RingReader {
   const read = new Map<SwarmConfig, { readonly ring: KeyRing | string; readonly atMs: number }>();
   return (config) => {
     const known = read.get(config);

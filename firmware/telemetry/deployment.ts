@@ -1,11 +1,12 @@
 /** Describes the deployment from which a member runs, using the files that the guard keeps. */
 
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { dirname, join, normalize } from 'node:path';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { join, normalize } from 'node:path';
 import type { Software } from '../../src/runtime/software.ts';
 import type { BoardConfig } from '../config/swarm-config.ts';
 import { installedProgramId, PROGRAM_LIST } from '../update/board-program.ts';
+import { locateDeployment } from '../update/deployment-watch.ts';
 
 type Deployment = Omit<Software, 'version' | 'settings'>;
 
@@ -16,15 +17,15 @@ const PATH_COLUMN = 66;
 /** Empty unless the swarm file is part of a readable deployment. */
 export function readDeployment(swarmFile: string, board: BoardConfig | undefined): Deployment {
   try {
-    const etc = realpathSync(dirname(swarmFile));
-    const [, root, number] = /^(.*)\/deployments\/(\d+)\/etc$/.exec(etc) ?? [];
-    if (root === undefined) return {};
+    const found = locateDeployment(swarmFile);
+    if (found === null) return {};
+    const { root, etc, number } = found;
     const installedAtMs = installationTime(etc);
     const program = installedProgramId(etc);
     const rolledBack = rollbackReason(join(root, 'deployments'), installedAtMs);
     const sentAtMs = (name: string): number => Math.round(statSync(join(etc, name)).mtimeMs);
     return {
-      deployment: Number(number),
+      deployment: number,
       installedAtMs,
       settingsAtMs: sentAtMs('member.env'),
       ...(program && { programAtMs: sentAtMs(PROGRAM_LIST) }),

@@ -38,6 +38,8 @@ interface OpenTelemetryOptions extends Omit<TelemetryOptions, 'companions'> {
   readonly numbering?: NumberingSource | undefined;
   /** Listens for firmware updates (firmware/update). */
   readonly updates?: TelemetryExtension | undefined;
+  /** Answers requests for the program's output. */
+  readonly output?: TelemetryExtension | undefined;
 }
 
 type Publish = Parameters<TelemetryExtension['onUp']>[0];
@@ -120,7 +122,7 @@ function namedTelemetry(
   options: OpenTelemetryOptions,
   replies: FleetReplies,
 ): Telemetry {
-  const { id, version = null, platform, expiryMs, updates } = options;
+  const { id, version = null, platform, expiryMs, updates, output } = options;
   const { names = new PublishedNames(config.names) } = options;
   const { gateway = null, homeAssistant = false } = config.telemetry ?? {};
   const via = gateway === id ? null : gateway;
@@ -136,7 +138,9 @@ function namedTelemetry(
   const numbering =
     options.numbering &&
     new NumberingPublisher({ ...options, zone: config.zone }, options.numbering);
-  const companions = [announcer, updates, replies, numbering].filter((one) => one !== undefined);
+  const companions = [announcer, updates, output, replies, numbering].filter(
+    (one) => one !== undefined,
+  );
   const telemetry = createTelemetry({ ...options, companions });
   let newest: object | null = null;
   const state = (next: object): void => {

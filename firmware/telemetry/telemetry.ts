@@ -136,6 +136,7 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
   const publish = (topic: string, payload: string, retain = true) =>
     link.publish(utf8.encode(topic), utf8.encode(payload), retain);
   let up = false;
+  const companionTopics = companions.flatMap(({ topics }) => topics);
   const connection: ClusterLinkOptions = {
     url,
     credentials,
@@ -145,7 +146,8 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
       `${commands}+`,
       // A node that the member has left may publish its last will at any later time.
       ...(isCluster(url) ? [availability] : []),
-      ...companions.flatMap(({ topics }) => topics),
+      // With overlapping filters, some brokers deliver a message twice.
+      ...companionTopics.filter((topic) => !topic.startsWith(commands)),
     ],
     will: { topic: availability, payload: 'offline' },
     backlogBytes: BACKLOG_BYTES,
@@ -164,7 +166,7 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
       log.warn(`telemetry: ${reason}`);
     },
     onMessage(topic, payload, retained) {
-      if (topic.startsWith(commands)) {
+      if (topic.startsWith(commands) && !companionTopics.includes(topic)) {
         void command(topic.slice(commands.length), payload, retained);
       } else if (topic === availability) {
         const isLateWill = !retained && Buffer.from(payload).toString() === 'offline';

@@ -1,8 +1,10 @@
 /** `roost flash`: selects the flashing method from the options and runs it. */
 
 import { existsSync } from 'node:fs';
-import { resolveMemberId } from '../../../firmware/config/index.ts';
+import { loadZones, resolveMemberId } from '../../../firmware/config/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { say } from '../../terminal/say.ts';
+import { PATIENCE_MS } from '../logs/options.ts';
 import type { FlashCommand } from './command.ts';
 
 type FlashMethod = (command: FlashCommand) => Promise<void>;
@@ -41,5 +43,17 @@ export async function run(command: FlashCommand): Promise<void> {
   const [, , load] = asked[0] ?? METHODS[0]!;
   const go = await load();
   const idOf = (typed: string): string => resolveMemberId(command.config, typed, command.set);
-  await go({ ...command, id: command.id && idOf(command.id), without: command.without?.map(idOf) });
+  const id = command.id && idOf(command.id);
+  const flash = (): Promise<void> => go({ ...command, id, without: command.without?.map(idOf) });
+  if (!command.logs || !id) return flash();
+  const { OutputPrinter } = await import('../logs/output.ts');
+  const options = { ...command, fromMs: Date.now(), timeoutMs: PATIENCE_MS, follow: true };
+  await using printer = new OutputPrinter(
+    loadZones(command.config, { set: command.set }),
+    id,
+    options,
+  );
+  await printer.during(flash());
+  say(`following the output of ${id}; press Ctrl-C to stop`);
+  await printer.run();
 }

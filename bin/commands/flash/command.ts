@@ -15,6 +15,7 @@ export interface FlashCommand extends FlashOptions {
   readonly arduino?: string | undefined;
   readonly here?: boolean | undefined;
   readonly uninstall?: boolean | undefined;
+  readonly logs?: boolean | undefined;
   readonly json?: boolean | undefined;
   /** Options for --sd. */
   readonly host?: string | undefined;

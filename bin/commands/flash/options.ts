@@ -9,6 +9,7 @@ If the member does not pass its health check within --wait, the board rolls back
 
 Examples:
   roost flash --all
+  roost flash r3 --logs
   roost flash r3 --ssh pi@r3.local
   roost flash r3 --sd /media/you/bootfs --wifi barn --country DE
   roost flash r3 --ota
@@ -33,6 +34,18 @@ export function addFlashCommand(program: Command): void {
     .option(
       '--yes',
       'confirm removals, repairs, uninstalling, and undoing newer changes on the boards',
+    )
+    .addOption(
+      new Option('--logs', "follow the program's output after the update, until Ctrl-C").conflicts([
+        'all',
+        'sd',
+        'arduino',
+        'status',
+        'uninstall',
+        'dryRun',
+        'abort',
+        'json',
+      ]),
     )
     .option('--rollback', 'roll back to the previous deployment')
     .option('--status', 'show what is installed on the board')

@@ -1,4 +1,4 @@
-/** `roost logs`: prints the logbook of a robot or pad. */
+/** `roost logs`: prints the logbook of a robot or pad, or its program's output. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { loadZones } from '../../../firmware/config/index.ts';
@@ -9,7 +9,7 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { findTarget } from '../operate/targets.ts';
 import { type LogbookConnection, openLogbookConnection } from './connection.ts';
-import { lineOf, localTime, newEntries } from './lines.ts';
+import { lineOf, localTime, newEntries, onInterruption } from './lines.ts';
 
 interface LogsCommand {
   readonly config: string;
@@ -17,6 +17,8 @@ interface LogsCommand {
   /** On this computer's wall clock. */
   readonly fromMs: number;
   readonly timeoutMs: number;
+  readonly output?: boolean | undefined;
+  readonly ssh?: string | undefined;
   readonly follow?: boolean | undefined;
   readonly json?: boolean | undefined;
 }
@@ -28,6 +30,10 @@ const OVERLAP_MS = 180_000;
 export async function run(typed: string, command: LogsCommand): Promise<void> {
   const zones = loadZones(command.config, { set: command.set });
   const { id, label } = findTarget(zones, typed, command);
+  if (command.output) {
+    await using printer = new (await import('./output.ts')).OutputPrinter(zones, id, command);
+    return await printer.run();
+  }
   const monitor = openLogbookConnection(zones, command);
   try {
     const reply = await monitor.ask(id, Date.now() - command.fromMs);
@@ -50,9 +56,7 @@ async function follow(
   first: readonly LogbookEntry[],
   command: LogsCommand,
 ): Promise<never> {
-  for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(EXIT.done));
-  // The reader of a pipe, such as head, has exited.
-  process.stdout.once('error', () => process.exit(EXIT.done));
+  onInterruption(() => process.exit(EXIT.done));
   const clock = monotonicClock();
   let fromMs = clock.nowMs() - Math.min(OVERLAP_MS, Date.now() - command.fromMs);
   let previous = first;

@@ -40,3 +40,10 @@ export function lineOf(
 export function localTime(atMs: number): string {
   return new Date(atMs + localZone(atMs)).toISOString().slice(0, 19).replace('T', ' ');
 }
+
+/** Following has no other end, so being stopped is a success. */
+export function onInterruption(stop: () => void): void {
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, stop);
+  // The reader of a pipe, such as head, has exited.
+  process.stdout.on('error', stop);
+}
