@@ -29,9 +29,17 @@ const WAIT_MS = 60_000;
 
 /**
  * `refuses`: its check says no to every configuration. `silent`: it runs and says nothing of its health. `compiles`: it is
- * well, and knows compiled configurations.
+ * well, and knows compiled configurations. `follows`: it replaces its program `drive`, which may say `bad`.
  */
-type Behaviour = 'well' | 'alone' | 'exits' | 'offline' | 'silent' | 'refuses' | 'compiles';
+type Behaviour =
+  | 'well'
+  | 'alone'
+  | 'exits'
+  | 'offline'
+  | 'silent'
+  | 'refuses'
+  | 'compiles'
+  | 'follows';
 
 const PROGRAM = `#!/bin/sh
 folder=$(dirname "$(readlink -f "$0")")/..
@@ -48,6 +56,14 @@ if [ "$1" = check ]; then
   exit 0
 fi
 [ "$does" != exits ] || exit 7
+while [ "$does" = follows ]; do
+  link=$(readlink "$ROOST_ROOT/opt/roost/current")
+  if grep -qs bad "$ROOST_ROOT/opt/roost/$link/etc/drive"; then body='lost losses=2'; else body=ok; fi
+  mkdir -p "$ROOST_ROOT/run/roost"
+  printf '%s\\n' pid=$$ radio=joined store=ok body=$body "deployment=\${link##*/}" >"$ROOST_ROOT/run/roost/health.new"
+  mv "$ROOST_ROOT/run/roost/health.new" "$ROOST_ROOT/run/roost/health"
+  while [ "$ROOST_ROOT/opt/roost/current" -ef "$ROOST_ROOT/opt/roost/$link" ]; do sleep 0.05; done
+done
 radio=joined
 [ "$does" != offline ] || radio=down
 [ "$does" != alone ] || radio=up

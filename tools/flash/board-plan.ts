@@ -31,8 +31,11 @@ export interface BoardSurvey extends EtcVersions {
   readonly transfer: Transfer;
 }
 
-/** What the board receives. `release` includes the configuration and the program. */
-type BoardAction = 'none' | 'settings' | 'program' | 'release';
+/**
+ * What the board receives. `edit` is the program, for a member that keeps running. `release`
+ * includes the configuration and the program.
+ */
+type BoardAction = 'none' | 'settings' | 'edit' | 'program' | 'release';
 
 export interface BoardPlan
   extends Pick<
@@ -72,7 +75,11 @@ export function leastAction(survey: BoardSurvey): BoardAction {
   const { id, facts, release } = survey;
   const isSameBase =
     facts.current?.release === release.id && hasConfiguration(facts, survey) && facts.id === id;
-  if (!hasProgram(survey)) return isSameBase ? 'program' : 'release';
+  if (!hasProgram(survey)) {
+    if (!isSameBase) return 'release';
+    // A new program repairs neither the radio nor the storage, but a restart might.
+    return facts.takesEdits && isHealthy({ ...facts.health, body: 'ok' }) ? 'edit' : 'program';
+  }
   if (isSameBase && isHealthy(facts.health)) return 'none';
   return boardChanges(facts, survey, release.id).includes('settings') ? 'settings' : 'release';
 }
@@ -97,7 +104,7 @@ export function replacedMembers(boards: readonly Pick<BoardSurvey, 'id' | 'facts
 }
 
 function sendsFiles({ action }: BoardPlan): boolean {
-  return action === 'program' || action === 'release';
+  return action !== 'none' && action !== 'settings';
 }
 
 /** Throws a FlashError if the board has another architecture or too little space. */
@@ -134,10 +141,13 @@ export function actionLines(plan: BoardPlan, { dryRun }: { readonly dryRun: bool
   }
   if (action === 'settings') return dryRun ? [settingsText(id, dryRun)] : [];
   const what =
-    action === 'program' ? 'only the program' : `${release.id} with ${etcPaths.join(', ')}`;
+    action === 'release' ? `${release.id} with ${etcPaths.join(', ')}` : 'only the program';
   return [
     ...(action === 'release' ? [describeTransfer(plan, dryRun)] : []),
     ...(program.version !== null || !hasProgram(plan) ? [describeProgram(program, dryRun)] : []),
+    ...(action === 'edit'
+      ? [`only the program of ${id} ${dryRun ? 'would restart' : 'restarts'}`]
+      : []),
     ...(dryRun ? [`would deploy ${what}, then run the health check`] : []),
   ];
 }

@@ -52,8 +52,9 @@ export async function surveyBoard(target: BoardTarget): Promise<BoardSurvey> {
   const action = leastAction(survey);
   if (action === 'none') return survey;
   // A deployment of only the program keeps member.env, which must first get its mark.
-  const isShort = action === 'settings' || (action === 'program' && (await isTracked(shell)));
-  if (isShort && (await guard.isReleaseIntact())) return { ...survey, isReusable: true };
+  const isShort = action === 'settings' || (action !== 'release' && (await isTracked(shell)));
+  if (isShort && (action === 'edit' || (await guard.isReleaseIntact())))
+    return { ...survey, isReusable: true };
   return { ...survey, transfer: missingFiles(release, await guard.fileHashes()) };
 }
 

@@ -39,6 +39,8 @@ export interface Facts {
   readonly program: { readonly version: string; readonly files: number } | null;
   /** False for a guard from before programs were deployed. */
   readonly knowsPrograms: boolean;
+  /** The running member can replace its program without a restart. */
+  readonly takesEdits: boolean;
   /** Board-local settings, which flashing preserves. */
   readonly kept: PreservedSettings;
   /** The running member's health: `radio`, `store`, `body`, `pid`, ... Empty if none is running. */
@@ -83,6 +85,7 @@ export function parseFacts(text: string): Facts {
     fixedDigest: word('fixed'),
     program: program === null ? null : { version: program, files: number('program_files') ?? 0 },
     knowsPrograms: 'program' in raw,
+    takesEdits: raw.edits === 'yes',
     kept: {
       monitor: raw.monitor === 'yes',
       settings: {

@@ -52,7 +52,7 @@ export async function flashBoard(request: FlashRequest, plan: BoardPlan): Promis
   const report = plannedReport(plan);
   if (plan.action === 'none') return report;
   const files = [
-    ...(plan.action === 'program' ? [] : etc.files),
+    ...(plan.action === 'program' || plan.action === 'edit' ? [] : etc.files),
     ...planProgram(etc.program, programHashes).files,
   ];
   try {
@@ -78,8 +78,8 @@ async function flashDeployment(
   if (action === 'release') await send(request, guard, release, transfer, before);
   if (program.hasNewRequirements)
     log('installing the Python requirements on the board; this can take several minutes');
-  const deploy = (): Promise<number> =>
-    guard.deploy(release.id, action === 'program' ? '--program' : '--etc', etcTarStream(files));
+  const mode = action === 'program' || action === 'edit' ? (`--${action}` as const) : '--etc';
+  const deploy = (): Promise<number> => guard.deploy(release.id, mode, etcTarStream(files));
   const deploying = facts.knowsPrograms ? deploy() : guard.withOwnGuard(deploy);
   const deployment = await beforeSwitch(request, before, deploying);
   const health = await runTrial(request, guard, {
@@ -90,7 +90,7 @@ async function flashDeployment(
     need: isOtherWire
       ? ISOLATED_HEALTH
       : (request.mayBeAlone ? demandWithoutPeers : demandOfOlderGuard)(facts, etc),
-    formerPid: facts.health.pid,
+    formerPid: action === 'edit' ? undefined : facts.health.pid,
   });
   if (health.lostlinks)
     request.warn(`${id} is running without full redundancy; links down: ${health.lostlinks}`);

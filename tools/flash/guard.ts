@@ -102,7 +102,7 @@ export class Guard {
   }
 
   /** Returns the new deployment's number. `tar` holds the configuration, or only the program. */
-  async deploy(id: string, mode: '--etc' | '--program', tar: Readable): Promise<number> {
+  async deploy(id: string, mode: '--etc' | '--program' | '--edit', tar: Readable): Promise<number> {
     const { stdout } = await this.call(['deploy', id, mode], { input: tar });
     const deployment = Number(stdout.trim().split('\n').at(-1));
     if (Number.isInteger(deployment) && deployment > 0) return deployment;

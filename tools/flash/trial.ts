@@ -36,7 +36,7 @@ interface Switch {
   readonly role: Etc['role'];
   /** The required health (guard.ts). Null means no worse than before. */
   readonly need: string | null;
-  /** The process id of the member that runs now, if any. */
+  /** The process id of the member that the switch stops, if any. */
   readonly formerPid: string | undefined;
 }
 

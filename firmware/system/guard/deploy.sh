@@ -8,18 +8,23 @@ run_deploy() {
   id=${1:-}
   is_release_id "$id" || misused "invalid release ID '$(plain "$id")'"
   case ${2:---keep-etc} in
-    --etc | --keep-etc | --program) how=${2:---keep-etc} ;;
-    *) misused "unknown option '$(plain "$2")': expected --etc, --keep-etc or --program" ;;
+    --etc | --keep-etc | --program | --edit) how=${2:---keep-etc} ;;
+    *) misused "unknown option '$(plain "$2")': expected --etc, --keep-etc, --program or --edit" ;;
   esac
   lock
   no_trial
-  is_whole "$RELEASES/$id" "$id" || die "release $id is missing or corrupted on this board; flash it again"
-  make_places
+  now=$(number_of "$CURRENT")
+  # An edit skips the checks of the release and the configuration only while a member is running from both.
+  [ "$how" != --edit ] || { follows "$now" && [ "$(release_of "$now")" = "$id" ]; } || how=--program
+  if [ "$how" != --edit ]; then
+    is_whole "$RELEASES/$id" "$id" || die "release $id is missing or corrupted on this board; flash it again"
+    make_places
+  fi
   clear_deployments
   mkdir "$UNFINISHED"
   ln -s "../../releases/$id" "$UNFINISHED/release"
   if [ "$how" = --etc ]; then take_etc; else keep_etc; fi
-  [ "$how" != --program ] || take_program
+  case $how in --program | --edit) take_program ;; esac
   [ "$how" = --keep-etc ] || complete_program
   check_member_env "$UNFINISHED/etc/member.env"
   # The monitor ranks settings and programs by these dates, which later deployments keep with the files.
@@ -29,13 +34,26 @@ run_deploy() {
   set_program_modes "$UNFINISHED/etc"
   install_requirements
   prepare_access "$UNFINISHED"
+  [ "$how" != --edit ] || mark_edit "$now"
   number=$(next_number)
   settle
   mv -T "$UNFINISHED" "$DEPLOYMENTS/$number"
-  check_configuration "$number"
-  settle
+  if [ "$how" = --edit ]; then
+    sync "$DEPLOYMENTS"
+  else
+    check_configuration "$number"
+    settle
+  fi
   unlock
   echo "$number"
+}
+
+# Records that only the program differs from deployment $1, and keeps what the release compiled for that one.
+mark_edit() {
+  for compiled in cache etc/swarm.yaml.compiled.json; do
+    [ ! -e "$CURRENT/$compiled" ] || cp -al "$CURRENT/$compiled" "$UNFINISHED/$compiled"
+  done
+  echo "base=$1" >"$UNFINISHED/edit"
 }
 
 # The running program uses the current deployment's folder, so that folder stays, and the two deployments exchange their

@@ -14,6 +14,8 @@ DEFAULT_WAIT_S=60
 STAY_S=${ROOST_STAY_S:-5}
 # A user's program that freezes after its first answer is noticed only after six seconds.
 PROGRAM_STAY_S=${ROOST_STAY_S:-8}
+# A robot finishes its move at a pad before it replaces its program (hardware/program/program-robot.ts).
+FOLLOW_WITHIN_S=${ROOST_FOLLOW_S:-45}
 # So many starts of the member, or of the board, in one trial are too many.
 MOST_RESTARTS=2
 MOST_BOOTS=4
@@ -55,7 +57,7 @@ run_try() {
     note "systemd is not running; deployment $number will start at the next boot"
     return
   fi
-  systemctl_ daemon-reload
+  is_edit || systemctl_ daemon-reload
   unlock
   systemctl_ start --no-block "$TRIAL_UNIT" || die "cannot start $TRIAL_UNIT; deployment $number will start at the next boot"
   trap - HUP INT TERM PIPE
@@ -162,16 +164,34 @@ run_trial() {
 switch_to_trial() {
   tell "Switching to deployment $number (release $(release_of "$number"))"
   lock 300
+  started_at=$(journal_end)
   # After a boot in between it has been switched already.
   if [ "$(get state "$TRIAL")" = switch ]; then
-    stop_for "$number"
-    point "$CURRENT" "deployments/$number"
+    if ! switch_program "$number"; then
+      stop_for "$number"
+      point "$CURRENT" "deployments/$number"
+      started_at=$(journal_end)
+    fi
     settle
     keep_in_trial state wait
   fi
   unlock
-  started_at=$(journal_end)
   start_members
+}
+
+# Whether the two deployments of the trial differ only in their program.
+is_edit() {
+  [ -n "$from" ] && [ "$(get base "$DEPLOYMENTS/$number/edit")" = "$from" ]
+}
+
+# Switches to deployment $1 while the member keeps running. Fails if the member must restart instead.
+switch_program() {
+  is_edit && follows "$(number_of "$CURRENT")" && point "$CURRENT" "deployments/$1" || return 1
+  follow_end=$(($(uptime_s) + FOLLOW_WITHIN_S))
+  until follows "$1"; do
+    [ "$(uptime_s)" -lt "$follow_end" ] || return 1
+    sleep 0.2
+  done
 }
 
 # A docked robot keeps charging if deployment $1 runs the same member and must rejoin its peers. With a new link or key, it
@@ -329,13 +349,15 @@ verdict_back() {
   [ "$(get deployment "$TRIAL")" = "$number" ] || return 0
   keep_in_trial reason "$(plain "$1")"
   keep_in_trial state back
-  stop_members
-  if [ -n "$from" ] && [ -d "$DEPLOYMENTS/$from" ]; then
-    point "$CURRENT" "deployments/$from"
-  else
-    rm -f "$CURRENT"
-  fi
+  # A member that keeps running reads the reason as soon as `current` changes.
   plain "$1" | replace "$DEPLOYMENTS/$number/rolled-back"
+  if [ -z "$from" ] || [ ! -d "$DEPLOYMENTS/$from" ]; then
+    stop_members
+    rm -f "$CURRENT"
+  elif ! switch_program "$from"; then
+    stop_members
+    point "$CURRENT" "deployments/$from"
+  fi
   # What it was to be when it goes back to one that ran before.
   [ "$(number_of "$PREVIOUS")" != "$from" ] || rm -f "$PREVIOUS"
   settle

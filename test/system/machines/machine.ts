@@ -228,9 +228,11 @@ export function makeMachine(options: MachineOptions = {}): Machine {
 }
 
 const made: Machine[] = [];
-afterAll(async () => {
-  for (const machine of made.splice(0)) await machine.dispose();
-});
+// A benchmark has no test runner, and disposes of its machines itself.
+if (process.env.VITEST)
+  afterAll(async () => {
+    for (const machine of made.splice(0)) await machine.dispose();
+  });
 
 const CLEAN = ['PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', 'HOME=/root'];
 

@@ -3,7 +3,14 @@
  * charge requires them. They find each other with mDNS, on a network with no route out.
  */
 
-import { appendFileSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect } from 'vitest';
@@ -13,7 +20,7 @@ import { linkRuntime, packPackage } from '../../support/installed-package.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { type Ended, execute } from './execute.ts';
 import { type Machine, makeMachine } from './machine.ts';
-import { PATH } from './must.ts';
+import { must, PATH } from './must.ts';
 import { poll } from './poll.ts';
 import { aptRepository, MDNS_BOARD, type Root } from './root.ts';
 
@@ -90,7 +97,30 @@ export class Site {
   }
 
   async close(): Promise<void> {
+    for (const board of this.#boards.values()) await board.dispose();
     for (const cleanup of this.#cleanups.reverse()) await cleanup();
+  }
+
+  /** Puts the sources of 0.5.0 in `~/old`. Its baseline in test/released has only a member. */
+  checkOutOldRelease(): string {
+    const [checkout, old] = [join(import.meta.dirname, '../../..'), join(this.home, 'old')];
+    mkdirSync(old);
+    must('git', '-C', checkout, 'archive', '-o', `${old}.tar`, '41b7202');
+    must('tar', '-xf', `${old}.tar`, '-C', old);
+    symlinkSync(join(checkout, 'node_modules'), join(old, 'node_modules'));
+    return old;
+  }
+
+  /** Like `run`, and counts the starts of ssh, including the one that closes the connection. */
+  async countSsh(commandLine: string): Promise<number> {
+    writeFileSync(
+      join(this.home, 'counting-ssh'),
+      '#!/bin/sh\nprintf . >>~/ssh-count\nexec ssh "$@"\n',
+      { mode: 0o755 },
+    );
+    this.write('../ssh-count', '');
+    await this.run(`ROOST_SSH=~/counting-ssh ${commandLine}`);
+    return this.read('../ssh-count').length;
   }
 
   board(id: BoardId): Machine {

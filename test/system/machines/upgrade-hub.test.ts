@@ -1,16 +1,10 @@
 // Upgrades a hub that 0.5.0 has installed. The tests share the site and run in order.
 
-import { mkdirSync, symlinkSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { must } from './must.ts';
 import { useSite } from './site.ts';
 import { expectTurns, recordCharges } from './site-charges.ts';
 import { expectHealthy, expectWorkingPage, linksIn } from './site-monitor.ts';
 
-const CHECKOUT = join(import.meta.dirname, '../../..');
-/** The baseline in test/released has only a member, so this test needs the git history. */
-const RELEASE = '41b7202';
 const SUMS = 'sha256sum swarm.yaml *.key *.master *.tokens broker/*.* broker/passwords/*';
 
 const site = useSite('bookworm');
@@ -25,11 +19,7 @@ async function logbook(): Promise<string[]> {
 }
 
 test('robots charge with 0.5.0', async () => {
-  const old = join(site.home, 'old');
-  mkdirSync(old);
-  must('git', '-C', CHECKOUT, 'archive', '-o', `${old}.tar`, RELEASE);
-  must('tar', '-xf', `${old}.tar`, '-C', old);
-  symlinkSync(join(CHECKOUT, 'node_modules'), join(old, 'node_modules'));
+  site.checkOutOldRelease();
   await site.run('~/old/bin/roost init --robots 2 --board program --hub p1 --ssh pi@%id.local');
   recordCharges(site);
   links = linksIn((await site.run('~/old/bin/roost flash --all')).stdout);

@@ -9,9 +9,10 @@
  */
 
 import { spawnSync } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { sha256 } from '../../../../firmware/update/index.ts';
 import { etcTar, GuardBoard, makeFakeRelease, tarOf } from '../../../support/guard-board.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
@@ -58,12 +59,16 @@ const bad = makeFakeRelease(releases, { version: '1.2.0', behaviour: 'exits' });
 function flashUntil(board: GuardBoard, { id, folder }: typeof good, diesAt: number): void {
   writeFileSync(join(scratch, 'release.tar'), tarOf(folder));
   writeFileSync(join(scratch, 'etc.tar'), etcTar());
-  for (const file of [count, died]) rmSync(file, { force: true });
   const { guard } = board;
   const script = `
     ${guard} receive ${id} <'${join(scratch, 'release.tar')}' &&
     number=$(${guard} deploy ${id} --etc <'${join(scratch, 'etc.tar')}') &&
     ${guard} try $number --wait 60`;
+  runUntil(board, script, diesAt);
+}
+
+function runUntil(board: GuardBoard, script: string, diesAt: number): void {
+  for (const file of [count, died]) rmSync(file, { force: true });
   spawnSync('setsid', ['--wait', 'sh', '-c', script], {
     env: {
       ...process.env,
@@ -132,3 +137,80 @@ for (const [what, release, ends, first] of [
     expect(steps).toBeGreaterThan(4);
   });
 }
+
+const follower = makeFakeRelease(releases, { behaviour: 'follows' });
+
+/** The program has two files, so that a mixture of versions would show. */
+function programOf(text: string): Record<string, string> {
+  const sum = sha256(Buffer.from(text));
+  return { drive: text, motors: text, 'program.list': `${sum}  drive\n${sum}  motors\n` };
+}
+
+function installedProgram({ root }: GuardBoard): Record<string, string> {
+  const read = (name: string) => readFileSync(join(root, 'opt/roost/current/etc', name), 'utf8');
+  return Object.fromEntries(Object.keys(programOf('')).map((name) => [name, read(name)]));
+}
+
+/** Returns a board that runs the program `old`, and the commands that edit it. */
+function editable(name: string, text: string) {
+  const first = new GuardBoard(join(scratch, name));
+  onTestFinished(() => first.powerCut());
+  const more = { ...programOf('old'), 'roost-access.list': 'body program\n' };
+  expect(first.flash(follower, { etc: etcTar({ more }) })).toBe('good 1');
+  const sent = join(scratch, `${name}-sent`);
+  mkdirSync(sent);
+  for (const [file, content] of Object.entries(programOf(text)))
+    writeFileSync(join(sent, file), content);
+  writeFileSync(`${sent}.tar`, tarOf(sent));
+  const script = ({ guard }: GuardBoard) =>
+    `number=$(${guard} deploy ${follower.id} --edit <'${sent}.tar') && ${guard} try $number`;
+  return { first, script };
+}
+
+test.each([
+  ['new', 'new'],
+  ['bad', 'old'],
+])(
+  'a power cut at any step of an edit to a %s program leaves a whole program',
+  { timeout: 3_600_000 },
+  (text, last) => {
+    const { first, script } = editable(text, text);
+    first.powerCut();
+    let steps = 0;
+    for (let isCut = true; isCut; steps++) {
+      const board = first.copy(join(scratch, `${text}-${steps}`));
+      const diesAt = 1 + steps * Math.ceil(STEP / 2);
+      const where = `step ${diesAt}`;
+      try {
+        runUntil(board, script(board), diesAt);
+        isCut = existsSync(died);
+        board.powerCut();
+        expect(['old', text].map(programOf), where).toContainEqual(installedProgram(board));
+        board.boot();
+        board.waitForMember();
+        expect(['old', last].map(programOf), where).toContainEqual(installedProgram(board));
+        const pid = board.facts().get('health_pid');
+        board.run(['sh', '-c', script(board)]);
+        expect(installedProgram(board), where).toEqual(programOf(last));
+        expect(Object.fromEntries(board.facts()), where).toMatchObject({
+          health_pid: pid,
+          health_body: 'ok',
+          trial: '',
+        });
+      } finally {
+        board.powerCut();
+        rmSync(board.root, { recursive: true });
+      }
+    }
+    process.stderr.write(`power cut at ${steps - 1} steps of an edit to a ${text} program\n`);
+    expect(steps).toBeGreaterThan(4);
+  },
+);
+
+test('a member that does not follow an edit is restarted', { timeout: 120_000 }, () => {
+  const { first: board, script } = editable('frozen', 'new');
+  board.env.ROOST_FOLLOW_S = '1';
+  process.kill(Number(board.facts().get('health_pid')), 'SIGSTOP');
+  expect(board.run(['sh', '-c', script(board)]).code).toBe(0);
+  expect(board.facts().get('health_deployment')).toBe('2');
+});
