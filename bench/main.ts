@@ -41,11 +41,12 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   'python-stop': async () => (await import('./python-stop.ts')).pythonStop(),
   floor: async () => (await import('./floor.ts')).floor(),
   'floor-handover': async () => (await import('./floor.ts')).floorHandover(),
+  edit: async () => (await import('./edit.ts')).edit(),
   locks: async () => (await import('./locks.ts')).locks(),
 };
 
 /** These install other servers or take up to an hour, so they run only when they are named. */
-const BY_NAME = ['locks', 'floor', 'floor-handover'];
+const BY_NAME = ['edit', 'locks', 'floor', 'floor-handover'];
 
 const { values } = parseArgs({
   options: {
