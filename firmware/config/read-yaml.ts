@@ -6,6 +6,7 @@ import { hiddenBracket } from './misreadings.ts';
 import { type Cause, knownSyntaxCause, lookalike, normalizeKeys, tooDeep } from './yaml-causes.ts';
 
 interface Yaml {
+  /** Shared between callers, so they must not modify it. */
   readonly document: Document;
   /** The caller may modify it. No object in it appears twice. */
   readonly value: unknown;
@@ -21,8 +22,19 @@ const MAX_VALUES = 1_000_000;
 /** Longer texts use the parser that needs less memory (large-yaml.ts). */
 const LARGE_CHARACTERS = 256 * 1024;
 
+/** One command may load the same swarm file dozens of times. */
+let last: { readonly text: string; readonly yaml: Yaml } | null = null;
+
 /** Never throws. Returns several causes only if each needs its own fix. */
 export function readYaml(text: string, { allowsUnknownTags = false } = {}): Yaml | Cause[] {
+  if (allowsUnknownTags || text.length > LARGE_CHARACTERS) return parse(text, allowsUnknownTags);
+  const yaml = last?.text === text ? last.yaml : parse(text, allowsUnknownTags);
+  if (Array.isArray(yaml)) return yaml;
+  last = { text, yaml };
+  return { ...yaml, value: unshared(yaml.value, MAX_DEPTH, { left: MAX_VALUES }) };
+}
+
+function parse(text: string, allowsUnknownTags: boolean): Yaml | Cause[] {
   const unfit = tooDeep(text);
   if (unfit !== null) return [unfit];
   const suspect = lookalike(text);

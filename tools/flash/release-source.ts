@@ -19,7 +19,8 @@ export interface LocalRelease {
 export interface ReleaseSource extends AsyncDisposable {
   /** Reads the given package, so that a broken one is reported before any board is contacted. */
   check(): Promise<void>;
-  readonly of: (arch: Manifest['arch']) => Promise<LocalRelease>;
+  /** If the release has the ID `installed`, its files may be unverified, and must not be sent. */
+  readonly of: (arch: Manifest['arch'], installed?: string) => Promise<LocalRelease>;
 }
 
 export interface PackageChoice {
@@ -39,9 +40,9 @@ export function openReleaseSource(
     opened.push(release);
     return release;
   };
-  const build = async (arch: Manifest['arch']): Promise<LocalRelease> => {
+  const build = async (arch: Manifest['arch'], installed?: string): Promise<LocalRelease> => {
     const { buildRelease } = await import('./build/build-release.ts');
-    return buildRelease({ arch, log });
+    return buildRelease({ arch, installed, log });
   };
   const once = (key: string, make: () => Promise<LocalRelease>): Promise<LocalRelease> => {
     const known = ready.get(key) ?? make();
@@ -52,8 +53,12 @@ export function openReleaseSource(
     async check() {
       if (image !== undefined) await once('image', () => read(image));
     },
-    of: (arch) =>
-      image === undefined ? once(arch, () => build(arch)) : once('image', () => read(image)),
+    async of(arch, installed) {
+      if (image !== undefined) return once('image', () => read(image));
+      if (installed === undefined || ready.has(arch)) return once(arch, () => build(arch));
+      const release = await once(`${arch} ${installed}`, () => build(arch, installed));
+      return release.id === installed ? release : once(arch, async () => release);
+    },
     async [Symbol.asyncDispose]() {
       for (const release of opened.splice(0)) await release[Symbol.asyncDispose]();
     },

@@ -20,7 +20,7 @@ import { dirname, join } from 'node:path';
 import { configError } from '../../../firmware/config/index.ts';
 import { type Manifest, SUMS_FILE, sha256, sha256OfFile } from '../../../firmware/update/index.ts';
 import { hashFiles, parseSums, sumsText } from '../release/sums.ts';
-import { type ReleaseTree, readTree } from '../release/tree.ts';
+import { type ReleaseTree, readListing, readTree } from '../release/tree.ts';
 import { cachedBuild } from './cache.ts';
 import {
   COMMON_FOLDER,
@@ -36,6 +36,8 @@ import { prebuiltFolder } from './prebuilt.ts';
 
 interface BuildRequest {
   readonly arch: Manifest['arch'];
+  /** The ID of a release whose files will not be used, so that its cached copy needs no check. */
+  readonly installed?: string | undefined;
   /** Receives progress lines. */
   readonly log: (line: string) => void;
 }
@@ -52,7 +54,9 @@ export async function buildRelease(request: BuildRequest): Promise<ReleaseTree> 
   let cached: ReleaseTree | null = null;
   const folder = await cachedBuild(`${request.arch}-${sha256(sums).slice(0, 16)}`, {
     async isValid(entry) {
-      cached = await readTree(join(entry, 'release')).catch(() => null);
+      const release = join(entry, 'release');
+      cached = await readListing(release).catch(() => null);
+      if (cached?.id !== request.installed) cached = await readTree(release).catch(() => null);
       return cached !== null;
     },
     async write(entry) {

@@ -30,6 +30,19 @@ const MAX_PATHS_SHOWN = 3;
  * name in messages, such as the package that it was unpacked from.
  */
 export async function readTree(folder: string, shown = shownPath(folder)): Promise<ReleaseTree> {
+  return read(folder, shown, [compareNames, compareContents]);
+}
+
+/** Like `readTree`, but trusts the files' contents, which take seconds to verify. */
+export function readListing(folder: string): Promise<ReleaseTree> {
+  return read(folder, shownPath(folder), [compareNames]);
+}
+
+async function read(
+  folder: string,
+  shown: string,
+  checks: readonly (typeof compareNames)[],
+): Promise<ReleaseTree> {
   const sums = await readFile(join(folder, SUMS_FILE)).catch(() => null);
   if (sums === null)
     throw configError(
@@ -40,7 +53,7 @@ export async function readTree(folder: string, shown = shownPath(folder)): Promi
   const files = parseSums(sums.toString('latin1'));
   if (files === null)
     throw configError(shown, `${SUMS_FILE} is not a valid checksum list`, REBUILD_HINT);
-  await compare(folder, files, shown);
+  for (const check of checks) await check(folder, files, shown);
   const manifest = parseManifest(
     await readFile(join(folder, MANIFEST_FILE), 'utf8').catch(() => ''),
   );
@@ -53,7 +66,7 @@ export async function readTree(folder: string, shown = shownPath(folder)): Promi
   return { id: releaseId(manifest.version, sums), folder, manifest, files };
 }
 
-async function compare(
+async function compareNames(
   folder: string,
   files: readonly ReleaseFile[],
   shown: string,
@@ -70,6 +83,13 @@ async function compare(
     `files not listed in ${SUMS_FILE}:`,
     [...there].filter((path) => path !== SUMS_FILE && !listed.has(path)),
   );
+}
+
+async function compareContents(
+  folder: string,
+  files: readonly ReleaseFile[],
+  shown: string,
+): Promise<void> {
   const damaged: string[] = [];
   for (const { path, sha256 } of files) {
     if ((await sha256OfFile(join(folder, path))) !== sha256) damaged.push(path);

@@ -169,12 +169,22 @@ async function flashMember(
   // A new value voids the settings that the member received over MQTT.
   const settings = { ...kept.settings, ROOST_FLASHED: randomBytes(6).toString('hex') };
   const etc = etcOf(options, id, { ...kept, settings }, zone.programs.get(id));
-  const target = { ...board, etc, release: await packages.of(facts.arch as Manifest['arch']) };
+  const arch = facts.arch as Manifest['arch'];
+  const target = { ...board, etc, release: await packages.of(arch, facts.current?.release) };
   const before = survey.zones.flatMap(({ boards }) => boards).find((one) => one.id === id)!;
   const now = await refreshSurvey(before, target);
-  const request = { ...target, ...reporter, programHashes: now.programHashes, waitMs, mayBeAlone };
+  const plan = planBoard(now);
+  const release = plan.action === 'release' ? await packages.of(arch) : target.release;
+  const request = {
+    ...target,
+    release,
+    ...reporter,
+    programHashes: now.programHashes,
+    waitMs,
+    mayBeAlone,
+  };
   zone.base.recordEtc(etc);
-  const report = await flashBoard(request, planBoard(now));
+  const report = await flashBoard(request, plan);
   zone.base.recordSuccess(id);
   applied.reports.set(id, report);
   return report;

@@ -158,7 +158,7 @@ async function surveyZone(
     const { id, facts } = board;
     const etc = etcOf(options, id, keptSettings(hub, board), zone.programs.get(id));
     const moves = await compareNetworks(zone.networks.get(id) ?? null, etc);
-    const release = await packages.of(facts.arch as Manifest['arch']);
+    const release = await packages.of(facts.arch as Manifest['arch'], facts.current?.release);
     const survey = await surveyBoard({ ...board, etc, release });
     checkBoardPlan(planBoard(survey));
     const mayRefuse = Boolean(all && !dryRun) && facts.current === null;
