@@ -6,7 +6,8 @@
 
 import { Command, Option } from 'commander';
 import { withoutSecrets } from '../firmware/config/choices.ts';
-import { version } from '../firmware/index.ts';
+import { type Invocation, setInvocation, version } from '../firmware/index.ts';
+import { OPERATOR_VERBS } from '../src/roles/member/orders.ts';
 import { withDashHint } from './arguments.ts';
 import { addBenchCommand } from './commands/bench/options.ts';
 import { addBoardCommand } from './commands/board/options.ts';
@@ -39,7 +40,6 @@ import { addTopCommand } from './commands/top/options.ts';
 import { addUpCommand } from './commands/up/options.ts';
 import { addUpdateVerifyCommand } from './commands/update-verify/options.ts';
 import { manualFolder } from './manual.ts';
-import { type Invocation, setInvocation } from './terminal/advice.ts';
 import { withInvokedCommand } from './terminal/shell.ts';
 import { requirePlatform } from './windows.ts';
 
@@ -127,7 +127,15 @@ export function buildProgram(): Command {
 }
 
 /** These run on the owner's computer, like the commands that they advise. */
-const ADVISING_COMMANDS = ['flash', 'doctor', 'member', 'join'];
+const ADVISING_COMMANDS = [
+  'flash',
+  'doctor',
+  'member',
+  'join',
+  'top',
+  'acknowledge',
+  ...OPERATOR_VERBS,
+];
 
 function invocationOf(command: Command): Invocation {
   if (!ADVISING_COMMANDS.includes(command.name())) return {};

@@ -7,7 +7,15 @@
 export { ConfigError, configError } from './config/config-error.ts';
 export { BoardError } from './platform/board-error.ts';
 export { monotonicClock } from './platform/clock.ts';
-export { commandFor, idWithOptions, pathArgument } from './platform/command-line.ts';
+export {
+  commandFor,
+  type Invocation,
+  idWithOptions,
+  pathArgument,
+  setFlashMethod,
+  setInvocation,
+  swarmCommand,
+} from './platform/command-line.ts';
 export { nodeCrypto, nodeKeyWrap } from './platform/crypto.ts';
 export { journalText, writesToJournal } from './platform/journal.ts';
 export { createLog, LOG_LEVELS, type LogLevel } from './platform/log.ts';

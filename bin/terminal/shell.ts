@@ -1,7 +1,6 @@
 /** Formats commands that the user can paste into a shell. */
 
 import { onFile, quoted } from '../../firmware/index.ts';
-import { withInvokedOptions } from './advice.ts';
 
 export { onFile, quoted };
 
@@ -13,8 +12,5 @@ const COMMAND = /(?<![\w/.-]|Usage: |sudo |-u |-u roost (?:-- )?|(?:user|group) 
  * checkout. Applied on output, because the code that reports an error does not know the invocation.
  */
 export function withInvokedCommand(text: string): string {
-  return withInvokedOptions(text).replace(
-    COMMAND,
-    () => `${quoted(process.env.ROOST_COMMAND || 'roost')} `,
-  );
+  return text.replace(COMMAND, () => `${quoted(process.env.ROOST_COMMAND || 'roost')} `);
 }

@@ -1,6 +1,7 @@
 /** Finds the numbering of a zone while its swarm file is being loaded. */
 
 import type { Roster } from '../../src/protocol/index.ts';
+import { swarmCommand } from '../platform/command-line.ts';
 import { chosenNumbering } from './known-numbering.ts';
 import type { Locations } from './locations.ts';
 import {
@@ -74,7 +75,9 @@ export function zoneNumbers(
     problems.push(`${MEMBERS_LOCK} contradicts the members' own numbers, and is ignored`);
   if (locks.length === 0 && !hasDamagedLock && !isCompatible(members, listed))
     problems.push(`${shownPath(lockPath(places))} is missing, and a new SD card may need it`);
-  const warnings = problems.map((text) => `${text}; roost flash --all or roost up restores it`);
+  const warnings = problems.map(
+    (text) => `${text}; ${swarmCommand('flash', '--all')} or ${swarmCommand('up')} restores it`,
+  );
   return {
     fileRoster,
     known,

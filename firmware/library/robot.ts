@@ -71,6 +71,8 @@ interface RunningTurn {
   end(): void;
 }
 
+/** Turns that throw before docking, after which the robot raises an alarm. */
+const MAX_CRASHES = 3;
 const CLEAR_BY_HAND = "move it off the pad, and call report({ place: 'away', fault: null })";
 const NO_GET_CLEAR =
   "the robot docked outside its turn and must leave; pass getClear to joinSwarm, or move it off the pad and call report({ place: 'away' })";
@@ -101,6 +103,8 @@ export class Robot {
   private ownDockState: Pick<RobotFields, 'place' | 'pad'> | null = null;
   /** Why the last departure failed. It is an alarm, because a fault would prevent a retry. */
   private leaveError: string | null = null;
+  /** Since the last docking. `getClear` hides these errors from the member, which sees only a miss. */
+  private crashes = { count: 0, text: '' };
 
   /** `warn` receives one warning for each key whose value is ignored. */
   constructor(getClear: (() => unknown) | undefined, warn: (text: string) => void = () => {}) {
@@ -172,7 +176,9 @@ export class Robot {
       this.ownDockState = null;
       this.leaveError = null;
     }
-    const alarm = joinProblems([this.leaveError, this.reported.values.alarm]);
+    if (place === 'docked') this.crashes = { count: 0, text: '' };
+    const crash = this.crashes.count >= MAX_CRASHES ? this.crashes.text : null;
+    const alarm = joinProblems([this.leaveError, crash, this.reported.values.alarm]);
     this.body!.hear({ ...values, alarm }, bad);
   }
 
@@ -246,6 +252,10 @@ export class Robot {
     taken.then(
       () => this.isClear(),
       (error: unknown) => {
+        if (!isDocked && !abort.signal.aborted && this.getClear) {
+          const text = `onTurn keeps failing before the robot has docked: ${errorMessage(error)}`;
+          this.crashes = { count: this.crashes.count + 1, text };
+        }
         // A handler that honours the abort signal throws, and is clear of the pad by then.
         if (abort.signal.aborted && !isDocked && this.getClear === undefined) this.isClear();
         else void this.clear(error);

@@ -22,7 +22,7 @@ import { memoryFolder } from '../config/shared-id.ts';
 import { shownPath } from '../config/shown-path.ts';
 import { isListDoubtful, type States, withListedMembers } from '../config/stored-numbering.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
-import { commandFor } from '../platform/command-line.ts';
+import { commandFor, swarmCommand } from '../platform/command-line.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
 import { type Disk, systemDisk } from '../store/disk.ts';
 
@@ -130,7 +130,7 @@ function contradictionOf(config: Swarm, durable: Durable, states: States): Contr
   if (index === null)
     return {
       what: `${id} is missing`,
-      fix: `restore the line for ${id} in its original position, or apply the edit with roost flash --all or roost up`,
+      fix: `restore the line for ${id} in its original position, or apply the edit with ${swarmCommand('flash', '--all')} or ${swarmCommand('up')}`,
     };
   const what = `${id} is member ${member + 1} of the swarm, but member ${index + 1} in the file`;
   return { what, fix: fixFor(roster, moved, known, durable) };

@@ -1,4 +1,6 @@
-/** Ids and paths on a command line, where a leading dash would turn them into options. */
+/** Builds command lines, in which a leading dash must not turn an ID or a path into an option. */
+
+import { onFile, quoted } from './shell-word.ts';
 
 /** The same path in a form that no program reads as an option. */
 export function pathArgument(path: string): string {
@@ -10,8 +12,47 @@ export function idWithOptions(id: string, options: readonly string[]): string[] 
   return id.startsWith('-') ? [...options, '--', id] : [id, ...options];
 }
 
-/** A command to suggest for a member: `roost flash r1 --status`. `options` is quoted already. */
-export function commandFor(command: string, id: string, options = ''): string {
-  const args = idWithOptions(id, options === '' ? [] : [options.trim()]);
-  return ['roost', command, ...args].join(' ');
+/** The user's options, which a suggested command repeats to reach the same swarm and board. */
+export interface Invocation {
+  readonly config?: string | undefined;
+  /** These are printed, so they must not contain secrets. */
+  readonly set?: readonly string[] | undefined;
+  /** How `roost flash` reaches the board of `id`, or every board. */
+  readonly method?: { readonly option: string; readonly id?: string | undefined } | undefined;
+}
+
+let current: Invocation = {};
+
+export function setInvocation(invocation: Invocation): void {
+  current = invocation;
+}
+
+export function setFlashMethod(method: Invocation['method']): void {
+  current = { ...current, method };
+}
+
+/**
+ * A command to suggest: `roost flash r1 --status`. `options` is quoted already. `own` takes
+ * precedence over the user's options.
+ */
+export function commandFor(
+  command: string,
+  id?: string,
+  options = '',
+  own: Invocation = {},
+): string {
+  const { config = current.config, method = current.method } = own;
+  const settings = new Set([...(current.set ?? []), ...(own.set ?? [])]);
+  const all = [
+    options,
+    command === 'flash' && method && (method.id ?? id) === id ? method.option : '',
+    config === undefined ? '' : onFile(config),
+    ...[...settings].map((one) => `--set ${/^[\w.=-]+$/.test(one) ? one : quoted(one)}`),
+  ].flatMap((option) => option.trim() || []);
+  return ['roost', command, ...(id === undefined ? all : idWithOptions(id, all))].join(' ');
+}
+
+/** A command to suggest for the whole swarm: `roost flash --all`. */
+export function swarmCommand(command: string, options = '', own: Invocation = {}): string {
+  return commandFor(command, undefined, options, own);
 }

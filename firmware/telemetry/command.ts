@@ -17,6 +17,8 @@ export interface Command {
   readonly change?: string;
   /** The zone that a robot should travel to. */
   readonly zone?: string;
+  /** For the release of a pad: the robot that the sender has moved off it. */
+  readonly moved?: string;
   /** The sender's reason, as free text. */
   readonly reason: string | null;
   /** The sender's name, unverified. */
@@ -63,10 +65,11 @@ const MAX_CHARACTERS = {
   pad: 64,
   change: 80,
   zone: 32,
+  moved: 64,
 } as const;
 type Key = keyof typeof MAX_CHARACTERS;
 const KEYS = Object.keys(MAX_CHARACTERS) as Key[];
-const NAMES: ReadonlySet<Key> = new Set<Key>(['pad', 'change', 'zone']);
+const NAMES: ReadonlySet<Key> = new Set<Key>(['pad', 'change', 'zone', 'moved']);
 /** The expected format of the keys that some commands require. */
 const FORMS = { change: MEMBER_FORM, zone: '{"zone":"hall-2"}' } as const;
 const FORM =
@@ -98,6 +101,7 @@ export function parseCommand(verb: string, payload: Uint8Array): ParsedCommand {
     pad: null,
     change: null,
     zone: null,
+    moved: null,
   };
   // The transaction is checked first, so that any later refusal can repeat it.
   for (const key of KEYS) {
@@ -125,12 +129,15 @@ export function parseCommand(verb: string, payload: Uint8Array): ParsedCommand {
     const problem = isNeeded ? `requires a ${key}: ${FORMS[key]}` : `does not accept a ${key}`;
     return refuse(`${verb} ${problem}`, transaction);
   }
-  const { change, zone, ...others } = texts;
+  const { change, zone, moved, ...others } = texts;
+  if (moved !== null && verb !== 'release')
+    return refuse(`${verb} does not accept moved; only release does`, transaction);
   return {
     verb,
     ...others,
     ...(change === null ? {} : { change }),
     ...(zone === null ? {} : { zone }),
+    ...(moved === null ? {} : { moved }),
   };
 }
 

@@ -7,7 +7,7 @@ import type { Command } from './command.ts';
 import { MEMBER_FORM, memberOrderOf } from './member-order.ts';
 
 /** The part of a command that the member needs to execute it. */
-export type Order = Pick<Command, 'verb' | 'pad' | 'change' | 'zone'>;
+export type Order = Pick<Command, 'verb' | 'pad' | 'change' | 'zone' | 'moved'>;
 
 /** The form sent over the radio: `charge`, `release p1`, `member remove r3`, `travel hall-2`. */
 export function orderText({ verb, pad, change, zone }: Order): string {
@@ -53,7 +53,7 @@ export class Commands {
   }
 
   /** Executes an order. `done` is called once, with null or an error message. */
-  run({ verb, pad, change, zone }: Order, done: (error: string | null) => void): void {
+  run({ verb, pad, change, zone, moved }: Order, done: (error: string | null) => void): void {
     const index = pad === null ? null : this.padOf(pad);
     if (index === -1) {
       const pads = this.roster.pads.map(({ id }) => id).join(', ');
@@ -84,6 +84,7 @@ export class Commands {
       ticket,
       ...(index === null ? {} : { pad: index }),
       ...(member === undefined ? {} : { member }),
+      ...(moved === undefined ? {} : { moved }),
     });
   }
 

@@ -3,6 +3,7 @@
  * the owner's program gets a row even if it ends or is replaced before any list shows it.
  */
 
+import { fixText } from '../../src/protocol/fix.ts';
 import { alarmFix, alarmRecord } from '../../src/protocol/index.ts';
 import { PROGRAM_CODES } from '../../src/runtime/software.ts';
 import { reportedAlarmId } from '../view/alarm-records.ts';
@@ -109,7 +110,13 @@ export class AlarmRecorder {
       const { member, zone, code, reason, atMs } = this.unlisted.shift()!;
       const severity = alarmRecord(code).severity === 'warning' ? 'warning' : 'critical';
       const alarm = [reportedAlarmId(member, code), 'member-alarm', severity, zone, member, null];
-      const values = [atMs, ...alarm, `${member}: ${reason}`, alarmFix(code, member), code];
+      const values = [
+        atMs,
+        ...alarm,
+        `${member}: ${reason}`,
+        fixText(alarmFix(code, member)),
+        code,
+      ];
       this.rows.add(END, 0, this.rows.insert('alarms', INSERT, ...values));
     }
   }

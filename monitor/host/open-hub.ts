@@ -31,6 +31,7 @@ import { frameDecoder } from './frame-decoder.ts';
 import { newFold } from './new-fold.ts';
 import type { OpenedTarget } from './notify-targets.ts';
 import { openNotifier } from './open-notifier.ts';
+import { pageUrl } from './page-url.ts';
 import { retainedTopicsOf } from './subscriptions.ts';
 
 interface OpenHubOptions {
@@ -40,6 +41,8 @@ interface OpenHubOptions {
   readonly port: number;
   /** Host names at which the hub is reached, besides localhost and IP addresses. */
   readonly names: readonly string[];
+  /** The page's address in notifications. Defaults to this machine's. */
+  readonly url?: string | undefined;
   /** Path of the history, `:memory:`, or null for none. */
   readonly history: string | null;
   /** Null selects the history's default retention. */
@@ -96,7 +99,10 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
       })
     : null;
   const targets = options.notifyTargets;
-  const notifier = targets === undefined ? null : openNotifier({ zones, targets, log });
+  const linkedUrl = (): string | undefined =>
+    options.url ?? (web ? pageUrl(host, web.port, options.names) : undefined);
+  const notifier =
+    targets === undefined ? null : openNotifier({ zones, targets, log, pageUrl: linkedUrl });
   let roundMs = performance.now();
   const hub = new Hub({
     ...{ swarm, version, history, log },

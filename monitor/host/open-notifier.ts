@@ -16,6 +16,7 @@ interface OpenNotifierOptions {
   readonly zones: readonly SwarmConfig[];
   readonly targets: readonly OpenedTarget[];
   readonly log: { info(text: string): void; warn(text: string): void };
+  pageUrl(): string | undefined;
 }
 
 interface OpenedNotifier extends NotifierPort {
@@ -38,6 +39,7 @@ export function openNotifier(options: OpenNotifierOptions): OpenedNotifier {
       ? notifierFile(zones, targets, (text) => log.warn(text))
       : { saved: null, save() {} }),
     listed: foldOptions(zones, Date.now()).expected.map(({ id }) => id),
+    pageUrl: options.pageUrl,
     nowMs: () => clock.nowMs(),
     onActive: (groups) => sensor?.show(groups),
   });

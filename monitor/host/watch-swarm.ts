@@ -10,7 +10,9 @@ import {
   openClusterLink,
 } from '../../firmware/mqtt/index.ts';
 import { telemetryUrls } from '../../firmware/telemetry/index.ts';
+import type { Fix } from '../../src/protocol/fix.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
+import type { PlannedCommand } from '../view/fold/caveats.ts';
 import type { Telemetry } from '../view/telemetry.ts';
 import type { SwarmView } from '../view/view.ts';
 import { newFold } from './new-fold.ts';
@@ -36,6 +38,8 @@ interface WatchOptions {
 export interface SwarmWatch {
   readonly link: ClusterLink;
   view(): SwarmView;
+  /** What would keep a member from obeying a command, as of the last `view`. */
+  caveatOf(command: PlannedCommand): Fix | null;
   /** The members that are listed as online, but whose retained states look out of date. */
   awaitedMembers(): string[];
   /**
@@ -102,6 +106,7 @@ export function watchSwarm(
   return {
     link,
     view,
+    caveatOf: (planned) => fold.caveatOf(planned),
     awaitedMembers() {
       fold.tick(Date.now());
       return fold.awaitedMembers();

@@ -10,7 +10,7 @@ import {
   receivedReply,
 } from '../../src/runtime/command-sender.ts';
 import { memberOf } from '../view/members.ts';
-import type { SwarmView } from '../view/view.ts';
+import type { MemberView, SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import type { HubPorts } from './ports.ts';
 
@@ -27,6 +27,8 @@ export interface CommandResult {
   readonly outcome: 'ok' | 'refused' | 'no-answer' | 'unknown';
   /** Present if the command was refused because of its signature. */
   readonly code?: string;
+  /** Why the accepted command will not have its usual result, and the fix. */
+  readonly warning?: string;
 }
 
 interface CommanderOptions {
@@ -79,18 +81,24 @@ export class Commander {
     }
     const { swarm, ports, replyWithinMs, publish, signer = sendUnsigned } = this.options;
     const topic = `roost/${swarm}/${target.path}/cmd/${request.verb}`;
+    const recipient = memberOf(view, target.who);
     const payload = {
       transaction: ports.newTransaction(),
       by,
       ...(request.reason === null ? {} : { reason: request.reason }),
       ...(target.pad === null ? {} : { pad: target.pad }),
+      ...(request.moved && knowsMoved(recipient) && { moved: request.moved }),
     };
     // All attempts share one timeout.
     const failure = Promise.withResolvers<string>();
     const fail = failure.resolve;
     const cancelTimeout = ports.after(replyWithinMs, () => {
       const seconds = Math.round(replyWithinMs / 1000);
-      fail(`${target.who} did not reply within ${seconds} s; it may still execute the command`);
+      const next =
+        recipient?.online === false
+          ? 'it is offline, so switch it on and try again'
+          : 'it may still execute the command';
+      fail(`${target.who} did not reply within ${seconds} s; ${next}`);
     });
     const exchange = async (attempt: CommandPayload): Promise<ReceivedReply | null> => {
       const reply = Promise.withResolvers<ReceivedReply>();
@@ -142,6 +150,11 @@ export class Commander {
     const error = 'the monitor stopped before the reply arrived';
     for (const { fail } of this.waiting.values()) fail(error);
   }
+}
+
+/** Releases up to 0.5.0 refuse the key. Those before it, and members behind a gateway, report no version. */
+function knowsMoved(member: MemberView | undefined): boolean {
+  return (member?.software?.version ?? '0.5.0') !== '0.5.0';
 }
 
 function outdatedText(id: string, { verb }: MemberCommand, view: SwarmView): string {

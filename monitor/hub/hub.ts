@@ -6,16 +6,18 @@
  * which eventually drops some, and not in the hub's memory.
  */
 
+import { fixText } from '../../src/protocol/fix.ts';
 import type { CommandSender } from '../../src/runtime/command-sender.ts';
 import type { History } from '../history/history.ts';
 import type { Queries } from '../history/queries.ts';
 import { LostEvents } from '../ingest/lost-events.ts';
+import { whyOutdated } from '../view/alarm-actions.ts';
 import type { SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import { acknowledge } from './acknowledge.ts';
 import { boundedState } from './bounded-state.ts';
 import { CommandLog, type CommandParser, requestText } from './command-log.ts';
-import { Commander, type CommandResult } from './commander.ts';
+import { Commander, type CommandResult, failed } from './commander.ts';
 import { healthText, UsageMeter } from './health.ts';
 import { LiveBroadcaster } from './live.ts';
 import { pagesOf } from './logbook-pages.ts';
@@ -197,29 +199,36 @@ export class Hub {
   async command(request: CommandRequest, by: string): Promise<CommandResult> {
     const { history, log } = this.options;
     const { verb, member } = request;
-    const atMs = this.wallMs();
     log.info(requestText({ ...request, by }));
     const view = this.view();
     const row = this.commandLog?.begin({ ...request, by }, Object.hasOwn(view.pads, member));
     history?.flush();
-    const result =
-      verb === 'looked'
-        ? acknowledge(
-            view,
-            member,
-            { atMs, by, stateT: this.recorder.stateTimeOf(member) },
-            {
-              publish: (topic, payload) =>
-                this.publishCommand(Buffer.from(topic).toString(), payload, true),
-            },
-          )
-        : await this.commander.send(request, by, view);
+    const result = await this.execute(request, by, view);
     const outcome = result.outcome === 'unknown' ? 'refused' : result.outcome;
     if (row !== undefined) this.commandLog?.end(row, { outcome, error: result.error });
     // The client may query the history immediately after the reply.
     history?.flush();
     if (!result.ok) log.warn(`the command "${verb} ${member}" from ${by} failed: ${result.error}`);
     return result;
+  }
+
+  private async execute(
+    request: CommandRequest,
+    by: string,
+    view: SwarmView,
+  ): Promise<CommandResult> {
+    const { verb, member } = request;
+    const outdated = whyOutdated(request, view);
+    if (outdated !== null) return failed('refused', outdated);
+    if (verb === 'looked') {
+      const stateT = this.recorder.stateTimeOf(member);
+      const publish = (topic: Uint8Array, payload: Uint8Array): boolean =>
+        this.publishCommand(Buffer.from(topic).toString(), payload, true);
+      return acknowledge(view, member, { atMs: this.wallMs(), by, stateT }, { publish });
+    }
+    const caveat = this.options.fold.caveatOf(request);
+    const result = await this.commander.send(request, by, view);
+    return result.ok && caveat ? { ...result, warning: fixText(caveat) } : result;
   }
 
   async close(): Promise<void> {

@@ -1,5 +1,7 @@
 /** The hub's dependencies: a broker connection, a clock, timers, the ingest stage and the fold. */
 
+import type { Fix } from '../../src/protocol/fix.ts';
+import type { PlannedCommand } from '../view/fold/caveats.ts';
 import type { Telemetry } from '../view/telemetry.ts';
 import type { AlarmView, HubView, SwarmView } from '../view/view.ts';
 import type { Delta, HistoryFrame } from '../view/wire.ts';
@@ -52,6 +54,7 @@ export interface FoldPort {
   view(): SwarmView;
   /** All raised alarms. The list in the view is capped. */
   allAlarms(): readonly AlarmView[];
+  caveatOf(command: PlannedCommand): Fix | null;
   changes(): Omit<Delta, 'type' | 'seq'> | null;
 }
 

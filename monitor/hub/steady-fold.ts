@@ -6,7 +6,9 @@
  * output, including those before a step, are shifted to the current wall clock. After a step the
  * whole view is sent again.
  */
+import type { Fix } from '../../src/protocol/fix.ts';
 import type { ExpiringCertificate } from '../view/fold/alarm-context.ts';
+import type { PlannedCommand } from '../view/fold/caveats.ts';
 import type { SwarmFold } from '../view/fold.ts';
 import type { Telemetry } from '../view/telemetry.ts';
 import type { AlarmView, HubView, SwarmView } from '../view/view.ts';
@@ -60,6 +62,10 @@ export class SteadyFold implements FoldPort {
 
   allAlarms(): readonly AlarmView[] {
     return this.shown(this.fold.allAlarms());
+  }
+
+  caveatOf(command: PlannedCommand): Fix | null {
+    return this.fold.caveatOf(command);
   }
 
   awaitedMembers(): string[] {

@@ -42,6 +42,7 @@ export function commandTarget(command: string, options: CommandOptions): Target 
           ROOST_NOTIFY_CODE: notification.alarms[0]?.code ?? '',
           ROOST_NOTIFY_TITLE: notification.title,
           ROOST_NOTIFY_MESSAGE: notification.message,
+          ROOST_NOTIFY_URL: notification.url ?? '',
         },
       });
       const finish = (failure: Failure | null): void => {

@@ -20,31 +20,38 @@ const DISCORD_SILENT = 1 << 12;
 export const FORMATS: Readonly<Record<FormatName, Format>> = {
   json: { body: (notification) => notification },
   slack: {
-    body: ({ text }) => ({
-      text: fit(withoutMarkdown(text).replaceAll('&', '&amp;'), 4000),
+    body: ({ text, url }) => ({
+      text: fit(escapeText(text, url, withoutMarkdown).replaceAll('&', '&amp;'), 4000),
       mrkdwn: false,
       unfurl_links: false,
       unfurl_media: false,
     }),
   },
   discord: {
-    body: ({ text, event }) => ({
-      content: fit(text.replace(/[\\*_~`|[\]#]/g, '\\$&'), 2000),
+    body: ({ text, event, url }) => ({
+      content: fit(
+        escapeText(text, url, (line) => line.replace(/[\\*_~`|[\]#]/g, '\\$&')),
+        2000,
+      ),
       allowed_mentions: { parse: [] },
       flags: DISCORD_NO_EMBEDS | (event === 'cleared' ? DISCORD_SILENT : 0),
     }),
   },
   gotify: {
-    body: ({ title, message, priority }) => ({
+    body: ({ title, message, priority, url }) => ({
       title,
       message,
       priority: rescale(priority, { quiet: 2, normal: 5, urgent: 8 }),
-      extras: { 'client::display': { contentType: 'text/plain' } },
+      extras: {
+        'client::display': { contentType: 'text/plain' },
+        ...(url && { 'client::notification': { click: { url } } }),
+      },
     }),
   },
   pushover: {
     takesQuery: true,
-    body: ({ title, message, priority }, { html: _, ...query }) => ({
+    body: ({ title, message, priority, url }, { html: _, ...query }) => ({
+      ...(url && { url }),
       ...query,
       title: fit(title, 250),
       message: fit(message, 1024),
@@ -68,6 +75,18 @@ function rescale(priority: number, scale: Record<'quiet' | 'normal' | 'urgent', 
   return priority > 3 ? scale.urgent : scale.quiet;
 }
 
+/** Escapes every line except the notification's link. */
+function escapeText(
+  text: string,
+  url: string | undefined,
+  escapeLine: (line: string) => string,
+): string {
+  return text
+    .split('\n')
+    .map((line) => (line === url ? line : escapeLine(line)))
+    .join('\n');
+}
+
 const FULL_WIDTH_OFFSET = 0xfee0;
 
 /**
@@ -80,9 +99,9 @@ function withoutMarkdown(text: string): string {
   );
 }
 
-const ENDING_LENGTH = 400;
+const ENDING_LENGTH = 700;
 
-/** Keeps the last whole lines of a text that is too long, because they have the fix and the delay. */
+/** Keeps the last whole lines of a text that is too long, because they have the fix, link and delay. */
 function fit(text: string, maxLength: number): string {
   if (text.length <= maxLength) return text.toWellFormed();
   const endingAt = text.indexOf('\n', text.length - ENDING_LENGTH);

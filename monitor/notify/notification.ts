@@ -1,7 +1,7 @@
 /** The JSON document that webhooks and commands receive (docs/reference/monitoring.md). */
 
 import { plural } from '../../src/runtime/format.ts';
-import type { AlarmGroup } from '../view/alarm-groups.ts';
+import { type AlarmGroup, alarmKey } from '../view/alarm-groups.ts';
 import type { AlarmView, Severity } from '../view/view.ts';
 import { prefixOf, visibleLine } from './text.ts';
 
@@ -22,13 +22,15 @@ export interface Notification {
   readonly message: string;
   /** Title and message together, for chat webhooks. */
   readonly text: string;
+  /** Opens the first alarm's card on the page. It is also a line of `message`, and has no token. */
+  readonly url?: string;
   /** Causes only, the most severe first. */
   readonly alarms: readonly NotifiedCause[];
   /** How many causes did not fit into `alarms`. */
   readonly omittedAlarms: number;
 }
 
-type NotifiedAlarm = Omit<AlarmView, 'causedBy' | 'effects'>;
+type NotifiedAlarm = Omit<AlarmView, 'causedBy' | 'effects' | 'fix'>;
 
 interface NotifiedCause extends NotifiedAlarm {
   readonly effects: readonly string[];
@@ -39,6 +41,8 @@ export interface NotificationFacts extends Pick<Notification, 'id' | 'event' | '
   readonly groups: readonly AlarmGroup[];
   /** A closing sentence. */
   readonly note?: string | undefined;
+  /** The address of the monitor's page. */
+  readonly pageUrl?: string | undefined;
 }
 
 /** ntfy accepts 32 KiB of JSON and a message of 4,096 bytes. Discord accepts 2,000 characters. */
@@ -47,22 +51,36 @@ const MAX_MESSAGE_BYTES = 1600;
 const MAX_TITLE_BYTES = 200;
 const MAX_TEXT_BYTES = 500;
 const MAX_LISTED = 5;
+/** A shortened message keeps a link of this length (formats.ts). */
+const MAX_URL_LENGTH = 300;
 
 export function createNotification(facts: NotificationFacts): Notification {
-  const { id, event, swarm, atMs, note } = facts;
+  const { id, event, swarm, atMs, note, pageUrl } = facts;
   const groups = inTurns(bySeverity(facts.groups));
   const severity = groups[0]?.cause.severity ?? null;
   const alarms = firstThatFit(groups);
   const title = clip(`${swarm}: ${headline(event, groups)}`, MAX_TITLE_BYTES);
   const details = clip(detailLines(event, groups).join('\n'), MAX_MESSAGE_BYTES);
-  const message = [details, note].filter(Boolean).join('\n');
+  const url = pageUrl && event !== 'cleared' && groups[0] && linkTo(groups[0].cause, pageUrl);
+  const message = [details, note, url].filter(Boolean).join('\n');
   const isUrgent = severity === 'critical' || event === 'test';
   return {
     ...{ schemaVersion: 1, id, event, swarm, atMs, severity },
     priority: event === 'cleared' ? 2 : isUrgent ? 5 : 3,
     ...{ title, message, text: withoutMentions(`${title}\n${message}`) },
+    ...(url && { url }),
     ...{ alarms, omittedAlarms: groups.length - alarms.length },
   };
+}
+
+function linkTo(alarm: AlarmView, pageUrl: string): string {
+  // Chat services would read these characters as markup, or as the end of the link.
+  const key = encodeURIComponent(alarmKey(alarm).toWellFormed())
+    .replace(/[_*~'()!]/g, (character) => `%${character.charCodeAt(0).toString(16)}`)
+    .replaceAll('%2F', '/');
+  const url = `${pageUrl}#alarm/${key}`;
+  const hasCard = alarm.code !== 'member-removed';
+  return hasCard && url.length <= MAX_URL_LENGTH ? url : pageUrl;
 }
 
 /** Says that a notification is late, because a phone shows only when it arrived. */

@@ -38,6 +38,8 @@ export interface NotifierOptions {
   nowMs(): number;
   wallMs(): number;
   newId(): string;
+  /** The current address of the page, which may change with the network. */
+  pageUrl?(): string | undefined;
 }
 
 export class Notifier {
@@ -126,8 +128,14 @@ export class Notifier {
   }
 
   private create(facts: Pick<NotificationFacts, 'event' | 'groups' | 'note'>): Notification {
-    const { swarm, newId, wallMs } = this.options;
-    return createNotification({ ...facts, swarm, id: newId(), atMs: wallMs() });
+    const { swarm, newId, wallMs, pageUrl } = this.options;
+    return createNotification({
+      ...facts,
+      swarm,
+      id: newId(),
+      atMs: wallMs(),
+      pageUrl: pageUrl?.(),
+    });
   }
 
   private save(): void {

@@ -3,9 +3,10 @@
  * of a removal only from what members publish.
  */
 
+import { advise, roost } from '../../src/protocol/fix.ts';
 import { isHeard } from '../view/alarm-end.ts';
 import type { AlarmGroup } from '../view/alarm-groups.ts';
-import { alarmFields } from '../view/alarm-records.ts';
+import { alarmFields, fixFields } from '../view/alarm-records.ts';
 import { STEP_MS } from '../view/fold/maintenance-steps.ts';
 import { isRemoved, memberOf, namesOf } from '../view/members.ts';
 import type { AlarmView, SwarmView } from '../view/view.ts';
@@ -108,6 +109,8 @@ function noticeOf(id: string, view: SwarmView): AlarmView {
     ...alarmFields('member-removed', { kind, id, zone: memberOf(view, id)?.zone ?? null }),
     sinceMs: view.atMs,
     text: `${namesOf(view)(id)} was removed from monitoring, because it is not a member of the swarm`,
-    mend: `If you removed it, no action is needed. Otherwise, check ${id}, and run "roost member replace ${id}" to bring it back.`,
+    ...fixFields(
+      advise`If you removed it, no action is needed. Otherwise, check ${id}, and run ${roost(kind === 'pads' ? 'member replace' : 'member add', id)} to bring it back.`,
+    ),
   };
 }

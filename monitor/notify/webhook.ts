@@ -45,6 +45,8 @@ export function webhookTarget(url: URL, options: WebhookOptions): Target {
   const isForDiscord = isDiscord(url, format);
   const endpoint = isForDiscord ? withConfirmation(url) : new URL(url);
   if (FORMATS[format].takesQuery) endpoint.search = '';
+  // ntfy opens the link in this header on a tap. It would override the owner's own parameter.
+  const takesClick = format === 'json' && !('click' in query || 'x-click' in query);
   const request = url.protocol === 'https:' ? httpsRequest : httpRequest;
   return {
     label,
@@ -55,6 +57,7 @@ export function webhookTarget(url: URL, options: WebhookOptions): Target {
         'content-length': body.length,
         'user-agent': userAgent,
         connection: 'close',
+        ...(takesClick && notification.url && { 'x-click': notification.url }),
       };
       const outcome = Promise.withResolvers<Failure | null>();
       const post = request(endpoint, { ...tcp, method: 'POST', headers, signal });

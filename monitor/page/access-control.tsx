@@ -57,7 +57,7 @@ export function TokenForm({ access, onDone, onCancel }: TokenProps) {
     >
       <p>
         Commands require a token from the file given to <code>roost monitor --tokens FILE</code>.
-        The browser keeps your token until you close this tab.
+        The browser keeps your token until you choose Forget token.
       </p>
       <label for={field}>Token</label>
       <input

@@ -1,8 +1,8 @@
 /**
  * Stores the hub's bearer token and sends commands with it. Without a token the page is read-only.
  *
- * The token is kept for this tab only. A token in the URL (`#token=...`) is removed immediately, so
- * that it does not end up in a bookmark or on a shared screen.
+ * The browser keeps the token, because a notification's link opens a new tab. A token in the URL
+ * (`#token=...`) is removed immediately, so that it does not end up in a bookmark or on a screen.
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { CommandAnswer, CommandRequest } from '../view/wire.ts';
@@ -33,6 +33,9 @@ export function openAccess(window: Window): Access {
   };
   if (!takeFromAddress()) token.value = loadToken(window);
   window.addEventListener('hashchange', takeFromAddress);
+  window.addEventListener('storage', () => {
+    token.value = loadToken(window);
+  });
 
   return {
     token,
@@ -60,7 +63,7 @@ export function openAccess(window: Window): Access {
 
 function loadToken(window: Window): string | null {
   try {
-    return window.sessionStorage.getItem(KEY);
+    return window.localStorage.getItem(KEY);
   } catch {
     return null;
   }
@@ -68,8 +71,8 @@ function loadToken(window: Window): string | null {
 
 function storeToken(window: Window, token: string | null): void {
   try {
-    if (token === null) window.sessionStorage.removeItem(KEY);
-    else window.sessionStorage.setItem(KEY, token);
+    if (token === null) window.localStorage.removeItem(KEY);
+    else window.localStorage.setItem(KEY, token);
   } catch {
     // Without storage, the token lasts until the page is closed.
   }

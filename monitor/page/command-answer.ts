@@ -10,9 +10,15 @@ const STATUS_TEXTS: Readonly<Record<number, string>> = {
 
 /** Uses the hub's error message if there is one, and otherwise explains the status code. */
 export function interpretResponse(status: number, text: string): CommandAnswer {
-  const { ok, error } = bodyOf(text);
+  const { ok, error, warning } = bodyOf(text);
   if (status === 200) {
-    if (ok === true) return { schemaVersion: 1, ok: true, error: null };
+    if (ok === true)
+      return {
+        schemaVersion: 1,
+        ok: true,
+        error: null,
+        ...(typeof warning === 'string' && { warning }),
+      };
     return failed(error ?? (ok === false ? 'refused' : 'unexpected response from the monitor'));
   }
   return failed(error ?? STATUS_TEXTS[status] ?? `the monitor returned HTTP ${status}`);
@@ -27,10 +33,14 @@ export function errorOf(text: string): string | null {
   return bodyOf(text).error;
 }
 
-function bodyOf(text: string): { readonly ok?: unknown; readonly error: string | null } {
+function bodyOf(text: string): {
+  readonly ok?: unknown;
+  readonly warning?: unknown;
+  readonly error: string | null;
+} {
   try {
-    const { ok, error } = JSON.parse(text) as { ok?: unknown; error?: unknown };
-    return { ok, error: typeof error === 'string' && error !== '' ? error : null };
+    const { ok, error, warning } = JSON.parse(text) as Record<string, unknown>;
+    return { ok, warning, error: typeof error === 'string' && error !== '' ? error : null };
   } catch {
     return { error: null };
   }

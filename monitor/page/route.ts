@@ -12,12 +12,16 @@ export interface Route {
   /** The member id after the slash. */
   readonly rest: string | null;
   readonly query: string;
+  /** The key of the alarm that a notification has linked to. */
+  readonly alarm?: string;
 }
 
 export function routeOf(hash: string): Route {
   const text = hash.replace(/^#/, '');
   const [path = '', ...query] = text.split('?');
   const [first = '', ...rest] = path.split('/');
+  if (first === 'alarm')
+    return { name: 'swarm', rest: null, query: '', alarm: decoded(rest.join('/')) ?? '' };
   // Earlier releases showed events on the timeline, and their links to an event have a `window`.
   const wanted = /^timeline\?(?:.*&)?window=/.test(text) ? 'events' : first;
   const name = ROUTES.find((route) => route === wanted) ?? 'swarm';

@@ -46,7 +46,7 @@ interface Props {
 }
 
 export function Shell({ store, access, route, theme }: Props) {
-  const { name, rest, query } = route.value;
+  const { name, rest, query, alarm } = route.value;
   const swarm = useSwarmName(store);
   const main = useRef<HTMLElement>(null);
   // A signal effect also runs in a background tab, where the browser delays rendering.
@@ -84,7 +84,7 @@ export function Shell({ store, access, route, theme }: Props) {
       <LiveBanner store={store} />
       <main id="main" ref={main} tabIndex={-1} data-live={store.live.value.up ? 'yes' : 'no'}>
         {name === 'swarm' ? (
-          <SwarmView store={store} access={access} member={rest} />
+          <SwarmView store={store} access={access} member={rest} alarm={alarm} />
         ) : (
           <Lazy
             key={name}

@@ -76,7 +76,12 @@ function hasEvidence(alarm: AlarmView, view: SwarmView, isSettled: boolean): boo
   const members = membersOf(view).filter((member) => member.zone === zone);
   if (!members.some((member) => isHeard(member, view)))
     return isSettled && members.every(({ online, looked }) => looked || online === null);
-  if (kind === 'no-leader') return view.zones[zone]!.leader !== null;
+  if (kind === 'no-leader') {
+    // Robots that have a controller's pad again no longer need a leader.
+    const hasRobots = members.some((one) => 'battery' in one && isHeard(one, view));
+    const hasController = members.some((one) => 'queue' in one && isHeard(one, view));
+    return view.zones[zone]!.leader !== null || (isSettled && hasRobots && hasController);
+  }
   return kind === 'member-silent' || isSettled;
 }
 

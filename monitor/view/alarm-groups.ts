@@ -1,9 +1,14 @@
-/** Groups alarms by cause, for the page, the terminal and notifications. */
+/** Identifies alarms and groups them by cause, for the page, the terminal and notifications. */
 import type { AlarmView } from './view.ts';
 
 export interface AlarmGroup<Alarm extends AlarmView = AlarmView> {
   readonly cause: Alarm;
   readonly consequences: readonly Alarm[];
+}
+
+/** Identifies one occurrence of an alarm. */
+export function alarmKey({ id, sinceMs }: AlarmView): string {
+  return `${id}/${Math.round(sinceMs)}`;
 }
 
 /** Keeps the order of `alarms`. An alarm whose cause is not in the list forms its own group. */

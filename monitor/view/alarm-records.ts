@@ -3,6 +3,7 @@
  * docs/run/alarms.md are derived from these records. Automations rely on codes, kinds and IDs, so
  * none is ever renamed or reused.
  */
+import { commandsIn, type Fix, fixText, partsOf } from '../../src/protocol/fix.ts';
 import { ALARM_CODES } from '../../src/protocol/index.ts';
 import type { MemberKind } from './telemetry.ts';
 import type { AlarmView, Severity } from './view.ts';
@@ -153,11 +154,14 @@ export const MONITOR_ALARMS = {
     manual:
       'A member is online but cut off: its requests go unanswered for a minute, or robots give up on its free pad for 10 minutes. Run `sudo roost doctor` on it.',
   },
-  'no-majority': { ...LEADERLESS, manual: 'Too few robots are online to elect a leader.' },
+  'no-majority': {
+    ...LEADERLESS,
+    manual: 'Too few robots are online to elect a leader, which keeps a robot from charging.',
+  },
   'no-leader': {
     ...LEADERLESS,
     manual:
-      'Enough robots are online, but have had no leader for 10 s (longer on slow radios). Check their links.',
+      'Enough robots are online, but have had no leader for 10 s (longer on slow radios), which keeps a robot from charging. Check their links.',
   },
   'two-leaders': {
     ...RIVALS,
@@ -255,4 +259,8 @@ export function subjectFields(
     return { zone: subject?.id ?? null, member: null, pad: null };
   const { kind, id, zone } = subject;
   return { zone, member: id, pad: kind === 'pads' ? id : null };
+}
+
+export function fixFields(fix: Fix): Pick<AlarmView, 'mend' | 'fix'> {
+  return { mend: fixText(fix), ...(commandsIn(fix).length > 0 && { fix: partsOf(fix) }) };
 }

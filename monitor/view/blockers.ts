@@ -1,6 +1,14 @@
 /** Names the robots that stand on a pad without having been admitted, for the page and the terminal. */
+import { advise, type Fix, roost } from '../../src/protocol/fix.ts';
 import { waitText } from './format.ts';
-import { cachedPerView, isCurrent, isStrandedAtPad, mayBeOnPad, memberOf } from './members.ts';
+import {
+  cachedPerView,
+  isCurrent,
+  isStranded,
+  isStrandedAtPad,
+  mayBeOnPad,
+  memberOf,
+} from './members.ts';
 import type { SwarmView, WaitingView } from './view.ts';
 
 export interface Blocker {
@@ -40,8 +48,18 @@ export const blockers = cachedPerView((view: SwarmView): ReadonlyMap<string, Blo
 });
 
 /** A robot with a fault is never told to leave, so it may not notice that it was carried away. */
-export function removalFix(robot: string, pad: string): string {
-  return `If ${robot} still blocks ${pad} after you have moved it away, switch it off, wait a minute, and run "roost release ${pad}".`;
+export function removalFix(robot: string, pad: string): Fix {
+  return advise`If ${robot} still blocks ${pad} after you have moved it away, switch it off, wait a minute, and run ${roost('release', pad)}.`;
+}
+
+/** A pad accepts a command that sends its robot off, even if that robot cannot obey. */
+export function whyStaysOn(view: SwarmView, id: string): Fix | null {
+  const pad = memberOf(view, id);
+  if (!pad || !('queue' in pad)) return null;
+  const robot = memberOf(view, (pad.occupant ?? blockers(view).get(id))?.robot ?? null);
+  if (!robot || !isCurrent(robot) || (robot.fault === null && !isStranded(robot))) return null;
+  const cause = robot.fault === null ? 'cannot navigate' : 'has a fault';
+  return advise`${robot.id} ${cause}, so it cannot leave. ${removalFix(robot.id, id)}`;
 }
 
 /** Why a robot waits. It cannot know that a starting pad will still be blocked after the countdown. */

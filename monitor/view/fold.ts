@@ -6,8 +6,10 @@
  * depends on the traffic and not on the size of the swarm.
  */
 
+import type { Fix } from '../../src/protocol/fix.ts';
 import { AlarmBoard } from './fold/alarm-board.ts';
 import type { AlarmContext, AlarmOptions, ExpiringCertificate } from './fold/alarm-context.ts';
+import { caveatOf, type PlannedCommand } from './fold/caveats.ts';
 import { conditionsOf } from './fold/conditions.ts';
 import { isUp, type MemberFacts } from './fold/facts.ts';
 import { Figures } from './fold/figures.ts';
@@ -169,7 +171,7 @@ export class SwarmFold {
         break;
       }
     }
-    if (member.kind === 'robots') settleWaiting(registry, member, this.nowMs);
+    if (member.kind === 'robots') settleWaiting(registry, member, this.nowMs, this.options.rules);
   }
 
   /** Counts a frame that the hub itself received. */
@@ -225,6 +227,12 @@ export class SwarmFold {
   /** Every raised alarm, including those that the view omits. The same array until one changes. */
   allAlarms(): readonly AlarmView[] {
     return this.alarms;
+  }
+
+  /** What would keep the member from obeying this command, with its fix. */
+  caveatOf(command: PlannedCommand): Fix | null {
+    const caveat = caveatOf(command, this.context(), () => this.view());
+    return caveat && this.registry.names.inFix(caveat);
   }
 
   /** The members that the broker lists as online, but whose retained states look out of date. */
@@ -284,7 +292,7 @@ export class SwarmFold {
       if (pad.guests.size > 0 || pad.occupant) registry.dirtyPads.add(pad);
     }
     for (const robot of registry.robots.values())
-      if (robot.waiting?.secondsLeft) settleWaiting(registry, robot, nowMs);
+      if (robot.waiting?.secondsLeft) settleWaiting(registry, robot, nowMs, this.options.rules);
     if (nowMs - this.refreshedAtMs >= REFRESH_MS) {
       this.refreshedAtMs = nowMs;
       for (const pad of registry.pads.values())

@@ -22,6 +22,15 @@ const OLDER: Readonly<Record<Part, string>> = {
   settings: 'older settings',
 };
 
+const FAILED_MOVE_CODES: readonly string[] = [
+  'dock-crashed',
+  'dock-missed',
+  'approach-timeout',
+  'blocking-pad',
+];
+/** An error casts doubt on a program for this long. */
+const SUSPECT_MS = 24 * 3_600_000;
+
 export function versionText({ version }: SoftwareView): string {
   return version ?? '0.4.0 or earlier';
 }
@@ -36,8 +45,9 @@ export const outdatedMembers = cachedPerView((view: SwarmView): ReadonlyMap<stri
     view.hub.version,
   );
   const found = new Map<string, Outdated>();
+  const failing = failingProgram(members, view.atMs);
   const add = (member: Described, part: Outdated['part'], runs: string): void => {
-    if (!found.has(member.id)) found.set(member.id, { part, runs, fix: fixFor(member) });
+    if (!found.has(member.id)) found.set(member.id, { part, runs, fix: fixFor(member, failing) });
   };
   for (const member of members) {
     const { software } = member;
@@ -46,13 +56,33 @@ export const outdatedMembers = cachedPerView((view: SwarmView): ReadonlyMap<stri
   }
   for (const part of PARTS)
     for (const peers of peerGroups(members, part)) {
-      const last = peers.reduce((a, b) => (isNewer(part, b.software, a.software) ? b : a));
+      const last = newestOf(peers, part);
       for (const member of peers)
         if (member.software[part] !== last.software[part])
           add(member, part, `${OLDER[part]} than ${last.name ?? last.id}`);
     }
   return found;
 });
+
+function newestOf(peers: readonly Described[], part: Part): Described {
+  return peers.reduce((a, b) => (isNewer(part, b.software, a.software) ? b : a));
+}
+
+/** A member that has problems with a program which `roost flash --all` would spread to others. */
+function failingProgram(members: readonly Described[], nowMs: number): Described | undefined {
+  return [...peerGroups(members, 'program')]
+    .flatMap((peers) => {
+      const { program } = newestOf(peers, 'program').software;
+      const updated = peers.filter(({ software }) => software.program === program);
+      return updated.length < peers.length ? updated : [];
+    })
+    .find((member) => hasFailed(member, nowMs));
+}
+
+function hasFailed({ alarms, programError, software }: Described, nowMs: number): boolean {
+  if (alarms?.some(({ code }) => FAILED_MOVE_CODES.includes(code))) return true;
+  return (programError?.atMs ?? 0) > Math.max(software.programAtMs ?? 0, nowMs - SUSPECT_MS);
+}
 
 /** The members that should agree on the part. Releases may have different default settings. */
 function peerGroups(members: readonly Described[], part: Part): Iterable<Described[]> {
@@ -82,10 +112,15 @@ function isEarlier(a: string, b: string): boolean {
   return preA !== undefined && (preB === undefined || compareIds(preA, preB) < 0);
 }
 
-function fixFor({ online, software: { version, deployment, rolledBack } }: Described): string {
+function fixFor(
+  { online, software: { version, deployment, rolledBack } }: Described,
+  failing: Described | undefined,
+): string {
   if (rolledBack)
     return `The last update was rolled back (${rolledBack}). Fix the cause, then run "roost flash --all".`;
   if (version !== null && deployment === undefined)
     return 'Install the new release where the member runs, and restart the member.';
+  if (failing)
+    return `The newer program has had problems on ${failing.name ?? failing.id}. Make sure that it works there before you update the others.`;
   return `${online ? 'Run' : 'Switch the board on, then run'} "roost flash --all".`;
 }

@@ -6,6 +6,7 @@
  * milliseconds since 1970 on the hub's clock, so members' clocks are never compared. `null` means
  * unknown.
  */
+import type { FixPart } from '../../src/protocol/fix.ts';
 import type { BatteryFacts } from '../../src/roles/index.ts';
 import type { ProgramError, Software } from '../../src/runtime/software.ts';
 import type { LinkReport, Position } from './telemetry.ts';
@@ -259,6 +260,8 @@ export interface AlarmView {
   readonly text: string;
   /** The suggested fix. */
   readonly mend: string;
+  /** `mend` as text and commands. Present if it has a command. */
+  readonly fix?: readonly FixPart[];
   /** The id of the alarm that explains this one. That alarm is listed, and has no cause itself. */
   readonly causedBy?: string;
   /** Present while the alarm is not notified, because a start or maintenance is likely to end it. */

@@ -198,11 +198,17 @@ export interface CommandRequest {
   readonly member: string;
   /** Needed to release a pad on behalf of a robot; otherwise null. */
   readonly reason: string | null;
+  /** The robot that the sender has moved away. A release then ends no other robot's turn. */
+  readonly moved?: string;
+  /** `ID/SINCE_MS`. The command is sent only while that alarm advises it. */
+  readonly alarm?: string;
 }
 
 export interface CommandAnswer {
   readonly schemaVersion: 1;
   readonly ok: boolean;
+  /** Why the accepted command will not have its usual result, and the fix. */
+  readonly warning?: string;
   readonly error: string | null;
   /** Present if the member refused the command because of its signature. */
   readonly code?: string;

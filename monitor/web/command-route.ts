@@ -5,6 +5,7 @@
 import type { IncomingMessage } from 'node:http';
 import { OPERATOR_VERBS, PAD_ORDERS } from '../../src/roles/index.ts';
 import { isPrintable } from '../../src/runtime/plain-text.ts';
+import { isId } from '../ingest/topic.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import type { WebHub } from './hub-port.ts';
 import type { RateLimit } from './rate-limit.ts';
@@ -51,9 +52,12 @@ export async function answerCommand(
   if (body === null) return refusal(413, `the request body exceeds ${MAX_BODY_BYTES} bytes`);
   const command = commandOf(body, hub);
   if (typeof command === 'string') return refusal(400, command);
-  const { outcome, ok, error, code } = await hub.command(command, by);
+  const { outcome, ok, error, code, warning } = await hub.command(command, by);
   const status = { ok: 200, refused: 200, 'no-answer': 504, unknown: 400 }[outcome];
-  return json({ schemaVersion: 1, ok, error, ...(code && { code }) }, status);
+  return json(
+    { schemaVersion: 1, ok, error, ...(code && { code }), ...(warning && { warning }) },
+    status,
+  );
 }
 
 function tooMany(): HttpResponse {
@@ -92,7 +96,14 @@ function commandOf(body: Uint8Array, hub: WebHub): CommandRequest | string {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     return 'expected an object such as {"verb":"charge","member":"r1","reason":null}';
   }
-  const { verb: name, member: given, reason = null, ...rest } = value as Record<string, unknown>;
+  const {
+    verb: name,
+    member: given,
+    reason = null,
+    moved,
+    alarm,
+    ...rest
+  } = value as Record<string, unknown>;
   const member = typeof given === 'string' ? given.trim() : given;
   const other = Object.keys(rest)[0];
   if (other !== undefined) return `unknown key ${JSON.stringify(other.slice(0, 40))}`;
@@ -108,10 +119,12 @@ function commandOf(body: Uint8Array, hub: WebHub): CommandRequest | string {
     return 'reason contains unprintable characters; remove line breaks and control characters';
   }
   if (why !== null && why.length > max) return `reason is longer than ${max} characters`;
+  const guards = guardsOf(verb, moved, alarm);
+  if (typeof guards === 'string') return guards;
   const view = hub.view();
   if (Object.hasOwn(view.robots, member)) {
     if (verb === 'drain') return 'drain applies only to pads; use hold for a robot';
-    return { verb, member, reason: why || null };
+    return { verb, member, reason: why || null, ...guards };
   }
   if (!Object.hasOwn(view.pads, member)) return `unknown member ${JSON.stringify(member)}`;
   if (!OF_PADS.has(verb))
@@ -123,5 +136,21 @@ function commandOf(body: Uint8Array, hub: WebHub): CommandRequest | string {
   if (verb === 'release' && !waking && (why === null || why.length < min)) {
     return `releasing a pad requires a reason of ${min} to ${max} characters`;
   }
-  return { verb, member, reason: why || null };
+  return { verb, member, reason: why || null, ...guards };
+}
+
+/** The optional keys that tie a command to the situation that its sender saw, or an error message. */
+function guardsOf(
+  verb: string,
+  moved: unknown,
+  alarm: unknown,
+): Pick<CommandRequest, 'moved' | 'alarm'> | string {
+  if (alarm !== undefined && typeof alarm !== 'string')
+    return 'alarm must be a string of the form ID/SINCE_MS';
+  const guards = alarm === undefined ? {} : { alarm };
+  if (moved === undefined) return guards;
+  if (typeof moved !== 'string' || !isId(moved)) return 'moved must be the ID of a robot';
+  return verb === 'release' || verb === 'looked'
+    ? { ...guards, moved }
+    : 'moved applies only to release and looked';
 }

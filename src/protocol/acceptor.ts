@@ -52,6 +52,8 @@ interface Lease extends Occupant {
   readonly docked: boolean;
   /** An operator has revoked the lease. It runs to its end but is not renewed. */
   readonly revoked: boolean;
+  /** An operator has removed the robot. That counts once it is overdue, unless it asks again. */
+  readonly isRemoved?: boolean;
   /** When the robot last asked to renew its revoked lease. */
   readonly refusedAtMs?: number;
   /** The lease was restored from disk, and the robot has not renewed it since. */
@@ -317,7 +319,8 @@ export class Acceptor {
       return;
     }
     if (refusal) {
-      if (refusal.reason === 'released') this.lease = { ...this.lease!, refusedAtMs: now };
+      if (refusal.reason === 'released')
+        this.lease = { ...this.lease!, refusedAtMs: now, isRemoved: false };
       if (refusal.reason === 'stale') this.keepTokensApart(fence);
       context.event({ event: 'refuse', pad, fence, robot: from, reason: refusal.reason });
       // A refusal also waits for the disk, because it reports the fence that the robot must exceed.
@@ -488,6 +491,8 @@ export class Acceptor {
     const docking =
       hasLeft || this.store.dockings.every(isStray) ? this.block.dockingOf(lease, hasLeft) : null;
     if (longLease || docking) this.commit(NO_FENCE, docking);
+    if (reason === 'lease-over' && this.isGone(lease))
+      this.record.clear(({ robot }) => robot === lease.robot);
     this.block.clearBySensor(null);
     if (this.leftBehind) this.record.hurry();
     context.cancelAnswer('admit', pad);
@@ -503,6 +508,7 @@ export class Acceptor {
    * nothing until the lease ends.
    */
   announceOverdue(): void {
+    if (this.lease && this.isGone(this.lease)) this.clearRemoved(this.lease);
     const { context, pad, longLease, view } = this;
     // After a process freeze this timer fires before the lease timer, even if both are due.
     if (!longLease || context.now >= longLease.untilMs) return;
@@ -539,15 +545,27 @@ export class Acceptor {
 
   /**
    * An operator releases the pad. A robot that still renews its lease is sent off. For one that does
-   * not, the command confirms that it has been removed.
+   * not, the command confirms that it has been removed. With `isRemoved`, that also holds for a robot
+   * that has only just fallen silent.
    */
-  releasePad(): void {
+  releasePad(isRemoved = false): void {
     const { lease, leftBehind } = this;
     if (!leftBehind || lease?.docked) this.revoke();
     const isOverdue = lease !== null && this.isOverdue(lease);
     if (leftBehind || isOverdue) this.block.clearByOperator(isOverdue ? undefined : lease?.robot);
+    if (isOverdue) this.clearRemoved(lease);
+    else if (isRemoved && this.lease?.revoked) this.lease = { ...this.lease, isRemoved };
+  }
+
+  /** Nothing has contradicted an operator's statement that the robot was removed. */
+  private isGone(lease: Lease): boolean {
+    return !!lease.isRemoved && this.isOverdue(lease) && !this.hasRestarted(lease);
+  }
+
+  private clearRemoved(lease: Lease): void {
+    this.record.clear(({ robot }) => robot === lease.robot);
     // The robot would have stayed beyond its lease anyway, so waiting for its end protects nothing.
-    if (isOverdue && this.block.waitsUntilClear) this.endRemovedLease(lease);
+    if (this.block.waitsUntilClear) this.endRemovedLease(lease);
   }
 
   /** An ordinary lease runs out within seconds, and its robot may just have stopped renewing it. */

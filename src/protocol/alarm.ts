@@ -6,6 +6,7 @@
  * them, `{id}` is the member, and `{pad}` is the pad that the alarm is about. Commands use
  * `{padId}`.
  */
+import { advise, type Fix, type FixPart, FLASH_ALL, partsOf, roost, UP } from './fix.ts';
 
 export interface AlarmRecord {
   /** A `fault` is critical, and takes its member out of service. */
@@ -15,17 +16,20 @@ export interface AlarmRecord {
   readonly isSummary?: true;
   /** When exactly the alarm is raised or cleared. Only the manual shows this. */
   readonly details?: string;
-  readonly fix: string;
+  readonly fix: Fix;
   /** A section of the manual, relative to docs/. */
   readonly see?: string;
 }
+
+const ID = '{id}';
+const PAD = '{padId}';
 
 const WARNING = { severity: 'warning' } as const;
 const DETAILED_WARNING = { severity: 'warning', isSummary: true } as const;
 const FAULT = { severity: 'fault', isSummary: true } as const;
 
 const LOST_STATE = {
-  fix: 'For a robot, run `roost flash --all` or `roost member replace {id}`. It can still charge meanwhile. A pad recovers automatically.',
+  fix: advise`For a robot, run ${FLASH_ALL} or ${roost('member replace', ID)}. It can still charge meanwhile. A pad recovers automatically.`,
   see: 'run/troubleshooting.md#a-lost-disk',
 } as const;
 const LOST_LINK = {
@@ -38,7 +42,8 @@ const SWARM = {
   'no-majority': {
     ...WARNING,
     text: '{id} cannot reach a majority of the robots',
-    details: 'There is no leader, but pads with a controller keep working.',
+    details:
+      'Pads with a controller keep working. The monitor shows this only if it keeps the robot from charging.',
     fix: 'Check that more than half of the robots are running and can hear each other.',
   },
   'two-leaders': {
@@ -56,7 +61,7 @@ const SWARM = {
     ...WARNING,
     text: '{id} started from an old copy of its state, such as a restored backup',
     ...LOST_STATE,
-    fix: `Do not restore state files. ${LOST_STATE.fix}`,
+    fix: advise`Do not restore state files. ${LOST_STATE.fix}`,
   },
   'state-unverified': {
     ...WARNING,
@@ -67,14 +72,14 @@ const SWARM = {
     severity: 'critical',
     text: '{id} has not been added to the swarm, so it cannot charge',
     details: 'A robot that was removed raises no alarm.',
-    fix: 'Run `roost flash --all` or `roost member add {id}`.',
+    fix: advise`Run ${FLASH_ALL} or ${roost('member add', ID)}.`,
   },
   'members-disagree': {
     severity: 'critical',
     text: 'The robots disagree about who belongs to the swarm',
     details:
       'Members were changed while others were switched off. Pads without a controller admit no robot.',
-    fix: 'Switch on all robots, and run `roost flash --all` or `roost up`.',
+    fix: advise`Switch on all robots, and run ${FLASH_ALL} or ${UP}.`,
     see: 'run/routine.md#when-roost-asks-you-to-confirm-a-repair',
   },
   'join-incomplete': {
@@ -106,7 +111,7 @@ const SWARM = {
   'wire-version-mismatch': {
     ...DETAILED_WARNING,
     text: '{id} is receiving frames from an incompatible release',
-    fix: 'Install the same release on all members with `roost flash --all`.',
+    fix: advise`Install the same release on all members with ${FLASH_ALL}.`,
     see: 'inside/wire.md#versions',
   },
   'link-down': {
@@ -179,7 +184,7 @@ const ROBOT = {
     ...WARNING,
     text: 'The contacts of {id} take no charge on {pad}, which charges other robots',
     details: 'The robot retries without priority, until it is almost empty.',
-    fix: 'Clean and align the contacts of {id}, and check its fuse. Then run `roost charge {id}`.',
+    fix: advise`Clean and align the contacts of {id}, and check its fuse. Then run ${roost('charge', ID)}.`,
     see: 'run/batteries.md#when-one-robot-fails',
   },
   'charge-interrupted': {
@@ -195,6 +200,13 @@ const ROBOT = {
     text: '{id} cannot dock at {pad}: it misses the contacts',
     details: 'It missed in three turns of three attempts each.',
     fix: 'Check the docking aid and the dock contact of {id}. It retries automatically.',
+  },
+  'dock-crashed': {
+    ...DETAILED_WARNING,
+    text: '{id} keeps failing on its way to a pad',
+    details:
+      'An exception, an exit of the program or another fault has ended three approaches. The alarm lasts until the robot docks, even across restarts.',
+    fix: advise`Correct the error, which ${roost('logs', ID)} shows. {id} retries after a pause, or immediately after ${roost('charge', ID)}.`,
   },
   'cannot-make-way': {
     ...WARNING,
@@ -226,13 +238,13 @@ const ROBOT = {
     severity: 'critical',
     text: '{id} started on hold at {pad}, and blocks it without charging',
     details: 'A robot on hold never drives off by itself after a restart.',
-    fix: 'Carry {id} off {pad}, and run `roost release {padId}`. If it is safe for {id} to drive, you can instead run `roost resume {id}`, or `roost release {id}` to keep the hold.',
+    fix: advise`Carry {id} off {pad}, and run ${roost('release', PAD, ID)}. If it is safe for {id} to drive, you can instead run ${roost('resume', ID)}, or ${roost('release', ID)} to keep the hold.`,
   },
   'may-be-on-pad': {
     severity: 'critical',
     text: '{id} has charged without a turn, and may be on {pad} or on a cable',
     details: 'It has no dock sensor, so it stands still, and the other robots keep off.',
-    fix: 'Is {id} on a cable, away from the pads? Then run `roost hold {id}`, and resume it after you unplug it. Otherwise, clear its way and run `roost release {id}`, which undocks it.',
+    fix: advise`Is {id} on a cable, away from the pads? Then run ${roost('hold', ID)}, and resume it after you unplug it. Otherwise, clear its way and run ${roost('release', ID)}, which undocks it.`,
     see: 'run/supervision.md#robots-without-a-dock-sensor',
   },
   'docked-out-of-turn': {
@@ -272,20 +284,20 @@ const ROBOT = {
   },
 } as const satisfies Record<string, AlarmRecord>;
 
-const PAD = {
+const CONTROLLER = {
   'pad-blocked': {
     ...WARNING,
     text: 'Pad {id} is blocked: something is on its contacts without a lease',
     details: 'It supplies no power and admits no robot, which is critical while robots wait.',
-    fix: 'Clear the pad. If it is a robot with an empty battery, wake it with `roost charge {id}`. If the pad is empty, check its contact sensor and wiring.',
+    fix: advise`Clear the pad. If it is a robot with an empty battery, wake it with ${roost('charge', ID)}. If the pad is empty, check its contact sensor and wiring.`,
   },
   'robot-left-on-pad': {
     severity: 'critical',
     isSummary: true,
     text: 'A robot stopped responding during its turn, and may still be on {pad} or in front of it',
     details:
-      'With `waitUntilClear`, this includes a robot on its way to the pad, and the other robots wait without a time limit. A release counts only once the robot has missed two renewals. For a pad without a controller, the leader reports this.',
-    fix: 'Switch that robot on. Or move it out of the way, and run `roost release {padId}`.',
+      'With `waitUntilClear`, this includes a robot on its way to the pad, and the other robots wait without a time limit. A release from the terminal counts only once the robot has missed two renewals. For a pad without a controller, the leader reports this.',
+    fix: advise`Switch that robot on. Or move it out of the way, and run ${roost('release', PAD)}.`,
     see: 'run/supervision.md#a-robot-that-never-left',
   },
   'robot-not-docked': {
@@ -373,7 +385,7 @@ const BOARD = {
   'lifted-off-pad': {
     severity: 'fault',
     text: '{id} was lifted or pushed off its pad',
-    fix: 'Put {id} back on a pad, or run `roost resume {id}`.',
+    fix: advise`Put {id} back on a pad, or run ${roost('resume', ID)}.`,
   },
   'battery-sensor-failed': {
     ...DETAILED_WARNING,
@@ -447,7 +459,7 @@ const DRIVER = {
   'charging-off-dock': {
     ...DETAILED_WARNING,
     text: '{id} may be charging by cable, so Roost does not drive it',
-    fix: 'Unplug {id} when it has enough charge. If it has no cable, run `roost release {id}`, or correct its ROS 2 localization. For a solar panel, set `charging.offDock: onboard`.',
+    fix: advise`Unplug {id} when it has enough charge. If it has no cable, run ${roost('release', ID)}, or correct its ROS 2 localization. For a solar panel, set \`charging.offDock: onboard\`.`,
     see: 'run/supervision.md#charging-by-cable',
   },
   'docking-failed': { ...DETAILED_WARNING, text: 'Nav2 could not dock the robot', fix: CHECK_LOG },
@@ -465,9 +477,15 @@ const DRIVER = {
 } as const satisfies Record<string, AlarmRecord>;
 
 /** By section of the manual. */
-export const ALARM_GROUPS = { swarm: SWARM, robot: ROBOT, pad: PAD, board: BOARD, driver: DRIVER };
+export const ALARM_GROUPS = {
+  swarm: SWARM,
+  robot: ROBOT,
+  pad: CONTROLLER,
+  board: BOARD,
+  driver: DRIVER,
+};
 
-const ALARMS = { ...SWARM, ...ROBOT, ...PAD, ...BOARD, ...DRIVER };
+const ALARMS = { ...SWARM, ...ROBOT, ...CONTROLLER, ...BOARD, ...DRIVER };
 
 export type AlarmCode = keyof typeof ALARMS;
 
@@ -496,9 +514,15 @@ export function withBystanders(text: string, resting: readonly string[] = []): s
   return resting.length === 0 || text.includes(cause) ? text : text + cause;
 }
 
-export function alarmFix(code: string, id: string, pad?: string): string {
+export function alarmFix(code: string, id: string, pad?: string): Fix {
   const { fix, see } = alarmRecord(code);
-  return plainText(see ? `${fix} See docs/${see}.` : fix, id, pad);
+  return partsOf(see ? advise`${fix} See docs/${see}.` : fix).map((part): FixPart => {
+    if (typeof part === 'string') return plainText(part, id, pad);
+    if (part.member === undefined) return part;
+    const member = part.member === ID ? id : pad;
+    if (member === undefined) return `"roost ${part.command} PAD" with the ID of the pad`;
+    return roost(part.command, member, part.moved && id);
+  });
 }
 
 /** Removes a record's Markdown, and fills in the names. A command keeps quotation marks. */
@@ -506,7 +530,6 @@ function plainText(template: string, id: string, pad: string | undefined): strin
   const padName = pad === undefined ? 'a pad' : `pad ${pad}`;
   return template
     .replaceAll('**', '')
-    .replaceAll(' {padId}`', pad === undefined ? ' PAD` with the ID of the pad' : ` ${pad}\``)
     .replace(/`([^`]*)`/g, (_, code: string) => (code.includes(' ') ? `"${code}"` : code))
     .replace(/\{id\}|\{pad\}/g, (name) => (name === '{id}' ? id : padName));
 }

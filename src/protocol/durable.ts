@@ -116,6 +116,8 @@ export interface Notes {
   readonly parked?: true | undefined;
   /** This robot has charged without a turn, and may still be on a pad. */
   readonly mayBeDocked?: true | undefined;
+  /** How many approaches have ended in a fault since this robot last docked. */
+  readonly dockCrashes?: number | undefined;
   /** Only the next incarnation may use this. */
   readonly charge?: KeptCharge | undefined;
   /** The occupancy record: the occupant under a lease, or else the last departure. */

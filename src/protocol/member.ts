@@ -368,6 +368,9 @@ export class Member {
       case 'note':
         context.persist(withNotes(context.durable, { [input.name]: input.isOn || undefined }));
         break;
+      case 'dock-crashes':
+        context.persist(withNotes(context.durable, { dockCrashes: input.count }));
+        break;
       case 'off-pad':
         join.leftPad(input.isGuessed ?? false);
         for (const pad of pads) pad.reportDepartures(join);
@@ -383,7 +386,7 @@ export class Member {
         pads[input.pad]?.acceptor?.noteSensors(input.contact, input.faulty, input.hasSensor);
         break;
       case 'release':
-        pads[input.pad]?.acceptor?.releasePad();
+        pads[input.pad]?.acceptor?.releasePad(input.isRemoved);
         break;
       case 'change':
         membership.propose(input.change);

@@ -80,8 +80,10 @@ export type MemberInput =
       /** `contact` comes from a sensor that also detects a switched-off robot. */
       readonly hasSensor?: boolean;
     }
-  /** An operator revokes the pad's current entry. */
-  | { readonly type: 'release'; readonly pad: PadIndex }
+  /** Saves the note `dockCrashes`. */
+  | { readonly type: 'dock-crashes'; readonly count: number }
+  /** An operator revokes the pad's current entry, and may state that its robot has been removed. */
+  | { readonly type: 'release'; readonly pad: PadIndex; readonly isRemoved?: true }
   /** An operator changes the roster. Only the leader acts on this (membership.ts). */
   | { readonly type: 'change' | 'repair'; readonly change: RosterChange }
   /** An operator makes this robot's history prevail over conflicting ones (forks.ts). */

@@ -73,6 +73,7 @@ export const DURABLE: Shape = fields({
       held: maybe(oneOf(true)),
       parked: maybe(oneOf(true)),
       mayBeDocked: maybe(oneOf(true)),
+      dockCrashes: maybe(WHOLE),
       dockings: maybe(byIndex(DOCKING)),
       otherDockings: maybe(byIndex(list(DOCKING))),
       strays: maybe(byIndex(list(DOCKING))),

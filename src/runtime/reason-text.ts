@@ -3,6 +3,7 @@
  * page. A reason may come from a later release or a hostile sender, so an unknown one is passed
  * through.
  */
+import { advise, type Fix, FLASH_ALL, fixText, roost, UP } from '../protocol/fix.ts';
 import type { MemberEvent } from '../protocol/index.ts';
 import type { WaitReason } from '../roles/index.ts';
 
@@ -16,16 +17,16 @@ export interface WaitReport {
   readonly secondsLeft?: number | null;
 }
 
-interface WaitText {
+interface WaitText<Hint extends Fix = string> {
   /** Fits a table cell: `p1 unreachable`. */
   readonly label: string;
   /** Whole sentences: the cause, and the fix if there is one. Null for an ordinary queue. */
-  readonly hint: string | null;
+  readonly hint: Hint | null;
   /** The wait does not end until a person acts. */
   readonly needsAction: boolean;
 }
 
-const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText>> = {
+const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText<Fix>>> = {
   queue: () => ({ label: 'in the queue', hint: null, needsAction: false }),
   joining: () => ({
     label: 'joining the swarm',
@@ -34,12 +35,12 @@ const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText>> = {
   }),
   'not-a-member': () => ({
     label: 'not a member',
-    hint: 'Pads admit only members. List this robot in the swarm file, and run "roost flash --all" or "roost up".',
+    hint: advise`Pads admit only members. List this robot in the swarm file, and run ${FLASH_ALL} or ${UP}.`,
     needsAction: true,
   }),
   'members-disagree': (pad) => ({
     label: 'members disagree',
-    hint: `${pad} admits no robot while the robots disagree about who belongs to the swarm. Switch on all robots, and run "roost flash --all" or "roost up".`,
+    hint: advise`${pad} admits no robot while the robots disagree about who belongs to the swarm. Switch on all robots, and run ${FLASH_ALL} or ${UP}.`,
     needsAction: true,
   }),
   'pad-starting': (pad) => ({
@@ -49,12 +50,12 @@ const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText>> = {
   }),
   'occupant-silent': (pad) => ({
     label: `robot on ${pad} not responding`,
-    hint: `The robot on ${pad} no longer renews its lease. Switch it on, or move it out of the way and run "roost release ${pad}".`,
+    hint: advise`The robot on ${pad} no longer renews its lease. Switch it on, or move it out of the way and run ${roost('release', pad)}.`,
     needsAction: false,
   }),
   'pad-blocked': (pad) => ({
     label: `${pad} blocked`,
-    hint: `Something may be on ${pad} without a lease. Remove it, unless it is a robot with an empty battery that is being woken. If ${pad} has no contact sensor, then run "roost release ${pad}".`,
+    hint: advise`Something may be on ${pad} without a lease. Remove it, unless it is a robot with an empty battery that is being woken. If ${pad} has no contact sensor, then run ${roost('release', pad)}.`,
     needsAction: true,
   }),
   'pad-fault': (pad) => ({
@@ -64,7 +65,7 @@ const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText>> = {
   }),
   'pad-out-of-service': (pad) => ({
     label: `${pad} out of service`,
-    hint: `${pad} is on hold or draining. Run "roost resume ${pad}" to put it back into service.`,
+    hint: advise`${pad} is on hold or draining. Run ${roost('resume', pad)} to put it back into service.`,
     needsAction: true,
   }),
   'pad-unreachable': (pad) => ({
@@ -81,8 +82,14 @@ const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText>> = {
 
 export function waitText({ pad, reason, secondsLeft }: WaitReport): WaitText {
   if (!Object.hasOwn(WAITS, reason)) return { label: reason, hint: null, needsAction: false };
-  const text = WAITS[reason as WaitReason](pad);
+  const record = WAITS[reason as WaitReason](pad);
+  const text = { ...record, hint: record.hint && fixText(record.hint) };
   return secondsLeft ? { ...text, label: `${text.label}, ${secondsLeft} s left` } : text;
+}
+
+/** The hint of `waitText`, with its commands as data. */
+export function waitFix({ pad, reason }: WaitReport): Fix | null {
+  return Object.hasOwn(WAITS, reason) ? WAITS[reason as WaitReason](pad).hint : null;
 }
 
 /** `waiting for p1 (position 1): p1 unreachable. Check that ...` */

@@ -10,7 +10,7 @@ import type { Crypto } from './crypto.ts';
 import { KEY_BYTES, type RingKey } from './keyring.ts';
 
 /** The signed keys of a payload, in the order in which they are signed. */
-const SIGNED_KEYS = ['pad', 'change', 'zone', 'by', 'reason'] as const;
+const SIGNED_KEYS = ['pad', 'change', 'zone', 'by', 'reason', 'moved'] as const;
 const TAG_BYTES = 12;
 const SIGNATURE = /^sig1\.([1-9]\d{0,2})\.([0-9a-f]{16}|)\.([0-9a-f]{12})\.[0-9a-f]{24}$/;
 

@@ -1,9 +1,11 @@
 /** Parts of the manual that are generated from the product. Run with `-u` to rewrite them. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { buildProgram } from '../../bin/program.ts';
 import { MONITOR_ALARMS, type MonitorAlarmRecord } from '../../monitor/view/alarm-records.ts';
+import { commandLine, partsOf } from '../../src/protocol/fix.ts';
 import { ALARM_GROUPS, type AlarmRecord } from '../../src/protocol/index.ts';
 import { TRANSITIONS } from '../../src/roles/index.ts';
 
@@ -48,7 +50,10 @@ test('the tables of alarms show the record of each code', async () => {
   const tables = Object.entries(ALARM_GROUPS).map(([group, records]) => {
     const rows = Object.entries<AlarmRecord>(records).map(([code, record]) => {
       const { severity, text, details, fix, see } = record;
-      const words = [`${text}.`, details, fix, see && `[More](../${see})`]
+      const advice = partsOf(fix).map((part) =>
+        typeof part === 'string' ? part : `\`${commandLine(part)}\``,
+      );
+      const words = [`${text}.`, details, advice.join(''), see && `[More](../${see})`]
         .filter(Boolean)
         .join(' ');
       const id = group === 'pad' ? 'p1' : 'r3';

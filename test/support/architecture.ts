@@ -44,7 +44,8 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   'src/protocol': {
     ...pure,
     imports: [],
-    entryPoint: /^src\/protocol\/index\.ts$/,
+    // The page needs fix.ts, and must not download the protocol.
+    entryPoint: /^src\/protocol\/(?:index|fix)\.ts$/,
     openTo: ['test/src/protocol'],
   },
   'src/radio': { ...pure, imports: ['src/protocol'] },

@@ -4,7 +4,7 @@
  */
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { version } from '../../firmware/index.ts';
+import { swarmCommand, version } from '../../firmware/index.ts';
 import {
   largestPayload,
   newProbeTopic,
@@ -89,7 +89,7 @@ async function retainedAndWills({ target, shown, newTopic }: Broker): Promise<Fi
   else if (!support.byWildcard)
     add(
       'delivers retained messages only by exact topic, not by wildcard',
-      'Roost works around this for current members; to clear a former member, run: roost clean --member ID',
+      `Roost works around this for current members; to clear a former member, run: ${swarmCommand('clean', '--member ID')}`,
     );
   else findings.push('retained messages');
 

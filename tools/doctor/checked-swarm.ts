@@ -7,6 +7,7 @@ import {
   loadZones,
   secretWarnings,
 } from '../../firmware/config/index.ts';
+import { commandFor } from '../../firmware/index.ts';
 import { brokerCredentials } from '../../firmware/mqtt/index.ts';
 import { radioWarnings } from '../../firmware/radio/index.ts';
 import { isCorridor, listedRobots, memberIds } from '../../src/protocol/index.ts';
@@ -56,6 +57,6 @@ export function guardWarnings({ roster }: SwarmConfig): string[] {
   if (listedRobots(roster).length !== 2 || pads.length === 0 || hasController) return [];
   return [
     `two robots guard ${pads.map(({ id }) => id).join(', ')}, so neither can charge while the other is switched off; ` +
-      `use guard: controller, and run roost pad ${pads[0]!.id} on any computer that is always on`,
+      `use guard: controller, and run ${commandFor('pad', pads[0]!.id)} on any computer that is always on`,
   ];
 }

@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import type { LinkConfig, SwarmConfig } from '../../firmware/config/index.ts';
 import { configError, IDENTICAL_ID } from '../../firmware/config/index.ts';
+import { swarmCommand } from '../../firmware/index.ts';
 import {
   ADMINISTRATOR_USER,
   brokerCredentials,
@@ -92,7 +93,7 @@ export async function linkRows(config: SwarmConfig, test: LinkTest): Promise<Lin
 
 function withHubFix(row: Row, { hub }: SwarmConfig): Row {
   if (hub === undefined || row.status !== 'fail') return row;
-  const fix = `check that ${hub} is on, and restore its broker from your computer with: roost flash --all`;
+  const fix = `check that ${hub} is on, and restore its broker from your computer with: ${swarmCommand('flash', '--all')}`;
   return { ...row, mend: fix };
 }
 
@@ -150,7 +151,7 @@ async function directRow(
   return warn(
     'radio',
     `serial: not tested, because ${id} is running`,
-    `stop ${id} first, or check its links with roost top`,
+    `stop ${id} first, or check its links with ${swarmCommand('top')}`,
   );
 }
 

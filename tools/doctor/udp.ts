@@ -8,6 +8,7 @@ import { createSocket } from 'node:dgram';
 import { existsSync, readdirSync, readlinkSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { swarmCommand } from '../../firmware/index.ts';
 import {
   isLoopbackHost,
   type LookUpHosts,
@@ -230,7 +231,7 @@ function untested(
   if (self !== undefined && !running.includes(self))
     return { text: `${text} no other member is running` };
   const id = (self ?? running[0])?.id ?? 'ID';
-  const fix = `check the links with roost top, or stop ${id} and repeat this command with --as ${id}`;
+  const fix = `check the links with ${swarmCommand('top')}, or stop ${id} and repeat this command with --as ${id}`;
   return { text: `${text} the port is in use`, ...(mustListen && { fix }) };
 }
 

@@ -1,6 +1,7 @@
 /** Decides what uninstalling some members would do to the others. It reads and changes nothing. */
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { swarmCommand } from '../../firmware/index.ts';
 import { listedPads, listedRobots } from '../../src/protocol/index.ts';
 import { listedVoters } from '../members/differences.ts';
 import type { ShownState, Witnesses, ZoneStates } from '../members/zone-states.ts';
@@ -35,11 +36,11 @@ export function harmsOf(zone: ObservedZone, ids: readonly string[]): Harm[] {
   if (!listedRobots(roster).filter(runs).some(stays)) return [];
   const harms: Harm[] = [];
   const add = (what: string, fix: string): void => void harms.push({ what, fix, isCertain });
-  const retire = 'first delete its line, and run roost flash --all';
+  const retire = `first delete its line, and run ${swarmCommand('flash', '--all')}`;
   if (hub !== undefined && ids.includes(hub))
     add(
       `the other robots would lose the broker on ${hub}`,
-      'first choose another hub, and run roost flash --all',
+      `first choose another hub, and run ${swarmCommand('flash', '--all')}`,
     );
   const voters = listedVoters(roster);
   const losesMajority =

@@ -1,7 +1,7 @@
 /** Removes Roost from boards. It keeps their state and data, and leaves no pad blocked. */
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { UserError } from '../../firmware/index.ts';
+import { swarmCommand, UserError } from '../../firmware/index.ts';
 import { listedRobots } from '../../src/protocol/index.ts';
 import { hasBroker, removeBroker } from '../hub/broker-service.ts';
 import { runAsRoot } from '../hub/survey.ts';
@@ -100,7 +100,9 @@ async function removeFrom(
     if (isHub) await removeBroker(shell);
     reporter.log(`removed Roost from ${id}`);
     if (!options.all && configs.some(({ boards }) => boards.has(id)))
-      reporter.log(`${id} counts as offline until you delete its line, and run roost flash --all`);
+      reporter.log(
+        `${id} counts as offline until you delete its line, and run ${swarmCommand('flash', '--all')}`,
+      );
   }
 }
 

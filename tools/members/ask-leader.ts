@@ -3,11 +3,12 @@
  * change. If the leader changes meanwhile, the new leader is asked. If too few robots can vote, the
  * change is made as a repair.
  */
+import { swarmCommand } from '../../firmware/index.ts';
 import { memberOrderText } from '../../firmware/telemetry/index.ts';
 import type { Roster } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import type { ReceivedReply } from '../../src/runtime/command-sender.ts';
-import { FORKED } from './histories.ts';
+import { forkedText } from './histories.ts';
 import { awaitAgreement, isForked, joinHistories } from './join-histories.ts';
 import { type Repair, repairFor } from './repair.ts';
 import { POLL_INTERVAL_MS, REAL_TIME, type ZoneClock } from './zone-clock.ts';
@@ -92,7 +93,7 @@ export async function changeMembers(
     if (askedAt !== null && version > askedAt && isAsWanted(zone, order))
       return { done: true, version, robots: Object.keys(robots) };
     if (isObsolete()) return { done: false, why: 'the members have changed meanwhile; try again' };
-    if (isForked(zone)) return { done: false, why: FORKED };
+    if (isForked(zone)) return { done: false, why: forkedText() };
     const repair = repairFor(order, states, zone.roster, zone.witnesses);
     isRepairDue &&= repair !== null && nowMs() < repairAtMs;
     if (repair === null) {
@@ -178,7 +179,7 @@ async function force({ states, ask }: ZoneClient, repair: Repair): Promise<Recei
       if (absent.includes(id)) return { error: answer && `${id} is still starting` };
       if (answer === null) return { error: `${id} is not responding` };
       if (answer.code !== undefined) return { ...answer, error: `${id}: ${answer.error}` };
-      const error = `${id} cannot take part in a repair; update it with roost flash --all`;
+      const error = `${id} cannot take part in a repair; update it with ${swarmCommand('flash', '--all')}`;
       return { error: answer.error && error };
     }),
   );

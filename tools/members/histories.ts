@@ -1,4 +1,5 @@
 /** Compares the histories that members publish, and plans a join (docs/protocol.md, "Forks"). */
+import { swarmCommand } from '../../firmware/index.ts';
 import { listedPads, listedRobots, type Roster } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import {
@@ -25,8 +26,9 @@ export interface Disagreement {
 }
 
 export const JOIN_LINE = 'make the robots agree on who belongs to the swarm';
-const RECONCILE = 'run roost flash --all or roost up';
-export const FORKED = `the robots disagree about who belongs to the swarm; switch them all on, and ${RECONCILE}`;
+const reconcile = (): string => `run ${swarmCommand('flash', '--all')} or ${swarmCommand('up')}`;
+export const forkedText = (): string =>
+  `the robots disagree about who belongs to the swarm; switch them all on, and ${reconcile()}`;
 
 /** How the history behind `other` relates to that behind `own`. */
 export function relationTo(own: NamedRoster, other: NamedRoster | undefined): Relation {
@@ -106,13 +108,13 @@ export function disagreementOf(
     listed.some((own) =>
       listed.some((other) => ['conflicting', 'superseded'].includes(relationTo(own, other))),
     );
-  if (differing.length === 0) return { isFork, text: FORKED };
+  if (differing.length === 0) return { isFork, text: forkedText() };
   const agreeing = idsWhere(({ roster }) => relationTo(newest, roster) === 'same');
   const old = isFork ? idsWhere(isOldRelease) : [];
   const fix =
     old.length > 0
-      ? `update ${old.join(', ')} to this release with roost flash --all`
-      : `check that they are switched on and within range of each other, and ${RECONCILE} again`;
+      ? `update ${old.join(', ')} to this release with ${swarmCommand('flash', '--all')}`
+      : `check that they are switched on and within range of each other, and ${reconcile()} again`;
   const sides = `${differing.join(', ')} and ${agreeing.join(', ')}`;
   return { isFork, text: `${sides} disagree about who belongs to the swarm; ${fix}` };
 }

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { keyPath, readZones, type SwarmConfig, shownPath } from '../../firmware/config/index.ts';
-import { commandFor, onFile, quoted } from '../../firmware/index.ts';
+import { commandFor, quoted, swarmCommand } from '../../firmware/index.ts';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
 import { memberOf, padOf } from '../../src/protocol/index.ts';
 import { udpAddresses } from '../doctor/udp-port.ts';
@@ -88,7 +88,7 @@ function brokerSteps({ path, config, id }: Situation, pad: number | null): Step[
 
 function robotSteps(situation: Situation): Step[] {
   const { path, config, id, changesTiming } = situation;
-  const add = commandFor('member add', id, onFile(path));
+  const add = commandFor('member add', id, '', { config: path });
   const start: Step = changesTiming
     ? {
         why: `Adding ${id} changes the timing, so flash all members.`,
@@ -99,7 +99,9 @@ function robotSteps(situation: Situation): Step[] {
   if (config.telemetry !== null) return [start, { why, commands: [add] }];
   const telemetry: Step = {
     why: 'Commands require telemetry, which is disabled. Add telemetry: { mqtt: URL } to the swarm file, and flash or restart all members.',
-    commands: [isOnLoopback(situation) ? `roost up${onFile(path)}` : flashAll(situation)],
+    commands: [
+      isOnLoopback(situation) ? swarmCommand('up', '', { config: path }) : flashAll(situation),
+    ],
   };
   return [telemetry, { why, commands: [add] }];
 }
@@ -111,7 +113,7 @@ function startStep(situation: Situation): Step {
   const host = udpAddresses(config).get(id)?.host;
   const isKnown = knownAddress(config, id) !== null;
   const flash = (at: string) =>
-    commandFor('flash', id, `${isKnown ? '' : `--ssh pi@${at}`}${onFile(path)}`);
+    commandFor('flash', id, isKnown ? '' : `--ssh pi@${at}`, { config: path });
   if (host === undefined) {
     const why = `Flash ${id}, which also installs its key, or start it on this machine.`;
     return { why, commands: [flash(`${id}.local`), here] };
@@ -130,7 +132,7 @@ function padSteps(situation: Situation, pad: number): Step[] {
   const hasController = hasProcess(config, pad);
   if (isOnLoopback(situation)) {
     const why = 'Restart all members on this machine. They keep their state.';
-    return [{ why, commands: [`roost up${onFile(path)}`] }];
+    return [{ why, commands: [swarmCommand('up', '', { config: path })] }];
   }
   const here = hasController ? `${startHere(situation, 'pad')}   # and restart the others` : null;
   return [
@@ -160,13 +162,9 @@ function flashAll({ path, config }: Situation): string {
   return flashAllCommand(config, path, isAnyKnown ? '' : ' --ssh pi@%id.local');
 }
 
-export function flashAllCommand(
-  { file, zone }: SwarmConfig,
-  path = 'swarm.yaml',
-  method = '',
-): string {
-  const selection = readZones(file).zones.length > 1 ? ` --set zone=${zone}` : '';
-  return `roost flash --all${method}${onFile(path)}${selection}`;
+export function flashAllCommand({ file, zone }: SwarmConfig, path?: string, method = ''): string {
+  const set = readZones(file).zones.length > 1 ? [`zone=${zone}`] : [];
+  return swarmCommand('flash', `--all${method}`, { config: path, set });
 }
 
 /** A member with a key file of its own needs that file first. */
@@ -175,10 +173,10 @@ function startHere(
   role: 'robot' | 'pad',
 ): string {
   // `roost robot` and `roost pad` refuse a program that joins by itself.
-  const start = commandFor(boards.get(id)?.kind === 'own' ? 'up' : role, id, onFile(path));
+  const start = commandFor(boards.get(id)?.kind === 'own' ? 'up' : role, id, '', { config: path });
   if (!('file' in key) || !key.file.includes('%id')) return start;
-  const out = `--out ${quoted(shownPath(keyPath(key.file, id)))}${onFile(path)}`;
-  return `${commandFor('join', id, out)} && ${start}`;
+  const out = `--out ${quoted(shownPath(keyPath(key.file, id)))}`;
+  return `${commandFor('join', id, out, { config: path })} && ${start}`;
 }
 
 export function nextStepsText({ steps, notes }: NextSteps): string {

@@ -1,4 +1,5 @@
 /** Decides whether a change must be forced, and on what condition (docs/protocol.md, "Repair"). */
+import { swarmCommand } from '../../firmware/index.ts';
 import { majority, type Roster } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import { isListed, knowsMore, relationTo } from './histories.ts';
@@ -102,5 +103,5 @@ function conditionOf(
 
 function refusalOf(informed: readonly string[], by: string): string {
   const ids = informed.join(', ');
-  return `${by} has missed a change to the members that is stored on ${ids}, so this would split the swarm. Switch on ${ids} within range of ${by}, and try again. If a member is gone for good, delete its line from the swarm file, and run roost flash --all or roost up`;
+  return `${by} has missed a change to the members that is stored on ${ids}, so this would split the swarm. Switch on ${ids} within range of ${by}, and try again. If a member is gone for good, delete its line from the swarm file, and run ${swarmCommand('flash', '--all')} or ${swarmCommand('up')}`;
 }

@@ -3,7 +3,6 @@
 import { errorMessage } from '../../../src/runtime/format.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
-import { withInvokedOptions } from '../../terminal/advice.ts';
 import { withInvokedCommand } from '../../terminal/shell.ts';
 import type { FlashCommand } from './command.ts';
 import type { Interruption } from './interruption.ts';
@@ -47,7 +46,7 @@ function failure(id: string | undefined, error: unknown): FlashResult {
     schemaVersion: 1,
     id: id ?? null,
     verdict,
-    error: withInvokedOptions(errorMessage(error)),
+    error: errorMessage(error),
     ...details,
   };
 }

@@ -1,10 +1,10 @@
 /** `roost flash ID` over SSH: flashes one board, or the whole swarm with --all. */
 
+import { setFlashMethod } from '../../../firmware/index.ts';
 import { namesMembers } from '../../../tools/flash/ssh/address.ts';
 import { checkAddresses } from '../../../tools/flash/ssh/known-address.ts';
 import { allZones } from '../../../tools/flash/swarm-file.ts';
 import { EXIT, ExitError } from '../../errors.ts';
-import { setFlashMethod } from '../../terminal/advice.ts';
 import { quoted } from '../../terminal/shell.ts';
 import { allBoards, oneBoard, runWithShell } from './boards.ts';
 import type { FlashCommand } from './command.ts';

@@ -1,5 +1,6 @@
 /** Rejects options of `roost flash` that cannot be combined. */
 
+import { commandFor } from '../../../firmware/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
 
@@ -16,7 +17,7 @@ export function idOf({ id, all, status, rollback, dryRun }: FlashCommand): strin
       EXIT.usage,
     );
   if (id !== undefined) return id;
-  throw new ExitError('a member ID is required: roost flash ID', EXIT.usage);
+  throw new ExitError(`a member ID is required: ${commandFor('flash', 'ID')}`, EXIT.usage);
 }
 
 export function checkAllOptions({ id, status, rollback, monitor }: FlashCommand): void {
@@ -25,10 +26,10 @@ export function checkAllOptions({ id, status, rollback, monitor }: FlashCommand)
     throw usage(`--all cannot be used with a member ID; remove either ${id} or --all`);
   if (status || rollback)
     throw usage(
-      `--${status ? 'status' : 'rollback'} cannot be used with --all; use roost flash ID --${status ? 'status' : 'rollback'}`,
+      `--${status ? 'status' : 'rollback'} cannot be used with --all; use ${commandFor('flash', 'ID', status ? '--status' : '--rollback')}`,
     );
   if (monitor)
     throw usage(
-      '--monitor cannot be used with --all; enable it on one board with roost flash ID --monitor',
+      `--monitor cannot be used with --all; enable it on one board with ${commandFor('flash', 'ID', '--monitor')}`,
     );
 }

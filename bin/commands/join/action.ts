@@ -22,7 +22,7 @@ import {
   sshAddressOf,
   writeNewSecret,
 } from '../../../firmware/config/index.ts';
-import { commandFor } from '../../../firmware/index.ts';
+import { commandFor, swarmCommand } from '../../../firmware/index.ts';
 import { checkScope } from '../../../firmware/member/index.ts';
 import { replaceFile } from '../../../firmware/store/index.ts';
 import { newestKey } from '../../../src/wire/keyring.ts';
@@ -135,7 +135,7 @@ async function readmit(administrator: Administrator, id: string): Promise<void> 
     administrator.save(withReadmitted(administrator.file, id)),
   );
   say(
-    `the other members will accept ${id} after the next key rotation; start it, then run: roost rotate`,
+    `the other members will accept ${id} after the next key rotation; start it, then run: ${swarmCommand('rotate')}`,
   );
 }
 

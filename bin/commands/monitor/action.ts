@@ -29,6 +29,7 @@ interface MonitorCommand {
   readonly http: number;
   readonly host: string;
   readonly name: readonly string[];
+  readonly url?: string | undefined;
   /** A path, or `none`. */
   readonly history?: string | undefined;
   readonly keepMs: number | null;
@@ -48,6 +49,7 @@ export async function run(command: MonitorCommand): Promise<void> {
     command.notifyCommand,
     command.notifyFormat,
   );
+  const url = command.url === undefined ? undefined : parsePageUrl(command.url);
   const zones = loadZones(command.config, { set: command.set });
   const notifyTargets = openTargets(zones, extraTargets);
   if (command.notifyTest) return sendTest(zones[0]!.swarm, notifyTargets);
@@ -65,7 +67,8 @@ export async function run(command: MonitorCommand): Promise<void> {
     zones: await withReportedNumbers(zones, command.config, { set: command.set }),
     host: command.host,
     port: command.http,
-    names: [...command.name, ...ownNames(config)],
+    names: [...command.name, ...ownNames(config), ...(url ? [url.hostname] : [])],
+    url: url?.href,
     history: historyOf(command.history, defaultHistory(zones[0]!)),
     keepMs: command.keepMs,
     maxBytes: command.maxMb * 1024 * 1024,
@@ -89,6 +92,17 @@ export async function run(command: MonitorCommand): Promise<void> {
   await opened.close();
   await bridge?.close();
   process.exit(EXIT.done);
+}
+
+/** Drops a login, query and fragment, because the owner may paste a link that has the token. */
+function parsePageUrl(text: string): URL {
+  const url = URL.parse(text);
+  if (url?.protocol === 'http:' || url?.protocol === 'https:')
+    return new URL(url.origin + url.pathname);
+  throw new ExitError(
+    '--url must be the address of the page, such as https://roost.example.org/',
+    EXIT.usage,
+  );
 }
 
 /** No other site can control these names, so they are safe from DNS rebinding. */

@@ -32,6 +32,7 @@ export function addMonitorCommand(program: Command): void {
       '127.0.0.1',
     )
     .option('--name <host>', 'hostname that browsers may use (repeatable)', collect)
+    .option('--url <url>', "address of the page in notifications (default: this machine's)")
     .option('--history <file>', 'history file, or none (default: in the state directory)')
     .option(
       '--keep <time>',

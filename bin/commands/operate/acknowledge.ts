@@ -2,10 +2,12 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { loadZones } from '../../../firmware/config/index.ts';
+import { commandFor } from '../../../firmware/index.ts';
 import { type SwarmWatch, watchSwarm } from '../../../monitor/host/watch-swarm.ts';
 import { acknowledge } from '../../../monitor/hub/acknowledge.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { withAdvice } from '../../terminal/advice.ts';
 import { say } from '../../terminal/say.ts';
 import { printReply } from './action.ts';
 import { defaultReplyTimeout, requesterName } from './connection.ts';
@@ -83,11 +85,14 @@ function remainingAlarms(
   { outcome }: Reply,
 ): string[] {
   if (outcome === 'refused')
-    return alarms.filter(({ member }) => member === id).map(({ text, mend }) => `${text}. ${mend}`);
+    return alarms
+      .filter(({ member }) => member === id)
+      .map(withAdvice)
+      .map(({ text, mend }) => `${text}. ${mend}`);
   return Object.values(pads)
     .filter(({ leftBehind }) => leftBehind === id)
     .map(
       (pad) =>
-        `${robots[id]?.name ?? id} may be on ${pad.name ?? pad.id}. When the pad is clear, run "roost release ${pad.id}".`,
+        `${robots[id]?.name ?? id} may be on ${pad.name ?? pad.id}. When the pad is clear, run "${commandFor('release', pad.id)}".`,
     );
 }

@@ -14,7 +14,6 @@ import {
   openCommandConnection,
 } from './connection.ts';
 import { deliver, EXIT_CODES, type OperatorCommand, type Reply, whyNotReady } from './deliver.ts';
-import { parkWarnings } from './park-warnings.ts';
 import { findTarget, type Target, targetsOf } from './targets.ts';
 
 interface Result extends Target, Reply {
@@ -48,12 +47,18 @@ export async function run(without: readonly string[], command: OperatorCommand):
     );
     const results = (await Promise.all(sent)).flat();
     const { outcome, error } = failure ?? summaryOf(results, command);
-    const members = results.map(({ id, outcome, error, code }) => ({ id, outcome, error, code }));
+    const members = results.map(({ id, outcome, error, code, warning }) => ({
+      id,
+      outcome,
+      error,
+      code,
+      warning,
+    }));
     const document = { schemaVersion: 1, verb, ok: outcome === 'ok', outcome, error, members };
     if (command.json) process.stdout.write(`${JSON.stringify(document)}\n`);
     else printResults(results, command);
     const done = results.filter((result) => result.outcome === 'ok');
-    if (verb === 'park') for (const text of parkWarnings(done, before, command.config)) say(text);
+    for (const { warning } of done) if (warning) say(`warning: ${warning}`);
     if (verb !== 'resume' && !command.json) {
       const unaddressed = recipients
         .flat()
@@ -91,15 +96,22 @@ async function sendToZone(
   targets: readonly Target[],
   command: OperatorCommand & { readonly timeoutMs: number },
 ): Promise<Result[]> {
+  const results: Result[] = [];
   const send = async (target: Target): Promise<Result> => {
-    const reply = await deliver(swarm, target, command);
+    const resumed =
+      command.verb === 'resume' ? results.filter(({ outcome }) => outcome === 'ok') : [];
+    const reply = await deliver(
+      swarm,
+      target,
+      command,
+      resumed.map(({ id }) => id),
+    );
     const member = memberOf(swarm.view(), target.id);
     const isSpare = anonymous && target.kind === 'robot' && hasNoTrace(member);
     return { ...target, ...reply, isExcused: isSpare || member?.looked === true };
   };
   const robots = targets.filter(({ kind }) => kind === 'robot');
   const pads = targets.filter(({ kind }) => kind !== 'robot' && PAD_ORDERS.includes(command.verb));
-  const results: Result[] = [];
   for (const group of command.verb === 'hold' ? [robots, pads] : [pads, robots])
     for (let from = 0; from < group.length; from += MAX_CONCURRENT)
       results.push(...(await Promise.all(group.slice(from, from + MAX_CONCURRENT).map(send))));

@@ -15,7 +15,7 @@ import type { RobotView, SwarmView } from '../../../monitor/view/view.ts';
 import { listedRobots } from '../../../src/protocol/index.ts';
 import { say } from '../../terminal/say.ts';
 
-export interface CommandConnection extends Pick<SwarmWatch, 'view' | 'ready'> {
+export interface CommandConnection extends Pick<SwarmWatch, 'view' | 'ready' | 'caveatOf'> {
   /** Never rejects. */
   send(request: MemberCommand): Promise<CommandResult>;
   close(): Promise<void>;
@@ -73,6 +73,7 @@ export function openCommandConnection(
     link,
     view: currentView,
     ready,
+    caveatOf,
   } = watchSwarm(zones, command, {
     members,
     ignoresAlarms,
@@ -99,6 +100,7 @@ export function openCommandConnection(
   return {
     view,
     ready,
+    caveatOf,
     async send(request) {
       await link.triedAllNodes();
       return commander.send(request, requesterName(command), viewWith(request.member));

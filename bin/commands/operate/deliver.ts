@@ -1,12 +1,13 @@
 /** Sends an operator's command to one member, unless the broker reports that it cannot arrive. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { onFile } from '../../../firmware/index.ts';
+import { swarmCommand } from '../../../firmware/index.ts';
 import type { CommandResult } from '../../../monitor/hub/commander.ts';
 import { hasNoTrace } from '../../../monitor/hub/shut-down.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import type { OperatorVerb } from '../../../src/roles/index.ts';
 import { EXIT, type ExitCode } from '../../errors.ts';
+import { adviceText } from '../../terminal/advice.ts';
 import type { CommandConnection } from './connection.ts';
 import type { Target } from './targets.ts';
 
@@ -26,6 +27,8 @@ export interface Reply {
   readonly outcome: Outcome;
   readonly error: string | null;
   readonly code?: CommandResult['code'];
+  /** Why the accepted command will not have its usual result, and the fix. */
+  readonly warning?: string;
 }
 
 export const EXIT_CODES: Readonly<Record<Outcome, ExitCode>> = {
@@ -45,11 +48,12 @@ export function whyNotReady({ ready }: Pick<CommandConnection, 'ready'>): Promis
   );
 }
 
-/** The connection must be ready. */
+/** The connection must be ready. `reopened` are the pads that have just been resumed. */
 export async function deliver(
   swarm: CommandConnection,
   { id, kind }: Target,
-  { verb, reason, config, timeoutMs }: OperatorCommand & { readonly timeoutMs: number },
+  { verb, reason, timeoutMs }: OperatorCommand & { readonly timeoutMs: number },
+  reopened: readonly string[] = [],
 ): Promise<Reply> {
   const untilMs = performance.now() + timeoutMs;
   // The broker's retained states may name no leader, or one that has just stopped.
@@ -57,10 +61,12 @@ export async function deliver(
     await sleep(POLL_MS);
   const offline = whyOffline(swarm.view(), kind, id);
   if (offline !== null) {
-    const error = `${offline}, so the command was not sent; to see which members are running, use: roost top${onFile(config)}`;
+    const error = `${offline}, so the command was not sent; to see which members are running, use: ${swarmCommand('top')}`;
     return { outcome: 'unreachable', error };
   }
+  const caveat = swarm.caveatOf({ verb, member: id, reopened });
   const { outcome, error, code } = await swarm.send({ verb, member: id, reason: reason || null });
+  if (outcome === 'ok' && caveat) return { outcome, error, warning: adviceText(caveat) };
   const { robots, pads } = swarm.view();
   if (outcome === 'no-answer' && kind !== 'bare pad' && hasNoTrace(robots[id] ?? pads[id]))
     return {

@@ -4,6 +4,7 @@ import type { ReadStream, WriteStream } from 'node:tty';
 import { type Screen, screen } from '../../../monitor/top/screen.ts';
 import { applyKey, INITIAL_STATE, type TopState } from '../../../monitor/top/state.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
+import { withAdvice } from '../../terminal/advice.ts';
 import type { Key } from '../../terminal/full-screen.ts';
 import { FullScreen, painter } from '../../terminal/full-screen.ts';
 
@@ -45,7 +46,8 @@ export class TopScreen {
     const { width, height } = this.terminal;
     this.zones = Object.keys(view.zones).sort();
     const note = this.options.note?.() ?? null;
-    this.shown = screen(view, this.look, { width, height, note }, this.paint);
+    const alarms = view.alarms.map(withAdvice);
+    this.shown = screen({ ...view, alarms }, this.look, { width, height, note }, this.paint);
     this.terminal.draw(this.shown.lines, null);
   }
 

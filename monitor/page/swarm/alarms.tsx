@@ -1,7 +1,8 @@
 /** The active alarms: each cause with its consequences beneath it, and the suggested fix. */
 
-import { useSignal } from '@preact/signals';
-import { type AlarmGroup, groupAlarms } from '../../view/alarm-groups.ts';
+import { signal, useSignal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
+import { type AlarmGroup, alarmKey, groupAlarms } from '../../view/alarm-groups.ts';
 import { formatList, plural } from '../../view/format.ts';
 import { isCurrent, isRemoved } from '../../view/members.ts';
 import type { AlarmView, Severity, SwarmView } from '../../view/view.ts';
@@ -13,9 +14,16 @@ import type { Store } from '../store.ts';
 import { hasUnlistedCauses } from '../tab-title.ts';
 import { useView } from '../use-view.ts';
 import { Moment } from './ages.tsx';
-import { answersTo } from './command-options.ts';
-import { CommandButtons, TokenPrompt } from './commands.tsx';
 import './alarms.css';
+
+/** The first paint does not wait for the buttons. Without them, a card shows its fix as text. */
+const buttons = signal<typeof import('./commands.tsx') | null>(null);
+import('./commands.tsx').then(
+  (loaded) => {
+    buttons.value = loaded;
+  },
+  () => {},
+);
 
 /** Further causes, and further consequences of one cause, are collapsed. */
 const SHOWN = 5;
@@ -31,16 +39,33 @@ interface Props {
   readonly access: Access;
 }
 
-export function Alarms({ store, access }: Props) {
-  const groups = groupAlarms(useView(store, (view) => view?.alarms) ?? []);
+/** `linked` is the key of the alarm that a notification is about. Its card comes first. */
+export function Alarms({ store, access, linked }: Props & { readonly linked: string | undefined }) {
+  const alarms = useView(store, (view) => view?.alarms) ?? [];
+  const groups = groupAlarms(alarms);
   const omitted = useView(store, (view) => view?.omittedAlarms ?? 0);
   const expanded = useSignal(false);
   const { up, why } = store.live.value;
   // Without the broker, only its own alarm is current. The others are from before the outage.
   const outage = groups.find(({ cause }) => why === NO_BROKER && cause.kind === 'broker-down');
-  const others = groups.filter((group) => group !== outage);
+  const id = linked?.replace(/\/\d*$/, '');
+  const alarm = alarms.find((one) => one.id === id);
+  const rank = ({ cause }: AlarmGroup): number => (cause.id === (alarm?.causedBy ?? id) ? 0 : 1);
+  const others = groups.filter((group) => group !== outage).sort((a, b) => rank(a) - rank(b));
+  // A browser may open the link in a tab that is scrolled down.
+  useEffect(() => {
+    if (linked !== undefined) window.scrollTo(0, 0);
+  }, [linked]);
   return (
     <>
+      {linked !== undefined && up && (!alarm || alarmKey(alarm) !== linked) && (
+        <p class="alarm-ended">
+          {alarm
+            ? 'This alarm was raised again after your notification, so it may have changed.'
+            : `The alarm in your notification is no longer ${omitted > 0 ? 'listed' : 'active'}.`}{' '}
+          <a href="#history">Show the history</a>
+        </p>
+      )}
       {outage && (
         <section class="alarms current" aria-label="Broker alarm">
           <ul>
@@ -80,7 +105,7 @@ interface GroupProps extends Props {
 }
 
 function Alarm({ group, store, access }: GroupProps) {
-  const { severity, code, text, mend, sinceMs } = group.cause;
+  const { severity, code, text, sinceMs } = group.cause;
   return (
     <li class="alarm" data-severity={severity} data-code={code}>
       <svg class="alarm-sign" viewBox="0 0 16 16" aria-hidden="true">
@@ -91,11 +116,7 @@ function Alarm({ group, store, access }: GroupProps) {
           <span class="visually-hidden">{MARKS[severity]} </span>
           {text}
         </p>
-        <Consequences group={group} />
-        <p class="alarm-mend">
-          <strong>What to do:</strong> <Fix text={mend} /> <AlarmHelp code={code} />
-        </p>
-        <Answers group={group} store={store} access={access} />
+        <Advice group={group} store={store} access={access} />
       </div>
       <p class="alarm-when">
         Since <Moment store={store} atMs={sinceMs} />
@@ -105,21 +126,61 @@ function Alarm({ group, store, access }: GroupProps) {
   );
 }
 
-/** On a phone, the commands that the fix names cannot be typed. */
-function Answers({ group, store, access }: GroupProps) {
-  // The answers depend on several members, so they are recomputed once a second.
+/** The consequences, the fix, and its buttons. On a phone, the commands of a fix cannot be typed. */
+function Advice({ group: { cause, consequences }, store, access }: GroupProps) {
+  // The buttons depend on several members, so they are recomputed once a second.
   void store.nowMs.value;
   const view = store.view.peek();
-  const answers = view && store.commands.value && answersTo(group.cause, view);
-  if (!answers || answers.choices.length === 0) return null;
+  const urgent = consequences.filter(({ severity }) => severity === 'critical');
+  const loaded = buttons.value;
+  const choices =
+    view && loaded && store.commands.value ? loaded.answersTo([cause, ...urgent], view) : [];
+  // The button for a dead robot states the whole fix.
+  const isBrief =
+    access.token.value !== null &&
+    choices[0]?.[1].request?.moved &&
+    (cause.kind === 'member-silent' || cause.code === 'robot-left-on-pad');
+  const [effect, ...effects] = cause.effects ?? [];
+  const shown = isBrief ? urgent.filter(({ code }) => code !== 'robot-left-on-pad') : consequences;
+  const fix = (
+    <p class="alarm-mend">
+      <strong>What to do:</strong> <Fix text={cause.mend} /> <AlarmHelp code={cause.code} />
+    </p>
+  );
   return (
-    <div class="alarm-answers">
-      {access.token.value === null ? (
-        <TokenPrompt access={access} />
-      ) : (
-        <CommandButtons {...answers} store={store} access={access} />
+    <>
+      {isBrief && effect && <p>{effect}.</p>}
+      <Consequences
+        group={{ cause: isBrief ? { ...cause, effects: [] } : cause, consequences: shown }}
+      />
+      {!isBrief && fix}
+      {loaded && choices.length > 0 && (
+        <div class="alarm-answers">
+          {access.token.value === null ? (
+            <loaded.TokenPrompt access={access} />
+          ) : (
+            <loaded.CommandButtons
+              key={cause.mend}
+              choices={choices}
+              store={store}
+              access={access}
+            />
+          )}
+        </div>
       )}
-    </div>
+      {isBrief && (
+        <details class="alarm-details">
+          <summary>Details</summary>
+          <Consequences
+            group={{
+              cause: { ...cause, effects },
+              consequences: consequences.filter((one) => !shown.includes(one)),
+            }}
+          />
+          {fix}
+        </details>
+      )}
+    </>
   );
 }
 

@@ -1,5 +1,6 @@
 /** The commands available for each member, with the texts shown before the user confirms one. */
 
+import { type AlarmAction, actionsOf } from '../../view/alarm-actions.ts';
 import { formatList, plural } from '../../view/format.ts';
 import {
   isOnCable,
@@ -22,6 +23,10 @@ export interface CommandText {
   readonly button: string;
   readonly does: string;
   readonly needsReason?: boolean;
+  /** Replaces `accepted` as the outcome. */
+  readonly done?: string;
+  /** Further keys of the request. With a reason, the form asks for none. */
+  readonly request?: Partial<CommandRequest>;
 }
 
 export type CommandOption = readonly [Verb, CommandText];
@@ -40,24 +45,46 @@ export function commandsTo(member: RobotView | PadView, nameOf: NameOf): readonl
   return robotCommands(member, nameOf(member.id));
 }
 
-interface Answers {
-  readonly member: RobotView | PadView;
-  readonly choices: readonly CommandOption[];
+/** The buttons for the fixes of these alarms, of which the first is the cause. */
+export function answersTo(alarms: readonly AlarmView[], view: SwarmView): CommandOption[] {
+  const subject = alarms[0]!.member ?? alarms[0]!.pad;
+  return alarms
+    .flatMap((alarm) => actionsOf(alarm, view))
+    .filter(
+      (one, at, all) =>
+        all.findIndex(({ verb, member }) => verb === one.verb && member === one.member) === at,
+    )
+    .flatMap((action): CommandOption[] => {
+      const text = actionText(action, subject, view);
+      const reason = action.moved ? `moved ${action.moved} away` : 'advised by an alarm';
+      return text ? [[action.verb, { ...text, request: { ...action, reason } }]] : [];
+    });
 }
 
-/** The commands for an alarm that asks a person where a robot is. Null for other alarms. */
-export function answersTo(alarm: AlarmView, view: SwarmView): Answers | null {
-  const isUnsure = alarm.code === 'may-be-on-pad';
-  const member = memberOf(view, isUnsure ? alarm.member : alarm.pad);
-  if (!member) return null;
-  const choices = commandsTo(member, namesOf(view));
-  if (!('queue' in member)) return mayBeOnPad(member) ? { member, choices } : null;
-  const { occupant, lost } = member;
-  const isLost = alarm.kind === 'member-silent' && lost.includes(alarm.member ?? '');
-  // The same command would end the turn of any other occupant.
-  if (occupant && !lost.includes(occupant.robot)) return null;
-  if (!isLost && alarm.code !== 'robot-left-on-pad') return null;
-  return { member, choices: choices.filter(([verb]) => verb === 'release') };
+/** Undefined if the member cannot take the command now. */
+function actionText(
+  { verb, member: id, moved }: AlarmAction,
+  subject: string | null,
+  view: SwarmView,
+): CommandText | undefined {
+  const nameOf = namesOf(view);
+  const member = memberOf(view, id)!;
+  if (moved && (verb === 'looked' || member.online !== false)) {
+    const place = 'corridor' in member && member.corridor ? 'out of the corridor' : 'off the pad';
+    return removalText(nameOf(moved), place);
+  }
+  const text = commandsTo(member, nameOf).find(([one]) => one === verb)?.[1];
+  return text && id !== subject ? { ...text, title: `${nameOf(id)}: ${text.title}` } : text;
+}
+
+function removalText(robot: string, place: string): CommandText {
+  return {
+    title: `I have moved ${robot} ${place}`,
+    button: 'Yes, the way is clear',
+    does: `The next robot may drive there now. Are ${robot} and everything else out of its way?`,
+    done: 'Confirmed. If this button is still here in a minute, press it again.',
+    needsReason: true,
+  };
 }
 
 export interface FleetCommand extends CommandText {
@@ -276,7 +303,13 @@ function clearCommand(pad: PadView, nameOf: NameOf): CommandOption {
   const does = `Confirms that ${name} is clear. First move ${robot ? nameOf(robot) : 'the robot'} out of the way, or the next robot could collide with it.${repeat}`;
   return [
     'release',
-    { title: 'Confirm the pad is clear', button: `Release ${name}`, does, needsReason: true },
+    {
+      title: 'Confirm the pad is clear',
+      button: `Release ${name}`,
+      does,
+      needsReason: true,
+      request: robot ? { moved: robot } : {},
+    },
   ];
 }
 

@@ -17,6 +17,8 @@ import {
   type Verb,
 } from './command-options.ts';
 
+export { answersTo } from './command-options.ts';
+
 interface Props {
   readonly member: RobotView | PadView;
   readonly store: Store;
@@ -63,32 +65,38 @@ export function TokenPrompt({ access }: Pick<Props, 'access'>) {
   );
 }
 
-export function CommandButtons({
-  member,
-  store,
-  access,
-  choices,
-}: Props & { readonly choices: readonly CommandOption[] }) {
-  const { id } = member;
-  const [asking, setAsking] = useState<Verb | null>(null);
+interface ButtonsProps extends Omit<Props, 'member'> {
+  /** The recipient of the choices whose request names none. */
+  readonly member?: Props['member'];
+  readonly choices: readonly CommandOption[];
+}
+
+/** An open form closes when its command comes to mean something else, such as another robot's turn. */
+function keyOf([verb, { button, request }]: CommandOption): string {
+  return JSON.stringify([verb, button, request]);
+}
+
+export function CommandButtons({ member, store, access, choices }: ButtonsProps) {
+  const [asking, setAsking] = useState<string | null>(null);
   const [busy, setBusy] = useState(false);
   const [outcome, setOutcome] = useState<Outcome>(null);
   const buttons = useRef<HTMLParagraphElement>(null);
-  const askedLast = useRef<Verb | null>(null);
+  const askedLast = useRef<string | null>(null);
   // When the form closes, return the focus to the button that opened it. A layout effect does so
   // before the next key press.
   useLayoutEffect(() => {
     if (asking !== null) askedLast.current = asking;
     else if (!busy && askedLast.current !== null) {
-      const opener = buttons.current?.querySelector<HTMLElement>(
-        `[data-verb="${askedLast.current}"]`,
-      );
+      const opener =
+        buttons.current?.querySelectorAll<HTMLElement>('button')[
+          choices.map(keyOf).indexOf(askedLast.current)
+        ];
       // The button may be gone, as when a held pad now offers a different command.
       (opener ?? buttons.current?.querySelector<HTMLElement>('button'))?.focus();
       askedLast.current = null;
     }
   }, [asking, busy]);
-  const chosen = choices.find(([verb]) => verb === asking) ?? null;
+  const chosen = choices.find((one) => keyOf(one) === asking) ?? null;
 
   // A command that has ceased to apply must not reopen its form when it applies again.
   useEffect(() => {
@@ -98,37 +106,43 @@ export function CommandButtons({
   const send = async (verb: Verb, commandText: CommandText, reason: string | null) => {
     setBusy(true);
     setOutcome({ ok: true, text: 'Sending...' });
-    const { ok, error } = await access.command({ verb, member: id, reason });
+    const { title, request, done = `${title}: accepted` } = commandText;
+    const { ok, error, warning } = await access.command({
+      verb,
+      member: member?.id ?? '',
+      reason,
+      ...request,
+    });
     setBusy(false);
     if (ok) setAsking(null);
     setOutcome({
-      ok,
-      text: ok ? `${commandText.title}: accepted` : `Error: ${error}`,
+      ok: ok && !warning,
+      text: warning ? `Accepted. ${warning}` : ok ? done : `Error: ${error}`,
     });
   };
 
   return (
     <>
       <p class="buttons" ref={buttons}>
-        {choices.map(([verb, commandText]) => (
+        {choices.map((choice) => (
           <button
-            key={verb}
+            key={choice[0] + (choice[1].request?.member ?? '')}
             type="button"
-            data-verb={verb}
-            aria-expanded={asking === verb}
+            data-verb={choice[0]}
+            aria-expanded={choice === chosen}
             disabled={busy}
             onClick={() => {
               setOutcome(null);
-              setAsking(asking === verb ? null : verb);
+              setAsking(choice === chosen ? null : keyOf(choice));
             }}
           >
-            {commandText.title}
+            {choice[1].title}
           </button>
         ))}
       </p>
       {chosen !== null && (
         <Confirm
-          key={chosen[0]}
+          key={asking}
           commandText={chosen[1]}
           busy={busy}
           live={store.live.value.up}
@@ -169,21 +183,25 @@ export function Confirm({ commandText, busy, live, confirm, cancel }: ConfirmPro
     >
       <p id={does}>{commandText.does}</p>
       {!live && <p class="not-live">The page is not live. The state may have changed.</p>}
-      <label for={field}>Reason {commandText.needsReason ? '(required)' : '(optional)'}</label>
-      <input
-        id={field}
-        ref={input}
-        type="text"
-        autocomplete="off"
-        required={commandText.needsReason}
-        minLength={SHORTEST_REASON}
-        maxLength={LONGEST_REASON}
-        // A reason must not be only spaces.
-        {...(commandText.needsReason && { pattern: '.*\\S.*\\S.*\\S.*' })}
-        title={`At least ${SHORTEST_REASON} characters`}
-        value={reason}
-        onInput={(event) => setReason(event.currentTarget.value)}
-      />
+      {!commandText.request?.reason && (
+        <>
+          <label for={field}>Reason {commandText.needsReason ? '(required)' : '(optional)'}</label>
+          <input
+            id={field}
+            ref={input}
+            type="text"
+            autocomplete="off"
+            required={commandText.needsReason}
+            minLength={SHORTEST_REASON}
+            maxLength={LONGEST_REASON}
+            // A reason must not be only spaces.
+            {...(commandText.needsReason && { pattern: '.*\\S.*\\S.*\\S.*' })}
+            title={`At least ${SHORTEST_REASON} characters`}
+            value={reason}
+            onInput={(event) => setReason(event.currentTarget.value)}
+          />
+        </>
+      )}
       <p class="buttons">
         <button
           type="submit"

@@ -88,11 +88,10 @@ async function sendToAll(
     if (sent.length >= BURST) await new Promise((resolve) => setTimeout(resolve, INTERVAL_MS));
     sent.push(access.command({ verb, member, reason }));
   }
-  const failed = (await Promise.all(sent)).flatMap(({ ok, error }, at) =>
-    ok ? [] : `${ids[at]} (${error})`,
-  );
+  const answers = await Promise.all(sent);
+  const failed = answers.flatMap(({ ok, error }, at) => (ok ? [] : `${ids[at]} (${error})`));
   const text = `${title}: accepted by ${plural(ids.length - failed.length, 'robot')}`;
-  return failed.length === 0
-    ? { ok: true, text }
-    : { ok: false, text: `${text}, but not by ${formatList(failed)}` };
+  const refused = failed.length === 0 ? '' : `, but not by ${formatList(failed)}`;
+  const warnings = answers.flatMap(({ warning }) => warning ?? []).join(' ');
+  return { ok: !refused && !warnings, text: text + refused + (warnings && `. ${warnings}`) };
 }

@@ -10,13 +10,13 @@ import { plural } from '../../view/format.ts';
 import { queuePositionOf } from '../../view/order.ts';
 import type { RobotView } from '../../view/view.ts';
 import type { Access } from '../access.ts';
+import { Lazy } from '../lazy.tsx';
 import { lookup } from '../lookup.ts';
 import { MemberLink } from '../member-name.tsx';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { Age, Expected } from './ages.tsx';
 import { Battery } from './battery.tsx';
-import { FleetCommands } from './fleet-commands.tsx';
 import { MemberMarks } from './member-marks.tsx';
 import { Pager } from './pager.tsx';
 import { Phase } from './phase.tsx';
@@ -24,6 +24,8 @@ import { orderRobots, pageOf, type RobotColumn, type Sorting } from './robot-ord
 import { softwareText } from './software.tsx';
 import { WaitReason } from './wait-reason.tsx';
 import './robots.css';
+
+const loadCommands = async () => (await import('./fleet-commands.tsx')).FleetCommands;
 
 const PER_PAGE = 50;
 
@@ -84,7 +86,9 @@ export function Robots({ store, access, zone, text, phase }: Props) {
         <h2 id="robots-title">Robots</h2>
         {pager('top')}
       </div>
-      <FleetCommands ids={ids} store={store} access={access} />
+      {access.token.value !== null && (
+        <Lazy what="commands" load={loadCommands} props={{ ids, store, access }} />
+      )}
       <div class="scroll">
         <table class="robots">
           <caption class={isCut ? '' : 'visually-hidden'}>

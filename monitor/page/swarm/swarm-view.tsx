@@ -4,19 +4,22 @@
  */
 
 import { useSignal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
 import type { Access } from '../access.ts';
 import { Lazy } from '../lazy.tsx';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { Alarms, Summary } from './alarms.tsx';
 import { FilterBar } from './filter-bar.tsx';
-import { MemberPanel } from './member-panel.tsx';
 import { Pads } from './pads.tsx';
 import { Robots } from './robots.tsx';
 import { OutdatedNotice } from './software.tsx';
 import { Statistics } from './statistics.tsx';
+// The commands of alarms and of the robot table use the panel's styles.
+import './member-panel.css';
 import './swarm.css';
 
+const loadPanel = async () => (await import('./member-panel.tsx')).MemberPanel;
 const loadMap = async () => (await import('./map.tsx')).SwarmMap;
 
 interface Props {
@@ -24,19 +27,23 @@ interface Props {
   readonly access: Access;
   /** The member whose panel is open. */
   readonly member: string | null;
+  /** The key of the alarm to show first. */
+  readonly alarm: string | undefined;
 }
 
-export function SwarmView({ store, access, member }: Props) {
+export function SwarmView({ store, access, member, alarm }: Props) {
   const there = useView(store, (view) => view !== null);
   const zone = useSignal<string | null>(null);
   const text = useSignal('');
   const phase = useSignal<string | null>(null);
+  // Loaded after the first paint, so that a panel also opens while the monitor is unreachable.
+  useEffect(() => void loadPanel().catch(() => {}), []);
   if (!there) return <p class="notice">Waiting for data from the monitor...</p>;
   return (
     <>
       <h1 class="visually-hidden">Swarm status</h1>
       <Summary store={store} />
-      <Alarms store={store} access={access} />
+      <Alarms linked={alarm} store={store} access={access} />
       <OutdatedNotice store={store} />
       <FilterBar store={store} zone={zone} text={text} phase={phase} />
       <div class="ground">
@@ -54,7 +61,9 @@ export function SwarmView({ store, access, member }: Props) {
       <p class="foot">
         <a href="manual/">Manual</a> · <a href="#protocol">Protocol diagnostics</a>
       </p>
-      {member !== null && <MemberPanel key={member} id={member} store={store} access={access} />}
+      {member !== null && (
+        <Lazy key={member} what="details" load={loadPanel} props={{ id: member, store, access }} />
+      )}
     </>
   );
 }

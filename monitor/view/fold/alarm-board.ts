@@ -5,9 +5,10 @@
  * operators learn to ignore flapping alarms.
  */
 
+import { commandsIn } from '../../../src/protocol/fix.ts';
 import { hasLapsed } from '../alarm-end.ts';
 import { groupAlarms } from '../alarm-groups.ts';
-import type { AlarmId } from '../alarm-records.ts';
+import { type AlarmId, fixFields } from '../alarm-records.ts';
 import type { AlarmView } from '../view.ts';
 import type { Condition } from './condition.ts';
 
@@ -140,7 +141,7 @@ export class AlarmBoard {
     let changed = raised.length !== this.raisedCount;
     this.raisedCount = raised.length;
     for (const entry of raised) {
-      const { id, kind, code, mode, zone, member, pad, text, mend, effects = [] } = entry.condition;
+      const { id, kind, code, mode, zone, member, pad, text, fix, effects = [] } = entry.condition;
       const alarm: AlarmView = {
         id,
         kind,
@@ -152,7 +153,7 @@ export class AlarmBoard {
         member,
         pad,
         text,
-        mend,
+        ...fixFields(fix),
         ...(entry.root && { causedBy: entry.root.condition.id }),
         ...(entry.condition.deferred && { deferred: true }),
         ...(effects.length > 0 && { effects }),
@@ -170,6 +171,7 @@ function isSame(one: AlarmView, other: AlarmView): boolean {
     one.code === other.code &&
     one.text === other.text &&
     one.mend === other.mend &&
+    movedIn(one) === movedIn(other) &&
     one.severity === other.severity &&
     one.causedBy === other.causedBy &&
     one.deferred === other.deferred &&
@@ -177,4 +179,9 @@ function isSame(one: AlarmView, other: AlarmView): boolean {
     one.pad === other.pad &&
     one.effects?.join() === other.effects?.join()
   );
+}
+
+/** The only part of a fix that its text does not show. */
+function movedIn({ fix }: AlarmView): string | undefined {
+  return commandsIn(fix).find(({ moved }) => moved)?.moved;
 }

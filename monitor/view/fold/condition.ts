@@ -1,4 +1,5 @@
 /** What a check has found. The alarm board turns conditions into alarms. */
+import type { Fix } from '../../../src/protocol/fix.ts';
 import {
   type AlarmId,
   alarmFields,
@@ -9,7 +10,8 @@ import {
 } from '../alarm-records.ts';
 import type { AlarmView } from '../view.ts';
 
-export interface Condition extends Omit<AlarmView, 'sinceMs' | 'causedBy'> {
+export interface Condition extends Omit<AlarmView, 'sinceMs' | 'causedBy' | 'mend' | 'fix'> {
+  readonly fix: Fix;
   readonly id: AlarmId;
   readonly graceMs: number;
   readonly holdMs: number;
@@ -26,7 +28,7 @@ export interface Condition extends Omit<AlarmView, 'sinceMs' | 'causedBy'> {
 }
 
 /** What a check adds to the record. */
-export type Finding = Pick<Condition, 'text' | 'mend'> &
+export type Finding = Pick<Condition, 'text' | 'fix'> &
   Partial<Omit<Condition, 'id' | 'kind' | 'code' | 'zone' | 'holdMs' | 'graceMs'>> & {
     readonly graceMs?: number | undefined;
   };

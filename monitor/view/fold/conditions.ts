@@ -1,9 +1,10 @@
 /**
  * Collects the current alarm conditions for the alarm board. In each, `text` states the problem and
- * `mend` suggests a fix. This runs four times a second, so a check allocates nothing for a healthy
+ * `fix` suggests a fix. This runs four times a second, so a check allocates nothing for a healthy
  * member.
  */
 
+import { advise, FLASH_ALL } from '../../../src/protocol/fix.ts';
 import type { AlarmContext, ExpiringCertificate } from './alarm-context.ts';
 import { type Condition, condition } from './condition.ts';
 import { isUnconfirmed, type PadFacts, type RobotFacts } from './facts.ts';
@@ -99,7 +100,7 @@ function brokerDown({ broker, brokerLostAtMs, startedAtMs }: AlarmContext): Cond
   const wasUp = brokerLostAtMs > startedAtMs;
   return condition('broker-down', null, {
     text: `No connection to the broker${reason === null ? '' : `: ${reason}`}`,
-    mend: 'Check that the broker is running, and that this computer can reach it. With a hub, "roost flash --all" restarts it.',
+    fix: advise`Check that the broker is running, and that this computer can reach it. With a hub, ${FLASH_ALL} restarts it.`,
     effects: [
       ...(effect === undefined ? [] : [effect.replace(/\.$/, '')]),
       wasUp
@@ -114,8 +115,8 @@ function expiringCertificate(certificate: ExpiringCertificate): Condition {
   const { broker, isAuthority, lastDay, hasHub } = certificate;
   return condition('certificate-expiring', null, {
     text: `The ${isAuthority ? 'CA certificate' : 'certificate'} of ${broker} is only valid until ${lastDay}`,
-    mend: hasHub
-      ? 'To renew it, run "roost flash --all" on your computer.'
+    fix: hasHub
+      ? advise`To renew it, run ${FLASH_ALL} on your computer.`
       : 'Renew the certificate, and restart the broker (docs/run/broker.md).',
     effects: ['After that date, robots and pads cannot connect to this broker'],
   });
@@ -124,6 +125,6 @@ function expiringCertificate(certificate: ExpiringCertificate): Condition {
 function hostileInput(reasons: readonly string[]): Condition {
   return condition('hostile-input', null, {
     text: `Invalid messages are being published on this swarm's topics (${reasons.join(', ')})`,
-    mend: 'After an update, install the same version on all robots, pads and the monitor. Otherwise, check which clients may publish to the broker (docs/run/broker.md).',
+    fix: 'After an update, install the same version on all robots, pads and the monitor. Otherwise, check which clients may publish to the broker (docs/run/broker.md).',
   });
 }

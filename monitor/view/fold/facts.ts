@@ -3,6 +3,7 @@
  * built. Times are on the hub's clock, except those named `mono`, which are on the member's.
  */
 
+import type { Fix } from '../../../src/protocol/fix.ts';
 import type { BatteryFacts } from '../../../src/roles/index.ts';
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
 import type { ProgramError } from '../../../src/runtime/software.ts';
@@ -30,7 +31,7 @@ export type FencePair = readonly [epoch: number, counter: number];
 
 export interface ListedAlarm extends ReportedAlarm {
   readonly text: string;
-  readonly fix: string;
+  readonly fix: Fix;
   /** Null if another condition reports this alarm. */
   readonly id: AlarmId | null;
   /** A `kept` alarm is about a pad that the robot has given up on (visits.ts). */

@@ -3,6 +3,7 @@
  * The alarm belongs to the pad, so it stays the same when the leader changes.
  */
 
+import { advise, roost } from '../../../src/protocol/fix.ts';
 import { alarmId } from '../alarm-records.ts';
 import type { PadReport } from '../telemetry.ts';
 import { type Condition, condition } from './condition.ts';
@@ -101,7 +102,7 @@ export function leftBehind(pad: PadFacts, zone: ZoneAnalysis): Condition | null 
     (facts.place === 'away' || facts.stay !== null);
   return condition(LEFT_ON_PAD, pad, {
     text: `${robot ?? 'A robot'} may still be on pad ${id} or in front of it`,
-    mend: `Switch ${robot ?? 'that robot'} on, or move it out of the way and run "roost release ${id}".`,
+    fix: advise`Switch ${robot ?? 'that robot'} on, or move it out of the way and run ${roost('release', id, robot)}.`,
     effects: zone.waitsUntilClear(pad)
       ? zone.effectsOf([pad], 'until it is clear', facts)
       : [`Robots prefer other pads, but may still be sent to ${id}`],

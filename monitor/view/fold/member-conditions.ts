@@ -1,4 +1,5 @@
 /** Alarm conditions that a member reports itself, and those of its clock. */
+import { advise, roost } from '../../../src/protocol/fix.ts';
 import { alarmRecord, withBystanders } from '../../../src/protocol/index.ts';
 import { type AlarmId, alarmId, REPORTED, subjectFields } from '../alarm-records.ts';
 import { removalFix } from '../blockers.ts';
@@ -29,7 +30,8 @@ export function ownAlarms(member: RobotFacts | PadFacts, zone: ZoneAnalysis): Co
   return member.alarms.flatMap((alarm): Condition | [] => {
     const { id, code, from, untilMs = Number.POSITIVE_INFINITY } = alarm;
     const isOver = from === 'event' && isRefuted(code, member);
-    if (id === null || isOver || zone.context.nowMs >= untilMs) return [];
+    const isHarmless = code === 'no-majority' && !zone.needsLeader(member);
+    if (id === null || isOver || isHarmless || zone.context.nowMs >= untilMs) return [];
     const isCritical = from === 'fault' || alarmRecord(code).severity === 'critical';
     const finding = wordingOf(member, alarm, zone);
     // Failed moves may end in a fault, which is then shown as their cause.
@@ -72,7 +74,7 @@ function wordingOf(member: RobotFacts | PadFacts, alarm: ListedAlarm, zone: Zone
   if (isDown(member))
     return {
       text: `Last report: ${isFault ? `${id} has a fault: ${alarm.reason}` : alarm.text}`,
-      mend: alarm.fix,
+      fix: alarm.fix,
       causes: [alarmId('member-offline', member)],
     };
   if (member.kind === 'robots')
@@ -80,20 +82,21 @@ function wordingOf(member: RobotFacts | PadFacts, alarm: ListedAlarm, zone: Zone
   if (!isFault) return padAlarm(member, alarm, zone);
   return {
     text: `Pad ${id} has a fault: ${alarm.reason}`,
-    mend: alarm.fix,
+    fix: alarm.fix,
     effects: zone.effectsOf([member], 'until the fault clears'),
   };
 }
 
-function robotFault(robot: RobotFacts, { reason, fix }: ListedAlarm, zone: ZoneAnalysis): Finding {
+function robotFault(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): Finding {
   const { id } = robot;
+  const { reason } = alarm;
   const blocked = zone.blockedBy(robot);
-  const mend = `${fix} If the fault remains after you fix the cause, run "roost resume ${id}".`;
-  if (blocked.length === 0) return { text: `${id} has a fault: ${reason}`, mend };
+  const fix = advise`${alarm.fix} If the fault remains after you fix the cause, run ${roost('resume', id)}.`;
+  if (blocked.length === 0) return { text: `${id} has a fault: ${reason}`, fix };
   return {
     pad: blocked[0]!.id,
     text: `${id} has a fault and is blocking ${formatList(blocked.map(nameOf))}: ${reason}`,
-    mend: `${mend} ${removalFix(id, blocked[0]!.id)}`,
+    fix: advise`${fix} ${removalFix(id, blocked[0]!.id)}`,
     effects: zone.effectsOf(blocked, `while ${id} is in the way`, robot),
   };
 }
@@ -107,23 +110,23 @@ function padAlarm(
   if (code === 'pad-blocked' && causes.length > 0)
     return {
       text: `Pad ${pad.id} admits no robot while something is on its contacts`,
-      mend: `Clear pad ${pad.id}.`,
+      fix: `Clear pad ${pad.id}.`,
       causes,
     };
   if (code === 'pad-blocked')
     return {
       text,
-      mend: fix,
+      fix,
       severity: pad.queue.length > 0 ? 'critical' : 'warning',
       effects: zone.effectsOf([pad], 'until it is clear'),
       causes: zone.robots.filter((robot) => isOnUnknownPad(robot, zone)).flatMap(wrongPadIds),
       graceMs: pad.lastOn.size > 0 && !zone.context.isSnapshot ? OCCUPANT_GRACE_MS : 0,
     };
   const robot = zone.context.registry.robots.get(pad.occupant?.robot ?? '');
-  if (code !== 'robot-not-docked' || robot === undefined) return { text, mend: fix };
+  if (code !== 'robot-not-docked' || robot === undefined) return { text, fix };
   return {
     text: `${robot.id} was admitted to pad ${pad.id}, but has not docked`,
-    mend: `Check whether ${robot.id} is stuck. If it is on the pad, check the contact sensor of ${pad.id}.`,
+    fix: `Check whether ${robot.id} is stuck. If it is on the pad, check the contact sensor of ${pad.id}.`,
     effects: causes.length > 0 ? [] : zone.waitsAt(pad),
     causes: [
       ...causes,
@@ -135,7 +138,7 @@ function padAlarm(
 
 function robotAlarm(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): Finding {
   const { id, waiting } = robot;
-  const plain = { text: alarm.text, mend: alarm.fix, pad: alarm.pad ?? null };
+  const plain = { text: alarm.text, fix: alarm.fix, pad: alarm.pad ?? null };
   const { pads } = zone.context.registry;
   const pad = pads.get(alarm.pad ?? '');
   const stranding = robot.alarms.find(({ code }) => STRANDED_CODES.includes(code as never));
@@ -211,12 +214,12 @@ export function clockDrift(member: MemberFacts, { context }: ZoneAnalysis): Cond
       // A network stall makes the drift uncertain, which does not mean that it has ended.
       mode: isDrifting ? undefined : 'unconfirmed',
       text: `The clock of ${id} runs ${(drift || likelyPpm) > 0 ? 'fast' : 'slow'} by more than ${Math.round(driftBoundPpm * 0.0864)} s a day`,
-      mend: `Leases are unsafe with this much drift. Stop ${id} and check its board, or increase timing.drift and restart the whole swarm.`,
+      fix: `Leases are unsafe with this much drift. Stop ${id} and check its board, or increase timing.drift and restart the whole swarm.`,
     });
   const seconds = Math.abs(jump.byMs / 1000).toFixed(1);
   return condition('clock-jump', member, {
     sinceMs: jump.atMs,
     text: `The clock of ${id} ${jump.byMs < 0 ? 'paused for' : 'jumped forward by'} ${seconds} s`,
-    mend: `Disable suspend on the computer of ${id}. A member whose clock pauses can overrun a lease.`,
+    fix: `Disable suspend on the computer of ${id}. A member whose clock pauses can overrun a lease.`,
   });
 }

@@ -28,7 +28,7 @@ export function mixedUpPads(robot: RobotFacts, zone: ZoneAnalysis): Condition | 
   return condition('wrong-pad', robot, {
     pad: intended,
     text: `${id} was sent to ${intended}, but ${reached} detected it when it docked`,
-    mend: alarmFix('wrong-pad', id, intended),
+    fix: alarmFix('wrong-pad', id, intended),
     // Until it is sure, the condition only holds back the alarms that it would explain.
     graceMs: robot.mixUp ? 0 : Number.POSITIVE_INFINITY,
   });

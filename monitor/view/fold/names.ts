@@ -2,7 +2,9 @@
  * The members' display names. A published name overrides the swarm file, because a member can be
  * renamed while the monitor runs. The file covers members that publish none.
  */
+import { type Fix, partsOf } from '../../../src/protocol/fix.ts';
 import { nameKey } from '../../../src/runtime/display-name.ts';
+import { fixFields } from '../alarm-records.ts';
 import { type NameOf, withNames } from '../members.ts';
 import type { AlarmView } from '../view.ts';
 import type { MemberFacts } from './facts.ts';
@@ -56,13 +58,17 @@ export class Names {
     this.isDirty = true;
   }
 
+  inFix(fix: Fix): Fix {
+    return partsOf(fix).map((part) => (typeof part === 'string' ? withNames(part, this.of) : part));
+  }
+
   inAlarm(alarm: AlarmView): AlarmView {
     if (this.shown.size === 0) return alarm;
-    const { text, mend, effects, member, pad } = alarm;
+    const { text, mend, fix = mend, effects, member, pad } = alarm;
     return {
       ...alarm,
       text: withNames(text, this.of, [member, pad]),
-      mend: withNames(mend, this.of),
+      ...fixFields(this.inFix(fix)),
       ...(effects && { effects: effects.map((effect) => withNames(effect, this.of)) }),
     };
   }

@@ -1,5 +1,6 @@
 /** Alarm conditions of members that are down: one member, a gateway, or a whole zone. */
 
+import { advise, type Fix, roost } from '../../../src/protocol/fix.ts';
 import { alarmId, type MonitorCode } from '../alarm-records.ts';
 import { formatDuration, formatList } from '../format.ts';
 import { compareIds } from '../order.ts';
@@ -29,7 +30,7 @@ export const BROKER_RETURNS_MS = 15_000;
 
 const RECOVERING = {
   severity: 'warning',
-  mend: 'No action is needed yet. Related alarms that last another minute are then listed separately.',
+  fix: 'No action is needed yet. Related alarms that last another minute are then listed separately.',
   mode: 'recovering',
 } as const;
 
@@ -117,8 +118,8 @@ function describe(member: MemberFacts): { readonly state: string; readonly fix: 
   return { state: 'has stopped sending data', fix: `${fix}${age}` };
 }
 
-function acknowledgeHint({ id }: MemberFacts): string {
-  return `run "roost acknowledge ${id}"`;
+function acknowledgeHint({ id }: MemberFacts): Fix {
+  return advise`run ${roost('acknowledge', id)}`;
 }
 
 function padWording(pad: PadFacts, zone: ZoneAnalysis, behind: readonly string[]): Finding {
@@ -131,7 +132,7 @@ function padWording(pad: PadFacts, zone: ZoneAnalysis, behind: readonly string[]
   return {
     severity: 'critical',
     text: `${name} ${state}`,
-    mend: `${fix} If it is off on purpose, ${acknowledgeHint(pad)}.`,
+    fix: advise`${fix} If it is off on purpose, ${acknowledgeHint(pad)}.`,
     effects: [
       ...zone.effectsOf([pad], `while ${pad.id} is down`),
       ...dockedEffect(pad, zone),
@@ -150,7 +151,7 @@ function dockedEffect({ id, occupant }: PadFacts, { context, rules }: ZoneAnalys
 
 function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Finding {
   const { id, battery } = robot;
-  const { state, fix } = describe(robot);
+  const { state, fix: restart } = describe(robot);
   const blocked = zone.blockedBy(robot);
   const [pad] = blocked;
   if (pad) {
@@ -161,7 +162,7 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Finding {
       severity: 'critical',
       pad: pad.id,
       text: `${id} ${state} and may be blocking ${formatList(blocked.map(nameOf))}`,
-      mend: `${fix} If it does not come back, move it out of the way${afterRemoval(robot, pad, zone)}.`,
+      fix: advise`${restart} If it does not come back, move it out of the way${afterRemoval(robot, pad, zone)}.`,
       effects: [
         ...zone.effectsOf(blocked, `while ${id} is in the way`, robot),
         ...leaseEffect(robot, pad, zone),
@@ -169,7 +170,7 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Finding {
       ],
     };
   }
-  const mend = `${fix} If it is off on purpose, ${acknowledgeHint(robot)}.`;
+  const fix = advise`${restart} If it is off on purpose, ${acknowledgeHint(robot)}.`;
   const leftOn = zone.pads.find(({ leftBehind }) => leftBehind?.robot === id);
   // Another member's report does not explain a robot that the monitor last heard elsewhere.
   const wasElsewhere = robot.heardAtMs !== null && isElsewhere(robot);
@@ -177,7 +178,7 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Finding {
     return {
       severity: 'warning',
       text: `${id} ${state}`,
-      mend,
+      fix,
       causes: [alarmId('robot-left-on-pad', leftOn)],
     };
   if (robot.lastPad !== null)
@@ -185,28 +186,29 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Finding {
       severity: 'critical',
       pad: robot.lastPad,
       text: `${id} ${state}, and was last seen at ${robot.lastPad}`,
-      mend,
+      fix,
       effects: [`Another robot has used ${robot.lastPad} since then`],
     };
   const isFlat = battery !== null && battery <= zone.rulesOf(robot).criticalBelow;
   if (!isFlat || robot.stopped !== null)
-    return { severity: 'warning', text: `${id} ${state}`, mend };
+    return { severity: 'warning', text: `${id} ${state}`, fix };
   const waker = zone.padsOf(robot).find((one) => one.guard !== 'robots' && !zone.obstacleAt(one));
-  const wake = waker ? `, or put it on ${waker.id} and run "roost charge ${waker.id}"` : '';
+  const wake = waker ? advise`, or put it on ${waker.id} and run ${roost('charge', waker.id)}` : '';
   return {
     severity: 'critical',
     text: `${id} ${state}, and its battery was at ${Math.floor(battery)} %`,
-    mend: `The battery may be empty. Charge ${id} by hand${wake}.`,
+    fix: advise`The battery may be empty. Charge ${id} by hand${wake}.`,
     causes: zone.obstaclesFor(robot).flatMap(({ causes }) => causes),
   };
 }
 
 /** Earlier releases do not report a release, so only an acknowledgment tells the monitor. */
-function afterRemoval(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): string {
-  const release = `run "roost release ${pad.id}"`;
-  if (recordsGrants(pad, zone)) return ` and ${release}`;
-  const needsRelease = pad.leftBehind || mayWait(robot, pad, zone);
-  return `${needsRelease ? `, ${release},` : ''} and ${acknowledgeHint(robot)}`;
+function afterRemoval(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): Fix {
+  const release = roost('release', pad.id, robot.id);
+  if (recordsGrants(pad, zone)) return advise` and run ${release}`;
+  if (pad.leftBehind || mayWait(robot, pad, zone))
+    return advise`, run ${release}, and ${acknowledgeHint(robot)}`;
+  return advise` and run ${roost('acknowledge', robot.id, robot.id)}`;
 }
 
 function recordsGrants(pad: PadFacts, { context }: ZoneAnalysis): boolean {
@@ -270,7 +272,7 @@ export function outageCondition({ id, outage }: ZoneFacts, zone: ZoneAnalysis): 
     return condition(code, zone, {
       ...timing,
       text: `${name} is shut down`,
-      mend: 'Start its robots and pads to resume charging.',
+      fix: 'Start its robots and pads to resume charging.',
     });
   const mayStillRun = context.outlastTelemetry?.has(id);
   const wasWatched = down.some((member) => downSinceMs(member) !== null);
@@ -279,7 +281,7 @@ export function outageCondition({ id, outage }: ZoneFacts, zone: ZoneAnalysis): 
     text: down.some(wasHeard)
       ? `All robots and pads${where} are offline`
       : `No robot or pad${where} has connected`,
-    mend: `${wasWatched ? 'Check' : 'Unless they are off on purpose, check'} what they share: power, the network, or the computer that they run on.`,
+    fix: `${wasWatched ? 'Check' : 'Unless they are off on purpose, check'} what they share: power, the network, or the computer that they run on.`,
     effects: mayStillRun ? ['If they have only lost the broker, charging continues'] : [],
   });
 }

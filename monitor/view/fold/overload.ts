@@ -28,7 +28,7 @@ export function overload({ members }: ZoneFacts, zone: ZoneAnalysis): Condition 
     queued.length > working && queued.some((one) => !one.working && !isUnconfirmed(one));
   return condition('pads-overloaded', zone, {
     text: `The robots${zone.where} need ${needed} pads, but only ${working} ${working === 1 ? 'is' : 'are'} working`,
-    mend: `Either ${steps.join(' and ')}, or switch off ${surplus} of the ${robots.length} robots.`,
+    fix: `Either ${steps.join(' and ')}, or switch off ${surplus} of the ${robots.length} robots.`,
     effects: ['Robots work less, so that their batteries last until their turns'],
     mode: isFelt ? undefined : 'unconfirmed',
     graceMs: zone.context.isSnapshot ? 0 : undefined,

@@ -1,5 +1,6 @@
 /** Alarm conditions of a pad that its controller does not report itself. */
 
+import { advise, roost } from '../../../src/protocol/fix.ts';
 import { alarmId, reportedAlarmId } from '../alarm-records.ts';
 import { formatDuration, formatList, waitText } from '../format.ts';
 import { isOnCable } from '../members.ts';
@@ -27,7 +28,7 @@ export function overlap(pad: PadFacts, { context }: ZoneAnalysis): Condition | n
   if (!crowded || context.nowMs - crowded.atMs >= OVERLAP_SHOWN_MS) return null;
   return condition('two-on-a-pad', pad, {
     text: `${formatList(crowded.robots)} reported using ${nameOf(pad)} at the same time`,
-    mend: `Check ${pad.id}. If only one robot is there, messages were late or lost: the timeline shows what each reported.`,
+    fix: `Check ${pad.id}. If only one robot is there, messages were late or lost: the timeline shows what each reported.`,
   });
 }
 
@@ -54,7 +55,7 @@ export function stalledQueue(pad: PadFacts, zone: ZoneAnalysis): Condition | nul
   return condition('queue-stalled', pad, {
     member: reported ? null : holder,
     text: `The queue for ${nameOf(pad)} is not moving: ${reported?.label ?? turn}`,
-    mend: (wait && waitAdvice(wait, zone)) ?? stallHint(pad),
+    fix: (wait && waitAdvice(wait, zone)) ?? stallHint(pad),
     effects,
     causes: [
       ...causesOfSilence(wait?.reason, zone),
@@ -86,7 +87,7 @@ export function longStay(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
   return condition('long-stay', pad, {
     member: occupant.robot,
     text: `${occupant.robot} has occupied ${nameOf(pad)} for over ${formatDuration(limitMs)}`,
-    mend: `Check that its battery level is rising. Run "roost release ${occupant.robot}" to free the pad.`,
+    fix: advise`Check that its battery level is rising. Run ${roost('release', occupant.robot)} to free the pad.`,
     effects: zone.waitsAt(pad),
     causes: [reportedAlarmId(occupant.robot), reportedAlarmId(pad.id)],
   });
@@ -117,7 +118,7 @@ export function outOfService(pad: PadFacts, zone: ZoneAnalysis): Condition | nul
   const [needs] = sentence(starving, 'needs', 'need', 'a charge');
   return condition('pad-out-of-service', pad, {
     text: `${name} ${pad.id} is out of service, and ${needs}`,
-    mend: `Run "roost resume ${pad.id}" to put it back into service.`,
+    fix: advise`Run ${roost('resume', pad.id)} to put it back into service.`,
     effects: zone.effectsOf([pad], `while ${pad.id} is out of service`),
     mode: starving.every(isUnconfirmed) ? 'unconfirmed' : undefined,
     graceMs: isUrgent || zone.context.isSnapshot ? 0 : undefined,
@@ -130,7 +131,7 @@ export function noCharge(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
   if (robots.length < 2) return null;
   return condition('pad-not-charging', pad, {
     text: `Pad ${pad.id} has failed to charge ${formatList(robots.map(({ id }) => id))}`,
-    mend: `Check the charger, the fuse and the contacts of ${pad.id}.`,
+    fix: `Check the charger, the fuse and the contacts of ${pad.id}.`,
     effects: zone.effectsOf([pad], `while ${pad.id} delivers no power`),
     causes: [alarmId('member-offline', pad)],
   });

@@ -22,7 +22,7 @@ export function unansweredRobot(robot: RobotFacts, zone: ZoneAnalysis): Conditio
   return condition('radio-silent', robot, {
     causes: causesOf(robot, zone),
     text: `${id} is online, but its requests for a pad get no answer over the radio`,
-    mend: `Check the radio and the antenna of ${id}, and whether it is in range. Run "sudo roost doctor" on ${id} and on another member.`,
+    fix: `Check the radio and the antenna of ${id}, and whether it is in range. Run "sudo roost doctor" on ${id} and on another member.`,
     mode: pad && isCutOff(robot, pad, zone) ? undefined : 'unconfirmed',
     graceMs: Math.max(QUIET_MS, zone.context.tokenBoundMs),
   });
@@ -48,7 +48,7 @@ export function unansweringPad(pad: PadFacts, zone: ZoneAnalysis): Condition | n
   return condition('radio-silent', pad, {
     causes: causesOf(pad, zone),
     text: `Pad ${id} is online and free, but robots get no answer from it over the radio`,
-    mend: `Check the radio and the antenna of ${id}, and run "sudo roost doctor" on it.`,
+    fix: `Check the radio and the antenna of ${id}, and run "sudo roost doctor" on it.`,
     effects: zone.effectsOf([pad], `while ${id} does not answer`),
   });
 }

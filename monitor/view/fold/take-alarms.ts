@@ -31,7 +31,7 @@ export const SUSPECT_PAD_CODES = [...NO_GAIN_CODES, ...UNREACHED_CODES] as const
 /** The robot is to blame, because the pad charges others. */
 export const DEFECT_CODES = ['gauge-stuck', 'contacts-failed'] as const;
 /** The robot's last turn ended without a charge. */
-export const FAILED_TURN_CODES = [...SUSPECT_PAD_CODES, ...DEFECT_CODES] as const;
+export const FAILED_TURN_CODES = [...SUSPECT_PAD_CODES, ...DEFECT_CODES, 'dock-crashed'] as const;
 /** A new card keeps its robot from voting until the swarm has accepted it. */
 export const VOTELESS_CODES = ['state-lost', 'state-unverified', 'join-incomplete'] as const;
 export const BLOCKING_CODES = [

@@ -39,7 +39,7 @@ export function unheardRobots(pad: PadFacts, zone: ZoneAnalysis): Condition | nu
   return condition('robot-unheard', pad, {
     member: robots.length === 1 ? robots[0]!.id : null,
     text: `No data yet from ${names}, so ${pads.length === 1 ? nameOf(pad) : 'a pad'} may be occupied`,
-    mend: `Switch on ${names}. If the swarm is just starting, no action is needed.`,
+    fix: `Switch on ${names}. If the swarm is just starting, no action is needed.`,
     effects: zone.waitsAt(pad),
     causes: gateway ? [alarmId('member-offline', gateway)] : [],
     mode: 'covered',

@@ -1,5 +1,7 @@
 /** Alarm conditions of a robot that needs a charge and does not get it. */
 
+import { advise, type Fix, roost } from '../../../src/protocol/fix.ts';
+import { waitFix } from '../../../src/runtime/reason-text.ts';
 import { type AlarmId, alarmId } from '../alarm-records.ts';
 import { formatList, waitText } from '../format.ts';
 import { isOnCable, STRANDED_CODES } from '../members.ts';
@@ -42,7 +44,7 @@ export function criticalBattery(robot: RobotFacts, zone: ZoneAnalysis): Conditio
   return condition('battery-critical', robot, {
     pad: pad?.id ?? null,
     text: `${id} ${state} ${left}`,
-    mend: batteryAdvice(robot, isWaiting, zone),
+    fix: batteryAdvice(robot, isWaiting, zone),
     causes: causesOfLowBattery(robot, zone),
     mode: isServed || isUnconfirmed(robot) ? 'unconfirmed' : undefined,
     graceMs: isWaiting || zone.context.isSnapshot ? 0 : undefined,
@@ -55,22 +57,22 @@ function causesOfLowBattery(robot: RobotFacts, zone: ZoneAnalysis): AlarmId[] {
   return [...causesOfWait(robot, zone), alarmId('pads-overloaded', zone)];
 }
 
-function batteryAdvice(robot: RobotFacts, isWaiting: boolean, zone: ZoneAnalysis): string {
+function batteryAdvice(robot: RobotFacts, isWaiting: boolean, zone: ZoneAnalysis): Fix {
   const { id, waiting, held } = robot;
-  if (held) return `${id} is on hold and does not request a pad. Run "roost resume ${id}".`;
+  if (held) return advise`${id} is on hold and does not request a pad. Run ${roost('resume', id)}.`;
   const byHand = `Charge ${id} by hand if it does not get a charge soon.`;
   const defect = alarmOf(robot, ...OWN_CAUSES);
-  if (defect) return `${defect.fix} ${byHand}`;
+  if (defect) return advise`${defect.fix} ${byHand}`;
   const obstacles = zone.obstaclesFor(robot).map(({ text }) => text);
   if (obstacles.length > 0) return `${id} has no pad to use: ${formatList(obstacles)}. ${byHand}`;
   if (failedTurnOf(robot)) return `Its last turn failed, and it retries automatically. ${byHand}`;
-  if (!isWaiting) return `Run "roost charge ${id}" to send it to a pad now. ${byHand}`;
+  if (!isWaiting) return advise`Run ${roost('charge', id)} to send it to a pad now. ${byHand}`;
   const hint = waiting && waitAdvice(waiting, zone);
-  if (hint) return `${hint} ${byHand}`;
+  if (hint) return advise`${hint} ${byHand}`;
   const pad = zone.context.registry.pads.get(awaited(robot) ?? '');
   const occupant = pad?.occupant?.robot;
   if (!pad || pad.corridor || occupant === undefined || zone.obstacleAt(pad)) return byHand;
-  return `Run "roost release ${occupant}" to free ${pad.id} now, or charge ${id} by hand.`;
+  return advise`Run ${roost('release', occupant)} to free ${pad.id} now, or charge ${id} by hand.`;
 }
 
 /** A robot that is refused, or gets no answer, although nothing is known to be wrong at its pad. */
@@ -83,7 +85,7 @@ export function refusedWait(robot: RobotFacts, zone: ZoneAnalysis): Condition | 
   return condition('long-wait', robot, {
     pad: pad.id,
     text: `${id} cannot get its turn at ${nameOf(pad)}: ${label}`,
-    mend: waitAdvice(waiting, zone) ?? `Check the log of ${id}.`,
+    fix: waitAdvice(waiting, zone) ?? `Check the log of ${id}.`,
     // The alarm about a critical battery gives the same reason.
     causes: [...causesOfWait(robot, zone), alarmId('battery-critical', robot)],
     mode: isUnconfirmed(robot) ? 'unconfirmed' : 'covered',
@@ -91,13 +93,13 @@ export function refusedWait(robot: RobotFacts, zone: ZoneAnalysis): Condition | 
 }
 
 /** The robot's own hint, unless the monitor knows better. Null for an ordinary queue. */
-export function waitAdvice(waiting: WaitingView, zone: ZoneAnalysis): string | null {
+export function waitAdvice(waiting: WaitingView, zone: ZoneAnalysis): Fix | null {
   const pad = zone.context.registry.pads.get(waiting.pad);
   if (waiting.reason === 'pad-unreachable' && pad && isUp(pad))
     return `${pad.id} is online, but robots cannot reach it over the radio. Run "sudo roost doctor" on ${pad.id} and on a waiting robot.`;
   if (waiting.reason === 'no-majority' && zone.voters.filter(isUp).length * 2 > zone.voters.length)
     return 'Enough robots are online, but they cannot hear each other. Run "sudo roost doctor" on one of them.';
-  return waitText(waiting).hint;
+  return waitFix(waiting);
 }
 
 function causesOfWait(robot: RobotFacts, zone: ZoneAnalysis): AlarmId[] {

@@ -20,6 +20,7 @@ import {
 } from './facts.ts';
 import { downSinceMs, wasHeard } from './presence.ts';
 import { alarmOf, BLOCKING_CODES, deadPadOf, faultOrAlarmIds } from './take-alarms.ts';
+import { obstacleOf } from './waiting.ts';
 
 export interface Obstacle {
   /** The alarms that may report it. */
@@ -125,6 +126,23 @@ export class ZoneAnalysis {
     const down = voters.filter(isDown);
     if (down.length * 2 < voters.length) return [];
     return down.sort((one, other) => (downSinceMs(other) ?? 0) - (downSinceMs(one) ?? 0));
+  }
+
+  /** Whether a missing leader keeps this member from charging. */
+  needsLeader(member: RobotFacts | PadFacts): boolean {
+    if (member.kind === 'pads') return false;
+    // Without the swarm file, any corridor may lead to a pad.
+    const wayTo = (pad: PadFacts): PadFacts[] =>
+      this.rules ? this.corridorsTo(pad) : this.pads.filter(({ corridor }) => corridor);
+    const isGuarded = (pad: PadFacts): boolean =>
+      [pad, ...wayTo(pad)].some(({ guard }) => guard === 'robots');
+    const pad = this.context.registry.pads.get(awaited(member) ?? '');
+    if (pad && isGuarded(pad)) return true;
+    // Controllers before 0.3.0 start no turn themselves, and robots then report no reason to wait.
+    const isUnexplained = pad?.software?.version === null && obstacleOf(member, pad) === null;
+    if (isUnexplained && this.context.isRaised(alarmId('queue-stalled', pad))) return true;
+    const pads = this.padsOf(member);
+    return pads.some(isGuarded) && pads.every((one) => isGuarded(one) || this.obstacleAt(one));
   }
 
   /** The alarms that explain why members of the zone cannot hear each other. */

@@ -1,5 +1,6 @@
 /** Alarm conditions of a whole zone: a fork, no leader, two leaders, lost links and mismatched keys. */
 
+import { advise, FLASH_ALL } from '../../../src/protocol/fix.ts';
 import { type AlarmCode, alarmFix, alarmText } from '../../../src/protocol/index.ts';
 import { ALL_LINKS_DOWN, alarmId, type MonitorCode } from '../alarm-records.ts';
 import { formatList } from '../format.ts';
@@ -42,7 +43,7 @@ export function zoneConditions(zone: ZoneFacts, analysis: ZoneAnalysis): Conditi
       condition(inOneEpoch ? 'two-leaders' : 'stale-leader', analysis, {
         member: inOneEpoch ? null : one.id,
         text: `${one.id} and ${other.id} both claim to be the leader${analysis.where}`,
-        mend: inOneEpoch
+        fix: inOneEpoch
           ? 'Stop the swarm, check for cloned members and restored state files, then start a new swarm (docs/run/operating.md, A new swarm).'
           : `${one.id} cannot hear the other robots. Check its radio. Pads are still used by one robot at a time.`,
         causes: inOneEpoch ? [] : [...analysis.radioCauses, alarmId('radio-silent', one)],
@@ -60,7 +61,7 @@ function fork(zone: ZoneFacts, analysis: ZoneAnalysis): Condition {
   const fix = alarmFix(FORK_CODE, '');
   return condition(FORK_CODE, analysis, {
     text: `${alarmText(FORK_CODE, '')}${analysis.where}`,
-    mend: isHeard ? fix : `Bring the robots within range of each other. ${fix}`,
+    fix: isHeard ? fix : advise`Bring the robots within range of each other. ${fix}`,
     effects: isHeard
       ? analysis.effectsOf(guarded, 'until the robots agree')
       : guarded.map((pad) => `Two robots could be sent onto ${nameOf(pad)}`),
@@ -84,7 +85,7 @@ const FORK_CONSEQUENCES: ReadonlySet<string> = new Set<MonitorCode | AlarmCode>(
 export function blameFork(found: Condition, analysis: ZoneAnalysis): Condition {
   if (!analysis.zone?.fork || !FORK_CONSEQUENCES.has(found.code)) return found;
   const causes = [alarmId(FORK_CODE, analysis), ...(found.causes ?? [])];
-  return { ...found, causes, mend: alarmFix(FORK_CODE, '') };
+  return { ...found, causes, fix: alarmFix(FORK_CODE, '') };
 }
 
 function noLeader({ leader, online, members }: ZoneFacts, zone: ZoneAnalysis): Condition | null {
@@ -99,6 +100,7 @@ function noLeader({ leader, online, members }: ZoneFacts, zone: ZoneAnalysis): C
     leader !== null &&
     !(lacksMajority && guarded.length > 0 && !zone.mayStillRun(missingVoters[0]!));
   if (up === 0 || isLed) return null;
+  if (!zone.robots.some((robot) => isUp(robot) && zone.needsLeader(robot))) return null;
   const count = `${up} of ${voters.length} robots ${up === 1 ? 'is' : 'are'} online`;
   const needed = Math.floor(voters.length / 2) + 1 - up;
   const voteless = voters
@@ -109,26 +111,23 @@ function noLeader({ leader, online, members }: ZoneFacts, zone: ZoneAnalysis): C
     needed > 0
       ? `Start at least ${needed} more ${needed === 1 ? 'robot' : 'robots'}.`
       : lacksVotes
-        ? 'Too many of them have lost their stored state. Run "roost flash --all".'
+        ? advise`Too many of them have lost their stored state. Run ${FLASH_ALL}.`
         : 'The robots probably cannot hear each other. Run "sudo roost doctor" on one of them.';
   const common = condition(needed > 0 ? 'no-majority' : 'no-leader', zone, {
     text:
       needed > 0 ? `No majority${where}: only ${count}` : `No leader${where}, although ${count}`,
-    mend: `${fix} Pads with a controller do not need a leader.`,
+    fix,
     causes: lacksMajority
       ? missingVoters.map((robot) => alarmId('member-offline', robot))
       : [...zone.radioCauses, ...(lacksVotes ? voteless : [])],
     graceMs: context.isSnapshot && lacksMajority ? 0 : context.leaderGraceMs,
   });
-  // Beneath its cause, an alarm is listed without its fix, and would seem to be a second obstacle.
-  if (guarded.length === 0 && lacksMajority)
-    return { ...common, text: `${common.text}, which does not stop charging` };
   if (guarded.length === 0) return common;
   const names = formatList(guarded.map(nameOf));
   return {
     ...common,
     severity: 'critical',
-    mend: `${fix} A majority of the robots must grant each turn at ${names}.`,
+    fix: advise`${fix} A majority of the robots must grant each turn at ${names}.`,
     effects: zone.effectsOf(guarded, 'without a majority'),
   };
 }
@@ -157,7 +156,7 @@ function lostLinks(
       {
         member: ids.length === 1 ? ids[0]! : null,
         text: `${names}: ${alarm}`,
-        mend: linkAlarm(group[0]!)!.fix,
+        fix: linkAlarm(group[0]!)!.fix,
         effects: [
           isCutOff
             ? `${names} cannot take part in charging without a link`
@@ -197,7 +196,7 @@ function keyMismatch(members: readonly MemberFacts[], nowMs: number): Finding | 
   return {
     member: worst.id,
     text: `${who} frames that were signed with a different key`,
-    mend: `Check that ${worst.id} has the same key file as the others (docs/run/keys.md). Heavy interference, or another swarm on the same radio channel, has the same effect.`,
+    fix: `Check that ${worst.id} has the same key file as the others (docs/run/keys.md). Heavy interference, or another swarm on the same radio channel, has the same effect.`,
   };
 }
 

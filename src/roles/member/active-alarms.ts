@@ -28,6 +28,7 @@ const TOPICS = [
   'contacts',
   'member',
   'map',
+  'crash',
   'dock',
   'way',
   'gauge',

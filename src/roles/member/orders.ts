@@ -11,6 +11,7 @@ import {
   isRobot,
   isRobotMember,
   type Member,
+  type MemberIndex,
   type MemberInput,
   memberId,
   type PadIndex,
@@ -25,7 +26,7 @@ interface Order {
   readonly isStored?: true;
   /** Executes the command for a robot. Without it, firmware/telemetry/commands.ts executes it. */
   readonly robot?: (robot: OrderedRobot, change: MemberOrder | undefined) => Answer;
-  readonly pad?: (member: Member, pad: PadIndex) => Answer;
+  readonly pad?: (member: Member, pad: PadIndex, moved: string | undefined) => Answer;
   /** A command with this description is a top-level command of the command line. */
   readonly help?: string;
   /** What the accepted command means for each kind of member. With it, the HTTP API offers it. */
@@ -131,6 +132,8 @@ export interface CommandInput {
   readonly ticket: number;
   /** Set if the command targets a pad. */
   readonly pad?: PadIndex | undefined;
+  /** For the release of a pad: the ID of the robot that an operator has moved off it. */
+  readonly moved?: string | undefined;
   /** Set only for the `member` command. */
   readonly member?: MemberOrder | undefined;
 }
@@ -162,13 +165,18 @@ export function executeRobotCommand(robot: OrderedRobot, given: CommandInput): s
   const { verb, pad } = given;
   return pad === undefined
     ? applyAnswer(robot, ORDERS[verb].robot!(robot, given.member))
-    : executePadCommand(robot, verb, pad);
+    : executePadCommand(robot, verb, pad, given.moved);
 }
 
 /** Executes a command that targets a pad. Returns the reason for a refusal, or null. */
-export function executePadCommand(asked: OrderedPad, verb: Verb, pad: PadIndex): string | null {
+export function executePadCommand(
+  asked: OrderedPad,
+  verb: Verb,
+  pad: PadIndex,
+  moved?: string,
+): string | null {
   const order = ORDERS[verb].pad;
-  return order ? applyAnswer(asked, order(asked.member, pad)) : NOT_OF_PADS;
+  return order ? applyAnswer(asked, order(asked.member, pad, moved)) : NOT_OF_PADS;
 }
 
 function applyAnswer({ submit }: OrderedPad, answer: Answer): string | null {
@@ -188,8 +196,18 @@ function lead({ member: { facts } }: OrderedRobot): Answer {
     : `${id} has lost its state, so it cannot vote or become the leader`;
 }
 
-function takePad(member: Member, pad: PadIndex): Answer {
-  return whyNotTakePad(member, pad) ?? { type: 'release', pad };
+function takePad(member: Member, pad: PadIndex, moved: string | undefined): Answer {
+  const reason = whyNotTakePad(member, pad);
+  if (reason !== null || moved === undefined) return reason ?? { type: 'release', pad };
+  const { occupant, lease, record } = member.pads[pad]!.acceptor!;
+  const idOf = ({ robot }: { readonly robot: MemberIndex }): string =>
+    memberId(member.facts.roster, robot);
+  // A robot that the record keeps out seems to be the occupant to those that overhear it.
+  const present = (
+    lease ? [lease] : record.occupants.length > 0 ? record.occupants : [occupant!]
+  ).map(idOf);
+  if (present.includes(moved)) return { type: 'release', pad, isRemoved: true };
+  return `${member.padId(pad)} is now taken by ${present[0]}, so it was not released`;
 }
 
 /** Why this member cannot revoke the pad's current lease; null if it can. */

@@ -209,17 +209,19 @@ export class PadController implements Role {
   }
 
   /** Executes an operator command. Returns the reason for a refusal, or null. */
-  private execute({ verb, pad }: CommandInput): string | null {
+  private execute({ verb, pad, moved }: CommandInput): string | null {
     if (pad !== undefined && pad !== this.pad)
       return 'the command names a different pad; send it to that pad';
     if (this.stopped) return 'the pad is stopping';
     if (verb === 'charge') return this.wake();
+    if (this.wakeUntilMs !== null && moved !== undefined)
+      return 'the pad is waking a robot, so it was not released';
     if (this.wakeUntilMs !== null && (verb === 'release' || verb === 'hold')) {
       this.setWake(null);
       if (verb === 'release') return null;
     }
     const submit = (input: MemberInput): void => this.submit(input);
-    return executePadCommand({ member: this.member, submit }, verb, this.pad);
+    return executePadCommand({ member: this.member, submit }, verb, this.pad, moved);
   }
 
   /** Powers a flat robot that an operator has put on the pad. Returns why not, or null. */

@@ -1,11 +1,15 @@
 /** Raises and clears the alarms of a robot that does not get onto its pad. */
-import type { PadIndex } from '../../protocol/index.ts';
+
+import { alarmText, type PadIndex } from '../../protocol/index.ts';
+import type { Problems } from '../body.ts';
 import type { Situation } from '../decisions/situation.ts';
 import type { ActiveAlarms } from '../member/active-alarms.ts';
 import type { Turn } from './robot-state.ts';
 
 /** Consecutive turns without finding the contacts after which the robot raises an alarm. */
 const MAX_MISSED_TURNS = 3;
+/** Approaches that end in a fault, without a docking in between, after which it raises an alarm. */
+const MAX_CRASHES = 3;
 
 export class DockingAlarms {
   private missedTurns = 0;
@@ -13,16 +17,49 @@ export class DockingAlarms {
   private confusedPads: readonly PadIndex[] = [];
   private readonly alarms: ActiveAlarms;
   private readonly situation: Situation;
+  /** Saved, because a program that contains its member restarts it after a lasting error. */
+  private crashes: number;
+  private readonly save: (crashes: number) => void;
 
-  constructor(alarms: ActiveAlarms, situation: Situation) {
+  constructor(
+    alarms: ActiveAlarms,
+    situation: Situation,
+    crashes: number,
+    save: (crashes: number) => void,
+  ) {
     this.alarms = alarms;
     this.situation = situation;
+    this.crashes = crashes;
+    this.save = save;
+  }
+
+  noteStart(): void {
+    if (this.crashes >= MAX_CRASHES) this.alarms.set('crash', 'dock-crashed');
+  }
+
+  /** A fault has ended an approach. It may clear within seconds, and then leaves no other trace. */
+  noteCrash({ fault, isStarting }: Problems): void {
+    const { alarms } = this;
+    if (isStarting) return;
+    this.setCrashes(Math.min(this.crashes + 1, MAX_CRASHES));
+    if (this.crashes < MAX_CRASHES) return;
+    alarms.set('crash', 'dock-crashed', null, `${alarmText('dock-crashed', alarms.id)}: ${fault}`);
+  }
+
+  private setCrashes(count: number): void {
+    if (count === this.crashes) return;
+    this.crashes = count;
+    this.save(count);
   }
 
   noteArrival({ pad, approaches }: Turn): void {
     this.alarms.set('pad', null);
     if (approaches > 0 && this.confusedPads.includes(pad)) this.alarms.set('map', null);
     this.forgetMisses();
+    // A robot that was carried onto the pad has not shown that it can dock.
+    if (approaches === 0) return;
+    this.setCrashes(0);
+    this.alarms.set('crash', null);
   }
 
   forgetMisses(): void {

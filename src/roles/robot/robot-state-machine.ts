@@ -687,6 +687,7 @@ export class RobotStateMachine {
 
   /** `charge` is what the previous incarnation has kept for this one. */
   onStart(charge: KeptCharge | null): void {
+    this.parts.dockingAlarms.noteStart();
     // The clock continues across processes. If it went back, the machine was off for an unknown time.
     const untilMs = charge && this.nowMs >= charge.stoppedAtMs ? charge.leaveAtMs : this.nowMs;
     const staying = { name: 'staying', charge, untilMs, hasAsked: false } as const;
@@ -760,7 +761,7 @@ export class RobotStateMachine {
 
   onFault(staying = this.state.name === 'staying' ? this.state : undefined): void {
     const { state, request } = this;
-    const { session, motion } = this.parts;
+    const { session, motion, dockingAlarms } = this.parts;
     if (state.name === 'approaching') session.noteFailedApproach(state.turn.pad);
     if (isAtPad(state)) this.endVisit('fault');
     const resumes = staying?.hasAsked ? this.withoutCharge(staying) : staying;
@@ -768,6 +769,7 @@ export class RobotStateMachine {
     this.change({ name: 'fault', turn: this.turn, reason, resumes });
     motion.fail(this.nowMs);
     this.cancel(request?.second, request?.pad);
+    if (state.name === 'approaching') dockingAlarms.noteCrash(this.report);
   }
 
   /** The fault has cleared. A charge that it interrupted continues without undocking. */

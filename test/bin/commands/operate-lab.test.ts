@@ -210,3 +210,16 @@ describe('park', () => {
     });
   });
 });
+
+test("a command that a robot cannot obey keeps its exit code, and its fix has the user's options", async () => {
+  const { roost, report } = await openLab();
+  for (const pad of ['p1', 'p2'])
+    report(pad, 'online', { pads: [{ pad, service: 'held', lease: null }] });
+  const { code, stdout } = await roost('charge r2 --json --set swarm=lab');
+  expect({ code, ...JSON.parse(stdout) }).toMatchObject({
+    code: 0,
+    ok: true,
+    warning: expect.stringMatching(/"roost resume p1 .*--set swarm=lab"/),
+  });
+  expect(await roost('resume --all')).toMatchObject({ code: 0, stderr: '' });
+});

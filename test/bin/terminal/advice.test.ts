@@ -1,6 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { withInvokedOptions } from '../../../bin/terminal/advice.ts';
+import { adviceText } from '../../../bin/terminal/advice.ts';
 import { withInvokedCommand } from '../../../bin/terminal/shell.ts';
+import { commandFor, setInvocation, swarmCommand } from '../../../firmware/index.ts';
+import { advise, FLASH_ALL, roost, UP } from '../../../src/protocol/fix.ts';
 
 const INVOCATION = {
   config: 'my farm.yaml',
@@ -8,20 +10,32 @@ const INVOCATION = {
   method: { option: '--here', id: 'r1' },
 };
 
-test.each([
-  ['(see roost flash r1 --status)', '(see roost flash r1 --status --here OPTIONS)'],
-  ['roost flash r2 --status', 'roost flash r2 --status OPTIONS'],
-  ['roost flash r1 --rollback --ssh a@b', 'roost flash r1 --rollback OPTIONS --ssh a@b'],
-  ['roost flash --status -- -r', 'roost flash --status OPTIONS -- -r'],
-  ['roost flash --all or roost up first', 'roost flash --all OPTIONS or roost up OPTIONS first'],
-  ['roost member rank r1 9', 'roost member rank r1 OPTIONS 9'],
-  ['roost init -c swarm.yaml --mosquitto b', "roost init -c 'my farm.yaml' --mosquitto b"],
-  ['the next roost flash may fail', 'the next roost flash may fail'],
-  ['roost build --arch arm64', 'roost build --arch arm64'],
-])('"%s" is printed as "%s"', (advice, expected) => {
-  const printed = withInvokedOptions(advice, INVOCATION);
-  expect(printed).toBe(expected.replaceAll('OPTIONS', "-c 'my farm.yaml' --set zone=a"));
-  expect(withInvokedOptions(printed, INVOCATION)).toBe(printed);
+test.each<[string, () => string]>([
+  ['roost flash r1 --status --here OPTIONS', () => commandFor('flash', 'r1', '--status')],
+  ['roost flash r2 --status OPTIONS', () => commandFor('flash', 'r2', '--status')],
+  [
+    'roost flash r1 --ssh a@b OPTIONS',
+    () => commandFor('flash', 'r1', '', { method: { option: '--ssh a@b' } }),
+  ],
+  ['roost flash --status OPTIONS -- -r', () => commandFor('flash', '-r', '--status')],
+  ['roost up OPTIONS', () => swarmCommand('up', '', INVOCATION)],
+  [
+    '"roost flash --all OPTIONS" or "roost up OPTIONS"',
+    () => adviceText(advise`${FLASH_ALL} or ${UP}`),
+  ],
+  ['Run "roost release p1 OPTIONS".', () => adviceText(advise`Run ${roost('release', 'p1')}.`)],
+  [
+    'fault: roost flash --all',
+    () => withInvokedCommand(adviceText(advise`fault: ${'roost flash --all'}`)),
+  ],
+])('advice is printed as %s', (expected, print) => {
+  setInvocation(INVOCATION);
+  vi.stubEnv('ROOST_COMMAND', 'roost');
+  onTestFinished(() => {
+    setInvocation({});
+    vi.unstubAllEnvs();
+  });
+  expect(print()).toBe(expected.replaceAll('OPTIONS', "-c 'my farm.yaml' --set zone=a"));
 });
 
 test("a command for a board does not get this computer's path to roost", () => {

@@ -4,7 +4,8 @@ import { globSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { EXIT } from '../../../bin/errors.ts';
-import { withInvokedOptions } from '../../../bin/terminal/advice.ts';
+import { onFile } from '../../../firmware/index.ts';
+import { fixText } from '../../../src/protocol/fix.ts';
 import { ALARM_CODES, ALARM_GROUPS, alarmFix } from '../../../src/protocol/index.ts';
 import { addressedSwarm } from '../../support/addressed-swarm.ts';
 import { advisedCommands, argumentsOf } from '../../support/advice.ts';
@@ -28,12 +29,18 @@ function sourceOf(...patterns: string[]): string {
     .join('\n')
     .replace(/^\s*(\/?\*|\/\/).*/gm, '')
     .replace(/(?:\$\{)?commandFor\('(flash)', [^,]+, '([^']*)'\)/g, '"roost $1 r1 $2"')
+    .replace(/\$\{swarmCommand\('(\w+)'(?:,( )'([^']*)')?\)\}/g, '"roost $1$2$3"')
+    .replace(
+      /(?:\$\{)?\broost\('([a-z ]+)', (\w+)[^)]*\)\}?/g,
+      (_, command, member) =>
+        `"roost ${command} ${/^(pad|waker|closed)$/.test(member) ? 'p1' : 'r1'}"`,
+    )
     .replace(/\$\{(pad|waker)\b[^{}]*\}/g, 'p1')
     .replace(/\$\{[^{}]*\}/g, 'r1');
 }
 
 const ofMembers = ALARM_CODES.flatMap((code) =>
-  advisedCommands(alarmFix(code, code in ALARM_GROUPS.pad ? 'p1' : 'r1', 'p1')),
+  advisedCommands(fixText(alarmFix(code, code in ALARM_GROUPS.pad ? 'p1' : 'r1', 'p1'))),
 );
 const ofMonitor = advisedCommands(
   sourceOf('monitor/{view,notify,hub}/**/*.ts', 'src/runtime/reason-text.ts'),
@@ -49,9 +56,9 @@ async function expectToRun(command: string, config: string): Promise<void> {
   const settings = { ssh: 'pi@%id.local', telemetry: { mqtt: await absentBroker() } };
   const { roost, file, folder } = await addressedSwarm(scratch, settings);
   renameSync(file, join(folder, config));
-  const args = argumentsOf(withInvokedOptions(command, { config }));
+  const args = argumentsOf(command + onFile(config));
   // The absent broker never replies, so a longer wait would change nothing.
-  if (/^(member|charge|release|resume|acknowledge)$/.test(args[0]!))
+  if (/^(member|charge|release|park|logs|resume|acknowledge)$/.test(args[0]!))
     args.push('--patience', '0.2s');
   const { code, stderr } = await roost(...args);
   expect([EXIT.done, EXIT.unreachable], stderr).toContain(code);

@@ -66,6 +66,7 @@ export async function runPage(
     setTimeout,
     clearTimeout,
     setInterval,
+    scrollTo() {},
     devicePixelRatio: 1,
     history: {
       replaceState: (_state: null, _title: string, hash: string) => (location.hash = hash),

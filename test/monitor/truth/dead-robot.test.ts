@@ -47,8 +47,8 @@ test.for([
       ]);
       expect(JSON.stringify(run.fold.allAlarms())).not.toMatch(/expires|docked/);
       expect(robots.r2!.waiting).toMatchObject({ secondsLeft: null });
-      const answers = answersTo(roots(run)[0]!, run.fold.view());
-      expect(answers?.choices).toMatchObject([['release', { button: 'Release p1' }]]);
+      const answers = answersTo(roots(run), run.fold.view());
+      expect(answers).toMatchObject([['release', { title: 'I have moved r1 off the pad' }]]);
       await run.advance(2000);
     }
 
@@ -71,4 +71,47 @@ test('a robot that reboots on its way clears its alarm without a release', async
   await run.advance(60_000);
   expect(run.fold.allAlarms()).toEqual([]);
   expect(notified(run)).toEqual(['raised critical', 'cleared critical']);
+});
+
+/** Sends the command of the button "I have moved r1 off the pad". */
+function confirmRemoval({ swarm, fold }: MonitoredRun): void {
+  const { pads, zones } = fold.view();
+  const recipient = pads.p1!.guard === 'robots' ? zones.z1!.leader : 'p1';
+  const { driver } = swarm.hosts.find(({ name }) => name === recipient)!;
+  driver!.feed({ type: 'command', verb: 'release', ticket: 0, pad: 0, moved: 'r1' });
+}
+
+const onPad = ({ swarm }: MonitoredRun): string[] =>
+  swarm.robots.filter(({ body }) => body?.onPad != null).map(({ name }) => name);
+
+test.for(
+  [24, 120].flatMap((atS) =>
+    ['controller', 'robots'].flatMap((guard) =>
+      [4, 240].map((afterS) => [afterS, atS, guard] as const),
+    ),
+  ),
+)(
+  'one confirmation %i s after a death at %i s frees the pad, and a copy ends no later turn (guard: %s)',
+  async ([afterS, atS, guard]) => {
+    const run = start(guard, `at: ${atS}s, switch-off: r1`, `at: ${atS + 2}s, carry: r1`);
+    await run.advance((atS + afterS) * 1000);
+    confirmRemoval(run);
+    await run.advance(90_000);
+    expect(onPad(run)).toEqual(['r2']);
+    confirmRemoval(run);
+    await run.advance(60_000);
+    expect(run.fold.view().robots.r2).toMatchObject({ phase: 'charging', entries: 1 });
+  },
+);
+
+test('an early confirmation is void once the robot has started again', async () => {
+  const run = start(
+    'controller',
+    'at: 120s, switch-off: r1, for: 6s',
+    'at: 126.3s, switch-off: r1',
+  );
+  await run.advance(124_000);
+  confirmRemoval(run);
+  await run.advance(300_000);
+  expect(run.fold.view().pads.p1).toMatchObject({ leftBehind: 'r1', occupant: null });
 });

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { withBystanders } from '../../../src/protocol/index.ts';
-import { Stage } from './stage.ts';
+import { Stage, THREE_AND_A_BARE_PAD } from './stage.ts';
 
 const LED = { leader: 'r3', epoch: 2, boot: 1 };
 const IDS = ['r1', 'r2', 'r3', 'p1'];
@@ -231,8 +231,10 @@ describe('one kind with several problems', () => {
     const stage = calm();
     for (const id of IDS) stage.offline(id);
     expect(codes(stage.at(25))[0]).toBe('zone-offline');
-    const alone = new Stage().online('r1').state('r1', { leader: null, epoch: 0 });
-    expect(codes(alone.at(11))).toEqual(['robot-unheard', 'no-majority']);
+    const alone = new Stage({ expected: THREE_AND_A_BARE_PAD })
+      .online('r1')
+      .state('r1', { leader: null, epoch: 0 });
+    expect(codes(alone.at(11))).toEqual(['no-majority', 'robot-unheard']);
   });
 
   test('two leaders in one epoch, or a former one', () => {

@@ -71,18 +71,21 @@ test('a passive pad has no process that could be silent', () => {
 });
 
 test('no leader: only after an election has had its time, and only where somebody runs', () => {
-  const stage = new Stage().state('p1', { contact: false }).at(20);
+  const way = { kind: 'pads', id: 'way', zone: 'east', guard: 'robots', corridor: true } as const;
+  const stage = new Stage({ expected: [...THREE_AND_A_PAD, way] })
+    .state('p1', { contact: false })
+    .at(20);
   expect(alarms(stage)).toBe('');
   stage.online('r1').state('r1', { leader: null, epoch: 0 });
   expect(alarms(stage.at(29.5))).toBe('');
   expect(alarms(stage.at(30.5))).toMatchInlineSnapshot(
-    `"warning no-leader:east: No majority: only 1 of 3 robots is online"`,
+    `"critical no-leader:east: No majority: only 1 of 3 robots is online"`,
   );
   expect(alarms(stage.event('r1', 'leader', { leader: 'r3', epoch: 4 }).at(31))).toBe('');
   expect(stage.view.zones.east).toMatchObject({ leader: 'r3', epoch: 4 });
   stage.offline('r3');
   expect(stage.view.zones.east).toMatchObject({ leader: null, epoch: 4 });
-  expect(alarms(stage.at(41.5))).toContain('warning no-leader:east');
+  expect(alarms(stage.at(41.5))).toContain('critical no-leader:east');
 });
 
 test('no leader is critical where robots guard a pad or a corridor', () => {
@@ -99,7 +102,7 @@ test('no leader is critical where robots guard a pad or a corridor', () => {
   );
 });
 
-test.each(['state-restored', 'no-majority', 'pad-blocked'])('advice for the alarm %s', (code) => {
+test.each(['state-restored', 'pad-blocked'])('advice for the alarm %s', (code) => {
   const stage = calm()
     .state('p1', { leader: null })
     .event('p1', 'alarm', { reason: 'text', code })

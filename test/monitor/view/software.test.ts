@@ -82,3 +82,23 @@ test.each(['program', 'settings'])(
     expect([...outdatedMembers(stage.at(1).view).keys()]).toEqual(['r1']);
   },
 );
+
+test.each<[string, object, boolean]>([
+  ['works', {}, true],
+  ['keeps crashing', { alarm: 'TEXT', alarmCode: 'dock-crashed' }, false],
+  ['has had an error', { programError: { text: 'TEXT', atMs: START_MS } }, false],
+  [
+    'has replaced one with an error',
+    { programError: { text: 'TEXT', atMs: START_MS - 9000 } },
+    true,
+  ],
+])(
+  'flashing the other robots is advised only for a healthy program: it %s',
+  (_, state, isAdvised) => {
+    const { view } = stageWith({
+      ...earlier({ program: 'b2', programAtMs: START_MS - 5000 }),
+      ...state,
+    }).at(1);
+    expect(outdatedMembers(view).get('r2')!.fix.includes('roost flash')).toBe(isAdvised);
+  },
+);

@@ -15,6 +15,11 @@ export const THREE_AND_A_PAD: readonly ExpectedMember[] = [
   { kind: 'pads', id: 'p1', zone: 'east', guard: 'controller' },
 ];
 
+/** Only a pad without a controller needs a leader. */
+export const THREE_AND_A_BARE_PAD: readonly ExpectedMember[] = THREE_AND_A_PAD.map((one) =>
+  one.kind === 'pads' ? { ...one, guard: 'robots' } : one,
+);
+
 export const OPTIONS: FoldOptions = {
   swarm: 'orchard',
   version: '1.0.0',

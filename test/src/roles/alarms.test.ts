@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { fixText } from '../../../src/protocol/fix.ts';
 import { ALARM_CODES, alarmFix, alarmText } from '../../../src/protocol/index.ts';
 import type { Role, RoleOutput } from '../../../src/roles/role.ts';
 import { fence } from '../protocol/stage.ts';
@@ -12,10 +13,13 @@ function codesOf({ outputs }: { readonly outputs: readonly RoleOutput[]; readonl
 }
 
 test('messages have the names of the member and the pad, and no Markdown', () => {
-  const texts = ALARM_CODES.flatMap((code) => [alarmText(code, 'r1'), alarmFix(code, 'r1', 'p1')]);
+  const texts = ALARM_CODES.flatMap((code) => [
+    alarmText(code, 'r1'),
+    fixText(alarmFix(code, 'r1', 'p1')),
+  ]);
   expect(texts.filter((text) => /[`*{}]/.test(text))).toEqual([]);
   expect(alarmText('no-charge', '$&', 'p1')).toContain('$&');
-  expect(alarmFix('pad-blocked', 'p1')).toContain('"roost charge p1"');
+  expect(alarmFix('pad-blocked', 'p1')).toContainEqual({ command: 'charge', member: 'p1' });
 });
 
 test("a robot's state lists every alarm, and `alarm` is the most severe", () => {
@@ -129,4 +133,29 @@ test.each([
 test('an alarm that begins on the pad explains a pause', () => {
   const robot = RobotActor.charging().body({ alarm: 'too hot', charging: false }).stay(120_000);
   expect(codesOf(robot).filter((code) => code.includes('charge'))).toEqual([]);
+});
+
+test.each([
+  [1, {}, undefined],
+  [2, {}, 'dock-crashed'],
+  [2, { isStarting: true }, undefined],
+])(
+  'after %i saved crashes, a fault with %j in an approach leaves the alarm %s',
+  (dockCrashes, more, code) => {
+    const robot = new RobotActor({ batteryPercent: 30 }, 1, undefined, 0, { dockCrashes }).admit();
+    robot
+      .body({ place: 'approaching' })
+      .body({ fault: 'a', ...more })
+      .body({ fault: null, place: 'away' });
+    expect(robot.role.describe().alarmCode).toBe(code);
+    expect(JSON.stringify(robot.outputs).includes(`"dockCrashes":${dockCrashes + 1}`)).toBe(
+      !('isStarting' in more),
+    );
+  },
+);
+
+test('dock-crashed outlasts a restart, and ends with a docking', () => {
+  const robot = new RobotActor({ batteryPercent: 30 }, 1, undefined, 0, { dockCrashes: 3 }).admit();
+  expect(robot.body({ place: 'approaching' }).role.describe().alarmCode).toBe('dock-crashed');
+  expect(robot.body({ place: 'docked' }).role.describe().alarm).toBeNull();
 });

@@ -2,6 +2,7 @@
 
 import { randomBytes } from 'node:crypto';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { swarmCommand } from '../../../firmware/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
 import type { Manifest } from '../../../firmware/update/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
@@ -204,7 +205,7 @@ async function takeOffPage(
   reporter.log(`done: revoke the broker account of ${lockedOut.join(', ')}`);
   await clearRetained(config, lockedOut).catch((error: unknown) =>
     reporter.warn(
-      `${errorMessage(error)}; to take ${lockedOut.join(', ')} off the page, run: roost clean --force`,
+      `${errorMessage(error)}; to take ${lockedOut.join(', ')} off the page, run: ${swarmCommand('clean', '--force')}`,
     ),
   );
 }

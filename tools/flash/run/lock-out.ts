@@ -3,6 +3,7 @@
 import { rmSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { swarmCommand } from '../../../firmware/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
 import { listedPads, listedRobots, type Roster } from '../../../src/protocol/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
@@ -115,7 +116,7 @@ async function replaceKey(
     const skipped = options.without.join(',');
     reporter.warn(
       `${stillValid} until you flash all members, because ${skipped} could not charge with an old key. ` +
-        `To replace it regardless, run: roost rotate --without ${skipped}`,
+        `To replace it regardless, run: ${swarmCommand('rotate')} --without ${skipped}`,
     );
     return false;
   }

@@ -11,7 +11,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { commandFor, quoted } from '../../../firmware/index.ts';
+import { commandFor, quoted, swarmCommand } from '../../../firmware/index.ts';
 import type { FlashReport } from '../board-plan.ts';
 import { type Facts, healthText, isConnected, isRunning } from '../facts.ts';
 import { FlashError } from '../flash-error.ts';
@@ -100,8 +100,8 @@ function unsettled(
     : `after ${id} was updated, ${worse.map((one) => `${one.id} became unhealthy (${healthText(now.get(one.id)!)})`).join(', ')}`;
   return new FlashError(
     'time-out',
-    `${shell.shown}: ${what}; check the swarm with roost top, and roll back ${id} if the update is the cause: ` +
-      commandFor('flash', id, `--rollback --ssh ${quoted(shell.shown)}`),
+    `${shell.shown}: ${what}; check the swarm with ${swarmCommand('top')}, and roll back ${id} if the update is the cause: ` +
+      commandFor('flash', id, '--rollback', { method: { option: `--ssh ${quoted(shell.shown)}` } }),
   );
 }
 

@@ -2,6 +2,7 @@
 
 import { dirname } from 'node:path';
 import { configError, shownPath } from '../../../firmware/config/index.ts';
+import { swarmCommand } from '../../../firmware/index.ts';
 import { MONITOR_USER } from '../../../firmware/mqtt/index.ts';
 import { TOKENS_FILE, usesHub } from '../../broker/hub-settings.ts';
 import { type NewSecrets, passwordPath } from '../../hub/secrets.ts';
@@ -28,7 +29,7 @@ export function completeSecrets(
     throw configError(
       shownPath(lost),
       "this folder lacks the broker's credentials",
-      'copy them from the folder that flashed last, or replace them on all boards with roost flash --all',
+      `copy them from the folder that flashed last, or replace them on all boards with ${swarmCommand('flash', '--all')}`,
     );
 }
 

@@ -1,0 +1,58 @@
+/**
+ * The commands that an alarm's card can send. A card may be old when its
+ * button is pressed, so the hub checks each such command against its own view.
+ */
+
+import { commandsIn, type FixCommand } from '../../src/protocol/fix.ts';
+import { alarmKey } from './alarm-groups.ts';
+import { isCurrent, memberOf } from './members.ts';
+import type { AlarmView, PadView, SwarmView } from './view.ts';
+import type { CommandRequest } from './wire.ts';
+
+export type AlarmAction = Omit<CommandRequest, 'reason'>;
+
+const VERBS: Partial<Record<FixCommand['command'], CommandRequest['verb']>> = {
+  charge: 'charge',
+  release: 'release',
+  hold: 'hold',
+  park: 'park',
+  resume: 'resume',
+  acknowledge: 'looked',
+};
+
+export function actionsOf(alarm: AlarmView, view: SwarmView): AlarmAction[] {
+  return commandsIn(alarm.fix).flatMap(({ command, member: id = '', moved: named }) => {
+    const [verb, member] = [VERBS[command], memberOf(view, id)];
+    if (!verb || !member) return [];
+    const action = { verb, member: id, alarm: alarmKey(alarm), ...(named && { moved: named }) };
+    if (verb !== 'release' || !('queue' in member)) return action;
+    const moved = named ?? member.leftBehind ?? member.lost[0];
+    if (!mayClear(member, moved, view)) return [];
+    if (moved !== undefined) return { ...action, moved };
+    // The pad's guard reports a robot without naming it.
+    return member.leftBehind === null ? action : [];
+  });
+}
+
+/** Whether a release would concern only the moved robot, and end no turn that is still in use. */
+function mayClear(pad: PadView, moved: string | undefined, view: SwarmView): boolean {
+  const { occupant, leftBehind, waking } = pad;
+  if (waking || (occupant?.robot ?? leftBehind ?? moved) !== moved) return false;
+  const robot = occupant && memberOf(view, occupant.robot);
+  return !robot || !isCurrent(robot);
+}
+
+/** Null unless the request rests on a situation that has ended. */
+export function whyOutdated(request: CommandRequest, view: SwarmView): string | null {
+  const { verb, member, moved, alarm: key } = request;
+  if (key !== undefined) {
+    const alarm = view.alarms.find((one) => alarmKey(one) === key);
+    const isOffered = (alarm ? actionsOf(alarm, view) : []).some(
+      (one) => one.verb === verb && one.member === member && one.moved === moved,
+    );
+    return isOffered ? null : 'the alarm has ended or changed, so the command was not sent';
+  }
+  const pad = memberOf(view, member);
+  if (moved === undefined || !pad || !('queue' in pad) || mayClear(pad, moved, view)) return null;
+  return `${member} is in use again, so it was not released`;
+}

@@ -1,0 +1,127 @@
+/**
+ * Why a command that its member accepts will not have its usual result, and what to do about that.
+ * Members keep accepting such commands, because most take effect once the obstacle is gone.
+ */
+
+import { advise, type Fix, roost } from '../../../src/protocol/fix.ts';
+import type { AlarmCode } from '../../../src/protocol/index.ts';
+import { whyStaysOn } from '../blockers.ts';
+import { formatList } from '../format.ts';
+import { isOnCable, STRANDED_CODES } from '../members.ts';
+import type { SwarmView } from '../view.ts';
+import type { CommandRequest } from '../wire.ts';
+import type { AlarmContext } from './alarm-context.ts';
+import { conditionsOf } from './conditions.ts';
+import { isDown, type PadFacts, type RobotFacts } from './facts.ts';
+import { alarmOf } from './take-alarms.ts';
+import { isBeingServed } from './wait-conditions.ts';
+import { type Obstacle, ZoneAnalysis } from './zone-analysis.ts';
+
+export interface PlannedCommand extends Pick<CommandRequest, 'verb' | 'member' | 'moved'> {
+  /** The pads that return to service together with this command. */
+  readonly reopened?: readonly string[];
+}
+
+/** With one of these alarms, a robot does not get to a pad. */
+const GROUNDING_CODES: readonly AlarmCode[] = [
+  ...STRANDED_CODES,
+  'may-be-on-pad',
+  'charging-off-dock',
+  'gauge-silent',
+  'blocking-pad',
+  'all-links-down',
+];
+
+/** Call before the command is sent. Null if nothing is known to be in its way. */
+export function caveatOf(
+  command: PlannedCommand,
+  context: AlarmContext,
+  view: () => SwarmView,
+): Fix | null {
+  const { robots, pads, zones } = context.registry;
+  const member = robots.get(command.member) ?? pads.get(command.member);
+  if (!member) return null;
+  const zone = new ZoneAnalysis(zones.get(member.zone ?? '') ?? null, context);
+  const sendsOff = command.verb === 'release' || command.verb === 'hold';
+  if (member.kind === 'pads')
+    return padCaveat(command, member, zone) ?? (sendsOff ? whyStaysOn(view(), member.id) : null);
+  switch (command.verb) {
+    case 'charge':
+    case 'park':
+    case 'resume':
+      return ownCaveat(command, member) ?? noPadCaveat(command, member, zone);
+    case 'release':
+      return isOnCable(member)
+        ? `${member.id} is not on a pad. It no longer assumes a cable, and may drive.`
+        : alarmCaveat(member, 'leave', STRANDED_CODES);
+    case 'lead':
+      return leadCaveat(member, zone);
+    default:
+      return null;
+  }
+}
+
+function ownCaveat({ verb }: PlannedCommand, robot: RobotFacts): Fix | null {
+  const { id, fault, held } = robot;
+  if (!robot.member)
+    return advise`${id} is not a member of the swarm, so it gets no turn. To add it, run ${roost('member add', id)}.`;
+  if (fault !== null && verb === 'resume')
+    return `${id} tries to continue, but cannot charge if its fault remains: ${fault}`;
+  if (fault !== null)
+    return advise`${id} cannot charge while it has a fault: ${fault}. Fix the cause, and run ${roost('resume', id)} if the fault remains.`;
+  // Parking ends no hold, which may protect a repair.
+  if (held && verb === 'park')
+    return advise`${id} is on hold, so it will not request a pad. To keep it charged, run ${roost('resume', id)}, then ${roost('park', id)}.`;
+  const sensor = robot.battery === null ? (['battery-sensor-failed'] as const) : [];
+  return alarmCaveat(robot, 'use a pad', [...GROUNDING_CODES, ...sensor]);
+}
+
+function alarmCaveat(robot: RobotFacts, action: string, codes: readonly AlarmCode[]): Fix | null {
+  const alarm = alarmOf(robot, ...codes);
+  return alarm ? advise`${robot.id} cannot ${action} yet. ${alarm.text}. ${alarm.fix}` : null;
+}
+
+function noPadCaveat(
+  { verb, reopened = [] }: PlannedCommand,
+  robot: RobotFacts,
+  zone: ZoneAnalysis,
+): Fix | null {
+  if (verb === 'charge' && isBeingServed(robot)) return null;
+  if (zone.pads.length > 0 && zone.padsOf(robot).length === 0)
+    return `${robot.id} may use none of the remaining pads. Correct its pads in the swarm file.`;
+  const obstacles = zone.obstaclesFor(robot);
+  const isEnding = (one: Obstacle): boolean =>
+    one.robot === robot || reopened.includes(one.closed?.id ?? '');
+  if (obstacles.length === 0 || obstacles.some(isEnding)) return null;
+  const reasons = formatList(obstacles.map(({ text }) => text));
+  return advise`${robot.id} has no pad to use: ${reasons}. ${fixFor(obstacles[0]!, zone)}`;
+}
+
+function leadCaveat({ id }: RobotFacts, { missingVoters }: ZoneAnalysis): Fix | null {
+  if (missingVoters.length === 0) return null;
+  const names = formatList(missingVoters.map((robot) => robot.id));
+  return `${id} cannot become the leader unless most robots are running. Switch on ${names}.`;
+}
+
+function padCaveat({ verb, moved }: PlannedCommand, pad: PadFacts, zone: ZoneAnalysis): Fix | null {
+  const { id, occupant } = pad;
+  if (verb === 'resume' || verb === 'drain') {
+    const obstacle = zone.obstacleAt(pad);
+    if (!obstacle || obstacle.closed) return null;
+    return advise`${id} cannot serve robots yet: ${obstacle.text}. ${fixFor(obstacle, zone)}`;
+  }
+  const robot = zone.context.registry.robots.get(occupant?.robot ?? '');
+  if (!robot || !isDown(robot) || moved !== undefined) return null;
+  if (verb === 'hold') return `${robot.id} is offline, so it may stay on ${id}.`;
+  if (verb !== 'release') return null;
+  return zone.waitsUntilClear(pad)
+    ? advise`${robot.id} is offline. If you have moved it away, and ${id} is still blocked in a minute, run ${roost('release', id)} again.`
+    : `${robot.id} is offline, so ${id} stays reserved until its lease expires.`;
+}
+
+/** The fix of the obstacle's alarm, which may not have been raised yet. */
+function fixFor({ closed, causes }: Obstacle, zone: ZoneAnalysis): Fix {
+  if (closed) return advise`Run ${roost('resume', closed.id)} to put it back into service.`;
+  const found = conditionsOf(zone.context).find(({ id }) => causes.includes(id));
+  return found?.fix ?? 'Switch on the members that are off.';
+}
