@@ -1,0 +1,33 @@
+"""Motors whose true state is in files, through which a test watches and moves the robot."""
+
+import os
+from pathlib import Path
+
+import roost_robot as roost
+
+ROBOT = os.environ["TEST_ROBOT"]
+ON_PAD, BROKEN = Path(f"{ROBOT}.docked"), Path(f"{ROBOT}.broken")
+
+
+def dock(pad: str) -> None:
+    roost.sleep(1)
+    if BROKEN.exists():
+        raise OSError(f"no beacon at {pad}")
+    ON_PAD.touch()
+
+
+def undock() -> None:
+    roost.sleep(0.5)
+    ON_PAD.unlink(missing_ok=True)
+
+
+def docked() -> bool:
+    return ON_PAD.exists()
+
+
+def stop() -> None:
+    pass
+
+
+def battery() -> float:
+    return 60
