@@ -15,7 +15,7 @@ import { BOARD_SYSTEMCTL, endUnits } from './ssh-board-units.ts';
 
 const BOARDS = ['r1', 'r2', 'r3', 'p1', 'p2'];
 
-/** The user in the address selects the board. The ports of this machine are not the board's. */
+/** The user in the address selects the board. */
 const CLIENT = `site=$(dirname "$0")/..
 while [ "$1" != -- ]; do shift; done
 [ $# = 3 ] || exit 0
@@ -23,11 +23,19 @@ id=\${2%@*}
 export ROOST_ROOT=$site/$id ROOST_SYSTEMCTL=$site/bin/systemctl ROOST_STAY_S=1 SSH_CONNECTION=
 export PATH="$site/bin:${join(import.meta.dirname, 'no-sync')}:$PATH"
 [ ! -e "$ROOST_ROOT/offline" ] || { echo 'Connection refused' >&2; exit 255; }
-printf '%s %s\\0' "$id" "$3" >> "$site/commands"
-exec sh -c "$(printf %s "$3" | sed 's,/proc/net/tcp6*,/dev/null,g; s,/run/avahi-daemon,/dev/null,')"`;
+exec /bin/sh -c "$3"`;
+
+/** Every script passes here, also those that share one command. */
+const SHELL = `[ "$1 $3" = '-c roost' ] || exec /bin/sh "$@"
+printf '%s %s\\0' "\${ROOST_ROOT##*/}" "$*" >> "$ROOST_ROOT/../commands"
+# The ports of this machine are not the board's.
+script=$(printf %s "$2" | sed 's,/proc/net/tcp6*,/dev/null,g; s,/run/avahi-daemon,/dev/null,')
+shift 2
+exec /bin/sh -c "$script" "$@"`;
 
 const PROGRAMS = {
   ssh: CLIENT,
+  sh: SHELL,
   systemctl: BOARD_SYSTEMCTL,
   'apt-get': 'touch "$ROOST_ROOT/mosquitto"',
   id: '[ "$1" != mosquitto ] || exec test -e "$ROOST_ROOT/mosquitto"\necho 0',
