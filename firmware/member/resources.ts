@@ -176,6 +176,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     const roleStarted = Promise.withResolvers<void>();
     const startsProgram = config.boards.get(id)?.kind === 'program' && !options.makeBody;
     const output = startsProgram ? new OutputBuffer(clock) : null;
+    let isProgramNew = false;
     const body = await openBody(
       {
         ...{ config, self, clock, timers, makeBody: options.makeBody },
@@ -185,7 +186,12 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
         onNotice: (text) => log.warn(`board: ${text}`),
         onStderr: (line) => log.info(`program: ${line}`),
         onOutput: (line, kind) => output?.add(line, kind),
-        onBoard: (answers) => service.setBoard(answers),
+        onBoard(answers) {
+          service.setBoard(answers);
+          // An earlier retry would find no program to drive the robot.
+          if (answers && isProgramNew) listener?.feed({ type: 'new-program' });
+          isProgramNew &&= !answers;
+        },
         onSpot: (at) => spot.hear(at),
       },
       (input) => listener?.feed(withoutCredentials(input)),
@@ -195,6 +201,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     const replaceProgram = async (deployment: number): Promise<void> => {
       log.info(`switching to the program of deployment ${deployment}`);
       await (body as typeof body & ProgramBody).replaceProgram();
+      isProgramNew = true;
       service.setDeployment(deployment);
       settings.noteDeployment();
     };

@@ -148,12 +148,12 @@ export class Program<Order extends { readonly do: string }, Values extends objec
         onReport: ({ values, bad, isAcknowledgement }, line) => {
           this.link!.answered();
           this.withheldLoss = null;
-          ports.onBoard?.(true);
           // A program that acknowledges polls sends its measurements only when they change.
           const stale = isAcknowledgement
             ? []
             : this.measurements.flatMap((field) => field.hear(values, bad));
           listener.onReport(values, line, [...bad, ...stale], isAcknowledgement);
+          ports.onBoard?.(true);
         },
         onIssue: (issue, line) => {
           listener.onIssue?.(issue, line);

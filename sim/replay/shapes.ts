@@ -204,6 +204,7 @@ const input = z.discriminatedUnion('type', [
     }),
   }),
   z.object({ type: z.literal('rest') }),
+  z.object({ type: z.literal('new-program') }),
 ]) satisfies z.ZodType<RoleInput>;
 
 /** The value, or an error such as `config.timing.leaseMs: expected number, received string`. */

@@ -206,7 +206,7 @@ const ROBOT = {
     text: '{id} keeps failing on its way to a pad',
     details:
       'An exception, an exit of the program or another fault has ended three approaches. The alarm lasts until the robot docks, even across restarts.',
-    fix: advise`Correct the error, which ${roost('logs', ID)} shows. {id} retries after a pause, or immediately after ${roost('charge', ID)}.`,
+    fix: advise`Correct the error, which ${roost('logs --output', ID)} shows. {id} retries after a pause, or immediately after a flash or ${roost('charge', ID)}.`,
   },
   'cannot-make-way': {
     ...WARNING,

@@ -12,6 +12,7 @@ export interface FixCommand {
     | 'resume'
     | 'acknowledge'
     | 'logs'
+    | 'logs --output'
     | 'member add'
     | 'member replace'
     | 'flash'

@@ -67,6 +67,8 @@ export type RoleInput =
   | { readonly type: 'levels'; readonly levels: LevelOverrides | null }
   /** New values for a robot's `LIVE_SETTINGS`. A pad ignores this input. */
   | { readonly type: 'charging'; readonly charging: ChargingSettings }
+  /** The owner has replaced the program, which may have caused the failed turns. A pad ignores this input. */
+  | { readonly type: 'new-program' }
   | CommandInput
   /** Graceful stop: a docked robot leaves first. With `now`, do not wait for the body. */
   | {

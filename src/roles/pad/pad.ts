@@ -173,6 +173,7 @@ export class PadController implements Role {
         this.outputs.push({ do: 'reply', ticket: input.ticket, error: this.execute(input) });
         break;
       case 'levels':
+      case 'new-program':
       case 'charging':
       case 'body':
         break;

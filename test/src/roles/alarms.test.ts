@@ -159,3 +159,17 @@ test('dock-crashed outlasts a restart, and ends with a docking', () => {
   expect(robot.body({ place: 'approaching' }).role.describe().alarmCode).toBe('dock-crashed');
   expect(robot.body({ place: 'docked' }).role.describe().alarm).toBeNull();
 });
+
+test('a new program ends the pause after a crashed docking, but not its alarm', () => {
+  const robot = new RobotActor({ batteryPercent: 30 }, 1, undefined, 0, { dockCrashes: 2 }).admit();
+  robot
+    .body({ place: 'approaching' })
+    .stay(5000)
+    .body({ fault: 'a' })
+    .body({ fault: null, place: 'away' });
+  expect(robot.wait(1000).role.describe().phase).not.toBe('waiting');
+  expect(robot.step({ type: 'new-program' }).role.describe()).toMatchObject({
+    phase: 'waiting',
+    alarmCode: 'dock-crashed',
+  });
+});
