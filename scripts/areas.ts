@@ -38,7 +38,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
     integration: [
       '{monitor,viewer,peers,firmware/telemetry,sim/compare}/**/*',
       'bin/{monitor,top}',
-      'processes/{monitor,demo-page,nats-cluster,vda5050,several-alarms,alarm-fixes,problem-sensor}',
+      'processes/{monitor,demo-page,nats-cluster,vda5050,program-output,several-alarms,alarm-fixes,problem-sensor}',
     ],
     nightly: ['rabbitmq'],
   },

@@ -101,8 +101,13 @@ export class MemberTelemetry {
       serial && gateway !== null ? radioTelemetry(options, serial, gateway, names) : null;
     const { timers = systemTimers } = options.platform ?? {};
     this.stopRecheck = this.own
-      ? startInterval(timers, () => this.changed(), RECHECK_MS)
+      ? startInterval(timers, () => this.recheck(), RECHECK_MS)
       : () => {};
+  }
+
+  private recheck(): void {
+    if (this.software.trial) this.software = softwareOf(this.options);
+    this.changed();
   }
 
   /** Call when the state may have changed. */

@@ -30,6 +30,7 @@ export function readDeployment(swarmFile: string, board: BoardConfig | undefined
       settingsAtMs: sentAtMs('member.env'),
       ...(program && { programAtMs: sentAtMs(PROGRAM_LIST) }),
       ...(program && board && { program, programGroup: programGroup(etc, board) }),
+      ...(existsSync(join(root, 'trial')) && { trial: true }),
       ...(rolledBack && { rolledBack }),
     };
   } catch {

@@ -14,7 +14,7 @@ export {
 } from './home-assistant/problem-sensor.ts';
 export { memberOrderText } from './member-order.ts';
 export type { ListenAddress } from './metrics.ts';
-export { OutputClient, type OutputLine, type ProgramOutput } from './output/client.ts';
+export { OutputClient } from './output/client.ts';
 export { reportTimes } from './reports/times.ts';
 export { mustBeSigned } from './signed-commands.ts';
 export { STATE_EXPIRY_MS, STATE_REFRESH_MS } from './state-publisher.ts';

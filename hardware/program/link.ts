@@ -1,6 +1,7 @@
 /** The interface of a link to a user's program, which either Roost starts or connects by socket. */
 
 import type { Clock, Timer } from '../../src/runtime/ports.ts';
+import type { OutputKind } from '../../src/runtime/software.ts';
 
 export type ProgramConnection =
   /** A command with its arguments, run in `folder`. */
@@ -19,10 +20,6 @@ export type ProgramConnection =
     }
   /** The path of a Unix socket, and the group whose members may connect to it. */
   | { readonly kind: 'socket'; readonly path: string; readonly group?: string };
-
-/** `error` is part of a traceback. Roost itself adds `start` and `exit`. */
-export const OUTPUT_KINDS = ['print', 'error', 'start', 'exit'] as const;
-export type OutputKind = (typeof OUTPUT_KINDS)[number];
 
 export interface ProgramLinkPorts {
   readonly clock: Clock;

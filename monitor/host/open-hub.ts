@@ -15,9 +15,14 @@ import {
   newProbeTopic,
   openClusterLink,
 } from '../../firmware/mqtt/index.ts';
-import { commandSigner, parseCommand, telemetryUrls } from '../../firmware/telemetry/index.ts';
+import {
+  commandSigner,
+  OutputClient,
+  parseCommand,
+  telemetryUrls,
+} from '../../firmware/telemetry/index.ts';
 import { memberIds } from '../../src/protocol/index.ts';
-import { errorMessage } from '../../src/runtime/format.ts';
+import { bracketed, errorMessage } from '../../src/runtime/format.ts';
 import { History } from '../history/history.ts';
 import { ForeignFileError, IN_MEMORY } from '../history/open.ts';
 import { Hub } from '../hub/hub.ts';
@@ -123,10 +128,12 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
     watcher: metrics,
     notifier,
   });
+  const output = new OutputClient(zones, REPLY_WITHIN_MS);
   try {
     web = await startWeb({
       ...{ hub, host, port, names: options.names, files: options.files, tokens: options.tokens },
       metrics: metrics === null ? null : () => metrics.text(),
+      output: (member, cursor) => output.read(member, cursor),
       onRefused: (reason) => log.warn(`rejected a request: ${reason}`),
       onFault: (error) => log.warn(`failed to answer a request: ${String(error)}`),
     });
@@ -144,7 +151,7 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
     async close() {
       clearInterval(timer);
       await opened.close();
-      await Promise.all([hub.close(), notifier?.close()]);
+      await Promise.all([output.close(), hub.close(), notifier?.close()]);
     },
   };
 }
@@ -264,5 +271,5 @@ function describeListenError(error: unknown, host: string, port: number): string
 function shownHost(host: string): string {
   if (host === '0.0.0.0') return '127.0.0.1';
   if (host === '::') return '[::1]';
-  return host.includes(':') ? `[${host}]` : host;
+  return bracketed(host);
 }

@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
+import { bracketed } from '../../src/runtime/format.ts';
 
 /** The kernel's routing tables in /proc/net. */
 export interface Routing {
@@ -18,8 +19,7 @@ export function pageUrl(
   names: readonly string[],
   addresses: () => string[] = ownAddresses,
 ): string {
-  if (listens !== '0.0.0.0' && listens !== '::')
-    return `http://${listens.includes(':') ? `[${listens}]` : listens}:${port}/`;
+  if (listens !== '0.0.0.0' && listens !== '::') return `http://${bracketed(listens)}:${port}/`;
   const own = addresses();
   const host = own.find((address) => names.includes(address)) ?? own[0];
   return `http://${host ?? `${hostname().split('.')[0]}.local`}:${port}/`;

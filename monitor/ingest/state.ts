@@ -75,6 +75,7 @@ const software = read.fields<Software>(
     program: checksum,
     programGroup: checksum,
     settings: checksum,
+    trial: read.flag,
     rolledBack: read.text,
   },
   ['version'],

@@ -47,8 +47,7 @@ export function openAccess(window: Window): Access {
           method: 'POST',
           headers: {
             'content-type': 'application/json',
-            // Characters that are invalid in a header would throw. Such a token is wrong anyway.
-            authorization: `Bearer ${token.value.replace(/[^\x20-\x7e]/g, '')}`,
+            authorization: bearer(token.value),
           },
           body: JSON.stringify(request),
         })
@@ -59,6 +58,11 @@ export function openAccess(window: Window): Access {
       return interpretResponse(answer.status, await answer.text().catch(() => ''));
     },
   };
+}
+
+/** Characters that are invalid in a header would throw. Such a token is wrong anyway. */
+export function bearer(token: string): string {
+  return `Bearer ${token.replace(/[^\x20-\x7e]/g, '')}`;
 }
 
 function loadToken(window: Window): string | null {

@@ -29,11 +29,11 @@ export interface CommandRoute {
   readonly commands: RateLimit;
 }
 
-export async function answerCommand(
-  route: CommandRoute,
+/** Returns the name of the request's token, or the refusal. */
+export function authenticate(
+  { tokens, attempts }: CommandRoute,
   request: IncomingMessage,
-): Promise<HttpResponse> {
-  const { hub, tokens, attempts, commands } = route;
+): string | HttpResponse {
   if (tokens === null) {
     return refusal(403, 'the monitor is read-only; start it with --tokens FILE to enable commands');
   }
@@ -44,6 +44,16 @@ export async function answerCommand(
     const error = mistake === null ? 'invalid token' : `invalid token: ${mistake}`;
     return { ...refusal(401, error), headers: { 'www-authenticate': 'Bearer' } };
   }
+  return by;
+}
+
+export async function answerCommand(
+  route: CommandRoute,
+  request: IncomingMessage,
+): Promise<HttpResponse> {
+  const { hub, commands } = route;
+  const by = authenticate(route, request);
+  if (typeof by !== 'string') return by;
   if (!commands.take(by)) return tooMany();
   if (!/^application\/json\b/i.test(request.headers['content-type'] ?? '')) {
     return refusal(400, 'Content-Type must be application/json');

@@ -4,15 +4,16 @@
  */
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { ProgramOutput } from '../../src/runtime/software.ts';
 import { checkHostAndOrigin, type HostNames } from './access.ts';
-import { answerCommand, type CommandRoute } from './command-route.ts';
+import { answerCommand, authenticate, type CommandRoute } from './command-route.ts';
 import { answerHistory, sendTrace } from './history-routes.ts';
 import type { WebHub } from './hub-port.ts';
 import { LiveSockets } from './live-sockets.ts';
 import type { PageFiles } from './page-files.ts';
-import { ParameterError, rejectUnknownParameters, spanOf } from './parameters.ts';
+import { membersOf, ParameterError, rejectUnknownParameters, spanOf } from './parameters.ts';
 import { RateLimit } from './rate-limit.ts';
-import { json, refusal, send, setCommonHeaders } from './response.ts';
+import { type HttpResponse, json, refusal, send, setCommonHeaders } from './response.ts';
 import type { Tokens } from './tokens.ts';
 
 export interface WebOptions {
@@ -26,6 +27,8 @@ export interface WebOptions {
   readonly tokens: Tokens | null;
   /** Renders the Prometheus metrics; null disables them. */
   readonly metrics: (() => Promise<{ readonly type: string; readonly text: string }>) | null;
+  /** Resolves to a program's output, or to the reason why it cannot be read. */
+  readonly output?: (member: string, cursor: string) => Promise<ProgramOutput | string>;
   /** Called for an internal error while handling a request. */
   onFault(error: unknown): void;
   /** Called when a host or origin is refused: once per reason, for the first few reasons. */
@@ -94,6 +97,14 @@ export async function startWeb(options: WebOptions): Promise<Web> {
       return send(request, response, { status: up ? 200 : 503, body });
     }
     if (path === '/api/state') return send(request, response, json(hub.view()));
+    if (path === '/api/output' && options.output) {
+      const by = authenticate(commands, request);
+      return send(
+        request,
+        response,
+        typeof by === 'string' ? await answerOutput(options.output, query) : by,
+      );
+    }
     if (path === '/metrics' && metrics !== null) {
       const { type, text } = await metrics();
       return send(request, response, { status: 200, body: text, type });
@@ -176,6 +187,18 @@ export async function startWeb(options: WebOptions): Promise<Web> {
       await closed;
     },
   };
+}
+
+async function answerOutput(
+  read: NonNullable<WebOptions['output']>,
+  query: URLSearchParams,
+): Promise<HttpResponse> {
+  rejectUnknownParameters(query, ['member', 'cursor']);
+  const [member, other] = membersOf(query);
+  if (member === undefined || other !== undefined)
+    throw new ParameterError('specify one member, as in member=r1');
+  const output = await read(member, query.get('cursor') ?? '');
+  return typeof output === 'string' ? refusal(503, output) : json({ schemaVersion: 1, ...output });
 }
 
 function noHistory() {

@@ -1,4 +1,4 @@
-/** What a member publishes about its software and its program's errors (docs/reference/mqtt.md). */
+/** What a member publishes about its software and its program (docs/reference/mqtt.md). */
 import type { AlarmCode } from '../protocol/index.ts';
 
 /** Only a flashed board has more than `version`. */
@@ -17,6 +17,8 @@ export interface Software {
   readonly programGroup?: string;
   /** The checksum of the levels, schedule and names that the whole zone shares. */
   readonly settings?: string;
+  /** The deployment's health check is still running. */
+  readonly trial?: boolean;
   /** Why the board gave up a later deployment. */
   readonly rolledBack?: string;
 }
@@ -33,3 +35,21 @@ export const PROGRAM_CODES: ReadonlySet<unknown> = new Set<AlarmCode>([
   'program-unavailable',
   'program-report-invalid',
 ]);
+
+/** `error` is part of a traceback. Roost itself adds `start` and `exit`. */
+export const OUTPUT_KINDS = ['print', 'error', 'start', 'exit'] as const;
+export type OutputKind = (typeof OUTPUT_KINDS)[number];
+
+export interface OutputLine {
+  /** On the reader's wall clock. */
+  readonly atMs: number;
+  readonly kind: OutputKind | 'gap';
+  /** Safe to print. */
+  readonly text: string;
+}
+
+export interface ProgramOutput {
+  readonly lines: readonly OutputLine[];
+  /** Where the next request continues. */
+  readonly cursor: string;
+}

@@ -1,8 +1,8 @@
 /** Reads a member's log from its board's journal. */
 
 import { PassThrough } from 'node:stream';
-import type { OutputLine } from '../../firmware/telemetry/index.ts';
 import { plainLines } from '../../src/runtime/plain-text.ts';
+import type { OutputLine } from '../../src/runtime/software.ts';
 import { type BoardShell, errorSummary } from './board-shell.ts';
 import { FlashError } from './flash-error.ts';
 import { cutOff } from './guard.ts';

@@ -5,7 +5,8 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
-import { OutputClient, type OutputLine } from '../../../firmware/telemetry/index.ts';
+import { OutputClient } from '../../../firmware/telemetry/index.ts';
+import type { OutputLine } from '../../../src/runtime/software.ts';
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { readJournal } from '../../../tools/flash/journal.ts';

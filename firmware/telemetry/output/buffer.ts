@@ -1,8 +1,8 @@
 /** Keeps the newest output of a member's program, in memory only. */
 
 import { randomBytes } from 'node:crypto';
-import type { OutputKind } from '../../../hardware/program/link.ts';
 import type { Clock } from '../../../src/runtime/ports.ts';
+import type { OutputKind } from '../../../src/runtime/software.ts';
 
 /** A reader's position. Line numbers restart with each buffer, which `stream` identifies. */
 export interface OutputCursor {

@@ -2,10 +2,14 @@
 
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { OUTPUT_KINDS } from '../../../hardware/program/link.ts';
 import { isRobot, memberOf } from '../../../src/protocol/index.ts';
 import { plainLines } from '../../../src/runtime/plain-text.ts';
 import { between, fields, list, oneOf, orNull, TEXT, WHOLE } from '../../../src/runtime/shape.ts';
+import {
+  OUTPUT_KINDS,
+  type OutputLine,
+  type ProgramOutput,
+} from '../../../src/runtime/software.ts';
 import type { KeyRing } from '../../../src/wire/keyring.ts';
 import { ConfigError } from '../../config/config-error.ts';
 import type { SwarmConfig } from '../../config/swarm-config.ts';
@@ -14,20 +18,6 @@ import { openClusterLink } from '../../mqtt/cluster-link.ts';
 import { ringReader, zonesOfMembers } from '../command-signer.ts';
 import type { OutputCursor, OutputPage } from './buffer.ts';
 import { outputTopic, parseMessage, seal, unseal } from './messages.ts';
-
-export interface OutputLine {
-  /** On this computer's wall clock. */
-  readonly atMs: number;
-  readonly kind: (typeof OUTPUT_KINDS)[number] | 'gap';
-  /** Safe to print. */
-  readonly text: string;
-}
-
-export interface ProgramOutput {
-  readonly lines: readonly OutputLine[];
-  /** Where the next request continues. */
-  readonly cursor: string;
-}
 
 interface Reply {
   readonly transaction: string;

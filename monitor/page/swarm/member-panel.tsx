@@ -17,6 +17,7 @@ import { Commands } from './commands.tsx';
 import { Fact, PanelFacts } from './facts.tsx';
 import { MemberMarks } from './member-marks.tsx';
 import { Occupant, Queue } from './pads.tsx';
+import { OutputSection } from './program-output.tsx';
 import { QueuePosition, RobotStatus } from './robots.tsx';
 import { SoftwareFacts } from './software.tsx';
 import { useWaitText } from './wait-reason.tsx';
@@ -89,6 +90,9 @@ export function MemberPanel({ id, store, access }: Props) {
           load={loadHistory}
           props={{ store, id, kind: robot ? 'robot' : 'pad' } as const}
         />
+      )}
+      {member?.software && store.commands.value && (
+        <OutputSection id={id} token={access.token.value} />
       )}
       {member !== null && (
         <Lazy what="diagnostics" load={loadDiagnostics} props={{ member, store, access }} />

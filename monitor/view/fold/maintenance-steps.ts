@@ -19,6 +19,7 @@ export function noteMaintenance(registry: Registry, member: MemberFacts, atMs: n
 
 /** Call before the state is applied. */
 export function isMaintenanceStep(member: MemberFacts, state: MemberState): boolean {
+  if (state.software?.trial && !member.software?.trial) return true;
   if (
     state.member === false &&
     member.claimsMembership &&

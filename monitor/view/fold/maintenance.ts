@@ -27,9 +27,11 @@ export function deferInMaintenance(found: Condition, analysis: ZoneAnalysis): Co
 }
 
 function isExpected({ code, member: id, pad }: Condition, zone: ZoneAnalysis): boolean {
-  if (!EXPECTED.has(code)) return false;
   const { robots, pads } = zone.context.registry;
   const member = robots.get(id ?? '') ?? pads.get(id ?? '');
+  // The owner sees this error in the terminal, and the board is about to roll back.
+  if (code === 'program-unavailable' && member?.software?.trial) return isUp(member);
+  if (!EXPECTED.has(code)) return false;
   if (!member) return true;
   if (member.kind === 'robots') {
     // A robot that is no member yet has no separate alarm for its battery.

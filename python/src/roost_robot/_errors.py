@@ -5,13 +5,14 @@ from __future__ import annotations
 import math
 import os
 import select
+import threading
 import traceback
 from collections.abc import Iterable
 from contextlib import suppress
 from functools import lru_cache
 from string import hexdigits
 
-from ._shared import FIRST_RETRY_S, MANUAL, MAX_RETRY_S, OWN_FOLDER, STANDARD_LIBRARY, now
+from ._shared import FIRST_RETRY_S, MANUAL, MAX_RETRY_S, OWN_FOLDER, STANDARD_LIBRARY, now, spawn
 
 
 def locate(stack: Iterable[traceback.FrameSummary]) -> str:
@@ -48,9 +49,21 @@ def truncate(text: str, length: int) -> str:
     return text[:length]
 
 
+_late_writers = threading.Semaphore(4)
+
+
 def log(text: str) -> None:
     # If Roost has died or stalled, the robot must still be stopped.
-    write_line(2, text)
+    if not write_line(2, text) and _late_writers.acquire(blocking=False):
+        with suppress(RuntimeError):
+            spawn("roost-log", lambda: _write_late(text))
+
+
+def _write_late(text: str) -> None:
+    """A flood of prints fills the stream, and must not cost the traceback."""
+    with suppress(OSError):
+        os.write(2, f"{text}\n".encode(errors="replace"))
+    _late_writers.release()
 
 
 @lru_cache(maxsize=64)

@@ -11,6 +11,8 @@ const NEW = { member: false, ...reporting('not-a-member') };
 const LEADERLESS = { leader: null, epoch: 0 };
 const NEW_CARD = { ...LEADERLESS, ...reporting('state-lost') };
 const FLAT = { battery: 5, phase: 'parked' };
+const BROKEN = { phase: 'fault', fault: 'exited', faultCode: 'program-unavailable' };
+const onTrial = (trial: boolean) => ({ ...BROKEN, software: { version: '0.6.0', trial } });
 
 function update(yard: Yard, id: string): Yard {
   yard.stage.event(id, 'stop', { reason: 'update' });
@@ -20,6 +22,7 @@ function update(yard: Yard, id: string): Yard {
 const TASKS: [task: string, begin: () => Yard, stuck: string][] = [
   ['adding a robot', () => new Yard().set(NEW, 'r2'), 'not-a-member r2'],
   ['updating a robot', () => update(new Yard(), 'r2'), 'member-stopped r2'],
+  ['trying a program', () => new Yard().set(onTrial(true), 'r2'), 'program-unavailable r2'],
   ['updating a pad', () => update(new Yard(), 'p1'), 'member-stopped p1'],
   [
     'replacing two cards',
@@ -61,6 +64,7 @@ test('renaming a robot notifies only the removal of its old ID', async () => {
 
 test.each<[string, (yard: Yard) => unknown]>([
   ['battery-critical r2', (yard) => yard.set(FLAT, 'r2')],
+  ['program-unavailable r2', (yard) => yard.set(onTrial(false), 'r2')],
   ['not-a-member r4', (yard) => yard.set({ ...NEW, ...FLAT }, 'r4')],
   ['members-disagree east', (yard) => yard.set(reporting('members-disagree'), 'r2')],
   [

@@ -72,6 +72,14 @@ test('an edit takes at most five SSH commands, and disturbs neither robot', asyn
   expect(r1!.software!.program).not.toBe(program);
 });
 
+test("the hub's page gets the output with its token", async () => {
+  const [origin, token] = link.split('#token=');
+  const { stdout } = await site.run(
+    `curl -sS -H 'Authorization: Bearer ${token}' '${origin}api/output?member=r1'`,
+  );
+  expect(stdout).toContain('first edit');
+});
+
 test.each(['r1', '--all'])('flash %s changes no board after a syntax error', async (which) => {
   const before = await site.fingerprints('r1', 'r2', 'p1');
   edit('def dock(pad)');

@@ -245,4 +245,8 @@ test('one flash restores charging, the page and notifications on an empty hub', 
         ({ event, alarms }) => event === 'raised' && alarms.some(({ member }) => member === 'r1'),
       ),
   );
+  // A phone keeps its token for one address.
+  expect(links.map((link) => new URL(link).origin)).toContain(
+    new URL(site.notifications().at(-1)!.url!).origin,
+  );
 });

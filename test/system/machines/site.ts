@@ -37,6 +37,7 @@ export const NOTIFY_URL = `http://${ADDRESSES.computer}/notify`;
 interface Notification {
   readonly event: string;
   readonly text: string;
+  readonly url?: string;
   readonly alarms: readonly { readonly code: string; readonly member: string | null }[];
 }
 
