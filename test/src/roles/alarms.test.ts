@@ -167,9 +167,9 @@ test('a new program ends the pause after a crashed docking, but not its alarm', 
     .stay(5000)
     .body({ fault: 'a' })
     .body({ fault: null, place: 'away' });
-  expect(robot.wait(1000).role.describe().phase).not.toBe('waiting');
+  expect(robot.wait(1000).role.describe().phase).toMatch(/working|parked/);
   expect(robot.step({ type: 'new-program' }).role.describe()).toMatchObject({
-    phase: 'waiting',
+    phase: 'requesting',
     alarmCode: 'dock-crashed',
   });
 });
