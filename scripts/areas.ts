@@ -42,6 +42,10 @@ export const AREAS: Readonly<Record<string, Area>> = {
     ],
     nightly: ['rabbitmq'],
   },
+  bench: {
+    integration: ['bin/bench-turn'],
+    system: ['boards/bench-turn', 'machines/remote-bench'],
+  },
   hardware: {
     campaigns: ['{hardware,sim/devices,firmware/radio}/**/*'],
     integration: [

@@ -20,6 +20,7 @@ jobs:
           - .ci/full faults
           - .ci/full mutants
           - .ci/full monitor
+          - .ci/full bench
           - .ci/full hardware
           - .ci/full simulations
           - .ci/full package

@@ -91,7 +91,8 @@ export const johnnyFiveBody: BodyKind<WiredBoardConfig> = {
     context.onBoard?.(false);
     const { openRobotBody } = await import('../../hardware/robot-body.ts');
     // Validation rejects a pad's board file for a robot, and the reverse.
-    return openRobotBody(connection, board.board as RobotBoard, portsOf(context, onReport));
+    const ports = { ...portsOf(context, onReport), memory: context.memory };
+    return openRobotBody(connection, board.board as RobotBoard, ports);
   },
   async openPad(board, context, onReport) {
     const connection = await connectionOf(board, context);

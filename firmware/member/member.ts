@@ -56,6 +56,10 @@ interface MemberOptions extends ResourceOptions {
    * reason why not.
    */
   readonly prepareTravel?: (zone: string) => Promise<string | null>;
+  /** Replaces the robot's role, for the bench. */
+  readonly makeRole?: (incarnation: Incarnation) => Role;
+  /** The radio's first link came up, or its last link went down. */
+  onLink?(up: boolean, reason: string): void;
   onStopped(end: MemberEnd): void;
 }
 
@@ -173,7 +177,7 @@ class MemberProcess implements RunningMember, ResourceListener {
     this.eventLog = new EventLog(log, roster);
     const incarnation = incarnationOf(options, resources);
     this.undockMs = incarnation.config.undockMs;
-    this.role = createRole(incarnation);
+    this.role = (options.makeRole ?? createRole)(incarnation);
     const kekOf = (member: MemberIndex) => (member === self ? kek : null);
     this.codec = new FrameCodec({ crypto: nodeCrypto, ring, kekOf, swarm, zone, roster });
     this.versions = new WireVersions({
@@ -392,6 +396,7 @@ class MemberProcess implements RunningMember, ResourceListener {
     else log.warn(`radio: ${reason}`);
     if (!this.air.watch) this.telemetry.setLink(up);
     this.resources.service.setLink(up);
+    this.options.onLink?.(up, reason);
     if (up) this.begin();
   }
 

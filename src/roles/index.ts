@@ -11,11 +11,13 @@ export {
 } from './battery/facts.ts';
 export { isSimulated, type Learned } from './battery/learned.ts';
 export * from './body.ts';
-export type { MemberStatus, RosterStatus } from './member/describe.ts';
+export { ActiveAlarms } from './member/active-alarms.ts';
+export { describeMember, type MemberStatus, type RosterStatus } from './member/describe.ts';
 export type { MemberOrder } from './member/member-orders.ts';
 export * from './member/orders.ts';
 export { PadController, WAKE_MS } from './pad/pad.ts';
 export { MIN_REAL_VISIT_SETTLES } from './queue/outlook.ts';
+export { WaitStatus } from './queue/wait-status.ts';
 export { Robot } from './robot/robot.ts';
 export { type Phase, TRANSITIONS } from './robot/robot-state.ts';
 export type * from './role.ts';

@@ -110,7 +110,7 @@ export class WaitStatus {
   }
 
   /** `outlook` is that of the awaited pad or corridor, or null. Emits each change. */
-  update(outlook: PadOutlook | null, nowMs: number): void {
+  update(outlook: Pick<PadOutlook, 'pad' | 'before'> | null, nowMs: number): void {
     const before = this.wait;
     if (outlook === null) {
       this.wait = null;
