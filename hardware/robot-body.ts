@@ -20,6 +20,7 @@ import type { BoardLink, DeadManState, LinkPlan, LiveBoard } from './link/board-
 import type { BodyPorts, Connection } from './link/connection.ts';
 import { MOTOR_GRANT_MS, motorGrantEveryMs } from './link/grants.ts';
 import { openBoardLink } from './link/open.ts';
+import type { PadMemory } from './program/own-robot.ts';
 import { ReportQueue } from './report-queue.ts';
 import { openRobotDevices, type RobotDevices } from './robot/devices.ts';
 import { ledPattern } from './robot/led-pattern.ts';
@@ -31,6 +32,11 @@ const STARTUP_TIMEOUT_MS = 4000;
 const FIRST_READING_MS = 1500;
 const BATTERY_EVERY_MS = 200;
 
+interface RobotPorts extends BodyPorts<BodyReport> {
+  /** Only the bench sets it, because it can stop the robot halfway. The body clears it. */
+  readonly memory?: PadMemory | undefined;
+}
+
 /**
  * Resolves when the board has reported the robot's position, or after a timeout with a fault in the
  * report. The body keeps reconnecting in that case.
@@ -38,7 +44,7 @@ const BATTERY_EVERY_MS = 200;
 export async function openRobotBody(
   connection: Connection,
   board: RobotBoard,
-  ports: BodyPorts<BodyReport>,
+  ports: RobotPorts,
   batteryOptions: BatteryOptions = {},
 ): Promise<Body> {
   const body = new RobotBody(board, ports, batteryOptions);
@@ -63,7 +69,7 @@ class RobotBody implements Body {
   /** Resolves when the first report is available. */
   readonly ready: Promise<void>;
   private readonly board: RobotBoard;
-  private readonly ports: BodyPorts<BodyReport>;
+  private readonly ports: RobotPorts;
   private readonly batteryOptions: BatteryOptions;
   private readonly estimate: BatteryEstimate;
   private readonly motion: Motion;
@@ -84,15 +90,17 @@ class RobotBody implements Body {
   /** Null until the first report is known. */
   private reports: ReportQueue | null = null;
   private resolveReady: (() => void) | null = null;
+  private remembersPad: boolean;
   private isOpen = true;
 
-  constructor(board: RobotBoard, ports: BodyPorts<BodyReport>, batteryOptions: BatteryOptions) {
+  constructor(board: RobotBoard, ports: RobotPorts, batteryOptions: BatteryOptions) {
     this.board = board;
     this.ports = ports;
     this.batteryOptions = batteryOptions;
     this.undockMs = board.drive.leaveMs;
     this.estimate = new BatteryEstimate(board.battery);
-    this.motion = new Motion(board.drive);
+    this.remembersPad = Boolean(ports.memory?.remembered?.[0]);
+    this.motion = new Motion(board.drive, this.remembersPad);
     this.grantEveryMs = motorGrantEveryMs(board.deadMan);
     this.motionTimer = ports.makeTimer(() => this.update());
     this.batteryTimer = ports.makeTimer(() => this.pollBattery());
@@ -206,6 +214,12 @@ class RobotBody implements Body {
     this.apply();
   }
 
+  private forgetPad(): void {
+    this.remembersPad = false;
+    // Saving fails only if the store is closed.
+    this.ports.memory?.store.save(Uint8Array.of(0)).then(null, () => {});
+  }
+
   /** Applies the motion's state to the devices, and queues a report. */
   private apply(): void {
     if (!this.isOpen) return;
@@ -225,6 +239,7 @@ class RobotBody implements Body {
         devices.motors.set(drive);
       }
     }
+    if (place === 'away' && this.remembersPad) this.forgetPad();
     devices?.led?.show(ledPattern({ fault, place, commanded: this.commanded }));
     this.motionTimer.set(motion.nextMs());
     this.reports?.add(this.report());

@@ -67,7 +67,7 @@ export class Motion {
   private readonly limits: MotionLimits;
   private move: Move | null = null;
   private where: DockState = 'docked';
-  /** The board has been up at least once, so `where` is based on the contact. */
+  /** `where` is based on the contact, or on what the bench has saved. */
   private hasPosition = false;
   /**
    * The contact is open and nothing was commanded yet. The robot may have been switched off during
@@ -97,7 +97,9 @@ export class Motion {
   private overSinceMs: number | null = null;
   private restMs = FAULT_REST_MS;
 
-  constructor(limits: MotionLimits) {
+  /** `wasAtPad` means that the bench has left the robot on a pad or on its way. */
+  constructor(limits: MotionLimits, wasAtPad = false) {
+    this.hasPosition = wasAtPad;
     this.limits = limits;
   }
 
