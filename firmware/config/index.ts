@@ -25,6 +25,7 @@ export { deriveSettings, isDerivedAddress, udpAddressesOf } from './derived-sett
 export { schemaJson } from './file-schema.ts';
 export { findMember } from './find-member.ts';
 export { type Finding, locate, type Setting, withCause, withoutReported } from './finding.ts';
+export { expandIds } from './id-range.ts';
 export { numberingInText } from './installed-numbering.ts';
 export {
   ADMINISTRATOR_ID,

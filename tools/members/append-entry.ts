@@ -63,7 +63,8 @@ export function withNumbers<Key extends string>(
   return edited;
 }
 
-function withValue(text: string, path: Path, value: unknown): string | null {
+/** Like `withNumbers`, for one value that replaces a scalar or is new. */
+export function withValue(text: string, path: Path, value: unknown): string | null {
   const node = nodeAt(text, path, { followsAliases: true });
   if (isScalar(node))
     return text.slice(0, node.range![0]) + flowText(value) + text.slice(node.range![1]);
