@@ -46,7 +46,7 @@ export async function joinBench(
   if (bench === null) return null;
   const context = {
     ...{ config, self: findMember(config, id, 'robot'), clock: monotonicClock() },
-    ...{ memory: padMemory(`${bench.path}.pad`), onNotice() {} },
+    ...{ memory: padMemory(benchMemory(bench.path)), onNotice() {} },
   };
   return new BenchSession(
     robot,
@@ -69,7 +69,11 @@ async function connectToBench(link: string): Promise<{ socket: Socket; path: str
   });
 }
 
-/** Separate from the member's own file, which a test must not change. */
+/** Where the program remembers whether it is at a pad. Only the bench writes the member's own file. */
+export function benchMemory(socket: string): string {
+  return `${socket}.pad`;
+}
+
 function padMemory(path: string): PadMemory {
   return {
     remembered: existsSync(path) ? readFileSync(path) : null,

@@ -1,6 +1,6 @@
 /** Entry point for programs that join a swarm themselves. bin/index.ts loads it on first use. */
 
-export { BENCH_MISTAKE, benchLink } from './bench.ts';
+export { BENCH_MISTAKE, benchLink, benchMemory } from './bench.ts';
 export { type JoinRobotOptions, joinSwarm } from './join-swarm.ts';
 export { joinSwarmAsPad, type Power, type SwarmPad } from './join-swarm-as-pad.ts';
 export type { JoinEnd, JoinOptions } from './member.ts';

@@ -10,6 +10,7 @@ export { openNotifier } from '../service/notify.ts';
 export { acquireIdentity, IdentityTaken } from '../store/identity-lock.ts';
 export { askNumbering, NO_ANSWER, type SwarmAnswer } from './ask-numbering.ts';
 export { type MemberEnd, type RunningMember, startMember } from './member.ts';
+export { systemPlatform } from './platform.ts';
 export { loadStartConfig } from './start-config.ts';
 export {
   checkScope,

@@ -1,5 +1,6 @@
 /** Entry point for state files and atomic writes. */
 
+export { ownersDisk } from './disk.ts';
 export { type FileLayer, flushFolder, systemFiles } from './files.ts';
 export { acquireIdentity, IdentityTaken } from './identity-lock.ts';
 export { replaceFile } from './replace-file.ts';

@@ -5,6 +5,7 @@ import type { BoardFileRef } from './board-file.ts';
 import type { PadBench } from './boards/pad-bench.ts';
 import type { RobotBench } from './boards/robot-bench.ts';
 import type { Dialog } from './dialog.ts';
+import type { WiredTurns } from './turn/wired-turns.ts';
 
 export interface BenchContext<Bench = RobotBench | PadBench> {
   readonly bench: Bench;
@@ -12,6 +13,8 @@ export interface BenchContext<Bench = RobotBench | PadBench> {
   readonly file: BoardFileRef;
   /** Skips the confirmation before motors or the relay are switched on (--yes). */
   readonly skipConfirmation: boolean;
+  /** Absent for a pad. */
+  readonly turns?: WiredTurns;
   readonly clock: Clock;
   makeTimer(fire: () => void): Timer;
   /** Whether the operator has requested a stop since the command began. */

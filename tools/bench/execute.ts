@@ -10,6 +10,7 @@ import { DONE, failed, type Outcome } from './dialog.ts';
 import { closeRelay, dockPad, openRelay, testPadDeadMan } from './pad-commands.ts';
 import { type BenchCommand, helpLines } from './parse.ts';
 import { dockRobot, runMotors, testRobotDeadMan } from './robot-commands.ts';
+import { TurnCanceled } from './turn/turns.ts';
 
 /** The session handles `quit` and `stop` itself. */
 type ExecutableCommand = Exclude<BenchCommand, { readonly do: 'stop' | 'quit' }>;
@@ -22,6 +23,8 @@ export async function executeCommand(
     return await dispatch(command, context);
   } catch (error) {
     if (error instanceof BoardAway) return failed(error.message, 'unreachable');
+    if (error instanceof TurnCanceled)
+      return failed(error.message, context.isStopped() ? 'timeout' : 'usage');
     if (error instanceof ConfigError || error instanceof StoreError)
       return failed(error.message, 'config');
     throw error;

@@ -68,6 +68,11 @@ export function helpLines(role: Role): string[] {
   return rows.map(([form, what]) => `${form.padEnd(FORM_CELLS)} ${what}`);
 }
 
+export function isCommandName(word: string): boolean {
+  const rows = [...COMMON, ...OF_ROLE.robot, ...OF_ROLE.pad, ...ENDS];
+  return word === 'help' || rows.some(([form]) => form.split(' ')[0] === word);
+}
+
 export function parseBench(line: string, role: Role): BenchCommand | InvalidCommand {
   const [verb = '', ...args] = line.trim().split(/\s+/);
   switch (verb) {

@@ -37,7 +37,24 @@ export async function dockRobot(context: RobotContext): Promise<Outcome> {
     readings: () => bench.readings(),
     act: (act) => runRobotAction(context, act),
   };
-  return await runSteps(robotDocking(bench.board, bench.readings()), driver, context);
+  try {
+    // The question about the path comes after the wait, which may be long.
+    if (!bench.readings().dock.closed) await takeTurn(context);
+    return await runSteps(robotDocking(bench.board, bench.readings()), driver, context);
+  } finally {
+    context.turns?.finish();
+  }
+}
+
+async function takeTurn(context: RobotContext): Promise<void> {
+  await context.turns?.take({
+    say: context.dialog.print,
+    confirm: async (statement) => {
+      for (const line of `${statement}.`.split('\n')) context.dialog.print(line);
+      return (await confirm(context, 'Continue?')) === null;
+    },
+    isCanceled: context.isStopped,
+  });
 }
 
 async function runRobotAction(context: RobotContext, act: StepAction): Promise<Outcome | null> {
@@ -46,6 +63,8 @@ async function runRobotAction(context: RobotContext, act: StepAction): Promise<O
   if (act.do === 'led') bench.led(act.pattern);
   if (act.do !== 'approach' && act.do !== 'leave') return null;
   const isApproach = act.do === 'approach';
+  if (isApproach) await takeTurn(context);
+  context.turns?.noteMove(isApproach ? 'approaching' : 'leaving');
   const end = await bench.move({
     wheels: 'both',
     drive: isApproach ? 'forward' : 'backward',
@@ -54,6 +73,7 @@ async function runRobotAction(context: RobotContext, act: StepAction): Promise<O
     until: isApproach ? 'contact' : { openForMs: clearMs },
   });
   if (end.how !== 'arrived' && end.how !== 'time') return moveFailure(end, context);
+  if (!isApproach && bench.readings().dock.closed === false) context.turns?.noteMove('away');
   // The step's `expect` checks the contact afterwards.
   dialog.print(`    motors off after ${formatSeconds(end.afterMs, 2)}`);
   return null;

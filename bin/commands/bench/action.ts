@@ -1,13 +1,10 @@
 /**
- * `roost bench ID`: manual control of one board, without the protocol or a radio. It shows a panel
- * on a terminal, reads the same commands from a pipe, or runs the single command given after the
- * id.
+ * `roost bench ID`: manual control of one board, here or over SSH. A test that may drive to a pad
+ * takes the place of the robot's member in the swarm.
  *
  * Every output that the bench switched on is switched off again, however the process exits.
  */
 
-import { setTimeout as sleep } from 'node:timers/promises';
-import { connectionOf } from '../../../firmware/body/index.ts';
 import {
   asListed,
   findMember,
@@ -19,178 +16,170 @@ import {
   shownPath,
   type WiredBoardConfig,
 } from '../../../firmware/config/index.ts';
-import { clockTimer, commandFor, monotonicClock } from '../../../firmware/index.ts';
+import { commandFor } from '../../../firmware/index.ts';
 import { acquireIdentity, IdentityTaken } from '../../../firmware/store/index.ts';
-import type { PadBoard, RobotBoard } from '../../../hardware/board/board.ts';
-import type { LinkPorts } from '../../../hardware/link/connection.ts';
 import { isRobot } from '../../../src/protocol/index.ts';
 import { BoardAway } from '../../../tools/bench/boards/board-session.ts';
-import { PadBench } from '../../../tools/bench/boards/pad-bench.ts';
-import { RobotBench } from '../../../tools/bench/boards/robot-bench.ts';
-import { parseBench, type Role } from '../../../tools/bench/parse.ts';
-import { EXIT, type ExitCode, ExitError, fail } from '../../errors.ts';
-import { isTerminal } from '../../terminal/full-screen.ts';
+import { isCommandName, parseBench, type Role } from '../../../tools/bench/parse.ts';
+import { isFlashed, joinObstacle } from '../../../tools/bench/turn/membership.ts';
+import { NO_TURNS, TurnCanceled } from '../../../tools/bench/turn/turns.ts';
+import { knownAddress } from '../../../tools/flash/ssh/known-address.ts';
+import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
 import { onFile } from '../../terminal/shell.ts';
-import { confirmPadIsFree } from './confirm-pad.ts';
-import { type Bench, runOneCommand, runPanel, runPipedCommands, streamJson } from './modes.ts';
-import { benchProgram, type ProgramBoard } from './program.ts';
+import type { BenchOptions, Operator, TestContext } from './context.ts';
+import { confirmWithoutTurn, joinSwarm } from './join.ts';
+import { Lifetime } from './lifetime.ts';
+import { LocalOperator } from './operator.ts';
+import { benchProgram, type CheckResult } from './program.ts';
 import { recordingTarget, recordPose } from './record.ts';
+import { RelayedOperator } from './relay.ts';
+import { benchRemotely } from './remote.ts';
 import { benchRos2 } from './ros2.ts';
-import { adoptService, becomeServiceUser, pauseService } from './service.ts';
+import { adoptService, type BoardService, becomeServiceUser, pauseService } from './service.ts';
+import { benchWired } from './wired.ts';
 
-interface BenchOptions {
-  readonly id: string;
-  /** A single command. Empty for the panel. */
-  readonly args: readonly string[];
-  readonly config: string;
-  readonly set: readonly string[];
-  readonly yes?: boolean | undefined;
-  readonly json?: boolean | undefined;
-  /** Tests a robot's own program with every case that a swarm can produce. */
-  readonly check?: boolean | undefined;
-  /** The pad or setting whose pose to record; true for the only pad. */
-  readonly record?: string | true | undefined;
+/** The test that the arguments ask for. */
+interface Mode {
+  readonly mayDock: boolean;
+  run(test: TestContext): Promise<ExitCode | CheckResult>;
 }
 
-/** Limits each cleanup step, so that an unresponsive board cannot block the exit. */
-const CLOSE_WITHIN_MS = 2000;
+interface Plan {
+  readonly options: BenchOptions;
+  readonly config: SwarmConfig;
+  readonly role: Role;
+  readonly mode: Mode;
+  readonly service: BoardService | null;
+  readonly operator: Operator;
+}
 
 export async function run(given: BenchOptions): Promise<void> {
+  const plan = planOf(withoutCommandAsAddress(given));
+  const { options, config, operator } = plan;
+  const isRemote = options.ssh !== undefined || (await prefersBoard(plan));
+  const running = isRemote ? benchRemotely(options, config, operator) : benchHere(plan);
+  process.exit(await running.catch(rethrowWithExitCode));
+}
+
+/** The address is optional, so in `r1 --ssh dock` the option takes the command for it. */
+function withoutCommandAsAddress(options: BenchOptions): BenchOptions {
+  const { ssh, args } = options;
+  if (typeof ssh !== 'string' || !isCommandName(ssh) || isCommandName(args[0] ?? ''))
+    return options;
+  return { ...options, ssh: true, args: [ssh, ...args] };
+}
+
+function planOf(given: BenchOptions): Plan {
+  const { set, relay } = given;
   const service = adoptService(given.config);
   const file = service?.swarmFile ?? given.config;
-  const id = resolveMemberId(file, given.id, given.set);
-  const options = { ...given, id, config: file };
-  const config = asListed(loadSwarm(options.config, { set: options.set, member: id }));
+  const id = resolveMemberId(file, given.id, set);
+  const config = loadSwarm(file, { set, member: id });
   const role = isRobot(config.roster, findMember(config, id)) ? 'robot' : 'pad';
-  const board = config.boards.get(id)!;
-  const isProgram = role === 'robot' && ['program', 'socket', 'own'].includes(board.kind);
-  const line = options.args.join(' ');
-  if (options.record !== undefined && (options.check || line !== ''))
+  const options = { ...given, id, config: file };
+  const mode = modeOf(options, asListed(config), role);
+  const operator = relay
+    ? new RelayedOperator(relay === 'terminal', process)
+    : new LocalOperator(options, service ? null : asListed(config));
+  return { options, config, role, mode, service, operator };
+}
+
+/** Only a person is offered the board, because a script may expect simulated motors. */
+async function prefersBoard({
+  options: { id, yes },
+  config,
+  mode,
+  service,
+  operator,
+}: Plan): Promise<boolean> {
+  if (service || yes || !mode.mayDock || !operator.isPresent || !isFlashed(config, id))
+    return false;
+  const address = knownAddress(config, id);
+  const offer = `${id} runs on ${address}. The bench can test it there, as with --ssh, which moves the real robot`;
+  return address !== null && (await operator.confirm(offer));
+}
+
+async function benchHere({
+  options,
+  config,
+  role,
+  mode,
+  service,
+  operator,
+}: Plan): Promise<ExitCode> {
+  const { id } = options;
+  const isInstalled =
+    service && service.id === (config.anonymous && role === 'robot' ? IDENTICAL_ID : id);
+  if (options.relay && !isInstalled)
     throw new ExitError(
-      `--record cannot be combined with ${line || '--check'}; run them separately`,
-      EXIT.usage,
+      `this board runs ${service?.id ?? 'no member'}, not ${id}; check the SSH address`,
+      EXIT.config,
     );
-  const target = options.record === undefined ? null : recordingTarget(config, id, options.record);
-  if (isProgram && line !== '')
-    throw new ExitError(
-      `${id} uses its own robot program, which accepts commands only interactively; run ${commandFor('bench', id)}, then type ${line}`,
-      EXIT.usage,
-    );
-  const checksRos2 = board.kind === 'ros2' && options.check && line === '';
-  if (options.check && !isProgram && board.kind !== 'ros2')
-    throw new ExitError(
-      `--check applies only to ROS 2 robots and robots with their own program; omit it for ${id}`,
-      EXIT.usage,
-    );
-  const wired = isProgram || checksRos2 || target ? null : requireWiredBoard(config, id);
-  if (line !== '') validateCommand(line, role);
-  const mayDock = wired === null ? target?.pad !== null : offersDocking(line, options);
-  if (role === 'robot' && mayDock) await confirmPadIsFree(id, options.yes ?? false);
-  const isInstalled = service?.id === (config.anonymous && role === 'robot' ? IDENTICAL_ID : id);
-  const resumeService = isInstalled ? await pauseService(service) : () => {};
-  if (service && wired === null) becomeServiceUser(service);
-  const identity = await acquireIdentity(config.state, id).catch((error: unknown) => {
-    throw error instanceof IdentityTaken ? new ExitError(error.message, EXIT.config) : error;
+  const test = { ...options, config: asListed(config), operator, turns: NO_TURNS };
+  const obstacle = mode.mayDock ? joinObstacle(config, id, isInstalled) : null;
+  if (obstacle !== null) await confirmWithoutTurn(test, obstacle);
+  const resumeService = isInstalled ? await pauseService(service) : null;
+  if (service && !isWired(config.boards.get(id)!)) becomeServiceUser(service);
+  const identity = await acquireIdentity(config.state, id);
+
+  const lifetime = new Lifetime(options);
+  if (operator instanceof RelayedOperator) void operator.gone.then(() => lifetime.interrupt());
+  if (resumeService) lifetime.onEnd(resumeService);
+  lifetime.onEnd(() => identity.release());
+  const end = await lifetime.run(async () => {
+    const joins = mode.mayDock && obstacle === null;
+    const swarm = joins && (await joinSwarm(test, lifetime, { restartsService: !!resumeService }));
+    lifetime.signal.throwIfAborted();
+    return await mode.run({ ...test, ...swarm, onEnd: (close) => lifetime.onEnd(close) });
   });
-
-  const interrupted = watchForExit(line === '' && !target ? EXIT.done : EXIT.timeout);
-  const closers: (() => unknown)[] = [resumeService, () => identity.release()];
-  const work = async (): Promise<ExitCode> => {
-    if (wired === null) {
-      const { set, check = false, json = false, yes: isSure = false } = options;
-      const onEnd = (close: () => unknown) => void closers.push(close);
-      const isCopy = service !== null;
-      if (target) return await recordPose({ ...target, id, config, json, isSure, isCopy, onEnd });
-      if (checksRos2) return await benchRos2({ id, config, json, onEnd });
-      return await benchProgram({
-        id,
-        config,
-        set,
-        board: board as ProgramBoard,
-        check,
-        json,
-        onEnd,
-      });
-    }
-    const bench = await openBench(
-      { id, role, board: wired, config, isSure: options.yes ?? false },
-      (close) => closers.push(close),
-    );
-    if (line !== '') return await runOneCommand(bench, line, options.json ?? false);
-    if (options.json) return await streamJson(bench);
-    return isTerminal() ? await runPanel(bench) : await runPipedCommands(bench);
-  };
-  const end = await Promise.race([work(), interrupted]).catch(
-    (error: unknown) => ({ error }) as const,
-  );
-  // Close in reverse order of opening: panel, board, identity lock, service.
-  for (const close of closers.reverse()) await Promise.race([close(), sleep(CLOSE_WITHIN_MS)]);
-  if (typeof end === 'number') process.exit(end);
-  const { error } = end;
-  fail(error instanceof BoardAway ? new ExitError(error.message, EXIT.unreachable) : error);
+  if (typeof end === 'number') return end;
+  const { code, measuredLeaveMs } = end;
+  if (measuredLeaveMs !== null) await lifetime.run(() => operator.offerLeaveMs(measuredLeaveMs));
+  return code;
 }
 
-/**
- * Catches signals, a closed stdout and crashes, so that the caller can switch outputs off before
- * the process exits. Resolves with `interrupted`, or rejects with the error of a crash.
- */
-function watchForExit(interrupted: ExitCode): Promise<ExitCode> {
-  const { promise, resolve, reject } = Promise.withResolvers<ExitCode>();
-  // The promise may reject before the caller awaits it.
-  promise.catch(() => {});
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
-    process.on(signal, () => resolve(interrupted));
+function rethrowWithExitCode(error: unknown): never {
+  if (error instanceof BoardAway) throw new ExitError(error.message, EXIT.unreachable);
+  if (error instanceof IdentityTaken) throw new ExitError(error.message, EXIT.config);
+  throw error instanceof TurnCanceled ? new ExitError(error.message, EXIT.usage) : error;
+}
+
+/** Throws ExitError for arguments that do not fit each other or the board. */
+function modeOf(options: BenchOptions, config: SwarmConfig, role: Role): Mode {
+  const { id, check, record, save } = options;
+  const { kind } = config.boards.get(id)!;
+  const line = options.args.join(' ');
+  if (save && !check)
+    throw usageError('--save writes the leaveMs that --check measures; add --check');
+  if (record !== undefined) {
+    if (check || line !== '')
+      throw usageError(
+        `--record cannot be combined with ${line || '--check'}; run them separately`,
+      );
+    const { pad } = recordingTarget(config, id, record);
+    const run: Mode['run'] = (test) =>
+      recordPose({ ...test, ...recordingTarget(test.config, id, record) });
+    return { mayDock: pad !== null, run };
   }
-  // The reader of stdout has exited.
-  process.stdout.on('error', () => resolve(interrupted));
-  // The default handler would exit immediately and leave the motors on.
-  process.removeListener('uncaughtException', fail);
-  process.on('uncaughtException', reject);
-  return promise;
+  if (role === 'robot' && ['program', 'socket', 'own'].includes(kind)) {
+    if (line === '') return { mayDock: true, run: benchProgram };
+    throw usageError(
+      `${id} uses its own robot program, which accepts commands only interactively; run ${commandFor('bench', id)}, then type ${line}`,
+    );
+  }
+  if (check && kind !== 'ros2')
+    throw usageError(
+      `--check applies only to ROS 2 robots and robots with their own program; omit it for ${id}`,
+    );
+  if (check && line === '') return { mayDock: true, run: benchRos2 };
+  const board = requireWiredBoard(config, id);
+  if (line !== '') validateCommand(line, role);
+  const mayDock = role === 'robot' && offersDocking(line, options);
+  return { mayDock, run: (test) => benchWired(test, role, board) };
 }
 
-interface BenchTarget {
-  readonly id: string;
-  readonly role: Role;
-  readonly board: WiredBoardConfig;
-  readonly config: SwarmConfig;
-  readonly isSure: boolean;
-}
-
-/** Rejects if the board is unreachable or cannot be driven from this machine. */
-async function openBench(
-  { id, role, board, config, isSure }: BenchTarget,
-  onEnd: (close: () => unknown) => void,
-): Promise<Bench> {
-  let notice = (text: string): void => void process.stderr.write(`bench: ${text}\n`);
-  const clock = monotonicClock();
-  const ports: LinkPorts = {
-    clock,
-    makeTimer: (fire) => clockTimer(clock, fire),
-    onNotice: (text) => notice(text),
-  };
-  const connection = await connectionOf(board);
-  const bench =
-    role === 'robot'
-      ? await RobotBench.open(connection, board.board as RobotBoard, ports)
-      : await PadBench.open(connection, board.board as PadBoard, ports);
-  onEnd(() => bench.close());
-  const at = board.kind === 'firmata' ? board.port : "this machine's GPIO pins";
-  return {
-    id,
-    title: `${id} (${role}) on ${at}`,
-    context: {
-      bench,
-      file: { id, role, file: board.file, swarmFile: config.file },
-      skipConfirmation: isSure,
-      clock,
-      makeTimer: ports.makeTimer,
-    },
-    setNoticeHandler: (to) => {
-      notice = to;
-    },
-    onEnd,
-  };
+function usageError(message: string): ExitError {
+  return new ExitError(message, EXIT.usage);
 }
 
 function requireWiredBoard(config: SwarmConfig, id: string): WiredBoardConfig {

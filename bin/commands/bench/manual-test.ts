@@ -3,18 +3,21 @@
 import { createInterface } from 'node:readline';
 import type { RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
 import { type HarnessOptions, ProgramHarness } from '../../../tools/bench/trial/harness.ts';
+import { TurnCanceled, type Turns, type Waiting } from '../../../tools/bench/turn/turns.ts';
 import { EXIT, type ExitCode } from '../../errors.ts';
+import type { Operator } from './context.ts';
 
 interface ManualTestOptions
   extends Omit<HarnessOptions, 'onNotice' | 'onStderr' | 'onLine' | 'onLost'> {
   /** Pad ids. The first is the default. */
   readonly pads: readonly string[];
-  readonly input: NodeJS.ReadableStream;
+  readonly operator: Operator;
+  readonly turns: Turns;
   say(text: string): void;
 }
 
 const HELP = [
-  'approach     drive to the pad and dock (approach p2 selects another pad)',
+  'approach     wait for a turn, and dock (approach p2 selects another pad)',
   'leave        undock, or turn back if still approaching',
   'stop         stop the motors and stay in place',
   'wait         make way if the program can, then wait for a turn and save battery',
@@ -27,7 +30,7 @@ const HELP = [
 
 /** Runs until `quit` or the end of input. Rejects if the program can never be reached. */
 export async function runManualTest(
-  { pads, input, say, ...options }: ManualTestOptions,
+  { pads, operator, say, ...options }: ManualTestOptions,
   onOpen: (close: () => Promise<unknown>) => void,
 ): Promise<ExitCode> {
   const trial = new ProgramHarness({
@@ -37,7 +40,7 @@ export async function runManualTest(
     onLine: (line) => say(`< ${line}`),
     onLost: (reason) => say(`! ${reason}`),
   });
-  onOpen(() => trial.close());
+  onOpen(() => trial.end());
   await trial.open();
   // Commands sent before the first report would be lost. A failed start is already shown.
   await trial.until(() => trial.dockState !== null, trial.startMs).catch(() => {});
@@ -45,7 +48,14 @@ export async function runManualTest(
     'type approach, leave, stop, wait, work or report to send it to the program, help for details, or quit to exit',
   );
   let code: ExitCode = EXIT.done;
-  for await (const line of createInterface({ input, terminal: false })) {
+  const lines = createInterface({ input: operator.input(), terminal: false });
+  const typedAhead: string[] = [];
+  lines.on('line', (line) => typedAhead.push(line.trim()));
+  // A script's next commands are meant for after the approach.
+  const isCanceled = (): boolean =>
+    typedAhead.some((line) => line === 'stop' || (operator.isPresent && line !== ''));
+  for await (const line of lines) {
+    typedAhead.shift();
     const args = line.trim().split(/\s+/);
     if (args[0] === '') continue;
     if (args[0] === 'quit' || args[0] === 'exit') break;
@@ -54,12 +64,30 @@ export async function runManualTest(
     else if (typeof order === 'string') {
       say(`! ${order}`);
       code = EXIT.usage;
-    } else {
+    } else if (order.do !== 'approach' || (await getsTurn(trial, order.pad, { say, isCanceled }))) {
       say(`> ${JSON.stringify(order)}`);
       trial.sendAndEcho(order);
+      // The turn lasts until the robot is clear again.
+      if (order.do === 'leave') options.turns.finish();
     }
   }
+  await trial.confirmClear().catch(() => {});
   return code;
+}
+
+async function getsTurn(
+  trial: ProgramHarness,
+  pad: string,
+  waiting: Pick<Waiting, 'say' | 'isCanceled'>,
+): Promise<boolean> {
+  try {
+    await trial.takeTurn(pad, waiting);
+    return true;
+  } catch (error) {
+    if (!(error instanceof TurnCanceled)) throw error;
+    waiting.say(`! ${error.message}`);
+    return false;
+  }
 }
 
 /** Returns the command for the program, or an error message. */

@@ -9,6 +9,7 @@ import { MAX_ON_SECONDS } from '../../../tools/bench/parse.ts';
 import { padRows, type Row, robotRows } from '../../../tools/bench/rows.ts';
 import { Session, type SessionDialog } from '../../../tools/bench/session.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
+import type { Operator } from './context.ts';
 import { jsonOutput, readingsLine, rowsText, type Streams, textOutput } from './plain-output.ts';
 import { Terminal } from './terminal.ts';
 
@@ -17,6 +18,7 @@ export interface Bench {
   /** The heading of the panel. */
   readonly title: string;
   readonly context: Omit<BenchContext, 'dialog' | 'isStopped'>;
+  readonly operator: Operator;
   /** Sends all later board notices to this handler. */
   setNoticeHandler(to: (text: string) => void): void;
   /** Registers a cleanup step that runs on every exit. */
@@ -26,11 +28,6 @@ export interface Bench {
 const JSON_EVERY_MS = 1000;
 /** Every sensor has reported within this time. */
 const FIRST_READINGS_MS = 1500;
-
-const streams: Streams = {
-  out: (text) => void process.stdout.write(text),
-  err: (text) => void process.stderr.write(text),
-};
 
 /** Throws an ExitError if the command fails. */
 export async function runOneCommand(bench: Bench, line: string, json: boolean): Promise<ExitCode> {
@@ -55,10 +52,10 @@ export async function runPipedCommands(bench: Bench): Promise<ExitCode> {
 }
 
 /** Prints readings until the process is interrupted. */
-export async function streamJson({ id, context, onEnd }: Bench): Promise<never> {
+export async function streamJson({ id, context, operator, onEnd }: Bench): Promise<never> {
   await waitForReadings({ context });
   const printReadings = (): void =>
-    streams.out(readingsLine(id, context.bench.readings(), Date.now()));
+    operator.write(readingsLine(id, context.bench.readings(), Date.now()));
   printReadings();
   const timer = setInterval(printReadings, JSON_EVERY_MS);
   onEnd(() => clearInterval(timer));
@@ -95,7 +92,11 @@ export async function runPanel(bench: Bench): Promise<ExitCode> {
   });
 }
 
-function plainOutput({ id, context }: Bench, json: boolean): SessionDialog {
+function plainOutput({ id, context, operator }: Bench, json: boolean): SessionDialog {
+  const streams: Streams = {
+    out: (text) => operator.write(text),
+    err: (text) => void process.stderr.write(text),
+  };
   return json
     ? jsonOutput(streams, id, Date.now)
     : textOutput(streams, (readings) => rowsOf(context.bench, readings));
@@ -115,8 +116,8 @@ async function waitForReadings({ context }: Pick<Bench, 'context'>): Promise<voi
   await waitFor({ ...context, isStopped: () => false }, isSettled, FIRST_READINGS_MS);
 }
 
-function takeLines(session: Session, { onEnd }: Bench): void {
-  const input = createInterface({ input: process.stdin, terminal: false });
+function takeLines(session: Session, { operator, onEnd }: Bench): void {
+  const input = createInterface({ input: operator.input(), terminal: false });
   input.on('line', (line) => session.type(line));
   input.on('close', () => session.end());
   onEnd(() => input.close());

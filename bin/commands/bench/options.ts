@@ -1,25 +1,25 @@
 /** Arguments, options and help of `roost bench`. */
 
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { addSwarmOptions } from '../../shared-options.ts';
 
 const HELP = `
-Only one process can use a board at a time. On a flashed board, sudo roost bench stops the
-service and restarts it afterwards. Elsewhere, stop the robot or pad controller first.
+Only one process can use a board at a time. On a flashed board, the bench stops the service
+and restarts it afterwards. Elsewhere, stop the robot or pad controller first.
 All outputs are switched off when the command exits.
 
 For a robot with its own program, you type commands such as approach, leave and stop, and see
 the program's replies. With --check, the robot drives to the pad and back automatically, so
 clear its path first.
 
-The bench does not wait for a turn, so keep other robots away from the pad. At a terminal, it
-asks you to confirm this first.
+In a running swarm, the robot waits for its turn at the pad. If no pad answers, the bench asks
+at a terminal, and otherwise drives without a turn.
 
 For --record, drive the robot to the pose first. A TurtleBot 4 undocks and docks again.
 
 Examples:
   roost bench r2
-  roost bench r2 --check
+  roost bench r2 --check --ssh
   roost bench r2 --record p1
   roost bench r2 --record waitingPose
   roost bench r2 calibrate 7.62
@@ -43,6 +43,12 @@ export function addBenchCommand(program: Command): void {
       '--record [pad]',
       "write the pose of a ROS 2 robot's dock, or its waitingPose, into the swarm file",
     )
+    .option('--save', 'with --check, raise leaveMs in the swarm file if necessary, without asking')
+    .option(
+      '--ssh [user@host]',
+      "run the test on the flashed board (default: the swarm file's ssh address)",
+    )
+    .addOption(new Option('--relay <operator>').choices(['terminal', 'script']).hideHelp())
     .addHelpText('after', HELP)
     .action(async (id, args, options) => {
       await (await import('./action.ts')).run({ id, args, set: [], ...options });

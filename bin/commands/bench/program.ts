@@ -5,7 +5,6 @@ import type {
   OwnBoardConfig,
   ProgramBoardConfig,
   SocketBoardConfig,
-  SwarmConfig,
 } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
 import { benchLink } from '../../../firmware/library/index.ts';
@@ -18,44 +17,39 @@ import {
   recommendedLeaveMs,
   type Verdict,
 } from '../../../tools/bench/trial/verdict.ts';
+import { TurnCanceled } from '../../../tools/bench/turn/turns.ts';
 import { runCommandOf } from '../../../tools/up/run-command.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
 import { LIBRARY_URL } from '../../library-location.ts';
 import { say as notify } from '../../terminal/say.ts';
+import type { TestContext } from './context.ts';
 import { runManualTest } from './manual-test.ts';
 
-export type ProgramBoard = ProgramBoardConfig | SocketBoardConfig | OwnBoardConfig;
+type ProgramBoard = ProgramBoardConfig | SocketBoardConfig | OwnBoardConfig;
 
-interface Options {
-  readonly id: string;
-  readonly config: SwarmConfig;
-  /** The overrides with which `config` was loaded. */
-  readonly set: readonly string[];
-  readonly board: ProgramBoard;
-  readonly check: boolean;
-  readonly json: boolean;
-  /** Registers a cleanup step that runs on every exit. */
-  onEnd(close: () => unknown): void;
+export interface CheckResult extends Pick<Verdict, 'measuredLeaveMs'> {
+  readonly code: ExitCode;
 }
 
-const say = (text: string): void => void process.stdout.write(`${text}\n`);
-
-export async function benchProgram(options: Options): Promise<ExitCode> {
-  const { id, config, board, check, json, onEnd } = options;
+export async function benchProgram(options: TestContext): Promise<ExitCode | CheckResult> {
+  const { id, config, check, json, operator, turns, onEnd } = options;
+  const board = config.boards.get(id) as ProgramBoard;
+  const say = (text: string): void => operator.write(`${text}\n`);
   const pads = usablePads(config, id);
   const clock = monotonicClock();
   const context = {
     ...(board.kind === 'own' ? libraryConnection(options) : await lineConnection(board, options)),
     ports: { clock, makeTimer: (fire: () => void) => clockTimer(clock, fire) },
     leaveMs: board.leaveMs ?? config.leaveMs,
+    turns,
   };
   const opened = <Result>(work: Promise<Result>): Promise<Result> =>
     work.catch((error: Error) => {
+      if (error instanceof TurnCanceled) throw error;
       const code = error instanceof SocketPathError ? EXIT.config : EXIT.unreachable;
       throw new ExitError(`${id}: ${error.message}`, code);
     });
-  if (!check)
-    return await opened(runManualTest({ ...context, pads, input: process.stdin, say }, onEnd));
+  if (!check) return await opened(runManualTest({ ...context, pads, operator, say }, onEnd));
   if (!json) notify(drivingNotice(id, pads[0]!));
   const verdict = await opened(
     checkProgram({
@@ -67,28 +61,31 @@ export async function benchProgram(options: Options): Promise<ExitCode> {
     }),
   );
   return printVerdict(
-    { id, subject: `the program of ${id}`, leaveMs: board.leaveMs },
+    options,
+    { subject: `the program of ${id}`, leaveMs: board.leaveMs },
     verdict,
-    json,
   );
 }
 
 export function drivingNotice(id: string, pad: string): string {
-  return `${id} will drive to ${pad} without waiting for a turn; press Ctrl-C to stop it`;
+  return `${id} will drive to ${pad}; press Ctrl-C to stop it`;
 }
 
 interface CheckedRobot {
-  readonly id: string;
   readonly subject: string;
   /** From the swarm file; null if it is not set. */
   readonly leaveMs: number | null;
 }
 
 export function printVerdict(
-  { id, subject, leaveMs }: CheckedRobot,
+  { id, json, operator }: TestContext,
+  { subject, leaveMs }: CheckedRobot,
   { mistakes, warnings, measuredLeaveMs: measuredMs }: Verdict,
-  json: boolean,
-): ExitCode {
+): CheckResult {
+  const say = (text: string): void => operator.write(`${text}\n`);
+  const printList = (heading: string, items: readonly string[]): void => {
+    if (items.length > 0) say(['', heading, ...items.map((item) => `- ${item}`)].join('\n'));
+  };
   const ok = mistakes.length === 0;
   if (json) {
     const recommendedMs = measuredMs === null ? null : recommendedLeaveMs(measuredMs);
@@ -100,20 +97,17 @@ export function printVerdict(
     printList(`Problems found in ${subject}:`, mistakes);
     if (ok) say(`${id} passed all checks${warnings.length > 0 ? ', with warnings' : ''}`);
   }
-  return ok ? EXIT.done : EXIT.timeout;
-}
-
-function printList(heading: string, items: readonly string[]): void {
-  if (items.length > 0) say(['', heading, ...items.map((item) => `- ${item}`)].join('\n'));
+  return { code: ok ? EXIT.done : EXIT.timeout, measuredLeaveMs: measuredMs };
 }
 
 function libraryConnection({
   id,
   config,
   set,
+  turns,
   onEnd,
-}: Options): Pick<HarnessOptions, 'connection' | 'library'> {
-  const { connection, remove } = createBenchSocket(benchLink(config, id));
+}: TestContext): Pick<HarnessOptions, 'connection' | 'library'> {
+  const { connection, remove } = createBenchSocket(benchLink(config, id), turns);
   onEnd(remove);
   const run = runCommandOf(config, id, set);
   if (run === null)
@@ -125,7 +119,7 @@ function libraryConnection({
 
 async function lineConnection(
   board: ProgramBoardConfig | SocketBoardConfig,
-  { id, config }: Options,
+  { id, config }: TestContext,
 ): Promise<Pick<HarnessOptions, 'connection'>> {
   const connection = board.kind === 'program' ? { ...board, ...programFolders(config, id) } : board;
   return { connection: await withKeysHidden(connection, config) };

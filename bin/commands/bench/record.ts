@@ -16,11 +16,12 @@ import {
   type Place,
 } from '../../../tools/bench/record/measure.ts';
 import { RecordingError, RobotLink } from '../../../tools/bench/record/robot-link.ts';
-import { type SavedPose, savePose, settingOf } from '../../../tools/bench/record/save-pose.ts';
+import { type SavedPose, settingOf } from '../../../tools/bench/record/save-pose.ts';
 import { flowText } from '../../../tools/members/append-entry.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
-import { openMemory, type Ros2Options } from './ros2.ts';
+import type { TestContext } from './context.ts';
+import { openMemory } from './ros2.ts';
 
 interface Target {
   readonly board: Ros2Board;
@@ -28,11 +29,7 @@ interface Target {
   readonly pad: string | null;
 }
 
-interface Options extends Ros2Options, Target {
-  readonly isSure: boolean;
-  /** The swarm file is a flashed board's copy, which the next flash replaces. */
-  readonly isCopy: boolean;
-}
+type Options = TestContext & Target;
 
 const WAITING_POSE = 'waitingPose';
 const PLACES = {
@@ -64,9 +61,9 @@ export function recordingTarget(config: SwarmConfig, id: string, given: string |
 }
 
 export async function recordPose(options: Options): Promise<ExitCode> {
-  const { id, config, pad, json, isCopy } = options;
+  const { id, pad, json, operator } = options;
   const setting = settingOf(pad).join('.');
-  const print = (text: string): void => void (json || process.stdout.write(`${text}\n`));
+  const print = (text: string): void => void (json || operator.write(`${text}\n`));
   let measured: Measurement | undefined;
   let saved: SavedPose = { robots: [], warnings: [] };
   const mistakes: string[] = [];
@@ -74,15 +71,7 @@ export async function recordPose(options: Options): Promise<ExitCode> {
     measured = await measure(options);
     const pose = flowText(measured.pose);
     print(pad === null ? `${WAITING_POSE}: ${pose}` : `dockPoses:\n  ${flowText(pad)}: ${pose}`);
-    if (isCopy) {
-      const warning = `the pose is not saved, because this board has only a copy of the swarm file; enter it under the board of ${id} in the original, and flash again`;
-      saved = { robots: [], warnings: [warning] };
-    } else {
-      saved = savePose(config, id, pad, measured.pose);
-      print(
-        `Saved for ${saved.robots.join(', ')} in ${shownPath(config.file)}. Update any copies of that file.`,
-      );
-    }
+    saved = await operator.savePose(pad, measured.pose);
     return EXIT.done;
   } catch (error) {
     mistakes.push(errorMessage(error));
@@ -102,13 +91,13 @@ export async function recordPose(options: Options): Promise<ExitCode> {
       mistakes,
       warnings,
     };
-    if (json) process.stdout.write(`${JSON.stringify(result)}\n`);
+    if (json) operator.write(`${JSON.stringify(result)}\n`);
     else for (const warning of warnings) say(`warning: ${warning}`);
   }
 }
 
 async function measure(options: Options): Promise<Measurement> {
-  const { id, board, pad, isSure, onEnd } = options;
+  const { id, board, pad, yes: isSure = false, turns, onEnd } = options;
   const { store } = openMemory(options);
   const clock = monotonicClock();
   const link = new RobotLink(board, {
@@ -122,16 +111,19 @@ async function measure(options: Options): Promise<Measurement> {
   onEnd(() => link.close());
   const remember = async (now: Place): Promise<void> => {
     place = now;
+    turns.report({ place: now === 'inside' ? 'docked' : 'leaving', pad, batteryPercent: null });
     await store.save(Uint8Array.of(SAVED_ZONES.indexOf(now)));
   };
   const recording = { link, isSure, remember, say };
   try {
     if (pad === null)
       return await measureWaitingPose({ ...recording, configured: board.waitingPose });
-    say(
-      `${id} may undock, turn and dock without waiting for other robots; press Ctrl-C to stop it`,
-    );
-    return await measureDock({ ...recording, configured: board.dockPoses?.[pad] });
+    say(`${id} may undock, turn and dock; press Ctrl-C to stop it`);
+    return await measureDock({
+      ...recording,
+      takeTurn: () => turns.take([pad]),
+      configured: board.dockPoses?.[pad],
+    });
   } catch (error) {
     if (!(error instanceof RecordingError)) throw error;
     throw new ExitError(

@@ -56,10 +56,10 @@ export function adoptService(config: string): BoardService | null {
   return { swarmFile, ...member };
 }
 
-/** Stops the service if it is running. Returns a function that restores its previous state. */
-export async function pauseService({ role }: BoardService): Promise<() => Promise<void>> {
+/** Stops the service if it is running. Returns a function that starts it again, or null. */
+export async function pauseService({ role }: BoardService): Promise<(() => Promise<void>) | null> {
   const unit = `roost-${role}.service`;
-  if (!['active', 'activating'].includes(unitProperty(role, 'ActiveState'))) return async () => {};
+  if (!['active', 'activating'].includes(unitProperty(role, 'ActiveState'))) return null;
   if (existsSync(join(installation().root, 'opt/roost/trial')))
     throw new ExitError(
       `an update is in its trial period, and stopping ${unit} would roll it back; try again in a few minutes`,

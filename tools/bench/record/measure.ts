@@ -19,6 +19,8 @@ interface Recording {
   readonly isSure: boolean;
   /** Saves where the robot is, for its member. */
   remember(place: Place): Promise<void>;
+  /** Resolves when the robot may use the dock. */
+  takeTurn?(): Promise<void>;
   say(text: string): void;
 }
 
@@ -95,6 +97,8 @@ async function readDocked(recording: Recording): Promise<Estimate> {
       `the robot reports neither charging nor ${link.named('dock_status')}: drive it onto the dock, or add --yes if it is there. On a TurtleBot 4, check that the base is running`,
     );
   await recording.remember('inside');
+  // The robot stays docked, so the swarm must know that before the bench exits.
+  await recording.takeTurn?.();
   // Nav2's dock pose points into the dock, whichever way the robot faces.
   const isReversed = link.board.backwards && method !== 'guess';
   return { pose: { ...pose, yaw: pose.yaw + (isReversed ? Math.PI : 0) }, method };
@@ -106,6 +110,7 @@ async function driveBase(recording: Recording): Promise<Estimate> {
   if (link.status?.isDocked) await recording.remember('inside');
   await link.requireNavigation();
   await link.cancelOtherGoals();
+  await recording.takeTurn?.();
   const startMs = link.nowMs;
   if (!link.status?.isDocked) {
     if (!(await findDock(link))) throw new RecordingError(SEES_NO_DOCK);
@@ -171,7 +176,8 @@ async function findDock(link: RobotLink): Promise<boolean> {
 }
 
 /** Returns the time at which the robot came to rest. */
-async function dock({ link, remember, say }: Recording): Promise<number> {
+async function dock({ link, remember, takeTurn, say }: Recording): Promise<number> {
+  await takeTurn?.();
   say('docking');
   await remember('perhaps');
   await link.drive('dock');

@@ -52,7 +52,7 @@ const END_MS = 1800;
 export const CASES: readonly ConformanceCase[] = [
   {
     title: "starts and reports the robot's position",
-    async play(harness, _pad, findings) {
+    async play(harness, pad, findings) {
       const says = await harness.until(() => harness.dockState !== null, harness.startMs);
       if (!says) {
         findings.fail(harness.wording.noFirstReport);
@@ -64,7 +64,9 @@ export const CASES: readonly ConformanceCase[] = [
       else if (battery > 0 && battery <= 1) findings.fail(MISTAKES.fraction(battery));
       if (leaveMs) findings.warn(WARNINGS.ownLeaveMs(leaveMs));
       if (roostSimulated) findings.warn(WARNINGS.simulated);
-      if (!isAway(harness)) await leave(harness, findings, 'at startup');
+      if (!harness.isClear) await leave(harness, findings, 'at startup');
+      // A faulty program may drive to the pad on any command, so the turn covers all other cases.
+      await harness.takeTurn(pad);
     },
   },
   {
@@ -135,6 +137,7 @@ export const CASES: readonly ConformanceCase[] = [
   {
     title: 'stops when commanded',
     async play(harness, pad, findings) {
+      await harness.takeTurn(pad);
       // Stop as early as possible: a robot near the pad could dock while `stop` is on its way.
       harness.send({ do: 'approach', pad });
       await harness.until(() => harness.confirmsApproach && isAtPad(harness), HEARD_MS);
@@ -193,6 +196,7 @@ async function rests(harness: ProgramHarness): Promise<boolean> {
 
 /** Sends `approach` and waits until the robot is under way or docked. */
 async function startApproach(harness: ProgramHarness, pad: string): Promise<void> {
+  await harness.takeTurn(pad);
   harness.send({ do: 'approach', pad });
   await harness.until(() => false, HEARD_MS);
 }

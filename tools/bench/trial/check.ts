@@ -36,7 +36,7 @@ export async function checkProgram({
     onProgress: say,
     onNotice: findings.fail,
   });
-  onOpen?.(() => harness.close());
+  onOpen?.(() => harness.end());
   await harness.open();
   const cases = CASES.filter(({ restarts }) => !restarts || harness.canRestart);
   try {
@@ -52,6 +52,7 @@ export async function checkProgram({
       say('any remaining checks were skipped');
       break;
     }
+    await harness.confirmClear().catch(() => {});
   } finally {
     await harness.close();
   }

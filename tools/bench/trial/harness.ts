@@ -10,6 +10,8 @@ import { Program } from '../../../hardware/program/program.ts';
 import { readRobotLine } from '../../../hardware/program/read-report.ts';
 import { Reported } from '../../../hardware/program/reported.ts';
 import type { DockState } from '../../../src/roles/index.ts';
+import { NO_TURNS, type Turns, type Waiting } from '../turn/turns.ts';
+import { PlaceWatch } from './place-watch.ts';
 import { LIBRARY_WORDING, LINE_WORDING, type Wording } from './wording.ts';
 
 /** Starts a program that connects to the harness's socket. Returns a function that stops it. */
@@ -26,6 +28,7 @@ export interface HarnessOptions {
   readonly ports: Pick<ProgramLinkPorts, 'clock' | 'makeTimer'>;
   /** Time allowed for leaving a pad, unless the program reports its own. */
   readonly leaveMs: number;
+  readonly turns?: Turns;
   /** A notice for the user, from Roost or from the program's log output. */
   onNotice(text: string): void;
   onStderr(text: string): void;
@@ -43,6 +46,9 @@ export const START_MS = 15_000;
 /** The user must switch to another terminal and start the program there. */
 const MANUAL_START_MS = 120_000;
 
+/** The time for a requested report. */
+const CONFIRM_MS = 1500;
+
 /** The program exited or hung. */
 export class ProgramLost extends Error {}
 
@@ -57,6 +63,9 @@ export class ProgramHarness {
   moveMs = 0;
   private sentAtMs = 0;
   private readonly options: HarnessOptions;
+  private readonly turns: Turns;
+  private readonly watch: PlaceWatch;
+  private hasEnded = false;
   private reported = new Reported<RobotFields>();
   private program: Program<RobotOrder, RobotFields> | null = null;
   private stopLaunched: (() => Promise<void>) | null = null;
@@ -67,6 +76,11 @@ export class ProgramHarness {
 
   constructor(options: HarnessOptions) {
     this.options = options;
+    this.turns = options.turns ?? NO_TURNS;
+    this.watch = new PlaceWatch(this.turns.wasAtPad, options.ports, () =>
+      this.program?.send({ do: 'report' }),
+    );
+    this.turns.onLost(() => this.program && this.send({ do: 'leave' }));
   }
 
   /** All reports of the running program, merged. */
@@ -76,6 +90,11 @@ export class ProgramHarness {
 
   get dockState(): DockState | null {
     return this.state.place ?? null;
+  }
+
+  /** Unlike `dockState`, this does not trust a program that may have forgotten its position. */
+  get isClear(): boolean {
+    return this.watch.place === 'away';
   }
 
   get wording(): Wording {
@@ -103,6 +122,7 @@ export class ProgramHarness {
 
   /** Rejects with a user-readable error if the program can never be reached. */
   async open(): Promise<void> {
+    this.throwIfEnded();
     const { connection, library, ports, onNotice } = this.options;
     const onStderr = (line: string): void => {
       if (line.trim() !== '') this.lastStderr = line.trim();
@@ -115,6 +135,7 @@ export class ProgramHarness {
       {
         onUp: () => {
           this.reported = new Reported();
+          this.watch.noteRestart();
         },
         onReport: (update, line, bad) => this.onReport(update, line, bad),
         onLost: (reason, hasEnded) => {
@@ -134,11 +155,25 @@ export class ProgramHarness {
     this.options.onProgress?.(text);
   }
 
+  /** Must precede every `approach`. Rejects with TurnCanceled. */
+  takeTurn(pad: string, waiting?: Partial<Waiting>): Promise<void> {
+    return this.turns.take([pad], waiting);
+  }
+
+  /** Waits until a last `away`, which may have crossed the command, is confirmed. */
+  async confirmClear(): Promise<void> {
+    if (this.dockState === 'away' && this.watch.place === 'leaving')
+      await this.until(() => this.isClear, this.leaveMs + CONFIRM_MS);
+  }
+
   send(order: RobotOrder): void {
+    this.throwIfEnded();
     this.lines = [];
     this.dockStates = [];
     this.hasWorked = false;
     this.sentAtMs = this.options.ports.clock.nowMs();
+    this.watch.noteOrder(order);
+    this.reportPlace();
     this.program!.send(order);
   }
 
@@ -165,6 +200,7 @@ export class ProgramHarness {
     timer.set(endMs);
     try {
       for (;;) {
+        this.throwIfEnded();
         const { lostBy } = this;
         this.lostBy = null;
         if (lostBy !== null) throw new ProgramLost(lostBy);
@@ -189,6 +225,23 @@ export class ProgramHarness {
     return clock.nowMs() - fromMs;
   }
 
+  /** Closes the program permanently, so that an interrupted test cannot move the robot again. */
+  async end(): Promise<void> {
+    this.hasEnded = true;
+    await this.close();
+  }
+
+  private throwIfEnded(): void {
+    if (this.hasEnded) throw new Error('the test was interrupted');
+  }
+
+  private reportPlace(): void {
+    const { place, isGuess: isPlaceGuessed } = this.watch;
+    const { pad, battery = null } = this.state;
+    const batteryPercent = battery === null ? null : Math.round(battery);
+    if (place !== null) this.turns.report({ place, pad, isPlaceGuessed, batteryPercent });
+  }
+
   private onLost(reason: string, detail = ''): void {
     this.lostBy ??= `${reason}${detail}`;
     this.options.onLost?.(reason);
@@ -207,6 +260,8 @@ export class ProgramHarness {
       update,
       bad.filter(({ key }) => key !== 'place'),
     );
+    this.watch.noteReport(update.place);
+    this.reportPlace();
     this.lines.push(line);
     this.hasWorked ||= update.roostWorking === true;
     if (update.place !== undefined) this.dockStates.push(update.place);

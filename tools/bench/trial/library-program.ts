@@ -3,10 +3,11 @@
  * harness's socket through a link in the state folder (firmware/library/bench.ts).
  */
 
-import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { benchMemory } from '../../../firmware/library/index.ts';
 import type { ProgramConnection } from '../../../hardware/program/link.ts';
 import {
   type RunCommand,
@@ -14,6 +15,7 @@ import {
   startFailure,
   uncaughtError,
 } from '../../up/run-command.ts';
+import type { Turns } from '../turn/turns.ts';
 import type { Launcher } from './harness.ts';
 
 export interface BenchSocket {
@@ -30,9 +32,13 @@ const KEPT_LINES = 60;
  * The socket is in a private temporary folder, because socket paths are limited to about 100
  * characters. The caller must hold the member's identity lock, which protects `link`.
  */
-export function createBenchSocket(link: string): BenchSocket {
+export function createBenchSocket(
+  link: string,
+  { wasAtPad }: Pick<Turns, 'wasAtPad'>,
+): BenchSocket {
   const folder = mkdtempSync(join(tmpdir(), 'roost-bench-'));
   const path = join(folder, 'socket');
+  if (wasAtPad) writeFileSync(benchMemory(path), Uint8Array.of(1));
   rmSync(link, { force: true });
   symlinkSync(path, link);
   return {

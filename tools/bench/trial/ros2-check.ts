@@ -12,6 +12,8 @@ interface Trial {
   readonly clock: Clock;
   /** Records the pad's pose. Null if Nav2's dock database has it. */
   readonly recordCommand: string | null;
+  /** Resolves when the robot may drive to the pad. */
+  takeTurn?(): Promise<void>;
   sleep(ms: number): Promise<unknown>;
   say(text: string): void;
 }
@@ -47,6 +49,7 @@ const STEPS: readonly Step[] = [
   {
     title: 'docks',
     async run(trial) {
+      await trial.takeTurn?.();
       trial.body.command({ do: 'approach', pad: trial.pad });
       const report = await until(trial, DRIVE_MS, ({ place }) => place !== 'approaching');
       if (report.place === 'docked') return null;

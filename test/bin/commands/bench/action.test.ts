@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';
 
@@ -25,7 +25,11 @@ test.each([
   ['r9', 3],
   ['r1 relay close', 2],
   ['r1 stop', 2],
+  ['r1 --save', 2],
+  ['r1 --ssh read', 2],
 ])('roost bench %s is refused with exit code %i', async (line, expected) => {
+  vi.stubEnv('ROOST_SSH', 'false');
+  onTestFinished(() => void vi.unstubAllEnvs());
   const { code, stdout, stderr } = await roostHere(['bench', ...line.split(' ')], { cwd: scratch });
   expect(stderr).toMatchSnapshot();
   expect([code, stdout]).toEqual([expected, '']);

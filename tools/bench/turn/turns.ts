@@ -1,0 +1,48 @@
+/** How a test gets a pad before it drives there, and reports where the robot is. */
+
+import type { Position } from './bench-role.ts';
+
+export interface Whereabouts extends Omit<Position, 'pad'> {
+  /** The ID of the pad under the robot, if it is known. */
+  readonly pad?: string | null | undefined;
+}
+
+/** How a wait is shown and canceled. */
+export interface Waiting {
+  say(text: string): void;
+  /** Asks the operator whether to continue despite this statement. */
+  confirm(statement: string): Promise<boolean>;
+  isCanceled(): boolean;
+}
+
+/** The operator has canceled the wait, or has declined to drive without a turn. */
+export class TurnCanceled extends Error {}
+
+export interface Turns {
+  /** The robot's previous process may have left it at a pad. */
+  readonly wasAtPad: boolean;
+  /** Resolves when the robot may drive to any of these pads. Rejects with TurnCanceled. */
+  take(pads: readonly string[], waiting?: Partial<Waiting>): Promise<void>;
+  /** Ends the turn as soon as the robot is clear. */
+  finish(): void;
+  report(whereabouts: Whereabouts): void;
+  /** The listener is called if a turn ends while the robot is at the pad. */
+  onLost(listener: () => void): void;
+}
+
+/** For a bench that cannot join a swarm. */
+export const NO_TURNS: Turns = {
+  wasAtPad: false,
+  async take() {},
+  finish() {},
+  report() {},
+  onLost() {},
+};
+
+export function withoutTurnQuestion(id: string, obstacle: string): string {
+  return `${id} cannot get a turn, because ${obstacle}.\nMake sure that no other robot is on the pad or on its way there, and that the path is clear`;
+}
+
+export function withoutTurnWarning(id: string, obstacle: string): string {
+  return `warning: ${id} may drive without a turn, because ${obstacle}`;
+}
