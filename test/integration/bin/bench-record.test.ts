@@ -3,16 +3,17 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
-import { roost } from '../../bin/run-roost.ts';
+import { ROOST, roost, run } from '../../bin/run-roost.ts';
 import { serveRobot } from '../../hardware/ros2/serve-robot.ts';
 import { DOCK_POSE, dock, openStage } from '../../hardware/ros2/stage.ts';
 import { TurtleBot4 } from '../../hardware/ros2/turtlebot4.ts';
+import { writeTree } from '../../support/file-tree.ts';
 import { freePort } from '../../support/free-port.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const cwd = scratchFolder();
 
-test("bench --record replaces init's example with the pose of a docked TurtleBot 4", {
+test("bench --record replaces init's example with the pose of a docked TurtleBot 4, also with --ssh", {
   timeout: 180_000,
 }, async () => {
   await roost(['init', '--board', 'turtlebot4', '--robots', '2', '--pads', '2'], { cwd });
@@ -41,4 +42,20 @@ test("bench --record replaces init's example with the pose of a docked TurtleBot
   const member = await openStage();
   await dock(member);
   expect(readFileSync(join(config.state, 'r1.pad'))[0]).toBe(member.saved.at(-1));
+
+  // This board has no key, so its bench contacts no broker, and asks the owner instead.
+  const root = writeTree(join(cwd, 'board'), {
+    'etc/roost/swarm.yaml': readFileSync(config.file, 'utf8'),
+    'etc/roost/member.env': 'ROOST_ROLE=robot\nROOST_ID=r1\n',
+    'var/lib/roost/r1.state': '',
+    'opt/roost/current/release/bin/roost': `#!/bin/sh\nexec ${ROOST} "$@"\n`,
+    ssh: '#!/bin/sh\nfor last; do :; done\ncase $last in *"id -u"*|board) echo 0;; *) exec sh -c "$last";; esac\n',
+  });
+  const env = { ROOST_ROOT: root, ROOST_SSH: join(root, 'ssh'), ROOST_SYSTEMCTL: 'true' };
+  const command = `${ROOST} bench r1 --set ${address} --record p1 --ssh board`;
+  const answer = (text: string) =>
+    run('sh', ['-c', `echo ${text} | script -qec '${command}' /dev/null`], { cwd, env });
+  expect(await answer('n')).toMatchObject({ code: 2 });
+  expect(await answer('y')).toMatchObject({ code: 0 });
+  expect(loadSwarm(config.file).boards.get('r1')).toMatchObject({ dockPoses: { p1: DOCK_POSE } });
 });
