@@ -217,3 +217,6 @@ export interface CommandAnswer {
 // GET /api/history/trace?from=MS&to=MS: the members' event records as NDJSON.
 // GET /api/state: SwarmView. GET /metrics: Prometheus.
 // GET /healthz: 200 `ok`, or 503 while the broker is down.
+
+/** The answer of `/api/output`. */
+export type { OutputLine, ProgramOutput } from '../../src/runtime/software.ts';

@@ -1,7 +1,7 @@
 /** Joins the swarm for a test that may drive to a pad, and leaves it afterward. */
 
 import { asListed } from '../../../firmware/config/index.ts';
-import { ConfigError, StoreError } from '../../../firmware/index.ts';
+import { ConfigError, commandFor, StoreError } from '../../../firmware/index.ts';
 import type { MemberEnd } from '../../../firmware/member/index.ts';
 import { acquireIdentity, IdentityTaken } from '../../../firmware/store/index.ts';
 import { dockedLeaseOf } from '../../../src/protocol/index.ts';
@@ -74,7 +74,7 @@ async function reportBlockedPads(
   const { blockedPads: pads, hearsSwarm } = turns;
   if (pads.length === 0 || !hearsSwarm) return;
   const problem = `${id} may still be at ${pads.map((pad) => pad.id).join(' or ')}`;
-  const releases = pads.map((pad) => `roost release ${pad.id}`).join('; ');
+  const releases = pads.map((pad) => commandFor('release', pad.id)).join('; ');
   if (pads.every((pad) => pad.waitUntilClear))
     return say(
       `${problem}, so the other robots wait. Start ${id}, which then undocks, or move it away and run: ${releases}`,

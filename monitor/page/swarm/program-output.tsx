@@ -1,6 +1,6 @@
 /** The prints and tracebacks of a member's program, which are fetched only while they are shown. */
 import { useEffect, useState } from 'preact/hooks';
-import type { OutputLine, ProgramOutput } from '../../../src/runtime/software.ts';
+import type { OutputLine, ProgramOutput } from '../../view/wire.ts';
 import { bearer } from '../access.ts';
 
 const POLL_MS = 1000;

@@ -322,7 +322,15 @@ export class BenchRole implements Role {
   }
 }
 
-const ROLE_INPUTS = ['body', 'pad-body', 'levels', 'charging', 'command', 'stop'] as const;
+const ROLE_INPUTS = [
+  'body',
+  'pad-body',
+  'levels',
+  'charging',
+  'new-program',
+  'command',
+  'stop',
+] as const;
 
 function isForProtocol(
   input: RoleInput,
