@@ -71,6 +71,8 @@ const LANGUAGES: readonly Language[] = [
 
 /** Runs a command from the services' PATH. The swarm file names it, so root does not run it. */
 const AS_SERVICE = `cd /
+# A custom PATH may select a newer interpreter.
+! grep -qs "^ *Environment.*[ =\\"]PATH=" "$ROOST_ROOT"/etc/systemd/system/roost-*.service.d/*.conf || exit 0
 current=$ROOST_ROOT/opt/roost/current
 PATH=$current/venv/bin:$PATH:$current/release/bin
 [ -n "$ROOST_ROOT" ] || set -- setpriv --reuid 65534 --regid 65534 --clear-groups "$@"

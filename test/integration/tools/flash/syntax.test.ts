@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkSyntax } from '../../../../tools/flash/program/syntax.ts';
@@ -6,19 +6,24 @@ import { scratchFolder } from '../../../support/scratch.ts';
 import { folderShell } from '../../../tools/flash/folder-shell.ts';
 
 const root = scratchFolder();
+const customized = scratchFolder();
 const DRIVE = readFileSync(join(import.meta.dirname, '../../../../examples/drive.py'), 'utf8');
 const BAD_PY = '\ndef dock(pad)\n    pass\n';
 const BAD_JS = '\nfunction dock( {;\n';
 
 type Case = [what: string, command: string, files: Record<string, string>];
 
-function check(command: string, texts: Case[2]) {
+function check(command: string, texts: Case[2], board = root) {
   const files = Object.entries(texts).map(([path, text]) => ({
     path,
     content: Buffer.from(text),
     isExecutable: false,
   }));
-  return checkSyntax(folderShell(root), { command: command.split(' '), files }, Object.keys(texts));
+  return checkSyntax(
+    folderShell(board),
+    { command: command.split(' '), files },
+    Object.keys(texts),
+  );
 }
 
 test.each<Case>([
@@ -73,4 +78,11 @@ test.each<Case>([
 ])('%s passes, and is not run', async (_what, command, files) => {
   expect(await check(command, files)).toEqual([]);
   expect(readdirSync(root)).toEqual([]);
+});
+
+test('a service with a custom PATH is not judged by the default interpreter', async () => {
+  const dropIns = join(customized, 'etc/systemd/system/roost-robot.service.d');
+  mkdirSync(dropIns, { recursive: true });
+  writeFileSync(join(dropIns, 'override.conf'), '[Service]\nEnvironment="PATH=/opt/new/bin"\n');
+  expect(await check('python3 a.py', { 'a.py': BAD_PY }, customized)).toEqual([]);
 });
