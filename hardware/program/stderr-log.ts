@@ -18,7 +18,7 @@ const MAX_LAST_LINE_CHARACTERS = 500;
 const EXCEPTION = /^[\w.]*(?:Error|Exception)(?: \[\w+\])?(?::|$)/;
 /** The lines of a traceback that need no context: Python's headings, and stack frames. */
 const TRACEBACK =
-  /Traceback \(most recent call last\):$|^During handling of |^The above exception |^ +(File "|at .*:\d)/;
+  /Traceback \([a-z ]+\):$|^During handling of |^The above exception |^ +(File "|at .*:\d)/;
 const MAX_EXCEPTION_CHARACTERS = 160;
 /** A program that keeps running for longer has survived its exception. */
 const FATAL_WITHIN_MS = 3000;

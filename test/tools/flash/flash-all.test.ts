@@ -39,18 +39,15 @@ function stage(given: Given) {
   const shellOf = (id: string): BoardShell => ({
     shown: `pi@${id}`,
     manualCommand: (command) => command,
-    async run(script: string, { args = [], input, onLine }: RunOptions = {}) {
-      if (!script.includes('flock'))
-        return {
-          code: 0,
-          stdout: args[0] === 'facts' ? factsOf(id) : 'yes',
-          stderr: '',
-          isCut: false,
-        };
+    async run(_script: string, { input, onLine }: RunOptions = {}) {
       onLine?.(id === given.taken ? 'taken' : 'held');
       if (id === given.taken) return { code: 0, stdout: 'taken\n', stderr: '', isCut: false };
       held.add(id);
-      for await (const _ of input as NodeJS.ReadableStream);
+      for await (const request of input as NodeJS.ReadableStream) {
+        const answer = /\bfacts\b/.test(`${request}`) ? factsOf(id) : 'yes';
+        const mark = /"(\S+) \$code/.exec(`${request}`)![1];
+        for (const line of `${answer}${mark} 0 `.split('\n')) onLine!(line);
+      }
       held.delete(id);
       return { code: 0, stdout: '', stderr: '', isCut: false };
     },
