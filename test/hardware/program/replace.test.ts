@@ -122,12 +122,13 @@ test('the old program finishes its docking first', async () => {
 });
 
 test('a docking that never ends is cut short, and the robot still blocks its pad', async () => {
-  const { time, body, replace } = await sentToPad('approaching');
+  const { time, body, replace, faults } = await sentToPad('approaching');
   const replacing = replace(robot(30));
   await time.freeze(FINISH_MOVE_MS);
   await replacing;
   await until('the new program reports', () => body.report().batteryPercent === 30);
   expect(body.report().place).toBe('leaving');
+  expect(faults).not.toEqual([]);
 });
 
 test("a pad's old program switches off, and the new one switches on again", async () => {
