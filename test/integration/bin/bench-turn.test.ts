@@ -69,12 +69,18 @@ describe.concurrent('while r2 charges', () => {
   test('the check also waits if the controller is off', async (context) => {
     const yard = await withoutR1(context);
     await yard.dockR2();
-    await yard.traces('r2', /"event":"renew"/);
+    // With only the short lease of its approach, r2 would leave, and the pad would really be free.
+    await yard.until('r2 has the docked lease', () =>
+      (yard.read('r2.trace').match(/.*"event":"renew".*\n/g) ?? [])
+        .map((line) => JSON.parse(line))
+        .some(({ until, mono }) => until - mono > 120_000),
+    );
     await yard.stop('p1');
     const bench = yard.bench('--check');
     await bench.shows('p1 unreachable');
     // A bench that had missed r2 would drive after 30 s.
     await sleep(40_000);
+    expect(yard.read('r2.at'), yard.read('r2.trace').slice(-3000)).toBe('p1');
     expect(yard.read('r1.visited')).toBe('');
   });
 
