@@ -23,11 +23,17 @@ export function readInSlices(
 ): () => Promise<void> {
   let isScheduled = false;
   const read = (): void => {
-    const slice = stream.read(Math.min(SLICE_BYTES, stream.readableLength));
-    isScheduled = slice !== null;
-    if (slice === null) return;
+    isScheduled = false;
+    // A session that closed between two parts of a line would take it for invalid output.
+    while (!isScheduled) {
+      const slice: Buffer | null = stream.read(Math.min(SLICE_BYTES, stream.readableLength));
+      if (slice === null) return;
+      const end = slice.lastIndexOf(10) + 1 || slice.length;
+      isScheduled = slice[end - 1] === 10;
+      if (end < slice.length) stream.unshift(slice.subarray(end));
+      hear(slice.subarray(0, end));
+    }
     setImmediate(read);
-    hear(slice);
   };
   stream.on('readable', () => isScheduled || read());
   return async () => {

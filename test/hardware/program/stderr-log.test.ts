@@ -1,4 +1,6 @@
+import { PassThrough } from 'node:stream';
 import { expect, onTestFinished, test } from 'vitest';
+import { readInSlices } from '../../../hardware/program/line-reader.ts';
 import { ProcessLink } from '../../../hardware/program/process-link.ts';
 import {
   MAX_BYTES_PER_WINDOW,
@@ -136,4 +138,16 @@ test('a flood is read in small parts between other work, and its last error is t
   }
   expect([total, reason]).toEqual([400_000, expect.stringContaining('OSError: x')]);
   expect(most).toBeLessThanOrEqual(4096);
+});
+
+test('reading never pauses inside a line that has arrived whole', async () => {
+  const text = [200, 200, 200, 1500, 200].map((length) => `${'x'.repeat(length)}\n`).join('');
+  let heard = '';
+  readInSlices(new PassThrough().end(text), (slice) => {
+    heard += slice;
+  });
+  while (heard !== text) {
+    await new Promise(setImmediate);
+    expect(heard.at(-1)).toBe('\n');
+  }
 });
