@@ -2,8 +2,8 @@
  * Measures how many emulated Arduinos one core can run in real time. Each runs the real firmware,
  * is advanced every 2 ms as in `roost board`, and reports two analog values ten times a second.
  */
-import { Arduino } from '../sim/devices/board/mcu/arduino.ts';
-import { FIRMWARES, type FirmwareName, firmwareHex } from '../sim/devices/board/mcu/firmware.ts';
+import { Arduino } from '../emulators/board/mcu/arduino.ts';
+import { FIRMWARES, type FirmwareName, firmwareHex } from '../emulators/board/mcu/firmware.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 

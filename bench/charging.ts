@@ -3,7 +3,6 @@
  * machine. "Before" is without top-ups, and "after" is with the settings that `roost init` writes.
  */
 import { nodeCrypto } from '../firmware/platform/crypto.ts';
-import { columns } from '../sim/compare/columns.ts';
 import {
   DISPATCHERS,
   DOCKING_BUDGET,
@@ -13,6 +12,7 @@ import {
   policyRow,
 } from '../sim/plan/compare.ts';
 import { SHIFT_RULES, shiftWeekOf, type WeekOptions, weekOf, weekWith } from '../sim/plan/week.ts';
+import { columns } from '../sim/report/columns.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { RECOMMENDED_CHARGING } from '../src/roles/charging/levels.ts';
 import { progress } from './contenders.ts';

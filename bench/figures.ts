@@ -1,6 +1,6 @@
 /** Figures of a benchmark: the median of several runs, with the best and the worst. */
 
-import { quantile } from '../sim/compare/statistics.ts';
+import { quantile } from '../sim/report/statistics.ts';
 
 export interface Figure {
   readonly name: string;

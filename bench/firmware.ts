@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { compiledPath } from '../firmware/config/compiled.ts';
 import { writeNewKey } from '../firmware/config/key.ts';
-import { quantile } from '../sim/compare/statistics.ts';
+import { quantile } from '../sim/report/statistics.ts';
 import { startMosquitto } from '../test/support/mosquitto.ts';
 import { until } from '../test/support/until.ts';
 import { buildRelease } from '../tools/flash/build/build-release.ts';

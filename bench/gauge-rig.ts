@@ -1,7 +1,7 @@
 /** Runs robots with one kind of battery in virtual time, and judges them by the true level. */
 import { nodeCrypto } from '../firmware/platform/crypto.ts';
-import { quantile } from '../sim/compare/statistics.ts';
 import { siteOf } from '../sim/plan/sites.ts';
+import { quantile } from '../sim/report/statistics.ts';
 import { Run } from '../sim/run/run.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { type Battery, taperFactor } from '../sim/world/battery-kinds.ts';

@@ -2,7 +2,7 @@
  * Compares voltage gauges with exact ones. The figures do not depend on the machine.
  * ROOST_GAUGES selects rows with a regular expression, and ROOST_SEED sets the seed.
  */
-import { columns } from '../sim/compare/columns.ts';
+import { columns } from '../sim/report/columns.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 import { PACKS, SITUATIONS, type Situation, tryGauge } from './gauge-rig.ts';

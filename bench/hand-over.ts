@@ -5,7 +5,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openMqttRadio } from '../firmware/radio/mqtt-radio.ts';
-import { fairness, quantile } from '../sim/compare/statistics.ts';
+import { fairness, quantile } from '../sim/report/statistics.ts';
 import { byTime, judge, type TraceLine } from '../test/integration/processes/judge.ts';
 import { startMosquitto } from '../test/support/mosquitto.ts';
 import { progress, withContenders } from './contenders.ts';

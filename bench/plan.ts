@@ -3,11 +3,11 @@
  * for a week without faults. It prints one row per fleet; the figures cover all fleets.
  */
 import { nodeCrypto } from '../firmware/platform/crypto.ts';
-import { columns } from '../sim/compare/columns.ts';
-import { quantile } from '../sim/compare/statistics.ts';
 import { ledgerOf } from '../sim/plan/compare.ts';
 import { type DutyProfile, planOf } from '../sim/plan/plan.ts';
 import { calmWeekOf } from '../sim/plan/week.ts';
+import { columns } from '../sim/report/columns.ts';
+import { quantile } from '../sim/report/statistics.ts';
 import { formatRoughDuration } from '../sim/scenario/duration.ts';
 import { RECOMMENDED_CHARGING } from '../src/roles/charging/levels.ts';
 import { progress } from './contenders.ts';

@@ -3,7 +3,7 @@
  * checks. Larger swarms have more zones of three pads each. The sizes are measured in rotation.
  */
 import { nodeCrypto } from '../firmware/platform/crypto.ts';
-import { quantile } from '../sim/compare/statistics.ts';
+import { quantile } from '../sim/report/statistics.ts';
 import { Run } from '../sim/run/run.ts';
 import { scenarioWith } from '../sim/scenario/defaults.ts';
 import type { Host } from '../sim/world/host.ts';

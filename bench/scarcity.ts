@@ -1,7 +1,5 @@
 /** Measures fleets with scarce pads, in simulated days. The figures do not depend on the machine. */
 import { nodeCrypto } from '../firmware/platform/crypto.ts';
-import { columns } from '../sim/compare/columns.ts';
-import { quantile } from '../sim/compare/statistics.ts';
 import {
   bestDispatch,
   DISPATCHERS,
@@ -23,6 +21,8 @@ import {
   withLoad,
 } from '../sim/plan/sites.ts';
 import { weekWith } from '../sim/plan/week.ts';
+import { columns } from '../sim/report/columns.ts';
+import { quantile } from '../sim/report/statistics.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { RECOMMENDED_CHARGING } from '../src/roles/charging/levels.ts';
 import { progress } from './contenders.ts';

@@ -36,7 +36,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
   monitor: {
     campaigns: ['{monitor,firmware/telemetry}/**/*'],
     integration: [
-      '{monitor,viewer,peers,firmware/telemetry,sim/compare}/**/*',
+      '{monitor,viewer,peers,firmware/telemetry,tour}/**/*',
       'bin/{monitor,top}',
       'processes/{monitor,demo-page,nats-cluster,vda5050,program-output,several-alarms,alarm-fixes,problem-sensor}',
     ],
@@ -47,12 +47,12 @@ export const AREAS: Readonly<Record<string, Area>> = {
     system: ['boards/bench-turn', 'machines/remote-bench'],
   },
   hardware: {
-    campaigns: ['{hardware,sim/devices,firmware/radio}/**/*'],
+    campaigns: ['{hardware,emulators,firmware/radio}/**/*'],
     integration: [
-      '{hardware,sim/devices,firmware/radio}/**/*',
+      '{hardware,emulators,firmware/radio}/**/*',
       'processes/{serial,gateway,doctor-radio,nav2-and-plugs}',
     ],
-    system: ['{boards,bin,hardware,sim/devices}/**/*'],
+    system: ['{boards,bin,hardware,emulators}/**/*'],
   },
   simulations: { campaigns: REST },
   package: { integration: ['docs/*', 'processes/build'], system: ['scripts/*'] },

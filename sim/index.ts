@@ -3,8 +3,6 @@
  * command loads this file; the simulator itself has an index.ts in each folder.
  */
 
-export { MEDIA } from './compare/baselines/medium.ts';
-export { MAX_COMPARED, PROFILE_NAMES, TOPICS } from './compare/names.ts';
 export { MAX_BUDGET, MAX_MODEL_ROBOTS } from './explore/bounds.ts';
 export { FAULT_NAMES, type FaultName, faultsOf } from './faults/faults.ts';
 export { FLOOR_LIMITS } from './floor/layout.ts';

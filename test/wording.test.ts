@@ -6,7 +6,8 @@ import { expect, test } from 'vitest';
 import { lineOf } from './support/source-text.ts';
 
 const ROOT = join(import.meta.dirname, '..');
-const PRODUCT = '{src,hardware,firmware,tools,monitor,sim,viewer,bin}/**/*.{ts,tsx,sh}';
+const PRODUCT =
+  '{src,hardware,firmware,tools,monitor,sim,tour,emulators,viewer,bin}/**/*.{ts,tsx,sh}';
 const SLOW_TESTS = [
   'test/{integration,system,nightly}/**/*.{ts,snap}',
   'test/**/*.campaign.test.ts',

@@ -1,7 +1,7 @@
 /** Measures one round of one system, with new clients and servers that are already running. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { quantile } from '../../sim/compare/statistics.ts';
+import { quantile } from '../../sim/report/statistics.ts';
 import { byTime } from '../../test/integration/processes/judge.ts';
 import { monoMs } from '../../test/integration/processes/swarm.ts';
 import { type Run, summarise } from '../hand-over.ts';

@@ -11,7 +11,7 @@ import { memberCount, memberId, type Roster } from '../../src/protocol/index.ts'
 import { errorMessage } from '../../src/runtime/format.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
 import { ADMINISTRATOR } from '../../src/wire/service-frames.ts';
-import type { FrameDecoder } from '../hub/ports.ts';
+import type { FrameDecoder } from '../server/ports.ts';
 import { linksOnTelemetryBroker } from './broker-role.ts';
 
 /** The minimum time between two reloads of the key file. */

@@ -15,8 +15,8 @@ import {
   memberCount,
   memberIds,
 } from '../../src/protocol/index.ts';
-import { SteadyFold } from '../hub/steady-fold.ts';
 import { Ingest } from '../ingest/ingest.ts';
+import { SteadyFold } from '../server/steady-fold.ts';
 import type { ZoneRules } from '../view/fold/alarm-context.ts';
 import { type ExpectedMember, type FoldOptions, SwarmFold } from '../view/fold.ts';
 import { brokerOutageEffect, outlastsTelemetry } from './broker-role.ts';

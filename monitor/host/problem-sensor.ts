@@ -12,8 +12,8 @@ import {
   problemSensorDiscovery,
   problemSensorTopics,
 } from '../../firmware/telemetry/index.ts';
-import type { HubLinkOptions } from '../hub/ports.ts';
 import { bySeverity, oneLine } from '../notify/notification.ts';
+import type { HubLinkOptions } from '../server/ports.ts';
 import type { AlarmGroup } from '../view/alarm-groups.ts';
 
 interface ProblemSensorOptions {

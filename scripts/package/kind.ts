@@ -22,7 +22,7 @@ export const NPM: BundleKind = {
     'firmware/system/debian/',
     ...['basics', 'fleet', 'palette'].map((name) => `sim/report/page/${name}.css`),
     ...['colours', 'transcript', 'viewer'].map((name) => `viewer/${name}.css`),
-    ...['comparison', 'space-time'].map((name) => `sim/compare/report/${name}.css`),
+    ...['comparison', 'space-time'].map((name) => `tour/report/${name}.css`),
   ],
   plugins: [reportScriptPlugin()],
 };

@@ -38,12 +38,12 @@ const LITERALS: readonly (readonly [title: string, file: string, key: string])[]
   ['robot state', 'src/roles/robot/robot.ts', 'held'],
   ['pad state', 'src/roles/pad/pad.ts', 'power'],
   ['member state', 'src/roles/member/describe.ts', 'standing'],
-  ['hub health', 'monitor/hub/health.ts', 'cpuShare'],
+  ['hub health', 'monitor/server/health.ts', 'cpuShare'],
   ['hub problem', 'monitor/host/problem-sensor.ts', 'problem'],
   ['roost up --json', 'bin/commands/up/action.ts', 'leftOut'],
   ['roost bench --json', 'bin/commands/bench/plain-output.ts', 'event'],
-  ['roost board --json', 'sim/devices/board/events.ts', 'schemaVersion'],
-  ['roost ether --json', 'sim/devices/ether/events.ts', 'schemaVersion'],
+  ['roost board --json', 'emulators/board/events.ts', 'schemaVersion'],
+  ['roost ether --json', 'emulators/ether/events.ts', 'schemaVersion'],
 ];
 
 export function typedPromises(): string[] {

@@ -9,8 +9,8 @@ import {
 } from '../../src/roles/charging/index.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import { FleetLedger } from '../campaign/ledger.ts';
-import { columns } from '../compare/columns.ts';
-import { quantile } from '../compare/statistics.ts';
+import { columns } from '../report/columns.ts';
+import { quantile } from '../report/statistics.ts';
 import { Run } from '../run/run.ts';
 import { mappingText } from '../scenario/fields.ts';
 import type { Scenario } from '../scenario/scenario.ts';

@@ -2,7 +2,7 @@
 
 import { USUAL_PACE } from '../../src/roles/index.ts';
 import { plural } from '../../src/runtime/format.ts';
-import { columns } from '../compare/columns.ts';
+import { columns } from '../report/columns.ts';
 import { formatRoughDuration } from '../scenario/duration.ts';
 import { type Battery, cellModelOf, chemistryName, DEFAULT_STEP } from '../world/battery-kinds.ts';
 import type { FleetPlan, PlannedRobot } from './fleet-plan.ts';

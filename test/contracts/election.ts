@@ -1,13 +1,13 @@
 /**
- * The contract tests for every election algorithm (sim/compare/baselines/election), with no
+ * The contract tests for every election algorithm (tour/baselines/election), with no
  * failures except that of the leader.
  */
 
 import { describe, expect, test } from 'vitest';
-import type { Candidate } from '../../sim/compare/baselines/election/candidates.ts';
-import { type ElectionRun, startElectionRun } from '../../sim/compare/election/election-run.ts';
-import { PROFILES } from '../../sim/compare/profiles.ts';
-import type { RunSetup } from '../../sim/compare/world.ts';
+import type { Candidate } from '../../tour/baselines/election/candidates.ts';
+import { type ElectionRun, startElectionRun } from '../../tour/election/election-run.ts';
+import { PROFILES } from '../../tour/profiles.ts';
+import type { RunSetup } from '../../tour/world.ts';
 import { sample } from '../support/campaign.ts';
 
 const SIZES = [3, 4, 5, 9, 16, 33, 64];

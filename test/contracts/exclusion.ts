@@ -1,9 +1,9 @@
 /** The contract tests for every mutual exclusion algorithm: the baselines and Roost. */
 import { describe, expect, test } from 'vitest';
-import type { Contender } from '../../sim/compare/baselines/exclusion/contenders.ts';
-import { MEDIA } from '../../sim/compare/baselines/medium.ts';
-import { PROFILES } from '../../sim/compare/profiles.ts';
-import { frameMsAt, type RunSetup, stageOf } from '../../sim/compare/world.ts';
+import type { Contender } from '../../tour/baselines/exclusion/contenders.ts';
+import { MEDIA } from '../../tour/baselines/medium.ts';
+import { PROFILES } from '../../tour/profiles.ts';
+import { frameMsAt, type RunSetup, stageOf } from '../../tour/world.ts';
 import { sample } from '../support/campaign.ts';
 
 const [LAN] = PROFILES.lan;

@@ -48,9 +48,12 @@ describe('the list of known holes', () => {
   });
 
   test('is right that of stk500 only what says a command is loaded', () => {
-    const sources = globSync('{src,firmware,hardware,tools,sim,bin,monitor}/**/*.ts', {
-      cwd: root,
-    });
+    const sources = globSync(
+      '{src,firmware,hardware,tools,sim,tour,emulators,bin,monitor}/**/*.ts',
+      {
+        cwd: root,
+      },
+    );
     const used = sources.flatMap((file) =>
       importsOf(read(file)).flatMap(({ specifier }) =>
         specifier?.split('/')[0] === 'stk500' ? [`${specifier} in ${file}`] : [],

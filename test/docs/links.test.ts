@@ -21,7 +21,7 @@ test.each(pages)('links of %s', (page) => {
 
 test.each(pages)('files that %s names', (page) => {
   const path =
-    /`((?:src|firmware|hardware|tools|sim|monitor|viewer|bin|test|scripts|bench|docs)\/[\w./-]+)`/g;
+    /`((?:src|firmware|hardware|tools|sim|tour|emulators|monitor|viewer|bin|test|scripts|bench|docs)\/[\w./-]+)`/g;
   const named = [...prose(join(root, page)).matchAll(path)].map(([, file]) => file!);
   expect(named.filter((file) => file !== 'bin/roost' && !existsSync(join(root, file)))).toEqual([]);
 });

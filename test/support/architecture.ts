@@ -29,7 +29,7 @@ const PAGE_PACKAGES = [
   'uplot',
   'uplot/dist/uPlot.min.css',
 ];
-const PARTS = [...SRC, 'hardware', 'firmware', 'viewer', 'sim', 'monitor'];
+const PARTS = [...SRC, 'hardware', 'firmware', 'viewer', 'sim', 'tour', 'emulators', 'monitor'];
 
 const pure = { pure: true, packages: [] } as const;
 const part = { pure: false, packages: 'any' } as const;
@@ -65,7 +65,18 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     ...part,
     ...withEntryPoints,
     imports: [...SRC, 'hardware/board', 'hardware/program', 'viewer'],
+    // The tour and the emulators build their own worlds from the simulator's parts.
+    openTo: [...withEntryPoints.openTo, 'tour', 'emulators'],
   },
+  // Textbook algorithms for `roost compare`. Every command loads names.ts for its options.
+  tour: {
+    ...part,
+    ...withEntryPoints,
+    entryPoint: /\/index\.ts$|^tour\/names\.ts$/,
+    imports: [...SRC, 'sim', 'viewer'],
+  },
+  // The Arduino and the radio modules, behind pseudo-terminals.
+  emulators: { ...part, ...withEntryPoints, imports: [...SRC, 'hardware/board', 'sim'] },
   // Scenario files use the same YAML reader as swarm.yaml.
   'sim/file': {
     ...part,

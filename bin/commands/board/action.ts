@@ -3,18 +3,18 @@
  * pads. Members drive them exactly as they drive real boards.
  */
 
-import type { SwarmConfig } from '../../../firmware/config/index.ts';
-import { loadSwarm, readBoardFile, shippedBoardFile } from '../../../firmware/config/index.ts';
-import { realTimeline } from '../../../firmware/index.ts';
-import type { PadBoard, RobotBoard } from '../../../hardware/board/board.ts';
 import {
   type BenchMember,
   BoardBench,
   Flash,
   jsonLine,
   textLine,
-} from '../../../sim/devices/board/index.ts';
-import { PortError } from '../../../sim/devices/pty/index.ts';
+} from '../../../emulators/board/index.ts';
+import { PortError } from '../../../emulators/pty/index.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { loadSwarm, readBoardFile, shippedBoardFile } from '../../../firmware/config/index.ts';
+import { realTimeline } from '../../../firmware/index.ts';
+import type { PadBoard, RobotBoard } from '../../../hardware/board/board.ts';
 import { listedPads, listedRobots } from '../../../src/protocol/index.ts';
 import { plural } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';

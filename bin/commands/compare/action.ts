@@ -6,7 +6,7 @@ import { accessSync, constants, mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { nodeCrypto } from '../../../firmware/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
-import type { Medium, ProfileName, Topic } from '../../../sim/compare/index.ts';
+import type { Medium, ProfileName, Topic } from '../../../tour/index.ts';
 import {
   adviceFor,
   type Comparison,
@@ -24,7 +24,7 @@ import {
   strikesWhere,
   usualOf,
   usualSizes,
-} from '../../../sim/compare/index.ts';
+} from '../../../tour/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
 interface CompareCommand {
@@ -79,7 +79,7 @@ export async function run(command: CompareCommand): Promise<void> {
   }
   if (json) printJson([...exclusion, ...elections]);
   if (report === undefined) return;
-  const { renderComparison } = await import('../../../sim/compare/report/index.ts');
+  const { renderComparison } = await import('../../../tour/report/index.ts');
   const page = renderComparison({
     title:
       topic === 'elections'
@@ -98,7 +98,7 @@ export async function run(command: CompareCommand): Promise<void> {
 }
 
 async function drawPictures(folder: string): Promise<void> {
-  const { algorithmPictures } = await import('../../../sim/compare/report/index.ts');
+  const { algorithmPictures } = await import('../../../tour/report/index.ts');
   mkdirSync(folder, { recursive: true });
   for (const [name, svg] of algorithmPictures(nodeCrypto)) {
     const path = join(folder, name);

@@ -1,7 +1,8 @@
 /** Arguments, options and help of `roost compare`. */
 
 import { Argument, type Command, Option } from 'commander';
-import { MAX_BUDGET, MAX_COMPARED, MEDIA, PROFILE_NAMES, TOPICS } from '../../../sim/index.ts';
+import { MAX_BUDGET } from '../../../sim/index.ts';
+import { MAX_COMPARED, MEDIA, PROFILE_NAMES, TOPICS } from '../../../tour/names.ts';
 import { wholeNumber } from '../../arguments.ts';
 
 const HELP = `

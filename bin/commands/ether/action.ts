@@ -3,10 +3,6 @@
  * own virtual serial port, and frames behave as on the radio of the swarm's timing profile.
  */
 
-import type { SwarmConfig } from '../../../firmware/config/index.ts';
-import { loadSwarm, serialLink } from '../../../firmware/config/index.ts';
-import { realTimeline } from '../../../firmware/index.ts';
-import { type SerialConfig, transportOf } from '../../../firmware/radio/index.ts';
 import {
   type Commands,
   EtherBench,
@@ -15,8 +11,12 @@ import {
   type Port,
   ptyCommandsOf,
   textLine,
-} from '../../../sim/devices/ether/index.ts';
-import { PortError } from '../../../sim/devices/pty/index.ts';
+} from '../../../emulators/ether/index.ts';
+import { PortError } from '../../../emulators/pty/index.ts';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { loadSwarm, serialLink } from '../../../firmware/config/index.ts';
+import { realTimeline } from '../../../firmware/index.ts';
+import { type SerialConfig, transportOf } from '../../../firmware/radio/index.ts';
 import { listedPads, listedRobots } from '../../../src/protocol/index.ts';
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';

@@ -1,9 +1,9 @@
 /** Loads Arduino firmware as Intel HEX text, by name or by path. */
 
 import { readFileSync } from 'node:fs';
+import { FIRMWARES, firmwareHex } from '../../../emulators/board/index.ts';
 import { cleanText, type TextFault } from '../../../firmware/config/index.ts';
 import { flashOf } from '../../../hardware/board/intel-hex.ts';
-import { FIRMWARES, firmwareHex } from '../../../sim/devices/board/index.ts';
 
 /** `name` is `roost`, `standard` or a file. Throws an error that can be shown to the user. */
 export function firmwareText(name: string): string {

@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { loadZones } from '../../../firmware/config/index.ts';
 import { monotonicClock } from '../../../firmware/index.ts';
-import type { LogbookReply } from '../../../monitor/hub/logbook-requests.ts';
+import type { LogbookReply } from '../../../monitor/server/logbook-requests.ts';
 import type { LogbookEntry } from '../../../monitor/view/logbook.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';

@@ -2,7 +2,7 @@
 
 import { loadZones, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { onFile } from '../../../firmware/index.ts';
-import { hasNoTrace } from '../../../monitor/hub/shut-down.ts';
+import { hasNoTrace } from '../../../monitor/server/shut-down.ts';
 import { isRemoved, memberOf } from '../../../monitor/view/members.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { type OperatorVerb, PAD_ORDERS } from '../../../src/roles/index.ts';

@@ -10,7 +10,7 @@ import {
   Commander,
   type CommandResult,
   type MemberCommand,
-} from '../../../monitor/hub/commander.ts';
+} from '../../../monitor/server/commander.ts';
 import type { RobotView, SwarmView } from '../../../monitor/view/view.ts';
 import { listedRobots } from '../../../src/protocol/index.ts';
 import { say } from '../../terminal/say.ts';

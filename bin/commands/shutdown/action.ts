@@ -5,7 +5,7 @@ import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { loadZones } from '../../../firmware/config/index.ts';
 import { brokerCredentials, MONITOR_USER, newProbeTopic } from '../../../firmware/mqtt/index.ts';
 import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
-import { hasNoTrace, Shutdown, type ShutdownResult } from '../../../monitor/hub/shut-down.ts';
+import { hasNoTrace, Shutdown, type ShutdownResult } from '../../../monitor/server/shut-down.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { listedPads, listedRobots, type RobotEntry } from '../../../src/protocol/index.ts';
 import { formatSeconds, plural } from '../../../src/runtime/format.ts';

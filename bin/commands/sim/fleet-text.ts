@@ -1,7 +1,7 @@
 /** Formats the results per robot and pad: all of a small swarm, and the worst of a large one. */
 import type { FleetFigures, PadFigures, RobotFigures } from '../../../sim/campaign/index.ts';
-import { columns, quantile } from '../../../sim/compare/index.ts';
 import type { ZoneHistory } from '../../../sim/history/index.ts';
+import { columns, quantile } from '../../../sim/report/index.ts';
 import { formatRoughDuration } from '../../../sim/scenario/index.ts';
 
 /** With more robots or pads than this, only the worst are listed. */

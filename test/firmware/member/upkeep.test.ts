@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { newFold } from '../../../monitor/host/new-fold.ts';
-import { Commander } from '../../../monitor/hub/commander.ts';
-import { Shutdown, type ShutdownResult } from '../../../monitor/hub/shut-down.ts';
+import { Commander } from '../../../monitor/server/commander.ts';
+import { Shutdown, type ShutdownResult } from '../../../monitor/server/shut-down.ts';
 import { Operator, topicOf } from './operator.ts';
 import { MINUTE_MS, type VirtualSwarm, withSwarm } from './virtual-swarm.ts';
 

@@ -42,6 +42,8 @@ const SOURCES = [
   'python',
   'scripts',
   'sim',
+  'tour',
+  'emulators',
   'src',
   'tools',
   'viewer',

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { Recorder } from '../../../monitor/hub/recorder.ts';
+import { Recorder } from '../../../monitor/server/recorder.ts';
 import type { MemberState } from '../../../monitor/view/telemetry.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { START_MS, stage } from './stage.ts';

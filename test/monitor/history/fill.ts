@@ -8,7 +8,7 @@
 
 import { statSync } from 'node:fs';
 import { History } from '../../../monitor/history/history.ts';
-import { Recorder } from '../../../monitor/hub/recorder.ts';
+import { Recorder } from '../../../monitor/server/recorder.ts';
 import type { AlarmView } from '../../../monitor/view/view.ts';
 
 interface FillOptions {

@@ -9,7 +9,7 @@ import { loadSwarm } from '../../../firmware/config/load.ts';
 import { loadKeyFile } from '../../../firmware/member/start-keys.ts';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { frameDecoder } from '../../../monitor/host/frame-decoder.ts';
-import type { FrameDecoder } from '../../../monitor/hub/ports.ts';
+import type { FrameDecoder } from '../../../monitor/server/ports.ts';
 import type { Message } from '../../../src/protocol/index.ts';
 import { FrameCodec } from '../../../src/wire/frame.ts';
 import { switchedTo, withKey } from '../../../src/wire/keyring.ts';

@@ -1,6 +1,6 @@
 /** The count of lost events with assembled members, and where a hub reports it. */
 import { expect, test } from 'vitest';
-import { HubStage } from '../hub/stage.ts';
+import { HubStage } from '../server/stage.ts';
 import { expectDiscardedEventsCounted } from './lost-in-swarm.ts';
 
 test('each discarded event of fast robots counts once', () => expectDiscardedEventsCounted(600));

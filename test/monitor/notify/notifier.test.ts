@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { discordFailure } from '../../../monitor/notify/discord.ts';
 import type { Failure } from '../../../monitor/notify/outbox.ts';
 import { isCampaign } from '../../support/campaign.ts';
-import { HubStage } from '../hub/stage.ts';
+import { HubStage } from '../server/stage.ts';
 import { alarm, BACK, NotifierStage } from './stage.ts';
 
 const MINUTE = 60;

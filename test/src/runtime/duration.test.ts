@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import * as z from 'zod';
 import { duration } from '../../../bin/arguments.ts';
-import { parseCommand } from '../../../sim/devices/ether/commands.ts';
+import { parseCommand } from '../../../emulators/ether/commands.ts';
 import { parseScenario } from '../../../sim/file/read.ts';
 import { scenarioSchemaJson } from '../../../sim/file/schema.ts';
 import { durationAmbiguity, parseDuration, parseTime } from '../../../src/runtime/duration.ts';

@@ -15,7 +15,7 @@ interface ConfigurationOptions {
 /** The loopback names and addresses. */
 export const LOOPBACK_HOSTS: readonly string[] = ['localhost', '127.0.0.1', '::1'];
 
-/** The largest message is the hub's state, with at most 256 KiB (monitor/hub/bounded-state.ts). */
+/** The largest message is the hub's state, with at most 256 KiB (monitor/server/bounded-state.ts). */
 const LARGEST_PACKET_BYTES = 1024 * 1024;
 /** How often retained messages are saved. Members republish theirs every 30 s anyway. */
 const SAVE_EVERY_SECONDS = 60;

@@ -31,9 +31,9 @@ const READERS: readonly string[] = [
   'tools/flash/guard-files.ts',
   'firmware/platform/manifest.ts',
   'monitor/page/build.ts',
-  'sim/devices/board/mcu/firmware.ts',
-  'sim/compare/report/comparison.ts',
-  'sim/compare/report/space-time.ts',
+  'emulators/board/mcu/firmware.ts',
+  'tour/report/comparison.ts',
+  'tour/report/space-time.ts',
   'sim/report/document.ts',
 ];
 

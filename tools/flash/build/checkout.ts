@@ -18,6 +18,8 @@ const SOURCES = [
   'monitor',
   'python',
   'sim',
+  'tour',
+  'emulators',
   'src',
   'tools',
   'viewer',

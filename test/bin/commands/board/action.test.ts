@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { boardSetupOf } from '../../../../bin/commands/board/action.ts';
-import { firmwareHex } from '../../../../sim/devices/board/mcu/firmware.ts';
+import { firmwareHex } from '../../../../emulators/board/mcu/firmware.ts';
 import { normalize } from '../../../support/messages.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';

@@ -1,14 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import * as election from '../../../../sim/compare/election/compare.ts';
-import * as strike from '../../../../sim/compare/exclusion/strike.ts';
-import { EXPERIMENTS } from '../../../../sim/compare/experiments/experiments.ts';
-import { PROFILE_NAMES, TOPICS } from '../../../../sim/compare/names.ts';
-import { PROFILES } from '../../../../sim/compare/profiles.ts';
-import { STRIKES } from '../../../../sim/compare/rows.ts';
-import { comparison, outcomes } from '../../../sim/compare/report/sample.ts';
+import * as election from '../../../../tour/election/compare.ts';
+import * as strike from '../../../../tour/exclusion/strike.ts';
+import { EXPERIMENTS } from '../../../../tour/experiments/experiments.ts';
+import { PROFILE_NAMES, TOPICS } from '../../../../tour/names.ts';
+import { PROFILES } from '../../../../tour/profiles.ts';
+import { STRIKES } from '../../../../tour/rows.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
+import { comparison, outcomes } from '../../../tour/report/sample.ts';
 import { roostHere } from '../../roost-here.ts';
 
 const scratch = scratchFolder();
@@ -21,7 +21,7 @@ test('the command line offers every topic and every profile', () => {
 });
 
 test('--json has a row for each algorithm', async () => {
-  // test/sim/compare/exclusion/strike.test.ts runs the fault experiments.
+  // test/tour/exclusion/strike.test.ts runs the fault experiments.
   const faults = vi
     .spyOn(strike, 'outcomesOf')
     .mockImplementation(({ name }) =>
@@ -62,7 +62,7 @@ test('--pictures writes the diagrams and prints their paths', async () => {
 });
 
 test('elections --report writes a page with the command that repeats it', async () => {
-  // test/sim/compare/election measures the elections.
+  // test/tour/election measures the elections.
   const rows = vi.spyOn(election, 'electionRows').mockReturnValue([...comparison().elections]);
   onTestFinished(() => rows.mockRestore());
   const report = join(scratch, 'report.html');

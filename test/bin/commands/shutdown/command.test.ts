@@ -1,7 +1,7 @@
 /** The order in which a swarm is stopped, and what is said of those who do not answer. */
 import { describe, expect, it } from 'vitest';
-import type { CommandResult } from '../../../../monitor/hub/commander.ts';
-import { Shutdown, type ShutdownPlan } from '../../../../monitor/hub/shut-down.ts';
+import type { CommandResult } from '../../../../monitor/server/commander.ts';
+import { Shutdown, type ShutdownPlan } from '../../../../monitor/server/shut-down.ts';
 import type { PadView, RobotView, SwarmView } from '../../../../monitor/view/view.ts';
 import { pad, robot, view } from '../../../monitor/top/a-view.ts';
 

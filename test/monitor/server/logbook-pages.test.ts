@@ -1,0 +1,59 @@
+/** A long logbook on its way from the hub to `roost logs`. */
+import { hash } from 'node:crypto';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { ReplyCollector } from '../../../monitor/server/logbook-pages.ts';
+import type { LogbookReply } from '../../../monitor/server/logbook-requests.ts';
+import { SEED } from '../../support/seed.ts';
+import { HubStage } from './stage.ts';
+
+/** All commands have the same time, and reasons that hardly compress. */
+function stageWith(commands: number): HubStage {
+  const stage = new HubStage();
+  stage.link.onUp();
+  for (let count = 0; count < commands; count += 1) {
+    const reason = `ü🔋 ${hash('sha512', `${count}`, 'base64')}`;
+    stage.hear('robots/r1/cmd/hold', { reason, transaction: `${count}` });
+  }
+  return stage;
+}
+
+function ask(stage: HubStage, paged?: true): string[] {
+  stage.published.length = 0;
+  stage.hear('hub/logbook', { client: 'c1', member: 'r1', lengthMs: 1000, paged });
+  return stage.published.map(({ text }) => text);
+}
+
+function collect(messages: readonly string[]): LogbookReply[] {
+  const collector = new ReplyCollector();
+  for (const message of messages) collector.take(Buffer.from(message));
+  return collector.replies;
+}
+
+test('small pages give every entry once, despite reordering, copies and an incomplete reply', () => {
+  const stage = stageWith(400);
+  const incomplete = ask(stage, true).slice(1);
+  stage.hear('robots/r1/cmd/hold', {});
+  const pages = ask(stage, true);
+  expect(Math.max(...pages.map((page) => Buffer.byteLength(page)))).toBeLessThan(850);
+  const invalid = ['{"id":"x","page":0,"pages":1,"data":"AAAA"}', '{"pages":-1}', '['];
+  const all = [...incomplete, ...pages, ...pages.slice(3), ...invalid];
+  const ids = Array.from({ length: 401 }, (_, index) => `command:${401 - index}`);
+  fc.assert(
+    fc.property(fc.shuffledSubarray(all, { minLength: all.length }), (messages) => {
+      expect(collect(messages).map(({ entries }) => entries.map(({ id }) => id))).toEqual([ids]);
+    }),
+    { seed: SEED, numRuns: 20 },
+  );
+});
+
+test('a request without `paged` gets the single reply of 0.4.0, which is still read', () => {
+  const messages = ask(stageWith(3));
+  expect(messages.map((text) => JSON.parse(text).entries.length)).toEqual([3]);
+  expect(collect(messages)[0]!.entries).toHaveLength(3);
+});
+
+test('a logbook that needs too many pages keeps its newest entries, and is marked as truncated', () => {
+  const { entries, truncated } = collect(ask(stageWith(4500), true))[0]!;
+  expect([entries[0]!.id, truncated]).toEqual(['command:4500', true]);
+});

@@ -1,0 +1,40 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { HEADER_BYTES, TAG_BYTES } from '../../../src/wire/frame.ts';
+import { addressOf, decodeFrame, encodeFrame, isFor } from '../../../tour/baselines/frame.ts';
+
+const stations = fc.integer({ min: 2, max: 128 }).chain((robots) =>
+  fc.record({
+    robots: fc.constant(robots),
+    from: fc.integer({ min: 0, max: robots }),
+    to: fc.uniqueArray(fc.integer({ min: 0, max: robots - 1 }), { minLength: 1 }),
+  }),
+);
+
+test('a frame comes to those whom it is for, and says what was said', () => {
+  fc.assert(
+    fc.property(
+      stations,
+      fc.array(fc.nat()),
+      fc.nat({ max: 65_535 }),
+      ({ robots, from, to }, parts, boot) => {
+        const others = to.filter((station) => station !== from);
+        fc.pre(others.length > 0);
+        const address = addressOf(from, others, robots);
+        const said = { from, boot, sequence: 70_000, kind: 3, address, parts };
+        const letter = decodeFrame(encodeFrame(said));
+        expect(letter.parts).toEqual(parts);
+        expect({ ...letter, address: null }).toEqual({ ...said, address: null });
+        const heard = Array.from({ length: robots + 1 }, (_, station) => station).filter(
+          (station) => isFor(letter, station, robots),
+        );
+        expect(heard).toEqual([...others].sort((a, b) => a - b));
+      },
+    ),
+  );
+});
+
+test("the smallest frame is as long as Roost's own without a body, and three bytes", () => {
+  const frame = encodeFrame({ from: 1, boot: 1, sequence: 1, address: 2, kind: 1, parts: [] });
+  expect(frame.length).toBe(HEADER_BYTES + 2 + TAG_BYTES);
+});

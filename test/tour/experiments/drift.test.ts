@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
+import { Chance } from '../../../sim/world/chance.ts';
+import { overlapMs } from '../../../tour/experiments/drift.ts';
+import { sample } from '../../support/campaign.ts';
+
+/** Frames between the end of a lease and the next robot's entry take no longer. */
+const FRAMES_MS = 5;
+
+test.each(sample([1, 2, 3, 4, 5, 6]))(
+  'the guard time is just long enough to prevent overlapping leases (seed %i)',
+  (seed) => {
+    const random = new Chance(seed, 'leases');
+    const leaseMs = 2000 + random.below(30_000);
+    const drift = random.between(3e-3, 2e-2);
+    const unguarded = overlapMs(nodeCrypto, seed, { leaseMs, drift, believedDrift: 0 });
+    expect(unguarded).toBeGreaterThan(2 * drift * leaseMs - FRAMES_MS);
+    const guarded = overlapMs(nodeCrypto, seed, { leaseMs, drift, believedDrift: drift });
+    expect(guarded).toBeLessThan(0);
+    expect(guarded).toBeGreaterThan(-FRAMES_MS);
+    // Half of the guard is not enough.
+    const half = overlapMs(nodeCrypto, seed, { leaseMs, drift, believedDrift: drift / 2 });
+    expect(half).toBeGreaterThan(0);
+  },
+);

@@ -1,0 +1,48 @@
+import { describe, expect, test } from 'vitest';
+import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
+import { Chance } from '../../../sim/world/chance.ts';
+import { runLateAdmission } from '../../../tour/experiments/late-admission.ts';
+import type { PauseResult, PauseScenario } from '../../../tour/experiments/pause-scenario.ts';
+import { runPausedHolder } from '../../../tour/experiments/paused-holder.ts';
+import { describeEvent } from '../../../viewer/describe-event.ts';
+import { record } from '../../firmware/telemetry/reports/stage.ts';
+
+const LEASE_MS = 2000;
+/** How a story reports an admission, up to the name of the pad. */
+const ENTERS = describeEvent(
+  record('enter', { pad: 'p1', fence: [1, 1], until: 0 }),
+  false,
+)!.replace(/(?<=p1).*/, '');
+
+describe.each([1, 2, 3, 4, 5])('a robot stands still before it acts (seed %i)', (seed) => {
+  const random = new Chance(seed, 'pauses');
+  const between = (low: number, high: number): PauseScenario => ({
+    ...{ seed, leaseMs: LEASE_MS, pauseMs: random.between(low, high) },
+  });
+  const isRefused = ({ story }: PauseResult) =>
+    story.some(({ text }) => /refuses (to admit )?r1/.test(text));
+
+  test('a lease does not keep it off the pad when another robot is there', () => {
+    expect(runPausedHolder(between(1600, 3400), false).together).toBe(2);
+  });
+
+  test('a fence does', () => {
+    const late = runPausedHolder(between(2100, 3400), true);
+    expect(late.together).toBe(1);
+    expect(isRefused(late)).toBe(true);
+  });
+
+  test('but not if it comes before the other one, whose fence the pad has not seen', () => {
+    expect(runPausedHolder(between(1600, 1900), true).together).toBe(2);
+  });
+
+  test('in Roost nothing goes wrong, however long it stands still', () => {
+    for (const accident of [between(0, 1500), between(1500, 2500), between(2500, 8000)]) {
+      const { together, story } = runLateAdmission(nodeCrypto, accident);
+      expect(together, `${accident.pauseMs} ms`).toBe(1);
+      for (const robot of ['r1', 'r2'])
+        expect(story.some(({ text }) => text.startsWith(`${robot} ${ENTERS}`))).toBe(true);
+    }
+    expect(isRefused(runLateAdmission(nodeCrypto, between(2100, 2900)))).toBe(true);
+  });
+});

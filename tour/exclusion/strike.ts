@@ -1,0 +1,128 @@
+/** Injects one fault at a time while a robot is on the pad, and judges safety and liveness. */
+import type { Weather } from '../../sim/air/weather.ts';
+import { LinkCuts } from '../../sim/faults/cuts.ts';
+import { quantile } from '../../sim/report/statistics.ts';
+import { Chance } from '../../sim/world/chance.ts';
+import type { Contender } from '../baselines/exclusion/contenders.ts';
+import { timingAt } from '../profiles.ts';
+import { type Outcome, STRIKES, type Strike, type Verdict } from '../rows.ts';
+import { frameMsAt, type RunSetup, stageOf } from '../world.ts';
+import type { ExclusionRun } from './exclusion-run.ts';
+
+/** A small group is enough to expose a weakness, and is quick to run many times. */
+export const FAULT_GROUP_SIZE = 7;
+
+/** Runs per fault, each with a different timing. */
+const RUNS = 20;
+/** A robot's time on the pad, and then off it. This and the next times are in Roost's leases. */
+const STAY = 0.2;
+/** A restart happens while the same robot is still on the pad. */
+const RESTART = 0.02;
+/** Other temporary faults outlast a lease. */
+const LAST = 2;
+/** The time allowed afterwards for every robot to get onto the pad. */
+const WATCHED = 30;
+
+/** These faults last for the whole run. */
+const WEATHERS: Partial<Record<Strike, (frameMs: number) => Partial<Weather>>> = {
+  loss: () => ({ loss: 0.1 }),
+  delay: (frameMs) => ({ late: 0.3, lateMs: 10 * frameMs }),
+};
+
+export function outcomesOf(contender: Contender, setup: RunSetup): Outcome[] {
+  return (Object.keys(STRIKES) as Strike[]).map((strike) => {
+    const runs = Array.from({ length: RUNS }, (_, run) =>
+      runWithFault(contender, { ...setup, seed: setup.seed + run }, strike),
+    );
+    return { strike, ...verdictOf(runs) };
+  });
+}
+
+/** Combines the runs' verdicts. One failed run fails them all. */
+export function verdictOf(runs: readonly Verdict[]): Verdict {
+  const times = runs.flatMap(({ recoveryMs }) => recoveryMs ?? []);
+  return {
+    safe: runs.every(({ safe }) => safe),
+    live: runs.every(({ live }) => live),
+    recoveryMs: times.length < runs.length ? null : quantile(times, 0.5),
+  };
+}
+
+function runWithFault(contender: Contender, setup: RunSetup, strike: Strike): Verdict {
+  const frameMs = frameMsAt(setup.profile);
+  const { leaseMs } = timingAt(setup.profile, setup.robots);
+  const weather = WEATHERS[strike]?.(frameMs);
+  const stage = stageOf(
+    contender,
+    { ...setup, weather, mayLose: strike !== 'delay' },
+    { wants: 'all', stayMs: STAY * leaseMs, pauseMs: STAY * leaseMs },
+  );
+  const { contest, world } = stage;
+  const { schedule, robots } = world;
+  const random = new Chance(setup.seed, 'strike');
+  stage.until(2 * robots + random.below(robots), 100 * leaseMs);
+  schedule.run(schedule.nowMs + 100 * leaseMs, () =>
+    contest.inside.some((robot) => robot !== contest.group.coordinator),
+  );
+  // Inject the fault mid-stay, once the admission has been acknowledged.
+  schedule.run(schedule.nowMs + random.between(0.2, 0.8) * STAY * leaseMs);
+  const struckMs = schedule.nowMs;
+  const holder = contest.inside[0] ?? null;
+  const first = contest.entries.length;
+  const heal = injectFault(contest, robots, strike, random);
+  if (heal) {
+    schedule.run(struckMs + (strike.endsWith('restart') ? RESTART : LAST) * leaseMs);
+    heal();
+  }
+  const entriesAtHeal = contest.entries.length;
+  const served = (): boolean => {
+    const entered = new Set(contest.entries.slice(entriesAtHeal).map(({ robot }) => robot));
+    return Array.from({ length: robots }, (_, robot) => robot).every(
+      (robot) => entered.has(robot) || contest.isDown(robot),
+    );
+  };
+  schedule.run(schedule.nowMs + WATCHED * leaseMs, served);
+  const next = contest.entries.slice(first).find(({ robot }) => robot !== holder);
+  return {
+    safe: contest.overlapMs === null,
+    live: served(),
+    recoveryMs: next ? next.enteredMs - struckMs : null,
+  };
+}
+
+/** Injects the fault. Returns a function that ends it, or null if it is permanent. */
+function injectFault(
+  contest: ExclusionRun,
+  robots: number,
+  strike: Strike,
+  random: Chance,
+): (() => void) | null {
+  const { group } = contest;
+  const holder = contest.inside[0] ?? 0;
+  const coordinator = group.coordinator ?? random.pick(contest.waiting);
+  switch (strike) {
+    case 'loss':
+    case 'delay':
+      return null;
+    case 'freeze':
+      group.freeze(holder);
+      return () => group.thaw(holder);
+    case 'crash':
+      contest.crash(holder);
+      return null;
+    case 'restart':
+      contest.crash(holder);
+      return () => contest.restart(holder);
+    case 'coordinator-crash':
+      contest.crash(coordinator);
+      return null;
+    case 'coordinator-restart':
+      contest.crash(coordinator);
+      return () => contest.restart(coordinator);
+    case 'partition': {
+      const all = Array.from({ length: robots + 1 }, (_, station) => station);
+      const side = new Set([holder, ...all.filter(() => random.happens(0.4))]);
+      return new LinkCuts(group.air, robots + 1).cut((from, to) => side.has(from) !== side.has(to));
+    }
+  }
+}
