@@ -36,7 +36,12 @@ export function worldOf(setup: RunSetup): { readonly world: World; readonly weat
   const traffic = crossTraffic && new CrossTraffic({ ...crossTraffic, schedule, seed });
   const names = Array.from({ length: robots + 1 }, (_, station) => `${station}`);
   const world: World = {
-    ...{ schedule, seed, robots, radio, medium, timing: timingAt(profile, robots) },
+    schedule,
+    seed,
+    robots,
+    radio,
+    medium,
+    timing: timingAt(profile, robots),
     // The papers assume no loss, so use the reliable link wherever frames can be lost.
     acknowledged: radio.medium === 'shared' || mayLose,
     decisions: traffic ?? new DecisionLedger({ seed, names, script: [], log: null }),

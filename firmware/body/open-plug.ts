@@ -27,7 +27,10 @@ export function openPlug(
   const credentials = board.broker === null ? brokerCredentials(config, id) : NO_CREDENTIALS;
   const openBroker: PlugPorts['openBroker'] = (topics, listener) => {
     const link = openBrokerLink({
-      ...{ url, credentials, topics, backlogBytes: BACKLOG_BYTES },
+      url,
+      credentials,
+      topics,
+      backlogBytes: BACKLOG_BYTES,
       clientName: `roost-${id}-plug`,
       timing: { keepaliveSeconds: KEEPALIVE_SECONDS },
       onUp: () => listener.onUp(),

@@ -25,8 +25,11 @@ export function openPadMemory(
   let hasFailed = false;
   const waiting = new Set<() => void>();
   const file = openFileStore({
-    ...{ folder: memoryFolder(config, self), id: memberId(config.roster, self), kind: 'pad' },
-    ...{ files: disk, timers },
+    folder: memoryFolder(config, self),
+    id: memberId(config.roster, self),
+    kind: 'pad',
+    files: disk,
+    timers,
     onError(message) {
       hasFailed = message !== null;
       onError(message);

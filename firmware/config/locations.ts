@@ -81,7 +81,10 @@ export function locationsIn(file: string, value: unknown, env: NodeJS.ProcessEnv
     ? resolve(env.ROOST_STATE)
     : resolve(folder, String(valueAt(value, ['state']) ?? DEFAULT_STATE));
   return {
-    ...{ file: resolve(file), folder: resolve(folder), state, warnings: [] },
+    file: resolve(file),
+    folder: resolve(folder),
+    state,
+    warnings: [],
     folderOf: () => folder,
   };
 }

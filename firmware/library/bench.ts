@@ -45,8 +45,11 @@ export async function joinBench(
   const bench = await connectToBench(benchLink(config, id));
   if (bench === null) return null;
   const context = {
-    ...{ config, self: findMember(config, id, 'robot'), clock: monotonicClock() },
-    ...{ memory: padMemory(benchMemory(bench.path)), onNotice() {} },
+    config,
+    self: findMember(config, id, 'robot'),
+    clock: monotonicClock(),
+    memory: padMemory(benchMemory(bench.path)),
+    onNotice() {},
   };
   return new BenchSession(
     robot,
@@ -150,7 +153,8 @@ class BenchSession {
     let hasDocked = false;
     let hasReadOver = false;
     const observed: Turn = {
-      ...{ pad: turn.pad, signal: turn.signal },
+      pad: turn.pad,
+      signal: turn.signal,
       get over() {
         hasReadOver = true;
         return turn.over;
@@ -186,7 +190,9 @@ class BenchSession {
       place: this.hasDockedLate ? 'docked' : place,
       battery: isFraction ? this.battery : batteryPercent,
       fault: place === 'approaching' && !this.hasTurnHandler ? NO_TURN_HANDLER : fault,
-      ...{ charging, alarm, leaveMs },
+      charging,
+      alarm,
+      leaveMs,
       ...(this.usesJobKeys && { activity, need }),
       ...(report.way && { roostWay: report.way }),
       ...this.markers,

@@ -95,7 +95,13 @@ export async function joinAs(
   let isClosing = false;
   const start = async (): Promise<void> => {
     running = await startMember({
-      ...{ config, self, log, version, trace, traceFrames: false, makeBody },
+      config,
+      self,
+      log,
+      version,
+      trace,
+      traceFrames: false,
+      makeBody,
       reload: async () => (await loadIdentity({ config: config.file, id, set, logLevel })).config,
       onStopped: (end) => void next(end),
     });

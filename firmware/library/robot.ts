@@ -241,7 +241,9 @@ export class Robot {
     };
     this.running = running;
     const turn: Turn = {
-      ...{ pad, signal: abort.signal, over: over.promise },
+      pad,
+      signal: abort.signal,
+      over: over.promise,
       docked: () => {
         if (this.running !== running || abort.signal.aborted) return;
         isDocked = true;

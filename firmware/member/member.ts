@@ -191,7 +191,11 @@ class MemberProcess implements RunningMember, ResourceListener {
       : null;
     this.timeline = realTimeline(clock, timers);
     this.air = openRadio({
-      ...{ config, id: sharedId(config, self), credentials, platform, timeline: this.timeline },
+      config,
+      id: sharedId(config, self),
+      credentials,
+      platform,
+      timeline: this.timeline,
       onNotice: (text) => log.warn(`radio: ${text}`),
       onUnsent: (reason, bytes) => this.driver.drop(`unsent-${reason}`, bytes),
       repeats: repeater ? (frame) => repeater.repeats(frame) : undefined,
@@ -214,18 +218,39 @@ class MemberProcess implements RunningMember, ResourceListener {
     });
     const makeTimer = (ring: () => void) => clockTimer(clock, ring, timers);
     this.keys = openMemberKeys({
-      ...{ self, id, swarm, zone, folder, ring, kek, wrap: nodeKeyWrap, codec: this.codec },
-      ...{ clock, makeTimer, answerEveryMs: KEY_ANSWER_SLOTS * timing.slotMs, log, files: disk },
+      self,
+      id,
+      swarm,
+      zone,
+      folder,
+      ring,
+      kek,
+      wrap: nodeKeyWrap,
+      codec: this.codec,
+      clock,
+      makeTimer,
+      answerEveryMs: KEY_ANSWER_SLOTS * timing.slotMs,
+      log,
+      files: disk,
       answer: (keyed) => this.send(this.driver.sealServiceFrame(keyed)),
       roll: (keyId) => this.send(this.codec.seal(ADMINISTRATORS_HEADER, { kind: 'roll', keyId })),
     });
     this.slots = openMemberSlots({
-      ...{ config, self, log, clock, random, codec: this.codec, makeTimer, files: disk, timers },
+      config,
+      self,
+      log,
+      clock,
+      random,
+      codec: this.codec,
+      makeTimer,
+      files: disk,
+      timers,
       send: (frame) => this.send(frame),
       onDuplicateIdentity: (reason) => void this.close({ how: 'twin', reason }),
     });
     this.health = new Health({
-      ...{ self, roster },
+      self,
+      roster,
       onRoundTrip: (ms) => this.metrics?.roundTrip(ms),
     });
     this.numbering = new MemberNumbering({
@@ -239,7 +264,9 @@ class MemberProcess implements RunningMember, ResourceListener {
     this.driver = new Driver(
       this.role,
       {
-        ...{ clock, radio: this.air.radio, body: resources.body },
+        clock,
+        radio: this.air.radio,
+        body: resources.body,
         timer: service.watchTimer(makeTimer(() => this.feed({ type: 'tick' }))),
         store: this.numbering.watch(resources.store),
         link: this.link,
@@ -273,7 +300,14 @@ class MemberProcess implements RunningMember, ResourceListener {
       ...(watch && { links: () => watch.statuses() }),
     };
     this.telemetry = new MemberTelemetry({
-      ...{ config, self, version, credentials, log, platform, timeline: this.timeline, ...figures },
+      config,
+      self,
+      version,
+      credentials,
+      log,
+      platform,
+      timeline: this.timeline,
+      ...figures,
       clock: { wallMs: platform.wallMs, monoMs: () => clock.monoMs() },
       serial: this.air.serial,
       commands: this.commands,
@@ -289,7 +323,13 @@ class MemberProcess implements RunningMember, ResourceListener {
     // The member starts without waiting for the metrics server.
     this.metricsOpen = options.metrics
       ? this.openMetrics({
-          ...{ at: options.metrics, swarm, zone, id, log, version, ...figures },
+          at: options.metrics,
+          swarm,
+          zone,
+          id,
+          log,
+          version,
+          ...figures,
           describe: () => this.describe(),
         })
       : null;
@@ -374,7 +414,8 @@ class MemberProcess implements RunningMember, ResourceListener {
 
   private healthNow(): MemberHealth {
     return memberHealth({
-      ...{ health: this.health, clock: this.resources.platform.clock },
+      health: this.health,
+      clock: this.resources.platform.clock,
       pads: () => this.describe().pads,
       unsent: () => this.air.serial?.radio.unsent ?? 0,
     });

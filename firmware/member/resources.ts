@@ -116,7 +116,11 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     closers.push(() => identity.release());
 
     const service = new MemberService({
-      ...{ role: robot ? 'robot' : 'pad', id, version, log, clock },
+      role: robot ? 'robot' : 'pad',
+      id,
+      version,
+      log,
+      clock,
       describe: () => listener?.describe() ?? {},
     });
     closers.push(() => service.close());
@@ -128,7 +132,10 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
 
     const folder = memoryFolder(config, self);
     const store = openFileStore({
-      ...{ folder, id, files: disk, timers },
+      folder,
+      id,
+      files: disk,
+      timers,
       onError: (message) => {
         watch.setError('state', message);
         if (message === null) return log.info('the state can be saved again');
@@ -179,7 +186,11 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     let isProgramNew = false;
     const body = await openBody(
       {
-        ...{ config, self, clock, timers, makeBody: options.makeBody },
+        config,
+        self,
+        clock,
+        timers,
+        makeBody: options.makeBody,
         ...(memory ? { memory } : {}),
         roleStarted: roleStarted.promise,
         keptCharge: notesOf(durable).charge,
@@ -210,7 +221,16 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     if (deployments) service.setDeployment(deployments.first);
 
     return {
-      ...{ platform, service, settings, store: watch, battery, links, trace, body, spot, close },
+      platform,
+      service,
+      settings,
+      store: watch,
+      battery,
+      links,
+      trace,
+      body,
+      spot,
+      close,
       output,
       durable: options.isNewSlot ? atNewSlot(durable) : durable,
       noteRoleStarted: roleStarted.resolve,

@@ -238,7 +238,12 @@ class ReconnectingLink implements BrokerLink {
     const { client } = opened;
     const drops = this.newDropDetector();
     const mine: Connection = {
-      ...{ ...opened, will, drops, isAccepted: false, upSinceMs: null, over: false },
+      ...opened,
+      will,
+      drops,
+      isAccepted: false,
+      upSinceMs: null,
+      over: false,
       outbox: new Outbox({ client, refusals, backlogBytes, onNew: (sent) => drops?.sent(sent) }),
       subscriber: new Subscriber(client, refusals, options.retainedTopics ?? []),
     };

@@ -56,7 +56,9 @@ class RedundantRadio implements Radio {
     );
     this.watch = redundancy
       ? new LinkWatch({
-          ...{ links: labels, timing: config.timing, timeline },
+          links: labels,
+          timing: config.timing,
+          timeline,
           removed: removedMembers(config.roster),
           memory: redundancy.memory,
           onChange: (link) => redundancy.onChange(link),

@@ -58,8 +58,12 @@ export class MemberService {
     this.health = {
       pid: process.pid,
       release: env.ROOST_RELEASE ?? version,
-      ...{ role, id, since: Math.floor(Date.now() / 1000) },
-      ...{ radio: 'down', store: 'trouble', body: 'ok' },
+      role,
+      id,
+      since: Math.floor(Date.now() / 1000),
+      radio: 'down',
+      store: 'trouble',
+      body: 'ok',
     };
     const state = env.ROOST_STATE;
     if (!path || !state) return;

@@ -84,7 +84,11 @@ function boardText(options: UpdateListenerOptions): string {
     log.warn(`update: cannot read the deployed program: ${(error as Error).message}`);
   }
   return JSON.stringify({
-    ...{ v: 1, arch: archOf(), version, release: env.ROOST_RELEASE || null, publicKey },
+    v: 1,
+    arch: archOf(),
+    version,
+    release: env.ROOST_RELEASE || null,
+    publicKey,
     program,
     command: board === undefined ? null : commandChecksum(board),
     configuration: settings?.configuration ?? (env.ROOST_CONFIGURATION || null),

@@ -156,7 +156,10 @@ class Ros2Body implements Body {
     this.batteryTimer.set(clock.nowMs() + FIRST_MESSAGES_MS);
     const hear = (message: unknown) => this.handleBattery(message);
     this.bridge = new Rosbridge({
-      ...{ url: board.url, clock, makeTimer, openSocket },
+      url: board.url,
+      clock,
+      makeTimer,
+      openSocket,
       topics: new Map<string, Subscription>([
         [this.named(board.battery), { type: BATTERY_STATE, hear }],
         [this.named(POSE.topic), { type: POSE.type, hear: (message) => this.handlePose(message) }],

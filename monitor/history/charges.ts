@@ -27,7 +27,9 @@ export function charges(
     AND pad NOT IN (SELECT value FROM json_each(:corridors))
     ${pad === null ? '' : 'AND pad = :pad'} ${robot === null ? '' : 'AND robot = :robot'}`;
   const values = {
-    ...{ fromMs, toMs, ongoing: JSON.stringify(ongoing) },
+    fromMs,
+    toMs,
+    ongoing: JSON.stringify(ongoing),
     // Earlier releases stored the stays in corridors with the charges.
     corridors: JSON.stringify([...corridors]),
     ...(pad !== null && { pad }),

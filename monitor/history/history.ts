@@ -293,7 +293,9 @@ export class History {
     const { statements, clock, stays } = this;
     const { wallMs, corridors = new Set() } = this.options;
     this.queries = new Queries(statements, {
-      ...{ wallMs, corridors, floorMs: () => this.floorMs() },
+      wallMs,
+      corridors,
+      floorMs: () => this.floorMs(),
       ongoingSpells: (member) => this.spells.ongoing(member),
       ongoingActivity: (robot) => this.activities.ongoing(robot),
       ongoing: () => stays.ongoing(clock.read()),

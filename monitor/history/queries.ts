@@ -223,7 +223,15 @@ function alarmOf(row: Row): HistoryAlarm {
   const { alarm: id, kind, code, severity, zone, member, pad, text, mend } = row;
   const times = { sinceMs: row.at_ms, untilMs: row.until_ms };
   return {
-    ...{ id, kind, code, severity, zone, member, pad, text, mend },
+    id,
+    kind,
+    code,
+    severity,
+    zone,
+    member,
+    pad,
+    text,
+    mend,
     ...times,
   } as unknown as HistoryAlarm;
 }

@@ -91,11 +91,19 @@ export class StayRecorder {
     const running = (atMs: number) => atMs - wallMs + nowMs;
     for (const row of open) {
       this.remember(row.robot, row.pad, {
-        ...{ table: 'stays', id: row.id, fence: `${row.epoch},${row.counter}` },
-        ...{ fromMs: running(row.at_ms), untilMs: null, leaseMs: running(row.lease_ms) },
-        ...{ seenMs: running(row.seen_ms ?? row.at_ms), reason: row.reason },
-        ...{ batteryBefore: row.battery_before, batteryAfter: row.battery_after },
-        ...{ isStandby: row.standby === 1, progress: 'unseen', hasExited: false },
+        table: 'stays',
+        id: row.id,
+        fence: `${row.epoch},${row.counter}`,
+        fromMs: running(row.at_ms),
+        untilMs: null,
+        leaseMs: running(row.lease_ms),
+        seenMs: running(row.seen_ms ?? row.at_ms),
+        reason: row.reason,
+        batteryBefore: row.battery_before,
+        batteryAfter: row.battery_after,
+        isStandby: row.standby === 1,
+        progress: 'unseen',
+        hasExited: false,
         notes: row.notes?.split(' ') ?? [],
       });
     }
@@ -210,9 +218,19 @@ export class StayRecorder {
     const battery = event.event === 'enter' ? robot.battery : null;
     if (event.event !== 'enter') robot.notes = [];
     const stay: Stay = {
-      ...{ table, id, fence: String(what.fence), fromMs: nowMs, seenMs: nowMs, untilMs: null },
-      ...{ leaseMs: leaseEnd(what, nowMs), batteryBefore: battery, batteryAfter: battery },
-      ...{ reason: null, isStandby: false, progress: 'unseen', hasExited: false },
+      table,
+      id,
+      fence: String(what.fence),
+      fromMs: nowMs,
+      seenMs: nowMs,
+      untilMs: null,
+      leaseMs: leaseEnd(what, nowMs),
+      batteryBefore: battery,
+      batteryAfter: battery,
+      reason: null,
+      isStandby: false,
+      progress: 'unseen',
+      hasExited: false,
       notes: [],
       first: what,
     };

@@ -110,7 +110,10 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
     targets === undefined ? null : openNotifier({ zones, targets, log, pageUrl: linkedUrl });
   let roundMs = performance.now();
   const hub = new Hub({
-    ...{ swarm, version, history, log },
+    swarm,
+    version,
+    history,
+    log,
     name: `${hostname()}:${process.pid}`,
     ports: hubPorts(options, url, checkCertificates, () => {
       roundMs = performance.now();
@@ -131,7 +134,12 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
   const output = new OutputClient(zones, REPLY_WITHIN_MS);
   try {
     web = await startWeb({
-      ...{ hub, host, port, names: options.names, files: options.files, tokens: options.tokens },
+      hub,
+      host,
+      port,
+      names: options.names,
+      files: options.files,
+      tokens: options.tokens,
       metrics: metrics === null ? null : () => metrics.text(),
       output: (member, cursor) => output.read(member, cursor),
       onRefused: (reason) => log.warn(`rejected a request: ${reason}`),
@@ -185,7 +193,10 @@ function openHistory({
     const clock = monotonicClock();
     const corridors = zones.flatMap(({ roster }) => roster.pads.filter(({ corridor }) => corridor));
     return new History({
-      ...{ path, keepMs, maxBytes, wallMs: Date.now },
+      path,
+      keepMs,
+      maxBytes,
+      wallMs: Date.now,
       monoMs: () => clock.nowMs(),
       corridors: new Set(corridors.map(({ id }) => id)),
       onWarning: (text) => log.warn(text),
@@ -224,7 +235,9 @@ function hubPorts(
   return {
     openLink: (link) =>
       openClusterLink({
-        ...{ url, credentials, backlogBytes: BACKLOG_BYTES },
+        url,
+        credentials,
+        backlogBytes: BACKLOG_BYTES,
         clientName: 'roost-monitor',
         retainedTopics: retainedTopicsOf(zones),
         probeTopic: newProbeTopic(config.swarm, MONITOR_USER),

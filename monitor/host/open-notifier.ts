@@ -34,7 +34,11 @@ export function openNotifier(options: OpenNotifierOptions): OpenedNotifier {
     ? openSensor(options)
     : null;
   const notifier = new Notifier({
-    ...{ swarm: zones[0]!.swarm, targets, log, wallMs: Date.now, newId: randomUUID },
+    swarm: zones[0]!.swarm,
+    targets,
+    log,
+    wallMs: Date.now,
+    newId: randomUUID,
     ...(targets.length > 0 || sensor !== null
       ? notifierFile(zones, targets, (text) => log.warn(text))
       : { saved: null, save() {} }),
@@ -59,10 +63,14 @@ function openSensor({ zones, log }: OpenNotifierOptions): ProblemSensor {
   const credentials = brokerCredentials(zones[0]!, MONITOR_USER);
   let loggedMs = Number.NEGATIVE_INFINITY;
   return openProblemSensor({
-    ...{ swarm: zones[0]!.swarm, version },
+    swarm: zones[0]!.swarm,
+    version,
     openLink: (link) =>
       openClusterLink({
-        ...{ url, credentials, backlogBytes: BACKLOG_BYTES, clientName: 'roost-problem' },
+        url,
+        credentials,
+        backlogBytes: BACKLOG_BYTES,
+        clientName: 'roost-problem',
         ...link,
       }),
     onDown(reason) {

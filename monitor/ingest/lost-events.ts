@@ -104,8 +104,13 @@ export class LostEvents {
     let sender = this.senders.get(key);
     if (sender === undefined) {
       sender = {
-        ...{ id, sequences: [], gaps: [], frames: null },
-        ...{ seqExceedsFrames: false, stepsWithGap: 0, stepsWithoutGap: 0 },
+        id,
+        sequences: [],
+        gaps: [],
+        frames: null,
+        seqExceedsFrames: false,
+        stepsWithGap: 0,
+        stepsWithoutGap: 0,
       };
       this.senders.set(key, sender);
     }
@@ -134,7 +139,9 @@ export class LostEvents {
     }
     sender.stepsWithGap += 1;
     sender.gaps.push({
-      ...{ boot, first: before.seq + 1, last: seq - 1 },
+      boot,
+      first: before.seq + 1,
+      last: seq - 1,
       dueTick: this.ticks + (sender.frames === 0 ? NEXT_STATE_TICKS : REORDER_TICKS),
       spansOutage: before.outages !== this.outages,
     });

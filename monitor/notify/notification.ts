@@ -65,11 +65,19 @@ export function createNotification(facts: NotificationFacts): Notification {
   const message = [details, note, url].filter(Boolean).join('\n');
   const isUrgent = severity === 'critical' || event === 'test';
   return {
-    ...{ schemaVersion: 1, id, event, swarm, atMs, severity },
+    schemaVersion: 1,
+    id,
+    event,
+    swarm,
+    atMs,
+    severity,
     priority: event === 'cleared' ? 2 : isUrgent ? 5 : 3,
-    ...{ title, message, text: withoutMentions(`${title}\n${message}`) },
+    title,
+    message,
+    text: withoutMentions(`${title}\n${message}`),
     ...(url && { url }),
-    ...{ alarms, omittedAlarms: groups.length - alarms.length },
+    alarms,
+    omittedAlarms: groups.length - alarms.length,
   };
 }
 

@@ -58,7 +58,11 @@ export class Notifier {
     this.outboxes = targets.map(
       (target, index) =>
         new Outbox({
-          ...{ target, saved: saved?.outboxes[index], log, nowMs, wallMs },
+          target,
+          saved: saved?.outboxes[index],
+          log,
+          nowMs,
+          wallMs,
           summarize: (lost) => this.summarize(lost),
           onChange: () => this.save(),
         }),

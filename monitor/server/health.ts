@@ -49,7 +49,11 @@ interface Health {
 
 export function healthText({ name, version, usage, history, atMs, ...counts }: Health): string {
   return JSON.stringify({
-    ...{ v: 1, status: 'online', hub: name, version, atMs },
+    v: 1,
+    status: 'online',
+    hub: name,
+    version,
+    atMs,
     ...counts,
     ...usage,
     history,

@@ -367,7 +367,11 @@ export class Hub {
   private publishHealth(): void {
     const { name, version, history } = this.options;
     const text = healthText({
-      ...{ name, version, messages: this.messages, dropped: this.dropped, lost: this.lost.total },
+      name,
+      version,
+      messages: this.messages,
+      dropped: this.dropped,
+      lost: this.lost.total,
       usage: this.meter.latest,
       history: history?.status() ?? null,
       atMs: this.wallMs(),

@@ -174,7 +174,9 @@ export function membersNamedIn(event: ScenarioEvent) {
     const value = property === null ? null : event[property as keyof ScenarioEvent];
     const ids = value === null || !names ? [] : names(value);
     return ids.map((id, index) => ({
-      ...{ id, key, anyPad: anyPad ?? false },
+      id,
+      key,
+      anyPad: anyPad ?? false,
       path: shape.is === 'list' ? [key, index] : [key],
     }));
   });

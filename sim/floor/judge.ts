@@ -34,7 +34,10 @@ export class Judge {
   private readonly emptied = new Set<string>();
   private readonly failures: FloorFailure[] = [];
   private readonly findings: DockFindings = {
-    ...{ charges: 0, blockedMs: 0, emptyMs: 0, handovers: [] },
+    charges: 0,
+    blockedMs: 0,
+    emptyMs: 0,
+    handovers: [],
     fail: (code, text) => this.fail(code, text),
   };
 

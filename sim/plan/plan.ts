@@ -181,7 +181,9 @@ function steadyState(
   const visitMsAt = (percent: number): number => ((chargeTo - percent) / 100) * chargeMs + wayMs;
   const outlookAt = (percent: number): Outlook =>
     outlookOf({
-      ...{ robots, pads, visitMs: visitMsAt(percent) },
+      robots,
+      pads,
+      visitMs: visitMsAt(percent),
       workMs: ((chargeTo - queuesAt) / 100) * batteryMs,
       slackMs: ((queuesAt - requestBelow) / 100) * batteryMs,
     });

@@ -39,7 +39,11 @@ const LEVELS = { requestBelow: 20, chargeTo: 90, criticalBelow: 10 };
  */
 const TIMING: Timing = {
   ...LAN_TIMING,
-  ...{ slotMs: 500, retryMs: 2000, staggerMs: 100, beatMs: 4 * MINUTE_MS, leaseMs: 12 * MINUTE_MS },
+  slotMs: 500,
+  retryMs: 2000,
+  staggerMs: 100,
+  beatMs: 4 * MINUTE_MS,
+  leaseMs: 12 * MINUTE_MS,
 };
 
 const LOSS = 0.1;
@@ -53,7 +57,12 @@ export interface WeekOptions {
 
 export function weekOf(policy: PolicyName, { seed, robots, pads, days }: WeekOptions): Scenario {
   const scenario = scenarioWith({
-    ...{ seed, robots, pads, speed: 1, timing: TIMING, bodies: FLEET },
+    seed,
+    robots,
+    pads,
+    speed: 1,
+    timing: TIMING,
+    bodies: FLEET,
     charging: { ...LEVELS, policy },
     forMs: days * DAY_MS,
   });
@@ -80,7 +89,12 @@ export function calmWeekOf(profile: DutyProfile, options: WeekOptions): Scenario
   const { seed, robots, pads, days } = options;
   const { requestBelow, topUpBelow, chargeTo, schedule } = profile;
   return scenarioWith({
-    ...{ seed, robots, pads, speed: 1, timing: TIMING, forMs: days * DAY_MS },
+    seed,
+    robots,
+    pads,
+    speed: 1,
+    timing: TIMING,
+    forMs: days * DAY_MS,
     bodies: { ...bodiesOf(profile), differ: 0.2 },
     charging: { requestBelow, topUpBelow, chargeTo, criticalBelow: LEVELS.criticalBelow },
     schedule,

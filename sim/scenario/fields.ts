@@ -118,8 +118,13 @@ function text<Property extends string>(
   names: (value: string) => readonly string[],
 ) {
   return (help: string, example = usual): ScriptField<Property, string> => ({
-    ...{ property, help, example, shape: { is: 'text', pattern, fix } },
-    ...{ read: same<string>, write: same<string>, names },
+    property,
+    help,
+    example,
+    shape: { is: 'text', pattern, fix },
+    read: same<string>,
+    write: same<string>,
+    names,
   });
 }
 
@@ -179,8 +184,13 @@ export const recorded = text(
 
 export function members(help: string, of: string): ScriptField<'side', readonly string[]> {
   return {
-    ...{ property: 'side', help, example: ['r1', 'r2'], shape: { is: 'list', of: member(of) } },
-    ...{ read: same<readonly string[]>, write: listText, names: same<readonly string[]> },
+    property: 'side',
+    help,
+    example: ['r1', 'r2'],
+    shape: { is: 'list', of: member(of) },
+    read: same<readonly string[]>,
+    write: listText,
+    names: same<readonly string[]>,
   };
 }
 
@@ -215,8 +225,12 @@ function time<Property extends string>(
   usual: string,
 ) {
   return (help: string, example = usual): ScriptField<Property, number> => ({
-    ...{ property, help, example, shape: { is: 'text', pattern, fix } },
-    ...{ read: (given: string) => parseTime(given) ?? 0, write: formatExactDuration },
+    property,
+    help,
+    example,
+    shape: { is: 'text', pattern, fix },
+    read: (given: string) => parseTime(given) ?? 0,
+    write: formatExactDuration,
   });
 }
 
@@ -285,8 +299,12 @@ export function factor<Property extends string>(property: Property, help: string
 
 export function flag<Property extends string>(property: Property, help: string) {
   const field: ScriptField<Property, boolean> = {
-    ...{ property, help, example: true, shape: { is: 'flag' } },
-    ...{ read: same<boolean>, write: same<boolean> },
+    property,
+    help,
+    example: true,
+    shape: { is: 'flag' },
+    read: same<boolean>,
+    write: same<boolean>,
   };
   return optional(field, false);
 }
@@ -321,7 +339,10 @@ function mapping<Property extends string, Value extends object>(
   shape: Omit<Shape & { readonly is: 'mapping' }, 'is'>,
 ): ScriptField<Property, Value> {
   return {
-    ...{ property, help, example, shape: { is: 'mapping', ...shape } },
+    property,
+    help,
+    example,
+    shape: { is: 'mapping', ...shape },
     read: (given) => readFields(shape.fields, given) as Value,
     write(value) {
       const pairs = writeFields(shape.fields, value);

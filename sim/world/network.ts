@@ -68,7 +68,9 @@ export class Network {
   private openLink(profile: RadioProfile, index: number): Link {
     const { stations, timeline, decisions } = this.options;
     const air = new Air({
-      ...{ profile, stations, timeline },
+      profile,
+      stations,
+      timeline,
       decisions: index === 0 ? decisions : (decisions.forLink?.(index) ?? decisions),
       listener: {
         onHear: (to, bytes, transmission) => this.hear(index, to, bytes, transmission),
@@ -98,7 +100,9 @@ export class Network {
     if (!this.shared) return null;
     const { air, profile } = this.shared;
     const queue = new TransmitQueue({
-      ...{ profile, timeline, completion: 'computed' },
+      profile,
+      timeline,
+      completion: 'computed',
       put: (bytes) => air.send(station, bytes),
       onUnsent: (bytes, reason) => this.lose(station, null, bytes, reason),
     });

@@ -74,7 +74,10 @@ export class HostSlots {
       { roster, timing, guard },
       book,
       {
-        ...{ random, crypto, codec, clock: host.clock },
+        random,
+        crypto,
+        codec,
+        clock: host.clock,
         makeTimer: (ring) =>
           new LocalTimer(schedule, host.clock, () => host.act(incarnation, ring)),
         store: { save: (bytes) => this.save(bytes, incarnation) },

@@ -525,7 +525,9 @@ export class Acceptor {
       context.setTimer('overdue', context.now + overdueMs, pad);
     }
     const shown = lease && {
-      ...{ robot: lease.robot, untilMs: lease.untilMs, revoked: lease.revoked },
+      robot: lease.robot,
+      untilMs: lease.untilMs,
+      revoked: lease.revoked,
       ...(lease.unconfirmed && { unconfirmed: lease.unconfirmed }),
     };
     context.output({ do: 'lease', pad, lease: shown });

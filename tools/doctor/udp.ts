@@ -247,7 +247,9 @@ async function listen(
   const heard = Promise.withResolvers<string | null>();
   let rejected = 0;
   const sockets = await openUdpSockets({
-    ...{ loopback, port, onError() {} },
+    loopback,
+    port,
+    onError() {},
     onDatagram(datagram) {
       if (datagram.length === 0) return;
       const frame = codec.open(new Uint8Array(datagram));

@@ -148,7 +148,11 @@ function candidatesOf(config: SwarmConfig, { file, set }: StartRequest): Candida
     const ownDevice =
       device && `${pathText(device.setting)}=${device.path.replaceAll('%id', slot)}`;
     return {
-      ...{ id, role: 'robot', slot, config, lock: [folder, IDENTICAL_ID] },
+      id,
+      role: 'robot',
+      slot,
+      config,
+      lock: [folder, IDENTICAL_ID],
       args: ownDevice === undefined ? options : [...options, '--set', ownDevice],
       env: { ROOST_STATE: folder },
     };

@@ -47,7 +47,9 @@ export function spawnRunCommand(
   const preload = `--import=data:text/javascript,${encodeURIComponent(preloadSource(library))}`;
   const stdio: StdioOptions = ['ignore', output, output, 'ipc'];
   const child = spawn(file!, args, {
-    ...{ cwd: folder, stdio, detached: true },
+    cwd: folder,
+    stdio,
+    detached: true,
     env: {
       ...process.env,
       ...env,

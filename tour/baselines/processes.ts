@@ -94,8 +94,14 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
     this.random = new Chance(seed, 'processes');
     this.frameMs = frameMsOn(radio);
     this.stations = Array.from({ length: robots + 1 }, (_, self) => ({
-      ...{ self, boot: 0, sequence: 0, process: null, robot: null, link: null },
-      ...{ frozen: false, inbox: [] },
+      self,
+      boot: 0,
+      sequence: 0,
+      process: null,
+      robot: null,
+      link: null,
+      frozen: false,
+      inbox: [],
     }));
     this.air = new Air({
       profile: radio,

@@ -50,7 +50,9 @@ export function roostSwarm(crypto: Crypto, world: World, guard: SwarmOptions['gu
       charging,
       maxOvertakes,
     },
-    ...{ diskMs: 0, traceFrames: false, version: 'compared' },
+    diskMs: 0,
+    traceFrames: false,
+    version: 'compared',
     makeBody: (host) => {
       const body = scriptedBody(host);
       bodies.set(host.name, body);
@@ -78,7 +80,11 @@ export function roostSwarm(crypto: Crypto, world: World, guard: SwarmOptions['gu
 
 function scriptedBody(carrier: BodyOwner): ScriptedBody {
   let report: BodyReport = {
-    ...{ place: 'away', batteryPercent: FULL, charging: null, fault: null, alarm: null },
+    place: 'away',
+    batteryPercent: FULL,
+    charging: null,
+    fault: null,
+    alarm: null,
   };
   const become = (next: Partial<BodyReport>): void => {
     report = { ...report, ...next };

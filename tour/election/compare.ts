@@ -29,7 +29,10 @@ export function electionRows(comparison: ElectionComparison): ElectionRow[] {
       if (robots > candidate.maxRobots) return [];
       onProgress?.(candidate.name, robots);
       return {
-        ...{ algorithm: candidate.name, robots, medium, profile: profile.name },
+        algorithm: candidate.name,
+        robots,
+        medium,
+        profile: profile.name,
         ...electionCost(candidate, { profile, medium, seed, robots }),
         theory: electionTheory(candidate.name, robots, medium),
         outcomes: outcomes[index]!,

@@ -33,7 +33,9 @@ function churnOnce(contender: Contender, setup: RunSetup) {
   const { profile, robots } = setup;
   const { leaseMs } = timingAt(profile, robots);
   const { contest, world } = stageOf(contender, setup, {
-    ...{ wants: 'all', stayMs: leaseMs / 5, pauseMs: frameMsAt(profile) },
+    wants: 'all',
+    stayMs: leaseMs / 5,
+    pauseMs: frameMsAt(profile),
   });
   const { schedule } = world;
   const random = new Chance(setup.seed, 'churn');

@@ -42,7 +42,10 @@ export function exclusionRows(comparison: Comparison): ExclusionRow[] {
       onProgress?.(contender.name, robots);
       const setup = { profile, medium, seed, robots };
       return {
-        ...{ algorithm: contender.name, robots, medium, profile: profile.name },
+        algorithm: contender.name,
+        robots,
+        medium,
+        profile: profile.name,
         ...measureBusy(contender, setup),
         ...measureAlone(contender, setup),
         idleFramesPerMinute: measureIdle(contender, setup),

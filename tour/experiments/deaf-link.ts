@@ -33,7 +33,10 @@ export function bullies(seed: number, forMs: number): readonly number[] {
   const { schedule, ...world } = worldOf(ROBOTS, seed);
   const { beatMs } = world.timing;
   const robots = new Processes<Beat, Candidate>({
-    ...{ ...world, schedule, acknowledged: false, kinds: ['beat'] },
+    ...world,
+    schedule,
+    acknowledged: false,
+    kinds: ['beat'],
     start({ self, others, send, after }) {
       const above = others.filter((other) => other > self);
       const detectors = new Map(above.map((other) => [other, timeoutDetector(beatMs)]));

@@ -71,7 +71,9 @@ export function baselines(crypto: Crypto): readonly Contender[] {
   const names = ['centralised', 'Suzuki-Kasami', 'Roost'];
   const { name, source } = twoCoordinators;
   const both: Contender = {
-    ...{ name, source, maxRobots: ROBOTS },
+    name,
+    source,
+    maxRobots: ROBOTS,
     // On a reliable link, its heartbeats would block on unreachable robots.
     make: (world, listener) =>
       textbookGroup(twoCoordinators, { ...world, acknowledged: false }, listener),

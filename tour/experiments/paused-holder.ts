@@ -52,7 +52,9 @@ export function runPausedHolder(
     });
   };
   const processes = new Processes<Message, Process<Message>>({
-    ...{ ...world, acknowledged: false, kinds: ['lock', 'lease', 'enter', 'come', 'leave'] },
+    ...world,
+    acknowledged: false,
+    kinds: ['lock', 'lease', 'enter', 'come', 'leave'],
     start(network) {
       if (network.self === SERVICE) return lockService(network, leaseMs);
       return robot(network, log, () => schedule.nowMs, network.self === FIRST ? pause : () => {});

@@ -11,8 +11,12 @@ export function worldOf(robots: number, seed: number, timing: Partial<Timing> = 
   const names = Array.from({ length: robots + 1 }, (_, station) => `${station}`);
   return {
     schedule: new Schedule(),
-    ...{ seed, robots, radio: RADIO_PROFILES.lan, timing: { ...LAN_TIMING, ...timing } },
-    ...{ medium: 'broadcast', acknowledged: true },
+    seed,
+    robots,
+    radio: RADIO_PROFILES.lan,
+    timing: { ...LAN_TIMING, ...timing },
+    medium: 'broadcast',
+    acknowledged: true,
     decisions: new DecisionLedger({ seed, names, script: [], log: null }),
   };
 }

@@ -62,8 +62,11 @@ export function recordHandOver({ name, make }: Contender, robots: number): Space
     span: { fromMs, toMs: schedule.nowMs },
     hopMs: HOP_MS,
     labels: {
-      ...{ thick: 'On the pad', thin: 'Waiting' },
-      ...{ asks: 'Request', allows: 'Grant', tells: 'Notification' },
+      thick: 'On the pad',
+      thin: 'Waiting',
+      asks: 'Request',
+      allows: 'Grant',
+      tells: 'Notification',
     },
   };
 }

@@ -36,7 +36,9 @@ const own = <Row>(label: string, of: Series<Row>['of']): Series<Row> => ({
   of,
 });
 const beside = <Row>(label: string, of: Series<Row>['of']): Series<Row> => ({
-  ...{ look: 'beside', label, of },
+  look: 'beside',
+  label,
+  of,
 });
 /** The theoretical value from the paper. */
 const paper = {

@@ -46,9 +46,12 @@ export function drawSpaceTime(story: SpaceTime): string {
     const parallel = arrows.slice(0, index).filter((other) => isParallel(other, arrow));
     const below = parallel.length * PARALLEL_OFFSET;
     return {
-      ...{ kind, text: isOutermost(arrow, arrows) ? kind : null },
-      ...{ x1: x(from) + side * edge(from, sentMs), y1: y(sentMs) + below },
-      ...{ x2: x(to) - side * edge(to, heardMs), y2: y(heardMs) + below },
+      kind,
+      text: isOutermost(arrow, arrows) ? kind : null,
+      x1: x(from) + side * edge(from, sentMs),
+      y1: y(sentMs) + below,
+      x2: x(to) - side * edge(to, heardMs),
+      y2: y(heardMs) + below,
     };
   });
   const end = y(span.toMs);

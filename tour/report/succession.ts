@@ -61,10 +61,16 @@ export function recordElection(candidate: Candidate, robots: number): SpaceTime 
   return {
     title: candidate.name,
     stations: ring.map((robot) => `r${robot + 1}${robot === crashed ? ' (crashed)' : ''}`),
-    ...{ bars, arrows: shown, span: { fromMs, toMs }, hopMs: HOP_MS },
+    bars,
+    arrows: shown,
+    span: { fromMs, toMs },
+    hopMs: HOP_MS,
     labels: {
-      ...{ thick: 'Leader', thin: 'Follower' },
-      ...{ asks: 'Request', allows: 'Vote', tells: 'Notification' },
+      thick: 'Leader',
+      thin: 'Follower',
+      asks: 'Request',
+      allows: 'Vote',
+      tells: 'Notification',
     },
   };
 }

@@ -48,7 +48,8 @@ export async function run(command: DemoCommand): Promise<void> {
     logs: join(folder, 'logs'),
     onView: stage.onView,
     note: hub?.address,
-    ...{ forMs, json },
+    forMs,
+    json,
   });
   await hub?.close();
   await broker.close();

@@ -37,11 +37,15 @@ export function floorSwarmFile(floor: Floor, { command, leaveMs, guard, url }: F
     telemetry: { mqtt: url },
     timing: 'wifi',
     robots: [...homes.keys()].map((id, at) => ({
-      ...{ id, rank: at + 1 },
+      id,
+      rank: at + 1,
       board: { program: floorProgram(floor, id, command), leaveMs },
     })),
     pads: [...docks].map(([id, x]) => ({
-      ...{ id, board: 'virtual', guard, waitUntilClear: true },
+      id,
+      board: 'virtual',
+      guard,
+      waitUntilClear: true,
       place: [x, DOCK.depth + ROBOT_RADIUS],
       lane: { to: [x, LANE.length], width: LANE.width },
     })),

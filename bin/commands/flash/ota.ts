@@ -65,7 +65,10 @@ export async function run(command: FlashCommand): Promise<void> {
     if (id !== undefined) requireOtaRoute(config, id);
     const key = trustedKey(command, config);
     const sending = (one: string): SendUpdateOptions => ({
-      ...{ owner: ownerOf(config, one), key, waitMs: command.waitMs, ...reporter },
+      owner: ownerOf(config, one),
+      key,
+      waitMs: command.waitMs,
+      ...reporter,
       url: config.telemetry!.urls,
       credentials: brokerCredentials(config, ADMINISTRATOR_USER),
       signal: interruption.signal,
@@ -97,7 +100,10 @@ export async function run(command: FlashCommand): Promise<void> {
       try {
         const outcome = await sendUpdate({
           ...sending(next),
-          ...{ release: packages.of, program, downgrade, dryRun },
+          release: packages.of,
+          program,
+          downgrade,
+          dryRun,
           command: commandChecksum(board),
           settings: liveSettingsOf(config, next),
           warn: (line) => reporter.warn(line),

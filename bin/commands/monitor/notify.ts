@@ -49,7 +49,11 @@ export async function sendTest(swarm: string, targets: readonly Target[]): Promi
       EXIT.usage,
     );
   const notification = createNotification({
-    ...{ id: randomUUID(), event: 'test', swarm, atMs: Date.now(), groups: [] },
+    id: randomUUID(),
+    event: 'test',
+    swarm,
+    atMs: Date.now(),
+    groups: [],
     note: 'Alarms of this swarm will arrive here while roost monitor is running.',
   });
   const results = await Promise.all(

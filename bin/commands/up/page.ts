@@ -30,8 +30,12 @@ export async function openPage(
   const token = randomBytes(TOKEN_BYTES).toString('base64url');
   const opened = await openHub({
     zones,
-    ...{ host: '127.0.0.1', port, names: [] },
-    ...{ history: IN_MEMORY, keepMs: KEEP_MS, maxBytes: MAX_BYTES },
+    host: '127.0.0.1',
+    port,
+    names: [],
+    history: IN_MEMORY,
+    keepMs: KEEP_MS,
+    maxBytes: MAX_BYTES,
     tokens: new Tokens([{ name: operator, token }]),
     metrics: true,
     files: await openPageFiles(),

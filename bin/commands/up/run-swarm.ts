@@ -107,7 +107,10 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   if (awaited.note !== null) report(awaited.note);
   const screen = isDrawn
     ? new TopScreen({
-        ...{ stdin, stdout, onEnd, view: watch.view },
+        stdin,
+        stdout,
+        onEnd,
+        view: watch.view,
         note: () => (performance.now() - newsAtMs < NEWS_MS ? news.at(-1) : (awaited.note ?? note)),
       })
     : null;

@@ -35,7 +35,9 @@ export async function run(folder: string, { config: path, last }: UpdateVerifyOp
   const member = memberOf(join(dirname(path), 'member.env'));
   try {
     const { order } = await takeUpdate(folder, publicKeyOf(update.publicKey), {
-      ...{ swarm, member, version },
+      swarm,
+      member,
+      version,
       arch: archOf(),
       lastSerial: serialIn(last),
       nowMs: Date.now(),

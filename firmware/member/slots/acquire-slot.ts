@@ -47,7 +47,11 @@ export async function acquireSlot({
   const { roster, timing, swarm, zone } = config;
   const random = systemRandom();
   const file = openLedgerFile({
-    ...{ folder: config.state, id: IDENTICAL_ID, isRobot: true, random, log },
+    folder: config.state,
+    id: IDENTICAL_ID,
+    isRobot: true,
+    random,
+    log,
   });
   const { ledger, store } = file;
   if (ledger.settled) {
@@ -60,13 +64,20 @@ export async function acquireSlot({
   const codec = new FrameCodec({ crypto: nodeCrypto, ring, swarm, zone, roster });
   const timeline = realTimeline(clock);
   const service = new MemberService({
-    ...{ role: 'robot', id: IDENTICAL_ID, version, log, clock },
+    role: 'robot',
+    id: IDENTICAL_ID,
+    version,
+    log,
+    clock,
     describe: () => ({ phase: 'waiting for a slot' }),
   });
   const ended = Promise.withResolvers<MemberIndex | null>();
   let slots: SlotDriver | null = null;
   const { radio } = openRadio({
-    ...{ config, id: IDENTICAL_ID, credentials, timeline },
+    config,
+    id: IDENTICAL_ID,
+    credentials,
+    timeline,
     onNotice: (text) => log.warn(`radio: ${text}`),
     onUnsent: () => {},
     listener: {
@@ -88,7 +99,10 @@ export async function acquireSlot({
     { roster, timing, guard: null },
     ledger,
     {
-      ...{ codec, clock, random, crypto: nodeCrypto },
+      codec,
+      clock,
+      random,
+      crypto: nodeCrypto,
       store: service.watchStore(store),
       makeTimer: (fire) => service.watchTimer(clockTimer(clock, fire)),
       send: (frame) => radio.send(frame),
@@ -154,7 +168,11 @@ function fewText({ roster }: SwarmConfig): string {
 export async function giveUpSlot({ state }: SwarmConfig, log: Log): Promise<void> {
   const random = systemRandom();
   const { ledger, store } = openLedgerFile({
-    ...{ folder: state, id: IDENTICAL_ID, isRobot: true, random, log },
+    folder: state,
+    id: IDENTICAL_ID,
+    isRobot: true,
+    random,
+    log,
   });
   const saved = store.save(encodeSlotLedger(nodeCrypto, withNewDisk(ledger, random.uint32() || 1)));
   await Promise.all([saved, store.close()]);

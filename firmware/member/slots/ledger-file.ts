@@ -31,7 +31,11 @@ export interface LedgerFileOptions extends Pick<FileStoreOptions, 'files' | 'tim
 export function openLedgerFile(options: LedgerFileOptions): LedgerFile {
   const { folder, id, isRobot, random, log, files, timers } = options;
   const store = openFileStore({
-    ...{ folder, id, kind: 'places', files, timers },
+    folder,
+    id,
+    kind: 'places',
+    files,
+    timers,
     onError: (message) =>
       message === null ? log.info('the slot assignments can be saved again') : log.error(message),
   });

@@ -191,7 +191,8 @@ class UdpRadio implements Radio {
     const port = this.own?.port ?? 0;
     try {
       this.sockets = await this.platform.openSockets({
-        ...{ loopback, port },
+        loopback,
+        port,
         onDatagram: (datagram, host, from) => this.receive(datagram, { host, port: from }),
         onError: (error) => {
           this.report(`the UDP socket failed: ${error.message}; retrying`);
@@ -204,7 +205,9 @@ class UdpRadio implements Radio {
     }
     const { config, frames, timeline, onUnsent } = this.options;
     this.fanOut = new UdpFanOut(this.sockets, {
-      ...{ roster: config.roster, frames, timeline },
+      roster: config.roster,
+      frames,
+      timeline,
       onOverflow: (bytes) => onUnsent('queue-full', bytes),
     });
     this.loopback = loopback;

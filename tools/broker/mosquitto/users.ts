@@ -102,7 +102,9 @@ export function brokerUsers(
   const nameOf = (id: string) => template.replaceAll('%id', id);
   return [
     ...[...members].map(([id, { kind, rights }]) => ({
-      ...{ id, name: nameOf(id), rights },
+      id,
+      name: nameOf(id),
+      rights,
       who: kind === 'robots' ? `robot ${id}` : `pad ${id}`,
     })),
     ...zones.flatMap(plugUsers).map((user) => ({ ...user, name: nameOf(user.id) })),

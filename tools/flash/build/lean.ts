@@ -84,7 +84,9 @@ export function leanPlugin(): Plugin {
           ? null
           : build
               .resolve(`${path}/package.json`, {
-                ...{ kind: 'require-call', importer: from.importer, resolveDir: from.resolveDir },
+                kind: 'require-call',
+                importer: from.importer,
+                resolveDir: from.resolveDir,
                 pluginData: NAMESPACE,
               })
               .then(({ path: found, errors }) => ({

@@ -98,7 +98,12 @@ function partIn(folder: string): Part {
 /** Described by its pin, so that the package itself is not needed yet. */
 export function pinnedPart({ name, version, license, integrity }: PinnedPackage): Part {
   return {
-    ...{ name, version, license, description: null, sha512: hexOf(integrity), folder: null },
+    name,
+    version,
+    license,
+    description: null,
+    sha512: hexOf(integrity),
+    folder: null,
     role: name.startsWith('node-linux-') ? 'runtime' : 'library',
     purl: purlOf(name, version),
   };

@@ -47,7 +47,11 @@ export async function orderOf(
   const { version, arch } = release.manifest;
   const order: Order = {
     schemaVersion: 1,
-    ...{ swarm, member, release: release.id, version, arch },
+    swarm,
+    member,
+    release: release.id,
+    version,
+    arch,
     sums: createHash('sha256').update(sums).digest('hex'),
     sumsBytes: sums.length,
     sizes,

@@ -24,7 +24,10 @@ export function textbookElection(
   const process = (network: Network<AnyMessage>): Process<AnyMessage> => {
     const { self } = network;
     const context = (ring: Ring, watch: TimeoutDetector | null): ElectionContext => ({
-      ...{ timing, answersMs, ring, disk: disks[self]! },
+      timing,
+      answersMs,
+      ring,
+      disk: disks[self]!,
       follow(leader, epoch) {
         watch?.follow(leader);
         listener(self, { leader, epoch: epoch ?? null });
@@ -32,7 +35,11 @@ export function textbookElection(
     });
     if (beat !== null) return start(network, context(new Ring(self, order.ring, () => true), null));
     const watch = new TimeoutDetector({
-      ...{ network, order, isRing, timing, timeoutMs },
+      network,
+      order,
+      isRing,
+      timing,
+      timeoutMs,
       nowMs: () => schedule.nowMs,
       begin: () => election.begin(),
     });
