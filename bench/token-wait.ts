@@ -8,7 +8,7 @@
  * wait.
  */
 import { Air } from '../sim/air/air.ts';
-import { Chance } from '../sim/world/chance.ts';
+import { RandomStream } from '../sim/world/random-stream.ts';
 import { Schedule } from '../sim/world/schedule.ts';
 import { busyMs } from '../src/radio/occupancy.ts';
 import type { SharedProfile } from '../src/radio/profile.ts';
@@ -62,7 +62,7 @@ export async function tokenWait(): Promise<Figure[]> {
 
 /** Sends one token per run, at a random time within `withinMs`. `stream` seeds those times. */
 function measure(stream: string, label: string, makeSender: MakeSender, withinMs: number): Figure {
-  const random = new Chance(1, `token wait, ${stream}`);
+  const random = new RandomStream(1, `token wait, ${stream}`);
   const waits = Array.from({ length: TOKENS }, () =>
     waitMs(makeSender, random.between(0, withinMs)),
   );

@@ -8,7 +8,7 @@
 import type { DecisionSource, FrameFault } from '../sim/air/decisions.ts';
 import type { Transmission } from '../sim/air/transmission.ts';
 import { CALM, type Weather } from '../sim/air/weather.ts';
-import { Chance } from '../sim/world/chance.ts';
+import { RandomStream } from '../sim/world/random-stream.ts';
 import type { Schedule } from '../sim/world/schedule.ts';
 
 interface CrossTrafficOptions {
@@ -38,14 +38,14 @@ const BUFFER_FRAMES = 64;
 export class CrossTraffic implements DecisionSource {
   readonly weather: Weather;
   private readonly options: CrossTrafficOptions;
-  private readonly random: Chance;
+  private readonly random: RandomStream;
   /** By station. */
   private readonly ports: Port[] = [];
 
   constructor(options: CrossTrafficOptions) {
     const { seed, frameMs } = options;
     this.options = options;
-    this.random = new Chance(seed, 'cross traffic');
+    this.random = new RandomStream(seed, 'cross traffic');
     this.weather = { ...CALM, late: 1, lateMs: BUFFER_FRAMES * frameMs };
   }
 

@@ -3,7 +3,7 @@
  * member. It also executes the commands typed while it runs.
  */
 
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
 import { type Command, HELP, type Names, parseCommand } from './commands.ts';
 import { type BoardBenchEvent, eventOfChange, type Statistics, statisticsText } from './events.ts';
@@ -44,7 +44,7 @@ export class BoardBench {
   private readonly pace: Pacer;
   private readonly names: Names;
   private readonly ports: BoardPort[] = [];
-  private readonly noise: Chance;
+  private readonly noise: RandomStream;
   private readonly startMs: number;
   /** The offset from world time to timeline time. */
   private aheadMs = 0;
@@ -54,7 +54,7 @@ export class BoardBench {
     const { members, bodies, timeline } = options;
     this.options = options;
     this.startMs = timeline.nowMs;
-    this.noise = new Chance(options.seed, 'garbage');
+    this.noise = new RandomStream(options.seed, 'garbage');
     this.setup = makeBenchSetup({
       ...options,
       nowMs: this.startMs,

@@ -3,7 +3,7 @@
  * between boards and world.
  */
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import type { BoardBenchEvent } from './events.ts';
 import type { BatterySpec } from './physics/battery.ts';
 import type { PadOptions } from './physics/pad.ts';
@@ -90,7 +90,7 @@ export function makeBenchSetup(options: BenchSetupOptions): BenchSetup {
   const wirings = new Map<string, RobotWiring | PadWiring>();
   for (const member of members) {
     const { id } = member;
-    const random = new Chance(seed, `noise of ${id}`);
+    const random = new RandomStream(seed, `noise of ${id}`);
     const onLight = (lit: boolean) => onBenchEvent({ event: 'led', board: id, lit });
     if (member.role === 'robot') {
       const robot = world.robots.find((body) => body.id === id)!;

@@ -10,7 +10,7 @@ import { Air } from '../../sim/air/air.ts';
 import type { DecisionSource, FrameFault } from '../../sim/air/decisions.ts';
 import type { LossReason, Transmission, UnsentReason } from '../../sim/air/transmission.ts';
 import { CALM, type Weather } from '../../sim/air/weather.ts';
-import { Chance, hashOfText } from '../../sim/world/chance.ts';
+import { hashOfText, RandomStream } from '../../sim/world/random-stream.ts';
 import type { SharedProfile } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
 import type { ModulePorts, Packet, RadioModule } from './module.ts';
@@ -61,7 +61,7 @@ export class Ether {
   private readonly jammer: Jammer;
   private readonly stations: readonly Station[];
   private readonly tally = new Tally();
-  private readonly noise: Chance;
+  private readonly noise: RandomStream;
   private readonly startMs: number;
   /** Maps bytes back to their packet. The air preserves the identity of the array. */
   private readonly packets = new WeakMap<Uint8Array, Packet>();
@@ -76,7 +76,7 @@ export class Ether {
     const { family, profile, stations, timeline, seed, weather } = options;
     this.options = options;
     this.startMs = timeline.nowMs;
-    this.noise = new Chance(seed, 'noise');
+    this.noise = new RandomStream(seed, 'noise');
     const air = new Air({
       profile: moduleAir(profile, family === 'transparent'),
       stations: stations + 1,

@@ -4,7 +4,7 @@
  */
 
 import type { Air } from '../../sim/air/air.ts';
-import type { Chance } from '../../sim/world/chance.ts';
+import type { RandomStream } from '../../sim/world/random-stream.ts';
 import { airtimeMs } from '../../src/radio/airtime.ts';
 import type { SharedProfile } from '../../src/radio/profile.ts';
 
@@ -62,6 +62,6 @@ function noiseBytes({ airtime }: SharedProfile, forMs: number): number {
 }
 
 /** A short burst of random bytes, as a receiver without a checksum outputs them. */
-export function noiseBurst(random: Chance): Uint8Array {
+export function noiseBurst(random: RandomStream): Uint8Array {
   return Uint8Array.from({ length: 1 + random.below(12) }, () => random.below(256));
 }

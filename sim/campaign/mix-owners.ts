@@ -3,7 +3,7 @@ import { WIFI_TIMING, withDockedLease } from '../../src/radio/timing.ts';
 import { neededRobots } from '../scenario/defaults.ts';
 import { FIRST_CHARGE, withDrawnFaults } from '../scenario/everything.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { Chance } from '../world/chance.ts';
+import { RandomStream } from '../world/random-stream.ts';
 import { type MixedPart, mixScenario } from './mix.ts';
 import { withMixedRules } from './mix-rules.ts';
 
@@ -42,7 +42,7 @@ export function campaignScenario(
   mix: Mix = mixOf(base, seed, given),
 ): Scenario {
   const mixed = (mix === 'large' ? mixScenario : mixOwnersSwarm)(base, seed, given);
-  return new Chance(seed, 'way').happens(0.5) ? { makesWay: true, ...mixed } : mixed;
+  return new RandomStream(seed, 'way').happens(0.5) ? { makesWay: true, ...mixed } : mixed;
 }
 
 /** Options that describe another kind of swarm leave only the large mix. */
@@ -57,7 +57,7 @@ function hasOwnersTiming({ radio, timing }: Scenario): boolean {
 }
 
 function mixOwnersSwarm(base: Scenario, seed: number, given: ReadonlySet<MixedPart>): Scenario {
-  const random = new Chance(seed, 'owners');
+  const random = new RandomStream(seed, 'owners');
   // Wi-Fi's stalls do not shrink with the leases.
   const { shortened, speed } = random.pick(base.stalls ? PACES.slice(0, 1) : PACES);
   const { leaseMs, dockedLeaseMs } = withDockedLease(WIFI_TIMING);

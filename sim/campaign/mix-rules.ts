@@ -6,15 +6,15 @@ import {
   WEEKDAYS,
 } from '../../src/roles/charging/index.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { Chance } from '../world/chance.ts';
 import type { RobotOverrides } from '../world/fleet.ts';
 import type { Jobs } from '../world/jobs.ts';
+import { RandomStream } from '../world/random-stream.ts';
 
 const MINUTE_MS = 60_000;
 
 /** Settings that the scenario already has stay as they are. */
 export function withMixedRules(scenario: Scenario): Scenario {
-  const random = new Chance(scenario.seed, 'mixed rules');
+  const random = new RandomStream(scenario.seed, 'mixed rules');
   const { charging, robots, anonymous } = scenario;
   const policy = random.pick(POLICY_NAMES);
   const topUpBelow = level(random, charging.requestBelow + 1, charging.chargeTo - 1);
@@ -33,7 +33,7 @@ export function withMixedRules(scenario: Scenario): Scenario {
   };
 }
 
-function overridesOf(random: Chance, { pads }: Scenario): RobotOverrides {
+function overridesOf(random: RandomStream, { pads }: Scenario): RobotOverrides {
   const first = random.below(pads);
   const fitting = [...Array(pads).keys()].filter((pad) => pad === first || random.happens(0.3));
   const requestBelow = level(random, 25, 50);
@@ -51,7 +51,7 @@ function overridesOf(random: Chance, { pads }: Scenario): RobotOverrides {
   };
 }
 
-function jobsOf(random: Chance): Jobs {
+function jobsOf(random: RandomStream): Jobs {
   const kind = random.pick(['idle', 'busy', 'both', 'both', 'both'] as const);
   const minutes = (): number => level(random, 2, 60) * MINUTE_MS;
   const reports = random.happens(0.9);
@@ -64,7 +64,7 @@ function jobsOf(random: Chance): Jobs {
   };
 }
 
-function windowOf(random: Chance): ScheduleWindow {
+function windowOf(random: RandomStream): ScheduleWindow {
   const requestBelow = level(random, 51, 65);
   const days = WEEKDAYS.filter(() => random.happens(0.7));
   return {
@@ -77,12 +77,12 @@ function windowOf(random: Chance): ScheduleWindow {
 }
 
 /** The minutes differ, because a window must not end when it starts. */
-function hoursOf(random: Chance): { from: string; to: string } {
+function hoursOf(random: RandomStream): { from: string; to: string } {
   const hour = (): string => String(random.below(24)).padStart(2, '0');
   return { from: `${hour()}:00`, to: `${hour()}:30` };
 }
 
 /** A whole number from `min` to `max`, both included. */
-function level(random: Chance, min: number, max: number): number {
+function level(random: RandomStream, min: number, max: number): number {
   return min + random.below(max - min + 1);
 }

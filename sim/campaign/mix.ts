@@ -9,7 +9,7 @@ import { FAULTS } from '../faults/faults.ts';
 import { MAX_LAG_BEATS } from '../faults/lasting.ts';
 import { withDrawnFaults } from '../scenario/everything.ts';
 import { isSharedRadio, type Scenario, timingNumbers } from '../scenario/scenario.ts';
-import { Chance } from '../world/chance.ts';
+import { RandomStream } from '../world/random-stream.ts';
 import { withMixedRules } from './mix-rules.ts';
 
 /** Parts of a scenario that a campaign may choose. */
@@ -44,7 +44,7 @@ export function mixScenario(
   given: ReadonlySet<MixedPart>,
 ): Scenario {
   const base = withDrawnFaults(scenario, seed);
-  const random = new Chance(seed, 'mix');
+  const random = new RandomStream(seed, 'mix');
   const robots = ROBOTS.min + random.below(ROBOTS.max - ROBOTS.min + 1);
   const guard = random.happens(0.5) ? 'robots' : 'controller';
   const lasts = base.faults.some((fault) => FAULTS[fault].lasts);
@@ -60,7 +60,7 @@ export function mixScenario(
   };
   const isMixed = badClocks || timing.dockedLeaseMs !== undefined;
   const clocks = isMixed ? { timing, ...(badClocks && { drift: BAD_DRIFT }) } : {};
-  const pads = 1 + new Chance(seed, 'mixed pads').below(PADS);
+  const pads = 1 + new RandomStream(seed, 'mixed pads').below(PADS);
   const hasPads = given.has('pads') || !(lasts || isImperfect || hasRules);
   const mixed: Scenario = {
     ...base,
@@ -81,7 +81,7 @@ export function mixScenario(
 /** Half of the seeds set a limit: the derived one, 10 s or more, is hours for a fast body. */
 function withApproachLimit(scenario: Scenario, seed: number, speed: number): ChargingSettings {
   const { charging, bodies, faults } = scenario;
-  if (charging.approachMs !== undefined || new Chance(seed, 'mixed approach').happens(0.5))
+  if (charging.approachMs !== undefined || new RandomStream(seed, 'mixed approach').happens(0.5))
     return charging;
   const { driveMs } = bodies ?? USUAL_PACE;
   // A slow process does not speed up with its body, and could never meet a limit below its delays.
@@ -92,7 +92,7 @@ function withApproachLimit(scenario: Scenario, seed: number, speed: number): Cha
 
 /** Half of the seeds get a longer docked lease: scaled to fast bodies, it equals the normal one. */
 function dockedLeaseFor(base: Scenario, seed: number): { dockedLeaseMs?: number } {
-  const random = new Chance(seed, 'mixed docked lease');
+  const random = new RandomStream(seed, 'mixed docked lease');
   const { leaseMs, dockedLeaseMs } = timingNumbers(base);
   if (dockedLeaseMs !== undefined) return {};
   return random.happens(0.5) ? { dockedLeaseMs: leaseMs * random.pick(DOCKED_LEASES) } : {};

@@ -1,12 +1,13 @@
 /** The context in which a storm triggers a fault, with helpers that draw its parameters. */
-import type { Chance } from '../world/chance.ts';
+
 import type { Host } from '../world/host.ts';
+import type { RandomStream } from '../world/random-stream.ts';
 import type { FaultEffects } from './effects.ts';
 
 /** `Injected` is the union of the script events that the fault may inject. */
 export interface FaultContext<Injected = never> {
   readonly effects: FaultEffects;
-  readonly random: Chance;
+  readonly random: RandomStream;
   readonly beatMs: number;
   readonly inject: (event: Injected) => void;
 }

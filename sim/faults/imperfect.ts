@@ -15,10 +15,10 @@ import {
   span,
 } from '../scenario/fields.ts';
 import type { RobotBody } from '../world/body.ts';
-import { Chance } from '../world/chance.ts';
 import { type Defects, NO_DEFECTS, PAUSE_SIGNALS } from '../world/defects.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
+import { RandomStream } from '../world/random-stream.ts';
 import type { BODY_EVENTS } from './bodies.ts';
 import {
   type FaultContext,
@@ -327,7 +327,7 @@ const NAVIGATION_SHARES = { seeds: 0.5, defects: 0.2 } as const;
 
 /** A separate stream leaves the other seeds unchanged. */
 function losesNavigation({ effects: { swarm }, random }: FaultContext): boolean {
-  const navigates = new Chance(swarm.seed, 'navigation').happens(NAVIGATION_SHARES.seeds);
+  const navigates = new RandomStream(swarm.seed, 'navigation').happens(NAVIGATION_SHARES.seeds);
   return navigates && !swarm.options.minimalPrograms && random.happens(NAVIGATION_SHARES.defects);
 }
 

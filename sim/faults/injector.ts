@@ -4,7 +4,7 @@
  */
 
 import { ScriptState } from '../scenario/script-state.ts';
-import type { Chance } from '../world/chance.ts';
+import type { RandomStream } from '../world/random-stream.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { FaultContext } from './context.ts';
 import { type EffectsOptions, FaultEffects } from './effects.ts';
@@ -31,7 +31,7 @@ export class FaultInjector {
   }
 
   /** The context for triggering random faults that draw from `chance`. */
-  contextFor(random: Chance): FaultContext<TimedEvent> {
+  contextFor(random: RandomStream): FaultContext<TimedEvent> {
     const { beatMs } = this.swarm.options.timing;
     return { effects: this.effects, random, beatMs, inject: (event) => this.inject(event) };
   }

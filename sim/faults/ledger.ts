@@ -10,7 +10,7 @@ import { frameNameOf } from '../../src/runtime/frame-name.ts';
 import { headerOf } from '../../src/wire/frame.ts';
 import type { DecisionSource, FrameFault } from '../air/decisions.ts';
 import type { Transmission } from '../air/transmission.ts';
-import { finalizeHash, hashOfText, mixHash } from '../world/chance.ts';
+import { finalizeHash, hashOfText, mixHash } from '../world/random-stream.ts';
 import type { FrameFaultEvent } from './frames.ts';
 
 interface DecisionLedgerOptions {

@@ -2,7 +2,7 @@
 
 import { dockedLeaseOf, majority, RECONNECT_BEATS, type Timing } from '../../src/protocol/index.ts';
 import { controller, down, everybody, lasting, member, robot } from '../scenario/fields.ts';
-import { Chance } from '../world/chance.ts';
+import { RandomStream } from '../world/random-stream.ts';
 import {
   type FaultContext,
   inject,
@@ -27,7 +27,7 @@ export const SITE_EVENTS = {
     describe: () => 'the network is down',
     apply({ forMs }, effects) {
       const { seed, options, processes } = effects.swarm;
-      const random = new Chance(seed, 'reconnect');
+      const random = new RandomStream(seed, 'reconnect');
       for (const { station } of processes) {
         const backMs =
           forMs === null ? null : forMs + random.between(0, reconnectMs(options.timing));

@@ -4,7 +4,7 @@
  */
 
 import { dockedLeaseOf, majority } from '../../src/protocol/index.ts';
-import { Chance } from '../world/chance.ts';
+import { RandomStream } from '../world/random-stream.ts';
 import { type FaultContext, randomBodyMinutes } from './context.ts';
 import { FAULTS, type FaultName, type TimedEvent } from './faults.ts';
 import type { FaultInjector } from './injector.ts';
@@ -47,7 +47,7 @@ const CALM_LOSS = { loss: 0.05, probability: 0.5 };
 export class Storms {
   private readonly injector: FaultInjector;
   private readonly options: StormOptions;
-  private readonly random: Chance;
+  private readonly random: RandomStream;
   private readonly context: FaultContext<TimedEvent>;
   /** Operator actions draw from a separate stream, which keeps existing seeds stable. */
   private readonly operator: FaultContext<TimedEvent>;
@@ -64,14 +64,14 @@ export class Storms {
   constructor(injector: FaultInjector, options: StormOptions) {
     this.injector = injector;
     this.options = options;
-    this.random = new Chance(injector.swarm.seed, 'storm');
+    this.random = new RandomStream(injector.swarm.seed, 'storm');
     const { seed } = injector.swarm;
     this.context = injector.contextFor(this.random);
-    this.operator = injector.contextFor(new Chance(seed, 'people'));
+    this.operator = injector.contextFor(new RandomStream(seed, 'people'));
     const isOperatorFault = (fault: FaultName): boolean => FAULTS[fault].share !== undefined;
     this.operatorFaults = options.faults.filter(isOperatorFault);
     this.lasting = options.faults.filter((fault) => FAULTS[fault].lasts);
-    this.bodies = injector.contextFor(new Chance(seed, 'bodies'));
+    this.bodies = injector.contextFor(new RandomStream(seed, 'bodies'));
     this.bodyFaults = options.faults.filter((fault) => FAULTS[fault].inBodyTime);
     const apart = [...this.operatorFaults, ...this.lasting, ...this.bodyFaults];
     this.drawn = options.faults.filter((fault) => !apart.includes(fault));

@@ -1,7 +1,7 @@
 /** The simulator's battery, loaded by a rover's motors and charged through its contacts. */
 import { VirtualBody } from '../../src/roles/index.ts';
 import { SimulatedBattery } from '../world/battery.ts';
-import type { Chance } from '../world/chance.ts';
+import type { RandomStream } from '../world/random-stream.ts';
 
 const HOUR_MS = 3_600_000;
 /** For a whole battery. Drives do not get faster with `speed`, so it must outlast a real one. */
@@ -14,7 +14,7 @@ export class Pack {
   private readonly level: VirtualBody;
   private readonly cells: SimulatedBattery;
 
-  constructor(percent: number, speed: number, random: Chance) {
+  constructor(percent: number, speed: number, random: RandomStream) {
     this.percent = Math.floor(percent);
     const span = { requestBelow: 0, chargeTo: 100 };
     this.level = new VirtualBody({ ...span, speed, batteryPercent: percent, pace: PACE }, 0);

@@ -1,6 +1,6 @@
 /** The walls, docks and rovers in the physics engine, seen from above. It has no clock of its own. */
 import { Box, Chain, World } from 'planck';
-import { Chance } from '../world/chance.ts';
+import { RandomStream } from '../world/random-stream.ts';
 import { DOCK, LANE, type Layout, ROOM } from './layout.ts';
 import { Pack } from './pack.ts';
 import { type Part, partOf } from './parts.ts';
@@ -33,7 +33,7 @@ export class Room {
     this.layout = layout;
     this.build();
     for (const [id, home] of layout.homes) {
-      const random = new Chance(seed, `rover ${id}`);
+      const random = new RandomStream(seed, `rover ${id}`);
       const pack = new Pack(random.between(...FIRST_PERCENT), speed, random);
       this.rovers.set(id, new Rover(this.world, id, home, pack, random));
     }

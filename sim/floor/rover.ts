@@ -1,6 +1,6 @@
 /** A round differential-drive robot: its wheels, its sensors and its battery. */
 import { type Body, Circle, type Fixture, Vec2, type World } from 'planck';
-import type { Chance } from '../world/chance.ts';
+import type { RandomStream } from '../world/random-stream.ts';
 import { type Point, ROBOT_RADIUS } from './layout.ts';
 import type { Pack } from './pack.ts';
 import { type Part, touching } from './parts.ts';
@@ -41,9 +41,9 @@ export class Rover {
   private readonly nose: Fixture;
   private readonly wheels: { readonly y: number; readonly creep: number; speed: number }[];
   private errors: number[] = [0, 0, 0];
-  private readonly random: Chance;
+  private readonly random: RandomStream;
 
-  constructor(world: World, id: string, [x, y]: Point, pack: Pack, random: Chance) {
+  constructor(world: World, id: string, [x, y]: Point, pack: Pack, random: RandomStream) {
     this.id = id;
     this.pack = pack;
     this.random = random;

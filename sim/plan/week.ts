@@ -11,7 +11,7 @@ import { CALM } from '../air/weather.ts';
 import type { TimedEvent } from '../faults/faults.ts';
 import { scenarioWith } from '../scenario/defaults.ts';
 import { memberIds, type Scenario } from '../scenario/scenario.ts';
-import { Chance } from '../world/chance.ts';
+import { RandomStream } from '../world/random-stream.ts';
 import type { Bodies } from '../world/swarm-options.ts';
 import { bodiesOf, type DutyProfile } from './plan.ts';
 
@@ -125,7 +125,7 @@ const DOWN_MS = [MINUTE_MS, 30 * MINUTE_MS] as const;
 
 /** Each member crashes once a day, at a random time. */
 function crashes(scenario: Scenario, days: number): TimedEvent[] {
-  const random = new Chance(scenario.seed, 'daily crashes');
+  const random = new RandomStream(scenario.seed, 'daily crashes');
   const found = Array.from({ length: days }, (_, day) =>
     memberIds(scenario).map((member): TimedEvent => {
       const atMs = Math.round((day + random.between(0, 1)) * DAY_MS);

@@ -28,8 +28,8 @@ import {
   type Scenario,
   timingNumbers,
 } from '../scenario/scenario.ts';
-import { finalizeHash, mixHash } from '../world/chance.ts';
 import { TraceDigest } from '../world/digest.ts';
+import { finalizeHash, mixHash } from '../world/random-stream.ts';
 import type { Schedule } from '../world/schedule.ts';
 import { Swarm } from '../world/swarm.ts';
 import type { RunOptions } from './options.ts';

@@ -1,7 +1,7 @@
 /** The fault `everything`: each seed draws its own mix of faults, and its own hardware. */
 
 import { ALL_FAULTS, FAULT_NAMES, FAULTS, type FaultName } from '../faults/faults.ts';
-import { Chance } from '../world/chance.ts';
+import { RandomStream } from '../world/random-stream.ts';
 import { neededRobots } from './defaults.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -21,7 +21,7 @@ const VOLTAGE_SHARE = 0.15;
 /** Replaces the fault `everything` with the mix for this seed. Given faults and settings stay. */
 export function withDrawnFaults(scenario: Scenario, seed = scenario.seed): Scenario {
   if (!scenario.faults.includes('everything')) return scenario;
-  const random = new Chance(seed, 'everything');
+  const random = new RandomStream(seed, 'everything');
   const share = random.pick(SHARES);
   const isVaried = random.happens(0.5);
   const hardware = Object.entries(FIRST_CHARGE).map(([key, usual]) => [
@@ -31,11 +31,12 @@ export function withDrawnFaults(scenario: Scenario, seed = scenario.seed): Scena
   const hasBatteries = [scenario, ...Object.values(scenario.fleet ?? {})].some(
     (one) => one.battery,
   );
-  const readsVoltage = !hasBatteries && new Chance(seed, 'voltage gauges').happens(VOLTAGE_SHARE);
+  const readsVoltage =
+    !hasBatteries && new RandomStream(seed, 'voltage gauges').happens(VOLTAGE_SHARE);
   // Each fault has a separate stream, so that a new one leaves the other draws unchanged.
   const isDrawn = (name: FaultName): boolean =>
     (name === 'batteries' && readsVoltage) ||
-    (fits(scenario, name) && new Chance(seed, `draw ${name}`).happens(chanceOf(name, share)));
+    (fits(scenario, name) && new RandomStream(seed, `draw ${name}`).happens(chanceOf(name, share)));
   const faults = FAULT_NAMES.filter(
     (name) => name !== 'everything' && (scenario.faults.includes(name) || isDrawn(name)),
   );

@@ -1,8 +1,8 @@
 /** The fault `batteries`: a random but working battery, gauge and charger for each robot. */
 
 import { type Battery, CHARGERS, cellOf, GAUGES } from '../world/battery-kinds.ts';
-import { Chance } from '../world/chance.ts';
 import type { RobotOverrides } from '../world/fleet.ts';
+import { RandomStream } from '../world/random-stream.ts';
 import type { Scenario } from './scenario.ts';
 
 const MINUTE_MS = 60_000;
@@ -13,7 +13,7 @@ export function withRandomBatteries(scenario: Scenario, seed = scenario.seed): S
   if (!faults.includes('batteries')) return scenario;
   const ids = Array.from({ length: robots }, (_, index) => `r${index + 1}`);
   const own = ids.map((id) => [id, randomRobot(scenario, id, seed)]);
-  const random = new Chance(seed, 'pad rates');
+  const random = new RandomStream(seed, 'pad rates');
   return {
     padRates: Array.from({ length: pads }, () => (6 + random.below(5)) / 10),
     ...scenario,
@@ -24,11 +24,11 @@ export function withRandomBatteries(scenario: Scenario, seed = scenario.seed): S
 
 function randomRobot(scenario: Scenario, id: string, seed: number): RobotOverrides {
   const given = scenario.fleet?.[id] ?? {};
-  const random = new Chance(seed, `kit ${id}`);
+  const random = new RandomStream(seed, `kit ${id}`);
   const drawn = randomBattery(random, !scenario.bodies);
   const known = { ...scenario.battery, ...given.battery };
   // The voltages have a separate stream, so that a seed keeps its other values.
-  const voltages = randomVoltages(drawn, known, new Chance(seed, `voltages ${id}`));
+  const voltages = randomVoltages(drawn, known, new RandomStream(seed, `voltages ${id}`));
   const defaults = known.recording ? { charger: drawn.charger } : { ...drawn, ...voltages };
   const battery = { ...defaults, ...known };
   const needPercent = 40 + random.below(51);
@@ -39,7 +39,7 @@ function randomRobot(scenario: Scenario, id: string, seed: number): RobotOverrid
   return { ...(hasJobs && { jobs }), ...given, battery, charging: { emptyAt, ...given.charging } };
 }
 
-function randomBattery(random: Chance, hasRandomPace: boolean): Battery {
+function randomBattery(random: RandomStream, hasRandomPace: boolean): Battery {
   const minutes = (low: number, high: number): number =>
     (low + random.below(high - low + 1)) * MINUTE_MS;
   const pace = {
@@ -69,7 +69,7 @@ const CELLS = {
 } as const;
 
 /** The traits of a voltage gauge. A formula reaches 0 before the cut-off. */
-function randomVoltages(drawn: Battery, known: Battery, random: Chance): Battery {
+function randomVoltages(drawn: Battery, known: Battery, random: RandomStream): Battery {
   const drawnChemistry = random.happens(0.25) ? 'nimh' : drawn.chemistry!;
   const { chemistry = drawnChemistry } = known;
   const { emptyAt = 0, gauge } = { ...drawn, ...known };

@@ -1,7 +1,7 @@
 /** A realistic battery during a run: the current that it takes, and what its gauge shows. */
 import { type Battery, currentShareAt, DEFAULT_STEP } from './battery-kinds.ts';
 import { type BatteryPace, BatteryPlayback } from './battery-playback.ts';
-import type { Chance } from './chance.ts';
+import type { RandomStream } from './random-stream.ts';
 import { VoltageGauge } from './voltage-gauge.ts';
 
 /** The condition of a pad's charger: its share of the usual current, or a defect. */
@@ -53,9 +53,9 @@ export class SimulatedBattery {
   private readonly failsAtWork: boolean;
   private readonly pace: BatteryPace;
   private readonly speed: number;
-  private readonly random: Chance;
+  private readonly random: RandomStream;
 
-  constructor(kind: Battery, pace: BatteryPace, random: Chance) {
+  constructor(kind: Battery, pace: BatteryPace, random: RandomStream) {
     const { speed } = pace;
     this.pace = pace;
     this.playback = kind.recording ? new BatteryPlayback(kind.recording, pace) : null;

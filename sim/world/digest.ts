@@ -5,9 +5,9 @@
 import type { Message } from '../../src/protocol/index.ts';
 import { isRecord, type TraceEvent } from '../../src/runtime/trace.ts';
 import type { Frame } from '../../src/wire/frame.ts';
-import { finalizeHash, mixHash } from './chance.ts';
 import type { Host } from './host.ts';
 import type { Observer } from './observer.ts';
+import { finalizeHash, mixHash } from './random-stream.ts';
 import type { Schedule } from './schedule.ts';
 
 const time = new Float64Array(1);

@@ -37,12 +37,12 @@ import type { Frame, FrameCodec } from '../../src/wire/frame.ts';
 import { Link } from '../../src/wire/link.ts';
 import type { Supply } from './battery.ts';
 import { type BodyOwner, robotBodyOf, type SimulatedBody } from './body.ts';
-import { Chance } from './chance.ts';
 import { DriftingClock } from './clock.ts';
 import { Disk, SavedState } from './disk.ts';
 import type { DownReason } from './failure.ts';
 import { LocalTimer } from './local-timer.ts';
 import { MinimalProgram } from './program.ts';
+import { RandomStream } from './random-stream.ts';
 import type { Schedule } from './schedule.ts';
 import { HostSlots, type SlotHost } from './slots.ts';
 
@@ -265,7 +265,7 @@ export class Host implements BodyOwner, SlotHost {
   /** Creates the role, link and driver from the state on disk. */
   private startMember(isNew = false): void {
     const { environment, config, index, name } = this;
-    const random = new Chance(environment.seed, `life ${name} ${this.incarnation}`);
+    const random = new RandomStream(environment.seed, `life ${name} ${this.incarnation}`);
     const { durable: loaded, torn } = this.disk.load(
       environment.crypto,
       1 + random.below(0xfffffff0),
@@ -387,7 +387,10 @@ export class Host implements BodyOwner, SlotHost {
   private save(durable: Durable, incarnation: number): PromiseLike<void> {
     const { seed, options, crypto } = this.environment;
     this.saves += 1;
-    const takesMs = new Chance(seed, `save ${this.name} ${this.saves}`).between(0, options.diskMs);
+    const takesMs = new RandomStream(seed, `save ${this.name} ${this.saves}`).between(
+      0,
+      options.diskMs,
+    );
     const state = new SavedState(durable, crypto);
     return this.disk.saved(state, takesMs, (act) => this.act(incarnation, act));
   }

@@ -9,7 +9,7 @@ import {
   type ScheduleWindow,
 } from '../../src/roles/charging/index.ts';
 import type { BodyReport } from '../../src/roles/index.ts';
-import type { Chance } from './chance.ts';
+import type { RandomStream } from './random-stream.ts';
 import type { WallClock } from './wall-clock.ts';
 
 /** Durations are in body time. Each job and each pause lasts 0.5 to 1.5 times its mean. */
@@ -48,7 +48,7 @@ export class JobProgram {
   readonly shiftStartLevels: number[] = [];
   private readonly jobs: Jobs;
   private readonly clock: WallClock;
-  private readonly random: Chance;
+  private readonly random: RandomStream;
   /** The current job, as a range of the body's total work time; null while idle. */
   private job: { readonly fromMs: number; readonly toMs: number; isCounted: boolean } | null = null;
   private dueAtMs: number;
@@ -58,7 +58,13 @@ export class JobProgram {
   private readonly awaitsReady: boolean;
 
   /** With `awaitsReady`, the program cannot see the true level, and states a need for each job. */
-  constructor(jobs: Jobs, clock: WallClock, random: Chance, nowMs: number, awaitsReady = false) {
+  constructor(
+    jobs: Jobs,
+    clock: WallClock,
+    random: RandomStream,
+    nowMs: number,
+    awaitsReady = false,
+  ) {
     this.awaitsReady =
       awaitsReady && jobs.reports && jobs.needPercent !== undefined && jobs.idleMs > 0;
     this.jobs = jobs;

@@ -5,9 +5,9 @@ import { SimulatedBattery } from './battery.ts';
 import type { Battery } from './battery-kinds.ts';
 import type { BatteryPace } from './battery-playback.ts';
 import type { RobotBodyOptions } from './body.ts';
-import { Chance } from './chance.ts';
 import type { RobotProfile } from './fleet.ts';
 import { JobProgram } from './jobs.ts';
+import { RandomStream } from './random-stream.ts';
 import type { SwarmOptions } from './swarm-options.ts';
 import type { WallClock } from './wall-clock.ts';
 
@@ -42,9 +42,14 @@ export function bodyOptionsOf(
     ...(leaveMs !== undefined && { undockMs: leaveMs / speed }),
     battery:
       battery &&
-      new SimulatedBattery(battery, batteryPaceOf(model, speed), new Chance(seed, `gauge ${name}`)),
+      new SimulatedBattery(
+        battery,
+        batteryPaceOf(model, speed),
+        new RandomStream(seed, `gauge ${name}`),
+      ),
     jobs:
-      jobs && new JobProgram(jobs, wallClock, new Chance(seed, `jobs ${name}`), nowMs, !!battery),
+      jobs &&
+      new JobProgram(jobs, wallClock, new RandomStream(seed, `jobs ${name}`), nowMs, !!battery),
   };
 }
 
@@ -67,7 +72,7 @@ export function withMeasuredBattery(
 
 /** The battery and pace of the robot called `name`, drawn from the seed. */
 export function bodyModelOf(options: PaceOptions, name: string): VirtualBodyOptions {
-  const random = new Chance(options.seed, `battery ${name}`);
+  const random = new RandomStream(options.seed, `battery ${name}`);
   const { speed, bodies, corridors = 0 } = options;
   const { requestBelow, chargeTo } = options.charging;
   if (!bodies)

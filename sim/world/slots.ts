@@ -14,10 +14,10 @@ import { decodeSlotLedger } from '../../src/runtime/slots-file.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import type { FrameCodec } from '../../src/wire/frame.ts';
 import type { ServiceFrame } from '../../src/wire/service-frames.ts';
-import { Chance } from './chance.ts';
 import type { DriftingClock } from './clock.ts';
 import { Disk } from './disk.ts';
 import { LocalTimer } from './local-timer.ts';
+import { RandomStream } from './random-stream.ts';
 import type { Schedule } from './schedule.ts';
 
 /** The host on which slot allocation runs. */
@@ -67,7 +67,7 @@ export class HostSlots {
     const { host, environment, guard } = this;
     const { schedule, crypto, codec } = environment;
     const { incarnation } = host;
-    const random = new Chance(environment.seed, `places ${host.name} ${incarnation}`);
+    const random = new RandomStream(environment.seed, `places ${host.name} ${incarnation}`);
     const book = this.load(guard === null ? 1 + random.below(0xfffffff0) : 0);
     const { roster, timing } = host.config;
     this.driver = new SlotDriver(
@@ -111,7 +111,7 @@ export class HostSlots {
   private save(bytes: Uint8Array, incarnation: number): PromiseLike<void> {
     const { host, environment } = this;
     this.saves += 1;
-    const random = new Chance(environment.seed, `book ${host.name} ${this.saves}`);
+    const random = new RandomStream(environment.seed, `book ${host.name} ${this.saves}`);
     const takesMs = random.between(0, environment.options.diskMs);
     return this.file.saved(bytes, takesMs, (act) => host.act(incarnation, act));
   }

@@ -26,7 +26,6 @@ import type { DecisionSource } from '../air/decisions.ts';
 import type { Transmission } from '../air/transmission.ts';
 import type { Supply } from './battery.ts';
 import { RobotBody, robotBodyOf, type SimulatedBody } from './body.ts';
-import { Chance } from './chance.ts';
 import type { ExceptionName } from './exceptions.ts';
 import type { DownReason, Failure } from './failure.ts';
 import { FalseSignals } from './false-signals.ts';
@@ -38,6 +37,7 @@ import { Network } from './network.ts';
 import { type FaultNote, type Interruption, type Observer, ObserverIndex } from './observer.ts';
 import { OutcomeCounter } from './outcomes.ts';
 import { bodyOptionsOf, undockMsOf, withMeasuredBattery, withSettleTime } from './pace.ts';
+import { RandomStream } from './random-stream.ts';
 import { PadRelay } from './relay.ts';
 import { appendRobots, makeRoster, spareSlots, withWaitingPads } from './rosters.ts';
 import type { Schedule } from './schedule.ts';
@@ -119,7 +119,7 @@ export class Swarm implements HostEnvironment {
         withMeasuredBattery(options, profileOf(options, at), memberId(this.roster, station)),
       ]),
     );
-    const random = new Chance(seed, 'clocks');
+    const random = new RandomStream(seed, 'clocks');
     this.hosts = Array.from({ length: members }, (_, self) => {
       const roster = self < memberCount(first) ? first : this.roster;
       const leaveMs = this.profiles.get(self)?.leaveMs ?? options.leaveMs;
@@ -209,7 +209,7 @@ export class Swarm implements HostEnvironment {
 
   /** Starts every process at a random time within `spreadMs`. */
   startAll(spreadMs: number): void {
-    const random = new Chance(this.seed, 'start');
+    const random = new RandomStream(this.seed, 'start');
     for (const host of this.processes)
       this.schedule.after(random.between(0, spreadMs), () => host.start());
   }

@@ -1,6 +1,6 @@
 /** A gauge that converts the voltage of a cell to a level, without knowing the current. */
 import { type Battery, type Cell, cellModelOf, cellOf, interpolate } from './battery-kinds.ts';
-import type { Chance } from './chance.ts';
+import type { RandomStream } from './random-stream.ts';
 import { nextReadingMs, Settling } from './settling.ts';
 
 export interface CellLoad {
@@ -31,10 +31,10 @@ export class VoltageGauge {
   private readonly settling: Settling;
   private readonly lagMs: number;
   private readonly speed: number;
-  private readonly random: Chance;
+  private readonly random: RandomStream;
 
   /** `lagMs` is the time constant of the gauge's filter, or 0. */
-  constructor(kind: Battery, lagMs: number, speed: number, random: Chance) {
+  constructor(kind: Battery, lagMs: number, speed: number, random: RandomStream) {
     this.kind = kind;
     this.cell = cellOf(kind);
     this.settling = new Settling(speed);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { UPKEEP_KINDS } from '../../sim/run/tally.ts';
 import { eagerBody } from '../../sim/world/body.ts';
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import { isCampaign, sample } from '../support/campaign.ts';
 import { makeStage } from './stage.ts';
 
@@ -19,7 +19,7 @@ interface Cost {
  * need no time on it; more than a thousand entries.
  */
 function costOfEntries(loss: number, forMs: number): Cost {
-  const random = new Chance(SEED, 'pauses');
+  const random = new RandomStream(SEED, 'pauses');
   let isWarmingUp = true;
   const stage = makeStage({
     seed: SEED,

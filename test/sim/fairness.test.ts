@@ -1,13 +1,13 @@
 /** L2: no request is overtaken more often than the bound, whatever the urgencies. */
 import { expect, test } from 'vitest';
 import type { SimulatedBody } from '../../sim/world/body.ts';
-import { Chance } from '../../sim/world/chance.ts';
 import type { Host } from '../../sim/world/host.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import { isCampaign, sample } from '../support/campaign.ts';
 import { makeStage } from './stage.ts';
 
 /** Always wants the pad: some bodies are always about to run empty, others never. */
-function pushyBody(host: Host, random: Chance): SimulatedBody {
+function pushyBody(host: Host, random: RandomStream): SimulatedBody {
   const low = host.index % 2 === 0 ? 5 : 34;
   let place: 'away' | 'docked' = 'away';
   let batteryPercent = low;
@@ -31,7 +31,7 @@ function pushyBody(host: Host, random: Chance): SimulatedBody {
 }
 
 test.each(sample([1, 0, 4]))('a request is overtaken at most %i times', (maxOvertakes) => {
-  const random = new Chance(9, 'pauses');
+  const random = new RandomStream(9, 'pauses');
   const stage = makeStage({
     seed: 9,
     robots: 8,

@@ -3,13 +3,13 @@ import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { parseScenario } from '../../sim/file/read.ts';
 import { run } from '../../sim/run/run.ts';
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 
 const HOURS = 48;
 
 /** One reboot an hour. Every third one stops a robot on its way to the pad. */
 function reboots(members: readonly string[]) {
-  const random = new Chance(1, 'reboots');
+  const random = new RandomStream(1, 'reboots');
   return Array.from({ length: HOURS }, (_, hour) => {
     const seconds = 3600 * hour + 60 + random.below(1800);
     const member = random.pick(members);

@@ -7,7 +7,7 @@
  */
 
 import { connect, createServer, type Socket } from 'node:net';
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import { SEED } from './seed.ts';
 
 interface ProxiedConnection {
@@ -124,7 +124,7 @@ function proxied(
   };
 
   const forward = (from: Socket, to: Socket) => {
-    const random = new Chance(SEED, `jitter ${index} ${from === client ? 'up' : 'down'}`);
+    const random = new RandomStream(SEED, `jitter ${index} ${from === client ? 'up' : 'down'}`);
     /** Each timer lets the oldest through, so that none overtakes another. */
     const late: (() => void)[] = [];
     let dueMs = 0;

@@ -1,6 +1,6 @@
 /** Serving a minority and long leases must not make a pad unsafe. */
 import { expect, test } from 'vitest';
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import { bodyOf, connect, expectToCharge, MINUTE_MS, open, watchPads } from './yard.ts';
 
 test.each([{ seed: 17, robots: 5 }] as const)(
@@ -55,7 +55,7 @@ test.each([
   (yard) => {
     const stage = open(yard);
     const { swarm, run } = stage;
-    const random = new Chance(yard.seed, 'links');
+    const random = new RandomStream(yard.seed, 'links');
     const fail = swarm.fail.bind(swarm);
     swarm.fail = (promise, what) => {
       if (!promise.startsWith('L')) fail(promise, what);

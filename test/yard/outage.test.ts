@@ -1,6 +1,6 @@
 /** A docked robot stays docked through an outage, an interrupted charge resumes, and the queue keeps its order. */
 import { expect, test } from 'vitest';
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import {
   bodyOf,
   expectToCharge,
@@ -45,7 +45,7 @@ test.each([
     run(MINUTE_MS);
     const seen = watchPads(yard);
     for (const member of swarm.hosts) {
-      const random = new Chance(options.seed, `stalls ${member.name}`);
+      const random = new RandomStream(options.seed, `stalls ${member.name}`);
       for (
         let atMs = random.between(0, 4) * MINUTE_MS;
         atMs < 70 * MINUTE_MS;

@@ -6,7 +6,7 @@
 import { Air } from '../../sim/air/air.ts';
 import type { DecisionSource } from '../../sim/air/decisions.ts';
 import { NO_TRAFFIC, withFrame } from '../../sim/air/traffic.ts';
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import type { Schedule } from '../../sim/world/schedule.ts';
 import type { Timing } from '../../src/protocol/index.ts';
 import type { RadioProfile } from '../../src/radio/profile.ts';
@@ -80,7 +80,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
   traffic = NO_TRAFFIC;
   private readonly options: ProcessesOptions<Message, Made>;
   private readonly stations: readonly Station<Message, Made>[];
-  private readonly random: Chance;
+  private readonly random: RandomStream;
   private readonly frameMs: number;
   /** The kind number of heartbeats; null if there are none. */
   private readonly beat: number | null;
@@ -91,7 +91,7 @@ export class Processes<Message extends AnyMessage, Made extends Process<Message>
     const { seed, robots, schedule, radio, kinds, beat, startPad } = options;
     this.options = options;
     this.beat = beat === undefined ? null : 1 + kinds.indexOf(beat);
-    this.random = new Chance(seed, 'processes');
+    this.random = new RandomStream(seed, 'processes');
     this.frameMs = frameMsOn(radio);
     this.stations = Array.from({ length: robots + 1 }, (_, self) => ({
       self,

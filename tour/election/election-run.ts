@@ -1,6 +1,6 @@
 /** Sets up a new group for one run of an election algorithm, and runs it until it has a leader. */
 
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import type { Schedule } from '../../sim/world/schedule.ts';
 import type { Timing } from '../../src/protocol/index.ts';
 import type { Candidate } from '../baselines/election/candidates.ts';
@@ -11,7 +11,7 @@ import { LeadershipTracker } from './leadership-tracker.ts';
 export interface ElectionRun {
   readonly reign: LeadershipTracker;
   readonly schedule: Schedule;
-  readonly random: Chance;
+  readonly random: RandomStream;
   readonly timing: Timing;
   /** Advances time by a number of beats. */
   pass(beats: number): void;
@@ -28,7 +28,7 @@ export function startElectionRun(
 ): ElectionRun {
   const { world, weather } = worldOf(setup);
   const { schedule } = world;
-  const random = new Chance(setup.seed, 'electorate');
+  const random = new RandomStream(setup.seed, 'electorate');
   // Behave as if a robot were waiting. When idle, Roost's leader beats more slowly than the others.
   const timing = { ...world.timing, idleFactor: 1 };
   const given = { ...world, timing, order: order ?? randomOrder(setup.robots, random) };
@@ -39,7 +39,7 @@ export function startElectionRun(
   return { reign, schedule, random, timing, pass };
 }
 
-function randomOrder(robots: number, random: Chance): Order {
+function randomOrder(robots: number, random: RandomStream): Order {
   const sortKeys = Array.from({ length: robots }, () => random.uint32());
   return {
     ring: [...sortKeys.keys()].sort((a, b) => sortKeys[a]! - sortKeys[b]!),

@@ -1,6 +1,6 @@
 /** Measures how long an algorithm survives while members keep crashing and restarting. */
 
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import { median } from '../../src/runtime/median.ts';
 import type { Contender } from '../baselines/exclusion/contenders.ts';
 import { timingAt } from '../profiles.ts';
@@ -38,7 +38,7 @@ function churnOnce(contender: Contender, setup: RunSetup) {
     pauseMs: frameMsAt(profile),
   });
   const { schedule } = world;
-  const random = new Chance(setup.seed, 'churn');
+  const random = new RandomStream(setup.seed, 'churn');
   const fall = (robot: number): void => {
     contest.crash(robot);
     schedule.after(AWAY * leaseMs, () => {

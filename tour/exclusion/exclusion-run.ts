@@ -1,6 +1,6 @@
 /** Drives a group with a workload and records its entries, in the same way for all algorithms. */
 
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import type { Contender } from '../baselines/exclusion/contenders.ts';
 import type { ExclusionGroup } from '../baselines/exclusion/group.ts';
 import type { World } from '../baselines/processes.ts';
@@ -33,7 +33,7 @@ export class ExclusionRun {
   private readonly visits = new Map<number, number>();
   private readonly world: World;
   private readonly work: Workload;
-  private readonly random: Chance;
+  private readonly random: RandomStream;
   /** By robot: when its pending request was made. */
   private readonly wanting = new Map<number, number>();
   private lastExit: { readonly atMs: number; readonly waiting: boolean } | null = null;
@@ -41,7 +41,7 @@ export class ExclusionRun {
   constructor(contender: Contender, world: World, work: Workload) {
     this.world = world;
     this.work = work;
-    this.random = new Chance(world.seed, 'contest');
+    this.random = new RandomStream(world.seed, 'contest');
     this.group = contender.make(world, {
       onEnter: (robot) => this.enter(robot),
       onExit: (robot) => this.exit(robot),

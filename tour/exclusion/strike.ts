@@ -2,7 +2,7 @@
 import type { Weather } from '../../sim/air/weather.ts';
 import { LinkCuts } from '../../sim/faults/cuts.ts';
 import { quantile } from '../../sim/report/statistics.ts';
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import type { Contender } from '../baselines/exclusion/contenders.ts';
 import { timingAt } from '../profiles.ts';
 import { type Outcome, STRIKES, type Strike, type Verdict } from '../rows.ts';
@@ -59,7 +59,7 @@ function runWithFault(contender: Contender, setup: RunSetup, strike: Strike): Ve
   );
   const { contest, world } = stage;
   const { schedule, robots } = world;
-  const random = new Chance(setup.seed, 'strike');
+  const random = new RandomStream(setup.seed, 'strike');
   stage.until(2 * robots + random.below(robots), 100 * leaseMs);
   schedule.run(schedule.nowMs + 100 * leaseMs, () =>
     contest.inside.some((robot) => robot !== contest.group.coordinator),
@@ -95,7 +95,7 @@ function injectFault(
   contest: ExclusionRun,
   robots: number,
   strike: Strike,
-  random: Chance,
+  random: RandomStream,
 ): (() => void) | null {
   const { group } = contest;
   const holder = contest.inside[0] ?? 0;

@@ -8,7 +8,7 @@
 
 import { columns } from '../../sim/report/columns.ts';
 import { quantile } from '../../sim/report/statistics.ts';
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import { Schedule } from '../../sim/world/schedule.ts';
 import { median } from '../../src/runtime/median.ts';
 import { timeText } from '../tables.ts';
@@ -21,7 +21,7 @@ type Plan = readonly (readonly Resource[])[];
 
 /** How robots acquire the resources when a job needs both. */
 export const RULES = {
-  'any order': (random: Chance): Plan =>
+  'any order': (random: RandomStream): Plan =>
     random.happens(0.5) ? [['corridor'], ['pad']] : [['pad'], ['corridor']],
   'fixed order': (): Plan => [['corridor'], ['pad']],
   'both together': (): Plan => [['corridor', 'pad']],
@@ -58,7 +58,7 @@ const STEP_MS = 0.1 * MINUTE_MS;
 /** Simulates a day of jobs. A third need the corridor, a third the pad, and a third both. */
 export function dayOf(rule: Rule, seed: number): Day {
   const schedule = new Schedule();
-  const random = new Chance(seed, 'jobs');
+  const random = new RandomStream(seed, 'jobs');
   const free = new Set<Resource>(['corridor', 'pad']);
   /** The oldest first. */
   let waiting: readonly Request[] = [];

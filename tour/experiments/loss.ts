@@ -4,7 +4,7 @@
  */
 
 import { columns } from '../../sim/report/columns.ts';
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import { Schedule } from '../../sim/world/schedule.ts';
 import { ACKNOWLEDGEMENT, Link } from '../baselines/link.ts';
 import { type Experiment, SEED } from './experiment.ts';
@@ -22,7 +22,7 @@ interface Repeats {
 /** Sends messages between two stations, losing each frame with probability `loss`. */
 export function repeatsAt(loss: number, seed: number): Repeats {
   const schedule = new Schedule();
-  const random = new Chance(seed, 'loss');
+  const random = new RandomStream(seed, 'loss');
   let sent = 0;
   let sentBefore = 0;
   let untilHeard = 0;

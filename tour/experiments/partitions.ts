@@ -8,7 +8,7 @@
 
 import { LinkCuts } from '../../sim/faults/cuts.ts';
 import { type Cell, columns } from '../../sim/report/columns.ts';
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import { median } from '../../src/runtime/median.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import { type Contender, contenders, roost } from '../baselines/exclusion/contenders.ts';
@@ -48,7 +48,7 @@ export function cutInTwo(contender: Contender, seed: number, padIn: Half): Outco
     if (station === ROBOTS) return padIn;
     return station < MAJORITY ? 'majority' : 'minority';
   };
-  schedule.run(10_000 + new Chance(seed, 'cut').between(0, ROBOTS * STAY_MS));
+  schedule.run(10_000 + new RandomStream(seed, 'cut').between(0, ROBOTS * STAY_MS));
   const cutAtMs = schedule.nowMs;
   const heal = new LinkCuts(contest.group.air, ROBOTS + 1).cut(
     (from, to) => halfOf(from) !== halfOf(to),

@@ -7,7 +7,7 @@
  */
 
 import { columns } from '../../sim/report/columns.ts';
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import { majority } from '../../src/protocol/index.ts';
 import { quorumOf } from '../baselines/exclusion/quorums.ts';
 import { type Experiment, SEED } from './experiment.ts';
@@ -45,7 +45,7 @@ export function shareLeft(
   down: number,
   { seed, samples }: { readonly seed: number; readonly samples: number },
 ): number {
-  const random = new Chance(seed, 'crashes');
+  const random = new RandomStream(seed, 'crashes');
   let left = 0;
   for (let sample = 0; sample < samples; sample += 1)
     if (quorums.isLeft(Array.from({ length: robots }, () => !random.happens(down)))) left += 1;

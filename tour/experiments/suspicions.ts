@@ -7,7 +7,7 @@
  * The price is slower detection of real crashes.
  */
 
-import { Chance } from '../../sim/world/chance.ts';
+import { RandomStream } from '../../sim/world/random-stream.ts';
 import { noteSign, startWatch, suspectAtMs } from '../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../src/radio/timing.ts';
 
@@ -63,7 +63,7 @@ const MAX_PAUSE_MS = 2000;
 
 /** A member sends heartbeats for some hours, pauses before about one in a hundred, and dies. */
 export function watch(name: DetectorName, seed: number, hours: number): Watched {
-  const random = new Chance(seed, 'pauses');
+  const random = new RandomStream(seed, 'pauses');
   const detector = DETECTORS[name]();
   const mistakes = Array.from({ length: hours }, () => 0);
   let nowMs = 0;

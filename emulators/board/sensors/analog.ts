@@ -1,6 +1,6 @@
 /** The voltage at an analog pin, from a divider or a current sensor, and its noise. */
 import type { AnalogCurrentBoard, DividerBoard } from '../../../hardware/board/board.ts';
-import type { Chance } from '../../../sim/world/chance.ts';
+import type { RandomStream } from '../../../sim/world/random-stream.ts';
 
 /** Noise in the last two steps of a 10-bit ADC. */
 const ADC_NOISE_VOLTS = 0.006;
@@ -15,11 +15,11 @@ export function currentVolts(board: AnalogCurrentBoard, amps: number): number {
   return within(board.zeroVolts + amps * board.voltsPerAmp, board.referenceVolts);
 }
 
-export function dividerNoise(random: Chance): number {
+export function dividerNoise(random: RandomStream): number {
   return random.between(-ADC_NOISE_VOLTS, ADC_NOISE_VOLTS);
 }
 
-export function currentNoise(random: Chance): number {
+export function currentNoise(random: RandomStream): number {
   return random.between(-ACS712_NOISE_VOLTS, ACS712_NOISE_VOLTS);
 }
 

@@ -1,6 +1,6 @@
 /** The wiring of a pad's board: relay coil and feedback, pad contact, current sensor and LED. */
 import type { PadBoard } from '../../../hardware/board/board.ts';
-import type { Chance } from '../../../sim/world/chance.ts';
+import type { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { I2cDevice } from '../mcu/arduino.ts';
 import type { Pad } from '../physics/pad.ts';
 import type { World } from '../physics/world.ts';
@@ -13,7 +13,7 @@ interface PadWiringOptions {
   readonly board: PadBoard;
   readonly pad: Pad;
   readonly world: World;
-  readonly random: Chance;
+  readonly random: RandomStream;
   readonly onLight: (lit: boolean) => void;
   readonly onCoil: (on: boolean) => void;
 }

@@ -2,7 +2,7 @@
  * The wiring of a robot's board: two motors, dock contact, battery sensors, motor current and LED.
  */
 import type { RobotBoard } from '../../../hardware/board/board.ts';
-import type { Chance } from '../../../sim/world/chance.ts';
+import type { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { I2cDevice } from '../mcu/arduino.ts';
 import type { Robot } from '../physics/robot.ts';
 import type { World } from '../physics/world.ts';
@@ -16,7 +16,7 @@ interface RobotWiringOptions {
   readonly board: RobotBoard;
   readonly robot: Robot;
   readonly world: World;
-  readonly random: Chance;
+  readonly random: RandomStream;
   readonly onLight: (lit: boolean) => void;
 }
 

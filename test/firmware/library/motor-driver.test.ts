@@ -5,7 +5,7 @@ import { runRobot } from '../../../bin/index.ts';
 import { MotorDriver, type Motors, type Work } from '../../../firmware/library/motor-driver.ts';
 import { Robot } from '../../../firmware/library/robot.ts';
 import { OwnRobot } from '../../../hardware/program/own-robot.ts';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { BodyCommand } from '../../../src/roles/body.ts';
 import { HandTime } from '../../hardware/hand-time.ts';
 import { SEED } from '../../support/seed.ts';
@@ -95,7 +95,7 @@ test('running work sees a hold and a met need without being restarted', async ()
 test.each([false, true])(
   'motions never overlap, and stop always holds, with makeWay: %s',
   async (makesWay) => {
-    const chance = new Chance(SEED, 'commands');
+    const chance = new RandomStream(SEED, 'commands');
     const { truth, command } = await start({}, { makesWay });
     const permitted = makesWay ? [WORK, WAIT, STOP].map((each) => ({ ...each, makeWay: 0 })) : [];
     for (let step = 0; step < 1000; step += 1) {

@@ -4,7 +4,7 @@ import type { Platform } from '../../../firmware/member/platform.ts';
 import type { Timers } from '../../../firmware/platform/timer.ts';
 import type { Disk } from '../../../firmware/store/disk.ts';
 import { IdentityTaken } from '../../../firmware/store/identity-lock.ts';
-import type { Chance } from '../../../sim/world/chance.ts';
+import type { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { Schedule } from '../../../sim/world/schedule.ts';
 import type { TraceLine } from '../../integration/processes/judge.ts';
 import type { MemoryBroker } from './memory-broker.ts';
@@ -33,12 +33,12 @@ export class Machine {
   readonly files = new Map<string, Buffer>();
   private readonly id: string;
   private readonly world: World;
-  private readonly random: Chance;
+  private readonly random: RandomStream;
   /** Counts the processes that have ended. A timer fires only for the process that set it. */
   private exits = 0;
   private isLocked = false;
 
-  constructor(id: string, world: World, random: Chance) {
+  constructor(id: string, world: World, random: RandomStream) {
     this.id = id;
     this.world = world;
     this.random = random;

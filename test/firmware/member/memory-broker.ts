@@ -4,7 +4,7 @@
  */
 
 import type { BrokerLink, BrokerLinkOptions, Will } from '../../../firmware/mqtt/broker-link.ts';
-import type { Chance } from '../../../sim/world/chance.ts';
+import type { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { Schedule } from '../../../sim/world/schedule.ts';
 
 /** `cut` resets connections and refuses new ones. `blackhole` holds packets back, and no side is told. */
@@ -41,7 +41,7 @@ const DEFAULT_KEEPALIVE_SECONDS = 10;
 
 export class MemoryBroker {
   private readonly schedule: Schedule;
-  private readonly random: Chance;
+  private readonly random: RandomStream;
   private readonly routes = new Map<string, Route>();
   private readonly clients = new Set<Client>();
   private readonly connections = new Set<Connection>();
@@ -49,7 +49,7 @@ export class MemoryBroker {
   /** Subscribers by topic, cached until the connections change. */
   private readonly subscribers = new Map<string, Connection[]>();
 
-  constructor(schedule: Schedule, random: Chance) {
+  constructor(schedule: Schedule, random: RandomStream) {
     this.schedule = schedule;
     this.random = random;
   }

@@ -17,7 +17,7 @@ import {
   type RunningMember,
   startMember,
 } from '../../../firmware/member/member.ts';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
 import type { MemberStatus } from '../../../src/roles/member/describe.ts';
 import {
@@ -108,13 +108,13 @@ export class VirtualSwarm implements World {
     writeFileSync(join(folder, 'swarm.key'), KEY, { mode: 0o600 });
     writeFileSync(join(folder, 'swarm.yaml'), swarmFile(options));
     this.config = loadSwarm(join(folder, 'swarm.yaml'), { set, env: {} });
-    this.broker = new MemoryBroker(this.schedule, new Chance(seed, 'network'));
-    this.secondBroker = new MemoryBroker(this.schedule, new Chance(seed, 'second network'));
+    this.broker = new MemoryBroker(this.schedule, new RandomStream(seed, 'network'));
+    this.secondBroker = new MemoryBroker(this.schedule, new RandomStream(seed, 'second network'));
     this.channel = serialLink(this.config.links)
       ? new SerialChannel(this.config, this.members, this.schedule, seed)
       : null;
     for (const id of this.members)
-      this.machines.set(id, new Machine(id, this, new Chance(seed, id)));
+      this.machines.set(id, new Machine(id, this, new RandomStream(seed, id)));
   }
 
   get nowMs(): number {
@@ -134,7 +134,7 @@ export class VirtualSwarm implements World {
   async startOn(id: string, memberId: string, set: readonly string[] = []): Promise<void> {
     const { options } = this;
     if (!this.machines.has(id))
-      this.machines.set(id, new Machine(id, this, new Chance(options.seed ?? SEED, id)));
+      this.machines.set(id, new Machine(id, this, new RandomStream(options.seed ?? SEED, id)));
     const config =
       set.length === 0
         ? this.config

@@ -7,7 +7,7 @@ import { loadSwarm } from '../../../firmware/config/load.ts';
 import type { BrokerLinkOptions } from '../../../firmware/mqtt/broker-link.ts';
 import { NO_CREDENTIALS } from '../../../firmware/mqtt/broker-url.ts';
 import { loadRadio } from '../../../firmware/radio/open-radio.ts';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
 import { HEADER_BYTES } from '../../../src/wire/frame.ts';
 import { ADMINISTRATOR } from '../../../src/wire/service-frames.ts';
@@ -34,7 +34,11 @@ async function open() {
   };
   const { radio } = (await loadRadio(config))({
     ...{ config, id: 'r1', credentials: NO_CREDENTIALS, listener, timeline },
-    platform: { random: new Chance(1, 'radio'), openLink, openPort: () => new Promise(() => {}) },
+    platform: {
+      random: new RandomStream(1, 'radio'),
+      openLink,
+      openPort: () => new Promise(() => {}),
+    },
     ...{ onNotice, onUnsent() {} },
   });
   return { radio, listener, brokers, link, timeline, onNotice };

@@ -6,7 +6,7 @@ import {
   type Reporter,
   reportText,
 } from '../../../firmware/telemetry/numbering-report.ts';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { ringOfOne } from '../../../src/wire/keyring.ts';
 import { SEED } from '../../support/seed.ts';
 
@@ -33,7 +33,7 @@ test('a report is valid only with its key, and for its member and zone', () => {
 });
 
 test('no altered report is accepted, and none throws', () => {
-  const random = new Chance(SEED, 'reports');
+  const random = new RandomStream(SEED, 'reports');
   const words = TEXT.split(/("[^"]*"|\d+|true|false)/);
   for (let round = 0; round < 3000; round += 1) {
     const text = words

@@ -4,7 +4,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { systemRandom } from '../../../firmware/platform/random.ts';
 import { systemTimers } from '../../../firmware/platform/timer.ts';
 import { createTelemetry } from '../../../firmware/telemetry/telemetry.ts';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { SEED } from '../../support/seed.ts';
 import { scriptedNodes, URLS } from '../mqtt/scripted-nodes.ts';
 import { publishBytes } from './publish-bytes.ts';
@@ -151,7 +151,7 @@ describe.each([
     'a noisy, moving robot with %i busy pads stays below 10 MB a day',
     (pads) => {
       const { change, published } = stage({ pads, url });
-      const random = new Chance(SEED, 'noise');
+      const random = new RandomStream(SEED, 'noise');
       const hours = 2;
       let [longestGapMs, lastMs] = [0, 0];
       for (let second = 0; second < hours * 3600; second += 1) {

@@ -9,7 +9,7 @@ import { type Order, readOrder, signOrder } from '../../../firmware/update/order
 import { publicKeyOf } from '../../../firmware/update/signature.ts';
 import { readSums } from '../../../firmware/update/sums.ts';
 import { takeProgram } from '../../../firmware/update/take.ts';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { SEED } from '../../support/seed.ts';
 import {
@@ -120,7 +120,7 @@ test('a program list accepts ordinary names, and no path that leaves its folder'
   for (const path of ['__init__.py', '.python-version', 'my maps/größe.txt'])
     expect(list(path)).toEqual([{ sha256: sha256(''), path }]);
   expect(list('program.list')).toBeTypeOf('string');
-  const random = new Chance(SEED, 'program list');
+  const random = new RandomStream(SEED, 'program list');
   const parts = ['a', 'é', '.', '..', '/', '/', ' ', '\\', '\0', '\r', '\n'];
   for (let round = 0; round < 3000; round++) {
     const path = Array.from({ length: random.below(7) }, () => random.pick(parts)).join('');

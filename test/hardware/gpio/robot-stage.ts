@@ -10,7 +10,7 @@ import type { HwmonFiles } from '../../../hardware/drivers/hwmon.ts';
 import { openGpio } from '../../../hardware/link/gpio.ts';
 import { devicePin } from '../../../hardware/link/pins.ts';
 import { openRobotBody } from '../../../hardware/robot-body.ts';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import type { Body } from '../../../src/runtime/ports.ts';
 import type { BodyUnderTest } from '../../contracts/body.ts';
@@ -38,7 +38,7 @@ export class RobotOnGpio {
   body!: Body;
   private readonly world: World;
   private readonly wiring: RobotWiring;
-  private readonly random = new Chance(1, 'the INA219');
+  private readonly random = new RandomStream(1, 'the INA219');
   private readonly ticker;
 
   static async open(batteryPercent = 50): Promise<RobotOnGpio> {
@@ -72,7 +72,7 @@ export class RobotOnGpio {
       board,
       robot: this.robot,
       world: this.world,
-      random: new Chance(1, 'noise'),
+      random: new RandomStream(1, 'noise'),
       onLight: () => {},
     });
     gpio.onPin = () => this.feelPins();

@@ -2,16 +2,16 @@
 
 import { DOCK, type Point, ROBOT_RADIUS, ROOM } from '../../../sim/floor/layout.ts';
 import type { Rover } from '../../../sim/floor/rover.ts';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { FloorSwarm } from './swarm.ts';
 
-type Mishap = (swarm: FloorSwarm, random: Chance) => Promise<void>;
+type Mishap = (swarm: FloorSwarm, random: RandomStream) => Promise<void>;
 
 /** A person does not put a robot down right in front of a moving one. */
 const ROOM_TO_PLACE = 0.55;
 
 /** Most mishaps strike in a lane, where they do the most harm. */
-async function victim({ rovers, watch }: FloorSwarm, random: Chance): Promise<Rover> {
+async function victim({ rovers, watch }: FloorSwarm, random: RandomStream): Promise<Rover> {
   const any = random.pick(rovers);
   const isDriving = ({ lanes, isStill }: Rover) => lanes.length > 0 && !isStill;
   const fits = random.pick([
@@ -25,7 +25,7 @@ async function victim({ rovers, watch }: FloorSwarm, random: Chance): Promise<Ro
   return found ?? any;
 }
 
-async function victims(swarm: FloorSwarm, random: Chance): Promise<string[]> {
+async function victims(swarm: FloorSwarm, random: RandomStream): Promise<string[]> {
   const [{ id }, all] = [await victim(swarm, random), [...swarm.links.keys()]];
   return random.pick([[id], [id], all.slice(-1), all]);
 }
@@ -87,7 +87,7 @@ export async function runShift(
   { seed, charges, kinds = Object.keys(MISHAPS) }: Shift,
 ) {
   const { floor, rovers, watch, order } = swarm;
-  const random = new Chance(seed, 'mishaps');
+  const random = new RandomStream(seed, 'mishaps');
   const operator = setInterval(() => {
     for (const { id, pack } of rovers)
       if (pack.percent < 80 && !floor.intentions.wants.has(id)) order(id, 'charge');

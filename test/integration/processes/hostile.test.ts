@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { FrameCodec } from '../../../src/wire/frame.ts';
 import { SEED } from '../../support/seed.ts';
 import { judge } from './judge.ts';
@@ -15,7 +15,7 @@ const RECORDED = 400;
 const MIN_FRAMES = 1000;
 const DROP_REASONS = ['short', 'version', 'oversized', 'foreign', 'forged', 'replayed'];
 
-const random = new Chance(SEED, 'hostile frames');
+const random = new RandomStream(SEED, 'hostile frames');
 const randomBytes = (length: number) =>
   Buffer.from(Array.from({ length }, () => random.below(256)));
 

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ClockEstimator } from '../../../monitor/view/fold/clock.ts';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 
 interface Course {
   readonly ppm: number;
@@ -45,7 +45,7 @@ test('a quick network shows the drift within two minutes and a little', () => {
 test('slow messages, which may take half a second, make no good clock look bad', () => {
   let misled = 0;
   for (let seed = 1; seed <= 200; seed += 1) {
-    const dice = new Chance(seed, 'delays');
+    const dice = new RandomStream(seed, 'delays');
     const delays = Array.from({ length: 40 }, () => dice.between(0, 1));
     for (const everyMs of [10_000, 30_000]) {
       const course = { ppm: 0, everyMs, forMs: 160_000, delayMs: 500, delayShares: delays };

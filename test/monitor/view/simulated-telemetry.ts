@@ -3,9 +3,10 @@
  * time after a change and every 30 s, a last will when they die. A frozen process keeps its connection and tells
  * nothing. Each message takes its time, and stays in order behind those of the same member.
  */
-import { Chance } from '../../../sim/world/chance.ts';
+
 import type { Host } from '../../../sim/world/host.ts';
 import type { Observer } from '../../../sim/world/observer.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { Swarm } from '../../../sim/world/swarm.ts';
 import { isRecord, type TraceEvent, traceRecord } from '../../../src/runtime/trace.ts';
 
@@ -24,7 +25,7 @@ const STATE_EVERY_MS = 30_000;
 export class SimulatedTelemetry implements Observer {
   private readonly swarm: Swarm;
   private readonly options: TelemetryOptions;
-  private readonly random: Chance;
+  private readonly random: RandomStream;
   /** When the last message of a member arrives. */
   private readonly arrivals = new Map<Host, number>();
   private readonly planned = new Set<Host>();
@@ -33,7 +34,7 @@ export class SimulatedTelemetry implements Observer {
   constructor(swarm: Swarm, options: TelemetryOptions) {
     this.swarm = swarm;
     this.options = options;
-    this.random = new Chance(swarm.seed, 'telemetry');
+    this.random = new RandomStream(swarm.seed, 'telemetry');
     this.repeat();
   }
 

@@ -1,5 +1,5 @@
 /** Random sequences of edits to a swarm file, for the simulator and for real processes. */
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 
 interface RobotLine {
   readonly id: string;
@@ -41,7 +41,7 @@ const RANKS = [1, 2, 3, 4, 5, 6];
 class Editor {
   robots: readonly RobotLine[] = [];
   pads: readonly PadLine[] = [];
-  readonly random: Chance;
+  readonly random: RandomStream;
   /** The last line of every member that was ever listed. */
   readonly known = new Map<string, RobotLine | PadLine>();
   readonly earlier: Lines[] = [];
@@ -49,7 +49,7 @@ class Editor {
   private readonly derivesRanks: boolean;
   private nextNumber = 1;
 
-  constructor(random: Chance) {
+  constructor(random: RandomStream) {
     this.random = random;
     this.guards = random.pick<PadLine['guard'][]>([
       ['controller'],
@@ -155,7 +155,7 @@ type EditName = keyof typeof EDITS;
 export const EDIT_NAMES = Object.keys(EDITS) as readonly EditName[];
 
 export function editSequence(seed: number): EditSequence {
-  const random = new Chance(seed, 'edits');
+  const random = new RandomStream(seed, 'edits');
   const editor = new Editor(random);
   const first = editor.save();
   const steps: Step[] = [];

@@ -13,8 +13,8 @@ import {
 } from '../../../firmware/config/index.ts';
 import { memberOrderOf } from '../../../firmware/telemetry/member-order.ts';
 import { robotBodyOf } from '../../../sim/world/body.ts';
-import { Chance } from '../../../sim/world/chance.ts';
 import type { Host } from '../../../sim/world/host.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import {
   type AlarmCode,
   allRobots,
@@ -75,7 +75,7 @@ export class EditRun {
   readonly log: string[] = [];
   /** The kinds of situation that the run has reached. */
   readonly reached = new Set<string>();
-  private readonly random: Chance;
+  private readonly random: RandomStream;
   private readonly folder: string;
   private readonly boards = new Map<string, BoardFiles>();
   /** The robots that have docked at a listed pad. */
@@ -88,7 +88,7 @@ export class EditRun {
 
   constructor(seed: number, scratch: string) {
     this.sequence = editSequence(seed);
-    this.random = new Chance(seed, 'owner');
+    this.random = new RandomStream(seed, 'owner');
     this.tool = this.random.pick(['up', 'flash'] as const);
     this.folder = mkdtempSync(join(scratch, 'edits-'));
     this.config = this.write(this.sequence.first);

@@ -9,9 +9,9 @@ import { Run } from '../../../sim/run/run.ts';
 import type { Zone } from '../../../sim/run/zone.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { Chance } from '../../../sim/world/chance.ts';
 import type { Failure } from '../../../sim/world/failure.ts';
 import type { Host } from '../../../sim/world/host.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { makeRoster } from '../../../sim/world/rosters.ts';
 import { memberCount, memberIds, memberOf, type Roster } from '../../../src/protocol/index.ts';
 
@@ -35,7 +35,7 @@ const RESTART_MS = 500;
 const POLL_MS = 1000;
 
 export function growthScenario(seed: number): Scenario {
-  const speed = new Chance(seed, 'growth speed').pick([600, 1200]);
+  const speed = new RandomStream(seed, 'growth speed').pick([600, 1200]);
   const base = scenarioWith({ robots: 4, late: 1, pads: 2, speed, faults: ALL_FAULTS });
   const mixed = mixScenario(base, seed, new Set(['robots', 'pads'] as const));
   return { ...mixed, speed };
@@ -70,7 +70,7 @@ class Growth {
   rollbacks = 0;
   private readonly zone: Zone;
   private readonly files: readonly Roster[];
-  private readonly random: Chance;
+  private readonly random: RandomStream;
   /** The robots and pads that have had no charge since the last member was flashed. */
   private readonly unused: Set<string>;
   private readonly flashes: { readonly host: Host; readonly file: Roster }[] = [];
@@ -80,7 +80,7 @@ class Growth {
     const { swarm } = zone;
     this.zone = zone;
     this.files = files;
-    this.random = new Chance(swarm.seed, 'growth');
+    this.random = new RandomStream(swarm.seed, 'growth');
     this.unused = new Set(memberIds(files[2]));
     for (const host of swarm.processes) {
       host.dead = memberOf(files[0], host.name) === null;

@@ -5,8 +5,8 @@
 
 import { numberingOf, renumber } from '../../../firmware/config/index.ts';
 import { LinkCuts } from '../../../sim/faults/cuts.ts';
-import { Chance } from '../../../sim/world/chance.ts';
 import type { Host } from '../../../sim/world/host.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { majority, type Roster } from '../../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../../src/radio/timing.ts';
 import { differences, nextChange } from '../../../tools/members/differences.ts';
@@ -22,7 +22,7 @@ export class Maintenance {
   readonly stage: Stage;
   oldCards = 0;
   returns = 0;
-  private readonly random: Chance;
+  private readonly random: RandomStream;
   private readonly cuts: LinkCuts;
   private readonly leaving: string[] = [];
   private readonly cards = new Map<Host, Uint8Array | null>();
@@ -33,7 +33,7 @@ export class Maintenance {
   private stormUntilMs = 0;
 
   constructor(seed: number) {
-    const random = new Chance(seed, 'maintenance');
+    const random = new RandomStream(seed, 'maintenance');
     this.random = random;
     this.guard = seed % 2 === 0 ? 'controller' : 'robots';
     const weather = { loss: random.pick([0, 0.02, 0.15]) };

@@ -8,8 +8,8 @@ import { withDrawnFaults } from '../../../sim/scenario/everything.ts';
 import { withRandomBatteries } from '../../../sim/scenario/random-batteries.ts';
 import type { RadioName } from '../../../sim/scenario/scenario.ts';
 import { GAUGES } from '../../../sim/world/battery-kinds.ts';
-import { Chance } from '../../../sim/world/chance.ts';
 import { TraceDigest } from '../../../sim/world/digest.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { SwarmOptions } from '../../../sim/world/swarm-options.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { timingOf } from '../../../src/radio/timing.ts';
@@ -38,7 +38,7 @@ function* tracesUnder(
   const injector = new FaultInjector(swarm, { records: true, clearAir: CALM, log: null });
   for (const fault of faults) {
     // A stream for each, so that one kind strikes alike with and without the others.
-    const scene = injector.contextFor(new Chance(5, fault));
+    const scene = injector.contextFor(new RandomStream(5, fault));
     for (let strike = 1; strike <= STRIKES_COUNT; strike += 1)
       schedule.at(strike * 7 * timing.beatMs, () => FAULTS[fault].trigger(scene));
   }

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { planOf } from '../../../sim/plan/plan.ts';
 import { type Fleet, type Outlook, outlookOf } from '../../../sim/plan/queue.ts';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 
 const MINUTE_MS = 60_000;
 /** What halving leaves of a wait. */
@@ -52,7 +52,7 @@ describe('whatever the fleet is like', () => {
 
 /** The same queue, played for some years: days differ by up to 30 %, and visits by up to 20 %. */
 function played({ robots, pads, workMs, visitMs }: Fleet): { waitMs: number; longWaitMs: number } {
-  const random = new Chance(1, 'a played queue');
+  const random = new RandomStream(1, 'a played queue');
   const about = (ms: number, by: number): number => ms * random.between(1 - by, 1 + by);
   const asks = Array.from({ length: robots }, () => workMs * random.between(0, 1));
   const frees = Array.from({ length: pads }, () => 0);

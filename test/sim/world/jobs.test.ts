@@ -1,8 +1,8 @@
 /** A simulated body with jobs, commanded directly. */
 import { expect, test } from 'vitest';
 import { RobotBody } from '../../../sim/world/body.ts';
-import { Chance } from '../../../sim/world/chance.ts';
 import { JobProgram, type Jobs } from '../../../sim/world/jobs.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
 import { WallClock } from '../../../sim/world/wall-clock.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
@@ -16,7 +16,12 @@ const JOBS = { jobMs: 20 * MINUTE_MS, idleMs: 10 * MINUTE_MS, reports: true };
 function robotWith(given: Partial<Jobs>, speed = 1) {
   const schedule = new Schedule();
   const reports: BodyReport[] = [];
-  const jobs = new JobProgram({ ...JOBS, ...given }, new WallClock(0, speed), new Chance(1, ''), 0);
+  const jobs = new JobProgram(
+    { ...JOBS, ...given },
+    new WallClock(0, speed),
+    new RandomStream(1, ''),
+    0,
+  );
   const owner = {
     ...{ index: 0, name: 'r1', schedule, onContacts() {}, onPlace() {} },
     ...{ givesCharge: () => true, isTaken: () => false },

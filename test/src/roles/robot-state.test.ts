@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import { TRANSITIONS } from '../../../src/roles/robot/robot-state.ts';
 import { fence, LAN } from '../protocol/stage.ts';
@@ -40,8 +40,8 @@ function transitionsOf({ outputs }: RobotActor): string[] {
 
 /** Random reports, commands and grants. The actor throws if an assertion fails. */
 function randomLife(seed: number): string[] {
-  const random = new Chance(seed, 'life');
-  const navigation = new Chance(seed, 'navigation');
+  const random = new RandomStream(seed, 'life');
+  const navigation = new RandomStream(seed, 'navigation');
   const notes = seed < 300 ? undefined : random.pick([{ held: true }, { charge: KEPT }] as const);
   const report = { ...(notes && { place: 'docked' as const }), ...random.pick(REPORTS) };
   const robot = new RobotActor(report, 1 + (seed % 2), undefined, 0, notes);

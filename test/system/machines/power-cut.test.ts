@@ -8,7 +8,7 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { SEED } from '../../support/seed.ts';
 import { makeMachine } from './machine.ts';
@@ -41,7 +41,7 @@ test(`a board boots a complete release after power cuts at ${CUTS} points of fla
   expect(copyMs).toBeGreaterThan(0);
   let running = await readsCurrent();
 
-  const random = new Chance(SEED, 'power cuts');
+  const random = new RandomStream(SEED, 'power cuts');
   for (let cut = 0; cut < CUTS; cut++) {
     const next = largeRelease(`1.1.${cut}`);
     // What is sent is on the disk before: only what the guard writes can be lost.

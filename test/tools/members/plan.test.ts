@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadSwarm, lockPath, parseLock, renumber } from '../../../firmware/config/index.ts';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { memberIds } from '../../../src/protocol/index.ts';
 import { adoptPlans } from '../../../tools/members/adopt-plans.ts';
 import {
@@ -47,7 +47,7 @@ function newLab() {
 }
 
 test('no sequence of edits changes the number of a member', async () => {
-  const random = new Chance(SEED, 'edits');
+  const random = new RandomStream(SEED, 'edits');
   const some = (letter: string) =>
     new Set(Array.from({ length: 3 }, () => `${letter}${random.below(8)}`));
   const lab = newLab();
@@ -162,7 +162,7 @@ test('a damaged lock gives a warning, and never an exception', async () => {
   const config = lab.load();
   const text = readFileSync(lockPath(config), 'utf8');
   expect(parseLock(`\uFEFF${text.replaceAll('\n', '\r\n')}`)).toEqual(parseLock(text));
-  const random = new Chance(SEED, 'damage');
+  const random = new RandomStream(SEED, 'damage');
   const words = text.split(/("[^"]*"|\d+|true)/);
   for (let round = 0; round < 2000; round += 1) {
     const damaged = words.with(random.below(words.length), random.pick([...words, 'null', '[]']));

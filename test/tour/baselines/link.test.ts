@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
 import type { DecodedFrame } from '../../../tour/baselines/frame.ts';
 import { Link, type LinkOptions } from '../../../tour/baselines/link.ts';
@@ -17,7 +17,7 @@ function linkOn(schedule: Schedule, options: Pick<LinkOptions, 'self' | 'send' |
 
 test('two that have talked at the same time do not do so again', () => {
   const schedule = new Schedule();
-  const chance = new Chance(1, 'links');
+  const chance = new RandomStream(1, 'links');
   const saidMs = [0, 1].map((self) => {
     const times: number[] = [];
     const random = (): number => chance.between(0, 1);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { overlapMs } from '../../../tour/experiments/drift.ts';
 import { sample } from '../../support/campaign.ts';
 
@@ -10,7 +10,7 @@ const FRAMES_MS = 5;
 test.each(sample([1, 2, 3, 4, 5, 6]))(
   'the guard time is just long enough to prevent overlapping leases (seed %i)',
   (seed) => {
-    const random = new Chance(seed, 'leases');
+    const random = new RandomStream(seed, 'leases');
     const leaseMs = 2000 + random.below(30_000);
     const drift = random.between(3e-3, 2e-2);
     const unguarded = overlapMs(nodeCrypto, seed, { leaseMs, drift, believedDrift: 0 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import { Chance } from '../../../sim/world/chance.ts';
+import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { runLateAdmission } from '../../../tour/experiments/late-admission.ts';
 import type { PauseResult, PauseScenario } from '../../../tour/experiments/pause-scenario.ts';
 import { runPausedHolder } from '../../../tour/experiments/paused-holder.ts';
@@ -15,7 +15,7 @@ const ENTERS = describeEvent(
 )!.replace(/(?<=p1).*/, '');
 
 describe.each([1, 2, 3, 4, 5])('a robot stands still before it acts (seed %i)', (seed) => {
-  const random = new Chance(seed, 'pauses');
+  const random = new RandomStream(seed, 'pauses');
   const between = (low: number, high: number): PauseScenario => ({
     ...{ seed, leaseMs: LEASE_MS, pauseMs: random.between(low, high) },
   });

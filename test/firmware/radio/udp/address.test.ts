@@ -6,7 +6,7 @@ import {
   parseUdpAddress,
   udpAddressOf,
 } from '../../../../firmware/radio/udp/address.ts';
-import { Chance } from '../../../../sim/world/chance.ts';
+import { RandomStream } from '../../../../sim/world/random-stream.ts';
 import { SEED } from '../../../support/seed.ts';
 
 describe('a UDP address', () => {
@@ -44,7 +44,7 @@ describe('a UDP address', () => {
   });
 
   test('of any text is an error, or a canonical address that is safe to pass to a program', () => {
-    const random = new Chance(SEED, 'addresses');
+    const random = new RandomStream(SEED, 'addresses');
     const valid = ['r1.test:7440', '10.0.0.1:80', '[fd00::1]:7440', '[fe80::a%eth0]:1'];
     const pieces = [...'[]:.%-_ 019afFx\n\0é', '::', 'ffff', '255', '224', 'localhost', '99999'];
     let accepted = 0;

@@ -3,7 +3,7 @@
 import type { UdpAddress } from '../../../../firmware/radio/udp/address.ts';
 import type { UdpPlatform } from '../../../../firmware/radio/udp/platform.ts';
 import type { UdpSocketOptions } from '../../../../firmware/radio/udp/sockets.ts';
-import { Chance } from '../../../../sim/world/chance.ts';
+import { RandomStream } from '../../../../sim/world/random-stream.ts';
 import { SEED } from '../../../support/seed.ts';
 import type { VirtualSwarm } from '../../member/virtual-swarm.ts';
 
@@ -40,7 +40,7 @@ export class UdpNetwork {
   filter: (from: string, to: string | undefined) => 'drop' | 'reject' | false = () => false;
   private busyUntilMs = 0;
   private readonly swarm: VirtualSwarm;
-  private readonly random = new Chance(SEED, 'udp');
+  private readonly random = new RandomStream(SEED, 'udp');
   private readonly sockets = new Map<string, UdpSocketOptions>();
 
   /** Puts r1, r2, ... at 10.0.0.1, 10.0.0.2, ..., named r1.test, r2.test, ... */

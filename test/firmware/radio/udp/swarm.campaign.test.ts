@@ -1,7 +1,7 @@
 // The long runs of swarm.test.ts.
 
 import { describe, expect, test } from 'vitest';
-import { Chance } from '../../../../sim/world/chance.ts';
+import { RandomStream } from '../../../../sim/world/random-stream.ts';
 import { SEED } from '../../../support/seed.ts';
 import { MINUTE_MS, SECOND_MS } from '../../member/virtual-swarm.ts';
 import {
@@ -127,7 +127,7 @@ test('members that all move at once find each other by name', async () => {
 describe('an outsider', () => {
   test('gets no answer to random, truncated, altered or oversized datagrams', async () => {
     await withRunning({}, async (swarm, network) => {
-      const random = new Chance(SEED, 'datagrams');
+      const random = new RandomStream(SEED, 'datagrams');
       network.tap = ({ bytes, to }) => {
         const altered = Uint8Array.from(bytes);
         altered[random.below(altered.length)]! ^= 1 << random.below(8);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { Chance } from '../../../../sim/world/chance.ts';
+import { RandomStream } from '../../../../sim/world/random-stream.ts';
 import { numberOf } from '../../../firmware/store/counted-state.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { SEED } from '../../../support/seed.ts';
@@ -13,7 +13,7 @@ const folder = scratchFolder();
 
 test('kill -9 during a save leaves the complete old or new state', async () => {
   const script = join(import.meta.dirname, '../../../firmware/store/save-forever.ts');
-  const random = new Chance(SEED, 'kill times');
+  const random = new RandomStream(SEED, 'kill times');
   let next = 1;
   for (let round = 0; round < 12; round++) {
     const child = spawn(process.execPath, [script, folder, String(next)]);

@@ -15,7 +15,7 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { signAbort } from '../../../../firmware/update/order.ts';
 import { newReleaseKeyText } from '../../../../firmware/update/signature.ts';
-import { Chance } from '../../../../sim/world/chance.ts';
+import { RandomStream } from '../../../../sim/world/random-stream.ts';
 import {
   KEY,
   makeMember,
@@ -35,7 +35,7 @@ import { SEED } from '../../../support/seed.ts';
 import { until } from '../../../support/until.ts';
 
 const scratch = scratchFolder();
-const random = new Chance(SEED, 'update');
+const random = new RandomStream(SEED, 'update');
 const seededBytes = (length: number): Buffer =>
   Buffer.from(Uint8Array.from({ length }, () => random.below(256)));
 const SHARED = { 'bin/node': seededBytes(300_000) };
@@ -109,7 +109,7 @@ describe('an update', () => {
   test('completes over a link that loses, duplicates, delays, corrupts and invents chunks', async () => {
     const member = await start(makeMember({ root }));
     const order = await ordered(member);
-    const link = new Chance(SEED, 'link');
+    const link = new RandomStream(SEED, 'link');
     let late: Uint8Array[] = [];
     makeSender(release, order, member, (chunk) => {
       const dice = link.between(0, 1);

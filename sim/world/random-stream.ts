@@ -6,7 +6,7 @@
  */
 import { nextFraction, nextUint32, type RandomState } from '../../src/protocol/index.ts';
 
-export class Chance {
+export class RandomStream {
   private readonly state: RandomState;
 
   /** The same `seed` and `purpose` give the same draws. */
