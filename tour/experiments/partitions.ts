@@ -72,7 +72,6 @@ export function baselines(crypto: Crypto): readonly Contender[] {
   const { name, source } = twoCoordinators;
   const both: Contender = {
     name,
-    source,
     maxRobots: ROBOTS,
     // On a reliable link, its heartbeats would block on unreachable robots.
     make: (world, listener) =>

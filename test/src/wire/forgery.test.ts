@@ -253,7 +253,7 @@ describe(`${FORGERIES} forgeries`, () => {
     let genuine = 0;
     for (let round = 0; round < each; round += 1) {
       const frame = WAYS[name]!(random);
-      // RandomStream may make a true one of it: the same byte put in again is no forgery.
+      // Chance may make a true one of it: the same byte put in again is no forgery.
       if (KNOWN.has(Buffer.from(frame).toString('hex'))) {
         genuine += 1;
         continue;
