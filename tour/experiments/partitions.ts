@@ -69,7 +69,7 @@ export function cutInTwo(contender: Contender, seed: number, padIn: Half): Outco
 
 export function baselines(crypto: Crypto): readonly Contender[] {
   const names = ['centralised', 'Suzuki-Kasami', 'Roost'];
-  const { name, source } = twoCoordinators;
+  const { name } = twoCoordinators;
   const both: Contender = {
     name,
     maxRobots: ROBOTS,
