@@ -1,6 +1,7 @@
 /** Starts and stops a member inside the program that drives its robot or switches its pad. */
 
 import type { BadField, Reading, Report } from '../../hardware/program/messages.ts';
+import { parseJson } from '../../src/runtime/json.ts';
 import type { MakeBody } from '../body/open-body.ts';
 import { configError } from '../config/config-error.ts';
 import { findMember } from '../config/find-member.ts';
@@ -67,12 +68,8 @@ function required(option: 'config' | 'id', value: string | undefined, example: s
 
 /** The `--set` values of the command that started this program. */
 function inheritedSettings(json: string | undefined): string[] {
-  try {
-    const values: unknown = JSON.parse(json || '[]');
-    if (Array.isArray(values) && values.every((value) => typeof value === 'string')) return values;
-  } catch {
-    // Reported below, like any other wrong value.
-  }
+  const values = parseJson(json || '[]');
+  if (Array.isArray(values) && values.every((value) => typeof value === 'string')) return values;
   throw configError('ROOST_SET', 'not a JSON list of strings', 'for example, use ["timing=lan"]');
 }
 

@@ -42,13 +42,3 @@ export interface Dialect {
 }
 
 export const OVERLOAD = 'the load is too high';
-
-/** Parses a JSON object. Anything else gives an empty object. */
-export function fieldsOf(text: string): Readonly<Record<string, unknown>> {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
-  } catch {
-    return {};
-  }
-}

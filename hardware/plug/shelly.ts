@@ -5,7 +5,8 @@
  * plug's topic, so the broker has to grant access to only that tree.
  */
 
-import { type Dialect, fieldsOf, type Message, OVERLOAD, type PlugUpdate } from './dialect.ts';
+import { parseObject } from '../../src/runtime/json.ts';
+import { type Dialect, type Message, OVERLOAD, type PlugUpdate } from './dialect.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -97,7 +98,7 @@ export function shelly(topic: string, outlet: number): Dialect {
     off: () => [call('off', 'Switch.Set', { on: false }), status],
     timerMs: (forMs) => Math.floor(forMs / STEP_MS) * STEP_MS,
     hear(text) {
-      const { id: name, method, params, result, error } = fieldsOf(text);
+      const { id: name, method, params, result, error } = parseObject(text);
       if (method === 'NotifyStatus')
         return statusUpdate((params as Fields)?.[`switch:${id}`], false);
       if (typeof error === 'object' && error !== null) return refusalUpdate(name, error as Fields);

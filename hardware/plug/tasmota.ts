@@ -10,7 +10,8 @@
  * including its console. A missing timer or outlet shows in the replies that should have named it.
  */
 
-import { type Dialect, fieldsOf, OVERLOAD, type PlugUpdate } from './dialect.ts';
+import { parseObject } from '../../src/runtime/json.ts';
+import { type Dialect, OVERLOAD, type PlugUpdate } from './dialect.ts';
 
 /** PulseTime counts tenths of a second up to this value. Above it, it is seconds plus 100. */
 const MAX_TENTHS = 111;
@@ -53,7 +54,7 @@ export function tasmota(topic: string, outlet: number): Dialect {
   }
 
   function hear(text: string): PlugUpdate | null {
-    const fields = fieldsOf(text);
+    const fields = parseObject(text);
     const { StatusSNS: sensors, StatusSTS: state, PowerOnState: powerOnState } = fields;
     if (sensors) return { watts: wattsOf(sensors as Fields, outlet) };
     if (state) return statusUpdate(state as Fields);

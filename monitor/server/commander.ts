@@ -9,6 +9,7 @@ import {
   type ReceivedReply,
   receivedReply,
 } from '../../src/runtime/command-sender.ts';
+import { parseObject } from '../../src/runtime/json.ts';
 import { memberOf } from '../view/members.ts';
 import type { MemberView, SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
@@ -135,7 +136,8 @@ export class Commander {
 
   /** Handles a reply. Returns false if it is malformed. */
   take(topic: string, payload: Uint8Array, retained = false): boolean {
-    const reply = payload.length > MAX_REPLY_BYTES ? null : parsed(payload);
+    const reply =
+      payload.length > MAX_REPLY_BYTES ? null : parseObject(Buffer.from(payload).toString());
     if (reply === null || !['ok', 'error'].includes(reply.status as string)) return false;
     const stopping = STOP_REPLY.exec(topic)?.[1];
     if (stopping && reply.status === 'ok' && !retained) this.options.onStopAccepted?.(stopping);
@@ -190,13 +192,4 @@ function targetOf({ member }: MemberCommand, view: SwarmView): Target | { readon
 
 export function failed(outcome: CommandResult['outcome'], error: string): CommandResult {
   return { schemaVersion: 1, ok: false, error, outcome };
-}
-
-function parsed(payload: Uint8Array): Record<string, unknown> | null {
-  try {
-    const value: unknown = JSON.parse(Buffer.from(payload).toString());
-    return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : null;
-  } catch {
-    return null;
-  }
 }

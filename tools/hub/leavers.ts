@@ -13,9 +13,9 @@ import { openCleanBroker } from '../broker/clean/broker.ts';
 import { leftoversOf, usualTopics } from '../broker/clean/leftovers.ts';
 import { stillRevoked } from '../keys/administrator.ts';
 import { GATHER_MS } from '../members/ask-leader.ts';
-import { POLL_INTERVAL_MS, REAL_TIME } from '../members/zone-clock.ts';
 import type { ZoneConnection } from '../members/zone-connection.ts';
 import { newestRoster } from '../members/zone-states.ts';
+import { pollUntil, REAL_TIME } from '../polling.ts';
 import { passwordPath } from './secrets.ts';
 
 const STATES_MS = 30_000;
@@ -68,14 +68,9 @@ export async function awaitDepartures(
 ): Promise<Departures> {
   const { states, witnesses, clock = REAL_TIME } = zone;
   const { roster, leaveMs } = config;
-  const waitUntil = async (limitMs: number, isDone: () => boolean): Promise<void> => {
-    const endAtMs = clock.nowMs() + limitMs;
-    do await clock.sleep(POLL_INTERVAL_MS);
-    while (!isDone() && clock.nowMs() < endAtMs);
-  };
   // A stolen robot must not be able to delay this, so only the others are believed.
   const trusted = () => new Map([...states].filter(([id]) => !deletedMembers(config).includes(id)));
-  await waitUntil(STATES_MS, () => trusted().size > 0);
+  await pollUntil(() => trusted().size > 0, STATES_MS, clock);
   await clock.sleep(GATHER_MS);
   if (trusted().size === 0) return { removed: [], unaware: [], busy: [] };
   const { robots, retired = [] } = newestRoster(trusted(), roster);
@@ -86,8 +81,8 @@ export async function awaitDepartures(
   const isBusy = (id: string): boolean =>
     AT_A_PAD.includes((states.get(id) ?? witnesses?.controllers.get(id))?.phase ?? '');
   const isUnaware = (id: string): boolean => !isPad(id) && states.get(id)?.member !== false;
-  await waitUntil(leaveMs + LEAVE_MARGIN_MS, () =>
-    removed.every((id) => !isBusy(id) && !(states.has(id) && isUnaware(id))),
-  );
+  const haveLeft = (): boolean =>
+    removed.every((id) => !isBusy(id) && !(states.has(id) && isUnaware(id)));
+  await pollUntil(haveLeft, leaveMs + LEAVE_MARGIN_MS, clock);
   return { removed, unaware: removed.filter(isUnaware), busy: removed.filter(isBusy) };
 }

@@ -8,15 +8,15 @@ import { memberOrderText } from '../../firmware/telemetry/index.ts';
 import type { Roster } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import type { ReceivedReply } from '../../src/runtime/command-sender.ts';
+import { POLL_INTERVAL_MS, type PollingClock, REAL_TIME } from '../polling.ts';
 import { forkedText } from './histories.ts';
 import { awaitAgreement, isForked, joinHistories } from './join-histories.ts';
 import { type Repair, repairFor } from './repair.ts';
-import { POLL_INTERVAL_MS, REAL_TIME, type ZoneClock } from './zone-clock.ts';
 import { leaderOf, newestRoster, type Witnesses, type ZoneStates } from './zone-states.ts';
 
 export interface ZoneClient {
   /** A simulated zone has its own time. */
-  readonly clock?: ZoneClock;
+  readonly clock?: PollingClock;
   /** The configured roster. */
   readonly roster: Roster;
   /** How long a robot listens for the others before it makes a repair. */

@@ -7,6 +7,7 @@ import { createInterface } from 'node:readline';
 import { PassThrough, type Readable, type Writable } from 'node:stream';
 import * as z from 'zod';
 import type { Pose } from '../../../hardware/ros2/board.ts';
+import { parseJson } from '../../../src/runtime/json.ts';
 import type { SavedPose } from '../../../tools/bench/record/save-pose.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { Operator } from './context.ts';
@@ -42,11 +43,7 @@ export function relayLine(message: RelayMessage): string {
 
 /** Null for any other line, such as one that the board wrote to stderr. */
 export function parseRelayLine(line: string): RelayMessage | null {
-  try {
-    return MESSAGE.parse(JSON.parse(line));
-  } catch {
-    return null;
-  }
+  return MESSAGE.safeParse(parseJson(line)).data ?? null;
 }
 
 export class RelayedOperator implements Operator {
