@@ -1,6 +1,4 @@
 /** Interprets the hub's HTTP responses to commands. */
-
-import { parseObject } from '../../src/runtime/json.ts';
 import type { CommandAnswer } from '../view/wire.ts';
 
 const STATUS_TEXTS: Readonly<Record<number, string>> = {
@@ -40,6 +38,10 @@ function bodyOf(text: string): {
   readonly warning?: unknown;
   readonly error: string | null;
 } {
-  const { ok, error, warning } = parseObject(text);
-  return { ok, warning, error: typeof error === 'string' && error !== '' ? error : null };
+  try {
+    const { ok, error, warning } = JSON.parse(text) as Record<string, unknown>;
+    return { ok, warning, error: typeof error === 'string' && error !== '' ? error : null };
+  } catch {
+    return { error: null };
+  }
 }
