@@ -4,6 +4,7 @@
 
 export { type CommandReply, parseCommand } from './command.ts';
 export { commandSigner } from './command-signer.ts';
+export { reportTimes } from './gateway/reports/times.ts';
 export { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
 export { type Discovery, discoveryOf, discoveryTopic } from './home-assistant/discovery.ts';
 export { buttonCommands } from './home-assistant/entities.ts';
@@ -15,7 +16,6 @@ export {
 export { memberOrderText } from './member-order.ts';
 export type { ListenAddress } from './metrics.ts';
 export { OutputClient } from './output/client.ts';
-export { reportTimes } from './reports/times.ts';
 export { mustBeSigned } from './signed-commands.ts';
 export { STATE_EXPIRY_MS, STATE_REFRESH_MS } from './state-publisher.ts';
 export { telemetryUrls } from './telemetry-url.ts';

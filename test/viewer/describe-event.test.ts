@@ -1,7 +1,7 @@
 /** The words of the timeline and of reports for events about waiting, leaving and waking. */
 import { expect, test } from 'vitest';
 import { describeEvent } from '../../viewer/describe-event.ts';
-import { record } from '../firmware/telemetry/reports/stage.ts';
+import { record } from '../firmware/telemetry/gateway/reports/stage.ts';
 
 test.each([
   ['exit', { reason: 'done' }],

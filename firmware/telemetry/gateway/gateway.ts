@@ -16,11 +16,11 @@ import {
 } from '../../../src/wire/report-fields.ts';
 import type { Command, Report, ServiceFrame } from '../../../src/wire/service-frames.ts';
 import { describeCommand } from '../command.ts';
-import type { ReportTimes } from '../reports/times.ts';
 import { createTelemetry, type Telemetry, type TelemetryOptions } from '../telemetry.ts';
 import { MemberProxy } from './member-proxy.ts';
 import { PendingCommands } from './pending-commands.ts';
 import { Reassembler } from './reassembler.ts';
+import type { ReportTimes } from './reports/times.ts';
 
 export interface GatewayOptions {
   /** URL of the broker, as for the gateway's own telemetry. */

@@ -10,10 +10,10 @@ import type { Radio } from '../../../src/runtime/ports.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 import type { ServiceFrame } from '../../../src/wire/service-frames.ts';
 import type { Order } from '../commands.ts';
-import { CommandReceiver } from '../reports/command-receiver.ts';
-import { ReportSource } from '../reports/report-source.ts';
-import { reportTimes } from '../reports/times.ts';
 import { Gateway, type GatewayDrop, type GatewayOptions } from './gateway.ts';
+import { CommandReceiver } from './reports/command-receiver.ts';
+import { ReportSource } from './reports/report-source.ts';
+import { reportTimes } from './reports/times.ts';
 
 interface RadioTelemetryOptions
   extends Pick<GatewayOptions, 'url' | 'swarm' | 'clock' | 'log' | 'open'> {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { assertionLogger, EventLog } from '../../../firmware/member/report-events.ts';
 import { createLog } from '../../../firmware/platform/log.ts';
 import type { Roster } from '../../../src/protocol/index.ts';
-import { record } from '../telemetry/reports/stage.ts';
+import { record } from '../telemetry/gateway/reports/stage.ts';
 
 const ROSTER: Roster = {
   robots: [{ id: 'r1', rank: 1 }],

@@ -8,7 +8,7 @@ import { plainLine } from '../../../bin/commands/up/plain-lines.ts';
 import type { Row } from '../../../tools/doctor/row.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { cleanEnvironment, ROOST } from '../../bin/run-roost.ts';
-import { record } from '../../firmware/telemetry/reports/stage.ts';
+import { record } from '../../firmware/telemetry/gateway/reports/stage.ts';
 import { freePort } from '../../support/free-port.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { Ingest } from '../../../monitor/ingest/ingest.ts';
 import { ReportCodec } from '../../../src/wire/report.ts';
 import { packState } from '../../../src/wire/report-fields.ts';
-import { P1, R3, ROSTER } from '../../firmware/telemetry/reports/stage.ts';
+import { P1, R3, ROSTER } from '../../firmware/telemetry/gateway/reports/stage.ts';
 import { START_MS, Stage } from './stage.ts';
 
 const batteryFacts = {

@@ -5,7 +5,7 @@ import { runLateAdmission } from '../../../tour/experiments/late-admission.ts';
 import type { PauseResult, PauseScenario } from '../../../tour/experiments/pause-scenario.ts';
 import { runPausedHolder } from '../../../tour/experiments/paused-holder.ts';
 import { describeEvent } from '../../../viewer/describe-event.ts';
-import { record } from '../../firmware/telemetry/reports/stage.ts';
+import { record } from '../../firmware/telemetry/gateway/reports/stage.ts';
 
 const LEASE_MS = 2000;
 /** How a story reports an admission, up to the name of the pad. */

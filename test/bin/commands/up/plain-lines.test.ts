@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { plainLine, WaitLines } from '../../../../bin/commands/up/plain-lines.ts';
 import type { RobotView } from '../../../../monitor/view/view.ts';
-import { record } from '../../../firmware/telemetry/reports/stage.ts';
+import { record } from '../../../firmware/telemetry/gateway/reports/stage.ts';
 import { robot, view } from '../../../monitor/top/a-view.ts';
 
 test('one line for each reason to wait, and none for the countdown or the position', () => {

@@ -3,7 +3,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { plainLine } from '../../../../bin/commands/up/plain-lines.ts';
 import { endWith } from '../../../../bin/commands/up/run-swarm.ts';
-import { record } from '../../../firmware/telemetry/reports/stage.ts';
+import { record } from '../../../firmware/telemetry/gateway/reports/stage.ts';
 
 test('an admission is printed with its time and robot', () => {
   expect(plainLine(record('enter', { pad: 'p1' }), undefined)).toMatchInlineSnapshot(`

@@ -6,8 +6,8 @@ import { Schedule } from '../../../../sim/world/schedule.ts';
 import { type PlainFields, ReportCodec } from '../../../../src/wire/report.ts';
 import { packCounts, packEvent, packState } from '../../../../src/wire/report-fields.ts';
 import type { Command, Report, ServiceFrame } from '../../../../src/wire/service-frames.ts';
-import { COUNTS, P1, R3, ROSTER, record, stateOf, TIMES } from '../reports/stage.ts';
 import { FakeTelemetry, settle } from './fake-telemetry.ts';
+import { COUNTS, P1, R3, ROSTER, record, stateOf, TIMES } from './reports/stage.ts';
 
 const codec = new ReportCodec(ROSTER);
 

@@ -10,8 +10,8 @@ import { reportShareOf, TransmitQueue } from '../../../../src/radio/transmit.ts'
 import { utf8 } from '../../../../src/wire/bytes.ts';
 import type { ServiceFrame } from '../../../../src/wire/service-frames.ts';
 import { codec as makeCodec } from '../../../src/wire/swarm.ts';
-import { COUNTS, P1, R3, ROSTER, record, stateOf } from '../reports/stage.ts';
 import { FakeTelemetry, settle } from './fake-telemetry.ts';
+import { COUNTS, P1, R3, ROSTER, record, stateOf } from './reports/stage.ts';
 
 const profile = RADIO_PROFILES.sik;
 const frames = makeCodec({ roster: ROSTER });

@@ -11,7 +11,7 @@ import { memberCredentials } from '../../../../firmware/mqtt/broker-access.ts';
 import { createLog } from '../../../../firmware/platform/log.ts';
 import { Commands } from '../../../../firmware/telemetry/commands.ts';
 import { Schedule } from '../../../../sim/world/schedule.ts';
-import { COUNTS, record } from '../../../firmware/telemetry/reports/stage.ts';
+import { COUNTS, record } from '../../../firmware/telemetry/gateway/reports/stage.ts';
 import { startMosquitto } from '../../../support/mosquitto.ts';
 import { ONE_KEY } from '../../../support/one-key.ts';
 import { scratchFolder } from '../../../support/scratch.ts';

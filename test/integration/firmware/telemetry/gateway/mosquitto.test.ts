@@ -3,9 +3,9 @@ import { connect as connectMqtt, type MqttClient } from 'mqtt';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../../../../firmware/platform/crypto.ts';
 import { Gateway } from '../../../../../firmware/telemetry/gateway/gateway.ts';
-import { CommandReceiver } from '../../../../../firmware/telemetry/reports/command-receiver.ts';
-import { ReportSource } from '../../../../../firmware/telemetry/reports/report-source.ts';
-import type { ReportTimes } from '../../../../../firmware/telemetry/reports/times.ts';
+import { CommandReceiver } from '../../../../../firmware/telemetry/gateway/reports/command-receiver.ts';
+import { ReportSource } from '../../../../../firmware/telemetry/gateway/reports/report-source.ts';
+import type { ReportTimes } from '../../../../../firmware/telemetry/gateway/reports/times.ts';
 import { Schedule } from '../../../../../sim/world/schedule.ts';
 import type { MemberIndex } from '../../../../../src/protocol/index.ts';
 import { FrameCodec } from '../../../../../src/wire/frame.ts';
@@ -17,7 +17,7 @@ import {
   ROSTER,
   record,
   stateOf,
-} from '../../../../firmware/telemetry/reports/stage.ts';
+} from '../../../../firmware/telemetry/gateway/reports/stage.ts';
 import { type Mosquitto, startMosquitto } from '../../../../support/mosquitto.ts';
 import { startTcpProxy, type TcpProxy } from '../../../../support/tcp-proxy.ts';
 import { until } from '../../../../support/until.ts';

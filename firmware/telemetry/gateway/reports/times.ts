@@ -5,9 +5,9 @@
  * member's share is one full piece per `pieceEveryMs`. Changed states use at most half of it, which
  * leaves room for events, and unchanged states at most a quarter.
  */
-import { endToEndMs, frameAirMs, type SharedProfile } from '../../../src/radio/profile.ts';
-import { REPORT_FRAME_BYTES, reportShareOf } from '../../../src/radio/transmit.ts';
-import { STATE_REFRESH_MS } from '../state-publisher.ts';
+import { endToEndMs, frameAirMs, type SharedProfile } from '../../../../src/radio/profile.ts';
+import { REPORT_FRAME_BYTES, reportShareOf } from '../../../../src/radio/transmit.ts';
+import { STATE_REFRESH_MS } from '../../state-publisher.ts';
 
 export interface ReportTimes {
   /** The mean time between two full pieces of one member. */

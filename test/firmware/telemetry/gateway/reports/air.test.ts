@@ -1,15 +1,18 @@
 /** Members that report through the real queue to the air: within their share, and the gateway is up to date. */
 import { describe, expect, it } from 'vitest';
-import { Reassembler } from '../../../../firmware/telemetry/gateway/reassembler.ts';
-import { ReportSource } from '../../../../firmware/telemetry/reports/report-source.ts';
-import { type ReportTimes, reportTimes } from '../../../../firmware/telemetry/reports/times.ts';
-import { Schedule } from '../../../../sim/world/schedule.ts';
-import { frameAirMs, type SharedProfile } from '../../../../src/radio/profile.ts';
-import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
-import { reportShareOf, TransmitQueue } from '../../../../src/radio/transmit.ts';
-import { type PlainFields, ReportCodec } from '../../../../src/wire/report.ts';
-import type { Report } from '../../../../src/wire/service-frames.ts';
-import { codec as frames } from '../../../src/wire/swarm.ts';
+import { Reassembler } from '../../../../../firmware/telemetry/gateway/reassembler.ts';
+import { ReportSource } from '../../../../../firmware/telemetry/gateway/reports/report-source.ts';
+import {
+  type ReportTimes,
+  reportTimes,
+} from '../../../../../firmware/telemetry/gateway/reports/times.ts';
+import { Schedule } from '../../../../../sim/world/schedule.ts';
+import { frameAirMs, type SharedProfile } from '../../../../../src/radio/profile.ts';
+import { RADIO_PROFILES } from '../../../../../src/radio/profiles.ts';
+import { reportShareOf, TransmitQueue } from '../../../../../src/radio/transmit.ts';
+import { type PlainFields, ReportCodec } from '../../../../../src/wire/report.ts';
+import type { Report } from '../../../../../src/wire/service-frames.ts';
+import { codec as frames } from '../../../../src/wire/swarm.ts';
 import { COUNTS, P1, ROSTER, record, stateOf } from './stage.ts';
 
 const MEMBERS = 9;

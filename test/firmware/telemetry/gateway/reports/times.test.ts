@@ -1,9 +1,9 @@
 /** How often members may report, on each radio that we know. */
 import { describe, expect, it } from 'vitest';
-import { reportTimes } from '../../../../firmware/telemetry/reports/times.ts';
-import { frameAirMs, type SharedProfile } from '../../../../src/radio/profile.ts';
-import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
-import { REPORT_FRAME_BYTES } from '../../../../src/radio/transmit.ts';
+import { reportTimes } from '../../../../../firmware/telemetry/gateway/reports/times.ts';
+import { frameAirMs, type SharedProfile } from '../../../../../src/radio/profile.ts';
+import { RADIO_PROFILES } from '../../../../../src/radio/profiles.ts';
+import { REPORT_FRAME_BYTES } from '../../../../../src/radio/transmit.ts';
 
 const SHARED = Object.entries(RADIO_PROFILES).filter(
   (entry): entry is [string, SharedProfile] => entry[1].medium === 'shared',

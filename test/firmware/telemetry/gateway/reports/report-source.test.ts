@@ -1,9 +1,9 @@
 /** What a member shows of itself over the radio: when, in which order, and never something old. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ReportCodec } from '../../../../src/wire/report.ts';
-import { unpackCounts, unpackEvent, unpackState } from '../../../../src/wire/report-fields.ts';
-import { MAX_PARTS } from '../../../../src/wire/service-frames.ts';
+import { ReportCodec } from '../../../../../src/wire/report.ts';
+import { unpackCounts, unpackEvent, unpackState } from '../../../../../src/wire/report-fields.ts';
+import { MAX_PARTS } from '../../../../../src/wire/service-frames.ts';
 import { COUNTS, P1, R3, ROSTER, record, SourceStage, stateOf, TIMES } from './stage.ts';
 
 const codec = new ReportCodec(ROSTER);

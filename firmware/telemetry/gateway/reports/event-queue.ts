@@ -4,7 +4,7 @@
  * The queue is short, because events are stale after a long wait on a busy channel. When it is
  * full, the oldest of the least important events is dropped and counted, which explains the gap.
  */
-import type { TraceRecord } from '../../../src/runtime/trace.ts';
+import type { TraceRecord } from '../../../../src/runtime/trace.ts';
 
 interface WaitingEvent {
   readonly record: TraceRecord;

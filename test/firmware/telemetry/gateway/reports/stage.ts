@@ -1,12 +1,15 @@
 /** A swarm of eight robots and two pads, and a source of reports in virtual time, for the tests of reports. */
 
-import { ReportSource } from '../../../../firmware/telemetry/reports/report-source.ts';
-import { type ReportTimes, reportTimes } from '../../../../firmware/telemetry/reports/times.ts';
-import { Schedule } from '../../../../sim/world/schedule.ts';
-import type { Roster } from '../../../../src/protocol/index.ts';
-import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
-import type { TraceRecord } from '../../../../src/runtime/trace.ts';
-import type { Report } from '../../../../src/wire/service-frames.ts';
+import { ReportSource } from '../../../../../firmware/telemetry/gateway/reports/report-source.ts';
+import {
+  type ReportTimes,
+  reportTimes,
+} from '../../../../../firmware/telemetry/gateway/reports/times.ts';
+import { Schedule } from '../../../../../sim/world/schedule.ts';
+import type { Roster } from '../../../../../src/protocol/index.ts';
+import { RADIO_PROFILES } from '../../../../../src/radio/profiles.ts';
+import type { TraceRecord } from '../../../../../src/runtime/trace.ts';
+import type { Report } from '../../../../../src/wire/service-frames.ts';
 
 export const ROSTER: Roster = {
   robots: Array.from({ length: 8 }, (_, index) => ({ id: `r${index + 1}`, rank: index + 1 })),

@@ -1,7 +1,7 @@
 /** What goes first, and what is given up when there is too much. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { EventQueue } from '../../../../firmware/telemetry/reports/event-queue.ts';
+import { EventQueue } from '../../../../../firmware/telemetry/gateway/reports/event-queue.ts';
 import { record } from './stage.ts';
 
 function filled(...events: string[]): EventQueue {

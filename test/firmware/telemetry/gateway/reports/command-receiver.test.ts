@@ -1,9 +1,9 @@
 /** Commands over the radio: carried out once each, answered as often as asked, and only the gateway's. */
 import { describe, expect, it } from 'vitest';
-import { orderText } from '../../../../firmware/telemetry/commands.ts';
-import { CommandReceiver } from '../../../../firmware/telemetry/reports/command-receiver.ts';
-import { utf8 } from '../../../../src/wire/bytes.ts';
-import type { Command, Reply } from '../../../../src/wire/service-frames.ts';
+import { orderText } from '../../../../../firmware/telemetry/commands.ts';
+import { CommandReceiver } from '../../../../../firmware/telemetry/gateway/reports/command-receiver.ts';
+import { utf8 } from '../../../../../src/wire/bytes.ts';
+import type { Command, Reply } from '../../../../../src/wire/service-frames.ts';
 
 const SELF = 2;
 const GATEWAY = 8;

@@ -5,10 +5,10 @@
  * Only the configured gateway is obeyed. That is not a security boundary: any holder of the swarm
  * key can impersonate the gateway.
  */
-import type { MemberIndex } from '../../../src/protocol/index.ts';
-import { utf8 } from '../../../src/wire/bytes.ts';
-import type { Command, Reply } from '../../../src/wire/service-frames.ts';
-import { type Order, orderOf } from '../commands.ts';
+import type { MemberIndex } from '../../../../src/protocol/index.ts';
+import { utf8 } from '../../../../src/wire/bytes.ts';
+import type { Command, Reply } from '../../../../src/wire/service-frames.ts';
+import { type Order, orderOf } from '../../commands.ts';
 
 interface CommandReceiverOptions {
   readonly self: MemberIndex;

@@ -6,23 +6,23 @@
  * whose state changes often would otherwise never complete one.
  */
 
-import type { MemberIndex, Roster } from '../../../src/protocol/index.ts';
-import type { Timeline } from '../../../src/radio/timeline.ts';
-import { REPORT_PIECE_BYTES } from '../../../src/radio/transmit.ts';
-import type { FrameCounts } from '../../../src/runtime/frame-counts.ts';
-import { noteOf, REASON_KEYS } from '../../../src/runtime/logbook-text.ts';
-import { readWait } from '../../../src/runtime/reason-text.ts';
-import type { TraceRecord } from '../../../src/runtime/trace.ts';
-import { equalBytes } from '../../../src/wire/bytes.ts';
+import type { MemberIndex, Roster } from '../../../../src/protocol/index.ts';
+import type { Timeline } from '../../../../src/radio/timeline.ts';
+import { REPORT_PIECE_BYTES } from '../../../../src/radio/transmit.ts';
+import type { FrameCounts } from '../../../../src/runtime/frame-counts.ts';
+import { noteOf, REASON_KEYS } from '../../../../src/runtime/logbook-text.ts';
+import { readWait } from '../../../../src/runtime/reason-text.ts';
+import type { TraceRecord } from '../../../../src/runtime/trace.ts';
+import { equalBytes } from '../../../../src/wire/bytes.ts';
 import {
   MAX_EVENTS,
   type PlainFields,
   ReportCodec,
   type ReportKind,
-} from '../../../src/wire/report.ts';
-import { packCounts, packEvent, packState } from '../../../src/wire/report-fields.ts';
-import { MAX_PARTS, type Report } from '../../../src/wire/service-frames.ts';
-import { UNTRACKED_FIELDS } from '../state-changes.ts';
+} from '../../../../src/wire/report.ts';
+import { packCounts, packEvent, packState } from '../../../../src/wire/report-fields.ts';
+import { MAX_PARTS, type Report } from '../../../../src/wire/service-frames.ts';
+import { UNTRACKED_FIELDS } from '../../state-changes.ts';
 import { EventQueue } from './event-queue.ts';
 import type { ReportTimes } from './times.ts';
 
