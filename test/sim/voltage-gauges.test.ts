@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { PACKS, type Pack, trialOf, tryGauge } from '../../bench/gauge-rig.ts';
+import { PACKS, type Pack, trialOf, tryGauge } from '../../benchmarks/gauge-rig.ts';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { StopHolds } from '../../sim/checks/stop-holds.ts';
 import { decodeLearned } from '../../src/runtime/battery-file.ts';

@@ -36,7 +36,7 @@ const part = { pure: false, packages: 'any' } as const;
 /** Tests and benchmarks exercise single parts, so they may import internal files. */
 const withEntryPoints = {
   entryPoint: /\/index\.ts$|^firmware\/config\/choices\.ts$|^src\/roles\/member\/orders\.ts$/,
-  openTo: ['test', 'bench'],
+  openTo: ['test', 'benchmarks'],
 } as const;
 
 /** A file belongs to the layer with the longest matching path. */
@@ -94,8 +94,8 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   'monitor/host': { ...part, imports: PARTS },
   monitor: { ...part, imports: [...SRC, 'monitor/view'] },
   bin: { ...part, imports: [...PARTS, 'tools'] },
-  bench: { ...part, imports: [...PARTS, 'tools', 'bin', 'test'] },
-  test: { ...part, imports: [...PARTS, 'tools', 'bin', 'bench', 'scripts'] },
+  benchmarks: { ...part, imports: [...PARTS, 'tools', 'bin', 'test'] },
+  test: { ...part, imports: [...PARTS, 'tools', 'bin', 'benchmarks', 'scripts'] },
   scripts: { ...part, imports: ['bin', 'scripts/package', 'scripts/promised'] },
   // Builds the npm package.
   'scripts/package': { ...part, imports: [...PARTS, 'tools'] },

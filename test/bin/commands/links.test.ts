@@ -12,7 +12,7 @@ import { roostHere } from '../roost-here.ts';
 const scratch = scratchFolder();
 const HUB = { mqtt: 'mqtt://hub:1883' };
 const UDP = { udp: '%id.local:7440' };
-const BENCH = { udp: { r1: '127.0.0.1:7441', r2: '127.0.0.1:7442', p1: '127.0.0.1:7443' } };
+const LOOPBACK = { udp: { r1: '127.0.0.1:7441', r2: '127.0.0.1:7442', p1: '127.0.0.1:7443' } };
 
 describe('init', () => {
   async function init(...args: string[]) {
@@ -23,11 +23,11 @@ describe('init', () => {
   }
 
   test.each([
-    [[], [BENCH], 'lan'],
-    [['--board', 'program'], [BENCH], 'wifi'],
+    [[], [LOOPBACK], 'lan'],
+    [['--board', 'program'], [LOOPBACK], 'wifi'],
     [['--board', 'uno'], [UDP], 'wifi'],
-    [['--guard', 'robots'], [{ udp: { ...BENCH.udp, p1: undefined } }], 'lan'],
-    [['--broker', HUB.mqtt], [HUB, BENCH], 'lan'],
+    [['--guard', 'robots'], [{ udp: { ...LOOPBACK.udp, p1: undefined } }], 'lan'],
+    [['--broker', HUB.mqtt], [HUB, LOOPBACK], 'lan'],
     [['--broker', HUB.mqtt, '--board', 'pi'], [HUB, UDP], 'wifi'],
   ])('--radio udp %j', async (args, links, timingProfile) => {
     const { config } = await init('--radio', 'udp', ...args);
@@ -139,7 +139,7 @@ describe('member add', () => {
   const telemetry = { telemetry: HUB };
 
   test.each([
-    [BENCH, [], '127.0.0.1:7444', 'roost robot r3'],
+    [LOOPBACK, [], '127.0.0.1:7444', 'roost robot r3'],
     [[HUB, NAMED], [], 'r3.lan:7440', '--ssh pi@r3.lan'],
     [FIXED, ['--address', '10.0.0.9:7440'], '10.0.0.9:7440', '--ssh pi@10.0.0.9'],
   ])('gives the robot an address in %j', async (radio, args, address, step) => {

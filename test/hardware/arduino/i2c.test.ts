@@ -1,7 +1,7 @@
 /** I2C trouble: absent devices, a stuck bus, and requests beyond the limits. */
 
 import { describe, expect, it } from 'vitest';
-import { Bench, LOW, say } from './stage.ts';
+import { ArduinoRig, LOW, say } from './stage.ts';
 
 const CONFIG = [0xf0, 0x78, 0, 0, 0xf7];
 const read = (address: number, count: number, always = false) => [
@@ -10,8 +10,8 @@ const read = (address: number, count: number, always = false) => [
 ];
 
 /** Strings and replies that it has said since the last call. */
-function said(bench: Bench): string[] {
-  const text = bench.heard.splice(0);
+function said(rig: ArduinoRig): string[] {
+  const text = rig.heard.splice(0);
   const messages: string[] = [];
   for (let at = 0; at < text.length; at += 1) {
     if (text[at] !== 0xf0) continue;
@@ -24,34 +24,34 @@ function said(bench: Bench): string[] {
   return messages;
 }
 
-function withBus(): Bench {
-  const bench = new Bench();
-  bench.send(CONFIG);
-  bench.heard.length = 0;
-  return bench;
+function withBus(): ArduinoRig {
+  const rig = new ArduinoRig();
+  rig.send(CONFIG);
+  rig.heard.length = 0;
+  return rig;
 }
 
 describe('a device that is absent', () => {
   it('gives an empty reply and a string', () => {
-    const bench = withBus();
-    bench.send(read(0x41, 2));
-    bench.pass(20);
-    expect(said(bench)).toMatchInlineSnapshot(`
+    const rig = withBus();
+    rig.send(read(0x41, 2));
+    rig.pass(20);
+    expect(said(rig)).toMatchInlineSnapshot(`
       [
         "I2C: Too few bytes received",
         "reply 65 2",
       ]
     `);
-    bench.send([0xf0, 0x76, 0x41, 0, 5, 0, 1, 0, 0xf7]);
-    bench.pass(20);
-    expect(said(bench)).toMatchInlineSnapshot(`
+    rig.send([0xf0, 0x76, 0x41, 0, 5, 0, 1, 0, 0xf7]);
+    rig.pass(20);
+    expect(said(rig)).toMatchInlineSnapshot(`
       [
         "I2C: no device answers",
       ]
     `);
-    bench.send([0xf0, 0x76, 0x41, 8, 1, 0, 0xf7]);
-    bench.pass(20);
-    expect(said(bench)).toMatchInlineSnapshot(`
+    rig.send([0xf0, 0x76, 0x41, 8, 1, 0, 0xf7]);
+    rig.pass(20);
+    expect(said(rig)).toMatchInlineSnapshot(`
       [
         "I2C: Too few bytes received",
         "reply 65 0",
@@ -60,14 +60,14 @@ describe('a device that is absent', () => {
   });
 
   it('is reported when it was present before', () => {
-    const bench = withBus();
-    bench.arduino.attach(0x40, { write: () => {}, read: () => Uint8Array.of(1, 255) });
-    bench.send(read(0x40, 2));
-    bench.pass(20);
-    bench.arduino.detach(0x40);
-    bench.send(read(0x40, 2));
-    bench.pass(20);
-    expect(said(bench)).toMatchInlineSnapshot(`
+    const rig = withBus();
+    rig.arduino.attach(0x40, { write: () => {}, read: () => Uint8Array.of(1, 255) });
+    rig.send(read(0x40, 2));
+    rig.pass(20);
+    rig.arduino.detach(0x40);
+    rig.send(read(0x40, 2));
+    rig.pass(20);
+    expect(said(rig)).toMatchInlineSnapshot(`
       [
         "reply 64 2 1 255",
         "I2C: Too few bytes received",
@@ -79,51 +79,51 @@ describe('a device that is absent', () => {
 
 describe('a bus with a wire at ground', () => {
   it('is reported as stuck, and works again afterwards', () => {
-    const bench = withBus();
-    bench.arduino.attach(0x40, { write: () => {}, read: () => Uint8Array.of(7, 8) });
-    bench.arduino.drive('A4', 'low');
-    bench.send(read(0x40, 2));
-    bench.pass(30);
-    expect(said(bench)).toMatchInlineSnapshot(`
+    const rig = withBus();
+    rig.arduino.attach(0x40, { write: () => {}, read: () => Uint8Array.of(7, 8) });
+    rig.arduino.drive('A4', 'low');
+    rig.send(read(0x40, 2));
+    rig.pass(30);
+    expect(said(rig)).toMatchInlineSnapshot(`
       [
         "I2C: the bus is stuck",
         "reply 64 2",
       ]
     `);
-    bench.arduino.drive('A4', null);
-    bench.send(read(0x40, 2));
-    bench.pass(30);
-    expect(said(bench)).toEqual(['reply 64 2 7 8']);
+    rig.arduino.drive('A4', null);
+    rig.send(read(0x40, 2));
+    rig.pass(30);
+    expect(said(rig)).toEqual(['reply 64 2 7 8']);
   });
 });
 
 describe('requests', () => {
   it('of each kind in the protocol are executed', () => {
-    const bench = withBus();
+    const rig = withBus();
     const written: string[] = [];
-    bench.arduino.attach(0x40, {
+    rig.arduino.attach(0x40, {
       write: (bytes) => written.push(Buffer.from(bytes).toString('hex')),
       read: (count) => Uint8Array.from({ length: count }, (_, i) => i),
     });
     // Write; read without a register; without a stop between; the most at once.
-    bench.send([0xf0, 0x76, 0x40, 0, 5, 0, 0x7f, 1, 0xf7]);
-    bench.send([0xf0, 0x76, 0x40, 8, 3, 0, 0xf7]);
-    bench.send([0xf0, 0x76, 0x40, 0x48, 9, 0, 1, 0, 0xf7]);
-    bench.pass(20);
+    rig.send([0xf0, 0x76, 0x40, 0, 5, 0, 0x7f, 1, 0xf7]);
+    rig.send([0xf0, 0x76, 0x40, 8, 3, 0, 0xf7]);
+    rig.send([0xf0, 0x76, 0x40, 0x48, 9, 0, 1, 0, 0xf7]);
+    rig.pass(20);
     expect(written).toEqual(['05ff', '09']);
-    expect(said(bench)).toEqual(['reply 64 0 0 1 2', 'reply 64 9 0']);
-    bench.send(read(0x40, 32));
-    bench.pass(30);
-    expect(said(bench)[0]!.split(' ')).toHaveLength(3 + 32);
+    expect(said(rig)).toEqual(['reply 64 0 0 1 2', 'reply 64 9 0']);
+    rig.send(read(0x40, 32));
+    rig.pass(30);
+    expect(said(rig)[0]!.split(' ')).toHaveLength(3 + 32);
   });
 
   it('beyond the limits are refused', () => {
-    const bench = withBus();
-    bench.send(read(0x40, 33), read(0x40, 0), [0xf0, 0x76, 0, 0x28, 2, 0, 1, 0, 0xf7]);
-    for (let address = 1; address < 10; address += 1) bench.send(read(address, 1, true));
-    bench.send([0xff]);
-    bench.pass(50);
-    const strings = said(bench).filter((text) => !/^reply|Too few/.test(text));
+    const rig = withBus();
+    rig.send(read(0x40, 33), read(0x40, 0), [0xf0, 0x76, 0, 0x28, 2, 0, 1, 0, 0xf7]);
+    for (let address = 1; address < 10; address += 1) rig.send(read(address, 1, true));
+    rig.send([0xff]);
+    rig.pass(50);
+    const strings = said(rig).filter((text) => !/^reply|Too few/.test(text));
     expect(strings).toMatchInlineSnapshot(`
       [
         "I2C: 1 to 32 bytes at once",
@@ -135,27 +135,27 @@ describe('requests', () => {
   });
 
   it('are ignored without a bus, and a guarded pin cannot join the bus', () => {
-    const bench = new Bench();
-    bench.heard.length = 0;
-    bench.send(read(0x40, 2));
-    bench.pass(20);
-    expect(said(bench)).toEqual([]);
-    bench.send(say.arm(18, LOW, 2000), CONFIG);
-    bench.pass(20);
-    expect(said(bench)).toMatchInlineSnapshot(`
+    const rig = new ArduinoRig();
+    rig.heard.length = 0;
+    rig.send(read(0x40, 2));
+    rig.pass(20);
+    expect(said(rig)).toEqual([]);
+    rig.send(say.arm(18, LOW, 2000), CONFIG);
+    rig.pass(20);
+    expect(said(rig)).toMatchInlineSnapshot(`
       [
         "I2C: A4 or A5 is guarded",
       ]
     `);
-    expect(bench.arduino.level('A4')).toBe('low');
+    expect(rig.arduino.level('A4')).toBe('low');
   });
 
   it('are ignored after a bus pin changes its mode', () => {
-    const bench = withBus();
-    bench.send(say.mode(19, 1), say.level(19, 1));
-    expect(bench.arduino.level('A5')).toBe('high');
-    bench.send(read(0x40, 2));
-    bench.pass(20);
-    expect(said(bench)).toEqual([]);
+    const rig = withBus();
+    rig.send(say.mode(19, 1), say.level(19, 1));
+    expect(rig.arduino.level('A5')).toBe('high');
+    rig.send(read(0x40, 2));
+    rig.pass(20);
+    expect(said(rig)).toEqual([]);
   });
 });

@@ -34,7 +34,7 @@ interface GuardState {
   readonly timeoutMs: number;
 }
 
-export class Bench {
+export class ArduinoRig {
   readonly arduino: Arduino;
   /** Changes of outputs, and when. */
   readonly changes: { readonly atMs: number; readonly pin: Pin; readonly level: Level | null }[] =

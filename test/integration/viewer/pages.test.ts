@@ -323,7 +323,7 @@ describe("the monitor's timeline", () => {
     around = crowdedAround;
     await page.evaluate(`location.hash = '#events?at=${nowMs}&window=50000'`);
     await page.locator('.v-many').waitFor();
-    // Only the rows on the screen are in the page. `bench/page.ts` measures the time of a redraw.
+    // Only the rows on the screen are in the page. `benchmarks/page.ts` measures the time of a redraw.
     const rows = page.locator('.v-row');
     expect(Number(await rows.first().getAttribute('aria-setsize'))).toBeGreaterThan(4000);
     expect(await rows.count()).toBeLessThan(100);

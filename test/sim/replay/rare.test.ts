@@ -44,8 +44,8 @@ const PAD_INCARNATION: Incarnation = {
   report: { contact: false, fault: null, alarm: null },
 };
 
-/** A member on a bench, with a clock of the test and a disk that is done at once. */
-class Bench {
+/** A member on a rig, with a clock of the test and a disk that is done at once. */
+class MemberRig {
   readonly lines: string[] = [];
   readonly sent: Uint8Array[] = [];
   readonly driver: Driver;
@@ -102,67 +102,67 @@ class Bench {
 }
 
 it('a twin that uses the same sequence numbers, and answers when it is asked who it is', () => {
-  const bench = new Bench(ROBOT);
+  const rig = new MemberRig(ROBOT);
   const duplicate = new Link(CODEC, 0);
-  duplicate.startBoot(bench.driver.bootNumber);
-  bench.driver.hear(duplicate.seal({ kind: 'claim', epoch: 9 })!);
-  const hello = CODEC.open(bench.sent.at(-1)!);
+  duplicate.startBoot(rig.driver.bootNumber);
+  rig.driver.hear(duplicate.seal({ kind: 'claim', epoch: 9 })!);
+  const hello = CODEC.open(rig.sent.at(-1)!);
   if (typeof hello === 'string' || hello.message.kind !== 'hello') throw new Error('no HELLO');
   const answer = { to: 0, nonce: hello.message.nonce, boot: 1, otherDisk: true };
-  bench.driver.hear(duplicate.seal({ kind: 'welcome', answers: [answer] })!);
-  expect(bench.events().slice(-3)).toEqual(['rx', 'twin', 'closed']);
-  expect(replay(bench.lines)).toMatchObject({ differences: [], lives: 1 });
+  rig.driver.hear(duplicate.seal({ kind: 'welcome', answers: [answer] })!);
+  expect(rig.events().slice(-3)).toEqual(['rx', 'twin', 'closed']);
+  expect(replay(rig.lines)).toMatchObject({ differences: [], lives: 1 });
 });
 
 it('a HELLO under the own name, and a life beyond it', () => {
-  const bench = new Bench(ROBOT);
+  const rig = new MemberRig(ROBOT);
   const duplicate = new Link(CODEC, 0);
   duplicate.startBoot(7);
-  bench.driver.hear(duplicate.seal({ kind: 'hello', nonce: 1, disk: 2, offPad: false })!);
-  expect(bench.events()).toContain('reboot');
-  expect(bench.wait(500).driver.bootNumber).toBe(8);
-  expect(replay(bench.lines).differences).toEqual([]);
+  rig.driver.hear(duplicate.seal({ kind: 'hello', nonce: 1, disk: 2, offPad: false })!);
+  expect(rig.events()).toContain('reboot');
+  expect(rig.wait(500).driver.bootNumber).toBe(8);
+  expect(replay(rig.lines).differences).toEqual([]);
 });
 
 it('commands of a person, and an orderly end', () => {
-  const bench = new Bench(ROBOT);
-  bench.driver.feed({ type: 'command', verb: 'charge', ticket: 1 });
-  bench.wait(40).driver.feed({ type: 'command', verb: 'release', ticket: 2 });
-  bench.wait(700).driver.feed({ type: 'command', verb: 'hold', ticket: 3 });
-  bench.wait(5000).driver.feed({ type: 'stop', reason: 'SIGTERM', now: false });
-  bench.wait(100).driver.close();
-  expect(bench.events()).toEqual(expect.arrayContaining(['reply', 'finished', 'stop', 'closed']));
-  expect(replay(bench.lines)).toMatchObject({ differences: [], lives: 1 });
+  const rig = new MemberRig(ROBOT);
+  rig.driver.feed({ type: 'command', verb: 'charge', ticket: 1 });
+  rig.wait(40).driver.feed({ type: 'command', verb: 'release', ticket: 2 });
+  rig.wait(700).driver.feed({ type: 'command', verb: 'hold', ticket: 3 });
+  rig.wait(5000).driver.feed({ type: 'stop', reason: 'SIGTERM', now: false });
+  rig.wait(100).driver.close();
+  expect(rig.events()).toEqual(expect.arrayContaining(['reply', 'finished', 'stop', 'closed']));
+  expect(replay(rig.lines)).toMatchObject({ differences: [], lives: 1 });
 });
 
 it('noise between the records of a step', () => {
-  const bench = new Bench(ROBOT).wait(30);
-  bench.driver.hear(Uint8Array.of(1, 2, 3));
-  bench.driver.drop('noise', 30);
-  bench.wait(300).driver.close();
-  bench.driver.drop('noise', 30);
-  expect(bench.events().filter((event) => event === 'drop')).toHaveLength(3);
-  expect(replay(bench.lines).differences).toEqual([]);
+  const rig = new MemberRig(ROBOT).wait(30);
+  rig.driver.hear(Uint8Array.of(1, 2, 3));
+  rig.driver.drop('noise', 30);
+  rig.wait(300).driver.close();
+  rig.driver.drop('noise', 30);
+  expect(rig.events().filter((event) => event === 'drop')).toHaveLength(3);
+  expect(replay(rig.lines).differences).toEqual([]);
 });
 
 it('a boot without numbers for its frames', () => {
-  const bench = new Bench(ROBOT);
+  const rig = new MemberRig(ROBOT);
   // A replay has no link that was turned on so far, so it must not be able to follow.
-  (bench.link as unknown as { sequence: number }).sequence = 0xffffff;
-  bench.wait(200);
-  expect(bench.events()).toContain('own');
-  expect(replay(bench.lines).differences[0]).toMatchObject({
+  (rig.link as unknown as { sequence: number }).sequence = 0xffffff;
+  rig.wait(200);
+  expect(rig.events()).toContain('own');
+  expect(replay(rig.lines).differences[0]).toMatchObject({
     expected: { event: 'drop', reason: 'sequence-exhausted' },
     got: { event: 'tx', frame: 'r1/1/2' },
   });
 });
 
 it('a pad with something on it', () => {
-  const bench = new Bench(PAD_INCARNATION).wait(100);
+  const rig = new MemberRig(PAD_INCARNATION).wait(100);
   const report = { contact: true, fault: null, alarm: null };
-  bench.driver.feed({ type: 'pad-body', report });
-  bench.driver.feed({ type: 'command', verb: 'hold', ticket: 1 });
-  bench.wait(3000).driver.feed({ type: 'stop', reason: 'SIGTERM', now: false });
-  expect(bench.events()).toEqual(expect.arrayContaining(['alarm', 'reply', 'finished']));
-  expect(replay(bench.lines)).toMatchObject({ differences: [], members: ['p1'] });
+  rig.driver.feed({ type: 'pad-body', report });
+  rig.driver.feed({ type: 'command', verb: 'hold', ticket: 1 });
+  rig.wait(3000).driver.feed({ type: 'stop', reason: 'SIGTERM', now: false });
+  expect(rig.events()).toEqual(expect.arrayContaining(['alarm', 'reply', 'finished']));
+  expect(replay(rig.lines)).toMatchObject({ differences: [], members: ['p1'] });
 });

@@ -37,8 +37,8 @@ function report(number: number): Report {
   return { kind: 'report', number, part: 0, parts: 1, bytes: Uint8Array.of(1, 2, 255) };
 }
 
-/** r1 on a bench, with a disk that is done at once, and r2 as the test wants it. */
-class Bench {
+/** r1 on a rig, with a disk that is done at once, and r2 as the test wants it. */
+class MemberRig {
   readonly lines: string[] = [];
   readonly heard: ServiceFrame[] = [];
   readonly link = new Link(CODEC, 0);
@@ -140,38 +140,38 @@ const isServiceRecord = ({ event }: { event: string }) => event === 'aside';
 
 describe('asides that a member says', () => {
   it('take numbers that the frames after them do not get', () => {
-    const bench = new Bench().wait(30).say().say().wait(300).say().wait(3000);
-    bench.driver.close();
-    expect(bench.events().filter((event) => event === 'aside')).toHaveLength(3);
-    const { differences, outputs, steps } = replay(bench.lines);
+    const rig = new MemberRig().wait(30).say().say().wait(300).say().wait(3000);
+    rig.driver.close();
+    expect(rig.events().filter((event) => event === 'aside')).toHaveLength(3);
+    const { differences, outputs, steps } = replay(rig.lines);
     expect(differences).toEqual([]);
     // The asides count: but for the life and the saves nothing of the trace is left out.
-    const rest = bench.events().filter((event) => event === 'life' || event === 'saved');
-    expect(steps + outputs + rest.length).toBe(bench.lines.length);
-    expect(replay(without(bench.lines, isServiceRecord)).differences[0]).toMatchObject({
+    const rest = rig.events().filter((event) => event === 'life' || event === 'saved');
+    expect(steps + outputs + rest.length).toBe(rig.lines.length);
+    expect(replay(without(rig.lines, isServiceRecord)).differences[0]).toMatchObject({
       expected: { event: 'tx' },
       got: { event: 'tx' },
     });
   });
 
   it('before the boot is on disk are not said, so nothing of them is in a trace', () => {
-    const bench = new Bench();
-    bench.driver.close();
-    bench.say();
-    expect(bench.events()).not.toContain('aside');
+    const rig = new MemberRig();
+    rig.driver.close();
+    rig.say();
+    expect(rig.events()).not.toContain('aside');
   });
 
   it('may be said from within whatever the member does, also many at once', () => {
     const coinFlips = fc.array(fc.boolean(), { minLength: 40, maxLength: 40 });
     const steps = fc.array(
       fc.oneof(
-        fc.nat(400).map((ms) => (bench: Bench) => bench.wait(ms)),
-        fc.constant((bench: Bench) => bench.say()),
-        fc.constant((bench: Bench) => bench.prove()),
-        fc.nat(9).map((epoch) => (bench: Bench) => bench.hear({ kind: 'claim', epoch })),
-        fc.nat(9).map((number) => (bench: Bench) => bench.hear(report(number))),
-        fc.nat(9).map((ticket) => (bench: Bench) => {
-          bench.driver.feed({ type: 'command', verb: 'charge', ticket });
+        fc.nat(400).map((ms) => (rig: MemberRig) => rig.wait(ms)),
+        fc.constant((rig: MemberRig) => rig.say()),
+        fc.constant((rig: MemberRig) => rig.prove()),
+        fc.nat(9).map((epoch) => (rig: MemberRig) => rig.hear({ kind: 'claim', epoch })),
+        fc.nat(9).map((number) => (rig: MemberRig) => rig.hear(report(number))),
+        fc.nat(9).map((ticket) => (rig: MemberRig) => {
+          rig.driver.feed({ type: 'command', verb: 'charge', ticket });
         }),
       ),
       { minLength: 5, maxLength: 40 },
@@ -179,14 +179,14 @@ describe('asides that a member says', () => {
     let said = 0;
     fc.assert(
       fc.property(coinFlips, steps, fc.boolean(), (flips, acts, ends) => {
-        const bench = new Bench();
+        const rig = new MemberRig();
         let asked = 0;
-        bench.speaks = () => flips[asked++ % flips.length]!;
-        for (const act of acts) act(bench);
-        if (ends) bench.driver.feed({ type: 'stop', reason: 'test', now: true });
-        if (ends) bench.driver.close();
-        said += bench.events().filter((event) => event === 'aside').length;
-        expect(replay(bench.lines).differences).toEqual([]);
+        rig.speaks = () => flips[asked++ % flips.length]!;
+        for (const act of acts) act(rig);
+        if (ends) rig.driver.feed({ type: 'stop', reason: 'test', now: true });
+        if (ends) rig.driver.close();
+        said += rig.events().filter((event) => event === 'aside').length;
+        expect(replay(rig.lines).differences).toEqual([]);
       }),
       { numRuns: 150 },
     );
@@ -196,70 +196,68 @@ describe('asides that a member says', () => {
 
 describe('asides that a member hears', () => {
   it('mark the replay guard: a late frame is refused in the replay, too', () => {
-    const bench = new Bench().wait(30).prove();
-    const late = bench.peer.seal({ kind: 'claim', epoch: 4 })!;
-    for (let number = 0; number < 70; number += 1) bench.hear(report(number));
-    bench.driver.hear(late);
-    bench.wait(300);
-    expect(bench.heard).toHaveLength(70);
-    expect(JSON.parse(bench.lines.findLast((line) => line.includes('"drop"'))!)).toMatchObject({
+    const rig = new MemberRig().wait(30).prove();
+    const late = rig.peer.seal({ kind: 'claim', epoch: 4 })!;
+    for (let number = 0; number < 70; number += 1) rig.hear(report(number));
+    rig.driver.hear(late);
+    rig.wait(300);
+    expect(rig.heard).toHaveLength(70);
+    expect(JSON.parse(rig.lines.findLast((line) => line.includes('"drop"'))!)).toMatchObject({
       reason: 'replayed',
       kind: 'claim',
     });
-    expect(replay(bench.lines).differences).toEqual([]);
+    expect(replay(rig.lines).differences).toEqual([]);
     // Without the records of the asides nobody could know.
-    expect(replay(without(bench.lines, isServiceRecord)).differences[0]).toMatchObject({
+    expect(replay(without(rig.lines, isServiceRecord)).differences[0]).toMatchObject({
       expected: { event: 'drop' },
       got: { event: 'rx' },
     });
   });
 
   it('of a new life of the sender make frames of its former life old', () => {
-    const bench = new Bench().wait(30).prove();
-    const former = bench.peer.seal({ kind: 'claim', epoch: 4 })!;
-    bench.peer.startBoot(2);
-    bench.hear(report(0));
-    bench.driver.hear(former);
-    expect(replay(bench.lines).differences).toEqual([]);
-    expect(replay(without(bench.lines, isServiceRecord)).differences).toHaveLength(1);
+    const rig = new MemberRig().wait(30).prove();
+    const former = rig.peer.seal({ kind: 'claim', epoch: 4 })!;
+    rig.peer.startBoot(2);
+    rig.hear(report(0));
+    rig.driver.hear(former);
+    expect(replay(rig.lines).differences).toEqual([]);
+    expect(replay(without(rig.lines, isServiceRecord)).differences).toHaveLength(1);
   });
 
   it('from somebody unknown, or twice, stand there with their bytes', () => {
-    const bench = new Bench().wait(30).hear(report(1)).wait(10).prove();
-    const frame = bench.peer.seal(report(2))!;
-    bench.driver.hear(frame);
-    bench.driver.hear(frame);
-    bench.wait(300);
-    const drops = bench.lines
-      .map((line) => JSON.parse(line))
-      .filter(({ event }) => event === 'drop');
+    const rig = new MemberRig().wait(30).hear(report(1)).wait(10).prove();
+    const frame = rig.peer.seal(report(2))!;
+    rig.driver.hear(frame);
+    rig.driver.hear(frame);
+    rig.wait(300);
+    const drops = rig.lines.map((line) => JSON.parse(line)).filter(({ event }) => event === 'drop');
     expect(drops.map(({ reason, kind }) => `${reason} ${kind}`)).toEqual([
       'unproven report',
       'replayed report',
     ]);
-    expect(replay(bench.lines).differences).toEqual([]);
+    expect(replay(rig.lines).differences).toEqual([]);
   });
 
   it('may come from the administrator, who is in no roster', () => {
-    const bench = new Bench().wait(30);
+    const rig = new MemberRig().wait(30);
     const serviceFrame: ServiceFrame = { kind: 'roll', keyId: 2 };
     const frame = { source: ADMINISTRATOR, boot: 7, sequence: 9, message: serviceFrame } as const;
-    bench.driver.take({ type: 'aside', aside: serviceFrame, frame: { ...frame, tag: [1, 2] } }, 30);
-    bench.wait(300);
-    expect(bench.lines.find((line) => line.includes('"aside"'))).toContain('"#255/7/9"');
-    expect(replay(bench.lines).differences).toEqual([]);
+    rig.driver.take({ type: 'aside', aside: serviceFrame, frame: { ...frame, tag: [1, 2] } }, 30);
+    rig.wait(300);
+    expect(rig.lines.find((line) => line.includes('"aside"'))).toContain('"#255/7/9"');
+    expect(replay(rig.lines).differences).toEqual([]);
   });
 });
 
 describe('the record of an aside', () => {
-  const bench = new Bench().wait(30).say().wait(30).prove().hear(report(1)).wait(300);
-  const own = bench.lines.findIndex((line) => line.includes('"frame":"r1/1/2"'));
-  const heard = bench.lines.findLastIndex((line) => line.includes('"event":"aside"'));
+  const rig = new MemberRig().wait(30).say().wait(30).prove().hear(report(1)).wait(300);
+  const own = rig.lines.findIndex((line) => line.includes('"frame":"r1/1/2"'));
+  const heard = rig.lines.findLastIndex((line) => line.includes('"event":"aside"'));
 
   function refusal(index: number, change: object): string | null {
-    const record = { ...JSON.parse(bench.lines[index]!), ...change };
+    const record = { ...JSON.parse(rig.lines[index]!), ...change };
     try {
-      replay(bench.lines.with(index, JSON.stringify(record)));
+      replay(rig.lines.with(index, JSON.stringify(record)));
       return null;
     } catch (error) {
       if (!(error instanceof TraceError)) throw error;
@@ -268,9 +266,9 @@ describe('the record of an aside', () => {
   }
 
   it('is there as it should be', () => {
-    expect(JSON.parse(bench.lines[own]!)).toMatchObject({ event: 'aside', kind: 'report' });
-    expect(JSON.parse(bench.lines[heard]!)).toMatchObject({ event: 'aside', frame: 'r2/1/2' });
-    expect(replay(bench.lines).differences).toEqual([]);
+    expect(JSON.parse(rig.lines[own]!)).toMatchObject({ event: 'aside', kind: 'report' });
+    expect(JSON.parse(rig.lines[heard]!)).toMatchObject({ event: 'aside', frame: 'r2/1/2' });
+    expect(replay(rig.lines).differences).toEqual([]);
   });
 
   it.each([
@@ -298,8 +296,8 @@ describe('the record of an aside', () => {
   });
 
   it('with another number is a difference in its line', () => {
-    const record = { ...JSON.parse(bench.lines[own]!), frame: 'r1/1/3' };
-    const lines = bench.lines.with(own, JSON.stringify(record));
+    const record = { ...JSON.parse(rig.lines[own]!), frame: 'r1/1/3' };
+    const lines = rig.lines.with(own, JSON.stringify(record));
     expect(replay(lines).differences[0]).toMatchObject({
       line: own + 1,
       expected: { event: 'aside', frame: 'r1/1/3' },
@@ -308,7 +306,7 @@ describe('the record of an aside', () => {
   });
 
   it('where nothing could be said is a difference', () => {
-    const closed = [...bench.lines];
+    const closed = [...rig.lines];
     const { t, mono } = JSON.parse(closed.at(-1)!);
     const more = (event: string, fields: object) => {
       const stamp = { v: 1, t, mono, from: 'r1', boot: 1, seq: closed.length + 1 };

@@ -5,7 +5,7 @@ import { PadRelay } from '../../../sim/world/relay.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
 
 /** The pad's clock shows 5000 at the start, and goes twice as fast. */
-function bench() {
+function rig() {
   const schedule = new Schedule();
   const clock = new DriftingClock(schedule, 2, 5000);
   const changes: [closed: boolean, atMs: number][] = [];
@@ -19,7 +19,7 @@ function bench() {
 
 describe('a relay', () => {
   it('closes at once, and opens by itself when its time is over', () => {
-    const { schedule, relay, changes, give } = bench();
+    const { schedule, relay, changes, give } = rig();
     give(2000);
     expect(relay.closed).toBe(true);
     schedule.run(10_000);
@@ -30,7 +30,7 @@ describe('a relay', () => {
   });
 
   it('stays closed through renewals, and opens after the last', () => {
-    const { schedule, changes, give } = bench();
+    const { schedule, changes, give } = rig();
     for (let atMs = 0; atMs <= 3000; atMs += 500) schedule.at(atMs, () => give(2000));
     schedule.run(10_000);
     expect(changes).toEqual([
@@ -40,7 +40,7 @@ describe('a relay', () => {
   });
 
   it('opens when it is told to, and when it was given less', () => {
-    const { schedule, relay, changes, give } = bench();
+    const { schedule, relay, changes, give } = rig();
     give(2000);
     schedule.at(100, () => relay.command({ do: 'power', on: false }));
     schedule.at(200, () => give(2000));
@@ -55,7 +55,7 @@ describe('a relay', () => {
   });
 
   it('is open while the pad is broken, and closes again if there is time left', () => {
-    const { schedule, relay, changes, give } = bench();
+    const { schedule, relay, changes, give } = rig();
     give(2000);
     schedule.at(100, () => relay.setBroken(true));
     schedule.at(300, () => relay.setBroken(false));
@@ -71,7 +71,7 @@ describe('a relay', () => {
   });
 
   it('goes by a clock that has changed its rate', () => {
-    const { schedule, clock, relay, changes, give } = bench();
+    const { schedule, clock, relay, changes, give } = rig();
     give(2000);
     schedule.at(500, () => {
       clock.setRate(0.5);

@@ -49,7 +49,7 @@ class Script implements Role {
   }
 }
 
-class Bench {
+class DriverRig {
   readonly role = new Script();
   readonly log: string[] = [];
   readonly heardFrom: number[] = [];
@@ -120,12 +120,12 @@ class Bench {
   }
 
   /** Past the start: boot 1 is on disk. */
-  static async started(): Promise<Bench> {
-    const bench = new Bench().start(persist(1));
-    bench.saves[0]!.resolve();
+  static async started(): Promise<DriverRig> {
+    const rig = new DriverRig().start(persist(1));
+    rig.saves[0]!.resolve();
     await settle();
-    bench.take();
-    return bench;
+    rig.take();
+    return rig;
   }
 
   tick(...outputs: RoleOutput[]): this {
@@ -145,68 +145,68 @@ async function settle(): Promise<void> {
 
 describe('a boot', () => {
   it('is on disk before anything at all is sent under it (S5)', async () => {
-    const bench = new Bench().start(persist(1), send(1), send(2, { durable: true }));
-    bench.tick(send(3));
+    const rig = new DriverRig().start(persist(1), send(1), send(2, { durable: true }));
+    rig.tick(send(3));
     await settle();
-    expect(bench.take()).toEqual(['save boot 1 epoch 0']);
-    bench.saves[0]!.resolve();
+    expect(rig.take()).toEqual(['save boot 1 epoch 0']);
+    rig.saves[0]!.resolve();
     await settle();
-    expect(bench.take()).toEqual(['sent 1 boot 1', 'sent 2 boot 1', 'sent 3 boot 1']);
+    expect(rig.take()).toEqual(['sent 1 boot 1', 'sent 2 boot 1', 'sent 3 boot 1']);
   });
 
   it('that follows in the same life is on disk, too, whatever waited for the one before', async () => {
-    const bench = await Bench.started();
-    bench.tick(persist(1, 7), send(7, { durable: true }), persist(9, 7), { do: 'reboot', boot: 9 });
-    bench.saves[1]!.resolve();
+    const rig = await DriverRig.started();
+    rig.tick(persist(1, 7), send(7, { durable: true }), persist(9, 7), { do: 'reboot', boot: 9 });
+    rig.saves[1]!.resolve();
     await settle();
     // The promise of epoch 7 may leave, but not under a boot that a power cut would take back.
-    expect(bench.take().filter((said) => said === 'sent 7 boot 9')).toEqual([]);
-    bench.saves[2]!.resolve();
+    expect(rig.take().filter((said) => said === 'sent 7 boot 9')).toEqual([]);
+    rig.saves[2]!.resolve();
     await settle();
-    expect(bench.driver.bootNumber).toBe(9);
+    expect(rig.driver.bootNumber).toBe(9);
   });
 });
 
 describe('a promise', () => {
   it('waits for every state that was given out before it', async () => {
-    const bench = await Bench.started();
-    bench.tick(persist(1, 4), send(4, { durable: true }), send(5), persist(1, 6));
-    bench.tick(send(6, { durable: true }));
-    expect(bench.take()).toEqual(['save boot 1 epoch 4', 'sent 5 boot 1', 'save boot 1 epoch 6']);
-    bench.saves[1]!.resolve();
+    const rig = await DriverRig.started();
+    rig.tick(persist(1, 4), send(4, { durable: true }), send(5), persist(1, 6));
+    rig.tick(send(6, { durable: true }));
+    expect(rig.take()).toEqual(['save boot 1 epoch 4', 'sent 5 boot 1', 'save boot 1 epoch 6']);
+    rig.saves[1]!.resolve();
     await settle();
-    expect(bench.take()).toEqual(['sent 4 boot 1']);
-    bench.saves[2]!.resolve();
+    expect(rig.take()).toEqual(['sent 4 boot 1']);
+    rig.saves[2]!.resolve();
     await settle();
-    expect(bench.take()).toEqual(['sent 6 boot 1']);
+    expect(rig.take()).toEqual(['sent 6 boot 1']);
   });
 
   it('needs no save when none is under way', async () => {
-    const bench = await Bench.started();
-    expect(bench.tick(send(4, { durable: true })).take()).toEqual(['sent 4 boot 1']);
+    const rig = await DriverRig.started();
+    expect(rig.tick(send(4, { durable: true })).take()).toEqual(['sent 4 boot 1']);
   });
 
   it('is never sent when its save failed, until a later state is safe', async () => {
-    const bench = await Bench.started();
-    bench.tick(persist(1, 4), send(4, { durable: true }));
-    bench.saves[1]!.reject();
+    const rig = await DriverRig.started();
+    rig.tick(persist(1, 4), send(4, { durable: true }));
+    rig.saves[1]!.reject();
     await settle();
-    bench.tick(send(5));
-    expect(bench.take()).toEqual(['save boot 1 epoch 4', 'sent 5 boot 1']);
+    rig.tick(send(5));
+    expect(rig.take()).toEqual(['save boot 1 epoch 4', 'sent 5 boot 1']);
     // A save replaces all earlier ones, so this one keeps the promise of epoch 4, too.
-    bench.tick(persist(1, 6));
-    bench.saves[2]!.resolve();
+    rig.tick(persist(1, 6));
+    rig.saves[2]!.resolve();
     await settle();
-    expect(bench.take()).toEqual(['save boot 1 epoch 6', 'sent 4 boot 1']);
+    expect(rig.take()).toEqual(['save boot 1 epoch 6', 'sent 4 boot 1']);
   });
 
   it('comes back to its own sender when it is safe, as others hear it', async () => {
-    const bench = await Bench.started();
-    bench.tick(persist(1, 4), send(4, { durable: true, self: true }));
-    expect(bench.role.heard.filter((input) => input.type === 'message')).toEqual([]);
-    bench.saves[1]!.resolve();
+    const rig = await DriverRig.started();
+    rig.tick(persist(1, 4), send(4, { durable: true, self: true }));
+    expect(rig.role.heard.filter((input) => input.type === 'message')).toEqual([]);
+    rig.saves[1]!.resolve();
     await settle();
-    expect(bench.role.heard.at(-1)).toEqual({
+    expect(rig.role.heard.at(-1)).toEqual({
       type: 'message',
       from: 0,
       boot: 1,
@@ -217,45 +217,45 @@ describe('a promise', () => {
   });
 
   it('to itself alone is not on air', async () => {
-    const bench = await Bench.started();
-    bench.tick(send(4, { air: false, self: true }));
-    expect(bench.take()).toEqual([]);
-    expect(bench.role.heard.at(-1)).toMatchObject({ message: claim(4) });
+    const rig = await DriverRig.started();
+    rig.tick(send(4, { air: false, self: true }));
+    expect(rig.take()).toEqual([]);
+    expect(rig.role.heard.at(-1)).toMatchObject({ message: claim(4) });
   });
 
   it('waits among a bounded number of others: a slow disk costs the oldest', async () => {
-    const bench = await Bench.started();
-    bench.tick(persist(1, 4));
-    for (let epoch = 0; epoch < 1000; epoch += 1) bench.tick(send(epoch, { durable: true }));
-    bench.take();
-    bench.saves[1]!.resolve();
+    const rig = await DriverRig.started();
+    rig.tick(persist(1, 4));
+    for (let epoch = 0; epoch < 1000; epoch += 1) rig.tick(send(epoch, { durable: true }));
+    rig.take();
+    rig.saves[1]!.resolve();
     await settle();
-    const sent = bench.take();
+    const sent = rig.take();
     expect(sent).toHaveLength(64);
     expect(sent.at(-1)).toBe('sent 999 boot 1');
   });
 
   it('is not sent after the driver was closed', async () => {
-    const bench = await Bench.started();
-    bench.tick(persist(1, 4), send(4, { durable: true }));
-    bench.driver.close();
-    bench.saves[1]!.resolve();
+    const rig = await DriverRig.started();
+    rig.tick(persist(1, 4), send(4, { durable: true }));
+    rig.driver.close();
+    rig.saves[1]!.resolve();
     await settle();
-    expect(bench.take()).toEqual(['save boot 1 epoch 4']);
-    bench.tick(send(5));
-    expect(bench.take()).toEqual([]);
-    expect(bench.deadlines.at(-1)).toBeNull();
+    expect(rig.take()).toEqual(['save boot 1 epoch 4']);
+    rig.tick(send(5));
+    expect(rig.take()).toEqual([]);
+    expect(rig.deadlines.at(-1)).toBeNull();
   });
 });
 
 describe('inputs', () => {
   it('before the start are not heard, and commands are answered', () => {
-    const bench = new Bench();
-    bench.driver.feed({ type: 'tick' });
-    bench.driver.feed({ type: 'command', verb: 'hold', ticket: 3 });
-    bench.driver.hear(Uint8Array.of(1, 2, 3));
-    expect(bench.role.heard).toEqual([]);
-    expect(bench.take()).toMatchInlineSnapshot(`
+    const rig = new DriverRig();
+    rig.driver.feed({ type: 'tick' });
+    rig.driver.feed({ type: 'command', verb: 'hold', ticket: 3 });
+    rig.driver.hear(Uint8Array.of(1, 2, 3));
+    expect(rig.role.heard).toEqual([]);
+    expect(rig.take()).toMatchInlineSnapshot(`
       [
         "reply 3 the member is still starting",
       ]
@@ -263,51 +263,51 @@ describe('inputs', () => {
   });
 
   it('that come while outputs are carried out wait until all of them are', async () => {
-    const bench = await Bench.started();
+    const rig = await DriverRig.started();
     // A radio that hands a frame of somebody else back from within `send`.
     const other = new Link(ours, 1);
     other.startBoot(1);
-    bench.link.prove(1, 1, 0);
-    bench.onSend = () => {
-      bench.onSend = () => {};
-      bench.log.push('reentered');
-      bench.driver.hear(other.seal(claim(99))!);
+    rig.link.prove(1, 1, 0);
+    rig.onSend = () => {
+      rig.onSend = () => {};
+      rig.log.push('reentered');
+      rig.driver.hear(other.seal(claim(99))!);
     };
-    bench.role.next(send(4), { do: 'body', command: { do: 'wait', pad: 0, ahead: 1 } });
-    bench.tick({ do: 'body', command: { do: 'leave' } });
-    expect(bench.take()).toEqual(['sent 4 boot 1', 'reentered', 'body wait', 'body leave']);
-    expect(bench.role.heard.at(-1)).toMatchObject({ type: 'message', from: 1 });
+    rig.role.next(send(4), { do: 'body', command: { do: 'wait', pad: 0, ahead: 1 } });
+    rig.tick({ do: 'body', command: { do: 'leave' } });
+    expect(rig.take()).toEqual(['sent 4 boot 1', 'reentered', 'body wait', 'body leave']);
+    expect(rig.role.heard.at(-1)).toMatchObject({ type: 'message', from: 1 });
   });
 
   it('are taken in the order in which they came, own messages among them', async () => {
-    const bench = await Bench.started();
-    bench.role.next(send(1, { self: true }), send(2, { self: true }));
-    bench.driver.feed({ type: 'tick' });
-    const epochs = bench.role.heard.flatMap((input) =>
+    const rig = await DriverRig.started();
+    rig.role.next(send(1, { self: true }), send(2, { self: true }));
+    rig.driver.feed({ type: 'tick' });
+    const epochs = rig.role.heard.flatMap((input) =>
       input.type === 'message' && 'epoch' in input.message ? [input.message.epoch] : [],
     );
     expect(epochs).toEqual([1, 2]);
   });
 
   it('set the alarm once each, to what the role wants then', async () => {
-    const bench = await Bench.started();
-    bench.deadlines.length = 0;
-    bench.role.deadlineMs = 250;
-    bench.tick();
-    expect(bench.deadlines).toEqual([250]);
+    const rig = await DriverRig.started();
+    rig.deadlines.length = 0;
+    rig.role.deadlineMs = 250;
+    rig.tick();
+    expect(rig.deadlines).toEqual([250]);
   });
 
   it('that are frames are counted, by kind or by reason', async () => {
-    const bench = await Bench.started();
+    const rig = await DriverRig.started();
     const other = new Link(ours, 1);
     other.startBoot(1);
     const frame = other.seal(claim(5))!;
-    bench.driver.hear(frame);
-    bench.link.prove(1, 1, 0);
-    bench.driver.hear(frame);
-    bench.driver.hear(frame);
-    bench.driver.hear(Uint8Array.of(1));
-    expect(bench.driver.counts).toEqual({
+    rig.driver.hear(frame);
+    rig.link.prove(1, 1, 0);
+    rig.driver.hear(frame);
+    rig.driver.hear(frame);
+    rig.driver.hear(Uint8Array.of(1));
+    expect(rig.driver.counts).toEqual({
       sent: {},
       heard: { claim: 1 },
       dropped: { unproven: 1, replayed: 1, short: 1 },
@@ -317,8 +317,8 @@ describe('inputs', () => {
 
 describe('outputs', () => {
   it('go to the ports in order', async () => {
-    const bench = await Bench.started();
-    bench.tick(
+    const rig = await DriverRig.started();
+    rig.tick(
       { do: 'event', event: { event: 'stop', reason: 'x' } },
       { do: 'body', command: { do: 'leave' } },
       send(3),
@@ -326,7 +326,7 @@ describe('outputs', () => {
       { do: 'twin', reason: 'x' },
       { do: 'finished' },
     );
-    expect(bench.take()).toEqual([
+    expect(rig.take()).toEqual([
       'event stop',
       'body leave',
       'sent 3 boot 1',
@@ -337,35 +337,35 @@ describe('outputs', () => {
   });
 
   it('that fit no frame are counted, and the others go on', async () => {
-    const bench = await Bench.started();
+    const rig = await DriverRig.started();
     const asking = Array.from({ length: 200 }, () => 40);
     const hold: Message = { kind: 'hold', pad: 0, fence: { epoch: 1, counter: 1 }, asking };
-    bench.tick({ do: 'send', message: hold, durable: false, air: true, self: false }, send(2));
-    expect(bench.take()).toEqual(['sent 2 boot 1']);
-    expect(bench.driver.counts.dropped).toEqual({ oversized: 1 });
+    rig.tick({ do: 'send', message: hold, durable: false, air: true, self: false }, send(2));
+    expect(rig.take()).toEqual(['sent 2 boot 1']);
+    expect(rig.driver.counts.dropped).toEqual({ oversized: 1 });
   });
 
   it('stop in order, to start anew, before a boot runs out of sequence numbers', async () => {
-    const bench = await Bench.started();
-    (bench.link as unknown as { sequence: number }).sequence = 0xffffff - 0xffff;
-    bench.tick(send(2));
-    expect(bench.role.heard.at(-1)).toMatchObject({ type: 'stop', now: false });
-    bench.tick(send(3), { do: 'finished' });
-    expect(bench.take().at(-1)).toBe('finished true');
-    expect(bench.role.heard.filter((input) => input.type === 'stop')).toHaveLength(1);
+    const rig = await DriverRig.started();
+    (rig.link as unknown as { sequence: number }).sequence = 0xffffff - 0xffff;
+    rig.tick(send(2));
+    expect(rig.role.heard.at(-1)).toMatchObject({ type: 'stop', now: false });
+    rig.tick(send(3), { do: 'finished' });
+    expect(rig.take().at(-1)).toBe('finished true');
+    expect(rig.role.heard.filter((input) => input.type === 'stop')).toHaveLength(1);
   });
 
   it('tells of whom it hears, once that is no recording', () => {
-    const bench = new Bench();
+    const rig = new DriverRig();
     const said = (sequence: number) => ours.seal({ source: 1, boot: 3, sequence }, claim(4))!;
-    bench.role.next(persist(1));
-    bench.driver.feed({ type: 'start', offPad: false, reason: 'test' });
-    bench.driver.hear(said(1));
-    expect(bench.heardFrom).toEqual([]);
-    bench.link.prove(1, 3, 1);
-    bench.driver.hear(said(2));
-    bench.driver.hear(said(2));
-    expect(bench.heardFrom).toEqual([1]);
+    rig.role.next(persist(1));
+    rig.driver.feed({ type: 'start', offPad: false, reason: 'test' });
+    rig.driver.hear(said(1));
+    expect(rig.heardFrom).toEqual([]);
+    rig.link.prove(1, 3, 1);
+    rig.driver.hear(said(2));
+    rig.driver.hear(said(2));
+    expect(rig.heardFrom).toEqual([1]);
   });
 });
 
@@ -377,24 +377,24 @@ describe('the limit on steps', () => {
     ['messages that multiply', [toSelf, toSelf]],
     ['inputs from a port', [send(1)]],
   ])('stops the motors and the driver in a loop of %s', async (_, outputs) => {
-    const bench = await Bench.started();
-    bench.onSend = () => bench.driver.feed({ type: 'tick' });
-    bench.role.deadlineMs = 200;
-    bench.tick(persist(1, 2), send(2, { durable: true }));
-    for (let step = 0; step < 2 * MAX_STEPS_PER_INPUT; step += 1) bench.role.next(...outputs);
-    expect(() => bench.tick()).toThrow('[endless-loop]');
-    bench.saves[1]!.resolve();
+    const rig = await DriverRig.started();
+    rig.onSend = () => rig.driver.feed({ type: 'tick' });
+    rig.role.deadlineMs = 200;
+    rig.tick(persist(1, 2), send(2, { durable: true }));
+    for (let step = 0; step < 2 * MAX_STEPS_PER_INPUT; step += 1) rig.role.next(...outputs);
+    expect(() => rig.tick()).toThrow('[endless-loop]');
+    rig.saves[1]!.resolve();
     await settle();
-    expect(bench.tick().take().at(-1)).toBe('body stop');
-    expect(bench.deadlines.at(-1)).toBeNull();
+    expect(rig.tick().take().at(-1)).toBe('body stop');
+    expect(rig.deadlines.at(-1)).toBeNull();
   });
 
   it('is not reached by a backlog behind a slow disk', async () => {
-    const bench = await Bench.started();
+    const rig = await DriverRig.started();
     for (let epoch = 0; epoch < 2 * MAX_STEPS_PER_INPUT; epoch += 1)
-      bench.tick(persist(1, epoch), send(1, { durable: true, self: true }));
-    for (const save of bench.saves) save.resolve();
+      rig.tick(persist(1, epoch), send(1, { durable: true, self: true }));
+    for (const save of rig.saves) save.resolve();
     await settle();
-    expect(bench.tick(send(7)).take().at(-1)).toBe('sent 7 boot 1');
+    expect(rig.tick(send(7)).take().at(-1)).toBe('sent 7 boot 1');
   });
 });

@@ -29,7 +29,7 @@ const persist = (change: object): RoleOutput => {
   return { do: 'persist', durable: { ...DURABLE, ...change } };
 };
 
-class Bench implements Role {
+class RecorderRig implements Role {
   readonly heard: RoleInput[] = [];
   readonly events: TraceEvent[] = [];
   readonly saves: (() => void)[] = [];
@@ -88,12 +88,12 @@ class Bench implements Role {
   }
 
   /** Past the start, with boot 1 on disk. */
-  static started(traceFrames = true): Bench {
-    const bench = new Bench(traceFrames).next([persist({ boot: 1 })]);
-    bench.driver.feed({ type: 'start', offPad: true, reason: 'test' });
-    bench.saves[0]!();
-    bench.take();
-    return bench;
+  static started(traceFrames = true): RecorderRig {
+    const rig = new RecorderRig(traceFrames).next([persist({ boot: 1 })]);
+    rig.driver.feed({ type: 'start', offPad: true, reason: 'test' });
+    rig.saves[0]!();
+    rig.take();
+    return rig;
   }
 
   tick(...outputs: RoleOutput[]): this {
@@ -112,12 +112,12 @@ function said(by: number, message: Message, boot = 1): { link: Link; bytes: Uint
 
 describe('a record', () => {
   it('of a life comes first, with all that the role was made of, and without a key', () => {
-    const bench = new Bench().next([persist({ boot: 1 })]);
-    bench.driver.drop('noise', 3);
-    bench.driver.feed({ type: 'tick' });
-    expect(bench.take()).toEqual([]);
-    bench.driver.feed({ type: 'start', offPad: true, reason: 'test' });
-    expect(bench.take()).toEqual([
+    const rig = new RecorderRig().next([persist({ boot: 1 })]);
+    rig.driver.drop('noise', 3);
+    rig.driver.feed({ type: 'tick' });
+    expect(rig.take()).toEqual([]);
+    rig.driver.feed({ type: 'start', offPad: true, reason: 'test' });
+    expect(rig.take()).toEqual([
       { event: 'life', format: 1, wire: 1, ...INCARNATION },
       { event: 'input', at: 100, input: { type: 'start', offPad: true, reason: 'test' } },
       { event: 'persist', save: 1, change: { ...DURABLE, boot: 1 } },
@@ -125,14 +125,14 @@ describe('a record', () => {
   });
 
   it('of an input has the time that the role was given', () => {
-    const bench = Bench.started();
-    bench.deadlineMs = 250.5;
-    bench.tick();
-    bench.nowMs = 260.125;
-    bench.tick();
+    const rig = RecorderRig.started();
+    rig.deadlineMs = 250.5;
+    rig.tick();
+    rig.nowMs = 260.125;
+    rig.tick();
     const body: RoleInput = { type: 'body', report: INCARNATION.report as never };
-    bench.driver.feed(body);
-    expect(bench.take()).toEqual([
+    rig.driver.feed(body);
+    expect(rig.take()).toEqual([
       { event: 'timer', at: 101, due: null },
       { event: 'timer', at: 260.125, due: 250.5 },
       { event: 'input', at: 261.125, input: body },
@@ -140,7 +140,7 @@ describe('a record', () => {
   });
 
   it('of a frame names it, and says what became of it', () => {
-    const bench = Bench.started();
+    const rig = RecorderRig.started();
     const { link, bytes } = said(1, claim(5));
     const frame = {
       kind: 'claim',
@@ -149,12 +149,12 @@ describe('a record', () => {
       frame: 'r2/1/1',
       message: claim(5),
     };
-    bench.driver.hear(bytes);
-    bench.link.prove(1, 1, 1);
-    bench.driver.hear(link.seal(claim(6))!);
-    bench.driver.hear(bytes);
-    bench.driver.hear(Uint8Array.of(1));
-    expect(bench.take()).toEqual([
+    rig.driver.hear(bytes);
+    rig.link.prove(1, 1, 1);
+    rig.driver.hear(link.seal(claim(6))!);
+    rig.driver.hear(bytes);
+    rig.driver.hear(Uint8Array.of(1));
+    expect(rig.take()).toEqual([
       { event: 'drop', reason: 'unproven', ...frame, at: 101 },
       { event: 'rx', ...frame, frame: 'r2/1/2', message: claim(6), proven: true, at: 102 },
       { event: 'drop', reason: 'replayed', ...frame },
@@ -163,21 +163,21 @@ describe('a record', () => {
   });
 
   it('of a frame under the own name tells a twin from an echo', () => {
-    const bench = Bench.started().tick(send(1));
+    const rig = RecorderRig.started().tick(send(1));
     const duplicate = said(0, claim(9), 2);
-    bench.take();
+    rig.take();
     const echo = new Link(ours, 0);
     echo.startBoot(1);
-    bench.driver.hear(echo.seal(claim(1))!);
-    expect(bench.take()).toEqual([]);
-    bench.driver.hear(duplicate.bytes);
-    expect(bench.take()).toMatchObject([{ event: 'rx', from: 0, frame: 'r1/2/1', proven: true }]);
-    expect(bench.heard.at(-1)).toMatchObject({ type: 'own-frame', boot: 2 });
+    rig.driver.hear(echo.seal(claim(1))!);
+    expect(rig.take()).toEqual([]);
+    rig.driver.hear(duplicate.bytes);
+    expect(rig.take()).toMatchObject([{ event: 'rx', from: 0, frame: 'r1/2/1', proven: true }]);
+    expect(rig.heard.at(-1)).toMatchObject({ type: 'own-frame', boot: 2 });
   });
 
   it('of each output stands after its input, in order', () => {
-    const bench = Bench.started();
-    bench.tick(
+    const rig = RecorderRig.started();
+    rig.tick(
       send(3),
       { do: 'body', command: { do: 'approach', pad: 1 } },
       { do: 'prove', peer: 2, boot: 4, sequence: 9 },
@@ -191,7 +191,7 @@ describe('a record', () => {
       { do: 'twin', reason: 'x' },
       { do: 'finished' },
     );
-    expect(bench.take()).toEqual([
+    expect(rig.take()).toEqual([
       { event: 'timer', at: 101, due: null },
       { event: 'tx', kind: 'claim', bytes: expect.any(Number), frame: 'r1/1/1', message: claim(3) },
       { event: 'command', command: { do: 'approach', pad: 1 } },
@@ -207,13 +207,13 @@ describe('a record', () => {
   });
 
   it('of state has what is new in it', () => {
-    const bench = Bench.started();
+    const rig = RecorderRig.started();
     const peer = { boot: 1, disk: 2, bootDisk: 0, otherBoot: 0 };
     const acceptor = { ceiling: { epoch: 1, counter: 2 }, leaseMs: 1, floorEpoch: 0 };
     const before = { boot: 1, epoch: 4, peers: { 1: peer }, acceptors: DURABLE.acceptors };
-    bench.tick(persist(before), persist({ ...before, peers: { 1: peer, 7: { ...peer } } }));
-    bench.tick(persist({ ...before, peers: {}, acceptors: { 0: acceptor } }));
-    const changes = bench.take().flatMap((event) => (event.event === 'persist' ? [event] : []));
+    rig.tick(persist(before), persist({ ...before, peers: { 1: peer, 7: { ...peer } } }));
+    rig.tick(persist({ ...before, peers: {}, acceptors: { 0: acceptor } }));
+    const changes = rig.take().flatMap((event) => (event.event === 'persist' ? [event] : []));
     expect(changes).toEqual([
       { event: 'persist', save: 2, change: { epoch: 4, peers: { 1: peer } } },
       { event: 'persist', save: 3, change: { peers: { 7: peer } } },
@@ -222,31 +222,31 @@ describe('a record', () => {
   });
 
   it('of a save that is done stands before the frames that waited for it', () => {
-    const bench = Bench.started();
-    bench.tick(persist({ boot: 1, epoch: 2 }), { ...send(2), durable: true } as RoleOutput);
-    expect(bench.take().map(({ event }) => event)).toEqual(['timer', 'persist']);
-    bench.saves[1]!();
-    expect(bench.take()).toMatchObject([
+    const rig = RecorderRig.started();
+    rig.tick(persist({ boot: 1, epoch: 2 }), { ...send(2), durable: true } as RoleOutput);
+    expect(rig.take().map(({ event }) => event)).toEqual(['timer', 'persist']);
+    rig.saves[1]!();
+    expect(rig.take()).toMatchObject([
       { event: 'saved', save: 2 },
       { event: 'tx', frame: 'r1/1/1' },
     ]);
   });
 
   it('of what the member says to itself is told as its own', () => {
-    const bench = Bench.started().tick(send(3, true, false));
+    const rig = RecorderRig.started().tick(send(3, true, false));
     const own = { type: 'message', from: 0, boot: 1, sequence: 0, message: claim(3), proven: true };
-    expect(bench.take()).toEqual([
+    expect(rig.take()).toEqual([
       { event: 'timer', at: 101, due: null },
       { event: 'own', at: 102, input: own },
     ]);
   });
 
   it('of the end of a boot’s numbers is told as its own', () => {
-    const bench = Bench.started();
-    (bench.link as unknown as { sequence: number }).sequence = 0xffffff;
-    bench.tick(send(2));
+    const rig = RecorderRig.started();
+    (rig.link as unknown as { sequence: number }).sequence = 0xffffff;
+    rig.tick(send(2));
     const stop = { type: 'stop', reason: 'sequence numbers used up', now: false };
-    expect(bench.take()).toEqual([
+    expect(rig.take()).toEqual([
       { event: 'timer', at: 101, due: null },
       { event: 'drop', reason: 'sequence-exhausted', bytes: 0, kind: 'claim' },
       { event: 'own', at: 102, input: stop },
@@ -254,12 +254,12 @@ describe('a record', () => {
   });
 
   it('is none of those that are published', () => {
-    const bench = Bench.started().tick(send(3), {
+    const rig = RecorderRig.started().tick(send(3), {
       do: 'event',
       event: { event: 'stop', reason: 'x' },
     });
-    bench.driver.close();
-    const events = bench.take().map(({ event }) => event);
+    rig.driver.close();
+    const events = rig.take().map(({ event }) => event);
     expect(events).toEqual(['timer', 'tx', 'stop', 'closed']);
     expect(events.filter((event) => !isRecord(event))).toEqual(['stop']);
     expect(['body', 'enter', 'alarm', 'toString'].filter(isRecord)).toEqual([]);
@@ -268,19 +268,19 @@ describe('a record', () => {
 
 describe('what comes in while outputs are carried out', () => {
   it('waits until what the member said to itself is done, whatever it is', () => {
-    const bench = Bench.started();
+    const rig = RecorderRig.started();
     const { bytes } = said(1, claim(6));
-    bench.link.prove(1, 1, 0);
-    bench.onDeed = () => {
-      bench.onDeed = () => {};
-      bench.driver.hear(bytes);
-      bench.driver.take(bench.link.receive(said(2, claim(7)).bytes), 20);
-      bench.saves[1]!();
-      bench.driver.feed({ type: 'tick' });
+    rig.link.prove(1, 1, 0);
+    rig.onDeed = () => {
+      rig.onDeed = () => {};
+      rig.driver.hear(bytes);
+      rig.driver.take(rig.link.receive(said(2, claim(7)).bytes), 20);
+      rig.saves[1]!();
+      rig.driver.feed({ type: 'tick' });
     };
-    bench.deadlineMs = 700;
-    bench.tick(persist({ boot: 1, epoch: 3 }), send(3, true), send(4, true));
-    expect(bench.take().map((event) => JSON.stringify(event))).toEqual([
+    rig.deadlineMs = 700;
+    rig.tick(persist({ boot: 1, epoch: 3 }), send(3, true), send(4, true));
+    expect(rig.take().map((event) => JSON.stringify(event))).toEqual([
       expect.stringContaining('"timer"'),
       expect.stringContaining('"persist"'),
       expect.stringContaining('"r1/1/1"'),
@@ -295,41 +295,41 @@ describe('what comes in while outputs are carried out', () => {
   });
 
   it('is judged after them: who was proved by them is believed', () => {
-    const bench = Bench.started();
-    bench.onDeed = () => bench.driver.hear(said(1, claim(6)).bytes);
-    bench.tick(send(3), { do: 'prove', peer: 1, boot: 1, sequence: 0 });
-    const events = bench.take().map(({ event }) => event);
+    const rig = RecorderRig.started();
+    rig.onDeed = () => rig.driver.hear(said(1, claim(6)).bytes);
+    rig.tick(send(3), { do: 'prove', peer: 1, boot: 1, sequence: 0 });
+    const events = rig.take().map(({ event }) => event);
     expect(events).toEqual(['timer', 'tx', 'prove', 'rx']);
   });
 
   it('and its end stops what is left of them', () => {
-    const bench = Bench.started();
-    bench.onDeed = () => bench.driver.close();
-    bench.tick(send(3, true), send(4));
-    expect(bench.take().map(({ event }) => event)).toEqual(['timer', 'tx', 'closed']);
-    bench.driver.close();
-    bench.driver.hear(said(1, claim(6)).bytes);
-    bench.saves.at(-1)!();
-    expect(bench.take()).toEqual([]);
+    const rig = RecorderRig.started();
+    rig.onDeed = () => rig.driver.close();
+    rig.tick(send(3, true), send(4));
+    expect(rig.take().map(({ event }) => event)).toEqual(['timer', 'tx', 'closed']);
+    rig.driver.close();
+    rig.driver.hear(said(1, claim(6)).bytes);
+    rig.saves.at(-1)!();
+    expect(rig.take()).toEqual([]);
   });
 
   it('and its end stops frames that waited for the disk', () => {
-    const bench = Bench.started();
+    const rig = RecorderRig.started();
     const waiting = { ...send(5), durable: true } as RoleOutput;
-    bench.tick(persist({ boot: 1, epoch: 2 }), waiting, waiting).take();
-    bench.onDeed = () => bench.driver.close();
-    bench.saves[1]!();
-    expect(bench.take().map(({ event }) => event)).toEqual(['saved', 'tx', 'closed']);
+    rig.tick(persist({ boot: 1, epoch: 2 }), waiting, waiting).take();
+    rig.onDeed = () => rig.driver.close();
+    rig.saves[1]!();
+    expect(rig.take().map(({ event }) => event)).toEqual(['saved', 'tx', 'closed']);
   });
 });
 
 it('without frames, only events are told', () => {
-  const bench = Bench.started(false);
-  bench.tick(send(3, true), persist({ boot: 1, epoch: 3 }), {
+  const rig = RecorderRig.started(false);
+  rig.tick(send(3, true), persist({ boot: 1, epoch: 3 }), {
     do: 'event',
     event: { event: 'stop', reason: 'x' },
   });
-  bench.driver.hear(said(1, claim(6)).bytes);
-  bench.driver.close();
-  expect(bench.take()).toEqual([{ event: 'stop', reason: 'x' }]);
+  rig.driver.hear(said(1, claim(6)).bytes);
+  rig.driver.close();
+  expect(rig.take()).toEqual([{ event: 'stop', reason: 'x' }]);
 });

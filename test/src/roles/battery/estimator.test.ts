@@ -9,7 +9,7 @@ import { AWAY } from '../stage.ts';
 
 const MINUTE_MS = 60_000;
 
-class Bench {
+class EstimatorRig {
   readonly estimator: Estimator;
   place: DockState = 'away';
   activity: Activity = 'working';
@@ -60,154 +60,152 @@ class Bench {
 
 describe('readings', () => {
   test.each([33, 53, 63, 100, 0, null])('%s after 58 counts only when it lasts', (odd) => {
-    const bench = new Bench(58);
-    expect(bench.read(odd, SETTLE_MS - 1)).toBe(58);
-    expect(bench.read(57, MINUTE_MS)).toBe(57);
-    expect(bench.problem).toBeNull();
-    expect(bench.read(odd === 53 ? 52 : odd, SETTLE_MS)).toBe(odd === 53 ? 52 : odd);
+    const rig = new EstimatorRig(58);
+    expect(rig.read(odd, SETTLE_MS - 1)).toBe(58);
+    expect(rig.read(57, MINUTE_MS)).toBe(57);
+    expect(rig.problem).toBeNull();
+    expect(rig.read(odd === 53 ? 52 : odd, SETTLE_MS)).toBe(odd === 53 ? 52 : odd);
   });
 
   test('readings that are wrong in alternating directions never count', () => {
-    const bench = new Bench(50);
-    for (const odd of [0, 100, 0, 100, null, 0]) expect(bench.read(odd, SETTLE_MS - 1)).toBe(50);
-    expect(bench.problem).toBe('gauge-erratic');
-    bench.read(50, 11 * MINUTE_MS);
-    bench.read(49, 0);
-    expect(bench.problem).toBeNull();
+    const rig = new EstimatorRig(50);
+    for (const odd of [0, 100, 0, 100, null, 0]) expect(rig.read(odd, SETTLE_MS - 1)).toBe(50);
+    expect(rig.problem).toBe('gauge-erratic');
+    rig.read(50, 11 * MINUTE_MS);
+    rig.read(49, 0);
+    expect(rig.problem).toBeNull();
   });
 
   test('noise of three points does not move the level', () => {
-    const bench = new Bench(50);
-    const levels = [53, 47, 53, 47, 53, 47, 51, 53, 48].map((reading) =>
-      bench.read(reading, 20_000),
-    );
+    const rig = new EstimatorRig(50);
+    const levels = [53, 47, 53, 47, 53, 47, 51, 53, 48].map((reading) => rig.read(reading, 20_000));
     expect(levels.slice(-5)).toEqual([50, 50, 50, 50, 50]);
   });
 
   test('a gauge is silent only if it once worked and no fault explains it', () => {
-    const never = new Bench(null);
+    const never = new EstimatorRig(null);
     never.read(null, MINUTE_MS);
     expect(never.problem).toBeNull();
-    const bench = new Bench(50);
-    bench.fault = 'no answer';
-    expect([bench.read(null, MINUTE_MS), bench.problem]).toEqual([null, null]);
-    bench.fault = null;
-    bench.read(null, 4 * SETTLE_MS);
-    expect(bench.problem).toBe('gauge-silent');
-    expect([bench.read(48, 0), bench.problem]).toEqual([48, null]);
-    expect(bench.read(null, SETTLE_MS)).toBeNull();
+    const rig = new EstimatorRig(50);
+    rig.fault = 'no answer';
+    expect([rig.read(null, MINUTE_MS), rig.problem]).toEqual([null, null]);
+    rig.fault = null;
+    rig.read(null, 4 * SETTLE_MS);
+    expect(rig.problem).toBe('gauge-silent');
+    expect([rig.read(48, 0), rig.problem]).toEqual([48, null]);
+    expect(rig.read(null, SETTLE_MS)).toBeNull();
   });
 
   test('a gauge that returns when the robot stops is bridged from then on, for a limited time', () => {
-    const bench = new Bench(50).at('approaching');
-    expect([bench.read(null, 5 * MINUTE_MS), bench.problem]).toEqual([null, null]);
-    bench.at('away').read(48, 1000);
-    expect(bench.read(null, MINUTE_MS - 1)).toBe(48);
-    expect(bench.read(null, 1)).toBeNull();
+    const rig = new EstimatorRig(50).at('approaching');
+    expect([rig.read(null, 5 * MINUTE_MS), rig.problem]).toEqual([null, null]);
+    rig.at('away').read(48, 1000);
+    expect(rig.read(null, MINUTE_MS - 1)).toBe(48);
+    expect(rig.read(null, 1)).toBeNull();
   });
 
   test('the first step of a coarse gauge counts as the points that work can have used', () => {
-    const bench = new Bench(90).ramp(90, 40, MINUTE_MS, 10);
+    const rig = new EstimatorRig(90).ramp(90, 40, MINUTE_MS, 10);
     const usedAfter = (minutes: number): number =>
-      bench.estimator.usedSince({ percent: 50, atMs: 0 }, minutes * MINUTE_MS);
+      rig.estimator.usedSince({ percent: 50, atMs: 0 }, minutes * MINUTE_MS);
     expect([0, 4.5, 30].map(usedAfter)).toEqual([0, 4, 10]);
-    expect(bench.estimator.usedSince({ percent: 60, atMs: 0 }, 0)).toBe(20);
+    expect(rig.estimator.usedSince({ percent: 60, atMs: 0 }, 0)).toBe(20);
   });
 });
 
 describe('a gauge that is based on voltage', () => {
-  const jump = (bench: Bench, _: number, to: number) => bench.read(to, SETTLE_MS);
-  const ramp = (bench: Bench, from: number, to: number) => bench.ramp(from, to, 100);
+  const jump = (rig: EstimatorRig, _: number, to: number) => rig.read(to, SETTLE_MS);
+  const ramp = (rig: EstimatorRig, from: number, to: number) => rig.ramp(from, to, 100);
 
   /** Charges from 30 to 70, which reads 25 higher on the pad. Returns the last estimate there. */
-  function visit(bench: Bench, move: (bench: Bench, from: number, to: number) => void) {
-    bench.at('docked').read(30, 1000);
-    move(bench, 30, 55);
-    bench.read(55, 30_000);
-    const believed = bench.ramp(55, 95, 30_000).estimator.percent;
-    move(bench.at('away'), 95, 70);
-    expect(bench.estimator.isSettling).toBe(true);
-    bench.read(70, MINUTE_MS);
-    bench.ramp(70, 30, 2 * MINUTE_MS);
+  function visit(rig: EstimatorRig, move: (rig: EstimatorRig, from: number, to: number) => void) {
+    rig.at('docked').read(30, 1000);
+    move(rig, 30, 55);
+    rig.read(55, 30_000);
+    const believed = rig.ramp(55, 95, 30_000).estimator.percent;
+    move(rig.at('away'), 95, 70);
+    expect(rig.estimator.isSettling).toBe(true);
+    rig.read(70, MINUTE_MS);
+    rig.ramp(70, 30, 2 * MINUTE_MS);
     return believed;
   }
 
   test.each([jump, ramp])('an offset that comes as a %o is measured, then subtracted', (move) => {
-    const bench = new Bench(30);
-    expect(visit(bench, move)).toBe(95);
-    expect(Math.abs(visit(bench, move)! - 70)).toBeLessThanOrEqual(1);
-    const restarted = new Bench(30, bench.estimator.learned);
+    const rig = new EstimatorRig(30);
+    expect(visit(rig, move)).toBe(95);
+    expect(Math.abs(visit(rig, move)! - 70)).toBeLessThanOrEqual(1);
+    const restarted = new EstimatorRig(30, rig.estimator.learned);
     expect(Math.abs(visit(restarted, move)! - 70)).toBeLessThanOrEqual(1);
   });
 
   test('a pause of the charger adds nothing, and the count resumes after it', () => {
-    const bench = new Bench(30);
-    visit(bench, jump);
+    const rig = new EstimatorRig(30);
+    visit(rig, jump);
     // The first charge has added two points a minute.
-    expect(bench.at('docked').read(55, MINUTE_MS + 10_000)).toBe(32);
-    expect(bench.read(34, MINUTE_MS)).toBe(32);
-    expect(bench.read(34, 12 * MINUTE_MS)).toBeLessThanOrEqual(34);
-    expect(bench.read(59, MINUTE_MS + 10_000)).toBe(34);
+    expect(rig.at('docked').read(55, MINUTE_MS + 10_000)).toBe(32);
+    expect(rig.read(34, MINUTE_MS)).toBe(32);
+    expect(rig.read(34, 12 * MINUTE_MS)).toBeLessThanOrEqual(34);
+    expect(rig.read(59, MINUTE_MS + 10_000)).toBe(34);
   });
 
   test('what the reading regains between two jobs is no charge', () => {
-    const bench = new Bench(30);
-    visit(bench, jump);
-    bench.program = { activity: 'busy' };
-    bench.read(30, MINUTE_MS);
-    bench.program = { activity: 'idle', needPercent: 40 };
-    expect(bench.ramp(30, 45, 20_000).estimator.percent).toBeLessThanOrEqual(35);
+    const rig = new EstimatorRig(30);
+    visit(rig, jump);
+    rig.program = { activity: 'busy' };
+    rig.read(30, MINUTE_MS);
+    rig.program = { activity: 'idle', needPercent: 40 };
+    expect(rig.ramp(30, 45, 20_000).estimator.percent).toBeLessThanOrEqual(35);
   });
 
   test('a reading that settles for minutes after an unproven charge does not count yet', () => {
-    const bench = new Bench(30);
-    visit(bench, jump);
-    bench.at('docked').read(55, MINUTE_MS);
-    bench.ramp(55, 100, MINUTE_MS).program = { activity: 'idle', needPercent: 80 };
-    expect(bench.at('away').ramp(100, 70, 20_000).estimator.isSettling).toBe(true);
-    expect([bench.read(70, 10 * MINUTE_MS), bench.estimator.isSettling]).toEqual([70, false]);
+    const rig = new EstimatorRig(30);
+    visit(rig, jump);
+    rig.at('docked').read(55, MINUTE_MS);
+    rig.ramp(55, 100, MINUTE_MS).program = { activity: 'idle', needPercent: 80 };
+    expect(rig.at('away').ramp(100, 70, 20_000).estimator.isSettling).toBe(true);
+    expect([rig.read(70, 10 * MINUTE_MS), rig.estimator.isSettling]).toEqual([70, false]);
   });
 
   describe('with sags and no work curve', () => {
     const POINT_MS = 2.5 * MINUTE_MS;
     const sagging = () =>
-      new Bench(35, { ...new Bench(35).estimator.learned, offset: 16, sags: 5 });
+      new EstimatorRig(35, { ...new EstimatorRig(35).estimator.learned, offset: 16, sags: 5 });
 
     /** The charge ends at a reading of 45 under load, and the robot then works down to 35. */
-    function cycle(bench: Bench) {
-      bench.at('docked').read(51, MINUTE_MS);
-      bench.ramp(51, 61, MINUTE_MS).read(61, 100 * MINUTE_MS);
-      bench.at('away').read(45, POINT_MS);
-      return bench.ramp(45, 35, POINT_MS);
+    function cycle(rig: EstimatorRig) {
+      rig.at('docked').read(51, MINUTE_MS);
+      rig.ramp(51, 61, MINUTE_MS).read(61, 100 * MINUTE_MS);
+      rig.at('away').read(45, POINT_MS);
+      return rig.ramp(45, 35, POINT_MS);
     }
 
     test("the filter's fall after a proven charge is not taken for consumption", () => {
-      const bench = sagging();
-      bench.estimator.estimate.isProven[0] = true;
-      expect(cycle(bench).estimator.learned.pointMs.working! / POINT_MS).toBeCloseTo(1, 1);
+      const rig = sagging();
+      rig.estimator.estimate.isProven[0] = true;
+      expect(cycle(rig).estimator.learned.pointMs.working! / POINT_MS).toBeCloseTo(1, 1);
     });
 
     test('the result of a charge includes only the work before its best reading', () => {
-      const bench = cycle(cycle(sagging()));
-      bench.at('docked').read(35, 1000);
-      expect(Math.abs(bench.estimator.learned.highest - 45)).toBeLessThanOrEqual(SAME_LEVEL);
+      const rig = cycle(cycle(sagging()));
+      rig.at('docked').read(35, 1000);
+      expect(Math.abs(rig.estimator.learned.highest - 45)).toBeLessThanOrEqual(SAME_LEVEL);
     });
   });
 
   test('a gauge that has been replaced is believed again', () => {
-    const bench = new Bench(30);
-    visit(bench, jump);
-    expect(bench.at('docked').ramp(30, 100, 30_000).estimator.percent).toBe(100);
-    bench.at('away').ramp(100, 89, 2 * MINUTE_MS);
-    expect(bench.estimator.learned.offset).toBe(0);
+    const rig = new EstimatorRig(30);
+    visit(rig, jump);
+    expect(rig.at('docked').ramp(30, 100, 30_000).estimator.percent).toBe(100);
+    rig.at('away').ramp(100, 89, 2 * MINUTE_MS);
+    expect(rig.estimator.learned.offset).toBe(0);
   });
 
   test('a recalibration that lasts is no offset', () => {
-    const bench = new Bench(70);
-    bench.at('docked').read(100, 10_000);
-    bench.at('away').read(100, MINUTE_MS);
-    bench.read(80, MINUTE_MS);
-    expect(bench.estimator.learned.offset).toBe(0);
+    const rig = new EstimatorRig(70);
+    rig.at('docked').read(100, 10_000);
+    rig.at('away').read(100, MINUTE_MS);
+    rig.read(80, MINUTE_MS);
+    expect(rig.estimator.learned.offset).toBe(0);
   });
 
   test.each([
@@ -219,33 +217,33 @@ describe('a gauge that is based on voltage', () => {
   ])(
     'a battery that gains a point in %i ms and loses one in %i ms has no offset',
     (upMs, downMs) => {
-      const bench = new Bench(35);
-      bench.at('docked').ramp(35, 95, upMs).at('away').ramp(95, 35, downMs);
-      bench.command = 'wait';
-      bench.read(35, MINUTE_MS);
-      expect(bench.estimator.learned.offset).toBe(0);
+      const rig = new EstimatorRig(35);
+      rig.at('docked').ramp(35, 95, upMs).at('away').ramp(95, 35, downMs);
+      rig.command = 'wait';
+      rig.read(35, MINUTE_MS);
+      expect(rig.estimator.learned.offset).toBe(0);
     },
   );
 
   test('a fast charge followed by another battery is no offset', () => {
-    const bench = new Bench(30).at('docked').ramp(30, 90, 250);
-    expect(bench.at('away').read(32, MINUTE_MS)).toBe(32);
-    expect(bench.estimator.learned.offset).toBe(0);
+    const rig = new EstimatorRig(30).at('docked').ramp(30, 90, 250);
+    expect(rig.at('away').read(32, MINUTE_MS)).toBe(32);
+    expect(rig.estimator.learned.offset).toBe(0);
   });
 });
 
 describe('rates', () => {
   /** Until 10 %, if the robot rests from 35 % on. */
-  const minutesLeft = ({ estimator }: Bench, percent: number) =>
+  const minutesLeft = ({ estimator }: EstimatorRig, percent: number) =>
     Math.round(
       (estimator.workMs(Math.max(percent, 35), 35)! +
         estimator.restMs(Math.min(percent, 35), 10)!) /
         MINUTE_MS,
     );
-  const worker = () => new Bench(90).ramp(90, 80, MINUTE_MS);
+  const worker = () => new EstimatorRig(90).ramp(90, 80, MINUTE_MS);
 
   test('the time left is unknown before the robot has worked', () => {
-    const { estimator } = new Bench(90);
+    const { estimator } = new EstimatorRig(90);
     expect([estimator.workMs(80, 35), estimator.restMs(35, 10)]).toEqual([null, null]);
   });
 
@@ -253,55 +251,55 @@ describe('rates', () => {
     [10, 15 + 250],
     [0.5, 40],
   ])('a robot that rests at %d minutes a point has %i minutes left at 50 %%', (minutes, left) => {
-    const bench = worker();
-    expect(minutesLeft(bench, 50)).toBe(40);
-    bench.activity = 'resting';
-    expect(minutesLeft(bench.ramp(80, 70, minutes * MINUTE_MS), 50)).toBe(left);
+    const rig = worker();
+    expect(minutesLeft(rig, 50)).toBe(40);
+    rig.activity = 'resting';
+    expect(minutesLeft(rig.ramp(80, 70, minutes * MINUTE_MS), 50)).toBe(left);
   });
 
   test('a short rest shows that a robot draws little', () => {
-    const bench = worker();
-    bench.activity = 'resting';
-    bench.read(80, 20 * MINUTE_MS);
-    bench.activity = 'working';
-    bench.read(80, 0);
-    expect(minutesLeft(bench, 30)).toBe(400);
+    const rig = worker();
+    rig.activity = 'resting';
+    rig.read(80, 20 * MINUTE_MS);
+    rig.activity = 'working';
+    rig.read(80, 0);
+    expect(minutesLeft(rig, 30)).toBe(400);
   });
 
   test('the charge rate is kept by level and by pad', () => {
-    const bench = new Bench(20).at('docked');
+    const rig = new EstimatorRig(20).at('docked');
     const charge = (slowMs: number) => {
-      bench.at('away').read(20, MINUTE_MS);
-      bench.at('docked').ramp(20, 80, MINUTE_MS).ramp(80, 90, slowMs);
+      rig.at('away').read(20, MINUTE_MS);
+      rig.at('docked').ramp(20, 80, MINUTE_MS).ramp(80, 90, slowMs);
     };
     charge(4 * MINUTE_MS);
-    bench.pad = 1;
+    rig.pad = 1;
     charge(MINUTE_MS);
     const minutes = (pad: number, percent: number) =>
-      Math.round(bench.estimator.rates.chargePointMs(pad, percent)! / MINUTE_MS);
+      Math.round(rig.estimator.rates.chargePointMs(pad, percent)! / MINUTE_MS);
     expect([minutes(0, 50), minutes(0, 85), minutes(1, 85)]).toEqual([1, 4, 1]);
   });
 
   test.each([1, 10])(
     'a battery of three times the size is relearned in three charges, at step %i',
     (step) => {
-      const cycle = (bench: Bench, pointMs: number) =>
-        bench
+      const cycle = (rig: EstimatorRig, pointMs: number) =>
+        rig
           .at('away')
           .ramp(90, 30, 4 * pointMs, step)
           .at('docked')
           .ramp(30, 90, pointMs, step);
-      const bench = cycle(new Bench(90), MINUTE_MS);
-      for (let charges = 0; charges < 3; charges += 1) cycle(bench, 3 * MINUTE_MS);
-      const { learned } = bench.estimator;
-      expect(bench.estimator.workMs(50, 49)! / (12 * MINUTE_MS)).toBeGreaterThan(0.85);
+      const rig = cycle(new EstimatorRig(90), MINUTE_MS);
+      for (let charges = 0; charges < 3; charges += 1) cycle(rig, 3 * MINUTE_MS);
+      const { learned } = rig.estimator;
+      expect(rig.estimator.workMs(50, 49)! / (12 * MINUTE_MS)).toBeGreaterThan(0.85);
       expect(meanChargePointMs(learned.pointMs)! / (3 * MINUTE_MS)).toBeGreaterThan(0.85);
     },
   );
 
   test('a remembered rate is used for forecasts, but not for timeouts', () => {
     const { learned } = worker().at('docked').ramp(80, 95, 10_000).estimator;
-    const { estimator } = new Bench(50, learned);
+    const { estimator } = new EstimatorRig(50, learned);
     expect(Math.round(estimator.workMs(50, 49)!)).toBe(MINUTE_MS);
     expect([estimator.rates.chargePointMs(0, 50), estimator.rates.isMeasured('working')]).toEqual([
       null,
@@ -310,53 +308,53 @@ describe('rates', () => {
   });
 
   test('a level above the limit shows that the battery was replaced', () => {
-    const bench = new Bench(75);
-    bench.estimator.full.confirmLimit(75);
-    expect(bench.at('docked').ramp(75, 78, MINUTE_MS).estimator.limit).toBe(75);
-    expect(bench.ramp(78, 79, MINUTE_MS).estimator.limit).toBeNull();
+    const rig = new EstimatorRig(75);
+    rig.estimator.full.confirmLimit(75);
+    expect(rig.at('docked').ramp(75, 78, MINUTE_MS).estimator.limit).toBe(75);
+    expect(rig.ramp(78, 79, MINUTE_MS).estimator.limit).toBeNull();
   });
 });
 
 test('a jump on the pad that partly falls back teaches the offset', () => {
-  const bench = new Bench(30).at('docked');
-  for (const level of [60, 90]) bench.read(level, 3 * SETTLE_MS);
-  bench.at('away').read(80, MINUTE_MS);
-  expect(bench.estimator.learned.offset).toBe(10);
+  const rig = new EstimatorRig(30).at('docked');
+  for (const level of [60, 90]) rig.read(level, 3 * SETTLE_MS);
+  rig.at('away').read(80, MINUTE_MS);
+  expect(rig.estimator.learned.offset).toBe(10);
 });
 
 test('the time to charge follows the samples of a running charge', () => {
-  const bench = new Bench(20).at('docked').ramp(20, 80, MINUTE_MS);
+  const rig = new EstimatorRig(20).at('docked').ramp(20, 80, MINUTE_MS);
   const minutes = (from: number) =>
-    Math.round(bench.estimator.chargeMs(0, from, from + 1)! / MINUTE_MS);
+    Math.round(rig.estimator.chargeMs(0, from, from + 1)! / MINUTE_MS);
   expect([70, 85].map(minutes)).toEqual([1, 1]);
-  bench.ramp(80, 98, 4 * MINUTE_MS);
+  rig.ramp(80, 98, 4 * MINUTE_MS);
   expect([70, 85].map(minutes)).toEqual([1, 4]);
 });
 
 describe('a charge that the gauge did not show', () => {
-  const plannedMs = ({ estimator }: Bench): number => estimator.estimate.chargeMs(0, 30, 90);
+  const plannedMs = ({ estimator }: EstimatorRig): number => estimator.estimate.chargeMs(0, 30, 90);
 
   /** Stays for the time planned for `goal`. Returns whether the pad has worked. */
-  function charge(bench: Bench, { from = 30, to = 90, goal = 90 }) {
-    const { estimate, review } = bench.estimator;
-    bench.read(from, MINUTE_MS);
-    bench.at('docked').read(null, SETTLE_MS + estimate.chargeMs(0, from, goal));
-    bench.at('away').read(to, MINUTE_MS);
+  function charge(rig: EstimatorRig, { from = 30, to = 90, goal = 90 }) {
+    const { estimate, review } = rig.estimator;
+    rig.read(from, MINUTE_MS);
+    rig.at('docked').read(null, SETTLE_MS + estimate.chargeMs(0, from, goal));
+    rig.at('away').read(to, MINUTE_MS);
     return review.takeResult()?.hasWorked;
   }
 
   test('sets a limit when it stops at one level twice, until a charge exceeds that', () => {
-    const bench = new Bench(30);
+    const rig = new EstimatorRig(30);
     const limits = [80, 79, 90].map((to) => {
-      charge(bench, { to });
-      return bench.estimator.limit;
+      charge(rig, { to });
+      return rig.estimator.limit;
     });
     expect(limits).toEqual([null, 80, null]);
   });
 
   test('blames the pad for no gain, unless the battery may be full', () => {
-    expect(charge(new Bench(30), { to: 30 })).toBe(false);
-    expect(charge(new Bench(80), { from: 80, to: 80 })).toBeNull();
+    expect(charge(new EstimatorRig(30), { to: 30 })).toBe(false);
+    expect(charge(new EstimatorRig(80), { from: 80, to: 80 })).toBeNull();
   });
 
   test.each([
@@ -364,18 +362,18 @@ describe('a charge that the gauge did not show', () => {
     ['stays if the battery reached its goal', 90, 90, 0.99, 1.01],
     ['shrinks after an overshoot', 100, 70, 0.3, 0.8],
   ])('teaches a time that %s', (_, to, goal, min, max) => {
-    const bench = new Bench(30);
-    const beforeMs = plannedMs(bench);
-    expect(charge(bench, { to, goal })).toBe(true);
-    expect(plannedMs(bench) / beforeMs).toBeGreaterThan(min);
-    expect(plannedMs(bench) / beforeMs).toBeLessThan(max);
+    const rig = new EstimatorRig(30);
+    const beforeMs = plannedMs(rig);
+    expect(charge(rig, { to, goal })).toBe(true);
+    expect(plannedMs(rig) / beforeMs).toBeGreaterThan(min);
+    expect(plannedMs(rig) / beforeMs).toBeLessThan(max);
   });
 
   test('at most doubles a time that has proved right', () => {
-    const bench = new Bench(30);
-    const beforeMs = plannedMs(bench);
-    for (const to of [90, 90, 40]) charge(bench, { to });
-    expect(plannedMs(bench) / beforeMs).toBeCloseTo(2, 1);
+    const rig = new EstimatorRig(30);
+    const beforeMs = plannedMs(rig);
+    for (const to of [90, 90, 40]) charge(rig, { to });
+    expect(plannedMs(rig) / beforeMs).toBeCloseTo(2, 1);
   });
 });
 

@@ -5,7 +5,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { nextUint32 } from '../../../../src/protocol/index.ts';
-import { Bench, HIGH, LOW, say } from '../../../hardware/arduino/stage.ts';
+import { ArduinoRig, HIGH, LOW, say } from '../../../hardware/arduino/stage.ts';
 
 const SEEDS = 100;
 const BYTES = 500;
@@ -83,27 +83,27 @@ describe.each([
       const bytes = make(next);
       if (grantsTime(bytes)) continue;
       tried += 1;
-      const bench = new Bench();
+      const rig = new ArduinoRig();
       const problem = (what: string) => `seed ${seed}: ${what}`;
-      bench.send(say.arm(8, LOW, 2000));
-      bench.arduino.feed(Uint8Array.from(bytes));
-      bench.pass(bytes.length * 0.175 + 20);
-      const levels = bench.changes.filter(({ pin }) => pin === 'D8').map(({ level }) => level);
+      rig.send(say.arm(8, LOW, 2000));
+      rig.arduino.feed(Uint8Array.from(bytes));
+      rig.pass(bytes.length * 0.175 + 20);
+      const levels = rig.changes.filter(({ pin }) => pin === 'D8').map(({ level }) => level);
       expect(levels, problem('the relay')).toEqual(['low']);
       // Whatever the line was left in, the next command is understood; buffers run empty first.
-      bench.send(say.reset());
-      bench.pass(300);
-      const state = bench.state();
+      rig.send(say.reset());
+      rig.pass(300);
+      const state = rig.state();
       expect(state, problem('the state')).toMatchObject({
         armed: true,
         granted: false,
         resetCause: 1,
         trips: 0,
       });
-      bench.send(say.arm(8, LOW, 2000), say.grant(1, 50), say.level(8, HIGH));
-      expect(bench.arduino.level('D8'), problem('after a grant')).toBe('high');
-      bench.pass(60);
-      expect(bench.arduino.level('D8'), problem('after its end')).toBe('low');
+      rig.send(say.arm(8, LOW, 2000), say.grant(1, 50), say.level(8, HIGH));
+      expect(rig.arduino.level('D8'), problem('after a grant')).toBe('high');
+      rig.pass(60);
+      expect(rig.arduino.level('D8'), problem('after its end')).toBe('low');
     }
     expect(tried).toBeGreaterThan(SEEDS * 0.8);
   });
@@ -111,40 +111,40 @@ describe.each([
 
 it('finds its way back after a flood of every length', () => {
   for (let length = 0; length < 260; length += 7) {
-    const bench = new Bench();
-    bench.send(say.arm(8, LOW, 2000));
-    bench.arduino.feed(Uint8Array.of(0xf0, 0x0b, 2, ...new Array<number>(length).fill(1)));
-    bench.pass((length + 3) * 0.175 + 5);
+    const rig = new ArduinoRig();
+    rig.send(say.arm(8, LOW, 2000));
+    rig.arduino.feed(Uint8Array.of(0xf0, 0x0b, 2, ...new Array<number>(length).fill(1)));
+    rig.pass((length + 3) * 0.175 + 5);
     // Its end would make a grant of it, if the start were still kept.
-    bench.send([0x7f, 0xf7], say.level(8, HIGH));
-    expect(bench.arduino.level('D8')).toBe('low');
-    expect(bench.state()).toMatchObject({ granted: false, resetCause: 1 });
+    rig.send([0x7f, 0xf7], say.level(8, HIGH));
+    expect(rig.arduino.level('D8')).toBe('low');
+    expect(rig.state()).toMatchObject({ granted: false, resetCause: 1 });
   }
 });
 
 it('makes no message of the tail of one that is too long', () => {
   for (let length = 60; length < 90; length += 1) {
-    const bench = new Bench();
-    bench.send(say.arm(8, LOW, 2000));
+    const rig = new ArduinoRig();
+    rig.send(say.arm(8, LOW, 2000));
     const [, ...grant] = say.grant(1, 1000);
-    bench.send([0xf0, ...new Array<number>(length).fill(1), ...grant], say.level(8, HIGH));
-    expect(bench.arduino.level('D8'), `${length} bytes before it`).toBe('low');
+    rig.send([0xf0, ...new Array<number>(length).fill(1), ...grant], say.level(8, HIGH));
+    expect(rig.arduino.level('D8'), `${length} bytes before it`).toBe('low');
   }
 });
 
 it('makes no message of two halves with a hole between', () => {
-  const bench = new Bench();
-  bench.send(say.arm(8, LOW, 2000), [0xf0, 0x78, 0x7f, 0x7f, 0xf7]);
+  const rig = new ArduinoRig();
+  rig.send(say.arm(8, LOW, 2000), [0xf0, 0x78, 0x7f, 0x7f, 0xf7]);
   // Readings from a bus that is stuck, with the longest delay: 40 ms in which nothing is taken from the buffer.
-  bench.arduino.drive('A4', 'low');
+  rig.arduino.drive('A4', 'low');
   const reading = [0xf0, 0x76, 0x40, 0x08, 2, 0, 2, 0, 0xf7];
   const [first, second] = [say.grant(1, 1000).slice(0, 5), say.grant(1, 1000).slice(5)];
   // The first half of a grant is the last that finds room; of what is lost there is no sign in the bytes.
   const inBuffer = [...new Array<number>(127 - first.length).fill(0), ...first];
   const lost = new Array<number>(60).fill(0);
-  bench.arduino.feed(Uint8Array.from([...reading, ...reading, ...inBuffer, ...lost]));
-  bench.pass(100);
-  bench.send(second, say.level(8, HIGH));
-  expect(bench.arduino.level('D8')).toBe('low');
-  expect(bench.state()).toMatchObject({ granted: false, resetCause: 1 });
+  rig.arduino.feed(Uint8Array.from([...reading, ...reading, ...inBuffer, ...lost]));
+  rig.pass(100);
+  rig.send(second, say.level(8, HIGH));
+  expect(rig.arduino.level('D8')).toBe('low');
+  expect(rig.state()).toMatchObject({ granted: false, resetCause: 1 });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Pack, tryGauge } from '../../bench/gauge-rig.ts';
+import { type Pack, tryGauge } from '../../benchmarks/gauge-rig.ts';
 import { sample } from '../support/campaign.ts';
 
 const EXACT: Pack = { gauge: 'smooth', workMs: 7_200_000, chargeMs: 3_600_000 };

@@ -1,7 +1,7 @@
 /**
  * `npm run bench`: measures speed and resource use on this machine.
  *
- *   npm run bench -- --only hand-over    one of the BENCHES below
+ *   npm run bench -- --only hand-over    one of the BENCHMARKS below
  *   npm run bench -- --beside COMMIT     compare the simulator and the search with a commit
  *   npm run -s bench -- --json           print JSON; progress goes to stderr
  */
@@ -9,7 +9,7 @@
 import { parseArgs } from 'node:util';
 import { type Figure, table } from './figures.ts';
 
-const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
+const BENCHMARKS: Readonly<Record<string, () => Promise<Figure[]>>> = {
   'hand-over': async () => (await import('./hand-over.ts')).handOver(),
   recovery: async () => (await import('./recovery.ts')).recovery(),
   'cold-start': async () => (await import('./cold-start.ts')).coldStart(),
@@ -58,16 +58,16 @@ const { values } = parseArgs({
 const { beside } = values;
 const names =
   values.only ??
-  (beside === undefined ? Object.keys(BENCHES).filter((name) => !BY_NAME.includes(name)) : []);
-const unknown = names.filter((name) => !Object.hasOwn(BENCHES, name));
+  (beside === undefined ? Object.keys(BENCHMARKS).filter((name) => !BY_NAME.includes(name)) : []);
+const unknown = names.filter((name) => !Object.hasOwn(BENCHMARKS, name));
 if (unknown.length > 0) {
-  const known = Object.keys(BENCHES).join(', ');
+  const known = Object.keys(BENCHMARKS).join(', ');
   process.stderr.write(`bench: unknown benchmark '${unknown.join()}'; use one of: ${known}\n`);
   process.exit(2);
 }
 
 const figures: Figure[] = beside === undefined ? [] : (await import('./beside.ts')).beside(beside);
-for (const name of names) figures.push(...(await BENCHES[name]!()));
+for (const name of names) figures.push(...(await BENCHMARKS[name]!()));
 process.stdout.write(
   values.json ? `${JSON.stringify({ schemaVersion: 1, figures })}\n` : table(figures),
 );

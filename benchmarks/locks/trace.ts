@@ -6,7 +6,7 @@ export interface Line {
   /** CLOCK_MONOTONIC of the host, in milliseconds. */
   readonly mono: number;
   readonly from: string;
-  /** `ready`; `ask`, `enter`, `exit`, `free` again and again; `rest` after a loop; `killed` by the bench. */
+  /** `ready`; `ask`, `enter`, `exit`, `free` again and again; `rest` after a loop; `killed` by the benchmark. */
   readonly event: string;
 }
 
