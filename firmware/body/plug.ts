@@ -79,11 +79,9 @@ function missingBrokers(swarm: unknown): Finding[] {
     const board = valueAt(member, ['board']);
     if (!isMapping(board) || !('plug' in board) || 'broker' in board) return [];
     const what = 'a smart plug needs an MQTT broker, and radio has no MQTT link';
-    const hint =
+    const fix =
       "add the plug's broker to the pad's board setting, for example broker: mqtt://localhost:1883";
-    return [
-      { path: [...path, 'board', 'plug'], also: links.map((link) => link.path), what, mend: hint },
-    ];
+    return [{ path: [...path, 'board', 'plug'], also: links.map((link) => link.path), what, fix }];
   });
 }
 
@@ -103,8 +101,8 @@ function sharedOutlets({ roster, boards, links }: SwarmConfig): Finding[] {
     if (other === undefined) first.set(outlet, id);
     if (other === undefined) return [];
     const what = `${other} and ${id} both switch outlet ${board.outlet} of the plug ${board.topic}`;
-    const hint = 'give each pad its own topic or outlet';
-    return [{ path: ['pads', index, 'board', 'topic'], what, mend: hint }];
+    const fix = 'give each pad its own topic or outlet';
+    return [{ path: ['pads', index, 'board', 'topic'], what, fix }];
   });
 }
 
@@ -114,6 +112,6 @@ function shortPlugLease({ roster, boards, timing }: SwarmConfig): Finding[] {
   const isSimulated = listedRobots(roster).every(({ id }) => boards.get(id)?.kind === 'virtual');
   if (index < 0 || isSimulated || timing.leaseMs >= MIN_PLUG_LEASE_MS) return [];
   const what = `with a lease of ${timing.leaseMs} ms, a brief Wi-Fi stall can switch this plug off while a robot is docking`;
-  const hint = `use timing: wifi, or set timing.leaseMs to at least ${MIN_PLUG_LEASE_MS}`;
-  return [{ path: ['pads', index, 'board', 'plug'], what, mend: hint }];
+  const fix = `use timing: wifi, or set timing.leaseMs to at least ${MIN_PLUG_LEASE_MS}`;
+  return [{ path: ['pads', index, 'board', 'plug'], what, fix }];
 }

@@ -187,8 +187,8 @@ function sharedWaitingPoses({ roster, fileRoster = roster, boards }: SwarmConfig
     const meters = centimetersTo(first) / 100;
     const poses = meters === 0 ? 'the same waitingPose' : `waiting poses only ${meters} m apart`;
     const what = `${first.id} and ${id} have ${poses}, so they cannot both wait there`;
-    const hint = `give each robot its own waitingPose, at least ${MIN_WAITING_GAP_METERS} m from the others on the same map`;
-    return [{ path: ['robots', index, 'board', 'waitingPose'], what, mend: hint }];
+    const fix = `give each robot its own waitingPose, at least ${MIN_WAITING_GAP_METERS} m from the others on the same map`;
+    return [{ path: ['robots', index, 'board', 'waitingPose'], what, fix }];
   });
 }
 
@@ -199,7 +199,7 @@ function unknownDocks(board: unknown, path: Path, padIds: readonly unknown[]): F
     .map((pad) => ({
       path: [...path, 'docks', pad],
       what: `unknown pad '${pad}'`,
-      mend: `list each dock name under one of these pad IDs: ${padIds.join(', ')}`,
+      fix: `list each dock name under one of these pad IDs: ${padIds.join(', ')}`,
     }));
 }
 
@@ -212,17 +212,17 @@ function poseConflicts(board: unknown, path: Path, padIds: readonly unknown[]): 
   return Object.keys(isMapping(poses) ? poses : {}).flatMap((pad): Finding[] => {
     const at = [...path, 'dockPoses', pad];
     if (!padIds.includes(pad)) {
-      const hint = `list each dock pose under one of these pad IDs: ${padIds.join(', ')}`;
-      return [{ path: at, what: `unknown pad '${pad}'`, mend: hint }];
+      const fix = `list each dock pose under one of these pad IDs: ${padIds.join(', ')}`;
+      return [{ path: at, what: `unknown pad '${pad}'`, fix }];
     }
     if (valueAt(board, ['docks', pad]) !== undefined) {
       const what = `pad ${pad} has both a dock name and a dock pose`;
-      const hint = 'remove it from docks or from dockPoses';
-      return [{ path: at, also: [[...path, 'docks', pad]], what, mend: hint }];
+      const fix = 'remove it from docks or from dockPoses';
+      return [{ path: at, also: [[...path, 'docks', pad]], what, fix }];
     }
     if (!(Math.hypot(offset(pad, 'x'), offset(pad, 'y')) < CLEARANCE_METERS)) return [];
     const what = `waitingPose is less than ${CLEARANCE_METERS} m from the dock of pad ${pad}`;
-    const hint = 'choose a position where the robot does not block the dock';
-    return [{ path: [...path, 'waitingPose'], also: [at], what, mend: hint }];
+    const fix = 'choose a position where the robot does not block the dock';
+    return [{ path: [...path, 'waitingPose'], also: [at], what, fix }];
   });
 }

@@ -46,7 +46,7 @@ export function resolveBatteries(
     if (value === null || value === '') return [];
     const id = valueAt(source.value, [...path.slice(0, -1), 'id']);
     const also = settings.map((one) => one.path).filter((other) => startsWith(other, path));
-    const { where } = locate([{ path, also, what: '', mend: '' }], source, settings)[0]!;
+    const { where } = locate([{ path, also, what: '', fix: '' }], source, settings)[0]!;
     return [{ robot: id === undefined ? null : String(id), value, folder, where }];
   });
 }

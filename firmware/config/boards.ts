@@ -94,15 +94,15 @@ class BoardReader {
   private fitting(file: string, path: Path, role: BoardRole, link: BoardLink) {
     const found = boardOrError(file, role);
     const filePath = [...path, 'file'];
-    const refuse = (also: readonly Path[], what: string, hint: string): null => {
-      this.findings.push({ path: filePath, also, what, mend: hint });
+    const refuse = (also: readonly Path[], what: string, fix: string): null => {
+      this.findings.push({ path: filePath, also, what, fix });
       return null;
     };
     if (found instanceof ConfigError) {
       const inside = found.problems.filter(({ line }) => line !== null);
       this.problems.set(file, inside);
-      for (const { line, what, mend: hint } of found.problems) {
-        if (line === null) refuse([], `${file}: ${what}`, hint);
+      for (const { line, what, mend: fix } of found.problems) {
+        if (line === null) refuse([], `${file}: ${what}`, fix);
       }
       return null;
     }
@@ -114,8 +114,8 @@ class BoardReader {
     if (isArduino(model) === (link === 'firmata')) return found.board;
     const right = link === 'firmata' ? 'gpio' : 'firmata';
     const what = `${file} is a board file for ${MODELS[model].name} (model: ${model})`;
-    const hint = `set johnny-five: ${right}, or use a different board file`;
-    return refuse([[...path, 'johnny-five']], what, hint);
+    const fix = `set johnny-five: ${right}, or use a different board file`;
+    return refuse([[...path, 'johnny-five']], what, fix);
   }
 }
 

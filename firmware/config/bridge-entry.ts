@@ -37,7 +37,7 @@ export const bridgeSchema = z
 /** `value` may be invalid: values of the wrong type are skipped. */
 export function validateBridge(value: unknown): Finding[] {
   const at = (...path: string[]): unknown => valueAt(value, path);
-  const finding = (what: string, fix: string): Finding[] => [{ path: ['bridge'], what, mend: fix }];
+  const finding = (what: string, fix: string): Finding[] => [{ path: ['bridge'], what, fix }];
   const other = at('bridge', 'mqtt') ?? at('bridge');
   if (typeof other !== 'string') return [];
   if (at('hub') === undefined)

@@ -100,7 +100,7 @@ function twoUsers(broker: Record<string, unknown>, urls: readonly Url[]): Findin
       path,
       also: [['broker', key]],
       what: `credentials are set both in the URL and in broker.${key}`,
-      mend: 'remove USER:PASSWORD@ from the URL, or remove broker.user and broker.passwordFile',
+      fix: 'remove USER:PASSWORD@ from the URL, or remove broker.user and broker.passwordFile',
     }));
 }
 
@@ -110,8 +110,8 @@ function passwordsOfOne({ user, passwordFile }: Record<string, unknown>): Findin
   const isOwn = typeof passwordFile === 'string' && passwordFile.includes('%id');
   if (!isShared || !isOwn) return [];
   const what = `all members log in as '${user}', but each has a separate password file`;
-  const hint = 'add %id to broker.user, or remove it from broker.passwordFile';
-  return [{ path: ['broker', 'user'], also: [['broker', 'passwordFile']], what, mend: hint }];
+  const fix = 'add %id to broker.user, or remove it from broker.passwordFile';
+  return [{ path: ['broker', 'user'], also: [['broker', 'passwordFile']], what, fix }];
 }
 
 /** A user who sets `caFile` expects an encrypted connection. */
@@ -119,6 +119,6 @@ function idleAuthority({ caFile }: Record<string, unknown>, urls: readonly Url[]
   if (typeof caFile !== 'string' || urls.length === 0) return [];
   if (urls.some(({ address }) => isSecure(address))) return [];
   const what = `broker.caFile is set, but the connection to ${urls[0]!.address.shown} does not use TLS`;
-  const hint = 'use an mqtts:// or wss:// URL, or remove caFile';
-  return [{ path: ['broker', 'caFile'], also: [urls[0]!.path], what, mend: hint }];
+  const fix = 'use an mqtts:// or wss:// URL, or remove caFile';
+  return [{ path: ['broker', 'caFile'], also: [urls[0]!.path], what, fix }];
 }

@@ -61,7 +61,7 @@ export function deriveSettings(
 export function validateDerived(value: unknown): Finding[] {
   const what = '%hub stands for the address of the hub, but the file names no hub';
   const fix = "replace %hub with the broker's hostname, or add for example hub: p1";
-  return hubUrlPaths(value).map((path) => ({ path, what, mend: fix }));
+  return hubUrlPaths(value).map((path) => ({ path, what, fix }));
 }
 
 /**

@@ -29,8 +29,8 @@ export function validateNames(zones: readonly unknown[]): Finding[][] {
   const nameById = new Map<string, string>();
   const validate = ({ path, id, name }: Entry): Finding[] => {
     if (name === null) return [];
-    const refuse = (what: string, mend: string): Finding[] => [
-      { path: [...path, 'name'], what, mend },
+    const refuse = (what: string, fix: string): Finding[] => [
+      { path: [...path, 'name'], what, fix },
     ];
     const key = nameKey(name);
     const other = ids.get(key)?.find((member) => member.id !== id);

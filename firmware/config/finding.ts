@@ -31,9 +31,9 @@ export interface Finding {
    */
   readonly also?: readonly Path[];
   readonly what: string;
-  readonly mend: string;
+  readonly fix: string;
   /** A better message from the unquoted value as typed, which YAML turns from 18.30 into 18.3. */
-  readonly withTyped?: (typed: string) => Pick<Finding, 'what' | 'mend'>;
+  readonly withTyped?: (typed: string) => Pick<Finding, 'what' | 'fix'>;
 }
 
 /**
@@ -94,10 +94,10 @@ function problemOf(finding: Finding, source: Source, settings: readonly Setting[
   const typed = typedValue(finding.path, source, settings);
   const worded = (typed === null ? undefined : finding.withTyped?.(typed)) ?? finding;
   // A value that is a thousand times too small is the likely cause of any problem with it.
-  const [mend = worded.mend] = (finding.atKey ? [] : paths).flatMap(
+  const [fix = worded.fix] = (finding.atKey ? [] : paths).flatMap(
     (touched) => thousandsDotHint(touched, typedValue(touched, source, settings)) ?? [],
   );
-  const problem = { path: pathText(finding.path), what: worded.what, mend };
+  const problem = { path: pathText(finding.path), what: worded.what, mend: fix };
   for (const touched of paths) {
     const setting = settings.findLast((candidate) => isBehind(candidate, touched, source));
     if (setting !== undefined)

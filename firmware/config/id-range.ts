@@ -21,8 +21,8 @@ interface ExpandedIds {
 /** Expands ranges to one entry per member. `path` is the list's path in the file. */
 export function expandIds(list: readonly unknown[], path: Path): ExpandedIds {
   const findings: Finding[] = [];
-  const refuse = (index: number, what: string, hint: string): [] => {
-    findings.push({ path: [...path, index, 'ids'], what, mend: hint });
+  const refuse = (index: number, what: string, fix: string): [] => {
+    findings.push({ path: [...path, index, 'ids'], what, fix });
     return [];
   };
   const entries = list.map((entry, index) => {

@@ -72,13 +72,13 @@ export function asWritten(findings: readonly Finding[], value: unknown): Finding
   };
   const unique = new Map<string, Finding>();
   for (const finding of findings) {
-    const { path, also, what, mend: hint } = finding;
+    const { path, also, what, fix } = finding;
     const changed = {
       ...finding,
       path: written(path),
       ...(also ? { also: also.map(written) } : {}),
     };
-    const key = `${changed.path.join('.')} ${what} ${hint}`;
+    const key = `${changed.path.join('.')} ${what} ${fix}`;
     if (!unique.has(key)) unique.set(key, changed);
   }
   return [...unique.values()];

@@ -49,11 +49,11 @@ export function hiddenBracket(text: string, errorOffset: number): Cause | null {
   const depth = (part: string): number => part.split(/[[{]/).length - part.split(/[\]}]/).length;
   if (depth(unquoted.slice(0, at)) <= 0 || depth(unquoted.slice(at)) >= 0) return null;
   const what = 'this # starts a comment, which hides the closing bracket';
-  return { offset: start + at, what, mend: QUOTE };
+  return { offset: start + at, what, fix: QUOTE };
 }
 
-function cutAt(offset: number, subject: string, mend: string): Cause {
-  return { offset, what: `${subject} ends before the #, which starts a comment`, mend };
+function cutAt(offset: number, subject: string, fix: string): Cause {
+  return { offset, what: `${subject} ends before the #, which starts a comment`, fix };
 }
 
 /** The comment on the line of an unquoted value. Its text includes the spaces before the `#`. */
@@ -88,8 +88,8 @@ function splitNumber({ items }: YAMLSeq, text: string): Cause[] {
     const number = /(?:^|^[\w:-]+=)(-?\d+,\d+)[a-z%]{0,3}$/i.exec(typed)?.[1];
     if (number === undefined) continue;
     const what = `the comma in ${number} separates two entries of the list`;
-    const mend = `for one number, use ${number.replace(',', '.')}; for two, put a space after the comma`;
-    return [{ offset, what, mend }];
+    const fix = `for one number, use ${number.replace(',', '.')}; for two, put a space after the comma`;
+    return [{ offset, what, fix }];
   }
   return [];
 }

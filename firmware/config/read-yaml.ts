@@ -49,10 +49,10 @@ function parse(text: string, allowsUnknownTags: boolean): Yaml | Cause[] {
   // Report only the first error, since the others usually follow from it.
   const [syntax] = [...document.errors, ...(allowsUnknownTags ? [] : document.warnings)];
   if (syntax !== undefined) {
-    const [what, hint] = syntaxOf(syntax.code, syntax.message);
+    const [what, fix] = syntaxOf(syntax.code, syntax.message);
     const [offset] = syntax.pos;
     const cause = suspect ?? knownSyntaxCause(text) ?? hiddenBracket(text, offset);
-    return [cause ?? { offset, what, mend: hint }];
+    return [cause ?? { offset, what, fix }];
   }
   const keyCauses = normalizeKeys(document, text);
   if (keyCauses.length > 0) return keyCauses;
@@ -62,12 +62,12 @@ function parse(text: string, allowsUnknownTags: boolean): Yaml | Cause[] {
     return { document, value: unshared(shared, MAX_DEPTH, { left: MAX_VALUES }), suspect };
   } catch (error) {
     const what = `cannot load the YAML: ${firstLine((error as Error).message)}`;
-    return [{ offset: 0, what, mend: 'replace the anchors (&) and aliases (*) with plain values' }];
+    return [{ offset: 0, what, fix: 'replace the anchors (&) and aliases (*) with plain values' }];
   }
 }
 
 /** Messages by the parser's error code. Null keeps the parser's own description. */
-const SYNTAX: Readonly<Record<string, readonly [what: string | null, mend: string]>> = {
+const SYNTAX: Readonly<Record<string, readonly [what: string | null, fix: string]>> = {
   MULTIPLE_DOCS: ['a second YAML document starts here', 'remove the --- separator'],
   TAB_AS_INDENT: [null, 'indent with spaces'],
   BAD_INDENT: [null, 'indent all entries of a mapping or list by the same amount'],
@@ -76,12 +76,12 @@ const SYNTAX: Readonly<Record<string, readonly [what: string | null, mend: strin
   TAG_RESOLVE_FAILED: [null, 'remove the tag that starts with !'],
 };
 
-function syntaxOf(code: string, message: string): readonly [what: string, mend: string] {
-  const [what, hint] = SYNTAX[code] ?? [
+function syntaxOf(code: string, message: string): readonly [what: string, fix: string] {
+  const [what, fix] = SYNTAX[code] ?? [
     null,
     'put values that contain special characters in quotes',
   ];
-  return [what ?? `invalid YAML: ${firstLine(message)}`, hint];
+  return [what ?? `invalid YAML: ${firstLine(message)}`, fix];
 }
 
 function firstLine(message: string): string {

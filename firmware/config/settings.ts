@@ -22,16 +22,16 @@ export function applySettings(value: Record<string, unknown>, texts: readonly st
   const problems: Problem[] = [];
   for (const text of texts) {
     const option = `--set ${withoutSecrets(text)}`;
-    const problemOf = ({ what, mend }: Omit<Cause, 'offset'>): Problem => ({
+    const problemOf = ({ what, fix }: Omit<Cause, 'offset'>): Problem => ({
       where: option,
       line: null,
       column: null,
       path: '',
       what,
-      mend,
+      mend: fix,
     });
-    const refuse = (what: string, hint: string): void => {
-      problems.push(problemOf({ what, mend: hint }));
+    const refuse = (what: string, fix: string): void => {
+      problems.push(problemOf({ what, fix }));
     };
     const split = /^\s*([^=]*?)\s*=(.*)$/s.exec(text);
     const parts = split?.[1]?.split('.') ?? [];
@@ -49,8 +49,8 @@ export function applySettings(value: Record<string, unknown>, texts: readonly st
       allowsUnknownTags: true,
     });
     if (Array.isArray(yaml)) {
-      const [{ what, mend: hint }] = yaml as [Cause];
-      refuse(what, hint);
+      const [{ what, fix }] = yaml as [Cause];
+      refuse(what, fix);
       continue;
     }
     const path = set(value, parts, yaml.value, refuse);
@@ -68,7 +68,7 @@ export function applySettings(value: Record<string, unknown>, texts: readonly st
   return settings;
 }
 
-type Refuse = (what: string, hint: string) => void;
+type Refuse = (what: string, fix: string) => void;
 
 /** Returns the path with ids replaced by indices, or null if the setting was refused. */
 function set(
@@ -138,8 +138,8 @@ function linkOf(links: readonly unknown[], name: string, refuse: Refuse): number
     const paths = found.map((index) => `radio.${index}.${name}`).join(' or ');
     refuse(`radio has ${found.length} ${name} links`, `select one: ${paths}`);
   } else {
-    const hint = `${suggestion(name, [...new Set(keys.flat())])} (to add a link, set the whole radio list)`;
-    refuse(`radio has no '${name}' link`, hint);
+    const fix = `${suggestion(name, [...new Set(keys.flat())])} (to add a link, set the whole radio list)`;
+    refuse(`radio has no '${name}' link`, fix);
   }
   return null;
 }
@@ -154,11 +154,11 @@ function itemOf(list: readonly unknown[], part: string): number | null {
 
 function refuseItem(list: readonly unknown[], part: string, where: string, refuse: Refuse): void {
   const ids = list.flatMap((item) => (isMapping(item) ? [String(item.id)] : []));
-  const hint = /^\d+$/.test(part)
+  const fix = /^\d+$/.test(part)
     ? `use an index from 0 to ${list.length - 1}`
     : suggestion(part, ids);
   refuse(
     `${where} has no entry '${part}'`,
-    list.length === 0 ? `add entries to ${where} first` : hint,
+    list.length === 0 ? `add entries to ${where} first` : fix,
   );
 }

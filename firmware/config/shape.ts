@@ -66,7 +66,7 @@ function findingsOf(issue: Issue, base: Path, context: SchemaContext): ShapeFind
   const text = pathText(path);
   const invalid = invalidValue(path, value);
   if (meansNone(value) && isSwitchedOn(path, issue, context))
-    return [{ path, what: invalid, mend: `to turn ${path.at(-1)} off, remove the setting` }];
+    return [{ path, what: invalid, fix: `to turn ${path.at(-1)} off, remove the setting` }];
   switch (issue.code) {
     case 'unrecognized_keys':
       return issue.keys.map((key) => unknownKey(path, key, context));
@@ -80,7 +80,7 @@ function findingsOf(issue: Issue, base: Path, context: SchemaContext): ShapeFind
       const takesNumber = issue.errors.some(([first]) => isNumberExpected(first));
       const hint =
         (takesNumber && rewriteHint(path, 'number', context)) || exampleOf(path, context);
-      return [{ path, what: mustBe(path, kindsAt(path, context), value), mend: hint }];
+      return [{ path, what: mustBe(path, kindsAt(path, context), value), fix: hint }];
     }
     case 'invalid_value': {
       if (value === undefined) return [missing(path, context)];
@@ -89,46 +89,46 @@ function findingsOf(issue: Issue, base: Path, context: SchemaContext): ShapeFind
         typeof value === 'string'
           ? suggestion(value, names)
           : `use one of: ${issue.values.map(asWritten).join(', ')}`;
-      return [{ path, what: invalid, mend: hint }];
+      return [{ path, what: invalid, fix: hint }];
     }
     case 'too_small':
       if (Array.isArray(value) && value.length > 0) {
         const what = `${text} must have at least ${issue.minimum} entries, but has ${value.length}`;
-        return [{ path, what, mend: exampleOf(path, context) }];
+        return [{ path, what, fix: exampleOf(path, context) }];
       }
       if (value === '' || Array.isArray(value))
-        return [{ path, what: `${text} must not be empty`, mend: exampleOf(path, context) }];
+        return [{ path, what: `${text} must not be empty`, fix: exampleOf(path, context) }];
       return [
         {
           path,
           what: `${text} must be ${issue.inclusive ? 'at least' : 'greater than'} ${issue.minimum}, but is ${value}`,
-          mend: 'use a higher value',
+          fix: 'use a higher value',
         },
       ];
     case 'too_big':
       if (Array.isArray(value) && path.at(-1) === 'place') {
         const what = `${text} must have ${issue.maximum} entries, but has ${value.length}`;
-        return [{ path, what, mend: 'use a decimal point instead of a comma, as in [4, 2.5]' }];
+        return [{ path, what, fix: 'use a decimal point instead of a comma, as in [4, 2.5]' }];
       }
       if (Array.isArray(value) && text !== 'robots') {
         const what = `${text} can have at most ${issue.maximum} entries, but has ${value.length}`;
-        return [{ path, what, mend: 'remove the extra entries' }];
+        return [{ path, what, fix: 'remove the extra entries' }];
       }
       if (Array.isArray(value)) {
         const what = `a zone can have at most ${issue.maximum} robots, but this one has ${value.length}`;
-        return [{ path, what, mend: 'split it into several zones' }];
+        return [{ path, what, fix: 'split it into several zones' }];
       }
       return [
         {
           path,
           what: `${text} must be at most ${issue.maximum}, but is ${value}`,
-          mend: 'use a lower value',
+          fix: 'use a lower value',
         },
       ];
     case 'custom':
       return [ownCheck(path, value, issue.message)];
     default:
-      return [{ path, what: invalid, mend: issue.message }];
+      return [{ path, what: invalid, fix: issue.message }];
   }
 }
 
@@ -146,10 +146,10 @@ function asWritten(value: unknown): string {
 function ownCheck(path: Path, value: unknown, message: string): ShapeFinding {
   const text = pathText(path);
   const [what, ...hint] = message.split('; ');
-  if (hint.length > 0) return { path, what: `${text}: ${what}`, mend: hint.join('; ') };
-  if (!isMapping(value)) return { path, what: invalidValue(path, value), mend: message };
+  if (hint.length > 0) return { path, what: `${text}: ${what}`, fix: hint.join('; ') };
+  if (!isMapping(value)) return { path, what: invalidValue(path, value), fix: message };
   const also = Object.keys(value).map((key) => [...path, key]);
-  return { path, also, what: `invalid value for ${text}: ${inline(value)}`, mend: message };
+  return { path, also, what: `invalid value for ${text}: ${inline(value)}`, fix: message };
 }
 
 const OFF = ['off', 'no', 'none', 'false', 'disabled', 'never'];
@@ -193,7 +193,7 @@ function typeMismatch(path: Path, expected: string, context: SchemaContext): Sha
     return {
       path,
       what: `${pathText(path)} needs a unit, but is ${describe(value)}`,
-      mend: exampleOf(path, context),
+      fix: exampleOf(path, context),
     };
   }
   const what = mustBe(path, TYPE_LABELS[expected] ?? expected, value);
@@ -201,11 +201,11 @@ function typeMismatch(path: Path, expected: string, context: SchemaContext): Sha
     return {
       path,
       what,
-      mend: 'use a separate link for each broker: radio: [{ mqtt: URL }, { mqtt: URL }]',
+      fix: 'use a separate link for each broker: radio: [{ mqtt: URL }, { mqtt: URL }]',
     };
   const rewrite = rewriteHint(path, expected, context);
-  if (rewrite !== null) return { path, what, mend: rewrite };
-  const finding = { path, what, mend: exampleOf(path, context) };
+  if (rewrite !== null) return { path, what, fix: rewrite };
+  const finding = { path, what, fix: exampleOf(path, context) };
   if (
     typeof value === 'number' &&
     typeof example === 'string' &&
@@ -213,7 +213,7 @@ function typeMismatch(path: Path, expected: string, context: SchemaContext): Sha
   ) {
     const withTyped = (typed: string) => ({
       what: invalidValue(path, typed),
-      mend: timeHint(typed),
+      fix: timeHint(typed),
     });
     return { ...finding, withTyped };
   }
@@ -225,7 +225,7 @@ function typeMismatch(path: Path, expected: string, context: SchemaContext): Sha
   const name = typeof key === 'string' ? `${key}: ` : '';
   const withTyped = (typed: string) => ({
     what,
-    mend: `put the value in quotes: ${name}"${typed}"`,
+    fix: `put the value in quotes: ${name}"${typed}"`,
   });
   return { ...finding, withTyped };
 }
@@ -254,7 +254,7 @@ function unknownKey(path: Path, key: string, context: SchemaContext): ShapeFindi
     path: shown === key ? [...path, key] : path,
     atKey: true,
     what: `unknown setting '${shown}'${path.length === 0 ? '' : ` in ${pathText(path)}`}`,
-    mend: suggestion(key, keys),
+    fix: suggestion(key, keys),
     ...(near === null ? {} : { meant: pathText([...path, near]) }),
   };
 }
@@ -263,7 +263,7 @@ function missing(path: Path, context: SchemaContext): ShapeFinding {
   const { description } = metaOf(path, context);
   const why = description === undefined ? '' : ` (${summaryOf(description)})`;
   const what = `${pathText(path)} is required${why}`;
-  return { path, isMissing: true, what, mend: exampleOf(path, context, 'add') };
+  return { path, isMissing: true, what, fix: exampleOf(path, context, 'add') };
 }
 
 /** The first sentence of a description, as a phrase. An acronym keeps its capital. */

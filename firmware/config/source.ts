@@ -50,7 +50,7 @@ export interface Source {
 
 /** The hints for a file that cannot be used at all. */
 export interface FileHints extends Omit<AnyFileWords, 'what'> {
-  /** The hint for an empty file. */
+  /** The fix for an empty file. */
   readonly empty: string;
 }
 
@@ -82,9 +82,9 @@ export function parseSource(text: string, path: string, hints: FileHints = SWARM
     const { line, col } = counter.linePos(offset);
     return { line: Math.max(1, line), column: Math.max(1, col) };
   };
-  const problemAt = ({ offset, what, mend: hint }: Cause): Problem => {
+  const problemAt = ({ offset, what, fix }: Cause): Problem => {
     const { line, column } = positionAt(offset);
-    return { where: `${path}:${line}:${column}`, line, column, path: '', what, mend: hint };
+    return { where: `${path}:${line}:${column}`, line, column, path: '', what, mend: fix };
   };
   const refuse = (...causes: Cause[]) => new ConfigError(path, causes.map(problemAt));
 
@@ -97,7 +97,7 @@ export function parseSource(text: string, path: string, hints: FileHints = SWARM
   if (!isMapping(value)) {
     const empty = value === null || value === undefined;
     const what = empty ? 'the file is empty' : 'the file must contain a YAML mapping of settings';
-    throw refuse(suspect ?? { offset: 0, what, mend: hints.empty });
+    throw refuse(suspect ?? { offset: 0, what, fix: hints.empty });
   }
   const written = structuredClone(value);
   return {

@@ -88,5 +88,5 @@ export function invertedOffset(value: unknown): Finding[] {
   if (sign === undefined) return [];
   const opposite = sign === '+' ? '-' : '+';
   const what = `${name} means UTC${opposite}${hours} and not UTC${sign}${hours}, and has no daylight saving time`;
-  return [{ path, what, mend: ANY_ZONE }];
+  return [{ path, what, fix: ANY_ZONE }];
 }

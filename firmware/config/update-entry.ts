@@ -38,7 +38,7 @@ export function validateUpdate(value: unknown): Finding[] {
       path: ['update'],
       atKey: true,
       what: 'updates over MQTT require a telemetry broker',
-      mend: 'add telemetry: { mqtt: ... }, or remove update',
+      fix: 'add telemetry: { mqtt: ... }, or remove update',
     },
   ];
 }

@@ -76,7 +76,7 @@ export function sharedPorts(value: unknown, { boards, locations }: SwarmBoards):
         path: [...path, 'port'],
         also: [[...serial.path, 'path']],
         what: `${port} is also the port of the radio module`,
-        mend: 'use the port that the Arduino is plugged into (roost doctor lists the serial ports)',
+        fix: 'use the port that the Arduino is plugged into (roost doctor lists the serial ports)',
       },
     ];
   });
@@ -94,6 +94,6 @@ export function idleBoards(value: unknown, { boards }: SwarmBoards): Finding[] {
     const guard = [...path.slice(0, -1), 'guard'];
     if (path[0] !== 'pads' || valueAt(value, guard) !== 'robots') return [];
     const what = `pad ${id} has guard: robots, so it has no controller to operate its hardware`;
-    return [{ path, also: [guard], what, mend: 'set board: virtual or guard: controller' }];
+    return [{ path, also: [guard], what, fix: 'set board: virtual or guard: controller' }];
   });
 }

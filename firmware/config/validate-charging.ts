@@ -60,7 +60,7 @@ function firstContradictions(value: unknown, robots: readonly Path[]): Finding[]
 function contradictions(value: unknown, layers: readonly Path[]): Finding[] {
   const [criticalBelow, requestBelow, topUpBelow, chargeTo] = merged(value, layers);
   const findings: Finding[] = [];
-  const report = (one: Merged, relation: string, other: Merged, mend: string): void => {
+  const report = (one: Merged, relation: string, other: Merged, fix: string): void => {
     const isOtherLater = layers.indexOf(other.layer) > layers.indexOf(one.layer);
     const [blamed, second] = isOtherLater ? [other, one] : [one, other];
     const text = ({ key, percent, layer }: Merged): string =>
@@ -69,7 +69,7 @@ function contradictions(value: unknown, layers: readonly Path[]): Finding[] {
       path: [...blamed.layer, blamed.key],
       also: [[...second.layer, second.key]],
       what: `${text(one)} ${relation} ${text(other)}`,
-      mend,
+      fix,
     });
   };
   if (chargeTo.percent <= requestBelow.percent) {
@@ -110,17 +110,17 @@ function windowMistakes(value: unknown): Finding[] {
   return windowsOf(value).flatMap(({ path, window }): Finding[] => {
     const { from, to, requestBelow, topUpBelow, chargeTo, park } = window;
     if (minuteOfDay(from) === MINUTES_PER_DAY) {
-      const mend = 'use from: "00:00" on the next day';
-      return [{ path: [...path, 'from'], what: 'a window cannot start at 24:00', mend }];
+      const fix = 'use from: "00:00" on the next day';
+      return [{ path: [...path, 'from'], what: 'a window cannot start at 24:00', fix }];
     }
     if (minuteOfDay(from) === minuteOfDay(to)) {
-      const mend = 'for a whole day, use from: "00:00", to: "24:00"';
+      const fix = 'for a whole day, use from: "00:00", to: "24:00"';
       const what = `the window starts and ends at ${from}`;
-      return [{ path: [...path, 'to'], also: [[...path, 'from']], what, mend }];
+      return [{ path: [...path, 'to'], also: [[...path, 'from']], what, fix }];
     }
     if ((requestBelow ?? topUpBelow ?? chargeTo ?? park) !== undefined) return [];
-    const mend = 'add requestBelow, topUpBelow, chargeTo or park: true';
-    return [{ path, what: `the window from ${from} to ${to} does not set a charging level`, mend }];
+    const fix = 'add requestBelow, topUpBelow, chargeTo or park: true';
+    return [{ path, what: `the window from ${from} to ${to} does not set a charging level`, fix }];
   });
 }
 
@@ -138,7 +138,7 @@ export function chargingFractions(
       const percent = Number((share * 100).toPrecision(6));
       const what = `${key} is ${share} percent, because levels are percentages and not fractions`;
       return [
-        { path: [...layer, key], what, mend: `for ${percent} percent, use ${key}: ${percent}` },
+        { path: [...layer, key], what, fix: `for ${percent} percent, use ${key}: ${percent}` },
       ];
     }),
   );
@@ -157,8 +157,8 @@ function ineffectiveLevels(value: unknown): Finding[] {
     const requestBelow = levelAt(value, layer, 'requestBelow');
     if (isWindow(layer) && requestBelow !== undefined && requestBelow < lowest) {
       const what = `requestBelow (${requestBelow}) has no effect, because a window cannot lower it below the regular level (${lowest})`;
-      const mend = 'lower charging.requestBelow, and raise it in a window for the other hours';
-      return [{ path: [...layer, 'requestBelow'], what, mend }];
+      const fix = 'lower charging.requestBelow, and raise it in a window for the other hours';
+      return [{ path: [...layer, 'requestBelow'], what, fix }];
     }
     const topUpBelow = levelAt(value, layer, 'topUpBelow') ?? 0;
     const floor = robots.includes(layer)
@@ -167,8 +167,8 @@ function ineffectiveLevels(value: unknown): Finding[] {
     // 0 switches top-ups off, and a fraction has its own warning.
     if (topUpBelow < 1 || topUpBelow > floor) return [];
     const what = `topUpBelow (${topUpBelow}) has no effect, because it is not above requestBelow (${floor})`;
-    const mend = 'raise topUpBelow, or set it to 0 to disable top-ups';
-    return [{ path: [...layer, 'topUpBelow'], also: [[...SWARM, 'requestBelow']], what, mend }];
+    const fix = 'raise topUpBelow, or set it to 0 to disable top-ups';
+    return [{ path: [...layer, 'topUpBelow'], also: [[...SWARM, 'requestBelow']], what, fix }];
   });
 }
 
@@ -185,7 +185,7 @@ function hiddenWindows(value: unknown): Finding[] {
     if (winners.includes(pathText(path))) return [];
     const what = `the window from ${window.from} to ${window.to} has no effect, because ${winners[0]} overrides it`;
     return [
-      { path, what, mend: 'move this window down the list, because later windows take precedence' },
+      { path, what, fix: 'move this window down the list, because later windows take precedence' },
     ];
   });
 }
@@ -206,13 +206,13 @@ export function validateRobotPads(value: unknown): Finding[] {
           {
             path: at,
             what: `${id} is a corridor, not a pad`,
-            mend: `remove it, because every robot may use every corridor (pads: ${pads.join(', ')})`,
+            fix: `remove it, because every robot may use every corridor (pads: ${pads.join(', ')})`,
           },
         ];
       // Short ids such as p1 and p2 are all equally near.
       const near = id.length > 3 ? nearest(id, pads) : null;
-      const mend = near === null ? all : `did you mean '${near}'?`;
-      return [{ path: at, what: `unknown pad '${id}'`, mend }];
+      const fix = near === null ? all : `did you mean '${near}'?`;
+      return [{ path: at, what: `unknown pad '${id}'`, fix }];
     }),
   );
 }
@@ -223,8 +223,8 @@ function unusedPads(value: unknown): Finding[] {
   return membersAt(value, 'pads').flatMap(({ member, path }): Finding[] => {
     const id = valueAt(member, ['id']);
     if (lists.some((list) => !Array.isArray(list) || list.includes(id))) return [];
-    const mend = `add ${id} to the pads list of each robot that can charge on it`;
-    return [{ path: [...path, 'id'], what: `no robot can use pad ${id}`, mend }];
+    const fix = `add ${id} to the pads list of each robot that can charge on it`;
+    return [{ path: [...path, 'id'], what: `no robot can use pad ${id}`, fix }];
   });
 }
 

@@ -55,18 +55,18 @@ function unknownCorridor({ corridor }: Passage, corridors: readonly Named[]): Fi
   const { id, path } = corridor;
   if (corridors.some((one) => one.id === id)) return [];
   const names = corridors.map((one) => one.id);
-  const hint =
+  const fix =
     names.length === 0
       ? `add corridors: [{ id: ${id} }], or remove the through setting`
       : suggestion(id, names);
-  return [{ path, also: [['corridors']], what: `unknown corridor '${id}'`, mend: hint }];
+  return [{ path, also: [['corridors']], what: `unknown corridor '${id}'`, fix }];
 }
 
 /** No robot would ever request this corridor. Most likely a pad lacks its `through`. */
 function idleCorridor({ id, path }: Named, passages: readonly Passage[]): Finding[] {
   if (passages.some(({ corridor }) => corridor.id === id)) return [];
-  const hint = `add through: [${id}] to each pad that it leads to, or remove the corridor`;
-  return [{ path: [...path, 'id'], what: `corridor ${id} does not lead to any pad`, mend: hint }];
+  const fix = `add through: [${id}] to each pad that it leads to, or remove the corridor`;
+  return [{ path: [...path, 'id'], what: `corridor ${id} does not lead to any pad`, fix }];
 }
 
 function deadlock({ id, path }: Named, passages: readonly Passage[]): Finding[] {
@@ -76,8 +76,8 @@ function deadlock({ id, path }: Named, passages: readonly Passage[]): Finding[] 
   const what =
     `corridor '${id}' sorts before pad '${last.id}', which could cause a deadlock because robots ` +
     'reserve pads and corridors in the order of their IDs';
-  const hint = `rename the corridor so that it sorts after ${last.id}, for example ${last.id}-way`;
-  return [{ path: [...path, 'id'], also: [[...last.path, 'id']], what, mend: hint }];
+  const fix = `rename the corridor so that it sorts after ${last.id}, for example ${last.id}-way`;
+  return [{ path: [...path, 'id'], also: [[...last.path, 'id']], what, fix }];
 }
 
 /**
@@ -89,12 +89,12 @@ function barePad(value: unknown, { id, path }: Named): Finding[] {
   const guard = [...path, 'guard'];
   if (valueAt(value, guard) !== 'robots') return [];
   const what = `pad ${id} needs a controller because the zone has corridors: otherwise a second robot could be admitted while the first is still waiting to leave`;
-  return [{ path: guard, also: [['corridors']], what, mend: 'set guard: controller' }];
+  return [{ path: guard, also: [['corridors']], what, fix: 'set guard: controller' }];
 }
 
 function tooManyResources(pads: number, corridors: number): Finding[] {
   if (pads > MAX_PADS || pads + corridors <= MAX_PADS) return [];
   const what = `a zone can have at most ${MAX_PADS} pads and corridors in total, but this one has ${pads + corridors}`;
-  const hint = 'split it into two zones';
-  return [{ path: ['corridors'], also: [['pads']], what, mend: hint }];
+  const fix = 'split it into two zones';
+  return [{ path: ['corridors'], also: [['pads']], what, fix }];
 }

@@ -44,7 +44,7 @@ function repeatedLinks(links: readonly WrittenLink[]): Finding[] {
       return [];
     }
     const [one, other] = [earlier, path].map((each) => pathText(each.slice(0, -1)));
-    const [what, hint] = transport.isRepeatable
+    const [what, fix] = transport.isRepeatable
       ? [
           `${one} and ${other} use the same broker`,
           'use an independent broker, or remove one of the links',
@@ -53,7 +53,7 @@ function repeatedLinks(links: readonly WrittenLink[]): Finding[] {
           `${one} and ${other} are both ${transport.name} links`,
           `remove one of them, because only one ${transport.name} link is supported`,
         ];
-    return [{ path, also: [earlier], what, mend: hint }];
+    return [{ path, also: [earlier], what, fix }];
   });
 }
 
@@ -72,13 +72,13 @@ function unfitTiming(value: unknown, transportPath: Path): Finding[] {
   if (typeof name !== 'string') return [];
   const radios = Object.entries(RADIO_PROFILES).filter(([, { medium }]) => medium === 'shared');
   if (!Object.hasOwn(RADIO_PROFILES, name) || radios.some(([radio]) => radio === name)) return [];
-  const hint = `use the profile that best matches the module: ${radios.map(([radio]) => radio).join(', ')}`;
+  const fix = `use the profile that best matches the module: ${radios.map(([radio]) => radio).join(', ')}`;
   return [
     {
       path,
       also: [transportPath],
       what: `the timing profile ${name} cannot be used with a serial radio`,
-      mend: hint,
+      fix,
     },
   ];
 }
@@ -102,28 +102,28 @@ function validateGateway(value: unknown): Finding[] {
     if (pads.length === 0 || pads.some(({ pad }) => pad.guard !== 'robots')) return [];
     const what =
       'telemetry over a serial radio needs a gateway, but no pad has a controller to act as one';
-    const hint = 'set telemetry.gateway to a member with a network connection, or remove telemetry';
-    return [{ path: ['telemetry'], what, mend: hint }];
+    const fix = 'set telemetry.gateway to a member with a network connection, or remove telemetry';
+    return [{ path: ['telemetry'], what, fix }];
   }
   const passive = pads.some(({ pad }) => pad.id === gateway && pad.guard === 'robots');
   const path = ['telemetry', 'gateway'];
   if (passive) {
     const what = `pad ${gateway} cannot be the gateway, because it has no controller`;
-    return [{ path, what, mend: 'choose a robot, or a pad with a controller' }];
+    return [{ path, what, fix: 'choose a robot, or a pad with a controller' }];
   }
   const robots = valueAt(value, ['robots']);
   const ids = [...(Array.isArray(robots) ? robots : []), ...pads.map(({ pad }) => pad)].flatMap(
     (member) => (isMapping(member) ? [member.id] : []),
   );
   if (typeof gateway !== 'string' || ids.includes(gateway)) return [];
-  return [{ path, what: `unknown member '${gateway}'`, mend: `use one of: ${ids.join(', ')}` }];
+  return [{ path, what: `unknown member '${gateway}'`, fix: `use one of: ${ids.join(', ')}` }];
 }
 
 function passiveRepeaters(value: unknown): Finding[] {
   return padsOf(value).flatMap(({ path, pad }) => {
     if (pad.relay !== true || pad.guard !== 'robots') return [];
     const what = `pad ${pad.id} cannot be a repeater, because it has no controller`;
-    return [{ path: [...path, 'relay'], what, mend: 'remove relay, or set guard: controller' }];
+    return [{ path: [...path, 'relay'], what, fix: 'remove relay, or set guard: controller' }];
   });
 }
 
@@ -131,6 +131,6 @@ function networkRepeaters(value: unknown, title: string): Finding[] {
   return padsOf(value).flatMap(({ path, pad }) => {
     if (pad.relay !== true) return [];
     const what = `relay applies only to serial radios, and this swarm uses ${title}`;
-    return [{ path: [...path, 'relay'], what, mend: 'remove relay' }];
+    return [{ path: [...path, 'relay'], what, fix: 'remove relay' }];
   });
 }

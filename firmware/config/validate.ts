@@ -79,7 +79,7 @@ function repeated(
   members: readonly Member[],
   key: string,
   what: (value: unknown, first: string) => string,
-  hint: string,
+  fix: string,
 ): Finding[] {
   const first = new Map<unknown, Member>();
   const findings: Finding[] = [];
@@ -91,7 +91,7 @@ function repeated(
     else {
       const also = [[...earlier.path, key]];
       const path = [...entry.path, key];
-      findings.push({ path, also, what: what(own, earlier.path.join('.')), mend: hint });
+      findings.push({ path, also, what: what(own, earlier.path.join('.')), fix });
     }
   }
   return findings;
@@ -100,12 +100,12 @@ function repeated(
 function tooManyPads(value: unknown): Finding[] {
   const pads = membersOf(value, 'pads').length;
   if (pads <= MAX_PADS) return [];
-  const hint = 'split it into two zones';
+  const fix = 'split it into two zones';
   return [
     {
       path: ['pads'],
       what: `a zone can have at most ${MAX_PADS} pads, but this one has ${pads}`,
-      mend: hint,
+      fix,
     },
   ];
 }
@@ -116,23 +116,23 @@ function laterRobots(value: unknown): Finding[] {
   const later = robots.filter(({ member }) => member.added === true || member.visitor === true);
   if (later.length === 0) return [];
   if (later.length === robots.length) {
-    const hint = 'remove added or visitor from the robots that the zone starts with';
+    const fix = 'remove added or visitor from the robots that the zone starts with';
     return [
       {
         path: ['robots'],
         what: 'every robot is marked as added or visitor, so the zone has no initial robots',
-        mend: hint,
+        fix,
       },
     ];
   }
   const memberCount = robots.length + membersOf(value, 'pads').length;
   if (memberCount <= MAX_ROBOTS) return [];
-  const hint = 'split it into two zones';
+  const fix = 'split it into two zones';
   return [
     {
       path: ['robots'],
       what: `a zone with added robots or visitors can have at most ${MAX_ROBOTS} robots and pads in total, but this one has ${memberCount}`,
-      mend: hint,
+      fix,
     },
   ];
 }
@@ -150,7 +150,7 @@ export function addedPads(value: unknown, anonymous: boolean): Finding[] {
     if (typeof addedAfter !== 'string') return [];
     const isKnown = known.has(addedAfter);
     known.add(id);
-    const refuse = (what: string, mend: string) => [{ path: [...path, 'addedAfter'], what, mend }];
+    const refuse = (what: string, fix: string) => [{ path: [...path, 'addedAfter'], what, fix }];
     if (anonymous)
       return refuse(
         'a pad cannot be added to a running swarm of identical robots',
@@ -190,7 +190,7 @@ function visitors(value: unknown): Finding[] {
     if (member.visitor !== true) return [];
     const key = member.added === true ? 'added' : 'rank';
     if (member[key] === undefined) return [];
-    return [{ path: [...path, key], atKey: true, what: reasons[key], mend: `remove ${key}` }];
+    return [{ path: [...path, key], atKey: true, what: reasons[key], fix: `remove ${key}` }];
   });
 }
 
@@ -231,12 +231,12 @@ export function validateTimes(
     isViolated: boolean,
     keys: readonly [keyof Timing, ...(keyof Timing)[]],
     what: string,
-    hint: string,
+    fix: string,
     more: readonly Path[] = [],
   ) => {
     if (!isViolated) return;
     const [first, ...also] = keys.map((key): Path => ['timing', key]);
-    findings.push({ path: first!, also: [...also, ...more], what, mend: hint });
+    findings.push({ path: first!, also: [...also, ...more], what, fix });
   };
   check(
     leaseMs < 4 * slotMs,

@@ -44,10 +44,10 @@ export function warningsIn(value: unknown, config: SwarmConfig, locations: Locat
 export function misleadingValues(source: Source, settings: readonly Setting[]): Finding[] {
   const dotted = numberPaths(source.value, []).flatMap((path): Finding[] => {
     const typed = hasSmallUnit(path) ? typedValue(path, source, settings) : null;
-    const mend = thousandsDotHint(path, typed);
-    if (mend === null) return [];
+    const fix = thousandsDotHint(path, typed);
+    if (fix === null) return [];
     const what = `${path.at(-1)} is ${Number(typed)}, because the dot in ${typed} is a decimal point`;
-    return [{ path, what, mend }];
+    return [{ path, what, fix }];
   });
   return [...dotted, ...invertedOffset(source.value)];
 }
@@ -69,7 +69,7 @@ function inheritedNames(value: unknown): Finding[] {
     const name = valueAt(value, path);
     if (typeof name !== 'string' || !Object.hasOwn(Object.prototype, name)) return [];
     const what = `the name '${name}' is reserved in JavaScript, so the monitor and the commands that watch the swarm ignore all messages that contain it`;
-    return [{ path, what, mend: `use another name, such as ${name.replaceAll('_', '')}-1` }];
+    return [{ path, what, fix: `use another name, such as ${name.replaceAll('_', '')}-1` }];
   });
 }
 
@@ -87,7 +87,7 @@ export function pastedSecrets(value: unknown, { folderOf }: Locations): Finding[
       {
         path,
         what,
-        mend: 'save the secret in a file with mode 0600, and use the path of that file',
+        fix: 'save the secret in a file with mode 0600, and use the path of that file',
       },
     ];
   });
@@ -114,7 +114,7 @@ function homeAsFolder(value: unknown, path: Path, { folderOf, state }: Locations
     {
       path,
       what: `'${home}' is not expanded here, so ${pathText(path)} resolves to ${actual}`,
-      mend: existsSync(actual)
+      fix: existsSync(actual)
         ? `use ./${text} to keep that location, or stop the members, move it to ${meant} and use that path`
         : `use ${meant}`,
     },
@@ -130,7 +130,7 @@ function chargingSeconds({ charging, roster, boards }: SwarmConfig): Finding[] {
     if (ms === 0 || ms >= MIN_PLAUSIBLE_MS[key]) return [];
     const what = `${key} is ${ms} milliseconds, which is too short for a real robot`;
     const hint = `for ${ms} seconds, use ${key}: ${Math.round(ms * 1000)}`;
-    return [{ path: ['charging', key], what, mend: hint }];
+    return [{ path: ['charging', key], what, fix: hint }];
   });
 }
 
@@ -142,7 +142,7 @@ function rawPasswords(value: unknown): Finding[] {
       'the URL contains an @ after the host, so the text before it is not treated as a username and password';
     const hint =
       'encode /, ? and # in a password as %2F, %3F and %23, or encode any other @ as %40';
-    return [{ path, what, mend: hint }];
+    return [{ path, what, fix: hint }];
   });
 }
 
@@ -153,5 +153,5 @@ export function numberedZone(source: Source): Finding[] {
   if (number === name || number === 'NaN' || source.typedAt(['zone'], true) !== name) return [];
   const what = `this zone is named ${name}, but release 0.1.0 named it ${number}`;
   const hint = `use "${number}" if the swarm was set up with 0.1.0, and "${name}" otherwise`;
-  return [{ path: ['zone'], what, mend: hint }];
+  return [{ path: ['zone'], what, fix: hint }];
 }

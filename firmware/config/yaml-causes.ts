@@ -10,7 +10,7 @@ export interface Cause {
   /** An index into the text. */
   readonly offset: number;
   readonly what: string;
-  readonly mend: string;
+  readonly fix: string;
 }
 
 /** Deeper than any settings file, and still cheap to parse. */
@@ -23,7 +23,7 @@ export function tooDeep(text: string): Cause | null {
   const refuse = (offset: number) => ({
     offset,
     what: 'the YAML is nested too deeply',
-    mend: 'check that you specified the right file',
+    fix: 'check that you specified the right file',
   });
   let [depth, offset] = [0, 0];
   // Count the lexer's tokens, because brackets in comments and quotes do not nest.
@@ -57,8 +57,8 @@ export function lookalike(text: string): Cause | null {
     const isComment = !isValue && piece.startsWith('#');
     const [odd] = isComment ? [] : oddCharacters(piece);
     if (odd !== undefined) {
-      const [what, hint] = describeOddCharacter(piece[odd]!);
-      return { offset: offset + odd, what, mend: hint };
+      const [what, fix] = describeOddCharacter(piece[odd]!);
+      return { offset: offset + odd, what, fix };
     }
     const typeset = isValue ? typesetIn(piece) : null;
     if (typeset !== null) return { ...typeset, offset: offset + typeset.offset };
@@ -77,7 +77,7 @@ function typesetIn(value: string): Cause | null {
     return {
       offset: 0,
       what: `found the typographic character '${first}'`,
-      mend: `replace it with ${plain}`,
+      fix: `replace it with ${plain}`,
     };
   }
   const colon = /^["']/.test(value) ? -1 : value.indexOf('\uFF1A');
@@ -85,7 +85,7 @@ function typesetIn(value: string): Cause | null {
   return {
     offset: colon,
     what: "found the full-width colon '\uFF1A'",
-    mend: 'replace it with a regular colon and a space',
+    fix: 'replace it with a regular colon and a space',
   };
 }
 
@@ -99,7 +99,7 @@ export function knownSyntaxCause(text: string): Cause | null {
     return {
       offset: fence.index,
       what: 'this line is a Markdown code fence, not YAML',
-      mend: 'remove the lines that contain ```',
+      fix: 'remove the lines that contain ```',
     };
   const [first, ...others] = text.matchAll(/^([ \t]*)(?![ \t#]|---)\S/gm);
   const indent = first?.[1]?.length ?? 0;
@@ -107,7 +107,7 @@ export function knownSyntaxCause(text: string): Cause | null {
   return {
     offset: first!.index,
     what: 'this line is indented more than the lines below it',
-    mend: 'remove the leading spaces',
+    fix: 'remove the leading spaces',
   };
 }
 
@@ -126,7 +126,7 @@ export function normalizeKeys(document: Document, text: string): Cause[] {
         if (typeof key.value !== 'symbol') key.value = key.source ?? String(key.value ?? '');
         const offset = key.range?.[0] ?? 0;
         if (names.has(key.value) && typeof key.value === 'string')
-          causes.push({ offset, what: 'duplicate setting', mend: 'remove one of the two' });
+          causes.push({ offset, what: 'duplicate setting', fix: 'remove one of the two' });
         names.add(key.value);
       }
     },

@@ -99,10 +99,8 @@ export function readZones(
     all.flatMap(membersIn).map(({ id }) => id),
   );
   // Do not list up to two thousand ids.
-  const hint = near.startsWith('did')
-    ? near
-    : 'run roost check to list the zones and their members';
-  throw configError(path, `member '${member}' not found in any of the ${all.length} zones`, hint);
+  const fix = near.startsWith('did') ? near : 'run roost check to list the zones and their members';
+  throw configError(path, `member '${member}' not found in any of the ${all.length} zones`, fix);
 }
 
 function withHubZone(zones: readonly Source[]): ZoneSource[] {
@@ -130,8 +128,8 @@ export function readZone(
   const [zone, ...others] = zones;
   const isMeant = others.length === 0 || choice.member !== undefined;
   if (zone !== undefined && isMeant) return { zone, set };
-  const hint = `select one, for example with --set zone=${String(zone?.value.zone)}`;
-  throw configError(path, `this command works on one zone, but the file has ${zones.length}`, hint);
+  const fix = `select one, for example with --set zone=${String(zone?.value.zone)}`;
+  throw configError(path, `this command works on one zone, but the file has ${zones.length}`, fix);
 }
 
 /** `name` is null for a file with a single zone. */
@@ -199,23 +197,23 @@ function refuseIdenticalInSeveralZones(zones: readonly Source[]): void {
   if (alike.length < 2) return;
   const [{ value: first }, zone] = alike as [Source, Source];
   const what = `zones ${first.zone} and ${zone.value.zone} both have identical robots, which would get the same IDs`;
-  const hint = 'list the robots instead, for example [{ ids: "%zone-r1..12", board: virtual }]';
-  refuse(zone, [{ path: ['robots'], what, mend: hint }]);
+  const fix = 'list the robots instead, for example [{ ids: "%zone-r1..12", board: virtual }]';
+  refuse(zone, [{ path: ['robots'], what, fix }]);
 }
 
 function validateZones({ zone, zones }: Record<string, unknown>): Finding[] {
   const path = ['zones'];
   if (!isMapping(zones))
-    return [{ path, what: `zones must be a mapping, but is ${describe(zones)}`, mend: EXAMPLE }];
+    return [{ path, what: `zones must be a mapping, but is ${describe(zones)}`, fix: EXAMPLE }];
   if (Object.keys(zones).length === 0)
-    return [{ path, what: 'zones must not be empty', mend: EXAMPLE }];
+    return [{ path, what: 'zones must not be empty', fix: EXAMPLE }];
   const findings: Finding[] = [];
   if (zone !== undefined)
     findings.push({
       path: ['zone'],
       atKey: true,
       what: 'zone and zones cannot be used together',
-      mend: 'remove one of them',
+      fix: 'remove one of them',
     });
   for (const [name, own] of Object.entries(zones)) {
     const at = [...path, name];
@@ -223,7 +221,7 @@ function validateZones({ zone, zones }: Record<string, unknown>): Finding[] {
       findings.push({
         path: at,
         what: `zones.${name} must be a mapping, but is ${describe(own)}`,
-        mend: `use ${name}: {}, or list the settings that this zone overrides`,
+        fix: `use ${name}: {}, or list the settings that this zone overrides`,
       });
     for (const key of NOT_OF_ZONES)
       if (isMapping(own) && key in own)
@@ -231,7 +229,7 @@ function validateZones({ zone, zones }: Record<string, unknown>): Finding[] {
           path: [...at, key],
           atKey: true,
           what: `${key} cannot be set inside a zone`,
-          mend: 'move it to the top level, or remove it',
+          fix: 'move it to the top level, or remove it',
         });
   }
   return findings;
@@ -268,17 +266,17 @@ function refuseDuplicateIds(zones: readonly Source[]): void {
     const other = first.get(id)?.zone ?? name;
     if (other !== name) {
       const what = `the ID ${id} is used in both zone ${other} and zone ${name}`;
-      const hint =
+      const fix =
         'make the ID unique, for example by including %zone, or set visitor: true ' +
         'if the robot only passes through';
-      refuse(zone, [{ path, what, mend: hint }]);
+      refuse(zone, [{ path, what, fix }]);
     }
     first.set(id, { zone: name, isPad: path[0] === 'pads' });
   }
   for (const { id, path, zone } of all.filter(({ visits }) => visits))
     if (first.get(id)?.isPad) {
       const what = `visitor ${id} in zone ${zone.value.zone} has the same ID as a pad in zone ${first.get(id)!.zone}`;
-      refuse(zone, [{ path, what, mend: 'give the robot a different ID' }]);
+      refuse(zone, [{ path, what, fix: 'give the robot a different ID' }]);
     }
 }
 
@@ -298,7 +296,7 @@ function validateHub(zones: readonly Source[]): Finding[] {
     ? `the hub ${hub} is a visitor or a pad without a controller`
     : `the hub '${hub}' is not the ID of a robot or pad`;
   const example = suitable.length > 0 ? `, such as ${suitable.at(-1)}` : '';
-  return [{ path: ['hub'], what, mend: `name a member whose board is always on${example}` }];
+  return [{ path: ['hub'], what, fix: `name a member whose board is always on${example}` }];
 }
 
 /** Every template contains the id, so only zones with different templates can collide. */
@@ -316,8 +314,8 @@ function refuseDuplicateSerialNumbers(zones: readonly Source[]): void {
       first.set(serial, other);
       if (other.id === id) continue;
       const what = `${other.id} and ${id} would both have the VDA 5050 serial number ${serial}`;
-      const hint = 'use the same template in all zones, such as "%swarm_%id"';
-      refuse(template === undefined ? other.zone : zone, [{ path, what, mend: hint }]);
+      const fix = 'use the same template in all zones, such as "%swarm_%id"';
+      refuse(template === undefined ? other.zone : zone, [{ path, what, fix }]);
     }
   }
 }

@@ -38,8 +38,8 @@ export class SilenceWatch {
     this.clock = ports.clock;
     this.timer = ports.makeTimer(() => {
       this.isStale = true;
-      const hint = 'check the sensor and the timer that calls report()';
-      onStale({ key, what: `${key} is no longer being reported`, fix: hint, isMeasured: true });
+      const fix = 'check the sensor and the timer that calls report()';
+      onStale({ key, what: `${key} is no longer being reported`, fix, isMeasured: true });
     });
   }
 

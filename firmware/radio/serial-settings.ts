@@ -14,8 +14,8 @@ export const serialSettings: TransportSettings<LinkConfigs['serial'], SerialFile
   defaultProfile: (written) =>
     isMapping(written) ? defaultTimingOf(written as SerialFile) : DEFAULT_PROFILE,
   warnings: (written, path) =>
-    settingWarningsOf(written).map(({ key, what, fix: hint }) => {
-      return { path: [...path, key], what, mend: hint };
+    settingWarningsOf(written).map(({ key, what, fix }) => {
+      return { path: [...path, key], what, fix };
     }),
   resolve(written, resolvePath) {
     const config = serialConfigOf(written);

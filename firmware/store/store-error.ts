@@ -7,7 +7,7 @@ export class StoreError extends Error {
   override readonly name = 'StoreError';
 }
 
-const HINTS: Readonly<Record<string, readonly [what: string, mend: string]>> = {
+const HINTS: Readonly<Record<string, readonly [what: string, fix: string]>> = {
   ENOSPC: ['the disk is full', 'free up some space'],
   EDQUOT: ['the disk quota is exceeded', 'free up some space, or raise the quota'],
   EIO: ['the disk reported an I/O error', 'check dmesg, and replace the SD card or disk'],

@@ -66,7 +66,7 @@ function validateUniquePins(claims: readonly Claim[]): BoardIssue[] {
         what: earlier.isBus
           ? `${is}, which ${other} already uses for I2C`
           : `${is}, which ${other} already uses`,
-        mend: 'use a different pin for each',
+        fix: 'use a different pin for each',
       });
     }
   }
@@ -79,15 +79,15 @@ function validatePin(pin: Pin, setting: PinSetting, context: PinContext): BoardI
   if (pinsFor(context.model, use).length === 0) return unsupportedUse(path, use);
   const is = `${path.join('.')} is ${pin}`;
   const duty = Object.hasOwn(taken, pin) ? taken[pin] : undefined;
-  if (duty !== undefined) return { path, what: `${is}, ${duty}`, mend: freePins(use, context) };
+  if (duty !== undefined) return { path, what: `${is}, ${duty}`, fix: freePins(use, context) };
   const kind = pins.get(pin);
   if (kind === undefined) {
     const near = context.nearest(pin, pinsFor(context.model, use));
     const fix = near === null ? `available pins: ${range}` : `did you mean '${near}'?`;
-    return { path, what: `${is}, but ${name} has no such pin`, mend: fix };
+    return { path, what: `${is}, but ${name} has no such pin`, fix };
   }
   if (kind.uses.includes(use)) return null;
-  return { path, what: `${is}, which ${CANNOT[use]}`, mend: freePins(use, context) };
+  return { path, what: `${is}, which ${CANNOT[use]}`, fix: freePins(use, context) };
 }
 
 const CANNOT: Readonly<Record<PinUse, string>> = {
@@ -113,7 +113,7 @@ function unsupportedUse(path: BoardPath, use: PinUse): BoardIssue {
       path,
       atKey: true,
       what,
-      mend: "remove pwm, and set brake to the pin for the motor driver's second direction input",
+      fix: "remove pwm, and set brake to the pin for the motor driver's second direction input",
     };
   }
   const sensor = path.slice(0, -1);
@@ -121,7 +121,7 @@ function unsupportedUse(path: BoardPath, use: PinUse): BoardIssue {
     path[0] === 'drive'
       ? 'remove drive.current'
       : `use an INA219, and set ${sensor.slice(0, -1).join('.')} to { hwmon: {} }`;
-  return { path: sensor, atKey: true, what: 'a Raspberry Pi has no analog inputs', mend: fix };
+  return { path: sensor, atKey: true, what: 'a Raspberry Pi has no analog inputs', fix };
 }
 
 /** No output may be active between power-on and the start of the program. */
@@ -132,7 +132,7 @@ function validateBootLevels(value: unknown, context: PinContext): BoardIssue[] {
   const refuse = (path: BoardPath, what: string, isRight: (pin: Pin) => boolean) => {
     const right = pinsFor(context.model, 'output').filter((pin) => isRight(pin));
     const free = right.filter((pin) => !context.used.has(pin));
-    issues.push({ path, what, mend: `use one of ${free.join(', ')}` });
+    issues.push({ path, what, fix: `use one of ${free.join(', ')}` });
   };
 
   const relay = ['relay', 'pin'];

@@ -46,7 +46,7 @@ function validateSensors(value: unknown): BoardIssue[] {
     const path = [...holder, unsupported!];
     if (!isPresent(value, path)) return [];
     return [
-      { path, atKey: true, what: why, mend: `set ${holder.join('.')} to { ${supported}: {} }` },
+      { path, atKey: true, what: why, fix: `set ${holder.join('.')} to { ${supported}: {} }` },
     ];
   });
 }
@@ -59,7 +59,7 @@ function validateDeadMan(value: unknown): BoardIssue[] {
   if (!isPresent(value, path)) return [];
   const what = `${MODELS[model].name} cannot run Roost's Arduino firmware`;
   const fix = 'use { pulse: { pin: GPIO23 } }, and wire that pin to a dead-man timer';
-  return [{ path, what, mend: fix }];
+  return [{ path, what, fix }];
 }
 
 /** The maximum bus voltage of an INA219 (SBOS448, section 1). */
@@ -88,7 +88,7 @@ function validateShunts(value: unknown): BoardIssue[] {
       path: [...current, 'shuntOhms'],
       also: [[...volts, 'shuntOhms']],
       what: `shuntOhms is ${ohms} here but ${otherOhms} in battery.volts, although both refer to the same INA219`,
-      mend: 'use the same value for both, or give each INA219 its own address',
+      fix: 'use the same value for both, or give each INA219 its own address',
     },
   ];
 }
@@ -99,7 +99,7 @@ function validateVoltageOrder(value: unknown): BoardIssue[] {
   const [lowest, highest] = [number('lowestVolts'), number('highestVolts')];
   const issues: BoardIssue[] = [];
   const refuse = (key: string, other: string, what: string, fix: string) =>
-    issues.push({ path: ['battery', key], also: [['battery', other]], what, mend: fix });
+    issues.push({ path: ['battery', key], also: [['battery', other]], what, fix });
   if (empty !== null && full !== null && empty >= full) {
     const what = `emptyVolts (${empty}) must be less than fullVolts (${full})`;
     refuse('emptyVolts', 'fullVolts', what, "swap the values, or check the battery's datasheet");
@@ -131,7 +131,7 @@ function validateSensorVoltage(value: unknown, fullVolts: number): BoardIssue[] 
   const ina219 = ['battery', 'volts', 'ina219'];
   if (isPresent(value, ina219) && fullVolts > BUS_VOLTS) {
     const what = `an INA219 is rated for at most ${BUS_VOLTS} V, but fullVolts is ${fullVolts}`;
-    return [{ path: ina219, also, what, mend: 'measure this battery with a voltage divider' }];
+    return [{ path: ina219, also, what, fix: 'measure this battery with a voltage divider' }];
   }
   const divider = ['battery', 'volts', 'divider'];
   const ratio = numberAt(value, [...divider, 'ratio'], null);
@@ -144,7 +144,7 @@ function validateSensorVoltage(value: unknown, fullVolts: number): BoardIssue[] 
       path: [...divider, 'ratio'],
       also,
       what: `a full battery would put ${atPin} V on the pin, which is rated for at most ${reference} V`,
-      mend: `use a voltage divider with a ratio of at least ${rounded(fullVolts / reference)}`,
+      fix: `use a voltage divider with a ratio of at least ${rounded(fullVolts / reference)}`,
     },
   ];
 }
@@ -170,7 +170,7 @@ function validateMotors(value: unknown): BoardIssue[] {
     issues.push({
       path,
       what,
-      mend: "set brake to the pin for the motor driver's second direction input",
+      fix: "set brake to the pin for the motor driver's second direction input",
     });
   }
   if (!hasMotor('left') || !hasMotor('right')) return issues;
@@ -180,13 +180,13 @@ function validateMotors(value: unknown): BoardIssue[] {
     issues.push({
       path: ['drive', without[0]!],
       what,
-      mend: 'set pwm for both motors or for neither',
+      fix: 'set pwm for both motors or for neither',
     });
   }
   const speed = numberAt(value, ['drive', 'speedPercent'], null);
   if (without.length === 2 && speed !== null && speed < 100) {
     const what = `motors without a pwm pin cannot run at ${speed} % speed`;
-    issues.push({ path: ['drive', 'speedPercent'], what, mend: 'remove speedPercent' });
+    issues.push({ path: ['drive', 'speedPercent'], what, fix: 'remove speedPercent' });
   }
   return issues;
 }
@@ -200,7 +200,7 @@ function validateDriveLimits(value: unknown): BoardIssue[] {
       path: ['drive', 'clearMs'],
       also: [['drive', 'leaveMs']],
       what: `clearMs (${clearMs}) must be less than leaveMs (${leaveMs})`,
-      mend: 'lower clearMs or raise leaveMs, which includes clearMs',
+      fix: 'lower clearMs or raise leaveMs, which includes clearMs',
     });
   }
   return [
@@ -217,7 +217,7 @@ function validatePad(value: unknown): BoardIssue[] {
   if (minAmps !== null && maxAmps !== null && minAmps >= maxAmps) {
     const what = `minAmps (${minAmps}) must be less than maxAmps (${maxAmps})`;
     const fix = 'lower minAmps or raise maxAmps';
-    issues.push({ path: ['minAmps'], also: [['maxAmps']], what, mend: fix });
+    issues.push({ path: ['minAmps'], also: [['maxAmps']], what, fix });
   }
   const feedback = ['relay', 'feedback'];
   const settleMs = numberAt(value, ['relay', 'settleMs'], DEFAULTS.settleMs);
@@ -228,7 +228,7 @@ function validatePad(value: unknown): BoardIssue[] {
       path: ['relay', 'settleMs'],
       also: [[...feedback, 'debounceMs']],
       what: `settleMs (${settleMs}) must be greater than the feedback's debounceMs (${debounceMs})`,
-      mend: 'raise settleMs, or the feedback will always arrive too late',
+      fix: 'raise settleMs, or the feedback will always arrive too late',
     });
   }
   return [
@@ -246,7 +246,7 @@ const SHUNT_VOLTS = 0.32;
 function validateHasSensor(value: unknown, limit: BoardPath, sensor: BoardPath): BoardIssue[] {
   if (!isPresent(value, limit) || isPresent(value, sensor)) return [];
   const what = `${limit.join('.')} requires a current sensor`;
-  return [{ path: limit, atKey: true, what, mend: `remove it, or add ${sensor.join('.')}` }];
+  return [{ path: limit, atKey: true, what, fix: `remove it, or add ${sensor.join('.')}` }];
 }
 
 /** A sensor that saturates below the limit could never trigger it. */
@@ -265,7 +265,7 @@ function validateSensorRange(
       path: limit,
       also: [sensor],
       what: `${name} (${amps}) must be within the sensor's range, which ends at ${Math.floor(max * 100) / 100} A`,
-      mend: `lower ${name}, or use a sensor with a larger range`,
+      fix: `lower ${name}, or use a sensor with a larger range`,
     },
   ];
 }

@@ -9,7 +9,7 @@ export interface BoardIssue {
   /** Other settings involved. */
   readonly also?: readonly BoardPath[];
   readonly what: string;
-  readonly mend: string;
+  readonly fix: string;
 }
 
 /** The value at a path, or undefined. */

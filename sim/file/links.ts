@@ -27,13 +27,13 @@ export function validateFurtherLinks(
   const shared = radios.filter(isSharedRadio);
   if (shared.length > 1) {
     const what = `${shared.join(' and ')} are serial radios, but a member can have only one serial radio`;
-    findings.push({ path: ['links'], also: [['radio']], what, mend: 'use lan or wifi instead' });
+    findings.push({ path: ['links'], also: [['radio']], what, fix: 'use lan or wifi instead' });
   }
   for (const [index, event] of script.entries()) {
     if (event === null || !('link' in event) || (event.link ?? 1) <= radios.length) continue;
     const what = `link ${event.link} does not exist: the scenario has ${plural(radios.length, 'link')}`;
-    const mend = 'correct the number, or add a link, for example links: [lan]';
-    findings.push({ path: ['script', index], also: [['links']], what, mend });
+    const fix = 'correct the number, or add a link, for example links: [lan]';
+    findings.push({ path: ['script', index], also: [['links']], what, fix });
   }
   return findings;
 }

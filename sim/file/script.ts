@@ -43,13 +43,13 @@ function readOne(root: unknown, path: Path): ScenarioEvent | Finding[] {
   const text = pathText(path);
   if (!isMapping(value)) {
     const what = `${text} must be a mapping, but is ${describe(value)}`;
-    return [{ path, what, mend: 'use the form - { at: 10s, crash: r2, for: 3s }' }];
+    return [{ path, what, fix: 'use the form - { at: 10s, crash: r2, for: 3s }' }];
   }
   const [name, ...others] = NAMES.filter((candidate) => Object.hasOwn(value, candidate));
   if (name === undefined) return [missingEventName(value, path)];
   if (others.length > 0) {
     const what = `${text} contains more than one event: ${[name, ...others].join(' and ')}`;
-    return [{ path, what, mend: 'use a separate entry for each event' }];
+    return [{ path, what, fix: 'use a separate entry for each event' }];
   }
   const given = checkAgainst(EVENT_SCHEMAS[name], root, path);
   if (!Array.isArray(given)) return readEvent(name, given);
@@ -60,15 +60,15 @@ function missingEventName(value: Readonly<Record<string, unknown>>, path: Path):
   const unknown = Object.keys(value).find((key) => !FIELD_KEYS.has(key));
   if (unknown === undefined) {
     const what = `${pathText(path)} has no event name`;
-    return { path, what, mend: `add one of: ${NAMES.join(', ')}` };
+    return { path, what, fix: `add one of: ${NAMES.join(', ')}` };
   }
   const what = `unknown key '${unknown}' in ${pathText(path)}`;
-  return { path: [...path, unknown], atKey: true, what, mend: suggestion(unknown, NAMES) };
+  return { path: [...path, unknown], atKey: true, what, fix: suggestion(unknown, NAMES) };
 }
 
 /** Explains that a frame fault has no time, instead of reporting an unknown key. */
 function explainFrameFaultTime(finding: Finding): Finding {
   if (finding.path.at(-1) !== 'at') return finding;
   const what = `${pathText(finding.path)} is not allowed, because a frame fault occurs when the frame is sent`;
-  return { ...finding, what, mend: 'remove it' };
+  return { ...finding, what, fix: 'remove it' };
 }

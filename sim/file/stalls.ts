@@ -70,7 +70,7 @@ export function validateStalls(given: StallsFile, radio: RadioName): Finding[] {
   if (stallsOf(radio) === null) {
     const what = `stalls apply only to the wifi radio, but the radio is ${radio}`;
     const fix = 'use the wifi radio, or disable stalls with stalls: none or --no-stalls';
-    return [{ path: ['stalls'], also: [every, range, ['radio']], what, mend: fix }];
+    return [{ path: ['stalls'], also: [every, range, ['radio']], what, fix }];
   }
   if (minMs > maxMs) {
     const what = `the shortest stall (${formatExactDuration(minMs)}) is longer than the longest (${formatExactDuration(maxMs)})`;
@@ -78,11 +78,11 @@ export function validateStalls(given: StallsFile, radio: RadioName): Finding[] {
       {
         path: range,
         what,
-        mend: `use ${formatExactDuration(maxMs)}..${formatExactDuration(minMs)}`,
+        fix: `use ${formatExactDuration(maxMs)}..${formatExactDuration(minMs)}`,
       },
     ];
   }
   if (maxMs < everyMs) return [];
   const what = `a stall of ${formatExactDuration(maxMs)} every ${formatExactDuration(everyMs)} would never end`;
-  return [{ path: every, also: [range], what, mend: 'make stalls shorter or less frequent' }];
+  return [{ path: every, also: [range], what, fix: 'make stalls shorter or less frequent' }];
 }

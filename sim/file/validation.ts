@@ -190,5 +190,5 @@ function slowestUndock(value: unknown, speed: number, corridors: number) {
 }
 
 function findingOf({ path, also, what, fix }: ValidationIssue): Finding {
-  return { path, also: also.map((key) => [key]), what, mend: fix };
+  return { path, also: also.map((key) => [key]), what, fix };
 }

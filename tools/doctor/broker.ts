@@ -22,7 +22,7 @@ const REPEAT_MS = 50;
 /** By then a broker has closed a connection that a second one replaces. */
 const SECOND_MS = 100;
 
-type Trips = { readonly medianMs: number } | { readonly problem: string; readonly mend: string };
+type Trips = { readonly medianMs: number } | { readonly problem: string; readonly fix: string };
 
 /** The identity with which to log in: a member, the monitor, or a shared or anonymous user. */
 export interface BrokerLogin {
@@ -44,7 +44,7 @@ export async function brokerRow(
   const ca = readAuthority(isSecure(address) ? login.credentials.caFile : null);
   if (typeof ca === 'string') return failed(use, ...splitMessage(ca));
   const trips = await measure(address, login, ca);
-  if ('problem' in trips) return failed(use, trips.problem, trips.mend);
+  if ('problem' in trips) return failed(use, trips.problem, trips.fix);
   const as = login.id === null ? '' : ` (as ${login.id})`;
   const detail = `${address.shown}${as}: round trip ${trips.medianMs.toFixed(1)} ms`;
   if (trips.medianMs > slotMs) {
@@ -104,7 +104,7 @@ export async function brokersApart(urls: readonly string[], login: BrokerLogin):
 /** The error and the fix to report if the test times out at this stage. */
 interface Stage {
   readonly problem: string;
-  readonly mend: string;
+  readonly fix: string;
 }
 
 /** Connects, subscribes to a private topic, and sends itself a few messages. */
@@ -128,12 +128,12 @@ async function measure(
   let timer: NodeJS.Timeout | undefined;
   let stage: Stage = {
     problem: 'did not respond',
-    mend: 'check the network connection, and that this address is an MQTT broker',
+    fix: 'check the network connection, and that this address is an MQTT broker',
   };
   const late = new Promise<Trips>((resolve) => {
     timer = setTimeout(() => {
       const problem = `${address.shown} ${stage.problem} within ${TIMEOUT_MS / 1000} s`;
-      resolve({ problem, mend: stage.mend });
+      resolve({ problem, fix: stage.fix });
     }, TIMEOUT_MS);
   });
   const noteStage = (next: Stage) => {
@@ -170,7 +170,7 @@ function endsFirst(first: ClientConnection, second: ClientConnection): Promise<b
 function sameIds({ shown }: BrokerAddress): Trips {
   return {
     problem: `${shown} allows only one connection per user, but each member needs at least two`,
-    mend: 'remove use_username_as_clientid from mosquitto.conf, so that the broker uses the client IDs it is given',
+    fix: 'remove use_username_as_clientid from mosquitto.conf, so that the broker uses the client IDs it is given',
   };
 }
 
@@ -178,7 +178,7 @@ function sameIds({ shown }: BrokerAddress): Trips {
 export function undeliveredStage(topic: string): Stage {
   return {
     problem: 'accepted a test message, but did not deliver it',
-    mend: `allow this user to publish and subscribe under roost/ (the test topic was ${topic})`,
+    fix: `allow this user to publish and subscribe under roost/ (the test topic was ${topic})`,
   };
 }
 
@@ -196,7 +196,7 @@ function converse(
       const stage = undeliveredStage(topic);
       client.subscribe(topic, { qos: 0 }, (error) => {
         if (error)
-          resolve({ problem: `${address.shown} refused the subscription`, mend: stage.mend });
+          resolve({ problem: `${address.shown} refused the subscription`, fix: stage.fix });
         else {
           noteStage(stage);
           client.on('message', () => noteStage(stage));
@@ -230,11 +230,11 @@ function tripsOf(
 
 function failureOf(address: BrokerAddress, error: unknown, caFile: string | null): Trips {
   const [problem, hint] = splitMessage(describeBrokerError(address, error, caFile));
-  return { problem, mend: hint };
+  return { problem, fix: hint };
 }
 
 /** Splits a message at its first semicolon into the error and the fix. */
-function splitMessage(text: string): [trouble: string, mend: string] {
+function splitMessage(text: string): [trouble: string, fix: string] {
   const [problem, ...hint] = text.split('; ');
   const fallback = "check the broker's log and the address";
   return [problem!, hint.length === 0 ? fallback : hint.join('; ')];

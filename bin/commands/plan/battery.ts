@@ -64,7 +64,7 @@ export function batteryWarnings(zone: SwarmConfig | null, option: string | undef
 function warningsOf({ where, value, entries }: Layer): string[] {
   const properties = Object.fromEntries(entries);
   const fractions = chargingFractions({ charging: properties }).map(
-    ({ what, mend }) => `${what}; ${isMapping(value) ? mend : mend.replace(': ', '=')}`,
+    ({ what, fix }) => `${what}; ${isMapping(value) ? fix : fix.replace(': ', '=')}`,
   );
   const ignored = entries
     .filter(([key, given]) => given !== '' && !Object.is(given, properties[key]))

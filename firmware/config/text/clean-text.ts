@@ -13,7 +13,7 @@ export interface TextFault {
   readonly line: number;
   readonly column: number;
   readonly what: string;
-  readonly mend: string;
+  readonly fix: string;
 }
 
 const LINE_END = 0x0a;
@@ -22,7 +22,7 @@ const DATA: TextFault = {
   line: 1,
   column: 1,
   what: 'not a text file',
-  mend: 'check that you specified the right file',
+  fix: 'check that you specified the right file',
 };
 
 /** The returned text has LF or CRLF line endings, no byte order mark and no NUL. */
@@ -74,16 +74,16 @@ function notUtf8(bytes: Buffer): TextFault {
     if (!isUtf8(part)) {
       const column = part.toString('utf8').indexOf('\uFFFD') + 1;
       const what = 'this character is not valid UTF-8';
-      return { line, column, what, mend: SAVE };
+      return { line, column, what, fix: SAVE };
     }
     start = end + 1;
   }
 }
 
 /** A fault at the line and column of `index`. */
-export function faultAt(text: string, index: number, what: string, hint: string): TextFault {
+export function faultAt(text: string, index: number, what: string, fix: string): TextFault {
   const before = text.slice(0, index).split('\n');
-  return { line: before.length, column: before.at(-1)!.length + 1, what, mend: hint };
+  return { line: before.length, column: before.at(-1)!.length + 1, what, fix };
 }
 
 /** Characters that look like a space, are invisible, or replace a lost character. */
@@ -96,7 +96,7 @@ export function oddCharacters(text: string): number[] {
 }
 
 /** The description and the fix for one of the `oddCharacters`. */
-export function describeOddCharacter(character: string): readonly [what: string, mend: string] {
+export function describeOddCharacter(character: string): readonly [what: string, fix: string] {
   const code = `U+${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
   if (character === '\uFFFD')
     return [

@@ -62,8 +62,8 @@ export function readBytes(
     if (code === 'EACCES') {
       const name = quoted(where);
       const own = `chmod u+r ${name}`;
-      const hint = what === PLAIN ? own : `sudo chown $USER ${name} && chmod 600 ${name}`;
-      throw configError(where, `cannot read ${what}: permission denied`, `run: ${hint}`);
+      const fix = what === PLAIN ? own : `sudo chown $USER ${name} && chmod 600 ${name}`;
+      throw configError(where, `cannot read ${what}: permission denied`, `run: ${fix}`);
     }
     throw configError(where, `cannot read ${what}: ${message}`, 'check the path and the disk');
   } finally {
@@ -162,8 +162,8 @@ export function textOf(bytes: Uint8Array, where: string): string {
 }
 
 function textError(where: string, fault: TextFault): ConfigError {
-  const { line, column, what, mend: hint } = fault;
+  const { line, column, what, fix } = fault;
   return new ConfigError(where, [
-    { where: `${where}:${line}:${column}`, line, column, path: '', what, mend: hint },
+    { where: `${where}:${line}:${column}`, line, column, path: '', what, mend: fix },
   ]);
 }

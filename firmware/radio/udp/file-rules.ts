@@ -15,7 +15,7 @@ export function udpWithIdenticalRobots(swarm: unknown, anonymous: boolean): Find
   const fix =
     'list the robots, for example [{ ids: r1..12, board: ... }], or use MQTT or a serial radio';
   const links = anonymous ? udpLinksIn(swarm) : [];
-  return links.map(({ path }) => ({ path, atKey: true, also: [['robots']], what, mend: fix }));
+  return links.map(({ path }) => ({ path, atKey: true, also: [['robots']], what, fix }));
 }
 
 /**

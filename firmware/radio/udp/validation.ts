@@ -40,7 +40,7 @@ export function udpWarnings(written: unknown, path: Path): Finding[] {
     if (!('host' in address) || address.port >= 1024) continue;
     const what = `UDP port ${address.port} requires privileges that Roost's services do not have`;
     const fix = `use port 1024 or higher, such as ${EXAMPLE_PORT}`;
-    return [{ path: id === null ? path : [...path, id], what, mend: fix }];
+    return [{ path: id === null ? path : [...path, id], what, fix }];
   }
   return [];
 }
@@ -80,14 +80,14 @@ function parseAll(written: string | Record<string, unknown>, ids: readonly strin
     if (isIdAtFault) {
       const what = `${invalidValue(path, text.replaceAll('%id', id))} for member ${id} (${address.problem})`;
       const fix = `rename ${id}, or list the addresses by member: udp: { ${id}: "10.0.0.11:${EXAMPLE_PORT}", ... }`;
-      findings.push({ path, what, mend: fix });
+      findings.push({ path, what, fix });
     } else {
       // A password may precede an @ even without a scheme.
       const shown = text.includes('@')
         ? `invalid value for ${pathText(path)}`
         : invalidValue(path, text);
       const what = `${shown} (${address.problem})`;
-      findings.push({ path, what, mend: address.fix });
+      findings.push({ path, what, fix: address.fix });
     }
   }
   return { entries, findings: typeof written === 'string' ? findings.slice(0, 1) : findings };
@@ -107,7 +107,7 @@ function compareIds(
     path: [...path, key],
     atKey: true,
     what: `unknown member '${key}'`,
-    mend:
+    fix:
       missing.length > 0
         ? suggestion(key, missing)
         : `remove it, or use one address pattern for all members: udp: "%id.local:${EXAMPLE_PORT}"`,
@@ -117,7 +117,7 @@ function compareIds(
   if (absent.length === 0) return findings;
   const what = `${pathText(path)} has no address for ${absent.join(', ')}`;
   const fix = `add a host and port, for example ${absent[0]}: "10.0.0.11:${EXAMPLE_PORT}"`;
-  return [...findings, { path, atKey: true, what, mend: fix }];
+  return [...findings, { path, atKey: true, what, fix }];
 }
 
 function sharedAddresses(entries: readonly Entry[], linkPath: Path): Finding[] {
@@ -134,12 +134,12 @@ function sharedAddresses(entries: readonly Entry[], linkPath: Path): Finding[] {
     const what = `${owner.id} and ${id} have the same UDP address, ${formatUdpAddress(entry)}`;
     if (path !== linkPath) {
       const fix = 'give each member its own host or port';
-      findings.push({ path, also: [owner.path], what, mend: fix });
+      findings.push({ path, also: [owner.path], what, fix });
       continue;
     }
     const list = `{ ${owner.id}: "127.0.0.1:7441", ${id}: "127.0.0.1:7442", ... }`;
     const fix = `give each member its own host, as in "%id.local:${port}", or list the addresses by member: udp: ${list}`;
-    return [{ path, what, mend: fix }];
+    return [{ path, what, fix }];
   }
   return findings;
 }
@@ -150,5 +150,5 @@ function mixedScopes(entries: readonly Entry[]): Finding[] {
   if (local === undefined || remote === undefined) return [];
   const what = `${local.id} has a loopback address, which ${remote.id} at ${remote.host} cannot reach`;
   const fix = `use the network address of ${local.id}, or use loopback addresses for all members`;
-  return [{ path: local.path, also: [remote.path], what, mend: fix }];
+  return [{ path: local.path, also: [remote.path], what, fix }];
 }

@@ -136,7 +136,7 @@ test('a program of the user’s own says where its robot is', async () => {
   expect(body.undockMs).toBe(14_999);
 });
 
-test('a Raspberry Pi without its package is refused with the mend', async () => {
+test('a Raspberry Pi without its package is refused with the fix', async () => {
   const needGpio = async () => {
     throw new Error('the package is missing; type npm install it');
   };

@@ -220,7 +220,7 @@ describe('secrets', () => {
     },
   );
 
-  test('a mend can be typed as it stands', () => {
+  test('a fix can be typed as it stands', () => {
     mkdirSync(join(folder, 'Mein Garten (süd)'), { recursive: true });
     const key = { file: secret('Mein Garten (süd)/swarm.key', KEY, 0o644) };
     expect(refusal(() => loadKey({ key }))).toContain(
@@ -259,7 +259,7 @@ describe('too much', () => {
     expect(readYaml(`${keys}\nk7: 2`)).toMatchInlineSnapshot(`
       [
         {
-          "mend": "remove one of the two",
+          "fix": "remove one of the two",
           "offset": 88890,
           "what": "duplicate setting",
         },

@@ -94,7 +94,7 @@ test.each([
       expect(stage.downs).toHaveLength(1);
       expect(stage.downs[0]).toMatchSnapshot();
       expect(stage.downs[0]).toContain(`roost flash --arduino ${PORT}`);
-      // The mend helps without a restart.
+      // The fix helps without a restart.
       stage.arduino.unplug();
       stage.arduino.plug(ROOST);
       await stage.up();

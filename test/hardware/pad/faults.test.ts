@@ -405,7 +405,7 @@ describe('lost board', () => {
       (arduino) => arduino.unplug(),
     ));
 
-  test('a firmware without a dead-man: a fault with the mend, and the relay is never closed', () =>
+  test('a firmware without a dead-man: a fault with the fix, and the relay is never closed', () =>
     withPad(
       async (pad) => {
         expect(fault(pad)).toMatch(/StandardFirmata 2\.5.*roost flash --arduino \/dev\/ttyACM0/);

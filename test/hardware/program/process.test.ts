@@ -163,7 +163,7 @@ function stateOf(pid: number): string {
   }
 }
 
-test('what does not start is told with the mend', async () => {
+test('what does not start is told with the fix', async () => {
   writeFileSync(join(folder, 'plain.py'), '');
   const reasons: string[] = [];
   for (const file of ['./none.py', 'no-such-program', './plain.py']) {

@@ -341,8 +341,8 @@ describe('a whole swarm', () => {
       ...asViewer,
     );
     expect([code, row.status]).toEqual([4, 'fail']);
-    const { problem, mend } = undeliveredStage(topic.exec(`${row.mend}`)![0]);
-    expect(row).toMatchObject({ detail: expect.stringContaining(problem), mend });
+    const { problem, fix } = undeliveredStage(topic.exec(`${row.mend}`)![0]);
+    expect(row).toMatchObject({ detail: expect.stringContaining(problem), mend: fix });
     const r3 = children.find(({ id }) => id === 'robot r3')!;
     r3.signal('SIGKILL');
     await heardBy(station, `${BASE}/robots/r3/availability offline`);

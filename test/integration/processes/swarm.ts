@@ -84,7 +84,7 @@ export class Swarm {
   /** Where there is a serial radio; the channel is there from `open` on. */
   private channel: Ether | null = null;
   /** Where members have boards; there from `open` on. */
-  private bench: Boards | null = null;
+  private emulatedBoards: Boards | null = null;
   readonly robots: readonly string[];
   readonly options: Required<SwarmOptions>;
   /** The newest process of each member. */
@@ -128,7 +128,7 @@ export class Swarm {
   /** Opens the channel of serial radios, and puts the boards at their ports. */
   async open(): Promise<void> {
     const { boards } = this.options;
-    if (boards !== null) this.bench = await startBoards(this.file, boards);
+    if (boards !== null) this.emulatedBoards = await startBoards(this.file, boards);
     if (this.options.serial !== null) this.channel = await startEther(this.file);
     if (this.channel) prioritize(this.channel.process);
   }
@@ -142,7 +142,7 @@ export class Swarm {
   }
 
   get boards(): Boards {
-    return this.bench!;
+    return this.emulatedBoards!;
   }
 
   get file(): string {
@@ -420,7 +420,7 @@ export class Swarm {
 
   /**
    * How long a wait for the swarm to go on may take: with one charge of each robot, many times over.
-   * Figures are the bench's.
+   * The benchmarks measure the figures.
    */
   get waitTimeoutMs(): number {
     const { speed } = this.options;
@@ -448,7 +448,7 @@ export class Swarm {
     for (const cleanup of this.cleanups.splice(0)) await cleanup();
     this.traces.close();
     await this.channel?.dispose();
-    await this.bench?.dispose();
+    await this.emulatedBoards?.dispose();
     await this.mosquitto?.dispose();
     rmSync(this.folder, { recursive: true, force: true });
   }
@@ -459,7 +459,7 @@ export class Swarm {
     // Links to ports lead nowhere by now.
     const filter = (path: string) => path !== join(this.folder, 'ports');
     cpSync(this.folder, place, { recursive: true, filter });
-    const seen = this.bench?.lines().map((line) => JSON.stringify(line)) ?? [];
+    const seen = this.emulatedBoards?.lines().map((line) => JSON.stringify(line)) ?? [];
     writeFileSync(join(place, 'boards.ndjson'), `${seen.join('\n')}\n`);
     this.all.forEach((child, index) => {
       writeFileSync(join(place, `${index}-${child.id}-${child.pid}.log`), child.log());

@@ -1,4 +1,4 @@
-/** A trace that cannot be replayed is refused with the line, what is wrong there, and how to mend it. */
+/** A trace that cannot be replayed is refused with the line, what is wrong there, and how to fix it. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { version } from '../../../firmware/platform/manifest.ts';
 import { TraceError } from '../../../sim/replay/trace-error.ts';

@@ -71,7 +71,7 @@ test('robots that are all alike share a program, and draw their ids', () => {
   expect(boardsOf({ robots })).toMatchObject({ 'robot-2': { program: ['./drive', 'robot'] } });
 });
 
-test('mistakes are told with their mend', () => {
+test('mistakes are told with their fix', () => {
   vi.stubEnv('HOME', '/home/ann');
   onTestFinished(() => {
     vi.unstubAllEnvs();

@@ -19,8 +19,8 @@ test('a letter of a code page is told with its place, and is not shown', () => {
   expect(cleanText(inCodePage('a: 1\nb: schlüssel\n'))).toMatchInlineSnapshot(`
     {
       "column": 8,
+      "fix": "save the file as UTF-8",
       "line": 2,
-      "mend": "save the file as UTF-8",
       "what": "this character is not valid UTF-8",
     }
   `);

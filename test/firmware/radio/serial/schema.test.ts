@@ -10,7 +10,7 @@ function read(yaml: string) {
     'serial',
   ]);
   if (!Array.isArray(checked)) return serialConfigOf(checked);
-  return checked.map(({ what, mend: fix }) => `${what}: ${fix}`);
+  return checked.map(({ what, fix }) => `${what}: ${fix}`);
 }
 
 const at = 'path: /dev/ttyUSB0';
@@ -91,7 +91,7 @@ describe('all settings arrive', () => {
   });
 });
 
-describe('what makes no sense is told with its mend', () => {
+describe('an invalid setting is reported with a fix', () => {
   test.each<[yaml: string]>([
     [`{ driver: transparent, ${at}, chanel: 3 }`],
     ['{ driver: transparent }'],
