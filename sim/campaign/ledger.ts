@@ -35,7 +35,7 @@ export class FleetLedger implements Observer {
   ranEmpty = 0;
   readonly swarm: Swarm;
   private readonly robots = new Map<Host, RobotLedger>();
-  /** Since when each robot has been waiting. A crash does not end the wait. */
+  /** Since when each robot has been waiting. */
   private readonly askedMs = new Map<Host, number>();
   /** The current turns, by robot. */
   private readonly turns = new Map<Host, { readonly pad: PadIndex; readonly sinceMs: number }>();
@@ -55,6 +55,7 @@ export class FleetLedger implements Observer {
           host,
           robotBodyOf(host)?.battery ? robotBodyOf(host)!.batteryPercent : event.battery,
         );
+        if (['working', 'parked', 'fault'].includes(event.phase)) this.endWait(host);
         break;
       case 'request':
         if (!this.isPad(event.pad) || this.askedMs.has(host) || host.isParked) break;
@@ -82,12 +83,12 @@ export class FleetLedger implements Observer {
   }
 
   onDown(host: Host): void {
+    this.endWait(host);
     this.endTurn(host);
     const body = robotBodyOf(host);
     if (!body || !(body.isEmpty ?? body.batteryPercent === 0)) return;
     this.noteBattery(host, body.batteryPercent);
     this.ranEmpty += 1;
-    this.endWait(host);
   }
 
   /** By robot of the swarm, up to now. */

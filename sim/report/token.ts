@@ -142,8 +142,12 @@ export function waitsOf(records: readonly TraceRecord[], endMs: number): readonl
         if (wait.robot === record.member) close(key, atMs, false);
     const pad = textOf(record, 'pad') ?? '';
     const key = `${robot}\n${pad}`;
-    if (event === 'enter') close(key, atMs, true);
-    else if (event === 'request' && !waiting.has(key))
+    const isWithdrawn =
+      event === 'body' && ['working', 'parked', 'fault'].includes(textOf(record, 'phase') ?? '');
+    if (event === 'enter' || event === 'stop' || isWithdrawn) {
+      for (const [open, wait] of [...waiting])
+        if (wait.robot === robot) close(open, atMs, open === key);
+    } else if (event === 'request' && !waiting.has(key))
       waiting.set(key, { pad, robot, fromMs: atMs, record: index });
   });
   for (const key of [...waiting.keys()]) close(key, endMs, false);

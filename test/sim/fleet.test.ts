@@ -2,11 +2,15 @@
 import { describe, expect, test } from 'vitest';
 import { runSeed } from '../../bin/commands/sim/run-seed.ts';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
+import { FleetLedger } from '../../sim/campaign/ledger.ts';
 import { mergeSummaries } from '../../sim/campaign/summary.ts';
 import { ALL_FAULTS } from '../../sim/faults/faults.ts';
 import { run } from '../../sim/run/run.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { robotBodyOf } from '../../sim/world/body.ts';
+import type { Host } from '../../sim/world/host.ts';
+import { makeLab } from './lab.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -52,6 +56,50 @@ describe('the figures of robots and pads', () => {
     const scenario = scenarioWith({ seed: 5, forMs: 20_000, faults: ALL_FAULTS });
     const { traceHash } = run(scenario, { crypto: nodeCrypto });
     expect(summaryOf({ ...scenario }, 5).traceHash).toBe(traceHash);
+  });
+});
+
+describe('a wait', () => {
+  /** r2 has waited for 10 s behind r1. */
+  function makeQueue() {
+    const lab = makeLab();
+    const ledger = new FleetLedger(lab.swarm);
+    lab.swarm.observers.push(ledger);
+    lab.dock(lab.r1);
+    lab.r2.command('charge');
+    lab.run(10_000);
+    return { ...lab, ledger, longestMs: () => ledger.robotLedgers()[1]!.longestWaitMs };
+  }
+
+  test.each<[string, (robot: Host) => void]>([
+    ['is put on hold', (robot) => robot.command('hold')],
+    ['is parked', (robot) => robot.command('park')],
+    ['has a fault', (robot) => robotBodyOf(robot)!.setDefects({ driveFault: true })],
+    [
+      'restarts',
+      (robot) => {
+        robot.crash('fault', false);
+        robot.start();
+      },
+    ],
+  ])('ends when the robot %s', (_, interrupt) => {
+    const { r2, run, longestMs } = makeQueue();
+    interrupt(r2);
+    run(MINUTE_MS);
+    expect(longestMs()).toBeCloseTo(10_000, -3);
+  });
+
+  test('that is still open counts toward the longest wait', () => {
+    expect(makeQueue().longestMs()).toBeCloseTo(10_000, -3);
+  });
+
+  test('after a withdrawal starts with the new request', () => {
+    const { r1, r2, run, dock, ledger } = makeQueue();
+    r2.command('hold');
+    r1.command('release');
+    run(MINUTE_MS);
+    dock(r2);
+    expect(ledger.waitsMs).toEqual([expect.closeTo(0, -3), expect.closeTo(0, -3)]);
   });
 });
 

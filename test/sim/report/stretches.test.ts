@@ -266,6 +266,31 @@ test('a wait lasts from the first request until enter, or until its robot goes d
   ]);
 });
 
+test.each(['working', 'parked', 'fault'])('a wait ends when the phase becomes %s', (phase) => {
+  const records = traced((trace) => {
+    trace.at(10, 'r1', 'request', { pad: 'p1' });
+    trace.at(15, 'r1', 'body', { phase: 'waiting' });
+    trace.at(20, 'r1', 'body', { phase });
+    trace.at(50, 'r1', 'request', { pad: 'p1' });
+  });
+  expect(waitsOf(records, END_MS)).toMatchObject([
+    { fromMs: 10, toMs: 20, served: false },
+    { fromMs: 50, toMs: END_MS, served: false },
+  ]);
+});
+
+test('a turn at one pad also ends the wait for another', () => {
+  const records = traced((trace) => {
+    trace.at(10, 'r1', 'request', { pad: 'p2' });
+    trace.at(15, 'r1', 'request', { pad: 'p1' });
+    trace.at(20, 'r1', 'enter', { ...fenced(1, 2), until: 30 });
+  });
+  expect(waitsOf(records, END_MS)).toMatchObject([
+    { pad: 'p2', fromMs: 10, toMs: 20, served: false },
+    { pad: 'p1', fromMs: 15, toMs: 20, served: true },
+  ]);
+});
+
 describe('faults', () => {
   const faults = (write: (trace: TraceWriter) => void) =>
     faultsOf(traced(write), END_MS).map(({ fault, fromMs, toMs }) => [fault, fromMs, toMs]);
