@@ -4,6 +4,7 @@
  */
 import { isCorridor, type PadIndex } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
+import { WaitTracker } from '../run/waits.ts';
 import { RobotBody, robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
@@ -11,7 +12,7 @@ import type { Swarm } from '../world/swarm.ts';
 
 /** Times in virtual milliseconds. */
 interface RobotLedger {
-  /** From the request until the robot's turn or the end of the run. */
+  /** Includes waits that were withdrawn, or are still open. */
   longestWaitMs: number;
   /** In percent; null until the robot has reported a level. */
   lowestBattery: number | null;
@@ -29,14 +30,11 @@ export interface JobFigures {
 }
 
 export class FleetLedger implements Observer {
-  /** For every visit, the time from the request until the robot's turn. */
-  readonly waitsMs: number[] = [];
   /** Batteries that ran empty away from a pad. */
   ranEmpty = 0;
   readonly swarm: Swarm;
-  private readonly robots = new Map<Host, RobotLedger>();
-  /** Since when each robot has been waiting. */
-  private readonly askedMs = new Map<Host, number>();
+  private readonly robots = new Map<Host, Omit<RobotLedger, 'longestWaitMs'>>();
+  private readonly waits = new WaitTracker<Host>();
   /** The current turns, by robot. */
   private readonly turns = new Map<Host, { readonly pad: PadIndex; readonly sinceMs: number }>();
   private readonly hadMs: number[];
@@ -44,8 +42,7 @@ export class FleetLedger implements Observer {
   constructor(swarm: Swarm) {
     this.swarm = swarm;
     this.hadMs = swarm.roster.pads.map(() => 0);
-    for (const host of swarm.robots)
-      this.robots.set(host, { longestWaitMs: 0, lowestBattery: null, dockings: 0 });
+    for (const host of swarm.robots) this.robots.set(host, { lowestBattery: null, dockings: 0 });
   }
 
   onEvent(host: Host, event: TraceEvent): void {
@@ -55,11 +52,11 @@ export class FleetLedger implements Observer {
           host,
           robotBodyOf(host)?.battery ? robotBodyOf(host)!.batteryPercent : event.battery,
         );
-        if (['working', 'parked', 'fault'].includes(event.phase)) this.endWait(host);
+        this.waits.note(host, { event: 'body', phase: event.phase, atMs: this.nowMs });
         break;
       case 'request':
-        if (!this.isPad(event.pad) || this.askedMs.has(host) || host.isParked) break;
-        this.askedMs.set(host, this.nowMs);
+        if (this.isPad(event.pad) && !host.isParked)
+          this.waits.note(host, { event: 'request', pad: event.pad, atMs: this.nowMs });
         break;
       case 'enter':
         if (this.isPad(event.pad)) this.enter(host, event.pad);
@@ -68,14 +65,14 @@ export class FleetLedger implements Observer {
         if (this.turns.get(host)?.pad === event.pad) this.endTurn(host);
         break;
       case 'stop':
-        this.endWait(host);
+        this.waits.note(host, { event: 'stop', atMs: this.nowMs });
         break;
     }
   }
 
   /** A parked robot has no work to lose, so it does not count as waiting. */
   onDrive(host: Host): void {
-    if (host.isParked) this.endWait(host);
+    if (host.isParked) this.waits.note(host, { event: 'body', phase: 'parked', atMs: this.nowMs });
   }
 
   onDock(host: Host): void {
@@ -83,7 +80,7 @@ export class FleetLedger implements Observer {
   }
 
   onDown(host: Host): void {
-    this.endWait(host);
+    this.waits.note(host, { event: 'down', atMs: this.nowMs });
     this.endTurn(host);
     const body = robotBodyOf(host);
     if (!body || !(body.isEmpty ?? body.batteryPercent === 0)) return;
@@ -91,12 +88,23 @@ export class FleetLedger implements Observer {
     this.ranEmpty += 1;
   }
 
+  /** For every visit, the time from the request until the robot's turn. */
+  get waitsMs(): readonly number[] {
+    return this.waits
+      .until(this.nowMs)
+      .flatMap(({ admission, fromMs, toMs }) => (admission ? toMs - fromMs : []));
+  }
+
   /** By robot of the swarm, up to now. */
   robotLedgers(): readonly Readonly<RobotLedger>[] {
-    for (const host of this.askedMs.keys()) this.noteWait(host);
+    const waits = Map.groupBy(this.waits.until(this.nowMs), ({ robot }) => robot);
     return this.swarm.robots.map((host) => {
       if (host.body instanceof RobotBody) this.noteBattery(host, host.body.batteryPercent);
-      return this.robots.get(host)!;
+      const longestWaitMs = (waits.get(host) ?? []).reduce(
+        (ms, { fromMs, toMs }) => Math.max(ms, toMs - fromMs),
+        0,
+      );
+      return { ...this.robots.get(host)!, longestWaitMs };
     });
   }
 
@@ -132,9 +140,7 @@ export class FleetLedger implements Observer {
   }
 
   private enter(host: Host, pad: PadIndex): void {
-    const sinceMs = this.askedMs.get(host);
-    if (sinceMs !== undefined) this.waitsMs.push(this.nowMs - sinceMs);
-    this.endWait(host);
+    this.waits.note(host, { event: 'enter', pad, atMs: this.nowMs });
     this.endTurn(host);
     this.turns.set(host, { pad, sinceMs: this.nowMs });
   }
@@ -143,18 +149,6 @@ export class FleetLedger implements Observer {
     const turn = this.turns.get(host);
     if (turn) this.hadMs[turn.pad]! += this.nowMs - turn.sinceMs;
     this.turns.delete(host);
-  }
-
-  private endWait(host: Host): void {
-    this.noteWait(host);
-    this.askedMs.delete(host);
-  }
-
-  private noteWait(host: Host): void {
-    const robot = this.robots.get(host);
-    const sinceMs = this.askedMs.get(host);
-    if (robot && sinceMs !== undefined)
-      robot.longestWaitMs = Math.max(robot.longestWaitMs, this.nowMs - sinceMs);
   }
 
   private noteBattery(host: Host, percent: number | null): void {

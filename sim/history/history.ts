@@ -16,12 +16,12 @@ export interface RobotHistory {
   /** The true battery level. Thinning keeps the peaks and troughs. */
   readonly battery: readonly Point[];
   readonly charging: Spans;
-  /** The robot has stopped working and is not yet on its way to a pad. */
-  readonly waiting: Spans;
-  /** Exact, whereas `waiting` may have merged neighbouring spans. */
-  readonly waitingMs: number;
-  readonly longestWaitMs: number;
-  /** A parked robot has no work to lose, so it never counts as waiting. */
+  /** The robot has stopped working and is not yet on its way to a pad. It need not be queued. */
+  readonly stopped: Spans;
+  /** Exact, whereas `stopped` may have merged neighbouring spans. */
+  readonly stoppedMs: number;
+  readonly longestStopMs: number;
+  /** A parked robot has no work to lose, so it never counts as stopped. */
   readonly parkedMs: number;
   readonly lowestBattery: number;
   readonly workedMs: number;
@@ -52,7 +52,7 @@ export interface ZoneHistory {
   /** Only the robots that ran. */
   readonly robots: readonly RobotHistory[];
   readonly pads: readonly PadHistory[];
-  /** The mean number of waiting robots in each of equal intervals from the start. */
+  /** The mean number of stopped robots in each of equal intervals from the start. */
   readonly queue: { readonly intervalMs: number; readonly means: readonly number[] };
   /** When a window of the schedule was active. */
   readonly windows: Spans;

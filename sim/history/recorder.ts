@@ -21,22 +21,22 @@ const QUEUE_INTERVALS = 288;
 const MAX_MARKS = 200;
 const MINUTE_MS = 60_000;
 
-type State = 'away' | 'waiting' | 'driving' | 'charging';
+type State = 'away' | 'stopped' | 'driving' | 'charging';
 
 class RobotTrack {
   state: State = 'away';
   sinceMs = 0;
   pad = 0;
-  isToldToWait = false;
+  isToldToStop = false;
   /** The time of the last update, if the robot was parked then. */
   parkedAtMs: number | null = null;
   battery: Point[] = [];
-  readonly spans = { waiting: [] as [number, number][], charging: [] as [number, number][] };
+  readonly spans = { stopped: [] as [number, number][], charging: [] as [number, number][] };
   readonly interruptions: Point[] = [];
   readonly emptyAtMs: number[] = [];
   readonly totals = {
-    waitingMs: 0,
-    longestWaitMs: 0,
+    stoppedMs: 0,
+    longestStopMs: 0,
     parkedMs: 0,
     lowestBattery: 100,
     dockings: 0,
@@ -53,8 +53,8 @@ export class HistoryRecorder implements Observer {
   private readonly intervalMs: number;
   private readonly tracks: Map<Host, RobotTrack>;
   private readonly pads: Record<'charging' | 'driving', [number, number][]>[];
-  /** By interval: the total time that robots waited in it. */
-  private readonly waitedMs = new Float64Array(QUEUE_INTERVALS);
+  /** By interval: the total time that robots stood still in it. */
+  private readonly stoppedMs = new Float64Array(QUEUE_INTERVALS);
 
   /** `forMs` is the expected length of the run, which determines the resolution. */
   constructor(swarm: Swarm, forMs: number) {
@@ -67,12 +67,12 @@ export class HistoryRecorder implements Observer {
 
   onStart(host: Host): void {
     const track = this.tracks.get(host);
-    if (track) track.isToldToWait = false;
+    if (track) track.isToldToStop = false;
     this.update(host);
   }
 
   onDrive(host: Host, command: BodyCommand): void {
-    this.tracks.get(host)!.isToldToWait = command.do === 'wait' || command.do === 'stop';
+    this.tracks.get(host)!.isToldToStop = command.do === 'wait' || command.do === 'stop';
     this.update(host);
   }
 
@@ -122,7 +122,7 @@ export class HistoryRecorder implements Observer {
         const { charging, driving } = this.pads[pad]!;
         return corridor ? [] : [{ id, charging, reserved: driving }];
       }),
-      queue: { intervalMs, means: Array.from(this.waitedMs, (ms) => ms / intervalMs) },
+      queue: { intervalMs, means: Array.from(this.stoppedMs, (ms) => ms / intervalMs) },
       windows: this.windows(),
       jobs:
         programs.length === 0
@@ -168,7 +168,7 @@ export class HistoryRecorder implements Observer {
     if (track.battery.length > 8 * CURVE_INTERVALS) track.battery = this.thin(track.battery);
     track.totals.parkedMs += this.nowMs - (track.parkedAtMs ?? this.nowMs);
     track.parkedAtMs = host.isParked ? this.nowMs : null;
-    const away = track.isToldToWait && host.alive && !host.isParked ? 'waiting' : 'away';
+    const away = track.isToldToStop && host.alive && !host.isParked ? 'stopped' : 'away';
     const { dockState } = body;
     const state = dockState === 'away' ? away : dockState === 'docked' ? 'charging' : 'driving';
     if (state === track.state) return;
@@ -179,12 +179,12 @@ export class HistoryRecorder implements Observer {
   }
 
   private endState({ state, sinceMs, pad, spans, totals }: RobotTrack): void {
-    if (state === 'waiting') {
-      this.addWait(sinceMs);
-      totals.waitingMs += this.nowMs - sinceMs;
-      totals.longestWaitMs = Math.max(totals.longestWaitMs, this.nowMs - sinceMs);
+    if (state === 'stopped') {
+      this.addStop(sinceMs);
+      totals.stoppedMs += this.nowMs - sinceMs;
+      totals.longestStopMs = Math.max(totals.longestStopMs, this.nowMs - sinceMs);
     }
-    if (state === 'waiting' || state === 'charging') this.addSpan(spans[state], sinceMs);
+    if (state === 'stopped' || state === 'charging') this.addSpan(spans[state], sinceMs);
     if (state === 'driving' || state === 'charging') this.addSpan(this.pads[pad]![state], sinceMs);
   }
 
@@ -195,11 +195,11 @@ export class HistoryRecorder implements Observer {
     else if (this.nowMs > fromMs) spans.push([fromMs, this.nowMs]);
   }
 
-  private addWait(fromMs: number): void {
+  private addStop(fromMs: number): void {
     const widthMs = this.forMs / QUEUE_INTERVALS;
     const last = Math.min(QUEUE_INTERVALS - 1, Math.floor(this.nowMs / widthMs));
     for (let interval = Math.floor(fromMs / widthMs); interval <= last; interval += 1)
-      this.waitedMs[interval]! +=
+      this.stoppedMs[interval]! +=
         Math.min(this.nowMs, (interval + 1) * widthMs) - Math.max(fromMs, interval * widthMs);
   }
 

@@ -108,7 +108,7 @@ export class Charts extends TimeChart {
     const shapes = [
       this.bands('window', this.history.windows),
       this.bands('charging', robot.charging),
-      this.bands('waiting', robot.waiting),
+      this.bands('waiting', robot.stopped),
       levelLines(robot.levels),
       this.curve(robot.battery),
     ];

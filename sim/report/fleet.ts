@@ -95,7 +95,7 @@ function zoneHtml(history: ZoneHistory, fleet: FleetInput): string {
     return row(pad.id, facts, (label) => charts.pad(pad, label), 'lane-row');
   });
   const axis = `<div class="row"><div></div>${charts.axis()}</div>`;
-  const waits = robots.some(({ longestWaitMs }) => longestWaitMs >= MIN_WAIT_MS)
+  const waits = robots.some(({ longestStopMs }) => longestStopMs >= MIN_WAIT_MS)
     ? row('Robots waiting', waitFacts(history), (label) => charts.queue(label)) + axis
     : '<p>No robot had to stop and wait for a pad.</p>';
   return `<section class="card fleet">
@@ -127,7 +127,7 @@ function caption(name: string, facts: readonly string[]): string {
 
 function robotGrid(history: ZoneHistory, charts: Charts, suffix: string): string {
   const cells = history.robots
-    .toSorted((a, b) => a.lowestBattery - b.lowestBattery || b.waitingMs - a.waitingMs)
+    .toSorted((a, b) => a.lowestBattery - b.lowestBattery || b.stoppedMs - a.stoppedMs)
     .map((robot) => {
       const facts = robotFacts(robot, history);
       const chart = charts.battery(robot, `Battery of ${robot.id}`);
@@ -142,13 +142,13 @@ ${others.length === 0 ? '' : `<details><summary>${plural(others.length, 'more ro
 }
 
 function robotFacts(robot: RobotHistory, { endMs }: ZoneHistory): string[] {
-  const { workedMs, lowestBattery, dockings, chargesInterrupted, longestWaitMs } = robot;
+  const { workedMs, lowestBattery, dockings, chargesInterrupted, longestStopMs } = robot;
   return [
     `at work ${formatPercent(workedMs / endMs)}`,
     `lowest battery ${lowestBattery} %`,
     plural(dockings, 'docking'),
     ...(chargesInterrupted === 0 ? [] : [`${formatCount(chargesInterrupted)} interrupted`]),
-    waitText(longestWaitMs),
+    waitText(longestStopMs),
   ];
 }
 
@@ -158,8 +158,8 @@ function fleetFacts({ robots }: ZoneHistory): string[] {
 }
 
 function waitFacts({ robots, endMs }: ZoneHistory): string[] {
-  const mean = robots.reduce((sum, { waitingMs }) => sum + waitingMs, 0) / endMs;
-  const longestMs = Math.max(...robots.map(({ longestWaitMs }) => longestWaitMs));
+  const mean = robots.reduce((sum, { stoppedMs }) => sum + stoppedMs, 0) / endMs;
+  const longestMs = Math.max(...robots.map(({ longestStopMs }) => longestStopMs));
   return [`${mean.toFixed(1)} on average`, waitText(longestMs)];
 }
 

@@ -10,7 +10,7 @@ import { type FaultSpan, faultsOf } from './faults.ts';
 import { grantsOf, leasesOf } from './leases.ts';
 import { type Belief, beliefsOf, type Clash, clashesOf } from './occupancy.ts';
 import type { Participants } from './participants.ts';
-import { queuePositionsOf, tokenStepsOf, type Wait, waitsOf } from './token.ts';
+import { queuePositionsOf, tokenStepsOf, type WaitSpan, waitsOf } from './token.ts';
 
 /** More rows would push the rest off the screen. Any overflow shares the last row. */
 const MAX_ROWS = 6;
@@ -262,7 +262,7 @@ function epochBars(epochs: readonly EpochSpan[], { participants, lineOf }: LaneC
   }));
 }
 
-function waitBars(waits: readonly Wait[], { participants, lineOf }: LaneContext): Bar[] {
+function waitBars(waits: readonly WaitSpan[], { participants, lineOf }: LaneContext): Bar[] {
   return waits.map(({ robot, pad, served, fromMs, toMs, record }) => ({
     fromMs,
     toMs,

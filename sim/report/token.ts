@@ -7,6 +7,7 @@ import { type Hold, isControllerFence } from '../../src/protocol/index.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { fenceOf, isOfWorld, numberOf, textOf, textsOf, WORLD } from '../../viewer/fields.ts';
 import type { Span } from '../../viewer/span.ts';
+import { type WaitEvent, WaitTracker } from '../run/waits.ts';
 import type { Participants } from './participants.ts';
 
 interface TokenStep extends Span {
@@ -28,7 +29,7 @@ interface QueuePosition extends Span {
 }
 
 /** A span in which a robot has requested a pad and not yet entered. */
-export interface Wait extends Span {
+export interface WaitSpan extends Span {
   readonly pad: string;
   readonly robot: string;
   readonly served: boolean;
@@ -126,30 +127,25 @@ export function queuePositionsOf(steps: readonly TokenStep[]): readonly QueuePos
   });
 }
 
-/** In order of their ends; a wait also ends when its robot goes down. */
-export function waitsOf(records: readonly TraceRecord[], endMs: number): readonly Wait[] {
-  const waiting = new Map<string, Omit<Wait, 'toMs' | 'served'>>();
-  const waits: Wait[] = [];
-  const close = (key: string, toMs: number, served: boolean): void => {
-    const wait = waiting.get(key);
-    waiting.delete(key);
-    if (wait) waits.push({ ...wait, toMs, served });
-  };
+/** One span for each pad of each wait, in order of their ends. */
+export function waitsOf(records: readonly TraceRecord[], endMs: number): readonly WaitSpan[] {
+  const tracker = new WaitTracker<string, WaitEvent & Pick<WaitSpan, 'pad' | 'record'>>();
   records.forEach((record, index) => {
-    const { mono: atMs, from: robot, event } = record;
-    if (isOfWorld(record, 'down'))
-      for (const [key, wait] of [...waiting])
-        if (wait.robot === record.member) close(key, atMs, false);
+    const { mono: atMs, from, event } = record;
+    const robot = isOfWorld(record, 'down') ? (textOf(record, 'member') ?? from) : from;
     const pad = textOf(record, 'pad') ?? '';
-    const key = `${robot}\n${pad}`;
-    const isWithdrawn =
-      event === 'body' && ['working', 'parked', 'fault'].includes(textOf(record, 'phase') ?? '');
-    if (event === 'enter' || event === 'stop' || isWithdrawn) {
-      for (const [open, wait] of [...waiting])
-        if (wait.robot === robot) close(open, atMs, open === key);
-    } else if (event === 'request' && !waiting.has(key))
-      waiting.set(key, { pad, robot, fromMs: atMs, record: index });
+    tracker.note(robot, { event, atMs, pad, phase: textOf(record, 'phase'), record: index });
   });
-  for (const key of [...waiting.keys()]) close(key, endMs, false);
-  return waits;
+  return tracker
+    .until(endMs)
+    .flatMap(({ robot, toMs, requests, admission }) =>
+      requests.map(({ pad, atMs, record }) => ({
+        pad,
+        robot,
+        fromMs: atMs,
+        toMs,
+        served: admission?.pad === pad,
+        record,
+      })),
+    );
 }

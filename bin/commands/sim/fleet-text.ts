@@ -20,8 +20,8 @@ export function fleetLines(
   const { pads } = figures;
   const robots = figures.robots.map((robot) => {
     const history = histories.find(({ zone }) => zone === robot.zone);
-    const { longestWaitMs } = history?.robots.find(({ id }) => id === robot.id) ?? robot;
-    return { ...robot, longestWaitMs };
+    const stopMs = history?.robots.find(({ id }) => id === robot.id)?.longestStopMs;
+    return { ...robot, longestWaitMs: stopMs ?? robot.longestWaitMs };
   });
   const head = [
     'robot',

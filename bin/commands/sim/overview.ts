@@ -20,8 +20,8 @@ export function figuresOf(zones: readonly ZoneHistory[]): Figure[] {
     zones.flatMap(of).reduce((total, value) => total + value, 0);
   const totalMs = sum(({ robots, endMs }) => [robots.length * endMs]);
   if (totalMs === 0) return [];
-  const waitingMs = sum(({ robots }) => robots.map((robot) => robot.waitingMs));
-  const figures: Figure[] = [['time waiting', formatShare(waitingMs / totalMs)]];
+  const stoppedMs = sum(({ robots }) => robots.map((robot) => robot.stoppedMs));
+  const figures: Figure[] = [['time waiting', formatShare(stoppedMs / totalMs)]];
   if (zones.some(({ jobs }) => jobs))
     figures.push(
       ['jobs done', formatCount(sum(({ jobs }) => [jobs?.done ?? 0]))],

@@ -38,10 +38,10 @@ if (isCampaign())
 test("work, waits, drives and charges add up to each robot's time", () => {
   const { history } = record({ robots: 6, speed: 600, forMs: 60_000 });
   const { robots, pads, queue, endMs } = history;
-  const waitingMs = sum(robots.map((robot) => robot.waitingMs));
-  expect(waitingMs).toBeGreaterThan(endMs);
-  expect(sum(queue.means) * queue.intervalMs).toBeCloseTo(waitingMs, 3);
-  const awayMs = waitingMs + sum(robots.map(({ workedMs }) => workedMs));
+  const stoppedMs = sum(robots.map((robot) => robot.stoppedMs));
+  expect(stoppedMs).toBeGreaterThan(endMs);
+  expect(sum(queue.means) * queue.intervalMs).toBeCloseTo(stoppedMs, 3);
+  const awayMs = stoppedMs + sum(robots.map(({ workedMs }) => workedMs));
   const atPadMs = lengthOf(pads[0]!.charging) + lengthOf(pads[0]!.reserved);
   expect((awayMs + atPadMs) / (6 * endMs)).toBeCloseTo(1, 2);
 });
@@ -60,8 +60,8 @@ if (isCampaign())
 test('parked robots do not count as waiting', () => {
   const schedule = [{ from: '00:00', to: '24:00', park: true }];
   const { history, fleet } = record({ robots: 3, speed: 600, forMs: 20_000, schedule });
-  for (const { waitingMs, parkedMs } of history.robots) {
-    expect(waitingMs).toBe(0);
+  for (const { stoppedMs, parkedMs } of history.robots) {
+    expect(stoppedMs).toBe(0);
     expect(parkedMs / history.endMs).toBeGreaterThan(0.9);
   }
   expect(fleet.robots.map(({ longestWaitMs }) => longestWaitMs)).toEqual([0, 0, 0]);

@@ -25,7 +25,7 @@ export function measure({ robots, endMs }: ZoneHistory): Measures {
     ranEmpty: sum(({ ranEmpty }) => ranEmpty),
     critical: sum(({ lowestBattery, levels }) => Number(lowestBattery <= levels.criticalBelow)),
     reserve: Math.min(...robots.map((robot) => robot.lowestBattery - robot.levels.criticalBelow)),
-    waitShare: sum(({ waitingMs }) => waitingMs) / totalMs,
+    waitShare: sum(({ stoppedMs }) => stoppedMs) / totalMs,
     workShare: sum(({ workedMs }) => workedMs) / totalMs,
     leasesLost: sum(({ leasesLost }) => leasesLost),
     tripsTimedOut: sum(({ tripsTimedOut }) => tripsTimedOut),

@@ -1,0 +1,63 @@
+/**
+ * The simulator's only definition of a wait: from a robot's first request until its turn, or until
+ * it stops asking. It shares no code with the monitor, so that each can check the other.
+ */
+import type { Phase } from '../../src/roles/index.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
+
+/** A robot's event, from a running swarm or from a trace. `down` is the end of its process. */
+export interface WaitEvent {
+  readonly event: string;
+  readonly atMs: number;
+  readonly pad?: string | number;
+  readonly phase?: string | null | undefined;
+}
+
+interface Wait<Robot, Event extends WaitEvent> {
+  readonly robot: Robot;
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** The first request for each pad. A robot may change queues, or be in two. */
+  readonly requests: readonly Event[];
+  /** Null if the robot got no turn. */
+  readonly admission: Event | null;
+}
+
+const ENDING_EVENTS: ReadonlySet<string> = new Set<TraceEvent['event'] | 'down'>([
+  'enter',
+  'stop',
+  'down',
+]);
+/** A withdrawal has no event, so only these phases show it. */
+const ENDING_PHASES: ReadonlySet<string> = new Set<Phase>(['working', 'parked', 'fault']);
+
+export class WaitTracker<Robot, Event extends WaitEvent = WaitEvent> {
+  private readonly requests = new Map<Robot, Event[]>();
+  private readonly ended: Wait<Robot, Event>[] = [];
+
+  note(robot: Robot, event: Event): void {
+    if (event.event === 'request') {
+      const requests = this.requests.get(robot) ?? [];
+      if (!requests.some(({ pad }) => pad === event.pad))
+        this.requests.set(robot, [...requests, event]);
+    } else if (this.requests.has(robot) && endsWait(event)) {
+      this.ended.push(this.waitOf(robot, event.atMs, event.event === 'enter' ? event : null));
+      this.requests.delete(robot);
+    }
+  }
+
+  /** All waits, in order of their ends. Open ones last until `endMs`. */
+  until(endMs: number): readonly Wait<Robot, Event>[] {
+    const open = [...this.requests.keys()].map((robot) => this.waitOf(robot, endMs, null));
+    return [...this.ended, ...open];
+  }
+
+  private waitOf(robot: Robot, toMs: number, admission: Event | null): Wait<Robot, Event> {
+    const requests = this.requests.get(robot)!;
+    return { robot, fromMs: requests[0]!.atMs, toMs, requests, admission };
+  }
+}
+
+function endsWait({ event, phase }: WaitEvent): boolean {
+  return event === 'body' ? ENDING_PHASES.has(phase ?? '') : ENDING_EVENTS.has(event);
+}
