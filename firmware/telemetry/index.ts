@@ -22,6 +22,8 @@ export { telemetryUrls } from './telemetry-url.ts';
 export {
   availabilityTopic,
   commandTopic,
+  DISCOVERY_FILTER,
+  HOME_ASSISTANT_STATUS,
   numberingTopic,
   stateTopic,
   type TopicOwner,

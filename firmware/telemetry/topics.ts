@@ -27,3 +27,8 @@ export function commandTopic(owner: TopicOwner, verb: string): string {
 export function numberingTopic(owner: TopicOwner): string {
   return `${memberTopic(owner)}/numbering`;
 }
+
+/** Home Assistant publishes `online` here when it starts. */
+export const HOME_ASSISTANT_STATUS = 'homeassistant/status';
+/** Matches the announcement of every Home Assistant device. */
+export const DISCOVERY_FILTER = 'homeassistant/device/+/config';

@@ -1,7 +1,15 @@
 /** The topics that cross the bridge. They also define the rights of its account on the hub. */
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { buttonCommands, problemSensorTopics } from '../../firmware/telemetry/index.ts';
+import {
+  availabilityTopic,
+  buttonCommands,
+  commandTopic,
+  DISCOVERY_FILTER,
+  HOME_ASSISTANT_STATUS,
+  problemSensorTopics,
+  stateTopic,
+} from '../../firmware/telemetry/index.ts';
 import { DIALECTS } from '../../hardware/plug/plug-pad.ts';
 
 export const BRIDGE_USER = 'bridge';
@@ -22,8 +30,8 @@ export function bridgeRoutes(zones: readonly SwarmConfig[]): Route[] {
     .flatMap(({ boards }) => [...boards.values()])
     .flatMap((board): Route[] => {
       if (board.kind !== 'plug' || board.broker !== null) return [];
-      const { commandTopic, topics } = DIALECTS[board.plug](board.topic, board.outlet);
-      return [{ outgoing: [commandTopic], incoming: topics }];
+      const dialect = DIALECTS[board.plug](board.topic, board.outlet);
+      return [{ outgoing: [dialect.commandTopic], incoming: dialect.topics }];
     });
   const ofPlugs = (side: 'outgoing' | 'incoming'): string[] => [
     ...new Set(plugs.flatMap((plug) => plug[side])),
@@ -40,8 +48,8 @@ function homeAssistantRoute(swarm: string): Route {
   const topicsTo = (wanted: Right[0]): string[] =>
     homeAssistantRights(swarm).flatMap(([access, topic]) => (access === wanted ? topic : []));
   return {
-    outgoing: ['homeassistant/device/+/config', ...topicsTo('read')],
-    incoming: ['homeassistant/status', ...topicsTo('write')],
+    outgoing: [DISCOVERY_FILTER, ...topicsTo('read')],
+    incoming: [HOME_ASSISTANT_STATUS, ...topicsTo('write')],
     availability: problemSensorTopics(swarm).availability,
   };
 }
@@ -54,9 +62,9 @@ export function homeAssistantRights(swarm: string): Right[] {
     ['read', availability],
   ];
   for (const kind of ['robots', 'pads'] as const) {
-    const member = `roost/${swarm}/${kind}/+`;
-    rights.push(['read', `${member}/availability`], ['read', `${member}/state`]);
-    for (const name of buttonCommands(kind)) rights.push(['write', `${member}/cmd/${name}`]);
+    const member = { swarm, kind, id: '+' };
+    rights.push(['read', availabilityTopic(member)], ['read', stateTopic(member)]);
+    for (const name of buttonCommands(kind)) rights.push(['write', commandTopic(member, name)]);
   }
   return rights;
 }

@@ -48,7 +48,8 @@ export async function loadRunningSwarm(
   if (answer.known)
     return loadSwarm(path, { ...options, reported: new Map([[config.zone, answer.known]]) });
   if (!config.givenNumbers && storedStates(config).size === 0)
-    for (const warning of requireNumbers(config, answer, true)) say(`warning: ${warning}`);
+    for (const warning of requireNumbers(config, answer, { isPartial: true }))
+      say(`warning: ${warning}`);
   return config;
 }
 
@@ -70,7 +71,7 @@ export async function withReportedNumbers(
 export function requireNumbers(
   config: SwarmConfig,
   answer: SwarmAnswer,
-  isPartial: boolean,
+  { isPartial }: { readonly isPartial: boolean },
 ): string[] {
   if (config.anonymous) return [];
   const damaged = isPartial ? damagedLockError(config) : null;

@@ -70,23 +70,23 @@ export function planForBoards(
   boards: readonly BoardFiles[],
   context: PlanContext = {},
 ): MembersPlan {
-  const agreedBy = (read: (board: BoardFiles) => Numbering | null | undefined) =>
-    agreed(boards.flatMap((board) => knownFrom(read(board))));
+  const agreedBy = (all: readonly (Numbering | null | undefined)[]) =>
+    agreed(all.flatMap(knownFrom));
+  const locks = boards.flatMap(({ lock }) => (lock === null ? [] : [parseLock(lock)]));
+  // Earlier releases flashed no lock.
+  const older = boards.filter(({ lock }) => lock === null);
   const local = localLock(config);
-  // A bench test with `roost up` says nothing about the boards.
+  // A trial with `roost up` says nothing about the boards.
   const cached = local?.deployed ? local.members : local?.boards;
   const sources = [
-    agreedBy(({ lock }) => parseLock(lock ?? '')?.[lockKey(config)]?.members),
+    agreedBy(locks.map((lock) => lock?.[lockKey(config)]?.members)),
     context.answer?.known,
-    // Earlier releases flashed no lock.
-    agreedBy(({ swarmFile, lock }) =>
-      lock === null ? numberingInText(swarmFile ?? '', config) : null,
-    ),
+    agreedBy(older.map(({ swarmFile }) => numberingInText(swarmFile ?? '', config))),
     ...knownFrom(cached),
   ];
   const known = extended(sources.flatMap((one) => one ?? []));
   const plan = planFrom(config, known, { ...context, deploys: true });
-  const isGuess = !known && boards.some(({ lock }) => lock !== null && parseLock(lock) === null);
+  const isGuess = !known && locks.includes(null);
   return isGuess ? { ...plan, warnings: [...plan.warnings, DAMAGED_ON_BOARD] } : plan;
 }
 
@@ -124,7 +124,7 @@ function planFrom(
 ): MembersPlan {
   const local = localLock(config);
   const before = found ? withIntentions(found, local) : undefined;
-  const warnings = found ? [] : requireNumbers(config, answer, isPartial);
+  const warnings = found ? [] : requireNumbers(config, answer, { isPartial });
   const { fileRoster = config.roster, anonymous } = config;
   // Such a robot could never be added, whereas it charges if all members follow the file's order.
   const unmarked = fileRoster.robots.find(

@@ -2,14 +2,13 @@
 
 import { PassThrough, type Readable } from 'node:stream';
 import { loadSwarm, type SwarmConfig, shownPath } from '../../../firmware/config/index.ts';
-import { ConfigError } from '../../../firmware/index.ts';
+import { ConfigError, swarmCommand } from '../../../firmware/index.ts';
 import type { Pose } from '../../../hardware/ros2/board.ts';
 import { type SavedPose, savePose } from '../../../tools/bench/record/save-pose.ts';
 import { configuredLeaveMs, saveLeaveMs } from '../../../tools/bench/trial/save-leave.ts';
 import { recommendedLeaveMs } from '../../../tools/bench/trial/verdict.ts';
 import { confirmation } from '../../terminal/confirm.ts';
 import { say } from '../../terminal/say.ts';
-import { onFile } from '../../terminal/shell.ts';
 import type { BenchOptions, Operator } from './context.ts';
 
 export class LocalOperator implements Operator {
@@ -66,7 +65,8 @@ export class LocalOperator implements Operator {
       const offer = `the bench can set leaveMs: ${leaveMs} for ${id} in ${file}`;
       if (!save && !(await this.confirm(offer))) return;
       saveLeaveMs(config, id, leaveMs);
-      say(`saved leaveMs: ${leaveMs}; to update the boards, run: roost flash --all${onFile(file)}`);
+      const flash = swarmCommand('flash', '--all', { config: file });
+      say(`saved leaveMs: ${leaveMs}; to update the boards, run: ${flash}`);
     } catch (error) {
       if (save || !(error instanceof ConfigError)) throw error;
       say(`warning: ${error.message}`);

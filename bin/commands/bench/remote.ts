@@ -4,13 +4,13 @@ import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type SwarmConfig, shownPath } from '../../../firmware/config/index.ts';
+import { commandFor } from '../../../firmware/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
 import { plainLines } from '../../../src/runtime/plain-text.ts';
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
-import { onFile } from '../../terminal/shell.ts';
 import { openShell } from '../flash/open-shell.ts';
 import type { BenchOptions, Operator } from './context.ts';
 import { Lifetime } from './lifetime.ts';
@@ -67,7 +67,7 @@ async function exitCodeOf(
 ): Promise<ExitCode> {
   if (code === NEEDS_FLASH)
     throw new ExitError(
-      `${address} has no Roost, or a version that is too old for bench --ssh; first run: roost flash ${id}${onFile(shownPath(file))}`,
+      `${address} has no Roost, or a version that is too old for bench --ssh; first run: ${commandFor('flash', id, '', { config: shownPath(file) })}`,
       EXIT.config,
     );
   if (code !== null) return code as ExitCode;

@@ -14,6 +14,7 @@ import {
   writeNewKey,
   writeNewSecret,
 } from '../../../firmware/config/index.ts';
+import { swarmCommand } from '../../../firmware/index.ts';
 import { CREDENTIALS, NOTIFY_FILE, TOKENS_FILE } from '../../../tools/broker/hub-settings.ts';
 import { brokerLine } from '../../../tools/broker/mosquitto/readme.ts';
 import { guardWarnings } from '../../../tools/doctor/checked-swarm.ts';
@@ -62,7 +63,7 @@ export function run({ config, mosquitto, ...options }: Options): Promise<void> |
     throw new ExitError(
       config === undefined
         ? '--hub sets up Mosquitto itself; remove --mosquitto'
-        : `--hub creates a new swarm; for an existing one, add hub: ${options.hub} to ${config}, and run roost flash --all${onFile(config)}`,
+        : `--hub creates a new swarm; for an existing one, add hub: ${options.hub} to ${config}, and run ${swarmCommand('flash', '--all', { config })}`,
       EXIT.usage,
     );
   if (config === undefined) return warnOfCapacity(newSwarm(options, mosquitto ?? null));

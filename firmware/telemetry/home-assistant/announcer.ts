@@ -7,6 +7,7 @@
 
 import { systemTimers, type Timers } from '../../platform/timer.ts';
 import type { TelemetryExtension } from '../telemetry.ts';
+import { HOME_ASSISTANT_STATUS } from '../topics.ts';
 import type { Discovery } from './discovery.ts';
 
 interface AnnouncerOptions {
@@ -23,7 +24,6 @@ export interface Announcer extends TelemetryExtension {
   update(discovery: Discovery): void;
 }
 
-const STATUS = 'homeassistant/status';
 const LONGEST_WAIT_MS = 10_000;
 
 export function homeAssistantAnnouncer(options: AnnouncerOptions): Announcer {
@@ -33,7 +33,7 @@ export function homeAssistantAnnouncer(options: AnnouncerOptions): Announcer {
   let waiting: unknown = null;
 
   return {
-    topics: [STATUS],
+    topics: [HOME_ASSISTANT_STATUS],
     onUp(publish) {
       announce = () => publish(discovery.topic, JSON.stringify(discovery.payload));
       announce();
@@ -44,7 +44,8 @@ export function homeAssistantAnnouncer(options: AnnouncerOptions): Announcer {
     },
     onMessage(topic, message, retained) {
       // A retained status refers to a start before this link came up.
-      if (topic !== STATUS || retained || !isOnline(message) || waiting !== null) return;
+      if (topic !== HOME_ASSISTANT_STATUS || retained || !isOnline(message) || waiting !== null)
+        return;
       const onDue = () => {
         waiting = null;
         announce();

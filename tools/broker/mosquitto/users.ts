@@ -18,7 +18,9 @@ import {
   MONITOR_USER,
 } from '../../../firmware/mqtt/index.ts';
 import {
+  DISCOVERY_FILTER,
   discoveryTopic,
+  HOME_ASSISTANT_STATUS,
   problemSensorTopics,
   vdaTopics,
 } from '../../../firmware/telemetry/index.ts';
@@ -155,7 +157,7 @@ function memberRights(config: SwarmConfig, member: Member): Right[] {
     // Even a gateway accepts updates only for itself.
     ...updateRights(config, member),
     ...plugRights(config, member.id),
-    ['read', 'homeassistant/status'],
+    ['read', HOME_ASSISTANT_STATUS],
     doctorRight(swarm, logsInAs(config, member)),
   ];
 }
@@ -237,7 +239,7 @@ function rightsOfOthers(config: SwarmConfig, id: string): Right[] {
         ['write', `${base}/hub/#`],
         ...KINDS.map((kind): Right => ['write', `${base}/${kind}/+/cmd/+`]),
         ['write', sensor.discovery],
-        ['read', 'homeassistant/status'],
+        ['read', HOME_ASSISTANT_STATUS],
         doctorRight(swarm, id),
       ];
     case 'viewer':
@@ -261,7 +263,7 @@ function rightsOfOthers(config: SwarmConfig, id: string): Right[] {
         ...radioRights(config),
         ...KINDS.map((kind): Right => ['readwrite', `${base}/${kind}/#`]),
         ['readwrite', `${base}/hub/#`],
-        ['readwrite', 'homeassistant/device/+/config'],
+        ['readwrite', DISCOVERY_FILTER],
         ...VDA_VERSIONS.map((version): Right => {
           const { connection } = vdaTopics(version, '+', '+');
           return ['readwrite', everySerial(connection)];

@@ -20,7 +20,7 @@ import { dirname, join } from 'node:path';
 import { configError } from '../../../firmware/config/index.ts';
 import { type Manifest, SUMS_FILE, sha256, sha256OfFile } from '../../../firmware/update/index.ts';
 import { hashFiles, parseSums, sumsText } from '../release/sums.ts';
-import { type ReleaseTree, readListing, readTree } from '../release/tree.ts';
+import { type ReleaseTree, readCachedTree, readTree } from '../release/tree.ts';
 import { cachedBuild } from './cache.ts';
 import {
   COMMON_FOLDER,
@@ -55,8 +55,7 @@ export async function buildRelease(request: BuildRequest): Promise<ReleaseTree> 
   const folder = await cachedBuild(`${request.arch}-${sha256(sums).slice(0, 16)}`, {
     async isValid(entry) {
       const release = join(entry, 'release');
-      cached = await readListing(release).catch(() => null);
-      if (cached?.id !== request.installed) cached = await readTree(release).catch(() => null);
+      cached = await readCachedTree(release, request.installed).catch(() => null);
       return cached !== null;
     },
     async write(entry) {
