@@ -59,7 +59,7 @@ export async function runManualTest(
     const args = line.trim().split(/\s+/);
     if (args[0] === '') continue;
     if (args[0] === 'quit' || args[0] === 'exit') break;
-    const order = orderOf(args, pads, trial.state);
+    const order = parseTypedCommand(args, pads, trial.state);
     if (args[0] === 'help') for (const row of HELP) say(row);
     else if (typeof order === 'string') {
       say(`! ${order}`);
@@ -91,7 +91,7 @@ async function getsTurn(
 }
 
 /** Returns the command for the program, or an error message. */
-function orderOf(
+export function parseTypedCommand(
   [verb, pad, ...rest]: readonly string[],
   pads: readonly string[],
   { need = null, roostWay }: RobotFields,

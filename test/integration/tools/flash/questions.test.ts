@@ -1,4 +1,11 @@
-import { appendFileSync, chmodSync, globSync, readFileSync, realpathSync } from 'node:fs';
+import {
+  appendFileSync,
+  chmodSync,
+  globSync,
+  readFileSync,
+  realpathSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { flashSwarm } from '../../../../tools/flash/flash-swarm.ts';
@@ -19,9 +26,10 @@ zones:
 async function siteOf(swarm: string) {
   const site = await recordedSite(scratch, swarm);
   const options = { config: site.file, set: [], image: site.path('one'), waitMs: 60_000 };
+  const warnings: string[] = [];
   const run: Omit<ShellRun, 'confirm'> = {
     options,
-    reporter: { log() {}, warn() {}, onBytes() {} },
+    reporter: { log() {}, warn: (text) => void warnings.push(text), onBytes() {} },
     signal: new AbortController().signal,
     rotateKey: async () => {},
     open: (id) =>
@@ -33,7 +41,9 @@ async function siteOf(swarm: string) {
         onStderr() {},
       }),
   };
-  return { site, flash: (confirm: ShellRun['confirm']) => flashSwarm({ ...run, confirm }, null) };
+  const flash = (confirm: ShellRun['confirm'], more: Partial<ShellRun['options']> = {}) =>
+    flashSwarm({ ...run, options: { ...options, ...more }, confirm }, null);
+  return { site, flash, warnings };
 }
 
 /** A swarm that is about to move to its hub, and whose second zone has lost a line. */
@@ -110,4 +120,19 @@ test("the broker's files are in conf.d, unless that is private", async () => {
   site.edit('id: r1', 'ids: r1..2');
   await flash(async () => 'yes');
   expect(folder()).not.toContain('/etc/mosquitto/');
+});
+
+test('a bare board without Python is refused, but a dry run only warns', async () => {
+  const { site, flash, warnings } = await siteOf(
+    'zone: west\nrobots: [{ id: r1, board: { program: [python3, ./drive.py] } }]\npads: [{ id: p1, board: virtual }]',
+  );
+  writeFileSync(join(site.folder, 'drive.py'), '');
+  // The board shares this machine's programs, so a stub gives the answer of a board without Python.
+  writeFileSync(site.path('bin/python3'), '#!/bin/sh\n[ "$1" != -V ] || echo no-python\n', {
+    mode: 0o755,
+  });
+  await flash(async () => 'no', { dryRun: true });
+  expect(warnings).toContainEqual(expect.stringContaining('requires python3'));
+  await expect(flash(async () => 'no')).rejects.toThrow('requires python3');
+  expect(site.takeChanges()).toEqual([]);
 });
