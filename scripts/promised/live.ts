@@ -36,8 +36,16 @@ export async function livePromises(expected: readonly string[]): Promise<Set<str
   const log = { debug() {}, info: (text: string) => void said.push(text), warn() {}, error() {} };
   const said: string[] = [];
   const hub = await openHub({
-    ...{ zones: [swarm], host: '127.0.0.1', port: 0, names: [], history: ':memory:', log },
-    ...{ keepMs: 1e9, maxBytes: 1e8, metrics: true, files: new PageFiles(folder) },
+    zones: [swarm],
+    host: '127.0.0.1',
+    port: 0,
+    names: [],
+    history: ':memory:',
+    log,
+    keepMs: 1e9,
+    maxBytes: 1e8,
+    metrics: true,
+    files: new PageFiles(folder),
     tokens: parseTokens(`somebody ${TOKEN}`, 'tokens'),
   });
   const traceOf = (id: string) => join(folder, `${id}.ndjson`);
@@ -49,8 +57,13 @@ export async function livePromises(expected: readonly string[]): Promise<Set<str
       ends.push(stopped.promise);
       const role = id[0] === 'p' ? 'pad' : 'robot';
       const member = await startMember({
-        ...{ config: swarm, self: findMember(swarm, id, role), log, version: '0.0.0' },
-        ...{ trace: traceOf(id), traceFrames: false, onStopped: stopped.resolve },
+        config: swarm,
+        self: findMember(swarm, id, role),
+        log,
+        version: '0.0.0',
+        trace: traceOf(id),
+        traceFrames: false,
+        onStopped: stopped.resolve,
         metrics: id === 'r1' ? { host: '127.0.0.1', port: 0 } : null,
       });
       members.push(member);

@@ -20,7 +20,8 @@ export function printedPromises(): string[] {
   const folder = mkdtempSync(join(tmpdir(), 'roost-printed-'));
   const print = (line: string): string => {
     const ran = spawnSync(process.execPath, [MAIN, ...line.split(' ')], {
-      ...{ cwd: folder, encoding: 'utf8' },
+      cwd: folder,
+      encoding: 'utf8',
     });
     if (ran.status !== 0) throw new Error(`roost ${line}: ${ran.stderr}`);
     return ran.stdout;

@@ -40,7 +40,9 @@ export function drawBoard({ board }: Picture, routed: readonly RoutedNet[]): Sha
       const style = `fill="${PAPER}" stroke="#3b6a8f" stroke-width="0.3"`;
       return circle(boardPoint(hole), 1.6, style);
     }),
-    text({ x: middle, y: PLAN.boardY + board.titleY }, board.title, 3, 'middle', '#3b6a8f', true),
+    text({ x: middle, y: PLAN.boardY + board.titleY }, board.title, 3, 'middle', '#3b6a8f', {
+      bold: true,
+    }),
     ...headerStrips(board.pins),
     ...board.pins.flatMap((pin) => drawLabel(pin, used.get(pin.name))),
   ];
@@ -73,7 +75,7 @@ function drawLabel(pin: HeaderPin, colour: Colour | undefined): Shape[] {
   const { x, anchor, words: textShape } = labelPosition(pin, at);
   const ink = colour === undefined ? GREY : COLOURS[colour];
   const position = { x, y: onLine(at.y, LABEL) };
-  return [text(position, textShape, LABEL, anchor, ink, colour !== undefined)];
+  return [text(position, textShape, LABEL, anchor, ink, { bold: colour !== undefined })];
 }
 
 function labelPosition(pin: HeaderPin, at: Point) {

@@ -16,7 +16,7 @@ export function drawPart({ id, part, at }: PlacedPart): Shape[] {
       style: `fill="#ffffff" stroke="${GREY}" stroke-width="0.35"`,
       data: { part: id },
     },
-    text({ x: at.x, y: tidy(at.y - 1.3) }, part.title, TITLE, 'start', INK, true),
+    text({ x: at.x, y: tidy(at.y - 1.3) }, part.title, TITLE, 'start', INK, { bold: true }),
   ];
   for (const { name, side, y, kind } of part.terminals) {
     const edge = side === 'left' ? at.x : at.x + width;

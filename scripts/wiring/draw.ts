@@ -31,7 +31,7 @@ export function draw(picture: Picture): Drawing {
     height,
     shapes: [
       box({ x: 0, y: 0, width, height }, 2, `fill="${PAPER}"`),
-      text({ x: PLAN.margin, y: 6.5 }, picture.title, 3.2, 'start', INK, true),
+      text({ x: PLAN.margin, y: 6.5 }, picture.title, 3.2, 'start', INK, { bold: true }),
       text({ x: width - PLAN.margin, y: 6.5 }, picture.name, NOTE, 'end', GREY),
       ...drawBoard(picture, routed),
       ...parts.flatMap(drawPart),

@@ -38,7 +38,7 @@ export function drawComputer(computer: Computer): Drawing {
     [HOLE, height - HOLE].map((y) => ({ x, y })),
   );
   const shapes: Shape[] = [
-    text({ x: MARGIN, y: 6.5 }, title, 3.2, 'start', INK, true),
+    text({ x: MARGIN, y: 6.5 }, title, 3.2, 'start', INK, { bold: true }),
     box({ ...BOARD, width, height }, 3, 'fill="#e7f0e6" stroke="#237334" stroke-width="0.4"'),
     ...holes.map((hole) =>
       circle(onBoard(hole), 1.35, `fill="${PAPER}" stroke="${GREY}" stroke-width="0.2"`),

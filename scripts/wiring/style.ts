@@ -37,7 +37,7 @@ export function text(
   size: number,
   anchor: 'start' | 'middle' | 'end',
   colour: string,
-  bold = false,
+  { bold = false }: { readonly bold?: boolean } = {},
 ): Shape {
   return { is: 'text', at, text: textShape, size, anchor, style: `fill="${colour}"`, bold };
 }

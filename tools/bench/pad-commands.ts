@@ -25,18 +25,21 @@ export async function closeRelay(context: PadContext, forMs: number): Promise<Ou
   const refused = await power(context, forMs);
   if (refused !== null) return refused;
   return (
-    (await awaitFeedback(context, true)) ??
+    (await awaitFeedback(context, { closed: true })) ??
     succeed(dialog, `relay closed; it will open automatically within ${forMs / 1000} s`)
   );
 }
 
 export async function openRelay(context: PadContext): Promise<Outcome> {
   context.bench.openRelay();
-  return (await awaitFeedback(context, false)) ?? succeed(context.dialog, 'relay open');
+  return (await awaitFeedback(context, { closed: false })) ?? succeed(context.dialog, 'relay open');
 }
 
 /** Waits for the feedback contact. Returns a failure, or null if it follows or there is none. */
-async function awaitFeedback(context: PadContext, closed: boolean): Promise<Outcome | null> {
+async function awaitFeedback(
+  context: PadContext,
+  { closed }: { readonly closed: boolean },
+): Promise<Outcome | null> {
   const { bench } = context;
   const { feedback, settleMs } = bench.board.relay;
   if (feedback === null) return null;
@@ -96,7 +99,7 @@ export async function testPadDeadMan(context: PadContext): Promise<Outcome> {
   if (refusal !== null) return refusal;
   const refused = await power(context, MAX_ON_MS);
   if (refused !== null) return refused;
-  const failure = await awaitFeedback(context, true);
+  const failure = await awaitFeedback(context, { closed: true });
   if (failure !== null) {
     if (bench.readings().board.up) bench.openRelay();
     return failure;

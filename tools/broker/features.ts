@@ -47,7 +47,7 @@ export function testWill(
   canRetain: boolean,
 ): Promise<WillSupport | null> {
   return withProbe(target, topic, async (probe) => {
-    const victim = await Probe.open(target, emptyWill(topic, canRetain));
+    const victim = await Probe.open(target, emptyWill(topic, { retain: canRetain }));
     if (typeof victim === 'string') return 'refused';
     if (canRetain) {
       probe.publish(topic, 'doctor', true);
@@ -65,7 +65,7 @@ export function testWill(
 
 /** Whether the broker accepts a will with QoS 1, like that of the VDA 5050 feed. */
 export function testQos(target: ProbeTarget, topic: string): Promise<boolean> {
-  return acceptsWill(target, { ...emptyWill(topic, false), qos: 1 });
+  return acceptsWill(target, { ...emptyWill(topic, { retain: false }), qos: 1 });
 }
 
 /** Brokers refuse a version in many ways, so a refusal counts only if MQTT 3.1.1 then connects. */
@@ -91,7 +91,7 @@ export function testDot(
   });
 }
 
-function emptyWill(topic: string, retain: boolean) {
+function emptyWill(topic: string, { retain }: { readonly retain: boolean }) {
   return { topic, payload: Buffer.alloc(0), qos: 0, retain } as const;
 }
 
@@ -102,7 +102,7 @@ async function withProbe<T>(
   test: (probe: Probe) => Promise<T>,
 ): Promise<T | null> {
   // The will clears the topic if the test is interrupted. Not every broker accepts it.
-  const guarded = await Probe.open(target, emptyWill(topic, true));
+  const guarded = await Probe.open(target, emptyWill(topic, { retain: true }));
   const probe = typeof guarded === 'string' ? await Probe.open(target) : guarded;
   if (typeof probe === 'string') return null;
   try {

@@ -30,6 +30,6 @@ export async function applySettings(
   );
 }
 
-export function settingsText(id: string, isDryRun: boolean): string {
+export function settingsText(id: string, { isDryRun }: { readonly isDryRun: boolean }): string {
   return `${id} ${isDryRun ? 'would apply' : 'applied'} the levels, schedule and names without a restart`;
 }

@@ -139,7 +139,7 @@ export function actionLines(plan: BoardPlan, { dryRun }: { readonly dryRun: bool
     const what = program.version === null ? 'configuration' : 'configuration and program';
     return [`${id} is already running ${release.id} with this ${what}; nothing to do`];
   }
-  if (action === 'settings') return dryRun ? [settingsText(id, dryRun)] : [];
+  if (action === 'settings') return dryRun ? [settingsText(id, { isDryRun: dryRun })] : [];
   const what =
     action === 'release' ? `${release.id} with ${etcPaths.join(', ')}` : 'only the program';
   return [

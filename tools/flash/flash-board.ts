@@ -109,7 +109,7 @@ async function flashSettings(request: FlashRequest, files: Etc['files']): Promis
   const staging = guard.deploy(release, '--etc', etcTarStream(files));
   const staged = await beforeSwitch(request, release, staging);
   const health = await applySettings(request, guard, etc, staged);
-  request.log(settingsText(id, false));
+  request.log(settingsText(id, { isDryRun: false }));
   return { deployment, health };
 }
 

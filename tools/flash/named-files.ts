@@ -80,27 +80,34 @@ export function namedFiles(
     if (!stays) changes.push({ path, to: `./${onBoard}` });
     return onBoard;
   };
-  const add = (at: string, who: string, content: Buffer, isSecret: boolean): void => {
+  const add = (
+    at: string,
+    who: string,
+    content: Buffer,
+    { isSecret }: { readonly isSecret: boolean },
+  ): void => {
     files.push({ path: at.replaceAll('%id', who), content, isSecret });
   };
 
   const keyAt = relocate(['key', 'file']);
   if (keyAt === null) changes.push({ path: ['key'], to: { file: `./${into}${KEY_FILE}` } });
-  add(keyAt ?? into + KEY_FILE, id, Buffer.from(keyText), true);
+  add(keyAt ?? into + KEY_FILE, id, Buffer.from(keyText), { isSecret: true });
 
   const passwordAt = relocate(['broker', 'passwordFile']);
   const ownEnv = { ...env, ROOST_BROKER_USER: '', ROOST_BROKER_PASSWORD: '' };
   const own = memberCredentials(config, id, ownEnv).password;
-  if (passwordAt !== null && own !== null) add(passwordAt, id, Buffer.from(`${own}\n`), true);
+  if (passwordAt !== null && own !== null)
+    add(passwordAt, id, Buffer.from(`${own}\n`), { isSecret: true });
   if (passwordAt !== null && monitor && passwordAt.includes('%id')) {
     const { password } = brokerCredentials(config, MONITOR_USER, ownEnv);
-    add(passwordAt, MONITOR_USER, Buffer.from(`${password}\n`), true);
+    add(passwordAt, MONITOR_USER, Buffer.from(`${password}\n`), { isSecret: true });
   }
   const authorityAt = relocate(['broker', 'caFile']);
-  if (authorityAt !== null) add(authorityAt, id, contentOf(config.broker.caFile!), false);
+  if (authorityAt !== null)
+    add(authorityAt, id, contentOf(config.broker.caFile!), { isSecret: false });
 
   if (config.hub === id && monitor && usesHub(config))
-    add(TOKENS_FILE, id, contentOf(tokensPath(config)), true);
+    add(TOKENS_FILE, id, contentOf(tokensPath(config)), { isSecret: true });
   if (config.bridge) changes.push({ path: ['bridge'], to: undefined });
   // The board's copy has only its zone, in which a hub from another zone would be unknown.
   if (config.hub !== undefined && !config.boards.has(config.hub))
@@ -111,13 +118,13 @@ export function namedFiles(
   for (const [index, path] of (monitor ? notifyPaths(value) : []).entries()) {
     const target = config.notify![index]!;
     if ('urlFile' in target)
-      add(relocate([...path, 'urlFile'])!, id, contentOf(target.urlFile), true);
+      add(relocate([...path, 'urlFile'])!, id, contentOf(target.urlFile), { isSecret: true });
   }
 
   for (const { path, who, board } of boardsIn(value, config)) {
     if (board === undefined || !isWired(board)) continue;
     const at = relocate([...path, 'file']);
-    if (at !== null) add(at, who, contentOf(board.file), false);
+    if (at !== null) add(at, who, contentOf(board.file), { isSecret: false });
   }
   const text = zone.isWritten
     ? changedText(file, [...derived, ...changes])

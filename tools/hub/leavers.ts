@@ -45,7 +45,8 @@ export async function clearRetained(config: SwarmConfig, ids: readonly string[])
   });
   try {
     const { messages } = await broker.readRetained(usualTopics(config, ids));
-    for (const { topic } of leftoversOf(config, messages, false).topics) await broker.clear(topic);
+    for (const { topic } of leftoversOf(config, messages, { all: false }).topics)
+      await broker.clear(topic);
   } finally {
     await broker.close();
   }

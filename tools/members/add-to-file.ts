@@ -49,7 +49,7 @@ export interface AddedMember {
   readonly warnings: readonly string[];
 }
 
-type Entry = Record<string, unknown>;
+type MemberSettings = Record<string, unknown>;
 
 /** `set` only selects the zone. Throws ConfigError and leaves the file unchanged on any problem. */
 export function addToFile(path: string, set: readonly string[], newcomer: Newcomer): AddedMember {
@@ -60,7 +60,7 @@ export function addToFile(path: string, set: readonly string[], newcomer: Newcom
   const warning = checkStoredMembers(before, storedStates(before));
   const key = role === 'robot' ? 'robots' : 'pads';
   const { value } = readZones(path).zones[all.indexOf(before)]!;
-  const written = value[key] as Entry[];
+  const written = value[key] as MemberSettings[];
   const sibling = siblingOf(path, before, written, newcomer);
   const entry = entryFor(asListed(before), written, sibling, newcomer);
   const hasProcess = entry.guard !== 'robots';
@@ -94,7 +94,7 @@ function fitsNoRobot({ roster, charging: { robots = [] } }: SwarmConfig): boolea
   return robots.filter(({ pads }) => pads !== undefined).length === allRobots(roster).length;
 }
 
-function shown(entry: Entry): string {
+function shown(entry: MemberSettings): string {
   return withoutSecrets(flowText(entry));
 }
 
@@ -149,9 +149,9 @@ function validateNewcomer(path: string, config: SwarmConfig, newcomer: Newcomer)
 function siblingOf(
   path: string,
   { boards }: SwarmConfig,
-  written: readonly Entry[],
+  written: readonly MemberSettings[],
   { role, like }: Newcomer,
-): Entry {
+): MemberSettings {
   const residents = written.filter(({ visitor }) => !visitor);
   const real = residents.findLast(({ id }) => boards.get(String(id))?.kind !== 'virtual');
   const sibling =
@@ -163,10 +163,10 @@ function siblingOf(
 
 function entryFor(
   { roster }: SwarmConfig,
-  written: readonly Entry[],
-  sibling: Entry,
+  written: readonly MemberSettings[],
+  sibling: MemberSettings,
   { id, role, board: given, rank }: Newcomer,
-): Entry {
+): MemberSettings {
   const board = given === undefined ? sibling.board : parseBoard(given);
   if (role === 'pad') {
     const { guard, through, waitUntilClear } = sibling;
@@ -194,7 +194,7 @@ function entryFor(
 }
 
 function parseBoard(text: string): unknown {
-  const entry: Entry = {};
+  const entry: MemberSettings = {};
   applySettings(entry, [`board=${text}`]);
   return entry.board;
 }
@@ -211,7 +211,7 @@ function listPath(path: string, { zone }: SwarmConfig, key: string, zones: numbe
   );
 }
 
-function editedText(path: string, list: readonly string[], entry: Entry): string {
+function editedText(path: string, list: readonly string[], entry: MemberSettings): string {
   const { mark, text } = readEditable(path);
   const edited = appendEntry(text, list, entry);
   const expected = readSource(path).value;
@@ -242,7 +242,7 @@ function withAddress(
   )[0];
   const edited = at === undefined ? null : appendPair(body, at, id, address);
   if (edited !== null) {
-    Object.assign(valueAt(expected, at!) as Entry, { [id]: address });
+    Object.assign(valueAt(expected, at!) as MemberSettings, { [id]: address });
     if (isDeepStrictEqual(parsed(edited, path), expected)) return mark + edited;
   }
   throw configError(

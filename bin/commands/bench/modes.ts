@@ -31,7 +31,7 @@ const FIRST_READINGS_MS = 1500;
 
 /** Throws an ExitError if the command fails. */
 export async function runOneCommand(bench: Bench, line: string, json: boolean): Promise<ExitCode> {
-  const session = new Session(bench.context, plainOutput(bench, json));
+  const session = new Session(bench.context, plainOutput(bench, { json }));
   takeLines(session, bench);
   await waitForReadings(bench);
   const outcome = await session.runLine(line);
@@ -44,7 +44,7 @@ export async function runOneCommand(bench: Bench, line: string, json: boolean): 
 
 /** Runs commands until stdin ends. Returns the exit code of the first failed command. */
 export async function runPipedCommands(bench: Bench): Promise<ExitCode> {
-  const session = new Session(bench.context, plainOutput(bench, false));
+  const session = new Session(bench.context, plainOutput(bench, { json: false }));
   takeLines(session, bench);
   await waitForReadings(bench);
   const failure = await session.run();
@@ -92,7 +92,10 @@ export async function runPanel(bench: Bench): Promise<ExitCode> {
   });
 }
 
-function plainOutput({ id, context, operator }: Bench, json: boolean): SessionDialog {
+function plainOutput(
+  { id, context, operator }: Bench,
+  { json }: { readonly json: boolean },
+): SessionDialog {
   const streams: Streams = {
     out: (text) => operator.write(text),
     err: (text) => void process.stderr.write(text),

@@ -144,7 +144,7 @@ async function findLeftovers(
   };
   // A refused name is no error: NATS 2.9 refuses any with a dot, and so has nothing there.
   const readByName = (topics: readonly string[]) => read(topics.filter((one) => !kept.has(one)));
-  const leftovers = () => leftoversOf(config, [...kept.values()], all);
+  const leftovers = () => leftoversOf(config, [...kept.values()], { all });
 
   const refused = await read(leftoverFilters(config));
   const listing = kept.size > 0 ? 'wildcard' : await testListing(broker, config);

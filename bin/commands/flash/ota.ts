@@ -186,7 +186,7 @@ function report(
   const isStale = isOutdated(command, reporter, id, board);
   if (isStale) reporter.warn(outdatedText(id, verdict, update));
   else reporter.log(outcomeText(id, verdict, update));
-  if (hasNewSettings) reporter.log(settingsText(id, command.dryRun ?? false));
+  if (hasNewSettings) reporter.log(settingsText(id, { isDryRun: command.dryRun ?? false }));
   return isStale ? { ...result, outdated: true } : result;
 }
 

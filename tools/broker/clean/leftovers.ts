@@ -145,7 +145,7 @@ function membersOf({ roster }: Swarm): Record<Kind, string[]> {
 export function leftoversOf(
   config: Swarm,
   kept: readonly RetainedMessage[],
-  all: boolean,
+  { all }: { readonly all: boolean },
 ): Leftovers {
   const ids = membersOf(config);
   const own = kept.flatMap((one) => classify(config.swarm, one) ?? []);

@@ -21,7 +21,7 @@ export interface RecordedMember {
   readonly id: string;
 }
 
-interface Entry {
+interface KnownVersions {
   /** What the board may have. There are several while the outcome of a flashing is unknown. */
   current: string[];
   /** What this folder has replaced on the board. */
@@ -57,7 +57,7 @@ export function updateRecord(swarmFile: string, change: (record: DeploymentRecor
 
 export class DeploymentRecord {
   /** By `SWARM/ID PART`. */
-  private readonly entries = new Map<string, Entry>();
+  private readonly entries = new Map<string, KnownVersions>();
   /** By `SWARM/ID`. The ID `%id` has the template for members without a line. */
   private readonly addresses = new Map<string, string>();
 
@@ -132,7 +132,7 @@ export class DeploymentRecord {
     return `${HEADER}\n${lines.sort().join('')}`;
   }
 
-  private entry(key: string): Entry {
+  private entry(key: string): KnownVersions {
     if (!this.entries.has(key)) this.entries.set(key, { current: [], replaced: [] });
     return this.entries.get(key)!;
   }

@@ -201,17 +201,18 @@ export class Collector {
     const absolute = join(this.folder, path);
     const located = path === '.' ? null : this.privateFiles.byLocation(absolute, path);
     // Keys and state are expected next to the swarm file, and need no warning.
-    if (located?.level === 'refused') return secretReason(`is ${located.what}`, located, false);
+    if (located?.level === 'refused')
+      return secretReason(`is ${located.what}`, located, { isWarning: false });
     if (RESERVED.test(path))
       return { why: 'has a name that is reserved on the board', isWarning: false };
     const skipped = isNamed ? null : skipReason(absolute, route.clutter);
     if (skipped !== null) return skipped;
     if (stats === null) return { why: 'is a broken link', isWarning: true };
     if (UNLISTABLE.test(path))
-      return fatal('has a backslash or a control character in its name', true);
+      return fatal('has a backslash or a control character in its name', { isWarning: true });
     if (stats.isDirectory()) return this.addFolder(path, route);
-    if (stats.isSocket()) return fatal('is a socket', false);
-    if (!stats.isFile()) return fatal('is not a regular file', true);
+    if (stats.isSocket()) return fatal('is a socket', { isWarning: false });
+    if (!stats.isFile()) return fatal('is not a regular file', { isWarning: true });
     return this.addFile(path, stats, located, isNamed);
   }
 
@@ -237,7 +238,7 @@ export class Collector {
     if (secret !== null && !(mayBeNeeded && PACKAGE.test(path))) {
       const why = `${secret === located ? 'is' : 'contains'} ${secret.what}`;
       if (!mayBeNeeded || (secret.level === 'withheld' && !isNamed))
-        return secretReason(why, secret, true);
+        return secretReason(why, secret, { isWarning: true });
       const fix = 'keep secrets in the data directory on the board instead';
       this.exposures.set(path, { why, fix, isWarning: true, isSecret: true });
     } else if ((mode & 0o004) === 0) this.exposures.set(path, PRIVATE_MODE);
@@ -251,7 +252,7 @@ export class Collector {
     const real = realPath(absolute);
     const above = path === '.' ? parents : [realPath(this.folder), ...parents];
     if (above.some((parent) => join(parent, sep).startsWith(join(real, sep))))
-      return fatal('is a link to one of its parent directories', true);
+      return fatal('is a link to one of its parent directories', { isWarning: true });
     this.folders.add(path);
     for (const name of this.read(absolute, () => readdirSync(absolute)).sort()) {
       const child = posix.join(path, name);
@@ -281,7 +282,11 @@ function skipReason(absolute: string, clutter: readonly Clutter[]): Reason | nul
   return why === undefined ? null : { why, fix: LIST_IT, isWarning: false };
 }
 
-function secretReason(why: string, { level, what }: Secret, isWarning: boolean): Omission {
+function secretReason(
+  why: string,
+  { level, what }: Secret,
+  { isWarning }: { readonly isWarning: boolean },
+): Omission {
   const reason = { why, isWarning, isSecret: true, isFatal: level === 'refused' };
   if (reason.isFatal) return reason;
   if (what !== ACCESS_TOKENS) return { ...reason, fix: LIST_IT };
@@ -289,6 +294,6 @@ function secretReason(why: string, { level, what }: Secret, isWarning: boolean):
   return { ...reason, fix };
 }
 
-function fatal(why: string, isWarning: boolean): Omission {
+function fatal(why: string, { isWarning }: { readonly isWarning: boolean }): Omission {
   return { why, isWarning, isFatal: true };
 }

@@ -35,7 +35,7 @@ function topics(
   all: readonly RetainedMessage[],
   how: { all?: boolean; telemetry?: object; swarm?: string } = {},
 ) {
-  const { topics } = leftoversOf(config(how.telemetry, how.swarm), all, how.all ?? false);
+  const { topics } = leftoversOf(config(how.telemetry, how.swarm), all, { all: how.all ?? false });
   return topics.map(({ topic, why }) => `${topic}: ${why}`);
 }
 
@@ -126,8 +126,8 @@ test('members that say that they are online', () => {
     ...memberLeaves('orchard', 'robots', 'r9'),
     ...memberLeaves('mill', 'robots', 'r7', 'online'),
   ];
-  expect(leftoversOf(config(), online, false).online).toEqual(['r8']);
-  expect(leftoversOf(config(), online, true).online).toEqual(['r1', 'r8']);
+  expect(leftoversOf(config(), online, { all: false }).online).toEqual(['r8']);
+  expect(leftoversOf(config(), online, { all: true }).online).toEqual(['r1', 'r8']);
 });
 
 describe('what is not certain to be ours stays, even with --all', () => {
@@ -203,11 +203,9 @@ test('listens to no more than it needs', () => {
 
 test('then to all that those who left something usually leave, by name', () => {
   const odd = ['r9', '#', 'a+b'].map((id) => kept(`roost/orchard/robots/${id}/availability`));
-  const leftovers = leftoversOf(
-    config(),
-    [...odd, ...memberLeaves('orchard', 'robots', 'r1')],
-    false,
-  );
+  const leftovers = leftoversOf(config(), [...odd, ...memberLeaves('orchard', 'robots', 'r1')], {
+    all: false,
+  });
   expect(
     usualTopics(
       config(),
