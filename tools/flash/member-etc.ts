@@ -11,7 +11,7 @@ import type { PreservedSettings } from './facts.ts';
 import { NEW_MONITOR_OPTIONS } from './monitor-address.ts';
 import type { Program } from './program-files.ts';
 import type { FlashOptions } from './run/context.ts';
-import { selectedZone, writtenSettings } from './swarm-file.ts';
+import { namedHub, selectedZone } from './swarm-file.ts';
 
 export function isHub(config: SwarmConfig, id: string): boolean {
   return config.hub === id && usesHub(config);
@@ -25,7 +25,7 @@ export function etcOf(
   program?: Program,
 ): Etc {
   const { config, set, text, plannedLock, status, rollback, wifiPasswordFile } = options;
-  const home = writtenSettings(options).hub === id ? selectedZone(options, { member: id }) : null;
+  const home = namedHub(options) === id ? selectedZone(options, { member: id }) : null;
   const runsHub = home !== null && isHub(home, id);
   if (runsHub && options.monitor === false)
     throw new UserError(

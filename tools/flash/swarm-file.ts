@@ -1,6 +1,7 @@
 /** The swarm file as flashing sees it. All functions throw a ConfigError if it is invalid. */
 
 import {
+  applySettings,
   type LoadOptions,
   loadSwarm,
   loadZones,
@@ -30,6 +31,17 @@ export function textOf({ config, text }: SwarmFile): string {
 /** Unvalidated, and without --set. */
 export function writtenSettings(file: SwarmFile): Record<string, unknown> {
   return parseSource(textOf(file), file.config).value;
+}
+
+/** The unvalidated setting `hub`, after --set. It decides which zones must be loaded. */
+export function namedHub(file: SwarmFile): unknown {
+  const settings = writtenSettings(file);
+  // Other settings may refer to a zone, and can be applied only within it.
+  applySettings(
+    settings,
+    file.set.filter((one) => /^\s*hub\s*=/.test(one)),
+  );
+  return settings.hub;
 }
 
 export function selectedZone(

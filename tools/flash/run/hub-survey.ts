@@ -150,7 +150,10 @@ function hubAddresses(
   const isInFile =
     options.set.every((one) => !one.includes('ssh')) &&
     [...addresses].every(([one, address]) => sshAddressOf(home, one) === address);
-  const isHubAddress = isInFile && parseSshAddress(addresses.get(id)!)!.host === host;
+  const isHubAddress =
+    isInFile &&
+    writtenSettings(options).hub === id &&
+    parseSshAddress(addresses.get(id)!)!.host === host;
   const udp = udpSetting(addresses);
   return {
     url: secureBrokerUrl(isHubAddress ? '%hub' : host, port),

@@ -8,7 +8,7 @@ import { namedBoards } from '../flashing-order.ts';
 import { etcOf } from '../member-etc.ts';
 import { reportNotes } from '../program/notes.ts';
 import type { Program, ProgramFile } from '../program-files.ts';
-import { selectedZone, selectedZones, writtenSettings } from '../swarm-file.ts';
+import { namedHub, selectedZone, selectedZones } from '../swarm-file.ts';
 import type { FlashOptions, FlashRun } from './context.ts';
 import { completeSecrets } from './secrets.ts';
 
@@ -42,7 +42,7 @@ export function loadOne({ options }: FlashRun, id: string, secrets: NewSecrets):
 /** With a hub, all zones are one installation, and the hub's zone comes first. Throws a ConfigError. */
 export function loadAll({ options, reporter }: FlashRun, secrets: NewSecrets): Targets {
   const { set, without = [] } = options;
-  const hasHub = writtenSettings(options).hub !== undefined;
+  const hasHub = namedHub(options) !== undefined;
   const zones = hasHub ? selectedZones(options) : [selectedZone(options)];
   const { hub = null } = zones[0]!;
   requireMembers(zones, without);

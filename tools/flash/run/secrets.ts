@@ -7,7 +7,7 @@ import { MONITOR_USER } from '../../../firmware/mqtt/index.ts';
 import { TOKENS_FILE, usesHub } from '../../broker/hub-settings.ts';
 import { type NewSecrets, passwordPath } from '../../hub/secrets.ts';
 import { ignoreSecrets } from '../../keys/ignore-secrets.ts';
-import { allZones, writtenSettings } from '../swarm-file.ts';
+import { allZones, namedHub } from '../swarm-file.ts';
 import type { FlashOptions, FlashRun } from './context.ts';
 
 /** Throws a ConfigError instead of giving a board new credentials that the broker will not get. */
@@ -17,7 +17,7 @@ export function completeSecrets(
   { updatesBroker = false } = {},
 ): void {
   const { status, rollback } = options;
-  if (writtenSettings(options).hub === undefined) return;
+  if (namedHub(options) === undefined) return;
   const zones = allZones(options);
   secrets.complete(zones);
   const config = zones[0]!;

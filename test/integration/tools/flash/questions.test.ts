@@ -136,3 +136,14 @@ test('a bare board without Python is refused, but a dry run only warns', async (
   await expect(flash(async () => 'no')).rejects.toThrow('requires python3');
   expect(site.takeChanges()).toEqual([]);
 });
+
+test('with --set hub=, all zones are flashed, and a later robot gets its password', async () => {
+  const { site, flash } = await siteOf(ZONES.replace('hub: p1', '').replace('r2..3', 'r2..2'));
+  const flashAll = () => flash(async () => 'yes', { set: ['hub=p1'] });
+  await flashAll();
+  // The file must stay valid without the option.
+  expect(selectedZones({ config: site.file, set: [] })).toHaveLength(2);
+  site.edit('r2..2', 'r2..3');
+  const { reports } = await flashAll();
+  expect(reports.map(({ id }) => id).sort()).toEqual(['p1', 'p2', 'r1', 'r2', 'r3']);
+});
