@@ -35,7 +35,7 @@ const NAMED_TYPES: readonly (readonly [title: string, file: string, type: string
 
 /** Documents built as object literals, which are recognized by one of their keys. */
 const LITERALS: readonly (readonly [title: string, file: string, key: string])[] = [
-  ['robot state', 'src/roles/robot/robot.ts', 'held'],
+  ['robot state', 'src/roles/robot/describe-robot.ts', 'held'],
   ['pad state', 'src/roles/pad/pad.ts', 'power'],
   ['member state', 'src/roles/member/describe.ts', 'standing'],
   ['hub health', 'monitor/server/health.ts', 'cpuShare'],

@@ -17,6 +17,8 @@ export interface BatteryForecast {
   readonly uncertainty: number;
   /** The level may still be too high after a charge. */
   readonly isSettling: boolean;
+  /** Only a rest can show whether a low reading is a sag under load. */
+  readonly needsRest: boolean;
   /** How long the battery lasts at work and at rest. The time is negative if `from` is below `to`. */
   workMs(from: number, to: number): number | null;
   restMs(from: number, to: number): number | null;

@@ -23,6 +23,7 @@ import type { PadCommand, PadReport } from '../body.ts';
 import { ActiveAlarms } from '../member/active-alarms.ts';
 import { describeMember, type MemberStatus } from '../member/describe.ts';
 import { type CommandInput, executePadCommand } from '../member/orders.ts';
+import { Steps } from '../member/step.ts';
 import { OverheardQueues } from '../queue/overheard-queues.ts';
 import { MAX_DOUBLED_MS } from '../robot/move-deadline.ts';
 import type { Role, RoleInput, RoleOutput } from '../role.ts';
@@ -39,8 +40,6 @@ const CONTACT_LAG_MS = 20_000;
 
 /** Like a lease, a power command is refreshed after this fraction of its duration. */
 const REFRESH_AFTER = 1 / 3;
-
-const NO_OUTPUTS: readonly RoleOutput[] = [];
 
 /**
  * Produces the relay's power commands. Each covers at most one ordinary lease and is refreshed in
@@ -87,8 +86,6 @@ export class PadController implements Role {
   /** The end of an operator's request to power a flat robot; null without one. */
   private wakeUntilMs: number | null = null;
   private readonly power: PadPower;
-  /** The time of the current or most recent step. */
-  private nowMs = 0;
   private readonly alarms: ActiveAlarms;
   /** The leaseholder that has not made contact, and when that becomes an alarm. */
   private missing: {
@@ -102,7 +99,7 @@ export class PadController implements Role {
   private expectsLoad = true;
   private readonly standbyPower: boolean;
   private stopped = false;
-  private outputs: RoleOutput[] = [];
+  private readonly steps = new Steps();
 
   /** Without `standbyPower`, the pad is off under a robot on standby. */
   constructor(
@@ -122,7 +119,11 @@ export class PadController implements Role {
     this.pad = pad;
     this.report = report;
     this.power = new PadPower(config.timing.leaseMs);
-    this.alarms = new ActiveAlarms(config, (output) => this.outputs.push(output));
+    this.alarms = new ActiveAlarms(config, (output) => this.steps.emit(output));
+  }
+
+  private get nowMs(): number {
+    return this.steps.nowMs;
   }
 
   nextDeadlineMs(): number | null {
@@ -153,7 +154,7 @@ export class PadController implements Role {
   }
 
   step(input: RoleInput, nowMs: number): readonly RoleOutput[] {
-    this.nowMs = nowMs;
+    this.steps.begin(nowMs);
     if (this.wakeUntilMs !== null && nowMs >= this.wakeUntilMs) this.setWake(null);
     const { type } = input;
     switch (type) {
@@ -166,11 +167,11 @@ export class PadController implements Role {
         this.setWake(null);
         this.switchPower();
         this.submit({ type: 'stop', reason: input.reason });
-        this.outputs.push({ do: 'finished' });
+        this.steps.emit({ do: 'finished' });
         break;
       case 'command':
         this.submit({ type: 'tick' });
-        this.outputs.push({ do: 'reply', ticket: input.ticket, error: this.execute(input) });
+        this.steps.emit({ do: 'reply', ticket: input.ticket, error: this.execute(input) });
         break;
       case 'levels':
       case 'new-program':
@@ -187,10 +188,7 @@ export class PadController implements Role {
     if (this.lease) this.setWake(null);
     this.switchPower();
     this.updateAlarms();
-    const outputs = this.outputs;
-    if (outputs.length === 0) return NO_OUTPUTS;
-    this.outputs = [];
-    return outputs;
+    return this.steps.end();
   }
 
   private overhear(heard: MemberInput & { type: 'message' }): void {
@@ -247,7 +245,7 @@ export class PadController implements Role {
     if (untilMs === this.wakeUntilMs) return;
     this.wakeUntilMs = untilMs;
     const seconds = untilMs === null ? 0 : WAKE_MS / 1000;
-    this.outputs.push({ do: 'role-event', event: { event: 'wake', pad: this.pad, seconds } });
+    this.steps.emit({ do: 'role-event', event: { event: 'wake', pad: this.pad, seconds } });
     this.switchPower();
     this.submitContact();
   }
@@ -285,7 +283,7 @@ export class PadController implements Role {
         break;
       default:
         if (output.do === 'send') this.queues.sent(output.message, this.nowMs);
-        this.outputs.push(output);
+        this.steps.emit(output);
     }
   }
 
@@ -297,7 +295,7 @@ export class PadController implements Role {
     const command = this.power.update(endMs, this.nowMs);
     if (!command) return;
     if (!command.on && this.report.byPower) this.report = { ...this.report, contact: null };
-    this.outputs.push({ do: 'pad-body', command });
+    this.steps.emit({ do: 'pad-body', command });
   }
 
   /** A robot that is still driving reports its own timeout, so the pad's comes later. */

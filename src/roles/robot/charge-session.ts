@@ -13,18 +13,19 @@ import type { Activity } from '../battery/rates.ts';
 import { midpointOf, WORTHWHILE_PERCENT } from '../charging/levels.ts';
 import { decideLeave, goalAt } from '../decisions/leave.ts';
 import type { ActiveAlarms } from '../member/active-alarms.ts';
+import type { View } from '../member/step.ts';
 import { EVERY_PAD, type PadFailures } from '../queue/pad-failures.ts';
 import type { DemandRecord } from './demand.ts';
-import type { LiveSituation } from './live-situation.ts';
+import type { LiveSituation, SituationView } from './live-situation.ts';
 import type { TurnRecord } from './turn-record.ts';
 
 interface Parts {
-  readonly member: Member;
-  readonly situation: LiveSituation;
-  readonly demand: DemandRecord;
+  readonly member: View<Member, 'isRenewalOverdue'>;
+  readonly situation: SituationView & Pick<LiveSituation, 'outdate'>;
+  readonly demand: View<DemandRecord, 'isTopUp' | 'update'>;
   readonly record: TurnRecord;
   readonly failures: PadFailures;
-  readonly alarms: ActiveAlarms;
+  readonly alarms: Pick<ActiveAlarms, 'has' | 'set'>;
 }
 
 /** After this many visits without progress, the next one allows for a much larger battery. */

@@ -7,30 +7,17 @@
  * holds only resources earlier in the order, and a driving robot waits for none, so there is no
  * deadlock (protocol.md, "Admission").
  */
-import {
-  corridorsTo,
-  isCorridor,
-  type MemberInput,
-  type Output,
-  type PadIndex,
-  type Roster,
-} from '../../protocol/index.ts';
+import { corridorsTo, type MemberInput, type PadIndex, type Roster } from '../../protocol/index.ts';
 import type { BodyCommand, DockState } from '../body.ts';
+import type { Notice } from './protocol-port.ts';
 
-interface Parts {
-  readonly roster: Roster;
-  /** The body's last reported position. */
-  readonly dockState: () => DockState;
-  /** Passes an input to the protocol. The outputs arrive at `handleOutput`. */
-  readonly submit: (input: MemberInput) => void;
-  /** Commands the body. */
-  readonly drive: (command: BodyCommand) => void;
-  /** Aborts the current approach. */
-  readonly turnRound: () => void;
+interface DockSensor {
+  readonly filtered: { readonly place: DockState };
 }
 
 export class CorridorRoute {
-  private readonly parts: Parts;
+  private readonly roster: Roster;
+  private readonly sensors: DockSensor;
   /** The corridors to the current or target pad. After a start, the robot may be on any pad. */
   private corridors: readonly PadIndex[];
   /** The corridors that the robot holds. */
@@ -47,108 +34,92 @@ export class CorridorRoute {
   private drivesIn = false;
   private ended = false;
 
-  constructor(parts: Parts) {
-    this.parts = parts;
-    this.corridors = corridorsTo(parts.roster, null);
+  constructor(roster: Roster, sensors: DockSensor) {
+    this.roster = roster;
+    this.sensors = sensors;
+    this.corridors = corridorsTo(roster, null);
   }
 
   /**
-   * Sends a command to the body, deferring it if it leads into a corridor. Aborting an approach
-   * without a lease is deferred too: the process was frozen, and the body may have reached the pad
-   * meanwhile.
+   * Returns whether the body may get a command now, and defers one that leads into a corridor.
+   * Aborting an approach without a lease is deferred too: the process was frozen, and the body may
+   * have reached the pad meanwhile.
    */
-  command(command: BodyCommand): void {
-    const { roster, dockState, drive } = this.parts;
+  admit(command: BodyCommand): boolean {
+    const { place } = this.sensors.filtered;
     this.waiting = null;
     this.bound = null;
-    if (command.do === 'approach') this.corridors = corridorsTo(roster, command.pad);
+    if (command.do === 'approach') this.corridors = corridorsTo(this.roster, command.pad);
     const setsOut =
       command.do === 'approach' ||
       (command.do === 'leave' &&
-        (dockState() === 'docked' || (dockState() === 'approaching' && this.drivesIn)));
+        (place === 'docked' || (place === 'approaching' && this.drivesIn)));
     if (setsOut && this.corridors.length > 0) this.waiting = command;
-    else {
-      this.drivesIn = false;
-      drive(command);
-    }
+    else this.drivesIn = false;
+    return this.waiting === null;
   }
 
   /** The body is on `pad`, which may not be the one it was sent to; null if unknown. */
   standsOn(pad: PadIndex | null): void {
-    this.corridors = corridorsTo(this.parts.roster, pad);
+    this.corridors = corridorsTo(this.roster, pad);
   }
 
-  /** Handles a protocol output if it concerns a corridor. Returns whether it did. */
-  handleOutput(output: Output): boolean {
-    if (!('pad' in output) || !isCorridor(this.parts.roster, output.pad)) return false;
-    const { pad } = output;
-    switch (output.do) {
-      case 'entered':
-        this.held.add(pad);
-        this.asked = null;
-        break;
-      case 'must-leave':
-        this.ending.add(pad);
-        if (this.isUnderWay) this.parts.turnRound();
-        break;
-      case 'exited':
-        this.held.delete(pad);
-        this.ending.delete(pad);
-        break;
+  /** Takes a notice about a corridor. Returns whether the body must turn back. */
+  note({ do: news, pad }: Notice): boolean {
+    if (news === 'entered') {
+      this.held.add(pad);
+      this.asked = null;
+    } else if (news === 'must-leave') this.ending.add(pad);
+    else if (news === 'exited') {
+      this.held.delete(pad);
+      this.ending.delete(pad);
     }
-    return true;
+    return news === 'must-leave' && this.isUnderWay;
   }
 
-  /** Requests missing corridors and releases unneeded ones. Call at the end of each step. */
-  settle(): void {
+  /**
+   * Yields the inputs that request missing corridors and release unneeded ones. Each must reach the
+   * protocol, and its notices `note`, before the next.
+   */
+  *settle(): Generator<MemberInput> {
     if (this.ended) return;
-    const dockState = this.parts.dockState();
-    if (isMoving(dockState) || dockState === this.bound) this.bound = null;
+    const { place } = this.sensors.filtered;
+    if (isMoving(place) || place === this.bound) this.bound = null;
     const needed = this.waiting !== null || this.isUnderWay ? this.corridors : [];
     for (const pad of this.held)
-      if (!needed.includes(pad) || (this.ending.has(pad) && !this.isUnderWay)) this.release(pad);
+      if (!needed.includes(pad) || (this.ending.has(pad) && !this.isUnderWay))
+        yield { type: 'leave', pad };
     const missing = needed.find((pad) => !this.held.has(pad)) ?? null;
-    if (missing !== null && !this.isUnderWay) this.keepOrder(needed, missing);
-    this.ask(missing);
-    if (missing === null) this.setOut();
-  }
-
-  /** Called on shutdown. Corridors that the body may still be in are left to expire. */
-  end(): void {
-    this.waiting = null;
-    this.settle();
-    this.ended = true;
-  }
-
-  private get isUnderWay(): boolean {
-    return this.bound !== null || isMoving(this.parts.dockState());
-  }
-
-  /** Deadlock avoidance: never wait for a corridor while holding a later one. */
-  private keepOrder(needed: readonly PadIndex[], missing: PadIndex): void {
-    for (const pad of needed.slice(needed.indexOf(missing)))
-      if (this.held.has(pad)) this.release(pad);
-  }
-
-  private ask(missing: PadIndex | null): void {
+    // Deadlock avoidance: never wait for a corridor while holding a later one.
+    if (missing !== null && !this.isUnderWay)
+      for (const pad of needed.slice(needed.indexOf(missing)))
+        if (this.held.has(pad)) yield { type: 'leave', pad };
     const { asked } = this;
     if (asked === missing) return;
     this.asked = missing;
-    if (asked !== null) this.parts.submit({ type: 'cancel', pad: asked });
-    if (missing !== null) this.parts.submit({ type: 'want', pad: missing, urgency: 0 });
+    if (asked !== null) yield { type: 'cancel', pad: asked };
+    if (missing !== null) yield { type: 'want', pad: missing, urgency: 0 };
   }
 
-  private release(pad: PadIndex): void {
-    this.parts.submit({ type: 'leave', pad });
+  /** The same on shutdown. Corridors that the body may still be in are left to expire. */
+  *end(): Generator<MemberInput> {
+    this.waiting = null;
+    yield* this.settle();
+    this.ended = true;
   }
 
-  private setOut(): void {
+  /** Returns the deferred command, once the robot holds all its corridors. */
+  takeDeferred(): BodyCommand | null {
     const { waiting } = this;
-    if (waiting === null) return;
+    if (!waiting || this.ended || !this.corridors.every((pad) => this.held.has(pad))) return null;
     this.waiting = null;
     this.drivesIn = waiting.do === 'approach';
     this.bound = this.drivesIn ? 'docked' : 'away';
-    this.parts.drive(waiting);
+    return waiting;
+  }
+
+  private get isUnderWay(): boolean {
+    return this.bound !== null || isMoving(this.sensors.filtered.place);
   }
 }
 

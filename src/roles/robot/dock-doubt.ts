@@ -9,6 +9,7 @@
 import { isCorridor, isRetired, type Member, type PadIndex } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
 import type { Situation } from '../decisions/situation.ts';
+import type { View } from '../member/step.ts';
 import type { Cable } from './cable.ts';
 import type { Hold } from './hold.ts';
 
@@ -29,11 +30,13 @@ const SETTLES = {
 const CHARGER = { offWithin: 5, onBeyond: 10 } as const;
 
 interface Parts {
-  readonly member: Member;
+  readonly member: View<Member, 'facts' | 'pads'>;
   readonly situation: Situation;
-  readonly cable: Cable;
-  readonly hold: Hold;
-  readonly nowMs: () => number;
+  readonly cable: View<
+    Cable,
+    'isAttached' | 'mayBeAttached' | 'isSignalRefuted' | 'mayBePad' | 'end'
+  >;
+  readonly hold: View<Hold, 'isOn'>;
 }
 
 interface Doubt {
@@ -54,14 +57,10 @@ export class DockDoubt {
   private isDenied = false;
   private wasLeaving = false;
   private mayBeFull = true;
-  private isSaved: boolean;
-  private readonly save: (mayBeDocked: boolean) => void;
   private readonly parts: Parts;
 
-  constructor(parts: Parts, isSaved: boolean, save: (mayBeDocked: boolean) => void) {
+  constructor(parts: Parts, isSaved: boolean) {
     this.parts = parts;
-    this.isSaved = isSaved;
-    this.save = save;
     if (isSaved)
       this.doubt = {
         stage: 'asked',
@@ -107,19 +106,19 @@ export class DockDoubt {
     if (!this.needsAnswer) return;
     this.doubt = null;
     this.isDenied = true;
-    this.dueMs = this.parts.nowMs();
+    this.dueMs = this.parts.situation.nowMs;
   }
 
   /** There is no cable, so the robot can drive off whatever it stands on. */
   undock(): void {
     if (this.doubt) this.doubt.stage = 'must-undock';
     this.parts.cable.end();
-    this.dueMs = this.parts.nowMs();
+    this.dueMs = this.parts.situation.nowMs;
   }
 
   /** The hold has ended, and with it the answer. */
   forgetAnswer(): void {
-    if (this.isDenied || this.doubt) this.dueMs = this.parts.nowMs();
+    if (this.isDenied || this.doubt) this.dueMs = this.parts.situation.nowMs;
     this.isDenied = false;
   }
 
@@ -147,7 +146,7 @@ export class DockDoubt {
   private wasBrief({ charging, paused }: BodyReport): boolean {
     const { doubt } = this;
     if (doubt?.stage !== 'new' || charging !== false || paused) return false;
-    return doubt.cause === 'departure' || this.parts.nowMs() >= doubt.askAtMs;
+    return doubt.cause === 'departure' || this.parts.situation.nowMs >= doubt.askAtMs;
   }
 
   /** Called with the same report, once the cable has been updated. */
@@ -159,13 +158,9 @@ export class DockDoubt {
     const isUnexplained = place === 'away' && charging && !isPlugged && cable.isAttached;
     if (!this.doubt && !this.isDenied && isUnexplained && cable.mayBePad(report)) {
       this.begin('current', SETTLES.braking);
-      this.dueMs = this.parts.nowMs();
+      this.dueMs = this.parts.situation.nowMs;
     }
     if (this.doubt) this.follow(this.doubt, report);
-    const mayBeDocked = this.pads.length > 0;
-    if (mayBeDocked === this.isSaved) return;
-    this.isSaved = mayBeDocked;
-    this.save(mayBeDocked);
   }
 
   private begin(cause: Doubt['cause'], settles: number): void {
@@ -218,7 +213,7 @@ export class DockDoubt {
 
   /** Returns whether the time has come, and otherwise plans an update for it. */
   private reach(atMs: number): boolean {
-    if (this.parts.nowMs() >= atMs) return true;
+    if (this.parts.situation.nowMs >= atMs) return true;
     this.dueMs = Math.min(this.dueMs, atMs);
     return false;
   }

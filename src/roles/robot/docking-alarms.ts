@@ -18,19 +18,12 @@ export class DockingAlarms {
   private readonly alarms: ActiveAlarms;
   private readonly situation: Situation;
   /** Saved, because a program that contains its member restarts it after a lasting error. */
-  private crashes: number;
-  private readonly save: (crashes: number) => void;
+  crashes: number;
 
-  constructor(
-    alarms: ActiveAlarms,
-    situation: Situation,
-    crashes: number,
-    save: (crashes: number) => void,
-  ) {
+  constructor(alarms: ActiveAlarms, situation: Situation, crashes: number) {
     this.alarms = alarms;
     this.situation = situation;
     this.crashes = crashes;
-    this.save = save;
   }
 
   noteStart(): void {
@@ -41,15 +34,9 @@ export class DockingAlarms {
   noteCrash({ fault, isStarting }: Problems): void {
     const { alarms } = this;
     if (isStarting) return;
-    this.setCrashes(Math.min(this.crashes + 1, MAX_CRASHES));
+    this.crashes = Math.min(this.crashes + 1, MAX_CRASHES);
     if (this.crashes < MAX_CRASHES) return;
     alarms.set('crash', 'dock-crashed', null, `${alarmText('dock-crashed', alarms.id)}: ${fault}`);
-  }
-
-  private setCrashes(count: number): void {
-    if (count === this.crashes) return;
-    this.crashes = count;
-    this.save(count);
   }
 
   noteArrival({ pad, approaches }: Turn): void {
@@ -58,7 +45,7 @@ export class DockingAlarms {
     this.forgetMisses();
     // A robot that was carried onto the pad has not shown that it can dock.
     if (approaches === 0) return;
-    this.setCrashes(0);
+    this.crashes = 0;
     this.alarms.set('crash', null);
   }
 

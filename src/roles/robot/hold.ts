@@ -7,34 +7,27 @@ export class Hold {
   isOn: boolean;
   /** When the command that began the hold arrived; null if it cannot belong to a shutdown. */
   private beganAtMs: number | null = null;
-  private isSaved: boolean;
-  private readonly save: (isHeld: boolean) => void;
+  /** The hold survives a restart. */
+  lasts: boolean;
 
-  constructor(isSaved: boolean, save: (isHeld: boolean) => void) {
+  constructor(isSaved: boolean) {
     this.isOn = isSaved;
-    this.isSaved = isSaved;
-    this.save = save;
+    this.lasts = isSaved;
   }
 
   /** Every shutdown sends its own hold, so any hold before the last one is an operator's. */
   begin(lasts: boolean, nowMs: number): void {
     this.beganAtMs = lasts && !this.isOn ? nowMs : null;
     this.isOn = true;
-    if (lasts) this.setSaved(true);
+    this.lasts ||= lasts;
   }
 
   end(): void {
     this.isOn = false;
-    this.setSaved(false);
+    this.lasts = false;
   }
 
   noteShutdown(nowMs: number): void {
-    if (this.beganAtMs !== null && nowMs - this.beganAtMs < SHUTDOWN_MS) this.setSaved(false);
-  }
-
-  private setSaved(isSaved: boolean): void {
-    if (isSaved === this.isSaved) return;
-    this.isSaved = isSaved;
-    this.save(isSaved);
+    if (this.beganAtMs !== null && nowMs - this.beganAtMs < SHUTDOWN_MS) this.lasts = false;
   }
 }

@@ -16,6 +16,7 @@ import {
   withReserve,
 } from '../charging/levels.ts';
 import type { Demand, LastVisit, Situation } from '../decisions/situation.ts';
+import type { Step, View } from '../member/step.ts';
 import type { Lookout } from '../queue/lookout.ts';
 import { type PadOutlook, works } from '../queue/outlook.ts';
 import type { DemandRecord } from './demand.ts';
@@ -24,15 +25,18 @@ import type { Sensors } from './sensors.ts';
 import type { TurnRecord } from './turn-record.ts';
 
 interface Parts {
-  readonly member: Member;
+  readonly step: View<Step, 'nowMs'>;
+  readonly member: View<Member, 'facts' | 'padId'>;
   readonly estimator: Estimator;
-  readonly sensors: Sensors;
-  readonly lookout: Lookout;
-  readonly parking: Parking;
-  readonly demand: DemandRecord;
-  readonly record: TurnRecord;
-  readonly nowMs: () => number;
+  readonly sensors: View<Sensors, 'filtered'>;
+  readonly lookout: View<Lookout, 'turnMs' | 'outlooks' | 'observe' | 'refresh'>;
+  readonly parking: View<Parking, 'isOn'>;
+  readonly demand: View<DemandRecord, 'current'>;
+  readonly record: View<TurnRecord, 'defect' | 'lastVisit' | 'idleShare' | 'outdateLastVisit'>;
 }
+
+/** What the parts see that only read the situation. */
+export type SituationView = View<LiveSituation, keyof Situation | 'outlookOf'>;
 
 export class LiveSituation implements Situation {
   readonly id: string;
@@ -42,6 +46,8 @@ export class LiveSituation implements Situation {
   levels: ChargingSettings;
   private ownTargets: Targets;
   isCritical = false;
+  /** Increases with each change that calls for a new decision. */
+  news = 0;
   private overrides: LevelOverrides | null = null;
   private outageSinceMs: number | null = null;
   private outlooks: readonly PadOutlook[] | null = null;
@@ -59,7 +65,7 @@ export class LiveSituation implements Situation {
   }
 
   get nowMs(): number {
-    return this.parts.nowMs();
+    return this.parts.step.nowMs;
   }
 
   get targets(): Targets {
@@ -136,6 +142,17 @@ export class LiveSituation implements Situation {
   /** Something that the outlooks depend on may have changed. */
   outdate(): void {
     this.outlooks = null;
+  }
+
+  noteNews(): void {
+    this.news += 1;
+    this.outdate();
+  }
+
+  /** A queue, a forecast or the battery has changed. */
+  refresh(): void {
+    this.parts.lookout.refresh(this.nowMs);
+    this.noteNews();
   }
 
   /** Starts or ends an outage. A failed pad is soon presumed to work, so only a turn ends one. */

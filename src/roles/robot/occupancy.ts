@@ -34,11 +34,9 @@ export class Occupancy {
   /** The body was at a pad before the start. Its program reports `away`, but may have forgotten. */
   isUnsure = false;
   private readonly member: Member;
-  private readonly submit: (input: MemberInput) => void;
 
   /** `keptPad` is the pad on which the previous incarnation left the body, if known. */
-  constructor(member: Member, keptPad: PadIndex | null, submit: (input: MemberInput) => void) {
-    this.submit = submit;
+  constructor(member: Member, keptPad: PadIndex | null) {
     this.arrivedAt = keptPad;
     this.reportedDocked = keptPad !== null;
     this.member = member;
@@ -104,24 +102,17 @@ export class Occupancy {
     return this.member.pads.find(({ isSelfRecorded }) => isSelfRecorded)?.index ?? null;
   }
 
-  /** Releases a pad whose lease has run out, once the body is clear or docked at another pad. */
-  releaseVacated(isDocked: boolean, isClear: boolean): void {
-    for (const { index: pad } of this.member.pads) {
-      const hasLeft = isClear || (isDocked && (this.pad ?? pad) !== pad);
-      if (hasLeft && this.member.isUnreleased(pad)) this.submit({ type: 'vacated', pad });
-    }
-  }
-
   /**
-   * Announces any change of the blocked pads. `turn` is the robot's current or expired turn, and
+   * Returns any change of the blocked pads. `turn` is the robot's current or expired turn, and
    * `isOverdue` means that the body has not obeyed `leave`.
    */
-  announce(turn: Turn | null, isOverdue: boolean): void {
+  takeAnnouncement(turn: Turn | null, isOverdue: boolean): MemberInput | null {
     const pads = this.announcement(turn, isOverdue);
     const { announced } = this;
-    if (pads.length === announced.length && pads.every((pad, at) => pad === announced[at])) return;
+    if (pads.length === announced.length && pads.every((pad, at) => pad === announced[at]))
+      return null;
     this.announced = pads;
-    this.submit({ type: 'present', pads });
+    return { type: 'present', pads };
   }
 
   private announcement(turn: Turn | null, isOverdue: boolean): readonly PadIndex[] {

@@ -6,11 +6,9 @@ export class Parking {
   private isCommanded: boolean;
   /** An operator can end a schedule window early, which does not affect the next one. */
   private window: 'open' | 'ended' | null = null;
-  private readonly save: (isParked: boolean) => void;
 
-  constructor(isSaved: boolean, save: (isParked: boolean) => void) {
+  constructor(isSaved: boolean) {
     this.isCommanded = isSaved;
-    this.save = save;
   }
 
   get by(): ParkedBy | null {
@@ -23,9 +21,7 @@ export class Parking {
   }
 
   command(isParked: boolean): void {
-    if (isParked === this.isCommanded) return;
     this.isCommanded = isParked;
-    this.save(isParked);
   }
 
   noteSchedule(parks: boolean): void {

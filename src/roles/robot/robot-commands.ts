@@ -3,8 +3,31 @@ import type { BodyReport } from '../body.ts';
 import { needOf } from '../decisions/request.ts';
 import { isFull } from '../decisions/situation.ts';
 import type { OrderedRobot } from '../member/orders.ts';
-import type { RobotParts } from './parts.ts';
+import type { View } from '../member/step.ts';
+import type { Cable } from './cable.ts';
+import type { StateView } from './current-state.ts';
+import type { DemandRecord } from './demand.ts';
+import type { DockDoubt } from './dock-doubt.ts';
+import type { Hold } from './hold.ts';
+import type { SituationView } from './live-situation.ts';
+import type { Parking } from './parking.ts';
+import type { RobotMotion } from './robot-motion.ts';
+import { isAtPad } from './robot-state.ts';
 import type { RobotStateMachine } from './robot-state-machine.ts';
+import type { Sensors } from './sensors.ts';
+
+interface Parts {
+  readonly current: StateView;
+  readonly situation: SituationView;
+  readonly sensors: View<Sensors, 'hasNoLevel'>;
+  readonly machine: Pick<RobotStateMachine, 'giveUp' | 'leave' | 'endStay'>;
+  readonly demand: View<DemandRecord, 'current' | 'isTopUp' | 'update'>;
+  readonly hold: View<Hold, 'isOn' | 'begin' | 'end'>;
+  readonly parking: Pick<Parking, 'command' | 'endWindow'>;
+  readonly cable: View<Cable, 'isAttached' | 'dismiss'>;
+  readonly doubt: View<DockDoubt, 'isOpen' | 'undock' | 'deny' | 'forgetAnswer'>;
+  readonly motion: Pick<RobotMotion, 'acknowledgeFault'>;
+}
 
 function whyNotRelease({ isStranded, place, alarm, reachablePad }: BodyReport): string {
   const isAtPad = place !== 'away' && (isStranded || reachablePad !== undefined);
@@ -12,31 +35,29 @@ function whyNotRelease({ isStranded, place, alarm, reachablePad }: BodyReport): 
   return `the robot cannot leave its pad: ${alarm ?? 'its way is blocked'}`;
 }
 
-export function commandsOf(
-  machine: RobotStateMachine,
-  parts: RobotParts,
-): OrderedRobot['commands'] {
-  const { situation, sensors, demand, hold, parking, cable, doubt, motion } = parts;
+export function commandsOf(parts: Parts): OrderedRobot['commands'] {
+  const { current, machine, situation, sensors, demand, hold, parking, cable, doubt, motion } =
+    parts;
   return {
     charge() {
       const { fault, alarm } = situation.report;
-      if (machine.stopping !== null) return 'the robot is stopping';
-      if (machine.phase === 'fault') return `the robot has a fault: ${fault}`;
+      if (current.stopping !== null) return 'the robot is stopping';
+      if (current.phase === 'fault') return `the robot has a fault: ${fault}`;
       if (sensors.hasNoLevel)
         return `the robot cannot charge without a battery level: ${alarm ?? 'its gauge is silent'}`;
       if (isFull(situation)) return 'the battery is full';
-      const isUnderWay = machine.isAtPad || machine.request !== null;
+      const isUnderWay = isAtPad(current.state) || current.request !== null;
       if (isUnderWay && demand.isTopUp) demand.update({ reason: 'command' });
-      demand.update({ command: machine.isAtPad ? 'this-turn' : 'standing' });
+      demand.update({ command: isAtPad(current.state) ? 'this-turn' : 'standing' });
       return null;
     },
 
     cancel() {
-      const { request, turn, isAtPad } = machine;
+      const { request, state } = current;
       const { reason, isUnfinished } = demand.current;
       demand.update({ command: null });
       // A robot on hold waits only because of the command.
-      const pad = isAtPad ? turn!.pad : hold.isOn ? undefined : request?.pad;
+      const pad = isAtPad(state) ? state.turn.pad : hold.isOn ? undefined : request?.pad;
       const isOptional = reason === 'command' || reason === 'top-up';
       if (
         pad !== undefined &&
@@ -51,9 +72,9 @@ export function commandsOf(
     },
 
     release() {
-      if (machine.isAtPad) machine.leave('released');
+      if (isAtPad(current.state)) machine.leave('released');
       else if (situation.report.isPlugged) return 'the robot reports a cable; unplug it';
-      else if (doubt.isOpen && (hold.isOn || machine.phase === 'fault'))
+      else if (doubt.isOpen && (hold.isOn || current.phase === 'fault'))
         return 'the robot is on hold or has a fault, so it cannot undock; resume it first';
       else if (doubt.isOpen) doubt.undock();
       // A shutdown holds and releases every robot, which says nothing about a cable.
@@ -66,7 +87,7 @@ export function commandsOf(
     hold(lasts) {
       hold.begin(lasts, situation.nowMs);
       if (lasts) doubt.deny();
-      const command = machine.isAtPad && demand.current.command ? 'this-turn' : null;
+      const command = isAtPad(current.state) && demand.current.command ? 'this-turn' : null;
       demand.update({ command, isUnfinished: false });
     },
 
@@ -77,7 +98,7 @@ export function commandsOf(
 
     resume() {
       // A repair during the night must not send the robot to work.
-      if (machine.phase === 'fault') motion.acknowledgeFault();
+      if (current.phase === 'fault') motion.acknowledgeFault();
       else if (!hold.isOn) parking.endWindow();
       hold.end();
       doubt.forgetAnswer();

@@ -2,10 +2,24 @@
  * Commands a robot's body, and tracks the last command and its progress. Whether the robot may
  * drive to a pad is decided in robot-state-machine.ts.
  */
-import type { PadIndex } from '../../protocol/index.ts';
+import type { MemberConfig, PadIndex } from '../../protocol/index.ts';
 import type { BodyCommand, BodyReport } from '../body.ts';
-import type { MoveDeadline } from './move-deadline.ts';
+import type { View } from '../member/step.ts';
+import type { CorridorRoute } from './corridor-route.ts';
+import type { DockDoubt } from './dock-doubt.ts';
+import type { SituationView } from './live-situation.ts';
+import { MoveDeadline } from './move-deadline.ts';
 import type { Sensors } from './sensors.ts';
+import type { Way } from './way.ts';
+
+interface Parts {
+  readonly config: View<MemberConfig, 'timing' | 'undockMs'>;
+  readonly situation: SituationView;
+  readonly sensors: View<Sensors, 'filtered' | 'clearAtMs'>;
+  readonly doubt: View<DockDoubt, 'mustUndock'>;
+  readonly route: Pick<CorridorRoute, 'admit' | 'takeDeferred'>;
+  readonly way: Pick<Way, 'send' | 'update'>;
+}
 
 /** What a body does before its first command. */
 const NO_COMMAND: BodyCommand = { do: 'work' };
@@ -24,21 +38,15 @@ export class RobotMotion {
    * may predate the command, so it does not prove that the body is clear.
    */
   private doubtUntilMs: number | null = null;
+  /** This long after an aborted approach, a body that still reports `away` counts as clear. */
   private readonly doubtMs: number;
-  private readonly sensors: Sensors;
-  private readonly send: (command: BodyCommand) => void;
+  private readonly parts: Parts;
 
-  /** `doubtMs` after an aborted approach, a body that still reports `away` counts as clear. */
-  constructor(
-    sensors: Sensors,
-    deadline: MoveDeadline,
-    doubtMs: number,
-    send: (command: BodyCommand) => void,
-  ) {
-    this.sensors = sensors;
-    this.deadline = deadline;
-    this.doubtMs = doubtMs;
-    this.send = send;
+  /** `approachMs` is the configured limit of an approach, if any. */
+  constructor(parts: Parts, approachMs: number | undefined) {
+    this.parts = parts;
+    this.deadline = new MoveDeadline(approachMs);
+    this.doubtMs = parts.config.timing.leaseMs;
   }
 
   /** The body has been told to work since the start. */
@@ -48,18 +56,18 @@ export class RobotMotion {
 
   /** The body started its approach, but reports `away` again. */
   get hasMissed(): boolean {
-    return this.sensors.filtered.place === 'away' && this.isUnderWay;
+    return this.parts.sensors.filtered.place === 'away' && this.isUnderWay;
   }
 
   /** The body started its approach, but stands in front of the pad and can try again from there. */
   get hasBackedOut(): boolean {
-    const { place, reachablePad } = this.sensors.filtered;
+    const { place, reachablePad } = this.parts.sensors.filtered;
     return place === 'leaving' && reachablePad === this.boundFor && this.isUnderWay;
   }
 
   /** Whether the body is neither on a pad nor approaching one. */
   isClear(nowMs: number): boolean {
-    return this.sensors.filtered.place === 'away' && nowMs >= (this.doubtUntilMs ?? nowMs);
+    return this.parts.sensors.filtered.place === 'away' && nowMs >= (this.doubtUntilMs ?? nowMs);
   }
 
   /** When the body will count as clear without a new report; null if it is clear or must report. */
@@ -70,7 +78,7 @@ export class RobotMotion {
 
   /** The sensors have processed a report. `before` is their previous result. */
   noteReport(before: BodyReport): void {
-    const { filtered, clearAtMs } = this.sensors;
+    const { filtered, clearAtMs } = this.parts.sensors;
     const hasMoved = filtered.place !== before.place && filtered.place !== 'away';
     if (this.lastCommand.do === 'stop' && (hasMoved || filtered.fault !== before.fault))
       this.mustRepeatStop = true;
@@ -133,14 +141,15 @@ export class RobotMotion {
   approach(pad: PadIndex): void {
     this.boundFor = pad;
     // A body that is already driving there has no change to report.
-    this.isUnderWay = this.sensors.filtered.place === 'approaching';
+    this.isUnderWay = this.parts.sensors.filtered.place === 'approaching';
     this.doubtUntilMs = this.isUnderWay ? null : Number.POSITIVE_INFINITY;
     this.drive({ do: 'approach', pad });
   }
 
-  /** The body has lost the contacts and moves, perhaps to find them again. */
-  slipped(nowMs: number): void {
-    this.deadline.resumeApproach(nowMs);
+  /** The body has lost the contacts and moves, perhaps to find them again. A gain earns it more time. */
+  slipped(pad: PadIndex, hasGained: boolean): void {
+    if (hasGained) this.timeApproach(pad);
+    else this.deadline.resumeApproach(this.parts.situation.nowMs);
     this.isUnderWay = true;
   }
 
@@ -182,6 +191,27 @@ export class RobotMotion {
     this.lastCommand = command;
     this.deadline.cancel();
     this.mustRepeatStop = false;
-    this.send(command);
+    if (this.parts.route.admit(command)) this.send(command);
+  }
+
+  /** Sends a command that has waited for its corridors, or whose permit to make way has changed. */
+  completeCommand(): void {
+    const { route, way } = this.parts;
+    const deferred = route.takeDeferred();
+    if (deferred) this.send(deferred);
+    way.update();
+  }
+
+  /** A move's timeout starts when the body receives the command, which a corridor may delay. */
+  private send(command: BodyCommand): void {
+    const { config, situation, doubt, way } = this.parts;
+    if (command.do === 'approach') this.timeApproach(command.pad);
+    if (command.do === 'leave') this.deadline.beginLeave(config.undockMs, situation.nowMs);
+    way.send(command.do === 'leave' && doubt.mustUndock ? { do: 'leave', undock: true } : command);
+  }
+
+  private timeApproach(pad: PadIndex): void {
+    const { trips, report, nowMs } = this.parts.situation;
+    this.deadline.beginApproach(trips.limitMs(report.reachMs?.[pad]), nowMs);
   }
 }

@@ -7,20 +7,35 @@
  */
 import {
   dockedLeaseOf,
+  isCorridor,
   type KeptCharge,
   type LeaveReason,
+  type MemberInput,
   type PadIndex,
 } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
 import { isCalledOff } from '../decisions/leave.ts';
 import { decidePad, likelyPad, mayReplace } from '../decisions/pad.ts';
 import { decideRequest, urgencyIn } from '../decisions/request.ts';
-import { decideRest, type RestReason } from '../decisions/rest.ts';
+import { decideRest } from '../decisions/rest.ts';
 import { type Demand, isFull, metNeed, type RequestReason } from '../decisions/situation.ts';
+import type { ActiveAlarms } from '../member/active-alarms.ts';
+import type { Step, View } from '../member/step.ts';
 import { aheadAt, type PadOutlook, works } from '../queue/outlook.ts';
 import type { Reasons } from '../role.ts';
-import { Guards } from './guards.ts';
-import type { RobotParts } from './parts.ts';
+import type { Announcer } from './announcer.ts';
+import type { ChargeSession } from './charge-session.ts';
+import type { CorridorRoute } from './corridor-route.ts';
+import type { CurrentState, Occasion } from './current-state.ts';
+import type { DemandRecord } from './demand.ts';
+import type { DockDoubt } from './dock-doubt.ts';
+import type { DockingAlarms } from './docking-alarms.ts';
+import type { Facts } from './guards.ts';
+import * as guards from './guards.ts';
+import type { LiveSituation, SituationView } from './live-situation.ts';
+import type { Occupancy } from './occupancy.ts';
+import type { Notice, ProtocolPort } from './protocol-port.ts';
+import type { RobotMotion } from './robot-motion.ts';
 import {
   type AtPad,
   type Departing,
@@ -29,61 +44,101 @@ import {
   isFree,
   isQueued,
   leasedTurnOf,
-  type Phase,
   type Queued,
   type RobotState,
   type Staying,
   type Stranded,
   shownOf,
-  TRANSITIONS,
   type Turn,
 } from './robot-state.ts';
-import { Stranding } from './stranding.ts';
+import type { Stranding } from './stranding.ts';
+import type { TurnRecord } from './turn-record.ts';
 
 /** The most phase changes that one input can cause, which is the number of phases. */
 const MAX_ROUNDS = 8;
 /** Missed approaches after which the robot gives up its turn. */
 const MAX_APPROACHES = 3;
 
-/** `isRetry` reports a phase that begins again. */
-type Occasion = Reasons & { readonly isRetry?: boolean };
+interface Parts {
+  readonly step: Step;
+  readonly facts: Facts;
+  readonly situation: SituationView & Pick<LiveSituation, 'noteNews'>;
+  readonly member: Facts['member'];
+  readonly cable: Facts['cable'];
+  readonly doubt: View<DockDoubt, 'withholdsAway' | 'mustUndock'>;
+  readonly current: CurrentState;
+  readonly port: ProtocolPort;
+  readonly motion: RobotMotion;
+  readonly stranding: Stranding;
+  readonly route: Pick<CorridorRoute, 'note' | 'settle' | 'end'>;
+  readonly occupancy: Readonly<Omit<Occupancy, 'update' | 'suspect'>>;
+  readonly demand: DemandRecord;
+  readonly record: View<TurnRecord, 'start' | 'use' | 'verdict' | 'isCalled' | 'begin' | 'end'>;
+  readonly session: ChargeSession;
+  readonly dockingAlarms: DockingAlarms;
+  readonly alarms: Pick<ActiveAlarms, 'has' | 'set'>;
+  readonly announcer: Pick<Announcer, 'sendWaiting'>;
+  /** How long a body may move or dock uncommanded. The robot can claim the turn meanwhile. */
+  readonly graceMs: number;
+}
 
 export class RobotStateMachine {
-  /** The reason for shutting down; null while running. */
-  stopping: string | null = null;
-  private state: RobotState = { name: 'working' };
-  /** Why a queued robot rests; null if it works. */
-  restReason: RestReason | null = null;
   /** When the earliest decision that does not apply yet will. */
   private plannedAtMs: number | null = null;
-  isFinished = false;
-  private readonly guards: Guards;
-  private readonly stranding: Stranding;
-  private readonly parts: RobotParts;
+  private readonly current: CurrentState;
+  private readonly facts: Facts;
+  private readonly parts: Parts;
 
-  constructor(parts: RobotParts) {
+  constructor(parts: Parts) {
+    this.current = parts.current;
+    this.facts = parts.facts;
     this.parts = parts;
-    this.guards = new Guards(parts, this);
-    this.stranding = new Stranding(parts, this.guards);
   }
 
-  /** The only way to change the state. */
-  private change(next: RobotState, { isRetry, ...reasons }: Occasion = {}): void {
-    const { state, phase, parts } = this;
-    this.state = next;
-    if (next.name !== state.name) {
-      const transition = `${state.name}>${next.name}`;
-      this.assert(
-        TRANSITIONS[state.name].includes(next.name),
-        `no robot goes from ${state.name} to ${next.name}`,
-      );
-      parts.emit({ do: 'transition', transition });
-      if (state.name === 'stranded') this.stranding.end();
+  /** Steps the protocol, and acts on each notice before its next output, so that events stay in order. */
+  receive(input: MemberInput): void {
+    const { port } = this.parts;
+    for (const output of port.step(input)) {
+      const notice = port.forward(output);
+      if (notice) this.onNotice(notice);
     }
-    if (this.phase === phase && !isRetry) return;
-    const battery = this.report.batteryPercent;
-    const event = { event: 'body', phase: this.phase, battery, ...reasons } as const;
-    parts.emit({ do: 'role-event', event });
+  }
+
+  /** The same for an input of the robot itself, which always calls for a new decision. */
+  submit(input: MemberInput | null): void {
+    if (!input) return;
+    this.receive(input);
+    this.parts.situation.noteNews();
+  }
+
+  private submitAll(inputs: Iterable<MemberInput>): void {
+    for (const input of inputs) this.submit(input);
+  }
+
+  saveNotes(): void {
+    this.submitAll(this.parts.port.unsavedNotes);
+  }
+
+  reserveRoute(): void {
+    this.submitAll(this.parts.route.settle());
+  }
+
+  private onNotice(notice: Notice): void {
+    const { member, route } = this.parts;
+    if (isCorridor(member.facts.roster, notice.pad)) {
+      if (route.note(notice)) this.leave('not-renewed');
+    } else if (notice.do === 'named') this.onQueued();
+    else if (notice.do === 'entered') this.onLeaseGranted(notice.pad);
+    else if (notice.do === 'renewed') this.onLeaseRenewed(notice.pad);
+    else if (notice.do === 'must-leave')
+      this.onLeaseEnding(notice.revoked ? 'released' : 'not-renewed');
+    else if (notice.reason !== 'restart') this.onLeaseEnded();
+  }
+
+  private change(next: RobotState, occasion?: Occasion): void {
+    if (this.state.name === 'stranded' && next.name !== 'stranded')
+      this.submitAll(this.parts.stranding.end());
+    this.current.change(next, occasion);
   }
 
   /** Like `change`, but a stray body stays stray. */
@@ -92,46 +147,25 @@ export class RobotStateMachine {
     this.change(state.name === 'stray' ? { ...state, during: next } : next, occasion);
   }
 
-  private assert(holds: boolean, assumption: string): void {
-    if (!holds) this.parts.emit({ do: 'assertion-failed', assumption });
+  private get state(): RobotState {
+    return this.current.state;
   }
 
   /** An operator keeps the robot from requesting a pad automatically. */
-  get isHeld(): boolean {
-    return this.parts.hold.isOn;
+  private get isHeld(): boolean {
+    return this.facts.hold.isOn;
   }
 
-  get phase(): Phase {
-    return shownOf(this.state).name;
-  }
-
-  /** The open request, if any. */
-  get request(): Queued | null {
-    const shown = shownOf(this.state);
-    return isQueued(shown) ? shown : null;
-  }
-
-  get turn(): Turn | null {
-    return 'turn' in this.state ? this.state.turn : null;
-  }
-
-  get isAtPad(): boolean {
-    return isAtPad(this.state);
-  }
-
-  get mayMakeWay(): boolean {
-    const { state } = this;
-    // An approach may still wait for a corridor.
-    const isResting = isFree(state) || isQueued(state) || state.name === 'approaching';
-    return isResting && !this.guards.mustKeepOff && !this.parts.cable.mayBeAttached;
+  private get mustStandStill(): boolean {
+    return guards.mustStandStill(this.facts, this.parts.motion.isWorking);
   }
 
   private get report(): BodyReport {
-    return this.parts.sensors.filtered;
+    return this.facts.sensors.filtered;
   }
 
   private get nowMs(): number {
-    return this.parts.nowMs();
+    return this.parts.step.nowMs;
   }
 
   private get demand(): Demand {
@@ -140,8 +174,8 @@ export class RobotStateMachine {
 
   /** When `decide` must run again without new input; null for never. */
   get dueMs(): number | null {
-    const { dueMs } = this.stranding;
-    return this.isFinished ? null : Math.min(dueMs, this.stateDueMs ?? dueMs);
+    const { dueMs } = this.parts.stranding;
+    return this.current.isFinished ? null : Math.min(dueMs, this.stateDueMs ?? dueMs);
   }
 
   private get stateDueMs(): number | null {
@@ -157,7 +191,7 @@ export class RobotStateMachine {
   /** Whether only news or `dueMs` can change the state. */
   get isSteady(): boolean {
     const { state } = this;
-    if (this.stopping !== null) return false;
+    if (this.current.stopping !== null) return false;
     if (!isAtPad(state)) return isFree(state) || isQueued(state);
     return state.turn.lease === 'live' && !this.parts.member.isRenewalOverdue(state.turn.pad);
   }
@@ -171,28 +205,43 @@ export class RobotStateMachine {
 
   /** Runs the current state, and any that follow from it, until the phase is stable. */
   decide(): void {
-    const { occupancy, motion } = this.parts;
-    if (this.isFinished) return;
-    this.stranding.noteReport();
+    const { motion } = this.parts;
+    this.superviseDoubt();
+    if (this.current.isFinished) return;
+    this.parts.stranding.noteReport();
     // Announce a cleared pad before the next request.
-    occupancy.releaseVacated(this.report.place === 'docked', motion.isClear(this.nowMs));
+    this.releaseVacated();
     this.announce();
-    for (let before = null, rounds = 0; this.phase !== before && !this.isFinished; rounds += 1) {
-      this.assert(rounds < MAX_ROUNDS, 'one input leads to a stable phase');
+    for (
+      let before = null, rounds = 0;
+      this.current.phase !== before && !this.current.isFinished;
+      rounds += 1
+    ) {
+      this.parts.step.assert(rounds < MAX_ROUNDS, 'one input leads to a stable phase');
       if (rounds === MAX_ROUNDS) break;
-      before = this.phase;
+      before = this.current.phase;
       this.plannedAtMs = null;
       this.act();
     }
-    if (this.isFinished) return;
+    if (this.current.isFinished) return;
     motion.holdStop();
-    this.stranding.updateAlarm(leasedTurnOf(this.state));
+    this.parts.stranding.updateAlarm(leasedTurnOf(this.state));
     this.announce();
+  }
+
+  /** Releases a pad whose lease has run out, once the body is clear or docked at another pad. */
+  private releaseVacated(): void {
+    const { member, occupancy, motion } = this.parts;
+    const isClear = motion.isClear(this.nowMs);
+    for (const { index: pad } of member.pads) {
+      const hasLeft = isClear || (this.report.place === 'docked' && (occupancy.pad ?? pad) !== pad);
+      if (hasLeft && member.isUnreleased(pad)) this.submit({ type: 'vacated', pad });
+    }
   }
 
   private announce(): void {
     const { occupancy, motion } = this.parts;
-    occupancy.announce(this.turn, motion.deadline.repeats > 0);
+    this.submit(occupancy.takeAnnouncement(this.current.turn, motion.deadline.repeats > 0));
   }
 
   private act(): void {
@@ -210,16 +259,17 @@ export class RobotStateMachine {
       this.change({ ...state, turn: null, reason: 'done' });
       this.release(state);
     }
-    if (this.stopping !== null && !leasedTurnOf(this.state)) this.finish();
+    if (this.current.stopping !== null && !leasedTurnOf(this.state)) this.finish();
   }
 
   private actInState(state: RobotState): void {
     if (isQueued(state)) this.wait(state);
     else if (isAtPad(state)) this.takeTurn(state);
-    else if (state.name === 'leaving' && this.stranding.mustStay)
+    else if (state.name === 'leaving' && this.parts.stranding.mustStay)
       this.change({ ...state, name: 'stranded' });
     else if (state.name === 'leaving') this.superviseLeaving(state);
-    else if (isFree(state) && this.stopping === null && !this.requestPad(null)) this.carryOn();
+    else if (isFree(state) && this.current.stopping === null && !this.requestPad(null))
+      this.carryOn();
   }
 
   /**
@@ -228,7 +278,7 @@ export class RobotStateMachine {
    */
   private requestPad(kept: PadIndex | null): boolean {
     const { situation, demand } = this.parts;
-    const { mayRequest } = this.guards;
+    const mayRequest = guards.mayRequest(this.facts);
     if (mayRequest && this.demand.isUnfinished && isFull(situation))
       demand.update({ isUnfinished: false });
     const wish = mayRequest ? decideRequest(situation, null) : null;
@@ -248,7 +298,7 @@ export class RobotStateMachine {
     const { situation, demand } = this.parts;
     demand.update({ reason, askedAtPercent: this.report.batteryPercent ?? 0, topUpSinceMs: null });
     const request = { name: 'requesting', pad, second: null, urgency: this.urgency } as const;
-    this.restReason = null;
+    this.current.rest(null);
     this.change(request, { requestReason: reason, ...reasons });
     this.prepare(situation.outlookOf(pad));
     this.sendRequests({});
@@ -260,14 +310,14 @@ export class RobotStateMachine {
   }
 
   private sendRequests(update: Partial<Queued>): void {
-    const request = { ...this.request!, ...update };
+    const request = { ...this.current.request!, ...update };
     this.continueAs(request);
     for (const pad of [request.pad, request.second])
-      if (pad !== null) this.parts.submit({ type: 'want', pad, urgency: request.urgency });
+      if (pad !== null) this.submit({ type: 'want', pad, urgency: request.urgency });
   }
 
   private cancel(...pads: (PadIndex | null | undefined)[]): void {
-    for (const pad of pads) if (pad != null) this.parts.submit({ type: 'cancel', pad });
+    for (const pad of pads) if (pad != null) this.submit({ type: 'cancel', pad });
   }
 
   /** Tells the body to wait, or lets it keep working. */
@@ -280,26 +330,23 @@ export class RobotStateMachine {
     const isCalled = ahead === 0 && lastCommand.do === 'wait' && lastCommand.pad === outlook.pad;
     const rest = decideRest(situation, outlook, lastCommand.do === 'wait');
     const restReason = rest && this.reach(rest.atMs) ? rest.reason : null;
-    // The phase does not show that a robot stops working early.
-    if (restReason !== this.restReason && (restReason === 'long-wait' || restReason === 'outage'))
-      this.change(this.state, { isRetry: true, restReason });
-    this.restReason = restReason;
-    if (this.guards.mustStandStill) motion.park();
+    this.current.rest(restReason);
+    if (this.mustStandStill) motion.park();
     else if (isCalled && works(outlook)) return;
-    else if (this.restReason) motion.wait(outlook.pad, ahead);
+    else if (restReason) motion.wait(outlook.pad, ahead);
     else if (lastCommand.do === 'work' || (isStopped && this.state.name !== 'stray'))
       motion.work(metNeed(situation), this.isHeld);
   }
 
   /** Other members have heard the request. */
-  onQueued(): void {
-    const { request } = this;
+  private onQueued(): void {
+    const { request } = this.current;
     if (request) this.continueAs({ ...request, name: 'waiting' });
   }
 
   private wait(request: Queued): void {
     const { situation, demand } = this.parts;
-    const wish = this.guards.mustKeepOff
+    const wish = guards.mustKeepOff(this.facts)
       ? null
       : decideRequest(situation, situation.outlookOf(request.pad));
     demand.noteWish(wish, true, this.nowMs);
@@ -319,27 +366,27 @@ export class RobotStateMachine {
     }
   }
 
-  onLeaseGranted(pad: PadIndex): void {
+  private onLeaseGranted(pad: PadIndex): void {
     const { state } = this;
     if (state.name === 'staying' && state.charge) this.continueCharge(state.charge);
     else if (state.name === 'charging') this.announceUse({ ...state.turn, lease: 'live' });
     else if (state.name === 'stranded') {
-      this.stranding.noteGrant();
+      this.parts.stranding.noteGrant();
       this.change({ ...state, turn: { pad, lease: 'live', approaches: 0 } });
     } else this.beginTurn(pad);
   }
 
   private beginTurn(pad: PadIndex): void {
-    const { request } = this;
-    const { record, motion, occupancy, cable, submit } = this.parts;
+    const { request } = this.current;
+    const { record, motion, occupancy, cable } = this.parts;
     const isRequested = request !== null && (pad === request.pad || pad === request.second);
-    this.assert(isRequested, 'a lease is granted only for a requested pad');
+    this.parts.step.assert(isRequested, 'a lease is granted only for a requested pad');
     if (!isRequested) {
-      submit({ type: 'leave', pad });
+      this.submit({ type: 'leave', pad });
       return;
     }
     if (cable.mayBeAttached) {
-      submit({ type: 'leave', pad });
+      this.submit({ type: 'leave', pad });
       this.giveUp(request);
       return;
     }
@@ -353,7 +400,7 @@ export class RobotStateMachine {
   }
 
   private approach(turn: Turn): void {
-    this.assert(turn.lease === 'live', 'a robot approaches a pad only under a lease');
+    this.parts.step.assert(turn.lease === 'live', 'a robot approaches a pad only under a lease');
     this.change(
       { name: 'approaching', turn: { ...turn, approaches: turn.approaches + 1 } },
       { isRetry: true },
@@ -363,8 +410,8 @@ export class RobotStateMachine {
 
   private takeTurn(state: AtPad): void {
     const { occupancy } = this.parts;
-    if (this.stopping !== null) this.leave('shutdown');
-    else if (state.turn.lease === 'over' && !this.guards.mayOutstayLease(this.state))
+    if (this.current.stopping !== null) this.leave('shutdown');
+    else if (state.turn.lease === 'over' && !guards.mayOutstayLease(this.facts))
       this.leave('not-renewed');
     else if (this.report.place !== 'docked') this.superviseApproach(state);
     else if (occupancy.pad !== state.turn.pad) this.handleWrongPad(state);
@@ -374,8 +421,9 @@ export class RobotStateMachine {
 
   private arrive(turn: Turn): void {
     const { motion, session, situation, record, demand, dockingAlarms } = this.parts;
-    this.assert(turn.lease === 'live', 'a robot charges only under a lease');
+    this.parts.step.assert(turn.lease === 'live', 'a robot charges only under a lease');
     dockingAlarms.noteArrival(turn);
+    this.saveNotes();
     if (turn.approaches > 0 && !turn.hasDocked && record.start)
       situation.trips.add(turn.pad, this.nowMs - record.start.atMs, record.start.isFromWork);
     session.begin(turn.pad);
@@ -387,14 +435,14 @@ export class RobotStateMachine {
   private announceUse(turn: Turn): void {
     const { use } = this.parts.record;
     this.change({ name: 'charging', turn, use }, { requestReason: this.demand.reason });
-    this.parts.submit({ type: 'docked', pad: turn.pad, use });
+    this.submit({ type: 'docked', pad: turn.pad, use });
   }
 
   private charge({ turn, use }: AtPad & { name: 'charging' }): void {
     const { session, record, demand } = this.parts;
     const { pad } = turn;
     const isLeased = turn.lease !== 'over';
-    const reason = session.review(pad, isLeased, isLeased && this.guards.mayStandBy(pad));
+    const reason = session.review(pad, isLeased, isLeased && guards.mayStandBy(this.facts, pad));
     const { verdict } = record;
     if (reason !== null && verdict !== 'stay') this.leave(reason, { leaveReason: verdict });
     else if (isLeased && record.use !== use) this.announceUse(turn);
@@ -416,10 +464,10 @@ export class RobotStateMachine {
 
   private endVisit(reason: LeaveReason): void {
     const { demand, record, session } = this.parts;
-    demand.update({ isUnfinished: this.guards.mustReturn(reason) });
-    if (this.turn?.lease === 'over') {
+    demand.update({ isUnfinished: guards.mustReturn(this.facts, reason) });
+    if (this.current.turn?.lease === 'over') {
       record.end(this.report, this.nowMs);
-      this.cancel(this.turn.pad);
+      this.cancel(this.current.turn.pad);
     }
     session.end();
   }
@@ -435,27 +483,30 @@ export class RobotStateMachine {
 
   /** Releases the lease, if any. Returns the pad if the robot keeps its turn to resume a charge. */
   private release(from: Departing): PadIndex | null {
-    const { demand, motion, submit } = this.parts;
+    const { demand, motion } = this.parts;
     const { reason } = from;
     const pad = leasedTurnOf(from)?.pad;
-    this.assert(motion.isClear(this.nowMs), 'a robot releases a pad only once it is clear');
+    this.parts.step.assert(
+      motion.isClear(this.nowMs),
+      'a robot releases a pad only once it is clear',
+    );
     motion.cleared();
     if (this.demand.command === 'this-turn') demand.update({ command: null });
     if (pad === undefined) return null;
-    const resumes = isFree(this.state) && this.guards.keepsTurn(pad, reason);
-    submit({ type: 'leave', pad, reason, resumes });
+    const resumes = isFree(this.state) && guards.keepsTurn(this.facts, pad, reason);
+    this.submit({ type: 'leave', pad, reason, resumes });
     return resumes ? pad : null;
   }
 
   private workOrPark(): void {
     const { motion, situation } = this.parts;
-    const rest = decideRest(situation, null, this.phase === 'parked');
+    const rest = decideRest(situation, null, this.current.phase === 'parked');
     // A robot on hold would not use a pad anyway.
     const restReason = rest && (!this.isHeld || rest.reason === 'critical') ? rest.reason : null;
-    const name = restReason || this.guards.mustStandStill ? 'parked' : 'working';
+    const name = restReason || this.mustStandStill ? 'parked' : 'working';
     // An outage would blame the pads for what a stranded body reports itself.
     const reasons = restReason && !this.report.isStranded ? { restReason } : {};
-    if (this.phase !== name) this.continueAs({ name }, reasons);
+    if (this.current.phase !== name) this.continueAs({ name }, reasons);
     if (name === 'parked' && (this.isHeld || this.parts.cable.mayBeAttached)) motion.stop();
     else if (name === 'parked') motion.park();
     else motion.work(metNeed(situation), this.isHeld);
@@ -483,28 +534,28 @@ export class RobotStateMachine {
   }
 
   /** The lease will not be renewed. */
-  onLeaseEnding(reason: LeaveReason): void {
+  private onLeaseEnding(reason: LeaveReason): void {
     // A grant that arrived late may end while the robot is declining it.
-    const holdsLease = leasedTurnOf(this.state) !== null || this.request !== null;
-    this.assert(holdsLease, 'only a lease that the robot holds can end');
-    if (this.guards.mayOutstayLease(this.state)) return;
+    const holdsLease = leasedTurnOf(this.state) !== null || this.current.request !== null;
+    this.parts.step.assert(holdsLease, 'only a lease that the robot holds can end');
+    if (guards.mayOutstayLease(this.facts)) return;
     this.setLease('ending');
     this.leave(reason);
   }
 
   /** Unless the robot stays and asks for a new lease, its turn is over, wherever the body is. */
-  onLeaseEnded(): void {
-    const { record, submit } = this.parts;
+  private onLeaseEnded(): void {
+    const { record } = this.parts;
     this.setLease('over');
-    if (this.guards.mayOutstayLease(this.state))
-      submit({ type: 'want', pad: this.turn!.pad, urgency: this.urgency });
-    else if (this.isAtPad) this.leave('not-renewed');
+    if (guards.mayOutstayLease(this.facts))
+      this.submit({ type: 'want', pad: this.current.turn!.pad, urgency: this.urgency });
+    else if (isAtPad(this.state)) this.leave('not-renewed');
     else record.end(this.report, this.nowMs);
   }
 
   /** A robot that could not leave when its lease was ending can use that lease again. */
-  onLeaseRenewed(pad: PadIndex): void {
-    if (this.state.name === 'stranded' && this.turn?.pad === pad) this.setLease('live');
+  private onLeaseRenewed(pad: PadIndex): void {
+    if (this.state.name === 'stranded' && this.current.turn?.pad === pad) this.setLease('live');
   }
 
   private setLease(lease: Turn['lease']): void {
@@ -519,7 +570,7 @@ export class RobotStateMachine {
     else if (cable.mayBeAttached) this.leave('paused');
     else if (record.isCalled && isCalledOff(situation)) this.leave('done');
     else if (name === 'charging') this.slip(turn);
-    else if (this.guards.isOutOfReach(turn.pad)) this.leave('fault');
+    else if (guards.isOutOfReach(this.report, turn.pad)) this.leave('fault');
     else if (motion.hasMissed || motion.hasBackedOut) this.retry(turn);
     else if (motion.deadline.isOver(this.nowMs)) {
       dockingAlarms.noteTimeout(turn.pad, motion.deadline.limitMs);
@@ -531,7 +582,7 @@ export class RobotStateMachine {
 
   /** The body has lost the contacts during a charge. */
   private slip(turn: Turn): void {
-    const { situation, demand, session, motion } = this.parts;
+    const { demand, session, motion } = this.parts;
     // A robot that claimed the pad was admitted on its own report, so the pad may be occupied.
     if (motion.boundFor === null) {
       this.leave('missed-dock');
@@ -543,12 +594,7 @@ export class RobotStateMachine {
     if (this.report.place === 'away' || motion.lastCommand.do !== 'approach') this.retry(turn);
     else {
       this.change({ name: 'approaching', turn });
-      motion.slipped(this.nowMs);
-      if (hasGained)
-        motion.deadline.beginApproach(
-          situation.trips.limitMs(this.report.reachMs?.[turn.pad]),
-          this.nowMs,
-        );
+      motion.slipped(turn.pad, hasGained);
     }
   }
 
@@ -563,8 +609,7 @@ export class RobotStateMachine {
 
   /** The body has docked, but not where it has its turn. It claims that pad instead, if it may. */
   private handleWrongPad({ name, turn }: AtPad): void {
-    const { member, situation, session, dockingAlarms, motion, occupancy, graceMs, submit } =
-      this.parts;
+    const { member, situation, session, dockingAlarms, motion, occupancy, graceMs } = this.parts;
     const { pad } = occupancy;
     dockingAlarms.noteWrongPad(turn.pad, pad);
     if (
@@ -580,7 +625,7 @@ export class RobotStateMachine {
     this.change({ name: 'stray', during, isDocked: true, untilMs: this.nowMs + graceMs });
     motion.stop();
     motion.cleared();
-    submit({ type: 'leave', pad: turn.pad, reason: 'missed-dock' });
+    this.submit({ type: 'leave', pad: turn.pad, reason: 'missed-dock' });
     this.sendRequests({});
   }
 
@@ -601,15 +646,23 @@ export class RobotStateMachine {
     }
     alarms.set('pad', 'blocking-pad', occupancy.pad ?? motion.boundFor);
     const hasRefused = deadline.repeats % 2 === 1 && state.reason !== 'released';
-    const pad = hasRefused && !leasedTurnOf(state) ? this.guards.claimablePad : null;
+    const pad = hasRefused && !leasedTurnOf(state) ? guards.claimablePad(this.facts) : null;
     deadline.noteRepeat();
     if (pad === null) motion.vacate();
     else this.claim(pad);
   }
 
+  /** A blind undocking is not repeated on a timer, because the robot may be free, or on a cable. */
+  private superviseDoubt(): void {
+    const { doubt, motion } = this.parts;
+    if (doubt.withholdsAway) motion.deadline.cancel();
+    else if (doubt.mustUndock && this.state.name === 'leaving' && motion.deadline.dueMs === null)
+      motion.vacate();
+  }
+
   /** Keeps a lease for a body that cannot leave, and docks it again. Returns false once it can. */
   private stayStranded(state: Stranded): boolean {
-    const { stranding } = this;
+    const { stranding } = this.parts;
     if (!stranding.mustStay) {
       this.change({ ...state, name: 'leaving' });
       this.parts.motion.vacate();
@@ -617,12 +670,12 @@ export class RobotStateMachine {
     }
     const turn = leasedTurnOf(state);
     if (!this.report.isStranded) this.superviseLeaving(state);
-    if (this.stopping !== null) {
+    if (this.current.stopping !== null) {
       this.parts.motion.stop();
       this.finish();
     } else if (turn?.lease === 'live' && turn.pad === stranding.padToDockOn)
       this.approach(stranding.beginVisit(turn));
-    else stranding.stay(turn);
+    else this.submitAll(stranding.stay(turn));
     return true;
   }
 
@@ -645,9 +698,9 @@ export class RobotStateMachine {
     const isKnown = state.name === 'stray' && state.isDocked === isDocked;
     const untilMs = isKnown ? state.untilMs : this.nowMs + graceMs;
     this.change({ name: 'stray', during, isDocked, untilMs });
-    const pad = this.guards.claimablePad;
+    const pad = guards.claimablePad(this.facts);
     if (isDocked) motion.stop();
-    const mustPark = !isDocked && (this.guards.mustStandStill || situation.isCritical);
+    const mustPark = !isDocked && (this.mustStandStill || situation.isCritical);
     if (mustPark || this.nowMs >= untilMs) this.sendOff(null);
     else if (pad !== null) this.claim(pad);
     return true;
@@ -656,11 +709,11 @@ export class RobotStateMachine {
   /** Requests only the pad that the body is already on. */
   private claim(pad: PadIndex): void {
     const { demand } = this.parts;
-    const { request } = this;
+    const { request } = this.current;
     if (this.demand.reason !== 'command' || this.demand.command === null)
       demand.update({ reason: 'low' });
     this.cancel(request?.second);
-    if (request?.pad === pad) this.continueAs({ ...this.request!, second: null });
+    if (request?.pad === pad) this.continueAs({ ...this.current.request!, second: null });
     else {
       this.cancel(request?.pad);
       this.continueAs(
@@ -674,7 +727,8 @@ export class RobotStateMachine {
   /** Leaves a pad that the robot has no right to be on. `turn` is for another pad. */
   private sendOff(turn: Turn | null): void {
     const { demand, motion, occupancy, alarms } = this.parts;
-    const { request, report } = this;
+    const { request } = this.current;
+    const { report } = this;
     if (report.place === 'docked' && !report.isStranded && !alarms.has('pad'))
       alarms.set('pad', 'docked-out-of-turn', occupancy.pad ?? motion.boundFor);
     if (turn === null) this.cancel(request?.pad);
@@ -686,7 +740,7 @@ export class RobotStateMachine {
   }
 
   /** `charge` is what the previous incarnation has kept for this one. */
-  onStart(charge: KeptCharge | null): void {
+  start(charge: KeptCharge | null): void {
     this.parts.dockingAlarms.noteStart();
     // The clock continues across processes. If it went back, the machine was off for an unknown time.
     const untilMs = charge && this.nowMs >= charge.stoppedAtMs ? charge.leaveAtMs : this.nowMs;
@@ -697,8 +751,8 @@ export class RobotStateMachine {
 
   /** Keeps the body where it started for as long as there is a reason. Returns whether there is. */
   private stay(given: Staying): boolean {
-    const { motion, occupancy, alarms, submit } = this.parts;
-    const staying = this.guards.mayContinue(given) ? given : this.withoutCharge(given);
+    const { motion, occupancy, alarms } = this.parts;
+    const staying = guards.mayContinue(this.facts, given) ? given : this.withoutCharge(given);
     const { charge, hasAsked } = staying;
     if (!charge && (this.report.place === 'away' || !this.isHeld || this.demand.command !== null)) {
       alarms.set('pad', null);
@@ -708,13 +762,13 @@ export class RobotStateMachine {
     this.change(staying);
     motion.stop();
     this.announce();
-    if (this.stopping !== null) this.finish();
+    if (this.current.stopping !== null) this.finish();
     else if (!charge) {
       const pad = occupancy.pad ?? occupancy.recordedPad;
       alarms.set('pad', occupancy.isUnsure && pad === null ? null : 'held-on-pad', pad);
     } else if (!hasAsked && this.report.batteryPercent !== null) {
       this.change({ ...staying, hasAsked: true });
-      submit({ type: 'continue', charge });
+      this.submit({ type: 'continue', charge });
     }
     return true;
   }
@@ -748,7 +802,7 @@ export class RobotStateMachine {
   private leaveAfterStart(): void {
     const { place } = this.report;
     const { member, situation, demand, motion, graceMs } = this.parts;
-    if (situation.isCritical && this.guards.claimablePad !== null) {
+    if (situation.isCritical && guards.claimablePad(this.facts) !== null) {
       // The lease of the previous incarnation has to expire first.
       const untilMs = this.nowMs + graceMs + 2 * dockedLeaseOf(member.facts.timing);
       this.change({ name: 'stray', during: { name: 'working' }, isDocked: true, untilMs });
@@ -759,27 +813,38 @@ export class RobotStateMachine {
     } else if (this.state.name === 'staying') this.change({ name: 'parked' });
   }
 
-  onFault(staying = this.state.name === 'staying' ? this.state : undefined): void {
-    const { state, request } = this;
+  /** Follows the body into or out of a fault. */
+  followFault(isOnPadSinceStart: boolean): void {
+    const { state, report } = this;
+    if (report.fault && state.name !== 'fault') this.onFault();
+    if (report.fault || state.name !== 'fault') return;
+    // A robot that was carried to a pad charges once it can drive.
+    if (report.place === 'docked' && !isOnPadSinceStart && !leasedTurnOf(state))
+      this.parts.demand.update({ isUnfinished: true });
+    this.onRecovery(state);
+  }
+
+  private onFault(staying = this.state.name === 'staying' ? this.state : undefined): void {
+    const { state, request } = this.current;
     const { session, motion, dockingAlarms } = this.parts;
     if (state.name === 'approaching') session.noteFailedApproach(state.turn.pad);
     if (isAtPad(state)) this.endVisit('fault');
     const resumes = staying?.hasAsked ? this.withoutCharge(staying) : staying;
     const reason = state.name === 'leaving' || state.name === 'stranded' ? state.reason : 'fault';
-    this.change({ name: 'fault', turn: this.turn, reason, resumes });
+    this.change({ name: 'fault', turn: this.current.turn, reason, resumes });
     motion.fail(this.nowMs);
     this.cancel(request?.second, request?.pad);
     if (state.name === 'approaching') dockingAlarms.noteCrash(this.report);
+    this.saveNotes();
   }
 
   /** The fault has cleared. A charge that it interrupted continues without undocking. */
-  onRecovery(): void {
-    const { state } = this;
+  private onRecovery(state: Departing): void {
     const { motion, occupancy } = this.parts;
-    if (state.name !== 'fault') return;
     const { turn, reason, resumes } = state;
     const isOnItsPad = this.report.place === 'docked' && occupancy.pad === turn?.pad;
-    const mayCharge = turn?.lease === 'live' && reason === 'fault' && this.stopping === null;
+    const mayCharge =
+      turn?.lease === 'live' && reason === 'fault' && this.current.stopping === null;
     if (isOnItsPad && mayCharge) this.arrive(turn);
     else if (motion.isClear(this.nowMs)) this.resumeWork(state);
     else if (resumes) {
@@ -802,11 +867,11 @@ export class RobotStateMachine {
   }
 
   /** Stops the role once the body is clear. With `now`, a pad under the body is not released. */
-  stop(reason: string, now: boolean, keepsCharge = this.parts.parking.isOn): void {
+  stop(reason: string, now: boolean, keepsCharge = this.parts.situation.isParked): void {
     const { state } = this;
-    const { member, demand, parking, submit } = this.parts;
+    const { member, demand, situation } = this.parts;
     const { isTopUp } = demand;
-    this.stopping = reason;
+    this.current.stop(reason);
     const mayStay = keepsCharge && state.name === 'charging' && member.isReserved(state.turn.pad);
     const keeps =
       mayStay && state.turn.lease === 'live' && !member.isRenewalOverdue(state.turn.pad);
@@ -814,19 +879,22 @@ export class RobotStateMachine {
       const isCommanded = this.demand.command !== null;
       const batteryPercent =
         this.report.batteryPercent && Math.max(0, Math.round(this.report.batteryPercent));
-      submit({
+      this.submit({
         type: 'keep',
         charge: { pad: state.turn.pad, isTopUp, isCommanded, batteryPercent },
       });
     }
     // A parked robot also stays if the pad's controller was shut down first.
-    if (now || keeps || (mayStay && parking.isOn)) this.finish();
+    if (now || keeps || (mayStay && situation.isParked)) this.finish();
   }
 
   private finish(): void {
-    if (this.isFinished) return;
-    this.isFinished = true;
-    this.parts.submit({ type: 'stop', reason: this.stopping! });
-    this.parts.emit({ do: 'finished' });
+    const { step, route, announcer } = this.parts;
+    if (this.current.isFinished) return;
+    this.current.finish();
+    this.submitAll(route.end());
+    announcer.sendWaiting(this.nowMs);
+    this.submit({ type: 'stop', reason: this.current.stopping! });
+    step.emit({ do: 'finished' });
   }
 }

@@ -3,14 +3,40 @@
  * another robot's way. The robot holds a lease only for its power. It runs no charging session, whose
  * every verdict would be to leave.
  */
-import { dockedLeaseOf, type PadIndex, type PadUse } from '../../protocol/index.ts';
+import {
+  dockedLeaseOf,
+  type MemberInput,
+  type PadIndex,
+  type PadUse,
+} from '../../protocol/index.ts';
 import { WORTHWHILE_PERCENT } from '../charging/levels.ts';
 import { mayClaim } from '../decisions/pad.ts';
 import { isFull } from '../decisions/situation.ts';
-import type { Guards } from './guards.ts';
-import type { RobotParts } from './parts.ts';
+import type { ActiveAlarms } from '../member/active-alarms.ts';
+import type { View } from '../member/step.ts';
+import type { ChargeSession } from './charge-session.ts';
+import type { DemandRecord } from './demand.ts';
+import type { DockingAlarms } from './docking-alarms.ts';
+import { type Facts, mayRequest } from './guards.ts';
+import type { SituationView } from './live-situation.ts';
+import type { Occupancy } from './occupancy.ts';
+import type { RobotMotion } from './robot-motion.ts';
 import type { Turn } from './robot-state.ts';
 import { Debounced } from './sensors.ts';
+import type { TurnRecord } from './turn-record.ts';
+
+interface Parts {
+  readonly facts: Facts;
+  readonly situation: SituationView;
+  readonly occupancy: View<Occupancy, 'pad' | 'recordedPad' | 'blocked'>;
+  readonly motion: View<RobotMotion, 'deadline' | 'stop' | 'cleared'>;
+  readonly demand: View<DemandRecord, 'current' | 'update'>;
+  readonly record: Pick<TurnRecord, 'begin'>;
+  readonly session: Pick<ChargeSession, 'forgetFailures'>;
+  readonly dockingAlarms: Pick<DockingAlarms, 'forgetMisses'>;
+  readonly alarms: View<ActiveAlarms, 'id' | 'set'>;
+  readonly graceMs: number;
+}
 
 /** In multiples of `settleMs`. Power lifts a voltage gauge, which would make the relay chatter. */
 const SWITCH_SETTLES = 40;
@@ -23,12 +49,10 @@ export class Stranding {
   /** The blocked pad that another robot needs. */
   private readonly needed = new Debounced<PadIndex | null>(null);
   private wasStranded = false;
-  private readonly parts: RobotParts;
-  private readonly guards: Guards;
+  private readonly parts: Parts;
 
-  constructor(parts: RobotParts, guards: Guards) {
+  constructor(parts: Parts) {
     this.parts = parts;
-    this.guards = guards;
   }
 
   /** When the robot must decide again without new input; infinite for never. */
@@ -38,21 +62,21 @@ export class Stranding {
 
   /** The body cannot leave, or its way out has been blocked for so long that it must dock again. */
   get mustStay(): boolean {
-    const { sensors, motion } = this.parts;
-    const { isStranded, place } = sensors.filtered;
+    const { situation, motion } = this.parts;
+    const { isStranded, place } = situation.report;
     if (isStranded) return place === 'docked' || place === 'leaving';
     return motion.deadline.repeats > 0 && this.padToDockOn !== null;
   }
 
   /** The pad in front of the body, if the robot should drive onto it now. */
   get padToDockOn(): PadIndex | null {
-    const { situation, member } = this.parts;
+    const { situation, facts } = this.parts;
     const { report, levels, demand, isParked } = situation;
     const { place, reachablePad: pad, batteryPercent } = report;
-    if (place !== 'leaving' || pad === undefined || !this.guards.mayRequest) return null;
+    if (place !== 'leaving' || pad === undefined || !mayRequest(facts)) return null;
     const isLow = (batteryPercent ?? NEVER) <= levels.requestBelow;
     const isWanted = isLow || demand.command === 'standing' || (isParked && !!report.isStranded);
-    return isWanted && mayClaim(situation, pad) && !member.isOccupied(pad) ? pad : null;
+    return isWanted && mayClaim(situation, pad) && !facts.member.isOccupied(pad) ? pad : null;
   }
 
   /** Prepares to dock again, and returns the turn for that. The short drive counts as no trip. */
@@ -64,18 +88,19 @@ export class Stranding {
     return { ...turn, approaches: 0, hasDocked: true };
   }
 
-  stay(leased: Turn | null): void {
-    const { sensors, motion, alarms, occupancy, submit } = this.parts;
-    const { isStranded, place } = sensors.filtered;
+  /** Returns the inputs for the protocol that obtain or use a lease. */
+  stay(leased: Turn | null): MemberInput[] {
+    const { situation, motion, alarms, occupancy } = this.parts;
+    const { isStranded, place } = situation.report;
     if (isStranded) {
       alarms.set('pad', null);
       motion.deadline.cleared();
     }
     // The body must not set out by itself, because a docked robot gives up its corridors.
     if (place === 'docked') motion.stop();
-    if (!leased) this.requestLease();
-    else if ((occupancy.pad ?? leased.pad) === leased.pad) this.useLease(leased.pad);
-    else submit({ type: 'leave', pad: leased.pad, reason: 'missed-dock' });
+    if (!leased) return this.requestLease();
+    if ((occupancy.pad ?? leased.pad) === leased.pad) return this.useLease(leased.pad);
+    return [{ type: 'leave', pad: leased.pad, reason: 'missed-dock' }];
   }
 
   noteGrant(): void {
@@ -83,8 +108,8 @@ export class Stranding {
   }
 
   /** Requests a lease where it is of use. That moves no docked body, so a hold does not prevent it. */
-  private requestLease(): void {
-    const { situation, occupancy, submit } = this.parts;
+  private requestLease(): MemberInput[] {
+    const { situation, occupancy } = this.parts;
     // Without a pose, the pad that the robot never left is worth a try. It may have been carried to
     // another one, so it keeps blocking them all. An overheard record fades, so the choice stays.
     const near =
@@ -92,22 +117,22 @@ export class Stranding {
         ? (occupancy.pad ?? this.asked ?? occupancy.recordedPad)
         : this.padToDockOn;
     const pad = situation.pads.some((fitting) => fitting.pad === near) ? near : null;
-    if (pad === this.asked) return;
-    this.end();
+    if (pad === this.asked) return [];
+    const withdrawal = this.end();
     this.asked = pad;
-    if (pad !== null) submit({ type: 'want', pad, urgency: 0 });
+    return pad === null ? withdrawal : [...withdrawal, { type: 'want', pad, urgency: 0 }];
   }
 
   /** Tells the pad whether to supply power. Neither use makes it expect a current. */
-  private useLease(pad: PadIndex): void {
-    const { situation, demand, submit } = this.parts;
+  private useLease(pad: PadIndex): MemberInput[] {
+    const { situation, demand } = this.parts;
     const { nowMs, settleMs } = situation;
     const { announced } = this;
     if (isFull(situation) && demand.current.command) demand.update({ command: null });
     const use = this.needsPower ? 'top-up' : 'standby';
-    if (announced && (use === announced.use || nowMs < announced.untilMs)) return;
+    if (announced && (use === announced.use || nowMs < announced.untilMs)) return [];
     this.announced = { use, untilMs: nowMs + SWITCH_SETTLES * settleMs };
-    submit({ type: 'docked', pad, use });
+    return [{ type: 'docked', pad, use }];
   }
 
   /** The estimate of a voltage gauge's level assumes that power flows, so the reading counts too. */
@@ -119,18 +144,18 @@ export class Stranding {
     return levels.standbyPower !== false || level < targets.chargeTo - margin;
   }
 
-  /** Withdraws the request, if any. */
-  end(): void {
+  /** Returns the withdrawal of the request, if there is one. */
+  end(): MemberInput[] {
     const { asked: pad } = this;
     this.asked = null;
     this.announced = null;
-    if (pad !== null) this.parts.submit({ type: 'cancel', pad });
+    return pad === null ? [] : [{ type: 'cancel', pad }];
   }
 
   /** Turns that failed without navigation say nothing about a pad, so its return ends all backoffs. */
   noteReport(): void {
-    const { sensors, session, dockingAlarms } = this.parts;
-    const { isStranded = false } = sensors.filtered;
+    const { situation, session, dockingAlarms } = this.parts;
+    const { isStranded = false } = situation.report;
     if (this.wasStranded && !isStranded) {
       session.forgetFailures();
       dockingAlarms.forgetMisses();

@@ -1,16 +1,14 @@
 /** Adds the permission to make way to a body's commands, and keeps that permission current. */
 import type { PadIndex } from '../../protocol/index.ts';
-import type { BodyCommand, BodyReport, WayPermit } from '../body.ts';
-import type { PadOutlook } from '../queue/outlook.ts';
+import type { BodyCommand, WayPermit } from '../body.ts';
+import type { Step } from '../member/step.ts';
+import { type Facts, mayMakeWay } from './guards.ts';
+import type { SituationView } from './live-situation.ts';
 
 interface Parts {
-  report(): BodyReport;
-  /** Nothing requires the robot to stay exactly where it is. */
-  mayMove(): boolean;
-  outlookOf(pad: PadIndex): PadOutlook;
-  /** The pad under the robot, or else any that it fits. */
-  anyPad(): PadIndex;
-  send(command: BodyCommand): void;
+  readonly step: Step;
+  readonly facts: Facts;
+  readonly situation: SituationView;
 }
 
 export class Way {
@@ -20,14 +18,17 @@ export class Way {
   /** The pad that the robot has last dealt with; null while it has only worked since the start. */
   private pad: PadIndex | null = null;
   private readonly parts: Parts;
+  /** Any pad that the robot fits. */
+  private readonly anyPad: PadIndex;
 
-  constructor(parts: Parts) {
+  constructor(parts: Parts, anyPad: PadIndex) {
+    this.anyPad = anyPad;
     this.parts = parts;
   }
 
   /** The body stands wherever it happened to stop. */
   get isUnmadeAtRest(): boolean {
-    const { place, way, activity } = this.parts.report();
+    const { place, way, activity } = this.parts.situation.report;
     if (place !== 'away' || way === 'made') return false;
     const isStopped = this.command?.do === 'wait' || this.command?.do === 'stop';
     return isStopped || way === 'failed' || activity === 'idle';
@@ -35,11 +36,11 @@ export class Way {
 
   send(command: BodyCommand): void {
     if ('pad' in command) this.pad = command.pad;
-    else if (command.do !== 'work') this.pad ??= this.parts.anyPad();
+    else if (command.do !== 'work') this.pad ??= this.parts.facts.occupancy.pad ?? this.anyPad;
     // `resume` is a one-time event.
     this.command = command.do === 'stop' ? { do: 'stop' } : command;
     this.permit = this.currentPermit();
-    this.parts.send({ ...command, ...this.permit });
+    this.parts.step.emit({ do: 'body', command: { ...command, ...this.permit } });
   }
 
   /** Repeats the last command if its permit has changed. */
@@ -50,11 +51,11 @@ export class Way {
 
   private currentPermit(): WayPermit {
     const { command, pad, parts } = this;
-    const { way, place, fault } = parts.report();
+    const { way, place, fault } = parts.situation.report;
     if (way === undefined || command === null || pad === null) return {};
     if (command.do === 'approach' || command.do === 'leave') return {};
-    if (place !== 'away' || fault !== null || !parts.mayMove()) return {};
-    const isNext = command.do === 'wait' && parts.outlookOf(pad).before === 0;
+    if (place !== 'away' || fault !== null || !mayMakeWay(parts.facts)) return {};
+    const isNext = command.do === 'wait' && parts.situation.outlookOf(pad).before === 0;
     return { makeWay: pad, ...(isNext && { next: true }) };
   }
 }

@@ -10,16 +10,16 @@ export const BODY: readonly Mutant[] = [
     file: 'src/roles/robot/robot-state-machine.ts',
     find: "    if (!motion.isClear(this.nowMs)) return;\n    alarms.set('pad', null);",
     // PRESENT would still keep others off.
-    replace: '    this.parts.occupancy.announce = () => {};',
+    replace: '    this.parts.occupancy.takeAnnouncement = () => null;',
     hunt: within(5, { ...PASSIVE, ...SLOW_BODIES, ...only(), forMs: 100_000 }),
   },
   {
     name: 'stays-until-the-end',
     rule: '5: the time to drive off is part of the lease',
     endangers: 'S1',
-    file: 'src/roles/robot/robot.ts',
-    find: "      case 'must-leave':\n        this.machine.onLeaseEnding(output.revoked ? 'released' : 'not-renewed');\n        break;",
-    replace: "      case 'must-leave':\n        break;",
+    file: 'src/roles/robot/robot-state-machine.ts',
+    find: "this.onLeaseEnding(notice.revoked ? 'released' : 'not-renewed');",
+    replace: 'return;',
     hunt: within(20, {
       ...PASSIVE,
       ...SLOW_BODIES,

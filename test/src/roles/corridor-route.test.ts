@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { MemberInput, PadIndex, Roster } from '../../../src/protocol/index.ts';
 import type { BodyCommand, DockState } from '../../../src/roles/body.ts';
 import { CorridorRoute } from '../../../src/roles/robot/corridor-route.ts';
+import type { Notice } from '../../../src/roles/robot/protocol-port.ts';
 
 const ROSTER: Roster = {
   robots: [{ id: 'r1', rank: 1 }],
@@ -18,46 +19,42 @@ const ROSTER: Roster = {
 const [W2, W1] = [3, 4];
 
 class Walk {
-  dockState: DockState = 'away';
-  private said: string[] = [];
-  private readonly way = new CorridorRoute({
-    roster: ROSTER,
-    dockState: () => this.dockState,
-    submit: (input) => this.hear(input),
-    drive: (command) => this.said.push(`drive ${command.do}`),
-    turnRound: () => this.said.push('turn round'),
-  });
+  place: DockState = 'away';
+  private log: string[] = [];
+  private readonly route = new CorridorRoute(ROSTER, { filtered: this });
 
-  /** As the protocol does: who leaves has left. */
-  private hear(input: MemberInput): void {
-    const pad = (input as { pad: PadIndex }).pad;
-    this.said.push(`${input.type} ${ROSTER.pads[pad]!.id}`);
-    if (input.type === 'leave') this.way.handleOutput({ do: 'exited', pad, reason: 'done' });
+  /** Like the protocol, confirms each `leave` immediately. */
+  private submit(inputs: Iterable<MemberInput>): void {
+    for (const input of inputs) {
+      const { pad } = input as { pad: PadIndex };
+      this.log.push(`${input.type} ${ROSTER.pads[pad]!.id}`);
+      if (input.type === 'leave') this.route.note({ do: 'exited', pad, reason: 'done' });
+    }
   }
 
-  /** What it did since it was asked last. */
+  /** Returns what the route has asked of the protocol and the body. */
   private step(act: () => void): string[] {
     act();
-    this.way.settle();
-    const { said } = this;
-    this.said = [];
-    return said;
+    this.submit(this.route.settle());
+    const deferred = this.route.takeDeferred();
+    if (deferred) this.log.push(`drive ${deferred.do}`);
+    return this.log.splice(0);
   }
 
-  command = (command: BodyCommand) => this.step(() => this.way.command(command));
+  private note = (notice: Notice) =>
+    this.step(() => this.route.note(notice) && this.log.push('turn round'));
+  command = (command: BodyCommand) =>
+    this.step(() => this.route.admit(command) && this.log.push(`drive ${command.do}`));
   approach = (pad: PadIndex) => this.command({ do: 'approach', pad });
   leave = () => this.command({ do: 'leave' });
-  enter = (pad: PadIndex) =>
-    this.step(() => this.way.handleOutput({ do: 'entered', pad, untilMs: 9000 }));
-  mustLeave = (pad: PadIndex) =>
-    this.step(() => this.way.handleOutput({ do: 'must-leave', pad, byMs: 9000 }));
-  exit = (pad: PadIndex) =>
-    this.step(() => this.way.handleOutput({ do: 'exited', pad, reason: 'lease-over' }));
-  be = (dockState: DockState) =>
+  enter = (pad: PadIndex) => this.note({ do: 'entered', pad, untilMs: 9000 });
+  mustLeave = (pad: PadIndex) => this.note({ do: 'must-leave', pad, byMs: 9000 });
+  exit = (pad: PadIndex) => this.note({ do: 'exited', pad, reason: 'lease-over' });
+  be = (place: DockState) =>
     this.step(() => {
-      this.dockState = dockState;
+      this.place = place;
     });
-  end = () => this.step(() => this.way.end());
+  end = () => this.step(() => this.submit(this.route.end()));
 
   /** On p1, with nothing but the pad. */
   static docked(): Walk {
@@ -99,7 +96,7 @@ describe('the way to a pad', () => {
     walk.approach(1);
     walk.enter(W2);
     walk.be('approaching');
-    walk.dockState = 'away';
+    walk.place = 'away';
     expect(walk.approach(1)).toEqual(['drive approach']);
     walk.be('approaching');
     expect(walk.be('away')).toEqual(['leave w2']);
@@ -156,7 +153,7 @@ describe('a lease that is not renewed', () => {
 describe('a robot that has restarted', () => {
   it('does not know on which pad it stands, and takes all corridors', () => {
     const walk = new Walk();
-    walk.dockState = 'docked';
+    walk.place = 'docked';
     expect(walk.leave()).toEqual(['want w1']);
     expect(walk.enter(W1)).toEqual(['want w2']);
     expect(walk.enter(W2)).toEqual(['drive leave']);
@@ -164,7 +161,7 @@ describe('a robot that has restarted', () => {
 
   it('drives out at once when it stands in a corridor', () => {
     const walk = new Walk();
-    walk.dockState = 'approaching';
+    walk.place = 'approaching';
     expect(walk.leave()).toEqual(['drive leave', 'want w1']);
   });
 });

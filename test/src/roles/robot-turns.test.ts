@@ -1,4 +1,5 @@
 /** When a robot asks before it has to, when it gives way, and what becomes of a turn that comes to nothing. */
+
 import { describe, expect, it } from 'vitest';
 import {
   type Refuse,
@@ -6,6 +7,7 @@ import {
   type TokenPass,
   type Urgency,
 } from '../../../src/protocol/index.ts';
+import type { Assembly } from '../../../src/roles/robot/assembly.ts';
 import { fence, LAN } from '../protocol/stage.ts';
 import { ALARM, CANNOT_DOCK } from './alarms.ts';
 import { RobotActor } from './stage.ts';
@@ -146,9 +148,7 @@ describe('on the pad, beside another that waits', () => {
 
   it('it stays for one that has been served', () => {
     const robot = RobotActor.charging().body({ batteryPercent: 80 });
-    const { layers } = (robot.role as unknown as { member: { layers: { pads: unknown[] } } })
-      .member;
-    const { view } = layers.pads[0] as { view: { lastServed: number[] } };
+    const { view } = (robot.role as unknown as { parts: Assembly }).parts.member.layers.pads[0]!;
     view.lastServed = [0, requestNumber(1, 1), 0];
     expect(robot.hear(1, asks(3)).take()).toEqual([]);
   });

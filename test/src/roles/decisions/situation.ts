@@ -56,6 +56,7 @@ export function situationAt(percent: number | null, change: Change = {}): Situat
       gauge: { step: 1, noise: 0 },
       uncertainty: 1,
       isSettling: false,
+      needsRest: false,
       followsVoltage: false,
       workMs: (from, to) => (from - to) * MINUTE_MS,
       restMs: (from, to) => (from - to) * 4 * MINUTE_MS,

@@ -1,0 +1,98 @@
+/** Steps the protocol for a robot, and separates its notices from the outputs for the driver. */
+import {
+  type Member,
+  type MemberInput,
+  notesOf,
+  type Output,
+  type PadIndex,
+} from '../../protocol/index.ts';
+import type { MembershipAlarm } from '../member/membership-alarm.ts';
+import type { Step, View } from '../member/step.ts';
+import type { DockDoubt } from './dock-doubt.ts';
+import type { DockingAlarms } from './docking-alarms.ts';
+import type { Hold } from './hold.ts';
+import type { LiveSituation } from './live-situation.ts';
+import type { Overhearing } from './overhearing.ts';
+import type { Parking } from './parking.ts';
+
+/** News about the robot's own request or lease, for a pad or a corridor. */
+export type Notice =
+  | Extract<Output, { do: 'named' | 'entered' | 'must-leave' | 'exited' }>
+  | { readonly do: 'renewed'; readonly pad: PadIndex };
+
+const FLAGS = ['held', 'parked', 'mayBeDocked'] as const;
+
+interface Parts {
+  readonly step: Step;
+  readonly member: Member;
+  readonly situation: Pick<LiveSituation, 'noteNews'>;
+  readonly overhearing: Pick<Overhearing, 'noteSent' | 'update'>;
+  readonly membershipAlarm: Pick<MembershipAlarm, 'take'>;
+  readonly hold: View<Hold, 'lasts'>;
+  readonly parking: View<Parking, 'by'>;
+  readonly doubt: View<DockDoubt, 'pads'>;
+  readonly dockingAlarms: View<DockingAlarms, 'crashes'>;
+}
+
+export class ProtocolPort {
+  private readonly parts: Parts;
+
+  constructor(parts: Parts) {
+    this.parts = parts;
+  }
+
+  step(input: MemberInput): readonly Output[] {
+    const { member, step } = this.parts;
+    return member.step(input, step.nowMs);
+  }
+
+  /** Passes an output on to the driver. Returns the notice in it, if any. */
+  forward(output: Output): Notice | null {
+    const { step, situation, overhearing, membershipAlarm } = this.parts;
+    if (!this.isRoutine(output)) situation.noteNews();
+    if (output.do === 'send') overhearing.noteSent(output.message, step.nowMs);
+    overhearing.update(step.nowMs);
+    switch (output.do) {
+      case 'named':
+      case 'entered':
+      case 'must-leave':
+      case 'exited':
+        return output;
+      case 'lease':
+        return null;
+      case 'event': {
+        const { event } = output;
+        if (event.event !== 'alarm' || !membershipAlarm.take(event)) step.emit(output);
+        return event.event === 'renew' ? { do: 'renewed', pad: event.pad } : null;
+      }
+      default:
+        step.emit(output);
+        return null;
+    }
+  }
+
+  /** The inputs that bring the state file up to date. */
+  get unsavedNotes(): MemberInput[] {
+    const { member, hold, parking, doubt, dockingAlarms } = this.parts;
+    const saved = notesOf(member.facts.durable);
+    const flags = {
+      held: hold.lasts,
+      parked: parking.by === 'operator',
+      mayBeDocked: doubt.pads.length > 0,
+    };
+    const inputs: MemberInput[] = [];
+    for (const name of FLAGS)
+      if (flags[name] !== !!saved[name]) inputs.push({ type: 'note', name, isOn: flags[name] });
+    const count = dockingAlarms.crashes;
+    if (count !== (saved.dockCrashes ?? 0)) inputs.push({ type: 'dock-crashes', count });
+    return inputs;
+  }
+
+  /** Heartbeats and renewals are nearly all outputs, and call for no decision. */
+  private isRoutine(output: Output): boolean {
+    if (output.do !== 'send') return output.do === 'event' && output.event.event === 'renew';
+    const { message } = output;
+    if (message.kind === 'enter') return !this.parts.member.isRenewalOverdue(message.pad);
+    return message.kind === 'beat' || message.kind === 'hold';
+  }
+}
