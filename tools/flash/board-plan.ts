@@ -1,12 +1,13 @@
 /** Decides how one board is brought up to date, and describes that. All functions are pure. */
 
+import type { Manifest } from '../../firmware/update/index.ts';
 import { formatBytes } from '../../src/runtime/format.ts';
+import { WIRE_VERSION } from '../../src/wire/frame.ts';
 import { settingsText } from './apply-settings.ts';
 import { boardChanges, type EtcVersions, hasConfiguration } from './board-change.ts';
 import { checkFit, type Facts, isHealthy, isRunning, radioText } from './facts.ts';
 import { describeProgram, type ProgramSummary } from './program/transfer.ts';
 import type { LocalRelease } from './release-source.ts';
-import { wireNotice } from './wire-notice.ts';
 
 interface Transfer {
   /** The files that the board lacks, with SHA256SUMS first. */
@@ -167,4 +168,21 @@ export function factsLine(member: string, board: string, facts: Facts): string {
       : `${id ?? 'unknown member'} ${isRunning(health) ? 'running' : 'stopped, with'} ${current.release} (deployment ${current.deployment})`;
   const radio = health.radio === undefined ? '' : `, ${radioText(health.radio)}`;
   return `${member} at ${board}: ${arch}, ${freeKib === null ? '' : `${formatBytes(freeKib * 1024)} free, `}${runs}${radio}`;
+}
+
+/**
+ * Warns of another wire version, or returns null. `running` is the swarm's current wire
+ * version, assumed to be this program's unless known.
+ */
+export function wireNotice(
+  { version, wire }: Pick<Manifest, 'version' | 'wire'>,
+  running: number = WIRE_VERSION,
+): string | null {
+  if (wire === running) return null;
+  const age = wire > running ? 'newer' : 'older';
+  return (
+    `release ${version} uses wire protocol version ${wire}, which is ${age} than the running version ${running}. Members on different ` +
+    'versions cannot communicate. Pads stay exclusive, but some robots cannot charge until all boards are updated, so ' +
+    'charge them first and flash all boards in one session'
+  );
 }

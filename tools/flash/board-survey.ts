@@ -7,7 +7,6 @@ import { SUMS_FILE } from '../../firmware/update/index.ts';
 import type { EtcVersions } from './board-change.ts';
 import { type BoardSurvey, leastAction } from './board-plan.ts';
 import type { BoardShell } from './board-shell.ts';
-import { warnOfDevices } from './devices.ts';
 import type { Etc } from './etc-files.ts';
 import type { Facts } from './facts.ts';
 import type { Guard } from './guard.ts';
@@ -17,6 +16,12 @@ import { leakWarning } from './program/notes.ts';
 import { planProgram } from './program/transfer.ts';
 import type { LocalRelease } from './release-source.ts';
 import { warnOfSystem } from './system-needs.ts';
+
+/** The group that gives the member's user access to each kind of device. */
+const GROUPS: readonly (readonly [device: RegExp, group: string])[] = [
+  [/^\/dev\/gpiochip/, 'gpio'],
+  [/^\/dev\/tty/, 'dialout'],
+];
 
 export interface BoardTarget {
   readonly shell: BoardShell;
@@ -86,4 +91,29 @@ function missingFiles(release: LocalRelease, there: ReadonlySet<string>): BoardS
     paths,
     bytes: paths.reduce((sum, path) => sum + statSync(join(release.folder, path)).size, 0),
   };
+}
+
+/**
+ * A missing serial port or pin is only a warning, because a device may be plugged in later.
+ * `groups` are the groups that exist on the board.
+ */
+export async function warnOfDevices(
+  { shell, warn }: { readonly shell: BoardShell; readonly warn: (line: string) => void },
+  devices: readonly string[],
+  groups: readonly string[],
+): Promise<void> {
+  for (const [device, group] of GROUPS)
+    if (devices.some((path) => device.test(path)) && !groups.includes(group))
+      warn(
+        `${shell.shown} has no ${group} group, so the service may not be able to open ${devices.find((path) => device.test(path))}; ` +
+          `run ${shell.manualCommand(`sudo groupadd --system ${group}`)}, and assign the device to the group with a udev rule`,
+      );
+  const script = 'for device; do [ -e "$device" ] || echo "$device"; done';
+  const { stdout } = await shell.run(script, { args: devices, asRoot: true });
+  for (const device of stdout.split('\n').filter((line) => line !== '')) {
+    const hint = device.startsWith('/dev/gpiochip')
+      ? 'the swarm file expects the GPIO pins of a Raspberry Pi'
+      : 'plug it in, or correct the port in the swarm file';
+    warn(`${device} not found on ${shell.shown}; ${hint}`);
+  }
 }

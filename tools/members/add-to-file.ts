@@ -8,6 +8,7 @@ import {
   applySettings,
   asListed,
   configError,
+  isDerivedAddress,
   isMapping,
   loadZones,
   readSource,
@@ -18,11 +19,26 @@ import {
 } from '../../firmware/config/index.ts';
 import { commandFor } from '../../firmware/index.ts';
 import { checkStoredMembers, storedStates } from '../../firmware/member/index.ts';
-import { linksIn } from '../../firmware/radio/index.ts';
+import { formatUdpAddress, isLoopbackHost, linksIn } from '../../firmware/radio/index.ts';
 import { allRobots, memberIds, NAME_PATTERN } from '../../src/protocol/index.ts';
+import { udpAddresses } from '../doctor/udp-port.ts';
 import { appendEntry, appendPair, flowText } from './append-entry.ts';
 import { BOM, loadEdited, parsed, readEditable, write } from './edit-file.ts';
-import { newUdpAddress } from './udp-address.ts';
+
+interface AddressRequest {
+  /** The swarm file as the user named it. */
+  readonly path: string;
+  /** All zones, because they may share a machine. */
+  readonly zones: readonly SwarmConfig[];
+  readonly zone: SwarmConfig;
+  /** The zone's `radio.udp` as it is written. */
+  readonly udp: unknown;
+  readonly id: string;
+  /** False for a pad without a controller. */
+  readonly hasProcess: boolean;
+  /** The value of `--address`. */
+  readonly given: string | undefined;
+}
 
 export interface Newcomer {
   readonly id: string;
@@ -264,5 +280,36 @@ function requireOwnPlug(path: string, { boards }: SwarmConfig, id: string): void
     path,
     `${id} would switch the same plug as ${other}`,
     `specify a different plug, for example: --board '${own}'`,
+  );
+}
+
+/** Null if the file needs no address for the member. Throws ConfigError. */
+function newUdpAddress(request: AddressRequest): string | null {
+  const { path, zones, zone, udp, id, hasProcess, given } = request;
+  if (typeof udp !== 'object' || !hasProcess) {
+    if (given === undefined) return null;
+    const why = !hasProcess
+      ? `${id} has no controller`
+      : udp === undefined
+        ? `${path} has no UDP link`
+        : `all members have the address ${udp}`;
+    throw configError(
+      '--address',
+      `${id} does not need an address, because ${why}`,
+      isDerivedAddress(udp) ? `omit --address, and add ssh to the line of ${id}` : 'omit --address',
+    );
+  }
+  if (given !== undefined) return given;
+  const [other, { host, port }] = [...udpAddresses(zone)].at(-1)!;
+  if (isLoopbackHost(host)) {
+    const ports = zones.flatMap((each) => [...udpAddresses(each).values()].map((at) => at.port));
+    return formatUdpAddress({ host, port: Math.max(...ports) + 1 });
+  }
+  if (host.startsWith(`${other.toLowerCase()}.`))
+    return formatUdpAddress({ host: id + host.slice(other.length), port });
+  throw configError(
+    path,
+    `radio.udp lists an address for each member, so ${id} needs one`,
+    `add --address HOST:${port}`,
   );
 }

@@ -1,6 +1,6 @@
 /** Compares a swarm file with the members that the swarm has had, and records the new numbering. */
 
-import { existsSync, mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   agreed,
@@ -18,19 +18,26 @@ import {
   needsFileOrder,
   numberingInText,
   numberingOf,
+  numberingOfStates,
   ORIGIN_FILE,
   originOf,
   parseLock,
   readLocks,
   renumber,
+  type StoredNumbering,
   type SwarmConfig,
   type ZoneLock,
   zoneLocks,
 } from '../../firmware/config/index.ts';
-import { NO_ANSWER, type SwarmAnswer, storedStates } from '../../firmware/member/index.ts';
+import {
+  knownMembers,
+  NO_ANSWER,
+  type SwarmAnswer,
+  storedStates,
+} from '../../firmware/member/index.ts';
 import { writeAtomically } from '../../firmware/store/index.ts';
+import type { Durable } from '../../src/protocol/index.ts';
 import { requireNumbers } from './ask-swarm.ts';
-import { numberingOnMachine } from './stored-numbering.ts';
 
 /** The texts of a board's installed swarm file and `members.lock`; null if one is missing. */
 export interface BoardFiles {
@@ -216,4 +223,52 @@ export function boardLockText(zones: readonly SwarmConfig[]): string | null {
       : [];
   });
   return entries.length === 0 ? null : lockText(Object.fromEntries(entries));
+}
+
+/**
+ * Recovers a zone's numbering from the state files on this machine.
+ * Null if no member has state here. Where the state is inconclusive, the file's order stays.
+ */
+function numberingOnMachine(
+  config: SwarmConfig,
+  locks: readonly ZoneLock[],
+  swarm: KnownNumbering | null | undefined,
+): StoredNumbering | null {
+  const file = numberingOf(asListed(config).roster);
+  const own = storedStates(config);
+  if (own.size === 0) return null;
+  const request = { state: config.state, zone: config.zone, file, locks, swarm };
+  const stored = numberingOfStates(own, request);
+  if (stored) return stored;
+  const states = storedStates(config, undefined, idsWithState(config.state));
+  const listed = recoveredIds([...own.values()], states, file).map((id) => ({ id }));
+  const completed = new Map([...own].map(([id, durable]) => [id, { listed, ...durable }]));
+  const { members = file } = numberingOfStates(completed, request) ?? {};
+  return { members, isGiven: false, isDoubtful: true };
+}
+
+function idsWithState(folder: string): string[] {
+  try {
+    return readdirSync(folder).flatMap((name) => /^(.+)\.state$/.exec(name)?.[1] ?? []);
+  } catch {
+    return [];
+  }
+}
+
+/** The ids by roster index, from the state of a release that stored no list. */
+function recoveredIds(
+  own: readonly Durable[],
+  states: ReadonlyMap<string, Durable>,
+  inFile: Numbering,
+): string[] {
+  const known = new Map(own.flatMap((durable) => knownMembers(durable, states)));
+  if ([...known].every(([member, id]) => inFile[member]?.id === id))
+    return inFile.map(({ id }) => id);
+  // Passive pads send no frames, so the state of a release without the list omits them.
+  const passive = inFile.filter(({ guard }) => guard === 'robots').map(({ id }) => id);
+  const length = Math.max(known.size + passive.length, Math.max(...known.keys()) + 1);
+  return Array.from(
+    { length },
+    (_, member) => known.get(member) ?? passive.shift() ?? `former-${member}`,
+  );
 }

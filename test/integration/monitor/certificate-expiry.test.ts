@@ -12,7 +12,7 @@ import {
   newServer,
   renewedAuthority,
   YEAR_MS,
-} from '../../../tools/broker/mosquitto/certificates.ts';
+} from '../../../tools/broker/mosquitto/broker-certificates.ts';
 import { startAedes } from '../../support/aedes-broker.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
 import { type BoardShell, errorSummary, shellCommand } from '../../../tools/flash/board-shell.ts';
-import { warnOfDevices } from '../../../tools/flash/devices.ts';
+import { warnOfDevices } from '../../../tools/flash/board-survey.ts';
 import { parseVerdict } from '../../../tools/flash/guard.ts';
 import { parseFailedLog } from '../../../tools/flash/journal.ts';
 import { etcTar, releaseTar } from '../../../tools/flash/tar-stream.ts';

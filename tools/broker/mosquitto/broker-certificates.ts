@@ -1,21 +1,23 @@
 /** Creates, checks and renews the files of the CA and of the broker's certificate. */
 
-import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { createPrivateKey, generateKeyPairSync, randomBytes, X509Certificate } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { shownPath, writeNewSecret } from '../../../firmware/config/index.ts';
 import { UserError } from '../../../firmware/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
-import type { KeyPair } from './certificate-request.ts';
-import {
-  newAuthority,
-  newServer,
-  renewedAuthority,
-  VALID_FROM_MS,
-  YEAR_MS,
-} from './certificates.ts';
+import type { CertificateRequest, KeyPair } from './certificate-request.ts';
+import { issue } from './issue.ts';
 import type { SetUpOptions } from './set-up-options.ts';
+
+export const YEAR_MS = 365.25 * 24 * 3600 * 1000;
+/** A board without a battery-backed clock or a time server may start in 1970. */
+const VALID_FROM_MS = 0;
+/** Renewal needs the CA's key on the owner's computer, so an unattended swarm cannot renew. */
+const YEARS = { authority: 30, server: 10 };
+const SERIAL_BYTES = 16;
+const MAX_NAME_LENGTH = 64;
 
 const SOON_MS = 60 * 24 * 3600 * 1000;
 /** Years may pass until the owner flashes again. */
@@ -184,4 +186,44 @@ function writePair(stored: StoredPair, { certificate, key }: KeyPair): string[] 
   }
   writeAtomically(certificateFile, certificate);
   return isNewKey ? [certificateFile, keyFile] : [certificateFile];
+}
+
+export function newKey(): string {
+  const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+  return privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+}
+
+export function newAuthority(swarm: string, nowMs: number, key = newKey()): KeyPair {
+  const subject = { name: `Roost authority of ${swarm}` };
+  return pairOf({ key, subject, issuer: null, hosts: [] }, nowMs);
+}
+
+/** Keeps the key and the subject, so either certificate of the CA verifies the same brokers. */
+export function renewedAuthority({ certificate, key }: KeyPair, nowMs: number): KeyPair {
+  return pairOf({ key, subject: { certificate }, issuer: null, hosts: [] }, nowMs);
+}
+
+/** `hosts` are the broker's host names or addresses. The first is the common name. */
+export function newServer(
+  issuer: KeyPair,
+  hosts: readonly string[],
+  nowMs: number,
+  key = newKey(),
+): KeyPair {
+  const subject = { name: hosts[0]!.slice(0, MAX_NAME_LENGTH) };
+  return pairOf({ key, subject, issuer, hosts }, nowMs);
+}
+
+function pairOf(
+  request: Pick<CertificateRequest, 'key' | 'subject' | 'issuer' | 'hosts'>,
+  nowMs: number,
+): KeyPair {
+  const certificate = issue({
+    ...request,
+    // The first byte keeps the random number positive.
+    serial: randomBytes(SERIAL_BYTES).fill(0x7f, 0, 1),
+    notBefore: new Date(VALID_FROM_MS),
+    notAfter: new Date(nowMs + YEARS[request.issuer ? 'server' : 'authority'] * YEAR_MS),
+  });
+  return { certificate, key: request.key };
 }

@@ -4,7 +4,7 @@
  * its name, its real location and its content.
  */
 
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { parseBrokerUrl } from '../../../firmware/config/choices.ts';
 import {
@@ -19,7 +19,6 @@ import { NOTIFY_FILE } from '../../broker/hub-settings.ts';
 import { brokerUrlsOf } from '../../broker/urls.ts';
 import { masterPathBeside } from '../../keys/master.ts';
 import { gzipHead, isZipOfSecrets } from './archives.ts';
-import { type NearbyFile, nearbyFiles } from './nearby-files.ts';
 import {
   CONTENTS,
   NAMES,
@@ -30,6 +29,16 @@ import {
 } from './secret-rules.ts';
 import { gravest, type Level, type Rule, type Secret, search, shortText } from './secret-search.ts';
 import { ACCESS_TOKENS, readTokenFile } from './token-file.ts';
+
+interface NearbyFile {
+  readonly path: string;
+  readonly mode: number;
+}
+
+/** The swarm file may lie in a home directory, so the search is limited. */
+const MAX_ENTRIES = 2000;
+const MAX_ENTRIES_PER_FOLDER = 500;
+const SKIPPED = /^(node_modules|__pycache__|\.git|\.?venv)$/;
 
 export interface SecretSources {
   readonly env?: NodeJS.ProcessEnv | undefined;
@@ -251,5 +260,37 @@ export function realPath(path: string): string {
     return realpathSync(path);
   } catch {
     return path;
+  }
+}
+
+/**
+ * Lists the files around the swarm file, where users keep secrets that it does not name.
+ * The nearest files come first. Links to files are followed, and links to folders are not.
+ */
+function nearbyFiles(root: string): NearbyFile[] {
+  const files: NearbyFile[] = [];
+  const folders = [root];
+  let count = 0;
+  for (const folder of folders) {
+    const entries = orNull(() => readdirSync(folder, { withFileTypes: true })) ?? [];
+    if (folder !== root && entries.length > MAX_ENTRIES_PER_FOLDER) continue;
+    for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
+      const path = join(folder, entry.name);
+      if (entry.isDirectory() && !SKIPPED.test(entry.name)) folders.push(path);
+      const stats = orNull(() => statSync(path));
+      if (stats?.isFile()) files.push({ path, mode: stats.mode });
+    }
+    count += entries.length + 1;
+    if (count >= MAX_ENTRIES) break;
+  }
+  return files;
+}
+
+/** An unreadable file is an error only if the program includes it, which the collector reports. */
+function orNull<T>(read: () => T): T | null {
+  try {
+    return read();
+  } catch {
+    return null;
   }
 }

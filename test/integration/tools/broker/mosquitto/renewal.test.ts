@@ -5,13 +5,13 @@ import { X509Certificate } from 'node:crypto';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
-import { renewCertificates } from '../../../../../tools/broker/mosquitto/broker-certificates.ts';
 import {
   newAuthority,
   newKey,
   newServer,
+  renewCertificates,
   YEAR_MS,
-} from '../../../../../tools/broker/mosquitto/certificates.ts';
+} from '../../../../../tools/broker/mosquitto/broker-certificates.ts';
 import { issue } from '../../../../../tools/broker/mosquitto/issue.ts';
 import { issue as issueOnBoard } from '../../../../../tools/broker/mosquitto/issue-openssl.ts';
 import { stage } from '../../../../tools/broker/mosquitto/stage.ts';
