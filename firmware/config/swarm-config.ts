@@ -187,6 +187,14 @@ export interface TelemetryConfig {
   readonly vda5050SerialNumber?: string;
 }
 
+/** False without telemetry, and for a member that reports to a gateway. */
+export function connectsToTelemetry(
+  { telemetry }: Pick<SwarmConfig, 'telemetry'>,
+  id: string,
+): boolean {
+  return telemetry !== null && (telemetry.gateway ?? id) === id;
+}
+
 /** The members' broker credentials. `%id` stands for the member's id (mqtt/broker-access.ts). */
 interface BrokerConfig {
   /** Null means the user in the URL, the member's id if there is a password file, or none. */

@@ -3,10 +3,10 @@
 import * as z from 'zod';
 import { shownUrl } from '../mqtt/broker-url.ts';
 import { linksIn } from '../radio/transports.ts';
-import { serialNumber } from '../telemetry/vda5050/topics.ts';
 import { brokerUrl } from './broker-entry.ts';
 import { name } from './name-entry.ts';
 import { hasNetworkLink } from './radio-entry.ts';
+import { serialNumber } from './serial-number.ts';
 import { type TelemetryConfig, VDA_VERSIONS } from './swarm-config.ts';
 
 const nodeUrls = z

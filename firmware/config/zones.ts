@@ -7,7 +7,6 @@
  */
 
 import { keepOwnUdpAddresses } from '../radio/udp/file-rules.ts';
-import { serialNumber } from '../telemetry/vda5050/topics.ts';
 import { ConfigError, configError } from './config-error.ts';
 import type { ZoneSource } from './derived-settings.ts';
 import { shareNames, validateNames } from './display-names.ts';
@@ -16,6 +15,7 @@ import { expandIds } from './id-range.ts';
 import { withListedRobots } from './identical-robots.ts';
 import { suggestion } from './nearest.ts';
 import { describe, isMapping, type Path, valueAt } from './path.ts';
+import { serialNumber } from './serial-number.ts';
 import { parseSource, readSource, type Source } from './source.ts';
 import { withoutZone, zoneIn } from './zone-setting.ts';
 

@@ -8,6 +8,7 @@ export { shownPath } from '../config/shown-path.ts';
 export { zoneIn } from '../config/zone-setting.ts';
 export { openNotifier } from '../service/notify.ts';
 export { acquireIdentity, IdentityTaken } from '../store/identity-lock.ts';
+export { loadIntegrations } from '../telemetry/integrations.ts';
 export { askNumbering, NO_ANSWER, type SwarmAnswer } from './ask-numbering.ts';
 export { type MemberEnd, type RunningMember, startMember } from './member.ts';
 export { systemPlatform } from './platform.ts';

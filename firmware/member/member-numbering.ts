@@ -1,18 +1,17 @@
 /** The numbering that a running member reports, which follows the state that it saves. */
 
-import type { Durable } from '../../src/protocol/index.ts';
+import { type Durable, type MemberIndex, memberId } from '../../src/protocol/index.ts';
 import type { StateStore } from '../../src/runtime/durable-file.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
 import { storedNumbering, withListedMembers } from '../config/stored-numbering.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import type { NumberingReport, NumberingSource } from '../telemetry/numbering-report.ts';
+import type { MemberResources } from './resources.ts';
 
 interface MemberNumberingOptions {
   readonly config: SwarmConfig;
-  readonly id: string;
-  readonly durable: Durable;
-  readonly ring: () => KeyRing;
-  readonly isDeployed: boolean;
+  readonly self: MemberIndex;
+  readonly resources: MemberResources;
 }
 
 export class MemberNumbering implements NumberingSource {
@@ -20,10 +19,10 @@ export class MemberNumbering implements NumberingSource {
   private readonly options: MemberNumberingOptions;
   private durable: Durable;
 
-  constructor(options: MemberNumberingOptions) {
+  constructor(options: MemberNumberingOptions, ring: () => KeyRing) {
     this.options = options;
-    this.ring = options.ring;
-    this.durable = options.durable;
+    this.ring = ring;
+    this.durable = options.resources.durable;
   }
 
   watch(store: StateStore): StateStore {
@@ -41,7 +40,9 @@ export class MemberNumbering implements NumberingSource {
 
   /** The numbers in use, which the state lacks while it contradicts the swarm file. */
   report(): NumberingReport | null {
-    const { config, id, isDeployed } = this.options;
+    const { config, self, resources } = this.options;
+    const id = memberId(config.roster, self);
+    const isDeployed = resources.settings.configuration !== null;
     const inUse = withListedMembers(this.durable, config.roster, config.givenNumbers);
     const stored = storedNumbering(new Map([[id, inUse]]));
     return stored && { members: stored.members, isGiven: stored.isGiven, isDeployed };

@@ -1,50 +1,41 @@
 /**
  * Assembles one member. This is the only place that connects the machine's resources
- * (resources.ts), the radio, keys, telemetry and commands to the driver loop.
+ * (resources.ts), the radio, telemetry and commands to the driver loop.
  */
 
-import type { Alarm } from '../../src/protocol/index.ts';
 import { type MemberIndex, memberCount, memberId } from '../../src/protocol/index.ts';
+import type { ChargingSettings } from '../../src/roles/charging/index.ts';
 import type { MemberStatus, Role, RoleInput } from '../../src/roles/index.ts';
-import { withCode } from '../../src/roles/index.ts';
 import { Driver } from '../../src/runtime/driver.ts';
 import { Health } from '../../src/runtime/health.ts';
 import { createRole, type Incarnation } from '../../src/runtime/incarnation.ts';
 import type { Body } from '../../src/runtime/ports.ts';
-import { isRecord, type TraceEvent, traceRecord } from '../../src/runtime/trace.ts';
-import { FrameCodec, type FrameHeader } from '../../src/wire/frame.ts';
-import { Link } from '../../src/wire/link.ts';
-import { Repeater } from '../../src/wire/repeater.ts';
-import { ADMINISTRATOR, isServiceFrame, type ServiceFrame } from '../../src/wire/service-frames.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
+import type { ServiceFrame } from '../../src/wire/service-frames.ts';
 import { robotCharging } from '../config/defaults.ts';
-import { memoryFolder, sharedId } from '../config/shared-id.ts';
+import { sharedId } from '../config/shared-id.ts';
 import { type BrokerCredentials, memberCredentials } from '../mqtt/broker-access.ts';
-import { nodeCrypto, nodeKeyWrap } from '../platform/crypto.ts';
-import { realTimeline } from '../platform/timeline.ts';
 import { clockTimer, type Timers } from '../platform/timer.ts';
-import type { LinkStatus } from '../radio/link-status.ts';
 import { loadRadio } from '../radio/open-radio.ts';
-import type { OpenedRadio, RadioOpener } from '../radio/transport.ts';
+import type { RadioOpener } from '../radio/transport.ts';
 import { type CommandedEnd, Commands } from '../telemetry/commands.ts';
-import { type MemberHealth, memberHealth } from '../telemetry/health.ts';
+import { memberHealth } from '../telemetry/health.ts';
+import { loadIntegrations } from '../telemetry/integrations.ts';
 import type { ListenAddress, Metrics, MetricsOptions } from '../telemetry/metrics.ts';
+import type { Integration } from '../telemetry/open-telemetry.ts';
 import { successorKeepsCharge } from '../update/flashed.ts';
 import { withLevels } from '../update/live-settings.ts';
-import { AlarmLimit } from './alarm-limit.ts';
-import { type MemberKeys, openMemberKeys } from './member-keys.ts';
+import { MemberEvents } from './member-events.ts';
 import { MemberNumbering } from './member-numbering.ts';
+import { MemberRadio } from './member-radio.ts';
 import { MemberTelemetry } from './member-telemetry.ts';
-import { assertionLogger, assumedSourceText, EventLog } from './report-events.ts';
+import { assertionLogger, assumedSourceText } from './report-events.ts';
 import {
   type MemberResources,
   openResources,
   type ResourceListener,
   type ResourceOptions,
 } from './resources.ts';
-import { type MemberSlots, openMemberSlots } from './slots/member-slots.ts';
-import { loadStartKeys } from './start-keys.ts';
-import { missingLockHint } from './unknown-numbers.ts';
-import { WireVersions } from './wire-versions.ts';
 
 interface MemberOptions extends ResourceOptions {
   /** Record frames in the trace, so that it can be replayed. */
@@ -81,8 +72,6 @@ export interface RunningMember {
   stop(reason: string): void;
 }
 
-/** Any holder of the swarm key may repeat the administrator's broadcasts. */
-const ADMINISTRATORS_HEADER = { source: ADMINISTRATOR, boot: 0, sequence: 0 };
 /** After this time a member starts without a link, because its body needs supervision. */
 const LINK_TIMEOUT_MS = 1000;
 /** After the last step, frames may still be in flight. Wait for the longer of these two times. */
@@ -92,8 +81,6 @@ const LINGER_SLOTS = 4;
 const LEAVE_SLACK_MS = 5000;
 /** The further time to pass the token on, disconnect from brokers and save. */
 const END_MS = 10_000;
-/** The administrator asks a member at most once every eight slots (tools/keys/roll-over.ts). */
-const KEY_ANSWER_SLOTS = 4;
 
 /**
  * Rejects if the member's resources cannot be opened, and with ConfigError if its key or broker
@@ -102,10 +89,19 @@ const KEY_ANSWER_SLOTS = 4;
 export async function startMember(options: MemberOptions): Promise<RunningMember> {
   const { config, self, log } = options;
   const credentials = memberCredentials(config, sharedId(config, self));
-  const openRadio = await loadRadio(config);
+  const [openRadio, integrations] = await Promise.all([
+    loadRadio(config),
+    loadIntegrations(config),
+  ]);
   const resources = await openResources(options);
   try {
-    const member = new MemberProcess(options, resources, credentials, openRadio);
+    const member = new MemberProcess({
+      ...options,
+      resources,
+      credentials,
+      openRadio,
+      integrations,
+    });
     const { swarm, zone, roster } = config;
     log.info(
       `starting ${resources.report().type === 'body' ? 'robot' : 'pad'} ${memberId(roster, self)} in swarm ${swarm}, zone ${zone} ` +
@@ -118,31 +114,29 @@ export async function startMember(options: MemberOptions): Promise<RunningMember
   }
 }
 
+interface ProcessOptions extends MemberOptions {
+  readonly resources: MemberResources;
+  readonly credentials: BrokerCredentials;
+  readonly openRadio: RadioOpener;
+  readonly integrations: readonly Integration[];
+}
+
 class MemberProcess implements RunningMember, ResourceListener {
-  private readonly options: MemberOptions;
+  private readonly options: ProcessOptions;
   private readonly resources: MemberResources;
   private readonly timers: Timers;
-  private readonly eventLog: EventLog;
   private readonly role: Role;
-  private readonly driver: Driver;
+  private readonly radio: MemberRadio;
   private readonly health: Health;
-  private readonly codec: FrameCodec;
-  private readonly link: Link;
-  private readonly versions: WireVersions;
-  private readonly timeline: ReturnType<typeof realTimeline>;
-  private readonly air: OpenedRadio;
-  private readonly keys: MemberKeys;
   private readonly numbering: MemberNumbering;
-  private readonly slots: MemberSlots | null;
+  private readonly driver: Driver;
   private readonly commands: Commands;
   private readonly telemetry: MemberTelemetry;
+  private readonly events: MemberEvents;
   private metrics: Metrics | null = null;
   private readonly metricsOpen: Promise<void> | null;
   /** The longest time that the body needs to clear a pad. */
   private readonly undockMs: number;
-  private readonly alarmLimit = new AlarmLimit();
-  /** The number of events traced so far. */
-  private events = 0;
   private begun = false;
   private readonly linkTimer: unknown;
   /** How a command asked the member to stop. */
@@ -151,125 +145,56 @@ class MemberProcess implements RunningMember, ResourceListener {
   private overdue: unknown;
   private closing = false;
 
-  constructor(
-    options: MemberOptions,
-    resources: MemberResources,
-    credentials: BrokerCredentials,
-    openRadio: RadioOpener,
-  ) {
-    const { config, self, log, version } = options;
-    const { roster, timing, swarm, zone } = config;
-    const { platform, service } = resources;
-    const { clock, timers, random, disk } = platform;
-    const id = memberId(roster, self);
-    const folder = memoryFolder(config, self);
-    const { ring, kek, warning } = loadStartKeys(
-      { ...config, state: folder },
-      sharedId(config, self),
-      process.env,
-      disk,
-    );
-    if (warning) log.error(warning);
-
+  constructor(options: ProcessOptions) {
+    const { config, self, resources, makeRole = createRole } = options;
+    const { roster } = config;
+    const incarnation = incarnationOf(options);
     this.options = options;
     this.resources = resources;
-    this.timers = timers;
-    this.eventLog = new EventLog(log, roster);
-    const incarnation = incarnationOf(options, resources);
+    this.timers = resources.platform.timers;
     this.undockMs = incarnation.config.undockMs;
-    this.role = (options.makeRole ?? createRole)(incarnation);
-    const kekOf = (member: MemberIndex) => (member === self ? kek : null);
-    this.codec = new FrameCodec({ crypto: nodeCrypto, ring, kekOf, swarm, zone, roster });
-    this.versions = new WireVersions({
-      namespace: ring.namespace,
-      clock,
-      onAlarm: (reason, wire) =>
-        this.onEvent({ event: 'alarm', code: 'wire-version-mismatch', reason, wire }),
-    });
-    const repeater = config.relays.includes(id)
-      ? new Repeater({ codec: this.codec, self, clock, unreadEveryMs: timing.slotMs })
-      : null;
-    this.timeline = realTimeline(clock, timers);
-    this.air = openRadio({
-      config,
-      id: sharedId(config, self),
-      credentials,
-      platform,
-      timeline: this.timeline,
-      onNotice: (text) => log.warn(`radio: ${text}`),
-      onUnsent: (reason, bytes) => this.driver.drop(`unsent-${reason}`, bytes),
-      repeats: repeater ? (frame) => repeater.repeats(frame) : undefined,
-      frames: {
-        open: (bytes) => this.codec.open(bytes),
-        newest: (peer) => this.link.newest(peer),
-        seal: (frame) => this.driver.sealServiceFrame(frame),
-      },
-      redundancy: {
-        memory: resources.links,
-        authenticate: (frame) => this.peerHeaderOf(frame),
-        onConnection: (name, up, isShared) => this.onLinkConnection(name, up, isShared),
-        onChange: (link) => this.onRedundancyChange(link),
-      },
-      listener: {
-        onFrame: (frame) => this.onFrame(frame),
-        onDrop: (reason, bytes) => this.driver.drop(reason, bytes),
-        onLink: (up, reason) => this.onLink(up, reason),
-      },
-    });
-    const makeTimer = (ring: () => void) => clockTimer(clock, ring, timers);
-    this.keys = openMemberKeys({
-      self,
-      id,
-      swarm,
-      zone,
-      folder,
-      ring,
-      kek,
-      wrap: nodeKeyWrap,
-      codec: this.codec,
-      clock,
-      makeTimer,
-      answerEveryMs: KEY_ANSWER_SLOTS * timing.slotMs,
-      log,
-      files: disk,
-      answer: (keyed) => this.send(this.driver.sealServiceFrame(keyed)),
-      roll: (keyId) => this.send(this.codec.seal(ADMINISTRATORS_HEADER, { kind: 'roll', keyId })),
-    });
-    this.slots = openMemberSlots({
-      config,
-      self,
-      log,
-      clock,
-      random,
-      codec: this.codec,
-      makeTimer,
-      files: disk,
-      timers,
-      send: (frame) => this.send(frame),
+
+    this.role = makeRole(incarnation);
+    this.radio = this.openRadio();
+    this.health = new Health({ self, roster, onRoundTrip: (ms) => this.metrics?.roundTrip(ms) });
+    this.numbering = new MemberNumbering(options, this.radio.keys.ring);
+    this.driver = this.createDriver(incarnation);
+    this.commands = this.createCommands();
+    this.telemetry = this.openTelemetry();
+    this.events = new MemberEvents(options, this.telemetry);
+    this.metricsOpen = options.metrics ? this.openMetrics(options.metrics) : null;
+
+    resources.settings.onChange(() => this.onSettingsChange());
+    resources.attach(this);
+    this.linkTimer = this.timers.setTimeout(() => this.begin(), LINK_TIMEOUT_MS);
+  }
+
+  private openRadio(): MemberRadio {
+    return new MemberRadio(this.options, {
+      seal: (frame) => this.driver.sealServiceFrame(frame),
+      onFrame: (frame) => this.onFrame(frame),
+      onDrop: (reason, bytes) => this.driver.drop(reason, bytes),
+      onLink: (up, reason) => this.onLink(up, reason),
+      onChannel: (up) => this.telemetry.setLink(up),
+      onLinksChanged: () => this.telemetry.changed(),
+      onEvent: (event) => this.onEvent(event),
       onDuplicateIdentity: (reason) => void this.close({ how: 'twin', reason }),
     });
-    this.health = new Health({
-      self,
-      roster,
-      onRoundTrip: (ms) => this.metrics?.roundTrip(ms),
-    });
-    this.numbering = new MemberNumbering({
-      config,
-      id,
-      durable: resources.durable,
-      ring: this.keys.ring,
-      isDeployed: resources.settings.configuration !== null,
-    });
-    this.link = new Link(this.codec, self, this.keys.watch);
-    this.driver = new Driver(
+  }
+
+  private createDriver(incarnation: Incarnation): Driver {
+    const { config, self, log, resources, traceFrames } = this.options;
+    const { service } = resources;
+    const { clock, timers } = resources.platform;
+    return new Driver(
       this.role,
       {
         clock,
-        radio: this.air.radio,
+        radio: this.radio.air.radio,
         body: resources.body,
-        timer: service.watchTimer(makeTimer(() => this.feed({ type: 'tick' }))),
+        timer: service.watchTimer(clockTimer(clock, () => this.feed({ type: 'tick' }), timers)),
         store: this.numbering.watch(resources.store),
-        link: this.link,
+        link: this.radio.link,
       },
       {
         onEvent: (event) => this.onEvent(event),
@@ -286,65 +211,65 @@ class MemberProcess implements RunningMember, ResourceListener {
         onFailed: (error) => this.onFailed(error),
         onLearned: (learned) => resources.battery?.save(learned),
       },
-      { self, roster, traceFrames: options.traceFrames, life: incarnation, health: this.health },
+      { self, roster: config.roster, traceFrames, life: incarnation, health: this.health },
     );
-    this.commands = new Commands(roster, {
-      feed: (input) => this.feed(input),
-      prepareTravel: options.prepareTravel ?? (async () => `${id} cannot travel to other zones`),
-      end: (end) => this.endOnCommand(end),
-    });
-    const { watch } = this.air;
-    const figures = {
-      counts: () => this.driver.counts,
-      health: () => this.healthNow(),
-      ...(watch && { links: () => watch.statuses() }),
-    };
-    this.telemetry = new MemberTelemetry({
-      config,
-      self,
-      version,
-      credentials,
-      log,
-      platform,
-      timeline: this.timeline,
-      ...figures,
-      clock: { wallMs: platform.wallMs, monoMs: () => clock.monoMs() },
-      serial: this.air.serial,
-      commands: this.commands,
-      isProgramStarting: () => resources.report().report.isStarting === true,
-      ring: this.keys.ring,
-      settings: resources.settings,
-      output: resources.output,
-      ...(!config.anonymous && { numbering: this.numbering }),
-      seal: (frame) => this.driver.sealServiceFrame(frame),
-      describe: () => ({ ...this.describe(), ...(resources.spot.at && { at: resources.spot.at }) }),
-      onDrop: (reason, bytes) => this.driver.drop(reason, bytes),
-    });
-    // The member starts without waiting for the metrics server.
-    this.metricsOpen = options.metrics
-      ? this.openMetrics({
-          at: options.metrics,
-          swarm,
-          zone,
-          id,
-          log,
-          version,
-          ...figures,
-          describe: () => this.describe(),
-        })
-      : null;
-    resources.settings.onChange(() => {
-      const charging = withLevels(robotCharging(config, id), resources.settings.current);
-      this.begin();
-      this.feed({ type: 'charging', charging });
-    });
-    resources.attach(this);
-    this.linkTimer = timers.setTimeout(() => this.begin(), LINK_TIMEOUT_MS);
   }
 
-  /** Imports the HTTP server only for members that serve metrics. */
-  private async openMetrics(options: MetricsOptions): Promise<void> {
-    this.metrics = await (await import('../telemetry/metrics.ts')).openMetrics(options);
+  private createCommands(): Commands {
+    const { config, self, prepareTravel } = this.options;
+    const id = memberId(config.roster, self);
+    return new Commands(config.roster, {
+      feed: (input) => this.feed(input),
+      prepareTravel: prepareTravel ?? (async () => `${id} cannot travel to other zones`),
+      end: (end) => this.endOnCommand(end),
+    });
+  }
+
+  private openTelemetry(): MemberTelemetry {
+    const { options, resources, radio } = this;
+    const { platform, spot } = resources;
+    return new MemberTelemetry({
+      ...options,
+      ...this.figures(),
+      platform,
+      timeline: radio.timeline,
+      clock: { wallMs: platform.wallMs, monoMs: () => platform.clock.monoMs() },
+      serial: radio.air.serial,
+      commands: this.commands,
+      isProgramStarting: () => resources.report().report.isStarting === true,
+      ring: radio.keys.ring,
+      settings: resources.settings,
+      output: resources.output,
+      ...(!options.config.anonymous && { numbering: this.numbering }),
+      seal: (frame) => this.driver.sealServiceFrame(frame),
+      describe: () => ({ ...this.describe(), ...(spot.at && { at: spot.at }) }),
+      onDrop: (reason, bytes) => this.driver.drop(reason, bytes),
+    });
+  }
+
+  /** Imports the HTTP server only for members that serve metrics. The start does not wait for it. */
+  private async openMetrics(at: ListenAddress): Promise<void> {
+    const { config, self, log, version } = this.options;
+    const { swarm, zone, roster } = config;
+    const member = { swarm, zone, id: memberId(roster, self), version, ...this.figures() };
+    const { openMetrics } = await import('../telemetry/metrics.ts');
+    this.metrics = await openMetrics({ ...member, at, log, describe: () => this.describe() });
+  }
+
+  /** What both telemetry and metrics report. */
+  private figures(): Pick<MetricsOptions, 'counts' | 'health' | 'links'> {
+    const { watch, serial } = this.radio.air;
+    return {
+      counts: () => this.driver.counts,
+      health: () =>
+        memberHealth({
+          health: this.health,
+          clock: this.resources.platform.clock,
+          pads: () => this.describe().pads,
+          unsent: () => serial?.radio.unsent ?? 0,
+        }),
+      ...(watch && { links: () => watch.statuses() }),
+    };
   }
 
   feed(input: RoleInput): void {
@@ -357,22 +282,14 @@ class MemberProcess implements RunningMember, ResourceListener {
 
   describe(): MemberStatus {
     const status = this.role.describe(this.resources.platform.clock.nowMs());
-    // Lost redundancy stops no charge, so every other alarm comes first.
-    const more = [withCode('wire-version-mismatch', this.versions.alarm), this.linkAlarm()];
-    const alarms = [...(status.alarms ?? []), ...more.filter((alarm) => alarm !== null)];
+    const alarms = [...(status.alarms ?? []), ...this.radio.alarms()];
     const [first] = alarms;
     return first ? { ...status, alarm: first.reason, alarmCode: first.code, alarms } : status;
   }
 
-  private linkAlarm(): Alarm | null {
-    const { watch } = this.air;
-    if (!watch || watch.lost.length === 0) return null;
-    return withCode(watch.isCutOff ? 'all-links-down' : 'link-down', watch.alarm);
-  }
-
   stop(reason: string): void {
     this.begin();
-    this.air.watch?.stop();
+    this.radio.air.watch?.stop();
     this.stops += 1;
     this.options.log.info(`stopping: ${reason}`);
     const leaveMs = this.undockMs + LEAVE_SLACK_MS;
@@ -412,86 +329,28 @@ class MemberProcess implements RunningMember, ResourceListener {
     return Math.max(LINGER_MS, LINGER_SLOTS * this.options.config.timing.slotMs);
   }
 
-  private healthNow(): MemberHealth {
-    return memberHealth({
-      health: this.health,
-      clock: this.resources.platform.clock,
-      pads: () => this.describe().pads,
-      unsent: () => this.air.serial?.radio.unsent ?? 0,
-    });
+  private onSettingsChange(): void {
+    this.begin();
+    this.feed({ type: 'charging', charging: chargingOf(this.options) });
   }
 
-  private send(frame: Uint8Array | null): void {
-    if (frame) this.air.radio.send(frame);
+  private onEvent(event: TraceEvent): void {
+    this.events.take(event, this.driver.bootNumber);
   }
 
   private onFrame(frame: Uint8Array): void {
     this.driver.hear(frame);
-    if (this.begun) this.versions.hear(frame);
+    if (this.begun) this.radio.versions.hear(frame);
     this.telemetry.changed();
   }
 
   private onLink(up: boolean, reason: string): void {
-    const { log } = this.options;
-    if (up) log.info('radio: connected');
-    else log.warn(`radio: ${reason}`);
-    if (!this.air.watch) this.telemetry.setLink(up);
-    this.resources.service.setLink(up);
     this.options.onLink?.(up, reason);
     if (up) this.begin();
   }
 
-  /** Service frames are excluded, because telemetry reports travel only on the serial link. */
-  private peerHeaderOf(bytes: Uint8Array): FrameHeader | null {
-    const frame = this.codec.open(bytes);
-    if (typeof frame === 'string' || isServiceFrame(frame.message)) return null;
-    return frame.source === this.options.self ? null : frame;
-  }
-
-  private onLinkConnection(name: string, up: boolean, isSharedChannel: boolean): void {
-    if (up) this.options.log.info(linkConnectedText(name));
-    if (isSharedChannel) this.telemetry.setLink(up);
-    this.telemetry.changed();
-  }
-
-  private onRedundancyChange(link: LinkStatus | null): void {
-    const { log } = this.options;
-    const { alarm, lost, blocked } = this.air.watch!;
-    if (link?.up)
-      log.info(`radio: ${link.name} is working again; ${alarm ?? 'redundancy is restored'}`);
-    else if (link) log.warn(`radio: ${alarm} (${link.reason})`);
-    this.resources.service.setLostLinks(lost, blocked);
-    this.telemetry.changed();
-  }
-
-  private onEvent(event: TraceEvent): void {
-    const { config, log, traceFrames } = this.options;
-    const { platform, trace, service } = this.resources;
-    const { clock, wallMs } = platform;
-    const isLimited = event.event === 'alarm' && !this.alarmLimit.allows(event, clock.nowMs(), log);
-    if (isLimited) this.telemetry.changed();
-    // A skipped number would count as a lost event, but a replay needs every event in the trace.
-    if (isLimited && !traceFrames) return;
-    this.events += 1;
-    const mono = clock.monoMs();
-    const sleptMs = clock.nowMs() - mono;
-    const stamp = { t: wallMs(), mono, boot: this.driver.bootNumber, seq: this.events };
-    const { roster } = config;
-    const record = traceRecord(roster, this.options.self, event, stamp, (atMs) => atMs - sleptMs);
-    trace?.write(record);
-    if (isLimited || isRecord(event.event)) return;
-    this.eventLog.take(record);
-    this.telemetry.note(record);
-    if (event.event === 'alarm') service.alarmRaised(event);
-    // The others may remember a different disk because this is another member's number.
-    const hint = event.event === 'alarm' && event.code === 'state-lost' && missingLockHint(config);
-    if (hint) log.warn(hint);
-    service.changed();
-  }
-
   private onServiceFrame(from: MemberIndex, frame: ServiceFrame, boot: number): void {
-    this.keys.take(frame);
-    this.slots?.take(frame);
+    this.radio.onServiceFrame(frame);
     this.telemetry.onServiceFrame(from, frame, boot);
   }
 
@@ -524,29 +383,17 @@ class MemberProcess implements RunningMember, ResourceListener {
     this.driver.close();
     await this.metricsOpen;
     // Close in parallel, because each may be slow.
-    await Promise.all([
-      this.metrics?.close(),
-      this.telemetry.close(),
-      this.keys.close(),
-      this.slots?.close(),
-    ]);
-    await this.air.radio.close();
-    this.timeline.close();
+    await this.radio.close(Promise.all([this.metrics?.close(), this.telemetry.close()]));
     await this.resources.close();
     this.options.onStopped(end);
   }
 }
 
 /** The complete initial state of this incarnation. */
-function incarnationOf(
-  { config, self, version }: MemberOptions,
-  resources: MemberResources,
-): Incarnation {
+function incarnationOf(options: ProcessOptions): Incarnation {
+  const { config, self, version, resources } = options;
   const { roster, timing, queue } = config;
-  const charging = withLevels(
-    robotCharging(config, memberId(roster, self)),
-    resources.settings.current,
-  );
+  const charging = chargingOf(options);
   const { durable, platform, body } = resources;
   const input = resources.report();
   const { undockMs = 0, staleMs } = body as Partial<Body>;
@@ -573,11 +420,14 @@ function incarnationOf(
       };
 }
 
+function chargingOf({ config, self, resources }: ProcessOptions): ChargingSettings {
+  return withLevels(
+    robotCharging(config, memberId(config.roster, self)),
+    resources.settings.current,
+  );
+}
+
 export function stopOverdueText(leaveMs: number): string {
   const seconds = Math.ceil(leaveMs / 1000);
   return `the robot has not confirmed leaving the pad after ${seconds} s; stopping anyway`;
-}
-
-export function linkConnectedText(name: string): string {
-  return `radio: connected to ${name}`;
 }

@@ -6,7 +6,7 @@ import { type LoadMemberOptions, loadMemberSwarm } from '../config/load-member.t
 import { ownNumbering } from '../config/number-sources.ts';
 import { isCompatible, numberingOf } from '../config/numbering.ts';
 import { memoryFolder } from '../config/shared-id.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
+import { connectsToTelemetry, type SwarmConfig } from '../config/swarm-config.ts';
 import { memberCredentials } from '../mqtt/broker-access.ts';
 import { systemDisk } from '../store/disk.ts';
 import { StoreError } from '../store/store-error.ts';
@@ -51,8 +51,7 @@ async function ask(
   id: string,
   env: NodeJS.ProcessEnv | undefined,
 ): Promise<SwarmAnswer> {
-  const { telemetry } = config;
-  if (telemetry === null || ![null, id].includes(telemetry.gateway)) return NO_ANSWER;
+  if (!connectsToTelemetry(config, id)) return NO_ANSWER;
   try {
     // The start reads these files again, and reports what is wrong with them.
     const disk = { ...systemDisk, keepDamaged: (path: string) => path };

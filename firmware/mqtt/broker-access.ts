@@ -8,7 +8,7 @@
 import { configError } from '../config/config-error.ts';
 import { readSecret } from '../config/key.ts';
 import { shownPath } from '../config/shown-path.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
+import { connectsToTelemetry, type SwarmConfig } from '../config/swarm-config.ts';
 import { textOf } from '../config/text/read-file.ts';
 import { radioBrokerUrl } from '../radio/transports.ts';
 import { type BrokerCredentials, NO_CREDENTIALS } from './broker-url.ts';
@@ -56,7 +56,7 @@ export function connectsToBroker(
   { links, telemetry }: Pick<SwarmConfig, 'links' | 'telemetry'>,
   id: string,
 ): boolean {
-  const hasTelemetry = telemetry !== null && [null, id].includes(telemetry.gateway);
+  const hasTelemetry = connectsToTelemetry({ telemetry }, id);
   return links.some((link) => radioBrokerUrl(link) !== undefined) || hasTelemetry;
 }
 

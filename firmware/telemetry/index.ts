@@ -2,6 +2,7 @@
  * Entry point for the telemetry topics, commands and reports that host tools share with members.
  */
 
+export { serialNumber } from '../config/serial-number.ts';
 export { type CommandReply, parseCommand } from './command.ts';
 export { commandSigner } from './command-signer.ts';
 export { reportTimes } from './gateway/reports/times.ts';
@@ -29,4 +30,4 @@ export {
   type TopicOwner,
 } from './topics.ts';
 export { VDA_COMMANDS } from './vda5050/handle-instant-actions.ts';
-export { serialNumber, vdaOwnerOf, vdaRetainedTopics, vdaTopics } from './vda5050/topics.ts';
+export { vdaOwnerOf, vdaRetainedTopics, vdaTopics } from './vda5050/topics.ts';

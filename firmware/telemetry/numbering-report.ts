@@ -8,7 +8,7 @@ import { FLAG, fields, oneOf, TEXT } from '../../src/runtime/shape.ts';
 import { type KeyRing, sendingKey } from '../../src/wire/keyring.ts';
 import { isNumbering, type KnownNumbering } from '../config/numbering.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
-import type { TelemetryExtension } from './telemetry.ts';
+import type { Publish, TelemetryExtension } from './extension.ts';
 import { numberingTopic, type TopicOwner } from './topics.ts';
 
 export interface NumberingReport extends KnownNumbering {
@@ -63,11 +63,8 @@ function signatureOf(report: NumberingReport, by: Reporter, swarmKey: Uint8Array
   return Buffer.from(mac.subarray(0, SIGNATURE_BYTES)).toString('hex');
 }
 
-type Publish = Parameters<TelemetryExtension['onUp']>[0];
-
 /** Keeps a member's report on the broker up to date. */
 export class NumberingPublisher implements TelemetryExtension {
-  readonly topics = [];
   private readonly by: Reporter;
   private readonly source: NumberingSource;
   private publish: Publish | null = null;
@@ -79,7 +76,7 @@ export class NumberingPublisher implements TelemetryExtension {
     this.source = source;
   }
 
-  refresh(): void {
+  onState(): void {
     const { by, source } = this;
     const edition = `${source.version()} ${source.ring().sendingId}`;
     if (this.publish === null || edition === this.published) return;
@@ -91,10 +88,8 @@ export class NumberingPublisher implements TelemetryExtension {
   onUp(publish: Publish): void {
     this.publish = publish;
     this.published = null;
-    this.refresh();
+    this.onState();
   }
-
-  onMessage(): void {}
 
   close(): void {
     this.publish = null;

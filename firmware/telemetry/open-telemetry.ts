@@ -1,155 +1,131 @@
 /**
- * Opens all telemetry that the swarm file configures: Roost's own topics, Home Assistant discovery
- * and the VDA 5050 feed. Used by a member for itself, and by a gateway for each proxied member.
+ * Opens a member's telemetry with its extensions. Used by a member for itself, and by a gateway for
+ * each proxied member.
  */
 
-import type { OrderName } from '../../src/roles/index.ts';
-import { FLEET_MANAGER } from '../../src/runtime/logbook-text.ts';
+import type { MemberIndex } from '../../src/protocol/index.ts';
+import type { Timeline } from '../../src/radio/timeline.ts';
+import type { FrameCounts } from '../../src/runtime/frame-counts.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
-import { fractionsOf, systemRandom } from '../platform/random.ts';
-import { type Command, type CommandOutcome, replyOf } from './command.ts';
+import type { ServiceFrame } from '../../src/wire/service-frames.ts';
+import { connectsToTelemetry, type SwarmConfig } from '../config/swarm-config.ts';
+import { systemRandom } from '../platform/random.ts';
+import type { SharedChannel } from '../radio/transport.ts';
 import { CommandVerifier } from './command-verifier.ts';
-import { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
-import { type Discovery, discoveryOf } from './home-assistant/discovery.ts';
-import { NumberingPublisher, type NumberingSource } from './numbering-report.ts';
+import type { Commands } from './commands.ts';
+import type { TelemetryExtension } from './extension.ts';
 import { PublishedNames } from './published-names.ts';
-import {
-  createTelemetry,
-  type Telemetry,
-  type TelemetryExtension,
-  type TelemetryOptions,
-} from './telemetry.ts';
-import { commandTopic } from './topics.ts';
-import { createVdaFeed } from './vda5050/feed.ts';
+import { createTelemetry, type Telemetry, type TelemetryOptions } from './telemetry.ts';
 
-interface OpenTelemetryOptions extends Omit<TelemetryOptions, 'companions'> {
+/** What the extension.ts of an integration exports. */
+export interface Integration {
+  /** Returns null if the integration has nothing to do for this member. */
+  createExtension(context: ExtensionContext): TelemetryExtension | null;
+}
+
+/** Its `onCommand` refuses an unsigned command that the swarm file requires to be signed. */
+export interface ExtensionContext extends OpenTelemetryOptions {
+  readonly config: SwarmConfig;
+  readonly names: PublishedNames;
+  /** False in the process of a member that reports to a gateway. */
+  readonly hasConnection: boolean;
+}
+
+/** The member that this process runs. */
+export interface LocalMember {
+  readonly self: MemberIndex;
+  readonly timeline: Timeline;
+  readonly clock: { wallMs(): number; monoMs(): number };
+  /** Null unless the radio is serial. */
+  readonly serial: SharedChannel | null;
+  readonly commands: Commands;
+  /** Encodes a service frame. Returns null while the member may not send. */
+  readonly seal: (serviceFrame: ServiceFrame) => Uint8Array | null;
+  /** Returns the current state (`Role.describe`). */
+  readonly describe: () => Readonly<Record<string, unknown>>;
+  readonly counts: () => FrameCounts;
+  readonly onDrop: (reason: string, bytes: number) => void;
+}
+
+interface OpenTelemetryOptions extends TelemetryOptions {
+  /** From `loadIntegrations`. Their extensions precede those in `extensions`. */
+  readonly integrations: readonly Integration[];
+  /** Absent for a proxied member. */
+  readonly local?: LocalMember;
   /** The keys with which commands may be signed now. A gateway uses its own. */
   readonly ring: () => KeyRing;
   /** A monotonic clock. */
   readonly nowMs: () => number;
   /** The version of Roost, if known. */
-  readonly version?: string;
+  readonly version?: string | undefined;
   /** For a proxied member: how long the gateway waits for its next report. */
   readonly expiryMs?: number;
   /** Names that can change at run time. Defaults to those of the configuration. */
   readonly names?: PublishedNames;
-  /** Absent for a proxied member. */
-  readonly numbering?: NumberingSource | undefined;
-  /** Listens for firmware updates (firmware/update). */
-  readonly updates?: TelemetryExtension | undefined;
-  /** Answers requests for the program's output. */
-  readonly output?: TelemetryExtension | undefined;
 }
 
-type Publish = Parameters<TelemetryExtension['onUp']>[0];
-
-export function openTelemetry(config: SwarmConfig, given: OpenTelemetryOptions): Telemetry {
-  const verifier = new CommandVerifier({
-    config,
-    owner: given,
-    ring: given.ring,
-    nowMs: given.nowMs,
-    random: given.platform?.random ?? systemRandom(),
-    log: given.log,
-    execute: given.onCommand,
-  });
-  // VDA 5050 actions take the same path, as commands without a signature.
-  const options = { ...given, onCommand: (command: Command) => verifier.run(command) };
-  const replies = new FleetReplies(options);
-  const own = namedTelemetry(config, options, replies);
-  const version = config.telemetry?.vda5050 ?? null;
-  // VDA 5050 covers only vehicles, so pads have no feed.
-  if (version === null || options.kind !== 'robots') return own;
-  const sender = { pad: null, reason: null, by: FLEET_MANAGER, transaction: null };
-  const feed = createVdaFeed({
-    ...options,
-    version,
-    serialTemplate: config.telemetry?.vda5050SerialNumber,
-    async onCommand(verb) {
-      const outcome = await options.onCommand({ ...sender, verb });
-      replies.send(verb, outcome);
-      return outcome;
-    },
-    wallMs: options.platform?.wallMs ?? Date.now,
-  });
-  return together([own, feed]);
+export interface ExtendedTelemetry extends Telemetry {
+  readonly hasConnection: boolean;
+  /** The local member calls the hooks of its process and radio on these. */
+  readonly extensions: readonly TelemetryExtension[];
 }
 
-/** Repeats the result of a VDA 5050 action on the reply topic, because monitors cannot read the feed. */
-class FleetReplies implements TelemetryExtension {
-  readonly topics = [];
-  private readonly owner: OpenTelemetryOptions;
-  private publish: Publish | null = null;
-
-  constructor(owner: OpenTelemetryOptions) {
-    this.owner = owner;
-  }
-
-  send(verb: OrderName, outcome: CommandOutcome): void {
-    const reply = JSON.stringify(replyOf(outcome, FLEET_MANAGER));
-    this.publish?.(`${commandTopic(this.owner, verb)}/reply`, reply, false);
-  }
-
-  onUp(publish: Publish): void {
-    this.publish = publish;
-  }
-
-  onMessage(): void {}
-
-  close(): void {
-    this.publish = null;
-  }
-}
-
-function together(all: readonly Telemetry[]): Telemetry {
+export function openTelemetry(
+  config: SwarmConfig,
+  options: OpenTelemetryOptions,
+): ExtendedTelemetry {
+  const context = contextOf(config, options);
+  const { hasConnection } = context;
+  const extensions = [
+    ...options.integrations.flatMap((integration) => integration.createExtension(context) ?? []),
+    ...(options.extensions ?? []),
+  ];
+  const connection = hasConnection ? namedTelemetry({ ...context, extensions }) : null;
+  for (const each of extensions) each.start?.();
   return {
+    hasConnection,
+    extensions,
     state(state) {
-      for (const each of all) each.state(state);
+      connection?.state(state);
+      for (const each of extensions) each.onState?.(state);
     },
-    event(event) {
-      for (const each of all) each.event(event);
-    },
+    event: (event) => connection?.event(event),
     async close() {
-      await Promise.all(all.map((each) => each.close()));
+      await Promise.all([connection, ...extensions].map((each) => each?.close?.()));
     },
   };
 }
 
-/** Roost's own topics and Home Assistant discovery, which both follow the display name. */
-function namedTelemetry(
-  config: SwarmConfig,
-  options: OpenTelemetryOptions,
-  replies: FleetReplies,
-): Telemetry {
-  const { id, version = null, platform, expiryMs, updates, output } = options;
-  const { names = new PublishedNames(config.names) } = options;
-  const { gateway = null, homeAssistant = false } = config.telemetry ?? {};
-  const via = gateway === id ? null : gateway;
-  const discovery = (): Discovery =>
-    discoveryOf({ member: options, name: names.get(id), via, version, expiryMs });
-  const announcer = homeAssistant
-    ? homeAssistantAnnouncer({
-        discovery: discovery(),
-        random: fractionsOf(platform?.random ?? systemRandom()),
-        timers: platform?.timers,
-      })
-    : undefined;
-  const numbering =
-    options.numbering &&
-    new NumberingPublisher({ ...options, zone: config.zone }, options.numbering);
-  const companions = [announcer, updates, output, replies, numbering].filter(
-    (one) => one !== undefined,
-  );
-  const telemetry = createTelemetry({ ...options, companions });
+function contextOf(config: SwarmConfig, options: OpenTelemetryOptions): ExtensionContext {
+  const { id, local, ring, nowMs, log, platform } = options;
+  const verifier = new CommandVerifier({
+    config,
+    owner: options,
+    ring,
+    nowMs,
+    random: platform?.random ?? systemRandom(),
+    log,
+    execute: options.onCommand,
+  });
+  return {
+    ...options,
+    config,
+    names: options.names ?? new PublishedNames(config.names),
+    hasConnection: local === undefined || connectsToTelemetry(config, id),
+    onCommand: (command) => verifier.run(command),
+  };
+}
+
+/** Roost's own topics. The state follows the display name. */
+function namedTelemetry(context: ExtensionContext): Telemetry {
+  const { id, names } = context;
+  const telemetry = createTelemetry(context);
   let newest: object | null = null;
   const state = (next: object): void => {
     newest = next;
-    numbering?.refresh();
     telemetry.state({ ...next, name: names.get(id) });
   };
   const stopWatching = names.watch(id, () => {
-    announcer?.update(discovery());
     if (newest !== null) state(newest);
   });
   return {

@@ -18,6 +18,7 @@ import {
 } from '../mqtt/cluster-link.ts';
 import { startInterval, systemTimers } from '../platform/timer.ts';
 import { type Command, type CommandOutcome, parseCommand, replyOf } from './command.ts';
+import type { Publish, TelemetryExtension } from './extension.ts';
 import { STATE_REFRESH_MS, StatePublisher } from './state-publisher.ts';
 import { memberTopic } from './topics.ts';
 
@@ -37,26 +38,13 @@ export interface TelemetryOptions {
   onCommand(command: Command): CommandOutcome | Promise<CommandOutcome>;
   /** Clocks and ages to add to a state when it is sent. They do not count as a change. */
   moment?(): object;
-  /** Other publishers that share this connection. */
-  readonly companions?: readonly TelemetryExtension[];
+  /** These share the connection. The caller starts and closes them. */
+  readonly extensions?: readonly TelemetryExtension[];
   readonly log: { info(message: string): void; warn(message: string): void };
   /** Defaults to the system's. */
   readonly platform?: TelemetryPlatform | undefined;
   /** For tests and slow networks. */
   readonly timing?: LinkTiming & { readonly stateEveryMs?: number };
-}
-
-/** An integration that publishes and subscribes over the member's connection. */
-export interface TelemetryExtension {
-  /** The topics to subscribe to. */
-  readonly topics: readonly string[];
-  /**
-   * Called on every connect. `publish` retains by default, and returns false if the message was
-   * dropped because the link is down.
-   */
-  onUp(publish: (topic: string, payload: string, retain?: boolean) => boolean): void;
-  onMessage(topic: string, payload: Uint8Array, retained: boolean): void;
-  close(): void;
 }
 
 export interface Telemetry {
@@ -77,7 +65,7 @@ const utf8 = new TextEncoder();
 
 /** Connects, and reconnects until closed. Never throws. */
 export function createTelemetry(options: TelemetryOptions): Telemetry {
-  const { url, credentials, id, log, companions = [], timing = {} } = options;
+  const { url, credentials, id, log, extensions = [], timing = {} } = options;
   const { timers = systemTimers } = options.platform ?? {};
   const base = memberTopic(options);
   const commands = `${base}/cmd/`;
@@ -133,10 +121,10 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
     }
   };
 
-  const publish = (topic: string, payload: string, retain = true) =>
+  const publish: Publish = (topic, payload, retain = true) =>
     link.publish(utf8.encode(topic), utf8.encode(payload), retain);
   let up = false;
-  const companionTopics = companions.flatMap(({ topics }) => topics);
+  const extensionTopics = extensions.flatMap(({ topics }) => topics ?? []);
   const connection: ClusterLinkOptions = {
     url,
     credentials,
@@ -147,7 +135,7 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
       // A node that the member has left may publish its last will at any later time.
       ...(isCluster(url) ? [availability] : []),
       // With overlapping filters, some brokers deliver a message twice.
-      ...companionTopics.filter((topic) => !topic.startsWith(commands)),
+      ...extensionTopics.filter((topic) => !topic.startsWith(commands)),
     ],
     will: { topic: availability, payload: 'offline' },
     backlogBytes: BACKLOG_BYTES,
@@ -159,19 +147,19 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
       log.info(node === null ? 'telemetry: connected' : `telemetry: connected to ${node}`);
       // The broker may have lost what it retained.
       restoreRetained();
-      for (const companion of companions) companion.onUp(publish);
+      for (const extension of extensions) extension.onUp?.(publish);
     },
     onDown(reason) {
       up = false;
       log.warn(`telemetry: ${reason}`);
     },
     onMessage(topic, payload, retained) {
-      if (topic.startsWith(commands) && !companionTopics.includes(topic)) {
+      if (topic.startsWith(commands) && !extensionTopics.includes(topic)) {
         void command(topic.slice(commands.length), payload, retained);
       } else if (topic === availability) {
         const isLateWill = !retained && Buffer.from(payload).toString() === 'offline';
         if (isLateWill && !closed) restoreRetained();
-      } else for (const companion of companions) companion.onMessage(topic, payload, retained);
+      } else for (const extension of extensions) extension.onMessage?.(topic, payload, retained);
     },
   };
   const link: BrokerLink = openClusterLink(connection, options.platform);
@@ -199,7 +187,6 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
       if (closed) return;
       closed = true;
       stopRefresh();
-      for (const companion of companions) companion.close();
       states.close();
       link.publish(availabilityTopic, utf8.encode('offline'), true);
       await link.close();

@@ -6,7 +6,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BoardConfig } from '../config/swarm-config.ts';
-import type { TelemetryExtension } from '../telemetry/telemetry.ts';
+import type { Publish, TelemetryExtension } from '../telemetry/extension.ts';
 import type { TopicOwner } from '../telemetry/topics.ts';
 import { archOf } from './arch.ts';
 import type { BoardSettings, UpdateBoard } from './board-info.ts';
@@ -39,7 +39,7 @@ export function updateListener(options: UpdateListenerOptions): TelemetryExtensi
   const { log } = options;
   const path = join(options.state, 'update');
   const topics = new Map(MEMBER_SUBSCRIBES.map((topic) => [updateTopic(options, topic), topic]));
-  let publish: Parameters<TelemetryExtension['onUp']>[0] = () => false;
+  let publish: Publish = () => false;
   let updates: Promise<UpdateReceiver> | null = null;
 
   const load = (): Promise<UpdateReceiver> => {

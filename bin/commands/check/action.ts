@@ -12,7 +12,11 @@ import {
   zoneSharers,
 } from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
-import { checkStoredMembers, storedStates } from '../../../firmware/member/index.ts';
+import {
+  checkStoredMembers,
+  loadIntegrations,
+  storedStates,
+} from '../../../firmware/member/index.ts';
 import { shownUrl } from '../../../firmware/mqtt/index.ts';
 import { transportOf } from '../../../firmware/radio/index.ts';
 import {
@@ -106,11 +110,12 @@ function compiled(path: string, set: readonly string[], at: string): string {
  * Warms V8's compile cache, if the board's guard enabled it, with the code that the next member
  * loads.
  */
-async function loadMember({ links }: SwarmConfig): Promise<void> {
+async function loadMember({ links, telemetry }: SwarmConfig): Promise<void> {
   if (!process.env.NODE_COMPILE_CACHE) return;
   disableOptimizers();
   await import('../robot/action.ts');
   await Promise.all(links.map((link) => transportOf(link).load(link)));
+  await loadIntegrations({ telemetry });
 }
 
 function print(value: object): void {

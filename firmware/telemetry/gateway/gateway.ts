@@ -50,11 +50,7 @@ export interface GatewayOptions {
  * - report-for-another: the report names another gateway.
  * - reply-unasked: no command is waiting for the reply.
  */
-export type GatewayDrop =
-  | 'report-malformed'
-  | 'report-odd'
-  | 'report-for-another'
-  | 'reply-unasked';
+type GatewayDrop = 'report-malformed' | 'report-odd' | 'report-for-another' | 'reply-unasked';
 
 interface ProxiedMember {
   readonly proxy: MemberProxy;

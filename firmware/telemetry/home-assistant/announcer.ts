@@ -6,8 +6,7 @@
  */
 
 import { systemTimers, type Timers } from '../../platform/timer.ts';
-import type { TelemetryExtension } from '../telemetry.ts';
-import { HOME_ASSISTANT_STATUS } from '../topics.ts';
+import type { TelemetryExtension } from '../extension.ts';
 import type { Discovery } from './discovery.ts';
 
 interface AnnouncerOptions {
@@ -19,9 +18,11 @@ interface AnnouncerOptions {
   readonly longestWaitMs?: number;
 }
 
-export interface Announcer extends TelemetryExtension {
+interface Announcer
+  extends Required<Pick<TelemetryExtension, 'topics' | 'onUp' | 'onMessage'>> {
   /** Replaces the discovery message, and publishes it if the link is up. */
   update(discovery: Discovery): void;
+  close(): void;
 }
 
 const LONGEST_WAIT_MS = 10_000;

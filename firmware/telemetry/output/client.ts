@@ -12,7 +12,7 @@ import {
 } from '../../../src/runtime/software.ts';
 import type { KeyRing } from '../../../src/wire/keyring.ts';
 import { ConfigError } from '../../config/config-error.ts';
-import type { SwarmConfig } from '../../config/swarm-config.ts';
+import { connectsToTelemetry, type SwarmConfig } from '../../config/swarm-config.ts';
 import { brokerCredentials, MONITOR_USER } from '../../mqtt/broker-access.ts';
 import { openClusterLink } from '../../mqtt/cluster-link.ts';
 import { ringReader, zonesOfMembers } from '../command-signer.ts';
@@ -155,11 +155,10 @@ export class OutputClient {
   }
 }
 
-function whyUnavailable({ boards, telemetry }: SwarmConfig, id: string): string | null {
-  if (boards.get(id)?.kind !== 'program')
+function whyUnavailable(zone: SwarmConfig, id: string): string | null {
+  if (zone.boards.get(id)?.kind !== 'program')
     return `${id} has no program that Roost starts, so only its log has its output`;
-  const isConnected = telemetry !== null && (telemetry.gateway ?? id) === id;
-  return isConnected ? null : `${id} does not connect to a telemetry broker`;
+  return connectsToTelemetry(zone, id) ? null : `${id} does not connect to a telemetry broker`;
 }
 
 function replyCollector(

@@ -9,7 +9,7 @@ import { fields, type Shape, TEXT, WHOLE } from '../../../src/runtime/shape.ts';
 import { type KeyRing, keyOf, type RingKey, sendingKey } from '../../../src/wire/keyring.ts';
 import { nodeCrypto } from '../../platform/crypto.ts';
 import { type CommandOutcome, replyOf } from '../command.ts';
-import type { TelemetryExtension } from '../telemetry.ts';
+import type { Publish, TelemetryExtension } from '../extension.ts';
 import { commandTopic, type TopicOwner } from '../topics.ts';
 import type { OutputBuffer, OutputCursor } from './buffer.ts';
 
@@ -92,7 +92,7 @@ export function outputResponder(
 ): TelemetryExtension {
   const topic = outputTopic(owner);
   const replyTopic = `${topic}/reply`;
-  let publish: Parameters<TelemetryExtension['onUp']>[0] = () => false;
+  let publish: Publish = () => false;
   let sentAtMs: number[] = [];
   const outcomesOf = (transaction: string, request: string): CommandOutcome[] => {
     const cursor = unseal<OutputCursor>(ring(), { topic, transaction }, request, CURSOR);
@@ -117,6 +117,5 @@ export function outputResponder(
       for (const outcome of outcomesOf(request.transaction, request.sealed))
         publish(replyTopic, JSON.stringify(replyOf(outcome, request.transaction)), false);
     },
-    close() {},
   };
 }

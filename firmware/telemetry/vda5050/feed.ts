@@ -6,6 +6,7 @@
  * telemetry already uses one.
  */
 
+import { serialNumber } from '../../config/serial-number.ts';
 import type { VdaVersion } from '../../config/swarm-config.ts';
 import { isBrokerBusy } from '../../mqtt/broker-errors.ts';
 import { type ClusterLinkOptions, isCluster, openClusterLink } from '../../mqtt/cluster-link.ts';
@@ -21,7 +22,7 @@ import { MessageErrors } from './message-errors.ts';
 import { RefusalLog } from './refusal-log.ts';
 import { type RobotFacts, robotFacts } from './robot-facts.ts';
 import { stateMessage } from './state-message.ts';
-import { serialNumber, vdaTopics } from './topics.ts';
+import { vdaTopics } from './topics.ts';
 
 export interface VdaFeedOptions extends Pick<ClusterLinkOptions, 'url' | 'credentials'> {
   readonly version: VdaVersion;

@@ -3,18 +3,11 @@
  * suggests (2.1 section 6.3, 3.0 section 4.2).
  */
 
+import { DEFAULT_SERIAL_TEMPLATE, serialNumber } from '../../config/serial-number.ts';
 import { VDA_VERSIONS, type VdaVersion } from '../../config/swarm-config.ts';
 import { dialectOf } from './dialect.ts';
 
 export const MANUFACTURER = 'roost';
-
-/** Swarm and member names contain no dot, so this is unique across the swarms on a broker. */
-const DEFAULT_TEMPLATE = '%swarm.%id';
-
-/** `template` is the setting `telemetry.vda5050SerialNumber`, here and below. */
-export function serialNumber(swarm: string, id: string, template = DEFAULT_TEMPLATE): string {
-  return template.replace(/%swarm|%id/g, (name) => (name === '%id' ? id : swarm));
-}
 
 interface VdaTopics {
   /** Published and retained. Also the topic of the last will. */
@@ -27,6 +20,7 @@ interface VdaTopics {
   readonly order: string;
 }
 
+/** `template` is the setting `telemetry.vda5050SerialNumber`, here and below. */
 export function vdaTopics(
   version: VdaVersion,
   swarm: string,
@@ -64,7 +58,7 @@ export function vdaOwnerOf(topic: string): { swarm: string; id: string } | null 
  * default serial number from before a template was set.
  */
 export function vdaRetainedTopics(swarm: string, id: string, template?: string): string[] {
-  const topics = [template, DEFAULT_TEMPLATE].flatMap((each) =>
+  const topics = [template, DEFAULT_SERIAL_TEMPLATE].flatMap((each) =>
     VDA_VERSIONS.map((version) => vdaTopics(version, swarm, id, each).connection),
   );
   return [...new Set(topics)];

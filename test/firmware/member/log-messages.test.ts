@@ -2,7 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { withListedMembers } from '../../../firmware/config/stored-numbering.ts';
-import { linkConnectedText, stopOverdueText } from '../../../firmware/member/member.ts';
+import { stopOverdueText } from '../../../firmware/member/member.ts';
+import { linkConnectedText } from '../../../firmware/member/member-radio.ts';
 import { fullText } from '../../../firmware/member/slots/acquire-slot.ts';
 import { checkStoredMembers } from '../../../firmware/member/stored-members.ts';
 import { freshDurable } from '../../../src/protocol/index.ts';

@@ -35,8 +35,8 @@ function stage(url: readonly string[]) {
 test('online and the state are restored after a move, after a late will, and every 10 s', () => {
   const { options, published, move, deliver, tried } = stage(URLS);
   const onUp = vi.fn();
-  const companions = [{ topics: [], onUp, onMessage() {}, close() {} }];
-  createTelemetry({ ...options, kind: 'robots', companions }).state({ battery: 50 });
+  const extensions = [{ onUp }];
+  createTelemetry({ ...options, kind: 'robots', extensions }).state({ battery: 50 });
   move();
   expect([tried(), published()]).toEqual(['ab', ONLINE_AND_STATE]);
   expect(onUp).toHaveBeenCalledTimes(2);

@@ -53,12 +53,12 @@ test('a member publishes again only after a roster change, a new key or a reconn
     report: () => REPORT,
   });
   publisher.onUp(publish);
-  publisher.refresh();
+  publisher.onState();
   expect(sent).toHaveLength(1);
   version = 1;
-  publisher.refresh();
+  publisher.onState();
   ring = ringOf(2);
-  publisher.refresh();
+  publisher.onState();
   publisher.onUp(publish);
   expect(sent.map((text) => parseReport(Buffer.from(text), BY, ring) !== null)).toEqual([
     false,

@@ -25,9 +25,9 @@ function setUp() {
   const buffer = new OutputBuffer({ nowMs });
   const responder = outputResponder(OWNER, buffer, { ring: () => ringOf(1), nowMs });
   const sent: string[] = [];
-  responder.onUp((_topic, payload) => sent.push(payload) > 0);
+  responder.onUp!((_topic, payload) => sent.push(payload) > 0);
   const send = (payload: string) => {
-    responder.onMessage(CONTEXT.topic, Buffer.from(payload), false);
+    responder.onMessage!(CONTEXT.topic, Buffer.from(payload), false);
     return sent.splice(0).map((text) => JSON.parse(text));
   };
   return {

@@ -3,7 +3,7 @@
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { linkConnectedText } from '../../../firmware/member/member.ts';
+import { linkConnectedText } from '../../../firmware/member/member-radio.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import type { Row } from '../../../tools/doctor/row.ts';
 import { ROOST } from '../../bin/run-roost.ts';

@@ -1,13 +1,14 @@
 /** The feed on a scripted connection, in virtual time. */
 
 import { describe, expect, test, vi } from 'vitest';
+import { serialNumber } from '../../../../firmware/config/serial-number.ts';
 import { VDA_VERSIONS } from '../../../../firmware/config/swarm-config.ts';
 import { systemRandom } from '../../../../firmware/platform/random.ts';
 import { systemTimers } from '../../../../firmware/platform/timer.ts';
 import type { CommandOutcome } from '../../../../firmware/telemetry/command.ts';
 import { dialectOf } from '../../../../firmware/telemetry/vda5050/dialect.ts';
 import { createVdaFeed, type VdaFeedOptions } from '../../../../firmware/telemetry/vda5050/feed.ts';
-import { serialNumber, vdaTopics } from '../../../../firmware/telemetry/vda5050/topics.ts';
+import { vdaTopics } from '../../../../firmware/telemetry/vda5050/topics.ts';
 import { type Behaviour, scriptedNodes, URLS } from '../../mqtt/scripted-nodes.ts';
 import { actionsMessage } from './fleet-tool.ts';
 import { problemsOf } from './official.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { serialNumber } from '../../../../firmware/config/serial-number.ts';
 import { VDA_VERSIONS } from '../../../../firmware/config/swarm-config.ts';
 import {
-  serialNumber,
   vdaOwnerOf,
   vdaRetainedTopics,
   vdaTopics,

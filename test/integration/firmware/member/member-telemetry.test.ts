@@ -41,6 +41,7 @@ test('a new reason to wait is published without a frame or any other event', asy
   let waiting = { pad: 'p1', reason: 'queue', position: 1 };
   const telemetry = new MemberTelemetry({
     ...{ config, self: 0, version: '0', timeline, serial: null },
+    integrations: [],
     credentials: memberCredentials(config, 'r1'),
     log: createLog({ level: 'silent' }),
     clock: { wallMs: () => 0, monoMs: () => 0 },

@@ -3,9 +3,11 @@ import { expect, test } from 'vitest';
 import { bundle } from '../../../../tools/flash/build/bundle.ts';
 import { BOARD } from '../../../../tools/flash/build/kinds.ts';
 
+const bundled = bundle(BOARD);
+
 /** Sources of all files that the entry points load before they do anything. */
 async function loadedBy(...entryPoints: string[]): Promise<string[]> {
-  const { outputs } = (await bundle(BOARD)).metafile;
+  const { outputs } = (await bundled).metafile;
   const waiting = Object.keys(outputs).filter((path) =>
     entryPoints.includes(outputs[path]!.entryPoint ?? ''),
   );
@@ -43,4 +45,15 @@ test('a member with a broker and a virtual board starts without a parser, a chec
     /\/(load|schema|settings|metrics|program)\.ts$|^firmware\/library\//.test(source),
   );
   expect(own).toEqual([]);
+});
+
+test('the command, the library and the loader of the swarm file import no integration', async () => {
+  const sources = await loadedBy(
+    'bin/member-main.ts',
+    'bin/commands/robot/action.ts',
+    'firmware/library/index.ts',
+    'firmware/config/load.ts',
+  );
+  const integration = /^firmware\/telemetry\/(?!output\/).*\//;
+  expect(sources.filter((source) => integration.test(source))).toEqual([]);
 });

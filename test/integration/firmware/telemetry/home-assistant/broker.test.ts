@@ -5,15 +5,13 @@ import { join } from 'node:path';
 import { connect as connectMqtt, type MqttClient } from 'mqtt';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { loadSwarm } from '../../../../../firmware/config/load.ts';
+import type { SwarmConfig } from '../../../../../firmware/config/swarm-config.ts';
 import type { Command } from '../../../../../firmware/telemetry/command.ts';
 import { homeAssistantAnnouncer } from '../../../../../firmware/telemetry/home-assistant/announcer.ts';
+import { loadIntegrations } from '../../../../../firmware/telemetry/integrations.ts';
 import { openTelemetry } from '../../../../../firmware/telemetry/open-telemetry.ts';
 import { PublishedNames } from '../../../../../firmware/telemetry/published-names.ts';
-import {
-  createTelemetry,
-  type Telemetry,
-  type TelemetryOptions,
-} from '../../../../../firmware/telemetry/telemetry.ts';
+import type { Telemetry, TelemetryOptions } from '../../../../../firmware/telemetry/telemetry.ts';
 import { announced } from '../../../../firmware/telemetry/home-assistant/announced.ts';
 import { discoverySchema } from '../../../../firmware/telemetry/home-assistant/schema.ts';
 import { type Mosquitto, startMosquitto } from '../../../../support/mosquitto.ts';
@@ -84,11 +82,24 @@ function opened(telemetry: Telemetry): Telemetry {
   return telemetry;
 }
 
+async function openConfigured(
+  config: SwarmConfig,
+  given: Omit<Parameters<typeof openTelemetry>[1], 'integrations'>,
+): Promise<Telemetry> {
+  return opened(openTelemetry(config, { ...given, integrations: await loadIntegrations(config) }));
+}
+
 /** With short waits. */
 function announce(longestWaitMs = 40): Telemetry {
   const discovery = announced('robots', 'r1');
-  const companion = homeAssistantAnnouncer({ discovery, random: () => 0.5, longestWaitMs });
-  return opened(createTelemetry({ ...options(), companions: [companion] }));
+  const announcer = homeAssistantAnnouncer({ discovery, random: () => 0.5, longestWaitMs });
+  return opened(
+    openTelemetry(swarm('homeAssistant: false'), {
+      ...options(),
+      integrations: [],
+      extensions: [announcer],
+    }),
+  );
 }
 
 const first = () => until('it is announced', () => announcements().length === 1);
@@ -174,7 +185,7 @@ test('entities use the availability and state topics of the member', async () =>
 });
 
 test('homeAssistant: true publishes the discovery message', async () => {
-  opened(openTelemetry(swarm('homeAssistant: true'), { ...options(), version: '7.8.9' }));
+  await openConfigured(swarm('homeAssistant: true'), { ...options(), version: '7.8.9' });
   await first();
   const { device } = JSON.parse(announcements()[0]!.text);
   expect(device).toMatchObject({ identifiers: ['roost_orchard_r1'], sw_version: '7.8.9' });
@@ -182,7 +193,7 @@ test('homeAssistant: true publishes the discovery message', async () => {
 });
 
 test('homeAssistant: false publishes no discovery message', async () => {
-  opened(openTelemetry(swarm('homeAssistant: false'), options()));
+  await openConfigured(swarm('homeAssistant: false'), options());
   await until('it is online', () => seen.some(({ text }) => text === 'online'));
   await home.publishAsync('homeassistant/status', 'online');
   await home.publishAsync('roost/orchard/robots/r1/cmd/hold', '{}');
@@ -192,8 +203,8 @@ test('homeAssistant: false publishes no discovery message', async () => {
 
 test('only a member behind a gateway has a via_device', async () => {
   const config = swarm('homeAssistant: true', 'serial: { driver: transparent, path: /dev/null }');
-  opened(openTelemetry(config, options()));
-  opened(openTelemetry(config, { ...options(), kind: 'pads', id: 'p1' }));
+  await openConfigured(config, options());
+  await openConfigured(config, { ...options(), kind: 'pads', id: 'p1' });
   const of = (id: string) =>
     seen.find(({ topic }) => topic === `homeassistant/device/orchard_${id}/config`);
   await until('both are announced', () => of('r1') !== undefined && of('p1') !== undefined);
@@ -206,8 +217,10 @@ test.each([
   ['through a gateway', 'serial: { driver: transparent, path: /dev/null }'],
 ])('a rename is published %s, and changes no identifier', async (_, radio) => {
   const names = new PublishedNames([['r1', 'Rosie']]);
-  const telemetry = openTelemetry(swarm('homeAssistant: true', radio), { ...options(), names });
-  opened(telemetry);
+  const telemetry = await openConfigured(swarm('homeAssistant: true', radio), {
+    ...options(),
+    names,
+  });
   telemetry.state({ id: 'r1' });
   const untilNamed = async (name: string | undefined) => {
     const state = () => seen.findLast(({ topic }) => topic.endsWith('/state'))?.text;

@@ -4,6 +4,7 @@ import { connect as connectMqtt, type MqttClient } from 'mqtt';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { SwarmConfig, VdaVersion } from '../../../../../firmware/config/swarm-config.ts';
 import type { Command } from '../../../../../firmware/telemetry/command.ts';
+import { loadIntegrations } from '../../../../../firmware/telemetry/integrations.ts';
 import { openTelemetry } from '../../../../../firmware/telemetry/open-telemetry.ts';
 import { FleetTool } from '../../../../firmware/telemetry/vda5050/fleet-tool.ts';
 import { robotState } from '../../../../firmware/telemetry/vda5050/states.ts';
@@ -26,7 +27,7 @@ afterAll(async () => {
   await broker.dispose();
 });
 
-function open(
+async function open(
   kind: 'robots' | 'pads',
   id: string,
   vda5050: VdaVersion | null,
@@ -36,6 +37,7 @@ function open(
   const telemetry = { urls: [broker.url], gateway: null, homeAssistant: false, vda5050 };
   const made = openTelemetry({ telemetry, signedCommands } as unknown as SwarmConfig, {
     ...ONE_KEY,
+    integrations: await loadIntegrations({ telemetry }),
     url: broker.url,
     swarm: 'orchard',
     kind,
@@ -52,10 +54,10 @@ function open(
 
 test('robots publish the configured VDA 5050 version, and pads publish none', async () => {
   const all = [
-    open('robots', 'old', '2.1'),
-    open('robots', 'new', '3.0'),
-    open('robots', 'none', null),
-    open('pads', 'p1', '3.0'),
+    await open('robots', 'old', '2.1'),
+    await open('robots', 'new', '3.0'),
+    await open('robots', 'none', null),
+    await open('pads', 'p1', '3.0'),
   ];
   const expected = [
     ...['old', 'new', 'none'].map((id) => `roost/orchard/robots/${id}/state`),
@@ -71,7 +73,7 @@ test('robots publish the configured VDA 5050 version, and pads publish none', as
 
 test('an instant action becomes a command, and its result is published for the monitor', async () => {
   const tool = await FleetTool.start(broker.url, '3.0', 'orchard', 'r1');
-  const robot = open('robots', 'r1', '3.0');
+  const robot = await open('robots', 'r1', '3.0');
   await until('its state', () => tool.states.length > 0);
   await tool.act({ a1: 'startCharging' });
   await until('it has come', () => robot.commands.length > 0);
@@ -87,7 +89,7 @@ test('an instant action becomes a command, and its result is published for the m
 
 test('an instant action is refused if its command must be signed', async () => {
   const tool = await FleetTool.start(broker.url, '3.0', 'orchard', 'r2');
-  const robot = open('robots', 'r2', '3.0', ['charge']);
+  const robot = await open('robots', 'r2', '3.0', ['charge']);
   await until('its state', () => tool.states.length > 0);
   await tool.act({ a1: 'startCharging' });
   await until('the reply', () => topics.has('roost/orchard/robots/r2/cmd/charge/reply'));

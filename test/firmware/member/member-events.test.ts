@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { AlarmLimit } from '../../../firmware/member/alarm-limit.ts';
+import { AlarmLimit } from '../../../firmware/member/member-events.ts';
 import { ActiveAlarms } from '../../../src/roles/member/active-alarms.ts';
 import { Operator, topicOf } from './operator.ts';
 import { MINUTE_MS, withSwarm } from './virtual-swarm.ts';

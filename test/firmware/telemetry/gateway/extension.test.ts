@@ -1,9 +1,8 @@
 /** A gateway and members that report to it, put together over the real queues to the air. */
+
 import { describe, expect, it } from 'vitest';
-import {
-  type RadioTelemetry,
-  startRadioTelemetry,
-} from '../../../../firmware/telemetry/gateway/radio-telemetry.ts';
+import type { TelemetryExtension } from '../../../../firmware/telemetry/extension.ts';
+import { startRadioTelemetry } from '../../../../firmware/telemetry/gateway/extension.ts';
 import { Schedule } from '../../../../sim/world/schedule.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
 import { reportShareOf, TransmitQueue } from '../../../../src/radio/transmit.ts';
@@ -21,11 +20,11 @@ class Zone {
   readonly links: FakeTelemetry[] = [];
   readonly dropped: string[] = [];
   readonly obeyed: string[] = [];
-  readonly members = new Map<number, RadioTelemetry>();
+  readonly members = new Map<number, TelemetryExtension>();
   state = stateOf();
   private sequence = 0;
 
-  add(self: number, gateway = P1): RadioTelemetry {
+  add(self: number, gateway = P1): TelemetryExtension {
     const { schedule } = this;
     const radio = new TransmitQueue({
       profile,
@@ -65,13 +64,13 @@ class Zone {
       onDrop: (reason) => void this.dropped.push(reason),
     });
     this.members.set(self, member);
-    member.setLink(true);
+    member.onRadioLink?.(true);
     return member;
   }
 
   /** What somebody says who is none of the members. */
   say(source: number, serviceFrame: ServiceFrame): void {
-    for (const member of this.members.values()) member.onServiceFrame(source, serviceFrame, 1);
+    for (const member of this.members.values()) member.onServiceFrame!(source, serviceFrame, 1);
   }
 
   private deliver(from: number, bytes: Uint8Array): void {
@@ -79,7 +78,7 @@ class Zone {
     if (typeof frame === 'string') throw new Error(frame);
     for (const [self, member] of this.members)
       if (self !== from)
-        member.onServiceFrame(frame.source, frame.message as ServiceFrame, frame.boot);
+        member.onServiceFrame!(frame.source, frame.message as ServiceFrame, frame.boot);
   }
 }
 
@@ -89,14 +88,14 @@ describe('a zone', () => {
     zone.add(P1);
     const r3 = zone.add(R3);
     zone.add(0);
-    r3.note(record('enter', { pad: 'p1', epoch: 5, fence: [5, 31], until: 900 }));
+    r3.onEvent!(record('enter', { pad: 'p1', epoch: 5, fence: [5, 31], until: 900 }));
     zone.schedule.run(10_000);
     expect(zone.links.map(({ options: { id } }) => id).sort()).toEqual(['r1', 'r3']);
     const link = zone.links.find(({ options: { id } }) => id === 'r3')!;
     expect(link.states.at(-1)).toMatchObject({ id: 'r3', phase: 'working', via: 'p1' });
     expect(link.events).toMatchObject([{ event: 'enter', from: 'r3' }]);
     zone.state = stateOf({ phase: 'charging' });
-    r3.changed();
+    r3.onChange!();
     const outcome = link.command('hold');
     zone.schedule.run(20_000);
     expect(await outcome).toEqual({ status: 'ok' });
@@ -129,16 +128,16 @@ describe('a zone', () => {
     const p1 = zone.add(P1);
     const r3 = zone.add(R3);
     zone.schedule.run(5000);
-    await r3.close();
+    await r3.close!();
     const [link] = zone.links;
     const shown = link!.states.length;
-    r3.changed();
-    r3.note(record('exit'));
-    p1.heard(R3);
+    r3.onChange!();
+    r3.onEvent!(record('exit'));
+    p1.onHeard!(R3);
     zone.schedule.run(60_000);
     expect(link!.states).toHaveLength(shown);
     expect(link!.events).toEqual([]);
-    const closed = p1.close();
+    const closed = p1.close!();
     expect(link!.isOpen).toBe(false);
     link!.leave();
     await settle();

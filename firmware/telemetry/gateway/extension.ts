@@ -2,60 +2,65 @@
  * Assembles a member's telemetry over a serial radio. The member is either the gateway, or it
  * reports to the gateway.
  */
-import { type MemberIndex, memberCount, type Roster } from '../../../src/protocol/index.ts';
+
+import {
+  type MemberIndex,
+  memberCount,
+  memberIds,
+  type Roster,
+} from '../../../src/protocol/index.ts';
 import type { SharedProfile } from '../../../src/radio/profile.ts';
-import type { Timeline } from '../../../src/radio/timeline.ts';
-import type { FrameCounts } from '../../../src/runtime/frame-counts.ts';
 import type { Radio } from '../../../src/runtime/ports.ts';
-import type { TraceRecord } from '../../../src/runtime/trace.ts';
 import type { ServiceFrame } from '../../../src/wire/service-frames.ts';
 import type { Order } from '../commands.ts';
-import { Gateway, type GatewayDrop, type GatewayOptions } from './gateway.ts';
+import type { TelemetryExtension } from '../extension.ts';
+import { type ExtensionContext, type LocalMember, openTelemetry } from '../open-telemetry.ts';
+import { Gateway, type GatewayOptions } from './gateway.ts';
 import { CommandReceiver } from './reports/command-receiver.ts';
 import { ReportSource } from './reports/report-source.ts';
 import { reportTimes } from './reports/times.ts';
 
 interface RadioTelemetryOptions
-  extends Pick<GatewayOptions, 'url' | 'swarm' | 'clock' | 'log' | 'open'> {
+  extends Pick<GatewayOptions, 'url' | 'swarm' | 'log' | 'open'>,
+    Omit<LocalMember, 'serial' | 'commands'> {
   readonly zone: string;
   readonly roster: Roster;
-  readonly self: MemberIndex;
   /** The gateway, which may be this member. */
   readonly gateway: MemberIndex;
   readonly profile: SharedProfile;
   /** A repeater retransmits each frame. */
   readonly hasRepeater: boolean;
-  readonly timeline: Timeline;
   readonly radio: Pick<Radio, 'send'> & {
     setReports(next: (() => Uint8Array | null) | null): void;
     wake(): void;
   };
-  /** Encodes a service frame. Returns null while the member may not send. */
-  readonly seal: (serviceFrame: ServiceFrame) => Uint8Array | null;
-  /** Returns the current state (`Role.describe`). */
-  readonly describe: () => Readonly<Record<string, unknown>>;
-  readonly counts: () => FrameCounts;
   /** Executes a command. `done` is called once, with null or an error message. */
   readonly obey: (order: Order, done: (error: string | null) => void) => void;
-  /** Counts a received frame that could not be used. */
-  readonly onDrop: (reason: GatewayDrop | 'command-unheeded', bytes: number) => void;
 }
 
-export interface RadioTelemetry {
-  /** Call when the state may have changed. */
-  changed(): void;
-  /** Queues an event for the event topic. */
-  note(record: TraceRecord): void;
-  /** The radio's link came up or went down. */
-  setLink(up: boolean): void;
-  /** Any authenticated frame from this member was received. */
-  heard(from: MemberIndex): void;
-  /** Handles reports, commands and replies that `from` sent in its incarnation `boot`. */
-  onServiceFrame(from: MemberIndex, serviceFrame: ServiceFrame, boot: number): void;
-  close(): Promise<void>;
+export function createExtension(context: ExtensionContext): TelemetryExtension | null {
+  const { config, local, url, swarm, log } = context;
+  const { roster, zone, relays, telemetry } = config;
+  if (!local?.serial || !telemetry?.gateway) return null;
+  // Proxied members get the same integrations, under the gateway's login and keys.
+  const { integrations, credentials, version, platform, names, ring, nowMs } = context;
+  const inherited = { integrations, credentials, version, platform, names, ring, nowMs };
+  return startRadioTelemetry({
+    ...local,
+    ...local.serial,
+    url,
+    swarm,
+    zone,
+    roster,
+    log,
+    gateway: memberIds(roster).indexOf(telemetry.gateway),
+    hasRepeater: relays.length > 0,
+    open: (proxied) => openTelemetry(config, { ...proxied, ...inherited }),
+    obey: (order, done) => local.commands.run(order, done),
+  });
 }
 
-export function startRadioTelemetry(options: RadioTelemetryOptions): RadioTelemetry {
+export function startRadioTelemetry(options: RadioTelemetryOptions): TelemetryExtension {
   return options.self === options.gateway ? startGateway(options) : startReporter(options);
 }
 
@@ -75,23 +80,20 @@ function timesOf({ profile, roster, hasRepeater }: RadioTelemetryOptions) {
 }
 
 /** The gateway's own state and events go directly to the broker, not through this object. */
-function startGateway(options: RadioTelemetryOptions): RadioTelemetry {
+function startGateway(options: RadioTelemetryOptions): TelemetryExtension {
   const gateway = new Gateway({
     ...options,
     times: timesOf(options),
     say: serviceFrameSender(options),
   });
   return {
-    changed() {},
-    note() {},
-    setLink() {},
-    heard: (from) => gateway.heard(from),
+    onHeard: (from) => gateway.heard(from),
     onServiceFrame: (from, serviceFrame, boot) => gateway.onServiceFrame(from, serviceFrame, boot),
     close: () => gateway.close(),
   };
 }
 
-function startReporter(options: RadioTelemetryOptions): RadioTelemetry {
+function startReporter(options: RadioTelemetryOptions): TelemetryExtension {
   const { onDrop, radio, self } = options;
   const source = new ReportSource({
     ...options,
@@ -101,16 +103,15 @@ function startReporter(options: RadioTelemetryOptions): RadioTelemetry {
   const receiver = new CommandReceiver({ ...options, say: serviceFrameSender(options) });
   radio.setReports(() => source.next());
   return {
-    changed: () => source.changed(),
-    note: (record) => source.note(record),
-    setLink: (up) => source.setLink(up),
-    heard() {},
+    onChange: () => source.changed(),
+    onEvent: (record) => source.note(record),
+    onRadioLink: (up) => source.setLink(up),
     onServiceFrame(from, serviceFrame, boot) {
       if (serviceFrame.kind !== 'command' || serviceFrame.to !== self) return;
       if (!receiver.hear(from, boot, serviceFrame))
         onDrop('command-unheeded', serviceFrame.verb.length);
     },
-    async close() {
+    close() {
       source.setLink(false);
       radio.setReports(null);
     },
