@@ -12,6 +12,10 @@ import type {
   SwarmPad,
   SwarmRobot,
 } from '../firmware/library/index.ts';
+import type { MemberState as ReceivedState } from '../monitor/view/telemetry.ts';
+import type { SwarmView as FoldedView } from '../monitor/view/view.ts';
+import type { WithOpenWords } from '../src/runtime/received.ts';
+import type { RecordHeader } from '../src/runtime/trace.ts';
 
 export { version } from '../firmware/index.ts';
 export type {
@@ -31,16 +35,20 @@ export type {
 } from '../firmware/library/index.ts';
 /** Published at `roost/SWARM/robots/ID/cmd/VERB/reply`, and likewise for pads. */
 export type { CommandReply } from '../firmware/telemetry/index.ts';
-/** Published at `roost/SWARM/robots/ID/state`, and likewise for pads. Fields may be missing. */
-export type { MemberState } from '../monitor/view/telemetry.ts';
-/** Printed by `roost top --json`, and returned by a monitor for `GET /api/state`. */
-export type { SwarmView } from '../monitor/view/view.ts';
 /** Printed by `roost sim --json`. */
 export type { Summary as SimulationSummary } from '../sim/campaign/index.ts';
 /** The VERB of a command. */
 export type { OrderName as CommandVerb } from '../src/roles/index.ts';
+
+/** Published at `roost/SWARM/robots/ID/state`, and likewise for pads. Fields may be missing. */
+export interface MemberState extends WithOpenWords<ReceivedState> {}
+/** Printed by `roost top --json`, and returned by a monitor for `GET /api/state`. */
+export interface SwarmView extends WithOpenWords<FoldedView> {}
 /** Published at `roost/SWARM/robots/ID/event`, and likewise for pads. Also a line of a trace. */
-export type { TraceRecord as MemberEvent } from '../src/runtime/trace.ts';
+export interface MemberEvent extends RecordHeader {
+  readonly event: string;
+  readonly [field: string]: unknown;
+}
 
 /** The oldest major version of Node.js that runs the library (scripts/package/kind.ts). */
 const OLDEST_NODE = 20;

@@ -3,12 +3,13 @@
 import { nOf } from '../src/protocol/index.ts';
 import { formatSeconds } from '../src/runtime/format.ts';
 import { exitText, readWait, waitText } from '../src/runtime/reason-text.ts';
-import type { TraceRecord } from '../src/runtime/trace.ts';
+import { rowOf, type WordTable } from '../src/runtime/received.ts';
+import type { TraceEvent, TraceRecord, WorldEvent } from '../src/runtime/trace.ts';
 import { fenceOf, numberOf, textOf, textsOf } from './fields.ts';
 
 type EventFormatter = (record: TraceRecord) => string;
 
-const MEMBER_EVENTS: Readonly<Record<string, EventFormatter>> = {
+const MEMBER_EVENTS: WordTable<TraceEvent['event'], EventFormatter> = {
   boot: (record) => `initializes (boot ${record.boot}, reason: ${text(record, 'reason')})`,
   stop: (record) => `shuts down gracefully (reason: ${text(record, 'reason')})`,
   request: (record) =>
@@ -56,7 +57,7 @@ const MEMBER_EVENTS: Readonly<Record<string, EventFormatter>> = {
 };
 
 /** Events of the simulated world. Those about a member's process also follow its name. */
-const WORLD_EVENTS: Readonly<Record<string, EventFormatter>> = {
+const WORLD_EVENTS: WordTable<WorldEvent['event'], EventFormatter> = {
   lost: (record) =>
     `a transmission from ${textOf(record, 'sender') ?? 'an unknown sender'} to ${textOf(record, 'to') ?? 'all members'} is lost: ${text(record, 'reason')}`,
   fault: (record) => `fault: ${text(record, 'what')}`,
@@ -73,8 +74,7 @@ const WORLD_EVENTS: Readonly<Record<string, EventFormatter>> = {
 
 /** Null for records that only a replay needs, which would crowd out the others. */
 export function describeEvent(record: TraceRecord, ofWorld: boolean): string | null {
-  const formatters = ofWorld ? WORLD_EVENTS : MEMBER_EVENTS;
-  const format = Object.hasOwn(formatters, record.event) ? formatters[record.event] : undefined;
+  const format = ofWorld ? rowOf(WORLD_EVENTS, record.event) : rowOf(MEMBER_EVENTS, record.event);
   return format ? format(record) : null;
 }
 
@@ -137,7 +137,7 @@ const RELEASES: Readonly<Record<string, string>> = {
   restarted: 'the robot restarted and is no longer on the pad',
 };
 
-function text(record: TraceRecord, field: string): string {
+function text(record: TraceRecord, field: keyof TraceRecord): string {
   return textOf(record, field) ?? '?';
 }
 

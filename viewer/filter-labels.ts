@@ -1,5 +1,7 @@
 /** The labels of the filter checkboxes. A name without a label is shown as it is. */
 
+import type { RecordName } from '../src/runtime/trace.ts';
+
 const EVENTS: Readonly<Record<string, string>> = {
   boot: 'Member started',
   stop: 'Member stopping',
@@ -38,7 +40,7 @@ const EVENTS: Readonly<Record<string, string>> = {
   freeze: 'Process frozen',
   thaw: 'Process resumed',
   broken: 'Guarantee violated',
-};
+} satisfies Partial<Record<RecordName, string>>;
 
 const OUTCOMES: Readonly<Record<string, string>> = {
   received: 'Received',

@@ -5,6 +5,8 @@
  * centred on (0, 0).
  */
 
+import type { RecordName } from '../src/runtime/trace.ts';
+
 interface Marker {
   readonly outline: string;
   /** Whether the shape is filled or only outlined. */
@@ -59,7 +61,7 @@ export const MARKERS = {
     colour: 'accent',
     name: 'Command',
   },
-} as const satisfies Record<string, Marker>;
+} as const satisfies Partial<Record<RecordName, Marker>>;
 
 export type MarkerId = keyof typeof MARKERS;
 

@@ -2,6 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isRobot, memberIds } from '../../src/protocol/index.ts';
+import type { MemberStatus } from '../../src/roles/index.ts';
 import { byName, fields, list, maybe, TEXT } from '../../src/runtime/shape.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
 import { readLocks } from '../config/members-lock.ts';
@@ -111,15 +112,12 @@ async function fetchRetained(
   return retained;
 }
 
-interface ShownMembers {
-  readonly pads: readonly { readonly pad: string }[];
-  readonly roster?: { readonly robots: Readonly<Record<string, unknown>> };
-}
+type ShownMembers = Pick<MemberStatus, 'pads' | 'roster'>;
 
 const STATE = fields({
   pads: list(fields({ pad: TEXT })),
   roster: maybe(fields({ robots: byName(() => null) })),
-});
+} satisfies Record<keyof ShownMembers, unknown>);
 
 /** Null unless the payload is the state of a member of this zone. */
 function stateIn(payload: Uint8Array | undefined, zone: string): ShownMembers | null {

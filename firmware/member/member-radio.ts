@@ -3,6 +3,7 @@
 import type { Alarm } from '../../src/protocol/index.ts';
 import { type MemberIndex, memberId } from '../../src/protocol/index.ts';
 import { withCode } from '../../src/roles/index.ts';
+import type { LinkStatus } from '../../src/runtime/member-state.ts';
 import type { RadioListener } from '../../src/runtime/ports.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { FrameCodec, type FrameHeader } from '../../src/wire/frame.ts';
@@ -15,7 +16,6 @@ import type { BrokerCredentials } from '../mqtt/broker-access.ts';
 import { nodeCrypto, nodeKeyWrap } from '../platform/crypto.ts';
 import { realTimeline } from '../platform/timeline.ts';
 import { clockTimer } from '../platform/timer.ts';
-import type { LinkStatus } from '../radio/link-status.ts';
 import type { OpenedRadio, RadioOpener } from '../radio/transport.ts';
 import { type MemberKeys, openMemberKeys } from './member-keys.ts';
 import type { MemberResources, ResourceOptions } from './resources.ts';

@@ -1,6 +1,7 @@
 /** Composes the state that a member publishes, and passes it and the member's events to its telemetry. */
 
 import { isRobot, type MemberIndex, memberId } from '../../src/protocol/index.ts';
+import { type LinkStatus, type MemberHealth, stateFields } from '../../src/runtime/member-state.ts';
 import { PROGRAM_CODES, type ProgramError, type Software } from '../../src/runtime/software.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
@@ -11,11 +12,9 @@ import type { BrokerCredentials } from '../mqtt/broker-access.ts';
 import { newProbeTopic } from '../mqtt/probe.ts';
 import type { Log } from '../platform/log.ts';
 import { startInterval, systemTimers } from '../platform/timer.ts';
-import type { LinkStatus } from '../radio/link-status.ts';
 import { describeCommand } from '../telemetry/command.ts';
 import { readDeployment } from '../telemetry/deployment.ts';
 import type { TelemetryExtension } from '../telemetry/extension.ts';
-import type { MemberHealth } from '../telemetry/health.ts';
 import { NumberingPublisher, type NumberingSource } from '../telemetry/numbering-report.ts';
 import {
   type ExtendedTelemetry,
@@ -103,16 +102,18 @@ export class MemberTelemetry {
     timeline.at(timeline.nowMs + STATE_DELAY_MS, () => {
       this.isPlanned = false;
       const { config, self, describe, counts, links } = this.options;
-      this.telemetry?.state({
-        v: 1,
-        id: memberId(config.roster, self),
-        zone: config.zone,
-        ...describe(),
-        software: this.software,
-        ...(this.programError && { programError: this.programError }),
-        frames: counts(),
-        ...(links && { links: links() }),
-      });
+      this.telemetry?.state(
+        stateFields({
+          v: 1,
+          id: memberId(config.roster, self),
+          zone: config.zone,
+          ...describe(),
+          software: this.software,
+          ...(this.programError && { programError: this.programError }),
+          frames: counts(),
+          ...(links && { links: links() }),
+        }),
+      );
     });
   }
 
@@ -185,7 +186,7 @@ function openLocalTelemetry(
     ring,
     nowMs: () => timeline.nowMs,
     log,
-    moment: () => ({ t: clock.wallMs(), mono: clock.monoMs(), health: health() }),
+    moment: () => stateFields({ t: clock.wallMs(), mono: clock.monoMs(), health: health() }),
     onCommand(command) {
       return new Promise((resolve) => {
         commands.run(command, (error) => {

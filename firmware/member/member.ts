@@ -9,6 +9,7 @@ import type { MemberStatus, Role, RoleInput } from '../../src/roles/index.ts';
 import { Driver } from '../../src/runtime/driver.ts';
 import { Health } from '../../src/runtime/health.ts';
 import { createRole, type Incarnation } from '../../src/runtime/incarnation.ts';
+import { stateFields } from '../../src/runtime/member-state.ts';
 import type { Body } from '../../src/runtime/ports.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { ServiceFrame } from '../../src/wire/service-frames.ts';
@@ -242,7 +243,7 @@ class MemberProcess implements RunningMember, ResourceListener {
       output: resources.output,
       ...(!options.config.anonymous && { numbering: this.numbering }),
       seal: (frame) => this.driver.sealServiceFrame(frame),
-      describe: () => ({ ...this.describe(), ...(spot.at && { at: spot.at }) }),
+      describe: () => stateFields({ ...this.describe(), ...(spot.at && { at: spot.at }) }),
       onDrop: (reason, bytes) => this.driver.drop(reason, bytes),
     });
   }

@@ -24,6 +24,7 @@ import type { Log } from '../platform/log.ts';
 import { clockTimer } from '../platform/timer.ts';
 import type { LinkMemory } from '../radio/link-watch.ts';
 import { MemberService } from '../service/member-service.ts';
+import type { ServiceStatus } from '../service/status.ts';
 import { openFileStore } from '../store/file-store.ts';
 import { OutputBuffer } from '../telemetry/output/buffer.ts';
 import { PositionFilter } from '../telemetry/position-filter.ts';
@@ -61,7 +62,7 @@ export interface ResourceListener {
   feed(input: RoleInput): void;
   /** The robot's position has changed. */
   moved(): void;
-  describe(): Readonly<Record<string, unknown>>;
+  describe(): ServiceStatus;
 }
 
 type BodyInput =

@@ -1,7 +1,6 @@
 /** Entry point for opening and describing the transports that carry frames. */
 
 export { longestSilenceMs } from '../config/defaults.ts';
-export type { LinkStatus } from './link-status.ts';
 export { openRadio } from './open-radio.ts';
 export { radioWarnings, sharedProfile } from './radio-fit.ts';
 export type { SerialConfig } from './serial/config.ts';

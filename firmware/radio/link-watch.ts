@@ -11,8 +11,8 @@
 
 import type { MemberIndex, Timing } from '../../src/protocol/index.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
+import type { LinkStatus } from '../../src/runtime/member-state.ts';
 import type { FrameHeader } from '../../src/wire/frame.ts';
-import type { LinkStatus } from './link-status.ts';
 
 /** The paths that have delivered frames, and whose loss has not been reported. */
 export interface LinkMemory {

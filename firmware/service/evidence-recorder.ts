@@ -9,6 +9,7 @@ import type { Alarm } from '../../src/protocol/index.ts';
 import { plainLine } from '../../src/runtime/plain-text.ts';
 import type { Clock } from '../../src/runtime/ports.ts';
 import { bootId, type EvidenceEntry, evidenceLine } from './evidence-file.ts';
+import type { ServiceStatus } from './status.ts';
 import { findUndervoltageFlag } from './undervoltage.ts';
 
 /** Shorter than the 2 s for which the kernel shows an undervoltage. */
@@ -79,9 +80,9 @@ export class EvidenceRecorder {
   }
 
   /** Call every `SAMPLE_EVERY_MS` with the member's state. */
-  sample({ alarms = [], battery }: Readonly<Record<string, unknown>>): void {
+  sample({ alarms = [], battery }: ServiceStatus): void {
     const level = typeof battery === 'number' ? ` at battery ${Math.round(battery)} %` : '';
-    const raised = [...this.sinceSample.values(), ...(alarms as readonly Alarm[])].map(
+    const raised = [...this.sinceSample.values(), ...alarms].map(
       ({ code, reason }) => [code, `${code}${level}: ${reason}`] as const,
     );
     this.sinceSample.clear();

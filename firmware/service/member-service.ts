@@ -15,7 +15,7 @@ import { appendEvidence } from './evidence-file.ts';
 import { EvidenceRecorder, SAMPLE_EVERY_MS } from './evidence-recorder.ts';
 import { type HealthFile, openHealthFile, type ServiceHealth } from './health-file.ts';
 import { type Environment, type Notifier, openNotifier } from './notify.ts';
-import { statusLine } from './status.ts';
+import { type ServiceStatus, statusLine } from './status.ts';
 import { feedWatchdog, watchdogMs } from './watchdog.ts';
 
 interface MemberServiceOptions {
@@ -26,7 +26,7 @@ interface MemberServiceOptions {
   readonly log: Log;
   readonly clock: Clock;
   /** Returns the current state (`Role.describe`). Called only after `running`. */
-  readonly describe: () => Readonly<Record<string, unknown>>;
+  readonly describe: () => ServiceStatus;
   readonly env?: Environment;
 }
 

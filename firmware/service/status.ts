@@ -1,7 +1,13 @@
 /** Formats a member's state as one line for `systemctl status`. */
 
+import type { MemberStatus } from '../../src/roles/index.ts';
 import { readWait, waitText } from '../../src/runtime/reason-text.ts';
 import type { ServiceHealth } from './health-file.ts';
+
+/** An identical robot has no role until it has a slot. */
+export type ServiceStatus = Partial<Omit<MemberStatus, 'phase'>> & {
+  readonly phase?: MemberStatus['phase'] | 'waiting for a slot';
+};
 
 const RADIO: Readonly<Record<ServiceHealth['radio'], string>> = {
   down: 'radio disconnected',
@@ -15,7 +21,7 @@ const RADIO: Readonly<Record<ServiceHealth['radio'], string>> = {
  */
 export function statusLine(
   health: Pick<ServiceHealth, 'radio' | 'store' | 'body'>,
-  shown: Readonly<Record<string, unknown>>,
+  shown: ServiceStatus,
 ): string {
   const { phase, leader, fault, alarm } = shown;
   const wait = readWait(shown.waiting);

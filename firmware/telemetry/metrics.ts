@@ -8,8 +8,7 @@ import type { MemberStatus } from '../../src/roles/index.ts';
 import { CONTENT_TYPE, Exposition, Histogram, labelled } from '../../src/runtime/exposition.ts';
 import { bracketed } from '../../src/runtime/format.ts';
 import type { FrameCounts } from '../../src/runtime/frame-counts.ts';
-import type { LinkStatus } from '../radio/link-status.ts';
-import type { MemberHealth } from './health.ts';
+import type { LinkStatus, MemberHealth } from '../../src/runtime/member-state.ts';
 
 export interface ListenAddress {
   readonly host: string;
@@ -148,9 +147,7 @@ function writeStatus(
   { unsent }: MemberHealth,
 ): void {
   const { phase, battery, epoch, boot } = describe();
-  out.gauge('roost_member_phase', "1 for the member's current phase", [
-    [{ phase: String(phase) }, 1],
-  ]);
+  out.gauge('roost_member_phase', "1 for the member's current phase", [[{ phase }, 1]]);
   out.gauge('roost_member_info', '1 for the running version of Roost', [[{ version }, 1]]);
   if (links)
     out.gauge(
@@ -161,6 +158,6 @@ function writeStatus(
   out.gauge('roost_member_unsent_frames', 'Frames waiting to be sent over the radio', unsent);
   const ratio = typeof battery === 'number' ? battery / 100 : null;
   out.gauge('roost_member_battery_ratio', 'Battery level, 0 to 1', [[{}, ratio]]);
-  out.gauge('roost_member_epoch', 'Epoch of the current leader', Number(epoch));
-  out.gauge('roost_member_boot', 'Number of times the member has started', Number(boot));
+  out.gauge('roost_member_epoch', 'Epoch of the current leader', epoch);
+  out.gauge('roost_member_boot', 'Number of times the member has started', boot);
 }

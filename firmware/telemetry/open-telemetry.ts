@@ -5,6 +5,7 @@
 
 import type { MemberIndex } from '../../src/protocol/index.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
+import type { MemberStatus } from '../../src/roles/index.ts';
 import type { FrameCounts } from '../../src/runtime/frame-counts.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
 import type { ServiceFrame } from '../../src/wire/service-frames.ts';
@@ -42,7 +43,7 @@ export interface LocalMember {
   /** Encodes a service frame. Returns null while the member may not send. */
   readonly seal: (serviceFrame: ServiceFrame) => Uint8Array | null;
   /** Returns the current state (`Role.describe`). */
-  readonly describe: () => Readonly<Record<string, unknown>>;
+  readonly describe: () => MemberStatus;
   readonly counts: () => FrameCounts;
   readonly onDrop: (reason: string, bytes: number) => void;
 }

@@ -5,6 +5,10 @@
  * Fields are urgent unless this file says otherwise, so a new field is never late by accident.
  */
 
+import type { PadStatus, Phase, Wait } from '../../src/roles/index.ts';
+import type { LinkStatus, PublishedState, StateKey } from '../../src/runtime/member-state.ts';
+import type { Unchecked } from '../../src/runtime/received.ts';
+
 /**
  * - urgent: published immediately.
  * - minor: published when the byte budget allows (state-publisher.ts).
@@ -12,13 +16,17 @@
  */
 export type Change = 'urgent' | 'minor' | 'none';
 
-type Fields = Readonly<Record<string, unknown>>;
+/** The objects inside a state that are compared in detail. */
+type Fields = Unchecked<PadStatus> & Unchecked<Wait> & Unchecked<LinkStatus>;
 
 /** Overrides the fields whose changes are never worth a state of their own, on any link. */
-export const UNTRACKED_FIELDS = { batteryFacts: undefined, chargeSecondsLeft: undefined } as const;
+export const UNTRACKED_FIELDS = {
+  batteryFacts: undefined,
+  chargeSecondsLeft: undefined,
+} satisfies Unchecked<PublishedState>;
 
 /** Fields that a loose contact, a noisy sensor or a bad link can toggle indefinitely. */
-const FLAPPING_FIELDS: ReadonlySet<string> = new Set([
+const FLAPPING_FIELDS: ReadonlySet<string> = new Set<StateKey | 'hasBattery'>([
   'alarm',
   'alarmCode',
   'alarmPad',
@@ -56,7 +64,15 @@ export class StateChanges {
 
   /** Compares a state with the previous one. Any shape is accepted, since gateways relay states. */
   compare(state: object): Change {
-    const { frames: _, at, battery, waiting, pads, links, ...others } = state as Fields;
+    const {
+      frames: _,
+      at,
+      battery,
+      waiting,
+      pads,
+      links,
+      ...others
+    }: Unchecked<PublishedState> = state;
     if (others.phase !== this.phase) {
       this.phase = others.phase;
       this.batteryStep = null;
@@ -107,7 +123,7 @@ export class StateChanges {
   private stepOf(percent: number | null): number | null {
     if (percent === null) return this.batteryStep;
     const step = Math.floor(percent / BATTERY_STEP_PERCENT);
-    const furthest = this.phase === 'charging' ? Math.max : Math.min;
+    const furthest = this.phase === ('charging' satisfies Phase) ? Math.max : Math.min;
     this.batteryStep = furthest(step, this.batteryStep ?? step);
     return this.batteryStep;
   }

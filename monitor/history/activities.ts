@@ -1,12 +1,12 @@
 /** Records and lists what each robot is doing. A row is written only when that changes. */
 
-import { statusOf } from '../view/members.ts';
+import { type RobotStatus, statusOf } from '../view/members.ts';
 import type { RobotView } from '../view/view.ts';
 import type { ActivitiesAnswer, Activity, HistoryActivity } from '../view/wire.ts';
 import type { HistoryClock } from './clock.ts';
 import type { RowQueue, Statements } from './rows.ts';
 
-const BY_STATUS: ReadonlyMap<string | null, Activity> = new Map([
+const BY_STATUS: ReadonlyMap<RobotStatus | null, Activity> = new Map([
   ['working', 'working'],
   ['requesting', 'waiting'],
   ['waiting', 'waiting'],

@@ -4,7 +4,7 @@
  */
 
 import type { Software } from '../../src/runtime/software.ts';
-import type { TraceRecord } from '../../src/runtime/trace.ts';
+import type { EventRecord } from '../../src/runtime/trace.ts';
 import type { MemberState, Telemetry } from '../view/telemetry.ts';
 import type { HistoryClock } from './clock.ts';
 import type { RowQueue, Statements } from './rows.ts';
@@ -22,7 +22,8 @@ export type MaintenanceCode = keyof typeof MAINTENANCE_TEXTS;
 type Installed = Partial<Software>;
 type StateMessage = Extract<Telemetry, { what: 'state' }>;
 
-interface Member extends Required<Pick<MemberState, 'zone' | 'standing' | 'boot' | 't' | 'mono'>> {
+interface Member extends Required<Pick<MemberState, 'zone' | 'boot' | 't' | 'mono'>> {
+  readonly standing: MemberState['standing'];
   rosterVersion: number;
   /** An old retained state may belong to an earlier swarm of this name. */
   isCurrent: boolean;
@@ -62,7 +63,7 @@ export class MaintenanceRecorder {
     const before = this.members.get(id);
     // A retained state may be older than what is already known.
     if (retained && before) return;
-    const { zone = '', standing = '', boot = 0, t = 0, mono = 0, roster, software } = state;
+    const { zone = '', standing, boot = 0, t = 0, mono = 0, roster, software } = state;
     const [joinEpoch, retired] = [roster?.join?.epoch, roster?.retired];
     // A state can lag behind an event. Only a restart or a join really lowers the version.
     const isSameRun = before?.boot === boot && before.joinEpoch === joinEpoch;
@@ -88,7 +89,7 @@ export class MaintenanceRecorder {
   }
 
   /** Every member reports each change, some of them days later. Only the first report counts. */
-  event({ event, from, version, change, who }: TraceRecord, atMs: number): void {
+  event({ event, from, version, change, who }: EventRecord, atMs: number): void {
     if (event !== 'roster' || typeof version !== 'number' || typeof who !== 'string') return;
     const reporter = this.members.get(from);
     if (reporter === undefined) return;

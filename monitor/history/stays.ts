@@ -8,8 +8,8 @@
  */
 
 import { notesAfter } from '../../src/runtime/logbook-text.ts';
-import { isStranded } from '../view/members.ts';
-import type { MemberState } from '../view/telemetry.ts';
+import { isOffPadPhase, isStranded } from '../view/members.ts';
+import type { MemberState, ReportedPhase } from '../view/telemetry.ts';
 import type { HistoryEvent } from '../view/wire.ts';
 import type { RowQueue, Statements } from './rows.ts';
 
@@ -58,12 +58,6 @@ const WILL_WITHIN_MS = 120_000;
 const DELIVERY_MS = 5000;
 const LONGEST_LEASE_MS = 3_600_000;
 const RESUME_WITHIN_MS = 86_400_000;
-const OFF_PAD_PHASES: ReadonlySet<unknown> = new Set([
-  'working',
-  'parked',
-  'requesting',
-  'waiting',
-]);
 
 const TIMES = 'until_ms = at_ms + ?, lease_ms = at_ms + ?';
 const UPDATE_PASSAGE = `UPDATE passages SET ${TIMES} WHERE id = ?`;
@@ -151,7 +145,7 @@ export class StayRecorder {
     const { battery, boot } = state;
     // A robot that is stranded on its pad is kept charged there, like one on standby.
     const isKept = state.phase === 'parked' && state.place === 'docked' && isStranded(state);
-    const { phase, standby } = isKept ? { phase: 'charging', standby: true } : state;
+    const { phase, standby } = isKept ? ({ phase: 'charging', standby: true } as const) : state;
     const robot = this.robots.get(id);
     if (robot && boot !== undefined) this.alive(robot, boot, nowMs);
     this.body(id, phase, battery, nowMs);
@@ -325,7 +319,12 @@ export class StayRecorder {
   }
 
   /** Takes a robot's phase and battery level, from a state or a `body` event. */
-  private body(id: string, phase: unknown, percent: unknown, nowMs: number): void {
+  private body(
+    id: string,
+    phase: ReportedPhase | undefined,
+    percent: unknown,
+    nowMs: number,
+  ): void {
     const battery = typeof percent === 'number' ? Math.round(percent) : null;
     const robot = battery === null ? this.robots.get(id) : this.robot(id);
     if (!robot) return;
@@ -333,7 +332,7 @@ export class StayRecorder {
     for (const stay of robot.stays.values()) {
       if (stay.table !== 'stays' || stay.hasExited || stay.progress === 'left') continue;
       const isUnderWay = stay.progress === 'docked' || !isNew(stay, nowMs);
-      if (isUnderWay && OFF_PAD_PHASES.has(phase)) stay.progress = 'left';
+      if (isUnderWay && isOffPadPhase(phase)) stay.progress = 'left';
       else if (phase === 'approaching' && stay.progress === 'unseen' && isNew(stay, nowMs))
         stay.progress = 'approaching';
       else if (phase === 'charging' || phase === 'leaving') this.onPad(stay, phase, battery, nowMs);
@@ -352,7 +351,7 @@ export class StayRecorder {
     this.changed.add(stay);
   }
 
-  private onPad(stay: Stay, phase: string, battery: number | null, nowMs: number): void {
+  private onPad(stay: Stay, phase: ReportedPhase, battery: number | null, nowMs: number): void {
     // After a gap in the renewals, this may be a later charge whose beginning was missed.
     if (stay.leaseMs !== null && stay.leaseMs < nowMs) return;
     if (phase === 'charging' && stay.progress === 'approaching') stay.batteryBefore = battery;

@@ -4,7 +4,8 @@
  * and other unknown fields are omitted.
  */
 import { MAX_ROBOTS } from '../../src/protocol/index.ts';
-import { isRecord, type TraceRecord } from '../../src/runtime/trace.ts';
+import { rowOf, type WordTable } from '../../src/runtime/received.ts';
+import { type EventRecord, isRecord } from '../../src/runtime/trace.ts';
 import * as read from './fields.ts';
 import type { JsonFields } from './json.ts';
 import { isId } from './topic.ts';
@@ -17,7 +18,8 @@ const NUMBERED = /^#\d{1,3}$/;
 const member: read.Reader<string> = (value) =>
   isId(value) || (typeof value === 'string' && NUMBERED.test(value)) ? value : undefined;
 
-const KNOWN: Readonly<Record<string, read.Reader<unknown>>> = {
+/** Any other field may hold any scalar, whatever its declared type. */
+const KNOWN: WordTable<keyof EventRecord, read.Reader<unknown>> = {
   pad: read.id,
   epoch: read.count,
   fence: read.fence,
@@ -39,7 +41,7 @@ const KNOWN: Readonly<Record<string, read.Reader<unknown>>> = {
 const STAMP: ReadonlySet<string> = new Set(['v', 't', 'mono', 'from', 'boot', 'seq', 'event']);
 
 /** Undefined if the event is invalid, or of a kind that belongs only in traces. */
-export function readEvent(given: JsonFields): TraceRecord | undefined {
+export function readEvent(given: JsonFields): EventRecord | undefined {
   const { event } = given;
   const name = read.word(event);
   const t = read.time(given.t);
@@ -55,12 +57,12 @@ export function readEvent(given: JsonFields): TraceRecord | undefined {
   const record: Record<string, unknown> = { v: 1, t, mono, from, boot, seq, event: name };
   for (const field of fields) {
     if (STAMP.has(field)) continue;
-    const known = Object.hasOwn(KNOWN, field) ? KNOWN[field] : undefined;
+    const known = rowOf(KNOWN, field);
     const result = known ? known(given[field]) : simple(field, given[field]);
     if (result !== undefined) record[field] = result;
     else if (known) return undefined;
   }
-  return record as TraceRecord;
+  return record as EventRecord;
 }
 
 function simple(field: string, value: unknown): unknown {

@@ -3,8 +3,9 @@
  * invalid known field discards the whole message, because a partial message would look complete.
  */
 import { hideCredentials } from '../../src/runtime/credentials.ts';
+import type { Position } from '../../src/runtime/member-state.ts';
 import { plainLine } from '../../src/runtime/plain-text.ts';
-import type { Position } from '../view/telemetry.ts';
+import { type OtherWord, receivedWord } from '../../src/runtime/received.ts';
 import type { JsonFields } from './json.ts';
 import { isId } from './topic.ts';
 
@@ -40,8 +41,8 @@ export function text(value: unknown): string | undefined {
 const WORD = /^[a-z][a-z0-9-]{0,31}$/;
 
 /** A protocol keyword: a phase, a frame kind or a reason. */
-export function word(value: unknown): string | undefined {
-  return typeof value === 'string' && WORD.test(value) ? value : undefined;
+export function word(value: unknown): OtherWord | undefined {
+  return typeof value === 'string' && WORD.test(value) ? receivedWord(value) : undefined;
 }
 
 export function id(value: unknown): string | undefined {

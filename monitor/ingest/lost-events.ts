@@ -5,8 +5,8 @@
  * events before it has connected. A gap counts only after a delay, in which late events may fill
  * it. Time is measured in calls of `tick`, so steps of the wall clock have no effect.
  */
-import type { TraceRecord } from '../../src/runtime/trace.ts';
-import type { FrameCounts, Telemetry } from '../view/telemetry.ts';
+import type { EventRecord } from '../../src/runtime/trace.ts';
+import type { Reported, Telemetry } from '../view/telemetry.ts';
 
 /** A run of events with one boot number and increasing `seq`. */
 interface Sequence {
@@ -117,7 +117,7 @@ export class LostEvents {
     return sender;
   }
 
-  private takeEvent(sender: Sender, event: TraceRecord): void {
+  private takeEvent(sender: Sender, event: EventRecord): void {
     const { boot, seq, t, mono } = event;
     const { outages } = this;
     if (!fillGap(sender.gaps, event) && !isDuplicate(sender.sequences, event)) {
@@ -132,7 +132,7 @@ export class LostEvents {
     while (sender.gaps.length > MAX_OPEN_GAPS) this.count(sender, sender.gaps.shift()!);
   }
 
-  private noteStep(sender: Sender, before: Sequence, { boot, seq, mono }: TraceRecord): void {
+  private noteStep(sender: Sender, before: Sequence, { boot, seq, mono }: EventRecord): void {
     if (seq === before.seq + 1) {
       if (mono - before.mono > STEP_MS) sender.stepsWithoutGap += 1;
       return;
@@ -159,7 +159,7 @@ export class LostEvents {
 }
 
 /** Returns whether the event belongs to an open gap, and removes it from that gap. */
-function fillGap(gaps: Gap[], { boot, seq }: TraceRecord): boolean {
+function fillGap(gaps: Gap[], { boot, seq }: EventRecord): boolean {
   const index = gaps.findIndex((gap) => gap.boot === boot && gap.first <= seq && seq <= gap.last);
   if (index < 0) return false;
   const gap = gaps[index]!;
@@ -172,13 +172,13 @@ function fillGap(gaps: Gap[], { boot, seq }: TraceRecord): boolean {
 }
 
 /** A member with an empty disk also repeats numbers, but with later times. */
-function isDuplicate([latest]: readonly Sequence[], { boot, seq, t }: TraceRecord): boolean {
+function isDuplicate([latest]: readonly Sequence[], { boot, seq, t }: EventRecord): boolean {
   if (latest === undefined || latest.boot !== boot) return false;
   return seq === latest.seq || (seq < latest.seq && latest.seq - seq <= MAX_GAP && t <= latest.t);
 }
 
 /** The sequence that the event continues with the smallest gap. */
-function continuedBy(sequences: readonly Sequence[], { boot, seq }: TraceRecord) {
+function continuedBy(sequences: readonly Sequence[], { boot, seq }: EventRecord) {
   let closest: Sequence | undefined;
   for (const one of sequences) {
     const fits = one.boot === boot && one.seq < seq && seq - one.seq <= MAX_GAP;
@@ -197,7 +197,7 @@ function tracesFrames(sender: Sender): boolean {
   return Boolean(frames) && seqExceedsFrames && stepsWithGap > 4 * stepsWithoutGap;
 }
 
-function noteFrames(sender: Sender, { sent = {}, heard = {} }: FrameCounts): void {
+function noteFrames(sender: Sender, { sent = {}, heard = {} }: Reported<'frames'>): void {
   let total = 0;
   for (const count of Object.values(sent)) total += count;
   for (const count of Object.values(heard)) total += count;

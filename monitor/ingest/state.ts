@@ -3,16 +3,10 @@
 import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
 import { type BatteryFacts, GAUGE_KINDS } from '../../src/roles/index.ts';
 import { isDisplayName } from '../../src/runtime/display-name.ts';
+import type { LinkStatus } from '../../src/runtime/member-state.ts';
 import type { WaitReport } from '../../src/runtime/reason-text.ts';
 import type { ProgramError, Software } from '../../src/runtime/software.ts';
-import type {
-  FrameCounts,
-  JoinReport,
-  LinkReport,
-  MemberHealth,
-  MemberState,
-  PadReport,
-} from '../view/telemetry.ts';
+import type { AlarmReport, MemberState, PadReport, Reported } from '../view/telemetry.ts';
 import * as read from './fields.ts';
 
 /** More than the number of frame kinds or drop reasons. */
@@ -46,7 +40,7 @@ const waiting = read.fields<WaitReport>(
   ['pad', 'reason', 'position'],
 );
 
-const alarm = read.fields<NonNullable<MemberState['alarms']>[number]>(
+const alarm = read.fields<AlarmReport>(
   // A pad with an older swarm file may know a robot only by its number, such as `#4`.
   {
     code: read.word,
@@ -58,7 +52,7 @@ const alarm = read.fields<NonNullable<MemberState['alarms']>[number]>(
   ['code'],
 );
 
-const link = read.fields<LinkReport>(
+const link = read.fields<LinkStatus>(
   { name: read.text, transport: read.word, up: read.flag, reason: read.orNull(read.text) },
   ['name', 'transport', 'up', 'reason'],
 );
@@ -136,9 +130,9 @@ export const readState = read.fields<MemberState>({
   via: read.id,
   member: read.flag,
   history: read.id,
-  roster: read.fields<NonNullable<MemberState['roster']>>({
+  roster: read.fields<Reported<'roster'>>({
     version: read.count,
-    join: read.fields<JoinReport>({
+    join: read.fields<NonNullable<Reported<'roster'>['join']>>({
       epoch: read.count,
       out: read.list(read.id, MAX_ROBOTS + MAX_PADS),
     }),
@@ -150,8 +144,8 @@ export const readState = read.fields<MemberState>({
   links: read.list(link, MAX_LINKS),
   software: (value) => software(value) ?? null,
   programError: (value) => programError(value) ?? null,
-  frames: read.fields<FrameCounts>({ sent: counts, heard: counts, dropped: counts }),
-  health: read.fields<MemberHealth>({
+  frames: read.fields<Reported<'frames'>>({ sent: counts, heard: counts, dropped: counts }),
+  health: read.fields<Reported<'health'>>({
     retries: read.count,
     roundTripMs: read.orNull(read.number),
     tokenAgeMs: byPad,

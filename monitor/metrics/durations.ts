@@ -1,6 +1,6 @@
 /** Measures robots' wait and stay durations from their events. */
 
-import type { TraceRecord } from '../../src/runtime/trace.ts';
+import type { EventRecord } from '../../src/runtime/trace.ts';
 
 interface Measurement {
   readonly pad: string;
@@ -24,7 +24,7 @@ export class Durations {
   private readonly robots = new Map<string, Robot>();
 
   /** Null unless the event ends a wait or a stay. */
-  take({ event, from, pad }: TraceRecord, atMs: number): Measurement | null {
+  take({ event, from, pad }: EventRecord, atMs: number): Measurement | null {
     if (!['request', 'enter', 'exit', 'boot'].includes(event)) return null;
     const robot = this.robot(from);
     if (robot === null) return null;

@@ -11,6 +11,7 @@ import {
   labelled,
   type Sample,
 } from '../../src/runtime/exposition.ts';
+import type { EventName } from '../../src/runtime/trace.ts';
 import { MONITOR_CODES } from '../view/alarm-records.ts';
 import { DROP_REASONS } from '../view/drops.ts';
 import type { Telemetry } from '../view/telemetry.ts';
@@ -61,9 +62,26 @@ const MAX_PHASE_CHARACTERS = 16;
 const MAX_PADS = 2000;
 
 /** The counted events (docs/reference/mqtt.md). Other names are untrusted, and get no label. */
-const EVENTS = [
-  ...['boot', 'stop', 'request', 'token', 'mint', 'enter', 'renew', 'exit', 'admit', 'refuse'],
-  ...['release', 'suspect', 'trust', 'election', 'leader', 'body', 'alarm', 'readmit', 'waiting'],
+const EVENTS: readonly EventName[] = [
+  'boot',
+  'stop',
+  'request',
+  'token',
+  'mint',
+  'enter',
+  'renew',
+  'exit',
+  'admit',
+  'refuse',
+  'release',
+  'suspect',
+  'trust',
+  'election',
+  'leader',
+  'body',
+  'alarm',
+  'readmit',
+  'waiting',
   'wake',
 ];
 

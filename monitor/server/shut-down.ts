@@ -8,6 +8,7 @@
  * it has reported that. Every wait has a timeout.
  */
 
+import { isAtPadPhase } from '../view/members.ts';
 import type { MemberView, RobotView, SwarmView } from '../view/view.ts';
 import type { CommandResult, MemberCommand } from './commander.ts';
 
@@ -209,5 +210,5 @@ function isWrongKey({ code }: CommandResult): boolean {
 }
 
 function isAtPad(robot: RobotView | undefined): boolean {
-  return ['approaching', 'charging', 'leaving'].includes(robot?.phase ?? '');
+  return isAtPadPhase(robot?.phase);
 }

@@ -1,9 +1,11 @@
 /** Formats the robot table: a header and one line per robot. */
 
+import { rowOf, type WordTable } from '../../src/runtime/received.ts';
 import { explainWait } from '../view/blockers.ts';
 import { formatDuration, phaseLabel } from '../view/format.ts';
 import { isOnCable, isStranded, type NameOf, withNames } from '../view/members.ts';
 import { queuePositionOf } from '../view/order.ts';
+import type { ReportedPhase } from '../view/telemetry.ts';
 import type { RobotView } from '../view/view.ts';
 import {
   lineOf,
@@ -18,7 +20,7 @@ import { softwareParts } from './software-parts.ts';
 
 const BAR_CELLS = 10;
 
-const PHASE_TONES: Readonly<Record<string, Tone>> = {
+const PHASE_TONES: WordTable<ReportedPhase, Tone> = {
   charging: 'good',
   approaching: 'busy',
   leaving: 'busy',
@@ -60,7 +62,7 @@ export function robotLine(robot: RobotView, frame: RobotFrame, paint: Paint): st
 function toneOf(robot: RobotView): Tone | undefined {
   const { working, phase, parkedBy } = robot;
   if (working || (phase === 'parked' && parkedBy) || isOnCable(robot)) return 'plain';
-  return PHASE_TONES[phase ?? ''];
+  return rowOf(PHASE_TONES, phase ?? '');
 }
 
 export function statusLabel(robot: RobotView): string {

@@ -7,6 +7,7 @@
  */
 
 import type { Fix } from '../../src/protocol/fix.ts';
+import type { Position } from '../../src/runtime/member-state.ts';
 import { AlarmBoard } from './fold/alarm-board.ts';
 import type { AlarmContext, AlarmOptions, ExpiringCertificate } from './fold/alarm-context.ts';
 import { caveatOf, type PlannedCommand } from './fold/caveats.ts';
@@ -23,7 +24,7 @@ import { takeEvent } from './fold/take-event.ts';
 import { markPadsDirty, takeAvailability, takeState } from './fold/take-state.ts';
 import { toPadView, toRobotView, toZoneView } from './fold/to-view.ts';
 import { settleWaiting } from './fold/waiting.ts';
-import type { MemberKind, Position, Telemetry } from './telemetry.ts';
+import type { MemberKind, Telemetry } from './telemetry.ts';
 import type { AlarmView, BrokerView, FiguresView, HubView, PadView, SwarmView } from './view.ts';
 import type { Delta, HistoryFrame } from './wire.ts';
 

@@ -1,11 +1,14 @@
 /** Short formats for durations, counts and phases, shared by the page and the terminal. */
 
+import type { MemberStatus } from '../../src/roles/index.ts';
+import { rowOf } from '../../src/runtime/received.ts';
+
 // The page may not import `src` itself.
 export { errorMessage, formatDuration, plural } from '../../src/runtime/format.ts';
 export { chargeText } from '../../src/runtime/logbook-text.ts';
 export { waitText } from '../../src/runtime/reason-text.ts';
 
-const PHASES: Readonly<Record<string, string>> = {
+const PHASES: Readonly<Record<MemberStatus['phase'], string>> = {
   working: 'Working',
   requesting: 'Requesting',
   waiting: 'Waiting',
@@ -23,7 +26,7 @@ const PHASES: Readonly<Record<string, string>> = {
 /** The display label for a robot's phase or a pad's state. */
 export function phaseLabel(phase: string | null): string {
   if (phase === null) return 'Unknown';
-  return Object.hasOwn(PHASES, phase) ? PHASES[phase]! : phase;
+  return rowOf(PHASES, phase) ?? phase;
 }
 
 /** Completes `parked ...`. */

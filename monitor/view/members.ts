@@ -1,4 +1,6 @@
 /** Looks up members and their display names in the view. */
+
+import type { Reported, ReportedPhase } from './telemetry.ts';
 import type { PadView, RobotView, SwarmView } from './view.ts';
 
 /** Returns a member's display name, or its ID if it has none. */
@@ -48,6 +50,14 @@ interface ChargingReport extends Pick<RobotView, 'charging' | 'phase'> {
   readonly alarms?: readonly { readonly code: string }[];
 }
 
+export function isAtPadPhase(phase: ReportedPhase | null | undefined): boolean {
+  return phase === 'approaching' || phase === 'charging' || phase === 'leaving';
+}
+
+export function isOffPadPhase(phase: ReportedPhase | null | undefined): boolean {
+  return phase === 'working' || phase === 'parked' || phase === 'requesting' || phase === 'waiting';
+}
+
 /** Whether the robot stands still because it is being charged away from the pads. */
 export function isOnCable({ phase, charging, alarms }: ChargingReport): boolean {
   return (
@@ -71,7 +81,7 @@ export function isStranded({ alarms }: Pick<ChargingReport, 'alarms'>): boolean 
 
 /** Such a robot keeps its pad, although its phase is `parked`. */
 export function isStrandedAtPad(
-  robot: Pick<ChargingReport, 'alarms'> & { readonly place?: string | null },
+  robot: Pick<ChargingReport, 'alarms'> & { readonly place?: Reported<'place'> | null },
 ): boolean {
   return (robot.place ?? 'away') !== 'away' && isStranded(robot);
 }
@@ -98,14 +108,16 @@ export function isOffline({ online, unknown }: RobotView | PadView): boolean {
   return online === false && unknown === undefined;
 }
 
+export type RobotStatus = ReportedPhase | 'offline' | 'cable' | 'stranded' | 'standby' | 'docked';
+
 /** The robot's phase, refined where the reported one would mislead. Null if it is unknown. */
-export function statusOf(robot: RobotView): string | null {
+export function statusOf(robot: RobotView): RobotStatus | null {
   if (isOffline(robot)) return 'offline';
   return isCurrent(robot) ? reportedStatusOf(robot) : null;
 }
 
 /** The status according to the robot's last state, however old. `docked` is without a current. */
-export function reportedStatusOf(robot: RobotView): string | null {
+export function reportedStatusOf(robot: RobotView): RobotStatus | null {
   const { phase, standby, working, charging } = robot;
   if (isOnCable(robot)) return 'cable';
   if (phase === 'parked' && isStranded(robot)) return 'stranded';

@@ -8,8 +8,9 @@
  */
 import type { FixPart } from '../../src/protocol/fix.ts';
 import type { BatteryFacts } from '../../src/roles/index.ts';
+import type { LinkStatus, Position } from '../../src/runtime/member-state.ts';
 import type { ProgramError, Software } from '../../src/runtime/software.ts';
-import type { LinkReport, Position } from './telemetry.ts';
+import type { Reported, ReportedPhase, ReportedService } from './telemetry.ts';
 
 export interface SwarmView {
   readonly schemaVersion: 1;
@@ -72,7 +73,7 @@ export interface MemberView {
   /** The position; null for the many members that report none. */
   readonly at: Position | null;
   readonly boot: number | null;
-  readonly standing: string | null;
+  readonly standing: Reported<'standing'> | null;
   readonly leader: string | null;
   readonly epoch: number | null;
   readonly fault: string | null;
@@ -89,7 +90,7 @@ export interface MemberView {
   readonly via: string | null;
   readonly health: HealthView;
   /** Present if the member has several links. */
-  readonly links?: readonly LinkReport[];
+  readonly links?: readonly LinkStatus[];
   readonly clock: ClockView | null;
   /** Absent before the first state, and behind a gateway. */
   readonly software?: SoftwareView;
@@ -103,15 +104,15 @@ export interface SoftwareView extends Omit<Software, 'version'> {
 }
 
 export interface RobotView extends MemberView {
-  readonly phase: string | null;
+  readonly phase: ReportedPhase | null;
   readonly phaseSinceMs: number | null;
   /** Percent. */
   readonly battery: number | null;
-  readonly place: string | null;
+  readonly place: Reported<'place'> | null;
   readonly charging: boolean | null;
   readonly held: boolean;
   /** `operator` or `schedule`. Present in any phase while the robot has been told to park. */
-  readonly parkedBy?: string;
+  readonly parkedBy?: Reported<'parkedBy'>;
   /** `long-wait` or `outage`. Present while the robot has stopped working to save its battery. */
   readonly restReason?: string;
   /** Present while the robot is charged, and stays docked only because it is idle. */
@@ -166,13 +167,13 @@ export interface PadView extends MemberView {
   readonly corridor: boolean;
   /** The strip from `at` that robots keep clear, if the swarm file gives one. */
   readonly lane?: { readonly to: Position; readonly width: number };
-  readonly phase: string | null;
+  readonly phase: ReportedPhase | null;
   readonly power: boolean | null;
   readonly contact: boolean | null;
   /** The pad is powering a flat robot at an operator's request. */
   readonly waking: boolean;
   /** `open`, or out of service: `held`, or `draining` while waiting robots are still served. */
-  readonly service: string;
+  readonly service: ReportedService;
   readonly fence: readonly [epoch: number, counter: number] | null;
   readonly holder: string | null;
   readonly occupant: OccupantView | null;

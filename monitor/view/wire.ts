@@ -5,6 +5,7 @@
  * something at least once a second, so silence means that the page is not live.
  */
 import type { OperatorVerb, OrderName } from '../../src/roles/index.ts';
+import type { EventName, EventRecord } from '../../src/runtime/trace.ts';
 import type {
   AlarmView,
   BrokerView,
@@ -54,6 +55,9 @@ interface LiveEvents {
   readonly events: readonly HistoryEvent[];
 }
 
+/** Any release may have stored it. */
+export type StoredRecord = Partial<EventRecord>;
+
 /**
  * A member's event (docs/reference/mqtt.md) with its arrival time at the hub. `id` increases, and
  * `what` holds the complete record.
@@ -62,9 +66,9 @@ export interface HistoryEvent {
   readonly id: number;
   readonly atMs: number;
   readonly from: string;
-  readonly event: string;
+  readonly event: EventName;
   readonly pad: string | null;
-  readonly what: Readonly<Record<string, unknown>>;
+  readonly what: StoredRecord;
 }
 
 /** A frame that the hub heard on the radio topic. */

@@ -7,7 +7,7 @@ export class TypeWalker {
   private readonly exportNames: ReadonlyMap<number, string>;
 
   /** The library's `exports` have their own lines, so other types only refer to them by name. */
-  constructor(project: Project, exports: ReadonlyMap<string, Type>) {
+  constructor(project: Project, exports: Iterable<readonly [name: string, type: Type]>) {
     this.project = project;
     const named = [...exports].filter(([, type]) => !type.isIntrinsicType());
     this.exportNames = new Map(named.map(([name, type]) => [type.id, name]));

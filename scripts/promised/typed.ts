@@ -52,7 +52,12 @@ export function typedPromises(): string[] {
     const config = join(ROOT, 'tsconfig.json');
     const project = api.createSnapshot({ openProjects: [config] }).getConfiguredProject(config)!;
     const library = exportsOf(project, 'bin/index.ts');
-    const walker = new TypeWalker(project, library);
+    const walker = new TypeWalker(project, [
+      ...library,
+      // The library exports these with open keywords.
+      ['SwarmView', exported(project, 'monitor/view/view.ts', 'SwarmView')],
+      ['MemberEvent', exported(project, 'monitor/view/wire.ts', 'StoredRecord')],
+    ]);
     const literals = [...LITERALS, ...printedLiterals()].flatMap(([title, file, key]) =>
       literalsOf(project, file, key).map((type) => [title, type] as const),
     );

@@ -109,7 +109,7 @@ export class EmptyPads implements Check {
   private check(host: Host): void {
     const { swarm, deliveries, waitingSinceMs } = this;
     const { nowMs } = swarm.schedule;
-    const id = (host.role?.describe().waiting as { pad: string } | undefined)?.pad;
+    const id = host.role?.describe().waiting?.pad;
     const pad = id === undefined ? null : swarm.padIndexOf(id);
     if (pad === null || !this.isIdle(host, pad) || this.isExcused(pad) || swarm.members.isSplit) {
       waitingSinceMs.delete(host);

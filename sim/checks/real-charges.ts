@@ -5,7 +5,7 @@
  */
 import { isCorridor } from '../../src/protocol/index.ts';
 import { midpointOf } from '../../src/roles/charging/index.ts';
-import type { Verb } from '../../src/roles/index.ts';
+import type { Phase, Verb } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
@@ -140,7 +140,7 @@ export class RealCharges implements Check {
   }
 
   /** A robot also enters `leaving` after a fault or a call-off, which does not count. */
-  private notePhase(host: Host, phase: string): void {
+  private notePhase(host: Host, phase: Phase): void {
     const wasCharging = this.charging.delete(host);
     if (wasCharging) this.endedPaused[this.isPaused(host) ? 'add' : 'delete'](host);
     if (phase === 'charging') this.charging.add(host);

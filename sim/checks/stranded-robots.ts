@@ -113,5 +113,5 @@ export class StrandedRobots implements Observer {
 
 /** The ID of the pad that the robot waits for. */
 function awaitedBy({ role }: Host): string | undefined {
-  return (role?.describe().waiting as { readonly pad: string } | undefined)?.pad;
+  return role?.describe().waiting?.pad;
 }

@@ -72,7 +72,8 @@ export function withDefaults(line: Line, given: ReplayInput): Line {
   if (given.type !== 'input' || !('report' in given.input)) return line;
   const written = line.record.input as { readonly report: object };
   const report = { ...given.input.report, ...written.report };
-  return { ...line, record: { ...line.record, input: { ...written, report } } };
+  const input = Object.assign({}, line.record.input, { report });
+  return { ...line, record: { ...line.record, input } };
 }
 
 /** Throws TraceError if the record of a service frame is incomplete. */
@@ -119,7 +120,7 @@ function isMessage(roster: Roster, value: unknown): value is Message {
   }
 }
 
-function needNumber(line: Line, field: string): number {
+function needNumber(line: Line, field: keyof TraceRecord): number {
   const value = line.record[field];
   if (typeof value !== 'number') throw incompleteRecordError(line, `${field}: expected number`);
   return value;

@@ -1,5 +1,5 @@
 /** Extracts the injected faults and their durations from a trace. */
-import type { TraceRecord } from '../../src/runtime/trace.ts';
+import type { TraceRecord, WorldEvent } from '../../src/runtime/trace.ts';
 import { isOfWorld, numberOf, textOf, textsOf } from '../../viewer/fields.ts';
 import type { Span } from '../../viewer/span.ts';
 import { lastsUntil } from '../faults/faults.ts';
@@ -42,6 +42,9 @@ export function faultsOf(records: readonly TraceRecord[], endMs: number): readon
   });
 }
 
-export function timesOf(records: readonly TraceRecord[], event: string): readonly TraceRecord[] {
+export function timesOf(
+  records: readonly TraceRecord[],
+  event: WorldEvent['event'],
+): readonly TraceRecord[] {
   return records.filter((record) => isOfWorld(record, event));
 }

@@ -1,4 +1,6 @@
 /** Summarizes the events before a failure, or the main events of a run, in a few lines. */
+
+import type { RecordName } from '../../src/runtime/trace.ts';
 import type { Transcript, TranscriptEvent } from './transcript.ts';
 
 export interface StoryLine {
@@ -15,7 +17,7 @@ export interface StoryLine {
 }
 
 /** Events that help to explain a failure, in addition to the main ones. */
-const CLOSE_UP = new Set([
+const CLOSE_UP = new Set<RecordName>([
   'admit',
   'readmit',
   'waiting',

@@ -136,16 +136,14 @@ export function waitsOf(records: readonly TraceRecord[], endMs: number): readonl
     const pad = textOf(record, 'pad') ?? '';
     tracker.note(robot, { event, atMs, pad, phase: textOf(record, 'phase'), record: index });
   });
-  return tracker
-    .until(endMs)
-    .flatMap(({ robot, toMs, requests, admission }) =>
-      requests.map(({ pad, atMs, record }) => ({
-        pad,
-        robot,
-        fromMs: atMs,
-        toMs,
-        served: admission?.pad === pad,
-        record,
-      })),
-    );
+  return tracker.until(endMs).flatMap(({ robot, toMs, requests, admission }) =>
+    requests.map(({ pad, atMs, record }) => ({
+      pad,
+      robot,
+      fromMs: atMs,
+      toMs,
+      served: admission?.pad === pad,
+      record,
+    })),
+  );
 }

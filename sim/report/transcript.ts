@@ -1,5 +1,5 @@
 /** The transcript: one line for each record that is of interest to a reader, in order of time. */
-import type { TraceRecord } from '../../src/runtime/trace.ts';
+import type { RecordName, TraceRecord } from '../../src/runtime/trace.ts';
 import { describeEvent } from '../../viewer/describe-event.ts';
 import { textOf, WORLD } from '../../viewer/fields.ts';
 import type { FrameRef } from './frames.ts';
@@ -9,7 +9,7 @@ export interface TranscriptEvent {
   readonly atMs: number;
   /** Index among the members; -1 for the world. */
   readonly member: number;
-  readonly sort: string;
+  readonly sort: RecordName;
   readonly text: string;
   /** The event belongs in the short summary of the run. */
   readonly main: boolean;
@@ -26,7 +26,7 @@ export interface Transcript {
 
 export type Line = FrameRef | { readonly is: 'happening'; readonly event: number };
 
-const MAIN = new Set([
+const MAIN = new Set<RecordName>([
   'fault',
   'heal',
   'start',

@@ -2,7 +2,12 @@
  * Records the trace of a run: the events of every member and of the world, in order of virtual
  * time. `t` and `mono` are both virtual milliseconds, and `lamport` is logical time.
  */
-import { type TraceEvent, type TraceRecord, traceRecord } from '../../src/runtime/trace.ts';
+import {
+  type TraceEvent,
+  type TraceRecord,
+  traceRecord,
+  type WorldEvent,
+} from '../../src/runtime/trace.ts';
 import { nameOfFrame } from '../faults/ledger.ts';
 import { RobotBody } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
@@ -42,51 +47,50 @@ export class Recording implements Observer {
   }
 
   onStart(host: Host): void {
-    this.emit('start', { member: host.name }, [host.name]);
+    this.emit({ event: 'start', member: host.name }, [host.name]);
   }
 
   onDown(host: Host, reason: string): void {
-    this.emit('down', { member: host.name, reason }, [host.name]);
+    this.emit({ event: 'down', member: host.name, reason }, [host.name]);
   }
 
   onFreeze(host: Host): void {
-    this.emit('freeze', { member: host.name }, [host.name]);
+    this.emit({ event: 'freeze', member: host.name }, [host.name]);
   }
 
   onThaw(host: Host): void {
-    this.emit('thaw', { member: host.name }, [host.name]);
+    this.emit({ event: 'thaw', member: host.name }, [host.name]);
   }
 
   onLost(_from: number, to: number | null, bytes: Uint8Array, reason: string): void {
     const frame = nameOfFrame(this.names, bytes);
     const receiver = to === null ? 'all' : (this.swarm.hosts[to]?.name ?? 'all');
-    if (frame !== null) this.emit('lost', { frame, to: receiver, reason });
+    if (frame !== null) this.emit({ event: 'lost', frame, to: receiver, reason });
   }
 
   onFault({ fault, members, forMs, what }: FaultNote): void {
-    if (fault === 'heal') this.emit('heal', { what });
+    if (fault === 'heal') this.emit({ event: 'heal', what });
     else
-      this.emit('fault', { fault, members, what, ...(forMs === null ? {} : { forMs }) }, members);
+      this.emit(
+        { event: 'fault', fault, members, what, ...(forMs === null ? {} : { forMs }) },
+        members,
+      );
   }
 
   /** Records a violation, as the last record of the trace. */
   onBroken(promise: string, what: string): void {
-    this.emit('broken', { promise, what });
+    this.emit({ event: 'broken', promise, what });
   }
 
   private emitBatteries(): void {
     for (const robot of this.swarm.robots)
       if (robot.body instanceof RobotBody)
-        this.emit('battery', { robot: robot.name, percent: robot.body.batteryPercent });
+        this.emit({ event: 'battery', robot: robot.name, percent: robot.body.batteryPercent });
     const { beatMs } = this.swarm.options.timing;
     this.swarm.schedule.after(BATTERY_BEATS * beatMs, () => this.emitBatteries());
   }
 
-  private emit(
-    event: string,
-    fields: Readonly<Record<string, unknown>>,
-    affected: readonly string[] = [],
-  ): void {
+  private emit(event: WorldEvent, affected: readonly string[] = []): void {
     const { nowMs } = this.swarm.schedule;
     this.sink({
       v: 1,
@@ -95,8 +99,7 @@ export class Recording implements Observer {
       from: 'world',
       boot: 0,
       seq: this.next('world'),
-      event,
-      ...fields,
+      ...event,
       lamport: this.times.ofWorld(affected),
     });
   }

@@ -1,13 +1,19 @@
 /** Counts the outcomes of a run: dockings, completed and interrupted charges, empty batteries. */
 
 import { isCorridor, type Roster } from '../../src/protocol/index.ts';
-import type { BodyCommand } from '../../src/roles/index.ts';
+import type { BodyCommand, MemberStatus } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from './body.ts';
 import type { DownReason } from './failure.ts';
 import type { FalseSignals } from './false-signals.ts';
 import type { Host } from './host.ts';
 import type { Interruption, Observer } from './observer.ts';
+
+const SEEKING = new Set<MemberStatus['phase'] | undefined>([
+  'requesting',
+  'waiting',
+  'approaching',
+]);
 
 export interface Outcomes {
   /** A body came onto the contacts of a pad. */
@@ -171,8 +177,7 @@ export class OutcomeCounter implements Observer {
   private hasReasonToLeave(host: Host): boolean {
     const { jobs, batteryPercent } = robotBodyOf(host)!;
     const isQueued = (other: Host): boolean =>
-      other !== host &&
-      ['requesting', 'waiting', 'approaching'].includes(other.role?.describe().phase as string);
+      other !== host && SEEKING.has(other.role?.describe().phase);
     return !!jobs?.couldWorkWith(batteryPercent!) || this.swarm.robots.some(isQueued);
   }
 }

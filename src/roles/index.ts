@@ -12,7 +12,7 @@ export {
 export { isSimulated, type Learned } from './battery/learned.ts';
 export * from './body.ts';
 export { ActiveAlarms } from './member/active-alarms.ts';
-export { describeMember, type MemberStatus, type RosterStatus } from './member/describe.ts';
+export * from './member/describe.ts';
 export type { MemberOrder } from './member/member-orders.ts';
 export * from './member/orders.ts';
 export { PadController, WAKE_MS } from './pad/pad.ts';

@@ -19,7 +19,7 @@ import {
 } from '../protocol/index.ts';
 import { median } from './median.ts';
 
-interface HealthReport {
+export interface HealthReport {
   /** Frames that were sent again because no answer came. */
   readonly retries: number;
   /** The median time from a recent ENTER to its first ADMIT; null before the first. */

@@ -5,6 +5,7 @@
 import type { OrderName, Reasons, WaitReason } from '../roles/index.ts';
 import { formatDuration } from './format.ts';
 import { exitText, waitText } from './reason-text.ts';
+import type { EventRecord } from './trace.ts';
 
 /** A shorter wait is part of any request, and is not reported. */
 export const NOTABLE_WAIT_MS = 5000;
@@ -32,7 +33,7 @@ const NOTES: { readonly [Key in keyof Reasons]-?: { [_ in Reasons[Key] & string]
   },
 };
 
-export const REASON_KEYS: readonly string[] = Object.keys(NOTES);
+export const REASON_KEYS = Object.keys(NOTES) as readonly (keyof Reasons)[];
 
 /** A note names one row of `NOTES`, as in `leaveReason:share`. The history stores these names. */
 const NOTE_TEXTS: ReadonlyMap<string, string> = new Map(
@@ -42,7 +43,7 @@ const NOTE_TEXTS: ReadonlyMap<string, string> = new Map(
 );
 
 /** Null for an ordinary, unknown or invalid reason. */
-export function noteOf(key: string, reason: unknown): string | null {
+export function noteOf(key: keyof Reasons, reason: unknown): string | null {
   return typeof reason === 'string' && NOTE_TEXTS.has(`${key}:${reason}`)
     ? `${key}:${reason}`
     : null;
@@ -51,7 +52,7 @@ export function noteOf(key: string, reason: unknown): string | null {
 /** The notes on a robot's current request or turn, after one more `body` event. */
 export function notesAfter(
   notes: readonly string[],
-  body: Readonly<Record<string, unknown>>,
+  body: Pick<EventRecord, 'phase' | keyof Reasons>,
 ): readonly string[] {
   const added = REASON_KEYS.flatMap((key) => noteOf(key, body[key]) ?? []);
   switch (body.phase) {

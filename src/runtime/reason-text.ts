@@ -5,7 +5,8 @@
  */
 import { advise, type Fix, FLASH_ALL, fixText, roost, UP } from '../protocol/fix.ts';
 import type { MemberEvent } from '../protocol/index.ts';
-import type { WaitReason } from '../roles/index.ts';
+import type { Wait, WaitReason } from '../roles/index.ts';
+import type { Unchecked } from './received.ts';
 
 /** `waiting` as the state and event topics carry it. */
 export interface WaitReport {
@@ -101,7 +102,7 @@ export function waitSentence(wait: WaitReport): string {
 
 /** `waiting` of a state, or a `waiting` event. Null for anything else. */
 export function readWait(value: unknown): WaitReport | null {
-  const { pad, reason, position, secondsLeft } = (value ?? {}) as Record<string, unknown>;
+  const { pad, reason, position, secondsLeft }: Unchecked<Wait> = value ?? {};
   if (typeof pad !== 'string' || typeof reason !== 'string' || typeof position !== 'number')
     return null;
   return { pad, reason, position, ...(typeof secondsLeft === 'number' && { secondsLeft }) };

@@ -1,6 +1,7 @@
 /** Events in the form that traces and the event topics carry. */
 import { type MemberEvent, type MemberIndex, memberId, type Roster } from '../protocol/index.ts';
 import type { RoleEvent } from '../roles/index.ts';
+import type { Word } from './received.ts';
 import type { RecordEvent } from './recorder.ts';
 
 /**
@@ -15,7 +16,24 @@ interface WireAlarm {
   readonly wire: number;
 }
 
-export type TraceEvent = MemberEvent | RoleEvent | RecordEvent | WireAlarm;
+type PublishedEvent = MemberEvent | RoleEvent | WireAlarm;
+export type TraceEvent = PublishedEvent | RecordEvent;
+
+/** What the simulator adds to a trace about the world around the members. */
+export type WorldEvent =
+  | { readonly event: 'start' | 'freeze' | 'thaw'; readonly member: string }
+  | { readonly event: 'down'; readonly member: string; readonly reason: string }
+  | { readonly event: 'lost'; readonly frame: string; readonly to: string; readonly reason: string }
+  | {
+      readonly event: 'fault';
+      readonly fault: string;
+      readonly members: readonly string[];
+      readonly what: string;
+      readonly forMs?: number;
+    }
+  | { readonly event: 'heal'; readonly what: string }
+  | { readonly event: 'broken'; readonly promise: string; readonly what: string }
+  | { readonly event: 'battery'; readonly robot: string; readonly percent: number | null };
 
 const RECORDS: Readonly<Record<RecordEvent['event'], true>> = {
   tx: true,
@@ -53,17 +71,45 @@ interface Stamp {
   readonly seq: number;
 }
 
-/** One line of a trace, with ids instead of indices and times on the host's monotonic clock. */
-export interface TraceRecord {
-  readonly v: 1;
-  readonly t: number;
-  readonly mono: number;
-  readonly from: string;
-  readonly boot: number;
-  readonly seq: number;
-  readonly event: string;
-  readonly [field: string]: unknown;
-}
+/** The fields that every record has, besides `event`. */
+export type RecordHeader = Readonly<Stamp> & { readonly v: 1; readonly from: string };
+
+/** The fields that `traceRecord` converts: to ids, and to the host's monotonic clock. */
+type ConvertedFields = {
+  readonly pad?: string;
+  readonly to?: string | null;
+  readonly robot?: string;
+  readonly member?: string;
+  readonly leader?: string | null;
+  readonly queue?: readonly string[];
+  readonly fence?: readonly [epoch: number, counter: number];
+  readonly until?: number;
+};
+
+type KeyOfAny<Event> = Event extends unknown ? keyof Event : never;
+type ValueInAny<Event, Key> = Event extends unknown ? Event[Key & keyof Event] : never;
+type CopiedKey<Event> = Exclude<
+  KeyOfAny<Event>,
+  keyof ConvertedFields | keyof RecordHeader | 'event' | 'untilMs'
+>;
+
+/** A record may come from another release, so its name does not guarantee any of its fields. */
+type RecordOf<Event extends { readonly event: string }> = RecordHeader &
+  ConvertedFields & { readonly [Key in CopiedKey<Event>]?: ValueInAny<Event, Key> } & {
+    readonly event: Word<Event['event']>;
+  };
+
+/** A message on the event topic. `via` is the gateway that relays it. */
+export type EventRecord = RecordOf<PublishedEvent> & { readonly via?: string };
+
+/** One line of a trace. `sender` is that of a frame, and `lamport` the simulator's logical time. */
+export type TraceRecord = RecordOf<TraceEvent | WorldEvent> & {
+  readonly sender?: string;
+  readonly lamport?: number;
+};
+
+export type EventName = EventRecord['event'];
+export type RecordName = TraceRecord['event'];
 
 /** Fields that hold one roster index or a list of them. */
 export const INDEX_FIELDS: ReadonlySet<string> = new Set([

@@ -10,6 +10,7 @@ import type {
   HistoryStay,
   TimelineAnswer,
 } from '../../monitor/view/wire.ts';
+import { receivedWord } from '../../src/runtime/received.ts';
 
 interface FakeHistory {
   timeline(url: URL): TimelineAnswer | undefined;
@@ -118,9 +119,9 @@ function aroundOf(atMs: number, windowMs: number): AroundAnswer {
     id: 100 + place,
     atMs: atMs + place * 100,
     from,
-    event: name,
+    event: receivedWord(name),
     pad: null,
-    what: { v: 1, t: atMs, from, event: name, ...what },
+    what: { v: 1, t: atMs, from, event: receivedWord(name), ...what },
   });
   return {
     schemaVersion: 1,

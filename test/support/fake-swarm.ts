@@ -134,7 +134,7 @@ function memberOf(id: string, zone: string, nowMs: number, index: number) {
     looked: false,
     at: null,
     boot: 1 + (index % 3),
-    standing: 'member',
+    standing: 'member' as const,
     leader: null,
     epoch: 7,
     fault: null,

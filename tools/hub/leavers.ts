@@ -14,14 +14,14 @@ import { leftoversOf, usualTopics } from '../broker/clean/leftovers.ts';
 import { stillRevoked } from '../keys/administrator.ts';
 import { GATHER_MS } from '../members/ask-leader.ts';
 import type { ZoneConnection } from '../members/zone-connection.ts';
-import { newestRoster } from '../members/zone-states.ts';
+import { newestRoster, type ShownState } from '../members/zone-states.ts';
 import { pollUntil, REAL_TIME } from '../polling.ts';
 import { passwordPath } from './secrets.ts';
 
 const STATES_MS = 30_000;
 /** Added to the time that a robot needs to clear a pad. */
 const LEAVE_MARGIN_MS = 60_000;
-const AT_A_PAD = ['approaching', 'charging', 'leaving', 'leased'];
+const AT_A_PAD: readonly ShownState['phase'][] = ['approaching', 'charging', 'leaving', 'leased'];
 
 export function deletedMembers({ roster }: SwarmConfig): string[] {
   const controllers = roster.pads.filter(({ guard }) => guard === 'controller');
@@ -80,7 +80,7 @@ export async function awaitDepartures(
     isPad(id) ? retired.includes(id) : !Object.hasOwn(robots, id),
   );
   const isBusy = (id: string): boolean =>
-    AT_A_PAD.includes((states.get(id) ?? witnesses?.controllers.get(id))?.phase ?? '');
+    AT_A_PAD.includes((states.get(id) ?? witnesses?.controllers.get(id))?.phase);
   const isUnaware = (id: string): boolean => !isPad(id) && states.get(id)?.member !== false;
   const haveLeft = (): boolean =>
     removed.every((id) => !isBusy(id) && !(states.has(id) && isUnaware(id)));

@@ -1,25 +1,21 @@
 /** What the published states of a zone's members say about its membership. */
 
-import { allRobots, type Roster, type Standing } from '../../src/protocol/index.ts';
-import type { RosterStatus } from '../../src/roles/index.ts';
+import { allRobots, type Roster } from '../../src/protocol/index.ts';
+import type { MemberStatus, RosterStatus } from '../../src/roles/index.ts';
+import type { Received } from '../../src/runtime/received.ts';
 
 /** A roster with the name of its history, which releases up to 0.4.0 do not publish. */
-export interface NamedRoster extends RosterStatus {
-  readonly history?: string;
-}
+export interface NamedRoster extends RosterStatus, Pick<MemberStatus, 'history'> {}
 
-/** The part of a member's published state that is needed here (src/roles/member/describe.ts). */
-export interface ShownState {
-  readonly leader: string | null;
-  readonly epoch: number;
-  readonly phase?: string;
-  readonly place?: string;
-  readonly parkedBy?: string;
-  readonly standing?: Standing;
-  readonly member?: false;
-  readonly pendingChange?: number;
-  /** The member hears a history that conflicts with its own. */
-  readonly forked?: boolean;
+/** The part of a member's published state that is needed here. */
+export interface ShownState
+  extends Pick<MemberStatus, 'leader' | 'epoch'>,
+    Received<
+      Pick<
+        MemberStatus,
+        'phase' | 'place' | 'parkedBy' | 'standing' | 'member' | 'pendingChange' | 'forked'
+      >
+    > {
   /** Absent while the roster has never changed. */
   readonly roster?: NamedRoster;
 }

@@ -3,7 +3,7 @@
  * out of order.
  */
 
-import type { TraceRecord } from '../../src/runtime/trace.ts';
+import type { EventRecord } from '../../src/runtime/trace.ts';
 
 interface Stay {
   readonly robot: string;
@@ -21,7 +21,7 @@ export class Stays {
   private counted = 0;
 
   /** Takes a robot's `enter`, `renew` or `exit` event. */
-  take({ event, from: robot, mono, until }: TraceRecord): void {
+  take({ event, from: robot, mono, until }: EventRecord): void {
     if (event === 'enter') {
       this.stays.push({ robot, fromMs: mono, untilMs: Number(until), left: false });
       if (this.stays.length > KEPT) this.counted += overlaps(this.stays.shift()!, this.stays);

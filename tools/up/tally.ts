@@ -5,7 +5,7 @@
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { listedRobots } from '../../src/protocol/index.ts';
-import type { TraceRecord } from '../../src/runtime/trace.ts';
+import type { EventRecord } from '../../src/runtime/trace.ts';
 import { Stays } from './stays.ts';
 
 export interface Summary {
@@ -31,7 +31,7 @@ export class Tally {
   private leaders = 0;
   private tokens = 0;
   private readonly asking = new Map<string, number>();
-  private readonly lastEvents = new Map<string, TraceRecord>();
+  private readonly lastEvents = new Map<string, EventRecord>();
   private readonly waits: number[] = [];
 
   /** `started`: the robots that run on this machine. */
@@ -52,7 +52,7 @@ export class Tally {
   }
 
   /** A parked robot loses no work in a queue, so its waits are not counted. */
-  event(record: TraceRecord, { isParked = false } = {}): void {
+  event(record: EventRecord, { isParked = false } = {}): void {
     const { from, pad } = record;
     const zone = this.zones.get(from);
     const isController = from === pad && this.stays.has(pad);
@@ -92,7 +92,7 @@ export class Tally {
   }
 
   /** After a restart or lost events, the rest of a docked lease would look like an overlap. */
-  private noteGap(record: TraceRecord): void {
+  private noteGap(record: EventRecord): void {
     const last = this.lastEvents.get(record.from);
     this.lastEvents.set(record.from, record);
     if (!last || (record.boot === last.boot && record.seq <= last.seq + 1)) return;
@@ -103,7 +103,7 @@ export class Tally {
     return [...this.stays.values()].reduce((sum, { overlaps }) => sum + overlaps, 0);
   }
 
-  private enter({ from, pad, mono }: TraceRecord): void {
+  private enter({ from, pad, mono }: EventRecord): void {
     const asked = this.asking.get(`${from} ${pad}`);
     this.asking.delete(`${from} ${pad}`);
     // Passing through a corridor is not a charge.

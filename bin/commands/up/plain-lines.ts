@@ -5,7 +5,7 @@
 
 import type { PadView, SwarmView } from '../../../monitor/view/view.ts';
 import { exitText, waitSentence } from '../../../src/runtime/reason-text.ts';
-import type { TraceRecord } from '../../../src/runtime/trace.ts';
+import type { EventRecord } from '../../../src/runtime/trace.ts';
 
 /** The reasons to wait that end when all members are running. */
 const CAUSED_BY_ABSENCE: ReadonlySet<string> = new Set([
@@ -27,7 +27,7 @@ const MINT_CAUSES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** `pad` is the pad's view after the event. Returns null for an event that is not printed. */
-export function plainLine(record: TraceRecord, pad: PadView | undefined): string | null {
+export function plainLine(record: EventRecord, pad: PadView | undefined): string | null {
   const message = messageOf(record);
   if (message === null) return null;
   const queue = (pad?.queue ?? []).map(({ robot }) => robot).filter((id) => id !== record.from);
@@ -63,7 +63,7 @@ function lineOf(atMs: number, text: string): string {
   return `${new Date(atMs).toISOString().slice(11, 21)}  ${text}\n`;
 }
 
-function messageOf({ event, from, leader, reason, seconds }: TraceRecord): string | null {
+function messageOf({ event, from, leader, reason, seconds }: EventRecord): string | null {
   switch (event) {
     case 'enter':
       return 'is cleared to charge';

@@ -18,8 +18,7 @@ interface AnnouncerOptions {
   readonly longestWaitMs?: number;
 }
 
-interface Announcer
-  extends Required<Pick<TelemetryExtension, 'topics' | 'onUp' | 'onMessage'>> {
+interface Announcer extends Required<Pick<TelemetryExtension, 'topics' | 'onUp' | 'onMessage'>> {
   /** Replaces the discovery message, and publishes it if the link is up. */
   update(discovery: Discovery): void;
   close(): void;

@@ -3,7 +3,7 @@
  * so add keys but never rename them.
  */
 
-import type { OrderName, Phase } from '../../../src/roles/index.ts';
+import type { OrderName, PadPhase, Phase } from '../../../src/roles/index.ts';
 import type { AnnouncedMember, Entity } from './entity.ts';
 import {
   ALARM,
@@ -31,7 +31,7 @@ const ROBOT_PHASES: Readonly<Record<Phase, true>> = {
   leaving: true,
   fault: true,
 };
-const PAD_PHASES = ['free', 'leased', 'held', 'draining'] as const;
+const PAD_PHASES = ['free', 'leased', 'held', 'draining'] as const satisfies PadPhase[];
 
 export function entitiesOf({ kind, id }: Pick<AnnouncedMember, 'kind' | 'id'>): readonly Entity[] {
   return kind === 'robots' ? robotEntities() : padEntities(id);

@@ -43,8 +43,13 @@ const MAX_ENTRIES = 32;
 const MAX_UNDER_WAY = 16;
 const MAX_RESULT_CHARACTERS = 500;
 
-const SEEKING: readonly (string | null)[] = ['requesting', 'waiting', 'approaching', 'charging'];
-const GIVEN_UP: readonly (string | null)[] = ['working', 'parked', 'leaving'];
+const SEEKING: readonly RobotFacts['phase'][] = [
+  'requesting',
+  'waiting',
+  'approaching',
+  'charging',
+];
+const GIVEN_UP: readonly RobotFacts['phase'][] = ['working', 'parked', 'leaving'];
 
 export class InstantActionTracker {
   private entries: Entry[] = [];

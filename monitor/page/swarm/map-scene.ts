@@ -8,7 +8,7 @@
 
 import { type NameOf, namesOf, statusOf } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
-import type { Position } from '../../view/telemetry.ts';
+import type { Reported } from '../../view/telemetry.ts';
 import type { PadView, RobotView, SwarmView } from '../../view/view.ts';
 import { statusLabel, vacancyLabel } from './status.ts';
 
@@ -24,20 +24,20 @@ export interface MapItem {
 
 interface MapRoute {
   readonly robot: string;
-  readonly from: Position;
-  readonly to: Position;
+  readonly from: Reported<'at'>;
+  readonly to: Reported<'at'>;
 }
 
 interface MapLane {
   readonly pad: string;
-  readonly from: Position;
-  readonly to: Position;
+  readonly from: Reported<'at'>;
+  readonly to: Reported<'at'>;
   readonly width: number;
 }
 
 export interface MapScene {
   /** Two opposite corners of the area shown, in metres. */
-  readonly corners: readonly Position[];
+  readonly corners: readonly Reported<'at'>[];
   readonly lanes: readonly MapLane[];
   readonly height: number;
   readonly pads: readonly MapItem[];
@@ -63,7 +63,7 @@ const MAX_SLACK = 4;
 export function sceneOf(
   view: SwarmView,
   zone: string | null,
-  corners: readonly Position[] = [],
+  corners: readonly Reported<'at'>[] = [],
 ): MapScene | null {
   const isHere = (one: PadView | RobotView) => zone === null || one.zone === zone;
   const allPads = Object.values(view.pads).filter(isHere);
@@ -72,7 +72,7 @@ export function sceneOf(
   const all = Object.values(view.robots).filter((robot) => isHere(robot) && robot.member);
   const robots = all
     .map((robot) => ({ robot, at: robot.at ?? padSpots.get(padOf(robot, allPads) ?? '') ?? null }))
-    .filter((one): one is { robot: RobotView; at: Position } => one.at !== null)
+    .filter((one): one is { robot: RobotView; at: Reported<'at'> } => one.at !== null)
     .sort((a, b) => compareIds(a.robot.id, b.robot.id))
     .slice(0, MAX_ROBOTS);
   const spots = [
@@ -84,7 +84,7 @@ export function sceneOf(
   const [tight, steady] = [frameOf(spots), frameOf([...spots, ...corners])];
   const frame = tight.perMetre > MAX_SLACK * steady.perMetre ? tight : steady;
   const { project, height, perMetre } = frame;
-  const line = (from: Position, to: Position): Pick<MapRoute, 'from' | 'to'> => {
+  const line = (from: Reported<'at'>, to: Reported<'at'>): Pick<MapRoute, 'from' | 'to'> => {
     const [start, end] = [project(from), project(to)];
     return { from: [start.x, start.y], to: [end.x, end.y] };
   };
@@ -137,7 +137,7 @@ function robotItem(robot: RobotView, nameOf: NameOf) {
 }
 
 /** Fits all positions into the drawing, with the same scale on both axes. */
-function frameOf(spots: readonly Position[]) {
+function frameOf(spots: readonly Reported<'at'>[]) {
   const xs = spots.map(([x]) => x);
   const ys = spots.map(([, y]) => y);
   const [left, right] = [Math.min(...xs), Math.max(...xs)];
@@ -154,7 +154,7 @@ function frameOf(spots: readonly Position[]) {
       [left, bottom],
       [right, top],
     ] as const,
-    project: ([x, y]: Position) => ({
+    project: ([x, y]: Reported<'at'>) => ({
       x: round(WIDTH / 2 + (x - (left + right) / 2) * perMetre),
       y: round(height / 2 - (y - (bottom + top) / 2) * perMetre),
     }),

@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { formatDuration } from '../../view/format.ts';
 import { isCurrent, statusOf } from '../../view/members.ts';
-import type { LinkReport } from '../../view/telemetry.ts';
+import type { Reported } from '../../view/telemetry.ts';
 import type { RobotView } from '../../view/view.ts';
 import type { Access } from '../access.ts';
 import { Lazy } from '../lazy.tsx';
@@ -171,7 +171,7 @@ function ChargeEnd({ robot, store }: { readonly robot: RobotView; readonly store
   );
 }
 
-function Links({ links }: { readonly links: readonly LinkReport[] }) {
+function Links({ links }: { readonly links: Reported<'links'> }) {
   return (
     <PanelFacts>
       <Fact name="Links">

@@ -1,6 +1,6 @@
 /** Shows a phase by icon, colour and label, each of which is sufficient. */
 
-import { isCurrent, reportedStatusOf } from '../../view/members.ts';
+import { isCurrent, type RobotStatus, reportedStatusOf } from '../../view/members.ts';
 import type { RobotView } from '../../view/view.ts';
 import { lookup } from '../lookup.ts';
 import type { Store } from '../store.ts';
@@ -32,7 +32,7 @@ const SIGNS: Readonly<Record<string, string>> = {
   // An empty and a filled square.
   docked: 'M1.5 1.5h9v9h-9zM3.2 3.2v5.6h5.6V3.2z',
   standby: 'M1.5 1.5h9v9h-9z',
-};
+} satisfies Partial<Record<RobotStatus, string>>;
 const UNKNOWN = 'M5 2h2v5H5zM5 8.4h2v2H5z';
 
 export function PhaseSign({ phase }: { readonly phase: string | null }) {

@@ -6,7 +6,7 @@
  * also keeps rows from jumping. It returns ids, and each row looks up its own robot.
  */
 
-import { type NameOf, namesOf, statusOf } from '../../view/members.ts';
+import { type NameOf, namesOf, type RobotStatus, statusOf } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
 import { outdatedMembers } from '../../view/outdated.ts';
 import type { RobotView, SwarmView } from '../../view/view.ts';
@@ -107,13 +107,13 @@ export function countPhases(
     counts.set(phase, (counts.get(phase) ?? 0) + 1);
   }
   const rank = (phase: string) => {
-    const at = (PHASES as readonly string[]).indexOf(phase);
+    const at = PHASES.indexOf(phase);
     return at < 0 ? PHASES.length : at;
   };
   return [...counts].sort(([a], [b]) => rank(a) - rank(b) || compareIds(a, b));
 }
 
-const PHASES = [
+const PHASES: readonly string[] = [
   'working',
   'requesting',
   'waiting',
@@ -126,7 +126,7 @@ const PHASES = [
   'stranded',
   'cable',
   'fault',
-] as const;
+] satisfies RobotStatus[];
 
 export interface PageOf<T> {
   readonly items: readonly T[];

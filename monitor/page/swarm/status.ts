@@ -1,9 +1,9 @@
 /** What the page may state about a member, given how current its data is. */
 import { phaseLabel } from '../../view/format.ts';
-import { isCurrent } from '../../view/members.ts';
+import { isCurrent, type RobotStatus } from '../../view/members.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
 
-const LABELS = new Map([
+const LABELS: ReadonlyMap<string, string> = new Map<RobotStatus, string>([
   ['offline', 'Offline'],
   ['standby', 'Standby'],
   ['cable', 'On cable'],

@@ -5,16 +5,16 @@
 
 import type { Fix } from '../../../src/protocol/fix.ts';
 import type { BatteryFacts } from '../../../src/roles/index.ts';
+import type { LinkStatus, Position } from '../../../src/runtime/member-state.ts';
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
 import type { ProgramError } from '../../../src/runtime/software.ts';
 import type { AlarmId } from '../alarm-records.ts';
 import type {
-  FrameCounts,
-  LinkReport,
   MemberKind,
-  MemberState,
   PadReport,
-  Position,
+  Reported,
+  ReportedPhase,
+  ReportedService,
 } from '../telemetry.ts';
 import type {
   HealthView,
@@ -50,7 +50,7 @@ export interface MemberFacts {
   /** It was removed, deleted from the swarm file and switched off, so the view omits it. */
   isGone: boolean;
   /** What its own last state says about the swarm's members, and about itself. */
-  roster: NonNullable<MemberState['roster']> | null;
+  roster: Reported<'roster'> | null;
   history: string | null;
   claimsMembership: boolean;
   zone: string | null;
@@ -81,7 +81,7 @@ export interface MemberFacts {
   lookedStateT: number | null;
   at: Position | null;
   boot: number | null;
-  standing: string | null;
+  standing: Reported<'standing'> | null;
   leader: string | null;
   epoch: number | null;
   /** When it was seen to change `leader` or `epoch`. */
@@ -96,11 +96,11 @@ export interface MemberFacts {
   via: string | null;
   health: HealthView;
   /** Null unless the member reports several links. */
-  links: readonly LinkReport[] | null;
+  links: readonly LinkStatus[] | null;
   software: SoftwareView | null;
   /** `key` identifies the occurrence, so that a repeated state does not change its time. */
   programError: { readonly key: number | string | null; readonly view: ProgramError } | null;
-  frames: FrameCounts | null;
+  frames: Reported<'frames'> | null;
   /** Recent counts of received frames: those with a mismatched key, and those accepted. */
   readonly hearing: { readonly atMs: number; readonly misfits: number; readonly taken: number }[];
   readonly clock: ClockEstimator;
@@ -109,17 +109,17 @@ export interface MemberFacts {
 
 export interface RobotFacts extends MemberFacts {
   readonly kind: 'robots';
-  phase: string | null;
+  phase: ReportedPhase | null;
   phaseSinceMs: number | null;
   /** When the hub first saw the phase, which may have begun before the hub started. */
   phaseSeenAtMs: number | null;
   /** When the robot entered its phase, by its own clock. An older state does not override it. */
   phaseMono: number | null;
   battery: number | null;
-  place: string | null;
+  place: Reported<'place'> | null;
   charging: boolean | null;
   held: boolean;
-  parkedBy: string | null;
+  parkedBy: Reported<'parkedBy'> | null;
   /** As reported, so it may be anything. */
   restReason: unknown;
   /** When its parking last ended. The statistics count a wait only from then on. */
@@ -186,7 +186,7 @@ export interface PadFacts extends MemberFacts {
   guard: 'controller' | 'robots' | null;
   corridor: boolean;
   lane?: PadView['lane'];
-  phase: string | null;
+  phase: ReportedPhase | null;
   power: boolean | null;
   contact: boolean | null;
   /** When `contact` last changed; null if that was not seen. */
@@ -194,7 +194,7 @@ export interface PadFacts extends MemberFacts {
   /** When robots have requested this pad in vain and then used another, since its last use. */
   passedOver: { readonly firstMs: number; readonly lastMs: number } | null;
   waking: boolean;
-  service: string;
+  service: ReportedService;
   token: TokenReport | null;
   /** The robot that each acceptor has admitted. */
   readonly grants: Map<string, string | null>;

@@ -1,5 +1,6 @@
 /** Computes the increase in a member's frame counters, which reset when the member restarts. */
-import type { FrameCounts } from '../telemetry.ts';
+
+import type { Reported } from '../telemetry.ts';
 
 export interface CounterIncrease {
   /** Sent, by kind. */
@@ -17,7 +18,10 @@ const KEY_MISMATCH_REASONS: ReadonlySet<string> = new Set(['foreign', 'unknown-k
 const NONE: Counts = {};
 
 /** Null if there are no earlier counters. */
-export function increaseOf(before: FrameCounts | null, after: FrameCounts): CounterIncrease | null {
+export function increaseOf(
+  before: Reported<'frames'> | null,
+  after: Reported<'frames'>,
+): CounterIncrease | null {
   if (!before) return null;
   const isNew =
     hasShrunk(before.sent ?? NONE, after.sent ?? NONE) ||

@@ -5,7 +5,7 @@
  * still stands there, so it is shown until the pad's acceptors end its lease. Events can be lost,
  * so states are used too, although a state may be older than an event that arrived before it.
  */
-import { isStrandedAtPad } from '../members.ts';
+import { isAtPadPhase, isOffPadPhase, isStrandedAtPad } from '../members.ts';
 import {
   compareFences,
   type FencePair,
@@ -27,9 +27,6 @@ const SLACK_MS = 1500;
 const OVERLAP_MS = 1000;
 /** A lease longer than this, such as a docked one, outlasts a lost `exit` by far. */
 const LONG_LEASE_MS = 10_000;
-
-const ELSEWHERE: ReadonlySet<string> = new Set(['working', 'parked', 'requesting', 'waiting']);
-const ON_THE_PAD: ReadonlySet<string> = new Set(['approaching', 'charging', 'leaving']);
 
 export function beginStay(registry: Registry, robot: RobotFacts, pad: PadFacts, stay: Stay): void {
   if (robot.stay) endStay(registry, robot, null);
@@ -73,7 +70,7 @@ export function notePassage(registry: Registry, corridor: PadFacts): void {
 
 /** The robot does not stand on a pad in its phase. */
 export function isElsewhere(robot: RobotFacts): boolean {
-  return robot.phase !== null && ELSEWHERE.has(robot.phase) && !isStrandedAtPad(robot);
+  return isOffPadPhase(robot.phase) && !isStrandedAtPad(robot);
 }
 
 /** Robots that went down on the pad and may still be there. */
@@ -156,7 +153,7 @@ export function placeByRetainedState(registry: Registry, robot: RobotFacts): voi
 function padsByState(robot: RobotFacts) {
   const { id, phase, place, pads } = robot;
   const hasBrokenDown = phase === 'fault' && place !== null && place !== 'away';
-  if (!hasBrokenDown && !isStrandedAtPad(robot) && !ON_THE_PAD.has(phase ?? '')) return [];
+  if (!hasBrokenDown && !isStrandedAtPad(robot) && !isAtPadPhase(phase)) return [];
   return pads.filter(({ holder, occupied }) => holder === id && occupied === true);
 }
 

@@ -3,7 +3,7 @@
  * (take-state.ts).
  */
 
-import type { TraceRecord } from '../../../src/runtime/trace.ts';
+import type { EventRecord } from '../../../src/runtime/trace.ts';
 import { withReleasedCode } from '../released-alarms.ts';
 import { compareFences, type FencePair, type PadFacts, type RobotFacts } from './facts.ts';
 import { isNewCard, noteMaintenance, UPDATE_REASON } from './maintenance-steps.ts';
@@ -36,7 +36,7 @@ const STILL_THERE: ReadonlySet<unknown> = new Set(['lease-over', 'stopped']);
 export function takeEvent(
   registry: Registry,
   member: RobotFacts | PadFacts,
-  event: TraceRecord,
+  event: EventRecord,
   atMs: number,
 ): Entry | null {
   member.lookedAtMs = null;
@@ -84,7 +84,7 @@ function takeRobotEvent(
   registry: Registry,
   robot: RobotFacts,
   pad: PadFacts | null,
-  event: TraceRecord,
+  event: EventRecord,
   atMs: number,
 ): Entry | null {
   switch (event.event) {
@@ -124,7 +124,7 @@ function takeRobotEvent(
   return null;
 }
 
-function restart(registry: Registry, member: RobotFacts | PadFacts, event: TraceRecord): void {
+function restart(registry: Registry, member: RobotFacts | PadFacts, event: EventRecord): void {
   member.stopped = event.event === 'stop' ? String(event.reason ?? 'no reason given') : null;
   member.boot = event.boot;
   member.alarms = member.alarms.filter(({ from }) => from !== 'event');
@@ -140,7 +140,7 @@ function restart(registry: Registry, member: RobotFacts | PadFacts, event: Trace
   markPadsDirty(registry, member);
 }
 
-function takeBody(registry: Registry, robot: RobotFacts, event: TraceRecord, atMs: number): void {
+function takeBody(registry: Registry, robot: RobotFacts, event: EventRecord, atMs: number): void {
   if (typeof event.phase !== 'string') return;
   setPhase(robot, event.phase, atMs);
   robot.phaseMono = event.mono;
@@ -158,7 +158,7 @@ function takeStay(
   registry: Registry,
   robot: RobotFacts,
   pad: PadFacts,
-  event: TraceRecord,
+  event: EventRecord,
   atMs: number,
 ): Entry | null {
   const leaseMs = typeof event.until === 'number' ? Math.max(0, event.until - event.mono) : 0;
@@ -199,7 +199,7 @@ function takeRelease(
   registry: Registry,
   pad: PadFacts,
   acceptor: RobotFacts | PadFacts,
-  event: TraceRecord,
+  event: EventRecord,
   atMs: number,
 ): void {
   if (pad.grants.get(acceptor.id) === event.robot) setGrant(registry, pad, acceptor.id, null);
@@ -222,7 +222,7 @@ function takeToken(
   registry: Registry,
   pad: PadFacts,
   member: RobotFacts | PadFacts,
-  event: TraceRecord,
+  event: EventRecord,
   atMs: number,
 ): void {
   const fence = fenceOf(event);
@@ -234,7 +234,7 @@ function takeToken(
   applyTokenReport(registry, pad, member, { fence, holder, queue }, atMs);
 }
 
-function fenceOf({ fence }: TraceRecord): FencePair | null {
+function fenceOf({ fence }: EventRecord): FencePair | null {
   if (!Array.isArray(fence)) return null;
   const [epoch, counter] = fence as unknown[];
   return typeof epoch === 'number' && typeof counter === 'number' ? [epoch, counter] : null;

@@ -1,6 +1,6 @@
 /** Applies a member's availability and state messages to its record. */
 
-import type { MemberState, Telemetry } from '../telemetry.ts';
+import type { MemberState, ReportedPhase, Telemetry } from '../telemetry.ts';
 import type { MemberFacts, PadFacts, RobotFacts } from './facts.ts';
 import { type CounterIncrease, increaseOf } from './frames.ts';
 import { isMaintenanceStep, noteMaintenance, STEP_MS } from './maintenance-steps.ts';
@@ -220,7 +220,7 @@ function isOlder({ phaseMono, phaseSinceMs }: RobotFacts, mono: number | null, a
 
 export function setPhase(
   robot: RobotFacts,
-  phase: string | null,
+  phase: ReportedPhase | null,
   atMs: number,
   isNew = true,
 ): void {

@@ -5,7 +5,7 @@
  * then the first reporter's. If the current reporter goes back to a lower fence (a new swarm counts
  * from one), the token is recomputed from all members' reports.
  */
-import type { PadReport } from '../telemetry.ts';
+import type { PadReport, ReportedService } from '../telemetry.ts';
 import {
   compareFences,
   type FencePair,
@@ -70,11 +70,11 @@ export function isGuard(member: MemberFacts, pad: PadFacts): boolean {
 }
 
 /** Whether more guards report the pad's current service than this one. A tie keeps it closed. */
-function isOutvoted(registry: Registry, pad: PadFacts, service: string): boolean {
+function isOutvoted(registry: Registry, pad: PadFacts, service: ReportedService): boolean {
   const reports = [...(registry.zones.get(pad.zone ?? '')?.members ?? [])]
     .filter((member) => isGuard(member, pad) && !isUnconfirmed(member))
     .flatMap(({ pads }) => pads.find((one) => one.pad === pad.id && one.lease !== undefined) ?? []);
-  const votes = (value: string) =>
+  const votes = (value: ReportedService) =>
     reports.filter((one) => (one.service ?? 'open') === value).length;
   const lead = votes(pad.service) - votes(service);
   return lead > 0 || (lead === 0 && service === 'open');

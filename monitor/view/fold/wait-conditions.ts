@@ -4,7 +4,7 @@ import { advise, type Fix, roost } from '../../../src/protocol/fix.ts';
 import { waitFix } from '../../../src/runtime/reason-text.ts';
 import { type AlarmId, alarmId } from '../alarm-records.ts';
 import { formatList, waitText } from '../format.ts';
-import { isOnCable, STRANDED_CODES } from '../members.ts';
+import { isAtPadPhase, isOnCable, STRANDED_CODES } from '../members.ts';
 import type { WaitingView } from '../view.ts';
 import { type Condition, condition } from './condition.ts';
 import { isDown, isUnconfirmed, isUp, nameOf, type RobotFacts } from './facts.ts';
@@ -15,11 +15,9 @@ import { awaited, type ZoneAnalysis } from './zone-analysis.ts';
 /** These keep a robot from charging although its pads work. */
 const OWN_CAUSES = [...DEFECT_CODES, ...STRANDED_CODES] as const;
 
-const AT_PAD: ReadonlySet<string | null> = new Set(['approaching', 'charging', 'leaving']);
-
 /** Whether the robot has its turn and is using it. */
 export function isBeingServed({ phase, waiting }: RobotFacts): boolean {
-  return AT_PAD.has(phase) && waiting === null;
+  return isAtPadPhase(phase) && waiting === null;
 }
 
 const failedTurnOf = (robot: RobotFacts) => alarmOf(robot, ...FAILED_TURN_CODES);

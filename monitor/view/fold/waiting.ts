@@ -3,13 +3,19 @@
  * gateway events arrive out of order.
  */
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
+import type { ReportedPhase } from '../telemetry.ts';
 import type { WaitingView } from '../view.ts';
 import type { AlarmOptions } from './alarm-context.ts';
 import type { PadFacts, RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
 
 /** A robot that approaches or leaves may still wait, for a corridor. */
-const NOT_WAITING: ReadonlySet<string | null> = new Set(['working', 'parked', 'charging', 'fault']);
+const NOT_WAITING: ReadonlySet<ReportedPhase | null> = new Set([
+  'working',
+  'parked',
+  'charging',
+  'fault',
+]);
 
 export function takeWaitReport(robot: RobotFacts, report: WaitReport | null, atMs: number): void {
   const before = robot.waitReport;

@@ -7,13 +7,14 @@
  * of the stays that lasted longer than its own so far.
  */
 import { median } from '../../../src/runtime/median.ts';
+import type { ReportedPhase } from '../telemetry.ts';
 import type { WaitView } from '../view.ts';
 import { isDown, isLive, type PadFacts, type PendingRequest, type RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
 import { lengthsFor } from './stay-lengths.ts';
 import { obstacleOf } from './waiting.ts';
 
-const ASKING: ReadonlySet<string> = new Set(['requesting', 'waiting']);
+const ASKING: ReadonlySet<ReportedPhase | null> = new Set(['requesting', 'waiting']);
 
 /** A robot that was removed from the swarm is never served. */
 export function isAsking({ phase, member }: RobotFacts): boolean {

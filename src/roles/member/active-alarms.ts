@@ -12,6 +12,7 @@ import {
 } from '../../protocol/index.ts';
 import { type Problems, problemFields, withCode } from '../body.ts';
 import type { RoleOutput } from '../role.ts';
+import type { AlarmStatus } from './describe.ts';
 
 /** What an alarm can be about, most severe first. Only `left` can have several alarms. */
 const TOPICS = [
@@ -155,7 +156,7 @@ export class ActiveAlarms {
 
   /** The fields of the state topic. */
   describe({ fault, faultCode = 'other-fault' }: Problems) {
-    const alarms = TOPICS.slice(1)
+    const alarms: AlarmStatus[] = TOPICS.slice(1)
       .flatMap((topic) =>
         topic === 'left' ? [...this.left.values()] : (this.active.get(topic) ?? []),
       )

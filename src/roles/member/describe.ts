@@ -1,4 +1,4 @@
-/** Converts a member's state to its telemetry form, with ids in place of indices. */
+/** Declares and builds a member's state in its telemetry form, with ids in place of indices. */
 import {
   type Alarm,
   type History,
@@ -13,15 +13,20 @@ import {
   robotAt,
   robotMembers,
   type Service,
+  type Standing,
 } from '../../protocol/index.ts';
+import type { BatteryFacts } from '../battery/facts.ts';
+import type { DockState, Problems } from '../body.ts';
+import type { RestReason } from '../decisions/rest.ts';
+import type { Phase } from '../robot/robot-state.ts';
 
 /** What a member has overheard of one pad. */
-interface PadStatus {
+export interface PadStatus {
   readonly pad: string;
   readonly fence: readonly [epoch: number, counter: number];
   readonly holder: string | null;
   /** The robots that are known to wait, next first. */
-  readonly queue: readonly (string | null)[];
+  readonly queue: readonly string[];
   readonly occupied: boolean;
   /**
    * Whether the pad admits robots. Present only once an operator has taken a pad out of service.
@@ -33,19 +38,123 @@ interface PadStatus {
   readonly cleared?: readonly string[];
 }
 
-export interface MemberStatus extends Record<string, unknown> {
+/** Why a robot that has requested a pad is not yet approaching it. */
+export type WaitReason =
+  | 'queue' // other robots come first, or its turn is about to begin
+  | 'joining' // its disk is new, and it waits for others to answer
+  | 'not-a-member' // it has not been added to the swarm, or was removed
+  | 'members-disagree' // robots guard the pad, and admit no robot during a fork
+  | 'pad-starting' // the pad is in quarantine after a start
+  | 'occupant-silent' // the docked robot no longer renews, and its lease has to run out
+  | 'pad-blocked' // something stands on the pad without a lease
+  | 'pad-fault' // the pad is not safe to use
+  | 'pad-out-of-service' // an operator has put the pad on hold, or drains it
+  | 'pad-unreachable' // the pad's controller does not answer
+  | 'no-majority'; // robots guard the pad, and too few of them answer
+
+export interface Wait {
+  readonly pad: PadIndex;
+  readonly reason: WaitReason;
+  /** The position in the pad's queue; 1 is next. */
+  readonly position: number;
+  /** For `pad-starting` and `occupant-silent`: the maximum remaining time, if time ends the wait. */
+  readonly secondsLeft?: number;
+}
+
+export interface AlarmStatus extends Alarm {
+  readonly pad?: string;
+  readonly robot?: string;
+  /** Robots that may cause a failed move, because they rest without having made way. */
+  readonly resting?: readonly string[];
+}
+
+type ProtocolStatus = {
+  readonly boot: number;
+  readonly standing: Standing;
+  readonly leader: string | null;
+  readonly epoch: number;
+  /** False if the member was removed from the swarm or has not been added yet. */
+  readonly member?: false;
+  /** Present once the roster has been changed. */
+  readonly roster?: RosterStatus;
+  /** Names the changes of the roster. Absent up to release 0.4.0. */
+  readonly history?: string;
+  /** The member hears a history that conflicts with its own. */
+  readonly forked?: boolean;
+  /** The epoch of a membership change that is agreed, but not complete. */
+  readonly pendingChange?: number;
   readonly pads: readonly PadStatus[];
-  readonly alarms?: readonly (Alarm & { readonly pad?: string; readonly robot?: string })[];
+};
+
+type RobotStatus = {
+  readonly battery?: number | null;
+  readonly place?: DockState;
+  readonly charging?: boolean | null;
+  readonly held?: boolean;
+  /** The learned times to use up a full battery at work, and to charge an empty one. */
+  readonly runSeconds?: number;
+  readonly chargeSeconds?: number;
+  readonly batteryFacts?: BatteryFacts;
+  readonly chargeSecondsLeft?: number;
+  /** Why a robot in a queue has stopped working. */
+  readonly restReason?: RestReason;
+  readonly parkedBy?: 'operator' | 'schedule' | null;
+  readonly waitsFor?: 'charger' | 'gauge';
+  readonly standby?: boolean;
+  /** The robot is in a queue, but keeps working. */
+  readonly working?: boolean;
+  readonly waiting?: Omit<Wait, 'pad'> & { readonly pad: string };
+};
+
+type ControllerStatus = {
+  readonly power?: boolean;
+  readonly waking?: boolean;
+  readonly contact?: boolean | null;
+};
+
+export type PadPhase = 'leased' | 'free' | Exclude<Service, 'open'>;
+
+/** A role's part of the state topic. Every reader derives its type from this one. */
+export type MemberStatus = ProtocolStatus &
+  Problems &
+  RobotStatus &
+  ControllerStatus & {
+    readonly phase: Phase | PadPhase;
+    /** The pad that a robot's alarm is about, if any. */
+    readonly alarmPad?: string;
+    /** Every active alarm, the most severe first. Absent without one, and before 0.4.0. */
+    readonly alarms?: readonly AlarmStatus[];
+  };
+
+/** The keys of `Given`, at any depth, that `Shape` lacks. */
+type UnknownKeys<Given, Shape> = Given extends readonly (infer Item)[]
+  ? UnknownKeys<Item, Extract<Shape, readonly unknown[]>[number]>
+  : Given extends object
+    ? {
+        [Key in keyof Given]-?: Key extends keyof Shape
+          ? UnknownKeys<Given[Key], NonNullable<Shape[Key]>>
+          : Key;
+      }[keyof Given]
+    : never;
+
+export type WithKnownKeys<Given, Shape> = Given &
+  NoInfer<Record<`unknown key ${UnknownKeys<Given, Shape> & string}`, true>>;
+
+/** Makes the compiler reject an undeclared key inside a spread, which it otherwise ignores. */
+export function statusFields<Given extends Partial<MemberStatus>>(
+  fields: WithKnownKeys<Given, MemberStatus>,
+): Given {
+  return fields;
 }
 
 export function describeMember(
   { facts, leader, pads, isForked }: Member,
   queueOf: (pad: PadIndex) => readonly MemberIndex[],
-): MemberStatus {
+): ProtocolStatus {
   const { roster, durable, version, self } = facts;
   const name = (member: MemberIndex | null | undefined) =>
     member === null || member === undefined ? null : memberId(roster, member);
-  return {
+  return statusFields({
     boot: durable.boot,
     standing: durable.standing,
     leader: name(leader?.member),
@@ -62,7 +171,7 @@ export function describeMember(
       pad: roster.pads[index]!.id,
       fence: [view.fence.epoch, view.fence.counter],
       holder: name(view.holder),
-      queue: queueOf(index).map(name),
+      queue: queueOf(index).map((robot) => memberId(roster, robot)),
       occupied: view.inside !== null || view.docked !== null,
       ...(durable.closures ? { service } : {}),
       ...(acceptor ? { lease: name(acceptor.lease?.robot) } : {}),
@@ -71,7 +180,7 @@ export function describeMember(
           cleared: acceptor.record.cleared.flatMap((robot) => robotAt(roster, robot)?.id ?? []),
         }),
     })),
-  };
+  });
 }
 
 /** The roster after a membership change. */

@@ -21,7 +21,12 @@ import {
 } from '../../protocol/index.ts';
 import type { PadCommand, PadReport } from '../body.ts';
 import { ActiveAlarms } from '../member/active-alarms.ts';
-import { describeMember, type MemberStatus } from '../member/describe.ts';
+import {
+  describeMember,
+  type MemberStatus,
+  type PadPhase,
+  statusFields,
+} from '../member/describe.ts';
 import { type CommandInput, executePadCommand } from '../member/orders.ts';
 import { Steps } from '../member/step.ts';
 import { OverheardQueues } from '../queue/overheard-queues.ts';
@@ -137,17 +142,17 @@ export class PadController implements Role {
 
   describe(nowMs = this.nowMs): MemberStatus {
     const { contact } = this.report;
-    return {
+    return statusFields({
       phase: this.phase,
       power: this.power.isOn,
       ...(this.wakeUntilMs !== null && { waking: true }),
       contact,
       ...this.alarms.describe(this.alarms.withDiskFault(this.report)),
       ...describeMember(this.member, (pad) => this.queues.at(pad, nowMs).map(({ robot }) => robot)),
-    };
+    });
   }
 
-  private get phase(): 'leased' | 'free' | 'draining' | 'held' {
+  private get phase(): PadPhase {
     if (this.lease) return 'leased';
     const { service } = this.member.pads[this.pad]!;
     return service === 'open' ? 'free' : service;

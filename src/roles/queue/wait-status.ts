@@ -17,7 +17,7 @@ import {
   type RefuseReason,
   type Timing,
 } from '../../protocol/index.ts';
-import type { Wait, WaitReason } from '../role.ts';
+import type { Wait, WaitReason } from '../member/describe.ts';
 import type { PadOutlook } from './outlook.ts';
 
 const REASON_BY_REFUSAL: Readonly<Partial<Record<RefuseReason, WaitReason>>> = {

@@ -1,7 +1,7 @@
 /** A robot's state, for telemetry. */
 import type { Member } from '../../protocol/index.ts';
 import type { ActiveAlarms } from '../member/active-alarms.ts';
-import { describeMember, type MemberStatus } from '../member/describe.ts';
+import { describeMember, type MemberStatus, statusFields } from '../member/describe.ts';
 import type { View } from '../member/step.ts';
 import type { WaitStatus } from '../queue/wait-status.ts';
 import type { BatteryMemory } from './battery-memory.ts';
@@ -33,7 +33,7 @@ export function describeRobot(parts: Parts, nowMs: number): MemberStatus {
   const { batteryPercent: battery, place, charging } = situation.report;
   const { waitsFor } = parts.session;
   const wait = parts.waitStatus.current;
-  return {
+  return statusFields({
     phase,
     battery,
     place,
@@ -52,7 +52,7 @@ export function describeRobot(parts: Parts, nowMs: number): MemberStatus {
       const others = queue.map(({ robot }) => robot);
       return pad === wait?.pad ? others.toSpliced(before, 0, member.facts.self) : others;
     }),
-  };
+  });
 }
 
 /** The list of public names is derived from the inferred type. */

@@ -13,7 +13,6 @@ import {
 } from './virtual-swarm.ts';
 
 interface State extends MemberStatus {
-  readonly waiting?: { readonly position: number };
   readonly health?: { readonly queueLengths: Record<string, number> };
 }
 

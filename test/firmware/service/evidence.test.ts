@@ -13,7 +13,10 @@ import { SEED } from '../../support/seed.ts';
 const scratch = scratchFolder();
 const newFolder = () => mkdtempSync(join(scratch, 'board-'));
 const HOUR_MS = 3_600_000;
-const FLAT = { battery: 3.2, alarms: [{ code: 'battery-critical', reason: 'nearly empty' }] };
+const FLAT = {
+  battery: 3.2,
+  alarms: [{ code: 'battery-critical', reason: 'nearly empty' }],
+} as const;
 const voltage = (flag: string) => ({
   'sys/class/hwmon/hwmon1/name': 'rpi_volt\n',
   'sys/class/hwmon/hwmon1/in0_lcrit_alarm': `${flag}\n`,

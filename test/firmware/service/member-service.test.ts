@@ -232,7 +232,7 @@ describe('the line of the status', () => {
       },
     ],
     [well, { phase: 'free', waking: true }],
-  ])('%#', (health, shown) => {
+  ] as const)('%#', (health, shown) => {
     expect(statusLine(health, shown)).toMatchSnapshot();
   });
 });

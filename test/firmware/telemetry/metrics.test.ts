@@ -7,7 +7,9 @@ import {
   type MetricsOptions,
   openMetrics,
 } from '../../../firmware/telemetry/metrics.ts';
+import type { Phase } from '../../../src/roles/index.ts';
 import { normalize } from '../../support/messages.ts';
+import { STATUS } from '../../support/states.ts';
 
 const opened: Metrics[] = [];
 afterEach(() => Promise.all(opened.splice(0).map((metrics) => metrics.close())));
@@ -28,7 +30,7 @@ async function open(change: Partial<MetricsOptions> = {}) {
       queueLengths: { p1: 2 },
       unsent: 1,
     }),
-    describe: () => ({ phase: 'charging', battery: 54, epoch: 7, boot: 3, pads: [] }),
+    describe: () => ({ ...STATUS, phase: 'charging', battery: 54, epoch: 7, boot: 3 }),
     log: {
       info: (message) => void log.push(message),
       error: (message) => void log.push(`! ${message}`),
@@ -78,9 +80,9 @@ test('all that it tells has its unit, its labels and its help', async () => {
 });
 
 test('what is so no more is gone, and what is not known is not told', async () => {
-  let phase = 'charging';
+  let phase: Phase = 'charging';
   const { lines } = await open({
-    describe: () => ({ phase, battery: null, epoch: 7, boot: 3, pads: [] }),
+    describe: () => ({ ...STATUS, phase, battery: null, epoch: 7, boot: 3 }),
   });
   expect((await lines()).join()).toContain('phase="charging"');
   phase = 'leaving';

@@ -9,6 +9,7 @@ import { EXIT } from '../../../bin/errors.ts';
 import { writeNewKey } from '../../../firmware/config/key.ts';
 import { stopOverdueText } from '../../../firmware/member/member.ts';
 import { statusLine } from '../../../firmware/service/status.ts';
+import type { PadPhase, Phase } from '../../../src/roles/index.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { freePort } from '../../support/free-port.ts';
 import { debuggerUrl, evaluateAt } from '../../support/inspector.ts';
@@ -31,7 +32,7 @@ writeNewKey(join(folder, 'swarm.key'));
 /** A charge takes more than a minute, so the robot is still on the pad when it is stopped. */
 const VIRTUAL = 'virtual: { speed: 30, battery: 20 }';
 const WELL = { store: 'ok', body: 'ok' } as const;
-const status = (phase: string) =>
+const status = (phase: Phase | PadPhase) =>
   `STATUS=${statusLine({ ...WELL, radio: 'joined' }, { phase, leader: 'r2' })}`;
 
 function writeSwarm(port: number, board = VIRTUAL): string {
@@ -110,7 +111,7 @@ test.concurrent('a robot is ready without a broker, joins with one, and leaves t
     await robot.isWell('store=ok');
     expect(readFileSync(robot.health, 'utf8')).toContain(`pid=${robot.life.pid}\n`);
     expect(readFileSync(robot.health, 'utf8')).toContain('release=0.1.0-0123456789ab\n');
-    await robot.hears(statusLine({ ...WELL, radio: 'down' }, { phase: '' }));
+    await robot.hears(statusLine({ ...WELL, radio: 'down' }, {}).replace('starting', ''));
 
     await broker.restart();
     const others = [

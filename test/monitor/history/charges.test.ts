@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { Recorder } from '../../../monitor/server/recorder.ts';
 import type { MemberState } from '../../../monitor/view/telemetry.ts';
+import type { EventName } from '../../../src/runtime/trace.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { START_MS, stage } from './stage.ts';
 
@@ -38,7 +39,7 @@ class Swarm {
     this.it.nowMs += ms;
   }
 
-  event(name: string, fields: object, from = 'r1'): void {
+  event(name: EventName, fields: object, from = 'r1'): void {
     const { nowMs } = this.it;
     const seq = from === 'r1' ? ++this.seq : 1;
     const event = { v: 1, t: 0, mono: 0, from, boot: this.boot, seq, event: name } as const;
@@ -46,7 +47,7 @@ class Swarm {
     this.recorder.take({ what: 'event', kind, id: from, event: { ...event, ...fields } }, nowMs);
   }
 
-  entry(name: string, fields: object = {}, from = 'r1'): void {
+  entry(name: EventName, fields: object = {}, from = 'r1'): void {
     this.event(name, { pad: this.pad, fence: this.fence, until: LEASE_MS, ...fields }, from);
   }
 

@@ -10,6 +10,8 @@ import { statSync } from 'node:fs';
 import { History } from '../../../monitor/history/history.ts';
 import { Recorder } from '../../../monitor/server/recorder.ts';
 import type { AlarmView } from '../../../monitor/view/view.ts';
+import type { EventName } from '../../../src/runtime/trace.ts';
+import { ingested } from '../../support/states.ts';
 
 interface FillOptions {
   readonly path: string;
@@ -75,7 +77,7 @@ export function fillHistory({ path, robots, days, maxBytes, endMs }: FillOptions
   const written = { charges: 0, alarms: 0 };
   let [detailRows, peakBytes] = [0, 0];
 
-  const emit = (robot: (typeof swarm)[number], event: string, fields: object) => {
+  const emit = (robot: (typeof swarm)[number], event: EventName, fields: object) => {
     const { id, pad, zone } = robot;
     robot.seq += 1;
     const stamp = {
@@ -112,7 +114,10 @@ export function fillHistory({ path, robots, days, maxBytes, endMs }: FillOptions
       }
       emit(robot, 'renew', leased);
       const state = { zone: robot.zone, phase: 'leaving', battery: after };
-      recorder.take({ what: 'state', kind: 'robots', id: robot.id, state, retained: false }, nowMs);
+      recorder.take(
+        { what: 'state', kind: 'robots', id: robot.id, state: ingested(state), retained: false },
+        nowMs,
+      );
       emit(robot, 'exit', { ...entry, reason: robot.counter % 20 === 0 ? 'not-renewed' : 'done' });
     }
   };

@@ -175,7 +175,7 @@ describe('events, frames and traces', () => {
       { fromMs: START_MS + 500, toMs: START_MS + 1500 },
       'east',
     );
-    expect(around.events.map(({ what }) => what.n)).toEqual([1000]);
+    expect(around.events.map(({ what }) => what)).toMatchObject([{ n: 1000 }]);
     expect(around.frames).toMatchObject([{ atMs: START_MS + 1000, kind: 'hold', bytes: 40 }]);
     expect(around.truncated).toBe(false);
   });

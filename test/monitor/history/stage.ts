@@ -3,6 +3,7 @@
 import { History, type HistoryOptions } from '../../../monitor/history/history.ts';
 import type { AlarmView } from '../../../monitor/view/view.ts';
 import type { HistoryEvent } from '../../../monitor/view/wire.ts';
+import { receivedWord } from '../../../src/runtime/received.ts';
 
 export const START_MS = 1_800_000_000_000;
 
@@ -42,8 +43,16 @@ export function event(
   what: Record<string, unknown> = {},
 ): Omit<HistoryEvent, 'id'> {
   const pad = typeof what.pad === 'string' ? what.pad : null;
-  const record = { v: 1, t: atMs, mono: atMs - START_MS, from, boot: 1, seq: 1, event: name };
-  return { atMs, from, event: name, pad, what: { ...record, ...what } };
+  const record = {
+    v: 1,
+    t: atMs,
+    mono: atMs - START_MS,
+    from,
+    boot: 1,
+    seq: 1,
+    event: receivedWord(name),
+  } as const;
+  return { atMs, from, event: record.event, pad, what: { ...record, ...what } };
 }
 
 export function anAlarm(id: string, sinceMs: number): AlarmView {

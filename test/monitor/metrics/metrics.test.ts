@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { Metrics } from '../../../monitor/metrics/metrics.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
+import { receivedWord } from '../../../src/runtime/received.ts';
 import { fakeSwarm } from '../../support/fake-swarm.ts';
 import { anAlarm } from '../history/stage.ts';
 import { parseMetrics } from './parse.ts';
@@ -21,7 +22,16 @@ function stage(view: SwarmView = fakeSwarm({ robots: 4, pads: 2, nowMs: NOW_MS }
     metrics.onTelemetry(
       {
         ...{ what: 'event', kind: 'robots', id: from },
-        event: { v: 1, t: atMs, mono: 0, from, boot: 1, seq: 1, event: name, ...what },
+        event: {
+          v: 1,
+          t: atMs,
+          mono: 0,
+          from,
+          boot: 1,
+          seq: 1,
+          event: receivedWord(name),
+          ...what,
+        },
       },
       atMs,
     );

@@ -1,9 +1,9 @@
 /** Maintenance is quiet while it makes progress, and hides nothing that needs the owner. */
 import { expect, test } from 'vitest';
-import type { MemberState } from '../../../monitor/view/telemetry.ts';
+import type { SentState } from '../../support/states.ts';
 import { Yard } from './yard.ts';
 
-const reporting = (code: string, more = {}): MemberState => ({
+const reporting = (code: string, more = {}): SentState => ({
   alarm: code,
   alarms: [{ code, ...more }],
 });

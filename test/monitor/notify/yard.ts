@@ -1,5 +1,5 @@
 import { Notifier, type NotifierState } from '../../../monitor/notify/notifier.ts';
-import type { MemberState } from '../../../monitor/view/telemetry.ts';
+import type { SentState } from '../../support/states.ts';
 import { Stage, THREE_AND_A_PAD } from '../view/stage.ts';
 import { FakeTarget } from './stage.ts';
 
@@ -9,7 +9,7 @@ const LED = { zone: 'east', leader: 'r3', epoch: 1, boot: 1 };
 export class Yard {
   readonly stage: Stage;
   readonly target = new FakeTarget();
-  readonly running = new Map<string, MemberState>();
+  readonly running = new Map<string, SentState>();
   private seconds = 0;
   private saved: NotifierState | null = null;
   notifier = this.open();
@@ -36,7 +36,7 @@ export class Yard {
     });
   }
 
-  set(state: MemberState, ...ids: string[]): this {
+  set(state: SentState, ...ids: string[]): this {
     for (const id of ids) {
       this.running.set(id, state);
       this.stage.state(id, { ...LED, ...state });

@@ -273,7 +273,7 @@ describe('the link to the hub', () => {
   test('passes events on, and lets be what a newer hub may say', () => {
     stage.hear(snapshot(10));
     stage.hear('{"type":"weather","rain":true}');
-    const event = { id: 1, atMs: HUB_MS, from: 'r1', event: 'enter', pad: 'p1', what: {} };
+    const event = { id: 1, atMs: HUB_MS, from: 'r1', event: 'enter', pad: 'p1', what: {} } as const;
     stage.hear({ type: 'events', events: [event] });
     expect(stage.events).toEqual([event]);
     expect(stage.live.up).toBe(true);

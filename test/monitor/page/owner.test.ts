@@ -10,9 +10,17 @@ import { alarmOf } from './sample.ts';
 import { NOW_MS, openMonitor } from './text-page.ts';
 
 const alarms = (code: string) => [{ code, reason: code, text: code }];
-const STRANDED = { phase: 'parked', place: 'docked', alarms: alarms('navigation-unavailable') };
-const CABLE = { phase: 'parked', charging: true, alarms: alarms('charging-off-dock') };
-const WAITING = {
+const STRANDED: Partial<RobotView> = {
+  phase: 'parked',
+  place: 'docked',
+  alarms: alarms('navigation-unavailable'),
+};
+const CABLE: Partial<RobotView> = {
+  phase: 'parked',
+  charging: true,
+  alarms: alarms('charging-off-dock'),
+};
+const WAITING: Partial<RobotView> = {
   phase: 'waiting',
   waiting: { pad: 'p1', reason: 'pad-starting', position: 1, secondsLeft: 84 },
 };

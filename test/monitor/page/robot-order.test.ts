@@ -24,7 +24,7 @@ function swarmOf(robots: readonly (Partial<RobotView> & { id: string })[]) {
 
 function waiting(id: string, position: number | null, sinceMs: number | null, expectedMs: number) {
   const wait = { robot: id, pad: 'p1', place: position, sinceMs, urgency: 0, expectedMs };
-  return { id, phase: 'waiting', wait };
+  return { id, phase: 'waiting', wait } as const;
 }
 
 const order = (view: ReturnType<typeof swarmOf>, by: RobotColumn, descending = false) =>

@@ -13,6 +13,7 @@ import type {
   HistoryStay,
   TimelineAnswer,
 } from '../../../monitor/view/wire.ts';
+import { receivedWord } from '../../../src/runtime/received.ts';
 import { ModelIndex } from '../../../viewer/model-index.ts';
 import { lineText } from '../../../viewer/sentences.ts';
 import { lengthOf, spanAround } from '../../../viewer/span.ts';
@@ -178,7 +179,7 @@ describe('live events', () => {
     atMs: number,
     what: Record<string, unknown> = {},
     pad: string | null = null,
-  ): HistoryEvent => ({ id: atMs, atMs, from: 'r1', event: name, pad, what });
+  ): HistoryEvent => ({ id: atMs, atMs, from: 'r1', event: receivedWord(name), pad, what });
 
   test('open and close stays, once', () => {
     const enter = event('enter', 50_000, { fence: [4, 1] }, 'p1');

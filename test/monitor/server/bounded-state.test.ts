@@ -20,7 +20,13 @@ describe('the view on its topic', () => {
     const odd = Object.keys(view.robots)[7]!;
     const robots = {
       ...view.robots,
-      [odd]: { ...view.robots[odd]!, phase: 'working', fault: 'stuck', pad: null, wait: null },
+      [odd]: {
+        ...view.robots[odd]!,
+        phase: 'working' as const,
+        fault: 'stuck',
+        pad: null,
+        wait: null,
+      },
     };
     const bytes = boundedState({ ...view, robots });
     expect(bytes!.length).toBeLessThanOrEqual(MAX_STATE_BYTES);

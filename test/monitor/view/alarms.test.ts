@@ -1,7 +1,7 @@
 /** Each kind of alarm: when it comes, when it goes, what it says, and that it does not come for nothing. */
 import { expect, test } from 'vitest';
-import type { MemberState } from '../../../monitor/view/telemetry.ts';
 import { ALARM_KINDS } from '../../../monitor/view/view.ts';
+import type { SentState } from '../../support/states.ts';
 import { Stage, THREE_AND_A_PAD } from './stage.ts';
 
 const seen = new Set<string>();
@@ -305,7 +305,7 @@ test('the broker is down: nothing else is judged, and nothing is forgotten', () 
 });
 
 /** Advances the time while all members publish their state. */
-function keepRunning(stage: Stage, from: number, to: number, states: Record<string, MemberState>) {
+function keepRunning(stage: Stage, from: number, to: number, states: Record<string, SentState>) {
   for (let seconds = from; seconds <= to; seconds += 60) {
     stage.at(seconds);
     for (const id of ['r1', 'r2', 'r3', 'p1'])

@@ -1,12 +1,12 @@
 /** Causes that a virtual robot or pad cannot produce, and what happens when a cause ends. */
 import { expect, test } from 'vitest';
-import type { MemberState } from '../../../monitor/view/telemetry.ts';
+import type { SentState } from '../../support/states.ts';
 import { Stage, THREE_AND_A_PAD } from './stage.ts';
 import { describeAlarms } from './watcher.ts';
 
 const LED = { leader: 'r3', epoch: 2, boot: 1 };
 const OBSTRUCTED = { ...LED, contact: true, alarm: 'something stands on the pad without a lease' };
-const waits = (battery: number): MemberState => ({
+const waits = (battery: number): SentState => ({
   ...{ ...LED, phase: 'waiting', battery },
   waiting: { pad: 'p1', reason: 'queue', position: 1 },
 });

@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { answersTo } from '../../../monitor/page/swarm/command-options.ts';
 import { actionsOf, whyOutdated } from '../../../monitor/view/alarm-actions.ts';
 import { alarmKey } from '../../../monitor/view/alarm-groups.ts';
-import type { MemberState } from '../../../monitor/view/telemetry.ts';
 import type { CommandRequest } from '../../../monitor/view/wire.ts';
 import { fixText } from '../../../src/protocol/fix.ts';
+import type { SentState } from '../../support/states.ts';
 import { openMonitor } from '../page/text-page.ts';
 import { Stage, THREE_AND_A_PAD } from './stage.ts';
 
@@ -14,15 +14,15 @@ const LED = { leader: 'r3', epoch: 2 };
 const WORKING = { ...LED, phase: 'working', place: 'away', battery: 60 };
 const HELD_PAD = { pads: [{ pad: 'p1', service: 'held', lease: null }] };
 const FAULT = { phase: 'fault', fault: 'run "roost release r2"' };
-const alarm = (alarmCode: string): MemberState => ({ alarm: 'TEXT', alarmCode, alarmPad: 'p1' });
+const alarm = (alarmCode: string): SentState => ({ alarm: 'TEXT', alarmCode, alarmPad: 'p1' });
 const CABLE = { ...alarm('charging-off-dock'), phase: 'parked', charging: true };
-const leftOnPad = (robot: string): MemberState => ({
+const leftOnPad = (robot: string): SentState => ({
   ...LED,
   alarm: 'TEXT',
   alarms: [{ code: 'robot-left-on-pad', pad: 'p1', robot }],
 });
 
-function stageWith(r1: MemberState, p1: MemberState = {}): Stage {
+function stageWith(r1: SentState, p1: SentState = {}): Stage {
   const stage = new Stage()
     .online('r1', 'r2', 'r3', 'p1')
     .state('r2', WORKING)
@@ -33,7 +33,7 @@ function stageWith(r1: MemberState, p1: MemberState = {}): Stage {
     .at(65);
 }
 
-test.each<[string, string, MemberState, MemberState?]>([
+test.each<[string, string, SentState, SentState?]>([
   ['other-fault', 'resume r1', FAULT],
   ['contacts-failed', 'charge r1', alarm('contacts-failed')],
   ['dock-crashed', 'charge r1', alarm('dock-crashed')],

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Notifier } from '../../../monitor/notify/notifier.ts';
 import { isRemoved } from '../../../monitor/view/members.ts';
-import type { MemberState } from '../../../monitor/view/telemetry.ts';
+import type { SentState } from '../../support/states.ts';
 import { FakeTarget } from '../notify/stage.ts';
 import { Stage } from './stage.ts';
 
@@ -21,13 +21,13 @@ const JOINED = {
 };
 
 /** Each robot has removed the others, and leads itself. */
-function sideOf(id: string, version = 2): MemberState {
+function sideOf(id: string, version = 2): SentState {
   const removed = IDS.filter((other) => other !== id);
   const roster = { version, robots: { [id]: 1 }, removed };
   return { zone: 'east', leader: id, epoch: 1002, roster, history: id };
 }
 
-function joinedState(id: string): MemberState {
+function joinedState(id: string): SentState {
   return {
     zone: 'east',
     leader: 'r1',
@@ -38,7 +38,7 @@ function joinedState(id: string): MemberState {
   };
 }
 
-function forked(more: MemberState = DISAGREES): Stage {
+function forked(more: SentState = DISAGREES): Stage {
   const stage = new Stage({ expected: EXPECTED }).online(...IDS);
   for (const id of IDS) stage.state(id, { ...sideOf(id), ...more });
   return stage.at(1);

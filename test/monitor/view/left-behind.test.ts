@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { readState } from '../../../monitor/ingest/state.ts';
 import { commandsTo } from '../../../monitor/page/swarm/command-options.ts';
 import { isOver } from '../../../monitor/view/alarm-end.ts';
-import type { MemberState } from '../../../monitor/view/telemetry.ts';
+import type { SentState } from '../../support/states.ts';
 import { START_MS, Stage, THREE_AND_A_PAD } from './stage.ts';
 
 const CODE = 'robot-left-on-pad';
@@ -20,7 +20,7 @@ const RULES = {
   waitUntilClear: ['p1'],
 };
 
-function left(robots: Record<string, string>): MemberState {
+function left(robots: Record<string, string>): SentState {
   const alarms = Object.entries(robots).map(([pad, robot]) => ({ code: CODE, pad, robot }));
   return { alarm: 'left', alarms };
 }

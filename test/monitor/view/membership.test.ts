@@ -5,7 +5,7 @@ import { screen } from '../../../monitor/top/screen.ts';
 import { INITIAL_STATE } from '../../../monitor/top/state.ts';
 import { isOver } from '../../../monitor/view/alarm-end.ts';
 import { memberOf } from '../../../monitor/view/members.ts';
-import type { MemberState } from '../../../monitor/view/telemetry.ts';
+import type { SentState } from '../../support/states.ts';
 import { kindOf, Stage, THREE_AND_A_PAD } from './stage.ts';
 
 const ALL = [...THREE_AND_A_PAD, { kind: 'pads', id: 'p2', zone: 'east' } as const];
@@ -37,7 +37,7 @@ describe.each(['r3', 'p2'])('after %s was removed', (id) => {
     ({ isDeleted, online, isFirst }) => {
       const expected = ALL.filter((one) => one.id !== id);
       const stage = new Stage({ expected, deleted: isDeleted ? [id] : [], isSnapshot: true });
-      const states: [string, MemberState][] = [
+      const states: [string, SentState][] = [
         [id, { zone: 'east', leader: 'r3', epoch: 1, roster: WHOLE, fault: 'broken', t: 0 }],
         ['r1', { ...LED, roster: REDUCED, pads: [{ pad: 'p2' }] }],
       ];

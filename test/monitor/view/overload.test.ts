@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { MemberState } from '../../../monitor/view/telemetry.ts';
+import type { SentState } from '../../support/states.ts';
 import { Stage } from './stage.ts';
 
 const ROBOTS = ['r1', 'r2', 'r3', 'r4'];
 
 /** r1 charges on p1, and the other robots wait for it. */
-function queueFor(pads: string[], runHours: number, waiter: MemberState = {}) {
+function queueFor(pads: string[], runHours: number, waiter: SentState = {}) {
   const expected = [
     ...ROBOTS.map((id) => ({ kind: 'robots', id, zone: 'east' }) as const),
     ...pads.map((id) => ({ kind: 'pads', id, zone: 'east', guard: 'controller' }) as const),

@@ -4,7 +4,8 @@ import { Metrics } from '../../../monitor/metrics/metrics.ts';
 import { fleetCommands } from '../../../monitor/page/swarm/command-options.ts';
 import { robotLine } from '../../../monitor/top/robot-lines.ts';
 import { statusOf } from '../../../monitor/view/members.ts';
-import type { MemberState } from '../../../monitor/view/telemetry.ts';
+import { receivedWord } from '../../../src/runtime/received.ts';
+import { ingested, type SentState } from '../../support/states.ts';
 import { Stage } from './stage.ts';
 
 const MEMBERS = ['r1', 'r2', 'r3', 'p1'];
@@ -19,7 +20,7 @@ const ON_CABLE = {
   alarms: [{ code: 'charging-off-dock', reason: 'cable' }],
 };
 
-function stageWith(r1: MemberState): Stage {
+function stageWith(r1: SentState): Stage {
   return new Stage()
     .online(...MEMBERS)
     .state('p1', LED)
@@ -84,7 +85,10 @@ test('the metrics mark parked robots, and leave out their waits', async () => {
     usage: () => ({ cpuMs: 0, memoryBytes: 0 }),
   });
   for (const [id, state] of Object.entries({ r1: LED, r2: PARKED })) {
-    metrics.onTelemetry({ what: 'state', kind: 'robots', id, state, retained: false }, 0);
+    metrics.onTelemetry(
+      { what: 'state', kind: 'robots', id, state: ingested(state), retained: false },
+      0,
+    );
     for (const name of ['request', 'enter']) {
       const event = {
         v: 1,
@@ -93,7 +97,7 @@ test('the metrics mark parked robots, and leave out their waits', async () => {
         boot: 1,
         seq: 1,
         from: id,
-        event: name,
+        event: receivedWord(name),
         pad: 'p1',
       } as const;
       metrics.onTelemetry({ what: 'event', kind: 'robots', id, event }, 0);

@@ -3,9 +3,11 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { applyDelta } from '../../../monitor/view/apply.ts';
 import { SwarmFold } from '../../../monitor/view/fold.ts';
-import type { MemberState, Telemetry } from '../../../monitor/view/telemetry.ts';
+import type { Telemetry } from '../../../monitor/view/telemetry.ts';
 import { ALARM_KINDS } from '../../../monitor/view/view.ts';
 import { ALARM_CODES } from '../../../src/protocol/index.ts';
+import type { EventRecord } from '../../../src/runtime/trace.ts';
+import { ingested, type SentState } from '../../support/states.ts';
 import { OPTIONS, START_MS } from './stage.ts';
 
 const robot = fc.constantFrom('r1', 'r2', 'r3', 'x4');
@@ -38,7 +40,7 @@ const overheard = fc.record(
   { requiredKeys: ['pad'] },
 );
 const counts = fc.dictionary(fc.constantFrom('hello', 'foreign', 'forged'), fc.nat({ max: 50 }));
-const state: fc.Arbitrary<MemberState> = fc.record(
+const state: fc.Arbitrary<SentState> = fc.record(
   {
     zone: fc.constantFrom('east', 'west'),
     t: mono,
@@ -70,7 +72,7 @@ const state: fc.Arbitrary<MemberState> = fc.record(
     frames: fc.record({ sent: counts, dropped: counts }),
   },
   { requiredKeys: [] },
-) as fc.Arbitrary<MemberState>;
+) as fc.Arbitrary<SentState>;
 
 const event = fc.record(
   {
@@ -110,7 +112,7 @@ const telemetry: fc.Arbitrary<Telemetry> = fc.oneof(
       ([who, given, kept]): Telemetry => ({
         what: 'state',
         ...who,
-        state: given,
+        state: ingested(given),
         retained: kept,
       }),
     ),
@@ -121,7 +123,7 @@ const telemetry: fc.Arbitrary<Telemetry> = fc.oneof(
       ([who, given]): Telemetry => ({
         what: 'event',
         ...who,
-        event: { v: 1, t: 5, boot: 1, seq: 1, from: who.id, ...given },
+        event: { v: 1, t: 5, boot: 1, seq: 1, from: who.id, ...given } as EventRecord,
       }),
     ),
   },

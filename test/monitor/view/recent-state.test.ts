@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { PlannedStops } from '../../../monitor/notify/planned-stops.ts';
 import { isOver } from '../../../monitor/view/alarm-end.ts';
-import type { MemberState } from '../../../monitor/view/telemetry.ts';
 import type { AlarmView } from '../../../monitor/view/view.ts';
+import type { SentState } from '../../support/states.ts';
 import { kindOf, START_MS, Stage } from './stage.ts';
 
 const STALE = { stale: true, heardAtMs: null };
@@ -17,7 +17,7 @@ function availability(stage: Stage, id: string, online: boolean): Stage {
 }
 
 /** The broker has kept `online` for r1, and a state that was written `ageMs` before the start. */
-function retained(ageMs: number, more: MemberState = {}, stage = connect()): Stage {
+function retained(ageMs: number, more: SentState = {}, stage = connect()): Stage {
   return availability(stage, 'r1', true).state('r1', { t: START_MS - ageMs, ...more }, true);
 }
 
@@ -72,7 +72,7 @@ test('an acknowledged member is not waited for', () => {
 });
 
 test('on a slow radio, only a state from behind the gateway is current for longer', () => {
-  const isStale = (more: MemberState) =>
+  const isStale = (more: SentState) =>
     retained(100_000, more, connect(420_000)).at(1).view.robots.r1?.stale;
   expect([isStale({ via: 'p1' }), isStale({})]).toEqual([false, true]);
 });

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { Ingest } from '../../../monitor/ingest/ingest.ts';
 import { SwarmFold } from '../../../monitor/view/fold.ts';
-import type { MemberState } from '../../../monitor/view/telemetry.ts';
 import { Operator } from '../../firmware/member/operator.ts';
 import { ScriptedProgram } from '../../firmware/member/scripted-program.ts';
 import { MINUTE_MS, type VirtualSwarm, withSwarm } from '../../firmware/member/virtual-swarm.ts';
+import type { SentState } from '../../support/states.ts';
 import { OPTIONS, START_MS, Stage } from './stage.ts';
 
 const MARKED = { pointMs: 50, extraFields: { roostSimulated: true } };
@@ -82,7 +82,7 @@ const LEARNED = { chargeSeconds: 200 };
 const PROGRAM_ENDED = { fault: 'the program has exited', faultCode: 'program-unavailable' };
 
 // biome-ignore format: one case per line
-test.each<[number, string, number | null, MemberState, (stage: Stage) => unknown]>([
+test.each<[number, string, number | null, SentState, (stage: Stage) => unknown]>([
   [10, 'no change', 10_000, {}, () => {}],
   [10, 'a boot event', null, {}, (stage) => stage.event('r1', 'boot', { boot: 2 })],
   [10, 'a restart that only a retained state shows', null, {}, (stage) => stage.state('r1', { boot: 2 }, true)],
@@ -107,7 +107,7 @@ test.each([
   },
 );
 
-function afterStay(seconds: number, state: MemberState): Stage {
+function afterStay(seconds: number, state: SentState): Stage {
   const stage = new Stage({ silentAfterMs: 10 * MINUTE_MS }).online('r1', 'r2', 'r3', 'p1');
   stage.state('r1', { boot: 1, ...state }).enter('r1', 'p1', [1, 1], 200);
   return stage.at(seconds).event('r1', 'exit', { pad: 'p1', fence: [1, 1], reason: 'done' });

@@ -1,9 +1,10 @@
 /** A fold that is told things at times, and what it shows as text. */
 
 import { type ExpectedMember, type FoldOptions, SwarmFold } from '../../../monitor/view/fold.ts';
-import type { MemberKind, MemberState, Telemetry } from '../../../monitor/view/telemetry.ts';
+import type { MemberKind, Telemetry } from '../../../monitor/view/telemetry.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
-import type { TraceRecord } from '../../../src/runtime/trace.ts';
+import type { EventName, EventRecord } from '../../../src/runtime/trace.ts';
+import { ingested, type SentState } from '../../support/states.ts';
 
 /** The hub starts at this time; scripts count from it. */
 export const START_MS = 1_700_000_000_000;
@@ -81,14 +82,14 @@ export class Stage {
   }
 
   /** The member's monotonic clock shows the seconds since the start. */
-  state(id: string, state: MemberState, retained = false): this {
+  state(id: string, state: SentState, retained = false): this {
     const stamped = { t: this.nowMs, mono: this.nowMs - START_MS, ...state };
-    return this.feed({ what: 'state', kind: kindOf(id), id, state: stamped, retained });
+    return this.feed({ what: 'state', kind: kindOf(id), id, state: ingested(stamped), retained });
   }
 
-  event(from: string, event: string, fields: Record<string, unknown> = {}): this {
+  event(from: string, event: EventName, fields: Record<string, unknown> = {}): this {
     this.seq += 1;
-    const record: TraceRecord = {
+    const record: EventRecord = {
       v: 1,
       t: this.nowMs,
       mono: this.nowMs - START_MS,

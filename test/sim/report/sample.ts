@@ -6,6 +6,7 @@
 import { outcomeFigures } from '../../../sim/campaign/outcomes.ts';
 import type { ReportInput } from '../../../sim/report/report.ts';
 import type { Message } from '../../../src/protocol/index.ts';
+import { receivedWord } from '../../../src/runtime/received.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 
 export const ROBOTS = ['r1', 'r2', 'r3'];
@@ -24,7 +25,16 @@ export class TraceWriter {
   at(mono: number, from: string, event: string, fields: object = {}): void {
     const seq = this.written.length;
     const boot = from === 'world' ? 0 : 1;
-    this.written.push({ v: 1, t: mono, mono, from, boot, seq, event, ...fields });
+    this.written.push({
+      v: 1,
+      t: mono,
+      mono,
+      from,
+      boot,
+      seq,
+      event: receivedWord(event),
+      ...fields,
+    });
   }
 
   world(mono: number, event: string, fields: object = {}): void {

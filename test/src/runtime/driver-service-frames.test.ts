@@ -6,6 +6,7 @@ import type { Role } from '../../../src/roles/role.ts';
 import { Driver } from '../../../src/runtime/driver.ts';
 import { Link } from '../../../src/wire/link.ts';
 import type { ServiceFrame } from '../../../src/wire/service-frames.ts';
+import { STATUS } from '../../support/states.ts';
 import { codec, ROSTER } from '../wire/swarm.ts';
 
 const REPORT: ServiceFrame = {
@@ -26,7 +27,7 @@ function createDriver() {
       return type === 'start' ? [{ do: 'persist', durable: { ...freshDurable(5), boot: 7 } }] : [];
     },
     nextDeadlineMs: () => null,
-    describe: () => ({ pads: [] }),
+    describe: () => STATUS,
   };
   let finishSave = () => {};
   const save = () =>

@@ -5,6 +5,7 @@ import type { Role, RoleInput, RoleOutput } from '../../../src/roles/role.ts';
 import { Driver, MAX_STEPS_PER_INPUT } from '../../../src/runtime/driver.ts';
 import type { TraceEvent } from '../../../src/runtime/trace.ts';
 import { Link } from '../../../src/wire/link.ts';
+import { STATUS } from '../../support/states.ts';
 import { codec, ROSTER } from '../wire/swarm.ts';
 
 const ours = codec();
@@ -45,7 +46,7 @@ class Script implements Role {
   }
 
   describe() {
-    return { pads: [] };
+    return STATUS;
   }
 }
 

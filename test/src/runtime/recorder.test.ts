@@ -7,6 +7,7 @@ import { Driver } from '../../../src/runtime/driver.ts';
 import type { Incarnation } from '../../../src/runtime/incarnation.ts';
 import { isRecord, type TraceEvent } from '../../../src/runtime/trace.ts';
 import { Link } from '../../../src/wire/link.ts';
+import { STATUS } from '../../support/states.ts';
 import { codec, ROSTER } from '../wire/swarm.ts';
 
 const ours = codec();
@@ -74,7 +75,7 @@ class RecorderRig implements Role {
   }
 
   describe() {
-    return { pads: [] };
+    return STATUS;
   }
 
   /** Answers the inputs that come next. */

@@ -13,7 +13,7 @@ const CONFIG = {
     pads: [{ id: 'p1', guard: 'controller' }],
   },
 } as unknown as SwarmConfig;
-const BEFORE = { leader: 'r1', epoch: 1, phase: 'working' };
+const BEFORE = { leader: 'r1', epoch: 1, phase: 'working' } as const;
 const AFTER = { ...BEFORE, roster: { version: 1, robots: { r1: 1 }, removed: ['r2'] } };
 
 async function watch(statesAt: (nowMs: number) => Record<string, ShownState>) {
@@ -48,6 +48,10 @@ test('a robot that was removed while it was off is unaware of it', async () => {
 });
 
 test('a removed robot cannot prevent its lockout with a false state', async () => {
-  const r2 = { ...BEFORE, phase: 'charging', roster: { version: 9, robots: { r1: 1, r2: 2 } } };
+  const r2 = {
+    ...BEFORE,
+    phase: 'charging' as const,
+    roster: { version: 9, robots: { r1: 1, r2: 2 } },
+  };
   expect(await watch(() => ({ r1: AFTER, r2 }))).toMatchObject({ removed: ['r2'], busy: ['r2'] });
 });

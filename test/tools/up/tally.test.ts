@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadZones } from '../../../firmware/config/load.ts';
+import type { EventName } from '../../../src/runtime/trace.ts';
 import { Tally } from '../../../tools/up/tally.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
@@ -21,7 +22,7 @@ function tallyOf(lines = {}, started = ['r1', 'r2']) {
   const file = join(folder, 'swarm.yaml');
   writeFileSync(file, text.join(''));
   const tally = new Tally(loadZones(file, { env: {} }), started);
-  const emit = (event: string, from: string, pad: string, mono: number, until = mono + 2000) =>
+  const emit = (event: EventName, from: string, pad: string, mono: number, until = mono + 2000) =>
     tally.event({ v: 1, t: 0, boot: 1, seq: 1, event, from, pad, mono, until });
   return { tally, tell: emit, summary: () => tally.summary(10) };
 }
@@ -97,7 +98,7 @@ test("a controller's token counts as minted", () => {
 
 test.each(['request', 'enter'])('a wait is not counted if the robot is parked at its %s', (at) => {
   const { tally, summary } = tallyOf();
-  for (const event of ['request', 'enter']) {
+  for (const event of ['request', 'enter'] as const) {
     const record = { v: 1, t: 0, boot: 1, seq: 1, event, from: 'r1', pad: 'p1', mono: 0 } as const;
     tally.event(record, { isParked: event === at });
   }

@@ -30,6 +30,7 @@ import {
   type Role,
   type RoleInput,
   type RoleOutput,
+  statusFields,
   type Wait,
   WaitStatus,
 } from '../../../src/roles/index.ts';
@@ -152,7 +153,7 @@ export class BenchRole implements Role {
 
   describe(): MemberStatus {
     const { member, position, wait } = this;
-    return {
+    return statusFields({
       phase: this.phase,
       battery: position?.batteryPercent ?? null,
       ...(position && { place: position.place }),
@@ -161,7 +162,7 @@ export class BenchRole implements Role {
       ...this.alarms.describe({ fault: null, alarm: null }),
       ...(wait && { waiting: { ...wait, pad: member.padId(wait.pad) } }),
       ...describeMember(member, (pad) => this.queueAt(pad)),
-    };
+    });
   }
 
   private overhear(from: MemberIndex, message: Message): void {

@@ -4,7 +4,9 @@
  * The queue is short, because events are stale after a long wait on a busy channel. When it is
  * full, the oldest of the least important events is dropped and counted, which explains the gap.
  */
-import type { TraceRecord } from '../../../../src/runtime/trace.ts';
+
+import { rowOf, type WordTable } from '../../../../src/runtime/received.ts';
+import type { EventName, TraceRecord } from '../../../../src/runtime/trace.ts';
 
 interface WaitingEvent {
   readonly record: TraceRecord;
@@ -16,7 +18,7 @@ const MAX_EVENTS_WAITING = 32;
 
 /** Lower numbers are sent first. Unlisted events have the default importance. */
 const DEFAULT_IMPORTANCE = 1;
-const IMPORTANCE: Readonly<Record<string, number>> = {
+const IMPORTANCE: WordTable<EventName, number> = {
   alarm: 0,
   boot: 0,
   stop: 0,
@@ -35,7 +37,7 @@ const IMPORTANCE: Readonly<Record<string, number>> = {
 };
 
 function importanceOf({ record }: WaitingEvent): number {
-  return Object.hasOwn(IMPORTANCE, record.event) ? IMPORTANCE[record.event]! : DEFAULT_IMPORTANCE;
+  return rowOf(IMPORTANCE, record.event) ?? DEFAULT_IMPORTANCE;
 }
 
 export class EventQueue {

@@ -9,9 +9,11 @@
 import type { MemberIndex, Roster } from '../../../../src/protocol/index.ts';
 import type { Timeline } from '../../../../src/radio/timeline.ts';
 import { REPORT_PIECE_BYTES } from '../../../../src/radio/transmit.ts';
+import type { MemberStatus } from '../../../../src/roles/index.ts';
 import type { FrameCounts } from '../../../../src/runtime/frame-counts.ts';
 import { noteOf, REASON_KEYS } from '../../../../src/runtime/logbook-text.ts';
 import { readWait } from '../../../../src/runtime/reason-text.ts';
+import type { Unchecked } from '../../../../src/runtime/received.ts';
 import type { TraceRecord } from '../../../../src/runtime/trace.ts';
 import { equalBytes } from '../../../../src/wire/bytes.ts';
 import {
@@ -33,7 +35,7 @@ interface ReportSourceOptions {
   readonly times: ReportTimes;
   readonly timeline: Timeline;
   /** Returns the current state (`Role.describe`). */
-  readonly describe: () => Readonly<Record<string, unknown>>;
+  readonly describe: () => MemberStatus;
   readonly counts: () => FrameCounts;
   /** Encodes a piece as a frame. Returns null while the member may not send. */
   readonly seal: (report: Report) => Uint8Array | null;
@@ -129,7 +131,7 @@ export class ReportSource {
     const { describe, times, roster, self } = this.options;
     this.changedSince = false;
     const state = withoutOrdinaryReasons(describe());
-    const encode = (fields: typeof state) =>
+    const encode = (fields: Unchecked<MemberStatus>) =>
       this.encode('state', [packState(roster, self, fields)]);
     const bytes = encode({ ...withoutCountdown(state), ...UNTRACKED_FIELDS });
     const isDue = nowMs >= this.shownAtMs + times.stateEveryMs;
@@ -219,14 +221,14 @@ export class ReportSource {
 /** Reasons travel as text, so only those that the logbook shows are worth air time. */
 function withoutOrdinaryReasons<Fields extends object>(fields: Fields): Fields {
   return Object.fromEntries(
-    Object.entries(fields).filter(
-      ([key, value]) => !REASON_KEYS.includes(key) || noteOf(key, value),
+    Object.entries(fields).filter(([key, value]) =>
+      REASON_KEYS.every((known) => known !== key || noteOf(known, value)),
     ),
   ) as Fields;
 }
 
 /** A second less to wait is not worth air time: the monitor counts down by itself. */
-function withoutCountdown(state: Readonly<Record<string, unknown>>): typeof state {
+function withoutCountdown(state: MemberStatus): Unchecked<MemberStatus> {
   const wait = readWait(state.waiting);
   return wait ? { ...state, waiting: { ...wait, secondsLeft: undefined } } : state;
 }

@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from 'mqtt';
 import { expect, onTestFinished } from 'vitest';
-import type { TraceRecord } from '../../../../src/runtime/trace.ts';
+import type { EventRecord } from '../../../../src/runtime/trace.ts';
 import { freePort } from '../../../support/free-port.ts';
 import { until } from '../../../support/until.ts';
 import { roostHere } from '../../roost-here.ts';
@@ -49,7 +49,7 @@ export async function startSwarm(scratch: string) {
 
   const online = new Set<string>();
   const wentOffline: string[] = [];
-  const events: TraceRecord[] = [];
+  const events: EventRecord[] = [];
 
   client.on('message', (topic, payload) => {
     const [, , , id = '', leaf] = topic.split('/');

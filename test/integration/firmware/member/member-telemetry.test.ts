@@ -11,10 +11,12 @@ import { memberCredentials } from '../../../../firmware/mqtt/broker-access.ts';
 import { createLog } from '../../../../firmware/platform/log.ts';
 import { Commands } from '../../../../firmware/telemetry/commands.ts';
 import { Schedule } from '../../../../sim/world/schedule.ts';
+import type { MemberStatus } from '../../../../src/roles/index.ts';
 import { COUNTS, record } from '../../../firmware/telemetry/gateway/reports/stage.ts';
 import { startMosquitto } from '../../../support/mosquitto.ts';
 import { ONE_KEY } from '../../../support/one-key.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
+import { STATUS } from '../../../support/states.ts';
 import { until } from '../../../support/until.ts';
 
 const folder = scratchFolder();
@@ -38,7 +40,7 @@ test('a new reason to wait is published without a frame or any other event', asy
   await watcher.subscribeAsync(['state', 'event'].map((leaf) => `roost/orchard/robots/r1/${leaf}`));
   const config = swarmAt(broker.url);
   const timeline = new Schedule();
-  let waiting = { pad: 'p1', reason: 'queue', position: 1 };
+  let waiting: Required<MemberStatus>['waiting'] = { pad: 'p1', reason: 'queue', position: 1 };
   const telemetry = new MemberTelemetry({
     ...{ config, self: 0, version: '0', timeline, serial: null },
     integrations: [],
@@ -49,7 +51,7 @@ test('a new reason to wait is published without a frame or any other event', asy
     settings: new MemberSettings({ ...systemPlatform(), config, self: 0, log: console }),
     ring: ONE_KEY.ring,
     seal: () => null,
-    describe: () => ({ phase: 'waiting', waiting }),
+    describe: () => ({ ...STATUS, phase: 'waiting', waiting }),
     counts: () => COUNTS,
     health: () => ({ retries: 0, roundTripMs: null, tokenAgeMs: {}, queueLengths: {}, unsent: 0 }),
     onDrop() {},

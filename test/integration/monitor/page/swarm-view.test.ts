@@ -3,6 +3,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { waitText } from '../../../../monitor/view/format.ts';
 import type { PadView, SwarmView } from '../../../../monitor/view/view.ts';
+import { receivedWord } from '../../../../src/runtime/received.ts';
 import { alarmOf } from '../../../monitor/page/sample.ts';
 import {
   chromiumForFile,
@@ -288,7 +289,7 @@ test('names with markup are shown as text, and an unknown name gets a notice', a
   const view = fakeSwarm({ robots: 1, swarm: name });
   const nowMs = Date.now();
   const robots = {
-    [name]: { ...fakeRobot(name, name, 0, nowMs), fault: name, phase: name },
+    [name]: { ...fakeRobot(name, name, 0, nowMs), fault: name, phase: receivedWord(name) },
     // In brackets it is a name like others.
     ['__proto__']: fakeRobot('__proto__', 'east', 1, nowMs),
   };

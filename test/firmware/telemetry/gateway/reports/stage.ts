@@ -8,7 +8,9 @@ import {
 import { Schedule } from '../../../../../sim/world/schedule.ts';
 import type { Roster } from '../../../../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../../../../src/radio/profiles.ts';
-import type { TraceRecord } from '../../../../../src/runtime/trace.ts';
+import type { MemberStatus } from '../../../../../src/roles/index.ts';
+import { receivedWord } from '../../../../../src/runtime/received.ts';
+import type { EventRecord } from '../../../../../src/runtime/trace.ts';
 import type { Report } from '../../../../../src/wire/service-frames.ts';
 
 export const ROSTER: Roster = {
@@ -23,7 +25,7 @@ export const R3 = 2;
 export const P1 = 8;
 export const TIMES: ReportTimes = reportTimes(RADIO_PROFILES.hc12, 10);
 
-export function stateOf(change: Record<string, unknown> = {}): Record<string, unknown> {
+export function stateOf(change: Record<string, unknown> = {}): MemberStatus {
   return {
     phase: 'working',
     battery: 54,
@@ -44,8 +46,17 @@ export function stateOf(change: Record<string, unknown> = {}): Record<string, un
   };
 }
 
-export function record(event: string, fields: Record<string, unknown> = {}, seq = 1): TraceRecord {
-  return { v: 1, t: 1000, mono: 500, from: 'r3', boot: 4, seq, event, ...fields };
+export function record(event: string, fields: Record<string, unknown> = {}, seq = 1): EventRecord {
+  return {
+    v: 1,
+    t: 1000,
+    mono: 500,
+    from: 'r3',
+    boot: 4,
+    seq,
+    event: receivedWord(event),
+    ...fields,
+  };
 }
 
 export const COUNTS = { sent: { hello: 1 }, heard: { beat: 7 }, dropped: { echo: 1 } };
