@@ -4,19 +4,11 @@
 #include <avr/io.h>
 #include <util/twi.h>
 
+#include "bus_enable.h"
 #include "clock.h"
 
-/* 16 MHz / (16 + 2 * 72) = 100 kHz. */
-#define BIT_RATE 72
 /* A byte takes 0.1 ms; a device may stretch it this far. */
 #define TIMEOUT_MS 3
-
-void bus_start(void) {
-  TWBR = BIT_RATE;
-  TWCR = _BV(TWEN);
-}
-
-void bus_end(void) { TWCR = 0; }
 
 /* Lets the hardware do one step, and waits for it. */
 static bool step(uint8_t command) {

@@ -5,6 +5,7 @@
 #include <util/delay.h>
 
 #include "bus.h"
+#include "bus_enable.h"
 #include "guard.h"
 #include "pins.h"
 #include "telling.h"

@@ -5,7 +5,7 @@
 #include <avr/io.h>
 #include <util/atomic.h>
 
-#include "bus.h"
+#include "bus_enable.h"
 
 #define FIRST_PIN_OF_B 8
 #define SDA_PIN 18

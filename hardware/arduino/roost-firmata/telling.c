@@ -113,7 +113,7 @@ void tell_bus(uint8_t address, uint16_t first, const uint8_t *bytes, uint8_t cou
   end();
 }
 
-void tell_guard(uint8_t reset_cause) {
+void tell_guard(uint8_t cause_of_reset) {
   struct guard_state state = guard_state();
   begin(ROOST);
   serial_write(ROOST_STATE);
@@ -122,7 +122,7 @@ void tell_guard(uint8_t reset_cause) {
   serial_write(state.beat);
   saturating_pair(state.remaining_ms);
   saturating_pair(state.trips);
-  serial_write(reset_cause);
+  serial_write(cause_of_reset);
   serial_write(state.pins);
   saturating_pair(state.timeout_ms);
   end();

@@ -16,6 +16,6 @@ void tell_string(const char *text_in_flash);
 void tell_analog(uint8_t channel, uint16_t value);
 void tell_digital(uint8_t port, uint8_t levels);
 void tell_bus(uint8_t address, uint16_t first, const uint8_t *bytes, uint8_t count);
-void tell_guard(uint8_t reset_cause);
+void tell_guard(uint8_t cause_of_reset);
 
 #endif
