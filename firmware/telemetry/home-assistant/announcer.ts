@@ -7,6 +7,7 @@
 
 import { systemTimers, type Timers } from '../../platform/timer.ts';
 import type { TelemetryExtension } from '../extension.ts';
+import { HOME_ASSISTANT_STATUS } from '../topics.ts';
 import type { Discovery } from './discovery.ts';
 
 interface AnnouncerOptions {
