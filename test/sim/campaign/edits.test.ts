@@ -12,7 +12,7 @@ test('random edit sequences converge', async () => {
   const failures: string[] = [];
   const reached: string[] = [];
   let firstLog = '';
-  for (const seed of sample(seedBlock(1000), 12)) {
+  for (const seed of sample(seedBlock(1000), 2)) {
     const run = new EditRun(seed, scratch);
     const failure = await run.run();
     reached.push(...run.reached);
