@@ -1,5 +1,6 @@
 /** Varies a campaign's scenario among the swarms that owners have: those that `roost init` sets up. */
 import { WIFI_TIMING, withDockedLease } from '../../src/radio/timing.ts';
+import { RECOMMENDED_CHARGING } from '../../src/roles/charging/index.ts';
 import { neededRobots } from '../scenario/defaults.ts';
 import { FIRST_CHARGE, withDrawnFaults } from '../scenario/everything.ts';
 import type { Scenario } from '../scenario/scenario.ts';
@@ -26,13 +27,6 @@ const PROGRAMS = [
   { minimalPrograms: true },
   { minimalPrograms: true, remembersPlace: true },
 ] as const;
-const INIT_CHARGING = {
-  requestBelow: 30,
-  topUpBelow: 50,
-  chargeTo: 90,
-  criticalBelow: 10,
-  offDock: 'cable',
-} as const;
 
 /** The scenario of a mixed campaign for one seed. Without `mix`, the seed also chooses that. */
 export function campaignScenario(
@@ -75,7 +69,7 @@ function mixOwnersSwarm(base: Scenario, seed: number, given: ReadonlySet<MixedPa
     ...base,
     ...Object.fromEntries(Object.entries(drawn).filter(([part]) => !given.has(part as MixedPart))),
     seed,
-    charging: { ...base.charging, ...INIT_CHARGING },
+    charging: { ...base.charging, ...RECOMMENDED_CHARGING, offDock: 'cable' },
   };
   const mixed = withDrawnFaults({ ...swarm, ...neededRobots(swarm) });
   return mixed.faults.includes('charging-rules') ? withMixedRules(mixed) : mixed;

@@ -6,7 +6,7 @@
 import { TRANSITIONS } from '../../src/roles/index.ts';
 import { SOMETIMES, type SometimesCounts, type SometimesName } from '../checks/sometimes.ts';
 import { type RunResult, sumByKey, sumCounts } from '../run/run.ts';
-import { type ExceptionCounts, sumExceptions } from '../world/exceptions.ts';
+import { EXCEPTIONS, type ExceptionCounts } from '../world/exceptions.ts';
 import { NO_WEAR, type Wear, worstWear } from '../world/wear.ts';
 import { type FleetFigures, fleetWorkShare, mergeFleets, NO_FLEET } from './fleet.ts';
 import { mergeOutcomes, NO_OUTCOMES, type OutcomeFigures, outcomeFigures } from './outcomes.ts';
@@ -64,7 +64,7 @@ export function emptySummary(commit: string | null): Summary {
     ...NO_OUTCOMES,
     workShare: null,
     failures: [],
-    exceptions: sumExceptions([]),
+    exceptions: sumCounts(EXCEPTIONS, []),
     entries: 0,
     frames: {},
     entryFrames: 0,
@@ -73,7 +73,7 @@ export function emptySummary(commit: string | null): Summary {
     deliveries: 0,
     cpuSeconds: 0,
     simulatedSeconds: 0,
-    sometimes: sumCounts([]),
+    sometimes: sumCounts(SOMETIMES, []),
     transitions: {},
     worstResumptionMs: 0,
     worstOvertaking: 0,
@@ -140,7 +140,7 @@ export function mergeSummaries(one: Summary, other: Summary): Summary {
     ...mergeOutcomes(one, other),
     workShare: fleetWorkShare(fleet),
     failures: [...one.failures, ...other.failures].sort((a, b) => a.seed - b.seed),
-    exceptions: sumExceptions([one.exceptions, other.exceptions]),
+    exceptions: sumCounts(EXCEPTIONS, [one.exceptions, other.exceptions]),
     entries,
     frames: sumByKey([one.frames, other.frames]),
     entryFrames,
@@ -149,7 +149,7 @@ export function mergeSummaries(one: Summary, other: Summary): Summary {
     deliveries: one.deliveries + other.deliveries,
     cpuSeconds: one.cpuSeconds + other.cpuSeconds,
     simulatedSeconds: one.simulatedSeconds + other.simulatedSeconds,
-    sometimes: sumCounts([one.sometimes, other.sometimes]),
+    sometimes: sumCounts(SOMETIMES, [one.sometimes, other.sometimes]),
     transitions: sumByKey([one.transitions, other.transitions]),
     worstResumptionMs: Math.max(one.worstResumptionMs, other.worstResumptionMs),
     worstOvertaking: Math.max(one.worstOvertaking, other.worstOvertaking),

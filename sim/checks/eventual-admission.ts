@@ -45,7 +45,7 @@ export class EventualAdmission implements Check {
   onSettle(servable: readonly Host[]): void {
     this.onHeal(servable);
     this.watched = (host) => servable.includes(host);
-    for (const [host, request] of this.waiting) request.isWithdrawn ||= !this.watched(host);
+    for (const host of this.waiting.keys()) if (!this.watched(host)) this.cancel(host);
   }
 
   onHeal(servable: readonly Host[]): void {
@@ -94,9 +94,11 @@ export class EventualAdmission implements Check {
   }
 
   private withdraw(host: Host): void {
-    const request = this.waiting.get(host);
-    if (!request || !mayWithdraw(host, this.swarm.options)) return;
-    request.isWithdrawn = true;
+    if (this.waiting.has(host) && mayWithdraw(host, this.swarm.options)) this.cancel(host);
+  }
+
+  private cancel(host: Host): void {
+    this.waiting.get(host)!.isWithdrawn = true;
     this.waiting.delete(host);
   }
 

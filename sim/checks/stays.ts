@@ -56,6 +56,7 @@ export interface Stay {
   /** Witnesses that a controller with a new disk has asked, and that have not answered. */
   readonly silentWitnesses: Set<Host>;
   hasReportedAway: boolean;
+  reportsDocked: boolean;
   /** The robot has taken this pad for another one. */
   isMistaken: boolean;
 }
@@ -81,7 +82,6 @@ export class Stays implements Observer {
   private readonly renewedAtMs = new Map<string, number>();
   /** By robot: the pad of its last command, if that was `approach`. */
   private readonly sentTo = new Map<Host, number>();
-  private readonly reportsDocked = new Set<Host>();
   private readonly faultySinceStart = new Set<Host>();
 
   constructor(swarm: Swarm, deliveries: Deliveries) {
@@ -144,6 +144,7 @@ export class Stays implements Observer {
             notices: new Map(),
             silentWitnesses: new Set(),
             hasReportedAway: false,
+            reportsDocked: false,
             isMistaken: before !== undefined || (this.sentTo.get(robot) ?? pad) !== pad,
           };
     this.stays.set(robot, stay);
@@ -190,9 +191,10 @@ export class Stays implements Observer {
 
   onReport(robot: Host, { place, fault }: BodyReport): void {
     if (fault === null) this.faultySinceStart.delete(robot);
-    this.reportsDocked[place === 'docked' ? 'add' : 'delete'](robot);
     const stay = this.stays.get(robot);
-    if (stay && place === 'away') stay.hasReportedAway = true;
+    if (!stay) return;
+    stay.reportsDocked = place === 'docked';
+    if (place === 'away') stay.hasReportedAway = true;
   }
 
   onDown(host: Host): void {
@@ -255,7 +257,7 @@ export class Stays implements Observer {
     if (isClaim && !stay.grant && !named.includes(stay.pad))
       stay.isMistaken ||= named.some((pad) => roster.pads[pad]);
     // The robot has corrected its false report.
-    if (kind === 'present' && named.includes(stay.pad) && this.reportsDocked.has(host))
+    if (kind === 'present' && named.includes(stay.pad) && stay.reportsDocked)
       stay.hasReportedAway = false;
     if ((stay.hasReportedAway || stay.isMistaken) && mayReportDeparture(message, stay.pad))
       this.erase(host, stay.pad, 'false-place');
@@ -279,7 +281,8 @@ export class Stays implements Observer {
       const isCurrent = sentAtMs >= stay.sinceMs && sentAtMs > (this.erasureOf(stay)?.atMs ?? 0);
       if (isCurrent && !stay.grant?.isLive) this.tell(stay, to);
     } else if (message.kind === 'admit') {
-      if (to.isRobot) this.offerOf(message)?.witnesses.set(to, to.incarnation);
+      // Only a controller ever asks for witnesses.
+      if (to.isRobot && !from.isRobot) this.offerOf(message)?.witnesses.set(to, to.incarnation);
     } else if (message.kind === 'docking') {
       const stay = this.stays.get(swarm.memberAt(message.robot)!);
       if (!stay?.grant || stay.pad !== message.pad || this.erasureOf(stay)) return;

@@ -57,7 +57,7 @@ export const BATTERY_EVENTS = {
     fields: { to: level('The level, in percent.') },
     describe: (it) => `the batteries are at ${it.percent} %`,
     apply(it, effects) {
-      for (const host of effects.swarm.robots) setBattery(host, it.percent);
+      for (const host of effects.swarm.robots) setBattery(effects.swarm, host, it.percent);
     },
   }),
   'swap-battery': event({

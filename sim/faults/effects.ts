@@ -140,7 +140,7 @@ export class FaultEffects {
       if (Math.abs(host.clock.rate - 1) > bound) host.changeClock((clock) => clock.setRate(1));
       const { body } = host;
       if (host.dead && body instanceof RobotBody) body.carryAway(host.charging.chargeTo);
-      setBattery(host);
+      setBattery(swarm, host);
       host.start();
       this.operator.endRestoredStop(host);
     }
@@ -155,7 +155,7 @@ export class FaultEffects {
       swarm,
       coverage.nearPads(() => servableDespiteFaults(swarm, !coverage.isLimited)),
     );
-    for (const host of servable) setBattery(host);
+    for (const host of servable) setBattery(swarm, host);
     this.swarm.onSettle(servable);
   }
 }
@@ -168,11 +168,10 @@ function withoutLost(swarm: Swarm, robots: readonly Host[]): Host[] {
 }
 
 /** Sets the level of a robot that is not in the way at a pad. */
-export function setBattery(host: Host, percent = host.charging.requestBelow): void {
+export function setBattery(swarm: Swarm, host: Host, percent = host.charging.requestBelow): void {
   const { body, dead } = host;
-  if (dead || !(body instanceof RobotBody) || body.onPad !== null) return;
-  const isProtected = host.config.roster.pads[body.pad]?.waitUntilClear;
-  if (!isProtected || !body.isInTheWay(body.pad)) body.carryAway(percent);
+  if (dead || !(body instanceof RobotBody)) return;
+  if (!swarm.isInTheWay(host, body.pad)) body.carryAway(percent);
 }
 
 /** Raises each probability of `weather` to at least that of `clear`. */

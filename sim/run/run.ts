@@ -5,7 +5,7 @@
 
 import { SOMETIMES, type SometimesCounts } from '../checks/sometimes.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { type ExceptionCounts, sumExceptions } from '../world/exceptions.ts';
+import { EXCEPTIONS, type ExceptionCounts } from '../world/exceptions.ts';
 import type { Failure } from '../world/failure.ts';
 import { type Outcomes, sumOutcomes } from '../world/outcomes.ts';
 import { Schedule } from '../world/schedule.ts';
@@ -83,7 +83,7 @@ function resultOf({ swarm, tally, sometimes, checks, digest }: Zone): RunResult 
   return {
     failure: swarm.failure,
     outcomes: swarm.outcomes.total,
-    exceptions: sumExceptions([swarm.exceptions]),
+    exceptions: sumCounts(EXCEPTIONS, [swarm.exceptions]),
     disk: wearOf(swarm.processes, swarm.schedule.nowMs),
     simulatedMs: swarm.schedule.nowMs,
     entries: tally.entries,
@@ -107,7 +107,10 @@ export function combineResults(zones: readonly RunResult[]): RunResult {
   return {
     failure: firstOf(zones),
     outcomes: sumOutcomes(zones.map(({ outcomes }) => outcomes)),
-    exceptions: sumExceptions(zones.map(({ exceptions }) => exceptions)),
+    exceptions: sumCounts(
+      EXCEPTIONS,
+      zones.map(({ exceptions }) => exceptions),
+    ),
     disk: worstWear(zones.map(({ disk }) => disk)),
     simulatedMs: Math.min(...zones.map(({ simulatedMs }) => simulatedMs)),
     entries: sum(({ entries }) => entries),
@@ -115,7 +118,10 @@ export function combineResults(zones: readonly RunResult[]): RunResult {
     entryFrames: sum(({ entryFrames }) => entryFrames),
     deliveries: sum(({ deliveries }) => deliveries),
     eventCount: sum(({ eventCount }) => eventCount),
-    sometimes: sumCounts(zones.map(({ sometimes }) => sometimes)),
+    sometimes: sumCounts(
+      SOMETIMES,
+      zones.map(({ sometimes }) => sometimes),
+    ),
     transitions: sumByKey(zones.map(({ transitions }) => transitions)),
     worstResumptionMs: max(({ worstResumptionMs }) => worstResumptionMs),
     worstOvertaking: max(({ worstOvertaking }) => worstOvertaking),
@@ -152,11 +158,16 @@ export function sumByKey(all: readonly Readonly<Record<string, number>>[]): Reco
   return sums;
 }
 
-export function sumCounts(counts: readonly SometimesCounts[]): SometimesCounts {
-  const names = Object.keys(SOMETIMES) as (keyof SometimesCounts)[];
-  return Object.fromEntries(
-    names.map((name) => [name, counts.reduce((total, one) => total + one[name], 0)]),
-  ) as SometimesCounts;
+/** Unlike `sumByKey`, it lists every name, also with a count of 0. */
+export function sumCounts<Name extends string>(
+  names: Readonly<Record<Name, unknown>>,
+  all: readonly Readonly<Record<string, number>>[],
+): Record<Name, number> {
+  const sums = sumByKey(all);
+  return Object.fromEntries(Object.keys(names).map((name) => [name, sums[name] ?? 0])) as Record<
+    Name,
+    number
+  >;
 }
 
 function joined(one: string, other: string): string {

@@ -129,8 +129,8 @@ export function cellOf(battery: Battery): Cell {
   const lift = liftMillivolts * (1 + (100 - fullAt) / WORN_POINTS);
   const limit = given(chargerVolts, Number.POSITIVE_INFINITY);
   // A charger that ends early leaves the top of the curve unused.
-  const used = Math.min(1, interpolate(curve, limit, 1) / 100);
-  const restingAt = (percent: number): number => interpolate(curve, used * percent, 0);
+  const used = Math.min(1, lookUp(curve, limit, 1) / 100);
+  const restingAt = (percent: number): number => lookUp(curve, used * percent, 0);
   const surge = chargerVolts ? Math.min(surgeMillivolts, limit - restingAt(100)) : 0;
   return {
     lift: given(battery.liftVolts, lift),
@@ -142,8 +142,8 @@ export function cellOf(battery: Battery): Cell {
   };
 }
 
-/** Looks `value` up in one column of a curve, and returns the matching value of the other. */
-export function interpolate(curve: CellModel['millivolts'], value: number, column: 0 | 1): number {
+/** Maps `value` from one column of a curve to the other. It extrapolates, as a lifted voltage needs. */
+export function lookUp(curve: CellModel['millivolts'], value: number, column: 0 | 1): number {
   const other = column === 0 ? 1 : 0;
   const above = curve.findIndex((point, index) => index > 0 && point[column] >= value);
   const [low, high] = above < 0 ? curve.slice(-2) : curve.slice(above - 1);

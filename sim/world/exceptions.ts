@@ -26,9 +26,3 @@ export type ExceptionName = keyof typeof EXCEPTIONS;
 export type ExceptionCounts = Readonly<Record<ExceptionName, number>>;
 
 export const EXCEPTION_NAMES = Object.keys(EXCEPTIONS) as ExceptionName[];
-
-export function sumExceptions(all: readonly Partial<ExceptionCounts>[]): ExceptionCounts {
-  return Object.fromEntries(
-    EXCEPTION_NAMES.map((name) => [name, all.reduce((sum, one) => sum + (one[name] ?? 0), 0)]),
-  ) as ExceptionCounts;
-}

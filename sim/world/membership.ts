@@ -76,7 +76,7 @@ export class Membership implements Observer {
     if (this.prevails(history)) this.follow(history);
     else if (this.isApart(host) && 'disk' in message.change) {
       const accepted = this.hosts[message.change.place]!;
-      if (this.diskOf(accepted) === message.change.disk) accepted.disk.lost = false;
+      if (this.acceptsDisk(message.change, accepted)) accepted.disk.lost = false;
     }
   }
 
@@ -94,8 +94,7 @@ export class Membership implements Observer {
   /** A robot that was apart when its disk was accepted reaches that change only as it catches up. */
   private isLostAfterJoin(host: Host): boolean {
     const { change } = host.history.at(-1)!;
-    const isAccepted =
-      change.place === host.index && 'disk' in change && change.disk === this.diskOf(host);
+    const isAccepted = change.place === host.index && this.acceptsDisk(change, host);
     return host.standing === 'outsider' || (host.disk.lost && (host.disk.restored || !isAccepted));
   }
 
@@ -121,9 +120,8 @@ export class Membership implements Observer {
       const roster = applyChange(this.versions.at(-1)!.roster, change);
       this.versions.push({ roster, change, epoch, forced });
       const host = this.hosts[change.place];
-      // The change names the disk that the robot had when it was last heard, which may be gone.
       if (host && 'disk' in change && !this.isApart(host))
-        host.disk.lost = this.diskOf(host) !== change.disk;
+        host.disk.lost = !this.acceptsDisk(change, host);
     }
     const { roster } = this.versions.at(-1)!;
     this.present = this.hosts.filter(({ index }) => isRobotMember(roster, index));
@@ -147,6 +145,11 @@ export class Membership implements Observer {
     const disk = robotAt(roster, host.index)?.disk;
     if (disk !== undefined) return disk === this.diskOf(host);
     return !host.disk.lost && host.standing !== 'outsider';
+  }
+
+  /** A change names the disk that the robot had when it was last heard, which may be gone. */
+  private acceptsDisk(change: RosterChange, host: Host): boolean {
+    return 'disk' in change && change.disk === this.diskOf(host);
   }
 
   private diskOf({ disk }: Host): number | null {

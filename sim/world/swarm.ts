@@ -365,13 +365,15 @@ export class Swarm implements HostEnvironment {
     return this.robots.some((robot) => robot !== host && robot.body?.onPad === pad);
   }
 
-  /** The robots, other than `sent`, on the pad or, if it has `waitUntilClear`, in its lane. */
-  robotsInTheWay(pad: number, sent?: Host): Host[] {
-    const { waitUntilClear } = this.roster.pads[pad]!;
-    return this.robots.filter((robot) => {
-      const body = robotBodyOf(robot);
-      return robot !== sent && body?.isInTheWay(pad) && (waitUntilClear || body.onPad === pad);
-    });
+  /** The robot is on the pad or, if that has `waitUntilClear`, in its lane. */
+  isInTheWay(robot: Host, pad: number): boolean {
+    const body = robotBodyOf(robot);
+    if (!body?.isInTheWay(pad)) return false;
+    return !!this.roster.pads[pad]!.waitUntilClear || body.onPad === pad;
+  }
+
+  robotsInTheWay(pad: number, except?: Host): Host[] {
+    return this.robots.filter((robot) => robot !== except && this.isInTheWay(robot, pad));
   }
 
   onPlace(host: Host, dockState: DockState, pad: number): void {

@@ -1,5 +1,5 @@
 /** A gauge that converts the voltage of a cell to a level, without knowing the current. */
-import { type Battery, type Cell, cellModelOf, cellOf, interpolate } from './battery-kinds.ts';
+import { type Battery, type Cell, cellModelOf, cellOf, lookUp } from './battery-kinds.ts';
 import type { RandomStream } from './random-stream.ts';
 import { nextReadingMs, Settling } from './settling.ts';
 
@@ -74,7 +74,7 @@ export class VoltageGauge {
   private convert(millivolts: number): number {
     const [empty, full] = this.cell.ends;
     if (this.isLinear) return (100 * (millivolts - empty)) / (full - empty);
-    return interpolate(cellModelOf(this.kind.chemistry).millivolts, millivolts, 1);
+    return lookUp(cellModelOf(this.kind.chemistry).millivolts, millivolts, 1);
   }
 
   /** Where the curve is steep, a linear formula shows several points within one true percent. */
