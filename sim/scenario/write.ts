@@ -143,11 +143,9 @@ function stallsText(stalls: StallPattern | null): string {
 
 function bodiesText({ workMs, chargeMs, driveMs, nearMs, restShare, differ }: Bodies): string {
   const times = {
-    ...{
-      work: formatExactDuration(workMs),
-      charge: formatExactDuration(chargeMs),
-      drive: formatExactDuration(driveMs),
-    },
+    work: formatExactDuration(workMs),
+    charge: formatExactDuration(chargeMs),
+    drive: formatExactDuration(driveMs),
     ...(nearMs === undefined ? {} : { near: formatExactDuration(nearMs) }),
   };
   return mappingText(Object.entries({ ...times, rest: restShare, differ }));

@@ -17,8 +17,12 @@ export const PACK: Battery = { chemistry: 'li-ion', workMs: 4 * HOUR_MS, chargeM
 
 /** Heartbeats are nearly all of a day's events, and no charging rule depends on their rate. */
 const timing = {
-  ...{ ...LAN_TIMING, slotMs: 100, retryMs: 400, beatMs: 20_000 },
-  ...{ leaseMs: 120_000, dockedLeaseMs: 300_000 },
+  ...LAN_TIMING,
+  slotMs: 100,
+  retryMs: 400,
+  beatMs: 20_000,
+  leaseMs: 120_000,
+  dockedLeaseMs: 300_000,
 };
 
 interface Entry {

@@ -22,7 +22,13 @@ test.each(
 )('policy %s, guarded by %s, violates no guarantee under all faults', (policy, guard) => {
   const failures = SEEDS.flatMap((seed) => {
     const scenario = scenarioWith({
-      ...{ seed, guard, robots: 7, pads: 3, speed: 300, forMs: FOR_MS, faults: ALL_FAULTS },
+      seed,
+      guard,
+      robots: 7,
+      pads: 3,
+      speed: 300,
+      forMs: FOR_MS,
+      faults: ALL_FAULTS,
       charging: { ...LEVELS, policy },
     });
     const { failure, entries } = run(scenario, { crypto: nodeCrypto });
@@ -35,7 +41,10 @@ test.each(
 if (isCampaign())
   test('the liveness checks allow for charges that take hours', () => {
     const scenario = scenarioWith({
-      ...{ robots: 5, speed: 60, forMs: 1_200_000, charging: LEVELS },
+      robots: 5,
+      speed: 60,
+      forMs: 1_200_000,
+      charging: LEVELS,
       bodies: {
         workMs: 8 * HOUR_MS,
         chargeMs: 3 * HOUR_MS,

@@ -9,7 +9,10 @@ export const MINUTE_MS = 60_000;
 
 export function lowSwarm({ script = [], ...parts }: Partial<Scenario>, lowAtMs = 100) {
   const scenario = scenarioWith({
-    ...{ timing: 'wifi', speed: 1, leaveMs: 10_000, forMs: 10 * MINUTE_MS },
+    timing: 'wifi',
+    speed: 1,
+    leaveMs: 10_000,
+    forMs: 10 * MINUTE_MS,
     bodies: {
       workMs: 480 * MINUTE_MS,
       chargeMs: 2 * MINUTE_MS,

@@ -38,18 +38,16 @@ export function roostSwarm(crypto: Crypto, world: World, guard: SwarmOptions['gu
   const swarm = new Swarm(schedule, crypto, decisions, {
     anonymous: false,
     ...members,
-    ...{
-      seed,
-      zone: 'compared',
-      radio,
-      // These bodies do not charge: they hold the pad as briefly as the other algorithms hold their lock.
-      timing: { ...timing, dockedLeaseMs: timing.leaseMs },
-      drift: 0,
-      speed: 1,
-      bodies: null,
-      charging,
-      maxOvertakes,
-    },
+    seed,
+    zone: 'compared',
+    radio,
+    // These bodies do not charge: they hold the pad as briefly as the other algorithms hold their lock.
+    timing: { ...timing, dockedLeaseMs: timing.leaseMs },
+    drift: 0,
+    speed: 1,
+    bodies: null,
+    charging,
+    maxOvertakes,
     diskMs: 0,
     traceFrames: false,
     version: 'compared',

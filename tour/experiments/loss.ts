@@ -29,14 +29,12 @@ export function repeatsAt(loss: number, seed: number): Repeats {
   const links: Link[] = [0, 1].map(
     (self) =>
       new Link({
-        ...{
-          self,
-          robots: 2,
-          frameMs: 1,
-          retryMs: 10,
-          tries: Number.POSITIVE_INFINITY,
-          random: () => 0,
-        },
+        self,
+        robots: 2,
+        frameMs: 1,
+        retryMs: 10,
+        tries: Number.POSITIVE_INFINITY,
+        random: () => 0,
         after: (delayMs, act) => schedule.after(delayMs, act),
         deliver: () => {
           untilHeard += sent - sentBefore;

@@ -26,7 +26,10 @@ function chatter(stage: Stage, senders: readonly number[], forMs: number, stepMs
   }
   stage.timeline.run();
   return stage.heard().map(({ heard, atMs, transmission: { from, number } }) => ({
-    ...{ from, to: heard, number, atMs },
+    from,
+    to: heard,
+    number,
+    atMs,
     delayMs: atMs - sentMs[number]!,
   }));
 }

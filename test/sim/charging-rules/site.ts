@@ -86,7 +86,10 @@ export class SiteRobot {
 /** Three working robots with full batteries. The test fails if a guarantee is violated. */
 export function openSite(charging: Partial<ChargingSettings> = {}, options: StageOptions = {}) {
   const stage = makeStage({
-    ...{ robots: 3, speed: 60, bodies: BODIES, charging: { ...LEVELS, ...charging } },
+    robots: 3,
+    speed: 60,
+    bodies: BODIES,
+    charging: { ...LEVELS, ...charging },
     ...options,
   });
   const { swarm } = stage;

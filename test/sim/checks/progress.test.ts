@@ -211,7 +211,13 @@ describe('L2', () => {
     scene.say(robot, { kind: 'welcome', answers: [] }, 4 + restarts);
     scene.token(1, [3, 2], at(1));
     scene.say(scene.robot(4), {
-      ...{ kind: 'token', pad: 0, to: 0, toBoot: 1, fence: at(1), released: null, lastServed: [] },
+      kind: 'token',
+      pad: 0,
+      to: 0,
+      toBoot: 1,
+      fence: at(1),
+      released: null,
+      lastServed: [],
       queue: [{ robot: robot.index, life: incarnationOf(4), urgency: 0, overtaken: 0 }],
     });
     scene.token(3, [2], at(2));

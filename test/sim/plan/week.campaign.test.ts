@@ -63,8 +63,12 @@ test.each([
   [5, '04:00'],
 ])('the plan for %i robots with top-ups and a window from %s agrees with a run', (robots, from) => {
   const profile = {
-    ...{ batteryMs: 8 * 3_600_000, chargeMs: 90 * 60_000, wayMs: 60_000 },
-    ...{ requestBelow: 35, topUpBelow: 60, chargeTo: 90 },
+    batteryMs: 8 * 3_600_000,
+    chargeMs: 90 * 60_000,
+    wayMs: 60_000,
+    requestBelow: 35,
+    topUpBelow: 60,
+    chargeTo: 90,
     schedule: [{ from, to: '06:00', topUpBelow: 90, chargeTo: 100 }],
   };
   const week = calmWeekOf(profile, { seed: 1, robots, pads: 1, days: 7 });

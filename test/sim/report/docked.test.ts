@@ -14,8 +14,12 @@ const BY_CONTROLLER = 2 ** 30 + 5;
 
 describe('the outcomes', () => {
   const outcomes = outcomeFigures({
-    ...{ dockings: 608, chargesCompleted: 0, chargesInterrupted: 607, ranEmpty: 2 },
-    ...{ falseReady: 0, falseAlarms: 0 },
+    dockings: 608,
+    chargesCompleted: 0,
+    chargesInterrupted: 607,
+    ranEmpty: 2,
+    falseReady: 0,
+    falseAlarms: 0,
     interruptions: { 'not-renewed': 607 },
   });
 
@@ -45,7 +49,9 @@ test.each<[Message]>([
   [{ kind: 'token', ...token, fence: fence(3, BY_CONTROLLER) }],
   [
     {
-      ...{ kind: 'beat', epoch: 1, idle: true },
+      kind: 'beat',
+      epoch: 1,
+      idle: true,
       pads: [
         { fence: NO_FENCE, holder: null },
         { fence: fence(1, 4), holder: 2 },

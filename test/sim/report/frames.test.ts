@@ -291,7 +291,8 @@ describe('of a run that is too long for a page', () => {
 
   test('one that is not too long is left as it is', () => {
     expect(keep(long, 1000)).toEqual({
-      ...{ records: long, left: { framesBeforeMs: 0, allBeforeMs: 0 } },
+      records: long,
+      left: { framesBeforeMs: 0, allBeforeMs: 0 },
     });
   });
 });

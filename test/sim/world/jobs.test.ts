@@ -23,8 +23,13 @@ function robotWith(given: Partial<Jobs>, speed = 1) {
     0,
   );
   const owner = {
-    ...{ index: 0, name: 'r1', schedule, onContacts() {}, onPlace() {} },
-    ...{ givesCharge: () => true, isTaken: () => false },
+    index: 0,
+    name: 'r1',
+    schedule,
+    onContacts() {},
+    onPlace() {},
+    givesCharge: () => true,
+    isTaken: () => false,
     get nowMs() {
       return schedule.nowMs;
     },

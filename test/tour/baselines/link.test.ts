@@ -9,7 +9,11 @@ const ROBOTS = 50;
 
 function linkOn(schedule: Schedule, options: Pick<LinkOptions, 'self' | 'send' | 'random'>): Link {
   return new Link({
-    ...{ robots: ROBOTS, frameMs: FRAME_MS, retryMs: 5 * FRAME_MS, tries: 12, deliver: () => {} },
+    robots: ROBOTS,
+    frameMs: FRAME_MS,
+    retryMs: 5 * FRAME_MS,
+    tries: 12,
+    deliver: () => {},
     after: (delayMs, act) => schedule.after(delayMs, act),
     ...options,
   });

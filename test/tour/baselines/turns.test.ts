@@ -17,7 +17,11 @@ function saidAfter(heard: Message[0]) {
   const said: [atMs: number, robot: number, kind: string][] = [];
   for (const self of [0, 2, 3]) {
     const network: Network<Message> = {
-      ...{ self, robots: ROBOTS, others: [], isFirstIncarnation: true, random: () => 0 },
+      self,
+      robots: ROBOTS,
+      others: [],
+      isFirstIncarnation: true,
+      random: () => 0,
       send: (_, [kind]) => said.push([schedule.nowMs, self, kind]),
       after: (delayMs, act) => schedule.after(delayMs, act),
     };

@@ -4,8 +4,14 @@ import { PROFILES } from '../../../tour/profiles.ts';
 import type { ElectionRow } from '../../../tour/rows.ts';
 
 const row: ElectionRow = {
-  ...{ algorithm: 'Bully', robots: 5, medium: 'broadcast', profile: 'lan' },
-  ...{ framesPerElection: 9.5, worstFrames: 11, electionMs: 592.4, worstMs: 1912 },
+  algorithm: 'Bully',
+  robots: 5,
+  medium: 'broadcast',
+  profile: 'lan',
+  framesPerElection: 9.5,
+  worstFrames: 11,
+  electionMs: 592.4,
+  worstMs: 1912,
   theory: { formula: 'N (N - 1) / 2 + 1', frames: 11 },
   outcomes: [
     { strike: 'loss', safe: false, live: true, recoveryMs: 640 },

@@ -7,11 +7,27 @@ const fine: Outcome = { strike: 'loss', safe: true, live: true, recoveryMs: 5 };
 
 function row(algorithm: string, part: Partial<ExclusionRow>): ExclusionRow {
   return {
-    ...{ algorithm, robots: 5, medium: 'broadcast', profile: 'lan', fairness: 1, churn: null },
-    ...{ framesPerEntry: 4, bytesPerEntry: 100, aloneFramesPerEntry: 4, clientDelayMs: 3 },
-    ...{ syncDelayMs: 1, waitP50Ms: 1, waitP99Ms: 1, waitMaxMs: 1, entriesPerMinute: 60 },
-    ...{ channelShare: null, idleFramesPerMinute: 0, theory: { formula: '4', frames: 4 } },
-    ...{ outcomes: [fine], struckRobots: 7, ...part },
+    algorithm,
+    robots: 5,
+    medium: 'broadcast',
+    profile: 'lan',
+    fairness: 1,
+    churn: null,
+    framesPerEntry: 4,
+    bytesPerEntry: 100,
+    aloneFramesPerEntry: 4,
+    clientDelayMs: 3,
+    syncDelayMs: 1,
+    waitP50Ms: 1,
+    waitP99Ms: 1,
+    waitMaxMs: 1,
+    entriesPerMinute: 60,
+    channelShare: null,
+    idleFramesPerMinute: 0,
+    theory: { formula: '4', frames: 4 },
+    outcomes: [fine],
+    struckRobots: 7,
+    ...part,
   };
 }
 

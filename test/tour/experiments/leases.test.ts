@@ -17,7 +17,9 @@ const ENTERS = describeEvent(
 describe.each([1, 2, 3, 4, 5])('a robot stands still before it acts (seed %i)', (seed) => {
   const random = new RandomStream(seed, 'pauses');
   const between = (low: number, high: number): PauseScenario => ({
-    ...{ seed, leaseMs: LEASE_MS, pauseMs: random.between(low, high) },
+    seed,
+    leaseMs: LEASE_MS,
+    pauseMs: random.between(low, high),
   });
   const isRefused = ({ story }: PauseResult) =>
     story.some(({ text }) => /refuses (to admit )?r1/.test(text));

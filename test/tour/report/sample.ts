@@ -16,7 +16,10 @@ export function outcomes<Name extends string = Strike>(
   strikes: Readonly<Record<Name, string>> = STRIKES as Readonly<Record<string, string>>,
 ): (Verdict & { readonly strike: Name })[] {
   return (Object.keys(strikes) as Name[]).map((strike) => ({
-    ...{ strike, safe: true, live: true, recoveryMs: 1500 },
+    strike,
+    safe: true,
+    live: true,
+    recoveryMs: 1500,
     ...parts,
   }));
 }
@@ -24,11 +27,25 @@ export function outcomes<Name extends string = Strike>(
 export function exclusionRow(parts: Partial<ExclusionRow> = {}): ExclusionRow {
   const { robots = 5 } = parts;
   return {
-    ...{ ...setup, algorithm: 'quick', robots, struckRobots: 5, outcomes: outcomes(), churn: null },
-    ...{ framesPerEntry: robots, bytesPerEntry: 40 * robots, aloneFramesPerEntry: 3 },
-    ...{ theory: { formula: 'N', frames: robots }, idleFramesPerMinute: 0 },
-    ...{ clientDelayMs: 20, syncDelayMs: 10, waitP50Ms: 30, waitP99Ms: 60, waitMaxMs: 80 },
-    ...{ fairness: 1, entriesPerMinute: 600, channelShare: 0.25 },
+    ...setup,
+    algorithm: 'quick',
+    robots,
+    struckRobots: 5,
+    outcomes: outcomes(),
+    churn: null,
+    framesPerEntry: robots,
+    bytesPerEntry: 40 * robots,
+    aloneFramesPerEntry: 3,
+    theory: { formula: 'N', frames: robots },
+    idleFramesPerMinute: 0,
+    clientDelayMs: 20,
+    syncDelayMs: 10,
+    waitP50Ms: 30,
+    waitP99Ms: 60,
+    waitMaxMs: 80,
+    fairness: 1,
+    entriesPerMinute: 600,
+    channelShare: 0.25,
     ...parts,
   };
 }
@@ -36,10 +53,16 @@ export function exclusionRow(parts: Partial<ExclusionRow> = {}): ExclusionRow {
 function electionRow(parts: Partial<ElectionRow> = {}): ElectionRow {
   const { robots = 5 } = parts;
   return {
-    ...{ ...setup, algorithm: 'loud', robots, struckRobots: 5 },
-    ...{ outcomes: outcomes({}, ELECTION_STRIKES) },
-    ...{ framesPerElection: robots ** 2, worstFrames: 2 * robots ** 2 },
-    ...{ electionMs: 900, worstMs: 2000, theory: { formula: 'N²', frames: robots ** 2 } },
+    ...setup,
+    algorithm: 'loud',
+    robots,
+    struckRobots: 5,
+    outcomes: outcomes({}, ELECTION_STRIKES),
+    framesPerElection: robots ** 2,
+    worstFrames: 2 * robots ** 2,
+    electionMs: 900,
+    worstMs: 2000,
+    theory: { formula: 'N²', frames: robots ** 2 },
     ...parts,
   };
 }
