@@ -63,8 +63,8 @@ type Outage = 'down' | 'dry';
 /** The faults that affect the dispatcher. Those of networks, clocks and sensors do not. */
 // biome-ignore format: one line for the robots' and one for the pads' events.
 const OUTAGES: Readonly<Record<Outage, readonly EventName[]>> = {
-  down: ['crash', 'lose-disk', 'restore', 'freeze', 'switch-off', 'travel', 'drive-fault', 'shut-down',
-    'hold-pad', 'drain-pad', 'block-approach'],
+  down: ['crash', 'lose-disk', 'restore', 'freeze', 'switch-off', 'travel', 'drive-fault', 'lose-navigation',
+    'shut-down', 'hold-pad', 'drain-pad', 'block-approach'],
   dry: ['stick', 'misalign', 'loosen-contacts', 'pause-charge',
     'break-pad', 'dead-charger', 'weak-charger'],
 };
@@ -220,6 +220,8 @@ class Dispatcher {
   }
 
   private apply(event: TimedEvent): void {
+    // As in a swarm, a minimal program has no navigation to lose.
+    if (event.do === 'lose-navigation' && this.scenario.minimalPrograms) return;
     const { members: names, forMs } = noteOf(event);
     const members = [...this.robots, ...this.pads];
     const outage = (['down', 'dry'] as const).find((one) => OUTAGES[one].includes(event.do));

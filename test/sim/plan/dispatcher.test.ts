@@ -21,6 +21,21 @@ test('without crashes it reaches the no-waiting limit, and crashes cost it about
   expect(calm - mean(dispatch(week, RULE).workShares)).toBeCloseTo(0.01, 2);
 });
 
+test('a robot without navigation does no work, unless it runs a minimal program', () => {
+  const loss = {
+    do: 'lose-navigation',
+    atMs: 0,
+    member: 'r1',
+    near: false,
+    docks: false,
+    forMs: null,
+  } as const;
+  const workShare = (minimalPrograms: boolean) =>
+    dispatch({ ...weekWith(2, 1), minimalPrograms, script: [loss] }, RULE).workShares[0];
+  expect(workShare(false)).toBe(0);
+  expect(workShare(true)).toBeGreaterThan(0.9);
+});
+
 test('it cannot exceed the capacity of a pad', () => {
   const week = weekWith(25, 1);
   const limit = noWaitingLimit(week);
