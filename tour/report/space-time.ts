@@ -5,7 +5,6 @@
 import { readFileSync } from 'node:fs';
 import { palette } from '../../sim/report/document.ts';
 import { escapeHtml } from '../../sim/report/html.ts';
-import { describeDiagram } from './describe-diagram.ts';
 import { positionLabels } from './labels.ts';
 import type { Arrow, Bar, SpaceTime, Tone } from './story.ts';
 
@@ -128,4 +127,31 @@ function legendOf({ labels }: SpaceTime, y: number): string {
       return `<g transform="translate(${x})">${sign}<text x="30" y="${y}">${escapeHtml(word)}</text></g>`;
     })
     .join('\n');
+}
+
+interface Sentence {
+  readonly atMs: number;
+  readonly text: string;
+}
+
+/** Describes a space-time diagram in chronological sentences, for screen readers. */
+export function describeDiagram({ stations, arrows, bars, labels }: SpaceTime): string {
+  const copies = new Map<string, Arrow[]>();
+  for (const arrow of arrows)
+    copies.set(arrow.message, [...(copies.get(arrow.message) ?? []), arrow]);
+  const sayings = [...copies.values()].map((all): Sentence => {
+    const { kind, from, sentMs } = all[0]!;
+    const receivers = all.map(({ to }) => stations[to]).join(' and ');
+    return { atMs: sentMs, text: `${stations[from]} sends ${kind} to ${receivers}.` };
+  });
+  const beginnings = bars.map(
+    ({ station, look, fromMs }): Sentence => ({
+      atMs: fromMs,
+      text: `${stations[station]}: ${labels[look]}.`,
+    }),
+  );
+  return [...beginnings, ...sayings]
+    .sort((one, other) => one.atMs - other.atMs)
+    .map(({ text }) => text)
+    .join(' ');
 }

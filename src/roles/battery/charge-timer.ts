@@ -1,6 +1,5 @@
 /** Measures for how long current flows on a pad. A voltage shows that by rising suddenly. */
 import { JUMP, LOAD_SETTLES, SAME_LEVEL, SUDDEN } from './gauge.ts';
-import { Ramp } from './ramp.ts';
 
 /** A charge that may only have paused gets this long before the robot docks again. */
 export const SHORT_PAUSE_MS = 12 * 60_000;
@@ -109,5 +108,40 @@ export class ChargeTimer {
     // What a fast battery loses on the pad must not look like the drop after a charge.
     this.peak =
       !this.offset && change === -1 && !this.hasSlowed ? this.peak - 1 : Math.max(this.peak, level);
+  }
+}
+
+/** The fewest rises, the most `settleMs` per rise, and the last interval relative to the mean. */
+const RAMP = { rises: 3, settles: 1.5, lastInterval: 1.4 } as const;
+
+/** Recognizes the charge of a test program: fast and even to its end, where a voltage slows down. */
+class Ramp {
+  /** The time per point after the first rise, which may be a charger's lift; null without a ramp. */
+  pointMs: number | null = null;
+  points = 0;
+  private readonly rises: { readonly to: number; readonly atMs: number }[] = [];
+  private readonly from: number;
+  private readonly settleMs: number;
+
+  constructor(from: number, settleMs: number) {
+    this.from = from;
+    this.settleMs = settleMs;
+  }
+
+  /** `reading` is unfiltered, because the filter merges fast steps. */
+  note(reading: number | null, nowMs: number): void {
+    const { rises } = this;
+    const [first, last] = [rises[0], rises.at(-1)];
+    if (reading === null || reading <= (last?.to ?? this.from)) return;
+    rises.push({ to: reading, atMs: nowMs });
+    if (!first || !last || rises.length < RAMP.rises) return;
+    const [points, ms] = [reading - first.to, nowMs - first.atMs];
+    const intervals = rises.length - 1;
+    const isEven =
+      (nowMs - last.atMs) * intervals <= RAMP.lastInterval * ms &&
+      2 * (last.to - rises.at(-3)!.to) * intervals > points;
+    const isFast = points >= JUMP && ms > 0 && ms < intervals * RAMP.settles * this.settleMs;
+    this.points = points;
+    this.pointMs = isEven && isFast ? ms / points : null;
   }
 }

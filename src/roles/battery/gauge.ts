@@ -38,7 +38,7 @@ export interface GaugeTraits {
   readonly isIntermittent: boolean;
 }
 
-export interface GaugeSample {
+interface GaugeSample {
   readonly reading: number | null;
   /** The body's fault explains a missing reading. */
   readonly hasFault: boolean;

@@ -1,6 +1,6 @@
 /** Burst losses against the theory of Gilbert's model. */
 import { describe, expect, test } from 'vitest';
-import { BurstLinks } from '../../../sim/air/burst.ts';
+import { BurstLinks } from '../../../sim/air/copies.ts';
 import type { FrameFault } from '../../../sim/air/decisions.ts';
 import type { Burst } from '../../../sim/air/weather.ts';
 import { nextFraction } from '../../../src/protocol/index.ts';

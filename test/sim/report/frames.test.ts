@@ -1,9 +1,8 @@
 /** Frames, the transcript, and where to look first. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { buildModel } from '../../../sim/report/build-model.ts';
+import { buildModel, focusOf } from '../../../sim/report/build-model.ts';
 import { describeMessage } from '../../../sim/report/describe-message.ts';
-import { focusOf } from '../../../sim/report/focus.ts';
 import { framesOf } from '../../../sim/report/frames.ts';
 import { KeptRecords } from '../../../sim/report/kept.ts';
 import { participantsOf } from '../../../sim/report/participants.ts';

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { candidates } from '../../../tour/baselines/election/candidates.ts';
 import { contenders } from '../../../tour/baselines/exclusion/contenders.ts';
-import { describeDiagram } from '../../../tour/report/describe-diagram.ts';
 import { recordHandOver } from '../../../tour/report/hand-over.ts';
+import { describeDiagram } from '../../../tour/report/space-time.ts';
 import { recordElection } from '../../../tour/report/succession.ts';
 import { story } from './story.ts';
 

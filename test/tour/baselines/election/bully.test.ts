@@ -3,8 +3,8 @@ import { LAN_TIMING } from '../../../../src/radio/timing.ts';
 import { bully } from '../../../../tour/baselines/election/bully.ts';
 import { textbook } from '../../../../tour/baselines/election/candidates.ts';
 import { Ring } from '../../../../tour/baselines/election/ring.ts';
+import { successions } from '../../../../tour/election/compare.ts';
 import { worstOrder } from '../../../../tour/election/election-run.ts';
-import { successions } from '../../../../tour/election/succession.ts';
 import { electionContract, setupWith } from '../../../contracts/election.ts';
 import { exactIn } from './exact.ts';
 

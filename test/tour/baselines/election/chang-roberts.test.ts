@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { textbook } from '../../../../tour/baselines/election/candidates.ts';
 import { changRoberts } from '../../../../tour/baselines/election/chang-roberts.ts';
-import { successions } from '../../../../tour/election/succession.ts';
+import { successions } from '../../../../tour/election/compare.ts';
 import { electionContract, setupWith } from '../../../contracts/election.ts';
 import { exactIn } from './exact.ts';
 

@@ -1,8 +1,8 @@
 /** Messages are counted exactly: a run without faults costs what the formula of the paper says. */
 import { expect, test } from 'vitest';
 import type { Candidate } from '../../../../tour/baselines/election/candidates.ts';
+import { successions } from '../../../../tour/election/compare.ts';
 import { worstOrder } from '../../../../tour/election/election-run.ts';
-import { successions } from '../../../../tour/election/succession.ts';
 import { electionTheory } from '../../../../tour/election/theory.ts';
 import { setupWith } from '../../../contracts/election.ts';
 

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { type Candidate, textbook } from '../../../../tour/baselines/election/candidates.ts';
 import { changRoberts } from '../../../../tour/baselines/election/chang-roberts.ts';
 import { itaiRodeh } from '../../../../tour/baselines/election/itai-rodeh.ts';
+import { successions } from '../../../../tour/election/compare.ts';
 import { startElectionRun, worstOrder } from '../../../../tour/election/election-run.ts';
-import { successions } from '../../../../tour/election/succession.ts';
 import { electionContract, setupWith } from '../../../contracts/election.ts';
 import { sample } from '../../../support/campaign.ts';
 

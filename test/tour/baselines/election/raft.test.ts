@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { type Candidate, textbook } from '../../../../tour/baselines/election/candidates.ts';
 import type { Disk } from '../../../../tour/baselines/election/election.ts';
 import { raft } from '../../../../tour/baselines/election/raft.ts';
+import { successions } from '../../../../tour/election/compare.ts';
 import { electionOutcomes } from '../../../../tour/election/strike.ts';
-import { successions } from '../../../../tour/election/succession.ts';
 import { electionContract, setupWith } from '../../../contracts/election.ts';
 
 const candidate = textbook(raft);
