@@ -1,6 +1,6 @@
 /**
  * The option `allow`: what a user's program may use on a board, beyond the sandbox of the member's
- * service. tools/flash/access.ts turns it into grants, and the guard validates those once more.
+ * service. tools/flash/etc/access.ts turns it into grants, and the guard validates those once more.
  */
 
 import { posix } from 'node:path';

@@ -9,7 +9,7 @@ import { loadSwarm, loadZones } from '../../firmware/config/load.ts';
 import { telemetryUrls } from '../../firmware/telemetry/telemetry-url.ts';
 import { newFold } from '../../monitor/host/new-fold.ts';
 import { brokerUsers } from '../../tools/broker/mosquitto/users.ts';
-import { etcFilesOf } from '../../tools/flash/etc-files.ts';
+import { etcFilesOf } from '../../tools/flash/etc/etc-files.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
 const folder = scratchFolder();

@@ -3,9 +3,8 @@
 import { usesHub } from '../broker/hub-settings.ts';
 import { leavers } from '../hub/leavers.ts';
 import { NewSecrets } from '../hub/secrets.ts';
-import type { FlashReport } from './board-plan.ts';
-import type { BoardShell } from './board-shell.ts';
-import { openReleaseSource } from './release-source.ts';
+import type { FlashReport } from './board/board-plan.ts';
+import { openReleaseSource } from './release/release-source.ts';
 import { type Applied, applyStep } from './run/apply.ts';
 import { Connections } from './run/connections.ts';
 import type { ShellRun } from './run/context.ts';
@@ -14,6 +13,7 @@ import { planFlash } from './run/plan.ts';
 import { confirmPlan, printSteps, remembering } from './run/present.ts';
 import { withProgress } from './run/progress.ts';
 import { type Session, surveySwarm } from './run/survey.ts';
+import type { BoardShell } from './shell/board-shell.ts';
 import { readSwarmFile, selectedZones, textOf } from './swarm-file.ts';
 
 export interface FlashOutcome {

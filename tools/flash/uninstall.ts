@@ -6,13 +6,13 @@ import { listedRobots } from '../../src/protocol/index.ts';
 import { hasBroker, removeBroker } from '../hub/broker-service.ts';
 import { runAsRoot } from '../hub/survey.ts';
 import { readZoneStates } from '../members/zone-connection.ts';
-import { errorSummary } from './board-shell.ts';
-import { isRunning, requireBoardOf } from './facts.ts';
+import { isRunning, requireBoardOf } from './board/facts.ts';
 import { FlashError } from './flash-error.ts';
-import { namedBoards } from './flashing-order.ts';
 import { type ConnectedBoard, Connections } from './run/connections.ts';
 import { confirmOrCancel, type ShellRun, unlessInterrupted } from './run/context.ts';
+import { namedBoards } from './run/flashing-order.ts';
 import { requireMembers } from './run/load.ts';
+import { errorSummary } from './shell/board-shell.ts';
 import { allZones, selectedZones } from './swarm-file.ts';
 import { harmsOf, isAtPad, type ObservedZone } from './uninstall-effects.ts';
 

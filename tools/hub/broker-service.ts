@@ -1,10 +1,10 @@
 /** Installs, updates and removes the broker's service on a board. All functions reject with a FlashError. */
 
 import { HUB_BROKER_FOLDER } from '../../firmware/mqtt/index.ts';
-import { type BoardShell, errorSummary } from '../flash/board-shell.ts';
+import { etcTar } from '../flash/board/tar-stream.ts';
+import type { EtcFile } from '../flash/etc/named-files.ts';
 import { FlashError } from '../flash/flash-error.ts';
-import type { EtcFile } from '../flash/named-files.ts';
-import { etcTar } from '../flash/tar-stream.ts';
+import { type BoardShell, errorSummary } from '../flash/shell/board-shell.ts';
 import {
   BROKER_BACKUPS,
   BROKER_DATA,

@@ -3,17 +3,17 @@
 import { isIP } from 'node:net';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
 import { hostAndPort, TOKENS_FILE } from '../broker/hub-settings.ts';
-import type { BoardShell } from '../flash/board-shell.ts';
-import { MEMBER_ENV } from '../flash/etc-files.ts';
-import type { PreservedSettings } from '../flash/facts.ts';
-import { FlashError } from '../flash/flash-error.ts';
-import { readInstalled } from '../flash/installed-board.ts';
+import type { PreservedSettings } from '../flash/board/facts.ts';
+import { readInstalled } from '../flash/board/installed-board.ts';
 import {
   MONITOR_PORT,
   monitorOption,
   NEW_MONITOR_OPTIONS,
   networkAddress,
-} from '../flash/monitor-address.ts';
+} from '../flash/board/monitor-address.ts';
+import { MEMBER_ENV } from '../flash/etc/etc-files.ts';
+import { FlashError } from '../flash/flash-error.ts';
+import type { BoardShell } from '../flash/shell/board-shell.ts';
 import { qrPicture } from '../keys/qr.ts';
 import { runAsRoot } from './survey.ts';
 

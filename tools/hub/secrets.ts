@@ -23,7 +23,7 @@ import { renewCertificates } from '../broker/mosquitto/broker-certificates.ts';
 import { LOOPBACK_HOSTS } from '../broker/mosquitto/configuration.ts';
 import { newPassword } from '../broker/mosquitto/passwords.ts';
 import { brokerUsers } from '../broker/mosquitto/users.ts';
-import { namedBoards } from '../flash/flashing-order.ts';
+import { namedBoards } from '../flash/run/flashing-order.ts';
 import { masterPathBeside, newMasterText } from '../keys/master.ts';
 
 const TOKEN_BYTES = 24;

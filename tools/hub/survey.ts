@@ -3,8 +3,8 @@
 import { isIP, isIPv4 } from 'node:net';
 import { HUB_BROKER_FOLDER } from '../../firmware/mqtt/index.ts';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
-import type { BoardShell, CommandResult, RunOptions } from '../flash/board-shell.ts';
-import { cutOff } from '../flash/guard.ts';
+import { cutOff } from '../flash/board/guard.ts';
+import type { BoardShell, CommandResult, RunOptions } from '../flash/shell/board-shell.ts';
 import { BROKER_UNIT } from './broker-files.ts';
 
 /** Where the manual of earlier releases had owners open their broker to anonymous clients. */

@@ -6,7 +6,7 @@ import { commandFor, quoted, swarmCommand } from '../../firmware/index.ts';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
 import { memberOf, padOf } from '../../src/protocol/index.ts';
 import { udpAddresses } from '../doctor/udp-port.ts';
-import { flashingOrder } from '../flash/flashing-order.ts';
+import { flashingOrder } from '../flash/run/flashing-order.ts';
 import { knownAddress } from '../flash/ssh/known-address.ts';
 
 export interface Step {

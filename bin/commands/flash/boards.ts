@@ -1,12 +1,12 @@
 /** Runs `roost flash` through a shell, local or over SSH, and prints the result. */
 
 import { stripVTControlCharacters } from 'node:util';
-import type { FlashReport } from '../../../tools/flash/board-plan.ts';
-import type { BoardShell } from '../../../tools/flash/board-shell.ts';
+import type { FlashReport } from '../../../tools/flash/board/board-plan.ts';
+import { shippedGuard } from '../../../tools/flash/board/guard-files.ts';
+import { rollBack } from '../../../tools/flash/board/installed-board.ts';
 import { flashSwarm, withBoard } from '../../../tools/flash/flash-swarm.ts';
-import { shippedGuard } from '../../../tools/flash/guard-files.ts';
-import { rollBack } from '../../../tools/flash/installed-board.ts';
 import type { ShellRun } from '../../../tools/flash/run/context.ts';
+import type { BoardShell } from '../../../tools/flash/shell/board-shell.ts';
 import type { SwarmFile } from '../../../tools/flash/swarm-file.ts';
 import { uninstall } from '../../../tools/flash/uninstall.ts';
 import { linksText } from '../../../tools/hub/monitor.ts';

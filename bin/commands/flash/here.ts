@@ -1,7 +1,7 @@
 /** `roost flash ID --here`: installs the firmware on this machine. */
 
 import { setFlashMethod } from '../../../firmware/index.ts';
-import { openLocalShell } from '../../../tools/flash/local-shell.ts';
+import { openLocalShell } from '../../../tools/flash/shell/local-shell.ts';
 import { oneBoard, runWithShell } from './boards.ts';
 import type { FlashCommand } from './command.ts';
 

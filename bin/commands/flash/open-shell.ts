@@ -1,7 +1,7 @@
 /** Opens a shell on a board with the system's ssh client. */
 
-import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { unlessInterrupted } from '../../../tools/flash/run/context.ts';
+import type { BoardShell } from '../../../tools/flash/shell/board-shell.ts';
 import { type AddressOptions, addressOf } from '../../../tools/flash/ssh/known-address.ts';
 import { CHANGED_KEY_CAUSES } from '../../../tools/flash/ssh/ssh-error.ts';
 import { openSshShell } from '../../../tools/flash/ssh/ssh-shell.ts';

@@ -24,13 +24,12 @@ import {
 } from '../../../firmware/update/index.ts';
 import { isRobot } from '../../../src/protocol/index.ts';
 import { signatureWarnings } from '../../../tools/doctor/signature-warnings.ts';
-import { settingsText } from '../../../tools/flash/apply-settings.ts';
 import { DeploymentBase, type RemoteBoard } from '../../../tools/flash/base/deployment-base.ts';
 import type { Versions } from '../../../tools/flash/base/record.ts';
 import { mqttVersions } from '../../../tools/flash/base/versions.ts';
-import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
+import { settingsText } from '../../../tools/flash/board/apply-settings.ts';
+import { etcFilesOf } from '../../../tools/flash/etc/etc-files.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
-import { flashingOrder } from '../../../tools/flash/flashing-order.ts';
 import { type LocalProgram, localProgram } from '../../../tools/flash/ota/local-program.ts';
 import {
   abortUpdate,
@@ -41,9 +40,10 @@ import {
   type UpdateOutcome,
 } from '../../../tools/flash/ota/send-update.ts';
 import { type ProgramNotes, reportNotes } from '../../../tools/flash/program/notes.ts';
-import { NO_PROGRAM, programOf } from '../../../tools/flash/program-files.ts';
-import { openReleaseSource } from '../../../tools/flash/release-source.ts';
+import { NO_PROGRAM, programOf } from '../../../tools/flash/program/program-files.ts';
+import { openReleaseSource } from '../../../tools/flash/release/release-source.ts';
 import type { FlashReporter } from '../../../tools/flash/run/context.ts';
+import { flashingOrder } from '../../../tools/flash/run/flashing-order.ts';
 import { selectedZone } from '../../../tools/flash/swarm-file.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';

@@ -18,10 +18,11 @@ import {
 import { commandFor } from '../../../firmware/index.ts';
 import { formatBytes } from '../../../src/runtime/format.ts';
 import { DeploymentBase } from '../../../tools/flash/base/deployment-base.ts';
-import type { Etc } from '../../../tools/flash/etc-files.ts';
-import { hostnameProblem } from '../../../tools/flash/host-names.ts';
-import { etcOf } from '../../../tools/flash/member-etc.ts';
-import { monitorLines, NEW_MONITOR_OPTIONS } from '../../../tools/flash/monitor-address.ts';
+import { hostnameProblem } from '../../../tools/flash/board/host-names.ts';
+import { monitorLines, NEW_MONITOR_OPTIONS } from '../../../tools/flash/board/monitor-address.ts';
+import { etcTar } from '../../../tools/flash/board/tar-stream.ts';
+import type { Etc } from '../../../tools/flash/etc/etc-files.ts';
+import { etcOf } from '../../../tools/flash/etc/member-etc.ts';
 import { reportNotes } from '../../../tools/flash/program/notes.ts';
 import { describeProgram, planProgram } from '../../../tools/flash/program/transfer.ts';
 import { confirmRemovals, surveyMembers } from '../../../tools/flash/run/members.ts';
@@ -46,7 +47,6 @@ import {
   knownAddress,
   rememberAddress,
 } from '../../../tools/flash/ssh/known-address.ts';
-import { etcTar } from '../../../tools/flash/tar-stream.ts';
 import { NewSecrets } from '../../../tools/hub/secrets.ts';
 import { recordPlans, reviewMembers } from '../../../tools/members/adopt-plans.ts';
 import { flashAllCommand } from '../../../tools/members/next-steps.ts';

@@ -267,7 +267,7 @@ unmet() {
   printf '%s' "$said"
 }
 
-# tools/flash/trial.ts matches the text for a radio without peers.
+# tools/flash/board/trial.ts matches the text for a radio without peers.
 failure_text() {
   case $1:$(get radio "$HEALTH") in
     radio=joined:up) echo 'no other swarm member is reachable' ;;

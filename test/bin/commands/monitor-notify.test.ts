@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { writeNewKey } from '../../../firmware/config/key.ts';
 import { parseWebhookUrl } from '../../../firmware/config/webhook-url.ts';
-import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
+import { etcFilesOf } from '../../../tools/flash/etc/etc-files.ts';
 import { freePort } from '../../support/free-port.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { SEED } from '../../support/seed.ts';

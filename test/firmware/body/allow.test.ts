@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { PRIVILEGED_GROUPS, PROTECTED_FOLDERS } from '../../../firmware/body/allow.ts';
 import { dataFolder } from '../../../firmware/body/data-folder.ts';
 import { loadSwarm } from '../../../firmware/config/index.ts';
-import { accessFiles, accessVariables, assertDeployable } from '../../../tools/flash/access.ts';
+import { accessFiles, accessVariables, assertDeployable } from '../../../tools/flash/etc/access.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { SEED } from '../../support/seed.ts';
 

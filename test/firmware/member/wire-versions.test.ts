@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { WireVersions } from '../../../firmware/member/wire-versions.ts';
 import { WIRE_VERSION } from '../../../src/wire/frame.ts';
-import { wireNotice } from '../../../tools/flash/board-plan.ts';
+import { wireNotice } from '../../../tools/flash/board/board-plan.ts';
 
 const NAMESPACE = Uint8Array.of(0xab, 0xcd);
 const MINUTE_MS = 60_000;

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import type { BoardConfig } from '../../../firmware/config/swarm-config.ts';
 import { readDeployment } from '../../../firmware/telemetry/deployment.ts';
 import { readState } from '../../../monitor/ingest/state.ts';
-import { programList, programVersion } from '../../../tools/flash/program-files.ts';
+import { programList, programVersion } from '../../../tools/flash/program/program-files.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { Operator, topicOf } from '../member/operator.ts';
 import { ScriptedProgram } from '../member/scripted-program.ts';

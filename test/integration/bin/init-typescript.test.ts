@@ -10,7 +10,7 @@ import { AwaitedPrograms } from '../../../bin/commands/up/awaited-programs.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { acquireIdentity } from '../../../firmware/store/index.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
-import { programFiles } from '../../../tools/flash/program-files.ts';
+import { programFiles } from '../../../tools/flash/program/program-files.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { cleanEnvironment, ROOST, run } from '../../bin/run-roost.ts';
 import { freePort } from '../../support/free-port.ts';

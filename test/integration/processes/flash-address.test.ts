@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { shellCommand } from '../../../tools/flash/board-shell.ts';
+import { shellCommand } from '../../../tools/flash/shell/board-shell.ts';
 import { openSshShell } from '../../../tools/flash/ssh/ssh-shell.ts';
 import { ROOST, roost, run } from '../../bin/run-roost.ts';
 import { until } from '../../support/until.ts';

@@ -23,7 +23,7 @@ import { version as ownVersion } from '../../../firmware/platform/manifest.ts';
 import { NOT_NEWER } from '../../../firmware/update/order-policy.ts';
 import { FINAL_PHASES, type Progress, readProgress } from '../../../firmware/update/progress.ts';
 import { readReleaseKey } from '../../../firmware/update/signature.ts';
-import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
+import { etcFilesOf } from '../../../tools/flash/etc/etc-files.ts';
 import { localProgram } from '../../../tools/flash/ota/local-program.ts';
 import {
   describePhase,

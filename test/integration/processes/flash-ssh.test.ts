@@ -4,10 +4,10 @@ import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { lockedText } from '../../../tools/flash/board-lock.ts';
-import { withBoardState } from '../../../tools/flash/flash-board.ts';
+import { lockedText } from '../../../tools/flash/board/board-lock.ts';
+import { withBoardState } from '../../../tools/flash/board/flash-board.ts';
+import { cutNotice, rollbackText } from '../../../tools/flash/board/trial.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
-import { cutNotice, rollbackText } from '../../../tools/flash/trial.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { until } from '../../support/until.ts';
 import {

@@ -6,7 +6,7 @@ import { type AddressInfo, connect, createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { connectAsync } from 'mqtt';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { FlashReport } from '../../../tools/flash/board-plan.ts';
+import type { FlashReport } from '../../../tools/flash/board/board-plan.ts';
 import { type Outcome, roost } from '../../bin/run-roost.ts';
 import { freePort } from '../../support/free-port.ts';
 import { installPackage } from '../../support/installed-package.ts';

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/index.ts';
-import { accessFiles, accessVariables } from '../../../tools/flash/access.ts';
+import { accessFiles, accessVariables } from '../../../tools/flash/etc/access.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { makeMachine } from './machine.ts';
 import { poll } from './poll.ts';

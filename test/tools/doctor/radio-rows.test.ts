@@ -44,7 +44,7 @@ test('a working module reports a frame of the swarm, foreign frames, or silence'
 test('a broker that drops the test message is reported with the topic', () => {
   expect(undeliveredStage('TOPIC')).toMatchInlineSnapshot(`
     {
-      "mend": "allow this user to publish and subscribe under roost/ (the test topic was TOPIC)",
+      "fix": "allow this user to publish and subscribe under roost/ (the test topic was TOPIC)",
       "problem": "accepted a test message, but did not deliver it",
     }
   `);

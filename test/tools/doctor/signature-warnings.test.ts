@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/index.ts';
 import { signatureWarnings } from '../../../tools/doctor/signature-warnings.ts';
-import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
+import { etcFilesOf } from '../../../tools/flash/etc/etc-files.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

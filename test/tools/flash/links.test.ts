@@ -3,10 +3,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
-import type { Guard } from '../../../tools/flash/guard.ts';
-import { warnOfHostNames, warnOfUdpAddress } from '../../../tools/flash/host-names.ts';
-import { runTrial } from '../../../tools/flash/trial.ts';
+import type { Guard } from '../../../tools/flash/board/guard.ts';
+import { warnOfHostNames, warnOfUdpAddress } from '../../../tools/flash/board/host-names.ts';
+import { runTrial } from '../../../tools/flash/board/trial.ts';
+import { etcFilesOf } from '../../../tools/flash/etc/etc-files.ts';
 import { makeRelease } from '../../support/fake-release.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { linkSwarm, loopbackUdp } from '../link-swarm.ts';

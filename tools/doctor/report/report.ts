@@ -7,7 +7,7 @@ import { readableText } from '../../../firmware/config/index.ts';
 import { version } from '../../../firmware/index.ts';
 import { EVIDENCE_FILES } from '../../../firmware/service/index.ts';
 import { plainLines } from '../../../src/runtime/plain-text.ts';
-import { etcTar } from '../../flash/tar-stream.ts';
+import { etcTar } from '../../flash/board/tar-stream.ts';
 import type { Row } from '../row.ts';
 import { type RunScript, readFiles } from './machine.ts';
 import { Redactor } from './redactor.ts';

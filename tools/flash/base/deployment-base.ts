@@ -11,12 +11,12 @@ import {
 } from '../../../firmware/config/index.ts';
 import { sha256 } from '../../../firmware/update/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
-import type { BoardShell } from '../board-shell.ts';
-import { type Etc, SWARM_FILE } from '../etc-files.ts';
-import { keptFor, type PreservedSettings } from '../facts.ts';
-import { readInstalled } from '../installed-board.ts';
+import { keptFor, type PreservedSettings } from '../board/facts.ts';
+import { readInstalled } from '../board/installed-board.ts';
+import { type Etc, SWARM_FILE } from '../etc/etc-files.ts';
 import type { ConnectedBoard } from '../run/connections.ts';
 import type { FlashRun } from '../run/context.ts';
+import type { BoardShell } from '../shell/board-shell.ts';
 import { describeDifference } from './difference.ts';
 import { type ComparedBoard, newerParts, unknownParts } from './newer-parts.ts';
 import {

@@ -4,9 +4,9 @@ import { dirname, join } from 'node:path';
 import type { LiveSettings } from '../../../firmware/update/index.ts';
 import { plural } from '../../../src/runtime/format.ts';
 import { REDACTED, Redactor } from '../../doctor/report/redactor.ts';
-import { type Etc, SWARM_FILE } from '../etc-files.ts';
+import { type Etc, SWARM_FILE } from '../etc/etc-files.ts';
 import { PrivateFiles } from '../program/private-files.ts';
-import { PROGRAM_LIST, programList, REQUIREMENTS_RECORD } from '../program-files.ts';
+import { PROGRAM_LIST, programList, REQUIREMENTS_RECORD } from '../program/program-files.ts';
 import { editedFiles, localSettings, SETTINGS } from './versions.ts';
 
 interface ChangedLine {

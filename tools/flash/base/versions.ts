@@ -6,13 +6,13 @@ import {
   settingsDigest,
   sha256,
 } from '../../../firmware/update/index.ts';
-import type { BoardShell } from '../board-shell.ts';
-import { type Etc, SWARM_FILE } from '../etc-files.ts';
-import type { Facts } from '../facts.ts';
-import { cutOff } from '../guard.ts';
-import { isTracked } from '../installed-board.ts';
-import type { EtcFile } from '../named-files.ts';
-import { PROGRAM_LIST, programVersion } from '../program-files.ts';
+import type { Facts } from '../board/facts.ts';
+import { cutOff } from '../board/guard.ts';
+import { isTracked } from '../board/installed-board.ts';
+import { type Etc, SWARM_FILE } from '../etc/etc-files.ts';
+import type { EtcFile } from '../etc/named-files.ts';
+import { PROGRAM_LIST, programVersion } from '../program/program-files.ts';
+import type { BoardShell } from '../shell/board-shell.ts';
 import type { Versions } from './record.ts';
 
 /** The part for the levels, schedule and names, which an update over MQTT changes separately. */

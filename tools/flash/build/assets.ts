@@ -28,7 +28,7 @@ const READERS: readonly string[] = [
   'scripts/package/prebuilt.ts',
   'tools/flash/build/npm-package.ts',
   'tools/flash/build/packages.ts',
-  'tools/flash/guard-files.ts',
+  'tools/flash/board/guard-files.ts',
   'firmware/platform/manifest.ts',
   'monitor/page/build.ts',
   'emulators/board/mcu/firmware.ts',

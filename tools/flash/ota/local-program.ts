@@ -1,7 +1,7 @@
 /** A member's program as the administrator has it, ready to be ordered and sent. */
 
 import { type FileList, sha256 } from '../../../firmware/update/index.ts';
-import { type ProgramFile, programList, programVersion } from '../program-files.ts';
+import { type ProgramFile, programList, programVersion } from '../program/program-files.ts';
 import { byPath } from '../release/sums.ts';
 
 export interface LocalProgram {

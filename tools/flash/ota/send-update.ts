@@ -33,7 +33,7 @@ import {
   type UpdateBoard,
 } from '../../../firmware/update/index.ts';
 import { FlashError } from '../flash-error.ts';
-import type { LocalRelease } from '../release-source.ts';
+import type { LocalRelease } from '../release/release-source.ts';
 import { type LocalProgram, localProgram } from './local-program.ts';
 import { orderOf, Sender } from './sender.ts';
 import { openUpdateConnection, type UpdateConnection } from './update-connection.ts';

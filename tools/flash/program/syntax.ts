@@ -2,11 +2,11 @@
 
 import { posix } from 'node:path';
 import { plainLines } from '../../../src/runtime/plain-text.ts';
-import type { BoardShell } from '../board-shell.ts';
 import { FlashError } from '../flash-error.ts';
-import type { Program, ProgramFile } from '../program-files.ts';
+import type { BoardShell } from '../shell/board-shell.ts';
 import { pythonModuleOf, scriptOf } from './command.ts';
 import { javaScriptImports, pythonImports, pythonModuleFiles } from './imports.ts';
+import type { Program, ProgramFile } from './program-files.ts';
 
 interface Language {
   readonly interpreter: RegExp;

@@ -2,14 +2,14 @@
 
 import { sha256 } from '../../../firmware/update/index.ts';
 import { formatBytes } from '../../../src/runtime/format.ts';
-import type { EtcFile } from '../named-files.ts';
+import type { EtcFile } from '../etc/named-files.ts';
 import {
   PROGRAM_LIST,
   type Program,
   programList,
   programVersion,
   REQUIREMENTS_RECORD,
-} from '../program-files.ts';
+} from './program-files.ts';
 
 interface ProgramTransfer {
   /** Null if the program has no files. */

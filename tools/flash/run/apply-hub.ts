@@ -9,10 +9,10 @@ import { applyBroker, installMosquitto, removeBroker } from '../../hub/broker-se
 import { monitorLinks, startMonitor } from '../../hub/monitor.ts';
 import { discardHubSecrets, renewHubCertificates } from '../../hub/secrets.ts';
 import { ANONYMOUS_FILE, acceptsAnonymous, canReach } from '../../hub/survey.ts';
-import { advanceClock } from '../board-clock.ts';
-import type { BoardShell } from '../board-shell.ts';
+import { advanceClock } from '../board/board-clock.ts';
+import { networkAddress } from '../board/monitor-address.ts';
 import { FlashError } from '../flash-error.ts';
-import { networkAddress } from '../monitor-address.ts';
+import type { BoardShell } from '../shell/board-shell.ts';
 import type { FlashReporter } from './context.ts';
 import type { HubSurvey } from './hub-survey.ts';
 import type { HubStep } from './steps.ts';

@@ -1,11 +1,11 @@
 /** The shells and locks of a run. They last until its end, so no board asks for a password twice. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type BoardLock, lockBoard } from '../board-lock.ts';
-import type { BoardShell } from '../board-shell.ts';
-import type { Facts } from '../facts.ts';
-import { Guard } from '../guard.ts';
-import { shippedGuard } from '../guard-files.ts';
+import { type BoardLock, lockBoard } from '../board/board-lock.ts';
+import type { Facts } from '../board/facts.ts';
+import { Guard } from '../board/guard.ts';
+import { shippedGuard } from '../board/guard-files.ts';
+import type { BoardShell } from '../shell/board-shell.ts';
 import type { ShellRun } from './context.ts';
 import { withUnavailable } from './progress.ts';
 

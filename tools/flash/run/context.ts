@@ -3,8 +3,8 @@
 import { addAbortListener } from 'node:events';
 import { UserError } from '../../../firmware/index.ts';
 import type { Confirm, Consent } from '../../members/ask-leader.ts';
-import type { BoardShell } from '../board-shell.ts';
 import { FlashError } from '../flash-error.ts';
+import type { BoardShell } from '../shell/board-shell.ts';
 import type { SwarmFile } from '../swarm-file.ts';
 
 export interface FlashOptions extends SwarmFile {

@@ -8,7 +8,7 @@ import { type Question, repairQuestion } from '../../members/ask-leader.ts';
 import { listedVoters, nextChange, wantedOf } from '../../members/differences.ts';
 import { repairFor } from '../../members/repair.ts';
 import { newestRoster, type Witnesses, type ZoneStates } from '../../members/zone-states.ts';
-import { type BoardSurvey, replacedMembers } from '../board-plan.ts';
+import { type BoardSurvey, replacedMembers } from '../board/board-plan.ts';
 import { lockoutQuestion } from './lock-out.ts';
 
 /** A zone with its planned numbering, and what its members report before the first change. */

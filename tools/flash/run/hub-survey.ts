@@ -25,16 +25,16 @@ import { hubMonitor } from '../../hub/monitor.ts';
 import { type Move, planMove } from '../../hub/move.ts';
 import type { NewSecrets } from '../../hub/secrets.ts';
 import { brokerHost, type HubFacts, surveyHub } from '../../hub/survey.ts';
-import type { BoardShell } from '../board-shell.ts';
-import { checkMosquitto } from '../board-software.ts';
-import { keptFor, type PreservedSettings } from '../facts.ts';
+import { checkMosquitto } from '../board/board-software.ts';
+import { keptFor, type PreservedSettings } from '../board/facts.ts';
+import type { Network } from '../etc/network.ts';
 import { FlashError } from '../flash-error.ts';
-import { namedBoards } from '../flashing-order.ts';
-import type { Network } from '../network.ts';
+import type { BoardShell } from '../shell/board-shell.ts';
 import { addressOf } from '../ssh/known-address.ts';
 import { allZones, writtenSettings } from '../swarm-file.ts';
 import type { ConnectedBoard } from './connections.ts';
 import type { FlashOptions } from './context.ts';
+import { namedBoards } from './flashing-order.ts';
 
 interface HubRequest {
   readonly options: FlashOptions;

@@ -6,7 +6,7 @@ import { listedRobots } from '../../../src/protocol/index.ts';
 import { plainLines } from '../../../src/runtime/plain-text.ts';
 import { mainBroker } from '../../broker/hub-settings.ts';
 import { BROKER_BACKUPS } from '../../hub/broker-files.ts';
-import type { BoardSurvey } from '../board-plan.ts';
+import type { BoardSurvey } from '../board/board-plan.ts';
 import type { HubSurvey } from './hub-survey.ts';
 
 export function hubLines({ id, facts, move, formerHubs }: HubSurvey, path: string): string[] {

@@ -6,10 +6,10 @@ import { confirmMembers, type MembersReview } from '../../members/adopt-plans.ts
 import { askSwarm } from '../../members/ask-swarm.ts';
 import { type BoardFiles, type MembersPlan, planForBoards } from '../../members/plan.ts';
 import { failureText, reconcileMembers } from '../../members/reconcile.ts';
-import type { BoardShell } from '../board-shell.ts';
-import { SWARM_FILE } from '../etc-files.ts';
+import { readInstalled } from '../board/installed-board.ts';
+import { SWARM_FILE } from '../etc/etc-files.ts';
 import { FlashError } from '../flash-error.ts';
-import { readInstalled } from '../installed-board.ts';
+import type { BoardShell } from '../shell/board-shell.ts';
 import { type FlashRun, unlessInterrupted } from './context.ts';
 
 /** Changes nothing. */

@@ -8,7 +8,7 @@ import {
   type FlashReport,
   factsLine,
   plannedReport,
-} from '../board-plan.ts';
+} from '../board/board-plan.ts';
 import {
   confirmOrCancel,
   type FlashReporter,

@@ -12,8 +12,8 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { commandFor, quoted, swarmCommand } from '../../../firmware/index.ts';
-import type { FlashReport } from '../board-plan.ts';
-import { type Facts, healthText, isConnected, isRunning } from '../facts.ts';
+import type { FlashReport } from '../board/board-plan.ts';
+import { type Facts, healthText, isConnected, isRunning } from '../board/facts.ts';
 import { FlashError } from '../flash-error.ts';
 import { type ConnectedBoard, readBoard } from './connections.ts';
 import { withProgress } from './progress.ts';

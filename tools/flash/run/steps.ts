@@ -3,7 +3,7 @@
 import type { MembersReview } from '../../members/adopt-plans.ts';
 import type { Question } from '../../members/ask-leader.ts';
 import type { UndoReview } from '../base/undo.ts';
-import type { BoardPlan } from '../board-plan.ts';
+import type { BoardPlan } from '../board/board-plan.ts';
 
 export interface FlashPlan {
   /** What the owner sees, and may decline, before the first step. */

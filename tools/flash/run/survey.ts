@@ -8,17 +8,23 @@ import { localLock, type MembersPlan } from '../../members/plan.ts';
 import { readZoneStates } from '../../members/zone-connection.ts';
 import { DeploymentBase } from '../base/deployment-base.ts';
 import type { UndoReview } from '../base/undo.ts';
-import { checkBoardPlan, factsLine, planBoard } from '../board-plan.ts';
-import { checkSoftware } from '../board-software.ts';
-import { surveyBoard } from '../board-survey.ts';
-import type { Etc } from '../etc-files.ts';
-import { checkFacts } from '../facts.ts';
+import { checkBoardPlan, factsLine, planBoard } from '../board/board-plan.ts';
+import { checkSoftware } from '../board/board-software.ts';
+import { surveyBoard } from '../board/board-survey.ts';
+import { checkFacts } from '../board/facts.ts';
+import { readInstalled } from '../board/installed-board.ts';
+import type { Etc } from '../etc/etc-files.ts';
+import { etcOf } from '../etc/member-etc.ts';
+import {
+  hasNewerKey,
+  type Network,
+  networkOf,
+  type Separation,
+  separations,
+} from '../etc/network.ts';
 import { FlashError } from '../flash-error.ts';
-import { readInstalled } from '../installed-board.ts';
-import { etcOf } from '../member-etc.ts';
-import { hasNewerKey, type Network, networkOf, type Separation, separations } from '../network.ts';
 import { checkSyntax } from '../program/syntax.ts';
-import type { ReleaseSource } from '../release-source.ts';
+import type { ReleaseSource } from '../release/release-source.ts';
 import { type SwarmFile, selectedZone } from '../swarm-file.ts';
 import type { ConnectedBoard, Connections } from './connections.ts';
 import { type ShellRun, unlessInterrupted } from './context.ts';

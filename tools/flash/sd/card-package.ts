@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { configError, shownPath } from '../../../firmware/config/index.ts';
 import { sha256 } from '../../../firmware/update/index.ts';
-import { openReleaseSource, type PackageChoice } from '../release-source.ts';
+import { openReleaseSource, type PackageChoice } from '../release/release-source.ts';
 import type { CardPackage } from './card-request.ts';
 
 /** Only 64-bit Raspberry Pi OS is supported. card.ts refuses other cards. */

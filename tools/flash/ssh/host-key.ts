@@ -1,9 +1,9 @@
 /** Replaces a board's key in known_hosts, which a new card makes necessary. */
 
 import { appendFileSync } from 'node:fs';
-import { errorSummary } from '../board-shell.ts';
 import { FlashError } from '../flash-error.ts';
-import { runProgram } from '../run-program.ts';
+import { errorSummary } from '../shell/board-shell.ts';
+import { runProgram } from '../shell/run-program.ts';
 
 export interface ChangedHostKey {
   /** The host as known_hosts lists it, after aliases and with its port. */

@@ -9,7 +9,7 @@ import {
 import { UserError } from '../../../firmware/index.ts';
 import { memberOf } from '../../../src/protocol/index.ts';
 import { readRecord, updateRecord } from '../base/record.ts';
-import { namedBoards } from '../flashing-order.ts';
+import { namedBoards } from '../run/flashing-order.ts';
 import { type SwarmFile, selectedZone, selectedZones } from '../swarm-file.ts';
 import { boardAddress } from './address.ts';
 

@@ -10,15 +10,15 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { quoted } from '../../../firmware/index.ts';
+import { FlashError } from '../flash-error.ts';
 import {
   type BoardShell,
   type CommandResult,
   errorSummary,
   type RunOptions,
   shellCommand,
-} from '../board-shell.ts';
-import { FlashError } from '../flash-error.ts';
-import { runProgram } from '../run-program.ts';
+} from '../shell/board-shell.ts';
+import { runProgram } from '../shell/run-program.ts';
 import { type ChangedHostKey, changedHostKey, replaceHostKey } from './host-key.ts';
 import { sshError } from './ssh-error.ts';
 import {

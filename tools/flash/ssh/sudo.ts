@@ -3,8 +3,8 @@
  * with a password.
  */
 
-import type { CommandResult } from '../board-shell.ts';
 import { FlashError } from '../flash-error.ts';
+import type { CommandResult } from '../shell/board-shell.ts';
 
 export type RootAccess =
   | { readonly by: 'being-root' }

@@ -1,7 +1,7 @@
 /** Reads the bridge's state from the hub's board. */
 
 import { plainLines } from '../../../src/runtime/plain-text.ts';
-import type { BoardShell } from '../../flash/board-shell.ts';
+import type { BoardShell } from '../../flash/shell/board-shell.ts';
 import { runAsRoot } from '../survey.ts';
 import { BRIDGE_FILE, STATUS_FILE } from './plan.ts';
 

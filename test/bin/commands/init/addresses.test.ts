@@ -9,7 +9,7 @@ import { parseAddresses } from '../../../../bin/commands/init/addresses.ts';
 import { ExitError } from '../../../../bin/errors.ts';
 import { isSshTemplate, loadSwarm, loadZones } from '../../../../firmware/config/index.ts';
 import { hostToDial } from '../../../../firmware/mqtt/local-broker.ts';
-import { etcOf } from '../../../../tools/flash/member-etc.ts';
+import { etcOf } from '../../../../tools/flash/etc/member-etc.ts';
 import { addToFile } from '../../../../tools/members/add-to-file.ts';
 import { stage } from '../../../tools/broker/mosquitto/stage.ts';
 import { roostHere } from '../../roost-here.ts';

@@ -13,8 +13,8 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { programList } from '../../../../tools/flash/program-files.ts';
-import { etcTar } from '../../../../tools/flash/tar-stream.ts';
+import { etcTar } from '../../../../tools/flash/board/tar-stream.ts';
+import { programList } from '../../../../tools/flash/program/program-files.ts';
 import { flashFolderBoard, writeProgramSwarm } from '../../../support/folder-flash.ts';
 import {
   type FakeRelease,

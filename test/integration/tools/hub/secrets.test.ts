@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { FlashCommand } from '../../../../bin/commands/flash/command.ts';
 import { loadZones } from '../../../../firmware/config/index.ts';
-import { etcOf } from '../../../../tools/flash/member-etc.ts';
+import { etcOf } from '../../../../tools/flash/etc/member-etc.ts';
 import { brokerFiles } from '../../../../tools/hub/broker-files.ts';
 import { NewSecrets } from '../../../../tools/hub/secrets.ts';
 import { roost, run } from '../../../bin/run-roost.ts';

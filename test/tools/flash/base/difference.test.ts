@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { changedLines, describeDifference } from '../../../../tools/flash/base/difference.ts';
 import { localSettings, SETTINGS } from '../../../../tools/flash/base/versions.ts';
-import { etcFilesOf } from '../../../../tools/flash/etc-files.ts';
-import { programList } from '../../../../tools/flash/program-files.ts';
+import { etcFilesOf } from '../../../../tools/flash/etc/etc-files.ts';
+import { programList } from '../../../../tools/flash/program/program-files.ts';
 import { KEY, PASSWORD, useFarm } from '../program/farm.ts';
 
 const { put, withBoard } = useFarm();

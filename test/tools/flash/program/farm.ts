@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { beforeEach } from 'vitest';
 import { newKeyText } from '../../../../firmware/config/key.ts';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
-import { programOf } from '../../../../tools/flash/program-files.ts';
+import { programOf } from '../../../../tools/flash/program/program-files.ts';
 import { newMasterText } from '../../../../tools/keys/master.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 

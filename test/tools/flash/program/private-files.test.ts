@@ -5,9 +5,9 @@ import { readableText } from '../../../../firmware/config/index.ts';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
 import { openFile } from '../../../../monitor/history/open.ts';
 import { parseTokens } from '../../../../monitor/web/tokens.ts';
-import { etcFilesOf } from '../../../../tools/flash/etc-files.ts';
+import { etcFilesOf } from '../../../../tools/flash/etc/etc-files.ts';
 import type { FileNote } from '../../../../tools/flash/program/notes.ts';
-import { programOf } from '../../../../tools/flash/program-files.ts';
+import { programOf } from '../../../../tools/flash/program/program-files.ts';
 import { qrPicture } from '../../../../tools/keys/qr.ts';
 import { KEY, useFarm } from './farm.ts';
 

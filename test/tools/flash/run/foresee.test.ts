@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { lockKey } from '../../../../firmware/config/index.ts';
-import { parseFacts } from '../../../../tools/flash/facts.ts';
+import { parseFacts } from '../../../../tools/flash/board/facts.ts';
 import { foreseeQuestions } from '../../../../tools/flash/run/foresee.ts';
 import { remembering } from '../../../../tools/flash/run/present.ts';
 import { selectedZone } from '../../../../tools/flash/swarm-file.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Manifest } from '../../../../firmware/update/index.ts';
 import { CREDENTIALS } from '../../../../tools/broker/hub-settings.ts';
-import { checkBoardPlan, planBoard } from '../../../../tools/flash/board-plan.ts';
-import { parseFacts } from '../../../../tools/flash/facts.ts';
+import { checkBoardPlan, planBoard } from '../../../../tools/flash/board/board-plan.ts';
+import { parseFacts } from '../../../../tools/flash/board/facts.ts';
 import type { HubSurvey } from '../../../../tools/flash/run/hub-survey.ts';
 import { planFlash, type Survey, type ZoneSurvey } from '../../../../tools/flash/run/plan.ts';
 import { selectedZone } from '../../../../tools/flash/swarm-file.ts';

@@ -1,0 +1,133 @@
+// Parsing of a board's text output, and the tar archives sent to a board.
+
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import { expect, test } from 'vitest';
+import { warnOfDevices } from '../../../../tools/flash/board/board-survey.ts';
+import { parseVerdict } from '../../../../tools/flash/board/guard.ts';
+import { parseFailedLog } from '../../../../tools/flash/board/journal.ts';
+import { etcTar, releaseTar } from '../../../../tools/flash/board/tar-stream.ts';
+import {
+  type BoardShell,
+  errorSummary,
+  shellCommand,
+} from '../../../../tools/flash/shell/board-shell.ts';
+import { scratchFolder } from '../../../support/scratch.ts';
+
+const scratch = scratchFolder();
+
+test.each([
+  ['trial\n', { end: 'trial' }],
+  ['good 4\n', { end: 'good', deployment: 4 }],
+  [
+    'rolled-back 5 it ended with 7\n',
+    { end: 'rolled-back', deployment: 5, reason: 'it ended with 7' },
+  ],
+  ['', { end: 'none' }],
+  ['something new', { end: 'none' }],
+])('the verdict %j', (text, verdict) => {
+  expect(parseVerdict(text)).toEqual(verdict);
+});
+
+test('the log of a failed trial is plain text, without repeats or lines of the former member', () => {
+  const entry = (_PID: string, MESSAGE: unknown) =>
+    JSON.stringify({ _SYSTEMD_INVOCATION_ID: `of ${_PID}`, _PID, MESSAGE });
+  const text = [
+    entry('former', 'the former member stops'),
+    entry('a', '{"level":"error","msg":"no such pin"}'),
+    JSON.stringify({ MESSAGE: 'systemd itself' }),
+    entry('b', 'a plain line'),
+    entry('b', [1, 2]),
+    'no JSON',
+    entry('c', 'a plain line'),
+  ].join('\n');
+  expect(parseFailedLog(text, 'former')).toMatchInlineSnapshot(`
+    [
+      "error: no such pin",
+      "a plain line",
+      "(binary data)",
+    ]
+  `);
+  expect(parseFailedLog(entry('a', 'nothing ran before it'))).toEqual(['nothing ran before it']);
+  expect(parseFailedLog('')).toEqual([]);
+});
+
+test('words reach a shell as they are', () => {
+  const argv = ["it's", '$HOME', 'a b', '`x`', '\\', '', '"', '*'];
+  const said = execFileSync('sh', ['-c', `printf '%s\\n' ${shellCommand(argv)}`], {
+    encoding: 'utf8',
+  });
+  expect(said).toBe(`${argv.join('\n')}\n`);
+});
+
+test('a complaint is the end of what was said, in one line', () => {
+  expect(errorSummary({ stdout: 'out', stderr: ' a\n\nb\nc\nd\ne\n' })).toBe('b; c; d; e');
+  expect(errorSummary({ stdout: 'out\n', stderr: '\n' })).toBe('out');
+});
+
+test('a configuration comes out of its tar with its modes', () => {
+  const into = join(scratch, 'etc');
+  mkdirSync(into);
+  const tar = etcTar([
+    { path: 'broker/r1.password', content: Buffer.from('word\n'), isSecret: true },
+    { path: 'swarm.yaml', content: Buffer.alloc(1024, 'x'), isSecret: false },
+    { path: 'empty', content: Buffer.alloc(0), isSecret: false },
+  ]);
+  execFileSync('tar', ['-xpf', '-', '-C', into], { input: tar });
+  expect(readFileSync(join(into, 'broker/r1.password'), 'utf8')).toBe('word\n');
+  expect(statSync(join(into, 'broker/r1.password')).mode & 0o777).toBe(0o600);
+  expect([statSync(join(into, 'swarm.yaml')).size, statSync(join(into, 'empty')).size]).toEqual([
+    1024, 0,
+  ]);
+});
+
+test('of a release the named files go, and their bytes are counted', async () => {
+  const [from, into] = [join(scratch, 'from'), join(scratch, 'into')];
+  for (const folder of [join(from, 'lib'), into]) mkdirSync(folder, { recursive: true });
+  writeFileSync(join(from, 'lib/a'), Buffer.alloc(100_000, 'a'));
+  writeFileSync(join(from, 'lib/b'), 'not this');
+  let counted = 0;
+  const tar = await buffer(
+    releaseTar(from, ['lib/a'], (bytes) => {
+      counted = bytes;
+    }),
+  );
+  expect(counted).toBe(tar.length);
+  execFileSync('tar', ['-xf', '-', '-C', into], { input: tar });
+  expect(execFileSync('find', ['.', '-type', 'f'], { cwd: into, encoding: 'utf8' })).toBe(
+    './lib/a\n',
+  );
+});
+
+test('ports and pins that a board has not, or may not use, are told with the mend', async () => {
+  const said: string[] = [];
+  const shell: BoardShell = {
+    shown: 'pi@r3',
+    manualCommand: (command) => `ssh pi@r3 ${command}`,
+    async run(script, { args = [] } = {}) {
+      const stdout = execFileSync('sh', ['-c', script, 'roost', ...args], { encoding: 'utf8' });
+      return { code: 0, stdout, stderr: '', isCut: false };
+    },
+    close: async () => {},
+  };
+  const warn = (line: string) => said.push(line);
+  await warnOfDevices({ shell, warn }, ['/dev/null', '/dev/ttyNone 7'], ['dialout']);
+  expect(said).toMatchInlineSnapshot(`
+    [
+      "/dev/ttyNone 7 not found on pi@r3; plug it in, or correct the port in the swarm file",
+    ]
+  `);
+  said.length = 0;
+  await warnOfDevices({ shell, warn }, ['/dev/gpiochipNone'], []);
+  expect(said[0]).toMatchInlineSnapshot(
+    `"pi@r3 has no gpio group, so the service may not be able to open /dev/gpiochipNone; run ssh pi@r3 sudo groupadd --system gpio, and assign the device to the group with a udev rule"`,
+  );
+  expect(said[1]).toMatchInlineSnapshot(
+    `"/dev/gpiochipNone not found on pi@r3; the swarm file expects the GPIO pins of a Raspberry Pi"`,
+  );
+  said.length = 0;
+  await warnOfDevices({ shell, warn }, [], []);
+  expect(said).toEqual([]);
+});

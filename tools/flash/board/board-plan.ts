@@ -1,0 +1,188 @@
+/** Decides how one board is brought up to date, and describes that. All functions are pure. */
+
+import type { Manifest } from '../../../firmware/update/index.ts';
+import { formatBytes } from '../../../src/runtime/format.ts';
+import { WIRE_VERSION } from '../../../src/wire/frame.ts';
+import { describeProgram, type ProgramSummary } from '../program/transfer.ts';
+import type { LocalRelease } from '../release/release-source.ts';
+import { settingsText } from './apply-settings.ts';
+import { boardChanges, type EtcVersions, hasConfiguration } from './board-change.ts';
+import { checkFit, type Facts, isHealthy, isRunning, radioText } from './facts.ts';
+
+interface Transfer {
+  /** The files that the board lacks, with SHA256SUMS first. */
+  readonly paths: readonly string[];
+  readonly bytes: number;
+}
+
+export interface BoardSurvey extends EtcVersions {
+  /** The board's address, for messages. */
+  readonly board: string;
+  readonly facts: Facts;
+  readonly release: Pick<LocalRelease, 'id' | 'manifest'> & { readonly fileCount: number };
+  readonly program: ProgramSummary & { readonly fileCount: number };
+  readonly etcPaths: readonly string[];
+  readonly warnings: readonly string[];
+  /** The wire version of the running release. */
+  readonly wire: number | null;
+  readonly programHashes: ReadonlyMap<string, string> | null;
+  /** Whether the installed release allows a short path. Checked only if one applies. */
+  readonly isReusable: boolean;
+  /** Empty unless the release is deployed. */
+  readonly transfer: Transfer;
+}
+
+/**
+ * What the board receives. `edit` is the program, for a member that keeps running. `release`
+ * includes the configuration and the program.
+ */
+type BoardAction = 'none' | 'settings' | 'edit' | 'program' | 'release';
+
+export interface BoardPlan
+  extends Pick<
+    BoardSurvey,
+    'id' | 'board' | 'facts' | 'release' | 'program' | 'etcPaths' | 'warnings' | 'transfer'
+  > {
+  readonly action: BoardAction;
+  readonly isOtherWire: boolean;
+}
+
+export interface FlashReport {
+  readonly id: string;
+  readonly board: string;
+  /** `unchanged`: the board already had all of it. `planned`: a dry run. */
+  readonly verdict: 'good' | 'unchanged' | 'planned';
+  readonly release: string;
+  /** Null if nothing was switched. */
+  readonly deployment: number | null;
+  /** The previous release; null for a bare board. */
+  readonly before: string | null;
+  /** The wire version changed, so this member cannot hear members on the previous release. */
+  readonly isOtherWire: boolean;
+  /** The program's version; null if no program is deployed. */
+  readonly program: string | null;
+  /** Of the release and the program. */
+  readonly filesSent: number;
+  readonly bytesSent: number;
+  /** The member's health afterwards. */
+  readonly health: Readonly<Record<string, string>>;
+}
+
+/** Space for the checksum list, folders, the configuration and concurrent system writes. */
+const MARGIN_BYTES = 32_000_000;
+
+/** The action that is enough if the installed release is intact. */
+export function leastAction(survey: BoardSurvey): BoardAction {
+  const { id, facts, release } = survey;
+  const isSameBase =
+    facts.current?.release === release.id && hasConfiguration(facts, survey) && facts.id === id;
+  if (!hasProgram(survey)) {
+    if (!isSameBase) return 'release';
+    // A new program repairs neither the radio nor the storage, but a restart might.
+    return facts.takesEdits && isHealthy({ ...facts.health, body: 'ok' }) ? 'edit' : 'program';
+  }
+  if (isSameBase && isHealthy(facts.health)) return 'none';
+  return boardChanges(facts, survey, release.id).includes('settings') ? 'settings' : 'release';
+}
+
+function hasProgram({ facts, program }: Pick<BoardSurvey, 'facts' | 'program'>): boolean {
+  return program.version === (facts.program?.version ?? null) && program.changed.length === 0;
+}
+
+export function planBoard(survey: BoardSurvey): BoardPlan {
+  const { id, board, facts, release, program, etcPaths, transfer, wire } = survey;
+  const least = leastAction(survey);
+  const action = least === 'none' || survey.isReusable ? least : 'release';
+  const isOtherWire = wire !== null && wire !== release.manifest.wire;
+  const notice = isOtherWire ? wireNotice(release.manifest, wire) : null;
+  const warnings = notice === null ? survey.warnings : [...survey.warnings, notice];
+  return { id, board, action, facts, release, program, etcPaths, transfer, isOtherWire, warnings };
+}
+
+/** The members whose boards will run other members. */
+export function replacedMembers(boards: readonly Pick<BoardSurvey, 'id' | 'facts'>[]): string[] {
+  return boards.flatMap(({ id, facts }) => (facts.id === id ? [] : (facts.id ?? [])));
+}
+
+function sendsFiles({ action }: BoardPlan): boolean {
+  return action !== 'none' && action !== 'settings';
+}
+
+/** Throws a FlashError if the board has another architecture or too little space. */
+export function checkBoardPlan(plan: BoardPlan): void {
+  const { board, facts, release, transfer, program } = plan;
+  const bytes = transfer.bytes + program.totalBytes + MARGIN_BYTES;
+  if (sendsFiles(plan)) checkFit(facts, { shown: board }, release.manifest, bytes);
+}
+
+/** The report before anything is applied. */
+export function plannedReport(plan: BoardPlan): FlashReport {
+  const { id, board, action, facts, release, program, transfer, isOtherWire } = plan;
+  return {
+    id,
+    board,
+    release: release.id,
+    before: facts.current?.release ?? null,
+    isOtherWire,
+    program: program.version,
+    filesSent: sendsFiles(plan) ? transfer.paths.length + program.fileCount : 0,
+    bytesSent: sendsFiles(plan) ? transfer.bytes + program.bytes : 0,
+    verdict: action === 'none' ? 'unchanged' : 'planned',
+    deployment: null,
+    health: facts.health,
+  };
+}
+
+/** The lines that announce the action, or replace it in a dry run. */
+export function actionLines(plan: BoardPlan, { dryRun }: { readonly dryRun: boolean }): string[] {
+  const { id, action, release, program, etcPaths } = plan;
+  if (action === 'none') {
+    const what = program.version === null ? 'configuration' : 'configuration and program';
+    return [`${id} is already running ${release.id} with this ${what}; nothing to do`];
+  }
+  if (action === 'settings') return dryRun ? [settingsText(id, { isDryRun: dryRun })] : [];
+  const what =
+    action === 'release' ? `${release.id} with ${etcPaths.join(', ')}` : 'only the program';
+  return [
+    ...(action === 'release' ? [describeTransfer(plan, dryRun)] : []),
+    ...(program.version !== null || !hasProgram(plan) ? [describeProgram(program, dryRun)] : []),
+    ...(action === 'edit'
+      ? [`only the program of ${id} ${dryRun ? 'would restart' : 'restarts'}`]
+      : []),
+    ...(dryRun ? [`would deploy ${what}, then run the health check`] : []),
+  ];
+}
+
+function describeTransfer({ release, transfer }: BoardPlan, dryRun: boolean): string {
+  const { id, fileCount: all } = release;
+  const { paths, bytes } = transfer;
+  const what = paths.length === all ? `all ${all}` : `${paths.length} of ${all}`;
+  return `${id}: ${dryRun ? 'would send' : 'sending'} ${what} files (${formatBytes(bytes)})`;
+}
+
+export function factsLine(member: string, board: string, facts: Facts): string {
+  const { arch, freeKib, current, id, health } = facts;
+  const runs =
+    current === null
+      ? 'no firmware yet'
+      : `${id ?? 'unknown member'} ${isRunning(health) ? 'running' : 'stopped, with'} ${current.release} (deployment ${current.deployment})`;
+  const radio = health.radio === undefined ? '' : `, ${radioText(health.radio)}`;
+  return `${member} at ${board}: ${arch}, ${freeKib === null ? '' : `${formatBytes(freeKib * 1024)} free, `}${runs}${radio}`;
+}
+
+/**
+ * Warns of another wire version, or returns null. `running` is the swarm's current wire
+ * version, assumed to be this program's unless known.
+ */
+export function wireNotice(
+  { version, wire }: Pick<Manifest, 'version' | 'wire'>,
+  running: number = WIRE_VERSION,
+): string | null {
+  if (wire === running) return null;
+  const age = wire > running ? 'newer' : 'older';
+  return (
+    `release ${version} uses wire protocol version ${wire}, which is ${age} than the running version ${running}. Members on different ` +
+    'versions cannot communicate. Pads stay exclusive, but some robots cannot charge until all boards are updated, so ' +
+    'charge them first and flash all boards in one session'
+  );
+}

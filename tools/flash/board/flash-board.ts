@@ -1,0 +1,173 @@
+/**
+ * Applies the plan of one locked board, over any `BoardShell`.
+ *
+ * The running release is not touched until all files have arrived and been verified. Every error
+ * states the condition in which the board was left.
+ */
+
+import { formatSeconds } from '../../../src/runtime/format.ts';
+import type { Etc } from '../etc/etc-files.ts';
+import { FlashError } from '../flash-error.ts';
+import { planProgram } from '../program/transfer.ts';
+import type { LocalRelease } from '../release/release-source.ts';
+import type { FlashReporter } from '../run/context.ts';
+import { applySettings, settingsText } from './apply-settings.ts';
+import { advanceClock } from './board-clock.ts';
+import {
+  actionLines,
+  type BoardPlan,
+  type BoardSurvey,
+  checkBoardPlan,
+  type FlashReport,
+  plannedReport,
+} from './board-plan.ts';
+import type { BoardTarget } from './board-survey.ts';
+import { type Facts, isClockBehind } from './facts.ts';
+import type { Guard } from './guard.ts';
+import { etcTarStream, releaseTar } from './tar-stream.ts';
+import { runTrial } from './trial.ts';
+
+interface FlashRequest extends BoardTarget, FlashReporter {
+  readonly id: string;
+  /** The hashes of the board's program, from the survey. */
+  readonly programHashes: BoardSurvey['programHashes'];
+  readonly waitMs: number;
+  /** The health check requires a link but no peers, which may not be on that link yet. */
+  readonly mayBeAlone?: boolean;
+}
+
+/** The health required after a wire version change, when no peer can be heard yet. */
+const ISOLATED_HEALTH = 'radio=up,store=ok,body=ok';
+
+/**
+ * Rejects with a FlashError. The previous release then still runs, unless the message says
+ * otherwise.
+ */
+export async function flashBoard(request: FlashRequest, plan: BoardPlan): Promise<FlashReport> {
+  const { shell, guard, facts, etc, programHashes } = request;
+  if (isClockBehind(facts, Date.now())) await advanceClock(shell, request);
+  for (const warning of plan.warnings) request.warn(warning);
+  checkBoardPlan(plan);
+  for (const line of actionLines(plan, { dryRun: false })) request.log(line);
+  const report = plannedReport(plan);
+  if (plan.action === 'none') return report;
+  const files = [
+    ...(plan.action === 'program' || plan.action === 'edit' ? [] : etc.files),
+    ...planProgram(etc.program, programHashes).files,
+  ];
+  try {
+    const result =
+      plan.action === 'settings'
+        ? await flashSettings(request, files)
+        : await flashDeployment(request, plan, files);
+    return { ...report, verdict: 'good', ...result };
+  } finally {
+    await guard.cleanUp();
+  }
+}
+
+type Deployed = Pick<FlashReport, 'deployment' | 'health'>;
+
+async function flashDeployment(
+  request: FlashRequest,
+  { action, program, transfer, isOtherWire }: BoardPlan,
+  files: Etc['files'],
+): Promise<Deployed> {
+  const { id, shell, guard, facts, etc, release, log } = request;
+  const before = facts.current?.release ?? null;
+  if (action === 'release') await send(request, guard, release, transfer, before);
+  if (program.hasNewRequirements)
+    log('installing the Python requirements on the board; this can take several minutes');
+  const mode = action === 'program' || action === 'edit' ? (`--${action}` as const) : '--etc';
+  const deploy = (): Promise<number> => guard.deploy(release.id, mode, etcTarStream(files));
+  const deploying = facts.knowsPrograms ? deploy() : guard.withOwnGuard(deploy);
+  const deployment = await beforeSwitch(request, before, deploying);
+  const health = await runTrial(request, guard, {
+    release: release.id,
+    deployment,
+    before,
+    role: etc.role,
+    need: isOtherWire
+      ? ISOLATED_HEALTH
+      : (request.mayBeAlone ? demandWithoutPeers : demandOfOlderGuard)(facts, etc),
+    formerPid: action === 'edit' ? undefined : facts.health.pid,
+  });
+  if (health.lostlinks)
+    request.warn(`${id} is running without full redundancy; links down: ${health.lostlinks}`);
+  // A UDP link is up as soon as its port is open, which proves little.
+  if (etc.udp !== null && health.radio === 'up')
+    log(
+      `${id} has not heard from any other member yet. This is expected for the first board; otherwise run ` +
+        shell.manualCommand('sudo -u roost roost doctor'),
+    );
+  return { deployment, health };
+}
+
+async function flashSettings(request: FlashRequest, files: Etc['files']): Promise<Deployed> {
+  const { id, guard, facts, etc } = request;
+  const { release, deployment } = facts.current!;
+  const staging = guard.deploy(release, '--etc', etcTarStream(files));
+  const staged = await beforeSwitch(request, release, staging);
+  const health = await applySettings(request, guard, etc, staged);
+  request.log(settingsText(id, { isDryRun: false }));
+  return { deployment, health };
+}
+
+/**
+ * An older guard requires only what the running member achieves, and so would accept a broken
+ * program in place of another. Returns null where the guard's own rule is enough.
+ */
+function demandOfOlderGuard({ knowsPrograms, health }: Facts, { program }: Etc): string | null {
+  if (knowsPrograms || program.command.length === 0 || (health.body ?? 'ok') === 'ok') return null;
+  const radio = health.radio === 'down' ? [] : [`radio=${health.radio}`];
+  return [...radio, ...(health.store === 'ok' ? ['store=ok'] : []), 'body=ok'].join(',');
+}
+
+/** Requires the link, even if the previous one was down. The rest must be no worse than before. */
+function demandWithoutPeers({ health }: Facts, { program }: Etc): string {
+  const { store = 'ok', body = 'ok' } = health;
+  const needsBody = body === 'ok' || program.command.length > 0;
+  return [
+    'radio=up',
+    ...(store === 'ok' ? ['store=ok'] : []),
+    ...(needsBody ? ['body=ok'] : []),
+  ].join();
+}
+
+async function send(
+  request: FlashRequest,
+  guard: Guard,
+  { id, folder }: LocalRelease,
+  { paths, bytes }: BoardPlan['transfer'],
+  before: string | null,
+): Promise<void> {
+  const beganMs = performance.now();
+  await beforeSwitch(request, before, guard.bootstrap());
+  const tar = releaseTar(folder, paths, (sent) => request.onBytes(Math.min(sent, bytes), bytes));
+  await beforeSwitch(request, before, guard.receive(id, tar));
+  request.log(`sent and verified in ${formatSeconds(performance.now() - beganMs, 1)}`);
+}
+
+/** Adds to any FlashError before the switch that the board still runs its previous release. */
+async function beforeSwitch<T>(
+  { shell }: FlashRequest,
+  before: string | null,
+  act: Promise<T>,
+): Promise<T> {
+  try {
+    return await act;
+  } catch (error) {
+    if (!(error instanceof FlashError)) throw error;
+    throw withBoardState(error, shell.shown, before);
+  }
+}
+
+export function withBoardState(
+  error: FlashError,
+  board: string,
+  before: string | null,
+): FlashError {
+  const runs = before === null ? 'still has no firmware' : `is still running ${before}`;
+  const again = error.kind === 'refused' ? '' : '; run the same command again to resume';
+  return new FlashError(error.kind, `${error.message}; ${board} ${runs}${again}`, { cause: error });
+}

@@ -1,0 +1,110 @@
+/** Operations on an already flashed board: reading its status, and rolling it back. */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { MEMBER_ENV, TRACKED } from '../etc/etc-files.ts';
+import { FlashError } from '../flash-error.ts';
+import { type BoardShell, logIndented } from '../shell/board-shell.ts';
+import { lockBoard } from './board-lock.ts';
+import { type Facts, healthText } from './facts.ts';
+import { cutOff, Guard, type GuardFiles, type Verdict } from './guard.ts';
+
+/** Read-only. Rejects with a FlashError. */
+export async function readBoardStatus(
+  shell: BoardShell,
+  own: GuardFiles,
+): Promise<{ readonly facts: Facts; readonly verdict: Verdict }> {
+  const guard = await Guard.of(shell, own);
+  const facts = await guard.facts();
+  return { facts, verdict: guard.isInstalled ? await guard.result() : { end: 'none' } };
+}
+
+/** A file of the installed configuration, or null. Rejects with a FlashError. */
+export async function readInstalled(
+  shell: BoardShell,
+  path: string,
+  maxBytes = 2 ** 30,
+): Promise<string | null> {
+  const script = 'cd "$ROOST_ROOT/opt/roost/current/etc" && head -c "$2" -- "$1"';
+  const { code, stdout, isCut } = await shell.run(script, {
+    args: [path, String(maxBytes)],
+    asRoot: true,
+  });
+  if (isCut) throw cutOff(shell);
+  return code === 0 ? stdout : null;
+}
+
+/** Whether the folder that flashed the board records its deployments. Rejects with a FlashError. */
+export async function isTracked(shell: BoardShell): Promise<boolean> {
+  return (await readInstalled(shell, MEMBER_ENV))?.includes(`\n${TRACKED}=`) ?? false;
+}
+
+interface RollBackRequest {
+  readonly shell: BoardShell;
+  readonly guard: GuardFiles;
+  readonly id: string;
+  /** How long the member has to start again. */
+  readonly waitMs: number;
+  readonly log: (line: string) => void;
+}
+
+interface RolledBack {
+  readonly id: string;
+  readonly board: string;
+  /** The release that runs now. `before` is the one that ran until the rollback. */
+  readonly release: string;
+  readonly deployment: number;
+  readonly before: string;
+  readonly health: Facts['health'];
+}
+
+const ASK_EVERY_MS = 500;
+
+/**
+ * Swaps the board's current and previous deployments. Rejects with a FlashError, changing nothing
+ * if there is no previous one.
+ */
+export async function rollBack(request: RollBackRequest): Promise<RolledBack> {
+  const { shell, id, log } = request;
+  const held = await lockBoard(shell);
+  try {
+    const guard = await Guard.of(shell, request.guard);
+    const { current, previous, id: there, trial } = await guard.facts();
+    const refuse = (what: string): never => {
+      throw new FlashError('refused', `${shell.shown}: ${what}; nothing was changed`);
+    };
+    if (current === null) return refuse('no release is installed on this board');
+    if (there !== null && there !== id) return refuse(`this board is ${there}, not ${id}`);
+    if (previous === null && trial === null)
+      return refuse('there is no previous deployment to roll back to');
+    log(`rolling back ${id} at ${shell.shown} from ${current.release}`);
+    await guard.rollback((line) => logIndented(log, line));
+    const facts = await awaitRestart(guard, request);
+    const { release, deployment } = facts.current!;
+    log(`${id} is running ${release}: ${healthText(facts.health)}`);
+    return {
+      id,
+      board: shell.shown,
+      release,
+      deployment,
+      before: current.release,
+      health: facts.health,
+    };
+  } finally {
+    await held.release();
+  }
+}
+
+async function awaitRestart(guard: Guard, { shell, id, waitMs }: RollBackRequest): Promise<Facts> {
+  const untilMs = performance.now() + waitMs;
+  for (;;) {
+    const facts = await guard.facts();
+    if (facts.current !== null && facts.health.pid !== undefined) return facts;
+    if (performance.now() > untilMs)
+      throw new FlashError(
+        'time-out',
+        `${shell.shown}: ${id} was rolled back to ${facts.current?.release ?? 'an empty installation'}, but did not start within ` +
+          `${Math.round(waitMs / 1000)} s; check its log: ${shell.manualCommand(`sudo journalctl -u roost-${facts.role ?? 'robot'} -n 50`)}`,
+      );
+    await sleep(ASK_EVERY_MS);
+  }
+}

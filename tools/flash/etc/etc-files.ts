@@ -1,0 +1,360 @@
+/**
+ * Assembles one member's configuration for its board: the swarm file, the files that it names, the
+ * member's key and password, and `member.env`, which tells the systemd units which member to run.
+ *
+ * A stolen board must reveal as little as possible, so it receives no other member's key or
+ * password.
+ */
+
+import { createHash } from 'node:crypto';
+import { bodyOf } from '../../../firmware/body/index.ts';
+import { parseBrokerUrl } from '../../../firmware/config/choices.ts';
+import {
+  applySettings,
+  type BoardConfig,
+  configError,
+  findMember,
+  IDENTICAL_ID,
+  MEMBERS_LOCK,
+  NOT_OF_ZONES,
+  numberingOf,
+  parseSource,
+  predatesCables,
+  readZones,
+  robotCharging,
+  type SwarmConfig,
+  shownPath,
+  simulatedAmongReal,
+  valueAt,
+} from '../../../firmware/config/index.ts';
+import { isLoopbackHost, radioBrokerUrls, radioDevice } from '../../../firmware/radio/index.ts';
+import { withoutLiveSettings } from '../../../firmware/update/index.ts';
+import { isRobot, type MemberIndex, memberId } from '../../../src/protocol/index.ts';
+import { usesHub } from '../../broker/hub-settings.ts';
+import { brokerUrlsOf } from '../../broker/urls.ts';
+import { signatureWarnings } from '../../doctor/signature-warnings.ts';
+import { udpAddresses } from '../../doctor/udp-port.ts';
+import { bridgeFiles } from '../../hub/bridge/plan.ts';
+import { boardLockText } from '../../members/plan.ts';
+import { mdnsHostname, type UdpHost } from '../board/host-names.ts';
+import { type SystemNeeds, systemNeedsOf } from '../board/system-needs.ts';
+import type { SecretSources } from '../program/private-files.ts';
+import { NO_PROGRAM, type Program, programOf } from '../program/program-files.ts';
+import { allZones, selectedZone } from '../swarm-file.ts';
+import { accessFiles, accessVariables, assertDeployable } from './access.ts';
+import { type Change, newText } from './board-paths.ts';
+import { boardKey } from './member-key.ts';
+import {
+  type EtcFile,
+  type NamedFiles,
+  type NamedFilesRequest,
+  namedFiles,
+} from './named-files.ts';
+
+export const MEMBER_ENV = 'member.env';
+/** Absent from `member.env` if a release that keeps no record (base/record.ts) flashed the board. */
+export const TRACKED = 'ROOST_TRACKED';
+export const SWARM_FILE = 'swarm.yaml';
+
+export interface Etc extends UdpHost {
+  readonly role: 'robot' | 'pad';
+  /** The zones that the member may be in, beginning with the one in which it starts. */
+  readonly zones: readonly SwarmConfig[];
+  /** Sorted by path, followed by `members.lock`, if there is one, and `member.env`. */
+  readonly files: readonly EtcFile[];
+  /** The member's program, which has its own version and is not part of `files` or `digest`. */
+  readonly program: Program;
+  readonly warnings: readonly string[];
+  /** One message for each setting that differs in the board's copy of the swarm file. */
+  readonly moved: readonly string[];
+  /**
+   * A hash of the files, as twelve hex digits. Shows whether a board has exactly this
+   * configuration.
+   */
+  readonly digest: string;
+  /** Like `digest`, but without comments and the settings that a running member can change. */
+  readonly fixedDigest: string;
+  /** The device files that the member needs on its board: serial ports and pins. */
+  readonly devices: readonly string[];
+  readonly needs: SystemNeeds;
+}
+
+interface EtcRequest extends NamedFilesRequest, SecretSources {
+  /** Additional variables for member.env, which an operator set on that board by hand. */
+  readonly settings?: Readonly<Record<string, string>> | undefined;
+  /** Nothing will be deployed, so a broken program must not prevent a status report or rollback. */
+  readonly isInspection?: boolean | undefined;
+  /** The member's program, if it was already read. */
+  readonly program?: Program | undefined;
+}
+
+/** Throws a ConfigError that lists all problems. */
+export function etcFilesOf(request: EtcRequest): Etc {
+  const { id, env = process.env } = request;
+  const config = selectedZone(request, { env, member: id });
+  const member = memberToFlash(config, id);
+  const role = isRobot(config.roster, member) ? 'robot' : 'pad';
+  if (role === 'pad') needController(config, id);
+  if (!request.isInspection) assertDeployable(config, id);
+  const stays = memberZones(request, config);
+  const { files, text, changes } = stays.length === 1 ? stays[0]!.named : mergeZones(stays);
+  const configs = stays.map((stay) => stay.config);
+  const hasPassword = configs
+    .flatMap((one) => [...brokerUrlsOf(one), ...boardUrls(one)])
+    .map((url) => parseBrokerUrl(url))
+    .some((url) => typeof url !== 'string' && url.password !== null);
+  const isSecret = hasPassword || (request.monitor === true && config.notify !== undefined);
+  const all: EtcFile[] = [{ path: SWARM_FILE, content: Buffer.from(text), isSecret }];
+  const hasBridge = config.bridge && config.hub === id && usesHub(config) && !request.isInspection;
+  const bridge = hasBridge ? bridgeFiles(allZones(request)) : [];
+  for (const file of [...files, ...bridge, ...accessFiles(config, id)])
+    if (!all.some(({ path }) => path === file.path)) all.push(file);
+  all.sort((a, b) => (a.path < b.path ? -1 : 1));
+  const variables = accessVariables(config, id);
+  const hashed = [...all, ...configs.flatMap(ownNumbering)];
+  const digest = digestOf(hashed, request, variables);
+  const fixedDigest = digestOf(hashed.map(fixedPart), request, variables);
+  const content = memberEnv(request, role, {
+    ...variables,
+    [TRACKED]: 'yes',
+    ROOST_FIXED: fixedDigest,
+    ROOST_CONFIGURATION: digest,
+  });
+  const lock = boardLockText(configs);
+  if (lock !== null) all.push({ path: MEMBERS_LOCK, content: Buffer.from(lock), isSecret: false });
+  all.push({ path: MEMBER_ENV, content, isSecret: false });
+  const program =
+    request.program ?? (request.isInspection ? NO_PROGRAM : programOf(config, id, request));
+  assertSeparate(config, all, program);
+  const devices = [...new Set(configs.flatMap((one) => devicesOf(one, id)))];
+  return {
+    id,
+    role,
+    zones: configs,
+    files: all,
+    program,
+    warnings: [
+      ...new Set([
+        ...stays.flatMap(({ warning }) => warning ?? []),
+        ...configs.flatMap(localBrokers),
+        ...configs.flatMap(localUdpAddresses),
+        ...configs.flatMap(signatureWarnings),
+        ...(role === 'robot' ? cableWarnings(config, id, text) : []),
+        ...simulatedAmongReal(configs),
+        ...program.warnings,
+      ]),
+    ],
+    moved: changes.map(movedText),
+    digest,
+    fixedDigest,
+    devices,
+    needs: systemNeedsOf(boardToFlash(config, id), devices),
+    udp: udpOf(config, id),
+  };
+}
+
+/** The board's copy of the swarm file may lack the only settings that imply a cable. */
+function cableWarnings(config: SwarmConfig, id: string, copy: string): string[] {
+  if (robotCharging(config, id).offDock || predatesCables(config)) return [];
+  const { value } = parseSource(copy, SWARM_FILE);
+  const batteries = value.battery ?? valueAt(value, ['zones', config.zone, 'battery']);
+  if (!predatesCables(config, { batteries, hub: value.hub })) return [];
+  return [
+    'a flashed robot may keep driving with a charging cable plugged in; in the swarm file, set charging.offDock to cable, or to onboard for a source such as a solar panel',
+  ];
+}
+
+/** Identical robots are all flashed as `robot`, because their slots are not known yet. */
+function memberToFlash(config: SwarmConfig, id: string): MemberIndex {
+  const { anonymous, roster, file } = config;
+  if (anonymous && id === IDENTICAL_ID) return 0;
+  const member = findMember(config, id);
+  if (!anonymous || !isRobot(roster, member)) return member;
+  const what = `cannot flash a board as ${id}, because identical robots choose their slots at run time`;
+  throw configError(shownPath(file), what, `flash every robot with the ID ${IDENTICAL_ID}`);
+}
+
+/** Files from outside the swarm file's folder move into `etc/`, where a program file may be. */
+function assertSeparate({ file }: SwarmConfig, etc: readonly EtcFile[], { files }: Program): void {
+  const contains = (a: string, b: string): boolean => `${b}/`.startsWith(`${a}/`);
+  const clash = files.find(({ path }) =>
+    etc.some((other) => contains(other.path, path) || contains(path, other.path)),
+  );
+  if (clash === undefined) return;
+  throw configError(
+    shownPath(file),
+    `the program file ${clash.path} conflicts with a configuration file on the board`,
+    'rename the file',
+  );
+}
+
+function needController({ roster, file }: SwarmConfig, id: string): void {
+  if (roster.pads.find((pad) => pad.id === id)?.guard === 'controller') return;
+  throw configError(
+    shownPath(file),
+    `pad ${id} has no controller to flash (guard: robots)`,
+    'flash only the robots, or set guard: controller for this pad',
+  );
+}
+
+/** A zone that the member may be in. */
+interface MemberZone {
+  readonly config: SwarmConfig;
+  readonly named: NamedFiles;
+  /** A warning about the member's key in this zone, or null. */
+  readonly warning: string | null;
+}
+
+/** Most members have one zone. A visitor has several, beginning with the one in which it starts. */
+function memberZones(request: EtcRequest, start: SwarmConfig): MemberZone[] {
+  const { config: path, set, text, id, env = process.env } = request;
+  const choice = { set, member: start.anonymous ? undefined : id, isWhole: !start.anonymous };
+  const { zones, set: settings } = readZones(path, { ...choice, text });
+  return zones.map((zone) => {
+    const name = String(zone.value.zone);
+    const config =
+      zones.length === 1 ? start : selectedZone(request, { env, member: id, zone: name });
+    const { text: keyText, warning } = boardKey(config, id, env);
+    applySettings(zone.value, settings);
+    const into = zones.length === 1 ? '' : `${name}/`;
+    return { config, warning, named: namedFiles(request, { zone, config, keyText, into }) };
+  });
+}
+
+/**
+ * Recombines the zones into one file. Each has its own folder, because keys and passwords differ.
+ */
+function mergeZones(stays: readonly MemberZone[]): Pick<NamedFiles, 'files' | 'text' | 'changes'> {
+  const zones = stays.map(({ config, named }) => {
+    const own = Object.entries(named.value).filter(([key]) => !NOT_OF_ZONES.includes(key));
+    return [config.zone, Object.fromEntries(own)] as const;
+  });
+  const changes = stays.flatMap((stay, index) =>
+    stay.named.changes.flatMap(({ path, to }): Change[] => {
+      if (path[0] === 'hub' || path[0] === 'bridge') return [];
+      if (path[0] === 'notify') return index === 0 ? [{ path, to }] : [];
+      return [{ path: ['zones', stay.config.zone, ...path], to }];
+    }),
+  );
+  const { swarm, hub, update, notify } = stays[0]!.named.value;
+  const value = {
+    swarm,
+    ...(stays.some(({ config }) => config.boards.has(String(hub))) ? { hub } : {}),
+    ...(update ? { update } : {}),
+    ...(notify ? { notify } : {}),
+    zones: Object.fromEntries(zones),
+  };
+  return {
+    files: stays.flatMap(({ named }) => named.files),
+    text: newText(value, changes),
+    changes,
+  };
+}
+
+function movedText({ path, to }: Change): string {
+  if (to === undefined) return `omitting ${path.join('.')} from the board's copy of the swarm file`;
+  const text = typeof to === 'string' ? to : JSON.stringify(to);
+  return `setting ${path.join('.')} to ${text} in the board's copy of the swarm file`;
+}
+
+function memberEnv(
+  { id, monitor, settings = {} }: EtcRequest,
+  role: string,
+  variables: Readonly<Record<string, string>>,
+): Buffer {
+  const lines = {
+    ROOST_ROLE: role,
+    ROOST_ID: id,
+    ROOST_MONITOR: monitor ? 'yes' : 'no',
+    ...settings,
+    ...variables,
+  };
+  return Buffer.from(
+    Object.entries(lines)
+      .map(([name, value]) => `${name}=${value}\n`)
+      .join(''),
+  );
+}
+
+/** The lock affects a member only where its numbering differs from the order of the swarm file. */
+function ownNumbering({ roster, fileRoster }: SwarmConfig): EtcFile[] {
+  const content = Buffer.from(JSON.stringify(numberingOf(roster)));
+  return fileRoster ? [{ path: MEMBERS_LOCK, content, isSecret: false }] : [];
+}
+
+function fixedPart(file: EtcFile): EtcFile {
+  if (file.path !== SWARM_FILE) return file;
+  const fixed = withoutLiveSettings(parseSource(file.content.toString(), SWARM_FILE).value);
+  return { ...file, content: Buffer.from(JSON.stringify(fixed)) };
+}
+
+/** Omits the settings made on the board, so that the digest can be computed without a shell. */
+function digestOf(
+  files: readonly EtcFile[],
+  { id, monitor = false }: EtcRequest,
+  variables: Readonly<Record<string, string>>,
+): string {
+  const hash = createHash('sha256').update(`${JSON.stringify([id, monitor, variables])}\n`);
+  for (const { path, content } of files) {
+    hash.update(`${createHash('sha256').update(content).digest('hex')}  ${path}\n`);
+  }
+  return hash.digest('hex').slice(0, 12);
+}
+
+function boardToFlash(config: SwarmConfig, id: string): BoardConfig {
+  return config.boards.get(memberId(config.roster, memberToFlash(config, id)))!;
+}
+
+/** Warns about a broker at localhost, which on the board means the board itself. */
+function localBrokers({ links, telemetry }: SwarmConfig): string[] {
+  const isLocal = (url: string) => {
+    const address = parseBrokerUrl(url);
+    return typeof address !== 'string' && isLoopbackHost(address.host);
+  };
+  const named = [
+    ...(radioBrokerUrls(links).some(isLocal) ? ['radio.mqtt'] : []),
+    ...(telemetry?.urls.some(isLocal) ? ['telemetry.mqtt'] : []),
+  ];
+  return named.length === 0
+    ? []
+    : [
+        `the broker address in ${named.join(' and ')} is localhost, so the board will try to connect to itself; ` +
+          "use the broker's hostname or IP address on the robots' network",
+      ];
+}
+
+function localUdpAddresses(config: SwarmConfig): string[] {
+  const ids = [...udpAddresses(config)].flatMap(([id, { host }]) =>
+    isLoopbackHost(host) ? id : [],
+  );
+  if (ids.length === 0) return [];
+  return [
+    `radio.udp gives ${ids.join(', ')} a loopback address, which no other board can reach; ` +
+      `use udp: "%id.local:7440", or each board's network address`,
+  ];
+}
+
+function udpOf(config: SwarmConfig, id: string): Etc['udp'] {
+  const addresses = udpAddresses(config);
+  const own = addresses.get(id);
+  if (own === undefined) return null;
+  const usesMdns = [...addresses.values()].some(({ host }) => mdnsHostname(host) !== null);
+  return { host: own.host, usesMdns };
+}
+
+/** The URLs of smart plugs and of rosbridge. */
+function boardUrls({ boards }: SwarmConfig): string[] {
+  return [...boards.values()].flatMap((board) => {
+    if (board.kind === 'plug') return board.broker ?? [];
+    return board.kind === 'ros2' ? board.url : [];
+  });
+}
+
+function devicesOf(config: SwarmConfig, id: string): string[] {
+  const board = boardToFlash(config, id);
+  const devices = (bodyOf(board).devices?.(board) ?? []).map(({ path }) => path);
+  const radios = config.links.flatMap(
+    (link) => radioDevice(link)?.path.replaceAll('%id', id) ?? [],
+  );
+  return [...devices, ...radios];
+}

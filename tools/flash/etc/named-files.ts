@@ -1,0 +1,175 @@
+/**
+ * Collects the files that one zone of a swarm file names, and rewrites their paths for the board.
+ */
+
+import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { parseDocument } from 'yaml';
+import {
+  configError,
+  deriveSettings,
+  IDENTICAL_ID,
+  isWired,
+  measuredEntry,
+  notifyPaths,
+  type Path,
+  robotCharging,
+  type Source,
+  type SwarmConfig,
+  shownPath,
+  valueAt,
+} from '../../../firmware/config/index.ts';
+import {
+  brokerCredentials,
+  MONITOR_USER,
+  memberCredentials,
+} from '../../../firmware/mqtt/index.ts';
+import { TOKENS_FILE, tokensPath, usesHub } from '../../broker/hub-settings.ts';
+import type { SwarmFile } from '../swarm-file.ts';
+import { BoardPaths, type Change, changedText, newText } from './board-paths.ts';
+import { withoutBatteries } from './without-batteries.ts';
+
+/** The board's file for a key that the administrator takes from the environment. */
+const KEY_FILE = 'swarm.key';
+
+export interface EtcFile {
+  /** Relative to the configuration folder. */
+  readonly path: string;
+  readonly content: Buffer;
+  /** Readable only by the member's user. */
+  readonly isSecret: boolean;
+  readonly isExecutable?: boolean;
+}
+
+export interface NamedFilesRequest extends SwarmFile {
+  readonly id: string;
+  /** The board also runs the monitor. */
+  readonly monitor?: boolean | undefined;
+  readonly env?: NodeJS.ProcessEnv | undefined;
+}
+
+export interface NamedFiles {
+  readonly files: readonly EtcFile[];
+  /** The text of the swarm file for the board. */
+  readonly text: string;
+  /** How that text differs from the original. */
+  readonly changes: readonly Change[];
+  /** The zone as the original swarm file has it, but with only this robot's measured `battery`. */
+  readonly value: Record<string, unknown>;
+}
+
+interface ZoneTarget {
+  readonly zone: Source;
+  readonly config: SwarmConfig;
+  readonly keyText: string;
+  /** The subfolder for the files, ending in a slash. Empty for the swarm file's own folder. */
+  readonly into: string;
+}
+
+export function namedFiles(
+  { id, monitor, env = process.env, ...file }: NamedFilesRequest,
+  { zone, config, keyText, into }: ZoneTarget,
+): NamedFiles {
+  const derived = deriveSettings(zone, file.set);
+  const value = withoutBatteries(zone.value);
+  const paths = new BoardPaths(dirname(config.file));
+  const files: EtcFile[] = [];
+  const changes: Change[] = [];
+  /** The board's path of the file that the setting `path` names, or null if it is not set. */
+  const relocate = (path: Path): string | null => {
+    const written = valueAt(value, path);
+    if (typeof written !== 'string') return null;
+    const onBoard = into + paths.boardPathOf(written).onBoard;
+    const stays = written.replace(/^\.\//, '') === onBoard;
+    if (!stays) changes.push({ path, to: `./${onBoard}` });
+    return onBoard;
+  };
+  const add = (
+    at: string,
+    who: string,
+    content: Buffer,
+    { isSecret }: { readonly isSecret: boolean },
+  ): void => {
+    files.push({ path: at.replaceAll('%id', who), content, isSecret });
+  };
+
+  const keyAt = relocate(['key', 'file']);
+  if (keyAt === null) changes.push({ path: ['key'], to: { file: `./${into}${KEY_FILE}` } });
+  add(keyAt ?? into + KEY_FILE, id, Buffer.from(keyText), { isSecret: true });
+
+  const passwordAt = relocate(['broker', 'passwordFile']);
+  const ownEnv = { ...env, ROOST_BROKER_USER: '', ROOST_BROKER_PASSWORD: '' };
+  const own = memberCredentials(config, id, ownEnv).password;
+  if (passwordAt !== null && own !== null)
+    add(passwordAt, id, Buffer.from(`${own}\n`), { isSecret: true });
+  if (passwordAt !== null && monitor && passwordAt.includes('%id')) {
+    const { password } = brokerCredentials(config, MONITOR_USER, ownEnv);
+    add(passwordAt, MONITOR_USER, Buffer.from(`${password}\n`), { isSecret: true });
+  }
+  const authorityAt = relocate(['broker', 'caFile']);
+  if (authorityAt !== null)
+    add(authorityAt, id, contentOf(config.broker.caFile!), { isSecret: false });
+
+  if (config.hub === id && monitor && usesHub(config))
+    add(TOKENS_FILE, id, contentOf(tokensPath(config)), { isSecret: true });
+  if (config.bridge) changes.push({ path: ['bridge'], to: undefined });
+  // The board's copy has only its zone, in which a hub from another zone would be unknown.
+  if (config.hub !== undefined && !config.boards.has(config.hub))
+    changes.push({ path: ['hub'], to: undefined });
+
+  // Only the monitor needs the notification targets, whose URLs are secrets.
+  if (!monitor && 'notify' in value) changes.push({ path: ['notify'], to: undefined });
+  for (const [index, path] of (monitor ? notifyPaths(value) : []).entries()) {
+    const target = config.notify![index]!;
+    if ('urlFile' in target)
+      add(relocate([...path, 'urlFile'])!, id, contentOf(target.urlFile), { isSecret: true });
+  }
+
+  for (const { path, who, board } of boardsIn(value, config)) {
+    if (board === undefined || !isWired(board)) continue;
+    const at = relocate([...path, 'file']);
+    if (at !== null) add(at, who, contentOf(board.file), { isSecret: false });
+  }
+  const text = zone.isWritten
+    ? changedText(file, [...derived, ...changes])
+    : newText(value, changes);
+  const battery = ownBattery(config, id);
+  if (!battery) return { files, text, changes, value };
+  const document = parseDocument(text);
+  document.set('battery', document.createNode(battery, { flow: true }));
+  return { files, text: String(document), changes, value: { ...value, battery } };
+}
+
+/** A board gets only what its robot uses, so that no other change to `battery` restarts it. */
+function ownBattery(config: SwarmConfig, id: string): object | undefined {
+  const robot = config.anonymous && id === IDENTICAL_ID ? config.roster.robots[0]!.id : id;
+  const { battery } = robotCharging(config, robot);
+  return battery && measuredEntry(battery);
+}
+
+/** Each member's board, with its path in the swarm file. */
+function boardsIn(value: unknown, { anonymous, boards, roster }: SwarmConfig) {
+  const listed = (['robots', 'pads'] as const).flatMap((kind) => {
+    const list = valueAt(value, [kind]);
+    if (!Array.isArray(list)) return [];
+    return list.map(({ id }: { readonly id: string }, index) => {
+      return { path: [kind, index, 'board'] as Path, who: id, board: boards.get(id) };
+    });
+  });
+  if (!anonymous) return listed;
+  const board = boards.get(roster.robots[0]!.id);
+  return [{ path: ['robots', 'board'] as Path, who: IDENTICAL_ID, board }, ...listed];
+}
+
+function contentOf(path: string): Buffer {
+  try {
+    return readFileSync(path);
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    throw configError(
+      shownPath(path),
+      code === 'ENOENT' ? 'file not found' : `cannot read the file (${code})`,
+      'correct the path in the swarm file',
+    );
+  }
+}
