@@ -1,5 +1,5 @@
 /**
- * Measures the browser's CPU time for the monitor page while the hub sends ten updates a second.
+ * Measures the browser's CPU time for the monitor page while the monitor sends ten updates a second.
  * With 50 robots, every update changes all of them; with 2,000, each changes every three seconds.
  *
  * It reports the page's main thread (script, style, layout, paint) and the whole renderer process,
@@ -10,7 +10,7 @@ import { orderRobots } from '../monitor/page/swarm/robot-order.ts';
 import type { RobotView } from '../monitor/view/view.ts';
 import { launchChromium } from '../test/support/browser.ts';
 import { crowdedAround, crowdedTimeline } from '../test/support/fake-history.ts';
-import { type FakeHub, openFakeHub } from '../test/support/fake-hub.ts';
+import { type FakeMonitor, openFakeMonitor } from '../test/support/fake-monitor.ts';
 import { fakeSwarm } from '../test/support/fake-swarm.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
@@ -67,14 +67,14 @@ function sortTimesMs(): number[] {
 
 /** From a key press to the next frame, for five keys that zoom and pan. */
 async function redrawTimesMs(): Promise<number[]> {
-  const hub = await openFakeHub({
+  const monitor = await openFakeMonitor({
     view: fakeSwarm({ robots: 6 }),
     history: (url) => (url.pathname.endsWith('/around') ? crowdedAround : crowdedTimeline)(url),
   });
   const browser = await launchChromium();
   try {
     const tab = await browser.newPage({ viewport: { width: 1280, height: 900 } });
-    await tab.goto(`${hub.url}#timeline?at=${Date.now() - 60_000}&window=50000`);
+    await tab.goto(`${monitor.url}#timeline?at=${Date.now() - 60_000}&window=50000`);
     await tab.locator('.v-many').waitFor();
     return await tab.evaluate<number[]>(`(async () => {
       const stage = document.querySelector('.v-stage');
@@ -89,7 +89,7 @@ async function redrawTimesMs(): Promise<number[]> {
     })()`);
   } finally {
     await browser.close();
-    await hub.close();
+    await monitor.close();
   }
 }
 
@@ -100,12 +100,12 @@ interface Measured {
 }
 
 async function measure(load: Load): Promise<Measured> {
-  const hub = await openFakeHub({ view: fakeSwarm(load) });
+  const monitor = await openFakeMonitor({ view: fakeSwarm(load) });
   const browser = await launchChromium();
   try {
     const context = await browser.newContext({ viewport: { width: 1280, height: 900 } });
     const tab = await context.newPage();
-    await tab.goto(hub.url);
+    await tab.goto(monitor.url);
     await tab.locator('.live[data-up="yes"]').waitFor();
     const debug = await context.newCDPSession(tab);
     const system = await browser.newBrowserCDPSession();
@@ -122,7 +122,7 @@ async function measure(load: Load): Promise<Measured> {
         deltas: changes.count(),
       };
     };
-    const changes = keepChanging(hub, load.changing);
+    const changes = keepChanging(monitor, load.changing);
     await sleep(WARM_UP_MS);
     const before = await spent();
     await sleep(MEASURED_MS);
@@ -141,12 +141,12 @@ async function measure(load: Load): Promise<Measured> {
     };
   } finally {
     await browser.close();
-    await hub.close();
+    await monitor.close();
   }
 }
 
-function keepChanging(hub: FakeHub, share: number): { stop(): void; count(): number } {
-  const ids = Object.keys(hub.view.robots);
+function keepChanging(monitor: FakeMonitor, share: number): { stop(): void; count(): number } {
+  const ids = Object.keys(monitor.view.robots);
   const each = Math.ceil(ids.length * share);
   let at = 0;
   let count = 0;
@@ -154,11 +154,11 @@ function keepChanging(hub: FakeHub, share: number): { stop(): void; count(): num
     const robots: Record<string, RobotView> = {};
     for (let i = 0; i < each; i += 1) {
       const id = ids[(at + i) % ids.length]!;
-      robots[id] = changed(hub.view.robots[id]!, count + i);
+      robots[id] = changed(monitor.view.robots[id]!, count + i);
     }
     at += each;
     count += 1;
-    hub.emit({ robots, figures: { ...hub.view.figures, entriesInAll: count } });
+    monitor.emit({ robots, figures: { ...monitor.view.figures, entriesInAll: count } });
   }, EVERY_MS);
   return { stop: () => clearInterval(timer), count: () => count };
 }

@@ -1,6 +1,6 @@
 /**
  * The viewer's input: plain, precomputed data. A simulator report embeds it as JSON, and the
- * monitor's page builds it from the hub's history. Long lists are stored as columns (one array per
+ * monitor's page builds it from the monitor's history. Long lists are stored as columns (one array per
  * field), which keeps reports small.
  *
  * Members are indices into `members`, with -1 for the world or for none. Strings are indices into

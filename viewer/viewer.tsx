@@ -2,7 +2,7 @@
  * The trace viewer: lanes of intervals, one line per member with frames as arrows between them, and
  * a text transcript.
  *
- * The monitor's page uses it for the hub's history, and simulator reports for a whole run. The
+ * The monitor's page uses it for the monitor's history, and simulator reports for a whole run. The
  * parent component owns the view state and may clamp it.
  */
 import { useCallback, useMemo, useState } from 'preact/hooks';

@@ -59,7 +59,7 @@ export class ActivityRecorder {
     this.clock = clock;
   }
 
-  /** Ends the rows that a previous hub process left open, at the last time that process wrote. */
+  /** Ends the rows that a previous monitor process left open, at the last time that process wrote. */
   begin(statements: Statements): void {
     this.open.clear();
     const open = statements.of('SELECT id FROM activities WHERE until_ms IS NULL').all();

@@ -55,7 +55,7 @@ export class AlarmRecorder {
     this.clock = clock;
   }
 
-  /** Ends alarms that a previous hub process left open, at the last time that process wrote. */
+  /** Ends alarms that a previous monitor process left open, at the last time that process wrote. */
   begin(statements: Statements): void {
     this.raised.clear();
     const open = statements.of('SELECT id FROM alarms WHERE until_ms IS NULL').all();

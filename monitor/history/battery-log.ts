@@ -2,7 +2,7 @@
 
 import type { Statements } from './rows.ts';
 
-/** More than ten days of samples. The limit bounds the time for which a request blocks the hub. */
+/** More than ten days of samples. The limit bounds the time for which a request blocks the monitor. */
 const MAX_ROWS = 100_000;
 
 export function batteryLog(

@@ -91,7 +91,7 @@ export class HistoryClock {
     return wallMs - this.current.clockOffsetMs;
   }
 
-  /** When the previous hub process last wrote, on the clock by which the given row is dated. */
+  /** When the previous monitor process last wrote, on the clock by which the given row is dated. */
   previousEndMs(table: Table, id: number): number {
     const { periods, current } = this;
     const period = periods.find(({ lastIds }) => id <= lastIds[table]) ?? current;

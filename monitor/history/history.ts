@@ -1,6 +1,6 @@
 /**
- * The hub's history in an SQLite file, bounded by age and size and written in batches. If the disk
- * is full or the file breaks, the hub continues without a history, warns, and retries.
+ * The monitor's history in an SQLite file, bounded by age and size and written in batches. If the disk
+ * is full or the file breaks, the monitor continues without a history, warns, and retries.
  */
 
 import { errorMessage } from '../../src/runtime/format.ts';
@@ -116,7 +116,7 @@ export class History {
     }
   }
 
-  /** Event ids are consecutive, also across restarts of the hub. */
+  /** Event ids are consecutive, also across restarts of the monitor. */
   event(event: Omit<HistoryEvent, 'id'>, zone: string | null): HistoryEvent {
     const { atMs, from, pad, what } = event;
     const id = this.insert('events', atMs, zone, from, event.event, pad, JSON.stringify(what));

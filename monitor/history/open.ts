@@ -105,7 +105,7 @@ class UnusableFileError extends Error {}
 function openAndMigrate(path: string, maxBytes: number): OpenedFile {
   const database = new DatabaseSync(path);
   try {
-    // Only one hub may use a file: two would give the same ids to different events.
+    // Only one monitor may use a file: two would give the same ids to different events.
     database.exec('PRAGMA busy_timeout = 2000; PRAGMA locking_mode = EXCLUSIVE;');
     // auto_vacuum must be set before the first table exists, or the file never shrinks.
     database.exec(`PRAGMA page_size = ${PAGE_BYTES}; PRAGMA auto_vacuum = INCREMENTAL;`);

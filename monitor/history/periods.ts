@@ -1,8 +1,8 @@
 /**
  * Decides which readings of the wall clock were wrong, and what the time really was.
  *
- * A period lasts from one start of the hub or step of the clock to the next. Its offset is the wall
- * clock minus the hub's running time, which is monotonic and continues across restarts. Downtime
+ * A period lasts from one start of the monitor or step of the clock to the next. Its offset is the wall
+ * clock minus the monitor's running time, which is monotonic and continues across restarts. Downtime
  * only increases the offset, so the offsets of correct periods never decrease.
  */
 
@@ -10,7 +10,7 @@ import type { RowIds } from './schema.ts';
 
 export interface Period {
   readonly id: number;
-  /** The id of the first period of the same hub process. */
+  /** The id of the first period of the same monitor process. */
   readonly run: number;
   /** In running time. */
   readonly fromMs: number;

@@ -2,11 +2,11 @@
  * The history's tables, and the version stored in the file (`user_version`).
  *
  * Rows are written in time order, so the lowest ids are the oldest rows and are trimmed first
- * (trim.ts). All times are milliseconds since 1970 on the hub's clock, corrected by clock.ts.
+ * (trim.ts). All times are milliseconds since 1970 on the monitor's clock, corrected by clock.ts.
  *
  * Opening an older file adds the tables and columns that it lacks (open.ts). Therefore every column
  * is nullable or has a default, and nothing is ever renamed. The version must stay the same,
- * because an older hub rejects a file with a higher one.
+ * because an older monitor rejects a file with a higher one.
  */
 
 import { DatabaseSync } from 'node:sqlite';

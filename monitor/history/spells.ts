@@ -42,7 +42,7 @@ export class SpellRecorder {
     this.clock = clock;
   }
 
-  /** Continues the holds that a previous hub process left open, and ends its other spells. */
+  /** Continues the holds that a previous monitor process left open, and ends its other spells. */
   begin(statements: Statements): void {
     this.activities.clear();
     this.holds.clear();

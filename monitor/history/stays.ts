@@ -27,10 +27,10 @@ interface Stay {
   batteryBefore: number | null;
   batteryAfter: number | null;
   notes: readonly string[];
-  /** The events that began and ended the stay, if this hub process saw them. */
+  /** The events that began and ended the stay, if this monitor process saw them. */
   readonly first?: HistoryEvent['what'];
   last?: HistoryEvent['what'];
-  /** `unseen`: the hub may have missed the docking. `left`: the robot is known to be gone. */
+  /** `unseen`: the monitor may have missed the docking. `left`: the robot is known to be gone. */
   progress: 'approaching' | 'unseen' | 'docked' | 'left';
   hasExited: boolean;
   /** An acceptor has reported that the robot stopped renewing. */
@@ -75,7 +75,7 @@ export class StayRecorder {
     this.corridors = corridors;
   }
 
-  /** Takes over the stays that a previous hub process left open, so that each is counted once. */
+  /** Takes over the stays that a previous monitor process left open, so that each is counted once. */
   begin(statements: Statements, wallMs: number, nowMs: number): void {
     this.robots.clear();
     this.changed.clear();
@@ -208,7 +208,7 @@ export class StayRecorder {
       `INSERT INTO ${table} (id, at_ms, zone, pad, robot, epoch, counter) VALUES (?, ?, ?, ?, ?, ?, ?)`,
       ...[atMs, zone, pad, from, whole(epoch), whole(counter)],
     );
-    // A renewal starts a stay only if the hub missed its beginning.
+    // A renewal starts a stay only if the monitor missed its beginning.
     const battery = event.event === 'enter' ? robot.battery : null;
     if (event.event !== 'enter') robot.notes = [];
     const stay: Stay = {
@@ -304,7 +304,7 @@ export class StayRecorder {
     for (const stay of robot.stays.values()) {
       if (stay.table !== 'stays' || !isOpen(stay)) continue;
       if (before === undefined) {
-        // The stay is from a previous hub process, which knew more.
+        // The stay is from a previous monitor process, which knew more.
         if (stay.reason !== null) stay.progress = 'left';
       } else if (boot !== before) {
         if (nowMs <= (stay.leaseMs ?? 0)) stay.reason = 'restarted';

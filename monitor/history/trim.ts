@@ -1,6 +1,6 @@
 /**
  * Keeps the history within its age and size limits. Rows are deleted in small steps, so that the
- * hub is never blocked for more than milliseconds. The size limit goes by the order of writing and
+ * monitor is never blocked for more than milliseconds. The size limit goes by the order of writing and
  * not by timestamps, so a wrong clock cannot affect it.
  */
 

@@ -1,5 +1,5 @@
 /**
- * Decodes the frames on the radio topic with the swarm key, for the hub: sender, kind, receiver and
+ * Decodes the frames on the radio topic with the swarm key, for the monitor: sender, kind, receiver and
  * pad.
  */
 

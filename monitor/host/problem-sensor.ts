@@ -2,7 +2,7 @@
  * Publishes the swarm-wide problem sensor for Home Assistant.
  *
  * The sensor has its own broker connection, for its last will, and because a broker may close the
- * connection of a client whose access list lacks these topics. The hub must not depend on them.
+ * connection of a client whose access list lacks these topics. The monitor must not depend on them.
  */
 
 import type { ClusterLink } from '../../firmware/mqtt/index.ts';
@@ -13,13 +13,13 @@ import {
   problemSensorTopics,
 } from '../../firmware/telemetry/index.ts';
 import { bySeverity, oneLine } from '../notify/notification.ts';
-import type { HubLinkOptions } from '../server/ports.ts';
+import type { MonitorLinkOptions } from '../server/ports.ts';
 import type { AlarmGroup } from '../view/alarm-groups.ts';
 
 interface ProblemSensorOptions {
   readonly swarm: string;
   readonly version: string;
-  openLink(options: HubLinkOptions): ClusterLink;
+  openLink(options: MonitorLinkOptions): ClusterLink;
   /** Called when the connection fails. */
   onDown(reason: string): void;
 }

@@ -1,4 +1,4 @@
-/** Builds and parses the topics that the hub subscribes to. Names in a topic are untrusted. */
+/** Builds and parses the topics that the monitor subscribes to. Names in a topic are untrusted. */
 import { NAME_PATTERN } from '../../src/protocol/index.ts';
 import type { MemberKind } from '../view/telemetry.ts';
 
@@ -14,7 +14,7 @@ export interface MemberTopic {
 const MAX_TOPIC_CHARACTERS = 256;
 const INHERITED: ReadonlySet<string> = new Set(Object.getOwnPropertyNames(Object.prototype));
 
-/** What the hub subscribes to. */
+/** What the monitor subscribes to. */
 export function topicsOf(swarm: string): string[] {
   const ofMembers = ['robots', 'pads'].flatMap((kind) =>
     LEAVES.map((leaf) => `roost/${swarm}/${kind}/+/${leaf}`),
@@ -22,7 +22,7 @@ export function topicsOf(swarm: string): string[] {
   return [...ofMembers, acknowledgementTopic(swarm, '+')];
 }
 
-/** The retained topic on which hubs share an operator's acknowledgement of an offline member. */
+/** The retained topic on which monitors share an operator's acknowledgement of an offline member. */
 export function acknowledgementTopic(swarm: string, id: string): string {
   return `roost/${swarm}/hub/looked/${id}`;
 }

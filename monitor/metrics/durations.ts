@@ -6,7 +6,7 @@ interface Measurement {
   readonly pad: string;
   /** Whether a robot has just entered the pad. */
   readonly entered: boolean;
-  /** Null if the hub did not see the request. */
+  /** Null if the monitor did not see the request. */
   readonly waitMs: number | null;
   readonly stayMs: number | null;
 }

@@ -1,5 +1,5 @@
 /**
- * Reports the hub's alarms to the log, to webhooks and commands, and to the problem sensor. What was
+ * Reports the monitor's alarms to the log, to webhooks and commands, and to the problem sensor. What was
  * reported and what is still undelivered is saved, so a restart neither repeats nor loses anything.
  */
 

@@ -1,5 +1,5 @@
 /**
- * Stores the hub's bearer token and sends commands with it. Without a token the page is read-only.
+ * Stores the monitor's bearer token and sends commands with it. Without a token the page is read-only.
  *
  * The browser keeps the token, because a notification's link opens a new tab. A token in the URL
  * (`#token=...`) is removed immediately, so that it does not end up in a bookmark or on a screen.

@@ -3,7 +3,7 @@
  * This is the only file in this folder that runs in Node.
  *
  * Each build is renamed atomically into a folder named after a hash of its sources. Two processes
- * can therefore build at the same time, and a running hub keeps its older build.
+ * can therefore build at the same time, and a running monitor keeps its older build.
  */
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -16,7 +16,7 @@ const PAGE = import.meta.dirname;
 const BUILDS = join(PAGE, 'dist');
 /** A release contains this prebuilt page and no sources (tools/flash/build/assets.ts). */
 const SHIPPED = join(BUILDS, 'shipped');
-/** Old builds are kept this long, because a hub may still serve one. */
+/** Old builds are kept this long, because a monitor may still serve one. */
 const KEPT_MS = 24 * 60 * 60 * 1000;
 
 /** The folder of the built page: `index.html`, `manual/`, and files with hashed names in `assets/`. */
@@ -48,7 +48,7 @@ export async function pageFolder(
 }
 
 /**
- * Builds in a child process. The bundler takes a hundred megabytes that the hub would never free,
+ * Builds in a child process. The bundler takes a hundred megabytes that the monitor would never free,
  * and its output depends on NODE_ENV, which tests change.
  */
 async function buildInChildProcess(outDir: string): Promise<void> {
@@ -77,7 +77,7 @@ async function build(outDir: string): Promise<string[]> {
       outDir,
       emptyOutDir: true,
       target: 'es2022',
-      // No inlining: the hub's content security policy allows only its own files.
+      // No inlining: the monitor's content security policy allows only its own files.
       assetsInlineLimit: 0,
       modulePreload: { polyfill: false },
       // The hashes in the file names depend on the modules' paths from this directory.

@@ -1,4 +1,4 @@
-/** Interprets the hub's HTTP responses to commands. */
+/** Interprets the monitor's HTTP responses to commands. */
 import type { CommandAnswer } from '../view/wire.ts';
 
 const STATUS_TEXTS: Readonly<Record<number, string>> = {
@@ -8,7 +8,7 @@ const STATUS_TEXTS: Readonly<Record<number, string>> = {
   504: 'no reply; the command may still have been executed',
 };
 
-/** Uses the hub's error message if there is one, and otherwise explains the status code. */
+/** Uses the monitor's error message if there is one, and otherwise explains the status code. */
 export function interpretResponse(status: number, text: string): CommandAnswer {
   const { ok, error, warning } = bodyOf(text);
   if (status === 200) {

@@ -1,15 +1,15 @@
 /**
- * The page's connection to the hub: one WebSocket with a snapshot and deltas, and a status that
+ * The page's connection to the monitor: one WebSocket with a snapshot and deltas, and a status that
  * says whether the view is live.
  *
- * A hung hub, a sleeping laptop and a lost network all show up as silence. The hub sends something
+ * A hung monitor, a sleeping laptop and a lost network all show up as silence. The monitor sends something
  * every second, so after three silent seconds the view is not live. A missed delta causes a
  * reconnect, which brings a new snapshot. Time and the socket are injected, so this needs no
  * browser.
  */
 import { applyDelta } from '../view/apply.ts';
 import type { SwarmView } from '../view/view.ts';
-import type { HistoryEvent, HubMessage } from '../view/wire.ts';
+import type { HistoryEvent, MonitorMessage } from '../view/wire.ts';
 
 /** After this long without a message, the view is not live. */
 const SILENT_AFTER_MS = 3000;
@@ -26,7 +26,7 @@ interface LivePorts {
   open(listener: SocketListener): { close(): void };
   /** Monotonic. */
   monoMs(): number;
-  /** Local time since 1970. Used until the hub reports its time, and to detect system sleep. */
+  /** Local time since 1970. Used until the monitor reports its time, and to detect system sleep. */
   wallMs(): number;
   /** 0 to 1. */
   random(): number;
@@ -45,7 +45,7 @@ interface LiveListener {
   onEvents(events: readonly HistoryEvent[]): void;
 }
 
-/** `sinceMs` is when `up` last changed, on the hub's clock. */
+/** `sinceMs` is when `up` last changed, on the monitor's clock. */
 export interface LiveStatus {
   readonly up: boolean;
   readonly sinceMs: number;
@@ -64,7 +64,7 @@ export class LiveFeed {
   private failures = 0;
   private heardMonoMs: number;
   private heardWallMs: number;
-  /** Hub's clock minus the monotonic one. */
+  /** Monitor's clock minus the monotonic one. */
   private offsetMs: number;
 
   constructor(ports: LivePorts, listener: LiveListener) {
@@ -82,7 +82,7 @@ export class LiveFeed {
     this.checkSilence();
   }
 
-  /** On the hub's clock. */
+  /** On the monitor's clock. */
   nowMs(): number {
     return this.ports.monoMs() + this.offsetMs;
   }
@@ -158,7 +158,7 @@ export class LiveFeed {
         this.listener.onEvents(message.events);
         break;
       default:
-        // Ignore message types from a newer hub.
+        // Ignore message types from a newer monitor.
         break;
     }
   }
@@ -197,11 +197,11 @@ export class LiveFeed {
   }
 }
 
-function messageOf(text: string): HubMessage | null {
+function messageOf(text: string): MonitorMessage | null {
   try {
     const value: unknown = JSON.parse(text);
     return typeof value === 'object' && value !== null && 'type' in value
-      ? (value as HubMessage)
+      ? (value as MonitorMessage)
       : null;
   } catch {
     return null;

@@ -1,5 +1,5 @@
 /**
- * The state shared by the page's views: the swarm, the live status, the hub's clock and its API.
+ * The state shared by the page's views: the swarm, the live status, the monitor's clock and its API.
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { SwarmView } from '../view/view.ts';
@@ -10,9 +10,9 @@ import { CONNECTING, LiveFeed, type LiveStatus } from './live.ts';
 export interface Store {
   readonly view: ReadonlySignal<SwarmView | null>;
   readonly live: ReadonlySignal<LiveStatus>;
-  /** The hub's clock, updated about once a second. */
+  /** The monitor's clock, updated about once a second. */
   readonly nowMs: ReadonlySignal<number>;
-  /** Whether this hub takes commands from pages, given a token. */
+  /** Whether this monitor takes commands from pages, given a token. */
   readonly commands: ReadonlySignal<boolean>;
   /** Subscribes to live events. Returns a function that unsubscribes. */
   onEvents(listener: (events: readonly HistoryEvent[]) => void): () => void;

@@ -1,5 +1,5 @@
 /**
- * Publishes an operator's acknowledgement of an offline member. Every hub and `roost top` receives
+ * Publishes an operator's acknowledgement of an offline member. Every monitor and `roost top` receives
  * it, and the broker retains it for those that start later.
  */
 

@@ -77,11 +77,11 @@ export function requestText({ verb, member, by, reason }: Request): string {
 }
 
 export class CommandLog {
-  /** The request topics. The hub subscribes to the replies in any case. */
+  /** The request topics. The monitor subscribes to the replies in any case. */
   readonly topics: readonly string[];
   private readonly options: CommandLogOptions;
   private readonly exchanges = new Map<string, Exchange>();
-  /** The hub's own messages that the broker has yet to send back. */
+  /** The monitor's own messages that the broker has yet to send back. */
   private readonly own = new Set<string>();
 
   constructor(options: CommandLogOptions) {
@@ -102,13 +102,13 @@ export class CommandLog {
     this.options.history.commandEnded(row, outcome, error);
   }
 
-  /** The hub has recorded this message itself. */
+  /** The monitor has recorded this message itself. */
   ignore(topic: string, payload: Uint8Array): void {
     this.own.add(topic + Buffer.from(payload));
     if (this.own.size > MAX_OWN) this.own.delete(this.own.values().next().value!);
   }
 
-  /** Takes any message. Returns true for a request, which no other part of the hub reads. */
+  /** Takes any message. Returns true for a request, which no other part of the monitor reads. */
   take(topic: string, payload: Uint8Array, retained: boolean): boolean {
     const match = topic.includes('/cmd/') ? TOPIC.exec(topic) : null;
     if (match === null) return false;

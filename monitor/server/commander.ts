@@ -13,7 +13,7 @@ import { parseObject } from '../../src/runtime/json.ts';
 import { memberOf } from '../view/members.ts';
 import type { MemberView, SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
-import type { HubPorts } from './ports.ts';
+import type { MonitorPorts } from './ports.ts';
 
 /** The HTTP API does not offer `quiesce`, which only a shutdown needs. */
 export interface MemberCommand extends Omit<CommandRequest, 'verb'> {
@@ -34,7 +34,7 @@ export interface CommandResult {
 
 interface CommanderOptions {
   readonly swarm: string;
-  readonly ports: Pick<HubPorts, 'after' | 'newTransaction'>;
+  readonly ports: Pick<MonitorPorts, 'after' | 'newTransaction'>;
   readonly replyWithinMs: number;
   /** Defaults to a limit that suits a web page. */
   readonly maxPending?: number;

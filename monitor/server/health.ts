@@ -1,4 +1,4 @@
-/** The hub's own resource usage and status, published on `hub/health`. */
+/** The monitor's own resource usage and status, published on `hub/health`. */
 
 import type { HistoryStatus } from '../history/history.ts';
 

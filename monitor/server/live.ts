@@ -4,7 +4,7 @@
  */
 
 import type { SwarmView } from '../view/view.ts';
-import type { Delta, HistoryEvent, HubMessage } from '../view/wire.ts';
+import type { Delta, HistoryEvent, MonitorMessage } from '../view/wire.ts';
 
 /** Per message. In a flood the rest are omitted from the feed; the history still has them. */
 const MAX_EVENTS = 200;
@@ -36,7 +36,7 @@ export class LiveBroadcaster {
       seq: this.seq,
       view,
       commands: this.commands,
-    } satisfies HubMessage);
+    } satisfies MonitorMessage);
     return this.cachedSnapshot;
   }
 
@@ -61,7 +61,7 @@ export class LiveBroadcaster {
     if (this.watched) this.broadcast({ type: 'tick', atMs });
   }
 
-  private broadcast(message: HubMessage): void {
+  private broadcast(message: MonitorMessage): void {
     const text = JSON.stringify(message);
     for (const listener of this.listeners) listener(text);
   }

@@ -14,7 +14,7 @@ const PAGE_CHARACTERS = 720;
 const MAX_PAGES = 500;
 const MAX_REPLIES = 64;
 
-/** `id` distinguishes the replies of several hubs, and those to repeated requests. */
+/** `id` distinguishes the replies of several monitors, and those to repeated requests. */
 export function pagesOf(reply: LogbookReply, id: string): string[] {
   const json = Buffer.from(JSON.stringify(reply));
   const text = deflateSync(json).toString('base64');
@@ -39,7 +39,7 @@ export class ReplyCollector {
     return [...this.partial.values()].reduce((sum, pages) => sum + pages.size, 0);
   }
 
-  /** Takes a page, or the whole reply of a 0.4.0 hub. Ignores anything else. */
+  /** Takes a page, or the whole reply of a 0.4.0 monitor. Ignores anything else. */
   take(payload: Uint8Array): void {
     const reply = readLogbookReply(payload) ?? this.takePage(payload);
     if (reply) this.replies.push(reply);

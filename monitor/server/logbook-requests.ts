@@ -1,6 +1,6 @@
 /**
- * The messages with which `roost logs` asks a hub for a logbook. They go through the broker, because
- * the hub locks its history file, and its page may listen only on another computer's loopback.
+ * The messages with which `roost logs` asks a monitor for a logbook. They go through the broker, because
+ * the monitor locks its history file, and its page may listen only on another computer's loopback.
  */
 
 import * as read from '../ingest/fields.ts';
@@ -16,7 +16,7 @@ export interface LogbookRequest {
   readonly member: string;
   /** The range ends now. It is a length, so that the two computers' clocks need not agree. */
   readonly lengthMs: number;
-  /** If set, only the hub with this name replies. */
+  /** If set, only the monitor with this name replies. */
   readonly hub?: string | undefined;
   /** Asks for pages (logbook-pages.ts). Release 0.4.0 neither sets nor reads this. */
   readonly paged: boolean;
@@ -24,7 +24,7 @@ export interface LogbookRequest {
 
 export interface LogbookReply extends Pick<LogbookAnswer, 'entries' | 'truncated'> {
   readonly hub: string;
-  /** Where the hub's history begins. Of several hubs, the one with the longest history is used. */
+  /** Where the monitor's history begins. Of several monitors, the one with the longest history is used. */
   readonly sinceMs: number | null;
 }
 

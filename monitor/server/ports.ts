@@ -1,18 +1,18 @@
-/** The hub's dependencies: a broker connection, a clock, timers, the ingest stage and the fold. */
+/** The monitor's dependencies: a broker connection, a clock, timers, the ingest stage and the fold. */
 
 import type { Fix } from '../../src/protocol/fix.ts';
 import type { PlannedCommand } from '../view/fold/caveats.ts';
 import type { Telemetry } from '../view/telemetry.ts';
-import type { AlarmView, HubView, SwarmView } from '../view/view.ts';
+import type { AlarmView, MonitorView, SwarmView } from '../view/view.ts';
 import type { Delta, HistoryFrame } from '../view/wire.ts';
 
-export interface HubLink {
+export interface MonitorLink {
   /** Returns false if the message could not be sent. */
   publish(topic: Uint8Array, payload: Uint8Array, retain: boolean): boolean;
   close(): Promise<void>;
 }
 
-export interface HubLinkOptions {
+export interface MonitorLinkOptions {
   readonly topics: readonly string[];
   /** How long incoming messages may be collected before they are delivered. */
   readonly batchMs?: number;
@@ -23,8 +23,8 @@ export interface HubLinkOptions {
   onMessage(topic: string, payload: Uint8Array, retained: boolean): void;
 }
 
-export interface HubPorts {
-  openLink(options: HubLinkOptions): HubLink;
+export interface MonitorPorts {
+  openLink(options: MonitorLinkOptions): MonitorLink;
   /** Milliseconds since 1970. */
   wallMs(): number;
   /** Starts a periodic timer and returns a function that cancels it. */
@@ -49,7 +49,7 @@ export interface FoldPort {
   take(telemetry: Telemetry, atMs: number): void;
   takeFrame(frame: HistoryFrame): void;
   setBroker(up: boolean, reason: string | null, atMs: number): void;
-  setHub(hub: Partial<HubView>): void;
+  setMonitor(monitor: Partial<MonitorView>): void;
   tick(atMs: number): void;
   view(): SwarmView;
   /** All raised alarms. The list in the view is capped. */
@@ -66,7 +66,7 @@ export interface NotifierPort {
   onStopAccepted(id: string): void;
 }
 
-/** Decodes the frames of a zone whose radio is an MQTT topic and whose key the hub has. */
+/** Decodes the frames of a zone whose radio is an MQTT topic and whose key the monitor has. */
 export interface FrameDecoder {
   readonly topic: string;
   readonly zone: string;

@@ -11,7 +11,7 @@ import type { ExpiringCertificate } from '../view/fold/alarm-context.ts';
 import type { PlannedCommand } from '../view/fold/caveats.ts';
 import type { SwarmFold } from '../view/fold.ts';
 import type { Telemetry } from '../view/telemetry.ts';
-import type { AlarmView, HubView, SwarmView } from '../view/view.ts';
+import type { AlarmView, MonitorView, SwarmView } from '../view/view.ts';
 import type { HistoryFrame } from '../view/wire.ts';
 import type { FoldPort } from './ports.ts';
 
@@ -48,8 +48,8 @@ export class SteadyFold implements FoldPort {
     this.fold.setCertificate(certificate);
   }
 
-  setHub(hub: Partial<HubView>): void {
-    this.fold.setHub(hub);
+  setMonitor(monitor: Partial<MonitorView>): void {
+    this.fold.setMonitor(monitor);
   }
 
   tick(atMs: number): void {

@@ -1,6 +1,6 @@
 /**
  * The commands that an alarm's card can send. A card may be old when its
- * button is pressed, so the hub checks each such command against its own view.
+ * button is pressed, so the monitor checks each such command against its own view.
  */
 
 import { commandsIn, type FixCommand } from '../../src/protocol/fix.ts';

@@ -1,4 +1,4 @@
-/** Reasons for which the hub drops a message. A healthy member causes none of them. */
+/** Reasons for which the monitor drops a message. A healthy member causes none of them. */
 export const DROP_REASONS = [
   'foreign-topic',
   'bad-id',

@@ -25,7 +25,14 @@ import { markPadsDirty, takeAvailability, takeState } from './fold/take-state.ts
 import { toPadView, toRobotView, toZoneView } from './fold/to-view.ts';
 import { settleWaiting } from './fold/waiting.ts';
 import type { MemberKind, Telemetry } from './telemetry.ts';
-import type { AlarmView, BrokerView, FiguresView, HubView, PadView, SwarmView } from './view.ts';
+import type {
+  AlarmView,
+  BrokerView,
+  FiguresView,
+  MonitorView,
+  PadView,
+  SwarmView,
+} from './view.ts';
 import type { Delta, HistoryFrame } from './wire.ts';
 
 /** A member listed in the swarm file. */
@@ -74,7 +81,7 @@ export class SwarmFold {
   /** When the connection was last lost; initially the start time. */
   private brokerLostAtMs: number;
   private certificate: ExpiringCertificate | null = null;
-  private hub: HubView;
+  private monitor: MonitorView;
   private shownFigures: FiguresView;
   private alarms: readonly AlarmView[] = [];
   private listed: Pick<SwarmView, 'alarms' | 'omittedAlarms'> = { alarms: [] };
@@ -99,7 +106,7 @@ export class SwarmFold {
     this.figures = new Figures(startedAtMs);
     this.shownFigures = this.figures.view(startedAtMs);
     this.broker = { up: false, sinceMs: startedAtMs, reason: null };
-    this.hub = {
+    this.monitor = {
       version,
       startedAtMs,
       messages: 0,
@@ -175,7 +182,7 @@ export class SwarmFold {
     if (member.kind === 'robots') settleWaiting(registry, member, this.nowMs, this.options.rules);
   }
 
-  /** Counts a frame that the hub itself received. */
+  /** Counts a frame that the monitor itself received. */
   takeFrame({ kind, bytes, atMs }: HistoryFrame): void {
     this.advance(atMs);
     this.figures.noteFrame(kind, bytes, this.nowMs);
@@ -196,9 +203,9 @@ export class SwarmFold {
     this.certificate = certificate;
   }
 
-  setHub(hub: Partial<HubView>): void {
-    this.hub = { ...this.hub, ...hub };
-    this.hostile.note(this.hub.dropped, this.nowMs);
+  setMonitor(monitor: Partial<MonitorView>): void {
+    this.monitor = { ...this.monitor, ...monitor };
+    this.hostile.note(this.monitor.dropped, this.nowMs);
     this.changed.add('hub');
   }
 
@@ -221,7 +228,7 @@ export class SwarmFold {
       pads: Object.fromEntries(this.padViews),
       ...this.listed,
       figures: this.shownFigures,
-      hub: this.hub,
+      hub: this.monitor,
     };
   }
 
@@ -255,7 +262,7 @@ export class SwarmFold {
     if (changed.has('broker')) changes.broker = this.broker;
     if (changed.has('alarms')) Object.assign(changes, this.listed);
     if (changed.has('figures')) changes.figures = this.shownFigures;
-    if (changed.has('hub')) changes.hub = this.hub;
+    if (changed.has('hub')) changes.hub = this.monitor;
     for (const set of [unpublished.zones, unpublished.robots, unpublished.pads, changed])
       set.clear();
     return Object.keys(changes).length > 1 ? changes : null;

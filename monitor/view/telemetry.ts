@@ -42,9 +42,9 @@ export type Telemetry =
       /** An operator has acknowledged an offline member. */
       readonly what: 'looked';
       readonly id: string;
-      /** Since 1970, on the clock of the hub that took the acknowledgement. */
+      /** Since 1970, on the clock of the monitor that took the acknowledgement. */
       readonly atMs: number;
-      /** The `t` of the member's last state at the time. Absent from older hubs. */
+      /** The `t` of the member's last state at the time. Absent from older monitors. */
       readonly stateT?: number;
     };
 

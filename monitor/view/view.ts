@@ -1,9 +1,9 @@
 /**
- * The state of a swarm at one moment, as the hub sends it to the page, the terminal and
+ * The state of a swarm at one moment, as the monitor sends it to the page, the terminal and
  * `hub/state`.
  *
  * The view is flat: small records by id, each sent whole when it changes (wire.ts). All times are
- * milliseconds since 1970 on the hub's clock, so members' clocks are never compared. `null` means
+ * milliseconds since 1970 on the monitor's clock, so members' clocks are never compared. `null` means
  * unknown.
  */
 import type { FixPart } from '../../src/protocol/fix.ts';
@@ -26,10 +26,10 @@ export interface SwarmView {
   /** How many raised alarms did not fit into `alarms`. Absent if the list is complete. */
   readonly omittedAlarms?: number;
   readonly figures: FiguresView;
-  readonly hub: HubView;
+  readonly hub: MonitorView;
 }
 
-/** The hub's broker connection. While it is down, the rest of the view is stale. */
+/** The monitor's broker connection. While it is down, the rest of the view is stale. */
 export interface BrokerView {
   readonly up: boolean;
   readonly sinceMs: number;
@@ -143,7 +143,7 @@ export interface WaitingView {
   readonly reason: string;
   /** 1 is next. */
   readonly position: number;
-  /** Until the pad has started at the latest, counted down by the hub. Null for other reasons. */
+  /** Until the pad has started at the latest, counted down by the monitor. Null for other reasons. */
   readonly secondsLeft: number | null;
 }
 
@@ -206,7 +206,7 @@ export interface HealthView {
   readonly tokenAgeMs: Readonly<Record<string, number>>;
 }
 
-/** The offset and drift of a member's clocks relative to the hub's. */
+/** The offset and drift of a member's clocks relative to the monitor's. */
 export interface ClockView {
   /** Positive if the member's wall clock is ahead. Includes the network delay. */
   readonly offsetMs: number;
@@ -274,7 +274,7 @@ export interface AlarmView {
 /** Statistics over the last ten minutes, unless noted otherwise. */
 export interface FiguresView {
   readonly entries: number;
-  /** Since the hub's start. */
+  /** Since the monitor's start. */
   readonly entriesInAll: number;
   /** Waits that have not ended yet can raise these quantiles, but never lower them. */
   readonly waitP50Ms: number | null;
@@ -288,8 +288,8 @@ export interface FiguresView {
   readonly framesPerSecond: number | null;
 }
 
-/** The hub's own status. */
-export interface HubView {
+/** The monitor's own status. */
+export interface MonitorView {
   readonly version: string;
   readonly startedAtMs: number;
   readonly messages: number;

@@ -1,7 +1,7 @@
 /**
- * The JSON messages between the hub and the page.
+ * The JSON messages between the monitor and the page.
  *
- * The WebSocket (/api/live) carries a snapshot and then deltas, at most ten a second. The hub sends
+ * The WebSocket (/api/live) carries a snapshot and then deltas, at most ten a second. The monitor sends
  * something at least once a second, so silence means that the page is not live.
  */
 import type { OperatorVerb, OrderName } from '../../src/roles/index.ts';
@@ -10,20 +10,20 @@ import type {
   AlarmView,
   BrokerView,
   FiguresView,
-  HubView,
+  MonitorView,
   PadView,
   RobotView,
   SwarmView,
   ZoneView,
 } from './view.ts';
 
-export type HubMessage = Snapshot | Delta | Tick | LiveEvents;
+export type MonitorMessage = Snapshot | Delta | Tick | LiveEvents;
 
 export interface Snapshot {
   readonly type: 'snapshot';
   readonly seq: number;
   readonly view: SwarmView;
-  /** Whether this hub takes commands from the page, given a token. */
+  /** Whether this monitor takes commands from the page, given a token. */
   readonly commands: boolean;
 }
 
@@ -41,7 +41,7 @@ export interface Delta {
   /** Sent with `alarms`, unless that list is complete. */
   readonly omittedAlarms?: number;
   readonly figures?: FiguresView;
-  readonly hub?: HubView;
+  readonly hub?: MonitorView;
 }
 
 interface Tick {
@@ -59,7 +59,7 @@ interface LiveEvents {
 export type StoredRecord = Partial<EventRecord>;
 
 /**
- * A member's event (docs/reference/mqtt.md) with its arrival time at the hub. `id` increases, and
+ * A member's event (docs/reference/mqtt.md) with its arrival time at the monitor. `id` increases, and
  * `what` holds the complete record.
  */
 export interface HistoryEvent {
@@ -71,7 +71,7 @@ export interface HistoryEvent {
   readonly what: StoredRecord;
 }
 
-/** A frame that the hub heard on the radio topic. */
+/** A frame that the monitor heard on the radio topic. */
 export interface HistoryFrame {
   readonly atMs: number;
   readonly zone: string;
@@ -196,7 +196,7 @@ export interface HistoryCommand extends Omit<CommandRequest, 'verb'> {
  * such token), 403 (read-only), 504 (the member did not answer).
  */
 export interface CommandRequest {
-  /** `looked` acknowledges an offline member. It goes to all hubs, not to the member. */
+  /** `looked` acknowledges an offline member. It goes to all monitors, not to the member. */
   readonly verb: OperatorVerb | 'stop' | 'looked';
   /** A robot; or a pad, with `release`, `hold`, `drain`, `resume`, `stop` and `looked`. */
   readonly member: string;

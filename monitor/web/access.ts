@@ -1,5 +1,5 @@
 /**
- * Rejects requests from other sites' pages in a browser that can reach the hub. The `Host` check
+ * Rejects requests from other sites' pages in a browser that can reach the monitor. The `Host` check
  * stops DNS rebinding, and the `Origin` check stops cross-site WebSockets and forms.
  */
 

@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import type { Queries, Span } from '../history/queries.ts';
-import type { WebHub } from './hub-port.ts';
+import type { WebMonitor } from './monitor-port.ts';
 import {
   filterOf,
   LONGEST_SPAN_MS,
@@ -21,9 +21,9 @@ export function answerHistory(
   queries: Queries,
   path: string,
   query: URLSearchParams,
-  hub: Pick<WebHub, 'wallMs' | 'view'>,
+  monitor: Pick<WebMonitor, 'wallMs' | 'view'>,
 ): HttpResponse | null {
-  const nowMs = hub.wallMs();
+  const nowMs = monitor.wallMs();
   switch (path) {
     case '/api/history/timeline':
       rejectUnknownParameters(query, ['from', 'to', 'zone']);
@@ -51,7 +51,7 @@ export function answerHistory(
       const [member, ...more] = membersOf(query);
       if (member === undefined || more.length > 0)
         throw new ParameterError('member is required: the ID of one robot or pad');
-      return json(queries.logbook(spanOf(query, nowMs), member, hub.view()));
+      return json(queries.logbook(spanOf(query, nowMs), member, monitor.view()));
     }
     case '/api/history/battery': {
       rejectUnknownParameters(query, ['from', 'to', 'robot']);

@@ -6,7 +6,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
-import type { WebHub } from './hub-port.ts';
+import type { WebMonitor } from './monitor-port.ts';
 
 /** Each page may have half a megabyte and a snapshot buffered. */
 const MAX_PAGES = 64;
@@ -25,8 +25,8 @@ interface Page {
 }
 
 export class LiveSockets {
-  private readonly hub: WebHub;
-  // Deltas are small and the hub is local, so compression would cost more than it saves.
+  private readonly monitor: WebMonitor;
+  // Deltas are small and the monitor is local, so compression would cost more than it saves.
   private readonly server = new WebSocketServer({
     noServer: true,
     maxPayload: MAX_PAYLOAD_BYTES,
@@ -37,9 +37,9 @@ export class LiveSockets {
   private readonly stopListening: () => void;
   private readonly pinging: NodeJS.Timeout;
 
-  constructor(hub: WebHub) {
-    this.hub = hub;
-    this.stopListening = hub.listen((text) => this.say(text));
+  constructor(monitor: WebMonitor) {
+    this.monitor = monitor;
+    this.stopListening = monitor.listen((text) => this.say(text));
     this.pinging = setInterval(() => this.ping(), PING_EVERY_MS);
     this.pinging.unref();
   }
@@ -73,7 +73,7 @@ export class LiveSockets {
     socket.on('pong', () => {
       page.alive = true;
     });
-    socket.send(this.hub.snapshot());
+    socket.send(this.monitor.snapshot());
   }
 
   private say(text: string): void {
@@ -84,7 +84,7 @@ export class LiveSockets {
       if (page.behind) {
         if (socket.bufferedAmount > CAUGHT_UP_BYTES) continue;
         page.behind = false;
-        snapshot ??= this.hub.snapshot();
+        snapshot ??= this.monitor.snapshot();
         socket.send(snapshot);
       } else if (socket.bufferedAmount > BEHIND_BYTES) page.behind = true;
       else socket.send(text);

@@ -9,7 +9,7 @@ const compress = promisify(gzip);
 const WORTH_COMPRESSING_BYTES = 1024;
 
 /**
- * The policy allows only the hub's own resources and no inline code, so HTML in a robot's name
+ * The policy allows only the monitor's own resources and no inline code, so HTML in a robot's name
  * cannot run.
  */
 const HEADERS: Readonly<Record<string, string>> = {

@@ -1,5 +1,5 @@
 /**
- * The hub's HTTP server: the page, its WebSocket, history queries, commands and Prometheus metrics.
+ * The monitor's HTTP server: the page, its WebSocket, history queries, commands and Prometheus metrics.
  * It listens on the loopback interface by default, and is read-only without tokens.
  */
 
@@ -8,8 +8,8 @@ import type { ProgramOutput } from '../../src/runtime/software.ts';
 import { checkHostAndOrigin, type HostNames } from './access.ts';
 import { answerCommand, authenticate, type CommandRoute } from './command-route.ts';
 import { answerHistory, sendTrace } from './history-routes.ts';
-import type { WebHub } from './hub-port.ts';
 import { LiveSockets } from './live-sockets.ts';
+import type { WebMonitor } from './monitor-port.ts';
 import type { PageFiles } from './page-files.ts';
 import { membersOf, ParameterError, rejectUnknownParameters, spanOf } from './parameters.ts';
 import { RateLimit } from './rate-limit.ts';
@@ -17,7 +17,7 @@ import { type HttpResponse, json, refusal, send, setCommonHeaders } from './resp
 import type { Tokens } from './tokens.ts';
 
 export interface WebOptions {
-  readonly hub: WebHub;
+  readonly monitor: WebMonitor;
   /** Null serves only the API, without the page. */
   readonly files: PageFiles | null;
   readonly host: string;
@@ -49,11 +49,11 @@ const MAX_REPORTED_REFUSALS = 10;
 
 /** Rejects with the system's error if the port is in use. */
 export async function startWeb(options: WebOptions): Promise<Web> {
-  const { hub, files, names, metrics } = options;
-  const sockets = new LiveSockets(hub);
-  const wallMs = () => hub.wallMs();
+  const { monitor, files, names, metrics } = options;
+  const sockets = new LiveSockets(monitor);
+  const wallMs = () => monitor.wallMs();
   const commands: CommandRoute = {
-    hub,
+    monitor,
     tokens: options.tokens,
     attempts: new RateLimit(10, 0.5, wallMs),
     commands: new RateLimit(20, 2, wallMs),
@@ -71,9 +71,9 @@ export async function startWeb(options: WebOptions): Promise<Web> {
     request: IncomingMessage,
     response: ServerResponse,
   ) => {
-    if (hub.queries === null) return send(request, response, noHistory());
+    if (monitor.queries === null) return send(request, response, noHistory());
     rejectUnknownParameters(query, ['from', 'to']);
-    const span = spanOf(query, hub.wallMs());
+    const span = spanOf(query, monitor.wallMs());
     if (traces >= MAX_TRACES_AT_ONCE) {
       return send(
         request,
@@ -83,7 +83,7 @@ export async function startWeb(options: WebOptions): Promise<Web> {
     }
     traces += 1;
     try {
-      await sendTrace(hub.queries, span, response);
+      await sendTrace(monitor.queries, span, response);
     } finally {
       traces -= 1;
     }
@@ -92,11 +92,11 @@ export async function startWeb(options: WebOptions): Promise<Web> {
   const read = async (url: URL, request: IncomingMessage, response: ServerResponse) => {
     const { pathname: path, searchParams: query } = url;
     if (path === '/healthz') {
-      const { up, reason } = hub.broker;
+      const { up, reason } = monitor.broker;
       const body = up ? 'ok\n' : `no connection to the broker: ${reason ?? 'connecting'}\n`;
       return send(request, response, { status: up ? 200 : 503, body });
     }
-    if (path === '/api/state') return send(request, response, json(hub.view()));
+    if (path === '/api/state') return send(request, response, json(monitor.view()));
     if (path === '/api/output' && options.output) {
       const by = authenticate(commands, request);
       return send(
@@ -111,8 +111,8 @@ export async function startWeb(options: WebOptions): Promise<Web> {
     }
     if (path === '/api/history/trace') return trace(query, request, response);
     if (path.startsWith('/api/history/')) {
-      const { queries } = hub;
-      const answer = queries && answerHistory(queries, path, query, hub);
+      const { queries } = monitor;
+      const answer = queries && answerHistory(queries, path, query, monitor);
       if (queries === null) return send(request, response, noHistory());
       if (answer !== null) return send(request, response, answer);
     }
@@ -124,7 +124,7 @@ export async function startWeb(options: WebOptions): Promise<Web> {
     setCommonHeaders(response);
     const problem = checkHostAndOrigin(request.headers, names);
     if (problem !== null) return send(request, response, refusal(403, refused(problem)));
-    const url = URL.parse(request.url ?? '/', 'http://hub');
+    const url = URL.parse(request.url ?? '/', 'http://monitor');
     if (url === null) return send(request, response, refusal(400, 'invalid URL'));
     const isCommand = url.pathname === '/api/command';
     const allowed = isCommand ? ['POST'] : ['GET', 'HEAD'];
@@ -156,7 +156,7 @@ export async function startWeb(options: WebOptions): Promise<Web> {
   server.maxConnections = MAX_CONNECTIONS;
   server.on('upgrade', (request, stream, head) => {
     stream.on('error', () => {});
-    const path = URL.parse(request.url ?? '/', 'http://hub')?.pathname;
+    const path = URL.parse(request.url ?? '/', 'http://monitor')?.pathname;
     const problem = checkHostAndOrigin(request.headers, names);
     if (path === '/api/live' && problem === null) {
       sockets.upgrade(request, stream, head);

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { findMember, loadSwarm, writeNewKey } from '../../firmware/config/index.ts';
 import { type RunningMember, startMember } from '../../firmware/member/index.ts';
-import { openHub } from '../../monitor/host/open-hub.ts';
+import { openMonitor } from '../../monitor/host/open-monitor.ts';
 import { PageFiles } from '../../monitor/web/page-files.ts';
 import { parseTokens } from '../../monitor/web/tokens.ts';
 import { startBroker } from '../../tools/up/broker.ts';
@@ -35,7 +35,7 @@ export async function livePromises(expected: readonly string[]): Promise<Set<str
   const swarm = loadSwarm(config, { set: [] });
   const log = { debug() {}, info: (text: string) => void said.push(text), warn() {}, error() {} };
   const said: string[] = [];
-  const hub = await openHub({
+  const monitor = await openMonitor({
     zones: [swarm],
     host: '127.0.0.1',
     port: 0,
@@ -76,10 +76,10 @@ export async function livePromises(expected: readonly string[]): Promise<Set<str
       await broker.publish('roost/promised/radio/main', 'invalid');
       await broker.publish('roost/promised/robots/r1/state', 'invalid');
       await sleep(POLL_MS);
-      const routes = await routesOf(hub.url, seen.size === 0);
+      const routes = await routesOf(monitor.url, seen.size === 0);
       // The member logs the address of its metrics some time after it has started.
       const logged = said.join('\n').match(/http:\S+\/metrics/) ?? [];
-      const metrics = await Promise.all([...logged, `${hub.url}metrics`].map(metricsOf));
+      const metrics = await Promise.all([...logged, `${monitor.url}metrics`].map(metricsOf));
       const events = MEMBERS.map(traceOf).flatMap(eventsOf);
       for (const line of [...broker.promises(), ...events, ...routes, ...metrics.flat()])
         seen.add(line);
@@ -94,7 +94,7 @@ export async function livePromises(expected: readonly string[]): Promise<Set<str
   } finally {
     for (const member of members) member.stop('all is seen');
     await Promise.all(ends);
-    await hub.close();
+    await monitor.close();
     await Promise.all([broker.close(), spare.close()]);
     rmSync(folder, { recursive: true });
   }

@@ -30,7 +30,7 @@ const NAMED_TYPES: readonly (readonly [title: string, file: string, type: string
   ['command request', 'monitor/view/wire.ts', 'CommandRequest'],
   ['command answer', 'monitor/view/wire.ts', 'CommandAnswer'],
   ['notification', 'monitor/notify/notification.ts', 'Notification'],
-  ['live message', 'monitor/view/wire.ts', 'HubMessage'],
+  ['live message', 'monitor/view/wire.ts', 'MonitorMessage'],
 ];
 
 /** Documents built as object literals, which are recognized by one of their keys. */

@@ -1,4 +1,4 @@
-// The Grafana dashboard against what the hub really tells Prometheus: every metric and every label that it asks for.
+// The Grafana dashboard against what the monitor really tells Prometheus: every metric and every label that it asks for.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -34,7 +34,7 @@ const targets = dashboard.panels.flatMap((panel) => panel.targets);
 const variables = dashboard.templating.list;
 const expressions = [...targets.map(({ expr }) => expr), ...variables.map((one) => one.definition)];
 
-/** Labels by the name of each series, of a hub to which everything has happened once. */
+/** Labels by the name of each series, of a monitor to which everything has happened once. */
 async function exposed(): Promise<Map<string, Set<string>>> {
   const calm = fakeSwarm({ robots: 2 });
   const robots = Object.entries(calm.robots).map(([id, robot]) => {
@@ -74,7 +74,7 @@ async function exposed(): Promise<Map<string, Set<string>>> {
   return series;
 }
 
-test('asks for nothing that the hub does not tell', async () => {
+test('asks for nothing that the monitor does not tell', async () => {
   const series = await exposed();
   const missing: string[] = [];
   for (const expression of expressions) {

@@ -83,9 +83,9 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     ...withEntryPoints,
     imports: [...SRC, 'hardware/board', 'firmware', 'sim'],
   },
-  // The state of a swarm: computed in the hub and the terminal, displayed in the browser.
+  // The state of a swarm: computed in the monitor and the terminal, displayed in the browser.
   'monitor/view': { ...pure, imports: SRC },
-  // Runs in a browser, and gets all its data from the hub.
+  // Runs in a browser, and gets all its data from the monitor.
   'monitor/page': { ...part, packages: PAGE_PACKAGES, imports: ['monitor/view', 'viewer'] },
   // Builds the page in Node.js. The page may not import it.
   'monitor/page/build.ts': { ...part, imports: ['monitor/manual'] },

@@ -85,7 +85,7 @@ export async function openPage(
   const problems: string[] = [];
   page.on('pageerror', (error) => problems.push(`exception: ${error.message}`));
   page.on('console', (message) => {
-    // A hub that is gone on purpose is no fault of the page; the banner says it.
+    // A monitor that is gone on purpose is no fault of the page; the banner says it.
     const isGone = /ERR_CONNECTION|ERR_EMPTY_RESPONSE|ERR_SOCKET_NOT_CONNECTED|WebSocket/;
     if (message.type() === 'error' && !isGone.test(message.text())) {
       problems.push(message.text());

@@ -93,7 +93,7 @@ export function fakeHistory(nowMs: number): FakeHistory {
   };
 }
 
-/** r1 asks, gets the token from r3, and is let onto p1. The hub hears a frame each tenth of a second. */
+/** r1 asks, gets the token from r3, and is let onto p1. The monitor hears a frame each tenth of a second. */
 function aroundOf(atMs: number, windowMs: number): AroundAnswer {
   const frame = (
     place: number,

@@ -12,7 +12,7 @@ import { brokerCredentials } from '../../firmware/mqtt/broker-access.ts';
 import { parseCommand } from '../../firmware/telemetry/command.ts';
 import { parseObject } from '../../firmware/telemetry/vda5050/instant-actions.ts';
 import { answerCommand } from '../../monitor/web/command-route.ts';
-import type { WebHub } from '../../monitor/web/hub-port.ts';
+import type { WebMonitor } from '../../monitor/web/monitor-port.ts';
 import { RateLimit } from '../../monitor/web/rate-limit.ts';
 import { Tokens } from '../../monitor/web/tokens.ts';
 import { linesOf } from '../../sim/replay/lines.ts';
@@ -43,7 +43,7 @@ async function endlessCommand(): Promise<string> {
   const often = new RateLimit(1, 1, () => 0);
   const answer = await answerCommand(
     {
-      hub: {} as WebHub,
+      monitor: {} as WebMonitor,
       tokens: new Tokens([{ name: 'somebody', token }]),
       attempts: often,
       commands: often,

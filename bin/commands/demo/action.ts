@@ -27,10 +27,10 @@ export async function run(command: DemoCommand): Promise<void> {
   writeFileSync(config, stage.swarmFile(broker.url));
   writeNewKey(join(folder, 'swarm.key'));
   const zones = [loadSwarm(config)];
-  const hub = http === undefined ? null : await openPage(zones, http, 'demo');
+  const monitor = http === undefined ? null : await openPage(zones, http, 'demo');
   say(`simulating ${stage.title} (broker: ${broker.url})`);
   if (stage.note) say(stage.note);
-  if (hub) say(`monitor: ${hub.address}`);
+  if (monitor) say(`monitor: ${monitor.address}`);
 
   const traced = (id: string): string[] => [
     ...(trace ? ['--trace', pathArgument(join(trace, `${id}.ndjson`))] : []),
@@ -47,11 +47,11 @@ export async function run(command: DemoCommand): Promise<void> {
     ],
     logs: join(folder, 'logs'),
     onView: stage.onView,
-    note: hub?.address,
+    note: monitor?.address,
     forMs,
     json,
   });
-  await hub?.close();
+  await monitor?.close();
   await broker.close();
   endWith(end, json, stage.finish?.());
 }

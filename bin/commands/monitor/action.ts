@@ -1,4 +1,4 @@
-/** `roost monitor`: runs the hub and serves its page until the process is stopped. */
+/** `roost monitor`: runs the monitor and serves its page until the process is stopped. */
 
 import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
@@ -14,7 +14,7 @@ import { createLog, type LogLevel } from '../../../firmware/index.ts';
 import { startMonitorService } from '../../../firmware/service/index.ts';
 import { IN_MEMORY } from '../../../monitor/history/open.ts';
 import { openTargets } from '../../../monitor/host/notify-targets.ts';
-import { defaultHistory, openHub } from '../../../monitor/host/open-hub.ts';
+import { defaultHistory, openMonitor } from '../../../monitor/host/open-monitor.ts';
 import { parseTokens, TokensError } from '../../../monitor/web/tokens.ts';
 import { mainBroker, tokensPath, usesHub } from '../../../tools/broker/hub-settings.ts';
 import { startBridge } from '../../../tools/hub/bridge/relay.ts';
@@ -63,7 +63,7 @@ export async function run(command: MonitorCommand): Promise<void> {
   const tokenFile = command.tokens ?? (hasHubTokens ? tokensPath(config) : undefined);
   const tokens = tokenFile === undefined ? null : tokensOf(tokenFile);
   const log = createLog({ level: command.logLevel });
-  const opened = await openHub({
+  const opened = await openMonitor({
     zones: await withReportedNumbers(zones, command.config, { set: command.set }),
     host: command.host,
     port: command.http,
@@ -83,7 +83,7 @@ export async function run(command: MonitorCommand): Promise<void> {
   process.stderr.write(`monitor: ${opened.url} (${mode})\n`);
   const bridge = startBridge(config, log);
   const service = startMonitorService({
-    status: () => `${opened.url} (${mode}); ${brokerState(opened.hub.broker)}`,
+    status: () => `${opened.url} (${mode}); ${brokerState(opened.monitor.broker)}`,
     idleMs: opened.idleMs,
     log,
   });

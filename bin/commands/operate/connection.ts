@@ -1,4 +1,4 @@
-/** A connection to the telemetry broker for sending commands to members, without a hub. */
+/** A connection to the telemetry broker for sending commands to members, without a monitor. */
 
 import { randomUUID } from 'node:crypto';
 import { userInfo } from 'node:os';

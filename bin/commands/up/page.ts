@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { IN_MEMORY } from '../../../monitor/history/open.ts';
-import { openHub } from '../../../monitor/host/open-hub.ts';
+import { openMonitor } from '../../../monitor/host/open-monitor.ts';
 import { Tokens } from '../../../monitor/web/tokens.ts';
 import { openPageFiles } from '../monitor/page-files.ts';
 
@@ -19,7 +19,7 @@ const MAX_BYTES = 64 * 1024 * 1024;
 const TOKEN_BYTES = 24;
 
 /**
- * Starts a monitor hub in this process. The token that allows commands appears only in the returned
+ * Starts a monitor in this process. The token that allows commands appears only in the returned
  * URL, and commands are logged under the name `operator`. Throws if the port is taken.
  */
 export async function openPage(
@@ -28,7 +28,7 @@ export async function openPage(
   operator: string,
 ): Promise<LocalPage> {
   const token = randomBytes(TOKEN_BYTES).toString('base64url');
-  const opened = await openHub({
+  const opened = await openMonitor({
     zones,
     host: '127.0.0.1',
     port,

@@ -2,7 +2,7 @@
  * The charts view: batteries and wait times, and on request frames per entry and radio usage.
  *
  * All charts share one time range. It follows the present in ten-second steps until the user zooms
- * or pans. Then only that range is fetched, in as much detail as the hub has.
+ * or pans. Then only that range is fetched, in as much detail as the monitor has.
  */
 import { useComputed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';

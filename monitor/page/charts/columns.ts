@@ -1,5 +1,5 @@
 /**
- * Prepares the hub's series for drawing: forward fill, appending, grouping and aggregation.
+ * Prepares the monitor's series for drawing: forward fill, appending, grouping and aggregation.
  *
  * A response has one column of times and one column of values per series, all the same length. Most
  * values are `null` (no sample), because members report their batteries at different times.

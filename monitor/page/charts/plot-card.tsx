@@ -12,7 +12,7 @@ import { PlotCanvas } from './plot-canvas.tsx';
 import type { Line, Plot } from './plots.ts';
 
 interface Props {
-  /** Null until the hub has responded. */
+  /** Null until the monitor has responded. */
   readonly plot: Plot | null;
   readonly title: string;
   readonly problem: string | null;

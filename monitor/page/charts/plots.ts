@@ -1,4 +1,4 @@
-/** Chart definitions: the lines, colours and units of each chart, built from the hub's series. */
+/** Chart definitions: the lines, colours and units of each chart, built from the monitor's series. */
 
 import { GROUPS, groupOf } from '../../../viewer/kinds.ts';
 import { duration } from '../../../viewer/times.ts';

@@ -8,7 +8,7 @@ import type { SwarmView } from '../../view/view.ts';
 
 /** One line per available colour. */
 export const MAX_LINES = 8;
-/** The hub's limit on members per request. */
+/** The monitor's limit on members per request. */
 const MAX_IN_SPREAD = 100;
 
 interface BatteryChoice {

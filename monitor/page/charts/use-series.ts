@@ -1,5 +1,5 @@
 /**
- * Fetches a series from the hub's history. While the chart follows the present, only new points are
+ * Fetches a series from the monitor's history. While the chart follows the present, only new points are
  * fetched, every ten seconds: a large swarm has hundreds of thousands of values a day.
  */
 
@@ -18,7 +18,7 @@ interface Series {
 
 /** The polling interval for new points. */
 export const LIVE_EVERY_MS = 10_000;
-/** The hub writes values with a delay, so consecutive requests overlap by this much. */
+/** The monitor writes values with a delay, so consecutive requests overlap by this much. */
 const OVERLAP_MS = 30_000;
 const MAX_POINTS = 2000;
 /** Appended points are finer than the rest, so refetch everything after this many appends. */

@@ -32,7 +32,7 @@ type Answer =
 export function HistoryView({ store }: ViewProps) {
   const answer = useSignal<Answer>({ state: 'loading' });
   const look = async () => {
-    // Query slightly past now, since the hub's clock may be ahead of its last report.
+    // Query slightly past now, since the monitor's clock may be ahead of its last report.
     const toMs = Math.round(store.nowMs.peek()) + 5000;
     const range = `from=${toMs - DAY_MS}&to=${toMs}`;
     try {

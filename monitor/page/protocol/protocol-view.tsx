@@ -1,6 +1,6 @@
-/** The protocol view, for developers: leaders, epochs, tokens, radio usage and the hub's status. */
+/** The protocol view, for developers: leaders, epochs, tokens, radio usage and the monitor's status. */
 import { compareIds } from '../../view/order.ts';
-import type { FiguresView, HubView, PadView, ZoneView } from '../../view/view.ts';
+import type { FiguresView, MonitorView, PadView, ZoneView } from '../../view/view.ts';
 import { memberHash } from '../route.ts';
 import type { Store } from '../store.ts';
 import { Age } from '../swarm/ages.tsx';
@@ -12,7 +12,7 @@ type FactList = readonly (readonly [name: string, value: string])[];
 
 export function ProtocolView({ store }: ViewProps) {
   const figures = useView(store, (view) => view?.figures ?? null);
-  const hub = useView(store, (view) => view?.hub ?? null);
+  const monitor = useView(store, (view) => view?.hub ?? null);
   return (
     <>
       <h1 class="view-title">Protocol diagnostics</h1>
@@ -29,10 +29,10 @@ export function ProtocolView({ store }: ViewProps) {
           <Facts class="facts" facts={radioFacts(figures)} />
         </section>
       )}
-      {hub !== null && (
-        <section aria-labelledby="hub-title">
-          <h2 id="hub-title">Monitor</h2>
-          <Facts class="facts" facts={hubFacts(hub)} />
+      {monitor !== null && (
+        <section aria-labelledby="monitor-title">
+          <h2 id="monitor-title">Monitor</h2>
+          <Facts class="facts" facts={monitorFacts(monitor)} />
         </section>
       )}
     </>
@@ -151,7 +151,13 @@ function radioFacts(figures: FiguresView): FactList {
   ];
 }
 
-function hubFacts({ version, messages, dropped, lost = 0, historyBytes }: HubView): FactList {
+function monitorFacts({
+  version,
+  messages,
+  dropped,
+  lost = 0,
+  historyBytes,
+}: MonitorView): FactList {
   const reasons = Object.entries(dropped).filter(([, count]) => count > 0);
   return [
     ['Version', version],

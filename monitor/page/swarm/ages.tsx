@@ -1,5 +1,5 @@
 /**
- * Elapsed times on the hub's clock. Each re-renders only itself, once a second.
+ * Elapsed times on the monitor's clock. Each re-renders only itself, once a second.
  *
  * While the page is not live, durations freeze, because their current values are unknown. Only the
  * time since the last message keeps growing.
@@ -34,7 +34,7 @@ export function Moment({ store, atMs }: { readonly store: Store; readonly atMs: 
   return <span class="number">{moment(atMs, store.nowMs.value)}</span>;
 }
 
-/** An estimated wait. It does not count down here, so it is valid only while the hub updates it. */
+/** An estimated wait. It does not count down here, so it is valid only while the monitor updates it. */
 export function Expected({ store, inMs }: { readonly store: Store; readonly inMs: number | null }) {
   if (inMs === null || !store.live.value.up) return <span class="unknown">unknown</span>;
   return <span class="number">{inMs < SOON_MS ? 'now' : formatDuration(inMs)}</span>;

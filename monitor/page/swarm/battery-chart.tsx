@@ -7,7 +7,7 @@ import { moment } from '../times.ts';
 const [LEFT, TOP, WIDTH, HEIGHT] = [42, 8, 354, 100];
 /** Robots report about every 30 s, so a longer gap has no measurements. */
 const GAP_MS = 105_000;
-/** The hub merges a range into at most this many points. */
+/** The monitor merges a range into at most this many points. */
 const MAX_POINTS = 2000;
 
 interface Level {

@@ -6,7 +6,7 @@ import { clock } from '../times.ts';
 import { useView } from '../use-view.ts';
 import { Facts } from './facts.tsx';
 
-/** The period that the hub's figures cover. */
+/** The period that the monitor's figures cover. */
 const WINDOW_MS = 600_000;
 
 export function Statistics({ store }: { readonly store: Store }) {

@@ -1,5 +1,5 @@
 /**
- * Merges live events into the hub's last timeline response.
+ * Merges live events into the monitor's last timeline response.
  *
  * This only bridges the seconds until the next response replaces everything, so it draws what an
  * event states directly and infers nothing. An event may appear both live and in the response.
@@ -63,7 +63,7 @@ function closeStays(stays: HistoryStay[], indices: readonly number[], event: His
   }
 }
 
-/** Adds active alarms that the hub has not yet written to its history. */
+/** Adds active alarms that the monitor has not yet written to its history. */
 export function withAlarms(
   alarms: readonly HistoryAlarm[],
   live: readonly AlarmView[],
@@ -95,7 +95,7 @@ function markOf({ atMs, from, event, pad, what }: HistoryEvent): HistoryMark | n
   return null;
 }
 
-/** Omits the text, which the hub words differently. */
+/** Omits the text, which the monitor words differently. */
 function keyOf({ what, from, atMs }: HistoryMark): string {
   return `${what} ${atMs} ${from}`;
 }

@@ -1,8 +1,8 @@
 /**
- * Builds the viewer's model from the hub's history and live data: lanes for alarms, leaders and
+ * Builds the viewer's model from the monitor's history and live data: lanes for alarms, leaders and
  * pads, and for short ranges a line per member with frames and events.
  *
- * The hub knows only when it received each frame itself, not which members received it.
+ * The monitor knows only when it received each frame itself, not which members received it.
  */
 import { describeEvent } from '../../../viewer/describe-event.ts';
 import { numberIn } from '../../../viewer/hues.ts';

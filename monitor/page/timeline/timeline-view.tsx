@@ -1,5 +1,5 @@
 /**
- * The protocol timeline: stays, leaders and alarms from the hub's history, and for short ranges all
+ * The protocol timeline: stays, leaders and alarms from the monitor's history, and for short ranges all
  * frames and events.
  *
  * It follows the present, merging in live events, until the user navigates. Only the displayed
@@ -155,7 +155,7 @@ function timelinePath(span: Span, following: boolean, zone: string | null): stri
   return `api/history/timeline?from=${fromMs}&to=${toMs}${zoneQuery(zone)}`;
 }
 
-/** The hub applies `window` both before and after `at`. */
+/** The monitor applies `window` both before and after `at`. */
 function aroundPath(view: Span, zone: string | null): string {
   const [atMs, windowMs] = [Math.round(middleOf(view)), Math.ceil(lengthOf(view) / 2)];
   return `api/history/around?at=${atMs}&window=${windowMs}${zoneQuery(zone)}`;
@@ -198,7 +198,7 @@ const MAX_LIVE_EVENTS = 2000;
 const KEEP_LIVE_EVENTS_MS = 90_000;
 
 /**
- * Buffers recent live events, which the hub's last response may not include yet.
+ * Buffers recent live events, which the monitor's last response may not include yet.
  *
  * New events do not trigger a render: a busy swarm has hundreds a second, and the timeline
  * re-renders every second anyway.

@@ -1,5 +1,5 @@
 /**
- * Fetches from the hub's history, and keeps the last response until the next one arrives.
+ * Fetches from the monitor's history, and keeps the last response until the next one arrives.
  *
  * Dragging and zooming change the query many times a second, so requests are debounced. Responses
  * to superseded requests are dropped.

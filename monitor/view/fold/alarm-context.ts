@@ -63,10 +63,10 @@ export interface ExpiringCertificate {
 export interface AlarmContext extends AlarmOptions {
   readonly registry: Registry;
   readonly broker: BrokerView;
-  /** When the connection was last lost, or when the hub started. */
+  /** When the connection was last lost, or when the monitor started. */
   readonly brokerLostAtMs: number;
   readonly certificate: ExpiringCertificate | null;
-  /** The reasons for which the hub recently dropped messages. */
+  /** The reasons for which the monitor recently dropped messages. */
   readonly thrownAway: readonly string[];
   readonly nowMs: number;
   /** As of the previous evaluation. */

@@ -1,5 +1,5 @@
 /**
- * Estimates the offset and drift of a member's clocks relative to the hub's.
+ * Estimates the offset and drift of a member's clocks relative to the monitor's.
  *
  * Arrival time minus the sender's timestamp is the clock difference plus a non-negative delay, so
  * the smallest differences are the most accurate. The drift is the slope of the closest line below
@@ -117,7 +117,7 @@ export class ClockEstimator {
 }
 
 interface Drift {
-  /** Positive: the member's clock runs faster than the hub's. */
+  /** Positive: the member's clock runs faster than the monitor's. */
   readonly ppm: number;
   /** The margin of error. Persistent delays are indistinguishable from drift. */
   readonly marginPpm: number;

@@ -1,6 +1,6 @@
 /**
  * The fold's internal state: one mutable record per member, pad and zone, from which the views are
- * built. Times are on the hub's clock, except those named `mono`, which are on the member's.
+ * built. Times are on the monitor's clock, except those named `mono`, which are on the member's.
  */
 
 import type { Fix } from '../../../src/protocol/fix.ts';
@@ -71,10 +71,10 @@ export interface MemberFacts {
   backAtMs: number | null;
   /** When the retained state was written, by the member's wall clock. */
   keptFromMs: number | null;
-  /** That time on the hub's clock, while a running member need not have replaced the state yet. */
+  /** That time on the monitor's clock, while a running member need not have replaced the state yet. */
   recentAtMs: number | null;
   /**
-   * When an operator acknowledged the member's silence (hub's wall clock). Reset by a new message.
+   * When an operator acknowledged the member's silence (monitor's wall clock). Reset by a new message.
    */
   lookedAtMs: number | null;
   /** The `t` of the state that was acknowledged, so that two clocks need not be compared. */
@@ -111,7 +111,7 @@ export interface RobotFacts extends MemberFacts {
   readonly kind: 'robots';
   phase: ReportedPhase | null;
   phaseSinceMs: number | null;
-  /** When the hub first saw the phase, which may have begun before the hub started. */
+  /** When the monitor first saw the phase, which may have begun before the monitor started. */
   phaseSeenAtMs: number | null;
   /** When the robot entered its phase, by its own clock. An older state does not override it. */
   phaseMono: number | null;
@@ -164,7 +164,7 @@ export interface Stay {
   mono: number | null;
   /** The `enter` event was seen, and the stay's length has yet to be recorded. */
   isWhole: boolean;
-  /** The end of the robot's lease, on the hub's clock; null if not reported. */
+  /** The end of the robot's lease, on the monitor's clock; null if not reported. */
   untilMs: number | null;
   /** The length of the last lease; 0 if not reported. */
   leaseMs: number;

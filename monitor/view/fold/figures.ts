@@ -1,7 +1,7 @@
 /**
  * Statistics over the last ten minutes.
  *
- * Frames that the hub receives itself are counted with their sizes. If it receives none, the
+ * Frames that the monitor receives itself are counted with their sizes. If it receives none, the
  * members' counts of sent frames are summed instead. Those have no sizes, so radio shares are then
  * by number of frames.
  */

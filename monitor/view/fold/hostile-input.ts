@@ -1,4 +1,4 @@
-/** Tracks the reasons for which the hub dropped messages in the last minute. */
+/** Tracks the reasons for which the monitor dropped messages in the last minute. */
 import { DROP_REASONS } from '../drops.ts';
 
 const WINDOW_MS = 60_000;

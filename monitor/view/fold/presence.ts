@@ -140,7 +140,7 @@ function isCutOff(member: Member, gateway: Member, context: AlarmContext): boole
   return member.isBehindGateway || hasFailedWith(member, failedAtMs);
 }
 
-/** When a member that is down was last known to be up. Null if that was before the hub started. */
+/** When a member that is down was last known to be up. Null if that was before the monitor started. */
 export function downSinceMs({ online, onlineSinceMs, signAtMs }: MemberFacts): number | null {
   return online === false ? onlineSinceMs : signAtMs;
 }

@@ -21,7 +21,7 @@ import { recordLength } from './stay-lengths.ts';
 import { alarmOf } from './take-alarms.ts';
 import { mayPrecede } from './timestamp.ts';
 
-/** A renewal may be late on its way to the hub. */
+/** A renewal may be late on its way to the monitor. */
 const SLACK_MS = 1500;
 /** An overlap that lasts this long is real, and not just two messages that crossed. */
 const OVERLAP_MS = 1000;
@@ -189,7 +189,7 @@ export function occupantOf(registry: Registry, pad: PadFacts, nowMs: number) {
     const { robot, stay } = newest;
     return { robot: robot.id, sinceMs: stay.sinceMs, fence: stay.fence };
   }
-  // Just after the hub starts, the pad's retained state is the only information.
+  // Just after the monitor starts, the pad's retained state is the only information.
   const leased = lease === undefined && pad.online === true ? pad.grants.get(pad.id) : lease;
   if (leased == null || isGone(registry, leased)) return null;
   const same = pad.occupant?.robot === leased ? pad.occupant : null;

@@ -10,7 +10,7 @@ const WRITTEN_BEFORE_MS = 300;
 /** The margin for states without a timestamp, which arrive through a gateway. */
 const UNSTAMPED_MS = 1000;
 
-/** A time on the hub's clock, and on the member's clock if known. */
+/** A time on the monitor's clock, and on the member's clock if known. */
 interface Timestamp {
   readonly atMs: number;
   readonly mono: number | null;

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { openHub } from '../../../monitor/host/open-hub.ts';
+import { openMonitor } from '../../../monitor/host/open-monitor.ts';
 import type { PageFiles } from '../../../monitor/web/page-files.ts';
 import { normalize, rejectionOf } from '../../support/messages.ts';
 import { QuirkyBroker } from '../../support/quirky-broker.ts';
@@ -38,7 +38,7 @@ test.each<[what: string, change: object, about: string]>([
 ])('the hub refuses %s', async (_what, change, about) => {
   const { port, config } = await swarm();
   const error = await rejectionOf(
-    openHub({
+    openMonitor({
       zones: [config()],
       host: '127.0.0.1',
       port: Number(port),

@@ -155,7 +155,7 @@ describe('the monitor', () => {
       );
       expect(modes).toEqual([0o700, 0o600]);
 
-      // One file, one hub.
+      // One file, one monitor.
       const second = new Monitor(path);
       expect(await second.ended).toBe(3);
       expect(second.stderr).toContain('monitor-history.sqlite');

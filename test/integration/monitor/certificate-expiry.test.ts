@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { isExpiring } from '../../../monitor/host/certificate-watch.ts';
-import { openHub } from '../../../monitor/host/open-hub.ts';
+import { openMonitor } from '../../../monitor/host/open-monitor.ts';
 import type { PageFiles } from '../../../monitor/web/page-files.ts';
 import {
   newAuthority,
@@ -44,7 +44,7 @@ test("warns of the broker's certificate and of the CA until each is renewed", as
   const link = `{ mqtt: "${broker.url}" }`;
   writeFileSync(caFile, ca.certificate);
   writeFileSync(file, swarmFile({ radio: link, telemetry: link, broker: '{ caFile: ./ca.crt }' }));
-  const { hub, close } = await openHub({
+  const { monitor, close } = await openMonitor({
     zones: [{ ...loadSwarm(file, { env: {} }), hub: 'p1' }],
     host: '127.0.0.1',
     port: 0,
@@ -58,7 +58,7 @@ test("warns of the broker's certificate and of the CA until each is renewed", as
     log: { info() {}, warn() {} },
   });
   onTestFinished(close);
-  const alarm = () => hub.view().alarms.find(({ code }) => code === 'certificate-expiring');
+  const alarm = () => monitor.view().alarms.find(({ code }) => code === 'certificate-expiring');
   await until('the warning', () => alarm() !== undefined);
   expect(alarm()).toMatchObject({
     severity: 'warning',
@@ -74,5 +74,5 @@ test("warns of the broker's certificate and of the CA until each is renewed", as
   const bundle = [unrelated, ca, renewedAuthority(ca, Date.now())];
   writeFileSync(caFile, bundle.map(({ certificate }) => certificate).join(''));
   await broker.restart();
-  await until('no warning', () => hub.view().broker.up && alarm() === undefined);
+  await until('no warning', () => monitor.view().broker.up && alarm() === undefined);
 });

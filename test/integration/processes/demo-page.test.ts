@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { applyDelta } from '../../../monitor/view/apply.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
-import type { HubMessage } from '../../../monitor/view/wire.ts';
+import type { MonitorMessage } from '../../../monitor/view/wire.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { until } from '../../support/until.ts';
 
@@ -35,7 +35,7 @@ it('shows real robots as they charge, and lets a person command them', async () 
   const page = new WebSocket(`${url!.replace('http', 'ws')}api/live`);
   onTestFinished(() => page.terminate());
   page.on('message', (data) => {
-    const message = JSON.parse(String(data)) as HubMessage;
+    const message = JSON.parse(String(data)) as MonitorMessage;
     if (message.type === 'snapshot') view = message.view;
     if (message.type === 'delta') view = applyDelta(view!, message);
     if (message.type === 'events') for (const { event } of message.events) kinds.add(event);

@@ -25,7 +25,7 @@ import {
   emptyTimeline,
   fakeHistory,
 } from '../../support/fake-history.ts';
-import { type FakeHub, openFakeHub } from '../../support/fake-hub.ts';
+import { type FakeMonitor, openFakeMonitor } from '../../support/fake-monitor.ts';
 import { fakeSwarm } from '../../support/fake-swarm.ts';
 import { until } from '../../support/until.ts';
 
@@ -144,22 +144,22 @@ describe("the monitor's timeline", () => {
   const history = fakeHistory(nowMs);
   /** It does not follow the present, and so asks nothing by itself. */
   const STILL = `location.hash = '#events?from=${nowMs - 10 * MINUTE_MS}&to=${nowMs}'`;
-  let hub: FakeHub;
+  let monitor: FakeMonitor;
   let opened: OpenedPage;
   let answer: (url: URL) => TimelineAnswer | undefined = history.timeline;
   let around: (url: URL) => AroundAnswer | undefined = history.around;
   beforeAll(async () => {
-    hub = await openFakeHub({
+    monitor = await openFakeMonitor({
       view: fakeSwarm({ robots: 6, pads: 2, zones: 2, nowMs }),
       history: (url) => (url.pathname.endsWith('/around') ? around(url) : answer(url)),
     });
-    opened = await openPage(chromium(), `${hub.url}#events`);
+    opened = await openPage(chromium(), `${monitor.url}#events`);
   });
   afterAll(async () => {
     await opened.close();
-    await hub.close();
+    await monitor.close();
   });
-  const asked = (what: string) => hub.asked.filter(({ pathname }) => pathname.endsWith(what));
+  const asked = (what: string) => monitor.asked.filter(({ pathname }) => pathname.endsWith(what));
   const lastSpan = () => {
     const { searchParams } = asked('/timeline').at(-1)!;
     return Number(searchParams.get('to')) - Number(searchParams.get('from'));
@@ -169,7 +169,7 @@ describe("the monitor's timeline", () => {
     const { page } = opened;
     await line(page, /r1.* 3 min.*p1/).waitFor();
     expect(lastSpan()).toBeGreaterThanOrEqual(10 * MINUTE_MS);
-    hub.emitEvents([
+    monitor.emitEvents([
       {
         ...{ id: 900, atMs: Date.now() - 1000, from: 'r4', event: 'enter', pad: 'p2' },
         what: { fence: [7, 44] },
@@ -202,10 +202,10 @@ describe("the monitor's timeline", () => {
     const copied = await page.evaluate<string>('navigator.clipboard.readText()');
     expect(copied).toMatch(/#events\?from=\d+&to=\d+&at=\d+&window=5000$/);
     const trace = await page.locator('.tl-export').getAttribute('href');
-    const { searchParams } = new URL(trace!, hub.url);
+    const { searchParams } = new URL(trace!, monitor.url);
     expect(Number(searchParams.get('to')) - Number(searchParams.get('from'))).toBeLessThan(5010);
 
-    await page.goto(`${hub.url}#swarm`);
+    await page.goto(`${monitor.url}#swarm`);
     await page.goto(copied);
     await isSelected(page, time);
     await page.evaluate("Object.defineProperty(navigator, 'clipboard', { value: undefined })");

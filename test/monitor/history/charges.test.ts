@@ -13,7 +13,7 @@ const DAY = { fromMs: START_MS, toMs: START_MS + 86_400_000 };
 const OPTIONS = { keepMs: null, corridors: new Set(['way-1']) };
 const LEASE_MS = 180_000;
 
-/** Robot r1 and pad p1, as the hub hears them. */
+/** Robot r1 and pad p1, as the monitor hears them. */
 class Swarm {
   private readonly path: string;
   it;

@@ -1,5 +1,5 @@
 /**
- * Fills a history with weeks of a swarm's charges and alarms, through the hub's recorder and in
+ * Fills a history with weeks of a swarm's charges and alarms, through the monitor's recorder and in
  * virtual time. Each robot works for 90 minutes and charges for 30, and tops up once in between.
  *
  * Frames, renewals and battery samples are thinned, because a month of them is billions of rows. The detail that is

@@ -32,7 +32,7 @@ beforeEach(() => {
   disk.isFull = false;
 });
 
-test('the hub starts without one, says so, and begins one as soon as there is room', () => {
+test('the monitor starts without one, says so, and begins one as soon as there is room', () => {
   disk.isFull = true;
   const it = stage(path);
   expect(it.warnings).toEqual([expect.stringContaining('database or disk is full')]);

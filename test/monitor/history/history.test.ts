@@ -70,7 +70,7 @@ describe('stays', () => {
     expect(history.queries.timeline(ALL, null).stays).toMatchObject([{ untilMs }]);
   });
 
-  it('are known from a renewal on when the hub came later than the robot', () => {
+  it('are known from a renewal on when the monitor came later than the robot', () => {
     const { history } = stage(newPath());
     history.event(event(START_MS, 'r1', 'renew', { pad: 'p1', until: 3000 }), null);
     history.event(event(START_MS + 9, 'r1', 'exit', { pad: 'p1' }), null);
@@ -111,7 +111,7 @@ describe('marks, alarms and commands', () => {
     `);
   });
 
-  it('gives an alarm its end, also that of a hub that died', () => {
+  it('gives an alarm its end, also that of a monitor that died', () => {
     const path = newPath();
     const first = stage(path);
     first.history.updateAlarms([anAlarm('a', START_MS), anAlarm('b', START_MS)], START_MS);
@@ -411,7 +411,7 @@ describe('files that are no history', () => {
     );
   });
 
-  it('is of one hub at a time', () => {
+  it('is of one monitor at a time', () => {
     const path = newPath();
     const first = stage(path);
     expect(refusal(path)).toMatchInlineSnapshot(
@@ -444,7 +444,7 @@ function breakPages(path: string, from: number, to: number): void {
   writeFileSync(path, bytes);
 }
 
-/** Some events and marks of a hub that has ended. */
+/** Some events and marks of a monitor that has ended. */
 function written(path: string, events: number, bytes = 400): void {
   const { history } = stage(path);
   for (let n = 0; n < events; n += 1)
@@ -496,7 +496,7 @@ describe('a file of another version, or one that was damaged', () => {
     expect(it.warnings).toEqual([]);
   });
 
-  it('is kept when a later hub wrote it, and all that is known of it goes on', () => {
+  it('is kept when a later monitor wrote it, and all that is known of it goes on', () => {
     const path = newPath();
     written(path, 10);
     change(path, 'ALTER TABLE events RENAME COLUMN event TO name; PRAGMA user_version = 99');

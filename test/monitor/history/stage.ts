@@ -35,7 +35,7 @@ export function stage(
   return it;
 }
 
-/** An event as the hub gives it; `what` goes over the usual fields. */
+/** An event as the monitor gives it; `what` goes over the usual fields. */
 export function event(
   atMs: number,
   from: string,

@@ -1,4 +1,4 @@
-/** Frames that the hub overhears: opened with the key of the swarm, also with the one that comes after it. */
+/** Frames that the monitor overhears: opened with the key of the swarm, also with the one that comes after it. */
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

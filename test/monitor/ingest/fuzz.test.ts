@@ -1,4 +1,4 @@
-/** Whatever is published, the hub goes on, and what reaches the view keeps its bounds. */
+/** Whatever is published, the monitor goes on, and what reaches the view keeps its bounds. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Ingest } from '../../../monitor/ingest/ingest.ts';

@@ -16,7 +16,7 @@ function bytes(value: unknown): Uint8Array {
 
 const EVENT_OF_R1 = { v: 1, t: 5, mono: 7, from: 'r1', boot: 1, seq: 2, event: 'alarm' };
 
-test('subscribes to what members tell, and not to commands or to what hubs tell', () => {
+test('subscribes to what members tell, and not to commands or to what monitors tell', () => {
   expect(newIngest().topics).toEqual([
     'roost/orchard/robots/+/availability',
     'roost/orchard/robots/+/state',

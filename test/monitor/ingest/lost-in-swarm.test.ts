@@ -1,19 +1,19 @@
-/** The count of lost events with assembled members, and where a hub reports it. */
+/** The count of lost events with assembled members, and where a monitor reports it. */
 import { expect, test } from 'vitest';
-import { HubStage } from '../server/stage.ts';
+import { MonitorStage } from '../server/stage.ts';
 import { expectDiscardedEventsCounted } from './lost-in-swarm.ts';
 
 test('each discarded event of fast robots counts once', () => expectDiscardedEventsCounted(600));
 
-test('a hub reports the count in its view, its health and its log', async () => {
-  const stage = new HubStage();
+test('a monitor reports the count in its view, its health and its log', async () => {
+  const stage = new MonitorStage();
   stage.link.onUp();
   stage.event('r1', 'body', { seq: 1 });
   stage.link.onDown('the broker is gone');
   stage.link.onUp();
   stage.event('r1', 'body', { seq: 5 });
   await stage.wait(10_000);
-  expect(stage.hub.view().hub.lost).toBe(3);
+  expect(stage.monitor.view().hub.lost).toBe(3);
   expect(JSON.parse(stage.publishedOn('roost/orchard/hub/health').at(-1)!.text).lost).toBe(3);
   expect(stage.logged.filter((text) => text.startsWith('lost '))).toMatchInlineSnapshot(`
     [

@@ -158,7 +158,7 @@ describe('counters and histograms', () => {
     expect(value('roost_entries_total', { pad: 'p1' })).toBe(1);
   });
 
-  it('never run backwards while the hub runs', async () => {
+  it('never run backwards while the monitor runs', async () => {
     const { it: of, read } = stage();
     const dropped = { malformed: 4 };
     of.view = { ...of.view, hub: { ...of.view.hub, messages: 10, dropped } };

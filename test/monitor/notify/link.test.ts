@@ -49,7 +49,7 @@ test("ntfy gets the link as its click action, unless the owner's URL has one", a
   expect(requests.map(({ headers }) => headers['x-click'])).toEqual([notification.url, undefined]);
 });
 
-test("a hub links to its address in the swarm file, or else to that on its router's network", () => {
+test("a monitor on a hub links to its address in the swarm file, or else to that on its router's network", () => {
   const fibTrie = ['10.8.0.2', '127.0.0.1', '172.17.0.1', '192.168.1.20']
     .map(
       (address) =>

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { discordFailure } from '../../../monitor/notify/discord.ts';
 import type { Failure } from '../../../monitor/notify/outbox.ts';
 import { isCampaign } from '../../support/campaign.ts';
-import { HubStage } from '../server/stage.ts';
+import { MonitorStage } from '../server/stage.ts';
 import { alarm, BACK, NotifierStage } from './stage.ts';
 
 const MINUTE = 60;
@@ -333,9 +333,9 @@ describe('a planned shutdown', () => {
     expect(stage.target.lines).toEqual([`raised ${DEAD.id}`, `raised ${pad.id}`]);
   });
 
-  it('is recognized by the hub only from a live reply that accepts stop', () => {
+  it('is recognized by the monitor only from a live reply that accepts stop', () => {
     const stopped: string[] = [];
-    const hub = new HubStage({
+    const hub = new MonitorStage({
       notifier: { update() {}, onStopAccepted: (id) => stopped.push(id) },
     });
     hub.hear('robots/r1/cmd/stop/reply', { status: 'error' });

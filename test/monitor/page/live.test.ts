@@ -6,10 +6,10 @@ import {
   type SocketListener,
 } from '../../../monitor/page/live.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
-import type { HistoryEvent, HubMessage } from '../../../monitor/view/wire.ts';
+import type { HistoryEvent, MonitorMessage } from '../../../monitor/view/wire.ts';
 import { fakeSwarm } from '../../support/fake-swarm.ts';
 
-const HUB_MS = 1_800_000_000_000;
+const MONITOR_MS = 1_800_000_000_000;
 
 /** A feed in a world where time passes when the test says so. */
 class Stage {
@@ -63,7 +63,7 @@ class Stage {
     return this.statuses.at(-1)!;
   }
 
-  hear(message: HubMessage | string): void {
+  hear(message: MonitorMessage | string): void {
     this.socket.listener.onMessage(typeof message === 'string' ? message : JSON.stringify(message));
   }
 
@@ -82,39 +82,39 @@ class Stage {
   }
 }
 
-const view = fakeSwarm({ robots: 3, nowMs: HUB_MS });
-const snapshot = (seq: number, sentView = view): HubMessage => ({
+const view = fakeSwarm({ robots: 3, nowMs: MONITOR_MS });
+const snapshot = (seq: number, sentView = view): MonitorMessage => ({
   type: 'snapshot',
   seq,
   view: sentView,
   commands: true,
 });
-const tick = (atMs: number): HubMessage => ({ type: 'tick', atMs });
-const battery = (seq: number, percent: number): HubMessage => ({
+const tick = (atMs: number): MonitorMessage => ({ type: 'tick', atMs });
+const battery = (seq: number, percent: number): MonitorMessage => ({
   type: 'delta',
   seq,
-  atMs: HUB_MS,
+  atMs: MONITOR_MS,
   robots: { r1: { ...view.robots.r1!, battery: percent } },
 });
 
-describe('the link to the hub', () => {
+describe('the link to the monitor', () => {
   let stage: Stage;
   beforeEach(() => {
     stage = new Stage();
   });
 
-  test('is not live before the hub has told anything', () => {
+  test('is not live before the monitor has told anything', () => {
     expect(stage.live).toEqual({ up: false, sinceMs: 77, why: CONNECTING });
     expect(stage.views).toEqual([]);
   });
 
-  test('shows a snapshot, and is live from then on, on the clock of the hub', () => {
+  test('shows a snapshot, and is live from then on, on the clock of the monitor', () => {
     stage.hear(snapshot(10));
     expect(stage.views).toEqual([view]);
-    expect(stage.live).toEqual({ up: true, sinceMs: HUB_MS, why: null });
+    expect(stage.live).toEqual({ up: true, sinceMs: MONITOR_MS, why: null });
     expect(stage.commands).toBe(true);
     stage.pass(1500);
-    expect(stage.feed.nowMs()).toBe(HUB_MS + 1500);
+    expect(stage.feed.nowMs()).toBe(MONITOR_MS + 1500);
   });
 
   test('applies deltas in their order', () => {
@@ -160,11 +160,11 @@ describe('the link to the hub', () => {
   test('is not live after three seconds of silence, since the last word', () => {
     stage.hear(snapshot(10));
     stage.pass(1000);
-    stage.hear(tick(HUB_MS + 1000));
+    stage.hear(tick(MONITOR_MS + 1000));
     stage.pass(3000);
     expect(stage.live.up).toBe(true);
     stage.pass(600);
-    expect(stage.live).toMatchObject({ up: false, sinceMs: HUB_MS + 1000 });
+    expect(stage.live).toMatchObject({ up: false, sinceMs: MONITOR_MS + 1000 });
     expect(stage.live.why).toMatchInlineSnapshot(`"the monitor is not responding"`);
     expect(stage.sockets[0]!.closed).toBe(true);
   });
@@ -172,7 +172,7 @@ describe('the link to the hub', () => {
   test('does not take ticks for a swarm: without a snapshot it tries again', () => {
     for (let second = 1; second <= 5; second += 1) {
       stage.pass(1000);
-      stage.hear(tick(HUB_MS + second * 1000));
+      stage.hear(tick(MONITOR_MS + second * 1000));
     }
     expect(stage.sockets.length).toBeGreaterThan(1);
     stage.hear(snapshot(1));
@@ -184,14 +184,14 @@ describe('the link to the hub', () => {
     stage.asleepMs = 3_600_000;
     stage.pass(500);
     expect(stage.live.up).toBe(false);
-    expect(stage.live.sinceMs).toBe(HUB_MS);
+    expect(stage.live.sinceMs).toBe(MONITOR_MS);
   });
 
-  test('stays live for as long as the hub ticks', () => {
+  test('stays live for as long as the monitor ticks', () => {
     stage.hear(snapshot(10));
     for (let second = 1; second <= 20; second += 1) {
       stage.pass(1000);
-      stage.hear(tick(HUB_MS + second * 1000));
+      stage.hear(tick(MONITOR_MS + second * 1000));
     }
     expect(stage.statuses.filter(({ up }) => up)).toHaveLength(1);
     expect(stage.live.up).toBe(true);
@@ -200,11 +200,11 @@ describe('the link to the hub', () => {
   test('does not grow younger with each attempt that fails', () => {
     stage.hear(snapshot(10));
     for (let attempt = 0; attempt < 5; attempt += 1) {
-      stage.socket.listener.onClose('the hub does not answer');
+      stage.socket.listener.onClose('the monitor does not answer');
       stage.pass(10_000);
     }
-    expect(stage.live.sinceMs).toBe(HUB_MS);
-    expect(stage.live.why).toBe('the hub does not answer');
+    expect(stage.live.sinceMs).toBe(MONITOR_MS);
+    expect(stage.live.why).toBe('the monitor does not answer');
   });
 
   test('tries again after waits that double up to ten seconds, half of each by chance', () => {
@@ -248,19 +248,19 @@ describe('the link to the hub', () => {
     expect(stage.sockets).toHaveLength(2);
   });
 
-  test('is not live while the hub has no broker, though the hub speaks', () => {
-    const broker = { up: false, sinceMs: HUB_MS - 9000, reason: 'ECONNREFUSED' };
+  test('is not live while the monitor has no broker, though the monitor speaks', () => {
+    const broker = { up: false, sinceMs: MONITOR_MS - 9000, reason: 'ECONNREFUSED' };
     stage.hear(snapshot(10));
-    stage.hear({ type: 'delta', seq: 11, atMs: HUB_MS, broker });
-    expect(stage.live).toMatchObject({ up: false, sinceMs: HUB_MS - 9000 });
+    stage.hear({ type: 'delta', seq: 11, atMs: MONITOR_MS, broker });
+    expect(stage.live).toMatchObject({ up: false, sinceMs: MONITOR_MS - 9000 });
     expect(stage.live.why).toMatchInlineSnapshot(`"the monitor is not connected to the broker"`);
     stage.hear({
       type: 'delta',
       seq: 12,
-      atMs: HUB_MS + 2000,
-      broker: { up: true, sinceMs: HUB_MS + 2000, reason: null },
+      atMs: MONITOR_MS + 2000,
+      broker: { up: true, sinceMs: MONITOR_MS + 2000, reason: null },
     });
-    expect(stage.live).toEqual({ up: true, sinceMs: HUB_MS + 2000, why: null });
+    expect(stage.live).toEqual({ up: true, sinceMs: MONITOR_MS + 2000, why: null });
   });
 
   test.each(['not json', '7', 'null', '{}', '[]'])('does not trust %s', (text) => {
@@ -270,10 +270,17 @@ describe('the link to the hub', () => {
     expect(stage.socket.closed).toBe(true);
   });
 
-  test('passes events on, and lets be what a newer hub may say', () => {
+  test('passes events on, and lets be what a newer monitor may say', () => {
     stage.hear(snapshot(10));
     stage.hear('{"type":"weather","rain":true}');
-    const event = { id: 1, atMs: HUB_MS, from: 'r1', event: 'enter', pad: 'p1', what: {} } as const;
+    const event = {
+      id: 1,
+      atMs: MONITOR_MS,
+      from: 'r1',
+      event: 'enter',
+      pad: 'p1',
+      what: {},
+    } as const;
     stage.hear({ type: 'events', events: [event] });
     expect(stage.events).toEqual([event]);
     expect(stage.live.up).toBe(true);

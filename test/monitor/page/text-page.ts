@@ -111,14 +111,14 @@ export async function runPage(
   };
 }
 
-interface Hub {
+interface Monitor {
   /** Answers a request below /api/history/. Undefined is an error. */
   readonly history?: (url: URL) => unknown;
   readonly answer?: () => CommandAnswer;
 }
 
-/** The monitor's page, connected to a hub that has sent `view`. */
-export async function openMonitor(view: SwarmView, { history, answer }: Hub = {}) {
+/** The monitor's page, connected to a monitor that has sent `view`. */
+export async function openMonitor(view: SwarmView, { history, answer }: Monitor = {}) {
   const socket: { onmessage?(event: object): void; onclose?(event: object): void } = {};
   const page = await runPage('monitor/page/main.tsx', {
     WebSocket: new Proxy(class {}, { construct: () => Object.assign(socket, { close() {} }) }),

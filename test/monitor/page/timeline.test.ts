@@ -1,4 +1,4 @@
-/** What the monitor's page makes of the hub's answers for the viewer, and what stands in its address. */
+/** What the monitor's page makes of the monitor's answers for the viewer, and what stands in its address. */
 import { describe, expect, test } from 'vitest';
 import { hashOf, parsePosition, positionFor } from '../../../monitor/page/timeline/address.ts';
 import { epochsOf } from '../../../monitor/page/timeline/epochs.ts';
@@ -188,7 +188,7 @@ describe('live events', () => {
     expect(once.stays).toEqual([
       { pad: 'p1', robot: 'r1', fromMs: 50_000, untilMs: 60_000, fence: [4, 1] },
     ]);
-    // The hub's answer had it already.
+    // The monitor's answer had it already.
     expect(withEvents(once, [enter, exit]).stays).toEqual(once.stays);
     const odd = event('enter', 1, { fence: ['<b>', 1] }, 'p1');
     expect(withEvents(answer([]), [odd]).stays[0]?.fence).toBeNull();
@@ -270,7 +270,7 @@ describe('the address', () => {
     expect(at(0, 100_000)).toMatchObject({ span: { fromMs: 0, toMs: 100_000 }, close: null });
   });
 
-  test('a span is no longer than the hub answers for, and not in the future', () => {
+  test('a span is no longer than the monitor answers for, and not in the future', () => {
     expect(lengthOf(withinHistory(spanAround(NOON_MS, 1e12), NOON_MS))).toBe(LONGEST_MS);
     expect(withinHistory(spanAround(NOON_MS + 1e7, 1000), NOON_MS).toMs).toBe(NOON_MS + 50);
     expect(withinHistory(span, NOON_MS)).toBe(span);

@@ -3,15 +3,15 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseCommand } from '../../../firmware/telemetry/index.ts';
 import { SEED } from '../../support/seed.ts';
-import { HubStage, START_MS } from './stage.ts';
+import { MonitorStage, START_MS } from './stage.ts';
 
 const HOLD = 'robots/r1/cmd/hold';
 
-function reply(stage: HubStage, error: string | null): void {
+function reply(stage: MonitorStage, error: string | null): void {
   stage.hear(`${HOLD}/reply`, { status: error ? 'error' : 'ok', error, transaction: null });
 }
 
-function results({ history, nowMs }: HubStage): string[] {
+function results({ history, nowMs }: MonitorStage): string[] {
   history.flush();
   const { commands } = history.queries.commands({ fromMs: START_MS, toMs: nowMs });
   return commands.map(({ outcome, error }) => error ?? outcome).reverse();
@@ -27,7 +27,7 @@ test('each command of a burst gets its own result, although refusals overtake', 
     { transaction: 'x'.repeat(65) },
   );
   const property = fc.property(fc.array(payload, { minLength: 2 }), (payloads) => {
-    const stage = new HubStage();
+    const stage = new MonitorStage();
     const errors = payloads.map((one) => {
       stage.hear(HOLD, one);
       const parsed = parseCommand('hold', Buffer.from(JSON.stringify(one)));
@@ -41,7 +41,7 @@ test('each command of a burst gets its own result, although refusals overtake', 
 });
 
 test('the refusal of a busy member belongs to the first command beyond its limit', () => {
-  const stage = new HubStage();
+  const stage = new MonitorStage();
   const busy = 'too many commands are in progress; try again later';
   for (let count = 0; count < 18; count += 1) stage.hear(HOLD, {});
   for (const error of [busy, ...Array(17).fill(null)]) reply(stage, error);
@@ -49,7 +49,7 @@ test('the refusal of a busy member belongs to the first command beyond its limit
 });
 
 test('a command does not expire together with an earlier one that was lost', async () => {
-  const stage = new HubStage();
+  const stage = new MonitorStage();
   for (const pauseMs of [4000, 3000, 0]) {
     stage.hear(HOLD, {});
     await stage.wait(pauseMs);

@@ -1,20 +1,20 @@
 /** Commands: told on the right topic, answered once, and kept with who asked. */
 
 import { describe, expect, it } from 'vitest';
-import { HubStage, START_MS } from './stage.ts';
+import { MonitorStage, START_MS } from './stage.ts';
 
 const ALL = { fromMs: START_MS - 1000, toMs: START_MS + 86_400_000 };
 const CHARGE = { verb: 'charge', member: 'r1', reason: null } as const;
 
-function commandsOf(stage: HubStage) {
+function commandsOf(stage: MonitorStage) {
   stage.history.flush();
-  return stage.hub.queries!.commands(ALL).commands;
+  return stage.monitor.queries!.commands(ALL).commands;
 }
 
 describe('a command', () => {
   it('goes to the member with a name, and its answer comes back', async () => {
-    const stage = new HubStage();
-    const answer = stage.hub.command(CHARGE, 'alice');
+    const stage = new MonitorStage();
+    const answer = stage.monitor.command(CHARGE, 'alice');
     const [sent] = stage.publishedOn('roost/orchard/robots/r1/cmd/charge');
     expect(JSON.parse(sent!.text)).toEqual({ transaction: 't1', by: 'alice' });
     expect(sent!.retain).toBe(false);
@@ -27,8 +27,8 @@ describe('a command', () => {
   });
 
   it('is not answered by others, by other names, or by nonsense', async () => {
-    const stage = new HubStage();
-    const answer = stage.hub.command(CHARGE, 'alice');
+    const stage = new MonitorStage();
+    const answer = stage.monitor.command(CHARGE, 'alice');
     const ok = { status: 'ok', transaction: 't1' };
     stage.hear('robots/r2/cmd/charge/reply', ok);
     stage.hear('robots/r1/cmd/hold/reply', ok);
@@ -44,8 +44,8 @@ describe('a command', () => {
   });
 
   it('ends without an answer after a while', async () => {
-    const stage = new HubStage();
-    const answer = stage.hub.command(CHARGE, 'alice');
+    const stage = new MonitorStage();
+    const answer = stage.monitor.command(CHARGE, 'alice');
     await stage.wait(5000);
     expect((await answer).outcome).toBe('no-answer');
     expect((await answer).error).toMatchInlineSnapshot(
@@ -58,20 +58,20 @@ describe('a command', () => {
   });
 
   it('is not sent without a broker, and says so', async () => {
-    const stage = new HubStage();
+    const stage = new MonitorStage();
     stage.linkTakes = false;
-    const { outcome, error } = await stage.hub.command(CHARGE, 'alice');
+    const { outcome, error } = await stage.monitor.command(CHARGE, 'alice');
     expect(outcome).toBe('no-answer');
     expect(error).toMatchInlineSnapshot(`"not connected to the broker; the command was not sent"`);
   });
 
   it('of which too many wait is refused', async () => {
-    const stage = new HubStage();
-    const all = Array.from({ length: 65 }, () => stage.hub.command(CHARGE, 'alice'));
+    const stage = new MonitorStage();
+    const all = Array.from({ length: 65 }, () => stage.monitor.command(CHARGE, 'alice'));
     expect((await all[64]!).error).toMatchInlineSnapshot(
       `"too many commands are waiting for a reply; try again in a few seconds"`,
     );
-    await stage.hub.close();
+    await stage.monitor.close();
     expect((await all[0]!).error).toMatchInlineSnapshot(
       `"the monitor stopped before the reply arrived"`,
     );
@@ -83,14 +83,14 @@ describe('a pad that a person takes from a robot', () => {
     ({ verb: 'release', member: pad, reason: 'r2 is dead' }) as const;
 
   it('is told so itself where it has a controller; it stands in the timeline', async () => {
-    const stage = new HubStage();
-    void stage.hub.command(release('p1'), 'alice');
+    const stage = new MonitorStage();
+    void stage.monitor.command(release('p1'), 'alice');
     const [sent] = stage.publishedOn('roost/orchard/pads/p1/cmd/release');
     expect(JSON.parse(sent!.text)).toEqual({
       ...{ transaction: 't1', by: 'alice', reason: 'r2 is dead' },
     });
     stage.history.flush();
-    expect(stage.hub.queries!.timeline(ALL, 'east').marks).toEqual([
+    expect(stage.monitor.queries!.timeline(ALL, 'east').marks).toEqual([
       {
         ...{ atMs: START_MS, what: 'command', from: 'p1', pad: 'p1', epoch: null },
         text: expect.stringMatching(/alice.*release p1.*r2 is dead/),
@@ -99,8 +99,8 @@ describe('a pad that a person takes from a robot', () => {
   });
 
   it('is told to the leader where the robots guard it', async () => {
-    const stage = new HubStage();
-    const nobody = await stage.hub.command(release('p2'), 'alice');
+    const stage = new MonitorStage();
+    const nobody = await stage.monitor.command(release('p2'), 'alice');
     expect(nobody.error).toMatchInlineSnapshot(
       `"the zone of p2 has no leader; try again when one has been elected"`,
     );
@@ -108,7 +108,7 @@ describe('a pad that a person takes from a robot', () => {
     stage.hear('robots/r2/availability', 'online');
     stage.state('r2', { phase: 'working', leader: 'r2', epoch: 4, standing: 'member', boot: 1 });
     await stage.wait(500);
-    const answer = stage.hub.command(release('p2'), 'alice');
+    const answer = stage.monitor.command(release('p2'), 'alice');
     const [sent] = stage.publishedOn('roost/orchard/robots/r2/cmd/release');
     const { transaction, ...published } = JSON.parse(sent!.text);
     expect(published).toEqual({ by: 'alice', reason: 'r2 is dead', pad: 'p2' });
@@ -121,32 +121,34 @@ describe('a person has looked after a member that is silent', () => {
   const looked = (member: string) => ({ verb: 'looked', member, reason: null }) as const;
 
   it('which the broker keeps for all who watch, and which ends its alarm', async () => {
-    const stage = new HubStage();
+    const stage = new MonitorStage();
     stage.link.onUp();
     stage.hear('robots/r1/availability', 'online');
     stage.hear('robots/r1/availability', 'offline');
     await stage.wait(3000);
-    const alarms = () => stage.hub.view().alarms.map(({ id }) => id);
+    const alarms = () => stage.monitor.view().alarms.map(({ id }) => id);
     expect(alarms()).toEqual(['member-silent:r1']);
-    expect(await stage.hub.command(looked('r1'), 'alice')).toMatchObject({ outcome: 'ok' });
+    expect(await stage.monitor.command(looked('r1'), 'alice')).toMatchObject({ outcome: 'ok' });
     const [published] = stage.publishedOn('roost/orchard/hub/looked/r1');
     expect(published).toMatchObject({ retain: true });
     expect(JSON.parse(published!.text)).toEqual({ atMs: stage.nowMs, by: 'alice' });
     stage.hear('hub/looked/r1', published!.text);
     await stage.wait(1000);
     expect(alarms()).toEqual([]);
-    expect(stage.hub.view().robots.r1?.looked).toBe(true);
+    expect(stage.monitor.view().robots.r1?.looked).toBe(true);
     expect(commandsOf(stage)[0]).toMatchObject({ verb: 'looked', by: 'alice', outcome: 'ok' });
   });
 
   it('is refused for one that is on, for nobody, and without a broker', async () => {
-    const stage = new HubStage();
+    const stage = new MonitorStage();
     stage.hear('robots/r1/availability', 'online');
-    const { outcome, error } = await stage.hub.command(looked('r1'), 'bob');
+    const { outcome, error } = await stage.monitor.command(looked('r1'), 'bob');
     expect(outcome).toBe('refused');
     expect(error).toMatchInlineSnapshot(`"r1 is online, so there is nothing to acknowledge"`);
-    expect(await stage.hub.command(looked('constructor'), 'bob')).toMatchObject({ ok: false });
+    expect(await stage.monitor.command(looked('constructor'), 'bob')).toMatchObject({ ok: false });
     stage.linkTakes = false;
-    expect(await stage.hub.command(looked('r2'), 'bob')).toMatchObject({ outcome: 'no-answer' });
+    expect(await stage.monitor.command(looked('r2'), 'bob')).toMatchObject({
+      outcome: 'no-answer',
+    });
   });
 });

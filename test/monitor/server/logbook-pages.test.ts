@@ -1,15 +1,15 @@
-/** A long logbook on its way from the hub to `roost logs`. */
+/** A long logbook on its way from the monitor to `roost logs`. */
 import { hash } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ReplyCollector } from '../../../monitor/server/logbook-pages.ts';
 import type { LogbookReply } from '../../../monitor/server/logbook-requests.ts';
 import { SEED } from '../../support/seed.ts';
-import { HubStage } from './stage.ts';
+import { MonitorStage } from './stage.ts';
 
 /** All commands have the same time, and reasons that hardly compress. */
-function stageWith(commands: number): HubStage {
-  const stage = new HubStage();
+function stageWith(commands: number): MonitorStage {
+  const stage = new MonitorStage();
   stage.link.onUp();
   for (let count = 0; count < commands; count += 1) {
     const reason = `ü🔋 ${hash('sha512', `${count}`, 'base64')}`;
@@ -18,7 +18,7 @@ function stageWith(commands: number): HubStage {
   return stage;
 }
 
-function ask(stage: HubStage, paged?: true): string[] {
+function ask(stage: MonitorStage, paged?: true): string[] {
   stage.published.length = 0;
   stage.hear('hub/logbook', { client: 'c1', member: 'r1', lengthMs: 1000, paged });
   return stage.published.map(({ text }) => text);

@@ -7,37 +7,42 @@ import { readLogbookReply } from '../../../monitor/server/logbook-requests.ts';
 import type { LogbookEntry } from '../../../monitor/view/logbook.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { SEED } from '../../support/seed.ts';
-import { HubStage, START_MS } from './stage.ts';
+import { MonitorStage, START_MS } from './stage.ts';
 
 const MINUTE_MS = 60_000;
 const REPLIES = 'roost/orchard/hub/logbook/c1';
 const OK = { status: 'ok', transaction: null };
 const scratch = scratchFolder();
 
-function connected(stage = new HubStage()): HubStage {
+function connected(stage = new MonitorStage()): MonitorStage {
   stage.link.onUp();
   return stage;
 }
 
-function entries(stage: HubStage, member: string, lengthMs = 1e8): readonly LogbookEntry[] {
+function entries(stage: MonitorStage, member: string, lengthMs = 1e8): readonly LogbookEntry[] {
   stage.hear('hub/logbook', { client: 'c1', member, lengthMs });
   return readLogbookReply(Buffer.from(stage.publishedOn(REPLIES).at(-1)!.text))!.entries;
 }
 
 /** Without the alarms, whose wording is tested elsewhere. */
-function texts(stage: HubStage, member: string, lengthMs?: number): string[] {
+function texts(stage: MonitorStage, member: string, lengthMs?: number): string[] {
   return entries(stage, member, lengthMs)
     .filter(({ kind }) => kind !== 'alarm')
     .map(({ text }) => text);
 }
 
-function send(stage: HubStage, path: string, payload: object | string, reply: object = OK): void {
+function send(
+  stage: MonitorStage,
+  path: string,
+  payload: object | string,
+  reply: object = OK,
+): void {
   stage.hear(path, payload);
   stage.hear(`${path}/reply`, reply);
 }
 
 /** r1 reports this state every minute. */
-async function remain(stage: HubStage, minutes: number, state: object): Promise<void> {
+async function remain(stage: MonitorStage, minutes: number, state: object): Promise<void> {
   for (let minute = 0; minute < minutes; minute += 1) {
     stage.state('r1', state);
     await stage.wait(MINUTE_MS);
@@ -45,7 +50,7 @@ async function remain(stage: HubStage, minutes: number, state: object): Promise<
 }
 
 describe('commands', () => {
-  test('the hub subscribes to the commands of other clients', () => {
+  test('the monitor subscribes to the commands of other clients', () => {
     expect(connected().link.topics).toEqual(
       expect.arrayContaining(['robots', 'pads'].map((kind) => `roost/orchard/${kind}/+/cmd/+`)),
     );
@@ -98,7 +103,7 @@ describe('commands', () => {
       ]
     `);
     expect(texts(stage, 'r2')).toEqual([]);
-    expect(stage.hub.dropped).toEqual({});
+    expect(stage.monitor.dropped).toEqual({});
   });
 
   test('a robot cannot flood the history with actions of a fleet manager', async () => {
@@ -111,12 +116,12 @@ describe('commands', () => {
     expect(texts(stage, 'r1')).toHaveLength(20);
   });
 
-  test("retained messages and the echoes of the hub's own commands are not recorded", async () => {
+  test("retained messages and the echoes of the monitor's own commands are not recorded", async () => {
     const stage = connected();
     stage.hear('robots/r1/cmd/hold', {}, true);
     stage.hear('hub/looked/r1', { atMs: stage.nowMs, by: 'bob' }, true);
     for (const verb of ['charge', 'looked'] as const) {
-      void stage.hub.command({ verb, member: 'r1', reason: null }, 'alice');
+      void stage.monitor.command({ verb, member: 'r1', reason: null }, 'alice');
       const { topic, text } = stage.published.at(-1)!;
       await stage.wait(6000);
       stage.link.onMessage(topic, Buffer.from(text), false);
@@ -208,19 +213,19 @@ test("a logbook has the member's alarms and the swarm's, but not another member'
 });
 
 test('a hold keeps its start and its sender across a restart, and beyond the range', async () => {
-  const start = (atMs: number): HubStage => {
-    let stage: HubStage | null = null;
+  const start = (atMs: number): MonitorStage => {
+    let stage: MonitorStage | null = null;
     const now = () => stage?.nowMs ?? atMs;
     const file = { path: join(scratch, 'hold.sqlite'), keepMs: null, maxBytes: 64e6 };
     const history = new History({ ...file, wallMs: now, monoMs: now, onWarning() {} });
-    stage = new HubStage({ history }, atMs);
+    stage = new MonitorStage({ history }, atMs);
     return connected(stage);
   };
   const held = { phase: 'working', held: true };
   const first = start(START_MS);
   send(first, 'robots/r1/cmd/hold', { by: 'alice', reason: 'open day' });
   await remain(first, 1, { ...held, phase: 'parked' });
-  await first.hub.close();
+  await first.monitor.close();
   const second = start(START_MS + 3 * 86_400_000);
   await second.wait(2000);
   await remain(second, 1, held);
@@ -238,7 +243,7 @@ test('a hold keeps its start and its sender across a restart, and beyond the ran
       "was on hold for 3 d 0 h (by alice: open day)",
     ]
   `);
-  await second.hub.close();
+  await second.monitor.close();
 });
 
 test('a long logbook is truncated, but keeps what is ongoing', async () => {
@@ -249,7 +254,7 @@ test('a long logbook is truncated, but keeps what is ongoing', async () => {
   expect([kinds.length, kinds.includes('hold')]).toEqual([300, true]);
 });
 
-test('the hub answers ten requests a second, and none that names another hub', () => {
+test('the monitor answers ten requests a second, and none that names another monitor', () => {
   const stage = connected();
   stage.hear('hub/logbook', { client: 'c1', member: 'r1', lengthMs: 1, hub: 'there:2' });
   expect(stage.publishedOn(REPLIES)).toEqual([]);
@@ -257,7 +262,7 @@ test('the hub answers ten requests a second, and none that names another hub', (
   expect(stage.publishedOn(REPLIES)).toHaveLength(10);
 });
 
-test('no command, reply or request breaks the hub or its history', () => {
+test('no command, reply or request breaks the monitor or its history', () => {
   const stage = connected();
   const keys =
     'by reason pad change zone transaction status error client member lengthMs hub entries';
@@ -304,11 +309,11 @@ test('a night of parking is one routine entry, whatever turns the robot takes', 
 describe.each(['fault', 'alarm'])("a program's %s", (key) => {
   const code = `program-${key}`;
   const errorAt = (line: number) => `OSError: no reply (motors.py, line ${line})`;
-  function raise(stage: HubStage, line: number): void {
+  function raise(stage: MonitorStage, line: number): void {
     stage.event('r1', 'alarm', { code, reason: errorAt(line) });
     stage.state('r1', { [key]: errorAt(line), [`${key}Code`]: code });
   }
-  const logged = (stage: HubStage) =>
+  const logged = (stage: MonitorStage) =>
     entries(stage, 'r1')
       .filter((entry) => entry.code === code)
       .map(({ text }) => text.replace(/^.*?: | \(lasted.*/g, ''))
@@ -337,7 +342,7 @@ describe('reasons for decisions', () => {
   const ORDINARY = 'charged from 40 to 70 % in 10 min on p1';
 
   /** One turn of r1, with these keys in its `body` events. With `isLate`, they follow the `exit`. */
-  async function charge(stage: HubStage, [request, dock, leave]: object[], isLate = false) {
+  async function charge(stage: MonitorStage, [request, dock, leave]: object[], isLate = false) {
     const seq = stage.nowMs - START_MS;
     const turn = { pad: 'p1', fence: [2, seq] };
     const late: object[] = [];

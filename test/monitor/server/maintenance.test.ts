@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { History } from '../../../monitor/history/history.ts';
 import { readLogbookReply } from '../../../monitor/server/logbook-requests.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { HubStage, START_MS } from './stage.ts';
+import { MonitorStage, START_MS } from './stage.ts';
 
 const FIRST = { version: '0.5.0', deployment: 1, installedAtMs: 1, program: 'a', settings: 'a' };
 const SECOND = { ...FIRST, deployment: 2, installedAtMs: 2 };
@@ -12,7 +12,7 @@ const NEW_CARD = 'returned with a new SD card or state directory';
 const scratch = scratchFolder();
 
 /** Oldest first, without alarms. */
-function logged(stage: HubStage, member: string): string[] {
+function logged(stage: MonitorStage, member: string): string[] {
   stage.hear('hub/logbook', { client: 'c1', member, lengthMs: 1e6 });
   const { entries } = readLogbookReply(Buffer.from(stage.published.at(-1)!.text))!;
   return entries.flatMap(({ kind, text }) => (kind === 'alarm' ? [] : text)).reverse();
@@ -40,7 +40,7 @@ test.each([
   ],
   ['rolled back: Roost 0.4.0 or earlier', FIRST, undefined],
 ])('a change of software is logged once as "%s"', (text, before, after) => {
-  const stage = new HubStage();
+  const stage = new MonitorStage();
   for (const software of [before, before, after, after]) stage.state('r1', { software });
   stage.hear('robots/r1/state', { v: 1, id: 'r1', software: before }, true);
   expect(logged(stage, 'r1')).toEqual([text]);
@@ -58,16 +58,16 @@ test('an update is logged once, even if the monitor restarts before and after it
       monoMs: () => 0,
       onWarning() {},
     });
-    const stage = new HubStage({ history });
+    const stage = new MonitorStage({ history });
     stage.state('r1', { software });
     counts.push(logged(stage, 'r1').length);
-    await stage.hub.close();
+    await stage.monitor.close();
   }
   expect(counts).toEqual([0, 1, 1]);
 });
 
 test('a membership change is logged once, and not when a member catches up with an old one', () => {
-  const stage = new HubStage();
+  const stage = new MonitorStage();
   stage.state('r1', { standing: 'member', roster: { version: 1, retired: ['p2'] } });
   stage.state('r2', { standing: 'outsider' });
   stage.event('r2', 'roster', { version: 1, change: 'remove', who: 'p2' });
@@ -89,14 +89,14 @@ test.each([
   ['a restart', { boot: 3, t: 2 }, []],
   ['a delayed state', { boot: 1, t: 0 }, []],
 ])('a controller with %s (%j) logs %j', (_, state, texts) => {
-  const stage = new HubStage();
+  const stage = new MonitorStage();
   stage.hear('pads/p1/state', { v: 1, id: 'p1', boot: 2, t: 1, mono: 900 });
   stage.hear('pads/p1/state', { v: 1, id: 'p1', mono: 5, ...state });
   expect(logged(stage, 'p1')).toEqual(texts);
 });
 
 test('a state from just before a change does not make that change new again', () => {
-  const stage = new HubStage();
+  const stage = new MonitorStage();
   for (const from of ['r1', 'r2']) {
     stage.state(from, { boot: 1 });
     stage.event(from, 'roster', { version: 1, change: 'remove', who: 'r1' });
@@ -106,14 +106,14 @@ test('a state from just before a change does not make that change new again', ()
 });
 
 test('two boards with one ID cannot fill the history', () => {
-  const stage = new HubStage();
+  const stage = new MonitorStage();
   for (let count = 0; count < 200; count += 1)
     stage.state('r1', { software: count % 2 ? FIRST : SECOND });
   expect(logged(stage, 'r1').length).toBeLessThanOrEqual(30);
 });
 
 test('the old retained state of a discarded robot hides no change', () => {
-  const stage = new HubStage();
+  const stage = new MonitorStage();
   const zone = 'main';
   stage.hear('robots/r9/state', { v: 1, id: 'r9', zone, t: 1, roster: { version: 5 } }, true);
   stage.state('r1', { zone });

@@ -1,12 +1,12 @@
-/** A hub with ports that are moved by hand: a broker that is an array, a clock, timers. */
+/** A monitor with ports that are moved by hand: a broker that is an array, a clock, timers. */
 
 import { parseCommand } from '../../../firmware/telemetry/index.ts';
 import { History } from '../../../monitor/history/history.ts';
 import { Ingest } from '../../../monitor/ingest/ingest.ts';
-import { Hub, type HubOptions } from '../../../monitor/server/hub.ts';
-import type { HubLinkOptions, HubPorts } from '../../../monitor/server/ports.ts';
+import { Monitor, type MonitorOptions } from '../../../monitor/server/monitor.ts';
+import type { MonitorLinkOptions, MonitorPorts } from '../../../monitor/server/ports.ts';
 import { SwarmFold } from '../../../monitor/view/fold.ts';
-import type { HubMessage } from '../../../monitor/view/wire.ts';
+import type { MonitorMessage } from '../../../monitor/view/wire.ts';
 
 export const START_MS = 1_800_000_000_000;
 const STEP_MS = 50;
@@ -23,20 +23,20 @@ interface Published {
   readonly retain: boolean;
 }
 
-export class HubStage {
+export class MonitorStage {
   nowMs: number;
-  link!: HubLinkOptions;
+  link!: MonitorLinkOptions;
   linkTakes = true;
   linkClosed = false;
   readonly published: Published[] = [];
-  readonly pageMessages: HubMessage[] = [];
+  readonly pageMessages: MonitorMessage[] = [];
   readonly logged: string[] = [];
   readonly history: History;
-  readonly hub: Hub;
+  readonly monitor: Monitor;
   private timers: Timer[] = [];
   private transactions = 0;
 
-  constructor(options: Partial<HubOptions> = {}, startMs = START_MS) {
+  constructor(options: Partial<MonitorOptions> = {}, startMs = START_MS) {
     this.nowMs = startMs;
     this.history = new History({
       ...{ path: ':memory:', keepMs: 86_400_000, maxBytes: 64e6 },
@@ -50,7 +50,7 @@ export class HubStage {
       { kind: 'pads', id: 'p1', zone: 'east', guard: 'controller' },
       { kind: 'pads', id: 'p2', zone: 'east', guard: 'robots' },
     ] as const;
-    this.hub = new Hub({
+    this.monitor = new Monitor({
       ...{ swarm: 'orchard', version: '1.2.3', name: 'here:1', ports: this.ports() },
       ingest: new Ingest({ swarm: 'orchard' }),
       fold: new SwarmFold({
@@ -100,12 +100,12 @@ export class HubStage {
 
   /** As an open page does. */
   listen(): void {
-    this.hub.listen((text) => this.pageMessages.push(JSON.parse(text)));
+    this.monitor.listen((text) => this.pageMessages.push(JSON.parse(text)));
   }
 
-  pageMessagesOf<Type extends HubMessage['type']>(
+  pageMessagesOf<Type extends MonitorMessage['type']>(
     type: Type,
-  ): Extract<HubMessage, { type: Type }>[] {
+  ): Extract<MonitorMessage, { type: Type }>[] {
     return this.pageMessages.filter((message) => message.type === type) as never;
   }
 
@@ -113,7 +113,7 @@ export class HubStage {
     return this.published.filter((message) => message.topic === topic);
   }
 
-  private ports(): HubPorts {
+  private ports(): MonitorPorts {
     return {
       openLink: (options) => {
         this.link = options;

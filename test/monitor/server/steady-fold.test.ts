@@ -1,4 +1,4 @@
-/** A hub whose clock is set while it runs: what goes by time goes on, and what is shown has the time of the wall. */
+/** A monitor whose clock is set while it runs: what goes by time goes on, and what is shown has the time of the wall. */
 
 import { beforeEach, expect, test } from 'vitest';
 import { SteadyFold } from '../../../monitor/server/steady-fold.ts';

@@ -1,8 +1,8 @@
-/** A hub whose wall clock, or whose members' clocks, are wrong. */
+/** A monitor whose wall clock, or whose members' clocks, are wrong. */
 
 import { expect, it } from 'vitest';
 import { History } from '../../../monitor/history/history.ts';
-import { HubStage, START_MS } from './stage.ts';
+import { MonitorStage, START_MS } from './stage.ts';
 
 const YEAR_MS = 365 * 86_400_000;
 
@@ -15,7 +15,7 @@ it.each([null, 7 * 86_400_000])(
       wallMs: () => clock.wallMs(),
       monoMs: () => clock.wallMs() - clock.aheadMs,
     });
-    const stage = new HubStage({ history });
+    const stage = new MonitorStage({ history });
     clock.wallMs = () => stage.nowMs;
     const step = (byMs: number) => {
       stage.nowMs += byMs;
@@ -45,20 +45,20 @@ it.each([
   ['a year ahead', START_MS + YEAR_MS],
   ['in 1970', 60_000],
 ])('an acknowledgement covers one outage of a robot whose clock is %s', async (_, t) => {
-  const startHub = (lastStateT: number) => {
-    const stage = new HubStage();
+  const startMonitor = (lastStateT: number) => {
+    const stage = new MonitorStage();
     stage.link.onUp();
     stage.hear('robots/r1/state', { v: 1, id: 'r1', zone: 'east', t: lastStateT, mono: 1 }, true);
     stage.hear('robots/r1/availability', 'offline', true);
     return stage;
   };
-  const first = startHub(t);
-  await first.hub.command({ verb: 'looked', member: 'r1', reason: null }, 'alice');
+  const first = startMonitor(t);
+  await first.monitor.command({ verb: 'looked', member: 'r1', reason: null }, 'alice');
   const { text } = first.publishedOn('roost/orchard/hub/looked/r1')[0]!;
   const isAcknowledged = (lastStateT: number) => {
-    const later = startHub(lastStateT);
+    const later = startMonitor(lastStateT);
     later.hear('hub/looked/r1', text, true);
-    return later.hub.view().robots.r1!.looked;
+    return later.monitor.view().robots.r1!.looked;
   };
   // In the second case the robot has been back since, and has died again.
   expect([isAcknowledged(t), isAcknowledged(t + 3_600_000)]).toEqual([true, false]);

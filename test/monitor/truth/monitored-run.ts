@@ -37,7 +37,7 @@ export class MonitoredRun {
       if (!topic.endsWith('/event')) this.retained.set(topic, text);
       this.take(topic, text, false);
     };
-    // The hub learns of `roost shutdown` from each member's reply.
+    // The monitor learns of `roost shutdown` from each member's reply.
     const onEvent: Observer['onEvent'] = ({ isShutDown, name }, { event }) => {
       if (isShutDown && event === 'stop') this.notifier.onStopAccepted(name);
     };
@@ -81,7 +81,7 @@ export class MonitoredRun {
   private take(topic: string, text: string, isRetained: boolean): void {
     const telemetry = this.ingest.take(topic, Buffer.from(text), isRetained);
     if (telemetry) this.fold.take(telemetry, this.nowMs);
-    else this.fold.setHub({ dropped: { ...this.ingest.dropped } });
+    else this.fold.setMonitor({ dropped: { ...this.ingest.dropped } });
   }
 
   get nowMs(): number {

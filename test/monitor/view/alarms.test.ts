@@ -278,11 +278,11 @@ test('frames under another key: by the rise of the counts, not by their height',
 
 test('messages that no member would send', () => {
   const stage = calm().at(1);
-  stage.fold.setHub({ messages: 9, dropped: { 'too-deep': 1, overload: 7 } });
+  stage.fold.setMonitor({ messages: 9, dropped: { 'too-deep': 1, overload: 7 } });
   expect(alarms(stage.at(2))).toMatchInlineSnapshot(
     `"warning hostile-input: Invalid messages are being published on this swarm's topics (too-deep)"`,
   );
-  stage.at(40).fold.setHub({ messages: 99, dropped: { 'too-deep': 1, overload: 70 } });
+  stage.at(40).fold.setMonitor({ messages: 99, dropped: { 'too-deep': 1, overload: 70 } });
   expect(alarms(stage.at(60))).toContain('hostile-input');
   expect(alarms(stage.at(62))).toBe('');
 });

@@ -6,7 +6,7 @@ import type { SwarmView } from '../../../monitor/view/view.ts';
 import type { EventName, EventRecord } from '../../../src/runtime/trace.ts';
 import { ingested, type SentState } from '../../support/states.ts';
 
-/** The hub starts at this time; scripts count from it. */
+/** The monitor starts at this time; scripts count from it. */
 export const START_MS = 1_700_000_000_000;
 
 export const THREE_AND_A_PAD: readonly ExpectedMember[] = [

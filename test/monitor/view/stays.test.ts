@@ -64,7 +64,7 @@ test('it is frozen, and the pad is dead: for one more lease, since renewals may 
   expect(occupant(stage.at(5.3))).toBeNull();
 });
 
-test('the hub came later: what the pad has admitted, unless the robot says otherwise', () => {
+test('the monitor came later: what the pad has admitted, unless the robot says otherwise', () => {
   const stage = new Stage().at(1);
   padSays(stage, 'r1');
   expect(stage.view.pads.p1?.occupant).toEqual({
@@ -80,7 +80,7 @@ test('the hub came later: what the pad has admitted, unless the robot says other
   expect(stage.view.robots.r1?.pad).toBe('p1');
 });
 
-test('the hub has just started: what the broker has kept of the pad', () => {
+test('the monitor has just started: what the broker has kept of the pad', () => {
   const stage = new Stage().at(1);
   const pads = [{ pad: 'p1', lease: 'r1' }];
   stage.state('p1', { phase: 'leased', pads }, true);

@@ -34,7 +34,7 @@ test('robots that report the same position get different ones', () => {
   expect(stage.pads()).toContain('1 r1, 2 r2');
 });
 
-test('the hub counts the seconds down, also when the same state comes again', () => {
+test('the monitor counts the seconds down, also when the same state comes again', () => {
   const stage = waits(calm(), STARTING);
   stage.fold.changes();
   stage.at(11);

@@ -226,7 +226,7 @@ test('figures by the nearest rank, of the last ten minutes', () => {
   });
 });
 
-test('frames: as the hub hears them, else as the members count them', () => {
+test('frames: as the monitor hears them, else as the members count them', () => {
   const stage = five().at(1);
   const sent = (id: string, hello: number, token: number) =>
     stage.state(id, { frames: { sent: { hello, token }, heard: {}, dropped: {} } });

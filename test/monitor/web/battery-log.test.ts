@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { importLog } from '../../../sim/battery-log/import.ts';
 import { readings, timeError } from '../../sim/battery-log/synthetic.ts';
 import { event, START_MS, stage } from '../history/stage.ts';
-import { ask, FakeHub, startTestWeb } from './stage.ts';
+import { ask, FakeMonitor, startTestWeb } from './stage.ts';
 
 /** r1 charges twice, and is still on the pad. Its gauge rises by `jump` on the charger. */
 async function monitor(speed = 1, jump = 0) {
@@ -27,7 +27,7 @@ async function monitor(speed = 1, jump = 0) {
     history.flush();
   }
   const web = await startTestWeb(
-    Object.assign(new FakeHub(), { queries: history.queries, nowMs: it.nowMs }),
+    Object.assign(new FakeMonitor(), { queries: history.queries, nowMs: it.nowMs }),
   );
   onTestFinished(() => web.close());
   return (query: string) => ask(web.port, `/api/history/battery?${query}`);

@@ -3,16 +3,16 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Web } from '../../../monitor/web/server.ts';
 import { parseTokens } from '../../../monitor/web/tokens.ts';
-import { ask, FakeHub, startTestWeb } from './stage.ts';
+import { ask, FakeMonitor, startTestWeb } from './stage.ts';
 
 const ALICE = 'alice-has-this-token';
 const TOKENS = parseTokens(`# who may\n\nalice ${ALICE}\nbob bob-has-another-one\n`, 'tokens');
 
-let hub: FakeHub;
+let monitor: FakeMonitor;
 let web: Web;
 beforeEach(async () => {
-  hub = new FakeHub();
-  web = await startTestWeb(hub, { tokens: TOKENS });
+  monitor = new FakeMonitor();
+  web = await startTestWeb(monitor, { tokens: TOKENS });
 });
 afterEach(() => web.close());
 
@@ -32,14 +32,14 @@ async function command(body: unknown, headers: Record<string, string> = {}, port
 const CHARGE = { verb: 'charge', member: 'r1', reason: null };
 
 describe('a command', () => {
-  it('goes to the hub with the name of the token', async () => {
+  it('goes to the monitor with the name of the token', async () => {
     expect(await command(CHARGE)).toEqual({
       status: 200,
       answer: { schemaVersion: 1, ok: true, error: null },
     });
     const release = { verb: 'release', member: 'p1', reason: '  r1 is stuck  ' };
     await command(release, { authorization: 'Bearer bob-has-another-one' });
-    expect(hub.asked).toEqual([
+    expect(monitor.asked).toEqual([
       { request: CHARGE, by: 'alice' },
       { request: { ...release, reason: 'r1 is stuck' }, by: 'bob' },
     ]);
@@ -47,12 +47,12 @@ describe('a command', () => {
 
   it('is answered with what the member said, or that it said nothing', async () => {
     const failed = { schemaVersion: 1, ok: false } as const;
-    hub.answer = { ...failed, error: 'not on a pad', outcome: 'refused' };
+    monitor.answer = { ...failed, error: 'not on a pad', outcome: 'refused' };
     expect(await command(CHARGE)).toEqual({
       status: 200,
       answer: { ...failed, error: 'not on a pad' },
     });
-    hub.answer = { ...failed, error: 'r1 did not answer', outcome: 'no-answer' };
+    monitor.answer = { ...failed, error: 'r1 did not answer', outcome: 'no-answer' };
     expect((await command(CHARGE)).status).toBe(504);
   });
 
@@ -76,29 +76,29 @@ describe('a command', () => {
     const { status, answer } = await command(body);
     expect(status).toBe(400);
     expect(answer.error).toMatchSnapshot();
-    expect(hub.asked).toEqual([]);
+    expect(monitor.asked).toEqual([]);
   });
 
   it('wakes a flat robot on a pad with a controller, and stops that without a reason', async () => {
     const wake = { verb: 'charge', member: 'p1', reason: null };
     const stop = { ...wake, verb: 'release' };
     expect((await command(wake)).status).toBe(200);
-    Object.assign(hub.swarm.pads.p1!, { waking: true });
+    Object.assign(monitor.swarm.pads.p1!, { waking: true });
     expect((await command(stop)).status).toBe(200);
-    Object.assign(hub.swarm.pads.p1!, { guard: 'robots' });
+    Object.assign(monitor.swarm.pads.p1!, { guard: 'robots' });
     const refused = await command(wake);
     expect(refused.status).toBe(400);
     expect(refused.answer.error).toMatchInlineSnapshot(
       `"p1 has no controller to switch its power; charge the robot manually"`,
     );
-    expect(hub.asked.map(({ request }) => request)).toEqual([wake, stop]);
+    expect(monitor.asked.map(({ request }) => request)).toEqual([wake, stop]);
   });
 
   it('is JSON and short', async () => {
     expect((await command(CHARGE, { 'content-type': 'text/plain' })).status).toBe(400);
     const long = await command({ ...CHARGE, reason: 'x'.repeat(5000) });
     expect(long.status).toBe(413);
-    expect(hub.asked).toEqual([]);
+    expect(monitor.asked).toEqual([]);
   });
 
   it('needs a token', async () => {
@@ -111,8 +111,8 @@ describe('a command', () => {
     ]) {
       expect((await command(CHARGE, { authorization })).status).toBe(401);
     }
-    expect(hub.asked).toEqual([]);
-    const readOnly = await startTestWeb(hub);
+    expect(monitor.asked).toEqual([]);
+    const readOnly = await startTestWeb(monitor);
     const { status, answer } = await command(CHARGE, {}, readOnly.port);
     expect([status, answer.error]).toEqual([403, expect.stringContaining('--tokens FILE')]);
     await readOnly.close();
@@ -121,19 +121,19 @@ describe('a command', () => {
   it('of a page of another site is not looked at', async () => {
     const { status } = await command(CHARGE, { origin: 'http://attacker.example' });
     expect(status).toBe(403);
-    expect(hub.asked).toEqual([]);
+    expect(monitor.asked).toEqual([]);
   });
 
   it('comes at a bounded rate, and so do tries of tokens', async () => {
     for (let n = 0; n < 20; n += 1) expect((await command(CHARGE)).status).toBe(200);
     expect((await command(CHARGE)).status).toBe(429);
-    hub.nowMs += 1000;
+    monitor.nowMs += 1000;
     expect((await command(CHARGE)).status).toBe(200);
     const guess = () => command(CHARGE, { authorization: 'Bearer guess' });
     for (let n = 0; n < 10; n += 1) expect((await guess()).status).toBe(401);
     expect((await guess()).status).toBe(429);
     // Whoever has one is not kept out by them.
-    hub.nowMs += 1000;
+    monitor.nowMs += 1000;
     expect((await command(CHARGE)).status).toBe(200);
   });
 });

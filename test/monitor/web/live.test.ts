@@ -1,19 +1,19 @@
-/** The WebSocket of the page: a snapshot first, then what the hub says; a slow page costs nobody else anything. */
+/** The WebSocket of the page: a snapshot first, then what the monitor says; a slow page costs nobody else anything. */
 
 import { connect } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import type { Web } from '../../../monitor/web/server.ts';
 import { until } from '../../support/until.ts';
-import { FakeHub, startTestWeb } from './stage.ts';
+import { FakeMonitor, startTestWeb } from './stage.ts';
 
-let hub: FakeHub;
+let monitor: FakeMonitor;
 let web: Web;
 const sockets: WebSocket[] = [];
 
 beforeEach(async () => {
-  hub = new FakeHub();
-  web = await startTestWeb(hub, { names: ['hub.example'] });
+  monitor = new FakeMonitor();
+  web = await startTestWeb(monitor, { names: ['hub.example'] });
 });
 afterEach(async () => {
   for (const socket of sockets.splice(0)) socket.terminate();
@@ -47,7 +47,7 @@ describe('an open page', () => {
     await until('a snapshot', () => page.texts.length === 1);
     expect(JSON.parse(page.texts[0]!)).toMatchObject({ type: 'snapshot', commands: true });
     expect(web.pages()).toBe(1);
-    hub.say('{"type":"tick","atMs":1}');
+    monitor.say('{"type":"tick","atMs":1}');
     await until('a tick', () => page.texts.length === 2);
     expect(page.texts[1]).toBe('{"type":"tick","atMs":1}');
     page.socket.close();
@@ -62,7 +62,7 @@ describe('an open page', () => {
     await until('it is forgotten', () => web.pages() === 0);
   });
 
-  it('may be of this hub alone', async () => {
+  it('may be of this monitor alone', async () => {
     const good = open({ origin: `http://127.0.0.1:${web.port}` });
     const proxied = open({ origin: 'https://hub.example', host: 'hub.example' });
     const foreign = open({ origin: 'https://attacker.example' });
@@ -86,17 +86,17 @@ describe('a page that does not read', () => {
     const count = 400;
     // 20 MB: far more than sockets hold.
     for (let n = 0; n < count; n += 1) {
-      hub.say(JSON.stringify({ type: 'events', n, filling }));
+      monitor.say(JSON.stringify({ type: 'events', n, filling }));
       // The quick page must not fall behind too, however slow the machine is.
       if (n % 10 === 9) await until('the quick one keeps up', () => quick.texts.length > n + 1);
     }
-    const before = hub.snapshots;
+    const before = monitor.snapshots;
     slow.socket.resume();
     await until(
       'the slow one has caught up',
       () => {
-        hub.say('{"type":"tick"}');
-        return slow.texts.at(-1) === '{"type":"tick"}' && hub.snapshots > before;
+        monitor.say('{"type":"tick"}');
+        return slow.texts.at(-1) === '{"type":"tick"}' && monitor.snapshots > before;
       },
       15_000,
     );

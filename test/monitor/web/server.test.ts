@@ -6,17 +6,17 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Web } from '../../../monitor/web/server.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { START_MS } from '../history/stage.ts';
-import { ask, FakeHub, pageIn, SCRIPT, someQueries, startTestWeb } from './stage.ts';
+import { ask, FakeMonitor, pageIn, SCRIPT, someQueries, startTestWeb } from './stage.ts';
 
 const folder = scratchFolder();
-const hub = new FakeHub();
+const monitor = new FakeMonitor();
 let web: Web;
 let port = 0;
 
 beforeAll(async () => {
-  hub.queries = someQueries(join(folder, 'history.sqlite'));
+  monitor.queries = someQueries(join(folder, 'history.sqlite'));
   const metrics = async () => ({ type: 'text/plain; version=0.0.4', text: 'roost_up 1\n' });
-  web = await startTestWeb(hub, { files: pageIn(folder), names: ['Hub.Example'], metrics });
+  web = await startTestWeb(monitor, { files: pageIn(folder), names: ['Hub.Example'], metrics });
   port = web.port;
 });
 afterAll(() => web.close());
@@ -125,7 +125,7 @@ describe('who may ask', () => {
 
   it('and the log says once who was refused, and what to do if that was wrong', async () => {
     const reported: string[] = [];
-    const other = await startTestWeb(hub, { onRefused: (reason) => reported.push(reason) });
+    const other = await startTestWeb(monitor, { onRefused: (reason) => reported.push(reason) });
     const headers = { host: '127.0.0.1:8080', origin: 'https://hub.example' };
     for (let times = 0; times < 3; times += 1) await ask(other.port, '/', { headers });
     for (let n = 0; n < 50; n += 1)
@@ -139,9 +139,9 @@ describe('who may ask', () => {
 describe('answers', () => {
   it('says whether the broker is there', async () => {
     expect(await ask(port, '/healthz')).toMatchObject({ status: 200, text: 'ok\n' });
-    hub.brokerUp = false;
+    monitor.brokerUp = false;
     const { status, text } = await ask(port, '/healthz');
-    hub.brokerUp = true;
+    monitor.brokerUp = true;
     expect(status).toBe(503);
     expect(text).toMatchInlineSnapshot(`
       "no connection to the broker: gone
@@ -154,7 +154,7 @@ describe('answers', () => {
     expect(JSON.parse(gunzipSync(state.body).toString()).swarm).toBe('orchard');
     expect(state.headers['cache-control']).toBe('no-store');
     expect((await ask(port, '/metrics')).text).toBe('roost_up 1\n');
-    const without = await startTestWeb(hub);
+    const without = await startTestWeb(monitor);
     expect((await ask(without.port, '/metrics')).status).toBe(404);
     await without.close();
   });
@@ -201,7 +201,7 @@ describe('answers', () => {
   });
 
   it('says so when there is no history', async () => {
-    const bare = await startTestWeb(new FakeHub());
+    const bare = await startTestWeb(new FakeMonitor());
     for (const what of ['timeline', 'trace']) {
       const { status, text } = await ask(bare.port, `/api/history/${what}`);
       expect(status).toBe(404);
@@ -212,9 +212,9 @@ describe('answers', () => {
     await bare.close();
   });
 
-  it('tells a fault to whoever runs the hub, and not to whoever asks', async () => {
+  it('tells a fault to whoever runs the monitor, and not to whoever asks', async () => {
     const faults: unknown[] = [];
-    const broken = new FakeHub();
+    const broken = new FakeMonitor();
     broken.view = () => {
       throw new Error('secret detail');
     };

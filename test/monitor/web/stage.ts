@@ -1,11 +1,11 @@
-/** The web server before a hub that is made up, with a page of two files. */
+/** The web server before a monitor that is made up, with a page of two files. */
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { request as httpRequest } from 'node:http';
 import { join } from 'node:path';
 import type { Queries } from '../../../monitor/history/queries.ts';
 import type { CommandRequest } from '../../../monitor/view/wire.ts';
-import type { CommandResult, WebHub } from '../../../monitor/web/hub-port.ts';
+import type { CommandResult, WebMonitor } from '../../../monitor/web/monitor-port.ts';
 import { PageFiles } from '../../../monitor/web/page-files.ts';
 import { startWeb, type Web, type WebOptions } from '../../../monitor/web/server.ts';
 import { fakeSwarm } from '../../support/fake-swarm.ts';
@@ -13,7 +13,7 @@ import { event, stage as historyStage, START_MS } from '../history/stage.ts';
 
 export const SCRIPT = `console.log('${'page '.repeat(1000)}');\n`;
 
-export class FakeHub implements WebHub {
+export class FakeMonitor implements WebMonitor {
   readonly swarm = fakeSwarm({ robots: 4, pads: 2, nowMs: START_MS });
   readonly asked: { request: CommandRequest; by: string }[] = [];
   readonly listeners = new Set<(text: string) => void>();
@@ -74,9 +74,9 @@ export function someQueries(path: string): Queries {
   return history.queries;
 }
 
-export function startTestWeb(hub: WebHub, options: Partial<WebOptions> = {}): Promise<Web> {
+export function startTestWeb(monitor: WebMonitor, options: Partial<WebOptions> = {}): Promise<Web> {
   return startWeb({
-    ...{ hub, files: null, host: '127.0.0.1', port: 0, names: [], tokens: null, metrics: null },
+    ...{ monitor, files: null, host: '127.0.0.1', port: 0, names: [], tokens: null, metrics: null },
     onFault: (error) => {
       throw error;
     },

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { interpretResponse } from '../../../monitor/page/command-answer.ts';
 import { headerMistake, parseTokens } from '../../../monitor/web/tokens.ts';
-import { ask, FakeHub, startTestWeb } from './stage.ts';
+import { ask, FakeMonitor, startTestWeb } from './stage.ts';
 
 const TOKEN = '0123456789abcdef0123';
 const FORMS = [TOKEN, `"${TOKEN}"`, `'${TOKEN}'`, `\`${TOKEN}\``];
@@ -41,7 +41,7 @@ test.each([`${TOKEN} # laptop`, `${TOKEN}.`, `'${TOKEN}`, `alice ${TOKEN}`])(
   'the client and the page learn what is wrong with %s',
   async (sent) => {
     const tokens = parseTokens(`alice ${TOKEN}\n`, 'tokens');
-    const web = await startTestWeb(new FakeHub(), { tokens });
+    const web = await startTestWeb(new FakeMonitor(), { tokens });
     onTestFinished(() => web.close());
     const headers = { authorization: `Bearer ${sent}` };
     const { status, text } = await ask(web.port, '/api/command', { method: 'POST', headers });

@@ -29,7 +29,7 @@ export interface RetainedMessage {
 
 export interface Leftover {
   readonly topic: string;
-  /** The member that owned the topic, or null for the hub. */
+  /** The member that owned the topic, or null for the monitor. */
   readonly member: string | null;
   /** Why it is to be cleared. */
   readonly why: 'not in the swarm file' | 'not asked for' | 'all';
@@ -90,7 +90,7 @@ export function usualTopics(config: Swarm, ids: Iterable<string | null>): string
 }
 
 /**
- * The exact topics of the swarm file's members and of the hub that may have to be cleared, for a
+ * The exact topics of the swarm file's members and of the monitor that may have to be cleared, for a
  * broker that lists nothing by wildcard.
  */
 export function knownTopics(config: Swarm, all: boolean): string[] {
@@ -141,7 +141,7 @@ function membersOf({ roster }: Swarm): Record<Kind, string[]> {
   };
 }
 
-/** With `all`, includes the topics of current members and of the hub. */
+/** With `all`, includes the topics of current members and of the monitor. */
 export function leftoversOf(
   config: Swarm,
   kept: readonly RetainedMessage[],

@@ -12,20 +12,20 @@ import {
   openPage,
   picture,
 } from '../../../support/browser.ts';
-import { emptyHistory, type FakeHub, openFakeHub } from '../../../support/fake-hub.ts';
+import { emptyHistory, type FakeMonitor, openFakeMonitor } from '../../../support/fake-monitor.ts';
 import { fakeSwarm } from '../../../support/fake-swarm.ts';
 
 const browser = chromiumForFile();
-let hub: FakeHub;
+let monitor: FakeMonitor;
 let opened: OpenedPage;
 
 beforeAll(async () => {
-  hub = await openFakeHub({ view: troubled(), token: 't', history: pastDay });
-  opened = await openPage(browser(), `${hub.url}#token=t`);
+  monitor = await openFakeMonitor({ view: troubled(), token: 't', history: pastDay });
+  opened = await openPage(browser(), `${monitor.url}#token=t`);
 }, 180_000);
 afterAll(async () => {
   await opened.close();
-  await hub.close();
+  await monitor.close();
   expect(opened.problems).toEqual([]);
 });
 
@@ -185,20 +185,22 @@ describe('axe-core finds no violation in', () => {
     await page.setViewportSize({ width: 1280, height: 900 });
     await goTo(page, '#swarm');
     await robots(page);
-    hub.emit({ broker: { up: false, sinceMs: Date.now() - 8000, reason: 'connection refused' } });
+    monitor.emit({
+      broker: { up: false, sinceMs: Date.now() - 8000, reason: 'connection refused' },
+    });
     await page.locator('main[data-live="no"]').waitFor();
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme, forcedColors: 'none' });
       await picture(page, `not-live-${colorScheme}`);
       expect((await axeFindings(page)).join('\n')).toBe('');
     }
-    hub.emit({ broker: { up: true, sinceMs: Date.now(), reason: null } });
+    monitor.emit({ broker: { up: true, sinceMs: Date.now(), reason: null } });
     await page.locator('main[data-live="yes"]').waitFor();
   });
 
   test('a large swarm, until an unlabeled button is added', async () => {
     const { page } = opened;
-    hub.show(fakeSwarm({ robots: 120, pads: 14, zones: 8 }));
+    monitor.show(fakeSwarm({ robots: 120, pads: 14, zones: 8 }));
     await page.locator('.pager').first().waitFor();
     await picture(page, 'swarm-large');
     expect((await axeFindings(page)).join('\n')).toBe('');

@@ -7,7 +7,7 @@ import {
   openPage,
   picture,
 } from '../../../support/browser.ts';
-import { type FakeHub, openFakeHub } from '../../../support/fake-hub.ts';
+import { type FakeMonitor, openFakeMonitor } from '../../../support/fake-monitor.ts';
 import { fakeSwarm } from '../../../support/fake-swarm.ts';
 import { until } from '../../../support/until.ts';
 
@@ -21,14 +21,14 @@ afterEach(async () => {
 });
 
 async function open(robots: number) {
-  const hub = await openFakeHub({
+  const monitor = await openFakeMonitor({
     view: fakeSwarm({ robots }),
     history: (url) => (url.pathname.endsWith('/series') ? seriesOf(url) : undefined),
   });
-  closing.push(() => hub.close());
-  const opened = await openPage(chromium(), `${hub.url}#charts`);
+  closing.push(() => monitor.close());
+  const opened = await openPage(chromium(), `${monitor.url}#charts`);
   closing.push(() => opened.close());
-  return { hub, ...opened };
+  return { monitor, ...opened };
 }
 
 /** With those of the radio, which only a developer wants. */
@@ -39,8 +39,8 @@ async function openAll(robots: number) {
   return opened;
 }
 
-const askedFor = (hub: FakeHub, name: string) =>
-  hub.asked.filter(({ searchParams }) => searchParams.get('name') === name);
+const askedFor = (monitor: FakeMonitor, name: string) =>
+  monitor.asked.filter(({ searchParams }) => searchParams.get('name') === name);
 const lengthOf = ({ searchParams }: URL) =>
   Number(searchParams.get('to')) - Number(searchParams.get('from'));
 
@@ -88,14 +88,14 @@ describe('the charts', () => {
   });
 
   test('fetch an hour and then only new points, and a drag zooms all of them', async () => {
-    const { hub, page } = await openAll(3);
-    const first = askedFor(hub, 'battery')[0]!;
+    const { monitor, page } = await openAll(3);
+    const first = askedFor(monitor, 'battery')[0]!;
     expect(lengthOf(first)).toBe(HOUR_MS);
     expect(first.searchParams.getAll('member')).toEqual(['r1', 'r2', 'r3']);
-    // The page goes by the clock of the hub, which here is that of the test.
+    // The page goes by the clock of the monitor, which here is that of the test.
     vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 10_000 });
     await until('a request for only the new points', () =>
-      askedFor(hub, 'wait').some((url) => lengthOf(url) < HOUR_MS / 4),
+      askedFor(monitor, 'wait').some((url) => lengthOf(url) < HOUR_MS / 4),
     );
     const canvas = page.locator('.ch-canvas .u-over').first();
     await canvas.waitFor();
@@ -106,7 +106,7 @@ describe('the charts', () => {
     await page.mouse.up();
     await until('a question for half an hour from each chart', () =>
       ['battery', 'wait', 'frames-per-entry', 'radio-share'].every((name) =>
-        askedFor(hub, name).some((url) => Math.abs(lengthOf(url) - HOUR_MS / 2) < 60_000),
+        askedFor(monitor, name).some((url) => Math.abs(lengthOf(url) - HOUR_MS / 2) < 60_000),
       ),
     );
     const back = page.locator('.tl-tools button').last();
@@ -115,7 +115,7 @@ describe('the charts', () => {
   });
 
   test('show the spread of many robots until some are selected', async () => {
-    const { hub, page } = await open(150);
+    const { monitor, page } = await open(150);
     const batteries = page.locator('.ch-card').first();
     await batteries.locator('canvas').waitFor();
     expect(await dataOf(batteries.locator('.ch-note'))).toBe('100 150');
@@ -124,13 +124,13 @@ describe('the charts', () => {
       expect.any(Number),
       20,
     ]);
-    expect(askedFor(hub, 'battery').at(-1)!.searchParams.getAll('member')).toHaveLength(100);
+    expect(askedFor(monitor, 'battery').at(-1)!.searchParams.getAll('member')).toHaveLength(100);
 
     await batteries.locator('.ch-picker input').fill('r42');
     await page.keyboard.press('Enter');
     await until(
       'a question for r42 alone',
-      () => askedFor(hub, 'battery').at(-1)!.searchParams.getAll('member').join() === 'r42',
+      () => askedFor(monitor, 'battery').at(-1)!.searchParams.getAll('member').join() === 'r42',
     );
     await batteries.getByRole('rowheader', { name: 'r42' }).waitFor();
     await batteries.locator('.ch-picker input').fill('nobody');
@@ -139,7 +139,7 @@ describe('the charts', () => {
     await batteries.locator('.ch-picker button').nth(1).click();
     await until(
       'a question for eight',
-      () => askedFor(hub, 'battery').at(-1)!.searchParams.getAll('member').length === 8,
+      () => askedFor(monitor, 'battery').at(-1)!.searchParams.getAll('member').length === 8,
     );
     const chosen = batteries.getByRole('button', { name: /\br\d+\b/ });
     await chosen.first().click();

@@ -9,27 +9,27 @@ import {
   openPage,
   picture,
 } from '../../../support/browser.ts';
-import { type FakeHub, openFakeHub } from '../../../support/fake-hub.ts';
+import { type FakeMonitor, openFakeMonitor } from '../../../support/fake-monitor.ts';
 import { fakeSwarm } from '../../../support/fake-swarm.ts';
 
 const MINUTE_MS = 60_000;
 const nowMs = Date.now();
 const browser = chromiumForFile();
-let hub: FakeHub;
+let monitor: FakeMonitor;
 let opened: OpenedPage;
 
 beforeAll(async () => {
   const view = fakeSwarm({ robots: 2, pads: 2 });
   const historySinceMs = nowMs - 48 * 60 * MINUTE_MS;
-  hub = await openFakeHub({
+  monitor = await openFakeMonitor({
     view: { ...view, hub: { ...view.hub, historySinceMs } },
     history: chargeHistory(nowMs),
   });
-  opened = await openPage(browser(), hub.url, { width: 390 });
+  opened = await openPage(browser(), monitor.url, { width: 390 });
 }, 180_000);
 afterAll(async () => {
   await opened.close();
-  await hub.close();
+  await monitor.close();
   expect(opened.problems).toEqual([]);
 });
 
@@ -50,7 +50,7 @@ test('each pad card counts its own charges', async () => {
 
 test("a pad's panel lists its charges, and claims no more time than the history covers", async () => {
   const panel = await openPanel('p1');
-  expect(hub.asked.some(({ searchParams }) => searchParams.get('pad') === 'p1')).toBe(true);
+  expect(monitor.asked.some(({ searchParams }) => searchParams.get('pad') === 'p1')).toBe(true);
   const rows = panel.locator('.logbook li');
   expect(await dataOf(rows.nth(1))).toMatch(/20 44 25 r1$/);
   expect(await rows.count()).toBe(8);
@@ -78,7 +78,7 @@ test("a robot's panel draws its battery, and marks gaps in the data", async () =
 test('without a history, no pad claims zero charges, and a panel gives the reason', async () => {
   const view = fakeSwarm({ robots: 2 });
   const none = { ...view.hub, historyBytes: null, historySinceMs: null };
-  const bare = await openFakeHub({ view: { ...view, hub: none }, history: () => undefined });
+  const bare = await openFakeMonitor({ view: { ...view, hub: none }, history: () => undefined });
   onTestFinished(() => bare.close());
   const { page, close } = await openPage(browser(), `${bare.url}#swarm/r1`);
   onTestFinished(close);
@@ -88,7 +88,7 @@ test('without a history, no pad claims zero charges, and a panel gives the reaso
 
 test('an alarm opens its row of the manual, and its fix opens the section that it cites', async () => {
   const alarms = [alarmOf({ code: 'no-charge', mend: 'See docs/run/history.md#retention.' })];
-  const alarmed = await openFakeHub({ view: { ...fakeSwarm({ robots: 2 }), alarms } });
+  const alarmed = await openFakeMonitor({ view: { ...fakeSwarm({ robots: 2 }), alarms } });
   onTestFinished(() => alarmed.close());
   const { page, problems, close } = await openPage(browser(), alarmed.url, { width: 390 });
   onTestFinished(close);

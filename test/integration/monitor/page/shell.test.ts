@@ -13,43 +13,43 @@ import {
   openPage,
   textOf,
 } from '../../../support/browser.ts';
-import { emptyHistory, type FakeHub, openFakeHub } from '../../../support/fake-hub.ts';
+import { emptyHistory, type FakeMonitor, openFakeMonitor } from '../../../support/fake-monitor.ts';
 import { fakeSwarm } from '../../../support/fake-swarm.ts';
 import { freePort } from '../../../support/free-port.ts';
 import { until } from '../../../support/until.ts';
 
 const browser = chromiumForFile();
 const TOKEN = 'open sesame/1';
-let hub: FakeHub;
+let monitor: FakeMonitor;
 let opened: OpenedPage;
 let page: Page;
 let answer: CommandAnswer | undefined;
 let history: (url: URL) => unknown = () => undefined;
 
 beforeAll(async () => {
-  hub = await openFakeHub({
+  monitor = await openFakeMonitor({
     view: fakeSwarm({ robots: 6 }),
-    // Not an ephemeral port, which an outgoing connection could take while the hub is down.
+    // Not an ephemeral port, which an outgoing connection could take while the monitor is down.
     port: await freePort(),
     token: TOKEN,
     answer: () => answer ?? { schemaVersion: 1, ok: true, error: null },
     history: (url) => history(url) ?? emptyHistory(url),
   });
-  opened = await openPage(browser(), hub.url);
+  opened = await openPage(browser(), monitor.url);
   page = opened.page;
 }, 180_000);
 afterAll(async () => {
   await opened.close();
-  await hub.close();
+  await monitor.close();
   // What a test has refused on purpose the browser logs; all else is a fault.
   expect(opened.problems.filter((text) => !/status of (401|404)/.test(text))).toEqual([]);
 });
 beforeEach(async () => {
   answer = undefined;
-  await hub.revive();
+  await monitor.revive();
   await goTo('#protocol');
   await page.locator('.tokens').waitFor();
-  hub.show(fakeSwarm({ robots: 6 }));
+  monitor.show(fakeSwarm({ robots: 6 }));
   await goTo('#swarm');
   await page.locator('.summary').waitFor();
   await isUp('yes');
@@ -79,7 +79,7 @@ async function enterToken(token: string): Promise<void> {
 
 async function passTokenInAddress(): Promise<void> {
   await goTo(`#token=${encodeURIComponent(TOKEN)}`);
-  await page.waitForURL(`${hub.url}#swarm`);
+  await page.waitForURL(`${monitor.url}#swarm`);
 }
 
 /** Confirms the open command, and waits until its success is reported. */
@@ -92,7 +92,7 @@ async function confirm(): Promise<void> {
 /** Opens a command's form, and checks that it explains the command. */
 async function choose(id: string, name: Verb): Promise<void> {
   await verb(name).click();
-  const { robots, pads } = hub.view;
+  const { robots, pads } = monitor.view;
   const { does } = new Map(commandsTo(robots[id] ?? pads[id]!, String)).get(name)!;
   expect(await textOf(form())).toContain(does);
 }
@@ -101,7 +101,7 @@ describe('the live status', () => {
   test('shows a lost monitor and its return, in the banner and in a panel', async () => {
     expect(await banner().getAttribute('data-up')).toBe('yes');
     await openPanel('r1');
-    await hub.die();
+    await monitor.die();
     expect(await textOf(dialog().locator('.not-live'))).toContain('<time>');
     await page.keyboard.press('Escape');
     expect(await textOf(banner().locator('p').first())).toContain('<time>');
@@ -110,7 +110,7 @@ describe('the live status', () => {
     await page.getByRole('heading', { name: 'p1' }).waitFor();
     expect(await page.locator('.live').getAttribute('data-up')).toBe('no');
     expect(await dataOf(page.locator('.summary'))).toBe('6 1');
-    await hub.revive();
+    await monitor.revive();
     await isUp('yes');
     await banner().locator('.visually-hidden').waitFor({ state: 'attached' });
     await openPanel('r1');
@@ -118,8 +118,8 @@ describe('the live status', () => {
   });
 
   test('shows a monitor that hangs, and freezes all durations except the age', async () => {
-    hub.hang();
-    onTestFinished(() => hub.wake());
+    monitor.hang();
+    onTestFinished(() => monitor.wake());
     await isUp('no');
     // What is not known any more does not go on growing as if it were; how old it is does.
     const waits = page.locator('.queue td.numeric').first();
@@ -127,7 +127,7 @@ describe('the live status', () => {
     const [waited, age] = [await waits.innerText(), await ago.innerText()];
     await until('an age that grows', async () => (await ago.innerText()) !== age);
     expect(await waits.innerText()).toBe(waited);
-    hub.wake();
+    monitor.wake();
     await isUp('yes');
   });
 
@@ -153,7 +153,7 @@ describe('the live status', () => {
       },
     ] as const;
     const effect = 'Charging has stopped.';
-    hub.emit({ broker: { up: false, sinceMs, reason: 'connection refused', effect }, alarms });
+    monitor.emit({ broker: { up: false, sinceMs, reason: 'connection refused', effect }, alarms });
     await isUp('no');
     expect(await textOf(banner())).toContain(NO_BROKER);
     expect(await page.locator('.alarm-text').allTextContents()).toEqual(
@@ -163,9 +163,9 @@ describe('the live status', () => {
     const titleWithoutBroker = await page.title();
     expect(titleWithoutBroker).toMatch(/^\(!\)/);
     // An earlier outage says nothing about charging when the monitor itself is lost.
-    hub.emit({ broker: { up: true, sinceMs: Date.now(), reason: null, effect }, alarms: [] });
+    monitor.emit({ broker: { up: true, sinceMs: Date.now(), reason: null, effect }, alarms: [] });
     await isUp('yes');
-    await hub.die();
+    await monitor.die();
     await isUp('no');
     expect(await textOf(banner())).not.toContain(effect);
     expect(await page.title()).toMatch(/^\(!\)/);
@@ -202,7 +202,7 @@ describe('a panel', () => {
   test('closed without a cancel event is removed from the URL', async () => {
     await openPanel('r1');
     await page.evaluate("document.querySelector('.panel').close()");
-    await page.waitForURL(`${hub.url}#swarm`);
+    await page.waitForURL(`${monitor.url}#swarm`);
   });
 });
 
@@ -225,9 +225,9 @@ describe('commands', () => {
     await enterToken(TOKEN);
     await openPanel('r2');
     await choose('r2', 'hold');
-    expect(hub.commands).toEqual([]);
+    expect(monitor.commands).toEqual([]);
     await confirm();
-    expect(hub.commands).toEqual([{ verb: 'hold', member: 'r2', reason: null }]);
+    expect(monitor.commands).toEqual([{ verb: 'hold', member: 'r2', reason: null }]);
     expect(await hasFocus('[data-verb="hold"]')).toBe(true);
     answer = { schemaVersion: 1, ok: false, error: 'r2 is full' };
     await verb('park').click();
@@ -246,30 +246,30 @@ describe('commands', () => {
     await dialog().locator('[type="button"]').first().click();
     await openPanel('r1');
     await dialog().locator('.commands summary').waitFor();
-    hub.show(hub.view, false);
+    monitor.show(monitor.view, false);
     expect(await textOf(dialog().locator('.commands > .muted'))).toContain('--tokens');
     expect(await dialog().locator('[data-verb]').count()).toBe(0);
   });
 
   test('release a pad only with a reason, which is sent with the command', async () => {
-    const before = hub.commands.length;
+    const before = monitor.commands.length;
     await passTokenInAddress();
     await page.getByRole('heading', { name: 'p1' }).getByRole('link').click();
     await choose('p1', 'release');
     await submit(form());
     await form().getByRole('textbox').fill('    ');
     await submit(form());
-    expect(hub.commands).toHaveLength(before);
+    expect(monitor.commands).toHaveLength(before);
     const reason = 'r1 hangs on the contacts';
     await form().getByRole('textbox').fill(reason);
     await confirm();
-    expect(hub.commands.slice(before)).toEqual([{ verb: 'release', member: 'p1', reason }]);
+    expect(monitor.commands.slice(before)).toEqual([{ verb: 'release', member: 'p1', reason }]);
   });
 
   test('start and stop waking a robot only on a free pad with a controller', async () => {
     await passTokenInAddress();
-    const before = hub.commands.length;
-    const p1 = hub.view.pads.p1!;
+    const before = monitor.commands.length;
+    const p1 = monitor.view.pads.p1!;
     const free = { ...p1, occupant: null };
     const wake = verb('charge');
     await openPanel('p1');
@@ -279,20 +279,20 @@ describe('commands', () => {
       { service: 'held' },
       { occupant: p1.occupant },
     ] as const) {
-      hub.emit({ pads: { p1: free } });
+      monitor.emit({ pads: { p1: free } });
       await wake.waitFor();
-      hub.emit({ pads: { p1: { ...free, ...unfit } } });
+      monitor.emit({ pads: { p1: { ...free, ...unfit } } });
       await wake.waitFor({ state: 'detached' });
     }
-    hub.emit({ pads: { p1: free } });
+    monitor.emit({ pads: { p1: free } });
     await choose('p1', 'charge');
-    expect(hub.commands).toHaveLength(before);
+    expect(monitor.commands).toHaveLength(before);
     await confirm();
-    hub.emit({ pads: { p1: { ...free, waking: true } } });
+    monitor.emit({ pads: { p1: { ...free, waking: true } } });
     await choose('p1', 'release');
     await dialog().locator('.mark.warn').waitFor();
     await confirm();
-    expect(hub.commands.slice(before)).toEqual(
+    expect(monitor.commands.slice(before)).toEqual(
       ['charge', 'release'].map((name) => ({ verb: name, member: 'p1', reason: null })),
     );
   });
@@ -304,13 +304,13 @@ describe('commands', () => {
     await dialog().locator('.panel-more summary').click();
     await verb('lead').click();
     await confirm();
-    expect(hub.commands.at(-1)).toEqual({ verb: 'lead', member: 'r1', reason: null });
+    expect(monitor.commands.at(-1)).toEqual({ verb: 'lead', member: 'r1', reason: null });
   });
 
   test('offer only acknowledging or dismissing for an offline member', async () => {
     await passTokenInAddress();
-    const { pads, robots } = hub.view;
-    hub.emit({
+    const { pads, robots } = monitor.view;
+    monitor.emit({
       pads: { p1: { ...pads.p1!, online: false } },
       robots: { r1: { ...robots.r1!, online: false } },
     });
@@ -319,7 +319,7 @@ describe('commands', () => {
       await choose(id, 'looked');
       expect(await dialog().locator('[data-verb]').count()).toBe(1);
       await confirm();
-      expect(hub.commands.at(-1)).toEqual({ verb: 'looked', member: id, reason: null });
+      expect(monitor.commands.at(-1)).toEqual({ verb: 'looked', member: id, reason: null });
     }
   });
 });
@@ -386,7 +386,7 @@ describe('the history view', () => {
     const at = nowMs - 3_600_000;
     expect(link).toBe(`#timeline?from=${at - 300_000}&to=${at + 300_000}&at=${at}`);
     const [from, to] = ['from', 'to'].map((name) =>
-      Number(hub.asked.at(-1)!.searchParams.get(name)),
+      Number(monitor.asked.at(-1)!.searchParams.get(name)),
     );
     expect(to! - from!).toBe(86_400_000);
     expect(to).toBeGreaterThan(nowMs);
@@ -397,11 +397,11 @@ describe('the history view', () => {
 test('Park all commands every robot, and names those that refuse', async () => {
   await passTokenInAddress();
   answer = { schemaVersion: 1, ok: false, error: 'REASON' };
-  const before = hub.commands.length;
+  const before = monitor.commands.length;
   const fleet = page.locator('.fleet-commands');
   await fleet.getByRole('button', { name: 'Park all' }).click();
   await submit(fleet);
   await fleet.locator('[data-ok="no"]').getByText('r2 (REASON)').waitFor();
-  const sent = hub.commands.slice(before).map(({ verb, member }) => `${verb} ${member}`);
-  expect(sent.sort()).toEqual(Object.keys(hub.view.robots).map((id) => `park ${id}`));
+  const sent = monitor.commands.slice(before).map(({ verb, member }) => `${verb} ${member}`);
+  expect(sent.sort()).toEqual(Object.keys(monitor.view.robots).map((id) => `park ${id}`));
 });

@@ -12,30 +12,30 @@ import {
   openPage,
   textOf,
 } from '../../../support/browser.ts';
-import { type FakeHub, openFakeHub } from '../../../support/fake-hub.ts';
+import { type FakeMonitor, openFakeMonitor } from '../../../support/fake-monitor.ts';
 import { fakeRobot, fakeSwarm } from '../../../support/fake-swarm.ts';
 import { until } from '../../../support/until.ts';
 
 const browser = chromiumForFile();
-let hub: FakeHub;
+let monitor: FakeMonitor;
 let opened: OpenedPage;
 let page: Page;
 
 beforeAll(async () => {
-  hub = await openFakeHub({ view: fakeSwarm({ robots: 1 }) });
-  opened = await openPage(browser(), hub.url);
+  monitor = await openFakeMonitor({ view: fakeSwarm({ robots: 1 }) });
+  opened = await openPage(browser(), monitor.url);
   page = opened.page;
 }, 180_000);
 afterAll(async () => {
   await opened.close();
-  await hub.close();
+  await monitor.close();
   // Nothing may have gone wrong unnoticed: no exception, nothing that the Content-Security-Policy refused.
   expect(opened.problems).toEqual([]);
 });
 // What somebody has chosen in one swarm is not for the next.
 beforeEach(async () => {
   await page.evaluate("location.hash = '#protocol'");
-  hub.show(fakeSwarm({ robots: 1, swarm: 'another' }));
+  monitor.show(fakeSwarm({ robots: 1, swarm: 'another' }));
   await page.locator('.summary').waitFor({ state: 'detached' });
   await isNamed('another');
 });
@@ -44,7 +44,7 @@ const isNamed = (swarm: string) =>
   page.locator('.brand-swarm').getByText(swarm, { exact: true }).waitFor();
 
 async function show(view: SwarmView): Promise<void> {
-  hub.show(view);
+  monitor.show(view);
   await isNamed(view.swarm);
   await page.evaluate("location.hash = '#swarm'");
   await page.locator('.summary').waitFor();
@@ -97,7 +97,7 @@ describe('the view shows', () => {
     const warnings = Array.from({ length: 7 }, (_, i) =>
       alarmOf({ id: `w${i}`, severity: 'warning', text: `warning ${i}` }),
     );
-    hub.emit({ alarms: [cause, ...consequences, ...warnings], omittedAlarms: 3 });
+    monitor.emit({ alarms: [cause, ...consequences, ...warnings], omittedAlarms: 3 });
     const first = page.locator('.alarm').first();
     // Five consequences are visible, and two are collapsed.
     expect(await dataOf(first)).toBe('r1 p1 r2 p1 0 1 2 3 2 r1');
@@ -117,7 +117,7 @@ describe('the view shows', () => {
     expect(await page.locator('.alarm').count()).toBe(5);
     await page.locator('.alarms').getByRole('button').click();
     expect(await page.locator('.alarm').count()).toBe(8);
-    hub.emit({ alarms: [] });
+    monitor.emit({ alarms: [] });
     await first.waitFor({ state: 'detached' });
     await expect.poll(() => page.title(), { timeout: 10_000 }).toBe(calmTitle);
   });
@@ -127,7 +127,7 @@ describe('the view shows', () => {
     await show(view);
     expect(await page.locator('.map').count()).toBe(0);
     const { r2 } = view.robots;
-    hub.emit({
+    monitor.emit({
       pads: { p1: { ...view.pads.p1!, at: [4, 2] } },
       robots: { r2: { ...r2!, phase: 'approaching', pad: 'p1', wait: null, at: [9, 5] } },
     });
@@ -144,14 +144,14 @@ describe('the view shows', () => {
 describe('the view updates', () => {
   test('batteries, occupants and queues, and members that are added or removed', async () => {
     await show(fakeSwarm({ robots: 6 }));
-    const { r1, r2 } = hub.view.robots;
-    const p1 = hub.view.pads.p1!;
+    const { r1, r2 } = monitor.view.robots;
+    const p1 = monitor.view.pads.p1!;
     const next: PadView = {
       ...p1,
       occupant: { robot: 'r2', sinceMs: Date.now(), fence: [7, 13] },
       queue: p1.queue.slice(1).map((wait, at) => ({ ...wait, place: at + 1 })),
     };
-    hub.emit({
+    monitor.emit({
       pads: { p1: next },
       robots: {
         r1: { ...r1!, phase: 'leaving', pad: null, battery: 90 },
@@ -166,20 +166,20 @@ describe('the view updates', () => {
     expect(await row('r1').locator('.phase').getAttribute('data-phase')).toBe('leaving');
     expect(await textOf(row('r1').locator('.battery'))).toBe('90 %');
 
-    hub.emit({ robots: { r2: null, r10: fakeRobot('r10', 'east', 4, Date.now()) } });
+    monitor.emit({ robots: { r2: null, r10: fakeRobot('r10', 'east', 4, Date.now()) } });
     await row('r10').waitFor();
     await row('r2').waitFor({ state: 'detached' });
-    hub.emit({ pads: { p1: null } });
+    monitor.emit({ pads: { p1: null } });
     await card('p1').waitFor({ state: 'detached' });
     await page.locator('.ground .notice').waitFor();
   });
 
   test('why a robot waits: in its row, in the queue, and with the fix in its panel', async () => {
     await show(fakeSwarm({ robots: 6 }));
-    const { r2, r3, r6 } = hub.view.robots;
+    const { r2, r3, r6 } = monitor.view.robots;
     const waiting = { pad: 'p1', reason: 'pad-starting', position: 1, secondsLeft: 23 };
     const markup = '<img src=x>';
-    hub.emit({
+    monitor.emit({
       robots: {
         r2: { ...r2!, waiting },
         r3: { ...r3!, waiting: { ...waiting, reason: markup } },
@@ -197,9 +197,9 @@ describe('the view updates', () => {
 
   test('everything by reconnecting after a lost delta', async () => {
     await show(fakeSwarm({ robots: 3 }));
-    hub.loseOne();
-    hub.emit({ robots: { r3: { ...hub.view.robots.r3!, battery: 3 } } });
-    hub.emit({ robots: { r2: { ...hub.view.robots.r2!, battery: 4 } } });
+    monitor.loseOne();
+    monitor.emit({ robots: { r3: { ...monitor.view.robots.r3!, battery: 3 } } });
+    monitor.emit({ robots: { r2: { ...monitor.view.robots.r2!, battery: 4 } } });
     await row('r3').getByText('3 %', { exact: true }).waitFor();
     await row('r2').getByText('4 %', { exact: true }).waitFor();
     await page.locator('.live[data-up="yes"]').waitFor();
@@ -261,9 +261,9 @@ describe('a large swarm', () => {
       [Date.now, performance.now] = [() => wallMs, () => monoMs];
     }`);
     onTestFinished(() => page.evaluate<void>('resumeClocks()'));
-    // The hub's pulses set the page's time too, which changes the durations on it.
-    const hubClock = vi.spyOn(Date, 'now').mockReturnValue(Date.now());
-    onTestFinished(() => hubClock.mockRestore());
+    // The monitor's pulses set the page's time too, which changes the durations on it.
+    const monitorClock = vi.spyOn(Date, 'now').mockReturnValue(Date.now());
+    onTestFinished(() => monitorClock.mockRestore());
     await show(large());
     await page.evaluate(`
       window.seen = 0;
@@ -273,10 +273,12 @@ describe('a large swarm', () => {
     `);
     for (let i = 1500; i < 1600; i += 1) {
       const id = `r${i}`;
-      hub.emit({ robots: { [id]: { ...hub.view.robots[id]!, fault: 'a fault', battery: 7 } } });
+      monitor.emit({
+        robots: { [id]: { ...monitor.view.robots[id]!, fault: 'a fault', battery: 7 } },
+      });
     }
     // The one that is shown comes last: when it is there, all others have been taken.
-    hub.emit({ robots: { r2: { ...hub.view.robots.r2!, fault: 'seen' } } });
+    monitor.emit({ robots: { r2: { ...monitor.view.robots.r2!, fault: 'seen' } } });
     await row('r2').locator('.mark.bad', { hasText: 'seen' }).waitFor();
     const seen = Number(await page.evaluate('watcher.disconnect(), window.seen'));
     expect(seen).toBeGreaterThan(0);

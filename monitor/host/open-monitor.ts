@@ -1,5 +1,5 @@
 /**
- * Opens a hub with this machine's broker link, history file and clock, for `roost monitor` and the
+ * Opens a monitor with this machine's broker link, history file and clock, for `roost monitor` and the
  * demo.
  */
 
@@ -26,8 +26,8 @@ import { bracketed, errorMessage } from '../../src/runtime/format.ts';
 import { History } from '../history/history.ts';
 import { ForeignFileError, IN_MEMORY } from '../history/open.ts';
 import { Metrics } from '../metrics/metrics.ts';
-import { Hub } from '../server/hub.ts';
-import type { FrameDecoder, HubPorts } from '../server/ports.ts';
+import { Monitor } from '../server/monitor.ts';
+import type { FrameDecoder, MonitorPorts } from '../server/ports.ts';
 import type { PageFiles } from '../web/page-files.ts';
 import { startWeb, type Web } from '../web/server.ts';
 import type { Tokens } from '../web/tokens.ts';
@@ -39,12 +39,12 @@ import { openNotifier } from './open-notifier.ts';
 import { pageUrl } from './page-url.ts';
 import { retainedTopicsOf } from './subscriptions.ts';
 
-interface OpenHubOptions {
+interface OpenMonitorOptions {
   /** All zones of the swarm. */
   readonly zones: readonly SwarmConfig[];
   readonly host: string;
   readonly port: number;
-  /** Host names at which the hub is reached, besides localhost and IP addresses. */
+  /** Host names at which the monitor is reached, besides localhost and IP addresses. */
   readonly names: readonly string[];
   /** The page's address in notifications. Defaults to this machine's. */
   readonly url?: string | undefined;
@@ -61,12 +61,12 @@ interface OpenHubOptions {
   readonly log: { info(text: string): void; warn(text: string): void };
 }
 
-interface OpenedHub {
-  readonly hub: Hub;
+interface OpenedMonitor {
+  readonly monitor: Monitor;
   readonly web: Web;
   /** `http://127.0.0.1:8080/` */
   readonly url: string;
-  /** Milliseconds since the hub last ran a periodic task. */
+  /** Milliseconds since the monitor last ran a periodic task. */
   idleMs(): number;
   close(): Promise<void>;
 }
@@ -82,7 +82,7 @@ export function defaultHistory({ state }: SwarmConfig): string {
 }
 
 /** Throws UserError. An unreachable broker is retried indefinitely. */
-export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
+export async function openMonitor(options: OpenMonitorOptions): Promise<OpenedMonitor> {
   const { zones, log, host, port } = options;
   for (const warning of options.tokens?.warnings ?? []) log.warn(warning);
   const { swarm } = zones[0]!;
@@ -97,7 +97,7 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
   let web: Web | null = null;
   const metrics = options.metrics
     ? new Metrics(swarm, {
-        view: () => hub.view(),
+        view: () => monitor.view(),
         alarms: () => fold.allAlarms(),
         pages: () => web?.pages() ?? 0,
         usage,
@@ -109,13 +109,13 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
   const notifier =
     targets === undefined ? null : openNotifier({ zones, targets, log, pageUrl: linkedUrl });
   let roundMs = performance.now();
-  const hub = new Hub({
+  const monitor = new Monitor({
     swarm,
     version,
     history,
     log,
     name: `${hostname()}:${process.pid}`,
-    ports: hubPorts(options, url, checkCertificates, () => {
+    ports: monitorPorts(options, url, checkCertificates, () => {
       roundMs = performance.now();
     }),
     ingest,
@@ -134,7 +134,7 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
   const output = new OutputClient(zones, REPLY_WITHIN_MS);
   try {
     web = await startWeb({
-      hub,
+      monitor,
       host,
       port,
       names: options.names,
@@ -146,26 +146,26 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
       onFault: (error) => log.warn(`failed to answer a request: ${String(error)}`),
     });
   } catch (error) {
-    await Promise.all([hub.close(), notifier?.close()]);
+    await Promise.all([monitor.close(), notifier?.close()]);
     throw new UserError(describeListenError(error, host, port), 'unreachable');
   }
   const opened = web;
   const timer = setInterval(checkCertificates, CERTIFICATE_CHECK_MS);
   return {
-    hub,
+    monitor,
     web: opened,
     url: `http://${shownHost(host)}:${opened.port}/`,
     idleMs: () => performance.now() - roundMs,
     async close() {
       clearInterval(timer);
       await opened.close();
-      await Promise.all([output.close(), hub.close(), notifier?.close()]);
+      await Promise.all([output.close(), monitor.close(), notifier?.close()]);
     },
   };
 }
 
 /** A decoder for each zone whose frames can be received. Logs once why the others cannot. */
-function decodersOf({ zones, log }: OpenHubOptions): FrameDecoder[] {
+function decodersOf({ zones, log }: OpenMonitorOptions): FrameDecoder[] {
   const deaf = new Map<string, string[]>();
   const decoders = zones.flatMap((config) => {
     const decoder = frameDecoder(config, Date.now);
@@ -186,7 +186,7 @@ function openHistory({
   maxBytes,
   log,
   zones,
-}: OpenHubOptions): History | null {
+}: OpenMonitorOptions): History | null {
   if (path === null) return null;
   try {
     if (path !== IN_MEMORY) keepPrivate(path);
@@ -223,13 +223,13 @@ function keepPrivate(path: string): void {
   }
 }
 
-/** `onRound` is called after each periodic task of the hub. */
-function hubPorts(
-  { zones, log }: OpenHubOptions,
+/** `onRound` is called after each periodic task of the monitor. */
+function monitorPorts(
+  { zones, log }: OpenMonitorOptions,
   url: readonly string[],
   onConnected: () => void,
   onRound: () => void,
-): HubPorts {
+): MonitorPorts {
   const config = zones[0]!;
   const credentials = brokerCredentials(config, MONITOR_USER);
   return {

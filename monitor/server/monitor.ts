@@ -1,9 +1,9 @@
 /**
- * The hub receives all members' telemetry, folds it into one view of the swarm and records the
+ * The monitor receives all members' telemetry, folds it into one view of the swarm and records the
  * history. It publishes the view to pages and to `hub/state`, and forwards commands.
  *
- * The hub has no message queue of its own. Under overload, messages back up at the broker,
- * which eventually drops some, and not in the hub's memory.
+ * The monitor has no message queue of its own. Under overload, messages back up at the broker,
+ * which eventually drops some, and not in the monitor's memory.
  */
 
 import { fixText } from '../../src/protocol/fix.ts';
@@ -31,24 +31,24 @@ import {
 import type {
   FoldPort,
   FrameDecoder,
-  HubLink,
-  HubPorts,
   IngestPort,
+  MonitorLink,
+  MonitorPorts,
   NotifierPort,
 } from './ports.ts';
 import { Recorder } from './recorder.ts';
 
-export interface HubOptions {
+export interface MonitorOptions {
   readonly swarm: string;
   readonly version: string;
-  /** Distinguishes several hubs in `hub/health`. */
+  /** Distinguishes several monitors in `hub/health`. */
   readonly name: string;
-  readonly ports: HubPorts;
+  readonly ports: MonitorPorts;
   readonly ingest: IngestPort;
   readonly fold: FoldPort;
   /** Null disables the history. */
   readonly history: History | null;
-  /** One for each zone whose frames the hub can decode. */
+  /** One for each zone whose frames the monitor can decode. */
   readonly radios: readonly FrameDecoder[];
   /** Zones by member, from the swarm file. */
   readonly zones: ReadonlyMap<string, string>;
@@ -58,12 +58,12 @@ export interface HubOptions {
   readonly signer?: CommandSender;
   readonly parseCommand: CommandParser;
   /** Notified of all telemetry and of each frame's kind. */
-  readonly watcher?: HubWatcher | null;
+  readonly watcher?: MonitorWatcher | null;
   readonly notifier?: NotifierPort | null;
   readonly log: { info(text: string): void; warn(text: string): void };
 }
 
-interface HubWatcher {
+interface MonitorWatcher {
   onTelemetry(telemetry: NonNullable<ReturnType<IngestPort['take']>>, atMs: number): void;
   onFrame(kind: string): void;
 }
@@ -90,9 +90,9 @@ const LARGE_STATE_MS = 5000;
 
 const utf8 = new TextEncoder();
 
-export class Hub {
-  private readonly options: HubOptions;
-  private readonly link: HubLink;
+export class Monitor {
+  private readonly options: MonitorOptions;
+  private readonly link: MonitorLink;
   private readonly live: LiveBroadcaster;
   private readonly recorder: Recorder;
   private readonly commander: Commander;
@@ -114,7 +114,7 @@ export class Hub {
   private statePublishedMs = Number.NEGATIVE_INFINITY;
   private closed = false;
 
-  constructor(options: HubOptions) {
+  constructor(options: MonitorOptions) {
     this.options = options;
     const { swarm, ports, ingest, history, radios, zones } = options;
     this.radios = new Map(radios.map((radio) => [radio.topic, radio]));
@@ -173,10 +173,6 @@ export class Hub {
   /** Counts of discarded messages, by reason. */
   get dropped(): Readonly<Record<string, number>> {
     return { ...this.options.ingest.dropped, ...this.invalidCounts };
-  }
-
-  get messageCount(): number {
-    return this.messages;
   }
 
   wallMs(): number {
@@ -339,7 +335,7 @@ export class Hub {
     this.commandLog?.tick(SECOND_MS);
     this.logbooksThisSecond = 0;
     const counts = { messages: this.messages, dropped: { ...this.dropped }, lost: this.lost.total };
-    fold.setHub(counts);
+    fold.setMonitor(counts);
     this.meter.sample();
     this.live.tick(nowMs);
     const view = this.view();
@@ -359,7 +355,7 @@ export class Hub {
     if (history !== null) {
       history.figures(this.view().figures, this.wallMs());
       const { bytes, sinceMs } = history.status();
-      fold.setHub({ historyBytes: bytes, historySinceMs: sinceMs });
+      fold.setMonitor({ historyBytes: bytes, historySinceMs: sinceMs });
     }
     this.publishHealth();
   }

@@ -1,17 +1,17 @@
-/** What the hub makes of what members tell: the page's messages, hub topics, the history. */
+/** What the monitor makes of what members tell: the page's messages, monitor topics, the history. */
 
 import { describe, expect, it } from 'vitest';
 import { applyDelta } from '../../../monitor/view/apply.ts';
 import type { Snapshot } from '../../../monitor/view/wire.ts';
-import { HubStage, START_MS } from './stage.ts';
+import { MonitorStage, START_MS } from './stage.ts';
 
 const ALL = { fromMs: START_MS - 1000, toMs: START_MS + 86_400_000 };
 
 describe('an open page', () => {
   it('comes by deltas to the same view as by a new snapshot', async () => {
-    const stage = new HubStage();
+    const stage = new MonitorStage();
     stage.link.onUp();
-    const first = JSON.parse(stage.hub.snapshot()) as Snapshot;
+    const first = JSON.parse(stage.monitor.snapshot()) as Snapshot;
     expect(first).toMatchObject({ type: 'snapshot', commands: true, view: { swarm: 'orchard' } });
     stage.listen();
     stage.hear('robots/r1/availability', 'online');
@@ -25,14 +25,14 @@ describe('an open page', () => {
     const deltas = stage.pageMessagesOf('delta');
     expect(deltas.map(({ seq }) => seq)).toEqual(deltas.map((_, n) => first.seq + 1 + n));
     const folded = deltas.reduce(applyDelta, first.view);
-    const now = (JSON.parse(stage.hub.snapshot()) as Snapshot).view;
+    const now = (JSON.parse(stage.monitor.snapshot()) as Snapshot).view;
     expect(folded.robots).toEqual(now.robots);
     expect(folded).toEqual({ ...now, atMs: folded.atMs });
     expect(now.robots.r1).toMatchObject({ phase: 'waiting', battery: 30 });
   });
 
-  it('hears ten times a second at most what changes, and each second that the hub is there', async () => {
-    const stage = new HubStage();
+  it('hears ten times a second at most what changes, and each second that the monitor is there', async () => {
+    const stage = new MonitorStage();
     stage.listen();
     for (let n = 0; n < 200; n += 1) {
       stage.state('r1', { phase: 'working', battery: n % 100 });
@@ -45,7 +45,7 @@ describe('an open page', () => {
   });
 
   it('hears events in the form of the history, a bounded number at a time', async () => {
-    const stage = new HubStage();
+    const stage = new MonitorStage();
     stage.listen();
     for (let n = 0; n < 300; n += 1) stage.event('r1', 'body', { phase: 'working', battery: 50 });
     await stage.wait(100);
@@ -53,20 +53,20 @@ describe('an open page', () => {
     expect(message!.events).toHaveLength(200);
     expect(message!.events[0]).toMatchObject({ id: 1, from: 'r1', event: 'body', atMs: START_MS });
     stage.history.flush();
-    expect(stage.hub.queries!.around(ALL, null).events).toHaveLength(300);
+    expect(stage.monitor.queries!.around(ALL, null).events).toHaveLength(300);
   });
 });
 
 describe('hub topics', () => {
-  it('are not listened to by the hub itself', () => {
-    const { topics } = new HubStage().link;
+  it('are not listened to by the monitor itself', () => {
+    const { topics } = new MonitorStage().link;
     expect(topics).toContain('roost/orchard/robots/+/state');
     expect(topics).toContain('roost/orchard/pads/+/cmd/+/reply');
     expect(topics.some((topic) => /hub\/[sh]|#/.test(topic))).toBe(false);
   });
 
   it('carry the view when it changes, once a second at most, and every half minute', async () => {
-    const stage = new HubStage();
+    const stage = new MonitorStage();
     stage.link.onUp();
     stage.state('r1', { phase: 'working', battery: 80 });
     await stage.wait(2000);
@@ -90,8 +90,8 @@ describe('hub topics', () => {
     expect(states().length - calm).toBeLessThan(12);
   });
 
-  it('say how the hub does, which hub it is, and when it has gone', async () => {
-    const stage = new HubStage();
+  it('say how the monitor does, which monitor it is, and when it has gone', async () => {
+    const stage = new MonitorStage();
     expect(stage.link.will).toEqual({
       topic: 'roost/orchard/hub/health',
       payload: '{"v":1,"status":"offline","hub":"here:1"}',
@@ -106,20 +106,20 @@ describe('hub topics', () => {
       dropped: { 'not-json': 1, 'bad-id': 1 },
       ...{ cpuShare: 0.1, memoryBytes: 1e8, history: { trouble: null } },
     });
-    await stage.hub.close();
+    await stage.monitor.close();
     const last = stage.published.at(-1)!;
     expect([last.text, last.retain]).toEqual([stage.link.will.payload, true]);
     expect(stage.linkClosed).toBe(true);
   });
 
   it('are silent while there is no broker, and the page says since when', async () => {
-    const stage = new HubStage();
+    const stage = new MonitorStage();
     stage.link.onUp();
     stage.link.onDown('no broker listens');
     stage.published.length = 0;
     await stage.wait(3000);
     expect(stage.publishedOn('roost/orchard/hub/state')).toEqual([]);
-    expect(stage.hub.view().broker).toEqual({
+    expect(stage.monitor.view().broker).toEqual({
       ...{ up: false, sinceMs: START_MS, reason: 'no broker listens' },
     });
   });
@@ -127,7 +127,7 @@ describe('hub topics', () => {
 
 describe('the history', () => {
   it('has faults when they come and go, batteries, and alarms with their ends', async () => {
-    const stage = new HubStage();
+    const stage = new MonitorStage();
     stage.link.onUp();
     stage.state('r1', { phase: 'working', battery: 80, fault: null });
     await stage.wait(1000);
@@ -140,7 +140,7 @@ describe('the history', () => {
     await stage.wait(1000);
     stage.link.onUp();
     await stage.wait(1000);
-    const { marks, alarms } = stage.hub.queries!.timeline(ALL, null);
+    const { marks, alarms } = stage.monitor.queries!.timeline(ALL, null);
     expect(
       marks.filter(({ what }) => what === 'fault').map(({ text }) => text),
     ).toMatchInlineSnapshot(`
@@ -151,24 +151,24 @@ describe('the history', () => {
     `);
     const down = alarms.find(({ kind }) => kind === 'broker-down');
     expect(down!.untilMs).toBeGreaterThan(down!.sinceMs);
-    expect(stage.hub.queries!.series(ALL, 'battery', []).series.r1).toBeDefined();
+    expect(stage.monitor.queries!.series(ALL, 'battery', []).series.r1).toBeDefined();
   });
 
   it('takes nothing for new that the broker had kept', async () => {
-    const stage = new HubStage();
+    const stage = new MonitorStage();
     const state = { v: 1, id: 'r1', phase: 'fault', battery: 3, fault: 'old news' };
     stage.hear('robots/r1/state', state, true);
     await stage.wait(1000);
-    expect(stage.hub.queries!.timeline(ALL, null).marks).toEqual([]);
-    expect(stage.hub.queries!.series(ALL, 'battery', []).series).toEqual({});
+    expect(stage.monitor.queries!.timeline(ALL, null).marks).toEqual([]);
+    expect(stage.monitor.queries!.series(ALL, 'battery', []).series).toEqual({});
   });
 
   it('is optional', async () => {
-    const stage = new HubStage({ history: null });
+    const stage = new MonitorStage({ history: null });
     stage.listen();
     stage.event('r1', 'boot', { reason: 'first start' });
     await stage.wait(20_000);
-    expect(stage.hub.queries).toBe(null);
+    expect(stage.monitor.queries).toBe(null);
     expect(stage.pageMessagesOf('events')[0]!.events[0]!.id).toBe(1);
   });
 });
@@ -178,15 +178,15 @@ describe('frames', () => {
     const topic = 'roost/orchard/radio/east';
     const decode = (bytes: Uint8Array) =>
       bytes.length === 3 ? { from: 'r1', kind: 'hold', to: null, pad: 'p1' } : null;
-    const stage = new HubStage({ radios: [{ topic, zone: 'east', decode }] });
+    const stage = new MonitorStage({ radios: [{ topic, zone: 'east', decode }] });
     expect(stage.link.topics).toContain(topic);
     stage.hear('radio/east', 'abc');
     stage.hear('radio/east', 'nonsense');
     await stage.wait(1000);
-    expect(stage.hub.queries!.around(ALL, 'east').frames).toEqual([
+    expect(stage.monitor.queries!.around(ALL, 'east').frames).toEqual([
       { atMs: START_MS, zone: 'east', from: 'r1', kind: 'hold', to: null, pad: 'p1', bytes: 3 },
     ]);
-    expect(stage.hub.view().hub.dropped).toEqual({ 'strange-frame': 1 });
+    expect(stage.monitor.view().hub.dropped).toEqual({ 'strange-frame': 1 });
   });
 
   it('that another link has delivered are neither recorded nor counted as invalid', async () => {
@@ -195,10 +195,10 @@ describe('frames', () => {
       zone: 'east',
       decode: () => 'copy' as const,
     };
-    const stage = new HubStage({ radios: [radio] });
+    const stage = new MonitorStage({ radios: [radio] });
     stage.hear('radio/east', 'abc');
     await stage.wait(1000);
-    expect(stage.hub.queries!.around(ALL, 'east').frames).toEqual([]);
-    expect(stage.hub.view().hub.dropped).toEqual({});
+    expect(stage.monitor.queries!.around(ALL, 'east').frames).toEqual([]);
+    expect(stage.monitor.view().hub.dropped).toEqual({});
   });
 });

@@ -1,9 +1,9 @@
 /**
- * A hub without a swarm: serves the built page under the hub's own Content-Security-Policy, and tells it the view that a
+ * A monitor without a swarm: serves the built page under the monitor's own Content-Security-Policy, and tells it the view that a
  * test makes up. It can hang, die and come back, leave a message out, and it keeps the commands that it was given.
  *
- *     const hub = await openFakeHub({ view: fakeSwarm({ robots: 8 }) });
- *     hub.tell({ robots: { r1: { ...hub.view.robots.r1!, battery: 12 } } });
+ *     const monitor = await openFakeMonitor({ view: fakeSwarm({ robots: 8 }) });
+ *     monitor.tell({ robots: { r1: { ...monitor.view.robots.r1!, battery: 12 } } });
  */
 import { readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
@@ -20,7 +20,7 @@ import type {
   CommandRequest,
   Delta,
   HistoryEvent,
-  HubMessage,
+  MonitorMessage,
   SeriesAnswer,
 } from '../../monitor/view/wire.ts';
 
@@ -42,10 +42,10 @@ const TYPES: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml',
 };
 
-interface FakeHubOptions {
+interface FakeMonitorOptions {
   readonly view: SwarmView;
   readonly port?: number;
-  /** The token that may command; none: the hub is read-only. */
+  /** The token that may command; none: the monitor is read-only. */
   readonly token?: string;
   /** Answers a GET below /api/history/; undefined is 404. Defaults to `emptyHistory`. */
   readonly history?: (url: URL) => unknown;
@@ -56,7 +56,7 @@ interface FakeHubOptions {
 
 type Change = Omit<Delta, 'type' | 'seq' | 'atMs'>;
 
-export interface FakeHub {
+export interface FakeMonitor {
   readonly url: string;
   readonly port: number;
   readonly view: SwarmView;
@@ -65,7 +65,7 @@ export interface FakeHub {
   /** Of the history, in the order in which they came. */
   readonly asked: readonly URL[];
   emit(change: Change): void;
-  /** Another swarm, on the same page. `commands`: as if this hub had tokens, or none. */
+  /** Another swarm, on the same page. `commands`: as if this monitor had tokens, or none. */
   show(view: SwarmView, commands?: boolean): void;
   emitEvents(events: readonly HistoryEvent[]): void;
   /** The next delta gets lost on its way. */
@@ -75,12 +75,12 @@ export interface FakeHub {
   wake(): void;
   /** As kill -9 does it. */
   die(): Promise<void>;
-  /** On the same port. Does nothing if the hub is running. */
+  /** On the same port. Does nothing if the monitor is running. */
   revive(): Promise<void>;
   close(): Promise<void>;
 }
 
-export async function openFakeHub(options: FakeHubOptions): Promise<FakeHub> {
+export async function openFakeMonitor(options: FakeMonitorOptions): Promise<FakeMonitor> {
   const folder = await pageFolder();
   const sockets = new Set<WebSocket>();
   const commands: CommandRequest[] = [];
@@ -94,12 +94,12 @@ export async function openFakeHub(options: FakeHubOptions): Promise<FakeHub> {
   let server: Server | null = null;
   let timer: NodeJS.Timeout | null = null;
 
-  const say = (message: HubMessage) => {
+  const say = (message: MonitorMessage) => {
     if (hanging) return;
     const text = JSON.stringify(message);
     for (const socket of sockets) socket.send(text);
   };
-  const snapshot = (): HubMessage => ({
+  const snapshot = (): MonitorMessage => ({
     type: 'snapshot',
     seq,
     view,
@@ -130,7 +130,7 @@ export async function openFakeHub(options: FakeHubOptions): Promise<FakeHub> {
   }
 
   async function handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const url = new URL(request.url ?? '/', 'http://hub');
+    const url = new URL(request.url ?? '/', 'http://monitor');
     response.setHeader('content-security-policy', CONTENT_SECURITY_POLICY);
     response.setHeader('x-content-type-options', 'nosniff');
     if (url.pathname === '/api/command') return await command(request, response);
