@@ -44,7 +44,7 @@ function count(seed: number, loss: number): Map<MessageKind, number> {
   const { swarm, tally, run } = makeStage({
     seed,
     robots: ROBOTS,
-    weather: { loss },
+    impairments: { loss },
     makeBody: (host) => eagerBody(host, () => 0),
   });
   run(WARM_UP_MS);

@@ -6,8 +6,8 @@
  * server, 1952).
  */
 import type { DecisionSource, FrameFault } from '../sim/air/decisions.ts';
+import { CALM, type Impairments } from '../sim/air/impairments.ts';
 import type { Transmission } from '../sim/air/transmission.ts';
-import { CALM, type Weather } from '../sim/air/weather.ts';
 import { RandomStream } from '../sim/world/random-stream.ts';
 import type { Schedule } from '../sim/world/schedule.ts';
 
@@ -36,7 +36,7 @@ const APART_MS = 1e-6;
 const BUFFER_FRAMES = 64;
 
 export class CrossTraffic implements DecisionSource {
-  readonly weather: Weather;
+  readonly impairments: Impairments;
   private readonly options: CrossTrafficOptions;
   private readonly random: RandomStream;
   /** By station. */
@@ -46,7 +46,7 @@ export class CrossTraffic implements DecisionSource {
     const { seed, frameMs } = options;
     this.options = options;
     this.random = new RandomStream(seed, 'cross traffic');
-    this.weather = { ...CALM, late: 1, lateMs: BUFFER_FRAMES * frameMs };
+    this.impairments = { ...CALM, late: 1, lateMs: BUFFER_FRAMES * frameMs };
   }
 
   occurs(mishap: FrameFault): boolean {
@@ -55,7 +55,7 @@ export class CrossTraffic implements DecisionSource {
 
   fraction(_purpose: string, _transmission: Transmission, to: number): number {
     this.ports[to] ??= { emptyMs: 0, nextMs: this.pauseMs(), lastMs: -APART_MS };
-    return this.waitMs(this.ports[to]) / this.weather.lateMs;
+    return this.waitMs(this.ports[to]) / this.impairments.lateMs;
   }
 
   private waitMs(port: Port): number {

@@ -11,4 +11,4 @@ export { exclusionText, usualOf } from './exclusion/text.ts';
 export { EXPERIMENTS } from './experiments/experiments.ts';
 export type { ProfileName, Topic } from './names.ts';
 export { PROFILES, type Profile } from './profiles.ts';
-export { type ElectionRow, type ExclusionRow, strikesWhere } from './rows.ts';
+export { type ElectionRow, type ExclusionRow, faultsWhere } from './rows.ts';

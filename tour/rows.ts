@@ -2,7 +2,7 @@
 import type { Medium } from './baselines/medium.ts';
 
 /** The faults that are injected, one at a time, while a robot is on the pad. */
-export const STRIKES = {
+export const INJECTED_FAULTS = {
   loss: '10 % of all frames are lost',
   delay: 'frames are delayed and reordered',
   freeze: 'the robot on the pad freezes temporarily, then resumes without noticing the pause',
@@ -14,7 +14,7 @@ export const STRIKES = {
   'coordinator-restart': 'the coordinator crashes and restarts, losing its in-memory state',
 } as const;
 
-export type Strike = keyof typeof STRIKES;
+export type InjectedFault = keyof typeof INJECTED_FAULTS;
 
 export interface Verdict {
   /** Whether two robots were never on the pad at once. */
@@ -26,7 +26,7 @@ export interface Verdict {
 }
 
 export interface Outcome extends Verdict {
-  readonly strike: Strike;
+  readonly strike: InjectedFault;
 }
 
 /** Null means that a value could not be measured, because no robot entered the pad. */
@@ -71,7 +71,7 @@ export interface Churn {
 }
 
 /** The names of the faults whose verdict satisfies `ended`. */
-export function strikesWhere<Name extends string>(
+export function faultsWhere<Name extends string>(
   { outcomes }: { readonly outcomes: readonly (Verdict & { readonly strike: Name })[] },
   ended: (verdict: Verdict) => boolean,
 ): Name[] {
@@ -79,7 +79,7 @@ export function strikesWhere<Name extends string>(
 }
 
 /** The faults that are injected into elections. */
-export const ELECTION_STRIKES = {
+export const ELECTION_FAULTS = {
   loss: 'the leader crashes while 10 % of all frames are being lost',
   'winner-crash': 'the leader crashes, and its successor crashes just before winning the election',
   restart: 'the leader crashes and restarts immediately, losing its in-memory state',
@@ -90,7 +90,7 @@ export const ELECTION_STRIKES = {
   split: 'the leader crashes, and the remaining members are temporarily split into two halves',
 } as const;
 
-export type ElectionStrike = keyof typeof ELECTION_STRIKES;
+export type ElectionFault = keyof typeof ELECTION_FAULTS;
 
 /**
  * - safe: two leaders with followers never shared an epoch, or never coexisted if epochs are not
@@ -99,7 +99,7 @@ export type ElectionStrike = keyof typeof ELECTION_STRIKES;
  * - recoveryMs: the time until then, from the crash or from the end of a temporary fault.
  */
 export interface ElectionOutcome extends Verdict {
-  readonly strike: ElectionStrike;
+  readonly strike: ElectionFault;
 }
 
 export interface ElectionRow {

@@ -51,7 +51,7 @@ export function paceTable(rows: readonly ExclusionRow[]): string {
   );
 }
 
-interface StruckRow {
+interface FaultRow {
   readonly algorithm: string;
   readonly outcomes: readonly ({ readonly strike: string } & Verdict)[];
 }
@@ -60,24 +60,24 @@ interface StruckRow {
  * Each algorithm's recovery time under each fault, or how it failed. `meanings` describes the
  * faults.
  */
-export function strikeTable(
-  rows: readonly StruckRow[],
+export function faultTable(
+  rows: readonly FaultRow[],
   meanings: Readonly<Record<string, string>>,
 ): string {
-  const strikes = rows[0]!.outcomes.map(({ strike }) => strike);
-  const heads = strikes.map((strike) => strike.replace('coordinator', 'coord.'));
+  const faults = rows[0]!.outcomes.map(({ strike }) => strike);
+  const heads = faults.map((fault) => fault.replace('coordinator', 'coord.'));
   const table = columns(
     ['algorithm', ...heads],
     rows.map(({ algorithm, outcomes }) => [
       algorithm,
-      ...strikes.map((strike) => {
-        const outcome = outcomes.find((one) => one.strike === strike)!;
+      ...faults.map((fault) => {
+        const outcome = outcomes.find((one) => one.strike === fault)!;
         if (!outcome.safe) return 'UNSAFE';
         return outcome.live ? timeText(outcome.recoveryMs) : 'stuck';
       }),
     ]),
   );
-  const legend = strikes.map((strike, index) => `${heads[index]}: ${meanings[strike]}`);
+  const legend = faults.map((fault, index) => `${heads[index]}: ${meanings[fault]}`);
   return [table, '', ...legend].join('\n');
 }
 

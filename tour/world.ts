@@ -1,5 +1,5 @@
 /** Builds a new simulated environment for one run of one algorithm under a profile. */
-import { CALM, type Weather } from '../sim/air/weather.ts';
+import { CALM, type Impairments } from '../sim/air/impairments.ts';
 import { DecisionLedger } from '../sim/faults/ledger.ts';
 import { Schedule } from '../sim/world/schedule.ts';
 import type { Contender } from './baselines/exclusion/contenders.ts';
@@ -16,7 +16,7 @@ export interface RunSetup {
   readonly medium: Medium;
   readonly seed: number;
   /** Added to the profile's own conditions. */
-  readonly weather?: Partial<Weather> | undefined;
+  readonly impairments?: Partial<Impairments> | undefined;
   /** Whether frames can be lost even on a lossless radio. */
   readonly mayLose?: boolean;
 }
@@ -29,8 +29,11 @@ export interface ExclusionStage {
 }
 
 /** Returns the environment, and the channel conditions to set on its air. */
-export function worldOf(setup: RunSetup): { readonly world: World; readonly weather: Weather } {
-  const { profile, robots, medium, seed, weather, mayLose = false } = setup;
+export function worldOf(setup: RunSetup): {
+  readonly world: World;
+  readonly impairments: Impairments;
+} {
+  const { profile, robots, medium, seed, impairments, mayLose = false } = setup;
   const { radio, crossTraffic } = profile;
   const schedule = new Schedule();
   const traffic = crossTraffic && new CrossTraffic({ ...crossTraffic, schedule, seed });
@@ -46,14 +49,14 @@ export function worldOf(setup: RunSetup): { readonly world: World; readonly weat
     acknowledged: radio.medium === 'shared' || mayLose,
     decisions: traffic ?? new DecisionLedger({ seed, names, script: [], log: null }),
   };
-  return { world, weather: { ...(traffic?.weather ?? CALM), ...weather } };
+  return { world, impairments: { ...(traffic?.impairments ?? CALM), ...impairments } };
 }
 
 export function stageOf(contender: Contender, setup: RunSetup, work: Workload): ExclusionStage {
-  const { world, weather } = worldOf(setup);
+  const { world, impairments } = worldOf(setup);
   const { schedule } = world;
   const contest = new ExclusionRun(contender, world, work);
-  contest.group.air.weather = weather;
+  contest.group.air.impairments = impairments;
   return {
     contest,
     world,

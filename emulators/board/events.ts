@@ -39,8 +39,8 @@ interface ReadyBoard {
   readonly path: string;
 }
 
-/** An event of the bench. `board` is the id of a member. */
-export type BoardBenchEvent =
+/** An event of the emulator. `board` is the id of a member. */
+export type BoardEmulatorEvent =
   | { readonly event: 'ready'; readonly boards: readonly ReadyBoard[] }
   | Physical
   | { readonly event: 'coil'; readonly board: string; readonly on: boolean }
@@ -85,7 +85,7 @@ type Physical =
   | { readonly event: 'empty'; readonly board: string };
 
 /** Converts a change in the world to an event. */
-export function eventOfChange(change: Change): BoardBenchEvent {
+export function eventOfChange(change: Change): BoardEmulatorEvent {
   switch (change.what) {
     case 'relay':
       return { event: 'relay', board: change.pad, closed: change.closed };
@@ -110,56 +110,56 @@ export function eventOfChange(change: Change): BoardBenchEvent {
 }
 
 /** One line of JSON; `monoMs` is time of CLOCK_MONOTONIC, as in the traces of members. */
-export function jsonLine(benchEvent: BoardBenchEvent, monoMs: number): string {
+export function jsonLine(event: BoardEmulatorEvent, monoMs: number): string {
   return JSON.stringify({
     schemaVersion: 1,
     mono: Math.round(monoMs * 1000) / 1000,
-    ...benchEvent,
+    ...event,
   });
 }
 
 /** One or more lines of text. `atMs` is relative to the start. */
-export function textLine(benchEvent: BoardBenchEvent, atMs: number): string {
-  switch (benchEvent.event) {
+export function textLine(event: BoardEmulatorEvent, atMs: number): string {
+  switch (event.event) {
     case 'ready':
-      return benchEvent.boards.map(({ id, path }) => `${id}  ${path}`).join('\n');
+      return event.boards.map(({ id, path }) => `${id}  ${path}`).join('\n');
     case 'answer':
-      return benchEvent.text;
+      return event.text;
     case 'end':
-      return statisticsText(benchEvent.statistics);
+      return statisticsText(event.statistics);
     case 'missed':
-      return `${timeText(atMs)}this machine is overloaded: the emulation skipped ${benchEvent.ms} ms`;
+      return `${timeText(atMs)}this machine is overloaded: the emulation skipped ${event.ms} ms`;
     default:
-      return `${timeText(atMs)}${benchEvent.board} ${describeEvent(benchEvent)}`;
+      return `${timeText(atMs)}${event.board} ${describeEvent(event)}`;
   }
 }
 
-type Line = Exclude<BoardBenchEvent, { readonly event: 'ready' | 'answer' | 'missed' | 'end' }>;
+type Line = Exclude<BoardEmulatorEvent, { readonly event: 'ready' | 'answer' | 'missed' | 'end' }>;
 
 function timeText(atMs: number): string {
   return `${(atMs / 1000).toFixed(3).padStart(9)}  `;
 }
 
-function describeEvent(benchEvent: Line): string {
-  switch (benchEvent.event) {
+function describeEvent(event: Line): string {
+  switch (event.event) {
     case 'relay':
-      return benchEvent.closed ? 'relay closed' : 'relay opened';
+      return event.closed ? 'relay closed' : 'relay opened';
     case 'coil':
-      return benchEvent.on ? 'relay coil on' : 'relay coil off';
+      return event.on ? 'relay coil on' : 'relay coil off';
     case 'contact':
-      return benchEvent.closed ? 'contact closed' : 'contact opened';
+      return event.closed ? 'contact closed' : 'contact opened';
     case 'motors':
-      return driving(benchEvent.left, benchEvent.right);
+      return driving(event.left, event.right);
     case 'charging':
-      return `${benchEvent.on ? 'started' : 'stopped'} charging at ${benchEvent.percent} %`;
+      return `${event.on ? 'started' : 'stopped'} charging at ${event.percent} %`;
     case 'stand':
-      return standing(benchEvent.at, benchEvent.pad);
+      return standing(event.at, event.pad);
     case 'bump':
-      return `collided with ${benchEvent.into}, which is on the pad`;
+      return `collided with ${event.into}, which is on the pad`;
     case 'empty':
       return 'battery empty';
     case 'led':
-      return benchEvent.lit ? 'LED on' : 'LED off';
+      return event.lit ? 'LED on' : 'LED off';
     case 'open':
       return 'serial port opened';
     case 'closed':
@@ -167,7 +167,7 @@ function describeEvent(benchEvent: Line): string {
     case 'start':
       return 'restarted';
     case 'trouble':
-      return `error: ${benchEvent.reason}`;
+      return `error: ${event.reason}`;
   }
 }
 

@@ -3,9 +3,9 @@ import { plural } from '../../src/runtime/format.ts';
 import type { Command } from './commands.ts';
 import type { Pad } from './physics/pad.ts';
 import type { Robot } from './physics/robot.ts';
-import type { BenchSetup } from './setup.ts';
+import type { EmulatorSetup } from './setup.ts';
 
-/** The commands that affect the world, as opposed to a board's electronics or the bench. */
+/** The commands that affect the world, as opposed to a board's electronics or the emulator. */
 export type WorldCommand = Extract<
   Command,
   {
@@ -26,14 +26,14 @@ export type WorldCommand = Extract<
 >;
 
 /** Returns the answer, or throws a user-readable error. The world must be at the current time. */
-export function applyWorldCommand(command: WorldCommand, setup: BenchSetup): string {
+export function applyWorldCommand(command: WorldCommand, setup: EmulatorSetup): string {
   const { world } = setup;
   const answer = act(command, setup);
   world.settle();
   return answer;
 }
 
-function act(command: WorldCommand, setup: BenchSetup): string {
+function act(command: WorldCommand, setup: EmulatorSetup): string {
   const { world } = setup;
   const { id } = command;
   switch (command.do) {
@@ -82,14 +82,14 @@ function act(command: WorldCommand, setup: BenchSetup): string {
   }
 }
 
-function connect(setup: BenchSetup, id: string, isThere: boolean): string {
+function connect(setup: EmulatorSetup, id: string, isThere: boolean): string {
   const has = setup.wirings.get(id)?.connect(isThere) ?? false;
   if (!has) throw new Error(`the board of ${id} has no INA219`);
   setup.boards.find((board) => board.id === id)?.rewire();
   return `the INA219 of ${id} is ${isThere ? 'connected' : 'disconnected'}`;
 }
 
-function put(setup: BenchSetup, id: string, pad: string): string {
+function put(setup: EmulatorSetup, id: string, pad: string): string {
   const other = setup.world.robots.find(
     ({ id: name, track }) => name !== id && track.stand.at !== 'outside' && track.stand.pad === pad,
   );
@@ -99,10 +99,10 @@ function put(setup: BenchSetup, id: string, pad: string): string {
   return `${id} is on ${pad}`;
 }
 
-function robotOf({ world }: BenchSetup, id: string): Robot {
+function robotOf({ world }: EmulatorSetup, id: string): Robot {
   return world.robots.find((robot) => robot.id === id)!;
 }
 
-function padOf({ world }: BenchSetup, id: string): Pad {
+function padOf({ world }: EmulatorSetup, id: string): Pad {
   return world.pads.find((pad) => pad.id === id)!;
 }

@@ -1,6 +1,6 @@
 /** Entry point for emulated Arduino boards. */
 
-export { type BenchMember, BoardBench } from './bench.ts';
+export { BoardEmulator, type EmulatedMember } from './emulator.ts';
 export { jsonLine, textLine } from './events.ts';
 export { FIRMWARES, firmwareHex } from './mcu/firmware.ts';
 export { Flash } from './mcu/flash.ts';

@@ -1,10 +1,10 @@
 /**
- * Builds a bench's world: the members with boards, the robots and pads without one, and the wiring
- * between boards and world.
+ * Builds an emulator's world: the members with boards, the robots and pads without one, and the
+ * wiring between boards and world.
  */
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
 import { RandomStream } from '../../sim/world/random-stream.ts';
-import type { BoardBenchEvent } from './events.ts';
+import type { BoardEmulatorEvent } from './events.ts';
 import type { BatterySpec } from './physics/battery.ts';
 import type { PadOptions } from './physics/pad.ts';
 import type { RobotOptions } from './physics/robot.ts';
@@ -31,7 +31,7 @@ export interface PadMember extends WithBoard {
   readonly board: PadBoard;
 }
 
-interface BenchSetupOptions {
+interface EmulatorSetupOptions {
   readonly members: readonly (RobotMember | PadMember)[];
   /**
    * Robots and pads without a board. Such robots are moved by command, and such pads start powered.
@@ -47,10 +47,10 @@ interface BenchSetupOptions {
   readonly seed: number;
   readonly nowMs: number;
   readonly onChange: (change: Change, atMs: number) => void;
-  readonly onBenchEvent: (benchEvent: BoardBenchEvent) => void;
+  readonly onEvent: (event: BoardEmulatorEvent) => void;
 }
 
-export interface BenchSetup {
+export interface EmulatorSetup {
   readonly world: World;
   readonly boards: readonly VirtualBoard[];
   readonly robotWirings: ReadonlyMap<string, RobotWiring>;
@@ -64,8 +64,8 @@ const DEFAULT_AMPS = 2.5;
 const CHARGER_SHARE = 0.85;
 const DEFAULT_POWER = 0.6;
 
-export function makeBenchSetup(options: BenchSetupOptions): BenchSetup {
-  const { members, bodies, seed, onChange, onBenchEvent } = options;
+export function makeEmulatorSetup(options: EmulatorSetupOptions): EmulatorSetup {
+  const { members, bodies, seed, onChange, onEvent } = options;
   const robots = members.filter((member) => member.role === 'robot');
   const pads = members.filter((member) => member.role === 'pad');
   const world = new World({
@@ -91,7 +91,7 @@ export function makeBenchSetup(options: BenchSetupOptions): BenchSetup {
   for (const member of members) {
     const { id } = member;
     const random = new RandomStream(seed, `noise of ${id}`);
-    const onLight = (lit: boolean) => onBenchEvent({ event: 'led', board: id, lit });
+    const onLight = (lit: boolean) => onEvent({ event: 'led', board: id, lit });
     if (member.role === 'robot') {
       const robot = world.robots.find((body) => body.id === id)!;
       const wiring = new RobotWiring({ board: member.board, robot, world, random, onLight });
@@ -99,7 +99,7 @@ export function makeBenchSetup(options: BenchSetupOptions): BenchSetup {
       wirings.set(id, wiring);
     } else {
       const pad = world.pads.find((body) => body.id === id)!;
-      const onCoil = (on: boolean) => onBenchEvent({ event: 'coil', board: id, on });
+      const onCoil = (on: boolean) => onEvent({ event: 'coil', board: id, on });
       wirings.set(id, new PadWiring({ board: member.board, pad, world, random, onLight, onCoil }));
     }
   }
@@ -111,7 +111,7 @@ export function makeBenchSetup(options: BenchSetupOptions): BenchSetup {
 }
 
 function bodyOf(
-  { speed, charge, driveMs }: BenchSetupOptions,
+  { speed, charge, driveMs }: EmulatorSetupOptions,
   id: string,
   { emptyVolts, fullVolts, capacityAh }: BatterySpec,
   power: number,

@@ -8,8 +8,8 @@
 
 import { Air } from '../../sim/air/air.ts';
 import type { DecisionSource, FrameFault } from '../../sim/air/decisions.ts';
+import { CALM, type Impairments } from '../../sim/air/impairments.ts';
 import type { LossReason, Transmission, UnsentReason } from '../../sim/air/transmission.ts';
-import { CALM, type Weather } from '../../sim/air/weather.ts';
 import { hashOfText, RandomStream } from '../../sim/world/random-stream.ts';
 import type { SharedProfile } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
@@ -50,7 +50,7 @@ interface EtherOptions {
   /** Seeds all randomness: losses, corruption, back-offs and noise. */
   readonly seed: number;
   readonly makeModule: (ports: ModulePorts, station: number) => RadioModule;
-  readonly weather?: Partial<Weather>;
+  readonly impairments?: Partial<Impairments>;
   readonly toHost: (station: number, bytes: Uint8Array) => void;
   readonly onEvent?: (event: EtherEvent) => void;
 }
@@ -73,7 +73,7 @@ export class Ether {
   private jams = 0;
 
   constructor(options: EtherOptions) {
-    const { family, profile, stations, timeline, seed, weather } = options;
+    const { family, profile, stations, timeline, seed, impairments } = options;
     this.options = options;
     this.startMs = timeline.nowMs;
     this.noise = new RandomStream(seed, 'noise');
@@ -87,7 +87,7 @@ export class Ether {
         onLost: (to, transmission, reason) => this.onLost(to, transmission, reason),
         onUnsent: (from, bytes, reason) => this.onUnsent(from, bytes, reason),
       },
-      weather: { ...CALM, ...weather },
+      impairments: { ...CALM, ...impairments },
     });
     this.air = air;
     this.jammer = new Jammer({ air, profile, station: stations });
@@ -142,8 +142,8 @@ export class Ether {
   }
 
   /** Changes the given loss and corruption rates, and keeps the others. */
-  setWeather(weather: Partial<Weather>): void {
-    this.air.weather = { ...this.air.weather, ...weather };
+  setImpairments(impairments: Partial<Impairments>): void {
+    this.air.impairments = { ...this.air.impairments, ...impairments };
   }
 
   /** Two stations no longer hear each other, in both directions. */

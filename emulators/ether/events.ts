@@ -3,8 +3,8 @@ import { formatSeconds, plural } from '../../src/runtime/format.ts';
 import type { EtherEvent } from './ether.ts';
 import type { Statistics } from './tally.ts';
 
-/** An event of the bench. The output replaces the station numbers of an EtherEvent with names. */
-export type EtherBenchEvent =
+/** An event of the emulator. The output replaces the station numbers of an EtherEvent with names. */
+export type EtherEmulatorEvent =
   | { readonly event: 'ready'; readonly ports: readonly Port[] }
   | { readonly event: 'open' | 'closed'; readonly port: string }
   | { readonly event: 'trouble'; readonly port: string; readonly reason: string }
@@ -25,36 +25,36 @@ export interface Port {
 
 /** One line of JSON. `atMs` is relative to the start of the ether. */
 export function jsonLine(
-  benchEvent: EtherBenchEvent,
+  event: EtherEmulatorEvent,
   atMs: number,
   names: readonly string[],
 ): string {
-  const body = benchEvent.event === 'air' ? named(benchEvent.what, names) : benchEvent;
+  const body = event.event === 'air' ? named(event.what, names) : event;
   return JSON.stringify({ schemaVersion: 1, atMs: rounded(atMs), ...body });
 }
 
 /** One or more lines of text. */
 export function textLine(
-  benchEvent: EtherBenchEvent,
+  event: EtherEmulatorEvent,
   atMs: number,
   names: readonly string[],
 ): string {
   const at = `${(atMs / 1000).toFixed(3).padStart(9)}  `;
-  switch (benchEvent.event) {
+  switch (event.event) {
     case 'ready':
-      return benchEvent.ports.map(({ id, path }) => `${id}  ${path}`).join('\n');
+      return event.ports.map(({ id, path }) => `${id}  ${path}`).join('\n');
     case 'open':
-      return `${at}${benchEvent.port} opened its serial port`;
+      return `${at}${event.port} opened its serial port`;
     case 'closed':
-      return `${at}${benchEvent.port} closed its serial port`;
+      return `${at}${event.port} closed its serial port`;
     case 'trouble':
-      return `${at}${benchEvent.port}: ${benchEvent.reason}`;
+      return `${at}${event.port}: ${event.reason}`;
     case 'air':
-      return `${at}${airText(benchEvent.what, names)}`;
+      return `${at}${airText(event.what, names)}`;
     case 'answer':
-      return benchEvent.text;
+      return event.text;
     case 'end':
-      return statisticsText(benchEvent.statistics);
+      return statisticsText(event.statistics);
   }
 }
 

@@ -2,7 +2,7 @@
  * The simulated radio medium. It moves opaque bytes between numbered stations as a radio with the
  * given profile would, including losses and corruption.
  *
- * Without bad weather, a single scheduled event delivers a frame to all its receivers.
+ * Without impairments, a single scheduled event delivers a frame to all its receivers.
  */
 
 import type { RadioProfile, SwitchedProfile } from '../../src/radio/profile.ts';
@@ -10,10 +10,10 @@ import type { Timeline } from '../../src/radio/timeline.ts';
 import { Channel } from './channel.ts';
 import { CopyDelivery } from './copies.ts';
 import type { DecisionSource } from './decisions.ts';
+import { CALM, type Impairments } from './impairments.ts';
 import { LINK, Links } from './links.ts';
 import { Stalls } from './stalls.ts';
 import type { AirListener, Sending, Transmission } from './transmission.ts';
-import { CALM, type Weather } from './weather.ts';
 
 export type { AirListener, LossReason, Transmission, UnsentReason } from './transmission.ts';
 
@@ -24,7 +24,7 @@ interface AirOptions {
   readonly timeline: Timeline;
   readonly decisions: DecisionSource;
   readonly listener: AirListener;
-  readonly weather?: Partial<Weather>;
+  readonly impairments?: Partial<Impairments>;
 }
 
 /** A limited network drops frames beyond this backlog, as Mosquitto does by default. */
@@ -66,7 +66,10 @@ export class Air {
     this.listener = listener;
     this.links = new Links(stations, profile.receivedDbm, profile.sensitivityDbm);
     const { links } = this;
-    const copies = new CopyDelivery({ ...options, weather: { ...CALM, ...options.weather } });
+    const copies = new CopyDelivery({
+      ...options,
+      impairments: { ...CALM, ...options.impairments },
+    });
     this.copies = copies;
     this.channel =
       profile.medium === 'shared' ? new Channel({ ...options, profile, links, copies }) : null;
@@ -76,12 +79,12 @@ export class Air {
   }
 
   /** May be changed or replaced at any time, and applies to all copies that arrive afterwards. */
-  get weather(): Weather {
-    return this.copies.weather;
+  get impairments(): Impairments {
+    return this.copies.impairments;
   }
 
-  set weather(weather: Weather) {
-    this.copies.weather = weather;
+  set impairments(impairments: Impairments) {
+    this.copies.impairments = impairments;
   }
 
   /** Hands a frame to the station's modem. The caller must not modify `bytes` afterwards. */

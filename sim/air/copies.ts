@@ -1,21 +1,21 @@
-/** Applies the weather to each received copy of a frame: loss, corruption, delay, duplication. */
+/** Applies the impairments to each received copy of a frame: loss, corruption, delay, duplication. */
 
 import type { Timeline } from '../../src/radio/timeline.ts';
 import type { DecisionSource, FrameFault } from './decisions.ts';
+import type { Burst } from './impairments.ts';
+import { type Impairments, isCalm } from './impairments.ts';
 import type { AirListener, Transmission } from './transmission.ts';
-import type { Burst } from './weather.ts';
-import { isCalm, type Weather } from './weather.ts';
 
 interface CopyDeliveryOptions {
   readonly stations: number;
   readonly timeline: Timeline;
   readonly decisions: DecisionSource;
   readonly listener: AirListener;
-  readonly weather: Weather;
+  readonly impairments: Impairments;
 }
 
 export class CopyDelivery {
-  weather: Weather;
+  impairments: Impairments;
   private readonly stations: number;
   private readonly timeline: Timeline;
   private readonly decisions: DecisionSource;
@@ -25,37 +25,37 @@ export class CopyDelivery {
   private readonly held: (Uint8Array | null)[];
   private heldCount = 0;
 
-  constructor({ stations, timeline, decisions, listener, weather }: CopyDeliveryOptions) {
+  constructor({ stations, timeline, decisions, listener, impairments }: CopyDeliveryOptions) {
     this.stations = stations;
     this.timeline = timeline;
     this.decisions = decisions;
     this.listener = listener;
-    this.weather = weather;
+    this.impairments = impairments;
     this.held = Array.from({ length: stations }, () => null);
   }
 
   /** Whether copies may bypass `deliver` and go straight to the listener. */
   canBypass(): boolean {
-    return this.heldCount === 0 && isCalm(this.weather);
+    return this.heldCount === 0 && isCalm(this.impairments);
   }
 
-  /** Delivers one copy to its receiver, subject to the weather. */
+  /** Delivers one copy to its receiver, subject to the impairments. */
   deliver(to: number, transmission: Transmission): void {
-    const { weather } = this;
+    const { impairments } = this;
     if (this.occurs('lose', transmission, to, this.lossOf(transmission, to))) {
       this.listener.onLost(to, transmission, 'struck');
       return;
     }
-    if (this.occurs('double', transmission, to, weather.duplication)) {
+    if (this.occurs('double', transmission, to, impairments.duplication)) {
       this.hearLater(to, transmission.bytes, transmission, 'double');
     }
     const bytes = this.damaged(to, transmission);
-    if (this.occurs('delay', transmission, to, weather.late)) {
+    if (this.occurs('delay', transmission, to, impairments.late)) {
       this.hearLater(to, bytes, transmission, 'delay');
       return;
     }
     const mayHold = this.held[to] === null;
-    if (mayHold && this.occurs('merge', transmission, to, weather.merges)) {
+    if (mayHold && this.occurs('merge', transmission, to, impairments.merges)) {
       this.hold(to, bytes);
       this.listener.onLost(to, transmission, 'merged');
       return;
@@ -70,7 +70,7 @@ export class CopyDelivery {
   }
 
   private lossOf(transmission: Transmission, to: number): number {
-    const { loss, burst } = this.weather;
+    const { loss, burst } = this.impairments;
     if (burst === null) return loss;
     this.burst ??= new BurstLinks(this.stations);
     const link = transmission.from * this.stations + to;
@@ -79,7 +79,7 @@ export class CopyDelivery {
   }
 
   private damaged(to: number, transmission: Transmission): Uint8Array {
-    const { cuts, flips } = this.weather;
+    const { cuts, flips } = this.impairments;
     let { bytes } = transmission;
     if (this.occurs('cut', transmission, to, cuts)) {
       bytes = cutShort(bytes, this.decisions.fraction('cut', transmission, to));
@@ -106,7 +106,7 @@ export class CopyDelivery {
     transmission: Transmission,
     purpose: 'double' | 'delay',
   ): void {
-    const lateMs = this.decisions.fraction(purpose, transmission, to) * this.weather.lateMs;
+    const lateMs = this.decisions.fraction(purpose, transmission, to) * this.impairments.lateMs;
     const { timeline } = this;
     timeline.at(timeline.nowMs + lateMs, () => this.hear(to, bytes, transmission));
   }
@@ -148,7 +148,7 @@ function concatFrames(first: Uint8Array, second: Uint8Array): Uint8Array {
 }
 
 /**
- * The burst state of every directed link: good or bad, updated per frame (`Burst` in weather.ts).
+ * The burst state of every directed link: good or bad, updated per frame.
  */
 export class BurstLinks {
   /** 1 for a bad link, indexed by `sender * stations + receiver`. All links start good. */

@@ -26,7 +26,7 @@ export interface Sending extends Transmission {
  * - collision: other signals drowned it, or the receiver was locked on to another frame.
  * - broken: the sender lost power mid-frame.
  * - overrun: the receiver's modem buffer was full.
- * - struck: random loss (`Weather`).
+ * - struck: random loss (`Impairments`).
  * - merged: the modem held it back and prepended it to the next frame.
  */
 export type LossReason =

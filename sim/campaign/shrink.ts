@@ -7,7 +7,7 @@
  * delta debugging (ddmin.ts).
  */
 import type { Crypto } from '../../src/wire/crypto.ts';
-import { CALM } from '../air/weather.ts';
+import { CALM } from '../air/impairments.ts';
 import { isFrameFault, type ScenarioEvent, type TimedEvent } from '../faults/faults.ts';
 import { Run, run } from '../run/run.ts';
 import { withDrawnFaults } from '../scenario/everything.ts';

@@ -38,7 +38,7 @@ class Frames {
 }
 
 export class AtMostOnceDelivery implements Check {
-  readonly promise = 'S4';
+  readonly guarantee = 'S4';
   private readonly swarm: Swarm;
   /** By member: two generations. The older one is dropped when the newer one is full. */
   private readonly taken = new Map<Host, readonly [newer: Frames, older: Frames]>();

@@ -53,7 +53,7 @@ const CLAIM_BEATS = 8;
 const REACTION_MS = 1000;
 
 export class BlockedPads implements Check {
-  readonly promise = 'L5';
+  readonly guarantee = 'L5';
   private readonly swarm: Swarm;
   private readonly watches = new Map<Host, Watch>();
 

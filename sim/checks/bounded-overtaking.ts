@@ -27,7 +27,7 @@ interface Waiting {
 }
 
 export class BoundedOvertaking implements Check {
-  readonly promise = 'L2';
+  readonly guarantee = 'L2';
   /** The highest count seen so far. */
   worst = 0;
   private readonly swarm: Swarm;

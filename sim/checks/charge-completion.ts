@@ -39,7 +39,7 @@ interface Renewal {
 }
 
 export class ChargeCompletion implements Check {
-  readonly promise = 'L4';
+  readonly guarantee = 'L4';
   private readonly swarm: Swarm;
   /** Whether this robot's charges must finish, because no fault prevents it. */
   private watched: (host: Host) => boolean;

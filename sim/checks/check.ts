@@ -6,7 +6,7 @@ import type { Fence } from '../../src/protocol/index.ts';
 import type { Observer } from '../world/observer.ts';
 
 export interface Check extends Observer {
-  readonly promise: string;
+  readonly guarantee: string;
 }
 
 /** Formats a fence as `(epoch,counter)`. */

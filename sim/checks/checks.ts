@@ -104,7 +104,7 @@ function mayStayBlocked({ options, roster }: Swarm): boolean {
 }
 
 /** Classifies a failure by the code of its guarantee. */
-export function verdictOf(promise: string): 'crash' | 'safety' | 'liveness' {
-  if (promise.startsWith('S')) return 'safety';
-  return promise.startsWith('L') ? 'liveness' : 'crash';
+export function verdictOf(guarantee: string): 'crash' | 'safety' | 'liveness' {
+  if (guarantee.startsWith('S')) return 'safety';
+  return guarantee.startsWith('L') ? 'liveness' : 'crash';
 }

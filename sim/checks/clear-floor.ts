@@ -25,7 +25,7 @@ import type { Deliveries } from './deliveries.ts';
 import { type Grant, isKept, type Stay, type Stays } from './stays.ts';
 
 export class ClearFloor implements Check {
-  readonly promise = 'S10';
+  readonly guarantee = 'S10';
   private readonly swarm: Swarm;
   private readonly deliveries: Deliveries;
   private readonly stays: Stays;

@@ -8,7 +8,7 @@ import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 
 export class ClosedPads implements Check {
-  readonly promise = 'S6';
+  readonly guarantee = 'S6';
   private readonly swarm: Swarm;
   /** Acceptors whose current incarnation has a pad on hold, as `p1/r2`. */
   private readonly holding = new Set<string>();

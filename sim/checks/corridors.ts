@@ -15,7 +15,7 @@ interface Passage {
 }
 
 export class FreeCorridors implements Check {
-  readonly promise = 'S1';
+  readonly guarantee = 'S1';
   private readonly swarm: Swarm;
   private readonly exclusion: MutualExclusion;
   private readonly passages = new Map<Host, Passage>();

@@ -20,7 +20,7 @@ const BINDING_KINDS: ReadonlySet<MessageKind> = new Set(['admit', 'vote', 'claim
 const MAX_DISKS = 64;
 
 export class DurableVotes implements Check {
-  readonly promise = 'S5';
+  readonly guarantee = 'S5';
   private readonly swarm: Swarm;
   /** By member: when it last sent a frame with a disk that it may vote with. */
   private readonly intactAtMs: number[] = [];

@@ -26,7 +26,7 @@ interface Departure {
 }
 
 export class EmptyPads implements Check {
-  readonly promise = 'L7';
+  readonly guarantee = 'L7';
   private readonly swarm: Swarm;
   private readonly deliveries: Deliveries;
   /** By robot: since when it has been waiting for an empty pad without an alarm. */

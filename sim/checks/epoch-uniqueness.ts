@@ -41,7 +41,7 @@ function isForgotten(mint: Mint, host: Host): boolean {
 }
 
 export class EpochUniqueness implements Check {
-  readonly promise = 'S2';
+  readonly guarantee = 'S2';
   private readonly swarm: Swarm;
   private readonly leaders = new RecentMap<Use>();
   private readonly mints = new RecentMap<Mint>();

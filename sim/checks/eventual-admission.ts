@@ -21,7 +21,7 @@ import { controllerDelayMs } from './resumption.ts';
 import { afterPauses } from './role-pauses.ts';
 
 export class EventualAdmission implements Check {
-  readonly promise = 'L1';
+  readonly guarantee = 'L1';
   /** Every servable robot has been served since the last heal. */
   done = true;
   private readonly swarm: Swarm;

@@ -16,7 +16,7 @@ const WITHIN = { beats: 300, saves: 20 } as const;
 const MAX_LOST_LEASES = 3;
 
 export class FirstCharge implements Check {
-  readonly promise = 'L1';
+  readonly guarantee = 'L1';
   private readonly swarm: Swarm;
   private isExcused = false;
   private hasLeader = false;

@@ -22,7 +22,7 @@ import type { Deliveries } from './deliveries.ts';
 const JOIN_ROUNDS = 5;
 
 export class NoticedForks implements Check {
-  readonly promise = 'S7';
+  readonly guarantee = 'S7';
   private readonly swarm: Swarm;
   private readonly deliveries: Deliveries;
   private readonly changedAtMs = new Map<Host, number>();

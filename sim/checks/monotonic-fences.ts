@@ -25,7 +25,7 @@ interface Admitted {
 }
 
 export class MonotonicFences implements Check {
-  readonly promise = 'S3';
+  readonly guarantee = 'S3';
   private readonly swarm: Swarm;
   /** By acceptor and pad. */
   private readonly admitted = new Map<number, Admitted>();

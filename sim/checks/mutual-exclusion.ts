@@ -28,7 +28,7 @@ interface Belief {
 const REACTION_MS = 100;
 
 export class MutualExclusion implements Check {
-  readonly promise = 'S1';
+  readonly guarantee = 'S1';
   private readonly swarm: Swarm;
   private readonly stays: Stays;
   private readonly beliefs: Map<number, Belief>[];

@@ -16,7 +16,7 @@ import type { Stays } from './stays.ts';
 const BOUNCE_SHARE = 1 / 6;
 
 export class OccupiedPads implements Check {
-  readonly promise = 'S8';
+  readonly guarantee = 'S8';
   private readonly swarm: Swarm;
   private readonly deliveries: Deliveries;
   private readonly stays: Stays;

@@ -11,7 +11,7 @@ import type { MutualExclusion } from './mutual-exclusion.ts';
 import { controllerDelayMs, resumesWithinMs } from './resumption.ts';
 
 export class PadUtilization implements Check {
-  readonly promise = 'L3';
+  readonly guarantee = 'L3';
   /** The longest time that a wanted pad has been free. */
   worstMs = 0;
   private readonly swarm: Swarm;

@@ -26,7 +26,7 @@ interface Known {
 const ROUNDING_MS = 1e-3;
 
 export class PowerUnderLease implements Check {
-  readonly promise = 'S6';
+  readonly guarantee = 'S6';
   private readonly swarm: Swarm;
   private readonly known = new Map<Host, Known>();
 

@@ -31,7 +31,7 @@ interface Visit {
 }
 
 export class RealCharges implements Check {
-  readonly promise = 'L6';
+  readonly guarantee = 'L6';
   private readonly swarm: Swarm;
   private uncharged = new Set<Host>();
   /** By robot: its consecutive hops. */

@@ -21,7 +21,7 @@ import { isBusy } from './optional-charges.ts';
 import { repeatGapMs } from './role-pauses.ts';
 
 export class Resumption implements Check {
-  readonly promise = 'L3';
+  readonly guarantee = 'L3';
   /** The longest time from a heal to the next admission. */
   worstMs = 0;
   private readonly swarm: Swarm;

@@ -20,7 +20,7 @@ import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 
 export class RosterAgreement implements Check {
-  readonly promise = 'S7';
+  readonly guarantee = 'S7';
   private readonly swarm: Swarm;
   /** By version: the histories that were announced as committed. Only a repair allows several. */
   private readonly made: History[][] = [];

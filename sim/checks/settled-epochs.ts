@@ -24,7 +24,7 @@ interface Spoken {
 }
 
 export class SettledEpochs implements Check {
-  readonly promise = 'S4';
+  readonly guarantee = 'S4';
   private readonly swarm: Swarm;
   private readonly entered: ({ readonly fence: Fence; readonly history: History } | null)[];
   /** By member and pad. */

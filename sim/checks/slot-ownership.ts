@@ -9,7 +9,7 @@ import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 
 export class SlotOwnership implements Check {
-  readonly promise = 'S5';
+  readonly guarantee = 'S5';
   private readonly swarm: Swarm;
   /** By slot: the first host that sent from it, and that host's disk. */
   private readonly owners = new Map<number, { readonly name: string; readonly disk: number }>();

@@ -26,7 +26,7 @@ const NEVER = Number.POSITIVE_INFINITY;
 const SETTLE_MARGIN = 2;
 
 export class StandsStill implements Check {
-  readonly promise = 'S9';
+  readonly guarantee = 'S9';
   private readonly swarm: Swarm;
   private readonly known = new Map<Host, Knowledge>();
 

@@ -34,7 +34,7 @@ const MAX_GAP_SETTLES = 200;
 const MAX_SAG_SETTLES = 20;
 
 export class StopHolds implements Check {
-  readonly promise = 'S9';
+  readonly guarantee = 'S9';
   private readonly swarm: Swarm;
   private readonly known = new Map<Host, Knowledge>();
   /** A robot remembers such a gap across restarts. */

@@ -74,11 +74,12 @@ export class StrandedRobots implements Observer {
       const pad = this.padOf(host);
       if (pad === null) continue;
       this.sinceMs.set(host.name, before.get(host.name) ?? nowMs);
-      for (const [promise, what] of Object.entries(this.violationsOf(host, pad))) {
+      for (const [guarantee, what] of Object.entries(this.violationsOf(host, pad))) {
         if (!what) continue;
         const sinceMs = before.get(what) ?? nowMs;
         this.sinceMs.set(what, sinceMs);
-        if (nowMs - sinceMs > boundMs) swarm.fail(promise, `${what} for ${boundMs.toFixed(0)} ms`);
+        if (nowMs - sinceMs > boundMs)
+          swarm.fail(guarantee, `${what} for ${boundMs.toFixed(0)} ms`);
       }
     }
     swarm.schedule.after(timing.beatMs, () => this.poll());

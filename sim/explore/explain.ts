@@ -55,8 +55,8 @@ export function explain(model: SwarmModel, path: readonly number[]): string[] {
     lines.push(`${describe(model, state, action)}${effect(model, state, next)}`);
     state = next;
   }
-  const promise = model.violation(state);
-  return promise === null ? lines : [...lines, promise];
+  const guarantee = model.violation(state);
+  return guarantee === null ? lines : [...lines, guarantee];
 }
 
 /** Describes an action, such as `deliver TOKEN (1,3) for r2 from r1 to r2, r3`. */

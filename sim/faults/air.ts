@@ -1,6 +1,6 @@
 /** Network faults: lost, late, corrupted and replayed frames, and broken links. */
 
-import { CALM, type Weather } from '../air/weather.ts';
+import { CALM, type Impairments } from '../air/impairments.ts';
 import { formatDuration } from '../scenario/duration.ts';
 import {
   count,
@@ -82,8 +82,8 @@ export const AIR_EVENTS = {
   weather: event({
     target: weather,
     fields: { for: lasting },
-    describe: (it) => describeWeather(it.weather),
-    apply: (it, effects) => effects.setWeather(it.weather, it.forMs),
+    describe: (it) => describeImpairments(it.weather),
+    apply: (it, effects) => effects.setImpairments(it.weather, it.forMs),
     repeats: (it) => it.weather.duplication > 0,
   }),
   replay: event({
@@ -191,10 +191,10 @@ function side({ effects, random }: FaultContext): string[] {
   return effects.swarm.processes.filter(() => random.happens(0.5)).map((host) => host.name);
 }
 
-/** Adds one kind of bad weather to the current weather, or sometimes replaces that. */
-function change(context: FaultContext<Injected>, to: Partial<Weather>): void {
+/** Adds one impairment to the current ones, or sometimes replaces them. */
+function change(context: FaultContext<Injected>, to: Partial<Impairments>): void {
   const clears = context.random.happens(0.3);
-  const base = clears ? CALM : context.effects.swarm.network.weather;
+  const base = clears ? CALM : context.effects.swarm.network.impairments;
   inject(context, { do: 'weather', weather: { ...base, ...to }, forMs: null });
 }
 
@@ -215,8 +215,8 @@ function replay(context: FaultContext<Injected>): void {
   }
 }
 
-function describeWeather(weather: Readonly<Weather>): string {
-  const parts = Object.entries(weather)
+function describeImpairments(impairments: Readonly<Impairments>): string {
+  const parts = Object.entries(impairments)
     .filter(([, value]) => typeof value === 'number' && value > 0)
     .map(([name, value]) => `${name} ${(value as number).toPrecision(2)}`);
   return parts.length === 0 ? 'no frame errors' : `frame errors: ${parts.join(', ')}`;

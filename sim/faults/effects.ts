@@ -2,7 +2,7 @@
  * The operations with which script events break a swarm. Active faults are tracked here, so that
  * each ends after its duration or at the next heal.
  */
-import type { Weather } from '../air/weather.ts';
+import type { Impairments } from '../air/impairments.ts';
 import { RobotBody } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
@@ -21,8 +21,8 @@ export interface EffectsOptions {
   readonly records: boolean;
   /** Called with each replayed frame, so that ledger.ts can number its copies. */
   readonly sendAgain?: (bytes: Uint8Array) => void;
-  /** The weather when no fault is active. */
-  readonly clearAir: Readonly<Weather>;
+  /** The impairments when no fault is active. */
+  readonly clearAir: Readonly<Impairments>;
 }
 
 interface Lasting {
@@ -42,7 +42,7 @@ export class FaultEffects {
   routerUpAtMs = 0;
   readonly operator: Operator;
   private undos: (() => unknown)[] = [];
-  private weathers = 0;
+  private impairmentChanges = 0;
 
   constructor(swarm: Swarm, options: EffectsOptions) {
     this.swarm = swarm;
@@ -53,7 +53,7 @@ export class FaultEffects {
     this.recorder = options.records
       ? new FrameRecorder(swarm, options.sendAgain ?? (() => {}))
       : null;
-    this.resetWeather();
+    this.resetImpairments();
   }
 
   host(name: string): Host | null {
@@ -92,17 +92,20 @@ export class FaultEffects {
     });
   }
 
-  /** Sets the weather. No probability falls below that of `clearAir`. */
-  setWeather(weather: Readonly<Weather>, forMs: number | null): void {
-    this.swarm.network.weather = withFloors(this.options.clearAir, weather);
-    this.weathers += 1;
-    const { weathers } = this;
-    // If later weather has replaced this one, its own end applies.
-    this.endAfter(() => weathers === this.weathers && this.resetWeather(), forMs);
+  /** Sets the impairments. No probability falls below that of `clearAir`. */
+  setImpairments(impairments: Readonly<Impairments>, forMs: number | null): void {
+    this.swarm.network.impairments = withFloors(this.options.clearAir, impairments);
+    this.impairmentChanges += 1;
+    const { impairmentChanges } = this;
+    // If later impairments have replaced these, their own end applies.
+    this.endAfter(
+      () => impairmentChanges === this.impairmentChanges && this.resetImpairments(),
+      forMs,
+    );
   }
 
-  private resetWeather(): void {
-    this.swarm.network.weather = { ...this.options.clearAir };
+  private resetImpairments(): void {
+    this.swarm.network.impairments = { ...this.options.clearAir };
   }
 
   /**
@@ -133,7 +136,7 @@ export class FaultEffects {
     this.heals += 1;
     for (const undo of this.undos) undo();
     this.undos = [];
-    this.resetWeather();
+    this.resetImpairments();
     const bound = swarm.options.drift;
     for (const host of swarm.processes) {
       for (const air of swarm.network.airs) air.refillDutyCycle(host.station);
@@ -174,11 +177,11 @@ export function setBattery(swarm: Swarm, host: Host, percent = host.charging.req
   if (!swarm.isInTheWay(host, body.pad)) body.carryAway(percent);
 }
 
-/** Raises each probability of `weather` to at least that of `clear`. */
-function withFloors(clear: Readonly<Weather>, weather: Readonly<Weather>): Weather {
-  const floors = Object.values(FRAME_FAULTS).map(({ weather: share }) => [
+/** Raises each probability of `impairments` to at least that of `clear`. */
+function withFloors(clear: Readonly<Impairments>, impairments: Readonly<Impairments>): Impairments {
+  const floors = Object.values(FRAME_FAULTS).map(({ impairment: share }) => [
     share,
-    Math.max(clear[share], weather[share]),
+    Math.max(clear[share], impairments[share]),
   ]);
-  return { ...weather, ...Object.fromEntries(floors) };
+  return { ...impairments, ...Object.fromEntries(floors) };
 }

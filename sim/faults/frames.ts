@@ -1,4 +1,4 @@
-/** Frame faults, which hit one copy of a frame, with the `Weather` probability of each. */
+/** Frame faults, which hit one copy of a frame, with the `Impairments` probability of each. */
 import type { FrameFault } from '../air/decisions.ts';
 
 export const FRAME_FAULTS: Readonly<
@@ -6,16 +6,16 @@ export const FRAME_FAULTS: Readonly<
     FrameFault,
     {
       readonly description: string;
-      readonly weather: 'loss' | 'duplication' | 'late' | 'flips' | 'cuts' | 'merges';
+      readonly impairment: 'loss' | 'duplication' | 'late' | 'flips' | 'cuts' | 'merges';
     }
   >
 > = {
-  lose: { description: 'This frame is lost', weather: 'loss' },
-  double: { description: 'This frame arrives twice', weather: 'duplication' },
-  delay: { description: 'This frame is delayed', weather: 'late' },
-  flip: { description: 'One bit of this frame is flipped', weather: 'flips' },
-  cut: { description: 'This frame is truncated', weather: 'cuts' },
-  merge: { description: 'This frame is merged with the next one', weather: 'merges' },
+  lose: { description: 'This frame is lost', impairment: 'loss' },
+  double: { description: 'This frame arrives twice', impairment: 'duplication' },
+  delay: { description: 'This frame is delayed', impairment: 'late' },
+  flip: { description: 'One bit of this frame is flipped', impairment: 'flips' },
+  cut: { description: 'This frame is truncated', impairment: 'cuts' },
+  merge: { description: 'This frame is merged with the next one', impairment: 'merges' },
 };
 
 /** A fault of one copy of a frame at one receiver. */

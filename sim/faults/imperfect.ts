@@ -138,7 +138,8 @@ export const IMPERFECT_EVENTS = {
     describe: (it) => `an operator places ${it.member} on ${it.pad}`,
     apply(it, effects) {
       const host = effects.host(it.member);
-      if (host?.alive) effects.bodyOf(host)?.putOnPad(effects.swarm.padIndexOf(it.pad), it.named);
+      if (host?.alive)
+        effects.bodyOf(host)?.putOnPad(effects.swarm.padIndexOf(it.pad), { namesPad: it.named });
     },
   }),
   'drive-off': event({
@@ -261,9 +262,9 @@ export const IMPERFECT_FAULTS = {
     description:
       'robots get stuck, lose their navigation, ignore commands, slip off the contacts, dock and undock without a command, and report wrong sensor values',
     trigger(context) {
-      const strike = losesNavigation(context) ? loseNavigation : context.random.pick(DEFECTS);
-      if (context.random.happens(0.5)) strike(context, victimOf(context));
-      else afterNextMove(context, (member) => strike(context, member));
+      const injectInto = losesNavigation(context) ? loseNavigation : context.random.pick(DEFECTS);
+      if (context.random.happens(0.5)) injectInto(context, victimOf(context));
+      else afterNextMove(context, (member) => injectInto(context, member));
     },
     isOptIn: true,
     inBodyTime: true,
@@ -344,7 +345,7 @@ function victimOf({ effects, random }: FaultContext): string {
 }
 
 /** Approaches and departures are too short to be hit at random, so this waits for the next one. */
-export function afterNextMove(context: FaultContext, strike: (member: string) => void): void {
+export function afterNextMove(context: FaultContext, injectInto: (member: string) => void): void {
   const { effects, random } = context;
   const { swarm, heals } = effects;
   const dockStates = new Map(swarm.robots.map((host) => [host, effects.bodyOf(host)?.dockState]));
@@ -353,7 +354,7 @@ export function afterNextMove(context: FaultContext, strike: (member: string) =>
     onReport(host) {
       if (effects.bodyOf(host)?.dockState === dockStates.get(host)) return;
       swarm.observers.splice(swarm.observers.indexOf(observer), 1);
-      swarm.schedule.after(delayMs, () => heals === effects.heals && strike(host.name));
+      swarm.schedule.after(delayMs, () => heals === effects.heals && injectInto(host.name));
     },
   };
   swarm.observers.push(observer);

@@ -30,7 +30,7 @@ export class FaultInjector {
     this.scriptState = new ScriptState(swarm.processes.map(({ name }) => name));
   }
 
-  /** The context for triggering random faults that draw from `chance`. */
+  /** The context for triggering random faults that draw from `random`. */
   contextFor(random: RandomStream): FaultContext<TimedEvent> {
     const { beatMs } = this.swarm.options.timing;
     return { effects: this.effects, random, beatMs, inject: (event) => this.inject(event) };

@@ -77,13 +77,13 @@ function changeMembers(context: FaultContext<Injected>): void {
   const outside = robots.filter((robot) => !members.robots.includes(robot) && !robot.dead);
   const lost = members.robots.filter((robot) => robot.disk.lost);
   const robot = random.pick(robots);
-  const strike = (how: How, { name }: Host, rank: number | null = null) =>
+  const injectChange = (how: How, { name }: Host, rank: number | null = null) =>
     inject(context, { do: 'change-members', robot: name, how, rank });
   const what = random.below(4);
-  if (what === 0 && lost.length > 0) strike('replace', random.pick(lost));
-  else if (what <= 1 && outside.length > 0) strike('add', random.pick(outside));
-  else if (what === 2 && mayLeave(effects.swarm, robot)) strike('remove', robot);
-  else if (what === 3) strike('rank', robot, 1 + random.below(100));
+  if (what === 0 && lost.length > 0) injectChange('replace', random.pick(lost));
+  else if (what <= 1 && outside.length > 0) injectChange('add', random.pick(outside));
+  else if (what === 2 && mayLeave(effects.swarm, robot)) injectChange('remove', robot);
+  else if (what === 3) injectChange('rank', robot, 1 + random.below(100));
 }
 
 /** Whether enough healthy members would remain without `robot`. */

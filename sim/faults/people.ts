@@ -32,7 +32,7 @@ export const PEOPLE_EVENTS = {
     describe: (it) => `a person carries ${it.robot} ${it.pad ? `to ${it.pad}` : 'away'}`,
     apply(it, effects) {
       const body = effects.bodyOf(effects.host(it.robot));
-      if (it.pad) body?.putOnPad(effects.swarm.padIndexOf(it.pad), false);
+      if (it.pad) body?.putOnPad(effects.swarm.padIndexOf(it.pad));
       else body?.carryAway(body.batteryPercent!);
     },
   }),

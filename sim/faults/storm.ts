@@ -144,7 +144,7 @@ export class Storms {
       return;
     }
     const wet = random.happens(CALM_LOSS.probability) && this.options.faults.includes('loss');
-    if (wet) injector.swarm.network.weather.loss = CALM_LOSS.loss;
+    if (wet) injector.swarm.network.impairments.loss = CALM_LOSS.loss;
     if (this.lasting.length > 0) this.triggerLasting();
     this.awaitRecovery();
   }

@@ -8,7 +8,7 @@ import { jsonSchemaText, swarmSchema } from '../../firmware/config/index.ts';
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { ALL_FAULTS, FAULT_NAMES, FAULTS } from '../faults/faults.ts';
 import * as fields from '../scenario/fields.ts';
-import { LIMITS, PROMISES } from '../scenario/scenario.ts';
+import { GUARANTEE_NAMES, LIMITS } from '../scenario/scenario.ts';
 import { withStatedBattery } from './battery.ts';
 import { EVENT_SCHEMAS, schemaOf } from './event-schemas.ts';
 import { fleetSettings } from './fleet.ts';
@@ -255,7 +255,7 @@ const settings = {
     }),
   expect: z
     .strictObject({
-      promise: z.enum(PROMISES).meta({
+      promise: z.enum(GUARANTEE_NAMES).meta({
         description: 'The guarantee that the run is expected to violate.',
         examples: ['S1'],
       }),

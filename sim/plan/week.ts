@@ -7,7 +7,7 @@ import type { Timing } from '../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../src/radio/timing.ts';
 import type { PolicyName } from '../../src/roles/charging/index.ts';
 import { type ChargingSettings, RECOMMENDED_CHARGING } from '../../src/roles/charging/index.ts';
-import { CALM } from '../air/weather.ts';
+import { CALM } from '../air/impairments.ts';
 import type { TimedEvent } from '../faults/faults.ts';
 import { scenarioWith } from '../scenario/defaults.ts';
 import { memberIds, type Scenario } from '../scenario/scenario.ts';

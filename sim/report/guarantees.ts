@@ -118,11 +118,11 @@ const GUARANTEES: Readonly<Record<string, GuaranteeText>> = {
   },
 };
 
-export function explainGuarantee(promise: string): GuaranteeText {
+export function explainGuarantee(guarantee: string): GuaranteeText {
   return (
-    GUARANTEES[promise] ?? {
-      name: promise,
-      meaning: `The run violated guarantee ${promise}.`,
+    GUARANTEES[guarantee] ?? {
+      name: guarantee,
+      meaning: `The run violated guarantee ${guarantee}.`,
       look: 'The red line marks when the violation was detected.',
     }
   );

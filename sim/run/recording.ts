@@ -78,8 +78,8 @@ export class Recording implements Observer {
   }
 
   /** Records a violation, as the last record of the trace. */
-  onBroken(promise: string, what: string): void {
-    this.emit({ event: 'broken', promise, what });
+  onBroken(guarantee: string, what: string): void {
+    this.emit({ event: 'broken', promise: guarantee, what });
   }
 
   private emitBatteries(): void {

@@ -3,7 +3,7 @@
 import { memberIds } from '../../src/protocol/index.ts';
 import type { RadioProfile } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
-import { CALM, type Weather } from '../air/weather.ts';
+import { CALM, type Impairments } from '../air/impairments.ts';
 import { AtMostOnceDelivery } from '../checks/at-most-once.ts';
 import { type Checks, installChecks } from '../checks/checks.ts';
 import { servedWithinMs } from '../checks/eventual-admission.ts';
@@ -188,8 +188,8 @@ function applyTopology(swarm: Swarm, scenario: Scenario): void {
   }
 }
 
-/** Calm weather in which the frame faults of a script can still occur. */
-function clearAirFor(frameFaults: readonly FrameFaultEvent[]): Weather {
-  const floors = frameFaults.map((frameFault) => [FRAME_FAULTS[frameFault.do].weather, FLOOR]);
+/** Calm air in which the frame faults of a script can still occur. */
+function clearAirFor(frameFaults: readonly FrameFaultEvent[]): Impairments {
+  const floors = frameFaults.map((frameFault) => [FRAME_FAULTS[frameFault.do].impairment, FLOOR]);
   return { ...CALM, ...Object.fromEntries(floors) };
 }

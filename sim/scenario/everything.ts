@@ -5,7 +5,7 @@ import { RandomStream } from '../world/random-stream.ts';
 import { neededRobots } from './defaults.ts';
 import type { Scenario } from './scenario.ts';
 
-/** The chance of each fault. With few or none, the slow consequences of what people do can show. */
+/** The probability of each fault. With few or none, the slow consequences of what people do can show. */
 const SHARES = [0, 0, 0.05, 0.1, 0.25, 0.6] as const;
 /** Half of the seeds have the hardware of docs/start/first-charge.md. */
 export const FIRST_CHARGE = {
@@ -36,7 +36,8 @@ export function withDrawnFaults(scenario: Scenario, seed = scenario.seed): Scena
   // Each fault has a separate stream, so that a new one leaves the other draws unchanged.
   const isDrawn = (name: FaultName): boolean =>
     (name === 'batteries' && readsVoltage) ||
-    (fits(scenario, name) && new RandomStream(seed, `draw ${name}`).happens(chanceOf(name, share)));
+    (fits(scenario, name) &&
+      new RandomStream(seed, `draw ${name}`).happens(probabilityOf(name, share)));
   const faults = FAULT_NAMES.filter(
     (name) => name !== 'everything' && (scenario.faults.includes(name) || isDrawn(name)),
   );
@@ -51,7 +52,7 @@ export function withDrawnFaults(scenario: Scenario, seed = scenario.seed): Scena
 }
 
 /** The faults of `all` are one large group, whereas each other name is a whole group. */
-function chanceOf(name: FaultName, share: number): number {
+function probabilityOf(name: FaultName, share: number): number {
   if (name === 'people') return 1;
   if (name === 'bodies' || name === 'repairs') return 0.4;
   return share === 0 || ALL_FAULTS.includes(name) ? share : Math.max(share, 0.2);

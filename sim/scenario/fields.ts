@@ -5,7 +5,7 @@
  */
 import { MAX_LINKS } from '../../src/radio/duplicate-filter.ts';
 import { DURATION_PATTERNS, durationAmbiguity, parseTime } from '../../src/runtime/duration.ts';
-import type { Weather } from '../air/weather.ts';
+import type { Impairments } from '../air/impairments.ts';
 import { formatExactDuration } from './duration.ts';
 
 /** The largest rate error of a clock, as a fraction. */
@@ -351,7 +351,7 @@ function mapping<Property extends string, Value extends object>(
   };
 }
 
-const burst = mapping<'burst', NonNullable<Weather['burst']>>(
+const burst = mapping<'burst', NonNullable<Impairments['burst']>>(
   'burst',
   'The probabilities that define bursts of frame loss.',
   { begin: 0.02, end: 0.3, loss: 0.9 },
@@ -364,7 +364,7 @@ const burst = mapping<'burst', NonNullable<Weather['burst']>>(
   },
 );
 
-export const weather = mapping<'weather', Readonly<Weather>>(
+export const weather = mapping<'weather', Readonly<Impairments>>(
   'weather',
   'Sets the rates of frame errors. It replaces any earlier weather event.',
   { loss: 0.2 },

@@ -85,7 +85,7 @@ export interface Scenario extends FleetOptions {
   /** In order of time. Frame faults may appear anywhere. */
   readonly script: readonly ScenarioEvent[];
   /** The guarantee that this run is expected to violate; null if all must hold. */
-  readonly expect: { readonly promise: PromiseName } | null;
+  readonly expect: { readonly promise: GuaranteeName } | null;
 }
 
 /** The gain of one directed link; negative for a weaker signal than usual. */
@@ -96,12 +96,12 @@ export interface Gain {
 }
 
 /** The guarantees of docs/protocol.md. */
-export const PROMISES = [
+export const GUARANTEE_NAMES = [
   ...(['S1', 'S2', 'S3', 'S4', 'S5', 'S6', 'S7', 'S8', 'S9', 'S10'] as const),
   ...(['L1', 'L2', 'L3', 'L4', 'L5', 'L6', 'L7'] as const),
 ] as const;
 
-export type PromiseName = (typeof PROMISES)[number];
+export type GuaranteeName = (typeof GUARANTEE_NAMES)[number];
 
 /** Upper limits of a scenario's numbers. */
 export const LIMITS = {

@@ -387,7 +387,7 @@ export class RobotBody implements SimulatedBody {
   }
 
   /** A person puts the body on a free pad. */
-  putOnPad(pad: number, namesPad: boolean): void {
+  putOnPad(pad: number, { namesPad = false } = {}): void {
     if (this.onPad !== null || this.owner.isTaken(pad)) return;
     this.pad = pad;
     this.namesPad = namesPad;

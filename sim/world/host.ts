@@ -107,7 +107,7 @@ export interface HostEnvironment {
   onContacts(host: Host): void;
   onCommand(host: Host, verb: Verb, pad?: number): void;
   onTransition(transition: string): void;
-  fail(promise: string, what: string): void;
+  fail(guarantee: string, what: string): void;
 }
 
 export class Host implements BodyOwner, SlotHost {

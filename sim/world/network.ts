@@ -10,8 +10,8 @@ import type { Timeline } from '../../src/radio/timeline.ts';
 import { TransmitQueue } from '../../src/radio/transmit.ts';
 import { Air } from '../air/air.ts';
 import type { DecisionSource } from '../air/decisions.ts';
+import type { Impairments } from '../air/impairments.ts';
 import type { Transmission } from '../air/transmission.ts';
-import type { Weather } from '../air/weather.ts';
 
 interface NetworkOptions {
   /** One for each link. At most one is a shared channel. */
@@ -86,13 +86,13 @@ export class Network {
     return (this.shared ?? this.links[0]!).profile;
   }
 
-  /** The same weather applies to all links, but each draws its own losses. */
-  get weather(): Weather {
-    return this.airs[0]!.weather;
+  /** The same impairments apply to all links, but each draws its own losses. */
+  get impairments(): Impairments {
+    return this.airs[0]!.impairments;
   }
 
-  set weather(weather: Weather) {
-    for (const air of this.airs) air.weather = weather;
+  set impairments(impairments: Impairments) {
+    for (const air of this.airs) air.impairments = impairments;
   }
 
   /** Creates a station's real transmit queue for the shared channel. Null if there is none. */

@@ -38,7 +38,7 @@ interface SlotEnvironment {
   readonly crypto: Crypto;
   readonly codec: FrameCodec;
   readonly options: { readonly diskMs: number };
-  fail(promise: string, what: string): void;
+  fail(guarantee: string, what: string): void;
 }
 
 export class HostSlots {

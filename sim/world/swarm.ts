@@ -489,7 +489,7 @@ export class Swarm implements HostEnvironment {
     this.exceptions[name] = (this.exceptions[name] ?? 0) + 1;
   }
 
-  fail(promise: string, what: string): void {
-    this.failure ??= { promise, atMs: this.schedule.nowMs, what };
+  fail(guarantee: string, what: string): void {
+    this.failure ??= { promise: guarantee, atMs: this.schedule.nowMs, what };
   }
 }

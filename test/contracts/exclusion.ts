@@ -51,7 +51,7 @@ export function exclusionContract(contender: Contender): void {
     test.each(sample([1, 2, 3]))(
       'all robots enter although 30 percent of frames are lost, seed %i',
       (seed) => {
-        const setup = { seed, mayLose: true, weather: { loss: 0.3 } };
+        const setup = { seed, mayLose: true, impairments: { loss: 0.3 } };
         const { contest, until } = stage(setup, 'all', 200);
         until(40, HOUR_MS);
         expect(contest.overlapMs).toBeNull();

@@ -3,7 +3,7 @@ import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { asScript, shrink } from '../../sim/campaign/shrink.ts';
 import type { ScenarioEvent } from '../../sim/faults/faults.ts';
 import { Run } from '../../sim/run/run.ts';
-import type { PromiseName, Scenario } from '../../sim/scenario/scenario.ts';
+import type { GuaranteeName, Scenario } from '../../sim/scenario/scenario.ts';
 import { scenarioText } from '../../sim/scenario/write.ts';
 import type { Failure } from '../../sim/world/failure.ts';
 import { huntScenario } from './hunt-scenario.ts';
@@ -34,7 +34,7 @@ export function hunt(mutant: Mutant & { readonly hunt: Hunt }, shrinks: boolean)
       least: minDecisions(shrunk.scenario, decisionsOf(scenario), promise, play),
       tried: shrunk.tried,
       shrinkMs,
-      text: scenarioText({ ...shrunk.scenario, expect: { promise: promise as PromiseName } }),
+      text: scenarioText({ ...shrunk.scenario, expect: { promise: promise as GuaranteeName } }),
     };
   }
   const none = {

@@ -5,14 +5,14 @@
  * This file must not load the core, because a mutant is applied before its file is loaded.
  */
 import type { FaultName } from '../../sim/faults/faults.ts';
-import type { PromiseName, Scenario } from '../../sim/scenario/scenario.ts';
+import type { GuaranteeName, Scenario } from '../../sim/scenario/scenario.ts';
 
 export interface Mutant {
   readonly name: string;
   /** The broken rule, and its section in protocol.md. */
   readonly rule: string;
   /** The invariant that the rule protects; `cost` for the figures of section 10. */
-  readonly endangers: PromiseName | 'cost';
+  readonly endangers: GuaranteeName | 'cost';
   /** Relative to the repository root. */
   readonly file: string;
   /** Must occur exactly once in the file. */

@@ -94,7 +94,7 @@ test('a robot that starts on the pad with a critical battery stays until it is c
   const { all } = batteryDay({ battery: PACK, script, forMs: 3 * HOUR_MS }, (swarm) => {
     swarm.schedule.after(30_000, () => {
       bodyOf(swarm).carryAway(2);
-      bodyOf(swarm).putOnPad(0, false);
+      bodyOf(swarm).putOnPad(0);
     });
   });
   expect(all('leave').map(({ percent }) => percent)).toEqual([90]);

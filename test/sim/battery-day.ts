@@ -25,7 +25,7 @@ const timing = {
   dockedLeaseMs: 300_000,
 };
 
-interface Entry {
+interface LogLine {
   /** A command to the body, `dock`, or the code of an alarm. */
   readonly what: string;
   readonly minute: number;
@@ -38,7 +38,7 @@ export function batteryDay(
   parts: Partial<Scenario>,
   extra?: (swarm: Swarm) => Observer | undefined,
 ) {
-  const log: Entry[] = [];
+  const log: LogLine[] = [];
   const observe = (swarm: Swarm): Observer[] => {
     const note: (host: Swarm['robots'][number], what: string) => void = (host, what) => {
       const percent = robotBodyOf(host)?.batteryPercent ?? 0;
@@ -54,7 +54,7 @@ export function batteryDay(
   const scenario = scenarioWith({ robots: 1, speed: 1, forMs: 12 * HOUR_MS, timing, ...parts });
   const { failure, outcomes } = run(scenario, { crypto: nodeCrypto, observe });
   expect(failure, `seed ${scenario.seed}`).toBeNull();
-  const all = (what: string): Entry[] => log.filter((entry) => entry.what === what);
+  const all = (what: string): LogLine[] => log.filter((entry) => entry.what === what);
   const alarms = log
     .filter(({ what }) => what.startsWith('alarm'))
     .map(({ what }) => what.slice(6));

@@ -151,7 +151,7 @@ describe.each(sample(PADS, 2))('on a pad with %s,', (_, options) => {
     floor.setOut();
     floor.r1.crash('switched off', false);
     floor.run(LEASE_MS);
-    robotBodyOf(floor.r3)!.putOnPad(0, true);
+    robotBodyOf(floor.r3)!.putOnPad(0, { namesPad: true });
     floor.run(10_000);
     floor.r3.command('release');
     expect(floor.isNextSent()).toBe(false);

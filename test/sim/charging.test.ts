@@ -1,6 +1,6 @@
 /** Robots, pads and their faults together: what a role does alone stands in test/src/roles. */
 import { describe, expect, it } from 'vitest';
-import { CALM } from '../../sim/air/weather.ts';
+import { CALM } from '../../sim/air/impairments.ts';
 import { FaultInjector } from '../../sim/faults/injector.ts';
 import type { RobotBody } from '../../sim/world/body.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';

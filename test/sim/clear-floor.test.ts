@@ -41,7 +41,7 @@ describe.each(sample(GUARDS))('with the guard %s', (guard) => {
   test('a robot that is put on the pad and switched off keeps it closed through a power cut', () => {
     const { swarm, r1, run, reboot, sendNext, carryAway, release, alarms } = makeFloor({ guard });
     robotBodyOf(r1)!.setDefects({ driveFault: true });
-    robotBodyOf(r1)!.putOnPad(0, false);
+    robotBodyOf(r1)!.putOnPad(0);
     run(5000);
     r1.crash('switched off', false);
     reboot(...swarm.processes.filter((host) => host !== r1));
@@ -225,7 +225,7 @@ test.each(['docked', 'was put there'])(
     if (arrival === 'docked') dock(r1);
     else {
       robotBodyOf(r1)!.setDefects({ driveFault: true });
-      robotBodyOf(r1)!.putOnPad(0, false);
+      robotBodyOf(r1)!.putOnPad(0);
     }
     run(5000);
     r1.crash('switched off', false);
@@ -348,7 +348,7 @@ test('an almost empty robot that starts on the only pad in use stays there', () 
   r3.command('member', undefined, { how: 'remove', id: 'p2' });
   run(5000);
   floor.carryAway(r1, 2);
-  robotBodyOf(r1)!.putOnPad(0, false);
+  robotBodyOf(r1)!.putOnPad(0);
   floor.reboot(r1);
   run(EXPIRY_MS);
   expect(floor.moves).not.toContain('r1 leave');

@@ -24,7 +24,7 @@ function costOfEntries(loss: number, forMs: number): Cost {
   const stage = makeStage({
     seed: SEED,
     robots: 5,
-    weather: { loss },
+    impairments: { loss },
     makeBody: (host) => eagerBody(host, () => (isWarmingUp ? 100 : random.between(0.5, 2.5))),
   });
   const { tally, swarm } = stage;

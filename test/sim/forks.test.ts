@@ -146,7 +146,7 @@ describe.each(['lan', 'wifi', 'hc12'] as const)('a fork over %s', (profile) => {
     const { swarm, fork, host, run, runOnly, force, admitted, alarmsOf, rosterOf } =
       swarmOf(profile);
     fork();
-    swarm.air.weather.loss = loss;
+    swarm.air.impairments.loss = loss;
     runOnly('r1', 'r2');
     run(DOCKED_MS);
     force(by, { how: 'join', id: by });

@@ -1,7 +1,7 @@
 /** A robot is switched off while it is docked. */
 
 import { describe, expect, test } from 'vitest';
-import { CALM } from '../../sim/air/weather.ts';
+import { CALM } from '../../sim/air/impairments.ts';
 import { LinkCuts } from '../../sim/faults/cuts.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
@@ -54,10 +54,10 @@ describe.each(sample(GUARDS))('guard %s', (guard) => {
     const lab = makeLab({ guard, waitUntilClear: true });
     lab.dock(lab.r1);
     lab.r1.command('hold');
-    lab.swarm.air.weather = { ...CALM, loss: 1 };
+    lab.swarm.air.impairments = { ...CALM, loss: 1 };
     lab.r1.command('release');
     lab.run(EXPIRY_MS + DRIVE_MS);
-    lab.swarm.air.weather = { ...CALM };
+    lab.swarm.air.impairments = { ...CALM };
     lab.run(15_000);
     expect(lab.alarms()).toEqual([]);
     lab.dock(lab.r2);
@@ -217,7 +217,7 @@ test.each([
   };
   r1.command('hold');
   const joinBoth = separate(r1, r2);
-  robotBodyOf(r1)!.putOnPad(0, true);
+  robotBodyOf(r1)!.putOnPad(0, { namesPad: true });
   lab.run(5000);
   const joinWitness = separate(r2);
   if (stays) r1.crash('switched off', false);

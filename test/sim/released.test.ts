@@ -1,6 +1,6 @@
 /** A person takes a pad from the robot that is on it, in a whole swarm. */
 import { describe, expect, it } from 'vitest';
-import { CALM } from '../../sim/air/weather.ts';
+import { CALM } from '../../sim/air/impairments.ts';
 import { FaultInjector } from '../../sim/faults/injector.ts';
 import type { RobotBody } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';

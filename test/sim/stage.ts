@@ -1,6 +1,6 @@
-/** A simulated swarm for tests and benchmarks, with configurable bodies and weather. */
+/** A simulated swarm for tests and benchmarks, with configurable bodies and impairments. */
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
-import { CALM, type Weather } from '../../sim/air/weather.ts';
+import { CALM, type Impairments } from '../../sim/air/impairments.ts';
 import { type Checks, installChecks } from '../../sim/checks/checks.ts';
 import { DecisionLedger } from '../../sim/faults/ledger.ts';
 import { Tally } from '../../sim/run/tally.ts';
@@ -22,12 +22,12 @@ export interface Stage {
 }
 
 export interface StageOptions extends Partial<SwarmOptions> {
-  readonly weather?: Partial<Weather>;
+  readonly impairments?: Partial<Impairments>;
 }
 
 /** A swarm that has just been switched on. */
 export function makeStage(options: StageOptions = {}): Stage {
-  const { weather, ...given } = options;
+  const { impairments, ...given } = options;
   const { charging, maxOvertakes } = scenarioWith();
   const full: SwarmOptions = {
     seed: 1,
@@ -53,7 +53,7 @@ export function makeStage(options: StageOptions = {}): Stage {
   const names = memberIds(full);
   const ledger = new DecisionLedger({ seed: full.seed, names, script: [], log: null });
   const swarm = new Swarm(schedule, nodeCrypto, ledger, full);
-  swarm.air.weather = { ...CALM, ...weather };
+  swarm.air.impairments = { ...CALM, ...impairments };
   const checks = installChecks(swarm, {
     clocksWithinBound: true,
     undisturbed: false,

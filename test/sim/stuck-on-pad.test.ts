@@ -1,6 +1,6 @@
 /** A robot cannot leave a pad without a sensor, and its turn ends. */
 import { describe, expect, test } from 'vitest';
-import { CALM } from '../../sim/air/weather.ts';
+import { CALM } from '../../sim/air/impairments.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import { sample } from '../support/campaign.ts';
 import { DRIVE_MS, EXPIRY_MS, GUARDS, makeLab } from './lab.ts';
@@ -28,9 +28,9 @@ const ENDINGS: Readonly<Record<string, (lab: Lab) => void>> = {
     holdPad(lab);
   },
   'an outage'({ swarm, run }) {
-    swarm.air.weather = { ...CALM, loss: 1 };
+    swarm.air.impairments = { ...CALM, loss: 1 };
     run(EXPIRY_MS);
-    swarm.air.weather = { ...CALM };
+    swarm.air.impairments = { ...CALM };
   },
   'a freeze'({ r1, run }) {
     r1.freeze();
@@ -83,12 +83,12 @@ describe.each(sample(GUARDS))('a stuck robot on a pad guarded by %s', (guard) =>
       lab.r1.command('hold');
       lab.r2.command('charge');
       endTurn(lab);
-      lab.swarm.air.weather = { ...CALM, loss };
+      lab.swarm.air.impairments = { ...CALM, loss };
       robotBodyOf(lab.r1)!.setDefects({ stuck: null, driveFault: false });
       // On a reserved pad, the robot would otherwise finish its charge.
       lab.r1.command('release');
       lab.run(DRIVE_MS);
-      lab.swarm.air.weather = { ...CALM };
+      lab.swarm.air.impairments = { ...CALM };
       lab.run(2 * DRIVE_MS);
       expect([lab.r1.body!.onPad, lab.r2.body!.onPad]).toEqual([null, 0]);
       expect(lab.alarms()).toEqual([]);

@@ -11,7 +11,7 @@ function waits(load: number, priority: boolean): number[] {
   const traffic = new CrossTraffic({ schedule, seed: 5, frameMs: FRAME_MS, load, priority });
   return Array.from({ length: 100_000 }, (_, index) => {
     schedule.run(1.7 * index);
-    return traffic.fraction('delay', TRANSMISSION, 1) * traffic.weather.lateMs;
+    return traffic.fraction('delay', TRANSMISSION, 1) * traffic.impairments.lateMs;
   });
 }
 
@@ -33,7 +33,7 @@ test.each([false, true])('no small frame overtakes another one (priority: %s)', 
   let lastMs = 0;
   for (let index = 1; index < 10_000; index += 1) {
     schedule.run(0.01 * index);
-    const lateMs = traffic.fraction('delay', TRANSMISSION, 1) * traffic.weather.lateMs;
+    const lateMs = traffic.fraction('delay', TRANSMISSION, 1) * traffic.impairments.lateMs;
     expect(schedule.nowMs + lateMs).toBeGreaterThan(lastMs);
     lastMs = schedule.nowMs + lateMs;
   }

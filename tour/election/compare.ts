@@ -1,13 +1,13 @@
 /** Measures election algorithms under one profile, for several group sizes. */
 import { median } from '../../src/runtime/median.ts';
 import type { Candidate } from '../baselines/election/candidates.ts';
-import type { Order } from '../baselines/election/watch.ts';
+import type { RingOrder } from '../baselines/election/watch.ts';
 import type { Comparison } from '../exclusion/compare.ts';
-import { FAULT_GROUP_SIZE } from '../exclusion/strike.ts';
+import { FAULT_GROUP_SIZE } from '../exclusion/faults.ts';
 import type { ElectionRow } from '../rows.ts';
 import type { RunSetup } from '../world.ts';
 import { type ElectionRun, startElectionRun, TIMEOUT_BEATS, worstOrder } from './election-run.ts';
-import { electionOutcomes } from './strike.ts';
+import { electionOutcomes } from './faults.ts';
 import { electionTheory } from './theory.ts';
 
 export interface ElectionComparison extends Omit<Comparison, 'contenders'> {
@@ -75,7 +75,7 @@ const REIGNS = 5;
 export function successions(
   candidate: Candidate,
   setup: RunSetup,
-  order?: Order,
+  order?: RingOrder,
 ): (Succession | null)[] {
   const electorate = startElectionRun(candidate, setup, order);
   const { reign, random, timing, pass } = electorate;

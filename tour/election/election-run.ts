@@ -4,7 +4,7 @@ import { RandomStream } from '../../sim/world/random-stream.ts';
 import type { Schedule } from '../../sim/world/schedule.ts';
 import type { Timing } from '../../src/protocol/index.ts';
 import type { Candidate } from '../baselines/election/candidates.ts';
-import type { Order } from '../baselines/election/watch.ts';
+import type { RingOrder } from '../baselines/election/watch.ts';
 import { type RunSetup, worldOf } from '../world.ts';
 import { LeadershipTracker } from './leadership-tracker.ts';
 
@@ -24,22 +24,22 @@ export const TIMEOUT_BEATS = 200;
 export function startElectionRun(
   candidate: Candidate,
   setup: RunSetup,
-  order?: Order,
+  order?: RingOrder,
 ): ElectionRun {
-  const { world, weather } = worldOf(setup);
+  const { world, impairments } = worldOf(setup);
   const { schedule } = world;
   const random = new RandomStream(setup.seed, 'electorate');
   // Behave as if a robot were waiting. When idle, Roost's leader beats more slowly than the others.
   const timing = { ...world.timing, idleFactor: 1 };
   const given = { ...world, timing, order: order ?? randomOrder(setup.robots, random) };
   const reign = new LeadershipTracker(candidate, given);
-  reign.group.air.weather = weather;
+  reign.group.air.impairments = impairments;
   const pass = (beats: number): void => schedule.run(schedule.nowMs + beats * timing.beatMs);
   reign.settle(TIMEOUT_BEATS * timing.beatMs);
   return { reign, schedule, random, timing, pass };
 }
 
-function randomOrder(robots: number, random: RandomStream): Order {
+function randomOrder(robots: number, random: RandomStream): RingOrder {
   const sortKeys = Array.from({ length: robots }, () => random.uint32());
   return {
     ring: [...sortKeys.keys()].sort((a, b) => sortKeys[a]! - sortKeys[b]!),
@@ -48,7 +48,7 @@ function randomOrder(robots: number, random: RandomStream): Order {
 }
 
 /** The worst case: all robots detect the crash at once, and the ring is in descending order. */
-export function worstOrder(robots: number): Order {
+export function worstOrder(robots: number): RingOrder {
   const ring = Array.from({ length: robots }, (_, index) => robots - 1 - index);
   return { ring, looks: ring.map(() => 0) };
 }

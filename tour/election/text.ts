@@ -2,8 +2,8 @@
 import { columns } from '../../sim/report/columns.ts';
 import { usualOf } from '../exclusion/text.ts';
 import type { Profile } from '../profiles.ts';
-import { ELECTION_STRIKES, type ElectionRow } from '../rows.ts';
-import { headline, sizeTable, strikeTable, timeText } from '../tables.ts';
+import { ELECTION_FAULTS, type ElectionRow } from '../rows.ts';
+import { faultTable, headline, sizeTable, timeText } from '../tables.ts';
 
 export function electionText(profile: Profile, rows: readonly ElectionRow[]): string {
   const usual = usualOf(rows);
@@ -11,7 +11,7 @@ export function electionText(profile: Profile, rows: readonly ElectionRow[]): st
   const parts = [
     `${headline(profile, usual[0]!)}\nCost of electing a new leader after the leader crashes:`,
     costTable(usual),
-    `Time until all members agree on a leader after a fault (${struckRobots} members):\n${strikeTable(usual, ELECTION_STRIKES)}`,
+    `Time until all members agree on a leader after a fault (${struckRobots} members):\n${faultTable(usual, ELECTION_FAULTS)}`,
   ];
   if (usual.length < rows.length)
     parts.push(

@@ -8,8 +8,8 @@ import type { Profile } from '../profiles.ts';
 import { timingAt } from '../profiles.ts';
 import type { Churn, ExclusionRow } from '../rows.ts';
 import { frameMsAt, type RunSetup, stageOf } from '../world.ts';
+import { FAULT_GROUP_SIZE, outcomesOf } from './faults.ts';
 import { measureAlone, measureBusy, measureIdle } from './measure.ts';
-import { FAULT_GROUP_SIZE, outcomesOf } from './strike.ts';
 import { theoryOf } from './theory.ts';
 
 export interface Comparison {
@@ -31,7 +31,7 @@ export function usualSizes({ robots, maxRobots }: Profile): number[] {
 /** Rows by size and then by contender, omitting unsupported sizes. */
 export function exclusionRows(comparison: Comparison): ExclusionRow[] {
   const { contenders, profile, medium, sizes, seed, onProgress } = comparison;
-  const struck = contenders.map((contender) => {
+  const underFaults = contenders.map((contender) => {
     onProgress?.(contender.name, FAULT_GROUP_SIZE);
     const setup = { profile, medium, seed, robots: FAULT_GROUP_SIZE };
     return {
@@ -54,7 +54,7 @@ export function exclusionRows(comparison: Comparison): ExclusionRow[] {
         ...measureAlone(contender, setup),
         idleFramesPerMinute: measureIdle(contender, setup),
         theory: theoryOf(contender.name, robots, medium),
-        ...struck[index]!,
+        ...underFaults[index]!,
       };
     }),
   );

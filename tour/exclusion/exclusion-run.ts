@@ -5,7 +5,7 @@ import type { Contender } from '../baselines/exclusion/contenders.ts';
 import type { ExclusionGroup } from '../baselines/exclusion/group.ts';
 import type { World } from '../baselines/processes.ts';
 
-export interface Entry {
+export interface Admission {
   readonly robot: number;
   /** When the robot requested the pad. */
   readonly wantedMs: number;
@@ -25,7 +25,7 @@ export interface Workload {
 
 export class ExclusionRun {
   readonly group: ExclusionGroup;
-  readonly entries: Entry[] = [];
+  readonly entries: Admission[] = [];
   /** When two robots first believed at the same time that they held the pad. */
   overlapMs: number | null = null;
   private readonly down = new Set<number>();

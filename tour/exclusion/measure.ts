@@ -4,7 +4,7 @@ import { fairness, quantile } from '../../sim/report/statistics.ts';
 import type { Contender } from '../baselines/exclusion/contenders.ts';
 import type { ExclusionRow } from '../rows.ts';
 import { type ExclusionStage, frameMsAt, type RunSetup, stageOf } from '../world.ts';
-import type { Entry } from './exclusion-run.ts';
+import type { Admission } from './exclusion-run.ts';
 
 /** Warm-up entries per robot, so that elections and joining are over before counting starts. */
 const ROUNDS = 3;
@@ -97,7 +97,7 @@ export function measureIdle(contender: Contender, setup: RunSetup): number {
 }
 
 interface Counted {
-  readonly entries: readonly Entry[];
+  readonly entries: readonly Admission[];
   /** The frames sent for these entries. */
   readonly traffic: Traffic;
   /** Includes heartbeats and renewals, which also use the channel. */

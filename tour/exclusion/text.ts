@@ -1,8 +1,8 @@
 /** Formats a comparison of mutual exclusion algorithms as text. */
 
 import type { Profile } from '../profiles.ts';
-import { type ExclusionRow, STRIKES } from '../rows.ts';
-import { churnTable, costTable, headline, paceTable, sizeTable, strikeTable } from '../tables.ts';
+import { type ExclusionRow, INJECTED_FAULTS } from '../rows.ts';
+import { churnTable, costTable, faultTable, headline, paceTable, sizeTable } from '../tables.ts';
 import { adviceFor } from './advice.ts';
 
 /** The rows of the first size. */
@@ -17,7 +17,7 @@ export function exclusionText(profile: Profile, rows: readonly ExclusionRow[]): 
     headline(profile, usual[0]!),
     costTable(usual),
     paceTable(usual),
-    `Time from a fault until the next robot enters the pad (${struckRobots} members):\n${strikeTable(usual, STRIKES)}`,
+    `Time from a fault until the next robot enters the pad (${struckRobots} members):\n${faultTable(usual, INJECTED_FAULTS)}`,
   ];
   if (profile.matters === 'churn')
     parts.push(

@@ -6,9 +6,9 @@ import { readFileSync } from 'node:fs';
 import { documentOf } from '../../sim/report/document.ts';
 import { escapeHtml } from '../../sim/report/html.ts';
 import type { Medium } from '../baselines/medium.ts';
-import { ELECTION_STRIKES, type ElectionRow, type ExclusionRow, STRIKES } from '../rows.ts';
+import { ELECTION_FAULTS, type ElectionRow, type ExclusionRow, INJECTED_FAULTS } from '../rows.ts';
 import { barsHtml, dataTableHtml, panelsHtml } from './charts.ts';
-import { faultsTableHtml, type OutcomeLabels, type Struck } from './faults-table.ts';
+import { type FaultRow, faultsTableHtml, type OutcomeLabels } from './faults-table.ts';
 import { type Compared, ELECTION_METRICS, EXCLUSION_METRICS, type Metric } from './metrics.ts';
 
 export interface ComparisonInput {
@@ -23,7 +23,7 @@ export interface ComparisonInput {
   readonly elections: readonly ElectionRow[];
 }
 
-interface ProfileRow extends Struck {
+interface ProfileRow extends FaultRow {
   readonly profile: string;
   readonly medium: Medium;
 }
@@ -32,14 +32,14 @@ interface ProfileRow extends Struck {
 interface Subject<Row> {
   readonly title: string;
   readonly metrics: readonly Metric<Row>[];
-  readonly strikes: Readonly<Record<string, string>>;
+  readonly faults: Readonly<Record<string, string>>;
   readonly outcomes: OutcomeLabels;
 }
 
 const EXCLUSION: Subject<ExclusionRow> = {
   title: 'Mutual exclusion',
   metrics: EXCLUSION_METRICS,
-  strikes: STRIKES,
+  faults: INJECTED_FAULTS,
   outcomes: {
     fine: 'Recovered. The value is the time from the fault until the next robot entered the pad.',
     stuck: ['stuck', 'At least one waiting robot was never admitted.'],
@@ -50,7 +50,7 @@ const EXCLUSION: Subject<ExclusionRow> = {
 const ELECTIONS: Subject<ElectionRow> = {
   title: 'Leader election',
   metrics: ELECTION_METRICS,
-  strikes: ELECTION_STRIKES,
+  faults: ELECTION_FAULTS,
   outcomes: {
     fine: 'Recovered. The value is the time until all members agreed on a leader.',
     stuck: ['no agreement', 'The members never agreed on a leader.'],
@@ -90,7 +90,7 @@ function subjectHtml<Row extends ProfileRow>(subject: Subject<Row>, rows: readon
     .map(([heading, own]) => {
       const sorted = own.toSorted((one, other) => one.robots - other.robots);
       const charts = subject.metrics.map((metric) => chartHtml(metric, sorted));
-      const faults = faultsTableHtml(sorted, subject.strikes, subject.outcomes);
+      const faults = faultsTableHtml(sorted, subject.faults, subject.outcomes);
       return `<section><h2>${subject.title} <small>${escapeHtml(heading)}</small></h2>
 ${faults && `<section class="card"><h3>Fault tolerance</h3>\n${faults}</section>`}
 <div class="charts${isOverRobots(sorted) ? '' : ' narrow'}">${charts.join('\n')}</div></section>`;

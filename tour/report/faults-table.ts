@@ -16,7 +16,7 @@ export interface OutcomeLabels {
   readonly unsafe: readonly [short: string, explained: string];
 }
 
-export interface Struck extends Compared {
+export interface FaultRow extends Compared {
   readonly outcomes: readonly (Verdict & { readonly strike: string })[];
   readonly churn?: Churn | null;
 }
@@ -25,22 +25,22 @@ const SIGNS = { fine: '<b>✓</b>', stuck: '<b>‖</b>', unsafe: '<b>✕</b>' } 
 
 /**
  * @param rows Of one profile. Rows without outcomes had no faults injected.
- * @param strikes The description of each fault, by name.
+ * @param faults The description of each fault, by name.
  */
 export function faultsTableHtml(
-  rows: readonly Struck[],
-  strikes: Readonly<Record<string, string>>,
+  rows: readonly FaultRow[],
+  faults: Readonly<Record<string, string>>,
   labels: OutcomeLabels,
 ): string {
-  const struck = rows.filter(({ outcomes }) => outcomes.length > 0);
-  if (struck.length === 0) return '';
-  const all = [...Map.groupBy(struck, ({ algorithm }) => algorithm)];
-  const lineHtml = (what: string, cell: (own: readonly Struck[]) => string): string =>
+  const tested = rows.filter(({ outcomes }) => outcomes.length > 0);
+  if (tested.length === 0) return '';
+  const all = [...Map.groupBy(tested, ({ algorithm }) => algorithm)];
+  const lineHtml = (what: string, cell: (own: readonly FaultRow[]) => string): string =>
     `<tr><th scope="row">${escapeHtml(what)}</th>${all.map(([, own]) => cell(own)).join('')}</tr>`;
-  const lines = Object.entries(strikes)
-    .filter(([strike]) => struck.some((row) => outcomeOf(row, strike)))
-    .map(([strike, what]) => lineHtml(what, (own) => cellHtml(worstOf(own, strike), labels)));
-  if (struck.some(({ churn }) => churn))
+  const lines = Object.entries(faults)
+    .filter(([fault]) => tested.some((row) => outcomeOf(row, fault)))
+    .map(([fault, what]) => lineHtml(what, (own) => cellHtml(worstOf(own, fault), labels)));
+  if (tested.some(({ churn }) => churn))
     lines.push(
       lineHtml('members keep crashing and restarting (churn)', ([row]) => churnHtml(row!, labels)),
     );
@@ -54,13 +54,13 @@ export function faultsTableHtml(
 <tbody>${lines.join('\n')}</tbody></table></div>`;
 }
 
-function outcomeOf({ outcomes }: Struck, strike: string): Verdict | undefined {
-  return outcomes.find((one) => one.strike === strike);
+function outcomeOf({ outcomes }: FaultRow, fault: string): Verdict | undefined {
+  return outcomes.find((one) => one.strike === fault);
 }
 
 /** The worst verdict over all group sizes; null if the fault was not tried. */
-function worstOf(rows: readonly Struck[], strike: string): Verdict | null {
-  const outcomes = rows.flatMap((row) => outcomeOf(row, strike) ?? []);
+function worstOf(rows: readonly FaultRow[], fault: string): Verdict | null {
+  const outcomes = rows.flatMap((row) => outcomeOf(row, fault) ?? []);
   if (outcomes.length === 0) return null;
   const recoveries = outcomes.flatMap(({ recoveryMs }) => recoveryMs ?? []);
   return {
@@ -79,7 +79,7 @@ function cellHtml(outcome: Verdict | null, { unsafe, stuck }: OutcomeLabels): st
   return `<td class="fine">${SIGNS.fine} ${recoveryMs === null ? 'recovered' : timeText(recoveryMs)}</td>`;
 }
 
-function churnHtml({ churn }: Struck, { unsafe, stuck }: OutcomeLabels): string {
+function churnHtml({ churn }: FaultRow, { unsafe, stuck }: OutcomeLabels): string {
   if (!churn) return '<td>–</td>';
   const { safe, lastedMs, entriesPerMinute } = churn;
   if (!safe) return `<td class="unsafe">${SIGNS.unsafe} ${unsafe[0]}</td>`;

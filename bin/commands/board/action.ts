@@ -4,8 +4,8 @@
  */
 
 import {
-  type BenchMember,
-  BoardBench,
+  BoardEmulator,
+  type EmulatedMember,
   Flash,
   jsonLine,
   textLine,
@@ -43,7 +43,7 @@ interface BoardCommand {
 }
 
 interface BoardSetup {
-  readonly members: readonly BenchMember[];
+  readonly members: readonly EmulatedMember[];
   readonly bodies: { readonly robots: readonly string[]; readonly pads: readonly string[] };
 }
 
@@ -54,7 +54,7 @@ export async function run(command: BoardCommand): Promise<void> {
   const monoAheadMs = Number(process.hrtime.bigint()) / 1e6 - timeline.nowMs;
   const ended = Promise.withResolvers<void>();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, ended.resolve);
-  const bench = await BoardBench.open({
+  const emulator = await BoardEmulator.open({
     members,
     bodies,
     speed: command.speed,
@@ -63,7 +63,7 @@ export async function run(command: BoardCommand): Promise<void> {
     seed: command.seed,
     timeline,
     hexOf: firmwareText,
-    onBenchEvent: (event, atMs) => {
+    onEvent: (event, atMs) => {
       const line = command.json
         ? jsonLine(event, atMs + monoAheadMs)
         : textLine(event, atMs - startMs);
@@ -72,12 +72,12 @@ export async function run(command: BoardCommand): Promise<void> {
   }).catch((error: unknown) => {
     throw error instanceof PortError ? new ExitError(error.message, EXIT.unreachable) : error;
   });
-  process.on('exit', () => bench.destroy());
-  readCommands((line) => bench.command(line), ended.resolve);
+  process.on('exit', () => emulator.destroy());
+  readCommands((line) => emulator.command(line), ended.resolve);
   process.stderr.write(`board: ${plural(members.length, 'board')} ready\n`);
 
   await ended.promise;
-  bench.end();
+  emulator.end();
   timeline.close();
   process.exit(EXIT.done);
 }
@@ -124,7 +124,7 @@ function memberOf(
   id: string,
   role: 'robot' | 'pad',
   command: BoardCommand,
-): BenchMember[] {
+): EmulatedMember[] {
   const found = config.boards.get(id);
   if (found?.kind !== 'firmata') return [];
   const setting = `${role}s.${id}.board.port`;

@@ -19,9 +19,9 @@ import {
   electionText,
   exclusionRows,
   exclusionText,
+  faultsWhere,
   PROFILES,
   type Profile,
-  strikesWhere,
   usualOf,
   usualSizes,
 } from '../../../tour/index.ts';
@@ -110,8 +110,8 @@ async function drawPictures(folder: string): Promise<void> {
 function printJson(rows: readonly (ExclusionRow | ElectionRow)[]): void {
   const shown = rows.map((row) => ({
     ...row,
-    safeUnder: strikesWhere<string>(row, ({ safe }) => safe),
-    liveUnder: strikesWhere<string>(row, ({ live }) => live),
+    safeUnder: faultsWhere<string>(row, ({ safe }) => safe),
+    liveUnder: faultsWhere<string>(row, ({ live }) => live),
   }));
   process.stdout.write(`${JSON.stringify({ schemaVersion: 1, rows: shown })}\n`);
 }

@@ -5,8 +5,8 @@
 
 import {
   type Commands,
-  EtherBench,
-  type EtherBenchEvent,
+  EtherEmulator,
+  type EtherEmulatorEvent,
   jsonLine,
   type Port,
   ptyCommandsOf,
@@ -48,12 +48,12 @@ export async function run(command: EtherCommand): Promise<void> {
   const { nowMs: startMs } = timeline;
   const names = ports.map(({ id }) => id);
   const line = command.json ? jsonLine : textLine;
-  const printEvent = (event: EtherBenchEvent) => {
+  const printEvent = (event: EtherEmulatorEvent) => {
     process.stdout.write(`${line(event, timeline.nowMs - startMs, names)}\n`);
   };
   const ended = Promise.withResolvers<void>();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, ended.resolve);
-  const bench = await EtherBench.open({
+  const emulator = await EtherEmulator.open({
     ports,
     profile: profileOf(command.radio, config.timingProfile),
     family: serial.driver,
@@ -62,17 +62,17 @@ export async function run(command: EtherCommand): Promise<void> {
     seed: command.seed,
     loss: command.loss / 100,
     timeline,
-    onBenchEvent: printEvent,
+    onEvent: printEvent,
   }).catch((error: unknown) => {
     throw error instanceof PortError ? new ExitError(error.message, EXIT.unreachable) : error;
   });
-  process.on('exit', () => bench.destroy());
-  readCommands((line) => bench.command(line), ended.resolve);
+  process.on('exit', () => emulator.destroy());
+  readCommands((line) => emulator.command(line), ended.resolve);
   process.stderr.write(`ether: ${ports.length} ports ready\n`);
 
   await ended.promise;
-  bench.destroy();
-  printEvent({ event: 'end', statistics: bench.statistics() });
+  emulator.destroy();
+  printEvent({ event: 'end', statistics: emulator.statistics() });
   timeline.close();
   process.exit(EXIT.done);
 }

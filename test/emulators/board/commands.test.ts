@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { HELP, type Names, parseCommand } from '../../../emulators/board/commands.ts';
 import {
-  type BoardBenchEvent,
+  type BoardEmulatorEvent,
   jsonLine,
   type Statistics,
   textLine,
@@ -125,7 +125,7 @@ const STATISTICS: Statistics = {
 };
 
 describe('what is told', () => {
-  test.each<[happening: BoardBenchEvent]>([
+  test.each<[happening: BoardEmulatorEvent]>([
     [{ event: 'relay', board: 'p1', closed: true }],
     [{ event: 'relay', board: 'p1', closed: false }],
     [{ event: 'coil', board: 'p1', on: true }],
@@ -147,12 +147,12 @@ describe('what is told', () => {
     [{ event: 'closed', board: 'r2' }],
     [{ event: 'start', board: 'r2' }],
     [{ event: 'trouble', board: 'r2', reason: 'no pty' }],
-  ])('%j', (benchEvent) => {
-    expect(textLine(benchEvent, 4812.4)).toMatchSnapshot();
-    expect(JSON.parse(jsonLine(benchEvent, 1234.56789))).toEqual({
+  ])('%j', (event) => {
+    expect(textLine(event, 4812.4)).toMatchSnapshot();
+    expect(JSON.parse(jsonLine(event, 1234.56789))).toEqual({
       schemaVersion: 1,
       mono: 1234.568,
-      ...benchEvent,
+      ...event,
     });
   });
 

@@ -1,10 +1,10 @@
 /** The world and its boards in one time. */
 import { expect, test } from 'vitest';
-import { makeBenchSetup } from '../../../emulators/board/setup.ts';
+import { makeEmulatorSetup } from '../../../emulators/board/setup.ts';
 import { Stage, type StageBoard } from '../../../emulators/board/stage.ts';
 
 function stageWith(makeBoard: (nowMs: () => number) => StageBoard) {
-  const { world } = makeBenchSetup({
+  const { world } = makeEmulatorSetup({
     members: [],
     bodies: { robots: ['r1'], pads: ['p1'] },
     speed: 1,
@@ -13,7 +13,7 @@ function stageWith(makeBoard: (nowMs: () => number) => StageBoard) {
     seed: 1,
     nowMs: 100,
     onChange: () => {},
-    onBenchEvent: () => {},
+    onEvent: () => {},
   });
   const stage = new Stage(world, [makeBoard(() => world.nowMs)]);
   return { world, stage };

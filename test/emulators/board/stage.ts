@@ -1,8 +1,8 @@
 /** A world with boards in it, and the real firmata-io at their ports, in emulated time: as fast as the machine goes. */
 import { setImmediate as told } from 'node:timers/promises';
-import { type BoardBenchEvent, eventOfChange } from '../../../emulators/board/events.ts';
+import { type BoardEmulatorEvent, eventOfChange } from '../../../emulators/board/events.ts';
 import { type FirmwareName, firmwareHex } from '../../../emulators/board/mcu/firmware.ts';
-import { type BenchSetup, makeBenchSetup } from '../../../emulators/board/setup.ts';
+import { type EmulatorSetup, makeEmulatorSetup } from '../../../emulators/board/setup.ts';
 import { Stage } from '../../../emulators/board/stage.ts';
 import type { VirtualBoard } from '../../../emulators/board/virtual-board.ts';
 import { readBoardFile } from '../../../firmware/config/board-file.ts';
@@ -43,17 +43,17 @@ interface Reported {
 }
 
 export class Scene {
-  readonly roster: BenchSetup;
+  readonly roster: EmulatorSetup;
   readonly stage: Stage;
-  readonly benchEvents: (BoardBenchEvent & { readonly atMs: number })[] = [];
+  readonly events: (BoardEmulatorEvent & { readonly atMs: number })[] = [];
 
   constructor(options: SceneOptions) {
     const { robots = {}, pads = {}, bodies = { robots: [], pads: [] }, firmware } = options;
     const hexFor = ({ deadMan }: RobotBoard | PadBoard) =>
       firmwareHex(firmware ?? (deadMan.kind === 'firmware' ? 'roost' : 'standard'));
-    const report = (benchEvent: BoardBenchEvent, atMs: number) =>
-      this.benchEvents.push({ ...benchEvent, atMs });
-    this.roster = makeBenchSetup({
+    const report = (event: BoardEmulatorEvent, atMs: number) =>
+      this.events.push({ ...event, atMs });
+    this.roster = makeEmulatorSetup({
       members: [
         ...Object.entries(robots).map(
           ([id, board]) => ({ id, board, role: 'robot', hex: hexFor(board) }) as const,
@@ -69,7 +69,7 @@ export class Scene {
       seed: 1,
       nowMs: 0,
       onChange: (change, atMs) => report(eventOfChange(change), atMs),
-      onBenchEvent: (benchEvent) => report(benchEvent, this.roster.world.nowMs),
+      onEvent: (event) => report(event, this.roster.world.nowMs),
     });
     this.stage = new Stage(this.roster.world, this.roster.boards);
   }
@@ -91,8 +91,8 @@ export class Scene {
   }
 
   /** What happened of this kind, in order. */
-  of(event: BoardBenchEvent['event']): Reported[] {
-    return this.benchEvents.filter((benchEvent) => benchEvent.event === event) as Reported[];
+  of(event: BoardEmulatorEvent['event']): Reported[] {
+    return this.events.filter((one) => one.event === event) as Reported[];
   }
 
   /** Time passes, and what listens at ports is told. */

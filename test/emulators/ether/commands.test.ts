@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { HELP, parseCommand } from '../../../emulators/ether/commands.ts';
 import {
-  type EtherBenchEvent,
+  type EtherEmulatorEvent,
   jsonLine,
   statisticsText,
   textLine,
@@ -72,7 +72,7 @@ const STATISTICS = {
 };
 
 describe('what it tells', () => {
-  const cases: readonly [EtherBenchEvent, json: object][] = [
+  const cases: readonly [EtherEmulatorEvent, json: object][] = [
     [
       { event: 'ready', ports: [{ id: 'r1', path: '/tmp/r1' }] },
       { event: 'ready', ports: [{ id: 'r1', path: '/tmp/r1' }] },
@@ -122,9 +122,9 @@ describe('what it tells', () => {
     ],
   ];
 
-  test.each(cases)('%j', (benchEvent, json) => {
-    expect(textLine(benchEvent, 1500, NAMES)).toMatchSnapshot();
-    const line = jsonLine(benchEvent, 1500.00042, NAMES);
+  test.each(cases)('%j', (event, json) => {
+    expect(textLine(event, 1500, NAMES)).toMatchSnapshot();
+    const line = jsonLine(event, 1500.00042, NAMES);
     expect(line).not.toContain('\n');
     expect(JSON.parse(line)).toEqual({ schemaVersion: 1, atMs: 1500, ...json });
   });

@@ -120,7 +120,7 @@ describe('what goes wrong', () => {
 
   test('loss takes whole copies, each for itself', () => {
     const stage = new EtherStage();
-    stage.ether.setWeather({ loss: 0.5 });
+    stage.ether.setImpairments({ loss: 0.5 });
     for (let sent = 0; sent < 100; sent += 1) {
       stage.write(0, FRAME);
       stage.run(200);
@@ -132,7 +132,7 @@ describe('what goes wrong', () => {
       expect(heard).toBeLessThan(75);
     }
     expect(stage.ether.statistics().lost.struck).toBe(200 - one - other);
-    stage.ether.setWeather({ loss: 0 });
+    stage.ether.setImpairments({ loss: 0 });
     stage.reads.length = 0;
     stage.write(0, FRAME);
     stage.run(LONG_MS);
@@ -142,7 +142,7 @@ describe('what goes wrong', () => {
   test('the same seed loses the same', () => {
     const heardBy = (seed: number) => {
       const stage = new EtherStage({ seed });
-      stage.ether.setWeather({ loss: 0.5 });
+      stage.ether.setImpairments({ loss: 0.5 });
       for (let sent = 0; sent < 40; sent += 1) {
         stage.write(0, bytes(5, sent));
         stage.run(100);
@@ -156,9 +156,9 @@ describe('what goes wrong', () => {
   test.each([
     ['flips', { flips: 1 }, 43],
     ['cuts', { cuts: 1 }, null],
-  ] as const)('%s reach the computer as damaged bytes', (_, weather, length) => {
+  ] as const)('%s reach the computer as damaged bytes', (_, impairments, length) => {
     const stage = new EtherStage();
-    stage.ether.setWeather(weather);
+    stage.ether.setImpairments(impairments);
     stage.write(0, FRAME);
     stage.run(LONG_MS);
     expect(stage.read(1)).not.toEqual(FRAME);

@@ -4,13 +4,13 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { ReyaxModule } from '../../../emulators/ether/modules/reyax.ts';
 import { bytesOf, textOf } from '../../../emulators/ether/modules/text.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
-import { EtherStage, ModuleBench } from './stage.ts';
+import { EtherStage, ModuleHarness } from './stage.ts';
 
-let bench: ModuleBench<ReyaxModule>;
-const ask = (command: string) => bench.askText(`${command}\r\n`);
+let harness: ModuleHarness<ReyaxModule>;
+const ask = (command: string) => harness.askText(`${command}\r\n`);
 
 beforeEach(() => {
-  bench = new ModuleBench((ports) => new ReyaxModule(ports));
+  harness = new ModuleHarness((ports) => new ReyaxModule(ports));
 });
 
 describe('settings', () => {
@@ -37,7 +37,7 @@ describe('settings', () => {
     ['CRFOP', '10'],
   ])('AT+%s=%s is taken, told and kept without power', (name, value) => {
     expect(ask(`AT+${name}=${value}`)).toBe('+OK\r\n');
-    expect(textOf(bench.hear((module) => module.powerOn()))).toBe('+READY\r\n');
+    expect(textOf(harness.hear((module) => module.powerOn()))).toBe('+READY\r\n');
     expect(ask(`AT+${name}?`)).toBe(`+${name}=${value}\r\n`);
   });
 
@@ -71,7 +71,7 @@ describe('settings', () => {
 
   test('a new speed is answered at the old one and holds from then on', () => {
     expect(ask('AT+IPR=9600')).toBe('+IPR=9600\r\n');
-    expect(bench.module.baud).toBe(9600);
+    expect(harness.module.baud).toBe(9600);
   });
 
   test('reset and factory settings', () => {
@@ -90,28 +90,28 @@ describe('settings', () => {
 describe('AT+SEND', () => {
   test('goes to the air as it is, and +OK comes when it is over', () => {
     expect(ask('AT+SEND=50,5,HELLO')).toBe('');
-    expect(bench.sent).toEqual([
+    expect(harness.sent).toEqual([
       { bytes: bytesOf('HELLO'), network: 18, source: 0, destination: 50 },
     ]);
-    expect(textOf(bench.hear((module) => module.onOver(bench.sent[0]!)))).toBe('+OK\r\n');
+    expect(textOf(harness.hear((module) => module.onOver(harness.sent[0]!)))).toBe('+OK\r\n');
   });
 
   test('a second one meanwhile is refused with +ERR=17; other commands are not', () => {
     ask('AT+SEND=0,5,HELLO');
     expect(ask('AT+SEND=0,5,AGAIN')).toBe('+ERR=17\r\n');
     expect(ask('AT+ADDRESS?')).toBe('+ADDRESS=0\r\n');
-    expect(bench.sent).toHaveLength(1);
-    bench.module.onOver(bench.sent[0]!);
+    expect(harness.sent).toHaveLength(1);
+    harness.module.onOver(harness.sent[0]!);
     ask('AT+SEND=0,5,AGAIN');
-    expect(bench.sent).toHaveLength(2);
+    expect(harness.sent).toHaveLength(2);
   });
 
   test('what could not be sent is told with +ERR=10', () => {
     ask('AT+SEND=0,5,HELLO');
-    const answer = bench.hear((module) => module.onUnsent(bench.sent[0]!, 'channel-busy'));
+    const answer = harness.hear((module) => module.onUnsent(harness.sent[0]!, 'channel-busy'));
     expect(textOf(answer)).toBe('+ERR=10\r\n');
     ask('AT+SEND=0,5,AGAIN');
-    expect(bench.sent).toHaveLength(2);
+    expect(harness.sent).toHaveLength(2);
   });
 
   test.each([
@@ -124,13 +124,13 @@ describe('AT+SEND', () => {
     ['', 4],
   ])('AT+SEND=%s is refused with +ERR=%d', (text, error) => {
     expect(ask(`AT+SEND=${text}`)).toBe(`+ERR=${error}\r\n`);
-    expect(bench.sent).toEqual([]);
+    expect(harness.sent).toEqual([]);
   });
 
   test('240 bytes are the most; commas belong to the data', () => {
     const data = ','.repeat(240);
     ask(`AT+SEND=0,240,${data}`);
-    expect(textOf(bench.sent[0]!.bytes)).toBe(data);
+    expect(textOf(harness.sent[0]!.bytes)).toBe(data);
   });
 
   test('a line without end is dropped whole, and the next one is read', () => {
@@ -142,7 +142,7 @@ describe('AT+SEND', () => {
 describe('+RCV', () => {
   const packet = { bytes: bytesOf('HELLO'), network: 18, source: 50, destination: 0 };
   const heard = (change: Partial<typeof packet> = {}) =>
-    textOf(bench.hear((module) => module.onHear(packet.bytes, { ...packet, ...change }, -99)));
+    textOf(harness.hear((module) => module.onHear(packet.bytes, { ...packet, ...change }, -99)));
 
   test('has address, length, data, signal and its distance to noise', () => {
     expect(heard()).toBe('+RCV=50,5,HELLO,-99,11\r\n');
@@ -157,13 +157,13 @@ describe('+RCV', () => {
 
   test('damaged data come as they are, with their own length', () => {
     const damaged = bytesOf('HE');
-    expect(textOf(bench.hear((module) => module.onHear(damaged, packet, -60)))).toBe(
+    expect(textOf(harness.hear((module) => module.onHear(damaged, packet, -60)))).toBe(
       '+RCV=50,2,HE,-60,11\r\n',
     );
   });
 
   test('noise is no packet', () => {
-    expect(bench.hear((module) => module.onNoise())).toHaveLength(0);
+    expect(harness.hear((module) => module.onNoise())).toHaveLength(0);
   });
 });
 
@@ -191,7 +191,7 @@ test('other bands, spreading factors and networks are deaf to each other', () =>
 test('whatever comes, it goes on and answers the next command', () => {
   fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 400 }), { maxLength: 20 }), (chunks) => {
-      const module = new ModuleBench((ports) => new ReyaxModule(ports));
+      const module = new ModuleHarness((ports) => new ReyaxModule(ports));
       for (const chunk of chunks) module.ask(chunk);
       module.ask('\r\n');
       expect(module.askText('AT\r\n')).toBe('+OK\r\n');

@@ -74,7 +74,7 @@ export class EtherStage {
 }
 
 /** One module alone, with a UART that takes no time. */
-export class ModuleBench<M extends RadioModule> {
+export class ModuleHarness<M extends RadioModule> {
   readonly timeline = new Schedule();
   readonly module: M;
   readonly sent: Packet[] = [];

@@ -5,29 +5,29 @@ import { Hc12Commander } from '../../../emulators/ether/modules/hc12.ts';
 import { SikCommander } from '../../../emulators/ether/modules/sik.ts';
 import { bytesOf, textOf } from '../../../emulators/ether/modules/text.ts';
 import { plainCommander, TransparentModule } from '../../../emulators/ether/modules/transparent.ts';
-import { ModuleBench } from './stage.ts';
+import { ModuleHarness } from './stage.ts';
 
 const PACKET_BYTES = 100;
 
-let bench: ModuleBench<TransparentModule>;
-const ask = (text: string) => bench.askText(text);
-const sent = () => bench.sent.map(({ bytes }) => textOf(bytes));
+let harness: ModuleHarness<TransparentModule>;
+const ask = (text: string) => harness.askText(text);
+const sent = () => harness.sent.map(({ bytes }) => textOf(bytes));
 
 test('a plain modem knows no commands', () => {
-  bench = new ModuleBench((ports) => {
+  harness = new ModuleHarness((ports) => {
     const commander = plainCommander(9600);
     return new TransparentModule({ ports, packetBytes: PACKET_BYTES, commander });
   });
-  for (const text of ['AT', '+++', 'AT+RX\r\n']) expect(bench.askText(text, 3000)).toBe('');
+  for (const text of ['AT', '+++', 'AT+RX\r\n']) expect(harness.askText(text, 3000)).toBe('');
   expect(sent()).toEqual(['AT', '+++', 'AT+RX\r\n']);
-  expect(bench.module.baud).toBe(9600);
+  expect(harness.module.baud).toBe(9600);
 });
 
 describe('HC-12', () => {
   let commander: Hc12Commander;
 
   beforeEach(() => {
-    bench = new ModuleBench((ports) => {
+    harness = new ModuleHarness((ports) => {
       commander = new Hc12Commander(ports);
       return new TransparentModule({ ports, packetBytes: PACKET_BYTES, commander });
     });
@@ -65,12 +65,12 @@ describe('HC-12', () => {
     ask('AT+B57600');
     ask('AT+C021');
     expect(ask('AT+RX')).toContain('OK+B57600\r\nOK+RC021');
-    expect([bench.module.baud, bench.module.tuning]).toEqual([9600, 'channel 1 FU3']);
+    expect([harness.module.baud, harness.module.tuning]).toEqual([9600, 'channel 1 FU3']);
     commander.set(false);
-    expect([bench.module.baud, bench.module.tuning]).toEqual([57_600, 'channel 21 FU3']);
-    expect(bench.retunes).toBe(1);
-    bench.module.powerOn();
-    expect(bench.module.tuning).toBe('channel 21 FU3');
+    expect([harness.module.baud, harness.module.tuning]).toEqual([57_600, 'channel 21 FU3']);
+    expect(harness.retunes).toBe(1);
+    harness.module.powerOn();
+    expect(harness.module.tuning).toBe('channel 21 FU3');
   });
 
   test('with SET released commands are data', () => {
@@ -80,15 +80,15 @@ describe('HC-12', () => {
   });
 
   test('what is heard in command mode is not passed on', () => {
-    expect(bench.hear((module) => module.onHear(bytesOf('data')))).toHaveLength(0);
+    expect(harness.hear((module) => module.onHear(bytesOf('data')))).toHaveLength(0);
     commander.set(false);
-    expect(textOf(bench.hear((module) => module.onHear(bytesOf('data'))))).toBe('data');
+    expect(textOf(harness.hear((module) => module.onHear(bytesOf('data'))))).toBe('data');
   });
 });
 
 describe('SiK', () => {
   beforeEach(() => {
-    bench = new ModuleBench((ports) => {
+    harness = new ModuleHarness((ports) => {
       const commander = new SikCommander(ports, 57_600);
       return new TransparentModule({ ports, packetBytes: PACKET_BYTES, commander });
     });
@@ -96,9 +96,9 @@ describe('SiK', () => {
 
   /** Into command mode, from silence. */
   const enter = () => {
-    bench.ask('', 1000);
-    expect(bench.askText('+++', 1100)).toBe('OK\r\n');
-    bench.sent.length = 0;
+    harness.ask('', 1000);
+    expect(harness.askText('+++', 1100)).toBe('OK\r\n');
+    harness.sent.length = 0;
   };
 
   test('+++ between two seconds of silence enters command mode', () => {
@@ -110,19 +110,19 @@ describe('SiK', () => {
 
   test('the second before is needed', () => {
     ask('data');
-    expect(bench.askText('+++', 1100)).toBe('');
+    expect(harness.askText('+++', 1100)).toBe('');
     expect(sent()).toEqual(['data', '+++']);
   });
 
   test('so is the second after', () => {
-    bench.ask('', 1000);
-    expect(bench.askText('+++', 500)).toBe('');
-    expect(bench.askText('x', 2000)).toBe('');
+    harness.ask('', 1000);
+    expect(harness.askText('+++', 500)).toBe('');
+    expect(harness.askText('x', 2000)).toBe('');
   });
 
   test('the plusses go on the air, as everything does until then', () => {
-    bench.ask('', 1000);
-    bench.ask('+++', 1100);
+    harness.ask('', 1000);
+    harness.ask('+++', 1100);
     expect(sent()).toEqual(['+++']);
   });
 
@@ -139,15 +139,15 @@ describe('SiK', () => {
 
   test('AT&W keeps them, ATZ lets them take effect', () => {
     enter();
-    const before = bench.module.tuning;
+    const before = harness.module.tuning;
     ask('ATS3=77\r');
     ask('ATS1=115\r');
     ask('AT&W\r');
     ask('ATS2=128\r');
-    expect([bench.module.tuning, bench.module.baud]).toEqual([before, 57_600]);
+    expect([harness.module.tuning, harness.module.baud]).toEqual([before, 57_600]);
     ask('ATZ\r');
-    expect(bench.module.baud).toBe(115_200);
-    expect(bench.module.tuning).not.toBe(before);
+    expect(harness.module.baud).toBe(115_200);
+    expect(harness.module.tuning).not.toBe(before);
     enter();
     expect(ask('ATS2?\r')).toBe('ATS2?\r\n64\r\n');
     expect(ask('AT&F\r')).toBe('AT&F\r\nOK\r\n');
@@ -167,7 +167,7 @@ describe('SiK', () => {
 
   test('power lost in command mode leads back to data', () => {
     enter();
-    bench.module.powerOn();
+    harness.module.powerOn();
     ask('data');
     expect(sent()).toEqual(['data']);
   });
@@ -179,7 +179,7 @@ test('whatever comes, bytes and packets stay within bounds', () => {
       fc.constantFrom('hc12', 'sik', 'none'),
       fc.array(fc.uint8Array({ maxLength: 400 }), { maxLength: 20 }),
       (commands, chunks) => {
-        const module = new ModuleBench((ports) => {
+        const module = new ModuleHarness((ports) => {
           const commander =
             commands === 'hc12'
               ? new Hc12Commander(ports)

@@ -5,7 +5,7 @@ import { bytesOf } from '../../../emulators/ether/modules/text.ts';
 import { XbeeModule } from '../../../emulators/ether/modules/xbee.ts';
 import { ApiFrameReader, apiFrame } from '../../../emulators/ether/modules/xbee-frame.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
-import { EtherStage, hex, ModuleBench, unhex } from './stage.ts';
+import { EtherStage, hex, ModuleHarness, unhex } from './stage.ts';
 
 /** The data of each frame in the bytes. */
 function framesIn(bytes: Uint8Array): Uint8Array[] {
@@ -55,16 +55,16 @@ describe('frames', () => {
   });
 });
 
-let bench: ModuleBench<XbeeModule>;
+let harness: ModuleHarness<XbeeModule>;
 /** The module's answer to one frame, as the data of its frames. */
-const ask = (data: string) => framesIn(bench.ask(apiFrame(unhex(data)))).map(hex);
+const ask = (data: string) => framesIn(harness.ask(apiFrame(unhex(data)))).map(hex);
 
 beforeEach(() => {
-  bench = new ModuleBench((ports) => new XbeeModule(ports, 0x40520001, 115_200));
+  harness = new ModuleHarness((ports) => new XbeeModule(ports, 0x40520001, 115_200));
 });
 
 test('power up is told', () => {
-  expect(hex(bench.hear((module) => module.powerOn()))).toBe('7E 00 02 8A 00 75');
+  expect(hex(harness.hear((module) => module.powerOn()))).toBe('7E 00 02 8A 00 75');
 });
 
 describe('AT commands', () => {
@@ -94,7 +94,7 @@ describe('AT commands', () => {
   ])('%s takes %s at once', (name, value) => {
     expect(set(name, value)).toEqual([`88 01 ${hex(bytesOf(name))} 00`]);
     expect(query(name)).toEqual([`88 52 ${hex(bytesOf(name))} 00 ${value}`]);
-    expect(bench.retunes).toBe(1);
+    expect(harness.retunes).toBe(1);
   });
 
   test.each([
@@ -108,19 +108,19 @@ describe('AT commands', () => {
     ['ZZ', '00', 2],
   ])('%s = %s is refused with status %d', (name, value, status) => {
     expect(set(name, value)).toEqual([`88 01 ${hex(bytesOf(name))} 0${status}`]);
-    expect(bench.retunes).toBe(0);
+    expect(harness.retunes).toBe(0);
   });
 
   test('a new speed holds after its answer', () => {
     set('BD', '00 00 00 03');
-    expect(bench.module.baud).toBe(9600);
+    expect(harness.module.baud).toBe(9600);
   });
 
   test('what WR did not keep is gone with the power', () => {
     set('CH', '10');
     expect(ask('08 01 57 52')).toEqual(['88 01 57 52 00']);
     set('CH', '11');
-    bench.module.powerOn();
+    harness.module.powerOn();
     expect(query('CH')).toEqual(['88 52 43 48 00 10']);
   });
 
@@ -140,11 +140,11 @@ describe('AT commands', () => {
 });
 
 describe('transmit', () => {
-  const over = () => framesIn(bench.hear((module) => module.onOver(bench.sent[0]!))).map(hex);
+  const over = () => framesIn(harness.hear((module) => module.onOver(harness.sent[0]!))).map(hex);
 
   test('16-bit broadcast: status 0x89 when it is over', () => {
     expect(ask('01 52 FF FF 00 54 78')).toEqual([]);
-    expect(bench.sent).toEqual([
+    expect(harness.sent).toEqual([
       { bytes: bytesOf('Tx'), network: 0x3332, source: 0, destination: 0xffff },
     ]);
     expect(over()).toEqual(['89 52 00']);
@@ -152,13 +152,13 @@ describe('transmit', () => {
 
   test('64-bit broadcast: the same', () => {
     ask('00 52 00 00 00 00 00 00 FF FF 00 54 78');
-    expect(bench.sent[0]).toMatchObject({ bytes: bytesOf('Tx'), destination: 0xffff });
+    expect(harness.sent[0]).toMatchObject({ bytes: bytesOf('Tx'), destination: 0xffff });
     expect(over()).toEqual(['89 52 00']);
   });
 
   test('0x10: status 0x8B', () => {
     ask('10 52 00 00 00 00 00 00 FF FF FF FE 00 00 54 78');
-    expect(bench.sent[0]).toMatchObject({ bytes: bytesOf('Tx'), destination: 0xffff });
+    expect(harness.sent[0]).toMatchObject({ bytes: bytesOf('Tx'), destination: 0xffff });
     expect(over()).toEqual(['8B 52 FF FE 00 00 00']);
   });
 
@@ -173,27 +173,29 @@ describe('transmit', () => {
     ['duty-cycle', '04'],
   ] as const)('%s is status %s', (reason, status) => {
     ask('01 52 FF FF 00 54 78');
-    const answer = bench.hear((module) => module.onUnsent(bench.sent[0]!, reason));
+    const answer = harness.hear((module) => module.onUnsent(harness.sent[0]!, reason));
     expect(framesIn(answer).map(hex)).toEqual([`89 52 ${status}`]);
   });
 
   test('111 bytes are too many, 110 are not', () => {
     expect(ask(`01 52 FF FF 00 ${'55'.repeat(111)}`)).toEqual(['89 52 74']);
     expect(ask(`01 52 FF FF 00 ${'55'.repeat(110)}`)).toEqual([]);
-    expect(bench.sent).toHaveLength(1);
+    expect(harness.sent).toHaveLength(1);
   });
 
   test('requests without end find no buffers', () => {
     for (let sent = 0; sent < 32; sent += 1) expect(ask('01 52 FF FF 00 54')).toEqual([]);
     expect(ask('01 53 FF FF 00 54')).toEqual(['89 53 32']);
-    expect(bench.sent).toHaveLength(32);
+    expect(harness.sent).toHaveLength(32);
   });
 });
 
 describe('receive', () => {
   const packet = { bytes: bytesOf('TxData'), network: 0x3332, source: 0x1234, destination: 0xffff };
   const heard = (change: Partial<typeof packet> = {}) => {
-    const said = bench.hear((module) => module.onHear(packet.bytes, { ...packet, ...change }, -94));
+    const said = harness.hear((module) =>
+      module.onHear(packet.bytes, { ...packet, ...change }, -94),
+    );
     return framesIn(said).map(hex);
   };
 
@@ -270,7 +272,7 @@ test('whatever comes, it goes on and answers the next command', () => {
   const frame = fc.array(fc.uint8Array({ minLength: 1, maxLength: 40 }).map(apiFrame));
   fc.assert(
     fc.property(fc.oneof(noise, frame), (chunks) => {
-      const module = new ModuleBench((ports) => new XbeeModule(ports, 1));
+      const module = new ModuleHarness((ports) => new XbeeModule(ports, 1));
       for (const chunk of chunks) module.ask(chunk);
       const said = framesIn(module.ask(apiFrame(unhex('08 52 53 48'))));
       expect(said.map(hex)).toEqual(['88 52 53 48 00 00 13 A2 00']);

@@ -240,7 +240,7 @@ describe('a broker with a serial radio as backup', () => {
 
   test('a radio that loses a fifth of its frames raises no alarm', async () => {
     await withSwarm({ ...WITH_SERIAL, speed: 5 }, async (swarm) => {
-      swarm.channel!.ether.setWeather({ loss: 0.2 });
+      swarm.channel!.ether.setImpairments({ loss: 0.2 });
       await swarm.startAll();
       await swarm.run(120 * MINUTE_MS);
       expect(warnings(swarm)).toEqual([]);

@@ -10,7 +10,7 @@ import { applyWorldCommand, type WorldCommand } from '../../../emulators/board/f
 import { firmwareHex } from '../../../emulators/board/mcu/firmware.ts';
 import type { Robot } from '../../../emulators/board/physics/robot.ts';
 import type { Change } from '../../../emulators/board/physics/world.ts';
-import { type BenchSetup, makeBenchSetup } from '../../../emulators/board/setup.ts';
+import { type EmulatorSetup, makeEmulatorSetup } from '../../../emulators/board/setup.ts';
 import { Stage as BoardStage } from '../../../emulators/board/stage.ts';
 import type { VirtualBoard } from '../../../emulators/board/virtual-board.ts';
 import type { RobotWiring } from '../../../emulators/board/wiring/robot-wiring.ts';
@@ -59,7 +59,7 @@ export function shippedBoard(name: string): RobotBoard {
 
 export class RobotStage {
   readonly time = HandTime.withoutIo();
-  readonly roster: BenchSetup;
+  readonly roster: EmulatorSetup;
   readonly robot: Robot;
   readonly reports: BodyReport[] = [];
   readonly notices: string[] = [];
@@ -87,7 +87,7 @@ export class RobotStage {
     };
     const { wire, board, batteryPercent, speed, driveMs, others } = this.options;
     const hex = firmwareHex(wire === 'RoostFirmata' ? 'roost' : 'standard');
-    this.roster = makeBenchSetup({
+    this.roster = makeEmulatorSetup({
       members: [{ id: 'r1', role: 'robot', board, hex }],
       bodies: { robots: others, pads: ['p1'] },
       speed,
@@ -96,7 +96,7 @@ export class RobotStage {
       seed: 1,
       nowMs: 0,
       onChange: (change, atMs) => this.changes.push({ ...change, atMs }),
-      onBenchEvent: (event) => {
+      onEvent: (event) => {
         if (event.event === 'led') this.isLit = event.lit;
       },
     });

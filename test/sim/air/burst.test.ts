@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { BurstLinks } from '../../../sim/air/copies.ts';
 import type { FrameFault } from '../../../sim/air/decisions.ts';
-import type { Burst } from '../../../sim/air/weather.ts';
+import type { Burst } from '../../../sim/air/impairments.ts';
 import { nextFraction } from '../../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { SeededDecisions, Stage } from './stage.ts';
@@ -72,7 +72,7 @@ test('on the air: losses one by one and in bursts are one decision for each copy
   const stage = new Stage({
     profile: RADIO_PROFILES.lan,
     stations: 3,
-    weather: { loss: 0.5, burst: { begin: 0.1, end: 0.1, loss: 0.8 } },
+    impairments: { loss: 0.5, burst: { begin: 0.1, end: 0.1, loss: 0.8 } },
     decisions,
   });
   stage.sendAt(0, 0);
@@ -91,7 +91,7 @@ test('on the air: losses one by one and in bursts are one decision for each copy
 
 test('on the air: in the long run the share of losses is that of bad frames times their loss', () => {
   const burst: Burst = { begin: 0.05, end: 0.2, loss: 0.5 };
-  const stage = new Stage({ profile: RADIO_PROFILES.lan, stations: 5, weather: { burst } });
+  const stage = new Stage({ profile: RADIO_PROFILES.lan, stations: 5, impairments: { burst } });
   const frames = 5000;
   for (let index = 0; index < frames; index += 1) stage.air.send(0, new Uint8Array(1));
   stage.timeline.run();

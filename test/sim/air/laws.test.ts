@@ -151,7 +151,7 @@ test('the same seed gives the same run again, note by note; another seed another
       profile,
       stations: 6,
       decisions: new SeededDecisions(seed),
-      weather: {
+      impairments: {
         loss: 0.1,
         duplication: 0.1,
         late: 0.1,

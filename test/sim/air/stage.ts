@@ -1,13 +1,13 @@
 /** A stage for the air: a timeline that is a sorted list, a fate from a seed, and a log of all that happens. */
 import { Air } from '../../../sim/air/air.ts';
 import type { DecisionSource, FrameFault } from '../../../sim/air/decisions.ts';
+import type { Impairments } from '../../../sim/air/impairments.ts';
 import type {
   AirListener,
   LossReason,
   Transmission,
   UnsentReason,
 } from '../../../sim/air/transmission.ts';
-import type { Weather } from '../../../sim/air/weather.ts';
 import type { RadioProfile, SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 
@@ -74,7 +74,7 @@ type Note =
 interface StageOptions {
   readonly profile: RadioProfile;
   readonly stations: number;
-  readonly weather?: Partial<Weather>;
+  readonly impairments?: Partial<Impairments>;
   readonly decisions?: DecisionSource;
 }
 
@@ -86,11 +86,11 @@ export class Stage implements AirListener {
   constructor({
     profile,
     stations,
-    weather = {},
+    impairments = {},
     decisions = new SeededDecisions(1),
   }: StageOptions) {
     const { timeline } = this;
-    this.air = new Air({ profile, stations, timeline, decisions, listener: this, weather });
+    this.air = new Air({ profile, stations, timeline, decisions, listener: this, impairments });
   }
 
   onHear(heard: number, bytes: Uint8Array, transmission: Transmission): void {

@@ -100,7 +100,7 @@ export class EditRun {
       pads: roster.pads.length,
       guard: roster.pads[0]!.guard,
       timing: this.config.timing,
-      weather: { loss: this.random.pick([0, 0, 0.05]) },
+      impairments: { loss: this.random.pick([0, 0, 0.05]) },
       speed: 10,
     });
     const { swarm } = this.stage;

@@ -36,10 +36,10 @@ export class Maintenance {
     const random = new RandomStream(seed, 'maintenance');
     this.random = random;
     this.guard = seed % 2 === 0 ? 'controller' : 'robots';
-    const weather = { loss: random.pick([0, 0.02, 0.15]) };
+    const impairments = { loss: random.pick([0, 0.02, 0.15]) };
     const size = { robots: 2 + random.below(4), pads: 1 + random.below(2) };
     const timing = { ...LAN_TIMING, dockedLeaseMs: 180_000 };
-    this.stage = makeStage({ seed, guard: this.guard, weather, timing, speed: 50, ...size });
+    this.stage = makeStage({ seed, guard: this.guard, impairments, timing, speed: 50, ...size });
     const { swarm } = this.stage;
     this.file = swarm.roster;
     this.cuts = new LinkCuts(swarm.air, swarm.hosts.length);

@@ -67,7 +67,7 @@ it('a battery that has lost capacity still gets its need confirmed', () => {
 
 it('an idle robot that docks by itself with a full battery stands by', () => {
   const { run, a, b, alarms } = openSite();
-  a.report(IDLE).body.putOnPad(0, true);
+  a.report(IDLE).body.putOnPad(0, { namesPad: true });
   run(20);
   expect([a.pad, a.host.role!.describe().standby]).toEqual([0, true]);
   expect(alarms.filter((alarm) => alarm.startsWith('r1'))).toEqual([]);

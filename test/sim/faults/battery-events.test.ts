@@ -21,13 +21,13 @@ test.each([
   const { body, after } = loneBody(battery, 50);
   body.swapBattery(0.5, 80);
   expect(after(590).level).toBe(60);
-  body.putOnPad(0, false);
+  body.putOnPad(0);
   expect(after(300).level).toBe(70);
 });
 
 test('a swap waits until the robot has left the pad', () => {
   const { body, after } = loneBody(MODELED, 50);
-  body.putOnPad(0, false);
+  body.putOnPad(0);
   body.swapBattery(2, 100);
   expect(after(610).level).toBe(60);
   body.command({ do: 'leave' });

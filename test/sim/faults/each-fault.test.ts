@@ -1,6 +1,6 @@
 /** Each kind of fault does something to a swarm, on every radio for which it is made. */
 import { expect, test } from 'vitest';
-import { CALM } from '../../../sim/air/weather.ts';
+import { CALM } from '../../../sim/air/impairments.ts';
 import { FAULT_NAMES, FAULTS, type FaultName } from '../../../sim/faults/faults.ts';
 import { FaultInjector } from '../../../sim/faults/injector.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
@@ -15,7 +15,7 @@ import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { timingOf } from '../../../src/radio/timing.ts';
 import { makeStage } from '../stage.ts';
 
-const STRIKES_COUNT = 30;
+const INJECTIONS = 30;
 
 /** A summary of the run after each round of these faults, which are never healed. */
 function* tracesUnder(
@@ -37,12 +37,12 @@ function* tracesUnder(
   swarm.observers.push(digest);
   const injector = new FaultInjector(swarm, { records: true, clearAir: CALM, log: null });
   for (const fault of faults) {
-    // A stream for each, so that one kind strikes alike with and without the others.
+    // A stream for each, so that one kind occurs alike with and without the others.
     const scene = injector.contextFor(new RandomStream(5, fault));
-    for (let strike = 1; strike <= STRIKES_COUNT; strike += 1)
-      schedule.at(strike * 7 * timing.beatMs, () => FAULTS[fault].trigger(scene));
+    for (let injection = 1; injection <= INJECTIONS; injection += 1)
+      schedule.at(injection * 7 * timing.beatMs, () => FAULTS[fault].trigger(scene));
   }
-  for (let round = 1; round <= STRIKES_COUNT; round += 1) {
+  for (let round = 1; round <= INJECTIONS; round += 1) {
     schedule.run((round + 1) * 7 * timing.beatMs);
     // A duplicate frame is dropped, so it changes only the count.
     yield `${digest.text}, ${swarm.deliveries} heard`;

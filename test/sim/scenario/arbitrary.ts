@@ -11,10 +11,10 @@ import {
 } from '../../../sim/faults/faults.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import {
+  GUARANTEE_NAMES,
   LIMITS,
   type MemberCounts,
   memberIds,
-  PROMISES,
   type Scenario,
 } from '../../../sim/scenario/scenario.ts';
 import {
@@ -291,7 +291,7 @@ function parts(among: MemberCounts): fc.Arbitrary<Partial<Scenario>> {
           maxLength: 4,
         }),
         script,
-        expect: fc.option(fc.record({ promise: fc.constantFrom(...PROMISES) })),
+        expect: fc.option(fc.record({ promise: fc.constantFrom(...GUARANTEE_NAMES) })),
       },
       { requiredKeys: [] },
     )

@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { CALM } from '../../../sim/air/weather.ts';
+import { CALM } from '../../../sim/air/impairments.ts';
 import type { ScenarioEvent } from '../../../sim/faults/faults.ts';
 import { FAULT_NAMES } from '../../../sim/faults/faults.ts';
 import { parseScenario } from '../../../sim/file/read.ts';

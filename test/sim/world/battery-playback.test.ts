@@ -25,7 +25,7 @@ test('the times and the taper derive from the recording', () => {
 test.each([1, 60, 6000])('parts play in rotation from the true level at speed %i', (speed) => {
   const { body, after } = loneBody({ ...BATTERY, sensor: true }, 100, speed);
   expect(after(7190)).toMatchObject({ level: 40, reading: 30, charging: false });
-  body.putOnPad(0, false);
+  body.putOnPad(0);
   expect(after(600)).toMatchObject({ level: 50, reading: 80, charging: true });
   expect(after(2400)).toMatchObject({ level: 70, reading: 95 });
   expect(after(6000)).toMatchObject({ level: 100, reading: 100, charging: false });
@@ -45,7 +45,7 @@ test('a recorded load peak ends when the robot stops working', () => {
 
 test('a recorded voltage settles over minutes', () => {
   const { body, after } = loneBody(recordedBattery({ ...RECORDING, followsVoltage: true }), 20);
-  body.putOnPad(0, false);
+  body.putOnPad(0);
   const lifts = [1, 120, 1800].map(after).map(({ level, reading }) => reading - level);
   expect(lifts).toEqual([14, 25, 30]);
 });

@@ -41,13 +41,13 @@ test('the voltage sags with the load, and rises on the charger', () => {
   expect(after(60).reading).toBe(49 - 15);
   body.command({ do: 'stop' });
   expect(after(60).reading).toBe(49 - 3);
-  body.putOnPad(0, false);
+  body.putOnPad(0);
   expect(after(60)).toMatchObject({ level: 40, reading: 49 + 25 });
 });
 
 test.each([1, 60, 6000])('a step settles over 30 s and 300 s at speed %i', (speed) => {
   const { body, after } = loneBody({ ...CELL, liftVolts: 0.4, settling: 0.75 }, 40.1, speed);
-  body.putOnPad(0, false);
+  body.putOnPad(0);
   for (let seconds = 30; seconds <= 1500; seconds += 30) {
     const missing = 15 * Math.exp(-seconds / 30) + 15 * Math.exp(-seconds / 300);
     expect(Math.abs(after(30).reading - (89 - missing))).toBeLessThan(0.8);
@@ -73,7 +73,7 @@ test('a charger holds its current up to its voltage, and then that voltage until
   // The limit is reached at 60 %, where the cell rests at 3.89 V.
   const charger = { chargerVolts: 4.2, liftVolts: 0.31, chargeMs: 6_000_000, sensor: true };
   const { body, after } = loneBody({ ...CELL, ...charger }, 20.1);
-  body.putOnPad(0, false);
+  body.putOnPad(0);
   expect(after(1200)).toMatchObject({ level: 40, reading: 80 });
   expect(after(1200)).toMatchObject({ level: 60, reading: 90 });
   // At 7 mV a point, the next 20 minutes add 310 / 7 * (1 - exp(-140 / 310)) points.
@@ -85,7 +85,7 @@ test('lead-acid reaches the voltage of its charger, far above the resting curve'
   const volts = { emptyVolts: 1.5, fullVolts: 2.5, chargerVolts: 2.4, liftVolts: 0.11 };
   const { body, after } = loneBody({ ...CELL, chemistry: 'lead-acid', ...volts }, 95.1);
   expect(after(60).reading).toBe(62);
-  body.putOnPad(0, false);
+  body.putOnPad(0);
   expect(after(60).reading).toBe(90);
 });
 

@@ -21,10 +21,10 @@ function linkOn(schedule: Schedule, options: Pick<LinkOptions, 'self' | 'send' |
 
 test('two that have talked at the same time do not do so again', () => {
   const schedule = new Schedule();
-  const chance = new RandomStream(1, 'links');
+  const stream = new RandomStream(1, 'links');
   const saidMs = [0, 1].map((self) => {
     const times: number[] = [];
-    const random = (): number => chance.between(0, 1);
+    const random = (): number => stream.between(0, 1);
     linkOn(schedule, { self, random, send: () => times.push(schedule.nowMs) }).send([2], 1, []);
     return times;
   });

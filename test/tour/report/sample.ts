@@ -1,21 +1,21 @@
 /** Rows as a comparison makes them, with round numbers: `robots` frames for an entry of one algorithm, ten times as many of the other. */
 import type { ComparisonInput } from '../../../tour/report/comparison.ts';
 import {
-  ELECTION_STRIKES,
+  ELECTION_FAULTS,
   type ElectionRow,
   type ExclusionRow,
-  STRIKES,
-  type Strike,
+  INJECTED_FAULTS,
+  type InjectedFault,
   type Verdict,
 } from '../../../tour/rows.ts';
 
 const setup = { medium: 'broadcast', profile: 'hall' } as const;
 
-export function outcomes<Name extends string = Strike>(
+export function outcomes<Name extends string = InjectedFault>(
   parts: Partial<Verdict> = {},
-  strikes: Readonly<Record<Name, string>> = STRIKES as Readonly<Record<string, string>>,
+  faults: Readonly<Record<Name, string>> = INJECTED_FAULTS as Readonly<Record<string, string>>,
 ): (Verdict & { readonly strike: Name })[] {
-  return (Object.keys(strikes) as Name[]).map((strike) => ({
+  return (Object.keys(faults) as Name[]).map((strike) => ({
     strike,
     safe: true,
     live: true,
@@ -57,7 +57,7 @@ function electionRow(parts: Partial<ElectionRow> = {}): ElectionRow {
     algorithm: 'loud',
     robots,
     struckRobots: 5,
-    outcomes: outcomes({}, ELECTION_STRIKES),
+    outcomes: outcomes({}, ELECTION_FAULTS),
     framesPerElection: robots ** 2,
     worstFrames: 2 * robots ** 2,
     electionMs: 900,

@@ -5,11 +5,11 @@
 import type { Air } from '../../../sim/air/air.ts';
 import type { World } from '../processes.ts';
 import type { Leadership } from './election.ts';
-import type { Order } from './watch.ts';
+import type { RingOrder } from './watch.ts';
 
 export interface ElectionWorld extends World {
   /** Used by ring algorithms and by those with an external failure detector. */
-  readonly order: Order;
+  readonly order: RingOrder;
 }
 
 export interface ElectionGroup {

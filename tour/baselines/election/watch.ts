@@ -14,7 +14,7 @@ import { Ring } from './ring.ts';
 export const ALIVE = 'alive';
 
 /** The ring order, and the phases of the robots' failure detectors. */
-export interface Order {
+export interface RingOrder {
   /** All robots in ring order. */
   readonly ring: readonly number[];
   /** By robot: the offset of its periodic check, as a fraction of a beat. */
@@ -23,7 +23,7 @@ export interface Order {
 
 interface TimeoutDetectorOptions {
   readonly network: Network<AnyMessage>;
-  readonly order: Order;
+  readonly order: RingOrder;
   readonly isRing: boolean;
   readonly nowMs: () => number;
   readonly timing: Timing;

@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import * as election from '../../../../tour/election/compare.ts';
-import * as strike from '../../../../tour/exclusion/strike.ts';
+import * as faultRuns from '../../../../tour/exclusion/faults.ts';
 import { EXPERIMENTS } from '../../../../tour/experiments/experiments.ts';
 import { PROFILE_NAMES, TOPICS } from '../../../../tour/names.ts';
 import { PROFILES } from '../../../../tour/profiles.ts';
-import { STRIKES } from '../../../../tour/rows.ts';
+import { INJECTED_FAULTS } from '../../../../tour/rows.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { comparison, outcomes } from '../../../tour/report/sample.ts';
 import { roostHere } from '../../roost-here.ts';
@@ -21,9 +21,9 @@ test('the command line offers every topic and every profile', () => {
 });
 
 test('--json has a row for each algorithm', async () => {
-  // test/tour/exclusion/strike.test.ts runs the fault experiments.
+  // test/tour/exclusion/faults.test.ts runs the fault experiments.
   const faults = vi
-    .spyOn(strike, 'outcomesOf')
+    .spyOn(faultRuns, 'outcomesOf')
     .mockImplementation(({ name }) =>
       outcomes().map((one) => ({ ...one, live: name === 'Roost' || one.strike !== 'crash' })),
     );
@@ -41,8 +41,8 @@ test('--json has a row for each algorithm', async () => {
     medium: 'unicast',
     profile: 'lan',
     framesPerEntry: 16,
-    safeUnder: Object.keys(STRIKES),
-    liveUnder: Object.keys(STRIKES),
+    safeUnder: Object.keys(INJECTED_FAULTS),
+    liveUnder: Object.keys(INJECTED_FAULTS),
   });
   for (const name of ['bytesPerEntry', 'clientDelayMs', 'syncDelayMs', 'waitP50Ms', 'waitP99Ms'])
     expect(last[name]).toBeGreaterThan(0);

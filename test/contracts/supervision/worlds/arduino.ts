@@ -6,7 +6,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { applyWorldCommand } from '../../../../emulators/board/faults.ts';
 import type { Robot } from '../../../../emulators/board/physics/robot.ts';
-import { type BenchSetup, makeBenchSetup } from '../../../../emulators/board/setup.ts';
+import { type EmulatorSetup, makeEmulatorSetup } from '../../../../emulators/board/setup.ts';
 import type { RobotWiring } from '../../../../emulators/board/wiring/robot-wiring.ts';
 import type { RobotBoard } from '../../../../hardware/board/board.ts';
 import { devicePin } from '../../../../hardware/link/pins.ts';
@@ -45,7 +45,7 @@ class ArduinoWorld implements World {
   body!: Body;
   private readonly options: WorldOptions;
   private readonly board: RobotBoard;
-  private readonly roster: BenchSetup;
+  private readonly roster: EmulatorSetup;
   private readonly robot: Robot;
   private readonly wiring: RobotWiring;
   private readonly sampleTimer: Timer;
@@ -58,12 +58,12 @@ class ArduinoWorld implements World {
     this.options = options;
     // With an ammeter the body counts charge, and wrong volts would not reach the role.
     this.board = situations.includes('wrong level') ? VOLTS_ONLY : WITH_AMMETER;
-    this.roster = makeBenchSetup({
+    this.roster = makeEmulatorSetup({
       members: [{ id: 'r1', role: 'robot', board: this.board, hex: null }],
       bodies: { robots: [], pads },
       ...{ speed: 1, charge: percent / 100, driveMs: DRIVE_MS, seed: SEED, nowMs: time.nowMs() },
       onChange() {},
-      onBenchEvent() {},
+      onEvent() {},
     });
     this.robot = this.roster.world.robots[0]!;
     this.wiring = this.roster.robotWirings.get('r1')!;

@@ -13,9 +13,9 @@ import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { SerialPort } from 'serialport';
 import { afterEach, describe, expect, test } from 'vitest';
-import { type BenchOptions, EtherBench } from '../../../../emulators/ether/bench.ts';
+import { type EmulatorOptions, EtherEmulator } from '../../../../emulators/ether/emulator.ts';
 import { Ether } from '../../../../emulators/ether/ether.ts';
-import type { EtherBenchEvent } from '../../../../emulators/ether/events.ts';
+import type { EtherEmulatorEvent } from '../../../../emulators/ether/events.ts';
 import {
   plainCommander,
   TransparentModule,
@@ -80,24 +80,27 @@ class Host {
 
 class Stage {
   readonly paths: string[];
-  readonly benchEvents: EtherBenchEvent[] = [];
-  readonly bench: EtherBench;
+  readonly events: EtherEmulatorEvent[] = [];
+  readonly emulator: EtherEmulator;
 
-  private constructor(bench: EtherBench, paths: string[], benchEvents: EtherBenchEvent[]) {
-    this.bench = bench;
+  private constructor(emulator: EtherEmulator, paths: string[], events: EtherEmulatorEvent[]) {
+    this.emulator = emulator;
     this.paths = paths;
-    this.benchEvents = benchEvents;
+    this.events = events;
   }
 
-  static async open(change: Partial<BenchOptions> = {}, ids = ['r1', 'r2', 'r3']): Promise<Stage> {
+  static async open(
+    change: Partial<EmulatorOptions> = {},
+    ids = ['r1', 'r2', 'r3'],
+  ): Promise<Stage> {
     folders += 1;
     const folder = join(scratch, `ether${folders}`);
     mkdirSync(folder);
     const paths = ids.map((id) => join(folder, id));
     const timeline = realTimeline();
-    const benchEvents: EtherBenchEvent[] = [];
+    const events: EtherEmulatorEvent[] = [];
     cleanUps.push(() => timeline.close());
-    const bench = await EtherBench.open({
+    const emulator = await EtherEmulator.open({
       ports: ids.map((id, at) => ({ id, path: paths[at]! })),
       profile: RADIO_PROFILES.sik,
       family: 'transparent',
@@ -106,11 +109,11 @@ class Stage {
       seed: 1,
       loss: 0,
       timeline,
-      onBenchEvent: (benchEvent) => benchEvents.push(benchEvent),
+      onEvent: (event) => events.push(event),
       ...change,
     });
-    cleanUps.push(() => bench.destroy());
-    return new Stage(bench, paths, benchEvents);
+    cleanUps.push(() => emulator.destroy());
+    return new Stage(emulator, paths, events);
   }
 
   /**
@@ -132,16 +135,16 @@ class Stage {
     await until('something comes back', () => from.hears([0xdd, 0xdd]));
   }
 
-  async command(line: string): Promise<EtherBenchEvent & { event: 'answer' }> {
-    await this.bench.command(line);
-    return this.benchEvents.findLast((one) => one.event === 'answer') as EtherBenchEvent & {
+  async command(line: string): Promise<EtherEmulatorEvent & { event: 'answer' }> {
+    await this.emulator.command(line);
+    return this.events.findLast((one) => one.event === 'answer') as EtherEmulatorEvent & {
       event: 'answer';
     };
   }
 
   private opened(station: number): number {
     const path = this.paths[station]!;
-    return this.benchEvents.filter((one) => one.event === 'open' && path.endsWith(one.port)).length;
+    return this.events.filter((one) => one.event === 'open' && path.endsWith(one.port)).length;
   }
 }
 
@@ -150,7 +153,7 @@ const FRAME = [0, 3, 1, 2, 0x11, 0x13, 0x7e, 0x7d, 0x0d, 0x0a, 0xff, 3, 0x1a, 4,
 describe('a channel of ptys', () => {
   test('every byte reaches all other ports', async () => {
     const stage = await Stage.open();
-    expect(stage.benchEvents[0]).toMatchObject({ event: 'ready' });
+    expect(stage.events[0]).toMatchObject({ event: 'ready' });
     const [a, b, c] = [await stage.host(0), await stage.host(1), await stage.host(2)];
     const all = Array.from({ length: 200 }, (_, at) => (at * 3) % 256);
     for (const frame of [FRAME, all]) {
@@ -159,7 +162,7 @@ describe('a channel of ptys', () => {
     }
     expect(b.heard).toEqual([...FRAME, ...all]);
     expect(a.heard).toEqual([]);
-    expect(stage.bench.statistics()).toMatchObject({ frames: 2, heard: 4, collisions: 0 });
+    expect(stage.emulator.statistics()).toMatchObject({ frames: 2, heard: 4, collisions: 0 });
   });
 
   test('simultaneous frames collide', async () => {
@@ -168,14 +171,14 @@ describe('a channel of ptys', () => {
     // A busy machine may delay one write until the other frame is over, so both try until they meet.
     let frame: number[] = [];
     await until('two frames collide', async () => {
-      const { frames } = stage.bench.statistics();
+      const { frames } = stage.emulator.statistics();
       frame = [...FRAME, frames];
       hosts[0]!.write(frame);
       hosts[1]!.write(frame);
-      await until('both were on the air', () => stage.bench.statistics().frames >= frames + 2);
-      return stage.bench.statistics().collisions > 0;
+      await until('both were on the air', () => stage.emulator.statistics().frames >= frames + 2);
+      return stage.emulator.statistics().collisions > 0;
     });
-    expect(stage.bench.statistics().collisions).toBe(2);
+    expect(stage.emulator.statistics().collisions).toBe(2);
     await stage.connected(hosts[0]!, hosts[2]!);
     expect(hosts[2]!.hears(frame)).toBe(false);
   });
@@ -185,8 +188,11 @@ describe('a channel of ptys', () => {
     const a = await stage.host(0);
     for (const first of [1, 2, 3]) {
       a.write([first, 0xdd, 0xdd]);
-      await until('it was sent', () => stage.bench.statistics().frames === first);
-      await until('and heard by the modules', () => stage.bench.statistics().heard === 2 * first);
+      await until('it was sent', () => stage.emulator.statistics().frames === first);
+      await until(
+        'and heard by the modules',
+        () => stage.emulator.statistics().heard === 2 * first,
+      );
     }
     await sleep(100);
     const b = await stage.host(1);
@@ -201,10 +207,10 @@ describe('a channel of ptys', () => {
     for (const baud of [57_600, 9600, 57_600]) {
       const b = await stage.host(1, baud, false);
       b.write(FRAME);
-      const before = stage.bench.statistics().heard;
-      await until('it was sent', () => stage.bench.statistics().heard > before);
+      const before = stage.emulator.statistics().heard;
+      await until('it was sent', () => stage.emulator.statistics().heard > before);
       await b.close();
-      await until('the ether notices', () => stage.benchEvents.at(-1)?.event === 'closed');
+      await until('the ether notices', () => stage.events.at(-1)?.event === 'closed');
     }
     await until('the last one is read', () => endsWith(a.heard, FRAME));
     expect(a.heard.slice(0, FRAME.length)).toEqual(FRAME);
@@ -262,8 +268,7 @@ test('a port whose path cannot be created again is reported', async () => {
   rmSync(dirname(stage.paths[0]!), { recursive: true });
   await host.close();
   // The other ports have lost their paths too, and may report that first.
-  const trouble = () =>
-    stage.benchEvents.find((one) => one.event === 'trouble' && one.port === 'r1');
+  const trouble = () => stage.events.find((one) => one.event === 'trouble' && one.port === 'r1');
   await until('the ether reports r1', () => trouble() !== undefined);
   expect(trouble()).toMatchObject({ reason: expect.stringContaining('ENOENT') });
 });
@@ -274,7 +279,7 @@ describe('a wrong speed', () => {
     const [a, b] = [await stage.host(0, 9600, false), await stage.host(1)];
     a.write(FRAME);
     await until('something is heard', () => b.heard.length > 0);
-    await until('it is over', () => stage.bench.statistics().heard >= 2);
+    await until('it is over', () => stage.emulator.statistics().heard >= 2);
     expect(b.hears(FRAME)).toBe(false);
   });
 
@@ -284,9 +289,9 @@ describe('a wrong speed', () => {
     const c = await stage.host(2);
     // The ether learns the speed of a listener a moment after the port was opened.
     await until('the wrong one hears garbage', async () => {
-      const { frames } = stage.bench.statistics();
+      const { frames } = stage.emulator.statistics();
       a.write(FRAME);
-      await until('it was sent', () => stage.bench.statistics().frames > frames);
+      await until('it was sent', () => stage.emulator.statistics().frames > frames);
       return b.heard.some((byte, at) => byte !== FRAME[at % FRAME.length]);
     });
     await until('the right one hears it', () => c.hears(FRAME));
@@ -313,7 +318,7 @@ describe('unplug', () => {
     await until('the program is told', () => b.closed === true);
     expect(existsSync(stage.paths[1]!)).toBe(false);
     a.write([9, 9, 9]);
-    await until('it was sent', () => stage.bench.statistics().frames === 3);
+    await until('it was sent', () => stage.emulator.statistics().frames === 3);
 
     expect(await stage.command('plug r2')).toMatchObject({ command: 'plug r2', ok: true });
     const again = await stage.host(1);
@@ -346,7 +351,8 @@ describe('unplug', () => {
   });
 });
 
-const isLoss = (one: EtherBenchEvent): boolean => one.event === 'air' && one.what.event === 'lost';
+const isLoss = (one: EtherEmulatorEvent): boolean =>
+  one.event === 'air' && one.what.event === 'lost';
 
 describe('commands', () => {
   test('jam: receivers get noise instead of frames', async () => {
@@ -356,7 +362,7 @@ describe('commands', () => {
     expect(await stage.command('jam 5m')).toMatchObject({ command: 'jam 5m', ok: true });
     a.write(FRAME);
     await until('noise is read', () => b.heard.length > 0);
-    await until('both have lost it', () => stage.benchEvents.filter(isLoss).length === 2);
+    await until('both have lost it', () => stage.events.filter(isLoss).length === 2);
     expect(b.hears(FRAME)).toBe(false);
   });
 
@@ -365,9 +371,7 @@ describe('commands', () => {
     const [a, b] = [await stage.host(0), await stage.host(1)];
     await stage.command('jam 100ms');
     await until('the noise ends', () =>
-      stage.benchEvents.some(
-        (one) => one.event === 'air' && one.what.event === 'jam' && !one.what.on,
-      ),
+      stage.events.some((one) => one.event === 'air' && one.what.event === 'jam' && !one.what.on),
     );
     b.write(FRAME);
     await until('then all is well', () => a.hears(FRAME));
@@ -376,15 +380,15 @@ describe('commands', () => {
   test('loss and cut drop frames until they are undone', async () => {
     const stage = await Stage.open();
     const [a, b, c] = [await stage.host(0), await stage.host(1), await stage.host(2)];
-    const { bench } = stage;
+    const { emulator } = stage;
     const passes = async (frame: readonly number[]) => {
-      const { frames } = bench.statistics();
+      const { frames } = emulator.statistics();
       a.write(frame);
-      await until('it was sent', () => bench.statistics().frames > frames);
+      await until('it was sent', () => emulator.statistics().frames > frames);
     };
     await stage.command('loss 100');
     await passes([1, 1, 1]);
-    await until('both have lost it', () => bench.statistics().lost.struck === 2);
+    await until('both have lost it', () => emulator.statistics().lost.struck === 2);
     await stage.command('loss 0');
     await stage.command('cut r1 r2');
     await passes(FRAME);
@@ -400,8 +404,8 @@ describe('commands', () => {
     expect(await stage.command('stats')).toMatchObject({ ok: true, statistics: { frames: 0 } });
     expect(await stage.command('help')).toMatchObject({ ok: true });
     expect(await stage.command('dance')).toMatchObject({ ok: false, command: 'dance' });
-    expect(await stage.bench.command('')).toBe(true);
-    expect(await stage.bench.command('quit')).toBe(false);
+    expect(await stage.emulator.command('')).toBe(true);
+    expect(await stage.emulator.command('quit')).toBe(false);
   });
 });
 
@@ -427,7 +431,7 @@ describe('paths', () => {
     symlinkSync('/dev/pts/9999', path);
     const stage = await opening(path);
     expect(readlinkSync(path)).not.toBe('/dev/pts/9999');
-    stage.bench.destroy();
+    stage.emulator.destroy();
   });
 
   test('the path of a running ether is refused', async () => {
@@ -441,11 +445,11 @@ describe('paths', () => {
   test('destroy removes every link and socat, and frees the paths', async () => {
     const stage = await Stage.open();
     const socats = stage.paths.map(socatOf);
-    stage.bench.destroy();
+    stage.emulator.destroy();
     for (const path of stage.paths) expect(existsSync(path)).toBe(false);
     await until('all socats have ended', () => socats.every((pid) => !isSocat(pid)));
     const again = await opening(stage.paths[0]!);
-    again.bench.destroy();
+    again.emulator.destroy();
   });
 
   test('destroy keeps a path that another program has replaced', async () => {
@@ -453,7 +457,7 @@ describe('paths', () => {
     const path = stage.paths[0]!;
     unlinkSync(path);
     writeFileSync(path, 'mine');
-    stage.bench.destroy();
+    stage.emulator.destroy();
     expect(readFileSync(path, 'utf8')).toBe('mine');
   });
 });

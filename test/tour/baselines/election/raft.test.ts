@@ -3,7 +3,7 @@ import { type Candidate, textbook } from '../../../../tour/baselines/election/ca
 import type { Disk } from '../../../../tour/baselines/election/election.ts';
 import { raft } from '../../../../tour/baselines/election/raft.ts';
 import { successions } from '../../../../tour/election/compare.ts';
-import { electionOutcomes } from '../../../../tour/election/strike.ts';
+import { electionOutcomes } from '../../../../tour/election/faults.ts';
 import { electionContract, setupWith } from '../../../contracts/election.ts';
 
 const candidate = textbook(raft);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
 import { candidates } from '../../../../tour/baselines/election/candidates.ts';
-import { electionOutcomes } from '../../../../tour/election/strike.ts';
+import { electionOutcomes } from '../../../../tour/election/faults.ts';
 import { PROFILES } from '../../../../tour/profiles.ts';
 import { setupWith } from '../../../contracts/election.ts';
 

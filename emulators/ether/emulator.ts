@@ -1,5 +1,5 @@
 /**
- * The bench that `roost ether` runs: one ether, and a pty for each member. It also executes the
+ * The emulator that `roost ether` runs: one ether, and a pty for each member. It also executes the
  * commands typed while it runs.
  */
 import { execFile } from 'node:child_process';
@@ -7,12 +7,12 @@ import type { SharedProfile } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
 import { type Command, HELP, parseCommand } from './commands.ts';
 import { Ether } from './ether.ts';
-import { type EtherBenchEvent, type Port, statisticsText } from './events.ts';
+import { type EtherEmulatorEvent, type Port, statisticsText } from './events.ts';
 import { type Commands, type Family, makeModule } from './modules/make.ts';
 import { EtherPort } from './port.ts';
 import type { Statistics } from './tally.ts';
 
-export interface BenchOptions {
+export interface EmulatorOptions {
   readonly ports: readonly Port[];
   readonly profile: SharedProfile;
   readonly family: Family;
@@ -23,17 +23,17 @@ export interface BenchOptions {
   /** The probability that a receiver loses a packet, 0 to 1. */
   readonly loss: number;
   readonly timeline: Timeline;
-  readonly onBenchEvent: (benchEvent: EtherBenchEvent) => void;
+  readonly onEvent: (event: EtherEmulatorEvent) => void;
 }
 
-export class EtherBench {
-  private readonly options: BenchOptions;
+export class EtherEmulator {
+  private readonly options: EmulatorOptions;
   private readonly names: readonly string[];
   private readonly ether: Ether;
   private readonly ports: EtherPort[] = [];
 
-  private constructor(options: BenchOptions) {
-    const { ports, profile, family, commands, baud, seed, loss, timeline, onBenchEvent } = options;
+  private constructor(options: EmulatorOptions) {
+    const { ports, profile, family, commands, baud, seed, loss, timeline, onEvent } = options;
     this.options = options;
     this.names = ports.map(({ id }) => id);
     this.ether = new Ether({
@@ -42,27 +42,27 @@ export class EtherBench {
       stations: ports.length,
       timeline,
       seed,
-      weather: { loss },
+      impairments: { loss },
       makeModule: (module, station) =>
         makeModule({ family, commands, baud, profile }, module, station),
       toHost: (station, bytes) => this.ports[station]?.write(bytes),
-      onEvent: (what) => onBenchEvent({ event: 'air', what }),
+      onEvent: (what) => onEvent({ event: 'air', what }),
     });
   }
 
   /** Resolves when all ports exist. On failure, removes them all and rejects with PortError. */
-  static async open(options: BenchOptions): Promise<EtherBench> {
-    const bench = new EtherBench(options);
+  static async open(options: EmulatorOptions): Promise<EtherEmulator> {
+    const emulator = new EtherEmulator(options);
     try {
       // Claim all paths before creating the first port.
-      for (const station of options.ports.keys()) await bench.takePort(station);
-      await Promise.all(bench.ports.map((port) => port.plug()));
+      for (const station of options.ports.keys()) await emulator.takePort(station);
+      await Promise.all(emulator.ports.map((port) => port.plug()));
     } catch (error) {
-      bench.destroy();
+      emulator.destroy();
       throw error;
     }
-    options.onBenchEvent({ event: 'ready', ports: options.ports });
-    return bench;
+    options.onEvent({ event: 'ready', ports: options.ports });
+    return emulator;
   }
 
   /** Executes one command line and emits the answer. Resolves to false after `quit`. */
@@ -70,22 +70,22 @@ export class EtherBench {
     const command = line.trim();
     if (command === '') return true;
     const parsed = parseCommand(command, this.names);
-    const { onBenchEvent } = this.options;
+    const { onEvent } = this.options;
     if (parsed.do === 'none') {
-      onBenchEvent({ event: 'answer', command, ok: false, text: parsed.wrong });
+      onEvent({ event: 'answer', command, ok: false, text: parsed.wrong });
       return true;
     }
     if (parsed.do === 'stats') {
       const statistics = this.statistics();
       const text = statisticsText(statistics);
-      onBenchEvent({ event: 'answer', command, ok: true, text, statistics });
+      onEvent({ event: 'answer', command, ok: true, text, statistics });
       return true;
     }
     const answer = await this.execute(parsed).then(
       (text) => ({ ok: true, text }),
       (error: unknown) => ({ ok: false, text: error instanceof Error ? error.message : 'failed' }),
     );
-    onBenchEvent({ event: 'answer', command, ...answer });
+    onEvent({ event: 'answer', command, ...answer });
     return parsed.do !== 'quit';
   }
 
@@ -99,7 +99,7 @@ export class EtherBench {
   }
 
   private async takePort(station: number): Promise<void> {
-    const { ports, timeline, onBenchEvent } = this.options;
+    const { ports, timeline, onEvent } = this.options;
     const { id, path } = ports[station]!;
     const port = await EtherPort.take({
       ether: this.ether,
@@ -107,8 +107,8 @@ export class EtherBench {
       path,
       nowMs: () => timeline.nowMs,
       speedOf: hostSpeed,
-      onOpen: (isOpen) => onBenchEvent({ event: isOpen ? 'open' : 'closed', port: id }),
-      onFailure: (reason) => onBenchEvent({ event: 'trouble', port: id, reason }),
+      onOpen: (isOpen) => onEvent({ event: isOpen ? 'open' : 'closed', port: id }),
+      onFailure: (reason) => onEvent({ event: 'trouble', port: id, reason }),
     });
     this.ports.push(port);
   }
@@ -127,7 +127,7 @@ export class EtherBench {
         ether.jam(command.forMs);
         return `jamming the channel for ${command.forMs / 1000} s`;
       case 'loss':
-        ether.setWeather({ loss: command.percent / 100 });
+        ether.setImpairments({ loss: command.percent / 100 });
         return `each receiver now loses ${command.percent} % of all frames`;
       case 'cut':
         ether.cut(this.names.indexOf(command.one), this.names.indexOf(command.other));

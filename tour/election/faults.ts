@@ -1,11 +1,11 @@
 /** Injects one fault at a time into an election, and judges safety and liveness. */
 import { LinkCuts } from '../../sim/faults/cuts.ts';
 import type { Candidate } from '../baselines/election/candidates.ts';
-import { verdictOf } from '../exclusion/strike.ts';
+import { verdictOf } from '../exclusion/faults.ts';
 import {
-  ELECTION_STRIKES,
+  ELECTION_FAULTS,
+  type ElectionFault,
   type ElectionOutcome,
-  type ElectionStrike,
   type Verdict,
 } from '../rows.ts';
 import type { RunSetup } from '../world.ts';
@@ -19,7 +19,7 @@ const LAST = 20;
 /** The beats allowed for agreeing on a leader afterwards. */
 const WATCHED = 60;
 
-interface Struck extends ElectionRun {
+interface FaultyRun extends ElectionRun {
   readonly leader: number;
   readonly robots: number;
   /** The robot that would succeed the leader without a further fault, and when. */
@@ -27,13 +27,13 @@ interface Struck extends ElectionRun {
 }
 
 /** Each function returns once agreement is possible again. */
-const ACTS: Readonly<Record<ElectionStrike, (struck: Struck) => void>> = {
+const ACTS: Readonly<Record<ElectionFault, (run: FaultyRun) => void>> = {
   loss({ reign, schedule, timing, leader }) {
     const { air } = reign.group;
-    const { weather } = air;
-    air.weather = { ...weather, loss: 0.1 };
+    const { impairments } = air;
+    air.impairments = { ...impairments, loss: 0.1 };
     schedule.after(LAST * timing.beatMs, () => {
-      air.weather = weather;
+      air.impairments = impairments;
     });
     reign.crash(leader);
   },
@@ -59,19 +59,19 @@ const ACTS: Readonly<Record<ElectionStrike, (struck: Struck) => void>> = {
     pass(LAST);
     reign.thaw(leader);
   },
-  partition(struck) {
-    const { robots, leader } = struck;
-    part(struck, [leader, ...othersOf(struck).slice(0, Math.ceil(robots / 2) - 2)]);
+  partition(run) {
+    const { robots, leader } = run;
+    part(run, [leader, ...othersOf(run).slice(0, Math.ceil(robots / 2) - 2)]);
   },
-  split(struck) {
-    const others = othersOf(struck);
-    struck.reign.crash(struck.leader);
-    part(struck, others.slice(0, others.length >> 1));
+  split(run) {
+    const others = othersOf(run);
+    run.reign.crash(run.leader);
+    part(run, others.slice(0, others.length >> 1));
   },
 };
 
 /** The robots other than the leader, in random order. */
-function othersOf({ random, robots, leader }: Struck): number[] {
+function othersOf({ random, robots, leader }: FaultyRun): number[] {
   const sortKeys = Array.from({ length: robots }, () => random.uint32());
   return [...sortKeys.keys()]
     .filter((robot) => robot !== leader)
@@ -79,7 +79,7 @@ function othersOf({ random, robots, leader }: Struck): number[] {
 }
 
 /** Partitions `side` from the rest for a while. */
-function part({ reign, pass, robots }: Struck, side: readonly number[]): void {
+function part({ reign, pass, robots }: FaultyRun, side: readonly number[]): void {
   const heal = new LinkCuts(reign.group.air, robots + 1).cut(
     (from, to) => side.includes(from) !== side.includes(to),
   );
@@ -88,32 +88,32 @@ function part({ reign, pass, robots }: Struck, side: readonly number[]): void {
 }
 
 export function electionOutcomes(candidate: Candidate, setup: RunSetup): ElectionOutcome[] {
-  return (Object.keys(ELECTION_STRIKES) as ElectionStrike[]).map((strike) => {
-    const count = strike === 'loss' ? RUNS_IN_LOSS : RUNS;
+  return (Object.keys(ELECTION_FAULTS) as ElectionFault[]).map((fault) => {
+    const count = fault === 'loss' ? RUNS_IN_LOSS : RUNS;
     const runs = Array.from({ length: count }, (_, run) =>
       runWithFault(
         candidate,
-        { ...setup, mayLose: strike === 'loss', seed: setup.seed + run },
-        strike,
+        { ...setup, mayLose: fault === 'loss', seed: setup.seed + run },
+        fault,
       ),
     );
-    return { strike, ...verdictOf(runs) };
+    return { strike: fault, ...verdictOf(runs) };
   });
 }
 
-function runWithFault(candidate: Candidate, setup: RunSetup, strike: ElectionStrike): Verdict {
+function runWithFault(candidate: Candidate, setup: RunSetup, fault: ElectionFault): Verdict {
   const electorate = settled(candidate, setup);
   const { reign, schedule, timing } = electorate;
   const { leader } = reign;
   // On some channels no leader is elected even without a fault.
   if (leader === null) return { safe: reign.doubleMs === null, live: false, recoveryMs: null };
-  const heir: Struck['heir'] = () => {
+  const heir: FaultyRun['heir'] = () => {
     const rehearsal = settled(candidate, setup);
     rehearsal.reign.crash(leader);
     rehearsal.reign.settle(rehearsal.schedule.nowMs + WATCHED * timing.beatMs);
     return rehearsal.reign.lastElected!;
   };
-  ACTS[strike]({ ...electorate, leader, robots: setup.robots, heir });
+  ACTS[fault]({ ...electorate, leader, robots: setup.robots, heir });
   const healedMs = schedule.nowMs;
   const endMs = healedMs + WATCHED * timing.beatMs;
   reign.settle(endMs);

@@ -1,11 +1,11 @@
 /** Injects one fault at a time while a robot is on the pad, and judges safety and liveness. */
-import type { Weather } from '../../sim/air/weather.ts';
+import type { Impairments } from '../../sim/air/impairments.ts';
 import { LinkCuts } from '../../sim/faults/cuts.ts';
 import { quantile } from '../../sim/report/statistics.ts';
 import { RandomStream } from '../../sim/world/random-stream.ts';
 import type { Contender } from '../baselines/exclusion/contenders.ts';
 import { timingAt } from '../profiles.ts';
-import { type Outcome, STRIKES, type Strike, type Verdict } from '../rows.ts';
+import { INJECTED_FAULTS, type InjectedFault, type Outcome, type Verdict } from '../rows.ts';
 import { frameMsAt, type RunSetup, stageOf } from '../world.ts';
 import type { ExclusionRun } from './exclusion-run.ts';
 
@@ -24,17 +24,17 @@ const LAST = 2;
 const WATCHED = 30;
 
 /** These faults last for the whole run. */
-const WEATHERS: Partial<Record<Strike, (frameMs: number) => Partial<Weather>>> = {
+const IMPAIRMENTS: Partial<Record<InjectedFault, (frameMs: number) => Partial<Impairments>>> = {
   loss: () => ({ loss: 0.1 }),
   delay: (frameMs) => ({ late: 0.3, lateMs: 10 * frameMs }),
 };
 
 export function outcomesOf(contender: Contender, setup: RunSetup): Outcome[] {
-  return (Object.keys(STRIKES) as Strike[]).map((strike) => {
+  return (Object.keys(INJECTED_FAULTS) as InjectedFault[]).map((fault) => {
     const runs = Array.from({ length: RUNS }, (_, run) =>
-      runWithFault(contender, { ...setup, seed: setup.seed + run }, strike),
+      runWithFault(contender, { ...setup, seed: setup.seed + run }, fault),
     );
-    return { strike, ...verdictOf(runs) };
+    return { strike: fault, ...verdictOf(runs) };
   });
 }
 
@@ -48,13 +48,13 @@ export function verdictOf(runs: readonly Verdict[]): Verdict {
   };
 }
 
-function runWithFault(contender: Contender, setup: RunSetup, strike: Strike): Verdict {
+function runWithFault(contender: Contender, setup: RunSetup, fault: InjectedFault): Verdict {
   const frameMs = frameMsAt(setup.profile);
   const { leaseMs } = timingAt(setup.profile, setup.robots);
-  const weather = WEATHERS[strike]?.(frameMs);
+  const impairments = IMPAIRMENTS[fault]?.(frameMs);
   const stage = stageOf(
     contender,
-    { ...setup, weather, mayLose: strike !== 'delay' },
+    { ...setup, impairments, mayLose: fault !== 'delay' },
     { wants: 'all', stayMs: STAY * leaseMs, pauseMs: STAY * leaseMs },
   );
   const { contest, world } = stage;
@@ -66,12 +66,12 @@ function runWithFault(contender: Contender, setup: RunSetup, strike: Strike): Ve
   );
   // Inject the fault mid-stay, once the admission has been acknowledged.
   schedule.run(schedule.nowMs + random.between(0.2, 0.8) * STAY * leaseMs);
-  const struckMs = schedule.nowMs;
+  const injectedAtMs = schedule.nowMs;
   const holder = contest.inside[0] ?? null;
   const first = contest.entries.length;
-  const heal = injectFault(contest, robots, strike, random);
+  const heal = injectFault(contest, robots, fault, random);
   if (heal) {
-    schedule.run(struckMs + (strike.endsWith('restart') ? RESTART : LAST) * leaseMs);
+    schedule.run(injectedAtMs + (fault.endsWith('restart') ? RESTART : LAST) * leaseMs);
     heal();
   }
   const entriesAtHeal = contest.entries.length;
@@ -86,7 +86,7 @@ function runWithFault(contender: Contender, setup: RunSetup, strike: Strike): Ve
   return {
     safe: contest.overlapMs === null,
     live: served(),
-    recoveryMs: next ? next.enteredMs - struckMs : null,
+    recoveryMs: next ? next.enteredMs - injectedAtMs : null,
   };
 }
 
@@ -94,13 +94,13 @@ function runWithFault(contender: Contender, setup: RunSetup, strike: Strike): Ve
 function injectFault(
   contest: ExclusionRun,
   robots: number,
-  strike: Strike,
+  fault: InjectedFault,
   random: RandomStream,
 ): (() => void) | null {
   const { group } = contest;
   const holder = contest.inside[0] ?? 0;
   const coordinator = group.coordinator ?? random.pick(contest.waiting);
-  switch (strike) {
+  switch (fault) {
     case 'loss':
     case 'delay':
       return null;

@@ -1,14 +1,14 @@
-/** What the weather does to copies, and that it is asked no more than it must. */
+/** How impairments affect the copies of a frame, and which random decisions they draw. */
 import { describe, expect, test } from 'vitest';
 import type { FrameFault } from '../../../sim/air/decisions.ts';
-import { CALM, type Weather } from '../../../sim/air/weather.ts';
+import { CALM, type Impairments } from '../../../sim/air/impairments.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { frame, SeededDecisions, Stage } from './stage.ts';
 
 const LAN = RADIO_PROFILES.lan;
 
-function stageIn(weather: Partial<Weather>, decisions = new SeededDecisions(1)): Stage {
-  return new Stage({ profile: LAN, stations: 3, weather, decisions });
+function stageIn(impairments: Partial<Impairments>, decisions = new SeededDecisions(1)): Stage {
+  return new Stage({ profile: LAN, stations: 3, impairments, decisions });
 }
 
 test('calm air gives everybody the very same bytes and asks fate nothing', () => {
@@ -107,7 +107,7 @@ describe('one kind of bad luck, always', () => {
     const stage = stageIn({ merges: 1 });
     stage.sendAt(0, 0, 3);
     stage.timeline.at(5, () => {
-      stage.air.weather = { ...CALM };
+      stage.air.impairments = { ...CALM };
       stage.air.stationDown(2);
     });
     stage.sendAt(10, 0, 1);
@@ -133,7 +133,7 @@ test('damage adds up: a frame may be cut, flipped and late at once', () => {
   }
 });
 
-test.each<[key: keyof Weather, mishap: FrameFault]>([
+test.each<[key: keyof Impairments, mishap: FrameFault]>([
   ['loss', 'lose'],
   ['duplication', 'double'],
   ['late', 'delay'],
@@ -177,7 +177,7 @@ test('the same draws strike on a radio as on a LAN', () => {
     const stage = new Stage({
       profile,
       stations: 4,
-      weather: { loss: 0.3 },
+      impairments: { loss: 0.3 },
       decisions: new SeededDecisions(3),
     });
     for (let index = 0; index < 30; index += 1) stage.sendAt(1000 * index, index % 4);
@@ -192,10 +192,10 @@ test('the weather may change in the middle of a run', () => {
   const stage = stageIn({});
   for (const atMs of [0, 10, 20]) stage.sendAt(atMs, 0);
   stage.timeline.at(5, () => {
-    stage.air.weather.loss = 1;
+    stage.air.impairments.loss = 1;
   });
   stage.timeline.at(15, () => {
-    stage.air.weather.loss = 0;
+    stage.air.impairments.loss = 0;
   });
   stage.timeline.run();
   expect(stage.at(1)).toEqual(['0', '0 struck', '0']);

@@ -1,6 +1,6 @@
-/** "Weather": random impairments of the air, as probabilities per copy of a frame. */
+/** Random impairments of the air, as probabilities per copy of a frame. */
 
-export interface Weather {
+export interface Impairments {
   /** Share of copies that are lost independently. */
   loss: number;
   /** Share that a repeater sends a second time, by up to `lateMs` later. */
@@ -21,7 +21,7 @@ export interface Weather {
 /**
  * The Gilbert-Elliott model (E. N. Gilbert, "Capacity of a burst-noise channel", 1960; E. O.
  * Elliott, 1963): a link is good or bad, and may change state before each frame. In the good state
- * only `Weather.loss` applies.
+ * only `Impairments.loss` applies.
  *
  * In the long run, begin / (begin + end) of the frames meet a bad link, in runs of 1 / end frames.
  */
@@ -34,7 +34,7 @@ export interface Burst {
   readonly loss: number;
 }
 
-export const CALM: Readonly<Weather> = {
+export const CALM: Readonly<Impairments> = {
   loss: 0,
   duplication: 0,
   late: 0,
@@ -46,14 +46,14 @@ export const CALM: Readonly<Weather> = {
 };
 
 /** Whether every copy arrives intact and on time. */
-export function isCalm(weather: Weather): boolean {
+export function isCalm(impairments: Impairments): boolean {
   return (
-    weather.loss === 0 &&
-    weather.burst === null &&
-    weather.late === 0 &&
-    weather.duplication === 0 &&
-    weather.flips === 0 &&
-    weather.cuts === 0 &&
-    weather.merges === 0
+    impairments.loss === 0 &&
+    impairments.burst === null &&
+    impairments.late === 0 &&
+    impairments.duplication === 0 &&
+    impairments.flips === 0 &&
+    impairments.cuts === 0 &&
+    impairments.merges === 0
   );
 }

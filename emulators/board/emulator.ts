@@ -1,27 +1,37 @@
 /**
- * The bench that `roost board` runs: one physical world, and a virtual board on a pty for each
+ * The emulator that `roost board` runs: one physical world, and a virtual board on a pty for each
  * member. It also executes the commands typed while it runs.
  */
 
 import { RandomStream } from '../../sim/world/random-stream.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
 import { type Command, HELP, type Names, parseCommand } from './commands.ts';
-import { type BoardBenchEvent, eventOfChange, type Statistics, statisticsText } from './events.ts';
+import {
+  type BoardEmulatorEvent,
+  eventOfChange,
+  type Statistics,
+  statisticsText,
+} from './events.ts';
 import { applyWorldCommand } from './faults.ts';
 import { Pacer } from './mcu/pace.ts';
 import { BoardPort } from './port.ts';
-import { type BenchSetup, makeBenchSetup, type PadMember, type RobotMember } from './setup.ts';
+import {
+  type EmulatorSetup,
+  makeEmulatorSetup,
+  type PadMember,
+  type RobotMember,
+} from './setup.ts';
 import { Stage } from './stage.ts';
 
-export type BenchMember = (RobotMember | PadMember) & {
+export type EmulatedMember = (RobotMember | PadMember) & {
   /** The path of the board's port. */
   readonly path: string;
   /** The setting that specifies the path, for error messages. */
   readonly setting: string;
 };
 
-interface BenchOptions {
-  readonly members: readonly BenchMember[];
+interface EmulatorOptions {
+  readonly members: readonly EmulatedMember[];
   /** Robots and pads without a board. */
   readonly bodies: { readonly robots: readonly string[]; readonly pads: readonly string[] };
   /** How many times faster than real time batteries charge and drain. */
@@ -34,12 +44,12 @@ interface BenchOptions {
   /** Returns the Intel HEX text of a firmware by name or path. Throws a user-readable error. */
   readonly hexOf: (name: string) => string;
   /** `atMs` is the event's time on the timeline, which may be a few milliseconds in the past. */
-  readonly onBenchEvent: (benchEvent: BoardBenchEvent, atMs: number) => void;
+  readonly onEvent: (event: BoardEmulatorEvent, atMs: number) => void;
 }
 
-export class BoardBench {
-  private readonly options: BenchOptions;
-  private readonly setup: BenchSetup;
+export class BoardEmulator {
+  private readonly options: EmulatorOptions;
+  private readonly setup: EmulatorSetup;
   private readonly stage: Stage;
   private readonly pace: Pacer;
   private readonly names: Names;
@@ -50,16 +60,16 @@ export class BoardBench {
   private aheadMs = 0;
   private reportedMissedMs = 0;
 
-  private constructor(options: BenchOptions) {
+  private constructor(options: EmulatorOptions) {
     const { members, bodies, timeline } = options;
     this.options = options;
     this.startMs = timeline.nowMs;
     this.noise = new RandomStream(options.seed, 'garbage');
-    this.setup = makeBenchSetup({
+    this.setup = makeEmulatorSetup({
       ...options,
       nowMs: this.startMs,
       onChange: (change, atMs) => this.emit(eventOfChange(change), atMs),
-      onBenchEvent: (benchEvent) => this.emit(benchEvent),
+      onEvent: (event) => this.emit(event),
     });
     const { world, boards } = this.setup;
     this.stage = new Stage(world, boards);
@@ -77,25 +87,25 @@ export class BoardBench {
   }
 
   /** Resolves when all ports exist. On failure, removes them all and rejects with PortError. */
-  static async open(options: BenchOptions): Promise<BoardBench> {
-    const bench = new BoardBench(options);
+  static async open(options: EmulatorOptions): Promise<BoardEmulator> {
+    const emulator = new BoardEmulator(options);
     try {
       // Claim all paths before creating the first port.
-      for (const index of options.members.keys()) await bench.takePort(index);
-      await Promise.all(bench.ports.map((port) => port.plug()));
+      for (const index of options.members.keys()) await emulator.takePort(index);
+      await Promise.all(emulator.ports.map((port) => port.plug()));
     } catch (error) {
-      bench.destroy();
+      emulator.destroy();
       throw error;
     }
     const boards = options.members.map(({ id, role, path }) => ({ id, role, path }));
-    options.onBenchEvent({ event: 'ready', boards }, options.timeline.nowMs);
-    bench.pace.add({
+    options.onEvent({ event: 'ready', boards }, options.timeline.nowMs);
+    emulator.pace.add({
       get nowMs() {
-        return bench.stage.nowMs;
+        return emulator.stage.nowMs;
       },
-      advance: (toMs) => bench.advance(toMs),
+      advance: (toMs) => emulator.advance(toMs),
     });
-    return bench;
+    return emulator;
   }
 
   /** Executes one command line and emits the answer. Resolves to false after `quit`. */
@@ -168,8 +178,8 @@ export class BoardBench {
     this.stage.advance(toMs);
   }
 
-  private emit(benchEvent: BoardBenchEvent, atMs = this.setup.world.nowMs): void {
-    this.options.onBenchEvent(benchEvent, atMs + this.aheadMs);
+  private emit(event: BoardEmulatorEvent, atMs = this.setup.world.nowMs): void {
+    this.options.onEvent(event, atMs + this.aheadMs);
   }
 
   private async takePort(index: number): Promise<void> {

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { EtherBench } from '../../../emulators/ether/bench.ts';
+import { EtherEmulator } from '../../../emulators/ether/emulator.ts';
 import { EtherPort } from '../../../emulators/ether/port.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
@@ -10,7 +10,7 @@ test('the bench confirms each command', async () => {
   const take = vi.spyOn(EtherPort, 'take').mockResolvedValue(port);
   onTestFinished(() => take.mockRestore());
   const answers: string[] = [];
-  const bench = await EtherBench.open({
+  const emulator = await EtherEmulator.open({
     ports: [{ id: 'r1', path: 'r1.port' }],
     profile: RADIO_PROFILES.sik,
     family: 'transparent',
@@ -19,9 +19,9 @@ test('the bench confirms each command', async () => {
     seed: 1,
     loss: 0,
     timeline: new Schedule(),
-    onBenchEvent: (event) => event.event === 'answer' && answers.push(event.text),
+    onEvent: (event) => event.event === 'answer' && answers.push(event.text),
   });
-  for (const line of ['unplug r1', 'plug r1', 'jam 5m']) await bench.command(line);
+  for (const line of ['unplug r1', 'plug r1', 'jam 5m']) await emulator.command(line);
   expect(answers).toMatchInlineSnapshot(`
     [
       "r1 unplugged",

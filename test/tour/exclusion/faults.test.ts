@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { contenders, TEXTBOOKS } from '../../../tour/baselines/exclusion/contenders.ts';
-import { outcomesOf } from '../../../tour/exclusion/strike.ts';
+import { outcomesOf } from '../../../tour/exclusion/faults.ts';
 import { PROFILES } from '../../../tour/profiles.ts';
-import { STRIKES, strikesWhere } from '../../../tour/rows.ts';
+import { faultsWhere, INJECTED_FAULTS } from '../../../tour/rows.ts';
 import { isCampaign } from '../../support/campaign.ts';
 
 const SETUP = { profile: PROFILES.lan[0]!, robots: 5, medium: 'broadcast', seed: 7 } as const;
@@ -14,8 +14,8 @@ if (isCampaign())
   test('Roost stays safe and makes progress under every fault', () => {
     const roost = contenders(nodeCrypto).find(({ name }) => name === 'Roost')!;
     const outcomes = outcomesOf(roost, SETUP);
-    expect(strikesWhere({ outcomes }, ({ safe }) => safe)).toEqual(Object.keys(STRIKES));
-    expect(strikesWhere({ outcomes }, ({ live }) => live)).toEqual(Object.keys(STRIKES));
+    expect(faultsWhere({ outcomes }, ({ safe }) => safe)).toEqual(Object.keys(INJECTED_FAULTS));
+    expect(faultsWhere({ outcomes }, ({ live }) => live)).toEqual(Object.keys(INJECTED_FAULTS));
   });
 
 describe('the textbook algorithms', () => {
