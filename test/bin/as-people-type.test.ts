@@ -63,7 +63,7 @@ test('a list of ids may have spaces in it, and a comma at its end', () => {
   expect(commaSeparated('r1, r2,', ['r0'])).toEqual(['r0', 'r1', 'r2']);
 });
 
-test('dashes of a word processor are told', () => {
+test('typographic dashes are reported', () => {
   const output =
     (...args: string[]) =>
     () =>
@@ -75,7 +75,7 @@ test('dashes of a word processor are told', () => {
   expect(output('robot', '-c', 'Sommer – Herbst.yaml')).not.toThrow();
 });
 
-test('a wrong URL is repeated only where it has no password', () => {
+test('an error repeats an invalid URL only if it has no password', () => {
   expect(() => brokerUrl('mqtt://me:s3cret%x@hub')).toThrow(
     expect.objectContaining({ name: 'ExitError', message: expect.not.stringContaining('s3cret') }),
   );

@@ -15,7 +15,7 @@ test.each([
 });
 
 test.each(['', '5', 's', '-5s', '0s', '5w', '1e3s', '5s5s', '.5s', `${'9'.repeat(400)}s`])(
-  '%s is no duration',
+  '%s is rejected as a duration',
   (text) => {
     expect(parseDuration(text)).toBeNull();
   },

@@ -3,7 +3,7 @@ import { parseMemberArgs } from '../../bin/member-args.ts';
 
 const args = (line: string) => parseMemberArgs(line.split(' '));
 
-test('what the units type is understood without the whole program', () => {
+test('the command lines of the systemd units are parsed without the full program', () => {
   expect(args('robot r1 -c /etc/roost/swarm.yaml')).toEqual({
     role: 'robot',
     id: 'r1',
@@ -21,7 +21,7 @@ test('what the units type is understood without the whole program', () => {
   expect(args('robot r1')).toMatchObject({ config: 'swarm.yaml', logLevel: 'info' });
 });
 
-test('robots that are all alike are started without an id', () => {
+test('identical robots start without an ID', () => {
   expect(args('robot')).toMatchObject({ role: 'robot', id: undefined, config: 'swarm.yaml' });
   expect(args('robot -c s.yaml')).toMatchObject({ id: undefined, config: 's.yaml' });
   // As a unit has it whose board was given none.
@@ -43,6 +43,6 @@ test.each([
   'robot r1 --metrics 9464',
   'robot r1 r2 r3',
   'pad  -c x',
-])('the whole program answers: roost %s', (line) => {
+])('roost %s is left to the full program', (line) => {
   expect(args(line)).toBeNull();
 });

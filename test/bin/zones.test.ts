@@ -30,7 +30,7 @@ function zonesOf(text: string = TEXT) {
   return loadZones(file, { env: {} });
 }
 
-test('check has a line for each, and says what will go wrong', () => {
+test('check prints a line for each zone, and its warnings', () => {
   const text = zonesSummary(zonesOf(TEXT.replace('../', './')), ({ zone }) =>
     zone === 'west' ? ['it rains'] : [],
   );
@@ -54,7 +54,7 @@ const TRAVELLED = TEXT.replace(
   'west: { robots: [{ ids: "west-r1..3", board: virtual }, { id: courier, visitor: true, board: virtual }, { id: east-r1, visitor: true, board: virtual }],',
 );
 
-test('a robot that travels is one robot, and has the radio of each of its zones', () => {
+test('a traveling robot counts once, and has the radio of each of its zones', () => {
   const zones = zonesOf(TRAVELLED);
   const text = zonesSummary(zones, () => []);
   expect(text.split('\n').slice(0, 3).join('\n').replace(`${folder}/`, '')).toMatchInlineSnapshot(`
@@ -78,7 +78,7 @@ test('a robot that travels is one robot, and has the radio of each of its zones'
   expect(Object.keys(newFold(zones).fold.view().robots)).toHaveLength(6);
 });
 
-test('its board is given the files of all its zones', () => {
+test("a traveling robot's board gets the files of all its zones", () => {
   zonesOf(TRAVELLED.replace('../swarm.key', './%zone.key'));
   for (const zone of ['east', 'west'])
     writeFileSync(join(folder, `${zone}.key`), newKeyText(), { mode: 0o600 });
@@ -115,7 +115,7 @@ test('its board is given the files of all its zones', () => {
   ]);
 });
 
-test('the monitor expects the members of all, and needs one broker', () => {
+test('the monitor expects the members of all zones, and requires one broker', () => {
   const { fold } = newFold(zonesOf());
   const { robots, pads, zones } = fold.view();
   expect([robots, pads, zones].map((part) => Object.keys(part).length)).toEqual([6, 2, 2]);
@@ -127,7 +127,7 @@ test('the monitor expects the members of all, and needs one broker', () => {
   expect(telemetryUrls(zonesOf())).toEqual(['mqtt://hub']);
 });
 
-test('at the broker each member has the radio of its zone, and the administrator all', () => {
+test('a member may use the radio topic of its zone, and the administrator those of all zones', () => {
   const radios = new Map(
     brokerUsers(zonesOf()).map(({ id, rights }) => [
       id,

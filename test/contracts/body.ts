@@ -73,7 +73,7 @@ export function bodyContract(
   };
 
   describe(`${name} is a Body`, { timeout: timeoutMs }, () => {
-    test('its first report is of a robot that is away, well, and knows its charge', () =>
+    test('its first report is away, without a fault, and has a battery level', () =>
       withBody(async (under) => {
         const { place, batteryPercent, fault, alarm } = under.body.report();
         expect({ place, fault, alarm }).toEqual({ place: 'away', fault: null, alarm: null });
@@ -96,7 +96,7 @@ export function bodyContract(
         expect(places(under)).toEqual(['away', 'approaching', 'docked']);
       }));
 
-    test('leaving ends away within the time that it has promised', () =>
+    test('undocking finishes within the stated time', () =>
       withBody(async (under) => {
         await dock(under);
         await under.pass(1000);
@@ -113,7 +113,7 @@ export function bodyContract(
         expect(places(under)).toEqual(['away', 'approaching', 'docked', 'leaving', 'away']);
       }));
 
-    test('it goes to the pad and back as often as it is told to', () =>
+    test('it docks and undocks repeatedly on command', () =>
       withBody(async (under) => {
         for (let round = 0; round < 3; round += 1) {
           await dock(under);
@@ -125,7 +125,7 @@ export function bodyContract(
         }
       }));
 
-    test('an approach that is given up ends away', () =>
+    test('a canceled approach ends away from the pad', () =>
       withBody(async (under) => {
         under.body.command({ do: 'approach', pad: 0 });
         await under.pass(500);
@@ -137,7 +137,7 @@ export function bodyContract(
         expect(under.body.report().place).toBe('away');
       }));
 
-    test('stop switches the motors off where it is, and leaving goes on from there', () =>
+    test('stop switches the motors off, and undocking continues from that position', () =>
       withBody(async (under) => {
         under.body.command({ do: 'approach', pad: 0 });
         await under.pass(500);
@@ -150,7 +150,7 @@ export function bodyContract(
         await at(under, 'away');
       }));
 
-    test('work and wait while it leaves keep it from nothing', () =>
+    test('work and wait do not interrupt undocking', () =>
       withBody(async (under) => {
         for (const command of ['work', 'wait'] as const) {
           await dock(under);
@@ -160,7 +160,7 @@ export function bodyContract(
         }
       }));
 
-    test('what makes no sense where it is changes nothing', () =>
+    test('a command that does not apply to its position is ignored', () =>
       withBody(async (under) => {
         // A body that has just started may be halfway to a pad. Only then can `leave` come first.
         for (const command of ['work', 'leave', 'wait', 'stop', 'leave'] as const) {
@@ -176,7 +176,7 @@ export function bodyContract(
         expect(places(under)).toEqual(['away', 'approaching', 'docked']);
       }));
 
-    test('no report comes from within a command, none comes twice, the last one is the present', () =>
+    test('reports are asynchronous and not repeated, and the last one is current', () =>
       withBody(async (under) => {
         for (const command of ['approach', 'leave', 'wait', 'work'] as const) {
           const before = under.reports.length;
@@ -221,7 +221,7 @@ export function bodyContract(
         }
       }));
 
-    test('once closed it says nothing more, and its motors are off', () =>
+    test('after close, it sends no reports and its motors are off', () =>
       withBody(async (under) => {
         under.body.command({ do: 'approach', pad: 0 });
         await under.pass(500);

@@ -79,7 +79,7 @@ export function padBodyContract(
   };
 
   describe(`${name} is a PadBody`, () => {
-    test('a pad that is well says so in whole', () =>
+    test('a healthy pad reports its complete state', () =>
       withPad(async ({ body, hands }) => {
         expect(body.report()).toEqual({
           contact: hands === null || sees.contact === false ? null : false,
@@ -88,7 +88,7 @@ export function padBodyContract(
         });
       }));
 
-    test('commands and closing are taken at any time', () =>
+    test('commands and close are accepted at any time', () =>
       withPad(async (pad) => {
         for (const forMs of [-1000, 0, 1, 1000]) on(pad, forMs);
         pad.body.command({ do: 'power', on: false });
@@ -100,7 +100,7 @@ export function padBodyContract(
 
     if (!sees.relay) return;
 
-    test('there is no power before a command, whatever stands there', () =>
+    test('power stays off until a command, even with a robot on the pad', () =>
       withHands(async (pad, hands) => {
         hands.setContact(true);
         await pad.pass(1000);
@@ -122,7 +122,7 @@ export function padBodyContract(
       }),
     );
 
-    test('a command whose time is over gives no power', () =>
+    test('an expired command does not switch the power on', () =>
       withHands(async (pad, hands) => {
         hands.setContact(true);
         await pad.pass(FOLLOWS_MS);
@@ -132,7 +132,7 @@ export function padBodyContract(
         expect(hands.relayChanges.filter(({ closed }) => closed)).toEqual([]);
       }));
 
-    test('power ends by itself at the end of the command', () =>
+    test('power switches off when the command expires', () =>
       withHands(async (pad, hands) => {
         const endMs = await flow(pad, hands, 1500);
         await pad.pass(2000);
@@ -143,7 +143,7 @@ export function padBodyContract(
         expect(pad.body.report().fault).toBeNull();
       }));
 
-    test('a command that is given anew goes on without a break', () =>
+    test('a renewed command keeps the power on without a gap', () =>
       withHands(async (pad, hands) => {
         await flow(pad, hands, 1500);
         const changes = hands.relayChanges.length;
@@ -155,7 +155,7 @@ export function padBodyContract(
         expect(hands.relayChanges).toHaveLength(changes);
       }));
 
-    test('a command that is given anew can be shorter', () =>
+    test('a renewed command can shorten the time', () =>
       withHands(async (pad, hands) => {
         await flow(pad, hands, 10_000);
         on(pad, 400);
@@ -207,7 +207,7 @@ export function padBodyContract(
       }),
     );
 
-    test('closing it opens the relay, and nothing is told afterwards', () =>
+    test('close opens the relay, and no report follows', () =>
       withHands(async (pad, hands) => {
         await flow(pad, hands, 10_000);
         const countBefore = pad.reports.length;

@@ -68,7 +68,7 @@ export function radioContract(name: string, makeAir: () => Promise<Air>): void {
     });
     afterAll(() => air.dispose());
 
-    test('what one sends, all others hear, byte for byte', async () => {
+    test('all other radios receive a frame unchanged', async () => {
       const [a, b, c] = [station(), station(), station()];
       await allUp(a, b, c);
       const frames = [
@@ -84,7 +84,7 @@ export function radioContract(name: string, makeAir: () => Promise<Air>): void {
       expect(c.heard).toEqual(frames.map(hex));
     });
 
-    test('everybody may speak', async () => {
+    test('every radio can send', async () => {
       const stations = [station(), station(), station()];
       await allUp(...stations);
       stations.forEach(({ radio }, i) => {
@@ -97,7 +97,7 @@ export function radioContract(name: string, makeAir: () => Promise<Air>): void {
       );
     });
 
-    test('a frame stays as it was heard, and may be changed by the sender after send', async () => {
+    test('a received frame is unaffected if the sender reuses its buffer', async () => {
       const kept: Uint8Array[] = [];
       const a = station();
       const b = stationOn((listener) =>
@@ -118,7 +118,7 @@ export function radioContract(name: string, makeAir: () => Promise<Air>): void {
       expect(kept[0]!.constructor).toBe(Uint8Array);
     });
 
-    test('a frame that is too long is lost, and does no harm', async () => {
+    test('an oversized frame is dropped without affecting the link', async () => {
       const [a, b] = [station(), station()];
       await allUp(a, b);
       a.radio.send(new Uint8Array(a.radio.mtuBytes + 1));
@@ -127,7 +127,7 @@ export function radioContract(name: string, makeAir: () => Promise<Air>): void {
       expect(b.heard).toEqual(['01']);
     });
 
-    test('before the link is up, send loses and does not throw', async () => {
+    test('send drops a frame without throwing before the link is up', async () => {
       const b = station();
       await allUp(b);
       const a = station();
@@ -137,7 +137,7 @@ export function radioContract(name: string, makeAir: () => Promise<Air>): void {
       expect(b.heard.filter((frame) => frame.startsWith('bb'))).toEqual([]);
     });
 
-    test('while the medium is down, links tell it, and nothing sent then arrives later', async () => {
+    test('an outage is reported, and frames sent during it never arrive', async () => {
       const [a, b] = [station(), station()];
       await allUp(a, b);
       let isDown = true;
@@ -158,7 +158,7 @@ export function radioContract(name: string, makeAir: () => Promise<Air>): void {
       expect(b.heard.filter((frame) => frame.startsWith('dd'))).toEqual([]);
     });
 
-    test('a closed radio neither hears nor speaks nor tells', async () => {
+    test('a closed radio does not receive, send or report', async () => {
       const [a, b] = [station(), station()];
       await allUp(a, b);
       a.radio.send(bytes(0x01));
@@ -175,7 +175,7 @@ export function radioContract(name: string, makeAir: () => Promise<Air>): void {
       expect(a.links).toHaveLength(countBefore);
     });
 
-    test('closing before the link is up ends it all the same', async () => {
+    test('a radio can be closed before its link is up', async () => {
       const a = station();
       await a.radio.close();
       await sleep(100);

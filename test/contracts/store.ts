@@ -29,7 +29,7 @@ export function storeContract(name: string, open: () => StoreUnderTest): void {
         expect(durable()).toBeNull();
       }));
 
-    test('what was saved is found as it was', () =>
+    test('saved bytes are loaded unchanged', () =>
       withStore(async ({ store, durable }) => {
         const all = Uint8Array.from({ length: 256 }, (_, i) => i);
         for (const saved of [all, bytes(), bytes(0), all.slice(3, 9)]) {
@@ -61,7 +61,7 @@ export function storeContract(name: string, open: () => StoreUnderTest): void {
         expect(order).toEqual([0, 1, 2, 3, 4]);
       }));
 
-    test('the caller may use its array again at once', () =>
+    test('the caller may reuse its array immediately', () =>
       withStore(async ({ store, durable }) => {
         const reused = Buffer.from([1, 2, 3]);
         const first = store.save(reused);
@@ -70,7 +70,7 @@ export function storeContract(name: string, open: () => StoreUnderTest): void {
         expect(durable()).toEqual(bytes(1, 2, 3));
       }));
 
-    test('a save after quiet time works like the first', () =>
+    test('a save after an idle period works like the first', () =>
       withStore(async ({ store, durable }) => {
         await store.save(bytes(1));
         await new Promise((resolve) => setTimeout(resolve, 5));

@@ -28,7 +28,7 @@ test.each([
   expect(count.failures).toHaveLength(failed);
 });
 
-test('a failure says where it is, and what it said first', () => {
+test('a failure has its location and the start of its message', () => {
   const broken = {
     status: 'failed',
     fullName: 'a pad is free',

@@ -33,21 +33,21 @@ describe('bash', () => {
     return stdout.split('\n').filter((line) => line !== '');
   }
 
-  test('commands', () => {
+  test('completes commands', () => {
     expect(offered('ch')).toEqual(['charge', 'check']);
     expect(offered('')).toEqual(expect.arrayContaining(['demo', 'robot', 'doctor', 'help']));
   });
-  test('options of a command', () => {
+  test('completes the options of a command', () => {
     expect(offered('check', '--j')).toEqual(['--json']);
     expect(offered('robot', 'r1', '--tr')).toEqual(['--trace', '--trace-frames']);
   });
-  test('values', () => {
+  test('completes values', () => {
     expect(offered('demo', '--guard', '')).toEqual(['controller', 'robots']);
     expect(offered('robot', 'r1', '--log', 'w')).toEqual(['warn']);
     expect(offered('completion', 'f')).toEqual(['fish']);
     expect(offered('help', 'key')).toEqual(['keygen']);
   });
-  test('nothing where a file may stand, so that the shell offers files', () => {
+  test('offers nothing for a file argument, so that the shell completes it', () => {
     expect(offered('check', '-c', 's')).toEqual([]);
     expect(offered('keygen', 's')).toEqual([]);
   });
@@ -79,7 +79,7 @@ test('quotes in descriptions do not end a quoted text', () => {
   expect(completionScript('fish', tricky)).toContain("-l x -d 'a pad\\'s [controller]: \\\\ it'");
 });
 
-test('the command prints it', async () => {
+test('roost completion prints the script', async () => {
   const { code, stdout, stderr } = await roost(['completion', 'bash']);
   expect([code, stdout, stderr]).toEqual([0, completionScript('bash', commands), '']);
 });

@@ -81,9 +81,9 @@ const manual = [...new Set([...index.matchAll(/\]\(([\w/-]+\.md)\)/g)].map(([, p
   .map((page) => `docs/${page}`)
   .filter((page) => blocksOf(page).length > 0);
 
-test('the commands of README', () => follow(['README.md'], 590), 600_000);
+test('the commands of the README work', () => follow(['README.md'], 590), 600_000);
 
-test('the commands of the manual', () => {
+test('the commands of the manual work', () => {
   expect(manual.length).toBeGreaterThan(8);
   return follow(manual, 890);
 }, 900_000);

@@ -222,7 +222,7 @@ describe('the bill of materials', () => {
       expect(names(), tool).not.toContain(tool);
   });
 
-  test('has version, hash and, but for one package that names none, license of each', () => {
+  test("lists each component's version, hash and license, if it declares one", () => {
     const without: string[] = [];
     for (const { name, version, hashes, licenses } of bill().components) {
       expect(version, name).toMatch(/^\d/);

@@ -33,19 +33,19 @@ describe('a stay on the pad', () => {
     ]);
   });
 
-  test('goes on with a renewal', () => {
+  test('continues after a renewal', () => {
     const lines = [enter(10, 'r1', 1, 2000), renew(700, 'r1', 1, 2700)];
     expect(stays(lines)).toMatchObject([{ fromMs: 10, untilMs: 2700 }]);
   });
 
-  test('ends with the next life of its robot', () => {
+  test('ends when its robot restarts', () => {
     const lines = [enter(10, 'r1', 1, 2000), line(500, 'r1', 'boot', { boot: 2 })];
     expect(stays(lines)).toMatchObject([{ untilMs: 500 }]);
   });
 });
 
 describe('the judge', () => {
-  test('has nothing against one after the other', () => {
+  test('accepts consecutive stays', () => {
     const lines = [
       line(0, 'r1', 'boot'),
       line(1, 'r1', 'leader', { leader: 'r1', epoch: 1 }),
@@ -59,14 +59,14 @@ describe('the judge', () => {
     expect(judge(lines, { robots: ['r1', 'r2'] })).toEqual([]);
   });
 
-  test('sees two robots on one pad, whatever the order of the files', () => {
+  test('reports two robots on one pad, in any order of the files', () => {
     const lines = [enter(29, 'r2', 2, 2029), enter(10, 'r1', 1, 2000), exit(30, 'r1', 1)];
     expect(judge(lines, nobody)).toEqual([
       'S1: r2 entered p1 with (1,2) at 29.000, 1.000 ms before r1 with (1,1) was out',
     ]);
   });
 
-  test('sees a stay that outlasts the one after it', () => {
+  test('reports a stay that outlasts the next one', () => {
     const lines = [
       enter(10, 'r1', 1, 2000),
       enter(20, 'r2', 2, 2020),
@@ -78,18 +78,18 @@ describe('the judge', () => {
     );
   });
 
-  test('sees an entry into the lease of a robot that was killed', () => {
+  test('reports an admission during the lease of a killed robot', () => {
     const lines = [enter(10, 'r1', 1, 2000), enter(1999, 'r2', 2, 3999)];
     expect(judge(lines, nobody)).toHaveLength(1);
     expect(judge([enter(10, 'r1', 1, 2000), enter(2000, 'r2', 2, 3999)], nobody)).toEqual([]);
   });
 
-  test('takes pads apart', () => {
+  test('checks each pad separately', () => {
     const other = { ...enter(20, 'r2', 1, 2020), pad: 'p2' };
     expect(judge([enter(10, 'r1', 1, 2000), other], nobody)).toEqual([]);
   });
 
-  test('sees fences that do not increase, across a restart too', () => {
+  test('reports fences that do not increase, also across a restart', () => {
     const lines = [
       admit(10, 'p1', 'r1', [2, 7]),
       { ...admit(20, 'p1', 'r2', [2, 7]), boot: 2 },
@@ -102,12 +102,12 @@ describe('the judge', () => {
     ]);
   });
 
-  test('sees an entry with an old fence', () => {
+  test('reports an admission with an old fence', () => {
     const lines = [enter(10, 'r1', 5, 20), enter(30, 'r2', 4, 2030)];
     expect(judge(lines, nobody)).toEqual(['S4: p1: enter of (1,4) (r2) after (1,5) (r1)']);
   });
 
-  test('sees two tokens and two leaders of an epoch', () => {
+  test('reports two tokens or two leaders in one epoch', () => {
     const lines = [
       line(1, 'r1', 'mint', { pad, epoch: 3, fence: [3, 1] }),
       line(2, 'r2', 'mint', { pad, epoch: 3, fence: [3, 1] }),
@@ -121,7 +121,7 @@ describe('the judge', () => {
     ]);
   });
 
-  test("takes a controller's token beside a leader's, each once and with its own counters", () => {
+  test('accepts one token each from a controller and a leader, with separate counters', () => {
     const mint = (from: string, counter: number) =>
       line(seq, from, 'mint', { pad, epoch: 3, fence: [3, counter] });
     expect(judge([mint('r1', 1), mint(pad, 2 ** 30)], nobody)).toEqual([]);
@@ -133,7 +133,7 @@ describe('the judge', () => {
     ]);
   });
 
-  test('takes a readmission only of a lease that was granted', () => {
+  test('accepts a readmission only for a lease that was granted', () => {
     const readmit = (robot: string) => ({ ...admit(9, 'p1', robot, [1, 2]), event: 'readmit' });
     const first = admit(1, 'p1', 'r1', [1, 2]);
     expect(judge([first, readmit('r1')], nobody)).toEqual([]);

@@ -34,14 +34,17 @@ async function resume(release: (typeof RELEASES)[number], kind: UserSwarmKind) {
   return swarm.observed();
 }
 
-test.each(releases)('the program protocol and the pad files of $name', async (release) => {
-  const observed = await resume(release, 'lines');
-  const firstMove = (id: string) =>
-    observed.find((line) => line === `${id} leave` || line === `${id} approach`);
-  expect([firstMove('r1'), firstMove('r2')]).toEqual(['r1 leave', 'r2 approach']);
-});
+test.each(releases)(
+  'the program protocol and the pad files of $name still work',
+  async (release) => {
+    const observed = await resume(release, 'lines');
+    const firstMove = (id: string) =>
+      observed.find((line) => line === `${id} leave` || line === `${id} approach`);
+    expect([firstMove('r1'), firstMove('r2')]).toEqual(['r1 leave', 'r2 approach']);
+  },
+);
 
-test.each(releases)('the library and the pad files of $name', async (release) => {
+test.each(releases)('the library and the pad files of $name still work', async (release) => {
   const observed = await resume(release, 'library');
   const firstMove = (id: string) => observed.find((line) => line.startsWith(`${id} `));
   expect([firstMove('r1'), firstMove('r2')]).toEqual(['r1 getClear', 'r2 docked p1']);

@@ -66,7 +66,7 @@ describe.each(PICTURE_NAMES)('%s', (name) => {
   const labels = labelsOf(shapes);
   const routed = routeWires(picture);
 
-  test('no text lies on another one', () => {
+  test('no texts overlap', () => {
     const clashes = labels.flatMap((a, index) =>
       labels.slice(index + 1).flatMap((b) => (touch(a, b) ? [`${a.text} / ${b.text}`] : [])),
     );
@@ -74,7 +74,7 @@ describe.each(PICTURE_NAMES)('%s', (name) => {
     expect(clashes).toEqual([]);
   });
 
-  test('no part lies on another one, or on the title of one', () => {
+  test('no part overlaps another part or its title', () => {
     const bodies = picture.columns.flat().map(({ id, part, at }) => ({
       id,
       title: part.title,
@@ -106,7 +106,7 @@ describe.each(PICTURE_NAMES)('%s', (name) => {
     expect(struck).toEqual([]);
   });
 
-  test('no wire lies on another one', () => {
+  test('no wires overlap', () => {
     const clashes: string[] = [];
     for (const [index, a] of routed.entries()) {
       for (const b of routed.slice(index + 1)) {
@@ -120,7 +120,7 @@ describe.each(PICTURE_NAMES)('%s', (name) => {
     expect(clashes).toEqual([]);
   });
 
-  test('texts stand out from what is behind them', () => {
+  test('texts contrast with their background', () => {
     const backgrounds = ['#fdfcf8', '#ffffff', '#e4eef5', '#e3e6ea'];
     for (const { text, fill } of labels) {
       const worst = Math.min(...backgrounds.map((background) => contrast(fill, background)));
@@ -128,7 +128,7 @@ describe.each(PICTURE_NAMES)('%s', (name) => {
     }
   });
 
-  test('every wire has a colour of its own among those of its part', () => {
+  test('the wires of a part have different colors', () => {
     for (const { id, part } of picture.columns.flat()) {
       const own = new Set(part.terminals.map((terminal) => `${id}.${terminal.name}`));
       const colours = picture.nets
@@ -158,7 +158,7 @@ describe('tracks', () => {
   const piecesFor = (nets: ReturnType<typeof net>[], tracks: readonly number[]) =>
     nets.map((one, index) => segmentsOf(one, tracks[index]!));
 
-  test('are chosen so that wires which can pass each other do', () => {
+  test('avoid unnecessary crossings', () => {
     // Both go down: the upper one has to turn later.
     const nets = [net(['left', 0], ['right', 5]), net(['left', 2], ['right', 8])];
     const tracks = assignTracks(nets, 0, 10, CLEARANCE);
@@ -173,7 +173,7 @@ describe('tracks', () => {
     expect(a!.some((one) => b!.some((other) => overlap(one, other, CLEARANCE)))).toBe(false);
   });
 
-  test('a wire at one height has no upright piece', () => {
+  test('a horizontal wire has no vertical segment', () => {
     expect(segmentsOf(net(['left', 3], ['right', 3]), 4)).toEqual([
       { x1: 0, y1: 3, x2: 4, y2: 3 },
       { x1: 4, y1: 3, x2: 10, y2: 3 },

@@ -33,7 +33,7 @@ test('every board file has a picture', () => {
 });
 
 describe.each(PICTURE_NAMES)('%s', (name) => {
-  test('the picture in the docs is the one of the board file: else run node scripts/wiring.ts', () => {
+  test("the manual's picture matches the board file (to update it, run node scripts/wiring.ts)", () => {
     expect(committed(name) === wiringSvg(name, boards)).toBe(true);
   });
 
@@ -127,7 +127,7 @@ describe('the header of the Raspberry Pi', () => {
   });
 });
 
-describe('a board file that the picture does not fit', () => {
+describe('a board file that differs from the picture', () => {
   const folder = scratchFolder();
 
   /** A picture of pad-uno whose board file was changed. */
@@ -139,25 +139,25 @@ describe('a board file that the picture does not fit', () => {
     return wiringSvg('pad-uno', folder);
   }
 
-  test('a pin that is not drawn', () => {
+  test('is rejected if it has a pin that is not drawn', () => {
     expect(() => drawChanged((text) => `${text}\nspare: { pin: D12 }\n`)).toThrow(
       'pad-uno uses pins that its wiring diagram does not show: spare.pin',
     );
   });
 
-  test('a setting that is gone', () => {
+  test('is rejected if it lacks a drawn setting', () => {
     expect(() => drawChanged((text) => text.replace(/^led:.*$/m, ''))).toThrow(
       'pad-uno has no setting led.pin',
     );
   });
 
-  test('a pin that the board does not have', () => {
+  test('is rejected if the board has no such pin', () => {
     expect(() => drawChanged((text) => text.replace('D8', 'D18'))).toThrow(
       'pad-uno: the board has no pin D18',
     );
   });
 
-  test('another pin moves the wire', () => {
+  test('moves the wire if it uses another pin', () => {
     const wire = wiresIn(drawChanged((text) => text.replace('pin: D8', 'pin: D12'))).find(
       ({ settings }) => settings.includes('relay.pin'),
     );

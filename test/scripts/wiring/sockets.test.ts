@@ -40,12 +40,12 @@ describe.each(COMPUTERS)('$title', (computer) => {
   const drawing = drawComputer(computer);
   const texts = textsOf(drawing.shapes);
 
-  test('the picture in the docs is this one: else run node scripts/wiring.ts', () => {
+  test("the manual's picture is current (to update it, run node scripts/wiring.ts)", () => {
     const path = join(root, `docs/pictures/sockets-${computer.name}.svg`);
     expect(readFileSync(path, 'utf8')).toBe(computerSvg(computer.name));
   });
 
-  test('no text lies on another one, under a line, or outside', () => {
+  test('no text overlaps another text, a line or the edge', () => {
     for (const [index, one] of texts.entries()) {
       for (const other of texts.slice(index + 1))
         expect(meet(one, other), `${one.text} / ${other.text}`).toBe(false);
@@ -55,14 +55,14 @@ describe.each(COMPUTERS)('$title', (computer) => {
     }
   });
 
-  test('says where the power, the card and the Arduino go', () => {
+  test('labels the sockets for the power, the card and the Arduino', () => {
     const textShape = texts.map(({ text }) => text).join('; ');
     expect(textShape).toMatch(/5\.1 V/);
     expect(textShape).toMatch(/card with 64-bit Raspberry Pi OS Lite/);
     expect(textShape).toMatch(/Arduino/);
   });
 
-  test('its sockets do not lie on one another', () => {
+  test('no sockets overlap', () => {
     for (const edge of ['right', 'bottom'] as const) {
       const along = computer.sockets.filter((socket) => socket.edge === edge);
       const sorted = along.toSorted((a, b) => a.at - b.at);

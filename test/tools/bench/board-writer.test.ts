@@ -48,7 +48,7 @@ async function complaint(promise: Promise<void>, kind: typeof ConfigError | type
   return error!.message.replaceAll(`${home}/`, '');
 }
 
-test('one number changes, and no other character', async () => {
+test('writing a value changes no other character of the board file', async () => {
   const before = readFileSync(file, 'utf8');
   await write(3.0417);
   expect(readFileSync(file, 'utf8')).toBe(before.replace('ratio: 3.0 ', 'ratio: 3.0417 '));
@@ -57,7 +57,7 @@ test('one number changes, and no other character', async () => {
   });
 });
 
-test('however the user has laid the file out', async () => {
+test('a value is written in any layout of the file', async () => {
   const text = shippedText('robot-uno').replace(
     'volts: { divider: { pin: A0, ratio: 3.0 } }',
     'volts:\r\n    divider:   # 20k, 10k\r\n      ratio:    &r 3   # by hand\r\n      pin: A0',
@@ -67,7 +67,7 @@ test('however the user has laid the file out', async () => {
   expect(readFileSync(file, 'utf8')).toBe(`\uFEFF${text.replace('&r 3 ', '&r 2.97 ')}`);
 });
 
-test('its rights stay, and so does a link to it', async () => {
+test('the file keeps its permissions, and a link to it stays a link', async () => {
   chmodSync(file, 0o640);
   const link = join(home, 'link.yaml');
   symlinkSync('r1.yaml', link);
@@ -91,7 +91,7 @@ test('a value that the board cannot have is refused', async () => {
   expect(readFileSync(file, 'utf8')).toBe(before);
 });
 
-test('a number that is not there is refused', async () => {
+test('a setting that the file lacks is refused', async () => {
   expect(
     await complaint(write(3, ['battery', 'volts', 'ratio']), ConfigError),
   ).toMatchInlineSnapshot(
@@ -106,7 +106,7 @@ test('a number that is not there is refused', async () => {
   );
 });
 
-test('what Roost ships is not changed', async () => {
+test('a shipped board file is not changed', async () => {
   const shipped = shippedBoardFile('robot-uno.yaml');
   const before = readFileSync(shipped, 'utf8');
   const change = { file: shipped, role: 'robot', path: RATIO, value: 2 } as const;
@@ -116,7 +116,7 @@ test('what Roost ships is not changed', async () => {
   expect(readFileSync(shipped, 'utf8')).toBe(before);
 });
 
-test('a disk that does not take it', async () => {
+test('a failed write is reported', async () => {
   const files = {
     ...systemFiles,
     rename: async () => {
@@ -135,7 +135,7 @@ test('a disk that does not take it', async () => {
   );
 });
 
-test('nothing is left beside it', async () => {
+test('no temporary file is left', async () => {
   await write(3.2);
   expect(readdirSync(home)).toEqual(['r1.yaml']);
 });

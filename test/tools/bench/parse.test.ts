@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { helpLines, parseBench } from '../../../tools/bench/parse.ts';
 
-test('what a robot understands', () => {
+test("a robot's commands are parsed", () => {
   const robot = (line: string) => parseBench(line, 'robot');
   expect(robot(' motor both forward 60 2.5 ')).toEqual({
     do: 'motor',
@@ -21,7 +21,7 @@ test('what a robot understands', () => {
   expect(robot('exit')).toEqual({ do: 'quit' });
 });
 
-test('what a pad understands', () => {
+test("a pad's commands are parsed", () => {
   const pad = (line: string) => parseBench(line, 'pad');
   expect(pad('relay close')).toEqual({ do: 'relay', closed: true, forMs: 10_000 });
   expect(pad('relay close 0.5')).toEqual({ do: 'relay', closed: true, forMs: 500 });
@@ -40,7 +40,7 @@ test.each([
   ['pad', 'led fast now'],
   ['robot', 'calibrate'],
   ['robot', 'calibrate -7'],
-] as const)('a %s that is told: %s', (role, line) => {
+] as const)('a %s rejects the command: %s', (role, line) => {
   const parsed = parseBench(line, role);
   expect(parsed.do).toBe('none');
   expect(parsed).toMatchSnapshot();
@@ -57,12 +57,12 @@ test.each([
   'motor both forward 60 0',
   'motor both forward 60 2 3',
   'motor both forward 1e2 2',
-])('no turn of the motors: %s', (line) => {
+])('an invalid motor command is rejected: %s', (line) => {
   expect(parseBench(line, 'robot')).toEqual(parseBench('motor', 'robot'));
 });
 
 test.each(['relay close 11', 'relay close 0', 'relay close 5 5', 'relay open 5', 'relay off'])(
-  'no word for a relay: %s',
+  'an invalid relay command is rejected: %s',
   (line) => {
     expect(parseBench(line, 'pad')).toEqual(parseBench('relay', 'pad'));
   },

@@ -90,7 +90,7 @@ function typingAt(
 /** The first character of a line tells a question (?) from a failure (!). */
 const kindsOf = (lines: readonly string[]): string[] => lines.map((line) => line[0]!);
 
-test('motors turn after a yes, and after nothing else', async () => {
+test('the motors run only after a yes', async () => {
   const stage = await robotOnBench();
   const { type } = typingAt(stage);
   for (const answer of ['no', 'y', '']) {
@@ -112,7 +112,7 @@ test('motors turn after a yes, and after nothing else', async () => {
   `);
 });
 
-test('stop waits for nobody, and forgets what was typed ahead', async () => {
+test('stop acts immediately, and discards queued commands', async () => {
   const stage = await robotOnBench();
   const { session, said } = typingAt(stage, { isSure: true });
   session.type('motor both forward 60 10');
@@ -132,7 +132,7 @@ test('stop waits for nobody, and forgets what was typed ahead', async () => {
   expect(stage.arduino.duty(5)).toBe(0);
 });
 
-test('the end says why the first command failed', async () => {
+test("the session's result is its first failure", async () => {
   const stage = await robotOnBench();
   const folder = mkdtempSync(join(scratch, 'code'));
   const session = new Session(
@@ -186,7 +186,7 @@ test('docking: asks before each motion, drives until contact, backs off until cl
   `);
 });
 
-test('docking that finds no pad ends there, motors off', async () => {
+test('docking stops the motors if it finds no pad', async () => {
   const stage = await robotOnBench();
   const { type } = typingAt(stage);
   expect(await type('dock', 'yes')).toMatchInlineSnapshot(`
@@ -202,7 +202,7 @@ test('docking that finds no pad ends there, motors off', async () => {
   expect(kindsOf(await type('dock', 'no')).slice(-2)).toEqual(['?', '!']);
 });
 
-test('the docking of a pad: contact, power, current, and everything gone again', async () => {
+test("a pad's docking test checks contact, power and current, and then their absence", async () => {
   const stage = await padOnBench();
   const { type } = typingAt(stage);
   stage.world.setContact(true);
@@ -227,7 +227,7 @@ test('the docking of a pad: contact, power, current, and everything gone again',
   expect(stage.world.contactsClosed()).toBe(false);
 });
 
-test('a pad whose feedback is dead, and one that gives nothing', async () => {
+test("a pad's docking test reports dead feedback and a missing current", async () => {
   const broken = await padOnBench();
   broken.world.setContact(true);
   broken.world.hasFeedback = false;
@@ -251,7 +251,7 @@ test('a pad whose feedback is dead, and one that gives nothing', async () => {
   expect(doubts.at(-1)).toMatchInlineSnapshot(`"all steps completed, with 1 warning"`);
 });
 
-test('nobody comes onto the pad: the sequence ends after a minute, without power', async () => {
+test("a pad's docking test stops after a minute without a robot, with the power off", async () => {
   const stage = await padOnBench();
   const answers: string[] = [];
   const { session, said } = typingAt(stage, { isSure: true });
@@ -273,7 +273,7 @@ test('relay close reports when the relay will open', async () => {
   `);
 });
 
-test('the dead-man of a pad is measured at the feedback; one that does not open is told loudly', async () => {
+test("a pad's dead-man test uses the feedback, and warns if the relay stays closed", async () => {
   const stage = await padOnBench();
   const { type } = typingAt(stage, { isSure: true });
   expect(await type('deadman')).toMatchInlineSnapshot(`
@@ -292,7 +292,7 @@ test('the dead-man of a pad is measured at the feedback; one that does not open 
   );
 });
 
-test('the dead-man of a robot: measured, missing, or one that nothing tells of', async () => {
+test("a robot's dead-man switch is reported as measured, missing or unconfirmed", async () => {
   const stage = await robotOnBench();
   expect(await typingAt(stage, { isSure: true }).type('deadman')).toMatchInlineSnapshot(`
     [
@@ -320,7 +320,7 @@ const ratioOf = (file: string): number => {
   return volts.kind === 'divider' ? volts.ratio : Number.NaN;
 };
 
-test('calibration writes one number, keeps the comments, and counts at once', async () => {
+test('calibration writes one number, keeps the comments, and applies immediately', async () => {
   const stage = await robotOnBench();
   const file = ownFile('robot-uno.yaml');
   const before = readFileSync(file, 'utf8');
@@ -342,7 +342,7 @@ test('calibration writes one number, keeps the comments, and counts at once', as
   expect(stage.bench.readings().battery.volts).toBeCloseTo(7.7, 2);
 });
 
-test('absurd volts, and a sensor without a divider, change nothing', async () => {
+test('calibration rejects an implausible voltage, and a sensor without a divider', async () => {
   const stage = await robotOnBench();
   const file = ownFile('robot-uno.yaml');
   const before = readFileSync(file, 'utf8');
@@ -356,7 +356,7 @@ test('absurd volts, and a sensor without a divider, change nothing', async () =>
   expect(readFileSync(file, 'utf8')).toBe(before);
 });
 
-test('a shipped board stays as it is: a copy beside the swarm file is changed, once', async () => {
+test('calibration changes a single local copy of a shipped board file', async () => {
   const stage = await robotOnBench();
   const shipped = shippedBoardFile('robot-uno.yaml');
   const before = readFileSync(shipped, 'utf8');
@@ -378,7 +378,7 @@ test('a shipped board stays as it is: a copy beside the swarm file is changed, o
   expect(ratioOf(copy)).toBeCloseTo(3.117, 2);
 });
 
-test('the zero of a pad is set with the relay open, and not with a current that flows', async () => {
+test("a pad's current sensor is zeroed only with the relay open and no current flowing", async () => {
   const stage = await padOnBench();
   const file = ownFile('pad-uno.yaml');
   const { type } = typingAt(stage, { file, isSure: true });
@@ -402,7 +402,7 @@ test('the zero of a pad is set with the relay open, and not with a current that 
   `);
 });
 
-test('a light that is not there, and one that is', async () => {
+test('the LED can be switched only if the board has one', async () => {
   const stage: RobotBenchStage = await robotOnBench();
   expect(await typingAt(stage).type('led solid')).toMatchInlineSnapshot(`
     [

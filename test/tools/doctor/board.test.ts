@@ -31,7 +31,7 @@ const nobody = () => null;
 const bare = machine({});
 
 describe('board', () => {
-  test('its model, as the device tree has it', () => {
+  test('reports the model from the device tree', () => {
     const root = machine({ 'proc/device-tree/model': 'Raspberry Pi Zero 2 W Rev 1.0\0' });
     expect(modelRow(root)?.detail).toBe('Raspberry Pi Zero 2 W Rev 1.0');
     expect(modelRow(bare)).toBeNull();
@@ -59,7 +59,7 @@ describe('power', () => {
     expect(rowFor(flags)?.detail).toMatchSnapshot();
   });
 
-  test('asks the firmware of the Pi', () => {
+  test("is read from the Pi's firmware", () => {
     const asked: string[][] = [];
     powerRow(bare, (...call) => {
       asked.push(call.flat());
@@ -68,7 +68,7 @@ describe('power', () => {
     expect(asked).toEqual([['vcgencmd', 'get_throttled']]);
   });
 
-  test('or the kernel, where this user may not ask', () => {
+  test('is read from the kernel if the user may not query the firmware', () => {
     const seen = (alarm: string) =>
       machine({
         'sys/class/hwmon/hwmon0/name': 'cpu_thermal\n',
@@ -80,7 +80,7 @@ describe('power', () => {
     expect(powerRow(seen('?'), nobody)).toBeNull();
   });
 
-  test('a machine that cannot tell says nothing', () => {
+  test('has no row if the machine does not measure it', () => {
     expect(powerRow(bare, nobody)).toBeNull();
     expect(powerRow(bare, () => 'VCHI initialization failed')).toBeNull();
   });
@@ -99,7 +99,7 @@ describe('temperature', () => {
       ),
     );
 
-  test('the hottest zone of the processor counts', () => {
+  test("is that of the processor's hottest zone", () => {
     expect(at(['cpu-thermal', '48312'])).toMatchObject({ status: 'ok', detail: '48 °C' });
     expect(at(['cpu-thermal', '48312'], ['soc-thermal', '71000'])?.status).toBe('warn');
     expect(at(['cpu-thermal', '81000'])?.detail).toMatchInlineSnapshot(
@@ -107,7 +107,7 @@ describe('temperature', () => {
     );
   });
 
-  test('others do not', () => {
+  test('ignores other thermal zones', () => {
     expect(at(['battery', '90000'], ['cpu-thermal', '40000'])?.status).toBe('ok');
     expect(at(['battery', '90000'])).toBeNull();
     expect(at(['cpu-thermal', ''])).toBeNull();
@@ -120,7 +120,7 @@ describe('disk', () => {
   const row = (files: Record<string, string>, freeMb = 12_345) =>
     diskRow(machine({ 'proc/mounts': mounts, ...files }), '/var/lib/roost', free(freeMb));
 
-  test('room', () => {
+  test('reports the free space', () => {
     expect(row({})).toMatchInlineSnapshot(`
       {
         "check": "disk",
@@ -140,7 +140,7 @@ describe('disk', () => {
     `);
   });
 
-  test('faults that the kernel has noted, of this disk alone', () => {
+  test("reports only the kernel's errors for this disk", () => {
     expect(row({ 'sys/fs/ext4/mmcblk0p2/errors_count': '3\n' })).toMatchInlineSnapshot(`
       {
         "check": "disk",
@@ -153,7 +153,7 @@ describe('disk', () => {
     expect(row({ 'sys/fs/ext4/mmcblk0p2/errors_count': '0\n' }).status).toBe('ok');
   });
 
-  test('a root that the kernel gives no name', () => {
+  test('handles a root device that the kernel does not name', () => {
     const files = {
       'proc/mounts': '/dev/root / ext4 rw 0 0\n',
       'sys/fs/ext4/mmcblk0p2/errors_count': '1',
@@ -173,17 +173,17 @@ describe('disk', () => {
   });
 });
 
-describe('root', () => {
+describe('the root file system', () => {
   const row = (mounts: string, state = '/var/lib/roost') =>
     rootRow(machine({ 'proc/mounts': mounts }), state);
   const card = '/dev/mmcblk0p2 / ext4';
 
-  test('that can be written is not worth a line', () => {
+  test('has no row if it is writable', () => {
     expect(row(`${card} rw,noatime 0 0\n`)).toBeNull();
     expect(rootRow(bare, '/var/lib/roost')).toBeNull();
   });
 
-  test('that is read-only, with the state on it', () => {
+  test('is reported if it is read-only and holds the state', () => {
     expect(row(`${card} ro,noatime 0 0\n`)).toMatchInlineSnapshot(`
       {
         "check": "root",
@@ -194,7 +194,7 @@ describe('root', () => {
     `);
   });
 
-  test('that is read-only, with the state elsewhere', () => {
+  test('may be read-only if the state is elsewhere', () => {
     expect(
       row(`${card} ro 0 0\n/dev/mmcblk0p3 /var/lib/roost ext4 rw 0 0\n`),
     ).toMatchInlineSnapshot(`
@@ -209,7 +209,7 @@ describe('root', () => {
     expect(row(`${card} ro 0 0\n/dev/mmcblk0p3 /var/lib/roo ext4 rw 0 0\n`)?.status).toBe('fail');
   });
 
-  test('an overlay in memory forgets', () => {
+  test('is reported if it is an overlay in memory', () => {
     const overlay =
       'overlayroot / overlay rw,lowerdir=/media/root-ro,upperdir=/media/root-rw/o 0 0';
     const memory = 'tmpfs-root /media/root-rw tmpfs rw 0 0';
@@ -217,11 +217,11 @@ describe('root', () => {
     expect(row(`/dev/sda1 /media/root-rw ext4 rw 0 0\n${overlay}\n`)).toBeNull();
   });
 
-  test('an overlay whose upper folder is nowhere says nothing', () => {
+  test("is not judged if an overlay's upper directory is unknown", () => {
     expect(row('overlay / overlay rw,upperdir=/x/y 0 0\n')).toBeNull();
   });
 
-  test('places with spaces', () => {
+  test('is found among mount points with spaces', () => {
     expect(
       row(`${card} rw 0 0\ntmpfs /my\\040state tmpfs rw 0 0\n`, '/my state/x'),
     ).toMatchInlineSnapshot(`
@@ -248,7 +248,7 @@ describe('time', () => {
     expect(timeRow(now, ask).detail).toMatchSnapshot();
   });
 
-  test('a board that woke up in the past', () => {
+  test('a clock that is in the past is reported', () => {
     expect(timeRow(0, () => 'yes')).toMatchInlineSnapshot(`
       {
         "check": "time",
@@ -265,7 +265,7 @@ describe('pins', () => {
   const all = () => true;
   const none = () => false;
 
-  test('of the header', () => {
+  test('access to the GPIO header is checked', () => {
     expect(gpioRow(pi, true, all)).toMatchObject({
       status: 'ok',
       detail: '/dev/gpiochip0, /dev/gpiochip1',
@@ -283,7 +283,7 @@ describe('pins', () => {
     expect(gpioRow(bare, false, all)).toBeNull();
   });
 
-  test('I2C', () => {
+  test('access to I2C is checked', () => {
     expect(i2cRow(pi, all)).toMatchObject({ status: 'ok', detail: '/dev/i2c-1' });
     expect(i2cRow(pi, none)?.mend).toContain('usermod -aG i2c');
     expect(i2cRow(bare, all)).toBeNull();
@@ -299,7 +299,7 @@ describe('pins', () => {
   });
 });
 
-describe('what is installed', () => {
+describe("the installation's rows", () => {
   const env = 'ROOST_ROLE=robot\nROOST_ID=r3\nROOST_MONITOR=no\n';
   const health = 'pid=12\nrole=robot\nid=r3\nradio=joined\nstore=ok\nbody=ok\n';
 
@@ -318,13 +318,13 @@ describe('what is installed', () => {
     return root;
   }
 
-  test('who it is', () => {
+  test('name the member', () => {
     expect(installedMember(board())).toEqual({ role: 'robot', id: 'r3' });
     expect(installedMember(bare)).toBeNull();
     expect(installedMember(machine({ 'etc/roost/member.env': 'ROOST_ID=r3\n' }))).toBeNull();
   });
 
-  test('which release', () => {
+  test('name the release', () => {
     const root = board();
     expect(releaseRow(root)).toMatchInlineSnapshot(`
       {
@@ -349,20 +349,20 @@ describe('what is installed', () => {
     ['radio=down', 'warn'],
     ['body=lost', 'warn'],
     ['store=trouble', 'warn'],
-  ])('the running member: %s', (line, status) => {
+  ])('describe the running member: %s', (line, status) => {
     const root = board({ 'run/roost/health': `${health}${line}\n`, 'proc/12/stat': '12 (node)' });
     expect(runningRow(root)?.status).toBe(status);
     expect(runningRow(root)?.detail).toMatchSnapshot();
   });
 
-  test('a member that runs no more says nothing', () => {
+  test('ignore the health of a member that has exited', () => {
     expect(runningRow(board({ 'run/roost/health': health }))).toBeNull();
     expect(runningRow(board({ 'run/roost/health': 'garbage' }))).toBeNull();
     expect(runningRow(bare)).toBeNull();
   });
 });
 
-test('a machine that tells nothing gets the lines that always are', () => {
+test('a machine without board information gets only the standard rows', () => {
   const needs = { gpio: false, sensors: [], ports: [] };
   const context = { root: bare, ask: nobody, nowMs: 1.8e12, state: scratch, needs };
   expect(boardRows(context).map(({ check }) => check)).toEqual(['time', 'disk']);

@@ -24,7 +24,7 @@ describe('AES Key Wrap', () => {
     expect(unwrapped!.constructor).toBe(Uint8Array);
   });
 
-  test('gives nothing for another key, a change, or a length that cannot be', () => {
+  test('rejects a wrong key, modified data and an invalid length', () => {
     const wrapped = nodeKeyWrap.wrap(kek, new Uint8Array(40));
     expect(nodeKeyWrap.unwrap(new Uint8Array(32), wrapped)).toBeNull();
     for (let at = 0; at < wrapped.length; at += 1) {

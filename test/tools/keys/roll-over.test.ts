@@ -65,8 +65,8 @@ function rollOver(members: readonly number[], notAwaited: readonly number[] = []
   };
 }
 
-describe('the administrator hands out a key', () => {
-  test('to one after the other, and to the silent ones again, less and less often', () => {
+describe('the administrator distributes a key', () => {
+  test('to each member in turn, and retries with a backoff', () => {
     const { roll, steps, answer } = rollOver([0, 1, 2]);
     expect(steps(5)).toBe('>0 >1 >2 . >0');
     answer(0);
@@ -77,7 +77,7 @@ describe('the administrator hands out a key', () => {
     expect([roll.having, roll.silent, roll.isHandedOut]).toEqual([[0, 1], [2], false]);
   });
 
-  test('until all have it that are waited for', () => {
+  test('until all required members have it', () => {
     const { roll, steps, answer } = rollOver([0, 1, 2], [2]);
     steps(3);
     expect(answer(0)).toBe(true);
@@ -88,7 +88,7 @@ describe('the administrator hands out a key', () => {
     expect(answer(1), 'once more').toBe(false);
   });
 
-  test('and believes only answers to this run, from those who were asked, in their own name', () => {
+  test('and accepts only replies to this run from the members that it asked', () => {
     const { roll, answer } = rollOver([0, 1]);
     expect(answer(0, {}, TICKET + 1)).toBe(false);
     expect(answer(3)).toBe(false);
@@ -106,7 +106,7 @@ describe('the administrator hands out a key', () => {
     expect(roll.silent).toEqual([0, 1]);
   });
 
-  test('and asks those no more that do not take it', () => {
+  test('and stops asking members that refuse it', () => {
     const { roll, steps, answer } = rollOver([0, 1]);
     steps(2);
     answer(0, { refused: true, newest: 5, sending: 5 });
@@ -116,8 +116,8 @@ describe('the administrator hands out a key', () => {
   });
 });
 
-describe('the administrator has a key switched to', () => {
-  test('by saying so, and by asking everybody until it has', () => {
+describe('the administrator activates a key', () => {
+  test('by announcing it, and polling each member until it has switched', () => {
     const { roll, steps, answer } = rollOver([0, 1]);
     steps(2);
     answer(0);
@@ -132,7 +132,7 @@ describe('the administrator has a key switched to', () => {
     expect([roll.phase, roll.next()]).toEqual(['done', null]);
   });
 
-  test('and is not told back by a recording of what somebody said before', () => {
+  test('and ignores a replay of an earlier reply', () => {
     const { roll, steps, answer } = rollOver([0, 1]);
     steps(2);
     answer(0);
@@ -145,7 +145,7 @@ describe('the administrator has a key switched to', () => {
     expect(roll.phase).toBe('done');
   });
 
-  test('also by those that turn up only then', () => {
+  test('also on members that appear only then', () => {
     const { roll, steps, answer } = rollOver([0, 1], [1]);
     steps(2);
     answer(0);
@@ -163,7 +163,7 @@ describe('the administrator has a key switched to', () => {
     expect(late.roll.phase).toBe('done');
   });
 
-  test('at once where all speak under it already', () => {
+  test('immediately if all members already use it', () => {
     const { roll, steps, answer } = rollOver([0]);
     steps(1);
     answer(0, { sending: 2 });

@@ -121,8 +121,8 @@ afterEach(async () => {
   await Promise.all(stations.map((station) => station?.stop()));
 });
 
-describe('a change of key', () => {
-  test("reaches all, on their disks and on the administrator's", async () => {
+describe('a key rotation', () => {
+  test('is stored by all members and the administrator', async () => {
     start(...EVERYBODY);
     const end = await change(await plan());
     expect(end).toEqual({
@@ -150,7 +150,7 @@ describe('a change of key', () => {
     `);
   });
 
-  test('the new key is never on the air, nor that of a member', async () => {
+  test("never transmits the new key or a member's key in plain text", async () => {
     start(...EVERYBODY);
     const from = await plan();
     await change(from);
@@ -162,7 +162,7 @@ describe('a change of key', () => {
     for (const secret of secrets) expect(all.includes(Buffer.from(secret))).toBe(false);
   });
 
-  test('outlives restarts: the key file is older then than what is on the disk', async () => {
+  test('survives restarts, although the key file is older than the stored key', async () => {
     start(...EVERYBODY);
     await change(await plan());
     await stations[1]!.stop();
@@ -184,7 +184,7 @@ describe('a change of key', () => {
     expect(await ended).toMatchObject({ how: 'done', switched: EVERYBODY });
   });
 
-  test('without an answer of all changes nothing, and can be gone on with', async () => {
+  test('changes nothing unless all members reply, and can be resumed', async () => {
     start(0, 1, 2);
     expect(await change(await plan(), { timeoutMs: 200 })).toEqual({ how: 'silent', silent: [3] });
     expect(stations.map(({ codec }) => codec.sendingId)).toEqual([1, 1, 1]);
@@ -195,7 +195,7 @@ describe('a change of key', () => {
     expect(await change(again)).toMatchObject({ how: 'done', keyId: 2, switched: EVERYBODY });
   });
 
-  test('goes on without one that is silent when told so, and takes it along later', async () => {
+  test('skips an offline member on request, and updates it later', async () => {
     start(0, 1, 2);
     const end = await change(await plan(), { timeoutMs: 200, goOn: true });
     expect(end).toMatchObject({ how: 'done', switched: [0, 1, 2], missing: [3] });
@@ -210,7 +210,7 @@ describe('a change of key', () => {
     expect(deafness(EVERYBODY)).toEqual([]);
   });
 
-  test('in which a member joins while others switch leaves it no older key to listen to', async () => {
+  test('gives no older key to a member that joins during the switch', async () => {
     start(0, 1, 2);
     const opened = await plan([1]);
     await opened.save({ ...opened.file, ring: switchedTo(opened.file.ring, 2) });
@@ -225,13 +225,13 @@ describe('a change of key', () => {
     expect(stations[3]!.hears(asAnother)).toBe('unknown-key');
   });
 
-  test('goes on without those that need not be waited for', async () => {
+  test('continues without optional members', async () => {
     start(0, 1, 2);
     const end = await change(await plan(), { notAwaited: new Set([3]) });
     expect(end).toMatchObject({ how: 'done', switched: [0, 1, 2], missing: [3] });
   });
 
-  test('does not go on with too few robots for a leader, or with nobody', async () => {
+  test('stops if too few robots remain to elect a leader', async () => {
     start(0, 3);
     const few = await change(await plan(), { timeoutMs: 200, goOn: true });
     expect(few).toEqual({ how: 'too-few', having: 1, silent: [1, 2] });
@@ -241,7 +241,7 @@ describe('a change of key', () => {
     expect(administrator().file.ring.sendingId).toBe(1);
   });
 
-  test('ends when the radio does not come up', async () => {
+  test('fails if the radio does not come up', async () => {
     air.isDown = true;
     const end = await change(await plan(), { linkTimeoutMs: 50 });
     expect(end).toEqual({ how: 'no-radio', reason: 'the air is down' });
@@ -261,7 +261,7 @@ describe('a change of key', () => {
     );
   });
 
-  test('after a crash of the administrator while members switch is gone on with', async () => {
+  test('resumes after the administrator crashes during the switch', async () => {
     start(...EVERYBODY);
     const from = await plan();
     const { file } = from;
@@ -270,7 +270,7 @@ describe('a change of key', () => {
     expect(end).toMatchObject({ how: 'done', keyId: 2, switched: EVERYBODY });
   });
 
-  test("is kept where the administrator's file is, when that is behind a link", async () => {
+  test("follows a symbolic link to the administrator's file", async () => {
     mkdirSync(join(folder, 'vault'));
     renameSync(join(folder, 'swarm.key'), join(folder, 'vault', 'swarm.key'));
     symlinkSync(join('vault', 'swarm.key'), join(folder, 'swarm.key'));
@@ -280,7 +280,7 @@ describe('a change of key', () => {
     expect(newestKey((parseKeyFile(kept) as KeyFile).ring).id).toBe(2);
   });
 
-  test('never leaves a file behind that cannot be read again', async () => {
+  test('never leaves an unreadable file', async () => {
     const opened = administrator();
     const before = readFileSync(join(folder, 'swarm.key'), 'utf8');
     const next = withNextKey(opened.file, [], 2 ** 32);
@@ -290,7 +290,7 @@ describe('a change of key', () => {
     expect(readFileSync(join(folder, 'swarm.key'), 'utf8')).toBe(before);
   });
 
-  test('is not known to a member whose disk is full, until there is room', async () => {
+  test('reaches a member with a full disk only once it has space', async () => {
     let full = true;
     const files = {
       ...systemFiles,
@@ -314,7 +314,7 @@ describe('a change of key', () => {
 });
 
 describe('a revoked member', () => {
-  test('is heard by nobody, has no part in the new key, and knows it', async () => {
+  test('is ignored by all members, does not get the new key, and learns of its revocation', async () => {
     start(...EVERYBODY);
     const before = stations[1]!.speak();
     const end = await change(await plan([1]));
@@ -349,7 +349,7 @@ describe('a revoked member', () => {
     expect(stations[0]!.hears(forged)).toBe('revoked');
   });
 
-  test('is taken in again under another key of its own, and is heard after the next change', async () => {
+  test('is readmitted with a new member key, and is accepted after the next rotation', async () => {
     start(...EVERYBODY);
     await change(await plan([1]));
     const stolen = stations[1]!;
@@ -374,7 +374,7 @@ describe('a revoked member', () => {
     expect(stations[0]!.hears(stations[1]!.speak())).toBe('revoked');
   });
 
-  test('that was taken in again, and stolen again, never has the key that shuts it out', async () => {
+  test('that is readmitted and revoked again never gets the key that excludes it', async () => {
     start(...EVERYBODY);
     // A change that was broken off: r2 is revoked by key 2, and nobody has it yet.
     const opened = await plan([1]);
@@ -391,7 +391,7 @@ describe('a revoked member', () => {
     expect(newestKey(administrator().file.ring)).toMatchObject({ id: 4, revoked: [1] });
   });
 
-  test('while another change was under way gets no further than the key that it has', async () => {
+  test('gets no newer key if another rotation was in progress', async () => {
     start(0, 1, 2);
     await change(await plan(), { timeoutMs: 100 });
     start(3);

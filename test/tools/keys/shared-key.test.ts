@@ -6,7 +6,7 @@ import { normalize, thrownBy } from '../../support/messages.ts';
 
 const { complaint, folder } = complaints();
 
-test('the key of robots that are all alike cannot be changed; that of their pad, and of others, can', () => {
+test('the shared key of identical robots cannot be rotated, unlike the keys of other members', () => {
   expect(complaint(withLines({ robots: 'robots: 3' }))).toBe('nothing');
   const alike = loadSwarm(`${folder}/swarm.yaml`, { env: {} });
   expect(normalize(thrownBy(() => requirePerMemberKeys(alike, [2])))).toMatchInlineSnapshot(

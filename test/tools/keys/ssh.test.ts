@@ -40,7 +40,7 @@ describe('an address', () => {
 });
 
 describe('a key over ssh', () => {
-  test('is written for its owner alone, and stands on no command line', async () => {
+  test('is readable only by its owner, and appears on no command line', async () => {
     const ssh = fakeSsh('ssh', LOCAL);
     // Of an earlier try that was broken off, and open to all.
     writeFileSync(join(folder, 'swarm.key.part'), 'half', { mode: 0o644 });
@@ -53,13 +53,13 @@ describe('a key over ssh', () => {
     expect(argv).not.toContain('secret');
   });
 
-  test('goes to a path with odd characters as it is written', async () => {
+  test('is written to a path with special characters', async () => {
     const path = "it's $HOME; rm -rf `x` *.key";
     expect(await write(path, fakeSsh('odd', LOCAL))).toEqual({ end: 'written' });
     expect(readFileSync(join(folder, path), 'utf8')).toBe(LINE);
   });
 
-  test('does not take the place of another unless it is told to', async () => {
+  test('replaces another key only on request', async () => {
     const ssh = fakeSsh('again', LOCAL);
     writeFileSync(join(folder, 'old.key'), 'old', { mode: 0o644 });
     expect(await write('old.key', ssh)).toEqual({ end: 'exists' });
@@ -75,7 +75,7 @@ describe('a key over ssh', () => {
     ['shortened', `cat > /dev/null; echo -rw-------; echo ${'0'.repeat(64)}`],
     ['open', 'echo -rw-r--r--; sha256sum | cut -c1-64'],
     ['silent', 'exit 0'],
-  ])('is not there when the other end is %s', async (name, body) => {
+  ])('is not written if the other end is %s', async (name, body) => {
     expect(await write('k', fakeSsh(name, body))).toMatchSnapshot();
   });
 

@@ -96,7 +96,7 @@ test('a damaged lock on a board gives a warning, unless another board has the nu
   expect((await newLab().apply(swarmFile, [damaged, intact])).warnings).toEqual([]);
 });
 
-test('a bench test does not number the boards, and deleted state starts a new swarm', async () => {
+test('a local trial does not number the boards, and deleted state starts a new swarm', async () => {
   for (const boards of [[], 'up'] as ([] | 'up')[]) {
     const lab = newLab();
     await lab.apply(swarmText('r1 r2 p1'), 'up');

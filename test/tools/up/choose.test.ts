@@ -39,7 +39,7 @@ async function choose(
   };
 }
 
-test('virtual members live anywhere, and pads of bare contacts have none', async () => {
+test('virtual members run on any machine, and a pad without a controller has no process', async () => {
   const text = `${ONE_ZONE}robots: [{ id: r1, board: virtual }, { id: r2, board: virtual }]
 pads: [{ id: p1, board: virtual }, { id: p2, board: virtual, guard: robots }]\n`;
   const { ids, here, leftOut } = await choose(text);
@@ -56,7 +56,7 @@ pads: [{ id: p1, board: virtual }, { id: p2, board: virtual, guard: robots }]\n`
   );
 });
 
-test('real boards live where their ports are', async () => {
+test('a member with a real board runs only where its port exists', async () => {
   const text = `${ONE_ZONE}robots:
   - { id: r1, board: { johnny-five: firmata, port: /dev/one } }
   - { id: r2, board: { johnny-five: firmata, port: /dev/two } }
@@ -80,7 +80,7 @@ pads: [{ id: p1, board: { johnny-five: firmata, port: /dev/three } }]\n`;
   expect((await choose(text, { exists, mayOpen, hasPins: true })).ids).toEqual(['r3', 'p1']);
 });
 
-test('a port that all have is that of whoever is named', async () => {
+test('a port that all members share goes to the named member', async () => {
   const board = '{ johnny-five: firmata, port: /dev/ttyACM0 }';
   const text = `${ONE_ZONE}robots: [{ id: r1, board: ${board} }, { id: r2, board: ${board} }]
 pads: [{ id: p1, board: virtual }]\n`;
@@ -93,7 +93,7 @@ pads: [{ id: p1, board: virtual }]\n`;
   expect((await choose(text, { exists, ids: ['r2'] })).ids).toEqual(['r2']);
 });
 
-test('who runs already is not started again', async () => {
+test('a running member is not started again', async () => {
   const text = `${ONE_ZONE}robots: [{ id: r1, board: virtual }]\npads: [{ id: p1, board: virtual }]\n`;
   const whoRuns = async (_state: string, id: string) => (id === 'p1' ? 'process 7' : null);
   const { ids, leftOut } = await choose(text, { whoRuns });
@@ -109,7 +109,7 @@ test('who runs already is not started again', async () => {
   `);
 });
 
-test('robots that are all alike have a disk each, and a radio port', async () => {
+test('each identical robot has a separate state directory and radio port', async () => {
   const radio = '{ serial: { driver: transparent, path: ./ports/%id } }';
   const text = `${ONE_ZONE}robots: 2\npads: [{ id: p1, board: virtual }]\n`.replace(
     /radio: .*/,

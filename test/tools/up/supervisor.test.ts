@@ -41,7 +41,7 @@ function stage(ids = ['r1', 'r2', 'p1']) {
   };
 }
 
-test('who crashes is named and started again, ever more rarely, and soon again after a long life', async () => {
+test('a crashed member is reported and restarted with a backoff, which a long run resets', async () => {
   const { supervisor, crash, told: reported, starts } = stage(['r1']);
   for (const seconds of [1, 2, 4, 8, 16, 32, 60, 60]) {
     await crash('r1');
@@ -58,7 +58,7 @@ test('who crashes is named and started again, ever more rarely, and soon again a
   expect(supervisor.restarts.get('r1')).toBe(8);
 });
 
-test('who was told to stop stays away, and it is over when nobody is left', async () => {
+test('a stopped member is not restarted, and supervision ends with the last member', async () => {
   const { end, crash, allGone, starts } = stage(['r1', 'r2']);
   await crash('r2');
   await end('r1', true, 'the swarm is shut down');
@@ -68,7 +68,7 @@ test('who was told to stop stays away, and it is over when nobody is left', asyn
   expect([allGone(), starts()]).toEqual([1, 3]);
 });
 
-test('pads end when all robots are gone, and who waits for a new start gets none', async () => {
+test('pads stop after all robots, and pending restarts are canceled', async () => {
   const { supervisor, signals, end, crash, starts } = stage();
   await crash('r2');
   let over = false;
@@ -85,7 +85,7 @@ test('pads end when all robots are gone, and who waits for a new start gets none
   expect([over, starts()]).toEqual([true, 3]);
 });
 
-test('who does not end is killed', async () => {
+test('a member that does not exit is killed', async () => {
   const { supervisor, signals } = stage(['r1']);
   void supervisor.stop();
   await vi.advanceTimersByTimeAsync(60_000);

@@ -27,7 +27,7 @@ function tallyOf(lines = {}, started = ['r1', 'r2']) {
   return { tally, tell: emit, summary: () => tally.summary(10) };
 }
 
-test('stays on two pads are no overlap, and news that overtakes other news is none either', () => {
+test('neither stays on different pads nor reordered events count as an overlap', () => {
   const { tell: emit, summary } = tallyOf();
   emit('request', 'r1', 'p1', 500);
   emit('enter', 'r1', 'p1', 1000);
@@ -40,7 +40,7 @@ test('stays on two pads are no overlap, and news that overtakes other news is no
   });
 });
 
-test('two robots on one pad are seen, also long ago', () => {
+test('two robots on one pad count as an overlap, even long ago', () => {
   const { tell: emit, summary } = tallyOf();
   emit('enter', 'r1', 'p1', 1000);
   emit('renew', 'r1', 'p1', 2500, 4500);
@@ -54,7 +54,7 @@ test('two robots on one pad are seen, also long ago', () => {
   expect(summary().overlaps).toBe(1);
 });
 
-test('robots elsewhere have other clocks, and a gateway may lose news: neither is judged', () => {
+test('overlaps are not judged for remote robots or behind a gateway', () => {
   const here = tallyOf({}, ['r1']);
   const radio = '{ serial: { driver: transparent, path: ./%id } }';
   const far = tallyOf({ radio, telemetry: '{ mqtt: "mqtt://localhost" }' });
@@ -66,7 +66,7 @@ test('robots elsewhere have other clocks, and a gateway may lose news: neither i
   expect(far.summary()).toMatchObject({ overlaps: null, entries: 2 });
 });
 
-test('nobody charges in a corridor', () => {
+test('a stay in a corridor is not a charge', () => {
   const { tell: emit, summary } = tallyOf({
     pads: '[{ id: p1, board: virtual, through: [way] }]',
     corridors: '[{ id: way }]',

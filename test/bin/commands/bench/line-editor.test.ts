@@ -10,7 +10,7 @@ function typed(editor: LineEditor, text: string): void {
 
 const press = (editor: LineEditor, key: Key) => editor.press(undefined, key);
 
-test('what is typed, taken back and sent', () => {
+test('a line can be typed, edited and submitted', () => {
   const editor = new LineEditor();
   typed(editor, 'reaf');
   press(editor, { name: 'backspace' });
@@ -20,7 +20,7 @@ test('what is typed, taken back and sent', () => {
   expect(editor.text).toBe('');
 });
 
-test('the lines before are at the arrow keys, each once', () => {
+test('the arrow keys recall earlier lines, without duplicates', () => {
   const editor = new LineEditor();
   for (const line of ['read', 'dock', 'dock', ' ']) {
     typed(editor, line);
@@ -33,7 +33,7 @@ test('the lines before are at the arrow keys, each once', () => {
   expect(seen).toEqual(['dock', 'read', 'read', 'dock', '', '']);
 });
 
-test('keys of their own', () => {
+test('control keys have their own actions', () => {
   const editor = new LineEditor();
   typed(editor, 'motor both');
   press(editor, { name: 'w', ctrl: true });
@@ -48,7 +48,7 @@ test('keys of their own', () => {
   expect(editor.text).toBe('');
 });
 
-test('what is no text of a command leaves no trace, and a line has an end', () => {
+test("input that is not text is ignored, and a line's length is limited", () => {
   const editor = new LineEditor();
   editor.press('\x1b[15~', { name: 'f5' });
   editor.press('\u00e4', { name: undefined });

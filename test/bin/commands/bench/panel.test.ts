@@ -72,7 +72,7 @@ function view(size: { width: number; height: number }, log: readonly string[] = 
   };
 }
 
-test('a robot on a terminal of the usual size', () => {
+test('the panel shows a robot on a terminal of the usual size', () => {
   const lines = panelLines(
     view({ width: 80, height: 24 }, ['> help', 'motors off after 2.01 s']),
     plain,
@@ -106,7 +106,7 @@ test('a robot on a terminal of the usual size', () => {
   `);
 });
 
-test('on a small terminal the oldest answers go, then readings; the last answer and the prompt stay', () => {
+test('a small terminal drops old answers, then readings, and keeps the last answer and the prompt', () => {
   const log = Array.from({ length: 20 }, (_, index) => `answer ${index}`);
   expect(panelLines(view({ width: 30, height: 10 }, log), plain)).toMatchInlineSnapshot(`
     [
@@ -134,7 +134,7 @@ test('on a small terminal the oldest answers go, then readings; the last answer 
   }
 });
 
-test('colours are around the text and not counted as part of it', () => {
+test("color codes do not count toward a line's width", () => {
   const lines = panelLines(view({ width: 30, height: 10 }), (tone, text) => `<${tone}>${text}</>`);
   expect(lines[0]).toBe('<title>r2, a robot at /dev/ttyACM0</>');
   expect(lines[4]).toMatch(/^<faint>dock {9}<\/><on>.{1,14}\.\.\.<\/>$/);
@@ -146,7 +146,7 @@ test('the end of a long line is seen while it is typed', () => {
   );
 });
 
-test('answers are broken at spaces, and words that are too long where they must', () => {
+test('answers wrap at spaces, and overlong words are split', () => {
   expect(wrapped('the relay opened after 2 s', 16)).toEqual(['the relay opened', '  after 2 s']);
   expect(wrapped('/a/very/long/path/without/spaces', 12)).toEqual([
     '/a/very/long',
@@ -157,7 +157,7 @@ test('answers are broken at spaces, and words that are too long where they must'
   expect(wrapped('read   x', 10)).toEqual(['read   x']);
 });
 
-test('a pad with its power on', () => {
+test('the panel shows a powered pad', () => {
   expect(rowsText(padRows(PAD_READINGS, PAD_UNO))).toMatchInlineSnapshot(`
     "board       RoostFirmata 1.0
     dead-man    armed (1000 ms), enabled for 480 ms, 1 trip, last reset: external
@@ -170,7 +170,7 @@ test('a pad with its power on', () => {
   `);
 });
 
-test('a pad with nothing but a relay', () => {
+test('the panel shows a pad that has only a relay', () => {
   const board = { ...PAD_UNO, contact: null, current: null, led: null };
   const relay = { ...PAD_READINGS.relay, closed: false, remainingMs: 0 };
   const bare = { ...PAD_READINGS, relay, contact: null, current: null, feedback: null, led: null };
@@ -185,13 +185,13 @@ test('a pad with nothing but a relay', () => {
   `);
 });
 
-test.each(['welded', 'silent'] as const)('a relay that is %s', (problem) => {
+test.each(['welded', 'silent'] as const)('the panel shows a relay that is %s', (problem) => {
   const relay = { ...PAD_READINGS.relay, trouble: problem };
   const rows = padRows({ ...PAD_READINGS, relay }, PAD_UNO);
   expect(rows.filter(({ tone }) => tone === 'bad')).toMatchSnapshot();
 });
 
-test('a robot with an INA219: charge flows, or nothing comes', () => {
+test('the panel shows whether an INA219 measures a charging current', () => {
   const board = shippedBoard('robot-uno-ina219');
   const battery = { ...ROBOT_READINGS.battery, raw: null, amps: 0.412, charging: true };
   const rows = robotRows({ ...ROBOT_READINGS, battery }, board);
@@ -227,7 +227,7 @@ test('a robot with an INA219: charge flows, or nothing comes', () => {
   `);
 });
 
-test('what its dead-man says', () => {
+test('the panel shows the state of the dead-man switch', () => {
   const args = (deadMan: BoardReading['deadMan']) =>
     robotRows({ ...ROBOT_READINGS, board: { ...UP, deadMan } }, ROBOT)[1];
   const state = { ...STATE, granted: false, trips: 2, tripped: true, resetCause: 12 };
@@ -258,7 +258,7 @@ test('what its dead-man says', () => {
   );
 });
 
-test('a board that is not there has no readings, only a reason', () => {
+test('a missing board shows the reason instead of readings', () => {
   const board = { ...UP, up: false, firmware: null, reason: 'the port is gone: was it unplugged?' };
   expect(robotRows({ ...ROBOT_READINGS, board }, ROBOT)).toMatchInlineSnapshot(`
     [
@@ -272,7 +272,7 @@ test('a board that is not there has no readings, only a reason', () => {
   expect(padRows({ ...PAD_READINGS, board }, PAD_UNO)).toHaveLength(1);
 });
 
-test('amps have a sign', () => {
+test('a current is shown with its sign', () => {
   expect([0.5, -0.5, 0, -0.001].map(formatAmps)).toEqual([
     '+0.50 A',
     '-0.50 A',

@@ -31,7 +31,7 @@ test('any typed text arrives unchanged as a command', async () => {
   await fc.assert(property, { seed: SEED });
 });
 
-test('other text, and a message without its fields, is no message', () => {
+test('other text and incomplete messages are not parsed', () => {
   const incomplete = fc.record({
     bench: fc.constantFrom('pose', 'leave', 'saved'),
     text: fc.jsonValue(),

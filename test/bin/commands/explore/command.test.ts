@@ -14,7 +14,7 @@ const BROKEN = [
 /** The counts follow the protocol, and the rate follows the machine. */
 const withoutCounts = (text: string): string => text.replaceAll(/\d[\d,]*(?= [a-z])/g, 'N');
 
-test('a bound that holds: counts, and exit code 0', async () => {
+test('a search without a violation prints its counts, and exits with 0', async () => {
   const { code, stdout, stderr } = await roostHere(['explore', '--depth', '3']);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
   expect(withoutCounts(stdout)).toMatchInlineSnapshot(`
@@ -50,7 +50,7 @@ test('--repairs, --joins and --waits each add paths to a search', async () => {
   }
 });
 
-test('a search that is given up says so', async () => {
+test('an abandoned search is reported', async () => {
   const { code, stdout } = await roostHere(['explore', '--depth', '9', '--max-states', '500']);
   expect(code).toBe(0);
   expect(withoutCounts(stdout)).toMatchInlineSnapshot(`
@@ -60,7 +60,7 @@ test('a search that is given up says so', async () => {
   `);
 });
 
-test('a broken promise: the shortest path, and exit code 6', async () => {
+test('a violated guarantee prints the shortest path, and exits with 6', async () => {
   const args = [...BROKEN, 'explore', '--depth', '4'];
   const { code, stdout } = await run(process.execPath, args, {
     env: { MUTANT: 'sent-token-kept' },

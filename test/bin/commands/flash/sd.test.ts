@@ -52,7 +52,7 @@ describe('roost flash --sd', () => {
     expect(readFileSync(record, 'utf8')).toMatch(/^orchard\/r2 swarm\.yaml current=\w{12} /m);
   });
 
-  test('writes a card, tells what comes next, and what is on it', async () => {
+  test('writes a card, and prints its contents and the next steps', async () => {
     const card = newCard();
     const wifi = ['--wifi', "Anna's barn", '--country', 'de', '--wifi-password-file', 'password'];
     const dry = await flash('r1', ...given(card), ...wifi, '--dry-run');
@@ -92,7 +92,7 @@ describe('roost flash --sd', () => {
     `);
   });
 
-  test('with --json, one document', async () => {
+  test('prints one document with --json', async () => {
     const card = newCard();
     const { stdout } = await flash(
       'p1',
@@ -136,7 +136,7 @@ describe('roost flash --sd', () => {
     ['no key', ['r1', '--sd', 'CARD'], 3],
     ['other machine', ['r1', '--sd', 'CARD', '--ssh-key', 'id.pub', '--image', 'foreign'], 3],
     ['no release', ['r1', '--sd', 'CARD', '--ssh-key', 'id.pub', '--image', 'home'], 3],
-  ] as const)('%s: told, and the card untouched', async (_, args, code) => {
+  ] as const)('reports %s, and leaves the card unchanged', async (_, args, code) => {
     const card = newCard();
     const before = readdirSync(card).map((name) => readFileSync(join(card, name), 'utf8'));
     const outcome = await flash(...args.map((word) => (word === 'CARD' ? card : word)));
@@ -147,7 +147,7 @@ describe('roost flash --sd', () => {
   });
 });
 
-describe('a secret that is asked for', () => {
+describe('a secret at a prompt', () => {
   /** A terminal: what is typed, and what is shown. */
   const asked = (typed: string[]) => {
     let hear: (text: string) => void = () => {};
@@ -169,7 +169,7 @@ describe('a secret that is asked for', () => {
     return { answer, shown: () => shown, modes };
   };
 
-  test('is not shown, and can be mended while it is typed', async () => {
+  test('is hidden, and can be corrected while it is typed', async () => {
     const { answer, shown, modes } = asked([
       'wrong\u0015',
       'corrext\u007f\u007f',

@@ -45,7 +45,7 @@ describe('roost member', () => {
     expect(swarm.asked).toEqual(['r2: remove r3']);
   });
 
-  test('asks again when a little time may help, and not otherwise', async () => {
+  test('retries only after a transient error', async () => {
     // changeMembers recognizes this refusal by its text, so the text comes from a real leader.
     const company = new Cluster({ robots: 5 }).wait(1000);
     company.change({ do: 'remove', place: 1 });
@@ -63,7 +63,7 @@ describe('roost member', () => {
     });
   });
 
-  test('says what it waited for in vain', async () => {
+  test('reports what it was waiting for at a timeout', async () => {
     const swarm = { ...swarmLedBy('r2'), ask: async () => ({ error: null }) };
     const outcome = await changeMembers(swarm, REMOVE, 300);
     expect(outcome).toMatchInlineSnapshot(`
@@ -75,7 +75,7 @@ describe('roost member', () => {
   });
 });
 
-describe('the roster that members here have on disk', () => {
+describe('the roster in the local state files', () => {
   const file = join(folder, 'swarm.yaml');
   const yaml = (robots: string) =>
     `swarm: s\nzone: z\nkey: { file: ./swarm.key }\nradio: { mqtt: "mqtt://localhost" }\nstate: .\nrobots:\n${robots}pads: [{ id: p1, board: virtual }]\n`;
@@ -110,7 +110,7 @@ describe('the roster that members here have on disk', () => {
 `);
   });
 
-  test('begins with somebody', () => {
+  test('needs at least one robot that is not marked as added', () => {
     writeFileSync(file, yaml('  - { id: r1, added: true, board: virtual }\n'));
     expect(() => loadSwarm(file)).toThrow(
       expect.objectContaining({ problems: [expect.objectContaining({ path: 'robots' })] }),

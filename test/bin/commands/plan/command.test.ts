@@ -9,7 +9,7 @@ const folder = scratchFolder();
 const empty = scratchFolder();
 const plan = (...args: string[]) => roostHere(['plan', ...args], { cwd: folder });
 
-test('says whether the pads will do, and what will', async () => {
+test('reports whether there are enough pads, and how many are needed', async () => {
   const { code, stdout, stderr } = await plan('--robots', '12', '--pads', '2');
   expect([code, stderr]).toEqual([0, '']);
   expect(stdout).toMatchInlineSnapshot(`
@@ -50,7 +50,7 @@ test('says whether the pads will do, and what will', async () => {
   `);
 });
 
-test('takes times and lengths as people write them, and answers programs in JSON', async () => {
+test('accepts times and lengths with units, and prints JSON', async () => {
   const args = ['--robots', '4', '--pads', '4', '--work', '4h', '--charge', '45min', '--json'];
   const { stdout } = await plan(...args, '--distance', '120m');
   expect(JSON.parse(stdout)).toEqual({
@@ -68,7 +68,7 @@ test('takes times and lengths as people write them, and answers programs in JSON
 });
 
 describe('with a swarm file', () => {
-  test('takes robots, pads and battery levels from there; options go over it', async () => {
+  test('reads robots, pads and levels from it, unless options override them', async () => {
     await roostHere(['init', '.', '--robots', '7', '--pads', '2'], { cwd: folder });
     const levels = ['--set', 'charging.requestBelow=20', '--set', 'charging.chargeTo=95'];
     const read = async (...args: string[]) =>
@@ -80,7 +80,7 @@ describe('with a swarm file', () => {
     });
   });
 
-  test('that is broken, says where', async () => {
+  test("that is invalid, reports the error's location", async () => {
     writeFileSync(join(folder, 'broken.yaml'), 'robots: 5\n');
     const { code, stderr } = await plan('-c', 'broken.yaml');
     expect([code, stderr]).toEqual([3, expect.stringContaining('broken.yaml')]);
@@ -93,7 +93,7 @@ test.each([
   [['--work', '8']],
   [['--distance', '120']],
   [['--distance', '9m', '--drive', '9s']],
-])('%j ends with 2, and with what to write', async (args) => {
+])('%j exits with 2, and prints a fix', async (args) => {
   const { code, stderr } = await roostHere(['plan', ...args], { cwd: empty });
   expect(code).toBe(2);
   expect(stderr).toMatchSnapshot();
@@ -117,7 +117,7 @@ describe('--battery', () => {
     `);
   });
 
-  test('gives way to --work', async () => {
+  test('is overridden by --work', async () => {
     const { stdout } = await plan(...fleet, '--battery', 'turtlebot4', '--work', '8h', '--json');
     const times = { batteryMs: 480 * 60_000, chargeMs: 132 * 60_000 };
     expect(JSON.parse(stdout).zones[0].reckonedWith).toMatchObject(times);

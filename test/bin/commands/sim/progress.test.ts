@@ -18,7 +18,7 @@ function shown(isTTY: boolean, afterMs: number, done: number): string {
 
 const visible = (text: string): string => stripVTControlCharacters(text).trim();
 
-test('the time that is left follows from that of the runs so far', () => {
+test('the remaining time is estimated from the completed runs', () => {
   expect(visible(shown(true, 2000, 25))).toMatchInlineSnapshot(
     `"[######..................] 25 of 100 runs, 6 s left"`,
   );
@@ -27,13 +27,13 @@ test('the time that is left follows from that of the runs so far', () => {
   );
 });
 
-test('nobody knows it before the first run has ended', () => {
+test('there is no estimate before the first run has finished', () => {
   expect(visible(shown(true, 2000, 0))).toMatchInlineSnapshot(
     `"[........................] 0 of 100 runs"`,
   );
 });
 
-test('programs read no progress', () => {
+test('no progress is printed without a terminal', () => {
   expect(shown(false, 2000, 25)).toBe('');
 });
 

@@ -24,7 +24,7 @@ afterAll(async () => {
   await broker.dispose();
 });
 
-test('each connection has a will of its own, with the QoS that it asks for', async () => {
+test('each connection has a separate last will, with the requested QoS', async () => {
   const proxy = await startTcpProxy(broker.port);
   onTestFinished(() => proxy.close());
   let wills = 0;
@@ -58,7 +58,7 @@ test('each connection has a will of its own, with the QoS that it asks for', asy
   expect(seen).toHaveLength(2);
 });
 
-test('what is assured goes out with QoS 1, and an orderly end waits for the acknowledgement', async () => {
+test('an assured message uses QoS 1, and a graceful close waits for its acknowledgment', async () => {
   const fake = await startFakeBroker();
   onTestFinished(() => fake.close());
   const packets: Buffer[] = [];

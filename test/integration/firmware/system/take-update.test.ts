@@ -27,7 +27,7 @@ printf '%s\\n' pid=$$ radio=joined store=ok body=ok >"$ROOST_ROOT/run/roost/heal
 exec sleep 300
 `;
 
-test('an order whose serial finds no space is not taken, and comes again', () => {
+test('an update whose serial cannot be stored is not installed, and can be repeated', () => {
   const board = new GuardBoard(mkdtempSync(join(scratch, 'board-')));
   const opt = join(board.root, 'opt/roost');
   const [first, second] = ['1.0.0', '1.1.0'].map((version) =>

@@ -139,7 +139,7 @@ describe('a robot with an INA219', () => {
       firmware: 'roost',
     });
 
-  test('measures volts and amps, in and out; absent, it does not answer', async () => {
+  test('measures voltage and current in both directions, unless the sensor is absent', async () => {
     const s = scene();
     const firmata = await s.firmata('r1');
     firmata.i2cConfig();
@@ -169,7 +169,7 @@ describe('a robot with an INA219', () => {
     expect(await read(2)).toHaveLength(2);
   });
 
-  test('the current of its motors shows a start, and a stop that holds them', async () => {
+  test('measures the starting and stall currents of its motors', async () => {
     const s = scene();
     const firmata = await s.firmata('r1');
     firmata.setSamplingInterval(10);
@@ -197,7 +197,7 @@ describe('a pad with RoostFirmata', () => {
     return firmata;
   }
 
-  test('sees a robot come, gives it power, and sees that by feedback and current', async () => {
+  test('detects and powers a robot, and confirms that by feedback and current', async () => {
     const s = scene();
     const firmata = await s.firmata('p1');
     const contact = watch(firmata, 2);
@@ -223,7 +223,7 @@ describe('a pad with RoostFirmata', () => {
     await s.until('the feedback is lost', () => !feedback.closed(), 50);
   });
 
-  test('loses its power by the dead-man, without power, by a reset; and not while it hangs', async () => {
+  test('switches off at a dead-man timeout, a power loss or a reset, but not while it hangs', async () => {
     const s = scene();
     await powered(s);
     const silentMs = s.nowMs;
@@ -269,7 +269,7 @@ describe('a pad with RoostFirmata', () => {
   });
 });
 
-test('two boards in one world: one closes its relay, the other charges', async () => {
+test("a robot's board charges when a pad's board closes its relay", async () => {
   const s = new Scene({
     robots: { r1: robotBoard() },
     pads: { p1: padBoard() },
@@ -309,7 +309,7 @@ describe('pins', () => {
       { level: (pin) => (high.includes(pin) ? 'high' : 'low'), duty: () => duty },
     );
 
-  test('a bridge with speed and direction', () => {
+  test('a motor driver follows a speed pin and a direction pin', () => {
     expect(bridge({}, ['D4'])).toBe(0.5);
     expect(bridge({}, [])).toBe(-0.5);
     expect(bridge({ reversed: true }, ['D4'])).toBe(-0.5);
@@ -317,7 +317,7 @@ describe('pins', () => {
     expect(Object.is(bridge({}, [], 0), 0)).toBe(true);
   });
 
-  test('a bridge with two directions', () => {
+  test('a motor driver follows two direction pins', () => {
     const both = { pwm: null, brake: 'D3' };
     expect(bridge(both, ['D4'])).toBe(1);
     expect(bridge(both, ['D3'])).toBe(-1);

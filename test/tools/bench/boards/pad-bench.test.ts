@@ -5,7 +5,7 @@ import type { DeadManResult } from '../../../../tools/bench/boards/pad-bench.ts'
 import { PAD_PI, PAD_UNO } from '../../../hardware/pad/boards.ts';
 import { gpioPadOnBench, padOnBench } from './stage.ts';
 
-test('the relay closes for the time that it is given, and the dead-man has nothing to do', async () => {
+test('the relay closes for the given time, without tripping the dead-man switch', async () => {
   const { bench, time, world } = await padOnBench();
   expect(bench.closeRelay(5000)).toBeNull();
   await time.pass(300);
@@ -25,7 +25,7 @@ test('the relay closes for the time that it is given, and the dead-man has nothi
   await bench.close();
 });
 
-test('nothing is granted beyond that time: a process that is frozen has no power on then', async () => {
+test('the relay opens after the given time even if the process is frozen', async () => {
   const { bench, time, arduino, world } = await padOnBench();
   bench.closeRelay(1000);
   await time.pass(10);
@@ -39,7 +39,7 @@ test('nothing is granted beyond that time: a process that is frozen has no power
   await bench.close();
 });
 
-test('open, the end, and a lost board: the relay opens', async () => {
+test('the relay opens on command, on exit, and when the board is lost', async () => {
   for (const end of ['open', 'close', 'unplug'] as const) {
     const { bench, time, arduino, world } = await padOnBench();
     bench.closeRelay(10_000);
@@ -56,7 +56,7 @@ test('open, the end, and a lost board: the relay opens', async () => {
   }
 });
 
-test('more amps than the pad may give open it', async () => {
+test('an overcurrent opens the relay', async () => {
   const { bench, time, world, notices } = await padOnBench();
   world.loadAmps = 4;
   bench.closeRelay(10_000);
@@ -102,7 +102,7 @@ async function silence(
   return { found: found!, closedAfter };
 }
 
-test('silence: when the feedback has seen the relay open, and when the firmware told it', async () => {
+test('the dead-man test measures when the feedback and the firmware report the open relay', async () => {
   const { found, closedAfter } = await silence(true);
   expect(found).toEqual({
     openedMs: expect.closeTo(2030, -2),
@@ -111,7 +111,7 @@ test('silence: when the feedback has seen the relay open, and when the firmware 
   expect(closedAfter).toBe(false);
 });
 
-test('silence without a feedback: the firmware alone tells', async () => {
+test("without feedback, the dead-man test relies on the firmware's report", async () => {
   const { found } = await silence(false);
   // Nobody has seen anything.
   expect(found).toEqual({
@@ -120,7 +120,7 @@ test('silence without a feedback: the firmware alone tells', async () => {
   } satisfies DeadManResult);
 });
 
-test('a relay that does not open in spite of the dead-man is found', async () => {
+test('the dead-man test detects a relay that stays closed', async () => {
   const { bench, time, world } = await padOnBench();
   bench.closeRelay(10_000);
   await time.pass(300);
@@ -139,7 +139,7 @@ test('a relay that does not open in spite of the dead-man is found', async () =>
   await bench.close();
 });
 
-test('silence that is broken off ends', async () => {
+test('the dead-man test can be canceled', async () => {
   const { bench, time } = await padOnBench();
   bench.closeRelay(10_000);
   await time.pass(300);
@@ -156,7 +156,7 @@ test('silence that is broken off ends', async () => {
 
 const PULSE = 23;
 
-test('a Raspberry Pi: pulses as long as the relay is closed by hand, and none in a silence', async () => {
+test('a Raspberry Pi sends pulses while the relay is closed, but not during the dead-man test', async () => {
   const { bench, time, io, world } = await gpioPadOnBench();
   const pulses = (): number => io.writes.filter(({ pin }) => pin === PULSE).length;
   expect(bench.closeRelay(3000)).toBeNull();
@@ -179,7 +179,7 @@ test('a Raspberry Pi: pulses as long as the relay is closed by hand, and none in
   await bench.close();
 });
 
-test('a Raspberry Pi without a feedback: the relay is left alone for as long as somebody may listen for it', async () => {
+test('a Raspberry Pi without feedback waits long enough for the user to hear the relay open', async () => {
   const { bench, time, world } = await gpioPadOnBench({
     ...PAD_PI,
     relay: { ...PAD_PI.relay, feedback: null },

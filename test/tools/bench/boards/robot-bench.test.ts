@@ -22,7 +22,7 @@ function watched<T>(promise: Promise<T>): { end: T | null } {
   return watch;
 }
 
-test('every sensor is read, raw and as it counts', async () => {
+test('every sensor has a raw and a converted reading', async () => {
   const stage = await robotOnBench();
   expect(stage.bench.readings()).toEqual({
     role: 'robot',
@@ -54,7 +54,7 @@ test('every sensor is read, raw and as it counts', async () => {
   await stage.bench.close();
 });
 
-test('a turn has its own wheel, way and speed, and ends by itself', async () => {
+test('a motor runs in the given direction and at the given speed, and stops automatically', async () => {
   const stage = await robotOnBench();
   const { bench, time, arduino } = stage;
   const watch = watched(
@@ -74,7 +74,7 @@ test('a turn has its own wheel, way and speed, and ends by itself', async () => 
   await bench.close();
 });
 
-test('an approach ends at the contact, leaving when the contact was open for a while', async () => {
+test('docking stops at the contact, and undocking once the contact has stayed open', async () => {
   const stage = await robotOnBench();
   const { bench, time, arduino } = stage;
   const approach = watched(bench.move({ ...full, forMs: 5000, until: 'contact' }));
@@ -94,7 +94,7 @@ test('an approach ends at the contact, leaving when the contact was open for a w
   await bench.close();
 });
 
-test('motors that are held are off after 200 ms', async () => {
+test('stalled motors are switched off after 200 ms', async () => {
   const stage = await robotOnBench();
   const { bench, time, setDraw } = stage;
   const watch = watched(bench.move(full));
@@ -108,7 +108,7 @@ test('motors that are held are off after 200 ms', async () => {
   await bench.close();
 });
 
-test('stop, the end, and a board that is lost: motors off', async () => {
+test('the motors stop on command, on exit, and when the board is lost', async () => {
   for (const [end, how] of [
     [(stage: RobotBenchStage) => stage.bench.stop(), 'stopped'],
     [(stage: RobotBenchStage) => stage.bench.close(), 'lost'],
@@ -127,7 +127,7 @@ test('stop, the end, and a board that is lost: motors off', async () => {
   }
 });
 
-test('a silent turn is ended by the dead-man of the board, and the time is measured', async () => {
+test('the dead-man switch stops the motors without heartbeats, and the delay is measured', async () => {
   const stage = await robotOnBench();
   const watch = watched(stage.bench.move({ ...full, forMs: 4000, isSilent: true }));
   await stage.time.pass(900);
@@ -138,7 +138,7 @@ test('a silent turn is ended by the dead-man of the board, and the time is measu
   await stage.bench.close();
 });
 
-test('StandardFirmata has no dead-man: motors are off after their time, and after the end, all the same', async () => {
+test('with StandardFirmata, which has no dead-man switch, the motors still stop on time and on exit', async () => {
   const stage = await robotOnBench({ ...ROBOT, deadMan: { kind: 'none' } }, STANDARD);
   const first = watched(stage.bench.move({ ...full, isSilent: true }));
   await stage.time.pass(1900);
@@ -156,7 +156,7 @@ test('StandardFirmata has no dead-man: motors are off after their time, and afte
   expect(duties(stage)).toEqual([0, 0]);
 });
 
-test('a board that comes back shows the light that it was told, and other numbers count at once', async () => {
+test('a reconnected board restores its LED, and new settings apply immediately', async () => {
   const stage = await robotOnBench();
   const { bench, arduino, time } = stage;
   bench.led('solid');
@@ -184,7 +184,7 @@ test('a board that comes back shows the light that it was told, and other number
   expect(time.pending).toBeLessThanOrEqual(1);
 });
 
-test('a board with another firmware is not taken, in plain words', async () => {
+test('a board with another firmware is refused with an explanation', async () => {
   const time = new HandTime();
   const arduino = new FakeArduino(time, STANDARD);
   const opening = RobotBench.open({ kind: 'firmata', port: '/dev/ttyACM0' }, ROBOT, {

@@ -25,7 +25,7 @@ afterAll(async () => {
   await aedes.kill();
 });
 
-test('finds all that is kept, though a member goes on to publish, and forgets what it is told to', async () => {
+test('retained messages are found and cleared while a member keeps publishing', async () => {
   const topics = Array.from(
     { length: MEMBERS },
     (_, index) => `roost/orchard/robots/r${index}/state`,
@@ -46,7 +46,7 @@ test('finds all that is kept, though a member goes on to publish, and forgets wh
   expect(left.map(({ topic }) => topic)).not.toContain('roost/orchard/robots/r7/state');
 });
 
-test('says so when the broker goes away meanwhile', async () => {
+test('a lost connection to the broker is reported', async () => {
   const looking = broker.readRetained(['roost/#']);
   await aedes.kill();
   // The connection ends with a reset or a clean close, and each has its own message.

@@ -41,7 +41,7 @@ function topics(
 
 const VDA2 = 'uagv/v2/roost/orchard';
 
-test('all of a robot that is no member, and announcements first', () => {
+test('all topics of a former robot are listed, with announcements first', () => {
   expect(topics(memberLeaves('orchard', 'robots', 'r9'))).toMatchInlineSnapshot(`
     [
       "homeassistant/device/orchard_r9/config: not in the swarm file",
@@ -53,7 +53,7 @@ test('all of a robot that is no member, and announcements first', () => {
   `);
 });
 
-test('nothing of members', () => {
+test('no topic of a current member is listed', () => {
   const members = [
     ...memberLeaves('orchard', 'robots', 'r1'),
     ...memberLeaves('orchard', 'pads', 'p1'),
@@ -61,7 +61,7 @@ test('nothing of members', () => {
   expect(topics(members.filter(({ topic }) => !topic.startsWith(VDA2)))).toEqual([]);
 });
 
-test('a pad that has no controller any more, and a robot that has become a pad', () => {
+test('the topics of a former controller, and of a robot that became a pad, are listed', () => {
   const before = [...memberLeaves('orchard', 'pads', 'p2'), kept('roost/orchard/robots/p1/state')];
   expect(topics(before)).toMatchInlineSnapshot(`
     [
@@ -73,12 +73,12 @@ test('a pad that has no controller any more, and a robot that has become a pad',
   `);
 });
 
-describe('what the swarm file does not ask for any more', () => {
+describe('the leftovers of disabled features', () => {
   const members = [
     ...memberLeaves('orchard', 'robots', 'r1'),
     ...memberLeaves('orchard', 'pads', 'p1'),
   ];
-  test('announcements to Home Assistant', () => {
+  test('include Home Assistant announcements', () => {
     expect(
       topics(members, { telemetry: { homeAssistant: false, vda5050: '3.0' } }),
     ).toMatchInlineSnapshot(`
@@ -89,7 +89,7 @@ describe('what the swarm file does not ask for any more', () => {
       ]
     `);
   });
-  test('feeds of another version, or of any', () => {
+  test('include feeds that are disabled or have another version', () => {
     expect(topics(members, { telemetry: { vda5050: '2.1' } })).toMatchInlineSnapshot(`
       [
         "vda5050/v3/roost/orchard.r1/connection: not asked for",
@@ -104,7 +104,7 @@ describe('what the swarm file does not ask for any more', () => {
   });
 });
 
-test('all, when it is asked for, and the hub last', () => {
+test("--all lists every topic, with the monitor's last", () => {
   const swarm = [
     kept('roost/orchard/hub/state'),
     kept('roost/orchard/hub/health'),
@@ -119,7 +119,7 @@ test('all, when it is asked for, and the hub last', () => {
   expect(topics(swarm).filter((one) => one.includes('/hub/'))).toEqual([]);
 });
 
-test('members that say that they are online', () => {
+test('members that are online are reported', () => {
   const online = [
     ...memberLeaves('orchard', 'robots', 'r1', 'online'),
     ...memberLeaves('orchard', 'robots', 'r8', 'online'),
@@ -130,7 +130,7 @@ test('members that say that they are online', () => {
   expect(leftoversOf(config(), online, { all: true }).online).toEqual(['r1', 'r8']);
 });
 
-describe('what is not certain to be ours stays, even with --all', () => {
+describe('a topic that may not belong to the swarm is kept, even with --all', () => {
   const entity = (state_topic: unknown) => ({ components: { battery: { state_topic } } });
   const announcement = 'homeassistant/device/orchard_r9/config';
   test.each<[string, RetainedMessage]>([
@@ -171,7 +171,7 @@ describe('what is not certain to be ours stays, even with --all', () => {
     expect(topics([one], { all: true })).toEqual([]);
   });
 
-  test('two swarms whose names and ids run together', () => {
+  test('two swarms whose names and IDs give the same topic are distinguished', () => {
     // Both are homeassistant/device/a_b_c/config, of which the broker keeps the last.
     const theirs = announcementOf('a_b', 'robots', 'c');
     const ours = announcementOf('a', 'robots', 'b_c');
@@ -188,7 +188,7 @@ test('names that only a hostile member would choose are found too', () => {
   expect(topics(odd)).toHaveLength(odd.length);
 });
 
-test('listens to no more than it needs', () => {
+test('only the necessary topics are subscribed to', () => {
   expect(leftoverFilters({ swarm: 'orchard' })).toEqual([
     'roost/orchard/robots/+/availability',
     'roost/orchard/pads/+/availability',
@@ -201,7 +201,7 @@ test('listens to no more than it needs', () => {
   ]);
 });
 
-test('then to all that those who left something usually leave, by name', () => {
+test('the usual topics of a member with leftovers are then requested by name', () => {
   const odd = ['r9', '#', 'a+b'].map((id) => kept(`roost/orchard/robots/${id}/availability`));
   const leftovers = leftoversOf(config(), [...odd, ...memberLeaves('orchard', 'robots', 'r1')], {
     all: false,

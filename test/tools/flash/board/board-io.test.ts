@@ -27,7 +27,7 @@ test.each([
   ],
   ['', { end: 'none' }],
   ['something new', { end: 'none' }],
-])('the verdict %j', (text, verdict) => {
+])('the verdict %j is parsed', (text, verdict) => {
   expect(parseVerdict(text)).toEqual(verdict);
 });
 
@@ -54,7 +54,7 @@ test('the log of a failed trial is plain text, without repeats or lines of the f
   expect(parseFailedLog('')).toEqual([]);
 });
 
-test('words reach a shell as they are', () => {
+test('quoted words reach a shell unchanged', () => {
   const argv = ["it's", '$HOME', 'a b', '`x`', '\\', '', '"', '*'];
   const said = execFileSync('sh', ['-c', `printf '%s\\n' ${shellCommand(argv)}`], {
     encoding: 'utf8',
@@ -62,12 +62,12 @@ test('words reach a shell as they are', () => {
   expect(said).toBe(`${argv.join('\n')}\n`);
 });
 
-test('a complaint is the end of what was said, in one line', () => {
+test('an error summary is the end of the output, on one line', () => {
   expect(errorSummary({ stdout: 'out', stderr: ' a\n\nb\nc\nd\ne\n' })).toBe('b; c; d; e');
   expect(errorSummary({ stdout: 'out\n', stderr: '\n' })).toBe('out');
 });
 
-test('a configuration comes out of its tar with its modes', () => {
+test("a configuration's archive keeps the file modes", () => {
   const into = join(scratch, 'etc');
   mkdirSync(into);
   const tar = etcTar([
@@ -83,7 +83,7 @@ test('a configuration comes out of its tar with its modes', () => {
   ]);
 });
 
-test('of a release the named files go, and their bytes are counted', async () => {
+test("a release's archive has only the named files, and their bytes are counted", async () => {
   const [from, into] = [join(scratch, 'from'), join(scratch, 'into')];
   for (const folder of [join(from, 'lib'), into]) mkdirSync(folder, { recursive: true });
   writeFileSync(join(from, 'lib/a'), Buffer.alloc(100_000, 'a'));
@@ -101,7 +101,7 @@ test('of a release the named files go, and their bytes are counted', async () =>
   );
 });
 
-test('ports and pins that a board has not, or may not use, are told with the mend', async () => {
+test('missing or inaccessible ports and pins are reported with a fix', async () => {
   const said: string[] = [];
   const shell: BoardShell = {
     shown: 'pi@r3',

@@ -52,7 +52,7 @@ test('facts are read from lines', () => {
   });
 });
 
-test('a board that says nothing is known to have nothing', () => {
+test('empty output gives the facts of a bare board', () => {
   expect(parseFacts('no line of ours\n=odd\n')).toMatchObject({
     arch: '',
     freeKib: null,
@@ -66,7 +66,7 @@ test('a board that says nothing is known to have nothing', () => {
   });
 });
 
-describe('what stands in the way', () => {
+describe('the preflight check', () => {
   const check =
     (change: Record<string, string>, more: Partial<PreflightOptions> = {}) =>
     () => {
@@ -78,7 +78,7 @@ describe('what stands in the way', () => {
       checkFacts(parseFacts(text), { ...demands, ...more });
     };
 
-  test('is nothing on a board that is as it should be', () => {
+  test('accepts a suitable board', () => {
     expect(check({})).not.toThrow();
     expect(check({ clock: '1700000059' })).not.toThrow();
     expect(check({ clock: '0' })).not.toThrow();
@@ -92,12 +92,12 @@ describe('what stands in the way', () => {
     ['another member', { id: 'r4' }],
     ['a clock that is ahead', { clock: '1700000061' }],
     ['a trial', { trial: '5' }],
-  ])('is %s', (_what, change) => {
+  ])('refuses %s', (_what, change) => {
     expect(check(change)).toThrowErrorMatchingSnapshot();
     expect(check(change)).toThrow(/^pi@r3: /);
   });
 
-  test('is a release for another kind of machine, or too little room', () => {
+  test('refuses a release for another architecture, and insufficient space', () => {
     const facts = parseFacts(TEXT);
     const fit = (arch: 'arm64' | 'amd64', bytes: number) => () =>
       checkFit(facts, demands.shell, { arch }, bytes);

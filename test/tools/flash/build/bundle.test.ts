@@ -17,7 +17,7 @@ test.each([
   ['a board', BOARD],
   ['npm', NPM],
 ])(
-  'for %s: packages in CommonJS that are loaded when needed have their names, whoever runs the builder',
+  'for %s, lazily loaded CommonJS packages keep their named exports',
   async (_, kind) => {
     const { files } = await bundle(kind);
     const chunks = [...files].filter(([path]) => /^lib\/serialport-[A-Z0-9]+\.mjs$/.test(path));
@@ -29,7 +29,7 @@ test.each([
   60_000,
 );
 
-test('a source file that reads by its own place, and that nobody has named, stops the build', async () => {
+test('an unlisted source file that reads relative to its own location fails the build', async () => {
   const contents = "import './tools/flash/build/checkout.ts';";
   const options = { bundle: true, platform: 'node', write: false, logLevel: 'silent' } as const;
   const stdin = { contents, resolveDir: CHECKOUT };
@@ -42,7 +42,7 @@ test('a source file that reads by its own place, and that nobody has named, stop
   `);
 });
 
-test('a source file that is started by itself is named by its name in the bundle', async () => {
+test('a source file that is an entry point is referenced by its bundled name', async () => {
   const { files } = await bundle(NPM);
   // The bundler wraps long lines, also inside strings.
   const text = Buffer.concat([...files.values()])

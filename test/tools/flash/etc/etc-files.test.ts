@@ -67,7 +67,7 @@ const BROKER =
   'radio: { mqtt: "mqtts://hub" }\nbroker: { user: "%id", passwordFile: "./broker/%id.password", caFile: ./broker/ca.crt }';
 
 describe('the files of a member', () => {
-  test('are the swarm file byte for byte, its own key and password, and what the units go by', () => {
+  test('are the unchanged swarm file, its key and password, and the settings of its units', () => {
     const { of, file } = swarm({ lines: BROKER, master: true });
     const etc = of('r2');
     expect(etc.files.map(({ path, isSecret }) => [path, isSecret])).toEqual([
@@ -84,7 +84,7 @@ describe('the files of a member', () => {
     expect(etc).toMatchObject({ role: 'robot', warnings: [], moved: [], devices: [] });
   });
 
-  test('with a master hold a key of its own, and not that of another', () => {
+  test('include only its own key if there is a master key', () => {
     const { of } = swarm({ master: true });
     const keys = ['r1', 'p1'].map((id) => parseKeyFile(text(of(id), 'swarm.key')!));
     expect(keys).toMatchObject([{ member: 'r1' }, { member: 'p1' }]);
@@ -94,7 +94,7 @@ describe('the files of a member', () => {
     expect(loadStartKeys(config, 'r1', {}).kek).toEqual(first!.kek);
   });
 
-  test('without a master hold a copy of the key, with a warning', () => {
+  test('include the shared key, with a warning, if there is no master key', () => {
     const etc = swarm().of('r1');
     expect(etc.warnings.join()).toMatchInlineSnapshot(
       `"r1 gets a copy of the shared swarm key, so it cannot take part in key rotation; to give it its own key, run roost keygen --master and flash again (see docs/run/keys.md)"`,
@@ -111,13 +111,13 @@ describe('the files of a member', () => {
     expect(of('r1').warnings).toEqual([]);
   });
 
-  test('with --monitor hold its password, too', () => {
+  test("include the monitor's password with --monitor", () => {
     const etc = swarm({ lines: BROKER }).of('r1', { monitor: true });
     expect(text(etc, 'broker/monitor.password')).toBe('of monitor\n');
     expect(text(etc, 'member.env')).toContain('ROOST_MONITOR=yes');
   });
 
-  test('have a digest that changes with what is in them, and only then', () => {
+  test('have a digest that changes only with their content', () => {
     const { of, folder } = swarm({ lines: BROKER });
     const { digest } = of('r1');
     expect(digest).toMatch(/^[0-9a-f]{12}$/);
@@ -129,8 +129,8 @@ describe('the files of a member', () => {
   });
 });
 
-describe('paths of the administrator that are no paths on the board', () => {
-  test('are changed in the swarm file, each at its place alone', () => {
+describe('local paths that do not exist on the board', () => {
+  test('are rewritten in the swarm file, and nothing else is', () => {
     const lines =
       'radio:\n  mqtt: "mqtts://hub" # keep me\nbroker:\n  passwordFile: ../secret/%id/word # his\n  caFile: "OUTSIDE/ca.crt"';
     const given = swarm({ lines, key: "key:\n  file: '../keys of mine/%id.key'" });
@@ -168,7 +168,7 @@ describe('paths of the administrator that are no paths on the board', () => {
     }
   });
 
-  test('board files of all members are there, shared ones once', () => {
+  test('the board files of all members are included, and shared ones only once', () => {
     const robots = [
       '  - { id: r1, board: { johnny-five: firmata, port: /dev/ttyACM0, file: "../boards/%id.yaml" } }',
       '  - { id: r2, board: &b { johnny-five: firmata, port: /dev/ttyACM0, file: ../boards/r1.yaml } }',
@@ -187,7 +187,7 @@ describe('paths of the administrator that are no paths on the board', () => {
     expect(onBoard(etc).boards.get('r3')).toMatchObject({ kind: 'firmata' });
   });
 
-  test('names that are taken on the board give way', () => {
+  test('a file is renamed if its name is taken on the board', () => {
     const lines = 'radio: { mqtt: "mqtts://hub" }\nbroker: { caFile: ./member.env }';
     const { of, folder } = swarm({ lines });
     writeFileSync(join(folder, 'member.env'), 'an authority, oddly named\n');
@@ -197,7 +197,7 @@ describe('paths of the administrator that are no paths on the board', () => {
   });
 });
 
-test('--set stands in the file, and the rest of it keeps its comments', () => {
+test('--set is written into the file, which keeps its comments', () => {
   const etc = swarm({ lines: BROKER }).of('r1', {
     set: ['timing.leaseMs=3000', 'robots.r2.rank=9'],
   });
@@ -208,7 +208,7 @@ test('--set stands in the file, and the rest of it keeps its comments', () => {
 });
 
 describe('warnings and refusals', () => {
-  test('a broker at localhost', () => {
+  test('a broker at localhost causes a warning', () => {
     const { warnings } = swarm({ lines: 'radio: { mqtt: "mqtt://localhost" }', master: true }).of(
       'r1',
     );
@@ -241,7 +241,7 @@ describe('warnings and refusals', () => {
     ).toMatchSnapshot();
   });
 
-  test('a member that was revoked', () => {
+  test('a revoked member is refused', () => {
     const { of, folder } = swarm({ master: true });
     const file = parseKeyFile(text(of('r1'), 'swarm.key')!);
     if (typeof file === 'string') throw new Error(file);
@@ -260,7 +260,7 @@ describe('warnings and refusals', () => {
   });
 });
 
-describe('robots that are all alike', () => {
+describe('identical robots', () => {
   const robots = '  { count: 12, board: { johnny-five: gpio, file: "./boards/%id.yaml" } }';
   const alike = () => {
     const made = swarm({ robots, lines: BROKER, master: true });
@@ -271,7 +271,7 @@ describe('robots that are all alike', () => {
     return made;
   };
 
-  test('are given one and the same configuration, with one key', () => {
+  test('get the same configuration and key', () => {
     const etc = alike().of('robot');
     expect(etc.files.map(({ path }) => path)).toEqual([
       'boards/robot.yaml',
@@ -292,7 +292,7 @@ describe('robots that are all alike', () => {
     });
   });
 
-  test('are not flashed by the name of a place', () => {
+  test('cannot be flashed by the name of a slot', () => {
     expect(
       normalize(
         thrownBy(() => alike().of('robot-3')),

@@ -13,7 +13,7 @@ const files = fc.uniqueArray(fc.record({ path, sha256: fc.stringMatching(/^[0-9a
   maxLength: 20,
 });
 
-test('whatever order the files come in, the list is the same, and reads back', () => {
+test("the checksum list is independent of the files' order, and can be parsed again", () => {
   fc.assert(
     fc.property(files, (some) => {
       const text = sumsText(some);
@@ -25,7 +25,7 @@ test('whatever order the files come in, the list is the same, and reads back', (
   );
 });
 
-test('two lines in another order, or one twice, make it no list', () => {
+test('a list with unsorted or duplicate lines is rejected', () => {
   const [a, b] = ['a', 'b'].map((name) => `${'0'.repeat(64)}  ${name}\n`);
   expect(parseSums(`${a}${b}`)).toHaveLength(2);
   for (const text of [
@@ -40,7 +40,7 @@ test('two lines in another order, or one twice, make it no list', () => {
     expect(parseSums(text), JSON.stringify(text)).toBeNull();
 });
 
-test('any text is read or refused, and no path leads out', () => {
+test('any text is parsed or rejected, and no path leaves the release', () => {
   fc.assert(
     fc.property(
       fc.string({ unit: fc.constantFrom('.', '/', 'a', '\\', '\n', ' ', '-', '\0') }),
@@ -53,7 +53,7 @@ test('any text is read or refused, and no path leads out', () => {
   );
 });
 
-test('the id is of the list alone', () => {
+test("a release's ID consists of its version and the hash of its checksum list", () => {
   const sums = Buffer.from(`${'0'.repeat(64)}  a\n`);
   expect(releaseId('1.2.3', sums)).toBe(`1.2.3-${sha256(sums).slice(0, 12)}`);
   expect(releaseId('1.2.3', Buffer.from(`${'1'.repeat(64)}  a\n`))).not.toBe(

@@ -124,7 +124,7 @@ test('robots come first, then pads that have a board', () => {
   expect(flashingOrder({ ...roster, later }, [])).toEqual(['r2', 'r1', 'r3', 'p1']);
 });
 
-test('all boards are held while one after the other is flashed, and let go in the end', async () => {
+test('all boards stay locked until the last one is flashed', async () => {
   const { request, log } = stage({});
   expect((await flashAll(request)).map(({ id }) => id)).toEqual(['r1', 'r2', 'p1']);
   expect(log).toEqual([
@@ -149,8 +149,8 @@ describe('nothing is flashed when', () => {
   });
 });
 
-describe('it stops', () => {
-  test('at the first that is taken back, and says who has what', async () => {
+describe('the rollout stops', () => {
+  test('at the first rollback, and reports which boards are done', async () => {
     const error = await refusal({
       flash: (id) => {
         if (id === 'r2') throw new FlashError('rolled-back', 'pi@r2: was taken back');
@@ -165,7 +165,7 @@ describe('it stops', () => {
     expect(error.details).toEqual({ done: ['r1'], notDone: ['r2', 'p1'] });
   });
 
-  test('when the one that was flashed hears nobody', async () => {
+  test('if the flashed member reaches no peer', async () => {
     const error = await refusal({
       health: (id, flashed) =>
         id === 'r1' && flashed.includes('r1') ? { ...WELL, radio: 'up' } : WELL,
@@ -177,7 +177,7 @@ describe('it stops', () => {
     expect(error.details).toMatchObject({ done: ['r1'] });
   });
 
-  test('when another is worse off than before', async () => {
+  test("if another member's health has worsened", async () => {
     const error = await refusal({
       health: (id, flashed) =>
         id === 'p1' && flashed.includes('r1') ? { ...WELL, body: 'lost' } : WELL,
@@ -188,7 +188,7 @@ describe('it stops', () => {
     `);
   });
 
-  test('when another ended', async () => {
+  test('if another member has exited', async () => {
     const error = await refusal({
       health: (id, flashed): Record<string, string> =>
         id === 'r2' && flashed.includes('r1') ? {} : WELL,
@@ -200,28 +200,28 @@ describe('it stops', () => {
   });
 });
 
-describe('it goes on', () => {
-  test('when one was unwell before, too', async () => {
+describe('the rollout continues', () => {
+  test('if a member was already unhealthy', async () => {
     const { request } = stage({
       health: (id) => (id === 'p1' ? { ...WELL, body: 'lost' } : WELL),
     });
     expect(await flashAll(request)).toHaveLength(3);
   });
 
-  test('on bare boards, where the first has nobody to hear', async () => {
+  test('on bare boards, where the first has no peer', async () => {
     const health = (id: string, flashed: readonly string[]): Record<string, string> =>
       !flashed.includes(id) ? {} : { ...WELL, radio: flashed.length === 1 ? 'up' : 'joined' };
     expect(await flashAll(stage({ health }).request)).toHaveLength(3);
   });
 
-  test('with another wire version, in which the first are heard by nobody until all are through', async () => {
+  test('with a new wire version, although the first members reach no peer', async () => {
     const health = (_id: string, flashed: readonly string[]) =>
       flashed.length > 0 ? { ...WELL, radio: 'up' } : WELL;
     const { request } = stage({ health, flash: () => ({ isOtherWire: true }) });
     expect(await flashAll(request)).toHaveLength(3);
   });
 
-  test('past those that have it already, without a look at the others', async () => {
+  test('past unchanged boards, without checking the others', async () => {
     const { request } = stage({
       flash: () => ({ verdict: 'unchanged' }),
       health: (_id, flashed): Record<string, string> => (flashed.length > 0 ? {} : WELL),

@@ -9,8 +9,8 @@ import { type CardKind, CMDLINES, fakeCard } from './fake-card.ts';
 const scratch = scratchFolder();
 const card = (kind: CardKind, name: string = kind) => fakeCard(join(scratch, name), kind);
 
-describe('a folder that was named as a card', () => {
-  test('is told to be Trixie or Bookworm', () => {
+describe('the folder of a card', () => {
+  test('is recognized as Trixie or Bookworm', () => {
     const trixie = readCard(card('trixie'), 'auto');
     expect(trixie).toMatchObject({ os: 'trixie', cmdline: CMDLINES.trixie });
     expect(trixie.issue).toBe('Raspberry Pi reference 2026-06-18');
@@ -22,7 +22,7 @@ describe('a folder that was named as a card', () => {
     expect(normalize(thrownBy(() => readCard(card(kind), 'auto')))).toMatchSnapshot();
   });
 
-  test('is what the administrator says, where the files tell nothing', () => {
+  test('has the system that the user specifies if its files are inconclusive', () => {
     const folder = card('bookworm', 'own-image');
     rmSync(join(folder, 'issue.txt'));
     expect(normalize(thrownBy(() => readCard(folder, 'auto')))).toMatchInlineSnapshot(
@@ -31,7 +31,7 @@ describe('a folder that was named as a card', () => {
     expect(readCard(folder, 'bookworm').os).toBe('bookworm');
   });
 
-  test('may be no card at all', () => {
+  test('is refused if it is missing or a file', () => {
     expect(
       normalize(thrownBy(() => readCard(join(scratch, 'nowhere'), 'auto'))),
     ).toMatchInlineSnapshot(
@@ -53,7 +53,7 @@ describe('a folder that was named as a card', () => {
     );
   });
 
-  test('may lack what a start needs', () => {
+  test('is checked for the files needed to boot', () => {
     const empty = card('trixie', 'empty-cmdline');
     writeFileSync(join(empty, 'cmdline.txt'), '\n');
     expect(normalize(thrownBy(() => readCard(empty, 'auto')))).toMatchInlineSnapshot(

@@ -23,7 +23,7 @@ describe('the Wi-Fi', () => {
       'a'.repeat(32),
       'becb93866bb8c3832cb777c2f559807c8c59afcb6eae734885001300a981cc62',
     ],
-  ])('%s: the key of the network and its password', (ssid, password, key) => {
+  ])('%s: the key is derived from the SSID and the password', (ssid, password, key) => {
     expect(wifiOf(ssid, password, 'de')).toEqual({ ssid, key, country: 'DE' });
   });
 
@@ -48,7 +48,7 @@ describe('the Wi-Fi', () => {
     expect(() => wifiOf('barn', 'geheim', 'DE')).toThrow(expect.not.stringContaining('geheim'));
   });
 
-  test('a country is one of ISO 3166', () => {
+  test('the country must be an ISO 3166 code', () => {
     expect(countryOf('gb')).toBe('GB');
     for (const invalid of ['UK', 'XX', 'ZZ', 'DEU', 'Germany', '', '49', "D'"])
       expect(() => countryOf(invalid), invalid).toThrowErrorMatchingSnapshot();
@@ -56,7 +56,7 @@ describe('the Wi-Fi', () => {
 });
 
 describe('host and user', () => {
-  test('are what Linux takes', () => {
+  test('must be valid Linux names', () => {
     expect(checkHost('r3')).toBe('r3');
     expect(checkUser('pi')).toBe('pi');
     for (const invalid of ['-a', 'a-', 'a b', 'a.b', '', 'x'.repeat(64), '$(reboot)'])
@@ -81,7 +81,7 @@ describe('the SSH key', () => {
     expect(readSshKeys(path)).toEqual([SSH_KEY, second]);
   });
 
-  test("is the user's own where none is named", () => {
+  test("defaults to the user's key", () => {
     mkdirSync(join(scratch, '.ssh'));
     expect(normalize(thrownBy(() => readSshKeys(null, scratch)))).toMatchInlineSnapshot(
       `"ConfigError: --ssh-key: no SSH public key found in ~/.ssh; create one with ssh-keygen -t ed25519, or specify a key file with --ssh-key"`,
@@ -97,11 +97,11 @@ describe('the SSH key', () => {
     ['empty', '\n'],
     ['other', 'hello there\n'],
     ['option', `command="reboot" ${SSH_KEY}\n`],
-  ])('a file that is none: %s', (name, text) => {
+  ])('is refused if the file is invalid: %s', (name, text) => {
     expect(normalize(thrownBy(() => readSshKeys(file(name, text))))).toMatchSnapshot();
   });
 
-  test('a file that is not there, or is a folder', () => {
+  test('is refused if the file is missing or a folder', () => {
     expect(
       normalize(thrownBy(() => readSshKeys(join(scratch, 'nowhere.pub')))),
     ).toMatchInlineSnapshot(

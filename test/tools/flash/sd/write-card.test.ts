@@ -42,7 +42,7 @@ const { signal } = new AbortController();
 const newCard = (name: string, kind: CardKind = 'trixie') => fakeCard(join(scratch, name), kind);
 
 describe('writing a card', () => {
-  test('puts every file in its place, whole, and nothing beside', async () => {
+  test('writes every file completely, and no others', async () => {
     const folder = newCard('one');
     const before = contentOf(folder);
     const { plan, seen } = await flash(folder);
@@ -61,7 +61,7 @@ describe('writing a card', () => {
     });
   });
 
-  test('a second flash takes the place of the first', async () => {
+  test('replaces the files of an earlier flash', async () => {
     const folder = newCard('two', 'bookworm');
     await flash(folder, { etcTar: Buffer.from('the key of r1') });
     writeFileSync(join(folder, 'roost-first-boot.txt'), 'told of another board\n');
@@ -76,7 +76,7 @@ describe('writing a card', () => {
     expect(existsSync(join(folder, 'roost-first-boot.txt'))).toBe(false);
   });
 
-  test('what others set up is kept beside it', async () => {
+  test("keeps a backup of another tool's settings", async () => {
     const folder = newCard('three');
     writeFileSync(join(folder, 'user-data'), '#cloud-config\nhostname: mine\n');
     await flash(folder, {}, true);
@@ -85,7 +85,7 @@ describe('writing a card', () => {
     expect(after['user-data']).toMatch(/^#.*roost flash --sd.* r3\b/m);
   });
 
-  test('a failure in the middle leaves what was there', async () => {
+  test('keeps the previous files after a failure', async () => {
     for (const isFlashed of [false, true]) {
       const folder = newCard(`four-${isFlashed}`);
       if (isFlashed) await flash(folder);
@@ -104,7 +104,7 @@ describe('writing a card', () => {
     }
   });
 
-  test('a card that does not give back what was written is told, and left', async () => {
+  test('reports a card that reads back different data', async () => {
     const folder = newCard('five');
     const before = contentOf(folder);
     const request = fakeRequest();
@@ -119,7 +119,7 @@ describe('writing a card', () => {
     expect(contentOf(folder)).toEqual(before);
   });
 
-  test('Ctrl-C in the middle leaves what was there', async () => {
+  test('keeps the previous files after Ctrl-C', async () => {
     const folder = newCard('broken-off');
     const before = contentOf(folder);
     const card = readCard(folder, 'auto');
@@ -134,7 +134,7 @@ describe('writing a card', () => {
     expect(contentOf(folder)).toEqual(before);
   });
 
-  test('too small a card is told before', () => {
+  test('refuses a card that is too small before it writes', () => {
     const card = readCard(newCard('six'), 'auto');
     const plan = planCard(card, fakeRequest(), false);
     expect(() => checkFreeSpace({ ...card, freeBytes: 45 * 1024 * 1024 }, plan)).not.toThrow();

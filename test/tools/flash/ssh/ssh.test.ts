@@ -30,7 +30,7 @@ describe('an address', () => {
     'http://r3',
     'pi@r3;reboot',
     '$(reboot)',
-  ])('%j is none', (typed) => {
+  ])('%j is rejected', (typed) => {
     expect(() => boardAddress(typed, 'r3')).toThrowErrorMatchingSnapshot();
   });
 
@@ -65,7 +65,7 @@ test('a host with a port is forgotten with its port', () => {
   expect(message).toContain("ssh-keygen -R '[r3]:2222'");
 });
 
-describe('root', () => {
+describe('root access', () => {
   const asked: string[] = [];
   const become = (
     seen: string,
@@ -83,7 +83,7 @@ describe('root', () => {
       },
     );
 
-  test('is there, or is what sudo makes of a user, with a password where it needs one', async () => {
+  test('is direct or through sudo, with a password if required', async () => {
     expect(sudoPrefix(await become('0\nnone\n')).argv).toEqual([]);
     expect(sudoPrefix(await become('a greeting\n1000\nfree\n'))).toEqual({
       argv: ['sudo', '-n'],
@@ -105,7 +105,7 @@ describe('root', () => {
       'no right to it',
       ['1000\nasks\n', { ran: { code: 1, stderr: 'pi is not in the sudoers file.' } }],
     ],
-  ])('is not to be had: %s', async (_what, args) => {
+  ])('is unavailable: %s', async (_what, args) => {
     await expect(become(...args)).rejects.toThrowErrorMatchingSnapshot();
   });
 });

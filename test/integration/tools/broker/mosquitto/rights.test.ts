@@ -12,8 +12,8 @@ import { mosquittoPasswd, stage } from '../../../../tools/broker/mosquitto/stage
 
 const { path, inBroker, section, setUp } = stage();
 
-describe('who may do what', () => {
-  test('a gateway, as those that it speaks for', () => {
+describe('the access list', () => {
+  test('gives a gateway the rights of the members behind it', () => {
     const radio = '{ serial: { driver: transparent, path: p } }';
     setUp({ radio, robots: '[{ id: r1, board: virtual }]' });
     // With serial radios only the gateway has a network.
@@ -48,7 +48,7 @@ describe('who may do what', () => {
     `);
   });
 
-  test('of updates a member hears and says its own, where they are wanted', () => {
+  test('gives a member only its own update topics, if updates are enabled', () => {
     setUp();
     expect(inBroker('roost.acl')).not.toContain('/update/');
     const publicKey = 'ed25519:MFYMDspwGJYFxLmQtWMEm7kwz5c2ZHM0pEqUQg2MsOY=';
@@ -71,7 +71,7 @@ describe('who may do what', () => {
     for (const id of ['monitor', 'viewer', 'homeassistant']) expect(ofUpdates(id)).toEqual([]);
   });
 
-  test('smart plugs, and the pads that switch them', () => {
+  test('covers smart plugs and the pads that switch them', () => {
     setUp({
       pads: '[{ id: p1, board: { plug: shelly, topic: barn } }, { id: p2, board: { plug: tasmota, topic: yard } }]',
     });
@@ -87,7 +87,7 @@ describe('who may do what', () => {
     expect(usersIn(inBroker('roost.passwd'))).toContain('p2-plug');
   });
 
-  test('a robot; and a pad of bare contacts has no process', () => {
+  test('covers a robot, but not a pad without a controller', () => {
     setUp({ pads: '[{ id: p1, board: virtual, guard: robots }]' });
     expect(usersIn(inBroker('roost.passwd'))).not.toContain('p1');
     expect(section('r1')).toMatchInlineSnapshot(`
@@ -114,7 +114,7 @@ describe('who may do what', () => {
     `);
   });
 
-  test('robots that are all alike have one user, with the rights of every place', () => {
+  test('gives identical robots one user with the rights of every slot', () => {
     setUp({ robots: '3' });
     expect(usersIn(inBroker('roost.passwd')).filter((name) => name.startsWith('robot'))).toEqual([
       'robot',
@@ -125,7 +125,7 @@ describe('who may do what', () => {
     expect(section('robot')).toContain('topic readwrite roost/orchard/doctor/robot/+');
   });
 
-  test('users of several swarms at one broker are told apart by a template', () => {
+  test('a template separates the users of several swarms on one broker', () => {
     setUp({ broker: '{ user: "orchard-%id" }' });
     expect(usersIn(inBroker('roost.passwd'))).toContain('orchard-r1');
     expect(section('orchard-monitor')).toContain('topic read roost/orchard/#');
@@ -133,7 +133,7 @@ describe('who may do what', () => {
   });
 });
 
-test('passwords are kept as mosquitto_passwd keeps them', () => {
+test('passwords are stored in the format of mosquitto_passwd', () => {
   const file = path('by-mosquitto');
   const password = newPassword();
   writeFileSync(file, '');
@@ -144,7 +144,7 @@ test('passwords are kept as mosquitto_passwd keeps them', () => {
   expect(passwordLine('u', `${password}x`, salt)).not.toBe(theirs);
 });
 
-test('sections that somebody wrote in another way count as they are meant', () => {
+test('manually reformatted sections keep their meaning', () => {
   const user = {
     id: 'a',
     name: 'a',

@@ -15,7 +15,7 @@ const FILES = [
   { name: 'last', bytes: Buffer.from('x') },
 ];
 
-test('what is written is read, by dpkg-deb and ar too', () => {
+test('a written archive can be read back, also by dpkg-deb and ar', () => {
   const archive = writeAr(FILES);
   expect(readAr(archive)?.map(({ name, bytes }) => [name, `${bytes}`])).toEqual(
     FILES.map(({ name, bytes }) => [name, `${bytes}`]),
@@ -27,7 +27,7 @@ test('what is written is read, by dpkg-deb and ar too', () => {
   expect(execFileSync('ar', ['p', file, 'odd'], { encoding: 'utf8' })).toBe('three');
 });
 
-test('cut anywhere but between two files it is none', () => {
+test('an archive that is truncated within a file is rejected', () => {
   const archive = writeAr(FILES);
   const ends = new Set([8, 72, 72 + 66, 72 + 66 + 60, archive.length, archive.length - 1]);
   for (let length = 0; length < archive.length; length += 1) {
@@ -36,7 +36,7 @@ test('cut anywhere but between two files it is none', () => {
   }
 });
 
-test('a size that is no number, or leads beyond the end, makes it none', () => {
+test('an archive with a nonnumeric or excessive size is rejected', () => {
   for (const size of ['-1', '1e3', '0x10', '9999999999', '']) {
     const archive = writeAr(FILES);
     archive.write(size.padEnd(10), 8 + 48);

@@ -56,7 +56,7 @@ beforeEach(async () => {
 });
 
 test.each(PACKAGE_KINDS)(
-  'a %s gives the release that went in, and leaves nothing behind',
+  'a %s unpacks to the original release, and leaves no temporary files',
   async (kind) => {
     const file = await packed(kind);
     let unpacked: string;

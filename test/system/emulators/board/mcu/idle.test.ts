@@ -62,7 +62,7 @@ function record(firmware: FirmwareName, skipIdle: boolean, stepMs: number): stri
 }
 
 it.each(FIRMWARES)(
-  '%s does the same whether idle time is skipped or not, in small steps as in great ones',
+  '%s behaves the same with and without skipping idle time, at any step size',
   (firmware) => {
     const executed = record(firmware, false, 1000);
     expect(record(firmware, true, 1000)).toEqual(executed);
@@ -90,7 +90,7 @@ function levelsOf(words: Record<number, readonly number[]>, skipIdle: boolean): 
   return seen;
 }
 
-describe('a round is none', () => {
+describe('a loop iteration is not idle', () => {
   it('when a pin has changed in it, though it has changed back', () => {
     const program = { 0: [SBI_DDR, SBI_PORT, CBI_PORT, back(2)] };
     const executed = levelsOf(program, false);
@@ -114,16 +114,13 @@ describe('a round is none', () => {
   });
 });
 
-it.each(FIRMWARES)(
-  'skips most of the time when %s is idle, in great steps and in small ones',
-  (firmware) => {
-    const board = new Arduino({ hex: firmwareHex(firmware) });
-    board.advance(2000);
-    for (const stepMs of [500, 0.5]) {
-      const before = board.skippedMs;
-      const fromMs = board.nowMs;
-      for (let ms = fromMs + stepMs; ms <= fromMs + 500; ms += stepMs) board.advance(ms);
-      expect(board.skippedMs - before).toBeGreaterThan(0.75 * 500);
-    }
-  },
-);
+it.each(FIRMWARES)('most of the time is skipped while %s is idle, at any step size', (firmware) => {
+  const board = new Arduino({ hex: firmwareHex(firmware) });
+  board.advance(2000);
+  for (const stepMs of [500, 0.5]) {
+    const before = board.skippedMs;
+    const fromMs = board.nowMs;
+    for (let ms = fromMs + stepMs; ms <= fromMs + 500; ms += stepMs) board.advance(ms);
+    expect(board.skippedMs - before).toBeGreaterThan(0.75 * 500);
+  }
+});
