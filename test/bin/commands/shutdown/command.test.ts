@@ -75,7 +75,7 @@ class Stage {
 }
 
 describe('a swarm is shut down', () => {
-  it('off the pads first, then the robots, the leader, the pads', async () => {
+  it('by clearing the pads, then stopping the robots, the leader and the pads', async () => {
     const stage = new Stage();
     expect(await stage.run()).toEqual({ stopped: ['r1', 'r2', 'r3', 'p1'], absent: [], left: {} });
     expect(stage.asked).toEqual([
@@ -121,12 +121,12 @@ describe('a swarm is shut down', () => {
     },
   );
 
-  it('without those that are not there', async () => {
+  it('without the absent members', async () => {
     const end = await new Stage([], ['r1', 'p1']).run();
     expect(end).toEqual({ stopped: ['r2', 'r3'], absent: ['r1', 'p1'], left: {} });
   });
 
-  it('as far as it answers: who does not is named, and not waited for when nobody heard', async () => {
+  it('despite unresponsive members, which are named and not awaited', async () => {
     const stage = new Stage(['r2']);
     const { stopped, left } = await stage.run();
     expect(left).toEqual({ r2: 'no answer' });
@@ -143,7 +143,7 @@ describe('a swarm is shut down', () => {
     `);
   });
 
-  it('with the gateway last, since nobody would hear the others without it', async () => {
+  it('with the gateway last, because the others are reached through it', async () => {
     const stage = new Stage();
     await stage.run({ gateway: 'r1' });
     expect(stage.asked.slice(-4)).toEqual(['stop r2', 'stop r3', 'stop p1', 'stop r1']);

@@ -11,7 +11,7 @@ import { FLASH_BYTES, flashOf } from '../../../../hardware/board/intel-hex.ts';
 /** The one of Debian 12. Others make as good a firmware, but another one. */
 const COMPILER = '5.4.0';
 
-it('is built from its source', () => {
+it('the shipped firmware matches its source', () => {
   const version = execFileSync('avr-gcc', ['-dumpversion'], { encoding: 'utf8' }).trim();
   const scratch = mkdtempSync(join(tmpdir(), 'roost-firmata-'));
   try {
@@ -27,7 +27,7 @@ it('is built from its source', () => {
   }
 });
 
-it('leaves room for the boot loader', () => {
+it('the firmware leaves room for the boot loader', () => {
   const used = flashOf(firmwareHex('roost')).findLastIndex((byte) => byte !== 0xff) + 1;
   // The greatest one, of old boards, takes 2 KB at the end.
   expect(used).toBeLessThan(FLASH_BYTES - 2048);

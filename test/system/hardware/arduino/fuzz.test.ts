@@ -75,7 +75,7 @@ describe.each([
   ['likely noise', likelyNoise],
   ['damaged messages', damaged],
 ] as const)('%s', (_name, make) => {
-  it('closes no relay, and hangs nothing', () => {
+  it('neither closes a relay nor hangs the firmware', () => {
     let tried = 0;
     for (let seed = 1; seed <= SEEDS; seed += 1) {
       const random = { word: seed };
@@ -109,7 +109,7 @@ describe.each([
   });
 });
 
-it('finds its way back after a flood of every length', () => {
+it('the parser recovers after a flood of any length', () => {
   for (let length = 0; length < 260; length += 7) {
     const rig = new ArduinoRig();
     rig.send(say.arm(8, LOW, 2000));
@@ -122,7 +122,7 @@ it('finds its way back after a flood of every length', () => {
   }
 });
 
-it('makes no message of the tail of one that is too long', () => {
+it('the tail of an oversized message is not parsed as a message', () => {
   for (let length = 60; length < 90; length += 1) {
     const rig = new ArduinoRig();
     rig.send(say.arm(8, LOW, 2000));
@@ -132,7 +132,7 @@ it('makes no message of the tail of one that is too long', () => {
   }
 });
 
-it('makes no message of two halves with a hole between', () => {
+it('two fragments with lost bytes between them are not parsed as a message', () => {
   const rig = new ArduinoRig();
   rig.send(say.arm(8, LOW, 2000), [0xf0, 0x78, 0x7f, 0x7f, 0xf7]);
   // Readings from a bus that is stuck, with the longest delay: 40 ms in which nothing is taken from the buffer.

@@ -68,7 +68,7 @@ describe('the bare token layer', () => {
     },
   );
 
-  it('takes no report of SPIN for a count that tells of an error or of no end', () => {
+  it('rejects a SPIN report with an error or an incomplete search', () => {
     const report = (errors: number, note: string) =>
       `State-vector 100 byte, depth reached 8, errors: ${errors}\n${note}` +
       '       21 states, stored\n       28 transitions (= stored+matched)\n';
@@ -79,7 +79,7 @@ describe('the bare token layer', () => {
     expect(() => parseReport('')).toThrow('SPIN found an error');
   });
 
-  it('leaves nothing out of its states that robots act on', () => {
+  it('includes everything that robots act on in its states', () => {
     // Small ones, so that walks often meet robots that the model takes for those of earlier walks.
     const swarms = [
       [either(2), either(2)],
@@ -96,7 +96,7 @@ describe('the bare token layer', () => {
     );
   });
 
-  it('knows a broken state when it sees one', () => {
+  it('detects an invalid state', () => {
     const model = new TokenLayer({ robots: [routine(1), routine(1)], maxOvertakes: 1 });
     const verdict = (...acts: [Member, TokenInput][]): string | null => {
       for (const [member, input] of acts) act(member, input);

@@ -73,7 +73,7 @@ describe.each([
   { kind: 'uno', bootByte: 0x7e00 },
   { kind: 'old', bootByte: 0x7800 },
 ] as const)('the boot loader of kind $kind', ({ kind, bootByte }) => {
-  it('answers after a reset, and knows the chip', () => {
+  it('responds after a reset, and identifies the chip', () => {
     const programmer = empty(kind);
     programmer.reset();
     expect(programmer.flash.bootByte).toBe(bootByte);
@@ -81,7 +81,7 @@ describe.each([
     expect(programmer.say(SIGNATURE)).toBe('141e950f10');
   });
 
-  it('writes a whole firmware, which then runs, and outlives the power', () => {
+  it('writes a firmware that runs, and survives a power cut', () => {
     const programmer = empty(kind);
     programmer.reset();
     expect(programmer.say(SYNC)).toBe(DONE);
@@ -95,7 +95,7 @@ describe.each([
     expect(later.say(WHO)).toContain(NAME);
   });
 
-  it('writes another one over it, and reads back what it wrote', () => {
+  it('overwrites a firmware, and reads the new one back', () => {
     const programmer = new Programmer(
       new Flash({ hex: firmwareHex('standard'), bootLoader: bootLoaderHex(kind) }),
     );
@@ -111,7 +111,7 @@ describe.each([
     expect(programmer.flash.bytes.subarray(0, image.length)).toEqual(image);
   });
 
-  it('stands at its place still when the firmware is another one', () => {
+  it('stays in place when the firmware is replaced', () => {
     const bootLoader = bootLoaderHex(kind);
     const flash = new Flash({ hex: firmwareHex('standard'), bootLoader });
     const before = flash.bytes.slice(bootByte);
@@ -153,12 +153,12 @@ describe('a page', () => {
     expect(bytes.subarray(PAGE, 2 * PAGE).every((byte) => byte === 0)).toBe(true);
   });
 
-  it('is left alone when SPM comes too late', () => {
+  it('is unchanged if SPM comes too late', () => {
     const bytes = run([...toFirstPage, LDI(16, 3), OUT, NOP, NOP, NOP, NOP, NOP, NOP, SPM]);
     expect(bytes.subarray(0, PAGE).every((byte) => byte === 0)).toBe(true);
   });
 
-  it('is not written without being erased: ones do not come back', () => {
+  it('keeps its cleared bits if it is written without being erased', () => {
     const bytes = run([...toFirstPage, LDI(16, 5), OUT, SPM]);
     expect(bytes.subarray(0, PAGE).every((byte) => byte === 0)).toBe(true);
   });

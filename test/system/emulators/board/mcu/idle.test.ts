@@ -91,14 +91,14 @@ function levelsOf(words: Record<number, readonly number[]>, skipIdle: boolean): 
 }
 
 describe('a loop iteration is not idle', () => {
-  it('when a pin has changed in it, though it has changed back', () => {
+  it('if a pin has changed, even if it has changed back', () => {
     const program = { 0: [SBI_DDR, SBI_PORT, CBI_PORT, back(2)] };
     const executed = levelsOf(program, false);
     expect(levelsOf(program, true)).toEqual(executed);
     expect(executed.length).toBeGreaterThan(50_000);
   });
 
-  it('when an interrupt has come in it, though that leaves no trace in memory', () => {
+  it('if an interrupt has occurred, even if memory is unchanged', () => {
     const program = {
       // main: D13 is an output; receiver on (UCSR0B, 0x10); timer 0 counts cycles (TCCR0B, 1; TIMSK0, 1); sei.
       0: [0xc040],
