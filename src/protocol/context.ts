@@ -296,6 +296,11 @@ export class Context {
     if (!holds) this.output({ do: 'assertion-failed', assumption });
   }
 
+  /** The current step has done more than exchange frames. */
+  get hasEvent(): boolean {
+    return this.outputs?.some((output) => output.do === 'event') ?? false;
+  }
+
   drain(): readonly Output[] {
     const drained = this.outputs;
     if (!drained) return NO_OUTPUTS;

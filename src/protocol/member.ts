@@ -23,6 +23,7 @@ import {
 import { Election } from './election.ts';
 import type { Leadership } from './follower.ts';
 import { Forks } from './forks.ts';
+import { assertInvariants } from './invariants.ts';
 import { Join } from './join.ts';
 import { Leader } from './leader.ts';
 import { maxBackOffMs } from './majority-tracker.ts';
@@ -175,6 +176,7 @@ export class Member {
     const { type } = input;
     if (type === 'message') dispatchMessage(this.layers, input);
     else if (type !== 'tick') this.handle(input);
+    if (context.hasEvent) assertInvariants(this.layers);
     return context.drain();
   }
 

@@ -34,6 +34,11 @@ export interface PadFacts {
   readonly view: Readonly<
     Pick<View, 'fence' | 'holder' | 'served' | 'lastServed' | 'queue' | 'inside' | 'docked' | 'use'>
   >;
+  /** This robot's open request, and its entry. */
+  readonly turn: {
+    readonly want: object | null;
+    readonly entry: { readonly untilMs: number | null } | null;
+  };
   /** Whether the pad is in service, as far as this member knows. */
   readonly service: Service;
   /** The current lease and occupant; null unless this member is one of the pad's acceptors. */

@@ -193,7 +193,18 @@ export class PadController implements Role {
     if (this.lease) this.setWake(null);
     this.switchPower();
     this.updateAlarms();
+    if (this.steps.hasOutputs) this.assertInvariants();
     return this.steps.end();
+  }
+
+  private assertInvariants(): void {
+    const { steps, lease, power, report, wakeUntilMs } = this;
+    const granted = this.stopped ? null : this.member.pads[this.pad]!.acceptor?.lease;
+    steps.assert(lease?.untilMs === granted?.untilMs, "the relay follows the acceptor's lease");
+    steps.assert(!lease || wakeUntilMs === null, 'a lease ends a wake');
+    if (!power.isOn) return;
+    steps.assert(!!granted || wakeUntilMs !== null, 'power flows only under a lease or a wake');
+    steps.assert(report.fault === null, 'a pad with a fault has no power');
   }
 
   private overhear(heard: MemberInput & { type: 'message' }): void {
