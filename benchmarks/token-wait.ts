@@ -10,8 +10,8 @@
 import { Air } from '../sim/air/air.ts';
 import { RandomStream } from '../sim/world/random-stream.ts';
 import { Schedule } from '../sim/world/schedule.ts';
-import { busyMs } from '../src/radio/occupancy.ts';
 import type { SharedProfile } from '../src/radio/profile.ts';
+import { busyMs } from '../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../src/radio/profiles.ts';
 import { REPORT_FRAME_BYTES, REPORT_PIECE_BYTES, TransmitQueue } from '../src/radio/transmit.ts';
 import { progress } from './contenders.ts';

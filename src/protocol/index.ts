@@ -114,6 +114,7 @@ export {
   type PadEntry,
   type PadIndex,
   padOf,
+  padsInUse,
   type RobotEntry,
   type Roster,
   robotAt,

@@ -266,7 +266,7 @@ export interface Have extends RosterState {
 
 /** A conflict is `settled` if one of the histories prevails, and `open` if it needs an operator. */
 export const CONFLICTS = ['none', 'settled', 'open'] as const;
-export type Conflict = (typeof CONFLICTS)[number];
+type Conflict = (typeof CONFLICTS)[number];
 
 /** Names the sender's history up to a version (forks.ts). */
 export interface HistoryNotice {

@@ -192,6 +192,13 @@ export function isCorridor(roster: Roster, pad: PadIndex): boolean {
   return roster.pads[pad]?.corridor === true;
 }
 
+/** The pads on which robots can charge: no corridor, and none that is retired. */
+export function padsInUse(roster: Roster): readonly PadIndex[] {
+  return [...roster.pads.keys()].filter(
+    (pad) => !isCorridor(roster, pad) && !isRetired(roster, pad),
+  );
+}
+
 /**
  * The corridors that lead to a pad, or all corridors for null, sorted by id. Every robot acquires
  * corridors in this order, which prevents deadlock (docs/protocol.md, "Admission").

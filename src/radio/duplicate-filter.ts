@@ -16,14 +16,14 @@ const MAX_FRAMES = 4096;
 /** A link that missed many identical retries suppresses at most this many when it takes over. */
 const MAX_OWED = 3;
 
-interface Entry {
+interface SeenFrame {
   readonly firstAtMs: number;
   /** By link: how many copies it still owes, because other links have delivered them. */
   readonly owed: number[];
 }
 
 /** By the frame's bytes. */
-type Generation = Map<string, Entry>;
+type Generation = Map<string, SeenFrame>;
 
 /** Whether the medium itself repeated a frame on `link`, `ageMs` after the frame's first copy. */
 type IsMediumRepeat = (link: number, frame: Uint8Array, ageMs: number) => boolean;
@@ -87,7 +87,7 @@ export class DuplicateFilter {
     });
   }
 
-  private find(key: string): Entry | undefined {
+  private find(key: string): SeenFrame | undefined {
     for (const { current, previous } of this.recent) {
       const entry = current.get(key) ?? previous.get(key);
       if (entry) return entry;

@@ -9,8 +9,7 @@
  * channel has room, so it can update its data until then.
  */
 import { DutyBudget, type FrameClass } from './duty-budget.ts';
-import { busyMs, longestBusyMs } from './occupancy.ts';
-import { endToEndMs, frameAirMs, type SharedProfile } from './profile.ts';
+import { busyMs, endToEndMs, frameAirMs, longestBusyMs, type SharedProfile } from './profile.ts';
 import { ReportPace } from './report-pace.ts';
 import type { Timeline } from './timeline.ts';
 

@@ -6,7 +6,7 @@
  * Only an operator's answer does, or an undocking after which no current flows.
  */
 
-import { isCorridor, isRetired, type Member, type PadIndex } from '../../protocol/index.ts';
+import { type Member, type PadIndex, padsInUse } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
 import type { Situation } from '../decisions/situation.ts';
 import type { View } from '../member/step.ts';
@@ -95,10 +95,7 @@ export class DockDoubt {
   }
 
   private get allPads(): readonly PadIndex[] {
-    const { roster } = this.parts.member.facts;
-    return [...roster.pads.keys()].filter(
-      (pad) => !isCorridor(roster, pad) && !isRetired(roster, pad),
-    );
+    return padsInUse(this.parts.member.facts.roster);
   }
 
   /** The operator's answer that the robot is on no pad. It lasts for this charge and this hold. */

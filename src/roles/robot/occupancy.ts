@@ -4,11 +4,12 @@ import {
   asInFront,
   isCorridor,
   isGuess,
-  isRetired,
   type Member,
   type MemberInput,
   type PadIndex,
+  padsInUse,
 } from '../../protocol/index.ts';
+import type { View } from '../member/step.ts';
 import type { Turn } from './robot-state.ts';
 import type { Sensors } from './sensors.ts';
 
@@ -33,10 +34,10 @@ export class Occupancy {
   private announced = NONE;
   /** The body was at a pad before the start. Its program reports `away`, but may have forgotten. */
   isUnsure = false;
-  private readonly member: Member;
+  private readonly member: View<Member, 'facts' | 'pads'>;
 
   /** `keptPad` is the pad on which the previous incarnation left the body, if known. */
-  constructor(member: Member, keptPad: PadIndex | null) {
+  constructor(member: View<Member, 'facts' | 'pads'>, keptPad: PadIndex | null) {
     this.arrivedAt = keptPad;
     this.reportedDocked = keptPad !== null;
     this.member = member;
@@ -49,7 +50,7 @@ export class Occupancy {
 
   /** The pad that a body must be on if it is on any in use; null if there are several. */
   private get onlyPad(): PadIndex | null {
-    const inUse = this.pads.filter((pad) => !isRetired(this.member.facts.roster, pad));
+    const inUse = padsInUse(this.member.facts.roster);
     return inUse.length === 1 ? inUse[0]! : null;
   }
 

@@ -2,8 +2,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { DutyBudget, type FrameClass, RESTARTS } from '../../../src/radio/duty-budget.ts';
-import { longestBusyMs } from '../../../src/radio/occupancy.ts';
-import { frameAirMs } from '../../../src/radio/profile.ts';
+import { frameAirMs, longestBusyMs } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { maxOnAirMs, type OnAir } from './air-sums.ts';
 import { frameOf, TransmitStage } from './transmit-stage.ts';

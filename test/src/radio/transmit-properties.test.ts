@@ -1,8 +1,7 @@
 /** What holds for a transmit queue whatever is asked of it, and when. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { busyMs, longestBusyMs } from '../../../src/radio/occupancy.ts';
-import { endToEndMs } from '../../../src/radio/profile.ts';
+import { busyMs, endToEndMs, longestBusyMs } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import type { Completion } from '../../../src/radio/transmit.ts';
 import { frameOf, TransmitStage } from './transmit-stage.ts';

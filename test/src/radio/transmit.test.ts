@@ -1,7 +1,6 @@
 /** One frame at a time, coordination first, nothing late. */
 import { describe, expect, test } from 'vitest';
-import { busyMs, longestBusyMs } from '../../../src/radio/occupancy.ts';
-import { endToEndMs, frameAirMs } from '../../../src/radio/profile.ts';
+import { busyMs, endToEndMs, frameAirMs, longestBusyMs } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { reportShareOf } from '../../../src/radio/transmit.ts';
 import { frameOf, sourceOf, TransmitStage } from './transmit-stage.ts';

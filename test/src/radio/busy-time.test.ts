@@ -3,8 +3,14 @@ import { describe, expect, test } from 'vitest';
 import { Air } from '../../../sim/air/air.ts';
 import type { DecisionSource } from '../../../sim/air/decisions.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
-import { busyMs, longestBackOffMs, longestBusyMs } from '../../../src/radio/occupancy.ts';
-import { endToEndMs, frameUartMs, type SharedProfile } from '../../../src/radio/profile.ts';
+import {
+  busyMs,
+  endToEndMs,
+  frameUartMs,
+  longestBackOffMs,
+  longestBusyMs,
+  type SharedProfile,
+} from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 
 const SHARED = ['hc12', 'sik', 'lora-sf7', 'lora-sf9', 'xbee'] as const;
