@@ -840,13 +840,16 @@ export class RobotStateMachine {
 
   /** The fault has cleared. A charge that it interrupted continues without undocking. */
   private onRecovery(state: Departing): void {
-    const { motion, occupancy } = this.parts;
+    const { motion, occupancy, record } = this.parts;
     const { turn, reason, resumes } = state;
     const isOnItsPad = this.report.place === 'docked' && occupancy.pad === turn?.pad;
     const mayCharge =
       turn?.lease === 'live' && reason === 'fault' && this.current.stopping === null;
-    if (isOnItsPad && mayCharge) this.arrive(turn);
-    else if (motion.isClear(this.nowMs)) this.resumeWork(state);
+    if (isOnItsPad && mayCharge) {
+      // A lease that a stranded robot has taken for its power has begun no visit.
+      if (!record.start) record.begin(this.report, false, this.nowMs);
+      this.arrive(turn);
+    } else if (motion.isClear(this.nowMs)) this.resumeWork(state);
     else if (resumes) {
       this.change({ name: 'working' });
       this.stay(resumes);

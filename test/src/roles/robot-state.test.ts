@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
+import type { Assembly } from '../../../src/roles/robot/assembly.ts';
 import { TRANSITIONS } from '../../../src/roles/robot/robot-state.ts';
 import { fence, LAN } from '../protocol/stage.ts';
 import { RobotActor } from './stage.ts';
@@ -114,4 +115,19 @@ test('cancel makes a robot on standby leave, because its charge is complete', ()
   const robot = RobotActor.charging({ activity: 'idle' }).body({ batteryPercent: 90 });
   expect(robot.role.describe().standby).toBe(true);
   expect(robot.command('cancel').take(/reply|phase/)).toEqual(['phase leaving 90', 'reply 1 ok']);
+});
+
+test('a charge counts as a visit if it begins under the lease of a stranded robot', () => {
+  const robot = new RobotActor({ batteryPercent: 60 }).body({ place: 'docked', fault: 'jammed' });
+  robot.body({ isStranded: true }).body({ fault: null }).admit();
+  robot.body({ fault: 'jammed' }).body({ fault: null, isStranded: false });
+  robot.body({ batteryPercent: 90 }).body({ place: 'away' });
+  expect(transitionsOf(robot).slice(-4)).toEqual([
+    'stranded>fault',
+    'fault>charging',
+    'charging>leaving',
+    'leaving>working',
+  ]);
+  const { situation } = (robot.role as unknown as { parts: Assembly }).parts;
+  expect(situation.lastVisit).toMatchObject({ percent: 90, isComplete: true });
 });
