@@ -392,7 +392,7 @@ export class RobotStateMachine {
     }
     const turn: Turn = { pad, lease: 'live', approaches: 0 };
     const isDocked = this.report.place === 'docked';
-    record.begin(this.report, motion.lastCommand.do === 'work', this.nowMs);
+    record.begin(this.report, motion.lastCommand.do === 'work' ? 'work' : 'rest', this.nowMs);
     if (!isDocked) this.approach(turn);
     else if (occupancy.pad === pad) this.arrive(turn);
     else this.sendOff(turn);
@@ -794,7 +794,7 @@ export class RobotStateMachine {
     const { demand, record } = this.parts;
     const command = isCommanded || this.demand.command ? 'this-turn' : null;
     demand.update({ reason: command ? 'command' : isTopUp ? 'top-up' : 'low', command });
-    record.begin(this.report, false, this.nowMs);
+    record.begin(this.report, 'rest', this.nowMs);
     this.arrive({ pad, lease: 'live', approaches: 0 });
   }
 
@@ -847,7 +847,7 @@ export class RobotStateMachine {
       turn?.lease === 'live' && reason === 'fault' && this.current.stopping === null;
     if (isOnItsPad && mayCharge) {
       // A lease that a stranded robot has taken for its power has begun no visit.
-      if (!record.start) record.begin(this.report, false, this.nowMs);
+      if (!record.start) record.begin(this.report, 'rest', this.nowMs);
       this.arrive(turn);
     } else if (motion.isClear(this.nowMs)) this.resumeWork(state);
     else if (resumes) {

@@ -83,7 +83,7 @@ export class Stranding {
   beginVisit(turn: Turn): Turn {
     const { situation, demand, record, motion } = this.parts;
     demand.update({ reason: demand.current.command ? 'command' : 'low' });
-    record.begin(situation.report, false, situation.nowMs);
+    record.begin(situation.report, 'rest', situation.nowMs);
     motion.cleared();
     return { ...turn, approaches: 0, hasDocked: true };
   }

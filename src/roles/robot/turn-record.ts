@@ -92,7 +92,8 @@ export class TurnRecord {
     this.fruitless = fruitless;
   }
 
-  begin(report: BodyReport, isFromWork: boolean, nowMs: number): void {
+  begin(report: BodyReport, from: 'work' | 'rest', nowMs: number): void {
+    const isFromWork = from === 'work';
     this.start = { percent: report.batteryPercent ?? 0, atMs: nowMs, isFromWork };
     this.isOnStandby = false;
     this.verdict = 'stay';
