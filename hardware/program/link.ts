@@ -58,3 +58,9 @@ export interface ProgramBody {
   /** Stops the program without a fault, and resolves just before it starts from the current files. */
   replaceProgram(): Promise<void>;
 }
+
+/**
+ * Why a program is unreachable. A `hung` one may still respond. One that was `replaced` has not
+ * failed, and its successor is still starting.
+ */
+export type ProgramLoss = 'hung' | 'ended' | 'replaced';

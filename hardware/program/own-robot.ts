@@ -13,6 +13,7 @@ import { problemFields, withCode } from '../../src/roles/index.ts';
 import type { Body, Clock, Store, Timer } from '../../src/runtime/ports.ts';
 import { ReportQueue } from '../report-queue.ts';
 import { CROSSING_MS, DockStateTracker } from './dock-state-tracker.ts';
+import type { ProgramLoss } from './link.ts';
 import {
   type BadField,
   orderOf,
@@ -186,13 +187,13 @@ export class OwnRobot implements Body {
     this.change();
   }
 
-  /** The program is unreachable. With `hasEnded`, its successor will start without its state. */
-  lost(reason: string, hasEnded: boolean): void {
+  /** The program is unreachable. Unless it is hung, its successor will start without its state. */
+  lost(reason: string, loss: ProgramLoss): void {
     this.lostReason = reason;
-    this.isStarting = false;
+    this.isStarting = loss === 'replaced';
     this.isSent = false;
     this.cancelPendingApproach();
-    if (hasEnded) this.forgetProgram();
+    if (loss !== 'hung') this.forgetProgram();
     this.change();
   }
 

@@ -29,8 +29,8 @@ export async function openProgramRobot(
       robot.hear(values, bad, isAcknowledgement);
       start.heard();
     },
-    onLost(reason, hasEnded) {
-      robot.lost(reason, hasEnded);
+    onLost(reason, loss) {
+      robot.lost(reason, loss);
     },
   });
   const robot = new OwnRobot(ports, (order) => program.send(order), program.waitsFor);

@@ -6,6 +6,7 @@ import type {
   ProgramLink,
   ProgramLinkListener,
   ProgramLinkPorts,
+  ProgramLoss,
 } from './link.ts';
 import type { BadField, Reading, ReportIssue } from './messages.ts';
 import { ProcessLink } from './process-link.ts';
@@ -25,8 +26,7 @@ interface ProgramListener<Values> {
   ): void;
   /** Invalid output, which is also logged. `line` is null if it was too long to keep. */
   onIssue?(issue: ReportIssue, line: string | null): void;
-  /** With `hasEnded`, the program has exited. Otherwise it is hung, and may still respond. */
-  onLost(reason: string, hasEnded: boolean): void;
+  onLost(reason: string, loss: ProgramLoss): void;
 }
 
 /** The maximum number of logged errors per minute. */
@@ -42,8 +42,8 @@ export class Program<Order extends { readonly do: string }, Values extends objec
   private session: Session<Order, Values> | null = null;
   /** Kept across restarts, since a restart rarely repairs a sensor. */
   private readonly measurements = ['battery', 'contact'].map((key) => new StaleField(key));
-  /** During a replacement, the reason that the listener gets unless the new program reports in time. */
-  private withheldLoss: string | null = null;
+  /** During a replacement, what the listener gets unless the new program reports in time. */
+  private withheldLoss: { readonly reason: string; readonly loss: ProgramLoss } | null = null;
   private readonly graceTimer: Timer;
   private closing: Promise<void> | null = null;
   private isOpen = true;
@@ -58,7 +58,7 @@ export class Program<Order extends { readonly do: string }, Values extends objec
   ) {
     this.connection = connection;
     this.ports = ports;
-    this.graceTimer = ports.makeTimer(() => this.endGrace());
+    this.graceTimer = ports.makeTimer(() => this.endGrace({ isOverdue: true }));
     this.read = read;
     this.listener = listener;
   }
@@ -97,16 +97,16 @@ export class Program<Order extends { readonly do: string }, Values extends objec
     if (!this.isOpen) return;
     const closing = this.disconnect();
     if (this.withheldLoss === null) this.graceTimer.set(this.ports.clock.nowMs() + START_WITHIN_MS);
-    this.withheldLoss = this.waitsFor;
+    this.withheldLoss = { reason: this.waitsFor, loss: 'replaced' };
     await closing;
     if (this.isOpen) await this.connect();
   }
 
   /** A program that is still being replaced counts as lost from now on. */
-  endGrace(): void {
-    const reason = this.withheldLoss;
+  endGrace({ isOverdue = false } = {}): void {
+    const withheld = this.withheldLoss;
     this.withheldLoss = null;
-    if (reason !== null) this.listener.onLost(reason, true);
+    if (withheld) this.listener.onLost(withheld.reason, isOverdue ? 'ended' : withheld.loss);
   }
 
   async close(): Promise<void> {
@@ -167,7 +167,7 @@ export class Program<Order extends { readonly do: string }, Values extends objec
         onHung: (isHung) => {
           if (!isHung) return;
           ports.onBoard?.(false);
-          listener.onLost('the program is not responding', false);
+          listener.onLost('the program is not responding', 'hung');
           this.link!.hung();
         },
       },
@@ -179,8 +179,8 @@ export class Program<Order extends { readonly do: string }, Values extends objec
     this.session?.close();
     this.session = null;
     this.ports.onBoard?.(false);
-    if (this.withheldLoss === null) this.listener.onLost(reason, true);
-    else this.withheldLoss = reason;
+    if (this.withheldLoss === null) this.listener.onLost(reason, 'ended');
+    else this.withheldLoss = { reason, loss: 'ended' };
   }
 
   /** Rate-limited, so that a program that keeps writing invalid output cannot fill the log. */

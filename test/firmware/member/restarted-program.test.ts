@@ -31,7 +31,7 @@ class Program {
   };
 
   restartWithFault(): void {
-    this.body.lost('the program exited', true);
+    this.body.lost('the program exited', 'ended');
     this.place = 'away';
     this.fault = 'a wheel is blocked';
   }

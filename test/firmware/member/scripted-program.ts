@@ -47,6 +47,6 @@ export class ScriptedProgram {
   /** The member keeps running. */
   restart(): void {
     this.orders = [];
-    this.body!.lost('the program has exited', true);
+    this.body!.lost('the program has exited', 'ended');
   }
 }

@@ -113,11 +113,11 @@ test("a logger's line with a key of the same name leaves the job unchanged", () 
 test('the job of a hung program is suspended, and that of an exited one is forgotten', () => {
   const body = openBody(new HandTime());
   body.hear({ place: 'away', activity: 'busy', need: 60 });
-  body.lost('the program does not answer', false);
+  body.lost('the program does not answer', 'hung');
   expect(jobOf(body)).toEqual([undefined, undefined]);
   body.hear({});
   expect(jobOf(body)).toEqual(['busy', 60]);
-  body.lost('the program has exited', true);
+  body.lost('the program has exited', 'ended');
   body.hear({ place: 'away', battery: 50 });
   expect(jobOf(body)).toEqual([undefined, undefined]);
 });

@@ -44,7 +44,7 @@ test.each<BodyCommand>([{ do: 'work' }, { do: 'wait', pad: 0, ahead: 0 }])(
 
 test('an approach is dropped while the program is lost, and is not made up for later', async () => {
   const { robot, orders, command } = await workingRobot();
-  robot.lost('hung', false);
+  robot.lost('hung', 'hung');
   await command(APPROACH);
   expect(robot.report()).toMatchObject({ place: 'away', fault: 'hung' });
   robot.hear({ place: 'away' });
@@ -94,12 +94,12 @@ test('stop holds through later reports, and is passed on each time', async () =>
 });
 
 test.each([
-  ['restart', true],
-  ['hang', false],
-])('after a %s the program is told the latest command', async (_, hasEnded) => {
+  ['restart', 'ended'],
+  ['hang', 'hung'],
+] as const)('after a %s the program is told the latest command', async (_, loss) => {
   const { robot, orders, command } = await workingRobot();
   const ordersAfterOutage = async (during?: BodyCommand) => {
-    robot.lost('gone', hasEnded);
+    robot.lost('gone', loss);
     if (during) await command(during);
     orders.length = 0;
     robot.hear({ place: 'away' });
@@ -114,7 +114,7 @@ test.each([
 
 test('a program that returns with a fault is not told to work', async () => {
   const { robot, orders } = await workingRobot();
-  robot.lost('gone', true);
+  robot.lost('gone', 'ended');
   robot.hear({ place: 'away', fault: 'a wheel is stuck' });
   expect(orders).toEqual([]);
 });

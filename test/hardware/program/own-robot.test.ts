@@ -169,7 +169,7 @@ describe('a program that dies', () => {
     await hear({ place: 'away', battery: 30 });
     await send('approach');
     await hear({ place: 'docked' });
-    body.lost('drive.py has ended (signal SIGKILL)', true);
+    body.lost('drive.py has ended (signal SIGKILL)', 'ended');
     await time.pass(1);
     expect(body.report()).toMatchObject({
       place: 'docked',
@@ -191,7 +191,7 @@ describe('a program that dies', () => {
     const { body, hear, tell: send, place } = robot();
     await hear({ place: 'away' });
     await send('approach');
-    body.lost('gone', true);
+    body.lost('gone', 'ended');
     expect(place()).toBe('approaching');
     await hear({ place: 'away' });
     expect(place()).toBe('leaving');
@@ -200,7 +200,7 @@ describe('a program that dies', () => {
   test('away from the pads: it is where it says', async () => {
     const { body, hear, place } = robot();
     await hear({ place: 'away' });
-    body.lost('gone', true);
+    body.lost('gone', 'ended');
     await hear({ place: 'away' });
     expect(place()).toBe('away');
   });
@@ -229,7 +229,7 @@ describe('a program that dies', () => {
 test('a program that freezes knows where it is when it goes on', async () => {
   const { body, hear, place } = robot();
   await hear({ place: 'docked', battery: 50 });
-  body.lost('does not answer', false);
+  body.lost('does not answer', 'hung');
   expect(body.report()).toMatchObject({ fault: 'does not answer', batteryPercent: null });
   await hear({ place: 'away' });
   expect(body.report().batteryPercent).toBe(50);

@@ -36,7 +36,7 @@ async function open(connection: ProgramConnection) {
         heard.push(values);
         bad.push(...fields);
       },
-      onLost: (reason, hasEnded) => reported.push(`${hasEnded ? 'ended' : 'hung'}: ${reason}`),
+      onLost: (reason, loss) => reported.push(`${loss}: ${reason}`),
     },
   );
   const close = async () => {

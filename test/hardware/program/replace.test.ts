@@ -131,6 +131,33 @@ test('a docking that never ends is cut short, and the robot still blocks its pad
   expect(faults).not.toEqual([]);
 });
 
+// A fault with `isStarting` does not count toward the alarm dock-crashed.
+test('an edit that cuts a docking short is reported as a start', async () => {
+  const { time, body, replace } = await sentToPad('approaching');
+  const replacing = replace(SILENT);
+  await time.freeze(FINISH_MOVE_MS);
+  await replacing;
+  expect(body.report()).toMatchObject({ faultCode: 'program-unavailable', isStarting: true });
+});
+
+test('a turn that begins during an edit is reported as a start, until the program is overdue', async () => {
+  const { time, body, replace } = await setUp(openProgramRobot, robot(20));
+  await replace(SILENT);
+  body.command({ do: 'approach', pad: 0 });
+  expect(body.report()).toMatchObject({ faultCode: 'program-unavailable', isStarting: true });
+  await time.pass(2 * START_WITHIN_MS);
+  expect(body.report().isStarting).toBeUndefined();
+});
+
+test('a turn that begins after the edited program has crashed is not reported as a start', async () => {
+  const { body, replace, printed } = await setUp(openProgramRobot, robot(20));
+  await replace('exit 1');
+  await printed('exit code 1');
+  body.command({ do: 'approach', pad: 0 });
+  expect(body.report().fault).toContain('exit code 1');
+  expect(body.report().isStarting).toBeUndefined();
+});
+
 test("a pad's old program switches off, and the new one switches on again", async () => {
   const pad = (name: string) =>
     `while read -r line; do echo "${name} $line" >&2; echo '{"contact":true}'; done`;

@@ -138,11 +138,11 @@ export class ProgramHarness {
           this.watch.noteRestart();
         },
         onReport: (update, line, bad) => this.onReport(update, line, bad),
-        onLost: (reason, hasEnded) => {
+        onLost: (reason, loss) => {
           // The exit of a launched program follows, and explains more than its closed socket.
-          if (hasEnded && library?.launch) return;
+          if (loss !== 'hung' && library?.launch) return;
           const last = this.lastStderr === '' ? '' : `; last line on stderr: ${this.lastStderr}`;
-          if (library && !hasEnded) this.onLost(this.wording.noAnswer);
+          if (library && loss === 'hung') this.onLost(this.wording.noAnswer);
           else this.onLost(last ? reason.replace(`: ${this.lastStderr}`, '') : reason, last);
         },
       },
