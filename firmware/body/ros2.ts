@@ -168,6 +168,7 @@ export const ros2Body: BodyKind<Ros2BoardConfig, EntryOf<typeof schema> & { leav
       openSocket: (url, listener) => openWebSocket(url, listener, TCP_OPTIONS),
       ...ownRobotPorts(context, onReport),
       offDock: robotCharging(config, memberId(config.roster, self)).offDock,
+      chargingPads: config.roster.pads.flatMap(({ id, corridor }) => (corridor ? [] : id)),
       usablePads: usablePads(config, memberId(config.roster, self)),
     });
   },

@@ -55,6 +55,8 @@ interface Ros2Ports {
   readonly onNotice?: ((text: string) => void) | undefined;
   /** The ids of the pads, in the order of the roster. */
   readonly pads: readonly string[];
+  /** The pads that are not corridors. A retired one counts, because its dock may still be there. */
+  readonly chargingPads?: readonly string[];
   /** The pads that this robot may charge on. Defaults to all. */
   readonly usablePads?: readonly string[];
   readonly offDock?: OffDockSource | undefined;
@@ -406,12 +408,12 @@ class Ros2Body implements Body {
 
   private robotState(): RobotState {
     const { bridge, locator, servers, isInformed } = this;
-    const { pads } = this.ports;
+    const { pads, chargingPads = pads } = this.ports;
     return {
       servers,
       serverMisses: bridge.missesOf(this.named(NAV2.undock.action)),
       target: this.target,
-      onlyPad: pads.length === 1 ? pads[0]! : null,
+      onlyPad: chargingPads.length === 1 ? chargingPads[0]! : null,
       padInFront: locator.padInFront,
       seesDock: locator.seesDock,
       evidence: isInformed ? locator.evidence : 'none',

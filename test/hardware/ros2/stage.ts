@@ -12,6 +12,7 @@ import { TurtleBot4 } from './turtlebot4.ts';
 
 export interface StageOptions extends Partial<Omit<Nav2RobotOptions, 'clock' | 'makeTimer'>> {
   readonly pads?: readonly string[];
+  readonly chargingPads?: readonly string[];
   readonly usablePads?: readonly string[];
   readonly Robot?: typeof Nav2Robot;
   readonly board?: Partial<Ros2Board>;
@@ -69,6 +70,7 @@ export async function robotOnStage({
   after,
   isDiskStuck,
   pads = ['p1', 'p2'],
+  chargingPads = pads,
   usablePads = pads,
   offDock,
   Robot = Nav2Robot,
@@ -92,6 +94,7 @@ export async function robotOnStage({
       onSpot: (spot) => spots.push(spot),
       onNotice: (text) => notices.push(text),
       pads,
+      chargingPads,
       usablePads,
       offDock,
       memory: {

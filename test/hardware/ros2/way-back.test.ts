@@ -85,6 +85,18 @@ test('a base without a waiting pose turns around and docks after Nav2 has stoppe
   expect(on.robot.where).toBe('docked');
 });
 
+test.each([
+  ['docks if the zone has one pad and a corridor', ['p1'], true],
+  ['does not dock if the zone has two pads', ['p1', 'other'], false],
+])('without Nav2, a base that was carried to a dock %s', async (_, chargingPads, isDocked) => {
+  const on = await open({ pads: ['p1', 'other'], chargingPads, usablePads: ['p1'] });
+  on.robot.breakNav2('crashed');
+  on.robot.moveTo(IN_FRONT);
+  await on.pass(3000);
+  await tell(on, 'approach');
+  expect(on.robot.where === 'docked').toBe(isDocked);
+});
+
 test('a base returns to one of two docks after rosbridge and Nav2 stopped during its turn', async () => {
   const on = await open({ pads: ['p1', 'p2'] });
   await dock(on);
