@@ -3,7 +3,6 @@
 import { allRobots, dockedLeaseOf, renewAfterMs, type Timing } from '../../src/protocol/index.ts';
 import {
   type Sharers,
-  sharersOf,
   type TimingProfile,
   timingOf,
   withDockedLease,
@@ -79,21 +78,6 @@ export function timingWith(
   const usual = timingOf(profile, sharers);
   const leaseMs = isTooShort(usual.leaseMs, leaveMs) ? LEAVES_IN_LEASE * leaveMs : usual.leaseMs;
   return { profile, timing: { ...usual, leaseMs, ...withoutUndefined(numbers) } };
-}
-
-/** The properties of a zone that affect its timing. */
-export function zoneSharers({
-  roster,
-  relays,
-  links,
-}: Pick<SwarmConfig, 'roster' | 'relays' | 'links'>): Sharers {
-  const controllers = roster.pads.filter(({ guard }) => guard === 'controller').length;
-  const unicastPeers = allRobots(roster).length + controllers - 1;
-  return {
-    ...sharersOf(roster),
-    relayed: relays.length > 0,
-    ...(links.some(({ udp }) => udp !== undefined) && { unicastPeers }),
-  };
 }
 
 /** The speed that scales the default docked lease: 1 unless all robots are virtual, else the slowest one's. */

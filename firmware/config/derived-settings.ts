@@ -4,9 +4,8 @@
  */
 
 import { bracketed } from '../../src/runtime/format.ts';
+import { SSH_HOST } from '../radio/transport.ts';
 import { linksIn } from '../radio/transports.ts';
-import { isLoopbackHost, parseUdpAddress } from '../radio/udp/address.ts';
-import { membersIn } from '../radio/udp/validation.ts';
 import { brokerUrlPaths } from './broker-entry.ts';
 import type { Finding } from './finding.ts';
 import { isMapping, membersAt, type Path, valueAt } from './path.ts';
@@ -24,11 +23,10 @@ interface Derived {
 }
 
 const HUB = /(?<=^\w+:\/\/)%hub(?=[:/]|$)/;
-const HOST = /^%host(?=:|$)/;
 
 /** Whether a written URL or UDP address follows `ssh`. */
 export function isDerivedAddress(written: unknown): boolean {
-  return typeof written === 'string' && (HUB.test(written) || HOST.test(written));
+  return typeof written === 'string' && (HUB.test(written) || SSH_HOST.test(written));
 }
 
 /** Completes the zone in place, and returns the changes. `set` must already be applied. */
@@ -44,9 +42,10 @@ export function deriveSettings(
     for (const path of hubUrlPaths(value))
       derived.push({ path, to: String(valueAt(value, path)).replace(HUB, bracketed(host)) });
   }
-  for (const { transport, path, written } of linksIn(value))
-    if (transport.name === 'udp' && typeof written === 'string' && HOST.test(written))
-      derived.push({ path, to: udpAddressesOf(udpHosts(value), written.replace(HOST, '')) });
+  for (const { transport, path, written } of linksIn(value)) {
+    const to = transport.derive?.(written, value, sshHosts(value));
+    if (to !== undefined) derived.push({ path, to });
+  }
   for (const { path, to } of derived)
     Object.assign(valueAt(value, path.slice(0, -1)) as object, { [path.at(-1)!]: to });
   // A bridge is mostly for Home Assistant, so it turns discovery on by default.
@@ -62,22 +61,6 @@ export function validateDerived(value: unknown): Finding[] {
   const what = '%hub stands for the address of the hub, but the file names no hub';
   const fix = "replace %hub with the broker's hostname, or add for example hub: p1";
   return hubUrlPaths(value).map((path) => ({ path, what, fix }));
-}
-
-/**
- * A value for `radio.udp`, where `suffix` is the colon and the port. A template is preferred, because
- * it also covers the members that a board does not know yet.
- */
-export function udpAddressesOf(
-  hosts: ReadonlyMap<string, string>,
-  suffix: string,
-): string | Record<string, string> {
-  const all = [...hosts];
-  const [firstId, firstHost] = all[0] ?? ['%id', '%id.local'];
-  const template = firstHost.replace(firstId, '%id');
-  const fitsAll = all.every(([id, host]) => template.replace('%id', id) === host);
-  if (fitsAll && template.includes('%id')) return bracketed(template) + suffix;
-  return Object.fromEntries(all.map(([id, host]) => [id, bracketed(host) + suffix]));
 }
 
 function hubUrlPaths(value: unknown): Path[] {
@@ -99,21 +82,4 @@ function sshHosts(zone: unknown): Map<unknown, string> {
     if (address !== null) hosts.set(id, address.host);
   }
   return hosts;
-}
-
-/** A loopback or shared host is a tunnel, and an invalid one an alias. Neither is a board's address. */
-function udpHosts(zone: unknown): Map<string, string> {
-  const ssh = sshHosts(zone);
-  const { running } = membersIn(zone);
-  const users = Map.groupBy(running, (id) => ssh.get(id));
-  const isOwn = (host: string): boolean =>
-    users.get(host)!.length === 1 &&
-    !isLoopbackHost(host) &&
-    'host' in parseUdpAddress(`${bracketed(host)}:1`);
-  return new Map(
-    running.map((id) => {
-      const host = ssh.get(id);
-      return [id, host !== undefined && isOwn(host) ? host : `${id}.local`];
-    }),
-  );
 }

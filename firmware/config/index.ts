@@ -3,6 +3,7 @@
  * zod, so a member imports firmware/member/index.ts instead.
  */
 
+export { udpAddressesOf } from '../radio/udp/file-rules.ts';
 export { batteryPaths } from './battery-entry.ts';
 export { batteryEntries, chemistryNamed, type Entry, isWholeBattery } from './battery-list.ts';
 export { parseBoard, readBoardFile } from './board-file.ts';
@@ -19,9 +20,8 @@ export {
   robotCharging,
   slowestSpeed,
   timingWith,
-  zoneSharers,
 } from './defaults.ts';
-export { deriveSettings, isDerivedAddress, udpAddressesOf } from './derived-settings.ts';
+export { deriveSettings, isDerivedAddress } from './derived-settings.ts';
 export { schemaJson } from './file-schema.ts';
 export { findMember } from './find-member.ts';
 export { type Finding, locate, type Setting, withCause, withoutReported } from './finding.ts';
@@ -75,6 +75,7 @@ export {
   valueAt,
   withoutSecrets,
 } from './path.ts';
+export { zoneSharers } from './radio-entry.ts';
 export { resolveMemberId } from './resolve-member.ts';
 export { swarmSchema } from './schema.ts';
 export { jsonSchemaText } from './schema-json.ts';

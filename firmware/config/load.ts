@@ -7,7 +7,6 @@ import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { Roster } from '../../src/protocol/index.ts';
 import { withDockedLease } from '../../src/radio/timing.ts';
-import { udpWithIdenticalRobots } from '../radio/udp/file-rules.ts';
 import { resolveBatteries } from './battery-entry.ts';
 import { resolveBoard } from './board-entry.ts';
 import { readBoards, type SwarmBoards } from './boards.ts';
@@ -19,7 +18,6 @@ import {
   DEFAULT_MAX_OVERTAKES,
   slowestSpeed,
   timingWith,
-  zoneSharers,
 } from './defaults.ts';
 import { deriveSettings, validateDerived, type ZoneSource } from './derived-settings.ts';
 import {
@@ -35,7 +33,7 @@ import { asWritten, withListedRobots } from './identical-robots.ts';
 import { type Locations, locationsIn, locationsOf } from './locations.ts';
 import { resolveNotify } from './notify-entry.ts';
 import { renumber, withoutOrderMarks } from './numbering.ts';
-import { defaultProfileIn, resolveLinks } from './radio-entry.ts';
+import { defaultProfileIn, resolveLinks, zoneSharers } from './radio-entry.ts';
 import { rosterOf } from './roster.ts';
 import type { SwarmFile } from './schema.ts';
 import { applySettings } from './settings.ts';
@@ -47,6 +45,7 @@ import { resolveTelemetry } from './telemetry-entry.ts';
 import { addedPads, validateSwarm } from './validate.ts';
 import { slowestUndock } from './validate-boards.ts';
 import { chargingWarnings } from './validate-charging.ts';
+import { validateIdenticalRobotLinks } from './validate-radio.ts';
 import { misleadingValues, numberedZone, pastedSecrets, warningsIn } from './warnings.ts';
 import { type NumberOptions, zoneNumbers } from './zone-numbers.ts';
 import { readZone, readZones } from './zones.ts';
@@ -130,7 +129,7 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
     ...validateDerived(value),
     ...validateBridge(value),
     ...addedPads(unmarked, anonymous),
-    ...udpWithIdenticalRobots(value, anonymous),
+    ...(anonymous ? validateIdenticalRobotLinks(value) : []),
     ...boards.findings,
     ...pastedSecrets(value, now),
   ];

@@ -1,15 +1,17 @@
 /** The key `radio` of the swarm file, assembled from the records of all transports. */
 
 import * as z from 'zod';
+import { allRobots } from '../../src/protocol/index.ts';
 import { MAX_LINKS } from '../../src/radio/duplicate-filter.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
+import { type Sharers, sharersOf } from '../../src/radio/timing.ts';
 import { serialSettings } from '../radio/serial-settings.ts';
-import { linksIn, TRANSPORTS, type WrittenLink } from '../radio/transports.ts';
+import { linksIn, TRANSPORTS, transportOf, type WrittenLink } from '../radio/transports.ts';
 import { brokerUrl } from './broker-entry.ts';
 import { DEFAULT_PROFILE } from './defaults.ts';
 import type { Finding } from './finding.ts';
 import type { Path } from './path.ts';
-import type { LinkConfig } from './swarm-config.ts';
+import type { LinkConfig, SwarmConfig } from './swarm-config.ts';
 
 const SETTINGS = new Map(
   TRANSPORTS.map(({ name, settings }) => [name, settings({ z, brokerUrl, serialSettings })]),
@@ -79,4 +81,19 @@ export function resolveLinks(swarm: unknown, resolvePath: (path: string) => stri
 /** Whether members have a network. `swarm` may be invalid. */
 export function hasNetworkLink(swarm: unknown): boolean {
   return linksIn(swarm).some(({ transport }) => !transport.isSharedChannel);
+}
+
+/** The properties of a zone that affect its timing. */
+export function zoneSharers({
+  roster,
+  relays,
+  links,
+}: Pick<SwarmConfig, 'roster' | 'relays' | 'links'>): Sharers {
+  const controllers = roster.pads.filter(({ guard }) => guard === 'controller').length;
+  const unicastPeers = allRobots(roster).length + controllers - 1;
+  return {
+    ...sharersOf(roster),
+    relayed: relays.length > 0,
+    ...(links.some((link) => transportOf(link).isUnicast) && { unicastPeers }),
+  };
 }

@@ -134,3 +134,15 @@ function networkRepeaters(value: unknown, title: string): Finding[] {
     return [{ path: [...path, 'relay'], what, fix: 'remove relay' }];
   });
 }
+
+/** Identical robots have no id until they have talked to each other, and so no address. */
+export function validateIdenticalRobotLinks(swarm: unknown): Finding[] {
+  const unicast = linksIn(swarm).filter(({ transport }) => transport.isUnicast);
+  return unicast.map(({ path, transport }) => ({
+    path,
+    atKey: true,
+    also: [['robots']],
+    what: `identical robots have no fixed IDs, so they cannot find each other over ${transport.title}`,
+    fix: 'list the robots, for example [{ ids: r1..12, board: ... }], or use MQTT or a serial radio',
+  }));
+}

@@ -212,7 +212,7 @@ function sharersIn(value: unknown): Sharers {
     membersOf(value, 'corridors').some(({ member }) => member.guard !== 'controller');
   const relayed = membersOf(value, 'pads').some(({ member }) => member.relay === true);
   const robots = membersOf(value, 'robots').length;
-  if (!linksIn(value).some(({ transport }) => transport.name === 'udp'))
+  if (!linksIn(value).some(({ transport }) => transport.isUnicast))
     return { robots, passive, relayed };
   const controllers =
     membersOf(value, 'pads').filter(({ member }) => member.guard !== 'robots').length +

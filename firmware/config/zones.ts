@@ -6,7 +6,7 @@
  * becomes a `Source` that remembers where its settings are written.
  */
 
-import { keepOwnUdpAddresses } from '../radio/udp/file-rules.ts';
+import { linksIn } from '../radio/transports.ts';
 import { ConfigError, configError } from './config-error.ts';
 import type { ZoneSource } from './derived-settings.ts';
 import { shareNames, validateNames } from './display-names.ts';
@@ -81,12 +81,14 @@ export function readZones(
     throw configError(where, what, suggestion(given, names));
   }
   const all = withHubZone(names.map((name) => zoneSource(source, name)));
-  keepOwnUdpAddresses(all.map(({ value }) => value));
+  const values = all.map(({ value }) => value);
+  for (const value of values)
+    for (const { transport, written } of linksIn(value))
+      transport.narrowToZone?.(written, value, values);
   refuseDuplicateIds(all);
   refuse(source, validateHub(all));
   refuseIdenticalInSeveralZones(all);
   refuseDuplicateSerialNumbers(all);
-  const values = all.map(({ value }) => value);
   for (const [index, findings] of validateNames(values).entries()) refuse(all[index]!, findings);
   shareNames(values);
   if (given !== undefined && !isWhole)

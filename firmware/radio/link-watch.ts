@@ -20,8 +20,12 @@ export interface LinkMemory {
   save(paths: readonly string[]): void;
 }
 
+export interface LinkLabel extends Pick<LinkStatus, 'name' | 'transport'> {
+  readonly isUnicast?: boolean | undefined;
+}
+
 interface LinkWatchOptions {
-  readonly links: readonly Pick<LinkStatus, 'name' | 'transport'>[];
+  readonly links: readonly LinkLabel[];
   readonly timing: Timing;
   readonly timeline: Timeline;
   /** These members lose their broker accounts, so no link has to deliver their frames. */
@@ -73,9 +77,9 @@ class WatchedLink {
   recoveredAtMs = Number.NEGATIVE_INFINITY;
   readonly name: string;
 
-  constructor({ name, transport }: LinkWatchOptions['links'][number], memory: LinkMemory | null) {
+  constructor({ name, isUnicast = false }: LinkLabel, memory: LinkMemory | null) {
     this.name = name;
-    this.hasPathPerPeer = memory !== null && transport === 'udp';
+    this.hasPathPerPeer = memory !== null && isUnicast;
     for (const key of memory?.paths ?? [name])
       if (key === name || key.startsWith(`${name} `)) this.path(key).isExpected = true;
   }

@@ -8,7 +8,7 @@ import type { Radio } from '../../src/runtime/ports.ts';
 import { headerOf } from '../../src/wire/frame.ts';
 import { ADMINISTRATOR } from '../../src/wire/service-frames.ts';
 import type { LinkConfig } from '../config/swarm-config.ts';
-import { LinkWatch } from './link-watch.ts';
+import { type LinkLabel, LinkWatch } from './link-watch.ts';
 import { removedMembers } from './removed-members.ts';
 import { ScheduledRadio } from './scheduled-radio.ts';
 import type { OpenedRadio, OpenRadioOptions, RadioOpener, SharedChannel } from './transport.ts';
@@ -162,10 +162,11 @@ function withName(name: string, text: string): string {
 }
 
 /** A link is named after its transport, or after its broker if there may be several. */
-function labelOf(link: LinkConfig): { readonly name: string; readonly transport: string } {
+function labelOf(link: LinkConfig): LinkLabel {
   const transport = transportOf(link);
   return {
     name: transport.isRepeatable ? transport.describe(link) : transport.name,
     transport: transport.name,
+    isUnicast: transport.isUnicast,
   };
 }

@@ -24,6 +24,9 @@ import type { LinkMemory, LinkWatch } from './link-watch.ts';
 import type { SerialRadio } from './serial/open.ts';
 import type { MemberFrames } from './udp/platform.ts';
 
+/** In an address of a link, this stands for the host of each member's `ssh`. */
+export const SSH_HOST = /^%host(?=:|$)/;
+
 /** `Config` is a resolved link of the transport, as declared in `LinkConfigs`. */
 export interface Transport<Config = LinkConfigs[keyof LinkConfigs]> {
   /** The transport's key below `radio:`, and in an entry of `config.links`. */
@@ -37,8 +40,18 @@ export interface Transport<Config = LinkConfigs[keyof LinkConfigs]> {
    * profile of a radio, may have repeaters, and sends telemetry through a gateway.
    */
   readonly isSharedChannel: boolean;
+  /**
+   * Whether each frame is sent to every peer separately, at an address that follows from its ID.
+   * The timing then grows with the zone, one peer may be unreachable while others are not, and
+   * identical robots cannot use the transport.
+   */
+  readonly isUnicast?: boolean;
   /** Whether `radio` may list several links of this transport. */
   readonly isRepeatable?: boolean;
+  /** The value to use if `written` refers to the members' `ssh` hosts. The zone may be invalid. */
+  derive?(written: unknown, zone: unknown, sshHosts: ReadonlyMap<unknown, string>): unknown;
+  /** Removes from a zone's copy of `written` what concerns only the file's other zones. */
+  narrowToZone?(written: unknown, zone: unknown, zones: readonly unknown[]): void;
   settings(kit: TransportKit): TransportSettings<Config>;
   /** One line for `roost check`, without secrets. */
   describe(radio: Config): string;

@@ -2,6 +2,7 @@
 
 import type { LinkConfigs } from '../config/swarm-config.ts';
 import type { Transport } from './transport.ts';
+import { deriveAddresses, keepOwnAddresses } from './udp/file-rules.ts';
 import { udpWarnings, validateUdp } from './udp/validation.ts';
 
 /** One `host:port` with `%id` in it, or the `host:port` of each member by its id. */
@@ -18,6 +19,9 @@ export const udpTransport: Transport<LinkConfigs['udp']> = {
   title: 'UDP',
   example: '{ udp: "%id.local:7440" }',
   isSharedChannel: false,
+  isUnicast: true,
+  derive: deriveAddresses,
+  narrowToZone: keepOwnAddresses,
   settings: ({ z }) => ({
     schema: z
       .union([

@@ -1,34 +1,56 @@
-/** Rules for a UDP link that need more of the swarm file than one zone's list of members. */
+/** Completes the addresses of a UDP link from the rest of the swarm file. */
 
-import type { Finding } from '../../config/finding.ts';
+import { bracketed } from '../../../src/runtime/format.ts';
 import { isMapping } from '../../config/path.ts';
-import { linksIn, type WrittenLink } from '../transports.ts';
+import { SSH_HOST } from '../transport.ts';
+import { isLoopbackHost, parseUdpAddress } from './address.ts';
 import { membersIn } from './validation.ts';
 
-function udpLinksIn(swarm: unknown): WrittenLink[] {
-  return linksIn(swarm).filter(({ transport }) => transport.name === 'udp');
+/** Zones may share one list of addresses. Members of other zones must not be reported as unknown. */
+export function keepOwnAddresses(written: unknown, zone: unknown, zones: readonly unknown[]): void {
+  if (!isMapping(written)) return;
+  const idsOf = (one: unknown): string[] => Object.values(membersIn(one)).flat();
+  const own = new Set(idsOf(zone));
+  for (const id of zones.flatMap(idsOf)) if (!own.has(id)) delete written[id];
 }
 
-/** Identical robots have no id until they have talked to each other, and so no address. */
-export function udpWithIdenticalRobots(swarm: unknown, anonymous: boolean): Finding[] {
-  const what = 'identical robots have no fixed IDs, so they cannot find each other over UDP';
-  const fix =
-    'list the robots, for example [{ ids: r1..12, board: ... }], or use MQTT or a serial radio';
-  const links = anonymous ? udpLinksIn(swarm) : [];
-  return links.map(({ path }) => ({ path, atKey: true, also: [['robots']], what, fix }));
+export function deriveAddresses(
+  written: unknown,
+  zone: unknown,
+  sshHosts: ReadonlyMap<unknown, string>,
+): ReturnType<typeof udpAddressesOf> | undefined {
+  if (typeof written !== 'string' || !SSH_HOST.test(written)) return undefined;
+  return udpAddressesOf(udpHosts(zone, sshHosts), written.replace(SSH_HOST, ''));
 }
 
 /**
- * Zones may share one list of addresses. Removes the members of other zones from each zone's copy,
- * so that they are not reported as unknown.
+ * A value for `radio.udp`, where `suffix` is the colon and the port. A template is preferred, because
+ * it also covers the members that a board does not know yet.
  */
-export function keepOwnUdpAddresses(zones: readonly unknown[]): void {
-  const idsOf = (zone: unknown) => Object.values(membersIn(zone)).flat();
-  const all = new Set(zones.flatMap(idsOf));
-  for (const zone of zones)
-    for (const { written } of udpLinksIn(zone)) {
-      if (!isMapping(written)) continue;
-      const own = new Set(idsOf(zone));
-      for (const id of Object.keys(written)) if (all.has(id) && !own.has(id)) delete written[id];
-    }
+export function udpAddressesOf(
+  hosts: ReadonlyMap<string, string>,
+  suffix: string,
+): string | Record<string, string> {
+  const all = [...hosts];
+  const [firstId, firstHost] = all[0] ?? ['%id', '%id.local'];
+  const template = firstHost.replace(firstId, '%id');
+  const fitsAll = all.every(([id, host]) => template.replace('%id', id) === host);
+  if (fitsAll && template.includes('%id')) return bracketed(template) + suffix;
+  return Object.fromEntries(all.map(([id, host]) => [id, bracketed(host) + suffix]));
+}
+
+/** A loopback or shared host is a tunnel, and an invalid one an alias. Neither is a board's address. */
+function udpHosts(zone: unknown, ssh: ReadonlyMap<unknown, string>): Map<string, string> {
+  const { running } = membersIn(zone);
+  const users = Map.groupBy(running, (id) => ssh.get(id));
+  const isOwn = (host: string): boolean =>
+    users.get(host)!.length === 1 &&
+    !isLoopbackHost(host) &&
+    'host' in parseUdpAddress(`${bracketed(host)}:1`);
+  return new Map(
+    running.map((id) => {
+      const host = ssh.get(id);
+      return [id, host !== undefined && isOwn(host) ? host : `${id}.local`];
+    }),
+  );
 }
