@@ -19,8 +19,7 @@ export interface ZoneMembership {
 }
 
 export class Travel {
-  /** The current zone. */
-  stay: ZoneMembership;
+  current: ZoneMembership;
   private next: ZoneMembership | null = null;
   private readonly id: string;
   private readonly load: (zone: string) => Promise<SwarmConfig>;
@@ -30,7 +29,7 @@ export class Travel {
 
   /** `load` rejects with ConfigError where the swarm file has no such zone. */
   constructor(start: ZoneMembership, load: (zone: string) => Promise<SwarmConfig>) {
-    this.stay = start;
+    this.current = start;
     this.load = load;
     this.id = memberId(start.config.roster, start.self);
     this.folder = start.config.state;
@@ -40,12 +39,12 @@ export class Travel {
   /** Switches to the saved zone, if any. Returns an error message, or null on success. */
   async resume(): Promise<string | null> {
     const zone = this.remembered();
-    if (zone === null || zone === this.stay.config.zone) return null;
+    if (zone === null || zone === this.current.config.zone) return null;
     try {
-      this.stay = await this.membershipIn(zone);
+      this.current = await this.membershipIn(zone);
       return null;
     } catch (error) {
-      return `cannot return to the previous zone ${zone}, starting in zone ${this.stay.config.zone} instead: ${errorMessage(error)}`;
+      return `cannot return to the previous zone ${zone}, starting in zone ${this.current.config.zone} instead: ${errorMessage(error)}`;
     }
   }
 
@@ -59,7 +58,7 @@ export class Travel {
    * message.
    */
   async prepare(zone: string): Promise<string | null> {
-    if (zone === this.stay.config.zone) return `${this.id} is already in zone ${zone}`;
+    if (zone === this.current.config.zone) return `${this.id} is already in zone ${zone}`;
     try {
       this.next = await this.membershipIn(zone);
     } catch (error) {
@@ -75,7 +74,7 @@ export class Travel {
 
   /** Switches to the prepared zone, after the member has stopped in the old one. */
   go(): void {
-    this.stay = this.next ?? this.stay;
+    this.current = this.next ?? this.current;
     this.next = null;
   }
 

@@ -30,7 +30,7 @@ interface SlotSearchOptions {
   readonly version: string;
 }
 
-export interface SlotSearch {
+interface SlotSearch {
   /** The slot, or null if the search was stopped first. */
   readonly slot: Promise<MemberIndex | null>;
   /** The robot had no slot before. */

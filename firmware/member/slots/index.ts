@@ -1,3 +1,3 @@
 /** Entry point for robots without an id, which must claim a slot before they start. */
 
-export { acquireSlot, giveUpSlot, type SlotSearch } from './acquire-slot.ts';
+export { acquireSlot, giveUpSlot } from './acquire-slot.ts';

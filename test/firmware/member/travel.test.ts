@@ -37,21 +37,21 @@ beforeEach(() => {
 test('a robot starts at home, goes where it is told, and is still there after a power cut', async () => {
   const robot = travel();
   expect(await robot.resume()).toBeNull();
-  expect(robot.stay.config.zone).toBe('east');
+  expect(robot.current.config.zone).toBe('east');
   expect(await robot.prepare('west')).toBeNull();
   expect(readFileSync(known, 'utf8')).toBe('west\n');
-  expect(robot.stay.config.zone).toBe('east');
+  expect(robot.current.config.zone).toBe('east');
   robot.go();
-  const { config, self } = robot.stay;
+  const { config, self } = robot.current;
   expect([config.zone, self]).toEqual(['west', 2]);
   expect(memoryFolder(config, self)).toBe(join(folder, 'state/west'));
 
   const again = travel();
   expect(await again.resume()).toBeNull();
-  expect(again.stay.config.zone).toBe('west');
+  expect(again.current.config.zone).toBe('west');
   expect(await again.prepare('east')).toBeNull();
   again.go();
-  expect(memoryFolder(again.stay.config, again.stay.self)).toBe(join(folder, 'state'));
+  expect(memoryFolder(again.current.config, again.current.self)).toBe(join(folder, 'state'));
 });
 
 test('it stays where it is when there is no such zone, or no place for it there', async () => {
@@ -65,7 +65,7 @@ test('it stays where it is when there is no such zone, or no place for it there'
     `"swarm.yaml: unknown robot 'r1'; did you mean 'r5'? (robots: r5; pads: north-p1)"`,
   );
   robot.go();
-  expect(robot.stay.config.zone).toBe('east');
+  expect(robot.current.config.zone).toBe('east');
   expect(() => readFileSync(known)).toThrow('ENOENT');
   writeFileSync(
     file,
@@ -82,7 +82,7 @@ test('where its zone is gone it starts at home, and says so', async () => {
   expect(normalize(await robot.resume())).toMatchInlineSnapshot(
     `"cannot return to the previous zone south, starting in zone east instead: <scratch>/swarm.yaml: unknown zone 'south'; use one of: west, east, north"`,
   );
-  expect(robot.stay.config.zone).toBe('east');
+  expect(robot.current.config.zone).toBe('east');
   robot.forget();
   expect(await robot.resume()).toBeNull();
 });

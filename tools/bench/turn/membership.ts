@@ -86,5 +86,5 @@ export async function loadMembership(
   const config = await load();
   const travel = new Travel({ config, self: findMember(config, id) }, load);
   if (zoneIn(set) === undefined) await travel.resume();
-  return travel.stay;
+  return travel.current;
 }
