@@ -55,6 +55,12 @@ export function usablePads(config: SwarmConfig, id: string): string[] {
     .map((pad) => pad.id);
 }
 
+/** Null if the swarm file has none for this robot. */
+export function configuredLeaveMs({ boards }: SwarmConfig, id: string): number | null {
+  const board = boards.get(id)!;
+  return 'leaveMs' in board ? board.leaveMs : null;
+}
+
 export function portsOf<Report>(
   {
     clock,
@@ -73,8 +79,7 @@ export function portsOf<Report>(
 /** The ports of a robot that the user's own software drives. */
 export function ownRobotPorts(context: BodyContext, onReport: (report: BodyReport) => void) {
   const { config, memory = NO_MEMORY } = context;
-  const board = boardOf(context);
-  const leaveMs = 'leaveMs' in board ? board.leaveMs : null;
+  const leaveMs = configuredLeaveMs(config, memberId(config.roster, context.self));
   const pads = config.roster.pads.map(({ id }) => id);
   // A lease must be longer than twice the time to leave (`isTooShort`).
   const maxLeaveMs = Math.ceil(config.timing.leaseMs / 2) - 1;

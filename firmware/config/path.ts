@@ -1,7 +1,8 @@
 /** Paths into the configuration, such as `robots.0.board`, and how messages print its values. */
 
 import { homedir } from 'node:os';
-import { plainLine, withoutSecrets } from '../../src/runtime/plain-text.ts';
+import { withoutSecrets } from '../../src/runtime/credentials.ts';
+import { plainLine } from '../../src/runtime/plain-text.ts';
 import { quoted } from '../platform/shell-word.ts';
 
 export { withoutSecrets };

@@ -12,6 +12,7 @@ import {
 import type { OwnRobot } from '../../hardware/program/own-robot.ts';
 import { parseRobotReport } from '../../hardware/program/read-report.ts';
 import { joinProblems, Reported } from '../../hardware/program/reported.ts';
+import { MAX_CRASHES } from '../../src/roles/index.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
 import { type JoinEnd, type JoinedMember, readReport, throwIfMistake } from './member.ts';
 import { SilenceWatch, type WatchPorts } from './silence-watch.ts';
@@ -71,8 +72,6 @@ interface RunningTurn {
   end(): void;
 }
 
-/** Turns that throw before docking, after which the robot raises an alarm. */
-const MAX_CRASHES = 3;
 const CLEAR_BY_HAND = "move it off the pad, and call report({ place: 'away', fault: null })";
 const NO_GET_CLEAR =
   "the robot docked outside its turn and must leave; pass getClear to joinSwarm, or move it off the pad and call report({ place: 'away' })";

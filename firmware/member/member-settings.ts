@@ -96,8 +96,8 @@ export class MemberSettings {
     this.listeners.add(listener);
   }
 
-  /** The files now belong to another deployment, which the listeners publish. */
-  noteDeployment(): void {
+  /** Also call this when the files belong to another deployment, which the listeners publish. */
+  notifyListeners(): void {
     for (const listener of this.listeners) listener();
   }
 
@@ -154,7 +154,7 @@ export class MemberSettings {
     assign();
     if (settingsDigest(this.current) !== before)
       this.options.log.info('settings: applied new levels, schedule or names');
-    for (const listener of this.listeners) listener();
+    this.notifyListeners();
   }
 
   private readUpdate(): SettingsUpdate | null {

@@ -215,7 +215,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
       await (body as typeof body & ProgramBody).replaceProgram();
       isProgramNew = true;
       service.setDeployment(deployment);
-      settings.noteDeployment();
+      settings.notifyListeners();
     };
     const deployments = startsProgram ? watchDeployment(config.file, replaceProgram) : null;
     closers.push(() => deployments?.close());

@@ -46,9 +46,9 @@ interface DockDistance {
 }
 
 export class Locator {
-  position: Point | null = null;
   /** Outlasts a connection, because AMCL may not be running to repeat it. */
   private lastPosition: Point | null = null;
+  private isPositionCurrent = false;
   /** The latest reading of the dock sensor; null without one. */
   contact: boolean | null = null;
   /** The base receives the beams of a dock. */
@@ -71,6 +71,11 @@ export class Locator {
     this.offDock = offDock;
     this.board = board;
     this.knowsEveryDock = pads.every((pad) => board.dockPoses?.[pad] !== undefined);
+  }
+
+  /** Null until this connection has delivered a pose. */
+  get position(): Point | null {
+    return this.isPositionCurrent ? this.lastPosition : null;
   }
 
   get evidence(): Evidence {
@@ -116,7 +121,7 @@ export class Locator {
   /** Returns whether the robot has moved. */
   notePosition(position: Point | null): boolean {
     const before = this.position;
-    this.position = position;
+    this.isPositionCurrent = true;
     this.lastPosition = position;
     const hasMoved = before !== null && position !== null && metersBetween(before, position) > 0;
     this.sinceDocking.hasMoved ||= hasMoved;
@@ -165,7 +170,7 @@ export class Locator {
 
   /** The robot may move while there is no connection. */
   disconnect(): void {
-    this.position = null;
+    this.isPositionCurrent = false;
     this.contact = null;
     this.seesDock = false;
     this.status = null;

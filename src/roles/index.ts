@@ -18,6 +18,7 @@ export * from './member/orders.ts';
 export { PadController, WAKE_MS } from './pad/pad.ts';
 export { MIN_REAL_VISIT_SETTLES } from './queue/outlook.ts';
 export { WaitStatus } from './queue/wait-status.ts';
+export { MAX_CRASHES } from './robot/docking-alarms.ts';
 export { Robot } from './robot/robot.ts';
 export { type Phase, TRANSITIONS } from './robot/robot-state.ts';
 export type * from './role.ts';

@@ -56,6 +56,18 @@ export function hidePossibleCredentials(text: string): string {
   return replaceSpans(text, credentialSpans(text, [...SHAPES, ...POSSIBLE_SHAPES]), '...');
 }
 
+/**
+ * For one setting or argument. Removes keys, and everything before a URL's host, since a password
+ * may contain any character. A web URL's path and query go too, because a webhook's token is there.
+ */
+export function withoutSecrets(text: string): string {
+  return text
+    .replace(/^(\s*notify\b[^=]*=).+/s, '$1...')
+    .replace(/(:\/\/).*@/gs, '$1...@')
+    .replace(/(https?:\/\/[^\s/?#]*)[/?#]\S+/gi, '$1/...')
+    .replace(/\b[0-9a-f]{64}\b/gi, '...');
+}
+
 /** All rules search the original text, so that one cannot leave half of another's secret. */
 export function* credentialSpans(
   text: string,

@@ -25,15 +25,3 @@ export function plainLines(text: string): string {
 export function isPrintable(text: string): boolean {
   return !UNPRINTABLE.test(text);
 }
-
-/**
- * Removes keys, and everything before a URL's host, since a password may contain any character. The
- * path and query of a web URL go too, because a webhook's token is there.
- */
-export function withoutSecrets(text: string): string {
-  return text
-    .replace(/^(\s*notify\b[^=]*=).+/s, '$1...')
-    .replace(/(:\/\/).*@/gs, '$1...@')
-    .replace(/(https?:\/\/[^\s/?#]*)[/?#]\S+/gi, '$1/...')
-    .replace(/\b[0-9a-f]{64}\b/gi, '...');
-}

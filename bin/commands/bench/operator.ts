@@ -1,11 +1,12 @@
 /** The operator at this process's own streams, and the changes to their swarm file. */
 
 import { PassThrough, type Readable } from 'node:stream';
+import { configuredLeaveMs } from '../../../firmware/body/index.ts';
 import { loadSwarm, type SwarmConfig, shownPath } from '../../../firmware/config/index.ts';
 import { ConfigError, swarmCommand } from '../../../firmware/index.ts';
 import type { Pose } from '../../../hardware/ros2/board.ts';
 import { type SavedPose, savePose } from '../../../tools/bench/record/save-pose.ts';
-import { configuredLeaveMs, saveLeaveMs } from '../../../tools/bench/trial/save-leave.ts';
+import { saveLeaveMs } from '../../../tools/bench/trial/save-leave.ts';
 import { recommendedLeaveMs } from '../../../tools/bench/trial/verdict.ts';
 import { confirmation } from '../../terminal/confirm.ts';
 import { say } from '../../terminal/say.ts';

@@ -9,7 +9,7 @@ import type { Turn } from './robot-state.ts';
 /** Consecutive turns without finding the contacts after which the robot raises an alarm. */
 const MAX_MISSED_TURNS = 3;
 /** Approaches that end in a fault, without a docking in between, after which it raises an alarm. */
-const MAX_CRASHES = 3;
+export const MAX_CRASHES = 3;
 
 export class DockingAlarms {
   private missedTurns = 0;

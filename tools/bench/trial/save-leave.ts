@@ -11,12 +11,6 @@ import {
 import { withValue } from '../../members/append-entry.ts';
 import { loadEdited, parsed, readEditable, write } from '../../members/edit-file.ts';
 
-/** Null if the swarm file has none for this robot. */
-export function configuredLeaveMs({ boards }: SwarmConfig, id: string): number | null {
-  const board = boards.get(id)!;
-  return 'leaveMs' in board ? board.leaveMs : null;
-}
-
 /**
  * The value also applies to the robots that share this one's entry or anchor. Throws ConfigError and
  * leaves the file unchanged on any problem.

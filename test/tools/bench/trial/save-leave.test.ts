@@ -1,9 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { configuredLeaveMs } from '../../../../firmware/body/index.ts';
 import { loadSwarm } from '../../../../firmware/config/index.ts';
 import { ConfigError } from '../../../../firmware/index.ts';
-import { configuredLeaveMs, saveLeaveMs } from '../../../../tools/bench/trial/save-leave.ts';
+import { saveLeaveMs } from '../../../../tools/bench/trial/save-leave.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const file = join(scratchFolder(), 'swarm.yaml');
