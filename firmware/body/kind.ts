@@ -25,7 +25,7 @@ export type EntryOf<Schema extends (...args: never[]) => z.ZodRawShape> = z.outp
 >;
 
 /** `Config` is the resolved board, as declared in `BoardConfigs`. */
-export interface BodyKind<Config extends BoardConfig = BoardConfig, Entry = unknown> {
+export interface BodyKind<Config extends BoardConfig = BoardConfig, Written = unknown> {
   /** The key below `board:` that selects this body. */
   readonly name: string;
   /** The values of `board.kind` that `resolve` returns. */
@@ -48,7 +48,7 @@ export interface BodyKind<Config extends BoardConfig = BoardConfig, Entry = unkn
   validate?(swarm: unknown): Finding[];
   /** How long a robot takes to leave a pad if `leaveMs` is not set. */
   defaultLeaveMs?(entry: BoardEntry): number;
-  resolve(entry: Entry, context: ResolveContext): Config;
+  resolve(entry: Written, context: ResolveContext): Config;
   /** Valid settings that are probably mistakes. */
   warnings?(config: SwarmConfig): Finding[];
 

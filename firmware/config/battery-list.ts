@@ -3,14 +3,14 @@
 import { chemistryLabeled } from '../../hardware/board/chemistry.ts';
 import { isMapping } from './path.ts';
 
-export type Entry = readonly [key: string, value: unknown];
+export type BatteryField = readonly [key: string, value: unknown];
 type Exists = (path: string) => boolean;
 
 /** What only simulations know. Members need none of it to find `gauge`, `charge` and `measured`. */
 interface Context {
   readonly exists: Exists;
   readonly presets: readonly string[];
-  readonly isValid: (entry: Entry) => boolean;
+  readonly isValid: (entry: BatteryField) => boolean;
 }
 
 const MEMBER: Context = { exists: () => false, presets: [], isValid: () => true };
@@ -21,7 +21,7 @@ export function chemistryNamed(name: unknown): string | undefined {
 }
 
 /** Null if the value is neither a list nor a mapping. */
-export function batteryEntries(value: unknown, context = MEMBER): Entry[] | null {
+export function batteryEntries(value: unknown, context = MEMBER): BatteryField[] | null {
   if (typeof value !== 'string') return isMapping(value) ? Object.entries(value) : null;
   return withDecimalsJoined(partsOf(value, context.exists), context).map((part) =>
     isLog(part, context) ? ['log', part] : entryOf(part),
@@ -29,11 +29,11 @@ export function batteryEntries(value: unknown, context = MEMBER): Entry[] | null
 }
 
 /** A preset or a log replaces the descriptions before it, and other properties adjust them. */
-export function isWholeBattery(entries: readonly Entry[]): boolean {
+export function isWholeBattery(entries: readonly BatteryField[]): boolean {
   return entries.some(([key]) => ['preset', 'log', 'recording'].includes(key));
 }
 
-function entryOf(part: string): Entry {
+function entryOf(part: string): BatteryField {
   const [key = '', value] = part.split(/=(.*)/s).map((word) => word.trim());
   if (value !== undefined) return [key, typed(value)];
   return [chemistryNamed(key) ? 'chemistry' : 'preset', key];

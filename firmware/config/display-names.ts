@@ -4,14 +4,14 @@ import { isDisplayName, nameKey } from '../../src/runtime/display-name.ts';
 import type { Finding } from './finding.ts';
 import { membersAt, type Path, valueAt } from './path.ts';
 
-interface Entry {
+interface NamedMember {
   readonly path: Path;
   readonly id: string;
   /** Null if it is absent or invalid. The schema reports the latter. */
   readonly name: string | null;
 }
 
-export function namesIn(zone: unknown): Entry[] {
+export function namesIn(zone: unknown): NamedMember[] {
   return (['robots', 'pads', 'corridors'] as const)
     .flatMap((kind) => membersAt(zone, kind))
     .flatMap(({ path }) => {
@@ -27,7 +27,7 @@ export function validateNames(zones: readonly unknown[]): Finding[][] {
   const ids = Map.groupBy(entries.flat(), ({ id }) => nameKey(id));
   const idByName = new Map<string, string>();
   const nameById = new Map<string, string>();
-  const validate = ({ path, id, name }: Entry): Finding[] => {
+  const validate = ({ path, id, name }: NamedMember): Finding[] => {
     if (name === null) return [];
     const refuse = (what: string, fix: string): Finding[] => [
       { path: [...path, 'name'], what, fix },

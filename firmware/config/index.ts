@@ -5,7 +5,12 @@
 
 export { udpAddressesOf } from '../radio/udp/file-rules.ts';
 export { batteryPaths } from './battery-entry.ts';
-export { batteryEntries, chemistryNamed, type Entry, isWholeBattery } from './battery-list.ts';
+export {
+  type BatteryField,
+  batteryEntries,
+  chemistryNamed,
+  isWholeBattery,
+} from './battery-list.ts';
 export { parseBoard, readBoardFile } from './board-file.ts';
 export { boardSchemaJson } from './board-schema.ts';
 export type { ChargingConfig } from './charging-config.ts';

@@ -21,7 +21,7 @@ export function numberingInText(
     const file = checkShape(zoneSource(source, hasZone ? zone : null).value);
     if (Array.isArray(file) || file.swarm !== swarm || file.zone !== zone) return null;
     const { robots } = file;
-    if (!Array.isArray(robots) || addedPads(file, false).length > 0) return null;
+    if (!Array.isArray(robots) || addedPads(file).length > 0) return null;
     const numbering = numberingOf(rosterOf({ ...file, robots }));
     return isWellFormed(numbering) ? numbering : null;
   } catch (error) {

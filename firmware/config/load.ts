@@ -128,7 +128,7 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
     ...validateSwarm(unmarked, boards),
     ...validateDerived(value),
     ...validateBridge(value),
-    ...addedPads(unmarked, anonymous),
+    ...addedPads(unmarked, { anonymous }),
     ...(anonymous ? validateIdenticalRobotLinks(value) : []),
     ...boards.findings,
     ...pastedSecrets(value, now),

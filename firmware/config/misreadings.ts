@@ -13,7 +13,7 @@ const COMMAND = /^(?:command|program|run)$/;
 const QUOTE = 'if the # belongs to the value, put the whole value in quotes';
 
 /** With `isOption`, the text comes from the command line, where no comment is expected. */
-export function misreadings(document: Document, text: string, isOption = false): Cause[] {
+export function misreadings(document: Document, text: string, { isOption = false } = {}): Cause[] {
   const causes: Cause[] = [];
   if (isOption && /^\s*#/.test(text)) return [cutAt(0, 'the value', QUOTE)];
   if (!/#|\d,\d/.test(text)) return causes;

@@ -59,9 +59,9 @@ export function applySettings(value: Record<string, unknown>, texts: readonly st
       path,
       option,
       typed,
-      typedAt: (inside) => typedAt(yaml.document, inside, false),
+      typedAt: (inside) => typedAt(yaml.document, inside),
       ...(yaml.suspect && { suspect: problemOf(yaml.suspect) }),
-      misreadings: misreadings(yaml.document, split[2]!, true).map(problemOf),
+      misreadings: misreadings(yaml.document, split[2]!, { isOption: true }).map(problemOf),
     });
   }
   if (problems.length > 0) throw new ConfigError('the command line', problems);

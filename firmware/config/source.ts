@@ -43,7 +43,7 @@ export interface Source {
   /** Warnings about a `#` or a comma that probably belongs to a value. */
   readonly misreadings: readonly Problem[];
   /** The value or key at `path` as typed, if it is an unquoted scalar; otherwise null. */
-  typedAt(path: Path, key?: boolean): string | null;
+  typedAt(path: Path, options?: { readonly key: boolean }): string | null;
   /** The position of the key or value at `path`, or of its nearest existing parent. */
   positionOf(path: Path, key: boolean): Position;
 }
@@ -107,7 +107,7 @@ export function parseSource(text: string, path: string, hints: FileHints = SWARM
     has: (at) => valueAt(written, at) !== undefined,
     suspects: suspect === null ? [] : [problemAt(suspect)],
     misreadings: misreadings(document, text).map(problemAt),
-    typedAt: (at, key = false) => typedAt(document, at, key),
+    typedAt: (at, options) => typedAt(document, at, options),
     positionOf: (at, key) => positionAt(offsetOf(document, at, key)),
   };
 }
@@ -134,7 +134,7 @@ function offsetOf(document: Document, path: Path, key: boolean): number {
   return offset;
 }
 
-export function typedAt(document: Document, path: Path, key: boolean): string | null {
+export function typedAt(document: Document, path: Path, { key = false } = {}): string | null {
   let node: unknown = document.contents;
   for (const [index, part] of path.entries()) {
     const side = key && index === path.length - 1 ? 'key' : 'value';

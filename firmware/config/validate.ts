@@ -138,7 +138,7 @@ function laterRobots(value: unknown): Finding[] {
 }
 
 /** An added pad takes its roster index from the member that `addedAfter` names. */
-export function addedPads(value: unknown, anonymous: boolean): Finding[] {
+export function addedPads(value: unknown, { anonymous = false } = {}): Finding[] {
   const pads = membersOf(value, 'pads');
   const others = [...membersOf(value, 'robots'), ...membersOf(value, 'corridors')];
   const initialPads = pads.filter(({ member }) => member.addedAfter === undefined);

@@ -150,7 +150,8 @@ function rawPasswords(value: unknown): Finding[] {
 export function numberedZone(source: Source): Finding[] {
   const name = source.value.zone;
   const number = String(Number(name));
-  if (number === name || number === 'NaN' || source.typedAt(['zone'], true) !== name) return [];
+  if (number === name || number === 'NaN' || source.typedAt(['zone'], { key: true }) !== name)
+    return [];
   const what = `this zone is named ${name}, but release 0.1.0 named it ${number}`;
   const hint = `use "${number}" if the swarm was set up with 0.1.0, and "${name}" otherwise`;
   return [{ path: ['zone'], what, fix: hint }];

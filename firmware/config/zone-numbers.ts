@@ -59,7 +59,7 @@ export function zoneNumbers(
   const locks = zoneLocks(found, lockKey(file));
   const swarm = reported?.get(file.zone);
   // A mark may name a deleted line. Only a known numbering makes such a file valid.
-  const hasStaleMarks = addedPads(file, false).length > 0;
+  const hasStaleMarks = addedPads(file).length > 0;
   const everyone = ids.map((id) => ({ id }));
   const fileRoster = rosterOf(hasStaleMarks ? withoutOrderMarks(file, everyone) : file);
   const listed = numberingOf(fileRoster);

@@ -174,7 +174,7 @@ export function zoneSource(source: Source, name: string | null): Source {
     has: (path) => source.has(writtenPath(path)),
     suspects: source.suspects,
     misreadings: source.misreadings,
-    typedAt: (path, key) => source.typedAt(writtenPath(path), key),
+    typedAt: (path, options) => source.typedAt(writtenPath(path), options),
     positionOf: (path, key) =>
       source.positionOf(writtenPath(path), key || (name !== null && path[0] === 'zone')),
   };

@@ -34,7 +34,7 @@ const RECOVERIES: Readonly<Record<string, string>> = {
   'token-stuck': 'the turn could not be passed on',
 };
 
-interface Turn {
+interface LoggedCharge {
   readonly fromMs: number;
   before: number | null;
   after: number | null;
@@ -45,7 +45,7 @@ export class EventLog {
   private readonly log: Log;
   private readonly roster: Roster;
   private wait: TraceRecord | null = null;
-  private turn: Turn | null = null;
+  private turn: LoggedCharge | null = null;
   /** The level at which the robot parked. A stranded robot gets its turn in that phase. */
   private parkedAt: number | null = null;
   private notes: readonly string[] = [];
@@ -99,7 +99,7 @@ export class EventLog {
     if (phase === 'leaving') turn.after = battery;
   }
 
-  private endTurn({ fromMs, before, after }: Turn, record: TraceRecord): void {
+  private endTurn({ fromMs, before, after }: LoggedCharge, record: TraceRecord): void {
     this.turn = null;
     const [pad, reason] = [String(record.pad), String(record.reason)];
     const lengthMs = record.mono - fromMs;

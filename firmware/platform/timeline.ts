@@ -15,7 +15,7 @@ interface RealTimeline extends Timeline {
   close(): void;
 }
 
-interface Entry {
+interface ScheduledCall {
   readonly atMs: number;
   readonly act: () => void;
 }
@@ -28,14 +28,14 @@ const machineClock: Clock = { nowMs: () => performance.now() };
  */
 export function realTimeline(clock: Clock = machineClock, timers?: Timers): RealTimeline {
   /** The earliest entry is last, where removing it moves no others. */
-  const entries: Entry[] = [];
+  const entries: ScheduledCall[] = [];
   let closed = false;
 
   const arm = () => timer.set(closed ? null : (entries.at(-1)?.atMs ?? null));
   const fire = () => {
     const nowMs = clock.nowMs();
     // A callback scheduled in the past waits for the next round, so it cannot block the loop.
-    const due: Entry[] = [];
+    const due: ScheduledCall[] = [];
     while (entries.length > 0 && entries.at(-1)!.atMs <= nowMs) due.push(entries.pop()!);
     try {
       while (due.length > 0 && !closed) due.shift()!.act();
@@ -65,7 +65,7 @@ export function realTimeline(clock: Clock = machineClock, timers?: Timers): Real
 }
 
 /** Entries are in descending time order. A new one goes before all earlier or simultaneous ones. */
-function insertionIndex(entries: readonly Entry[], atMs: number): number {
+function insertionIndex(entries: readonly ScheduledCall[], atMs: number): number {
   let low = 0;
   let high = entries.length;
   while (low < high) {

@@ -7,16 +7,16 @@ import type { Command } from './command.ts';
 import { MEMBER_FORM, memberOrderOf } from './member-order.ts';
 
 /** The part of a command that the member needs to execute it. */
-export type Order = Pick<Command, 'verb' | 'pad' | 'change' | 'zone' | 'moved'>;
+export type BareCommand = Pick<Command, 'verb' | 'pad' | 'change' | 'zone' | 'moved'>;
 
 /** The form sent over the radio: `charge`, `release p1`, `member remove r3`, `travel hall-2`. */
-export function orderText({ verb, pad, change, zone }: Order): string {
+export function orderText({ verb, pad, change, zone }: BareCommand): string {
   const about = pad ?? change ?? zone ?? null;
   return about === null ? verb : `${verb} ${about}`;
 }
 
 /** Returns null if the text is not a valid order. */
-export function orderOf(text: string): Order | null {
+export function orderOf(text: string): BareCommand | null {
   const verb = ORDER_NAMES.find((one) => text === one || text.startsWith(`${one} `));
   if (verb === undefined) return null;
   if (text === verb) return { verb, pad: null };
@@ -53,7 +53,7 @@ export class Commands {
   }
 
   /** Executes an order. `done` is called once, with null or an error message. */
-  run({ verb, pad, change, zone, moved }: Order, done: (error: string | null) => void): void {
+  run({ verb, pad, change, zone, moved }: BareCommand, done: (error: string | null) => void): void {
     const index = pad === null ? null : this.padOf(pad);
     if (index === -1) {
       const pads = this.roster.pads.map(({ id }) => id).join(', ');

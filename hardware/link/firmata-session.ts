@@ -177,7 +177,7 @@ export class FirmataSession {
     const isLate = ports.clock.nowMs() - this.phaseSinceMs < LATE_ANSWER_MS;
     if (this.phase !== 'up' || (this.reportsAsked >= 0 && isLate)) return;
     // A board sends an unrequested firmware report when it boots.
-    this.end(`the board at ${port} was reset; reconnecting`, true);
+    this.end(`the board at ${port} was reset; reconnecting`, { again: true });
   }
 
   /** Called when firmata-io has read the pin capabilities. */
@@ -226,7 +226,7 @@ export class FirmataSession {
       this.join();
     } else if (this.phase === 'up') {
       const hasTripped = this.deadMan.update(state);
-      if (!isArmed) this.end(`the board at ${port} was reset; reconnecting`, true);
+      if (!isArmed) this.end(`the board at ${port} was reset; reconnecting`, { again: true });
       else if (hasTripped) this.options.onTrip(state);
     }
   }
@@ -250,7 +250,7 @@ export class FirmataSession {
     this.options.onUp({ board: this.board, io: this.firmata, firmware, deadMan });
   }
 
-  private end(reason: string, again = false): void {
+  private end(reason: string, { again = false } = {}): void {
     if (this.phase === 'over') return;
     this.leave();
     this.options.onEnd(reason, again);

@@ -28,14 +28,14 @@ type PadFault = (typeof PAD_FAULTS)[number][0];
 const FIRST_WAIT_MS = 60_000;
 const LONGEST_WAIT_MS = 3_600_000;
 
-interface Entry {
+interface ActiveFault {
   text: string;
   /** Infinite while the cause is present. */
   untilMs: number;
 }
 
 export class PadFaults {
-  private readonly entries = new Map<PadFault, Entry>();
+  private readonly entries = new Map<PadFault, ActiveFault>();
   private readonly waits = new Map<PadFault, number>();
 
   /** Sets a fault while `text` is not null. Once cleared, the fault lasts for another `calmMs`. */

@@ -56,7 +56,10 @@ export function shelly(topic: string, outlet: number): Dialect {
   }
 
   /** Parses a full status (`isWhole`) or a change notification. */
-  function statusUpdate(status: unknown, isWhole: boolean): PlugUpdate | null {
+  function statusUpdate(
+    status: unknown,
+    { isWhole }: { readonly isWhole: boolean },
+  ): PlugUpdate | null {
     if (typeof status !== 'object' || status === null) return null;
     const { output, apower, timer_duration: seconds, errors } = status as Fields;
     return {
@@ -100,9 +103,9 @@ export function shelly(topic: string, outlet: number): Dialect {
     hear(text) {
       const { id: name, method, params, result, error } = parseObject(text);
       if (method === 'NotifyStatus')
-        return statusUpdate((params as Fields)?.[`switch:${id}`], false);
+        return statusUpdate((params as Fields)?.[`switch:${id}`], { isWhole: false });
       if (typeof error === 'object' && error !== null) return refusalUpdate(name, error as Fields);
-      if (name !== SET_UP) return name === STATUS ? statusUpdate(result, true) : null;
+      if (name !== SET_UP) return name === STATUS ? statusUpdate(result, { isWhole: true }) : null;
       setUpFault = null;
       return { isSetUp: true };
     },

@@ -262,7 +262,7 @@ export class Motion {
     this.stays = true;
     this.nudges = 0;
     if (this.isClosed) this.arrive('docked');
-    else this.forward(nowMs, this.hasLostContact);
+    else this.forward(nowMs, { push: this.hasLostContact });
   }
 
   private leave(nowMs: number): void {
@@ -275,11 +275,11 @@ export class Motion {
   private push(nowMs: number): void {
     this.pushAtMs = null;
     this.nudges += 1;
-    if (this.nudges <= MAX_NUDGES) this.forward(nowMs, true);
+    if (this.nudges <= MAX_NUDGES) this.forward(nowMs, { push: true });
     else this.backOff(nowMs);
   }
 
-  private forward(nowMs: number, push = false): void {
+  private forward(nowMs: number, { push = false } = {}): void {
     const { clearMs, approachMs } = this.limits;
     this.where = 'approaching';
     this.isSetDown = false;

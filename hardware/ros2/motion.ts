@@ -106,7 +106,7 @@ export class Nav2Motion {
   /** Set once the current approach has brought a base in front of the dock. */
   private search: DockSearch | null = null;
   /** No goal has moved the robot since it docked. */
-  private isUnmoved: boolean;
+  private isAtDockedPose: boolean;
   private mustCheckNavigation = false;
   /** When to leave after a failed docking or departure. */
   private leaveAtMs: number | null = null;
@@ -118,7 +118,7 @@ export class Nav2Motion {
   /** The next way to get out of the dock. */
   private exit: 'undock' | 'back-out' | 'nudge' = 'undock';
   /** Roost has moved the robot, so it should end up at the waiting pose. */
-  private hasMoved: boolean;
+  private wasDrivenByRoost: boolean;
   private cancelScope: 'docking' | 'driving' | null = null;
   /** An undocking would wait behind any client's docking, and that docking would take the pad. */
   private mustCancelDockings = false;
@@ -133,8 +133,8 @@ export class Nav2Motion {
     this.zone = zone;
     this.savedZone = zone;
     this.where = zone === 'clear' ? 'away' : zone === 'staging' ? 'leaving' : 'docked';
-    this.hasMoved = zone === 'staging';
-    this.isUnmoved = zone === 'inside';
+    this.wasDrivenByRoost = zone === 'staging';
+    this.isAtDockedPose = zone === 'inside';
     // Goals of the previous process may still be running. Otherwise, a work program keeps its goal.
     if (zone !== 'clear' && zone !== 'unknown') this.cancelScope = 'driving';
   }
@@ -154,7 +154,7 @@ export class Nav2Motion {
   }
 
   get isBoundForWaitingPose(): boolean {
-    return this.isMakingWay || (this.wish === 'clear' && this.hasMoved);
+    return this.isMakingWay || (this.wish === 'clear' && this.wasDrivenByRoost);
   }
 
   get fault(): string | null {
@@ -232,7 +232,7 @@ export class Nav2Motion {
 
   dockingFeedback(stage: DockingStage, nowMs: number): void {
     if (this.goal === null) return;
-    this.hasMoved = true;
+    this.wasDrivenByRoost = true;
     this.goal.noteStage(stage, nowMs);
     if (stage === 'entering') this.zone = 'inside';
     else if (stage === 'staging' && this.zone === 'clear') this.zone = 'staging';
@@ -241,7 +241,7 @@ export class Nav2Motion {
   navigationFeedback(position: Point | null, nowMs: number): void {
     const { goal } = this;
     goal?.noteNavigation(position, nowMs);
-    if (goal?.drive === 'to-staging-pose') this.hasMoved = true;
+    if (goal?.drive === 'to-staging-pose') this.wasDrivenByRoost = true;
     if (goal?.drive !== 'to-waiting-pose') return;
     if (position !== null) this.way?.noteProgress(position, nowMs);
     if (this.wish !== 'clear') return;
@@ -259,7 +259,8 @@ export class Nav2Motion {
     const { goal } = this;
     this.goal = null;
     if (goal === null || outcome === 'resend') return;
-    if (outcome === 'done' || (outcome !== 'idle' && outcome.code !== null)) this.isUnmoved = false;
+    if (outcome === 'done' || (outcome !== 'idle' && outcome.code !== null))
+      this.isAtDockedPose = false;
     if (outcome === 'done') this.succeed(goal.drive);
     else if (outcome === 'idle') this.notInDock();
     else {
@@ -312,8 +313,8 @@ export class Nav2Motion {
     if (!servers.outage || this.goal !== null || this.zone === 'clear' || this.zone === 'staging')
       return false;
     // The last dock status of a base that has stopped may be outdated.
-    if (contact !== null) return contact && (servers.canDock || this.isUnmoved);
-    return this.isUnmoved || evidence === 'docked' || evidence === 'charging';
+    if (contact !== null) return contact && (servers.canDock || this.isAtDockedPose);
+    return this.isAtDockedPose || evidence === 'docked' || evidence === 'charging';
   }
 
   /** The pad on which a base could dock without Nav2, perhaps after turning around. */
@@ -322,9 +323,9 @@ export class Nav2Motion {
     if (servers.docking !== CREATE3 || !servers.canDock || contact !== false) return null;
     const isNear = this.zone === 'clear' ? padInFront !== null : this.zone !== 'unknown';
     // A base that is still on a dock without power must stay aligned with it.
-    if (!seesDock && (!isNear || this.isUnmoved)) return null;
+    if (!seesDock && (!isNear || this.isAtDockedPose)) return null;
     // Docks look alike, and the robot may have been carried unless Roost has just driven it.
-    return onlyPad ?? (this.where !== 'away' && this.hasMoved ? padInFront : null);
+    return onlyPad ?? (this.where !== 'away' && this.wasDrivenByRoost ? padInFront : null);
   }
 
   private get isTargetInReach(): boolean {
@@ -346,7 +347,7 @@ export class Nav2Motion {
   private locate({ evidence, isChargeSteady, contact, isReady }: RobotState): void {
     if (this.zone === 'unknown' && this.goal === null) {
       this.zone = FIRST_ZONES[evidence] ?? 'unknown';
-      this.isUnmoved = this.zone === 'inside' || this.zone === 'perhaps';
+      this.isAtDockedPose = this.zone === 'inside' || this.zone === 'perhaps';
     }
     const isOutside = this.zone === 'clear' || this.zone === 'staging';
     const isAtRest = this.goal === null && this.wish !== 'dock' && isReady;
@@ -492,7 +493,7 @@ export class Nav2Motion {
     this.where = 'docked';
     this.leaveAtMs = null;
     this.zone = 'inside';
-    this.isUnmoved = true;
+    this.isAtDockedPose = true;
     this.wish = 'stay';
     this.dockingAlarm = null;
     this.leavingAlarm = null;
@@ -503,13 +504,13 @@ export class Nav2Motion {
     this.where = 'away';
     this.leaveAtMs = null;
     this.zone = 'clear';
-    this.isUnmoved = false;
+    this.isAtDockedPose = false;
     this.leavingAlarm = null;
-    if (!this.hasMoved || this.board.waitingPose === undefined) this.wish = 'stay';
+    if (!this.wasDrivenByRoost || this.board.waitingPose === undefined) this.wish = 'stay';
   }
 
   private succeed(drive: Drive): void {
-    this.hasMoved = drive !== 'to-waiting-pose';
+    this.wasDrivenByRoost = drive !== 'to-waiting-pose';
     switch (drive) {
       case 'dock':
         this.zone = 'inside';
@@ -593,7 +594,7 @@ export class Nav2Motion {
     const { drive } = this.goal!;
     this.goal = null;
     this.cancelScope = 'driving';
-    this.isUnmoved = false;
+    this.isAtDockedPose = false;
     if (isGone) return;
     if (drive === 'undock') this.suspectDock();
     if (drive === 'dock' && this.zone !== 'inside') this.zone = 'perhaps';

@@ -3,13 +3,13 @@
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import {
+  type BatteryField,
   type BatterySetting,
   batteryEntries,
   chargingFractions,
   chemistryNamed,
   configError,
   describe,
-  type Entry,
   isMapping,
   isWholeBattery,
   type SwarmConfig,
@@ -25,7 +25,7 @@ import { EXIT, ExitError } from '../../errors.ts';
 type Description = Pick<BatterySetting, 'value' | 'where'> & { readonly folder: string | null };
 /** The keys of a scenario's `battery`. */
 type Properties = Readonly<Record<string, unknown>>;
-type Layer = Description & { readonly entries: readonly Entry[] };
+type Layer = Description & { readonly entries: readonly BatteryField[] };
 
 const OPTION = '--battery';
 const CHOICES = `${Object.keys(BATTERY_PRESETS).join(', ')}, a CSV log, or properties such as chemistry=lithium-ion,rest=0.6`;
@@ -122,7 +122,7 @@ function merged(layers: readonly Layer[]): Properties {
   return Object.fromEntries(layers.flatMap(({ entries }) => entries));
 }
 
-function entriesIn(description: Description, id: string): Entry[] {
+function entriesIn(description: Description, id: string): BatteryField[] {
   const { value, folder } = description;
   const pathOf = (log: string): string =>
     folder === null ? log : shownPath(resolve(folder, log.replaceAll('%id', id)));
@@ -141,7 +141,7 @@ function entriesIn(description: Description, id: string): Entry[] {
   });
 }
 
-function isValid([key, value]: Entry): boolean {
+function isValid([key, value]: BatteryField): boolean {
   // Voltages can be checked only together with the other properties.
   if (/^(?:empty|full|charger)Volts$/.test(key)) return typeof value === 'number';
   try {

@@ -54,11 +54,11 @@ export async function inSettingMode(
   line: OutputLine,
   work: () => Promise<string | null>,
 ): Promise<string | null> {
-  const noLine = await driveLine(context, line, false);
+  const noLine = await driveLine(context, line, { asserted: false });
   if (noLine !== null) return noLine;
   await context.inbox.pause(SWITCH_MS);
   const error = (await useBaud(context, SETTING_BAUD)) ?? (await work());
-  await driveLine(context, line, true);
+  await driveLine(context, line, { asserted: true });
   const back = await useBaud(context, context.baud);
   await context.inbox.pause(SWITCH_MS);
   return error ?? back;

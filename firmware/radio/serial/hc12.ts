@@ -91,13 +91,13 @@ async function setUpHc12(
   const { setLine } = settings;
   if (setLine === null) return null;
   // Opening the port asserted the line, which pulls SET low. Release it first for a clean start.
-  const noLine = await driveLine(context, setLine, false);
+  const noLine = await driveLine(context, setLine, { asserted: false });
   if (noLine !== null) return noLine;
   await context.inbox.pause(AGAIN_MS);
-  await driveLine(context, setLine, true);
+  await driveLine(context, setLine, { asserted: true });
   await context.inbox.pause(ENTER_MS);
   const error = await write(settings, context);
-  await driveLine(context, setLine, false);
+  await driveLine(context, setLine, { asserted: false });
   await context.inbox.pause(LEAVE_MS);
   return error ?? (await useBaud(context, context.baud));
 }

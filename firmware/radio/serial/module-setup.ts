@@ -14,7 +14,7 @@ export interface ModuleSetupContext extends SetupContext {
 export async function driveLine(
   { port }: SetupContext,
   line: OutputLine,
-  asserted: boolean,
+  { asserted }: { readonly asserted: boolean },
 ): Promise<string | null> {
   if (await port.setLine(line, asserted)) return null;
   return (

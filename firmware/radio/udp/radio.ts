@@ -260,9 +260,11 @@ class UdpRadio implements Radio {
     // A firewall on this machine blocks UDP by making each send fail.
     const mayBeBlocked = Boolean(redundancy?.memory);
     if (this.sendError)
-      this.report(`${silence}, and sending fails: ${this.sendError.message}`, mayBeBlocked);
+      this.report(`${silence}, and sending fails: ${this.sendError.message}`, {
+        isSilence: mayBeBlocked,
+      });
     else if ([...this.addresses.keys()].some((peer) => frames!.newest(peer) !== null))
-      this.report(advice, true);
+      this.report(advice, { isSilence: true });
     else {
       // The first member of a swarm is alone, which is no fault of the link.
       this.report(null);
@@ -301,7 +303,7 @@ class UdpRadio implements Radio {
   }
 
   /** `reason` is null for a working link. */
-  private report(reason: string | null, isSilence = false): void {
+  private report(reason: string | null, { isSilence = false } = {}): void {
     if (this.isClosed || reason === this.downReason) return;
     this.downReason = reason;
     this.options.listener.onLink(reason === null, reason ?? 'connected', isSilence);

@@ -71,7 +71,7 @@ export async function openUdpSockets(options: UdpSocketOptions): Promise<UdpSock
     let isWanted = true;
     if (loopback === null && listener !== null && !isClosed) {
       const { address: host, port } = listener.address();
-      bind({ host, port }, options, true).then(
+      bind({ host, port }, options, { reusePort: true }).then(
         (bound) => {
           if (!isWanted || isClosed) return close(bound);
           sockets.add(bound);
@@ -111,10 +111,10 @@ async function bindShareable(at: UdpAddress, options: UdpSocketOptions): Promise
   if (process.platform !== 'linux') return probe;
   const { port } = probe.address();
   void close(probe);
-  return bind({ host: at.host, port }, options, true);
+  return bind({ host: at.host, port }, options, { reusePort: true });
 }
 
-function bind({ host, port }: UdpAddress, options: UdpSocketOptions, reusePort = false) {
+function bind({ host, port }: UdpAddress, options: UdpSocketOptions, { reusePort = false } = {}) {
   return new Promise<Socket>((resolve, reject) => {
     const socket = createSocket({
       ...(isIPv6(host) ? { type: 'udp6', ipv6Only: true } : { type: 'udp4' }),

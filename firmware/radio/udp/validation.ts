@@ -14,7 +14,7 @@ import {
 } from './address.ts';
 
 /** A member's address, and the setting that it comes from. */
-interface Entry extends UdpAddress {
+interface MemberAddress extends UdpAddress {
   readonly id: string;
   readonly path: Path;
 }
@@ -63,7 +63,7 @@ export function membersIn(swarm: unknown): { running: string[]; passive: string[
 }
 
 function parseAll(written: string | Record<string, unknown>, ids: readonly string[], at: Path) {
-  const entries: Entry[] = [];
+  const entries: MemberAddress[] = [];
   const findings: Finding[] = [];
   for (const id of ids) {
     const [text, path] =
@@ -120,8 +120,8 @@ function compareIds(
   return [...findings, { path, atKey: true, what, fix }];
 }
 
-function sharedAddresses(entries: readonly Entry[], linkPath: Path): Finding[] {
-  const owners = new Map<string, Entry>();
+function sharedAddresses(entries: readonly MemberAddress[], linkPath: Path): Finding[] {
+  const owners = new Map<string, MemberAddress>();
   const findings: Finding[] = [];
   for (const entry of entries) {
     const { id, host, port, path } = entry;
@@ -144,7 +144,7 @@ function sharedAddresses(entries: readonly Entry[], linkPath: Path): Finding[] {
   return findings;
 }
 
-function mixedScopes(entries: readonly Entry[]): Finding[] {
+function mixedScopes(entries: readonly MemberAddress[]): Finding[] {
   const local = entries.find(({ host }) => isLoopbackHost(host));
   const remote = entries.find(({ host }) => !isLoopbackHost(host));
   if (local === undefined || remote === undefined) return [];

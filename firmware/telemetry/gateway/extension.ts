@@ -12,7 +12,7 @@ import {
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Radio } from '../../../src/runtime/ports.ts';
 import type { ServiceFrame } from '../../../src/wire/service-frames.ts';
-import type { Order } from '../commands.ts';
+import type { BareCommand } from '../commands.ts';
 import type { TelemetryExtension } from '../extension.ts';
 import { type ExtensionContext, type LocalMember, openTelemetry } from '../open-telemetry.ts';
 import { Gateway, type GatewayOptions } from './gateway.ts';
@@ -35,7 +35,7 @@ interface RadioTelemetryOptions
     wake(): void;
   };
   /** Executes a command. `done` is called once, with null or an error message. */
-  readonly obey: (order: Order, done: (error: string | null) => void) => void;
+  readonly obey: (order: BareCommand, done: (error: string | null) => void) => void;
 }
 
 export function createExtension(context: ExtensionContext): TelemetryExtension | null {

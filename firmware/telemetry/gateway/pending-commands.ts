@@ -9,7 +9,7 @@ import type { Timeline } from '../../../src/radio/timeline.ts';
 import { utf8 } from '../../../src/wire/bytes.ts';
 import type { Command, Reply } from '../../../src/wire/service-frames.ts';
 import type { CommandOutcome } from '../command.ts';
-import { type Order, orderText } from '../commands.ts';
+import { type BareCommand, orderText } from '../commands.ts';
 
 interface PendingCommandsOptions {
   readonly self: MemberIndex;
@@ -46,7 +46,7 @@ export class PendingCommands {
   }
 
   /** Resolves with the outcome and never rejects. `id` names the member in error messages. */
-  ask(to: MemberIndex, id: string, order: Order): Promise<CommandOutcome> {
+  ask(to: MemberIndex, id: string, order: BareCommand): Promise<CommandOutcome> {
     if (this.closed) return Promise.resolve(STOPPING);
     if (this.waiting.size >= MAX_WAITING)
       return Promise.resolve(

@@ -24,7 +24,7 @@ export interface ActionState {
   readonly result: string | null;
 }
 
-interface Entry {
+interface TrackedAction {
   readonly action: InstantAction;
   readonly verb: ActionVerb | null;
   status: ActionStatus;
@@ -52,7 +52,7 @@ const SEEKING: readonly RobotFacts['phase'][] = [
 const GIVEN_UP: readonly RobotFacts['phase'][] = ['working', 'parked', 'leaving'];
 
 export class InstantActionTracker {
-  private entries: Entry[] = [];
+  private entries: TrackedAction[] = [];
   private readonly onFailure: (action: InstantAction, reason: string) => void;
   /** An ended action was dropped before it was cleared. */
   private overflowed = false;
@@ -142,7 +142,7 @@ export class InstantActionTracker {
     this.overflowed = false;
   }
 
-  private followCharge(entry: Entry, facts: RobotFacts, isHeldNow: boolean): void {
+  private followCharge(entry: TrackedAction, facts: RobotFacts, isHeldNow: boolean): void {
     const { phase, charging, fault, pad } = facts;
     if (phase === 'charging' && charging) {
       this.end(entry, 'FINISHED', pad === null ? 'charging' : `charging on ${pad}`);
@@ -156,7 +156,7 @@ export class InstantActionTracker {
     if (SEEKING.includes(phase)) entry.sought = true;
   }
 
-  private followRelease(entry: Entry, { phase, charging, fault, turn }: RobotFacts): void {
+  private followRelease(entry: TrackedAction, { phase, charging, fault, turn }: RobotFacts): void {
     const isAtPad = phase === 'charging' || phase === 'approaching';
     // A robot with a low battery may be back before any state has shown that it left.
     const isBack = isAtPad && turn !== null && turn !== entry.turn;
@@ -171,13 +171,13 @@ export class InstantActionTracker {
     for (const entry of this.entries.filter(isAwaitedCharge)) this.end(entry, 'FAILED', reason);
   }
 
-  private end(entry: Entry, status: 'FINISHED' | 'FAILED', result: string | null): void {
+  private end(entry: TrackedAction, status: 'FINISHED' | 'FAILED', result: string | null): void {
     entry.status = status;
     entry.result = result?.slice(0, MAX_RESULT_CHARACTERS).toWellFormed() ?? null;
     if (status === 'FAILED') this.onFailure(entry.action, entry.result ?? '');
   }
 
-  private push(entry: Entry): void {
+  private push(entry: TrackedAction): void {
     this.entries.push(entry);
     if (this.entries.length <= MAX_ENTRIES) return;
     const oldest = this.entries.findIndex(({ status }) => status !== 'RUNNING');
@@ -186,7 +186,7 @@ export class InstantActionTracker {
   }
 }
 
-function isAwaitedCharge({ verb, status, taken }: Entry): boolean {
+function isAwaitedCharge({ verb, status, taken }: TrackedAction): boolean {
   return verb === 'charge' && status === 'RUNNING' && taken;
 }
 

@@ -8,7 +8,7 @@
 import type { MemberIndex } from '../../../../src/protocol/index.ts';
 import { utf8 } from '../../../../src/wire/bytes.ts';
 import type { Command, Reply } from '../../../../src/wire/service-frames.ts';
-import { type Order, orderOf } from '../../commands.ts';
+import { type BareCommand, orderOf } from '../../commands.ts';
 
 interface CommandReceiverOptions {
   readonly self: MemberIndex;
@@ -16,7 +16,7 @@ interface CommandReceiverOptions {
   /** Broadcasts a service frame once. It may be lost. */
   readonly say: (reply: Reply) => void;
   /** Executes a command. `done` is called once, with null or an error message. */
-  readonly obey: (order: Order, done: (error: string | null) => void) => void;
+  readonly obey: (order: BareCommand, done: (error: string | null) => void) => void;
 }
 
 interface KnownCommand {
