@@ -12,7 +12,6 @@ export {
   isWholeBattery,
 } from './battery-list.ts';
 export { parseBoard, readBoardFile } from './board-file.ts';
-export { boardSchemaJson } from './board-schema.ts';
 export type { ChargingConfig } from './charging-config.ts';
 export { robotChargingSchema } from './charging-entry.ts';
 export { compileSwarm } from './compile.ts';
@@ -83,13 +82,12 @@ export {
 export { zoneSharers } from './radio-entry.ts';
 export { resolveMemberId } from './resolve-member.ts';
 export { swarmSchema } from './schema.ts';
-export { jsonSchemaText } from './schema-json.ts';
+export { boardSchemaJson, jsonSchemaText } from './schema-json.ts';
 export { secretWarnings } from './secret-warnings.ts';
 export { applySettings } from './settings.ts';
 export { checkAgainst } from './shape.ts';
 export { IDENTICAL_ID } from './shared-id.ts';
 export { shownPath } from './shown-path.ts';
-export { simulatedAmongReal } from './simulated-robots.ts';
 export { type FileHints, parseSource, readSettings, readSource, type Source } from './source.ts';
 export {
   isSshTemplate,
@@ -138,7 +136,7 @@ export {
 } from './text/read-file.ts';
 export { validateTimes } from './validate.ts';
 export { chargingFractions, validateCharging } from './validate-charging.ts';
-export { misleadingValues } from './warnings.ts';
+export { misleadingValues, simulatedAmongReal } from './warnings.ts';
 export { type NotifyFormat, parseWebhookUrl } from './webhook-url.ts';
 export { withoutZone } from './zone-setting.ts';
 export { NOT_OF_ZONES, readZones } from './zones.ts';

@@ -3,9 +3,9 @@
  * order of their arrival, so that no other member's index changes.
  */
 
+import { createHash } from 'node:crypto';
 import type { PadEntry, RobotEntry, Roster } from '../../src/protocol/index.ts';
 import { DEFAULT_GUARD } from './defaults.ts';
-import { derivedRank } from './rank.ts';
 import type { SwarmFile } from './schema.ts';
 
 type Robot = SwarmFile['robots'][number];
@@ -53,4 +53,9 @@ function padOf({ id, guard, through, waitUntilClear }: Pad): PadEntry {
  */
 function corridorOf({ id, guard }: NonNullable<SwarmFile['corridors']>[number]): PadEntry {
   return { id, guard: guard ?? 'robots', corridor: true };
+}
+
+/** 48 bits, so that it is exact as a number. */
+export function derivedRank(swarm: string, id: string): number {
+  return createHash('sha256').update(`rank\0${swarm}\0${id}`).digest().readUIntBE(0, 6);
 }

@@ -156,3 +156,24 @@ export function numberedZone(source: Source): Finding[] {
   const hint = `use "${number}" if the swarm was set up with 0.1.0, and "${name}" otherwise`;
   return [{ path: ['zone'], what, fix: hint }];
 }
+
+const MAX_LISTED = 5;
+
+/** Returns one warning, or none if all robots are simulated or all are real. */
+export function simulatedAmongReal(zones: readonly SwarmConfig[]): string[] {
+  const simulated = new Set<string>();
+  const real = new Set<string>();
+  for (const { roster, boards } of zones)
+    for (const { id } of listedRobots(roster))
+      (boards.get(id)?.kind === 'virtual' ? simulated : real).add(id);
+  if (simulated.size === 0 || real.size === 0) return [];
+  return [
+    `${idsWithVerb([...simulated])} simulated (board: virtual), but ${idsWithVerb([...real])} real; ` +
+      'a simulated robot reserves pads and drives no hardware, so set board for every real robot',
+  ];
+}
+
+function idsWithVerb(ids: readonly string[]): string {
+  const more = ids.length > MAX_LISTED ? ` and ${ids.length - MAX_LISTED} more` : '';
+  return `${ids.slice(0, MAX_LISTED).join(', ')}${more} ${ids.length === 1 ? 'is' : 'are'}`;
+}

@@ -3,6 +3,5 @@
 export { ownersDisk } from './disk.ts';
 export { type FileLayer, flushFolder, systemFiles } from './files.ts';
 export { acquireIdentity, IdentityTaken } from './identity-lock.ts';
-export { replaceFile } from './replace-file.ts';
+export { replaceFile, writeAtomically } from './replace-file.ts';
 export { describeFileError } from './store-error.ts';
-export { writeAtomically } from './write-atomically.ts';

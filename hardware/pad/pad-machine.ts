@@ -12,10 +12,8 @@ import { problemFields, withCode } from '../../src/roles/index.ts';
 import type { LedPattern } from '../drivers/led-patterns.ts';
 import type { RelayFault } from '../drivers/relay-watch.ts';
 import { GRANT_EVERY_MS } from '../link/grants.ts';
-import { FlapWatch } from './flap-watch.ts';
 import { type CurrentLimits, PadCurrent } from './pad-current.ts';
-import { PadFaults } from './pad-faults.ts';
-import { PAD_MESSAGES } from './pad-messages.ts';
+import { FlapWatch, PAD_MESSAGES, PadFaults } from './pad-faults.ts';
 
 export interface PadReadings {
   /** Null if the pad has no contact. */

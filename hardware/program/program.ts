@@ -1,5 +1,6 @@
 /** Communicates with a user's program across its restarts: one link, and a session for each run. */
 
+import { isDeepStrictEqual } from 'node:util';
 import type { Timer } from '../../src/runtime/ports.ts';
 import type {
   ProgramConnection,
@@ -12,7 +13,6 @@ import type { BadField, Reading, ReportIssue } from './messages.ts';
 import { ProcessLink } from './process-link.ts';
 import { formatIssue, Session, START_WITHIN_MS } from './session.ts';
 import { SocketLink } from './socket-link.ts';
-import { StaleField } from './stale-field.ts';
 
 interface ProgramListener<Values> {
   /** A new run has started, and was asked for a full report. */
@@ -211,4 +211,60 @@ async function openProgramLink(
   return connection.kind === 'program'
     ? new ProcessLink(connection, ports, listener)
     : await SocketLink.open(connection.path, ports, listener, connection.group);
+}
+
+const REGULAR_AFTER_POLLS = 3;
+/** About 15 s. */
+export const STALE_AFTER_POLLS = 7;
+
+/**
+ * Detects a measurement that a program used to include in every answer and now leaves out. A
+ * program that reports only changes is never suspected, because it repeats no value.
+ *
+ * Time is counted in polls, so a pause of Roost itself makes nothing stale.
+ */
+export class StaleField {
+  private readonly key: string;
+  /** The last report that had the field. */
+  private last: Readonly<Record<string, unknown>> | null = null;
+  private poll = { hasField: false, hasRepeat: false, hasOthers: false };
+  private regularPolls = 0;
+  private missingPolls = 0;
+  private isRegular = false;
+  /** Otherwise `{}` may mean that nothing has changed, from a program that sends whole states. */
+  private repeatsWholeReports = false;
+
+  constructor(key: string) {
+    this.key = key;
+  }
+
+  /** Returns the field if it is stale despite this report. */
+  hear(report: object, bad: readonly BadField[]): BadField[] {
+    const { key, last, poll } = this;
+    const fields = Object.entries(report);
+    if (key in report || bad.some((field) => field.key === key)) {
+      poll.hasField = true;
+      poll.hasRepeat ||= fields.some(([name, value]) => isDeepStrictEqual(value, last?.[name]));
+      this.repeatsWholeReports ||= isDeepStrictEqual(report, last);
+      // An explicit null says that nothing measures the field, so it cannot go stale.
+      this.isRegular &&= !fields.some(([name, value]) => name === key && value === null);
+      this.last = { ...report };
+      this.missingPolls = 0;
+    } else poll.hasOthers ||= fields.length > 0 || this.repeatsWholeReports;
+    if (!this.isRegular || this.missingPolls < STALE_AFTER_POLLS) return [];
+    const fix = 'check the sensor, and include the value in every reply to {"do":"report"}';
+    return [{ key, what: `${key} is now missing`, fix, isMeasured: true }];
+  }
+
+  /** The program is asked for a report, which ends the previous poll. */
+  nextPoll(): void {
+    const { hasField, hasRepeat, hasOthers } = this.poll;
+    this.poll = { hasField: false, hasRepeat: false, hasOthers: false };
+    const isFirst = this.regularPolls === 0;
+    const isMeasured = this.last?.[this.key] !== null;
+    this.regularPolls =
+      hasField && isMeasured && (hasRepeat || isFirst) ? this.regularPolls + 1 : 0;
+    this.isRegular ||= this.regularPolls >= REGULAR_AFTER_POLLS;
+    if (!hasField && hasOthers) this.missingPolls += 1;
+  }
 }

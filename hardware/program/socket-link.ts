@@ -6,8 +6,7 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { MAX_UNREAD_BYTES, readInSlices } from './line-reader.ts';
 import type { ProgramLink, ProgramLinkListener, ProgramLinkPorts } from './link.ts';
-import { shareSocket } from './socket-group.ts';
-import { listenAt } from './socket-path.ts';
+import { listenAt, shareSocket } from './socket-path.ts';
 
 export class SocketLink implements ProgramLink {
   readonly waitsFor: string;

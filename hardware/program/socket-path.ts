@@ -3,8 +3,11 @@
  * Roost removes a socket that no process listens on, and nothing else.
  */
 
+import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import {
+  chmodSync,
+  chownSync,
   lstatSync,
   mkdirSync,
   readlinkSync,
@@ -140,4 +143,30 @@ function close(server: Server, path: string, own: Stats): Promise<void> {
 function isReplaced(path: string, socket: Stats): boolean {
   const now = lstatSync(path, { throwIfNoEntry: false });
   return now !== undefined && !(now.isSocket() && now.ino === socket.ino && now.dev === socket.dev);
+}
+
+/** Throws a SocketPathError if the group does not exist, or this user is not in it. */
+export function shareSocket(path: string, group: string): void {
+  const gid = groupId(group);
+  try {
+    chownSync(path, -1, gid);
+    chmodSync(path, 0o660);
+  } catch (error) {
+    throw new SocketPathError(
+      `cannot assign the socket ${path} to group ${group} (${(error as Error).message}); ` +
+        `run sudo usermod -aG ${group} $USER and log in again, or remove group from the swarm file`,
+      { cause: error },
+    );
+  }
+}
+
+function groupId(group: string): number {
+  try {
+    return Number(execFileSync('getent', ['group', group], { encoding: 'utf8' }).split(':')[2]);
+  } catch (error) {
+    throw new SocketPathError(
+      `group ${group} does not exist on this computer; run sudo groupadd --system ${group}, or correct group in the swarm file`,
+      { cause: error },
+    );
+  }
 }

@@ -9,10 +9,10 @@
 import type { Airtime } from '../../../src/radio/airtime.ts';
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
+import { equalBytes } from '../../../src/wire/bytes.ts';
 import { CobsReader, encodeCobs, MAX_COBS_FRAME_BYTES } from '../../../src/wire/cobs.ts';
 import { AuxWatch } from './aux-watch.ts';
 import { type ModuleDriver, type Session, type SessionEvents, uartOf } from './driver.ts';
-import { Echoes } from './echoes.ts';
 import { Inbox } from './inbox.ts';
 import type { ModuleFile, ModuleKind, PortConfig, Settings } from './module-kind.ts';
 import type { ModuleSetupContext } from './module-setup.ts';
@@ -209,5 +209,35 @@ class BaudWatch {
   frame(): void {
     this.bytes = 0;
     this.hasWarned = false;
+  }
+}
+
+/** An echo comes within a frame or two. */
+const REMEMBERED_FRAMES = 8;
+
+/**
+ * Recognizes this member's own frames when the medium returns them, as some bridges and two-ended
+ * wires do.
+ *
+ * Frames of different members always differ (source, sequence number and tag), so a frame that
+ * equals a recently sent one is an echo.
+ */
+export class Echoes {
+  private readonly frames: Uint8Array[] = [];
+
+  /** Remembers a COBS-encoded frame. */
+  sent(packed: Uint8Array): void {
+    this.frames.push(packed);
+    if (this.frames.length > REMEMBERED_FRAMES) this.frames.shift();
+  }
+
+  /** Whether this member sent the frame. Each sent frame matches only once. */
+  isEcho(frame: Uint8Array): boolean {
+    if (this.frames.length === 0 || frame.length === 0) return false;
+    const packed = encodeCobs(frame);
+    const index = this.frames.findIndex((own) => equalBytes(own, packed));
+    if (index === -1) return false;
+    this.frames.splice(index, 1);
+    return true;
   }
 }

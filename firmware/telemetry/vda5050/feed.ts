@@ -13,15 +13,12 @@ import { type ClusterLinkOptions, isCluster, openClusterLink } from '../../mqtt/
 import { startInterval, systemTimers } from '../../platform/timer.ts';
 import type { Telemetry, TelemetryPlatform } from '../telemetry.ts';
 import { dialectOf } from './dialect.ts';
-import { FlickerDetector } from './flicker.ts';
 import { type CommandRunner, instantActionsHandler } from './handle-instant-actions.ts';
-import { headerSource } from './header.ts';
 import { InstantActionTracker } from './instant-action-tracker.ts';
 import { parseObject } from './instant-actions.ts';
-import { MessageErrors } from './message-errors.ts';
-import { RefusalLog } from './refusal-log.ts';
+import { MessageErrors, RefusalLog } from './message-errors.ts';
 import { type RobotFacts, robotFacts } from './robot-facts.ts';
-import { stateMessage } from './state-message.ts';
+import { headerSource, stateMessage } from './state-message.ts';
 import { vdaTopics } from './topics.ts';
 
 export interface VdaFeedOptions extends Pick<ClusterLinkOptions, 'url' | 'credentials'> {
@@ -257,4 +254,36 @@ function refuseOrder(payload: Uint8Array, errors: MessageErrors): string {
   if (Number.isInteger(orderUpdateId)) references.orderUpdateId = String(orderUpdateId);
   errors.add('orderRefused', REFUSAL, references);
   return REFUSAL;
+}
+
+/** A charge cycle reverses the battery level twice. */
+const MAX_REVERSALS = 3;
+
+/**
+ * Detects a reading that keeps changing direction, such as a noisy battery gauge or a loose charge
+ * contact. The feed publishes such a reading only with its other changes and its periodic state.
+ */
+class FlickerDetector {
+  private last: number | null = null;
+  private direction = 0;
+  private reversals = 0;
+  private previousReversals = 0;
+
+  /** Judged over this period and the previous one. */
+  get isFlickering(): boolean {
+    return this.reversals + this.previousReversals > MAX_REVERSALS;
+  }
+
+  observe(value: number): void {
+    const direction = Math.sign(value - (this.last ?? value));
+    this.last = value;
+    if (direction === 0) return;
+    if (direction === -this.direction) this.reversals += 1;
+    this.direction = direction;
+  }
+
+  endPeriod(): void {
+    this.previousReversals = this.reversals;
+    this.reversals = 0;
+  }
 }

@@ -3,6 +3,7 @@
  * until a supported request arrives.
  */
 
+import { systemTimers, type Timers } from '../../platform/timer.ts';
 import type { Dialect, ErrorName } from './dialect.ts';
 import type { InstantAction } from './instant-actions.ts';
 
@@ -63,5 +64,48 @@ export class MessageErrors {
   /** Call when a supported request arrives. */
   clear(): void {
     this.errors = [];
+  }
+}
+
+/**
+ * Logs refused messages with a rate limit: the first one immediately and later ones as a count, so
+ * that invalid messages cannot flood the log.
+ */
+export class RefusalLog {
+  private readonly warn: (message: string) => void;
+  private readonly quietMs: number;
+  private readonly timers: Timers;
+  private quiet: unknown = null;
+  private suppressed = 0;
+
+  constructor(warn: (message: string) => void, quietMs: number, timers: Timers = systemTimers) {
+    this.warn = warn;
+    this.quietMs = quietMs;
+    this.timers = timers;
+  }
+
+  note(problem: string): void {
+    if (this.quiet !== null) {
+      this.suppressed += 1;
+      return;
+    }
+    this.warn(problem);
+    this.beQuiet();
+  }
+
+  close(): void {
+    if (this.quiet !== null) this.timers.clearTimeout(this.quiet);
+    this.quiet = null;
+  }
+
+  private beQuiet(): void {
+    const onQuietEnd = () => {
+      this.quiet = null;
+      if (this.suppressed === 0) return;
+      this.warn(`${this.suppressed} more rejected since the last warning`);
+      this.suppressed = 0;
+      this.beQuiet();
+    };
+    this.quiet = this.timers.setTimeout(onQuietEnd, this.quietMs, { unref: true });
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Builds the VDA 5050 state message of a robot, without its header.
+ * Builds the VDA 5050 state message of a robot, and the header of each message.
  *
  * Required fields that Roost does not know get the least harmful value: no orders, nodes or
  * position, a battery of 0 with an error, and `driving` unless the robot is known to stand still.
@@ -10,6 +10,7 @@ import type { Dialect } from './dialect.ts';
 import type { ActionState } from './instant-action-tracker.ts';
 import type { ErrorReference, VdaError } from './message-errors.ts';
 import type { RobotFacts } from './robot-facts.ts';
+import { MANUFACTURER } from './topics.ts';
 
 export interface StateInput {
   readonly facts: RobotFacts;
@@ -143,4 +144,33 @@ function information({ infoDescription }: Dialect, facts: RobotFacts): object[] 
   if (leader !== null) add('leader', 'DEBUG', leader, { epoch: String(epoch ?? 0) });
   if (via !== null) add('gateway', 'DEBUG', via);
   return found;
+}
+
+interface Header {
+  readonly headerId: number;
+  /** UTC, with milliseconds. */
+  readonly timestamp: string;
+  readonly version: string;
+  readonly manufacturer: string;
+  readonly serialNumber: string;
+}
+
+/** The standard's uint32. */
+const HEADER_IDS = 2 ** 32;
+
+interface HeaderOptions {
+  readonly version: string;
+  readonly serialNumber: string;
+  readonly wallMs: () => number;
+}
+
+/** Returns a function that builds the header of the next message on one topic. */
+export function headerSource({ version, serialNumber, wallMs }: HeaderOptions): () => Header {
+  let next = 0;
+  return () => {
+    const headerId = next;
+    next = (next + 1) % HEADER_IDS;
+    const timestamp = new Date(wallMs()).toISOString();
+    return { headerId, timestamp, version, manufacturer: MANUFACTURER, serialNumber };
+  };
 }

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { FlapWatch } from '../../../hardware/pad/flap-watch.ts';
 import { PadCurrent } from '../../../hardware/pad/pad-current.ts';
-import { PadFaults } from '../../../hardware/pad/pad-faults.ts';
+import { FlapWatch, PadFaults } from '../../../hardware/pad/pad-faults.ts';
 
 describe('faults', () => {
   test('one is there as long as its cause, and the calm after it', () => {

@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 import type { PadOrder, Report } from '../../../hardware/program/messages.ts';
 import { OwnPad } from '../../../hardware/program/own-pad.ts';
 import { OwnRobot } from '../../../hardware/program/own-robot.ts';
+import { STALE_AFTER_POLLS, StaleField } from '../../../hardware/program/program.ts';
 import { parsePadReport, parseRobotReport } from '../../../hardware/program/read-report.ts';
 import { BAD_FIELD_GRACE_MS } from '../../../hardware/program/reported.ts';
-import { STALE_AFTER_POLLS, StaleField } from '../../../hardware/program/stale-field.ts';
 import type { BodyReport, PadReport } from '../../../src/roles/body.ts';
 import { HandTime } from '../hand-time.ts';
 

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { SerialConfig } from '../../../../firmware/radio/serial/config.ts';
-import { Echoes } from '../../../../firmware/radio/serial/echoes.ts';
+import { Echoes } from '../../../../firmware/radio/serial/transparent.ts';
 import { encodeCobs } from '../../../../src/wire/cobs.ts';
 import { FakeEbyte, FakePlain } from './fake-transparent.ts';
 import { hex, rigOn } from './rig.ts';

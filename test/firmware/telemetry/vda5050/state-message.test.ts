@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { VDA_VERSIONS, type VdaVersion } from '../../../../firmware/config/swarm-config.ts';
 import { dialectOf } from '../../../../firmware/telemetry/vda5050/dialect.ts';
-import { headerSource } from '../../../../firmware/telemetry/vda5050/header.ts';
 import { InstantActionTracker } from '../../../../firmware/telemetry/vda5050/instant-action-tracker.ts';
 import { MessageErrors } from '../../../../firmware/telemetry/vda5050/message-errors.ts';
 import { robotFacts } from '../../../../firmware/telemetry/vda5050/robot-facts.ts';
 import {
+  headerSource,
   type StateInput,
   stateMessage,
 } from '../../../../firmware/telemetry/vda5050/state-message.ts';

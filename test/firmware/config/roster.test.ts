@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { derivedRank } from '../../../firmware/config/rank.ts';
+import { derivedRank } from '../../../firmware/config/roster.ts';
 
 test('every member derives the same rank, and each robot has its own', () => {
   const ids = Array.from({ length: 64 }, (_, index) => `r${index + 1}`);

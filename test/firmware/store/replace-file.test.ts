@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { writeAtomically } from '../../../firmware/store/write-atomically.ts';
+import { writeAtomically } from '../../../firmware/store/replace-file.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const folder = scratchFolder();

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { RefusalLog } from '../../../../firmware/telemetry/vda5050/refusal-log.ts';
+import { RefusalLog } from '../../../../firmware/telemetry/vda5050/message-errors.ts';
 
 beforeEach(() => {
   vi.useFakeTimers();
