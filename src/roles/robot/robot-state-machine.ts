@@ -205,27 +205,27 @@ export class RobotStateMachine {
 
   /** Runs the current state, and any that follow from it, until the phase is stable. */
   decide(): void {
-    const { motion } = this.parts;
+    const { step, current, motion, stranding } = this.parts;
     this.superviseDoubt();
-    if (this.current.isFinished) return;
-    this.parts.stranding.noteReport();
+    if (current.isFinished) return;
+    stranding.noteReport();
     // Announce a cleared pad before the next request.
     this.releaseVacated();
     this.announce();
     for (
       let before = null, rounds = 0;
-      this.current.phase !== before && !this.current.isFinished;
+      current.phase !== before && !current.isFinished;
       rounds += 1
     ) {
-      this.parts.step.assert(rounds < MAX_ROUNDS, 'one input leads to a stable phase');
+      step.assert(rounds < MAX_ROUNDS, 'one input leads to a stable phase');
       if (rounds === MAX_ROUNDS) break;
-      before = this.current.phase;
+      before = current.phase;
       this.plannedAtMs = null;
       this.act();
     }
-    if (this.current.isFinished) return;
+    if (current.isFinished) return;
     motion.holdStop();
-    this.parts.stranding.updateAlarm(leasedTurnOf(this.state));
+    stranding.updateAlarm(leasedTurnOf(this.state));
     this.announce();
   }
 
