@@ -11,13 +11,13 @@ import { basename, dirname, isAbsolute, join, posix, relative, resolve, sep } fr
 import {
   configError,
   isWired,
+  linkHint,
   type SwarmConfig,
   shownPath,
 } from '../../../firmware/config/index.ts';
 import { formatBytes } from '../../../src/runtime/format.ts';
 import { recordPath } from '../base/record.ts';
 import type { FileNote, ProgramNotes, Reason } from './notes.ts';
-import { missingMistake, outsideMistake } from './path-mistakes.ts';
 import { PrivateFiles, realPath, type SecretSources } from './private-files.ts';
 import { gravest, type Secret } from './secret-search.ts';
 import { ACCESS_TOKENS } from './token-file.ts';
@@ -296,4 +296,41 @@ function secretReason(
 
 function fatal(why: string, { isWarning }: { readonly isWarning: boolean }): Omission {
   return { why, isWarning, isFatal: true };
+}
+
+/** `what` completes "this entry ...". */
+type Mistake = readonly [what: string, hint: string];
+
+const WILDCARD = /[*?]|\[.+\]|\{.+,.*\}/;
+
+/** For an absolute path, or one that leaves `folder`, the swarm file's directory. */
+function outsideMistake(written: string, folder: string): Mistake {
+  const path = posix.relative(folder, posix.resolve(folder, written));
+  return [
+    "must be a relative path inside the swarm file's directory",
+    /^\.\.(\/|$)/.test(path) ? linkHint(written) : `use ./${path}`,
+  ];
+}
+
+/** `isDirectoryAllowed` is false where a setting or a line takes only a file. */
+function missingMistake(written: string, isDirectoryAllowed: boolean): Mistake {
+  if (/^[a-z]:[\\/]/i.test(written))
+    return ['is an absolute Windows path', 'use a path relative to the swarm file, with slashes'];
+  if (written.includes('\\'))
+    return ['contains a backslash, which does not separate directories', 'replace each \\ with /'];
+  if (/\p{Cc}/u.test(written))
+    return [
+      'contains a control character, which a backslash creates inside double quotes',
+      'replace each \\ with /',
+    ];
+  const parts = written.split('/');
+  const at = parts.findIndex((part) => WILDCARD.test(part));
+  if (at < 0) return ['does not exist', 'create it, or correct the path'];
+  const directory = parts.slice(0, at).join('/') || '.';
+  return [
+    'contains a wildcard, which is not expanded',
+    isDirectoryAllowed
+      ? `use ${directory} to deploy the whole directory, or list each file`
+      : 'name each file',
+  ];
 }
