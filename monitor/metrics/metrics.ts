@@ -14,7 +14,7 @@ import {
 import type { EventName } from '../../src/runtime/trace.ts';
 import { MONITOR_CODES } from '../view/alarm-records.ts';
 import { DROP_REASONS } from '../view/drops.ts';
-import type { Telemetry } from '../view/telemetry.ts';
+import type { Measurement, Telemetry } from '../view/telemetry.ts';
 import {
   ALARM_KINDS,
   type AlarmView,
@@ -23,7 +23,6 @@ import {
   type SwarmView,
   type ZoneView,
 } from '../view/view.ts';
-import { Durations } from './durations.ts';
 
 interface MetricsSource {
   view(): SwarmView;
@@ -88,7 +87,6 @@ const EVENTS: readonly EventName[] = [
 export class Metrics {
   private readonly swarm: string;
   private readonly source: MetricsSource;
-  private readonly durations = new Durations();
   private readonly pads = new Map<string, PadCounters>();
   private readonly frames = new Map<string, number>();
   private readonly events = zeros(EVENTS);
@@ -98,18 +96,17 @@ export class Metrics {
     this.source = source;
   }
 
-  onTelemetry(telemetry: Telemetry, atMs: number): void {
-    if (telemetry.what === 'state')
-      this.durations.noteParking(telemetry.id, telemetry.state.parkedBy !== undefined);
+  onTelemetry(telemetry: Telemetry): void {
     if (telemetry.what !== 'event') return;
     const { event } = telemetry.event;
     if (this.events.has(event)) increment(this.events, event);
-    const ended = this.durations.take(telemetry.event, atMs);
-    if (ended === null || (this.pads.size >= MAX_PADS && !this.pads.has(ended.pad))) return;
-    const counters = this.countersOf(ended.pad);
-    if (ended.entered) counters.entries += 1;
-    if (ended.waitMs !== null) counters.waits.observe(ended.waitMs / 1000);
-    if (ended.stayMs !== null) counters.stays.observe(ended.stayMs / 1000);
+  }
+
+  onMeasurement({ of, pad, lengthMs }: Measurement): void {
+    if (this.pads.size >= MAX_PADS && !this.pads.has(pad)) return;
+    const counters = this.countersOf(pad);
+    if (of === 'wait') counters.entries += 1;
+    if (lengthMs !== null) counters[of === 'wait' ? 'waits' : 'stays'].observe(lengthMs / 1000);
   }
 
   onFrame(kind: string): void {

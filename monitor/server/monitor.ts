@@ -12,6 +12,7 @@ import type { History } from '../history/history.ts';
 import type { Queries } from '../history/queries.ts';
 import { LostEvents } from '../ingest/lost-events.ts';
 import { whyOutdated } from '../view/alarm-actions.ts';
+import type { Measurement, Telemetry } from '../view/telemetry.ts';
 import type { SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import { acknowledge } from './acknowledge.ts';
@@ -57,14 +58,15 @@ export interface MonitorOptions {
   readonly replyWithinMs: number;
   readonly signer?: CommandSender;
   readonly parseCommand: CommandParser;
-  /** Notified of all telemetry and of each frame's kind. */
+  /** Notified of all telemetry, of finished waits and stays, and of each frame's kind. */
   readonly watcher?: MonitorWatcher | null;
   readonly notifier?: NotifierPort | null;
   readonly log: { info(text: string): void; warn(text: string): void };
 }
 
 interface MonitorWatcher {
-  onTelemetry(telemetry: NonNullable<ReturnType<IngestPort['take']>>, atMs: number): void;
+  onTelemetry(telemetry: Telemetry): void;
+  onMeasurement(measurement: Measurement): void;
   onFrame(kind: string): void;
 }
 
@@ -260,9 +262,10 @@ export class Monitor {
       this.commandLog?.takeAcknowledgment(topic, payload);
     this.lost.take(telemetry);
     const atMs = this.wallMs();
-    fold.take(telemetry, atMs);
+    const measurement = fold.take(telemetry, atMs);
     this.recorder.take(telemetry, atMs);
-    watcher?.onTelemetry(telemetry, atMs);
+    watcher?.onTelemetry(telemetry);
+    if (measurement) watcher?.onMeasurement(measurement);
   }
 
   private sendLogbook(payload: Uint8Array): void {

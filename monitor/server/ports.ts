@@ -2,7 +2,7 @@
 
 import type { Fix } from '../../src/protocol/fix.ts';
 import type { PlannedCommand } from '../view/fold/caveats.ts';
-import type { Telemetry } from '../view/telemetry.ts';
+import type { Measurement, Telemetry } from '../view/telemetry.ts';
 import type { AlarmView, MonitorView, SwarmView } from '../view/view.ts';
 import type { Delta, HistoryFrame } from '../view/wire.ts';
 
@@ -46,7 +46,7 @@ export interface IngestPort {
 
 /** Implemented by monitor/view/fold.ts. */
 export interface FoldPort {
-  take(telemetry: Telemetry, atMs: number): void;
+  take(telemetry: Telemetry, atMs: number): Measurement | null;
   takeFrame(frame: HistoryFrame): void;
   setBroker(up: boolean, reason: string | null, atMs: number): void;
   setMonitor(monitor: Partial<MonitorView>): void;

@@ -10,7 +10,7 @@ import type { Fix } from '../../src/protocol/fix.ts';
 import type { ExpiringCertificate } from '../view/fold/alarm-context.ts';
 import type { PlannedCommand } from '../view/fold/caveats.ts';
 import type { SwarmFold } from '../view/fold.ts';
-import type { Telemetry } from '../view/telemetry.ts';
+import type { Measurement, Telemetry } from '../view/telemetry.ts';
 import type { AlarmView, MonitorView, SwarmView } from '../view/view.ts';
 import type { HistoryFrame } from '../view/wire.ts';
 import type { FoldPort } from './ports.ts';
@@ -32,8 +32,8 @@ export class SteadyFold implements FoldPort {
     this.monoMs = monoMs;
   }
 
-  take(telemetry: Telemetry, atMs: number): void {
-    this.fold.take(telemetry, this.steady(atMs));
+  take(telemetry: Telemetry, atMs: number): Measurement | null {
+    return this.fold.take(telemetry, this.steady(atMs));
   }
 
   takeFrame(frame: HistoryFrame): void {

@@ -12,7 +12,7 @@ import { AlarmBoard } from './fold/alarm-board.ts';
 import type { AlarmContext, AlarmOptions, ExpiringCertificate } from './fold/alarm-context.ts';
 import { caveatOf, type PlannedCommand } from './fold/caveats.ts';
 import { conditionsOf } from './fold/conditions.ts';
-import { isUp, type MemberFacts } from './fold/facts.ts';
+import type { MemberFacts } from './fold/facts.ts';
 import { Figures } from './fold/figures.ts';
 import { HostileInput } from './fold/hostile-input.ts';
 import { settleMembership } from './fold/membership.ts';
@@ -24,7 +24,8 @@ import { takeEvent } from './fold/take-event.ts';
 import { markPadsDirty, takeAvailability, takeState } from './fold/take-state.ts';
 import { toPadView, toRobotView, toZoneView } from './fold/to-view.ts';
 import { settleWaiting } from './fold/waiting.ts';
-import type { MemberKind, Telemetry } from './telemetry.ts';
+import { checkWaitForGap, waitStartsMs } from './fold/waits.ts';
+import type { Measurement, MemberKind, Telemetry } from './telemetry.ts';
 import type {
   AlarmView,
   BrokerView,
@@ -58,6 +59,7 @@ export interface FoldOptions extends AlarmOptions, RegistryOptions {
   readonly brokerOutageEffect?: string;
 }
 
+type MemberMessage = Telemetry & { what: 'availability' | 'state' | 'event' };
 type Changes = Omit<Delta, 'type' | 'seq'>;
 
 /**
@@ -132,25 +134,30 @@ export class SwarmFold {
     }
   }
 
-  take(telemetry: Telemetry, atMs: number): void {
+  /** Returns the wait or the stay that the message has ended. */
+  take(telemetry: Telemetry, atMs: number): Measurement | null {
     this.advance(atMs);
+    if (telemetry.what === 'cleared') this.takeCleared(telemetry);
+    else if (telemetry.what === 'looked') this.takeAcknowledgment(telemetry);
+    else return this.takeFromMember(telemetry);
+    return null;
+  }
+
+  private takeAcknowledgment(telemetry: Telemetry & { what: 'looked' }): void {
+    const { registry } = this;
+    const member = registry.robots.get(telemetry.id) ?? registry.pads.get(telemetry.id);
+    if (!member) return;
+    member.lookedAtMs = telemetry.atMs;
+    member.lookedStateT = telemetry.stateT ?? null;
+    registry.touch(member);
+    markPadsDirty(registry, member);
+  }
+
+  private takeFromMember(telemetry: MemberMessage): Measurement | null {
     const { registry, figures } = this;
-    if (telemetry.what === 'cleared') {
-      this.takeCleared(telemetry);
-      return;
-    }
-    if (telemetry.what === 'looked') {
-      const member = registry.robots.get(telemetry.id) ?? registry.pads.get(telemetry.id);
-      if (!member) return;
-      member.lookedAtMs = telemetry.atMs;
-      member.lookedStateT = telemetry.stateT ?? null;
-      registry.touch(member);
-      markPadsDirty(registry, member);
-      return;
-    }
     const member =
       telemetry.kind === 'robots' ? registry.robot(telemetry.id) : registry.pad(telemetry.id);
-    if (!member) return;
+    if (!member) return null;
     if (member.kind === 'pads' && member.guard === null) member.guard = 'controller';
     if (isSignOfLife(telemetry)) {
       noteSignOfLife(registry, member, this.nowMs);
@@ -164,6 +171,7 @@ export class SwarmFold {
         );
     } else if (telemetry.what === 'state')
       checkRetainedAge(member, telemetry.state, this.context());
+    let measurement: Measurement | null = null;
     switch (telemetry.what) {
       case 'availability':
         takeAvailability(registry, member, telemetry, this.nowMs);
@@ -173,13 +181,15 @@ export class SwarmFold {
         if (growth) figures.noteIncrease(growth, this.nowMs);
         break;
       }
-      case 'event': {
-        const entry = takeEvent(registry, member, telemetry.event, this.nowMs);
-        if (entry) figures.noteEntry(entry, this.nowMs);
+      case 'event':
+        if (member.kind === 'robots')
+          checkWaitForGap(member, telemetry.event, this.nowMs, this.broker.sinceMs);
+        measurement = takeEvent(registry, member, telemetry.event, this.nowMs);
+        if (measurement) figures.noteMeasurement(measurement, this.nowMs);
         break;
-      }
     }
     if (member.kind === 'robots') settleWaiting(registry, member, this.nowMs, this.options.rules);
+    return measurement;
   }
 
   /** Counts a frame that the monitor itself received. */
@@ -348,14 +358,9 @@ export class SwarmFold {
 
   private updateFigures(): void {
     settle(this.registry, this.nowMs);
-    const waitingSinceMs: number[] = [];
-    for (const robot of this.registry.robots.values()) {
-      if (robot.wait === null || !isUp(robot) || robot.parkedBy) continue;
-      const sinceMs = robot.wait.sinceMs ?? robot.phaseSeenAtMs ?? this.nowMs;
-      waitingSinceMs.push(Math.max(sinceMs, robot.resumedAtMs));
-    }
     // Without the broker, it is unknown whether the robots are still waiting.
-    const figures = this.figures.view(this.nowMs, this.broker.up ? waitingSinceMs : []);
+    const startsMs = this.broker.up ? waitStartsMs(this.registry, this.nowMs) : [];
+    const figures = this.figures.view(this.nowMs, startsMs);
     if (JSON.stringify(figures) === JSON.stringify(this.shownFigures)) return;
     this.shownFigures = figures;
     this.changed.add('figures');
@@ -395,9 +400,7 @@ function capped(all: readonly AlarmView[]): Pick<SwarmView, 'alarms' | 'omittedA
 }
 
 /** A retained message has an unknown age, and `offline` usually comes from the broker. */
-function isSignOfLife(
-  telemetry: Telemetry & { what: 'availability' | 'state' | 'event' },
-): boolean {
+function isSignOfLife(telemetry: MemberMessage): boolean {
   if (telemetry.what === 'event') return true;
   return !telemetry.retained && (telemetry.what === 'state' || telemetry.online);
 }

@@ -48,6 +48,16 @@ export type Telemetry =
       readonly stateT?: number;
     };
 
+/** What the fold has measured: a wait that ended in an admission, or a stay that ended in an exit. */
+export interface Measurement {
+  readonly of: 'wait' | 'stay';
+  readonly robot: string;
+  readonly pad: string;
+  readonly isCorridor: boolean;
+  /** Null if the start is unknown, and for the wait of a parked robot. */
+  readonly lengthMs: number | null;
+}
+
 /** The monitor has no use for these. */
 type IgnoredKey = 'v' | 'id' | 'forked' | 'pendingChange' | 'waitsFor' | 'isStarting';
 

@@ -60,7 +60,7 @@ async function exposed(): Promise<Map<string, Set<string>>> {
       event,
       pad: 'p1',
     } as const;
-    metrics.onTelemetry({ what: 'event', kind: 'robots', id: 'r1', event: record }, 1000 * index);
+    metrics.onTelemetry({ what: 'event', kind: 'robots', id: 'r1', event: record });
   }
   metrics.onFrame('beat');
   const series = new Map<string, Set<string>>();

@@ -20,17 +20,22 @@ export interface Summary {
   readonly tokens: number;
 }
 
+/** As the monitor's fold has measured it. */
+interface FinishedWait {
+  readonly robot: string;
+  readonly isCorridor: boolean;
+  readonly lengthMs: number | null;
+}
+
 export class Tally {
   private readonly entries = new Map<string, number>();
   /** The zone of each robot that runs here. Other robots have clocks that cannot be compared. */
   private readonly zones: ReadonlyMap<string, string>;
-  private readonly corridors: ReadonlySet<unknown>;
   private readonly epochs = new Map<string, number>();
   private readonly stays = new Map<unknown, Stays>();
   private readonly isJudged: boolean;
   private leaders = 0;
   private tokens = 0;
-  private readonly asking = new Map<string, number>();
   private readonly lastEvents = new Map<string, EventRecord>();
   private readonly waits: number[] = [];
 
@@ -48,32 +53,35 @@ export class Tally {
     this.isJudged = zones.every(({ telemetry }) => !telemetry?.gateway);
     const pads = zones.flatMap(({ roster }) => roster.pads);
     for (const { id } of pads) this.stays.set(id, new Stays());
-    this.corridors = new Set(pads.filter(({ corridor }) => corridor).map(({ id }) => id));
   }
 
-  /** A parked robot loses no work in a queue, so its waits are not counted. */
-  event(record: EventRecord, { isParked = false } = {}): void {
+  event(record: EventRecord): void {
     const { from, pad } = record;
     const zone = this.zones.get(from);
     const isController = from === pad && this.stays.has(pad);
     if (record.event === 'mint' && (zone !== undefined || isController)) this.tokens += 1;
     if (zone === undefined) return;
     this.noteGap(record);
-    if (isParked) this.asking.delete(`${from} ${pad}`);
-    if (['enter', 'renew', 'exit'].includes(record.event)) this.stays.get(pad)?.take(record);
     switch (record.event) {
       case 'leader':
         if (record.leader !== from || Number(record.epoch) <= (this.epochs.get(zone) ?? 0)) return;
         this.epochs.set(zone, Number(record.epoch));
         this.leaders += 1;
         break;
-      case 'request':
-        if (!isParked) this.asking.set(`${from} ${pad}`, record.mono);
-        break;
       case 'enter':
-        this.enter(record);
+      case 'renew':
+      case 'exit':
+        this.stays.get(pad)?.take(record);
         break;
     }
+  }
+
+  admission({ robot, isCorridor, lengthMs }: FinishedWait): void {
+    const count = this.entries.get(robot);
+    // Passing through a corridor is not a charge.
+    if (count === undefined || isCorridor) return;
+    this.entries.set(robot, count + 1);
+    if (lengthMs !== null) this.waits.push(lengthMs);
   }
 
   summary(seconds: number): Summary {
@@ -101,14 +109,5 @@ export class Tally {
 
   private overlaps(): number {
     return [...this.stays.values()].reduce((sum, { overlaps }) => sum + overlaps, 0);
-  }
-
-  private enter({ from, pad, mono }: EventRecord): void {
-    const asked = this.asking.get(`${from} ${pad}`);
-    this.asking.delete(`${from} ${pad}`);
-    // Passing through a corridor is not a charge.
-    if (this.corridors.has(pad)) return;
-    this.entries.set(from, (this.entries.get(from) ?? 0) + 1);
-    if (asked !== undefined) this.waits.push(mono - asked);
   }
 }

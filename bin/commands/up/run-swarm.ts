@@ -80,10 +80,12 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   const tally = new Tally(zones, robots);
   let hasEvents = false;
   const watch = watchSwarm(zones, 'up', {
+    onMeasurement(measurement) {
+      if (measurement.of === 'wait') tally.admission(measurement);
+    },
     onEvent(event) {
       hasEvents = true;
-      const isOfWait = event.event === 'request' || event.event === 'enter';
-      tally.event(event, { isParked: isOfWait && !!watch.view().robots[event.from]?.parkedBy });
+      tally.event(event);
       if (isDrawn || json) return;
       const line = plainLine(event, watch.view().pads[String(event.pad)]);
       if (line !== null) stdout.write(line);

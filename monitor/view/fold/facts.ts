@@ -148,6 +148,10 @@ export interface RobotFacts extends MemberFacts {
   /** The first free pad that it requested during this wait, with the pad's `entries` then. */
   firstChoice: { readonly pad: PadFacts; readonly entries: number } | null;
   ask: PendingRequest | null;
+  /** The wait in progress. Unlike `ask`, it lasts while a robot with a turn waits for a corridor. */
+  waitTimer: WaitTimer | null;
+  /** By pad or corridor: the admissions that were seen, until their `exit`. */
+  readonly admissions: Map<string, { readonly fence: FencePair | null; readonly atMs: number }>;
   wait: WaitView | null;
   /** The wait reason from the last state, and when its countdown began. */
   waitReport: (WaitReport & { readonly atMs: number }) | null;
@@ -179,6 +183,18 @@ export interface PendingRequest {
   /** As in `Stay`. */
   mono: number | null;
   readonly urgency: number | null;
+}
+
+interface WaitTimer {
+  readonly isForCorridor: boolean;
+  readonly sinceMs: number;
+  readonly boot: number;
+  /** The robot's latest event. */
+  heard: { readonly seq: number; readonly atMs: number };
+  /** The robot may have withdrawn and requested again unnoticed. */
+  hasGap: boolean;
+  /** When the robot left the queue, perhaps only to join another. */
+  withdrawnMono: number | null;
 }
 
 export interface PadFacts extends MemberFacts {
@@ -335,6 +351,8 @@ export function newRobot(id: string, expected: boolean): RobotFacts {
     mixUp: null,
     firstChoice: null,
     ask: null,
+    waitTimer: null,
+    admissions: new Map(),
     wait: null,
     waitReport: null,
     waiting: null,
@@ -388,6 +406,11 @@ export function newZone(id: string): ZoneFacts {
 /** Positive if `one` is the higher fence. */
 export function compareFences(one: FencePair, other: FencePair): number {
   return one[0] - other[0] || one[1] - other[1];
+}
+
+export function isSameFence(one: FencePair | null, other: FencePair | null): boolean {
+  if (one === null || other === null) return one === other;
+  return compareFences(one, other) === 0;
 }
 
 /** Whether an operator has acknowledged the member's silence since its last message. */

@@ -5,9 +5,10 @@
  * members' counts of sent frames are summed instead. Those have no sizes, so radio shares are then
  * by number of frames.
  */
+
+import type { Measurement } from '../telemetry.ts';
 import type { FiguresView } from '../view.ts';
 import type { CounterIncrease } from './frames.ts';
-import type { Entry } from './take-event.ts';
 import { nearestRank, WINDOW_MS, WindowSums, WindowValues } from './window.ts';
 
 /** More kinds of frames than the protocol has. */
@@ -26,10 +27,11 @@ export class Figures {
     this.startedAtMs = startedAtMs;
   }
 
-  noteEntry({ waitedMs }: Entry, atMs: number): void {
+  noteMeasurement({ of, isCorridor, lengthMs }: Measurement, atMs: number): void {
+    if (of !== 'wait' || isCorridor) return;
     this.entriesInAll += 1;
     this.entries.add('all', 1, atMs);
-    if (waitedMs !== null) this.waits.add(waitedMs, atMs);
+    if (lengthMs !== null) this.waits.add(lengthMs, atMs);
   }
 
   noteFrame(kind: string, bytes: number, atMs: number): void {

@@ -11,10 +11,10 @@ import {
 } from './facts.ts';
 import { forgetCleared, settleLeftBehind } from './left-behind.ts';
 import { settleMembership } from './membership.ts';
+import { queueOf } from './queues.ts';
 import type { Registry } from './registry.ts';
 import { lostOn, occupantOf } from './stays.ts';
 import { obstacleOf } from './waiting.ts';
-import { queueOf } from './waits.ts';
 
 /** Smaller changes of an expected wait are not published. */
 const NOTICEABLE_MS = 5000;

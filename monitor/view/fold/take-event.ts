@@ -5,11 +5,18 @@
 
 import type { EventRecord } from '../../../src/runtime/trace.ts';
 import { withReleasedCode } from '../released-alarms.ts';
-import { compareFences, type FencePair, type PadFacts, type RobotFacts } from './facts.ts';
+import type { Measurement } from '../telemetry.ts';
+import {
+  compareFences,
+  type FencePair,
+  isSameFence,
+  type PadFacts,
+  type RobotFacts,
+} from './facts.ts';
 import { isNewCard, noteMaintenance, UPDATE_REASON } from './maintenance-steps.ts';
 import { noteAdmission, noteRequest } from './radio-conditions.ts';
 import type { Registry } from './registry.ts';
-import { dropLengths } from './stay-lengths.ts';
+import { dropLengths, startStayTimer, stopStayTimer } from './stay-lengths.ts';
 import {
   admitted,
   beginStay,
@@ -23,22 +30,17 @@ import {
 import { takeAlarmEvent } from './take-alarms.ts';
 import { markPadsDirty, setLeader, setPhase } from './take-state.ts';
 import { applyTokenReport, isGuard, setGrant } from './token.ts';
-import { beginRequest, endRequest, endRequestByPhase, isAsking } from './waits.ts';
-
-/** A robot's entry onto a pad, for the statistics. */
-export interface Entry {
-  readonly waitedMs: number | null;
-}
+import { beginRequest, endRequest, endRequestByPhase, finishWait, isAsking } from './waits.ts';
 
 const STILL_THERE: ReadonlySet<unknown> = new Set(['lease-over', 'stopped']);
 
-/** Returns an entry if the event began a stay on a pad. A corridor is no charge. */
+/** Returns the wait or the stay that the event has ended. */
 export function takeEvent(
   registry: Registry,
   member: RobotFacts | PadFacts,
   event: EventRecord,
   atMs: number,
-): Entry | null {
+): Measurement | null {
   member.lookedAtMs = null;
   // An event forwarded by a gateway has the gateway's timestamps.
   if (member.via === null && event.via === undefined)
@@ -86,24 +88,17 @@ function takeRobotEvent(
   pad: PadFacts | null,
   event: EventRecord,
   atMs: number,
-): Entry | null {
+): Measurement | null {
   switch (event.event) {
     case 'body':
       takeBody(registry, robot, event, atMs);
       if (event.phase === robot.phase && !isAsking(robot)) robot.restReason = event.restReason;
       break;
-    case 'request': {
-      const urgency = typeof event.urgency === 'number' ? event.urgency : null;
-      if (pad) noteRequest(robot, pad);
-      if (pad)
-        beginRequest(registry, robot, pad, {
-          pad: pad.id,
-          sinceMs: atMs,
-          mono: event.mono,
-          urgency,
-        });
+    case 'request':
+      if (!pad) break;
+      noteRequest(robot, pad);
+      beginRequest(registry, robot, pad, event, atMs);
       break;
-    }
     case 'enter':
     case 'renew':
       if (pad) return takeStay(registry, robot, pad, event, atMs);
@@ -111,17 +106,29 @@ function takeRobotEvent(
     case 'exit':
       // The robot keeps its place and its fence.
       robot.isRestarting = event.reason === 'restart';
-      if (robot.isRestarting) break;
-      if (pad) detectOverlap(registry, pad, atMs);
-      if (pad) pad.released = fenceOf(event) ?? pad.released;
-      if (robot.stay?.pad === pad?.id) endStay(registry, robot, atMs);
-      // The turn of a robot that could not leave in time ends where it stands.
-      if (!pad || (STILL_THERE.has(event.reason) && robot.place !== 'away')) break;
-      if (robot.corridors.delete(pad.id) && event.reason === 'done') notePassage(registry, pad);
-      if (robot.lastPad === pad.id) setLastPad(registry, robot, null);
+      if (pad && !robot.isRestarting) return takeExit(registry, robot, pad, event, atMs);
       break;
   }
   return null;
+}
+
+function takeExit(
+  registry: Registry,
+  robot: RobotFacts,
+  pad: PadFacts,
+  event: EventRecord,
+  atMs: number,
+): Measurement {
+  detectOverlap(registry, pad, atMs);
+  pad.released = fenceOf(event) ?? pad.released;
+  if (robot.stay?.pad === pad.id) endStay(registry, robot, atMs);
+  // The turn of a robot that could not leave in time ends where it stands.
+  if (!STILL_THERE.has(event.reason) || robot.place === 'away') {
+    if (robot.corridors.delete(pad.id) && event.reason === 'done') notePassage(registry, pad);
+    if (robot.lastPad === pad.id) setLastPad(registry, robot, null);
+  }
+  const lengthMs = stopStayTimer(robot, pad, fenceOf(event), atMs);
+  return { of: 'stay', robot: robot.id, pad: pad.id, isCorridor: pad.corridor, lengthMs };
 }
 
 function restart(registry: Registry, member: RobotFacts | PadFacts, event: EventRecord): void {
@@ -145,7 +152,7 @@ function takeBody(registry: Registry, robot: RobotFacts, event: EventRecord, atM
   setPhase(robot, event.phase, atMs);
   robot.phaseMono = event.mono;
   if (typeof event.battery === 'number' || event.battery === null) robot.battery = event.battery;
-  if (event.mono >= (robot.ask?.mono ?? 0)) endRequestByPhase(registry, robot);
+  if (event.mono >= (robot.ask?.mono ?? 0)) endRequestByPhase(registry, robot, event.mono);
   // The `exit` was lost.
   if (isElsewhere(robot) && event.mono > (robot.stay?.mono ?? event.mono))
     endStay(registry, robot, atMs);
@@ -160,7 +167,7 @@ function takeStay(
   pad: PadFacts,
   event: EventRecord,
   atMs: number,
-): Entry | null {
+): Measurement | null {
   const leaseMs = typeof event.until === 'number' ? Math.max(0, event.until - event.mono) : 0;
   const untilMs = typeof event.until === 'number' ? atMs + leaseMs : null;
   const fence = fenceOf(event);
@@ -176,11 +183,8 @@ function takeStay(
   }
   detectOverlap(registry, pad, atMs);
   if (!isEntry) return null;
-  const waitedMs =
-    robot.ask?.pad === pad.id && !robot.parkedBy
-      ? atMs - Math.max(robot.ask.sinceMs, robot.resumedAtMs)
-      : null;
-  endRequest(registry, robot);
+  const lengthMs = finishWait(registry, robot, pad, atMs);
+  startStayTimer(robot, pad, fence, atMs);
   if (!pad.corridor) robot.entries += 1;
   pad.entries += 1;
   noteAdmission(robot, atMs);
@@ -192,7 +196,7 @@ function takeStay(
       { fence, holder: robot.id, queue: pad.token?.queue ?? [] },
       atMs,
     );
-  return pad.corridor ? null : { waitedMs };
+  return { of: 'wait', robot: robot.id, pad: pad.id, isCorridor: pad.corridor, lengthMs };
 }
 
 function takeRelease(
@@ -238,9 +242,4 @@ function fenceOf({ fence }: EventRecord): FencePair | null {
   if (!Array.isArray(fence)) return null;
   const [epoch, counter] = fence as unknown[];
   return typeof epoch === 'number' && typeof counter === 'number' ? [epoch, counter] : null;
-}
-
-function isSameFence(one: FencePair | null, other: FencePair | null): boolean {
-  if (one === null || other === null) return one === other;
-  return compareFences(one, other) === 0;
 }

@@ -1,18 +1,11 @@
-/**
- * Computes each pad's queue in service order, with expected waits.
- *
- * The order is: the token holder if it has not entered yet, the token's queue, then robots whose
- * requests are in no reported queue. Each robot ahead is expected to take the median of recent
- * stays. Unless the occupant reports when its charge ends, it is expected to take the median remainder
- * of the stays that lasted longer than its own so far.
- */
-import { median } from '../../../src/runtime/median.ts';
+import type { EventRecord } from '../../../src/runtime/trace.ts';
+import { isAtPadPhase, isOffPadPhase } from '../members.ts';
 import type { ReportedPhase } from '../telemetry.ts';
-import type { WaitView } from '../view.ts';
-import { isDown, isLive, type PadFacts, type PendingRequest, type RobotFacts } from './facts.ts';
+import { isUp, type PadFacts, type RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
-import { lengthsFor } from './stay-lengths.ts';
-import { obstacleOf } from './waiting.ts';
+
+/** A robot that changes queues may report `working` for an instant in between. */
+const REQUEUE_MS = 500;
 
 const ASKING: ReadonlySet<ReportedPhase | null> = new Set(['requesting', 'waiting']);
 
@@ -25,17 +18,83 @@ export function beginRequest(
   registry: Registry,
   robot: RobotFacts,
   pad: PadFacts,
-  ask: PendingRequest,
+  { mono, boot, seq, urgency }: EventRecord,
+  atMs: number,
 ): void {
-  // A robot repeats its request when it becomes more urgent or changes queues. Its wait goes on.
-  const sinceMs = robot.ask && isAsking(robot) ? robot.ask.sinceMs : ask.sinceMs;
-  endRequest(registry, robot);
-  robot.ask = { ...ask, sinceMs };
+  const running = !pad.corridor && isSameWait(robot, boot, mono) && robot.waitTimer;
+  const { sinceMs, hasGap } = running || { sinceMs: atMs, hasGap: false };
+  leaveQueue(registry, robot);
+  robot.waitTimer = {
+    isForCorridor: pad.corridor,
+    sinceMs,
+    boot,
+    hasGap,
+    withdrawnMono: null,
+    heard: { seq, atMs },
+  };
+  robot.ask = { pad: pad.id, sinceMs, mono, urgency: urgency ?? null };
   pad.askers.add(robot.id);
   registry.dirtyPads.add(pad);
 }
 
+/** A robot repeats its request when it becomes more urgent or changes queues. Its wait goes on. */
+function isSameWait(robot: RobotFacts, boot: number, mono: number): boolean {
+  const { waitTimer: timer } = robot;
+  if (timer?.boot !== boot || timer.isForCorridor) return false;
+  return timer.withdrawnMono === null ? isAsking(robot) : mono - timer.withdrawnMono < REQUEUE_MS;
+}
+
+/** States make up for lost events, except while the robot or the monitor is disconnected. */
+export function checkWaitForGap(
+  robot: RobotFacts,
+  { seq, boot }: EventRecord,
+  atMs: number,
+  brokerSinceMs: number,
+): void {
+  const { waitTimer: timer, onlineSinceMs } = robot;
+  if (!timer) return;
+  const hasReconnected = Math.max(onlineSinceMs ?? 0, brokerSinceMs) > timer.heard.atMs;
+  timer.hasGap ||= boot !== timer.boot || (hasReconnected && seq > timer.heard.seq + 1);
+  timer.heard = { seq, atMs };
+}
+
+/** Ends the request at an admission. Returns the length of the wait, or null if it does not count. */
+export function finishWait(
+  registry: Registry,
+  robot: RobotFacts,
+  pad: PadFacts,
+  atMs: number,
+): number | null {
+  const { waitTimer: timer } = robot;
+  endRequest(registry, robot);
+  if (timer?.isForCorridor !== pad.corridor || timer.hasGap || timer.withdrawnMono !== null)
+    return null;
+  const sinceMs = countedFromMs(robot, timer.sinceMs);
+  return sinceMs === null ? null : atMs - sinceMs;
+}
+
+/** The start of each wait in progress. */
+export function waitStartsMs({ robots }: Registry, nowMs: number): number[] {
+  const startsMs: number[] = [];
+  for (const robot of robots.values()) {
+    if (robot.wait === null || !isUp(robot)) continue;
+    const sinceMs = countedFromMs(robot, robot.wait.sinceMs ?? robot.phaseSeenAtMs ?? nowMs);
+    if (sinceMs !== null) startsMs.push(sinceMs);
+  }
+  return startsMs;
+}
+
+/** A parked robot loses no work in a queue. */
+function countedFromMs({ parkedBy, resumedAtMs }: RobotFacts, sinceMs: number): number | null {
+  return parkedBy ? null : Math.max(sinceMs, resumedAtMs);
+}
+
 export function endRequest(registry: Registry, robot: RobotFacts): void {
+  robot.waitTimer = null;
+  leaveQueue(registry, robot);
+}
+
+function leaveQueue(registry: Registry, robot: RobotFacts): void {
   const { ask } = robot;
   if (!ask) return;
   robot.ask = null;
@@ -45,114 +104,19 @@ export function endRequest(registry: Registry, robot: RobotFacts): void {
   registry.dirtyPads.add(pad);
 }
 
-/** Ends the request if the robot's phase is not a waiting one: it gave up, or events were lost. */
-export function endRequestByPhase(registry: Registry, robot: RobotFacts): void {
-  if (robot.phase !== null && !isAsking(robot)) endRequest(registry, robot);
-}
-
 /**
- * Infers the pad of a waiting robot whose request was not seen: the pad that its state names, its
- * only pad, or one whose queue it is in.
+ * Ends the request if the robot's phase is not a waiting one: it gave up, or events were lost.
+ * `changedMono` is when the phase began, which only an event tells.
  */
-function likelyPad({ id, pads, waiting }: RobotFacts): string | null {
-  if (waiting) return waiting.pad;
-  const [only] = pads;
-  if (only && pads.length === 1) return only.pad;
-  return pads.find(({ queue, holder }) => holder === id || queue?.includes(id))?.pad ?? null;
-}
-
-/** The current queue. Unknown robots, perhaps of another version, keep their positions. */
-export function queueOf(registry: Registry, pad: PadFacts, nowMs: number): WaitView[] {
-  const { token, occupant } = pad;
-  const queued = new Set<string>();
-  const holder = token?.holder == null ? undefined : registry.robots.get(token.holder);
-  if (holder && waitsAt(pad, holder)) queued.add(holder.id);
-  for (const id of token?.queue ?? []) if (stillWaits(pad, registry.robots.get(id))) queued.add(id);
-  const others = askersOf(registry, pad).filter(({ id }) => !queued.has(id));
-  // Robots may report the same position, so their reports only decide the order.
-  const reported = (robot: RobotFacts | undefined) =>
-    robot?.waiting?.pad === pad.id ? robot.waiting.position : null;
-  others.sort(
-    (one, other) =>
-      (reported(one) ?? Number.MAX_SAFE_INTEGER) - (reported(other) ?? Number.MAX_SAFE_INTEGER) ||
-      (one.ask?.sinceMs ?? nowMs) - (other.ask?.sinceMs ?? nowMs),
-  );
-  if (occupant) queued.delete(occupant.robot);
-  const order = [...queued, ...others.map(({ id }) => id).filter((id) => id !== occupant?.robot)];
-  const waitsMs = expectedWaitsMs(registry, pad, order, nowMs);
-  return order.map((id, at) => {
-    const robot = registry.robots.get(id);
-    const ask = robot?.ask?.pad === pad.id ? robot.ask : null;
-    return {
-      robot: id,
-      pad: pad.id,
-      place: queued.has(id) || reported(robot) !== null ? at + 1 : null,
-      sinceMs: ask?.sinceMs ?? (robot && isAsking(robot) ? robot.phaseSinceMs : null),
-      urgency: ask?.urgency ?? null,
-      expectedMs: obstacleOf(robot, pad) ? null : (waitsMs[at] ?? null),
-    };
-  });
-}
-
-function waitsAt(pad: PadFacts, robot: RobotFacts): boolean {
-  return (
-    robot.member &&
-    !isDown(robot) &&
-    robot.stay === null &&
-    (robot.ask?.pad === pad.id || (robot.ask === null && isAsking(robot)))
-  );
-}
-
-/** A reported queue may lag, so the robot's own report takes precedence. */
-function stillWaits(pad: PadFacts, robot: RobotFacts | undefined): boolean {
-  if (robot && (!robot.member || isDown(robot))) return false;
-  if (!robot || !isLive(robot) || robot.phase === null) return true;
-  return robot.ask?.pad === pad.id || (robot.ask === null && isAsking(robot));
-}
-
-function askersOf(registry: Registry, pad: PadFacts): RobotFacts[] {
-  const found: RobotFacts[] = [];
-  const add = (robot: RobotFacts | undefined) => {
-    // An offline robot that is in no queue is not waiting.
-    if (robot?.member && robot.online !== false && !robot.isOverdue) found.push(robot);
-  };
-  for (const id of pad.askers) add(registry.robots.get(id));
-  for (const member of (pad.zone !== null && registry.zones.get(pad.zone)?.members) || []) {
-    if (member.kind !== 'robots') continue;
-    const robot = member as RobotFacts;
-    if (robot.ask || !isAsking(robot) || pad.askers.has(robot.id)) continue;
-    if (likelyPad(robot) === pad.id) add(robot);
-  }
-  return found;
-}
-
-/** The expected time until the turn of each robot in `order`. The list ends where that is unknown. */
-function expectedWaitsMs(
+export function endRequestByPhase(
   registry: Registry,
-  pad: PadFacts,
-  order: readonly string[],
-  nowMs: number,
-): number[] {
-  const admitsNobody = isDown(pad) || pad.fault !== null || pad.service === 'held';
-  const mayBeBlocked = pad.lost.length > 0 || pad.leftBehind !== null;
-  if (admitsNobody || pad.waking || mayBeBlocked) return [];
-  const waitsMs: number[] = [];
-  let waitMs = freeInMs(registry, pad, nowMs);
-  for (const id of order) {
-    if (waitMs === null) break;
-    waitsMs.push(Math.round(waitMs));
-    const stayMs = median(lengthsFor(pad, registry.robots.get(id)));
-    waitMs = stayMs === null ? null : waitMs + stayMs;
-  }
-  return waitsMs;
-}
-
-/** The expected remainder of the occupant's stay; null if unknown. */
-function freeInMs(registry: Registry, pad: PadFacts, nowMs: number): number | null {
-  const { occupant } = pad;
-  const robot = registry.robots.get(occupant?.robot ?? '');
-  if (!occupant || robot?.standby) return pad.pastStays.length > 0 ? 0 : null;
-  if (robot?.chargeEnd && robot.chargeEnd.atMs > nowMs) return robot.chargeEnd.atMs - nowMs;
-  const restsMs = lengthsFor(pad, robot).map((stayMs) => occupant.sinceMs + stayMs - nowMs);
-  return median(restsMs.filter((restMs) => restMs > 0));
+  robot: RobotFacts,
+  changedMono: number | null = null,
+): void {
+  const { phase, waitTimer: timer } = robot;
+  if (phase === null || isAsking(robot)) return;
+  leaveQueue(registry, robot);
+  if (!timer || (timer.isForCorridor && isAtPadPhase(phase))) return;
+  if (changedMono === null || !isOffPadPhase(phase)) robot.waitTimer = null;
+  else timer.withdrawnMono ??= changedMono;
 }

@@ -2,10 +2,12 @@
 
 import { describe, expect, it } from 'vitest';
 import { Metrics } from '../../../monitor/metrics/metrics.ts';
+import { SwarmFold } from '../../../monitor/view/fold.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { receivedWord } from '../../../src/runtime/received.ts';
 import { fakeSwarm } from '../../support/fake-swarm.ts';
 import { anAlarm } from '../history/stage.ts';
+import { OPTIONS } from '../view/stage.ts';
 import { parseMetrics } from './parse.ts';
 
 const NOW_MS = 1_800_000_000_000;
@@ -18,23 +20,15 @@ function stage(view: SwarmView = fakeSwarm({ robots: 4, pads: 2, nowMs: NOW_MS }
     usage: () => ({ cpuMs: 1500, memoryBytes: 2e8 }),
   });
   const read = async () => parseMetrics((await metrics.text()).text);
-  const event = (from: string, name: string, atMs: number, what: object = {}) =>
-    metrics.onTelemetry(
-      {
-        ...{ what: 'event', kind: 'robots', id: from },
-        event: {
-          v: 1,
-          t: atMs,
-          mono: 0,
-          from,
-          boot: 1,
-          seq: 1,
-          event: receivedWord(name),
-          ...what,
-        },
-      },
-      atMs,
-    );
+  const fold = new SwarmFold(OPTIONS);
+  const event = (from: string, name: string, atMs: number, what: object = {}) => {
+    const stamp = { v: 1, t: atMs, mono: 0, from, boot: 1, seq: 1 } as const;
+    const record = { ...stamp, event: receivedWord(name), ...what };
+    const telemetry = { what: 'event', kind: 'robots', id: from, event: record } as const;
+    const measurement = fold.take(telemetry, atMs);
+    metrics.onTelemetry(telemetry);
+    if (measurement) metrics.onMeasurement(measurement);
+  };
   return { it, metrics, read, event };
 }
 
@@ -92,6 +86,7 @@ describe('counters and histograms', () => {
   it('count entries, and measure waits and stays', async () => {
     const { event, read } = stage();
     event('r1', 'request', NOW_MS, { pad: 'p1' });
+    event('r1', 'body', NOW_MS, { phase: 'requesting' });
     event('r1', 'request', NOW_MS + 500, { pad: 'p1' });
     event('r1', 'enter', NOW_MS + 3000, { pad: 'p1' });
     event('r1', 'exit', NOW_MS + 23_000, { pad: 'p1' });

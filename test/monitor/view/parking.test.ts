@@ -4,8 +4,7 @@ import { Metrics } from '../../../monitor/metrics/metrics.ts';
 import { fleetCommands } from '../../../monitor/page/swarm/command-options.ts';
 import { robotLine } from '../../../monitor/top/robot-lines.ts';
 import { statusOf } from '../../../monitor/view/members.ts';
-import { receivedWord } from '../../../src/runtime/received.ts';
-import { ingested, type SentState } from '../../support/states.ts';
+import type { SentState } from '../../support/states.ts';
 import { Stage } from './stage.ts';
 
 const MEMBERS = ['r1', 'r2', 'r3', 'p1'];
@@ -77,35 +76,15 @@ test('the statistics count a wait only from the end of parking', () => {
   expect(stage.at(70).view.figures.waitP99Ms).toBe(5000);
 });
 
-test('the metrics mark parked robots, and leave out their waits', async () => {
+test('the metrics mark parked robots', async () => {
   const { view } = stageWith(LED).at(1);
   const metrics = new Metrics('orchard', {
     view: () => view,
     pages: () => 0,
     usage: () => ({ cpuMs: 0, memoryBytes: 0 }),
   });
-  for (const [id, state] of Object.entries({ r1: LED, r2: PARKED })) {
-    metrics.onTelemetry(
-      { what: 'state', kind: 'robots', id, state: ingested(state), retained: false },
-      0,
-    );
-    for (const name of ['request', 'enter']) {
-      const event = {
-        v: 1,
-        t: 0,
-        mono: 0,
-        boot: 1,
-        seq: 1,
-        from: id,
-        event: receivedWord(name),
-        pad: 'p1',
-      } as const;
-      metrics.onTelemetry({ what: 'event', kind: 'robots', id, event }, 0);
-    }
-  }
   const { text } = await metrics.text();
   expect(text).toMatch(/^roost_robot_parked.*"r1".* 0\nroost_robot_parked.*"r2".* 1$/m);
-  expect(text).toMatch(/^roost_wait_seconds_count.* 1$/m);
 });
 
 test.each([

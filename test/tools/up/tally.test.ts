@@ -4,8 +4,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadZones } from '../../../firmware/config/load.ts';
+import { SwarmFold } from '../../../monitor/view/fold.ts';
 import type { EventName } from '../../../src/runtime/trace.ts';
 import { Tally } from '../../../tools/up/tally.ts';
+import { OPTIONS } from '../../monitor/view/stage.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const folder = scratchFolder();
@@ -21,9 +23,18 @@ function tallyOf(lines = {}, started = ['r1', 'r2']) {
   const text = Object.entries(settings).map(([key, value]) => `${key}: ${value}\n`);
   const file = join(folder, 'swarm.yaml');
   writeFileSync(file, text.join(''));
-  const tally = new Tally(loadZones(file, { env: {} }), started);
-  const emit = (event: EventName, from: string, pad: string, mono: number, until = mono + 2000) =>
-    tally.event({ v: 1, t: 0, boot: 1, seq: 1, event, from, pad, mono, until });
+  const zones = loadZones(file, { env: {} });
+  const tally = new Tally(zones, started);
+  const expected = zones[0]!.roster.pads.map(
+    ({ id, corridor }) => ({ kind: 'pads', id, zone: 'main', corridor }) as const,
+  );
+  const fold = new SwarmFold({ ...OPTIONS, startedAtMs: 0, expected });
+  const emit = (name: EventName, from: string, pad: string, mono: number, until = mono + 2000) => {
+    const event = { v: 1, t: 0, boot: 1, seq: 1, event: name, from, pad, mono, until } as const;
+    const measurement = fold.take({ what: 'event', kind: 'robots', id: from, event }, mono);
+    if (measurement?.of === 'wait') tally.admission(measurement);
+    tally.event(event);
+  };
   return { tally, tell: emit, summary: () => tally.summary(10) };
 }
 
@@ -96,11 +107,8 @@ test("a controller's token counts as minted", () => {
   expect(summary().tokens).toBe(2);
 });
 
-test.each(['request', 'enter'])('a wait is not counted if the robot is parked at its %s', (at) => {
+test('an admission without a measured wait counts only as a charge', () => {
   const { tally, summary } = tallyOf();
-  for (const event of ['request', 'enter'] as const) {
-    const record = { v: 1, t: 0, boot: 1, seq: 1, event, from: 'r1', pad: 'p1', mono: 0 } as const;
-    tally.event(record, { isParked: event === at });
-  }
+  tally.admission({ robot: 'r1', isCorridor: false, lengthMs: null });
   expect(summary()).toMatchObject({ entries: 1, waitMaxMs: null });
 });
