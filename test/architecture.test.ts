@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { LAYERS, violationsOf } from './support/architecture.ts';
+import { LAYERS, sharedWrites, violationsOf } from './support/architecture.ts';
 import { blankNonCode, importsOf } from './support/source-text.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -38,6 +38,29 @@ describe('the import rules', () => {
     for (const folder of ['src/protocol', 'src/wire', 'src/runtime', 'firmware', 'test']) {
       expect(sourcesOf(folder), folder).not.toEqual([]);
     }
+  });
+});
+
+describe("each field of the monitor's fold", () => {
+  test('is written by one file', () => {
+    const files = sourcesOf('monitor/view').map(
+      (path) => [path, readFileSync(join(root, path), 'utf8')] as const,
+    );
+    expect(sharedWrites(files)).toEqual([]);
+  });
+
+  test.each([
+    'one.lost ??= [];',
+    'find(id)!.lost =\n[];',
+    'pad.lost.push(id);',
+    'Object.assign(pad, { id, lost: [] });',
+  ])('is reported if a second file has %j', (text) => {
+    expect(
+      sharedWrites([
+        ['a.ts', 'pad.lost = [];'],
+        ['b.ts', text],
+      ]),
+    ).toEqual(["'lost' is written in a.ts and b.ts; call a function of its owner"]);
   });
 });
 

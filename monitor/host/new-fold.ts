@@ -18,7 +18,8 @@ import {
 import { Ingest } from '../ingest/ingest.ts';
 import { SteadyFold } from '../server/steady-fold.ts';
 import type { ZoneRules } from '../view/fold/alarm-context.ts';
-import { type ExpectedMember, type FoldOptions, SwarmFold } from '../view/fold.ts';
+import type { ExpectedMember } from '../view/fold/facts.ts';
+import { type FoldOptions, SwarmFold } from '../view/fold.ts';
 import { brokerOutageEffect, outlastsTelemetry } from './broker-role.ts';
 
 /** A running member publishes a state within this time, even on a busy machine. */

@@ -7,7 +7,6 @@
  */
 
 import type { Fix } from '../../src/protocol/fix.ts';
-import type { Position } from '../../src/runtime/member-state.ts';
 import { AlarmBoard } from './fold/alarm-board.ts';
 import type { AlarmContext, AlarmOptions, ExpiringCertificate } from './fold/alarm-context.ts';
 import { caveatOf, type PlannedCommand } from './fold/caveats.ts';
@@ -16,45 +15,32 @@ import type { MemberFacts } from './fold/facts.ts';
 import { Figures } from './fold/figures.ts';
 import { HostileInput } from './fold/hostile-input.ts';
 import { settleMembership } from './fold/membership.ts';
-import { checkRetainedAge, isAwaited, noteSignOfLife, updatePresence } from './fold/presence.ts';
+import {
+  checkRetainedAge,
+  forgetPresence,
+  isAwaited,
+  noteSignOfLife,
+  takeAcknowledgment,
+  updatePresence,
+} from './fold/presence.ts';
+import { forgetQueued } from './fold/queues.ts';
 import { Registry, type RegistryOptions } from './fold/registry.ts';
 import { settle } from './fold/settle.ts';
-import { detectOverlap } from './fold/stays.ts';
+import { detectOverlap, forgetStays } from './fold/stays.ts';
 import { takeEvent } from './fold/take-event.ts';
-import { markPadsDirty, takeAvailability, takeState } from './fold/take-state.ts';
+import { takeAvailability, takeState } from './fold/take-state.ts';
 import { toPadView, toRobotView, toZoneView } from './fold/to-view.ts';
+import { forgetGrants, noteController } from './fold/token.ts';
 import { settleWaiting } from './fold/waiting.ts';
-import { checkWaitForGap, waitStartsMs } from './fold/waits.ts';
-import type { Measurement, MemberKind, Telemetry } from './telemetry.ts';
-import type {
-  AlarmView,
-  BrokerView,
-  FiguresView,
-  MonitorView,
-  PadView,
-  SwarmView,
-} from './view.ts';
+import { checkWaitForGap, forgetRequests, waitStartsMs } from './fold/waits.ts';
+import type { Measurement, Telemetry } from './telemetry.ts';
+import type { AlarmView, BrokerView, FiguresView, MonitorView, SwarmView } from './view.ts';
 import type { Delta, HistoryFrame } from './wire.ts';
-
-/** A member listed in the swarm file. */
-export interface ExpectedMember {
-  readonly kind: MemberKind;
-  readonly id: string;
-  readonly zone: string;
-  /** Pads only. A pad that robots guard has no process. */
-  readonly guard?: 'controller' | 'robots';
-  /** Pads only. Robots drive through a corridor and do not charge there. */
-  readonly corridor?: boolean | undefined;
-  /** Pads only: the position. */
-  readonly at?: Position | undefined;
-  readonly lane?: PadView['lane'];
-}
 
 export interface FoldOptions extends AlarmOptions, RegistryOptions {
   readonly swarm: string;
   /** Roost's version. */
   readonly version: string;
-  readonly expected: readonly ExpectedMember[];
   /** What an outage of the broker means for charging, as a sentence. */
   readonly brokerOutageEffect?: string;
 }
@@ -100,7 +86,7 @@ export class SwarmFold {
   };
 
   constructor(options: FoldOptions) {
-    const { expected, startedAtMs, version } = options;
+    const { startedAtMs, version } = options;
     this.options = options;
     this.registry = new Registry(options);
     this.nowMs = startedAtMs;
@@ -117,40 +103,15 @@ export class SwarmFold {
       historyBytes: null,
       historySinceMs: null,
     };
-    for (const {
-      kind,
-      id,
-      zone,
-      guard = 'controller',
-      corridor = false,
-      at = null,
-      lane,
-    } of expected) {
-      const member =
-        kind === 'robots' ? this.registry.robot(id, true) : this.registry.pad(id, true);
-      if (!member) continue;
-      if (member.kind === 'pads') Object.assign(member, { guard, corridor, at, lane });
-      this.registry.moveTo(member, zone);
-    }
   }
 
   /** Returns the wait or the stay that the message has ended. */
   take(telemetry: Telemetry, atMs: number): Measurement | null {
     this.advance(atMs);
     if (telemetry.what === 'cleared') this.takeCleared(telemetry);
-    else if (telemetry.what === 'looked') this.takeAcknowledgment(telemetry);
+    else if (telemetry.what === 'looked') takeAcknowledgment(this.registry, telemetry);
     else return this.takeFromMember(telemetry);
     return null;
-  }
-
-  private takeAcknowledgment(telemetry: Telemetry & { what: 'looked' }): void {
-    const { registry } = this;
-    const member = registry.robots.get(telemetry.id) ?? registry.pads.get(telemetry.id);
-    if (!member) return;
-    member.lookedAtMs = telemetry.atMs;
-    member.lookedStateT = telemetry.stateT ?? null;
-    registry.touch(member);
-    markPadsDirty(registry, member);
   }
 
   private takeFromMember(telemetry: MemberMessage): Measurement | null {
@@ -158,7 +119,7 @@ export class SwarmFold {
     const member =
       telemetry.kind === 'robots' ? registry.robot(telemetry.id) : registry.pad(telemetry.id);
     if (!member) return null;
-    if (member.kind === 'pads' && member.guard === null) member.guard = 'controller';
+    if (member.kind === 'pads') noteController(member);
     if (isSignOfLife(telemetry)) {
       noteSignOfLife(registry, member, this.nowMs);
       // The availability may be an earlier last will, or a retained message that never came.
@@ -286,14 +247,11 @@ export class SwarmFold {
   private takeCleared({ kind, id }: Telemetry & { what: 'cleared' }): void {
     const member = this.registry.find(kind, id);
     if (!member) return;
-    if (!member.expected) this.registry.forget(member);
-    else if (member.online !== null) {
-      member.online = null;
-      member.onlineSinceMs = null;
-      member.stale = true;
-      member.recentAtMs = null;
-      this.registry.touch(member);
-      this.registry.markZoneDirty(member);
+    if (member.expected) forgetPresence(this.registry, member);
+    else {
+      this.registry.forget(member);
+      for (const forget of [forgetStays, forgetRequests, forgetQueued, forgetGrants])
+        forget(this.registry, member);
     }
   }
 

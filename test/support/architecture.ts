@@ -161,6 +161,40 @@ function foreignWrites(path: string, text: string): string[] {
     );
 }
 
+const FIELD_WRITE =
+  /(\w*)[!?]?\.(\w+)(?= (?:[-+*/]|\?\?|\|\||&&)?=\s|\+\+|--|\.(?:add|set|delete|clear|push|pop|shift|unshift|splice)\()/g;
+const BULK_WRITE = /Object\.assign\(\s*(\w+),\s*\{([^}]*)\}/g;
+
+/** The fields of other objects that a file assigns, or whose collections it changes. */
+export function writtenFields(text: string): string[] {
+  const code = blankNonCode(text);
+  const single = [...code.matchAll(FIELD_WRITE)].map(([, object, field]) => [object!, field!]);
+  const bulk = [...code.matchAll(BULK_WRITE)].flatMap(([, object, fields]) =>
+    [...fields!.matchAll(/(?:^|,)\s*(\w+)/g)].map(([, field]) => [object!, field!]),
+  );
+  const fields = [...single, ...bulk]
+    // Any module may mark a record as changed in the registry.
+    .filter(([object]) => !['this', 'registry', 'touched'].includes(object!))
+    // These objects have fields with the same names as a member's.
+    .map(([object, field]) =>
+      ['zone', 'changes'].includes(object!) ? `${object}.${field}` : field!,
+    );
+  return [...new Set(fields)];
+}
+
+/** The monitor's fold shares its records, so each field has one file that writes it. */
+export function sharedWrites(files: readonly (readonly [path: string, text: string])[]): string[] {
+  const writes = files.flatMap(([path, text]) =>
+    writtenFields(text).map((field) => ({ field, path })),
+  );
+  return [...Map.groupBy(writes, ({ field }) => field)]
+    .filter(([, writers]) => writers.length > 1)
+    .map(
+      ([field, writers]) =>
+        `'${field}' is written in ${writers.map(({ path }) => path).join(' and ')}; call a function of its owner`,
+    );
+}
+
 /** A style sheet may not load external resources or bypass the bundler. */
 function foreignIn(path: string, text: string): string[] {
   const code = text.replace(/\/\*[\s\S]*?\*\//g, (comment) => comment.replace(/[^\n]/g, ' '));

@@ -1,6 +1,8 @@
 /**
  * The fold's internal state: one mutable record per member, pad and zone, from which the views are
  * built. Times are on the monitor's clock, except those named `mono`, which are on the member's.
+ *
+ * Any module may read a field, but only one writes it. The architecture test checks this.
  */
 
 import type { Fix } from '../../../src/protocol/fix.ts';
@@ -28,6 +30,20 @@ import type {
 import { ClockEstimator } from './clock.ts';
 
 export type FencePair = readonly [epoch: number, counter: number];
+
+/** A member listed in the swarm file. */
+export interface ExpectedMember {
+  readonly kind: MemberKind;
+  readonly id: string;
+  readonly zone: string;
+  /** Pads only. A pad that robots guard has no process. */
+  readonly guard?: 'controller' | 'robots';
+  /** Pads only. Robots drive through a corridor and do not charge there. */
+  readonly corridor?: boolean | undefined;
+  /** Pads only: the position. */
+  readonly at?: Position | undefined;
+  readonly lane?: PadView['lane'];
+}
 
 export interface ListedAlarm extends ReportedAlarm {
   readonly text: string;
@@ -165,13 +181,13 @@ export interface Stay {
   readonly fence: FencePair | null;
   readonly sinceMs: number;
   /** The robot's clock at the first report; null if that clock is no longer comparable. */
-  mono: number | null;
+  readonly mono: number | null;
   /** The `enter` event was seen, and the stay's length has yet to be recorded. */
   isWhole: boolean;
   /** The end of the robot's lease, on the monitor's clock; null if not reported. */
-  untilMs: number | null;
+  readonly untilMs: number | null;
   /** The length of the last lease; 0 if not reported. */
-  leaseMs: number;
+  readonly leaseMs: number;
   /** When it last renewed, or has since reported being on the pad. Null before the first renewal. */
   confirmedAtMs: number | null;
 }
@@ -200,8 +216,8 @@ interface WaitTimer {
 export interface PadFacts extends MemberFacts {
   readonly kind: 'pads';
   guard: 'controller' | 'robots' | null;
-  corridor: boolean;
-  lane?: PadView['lane'];
+  readonly corridor: boolean;
+  readonly lane: PadView['lane'];
   phase: ReportedPhase | null;
   power: boolean | null;
   contact: boolean | null;
@@ -326,9 +342,9 @@ function newMember<Kind extends MemberKind>(kind: Kind, id: string, expected: bo
   };
 }
 
-export function newRobot(id: string, expected: boolean): RobotFacts {
+export function newRobot(id: string, listed?: ExpectedMember): RobotFacts {
   return {
-    ...newMember('robots', id, expected),
+    ...newMember('robots', id, listed !== undefined),
     phase: null,
     phaseSinceMs: null,
     phaseSeenAtMs: null,
@@ -360,11 +376,13 @@ export function newRobot(id: string, expected: boolean): RobotFacts {
   };
 }
 
-export function newPad(id: string, expected: boolean): PadFacts {
+export function newPad(id: string, listed?: ExpectedMember): PadFacts {
   return {
-    ...newMember('pads', id, expected),
-    guard: null,
-    corridor: false,
+    ...newMember('pads', id, listed !== undefined),
+    guard: listed ? (listed.guard ?? 'controller') : null,
+    corridor: listed?.corridor ?? false,
+    at: listed?.at ?? null,
+    lane: listed?.lane,
     phase: null,
     power: null,
     contact: null,

@@ -1,8 +1,7 @@
 /** Decides which robots and pads belong to a zone, from the rosters that its members publish. */
 import { isDown, isLive, isUnconfirmed, isUp, type MemberFacts, type ZoneFacts } from './facts.ts';
 import { forkAmong } from './forks.ts';
-import type { Registry } from './registry.ts';
-import { markPadsDirty } from './take-state.ts';
+import { markPadsDirty, type Registry } from './registry.ts';
 
 type Roster = MemberFacts['roster'];
 

@@ -3,6 +3,7 @@ import { alarmFix } from '../../../src/protocol/index.ts';
 import { type Condition, condition } from './condition.ts';
 import { isUp, type PadFacts, type RobotFacts } from './facts.ts';
 import { alarmOf } from './take-alarms.ts';
+import { noteMixUp } from './visits.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
 /** The reports of one docking arrive within this time, even during a Wi-Fi stall. */
@@ -15,7 +16,7 @@ export function updateMixUps(pad: PadFacts, zone: ZoneAnalysis): void {
   for (const id of pad.lastOn) {
     const robot = registry.robots.get(id);
     const touched = robot && touchedInstead(robot, zone);
-    if (touched && nowMs - robot.phaseSinceMs! >= TOGETHER_MS) robot.mixUp = [pad.id, touched.id];
+    if (touched && nowMs - robot.phaseSinceMs! >= TOGETHER_MS) noteMixUp(robot, pad, touched);
   }
 }
 

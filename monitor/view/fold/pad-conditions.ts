@@ -6,6 +6,7 @@ import { formatDuration, formatList, waitText } from '../format.ts';
 import { isOnCable } from '../members.ts';
 import { type Condition, condition } from './condition.ts';
 import { isAcknowledged, isDown, isUnconfirmed, nameOf, type PadFacts } from './facts.ts';
+import { restartStall } from './queues.ts';
 import { lengthsFor } from './stay-lengths.ts';
 import { deadPadOf } from './take-alarms.ts';
 import { causesOfSilence, isBeingServed, waitAdvice } from './wait-conditions.ts';
@@ -34,7 +35,7 @@ export function overlap(pad: PadFacts, { context }: ZoneAnalysis): Condition | n
 
 /** An obstacle has its own alarm, which lists the waiting robots. The queue recovers after it. */
 export function updateStall(pad: PadFacts, zone: ZoneAnalysis): void {
-  if (pad.stalledSinceMs !== null && zone.obstacleAt(pad)) pad.stalledSinceMs = zone.context.nowMs;
+  if (pad.stalledSinceMs !== null && zone.obstacleAt(pad)) restartStall(pad, zone.context.nowMs);
 }
 
 export function stalledQueue(pad: PadFacts, zone: ZoneAnalysis): Condition | null {

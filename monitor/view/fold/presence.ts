@@ -1,10 +1,13 @@
 /**
- * Decides whether the availability topic can be trusted.
+ * Tracks when each member was last heard, and decides whether the availability topic can be
+ * trusted.
  *
  * A retained `online` outlives a member that lost power together with its broker, and a gateway's
  * last wills say nothing about the members behind it.
  */
-import type { MemberState } from '../telemetry.ts';
+
+import type { EventRecord } from '../../../src/runtime/trace.ts';
+import type { MemberState, Telemetry } from '../telemetry.ts';
 import type { AlarmContext } from './alarm-context.ts';
 import {
   isAcknowledged,
@@ -15,8 +18,7 @@ import {
   type RobotFacts,
   type ZoneFacts,
 } from './facts.ts';
-import type { Registry } from './registry.ts';
-import { markPadsDirty } from './take-state.ts';
+import { markPadsDirty, type Registry } from './registry.ts';
 
 /** Members that fail together are noticed within one keepalive or one state interval. */
 export const TOGETHER_MS = 35_000;
@@ -24,6 +26,89 @@ export const TOGETHER_MS = 35_000;
 export const RECOVERY_MS = 60_000;
 
 type Member = RobotFacts | PadFacts;
+
+export interface Availability {
+  readonly online: boolean;
+  readonly retained: boolean;
+}
+
+/** Returns whether that is a change. */
+export function setOnline(
+  registry: Registry,
+  member: Member,
+  { online, retained }: Availability,
+  atMs: number,
+): boolean {
+  // A retained `online` may be that of a member that died together with its broker.
+  if (online && (!retained || member.online === false)) {
+    member.stopped = null;
+    member.lookedAtMs = null;
+  }
+  if (member.online === online) return false;
+  // The retained state is from before this change.
+  if (!retained) member.recentAtMs = null;
+  // A retained value has an unknown age.
+  member.onlineSinceMs = retained && member.online === null ? null : atMs;
+  member.online = online;
+  if (!online) member.isOverdue = false;
+  markChanged(registry, member);
+  return true;
+}
+
+export function noteStateArrival(
+  member: Member,
+  { state, retained }: Telemetry & { what: 'state' },
+  atMs: number,
+): void {
+  if (retained) {
+    member.stale = true;
+    member.keptFromMs = state.t ?? null;
+  } else {
+    member.stale = false;
+    member.keptFromMs = null;
+    member.recentAtMs = null;
+    member.lookedAtMs = null;
+    member.heardAtMs = atMs;
+    if (state.via === undefined) member.clock.take(atMs, state.t, state.mono);
+  }
+}
+
+export function noteEventArrival(
+  registry: Registry,
+  member: Member,
+  event: EventRecord,
+  atMs: number,
+): void {
+  member.lookedAtMs = null;
+  // An event forwarded by a gateway has the gateway's timestamps.
+  if (member.via === null && event.via === undefined)
+    if (member.clock.take(atMs, event.t, event.mono)) registry.touch(member);
+  if (event.event === 'boot') member.stopped = null;
+  if (event.event === 'stop') member.stopped = event.reason ?? 'no reason given';
+}
+
+export function takeAcknowledgment(
+  registry: Registry,
+  telemetry: Telemetry & { what: 'looked' },
+): void {
+  const member = registry.robots.get(telemetry.id) ?? registry.pads.get(telemetry.id);
+  if (!member) return;
+  member.lookedAtMs = telemetry.atMs;
+  member.lookedStateT = telemetry.stateT ?? null;
+  registry.touch(member);
+  markPadsDirty(registry, member);
+}
+
+/** The member's retained topics were cleared. */
+export function forgetPresence(registry: Registry, member: Member): void {
+  if (member.online === null) return;
+  member.online = null;
+  member.onlineSinceMs = null;
+  member.stale = true;
+  member.recentAtMs = null;
+  registry.touch(member);
+  registry.markZoneDirty(member);
+}
 
 /** A live message has arrived, so nothing about the member is in doubt. */
 export function noteSignOfLife(registry: Registry, member: Member, atMs: number): void {

@@ -8,11 +8,73 @@
  */
 import { median } from '../../../src/runtime/median.ts';
 import type { WaitView } from '../view.ts';
-import { isDown, isLive, type PadFacts, type RobotFacts } from './facts.ts';
+import { isDown, isLive, type MemberFacts, type PadFacts, type RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
 import { lengthsFor } from './stay-lengths.ts';
 import { obstacleOf } from './waiting.ts';
 import { isAsking } from './waits.ts';
+
+/** Smaller changes of an expected wait are not published. */
+const NOTICEABLE_MS = 5000;
+
+export function settleQueue(
+  registry: Registry,
+  pad: PadFacts,
+  nowMs: number,
+  { hasNewOccupant }: { readonly hasNewOccupant: boolean },
+): void {
+  const queue = queueOf(registry, pad, nowMs);
+  const endsByItself = queue.some(({ robot }) =>
+    ['pad-starting', 'occupant-silent'].includes(
+      obstacleOf(registry.robots.get(robot), pad)?.reason ?? '',
+    ),
+  );
+  if (queue.length === 0 || pad.occupant || endsByItself || pad.waking) pad.stalledSinceMs = null;
+  else pad.stalledSinceMs ??= nowMs;
+  if (!hasNewOccupant && isSameQueue(queue, pad.queue)) return;
+  assignWaits(registry, pad, queue);
+  pad.queue = queue;
+  registry.touch(pad);
+}
+
+/** A robot is shown in one queue only: if messages crossed, that of the pad it requested last. */
+function assignWaits(registry: Registry, pad: PadFacts, queue: readonly WaitView[]): void {
+  for (const { robot: id } of pad.queue) {
+    const robot = registry.robots.get(id);
+    if (robot?.wait?.pad !== pad.id || queue.some((wait) => wait.robot === id)) continue;
+    robot.wait = null;
+    registry.touch(robot);
+  }
+  for (const wait of queue) {
+    const robot = registry.robots.get(wait.robot);
+    if (!robot || (robot.ask && robot.ask.pad !== pad.id && robot.wait?.pad !== pad.id)) continue;
+    robot.wait = wait;
+    registry.touch(robot);
+  }
+}
+
+/** Ignores small changes of the expected waits. */
+function isSameQueue(one: readonly WaitView[], other: readonly WaitView[]): boolean {
+  if (one.length !== other.length) return false;
+  return one.every((wait, at) => {
+    const former = other[at]!;
+    return (
+      wait.robot === former.robot &&
+      wait.place === former.place &&
+      wait.sinceMs === former.sinceMs &&
+      wait.urgency === former.urgency &&
+      isSameTime(wait.expectedMs, former.expectedMs)
+    );
+  });
+}
+
+function isSameTime(one: number | null, other: number | null): boolean {
+  return one === null || other === null ? one === other : Math.abs(one - other) < NOTICEABLE_MS;
+}
+
+export function restartStall(pad: PadFacts, nowMs: number): void {
+  pad.stalledSinceMs = nowMs;
+}
 
 /**
  * Infers the pad of a waiting robot whose request was not seen: the pad that its state names, its
@@ -26,7 +88,7 @@ function likelyPad({ id, pads, waiting }: RobotFacts): string | null {
 }
 
 /** The current queue. Unknown robots, perhaps of another version, keep their positions. */
-export function queueOf(registry: Registry, pad: PadFacts, nowMs: number): WaitView[] {
+function queueOf(registry: Registry, pad: PadFacts, nowMs: number): WaitView[] {
   const { token, occupant } = pad;
   const queued = new Set<string>();
   const holder = token?.holder == null ? undefined : registry.robots.get(token.holder);
@@ -119,4 +181,17 @@ function freeInMs(registry: Registry, pad: PadFacts, nowMs: number): number | nu
   if (robot?.chargeEnd && robot.chargeEnd.atMs > nowMs) return robot.chargeEnd.atMs - nowMs;
   const restsMs = lengthsFor(pad, robot).map((stayMs) => occupant.sinceMs + stayMs - nowMs);
   return median(restsMs.filter((restMs) => restMs > 0));
+}
+
+/** Call after the member has left the registry. */
+export function forgetQueued(registry: Registry, { kind, id }: MemberFacts): void {
+  if (kind === 'pads')
+    for (const robot of registry.robots.values()) {
+      if (robot.wait?.pad !== id) continue;
+      robot.wait = null;
+      registry.touch(robot);
+    }
+  else
+    for (const pad of registry.pads.values())
+      if (pad.queue.some(({ robot }) => robot === id)) registry.dirtyPads.add(pad);
 }

@@ -3,6 +3,7 @@
 import { type AlarmId, alarmId } from '../alarm-records.ts';
 import { type Condition, condition } from './condition.ts';
 import { isUp, type MemberFacts, type PadFacts, type RobotFacts } from './facts.ts';
+import { forgetPassedOver } from './visits.ts';
 import { awaited, type ZoneAnalysis } from './zone-analysis.ts';
 
 /** Two states of each member, which carry its frame counters and queues. */
@@ -55,18 +56,5 @@ export function unansweringPad(pad: PadFacts, zone: ZoneAnalysis): Condition | n
 
 /** Robots have a good reason to pass over a pad that is in use or has an obstacle. */
 export function updatePassedOver(pad: PadFacts, zone: ZoneAnalysis): void {
-  if (pad.passedOver && (pad.guests.size > 0 || zone.obstacleAt(pad))) pad.passedOver = null;
-}
-
-export function noteRequest(robot: RobotFacts, pad: PadFacts): void {
-  const isFree = pad.guard === 'controller' && !pad.corridor && pad.guests.size === 0;
-  if (isFree) robot.firstChoice ??= { pad, entries: pad.entries };
-}
-
-/** A robot that another pad has admitted has a working radio, so its first choice has none. */
-export function noteAdmission(robot: RobotFacts, atMs: number): void {
-  const { pad, entries } = robot.firstChoice ?? {};
-  if (pad && pad.entries === entries)
-    pad.passedOver = { firstMs: pad.passedOver?.firstMs ?? atMs, lastMs: atMs };
-  robot.firstChoice = null;
+  if (pad.passedOver && (pad.guests.size > 0 || zone.obstacleAt(pad))) forgetPassedOver(pad);
 }

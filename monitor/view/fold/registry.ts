@@ -6,6 +6,7 @@
  */
 import type { MemberKind } from '../telemetry.ts';
 import {
+  type ExpectedMember,
   type MemberFacts,
   newPad,
   newRobot,
@@ -21,6 +22,7 @@ const MAX_OF_A_KIND = 10_000;
 const MAX_ZONES = 1000;
 
 export interface RegistryOptions {
+  readonly expected: readonly ExpectedMember[];
   /** The display names in the swarm file. */
   readonly names?: readonly (readonly [id: string, name: string])[];
   readonly deleted?: readonly string[];
@@ -42,9 +44,14 @@ export class Registry {
   /** The members whose lines were deleted from the swarm file. */
   readonly deleted: ReadonlySet<string>;
 
-  constructor({ names, deleted }: RegistryOptions = {}) {
+  constructor({ expected, names, deleted }: RegistryOptions) {
     this.names = new Names(names);
     this.deleted = new Set(deleted);
+    for (const listed of expected) {
+      const { kind, id, zone } = listed;
+      const member = kind === 'robots' ? this.robot(id, listed) : this.pad(id, listed);
+      if (member) this.moveTo(member, zone);
+    }
   }
 
   find(kind: MemberKind, id: string): RobotFacts | PadFacts | null {
@@ -52,19 +59,19 @@ export class Registry {
   }
 
   /** Finds or creates a robot's record. Null if there are too many. */
-  robot(id: string, expected = false): RobotFacts | null {
+  robot(id: string, listed?: ExpectedMember): RobotFacts | null {
     const known = this.robots.get(id);
     if (known || this.robots.size >= MAX_OF_A_KIND) return known ?? null;
-    const robot = newRobot(id, expected);
+    const robot = newRobot(id, listed);
     this.robots.set(id, robot);
     this.touch(robot);
     return robot;
   }
 
-  pad(id: string, expected = false): PadFacts | null {
+  pad(id: string, listed?: ExpectedMember): PadFacts | null {
     const known = this.pads.get(id);
     if (known || this.pads.size >= MAX_OF_A_KIND) return known ?? null;
-    const pad = newPad(id, expected);
+    const pad = newPad(id, listed);
     this.pads.set(id, pad);
     this.touch(pad);
     return pad;
@@ -97,39 +104,8 @@ export class Registry {
     this.leaveZone(member);
     this.names.take(member.id, null);
     this.touch(member);
-    if (member.kind === 'pads') this.forgetPad(member);
-    else this.forgetRobot(member.id);
-  }
-
-  private forgetPad(pad: PadFacts): void {
-    this.pads.delete(pad.id);
-    this.dirtyPads.delete(pad);
-    for (const robot of this.robots.values()) {
-      if (robot.lastPad === pad.id) robot.lastPad = null;
-      if (![robot.stay, robot.ask, robot.wait].some((one) => one?.pad === pad.id)) continue;
-      if (robot.stay?.pad === pad.id) robot.stay = null;
-      if (robot.ask?.pad === pad.id) robot.ask = null;
-      if (robot.wait?.pad === pad.id) robot.wait = null;
-      this.touch(robot);
-    }
-  }
-
-  private forgetRobot(id: string): void {
-    this.robots.delete(id);
-    for (const pad of this.pads.values()) {
-      const wasThere = pad.guests.delete(id);
-      const wasLast = pad.lastOn.delete(id);
-      const hadAsked = pad.askers.delete(id);
-      const admitted = pad.grants.delete(id);
-      if (
-        wasThere ||
-        wasLast ||
-        hadAsked ||
-        admitted ||
-        pad.queue.some(({ robot }) => robot === id)
-      )
-        this.dirtyPads.add(pad);
-    }
+    this[member.kind].delete(member.id);
+    if (member.kind === 'pads') this.dirtyPads.delete(member);
   }
 
   private leaveZone(member: RobotFacts | PadFacts): void {
@@ -143,5 +119,18 @@ export class Registry {
       this.zones.delete(zone.id);
       this.dirtyZones.delete(zone);
     }
+  }
+}
+
+/** Marks a member's pads dirty, since their queues and occupants derive from its reports. */
+export function markPadsDirty(registry: Registry, member: RobotFacts | PadFacts): void {
+  if (member.kind === 'pads') {
+    registry.dirtyPads.add(member);
+    return;
+  }
+  const { pads, stay, ask, wait, lastPad } = member;
+  for (const id of [...[...pads, stay, ask, wait].map((one) => one?.pad), lastPad]) {
+    const pad = id == null ? undefined : registry.pads.get(id);
+    if (pad) registry.dirtyPads.add(pad);
   }
 }

@@ -1,5 +1,5 @@
 /** Recomputes the derived values of the pads and zones that are marked dirty. */
-import type { OccupantView, WaitView } from '../view.ts';
+import type { OccupantView } from '../view.ts';
 import {
   compareFences,
   isDown,
@@ -11,13 +11,9 @@ import {
 } from './facts.ts';
 import { forgetCleared, settleLeftBehind } from './left-behind.ts';
 import { settleMembership } from './membership.ts';
-import { queueOf } from './queues.ts';
+import { settleQueue } from './queues.ts';
 import type { Registry } from './registry.ts';
 import { lostOn, occupantOf } from './stays.ts';
-import { obstacleOf } from './waiting.ts';
-
-/** Smaller changes of an expected wait are not published. */
-const NOTICEABLE_MS = 5000;
 
 export function settle(registry: Registry, nowMs: number): void {
   for (const zone of registry.dirtyZones) {
@@ -45,34 +41,7 @@ function settlePad(registry: Registry, pad: PadFacts, nowMs: number): void {
     pad.lost = lost;
     registry.touch(pad);
   }
-  const queue = queueOf(registry, pad, nowMs);
-  const endsByItself = queue.some(({ robot }) =>
-    ['pad-starting', 'occupant-silent'].includes(
-      obstacleOf(registry.robots.get(robot), pad)?.reason ?? '',
-    ),
-  );
-  if (queue.length === 0 || occupant || endsByItself || pad.waking) pad.stalledSinceMs = null;
-  else pad.stalledSinceMs ??= nowMs;
-  if (isSame && isSameQueue(queue, pad.queue)) return;
-  assignWaits(registry, pad, queue);
-  pad.queue = queue;
-  registry.touch(pad);
-}
-
-/** A robot is shown in one queue only: if messages crossed, that of the pad it requested last. */
-function assignWaits(registry: Registry, pad: PadFacts, queue: readonly WaitView[]): void {
-  for (const { robot: id } of pad.queue) {
-    const robot = registry.robots.get(id);
-    if (robot?.wait?.pad !== pad.id || queue.some((wait) => wait.robot === id)) continue;
-    robot.wait = null;
-    registry.touch(robot);
-  }
-  for (const wait of queue) {
-    const robot = registry.robots.get(wait.robot);
-    if (!robot || (robot.ask && robot.ask.pad !== pad.id && robot.wait?.pad !== pad.id)) continue;
-    robot.wait = wait;
-    registry.touch(robot);
-  }
+  settleQueue(registry, pad, nowMs, { hasNewOccupant: !isSame });
 }
 
 function isSameOccupant(one: OccupantView | null, other: OccupantView | null): boolean {
@@ -80,25 +49,6 @@ function isSameOccupant(one: OccupantView | null, other: OccupantView | null): b
   if (one.robot !== other.robot || one.sinceMs !== other.sinceMs) return false;
   if (one.fence === null || other.fence === null) return one.fence === other.fence;
   return compareFences(one.fence, other.fence) === 0;
-}
-
-/** Ignores small changes of the expected waits. */
-function isSameQueue(one: readonly WaitView[], other: readonly WaitView[]): boolean {
-  if (one.length !== other.length) return false;
-  return one.every((wait, at) => {
-    const former = other[at]!;
-    return (
-      wait.robot === former.robot &&
-      wait.place === former.place &&
-      wait.sinceMs === former.sinceMs &&
-      wait.urgency === former.urgency &&
-      isSameTime(wait.expectedMs, former.expectedMs)
-    );
-  });
-}
-
-function isSameTime(one: number | null, other: number | null): boolean {
-  return one === null || other === null ? one === other : Math.abs(one - other) < NOTICEABLE_MS;
 }
 
 /**

@@ -5,6 +5,8 @@
  * still stands there, so it is shown until the pad's acceptors end its lease. Events can be lost,
  * so states are used too, although a state may be older than an event that arrived before it.
  */
+
+import type { EventRecord } from '../../../src/runtime/trace.ts';
 import { isAtPadPhase, isOffPadPhase, isStrandedAtPad } from '../members.ts';
 import {
   compareFences,
@@ -12,6 +14,8 @@ import {
   isAcknowledged,
   isDown,
   isLive,
+  isSameFence,
+  type MemberFacts,
   type PadFacts,
   type RobotFacts,
   type Stay,
@@ -20,6 +24,7 @@ import type { Registry } from './registry.ts';
 import { recordLength } from './stay-lengths.ts';
 import { alarmOf } from './take-alarms.ts';
 import { mayPrecede } from './timestamp.ts';
+import { isGuard, setGrant } from './token.ts';
 
 /** A renewal may be late on its way to the monitor. */
 const SLACK_MS = 1500;
@@ -28,7 +33,81 @@ const OVERLAP_MS = 1000;
 /** A lease longer than this, such as a docked one, outlasts a lost `exit` by far. */
 const LONG_LEASE_MS = 10_000;
 
-export function beginStay(registry: Registry, robot: RobotFacts, pad: PadFacts, stay: Stay): void {
+const STILL_THERE: ReadonlySet<unknown> = new Set(['lease-over', 'stopped']);
+
+/** Takes an `enter` or a `renew` event. Returns whether it is a new admission. */
+export function stayByLease(
+  registry: Registry,
+  robot: RobotFacts,
+  pad: PadFacts,
+  event: EventRecord,
+  atMs: number,
+): boolean {
+  const leaseMs = typeof event.until === 'number' ? Math.max(0, event.until - event.mono) : 0;
+  const untilMs = typeof event.until === 'number' ? atMs + leaseMs : null;
+  const fence = event.fence ?? null;
+  const { stay } = robot;
+  const goesOn = stay?.pad === pad.id && isSameFence(stay.fence, fence);
+  const lease = { untilMs, leaseMs, confirmedAtMs: event.event === 'renew' ? atMs : null };
+  if (stay && goesOn) robot.stay = { ...stay, ...lease };
+  const isEntry = event.event === 'enter' && !event.resumed && !(goesOn && stay?.isWhole);
+  const isOver = fence !== null && pad.released !== null && isSameFence(pad.released, fence);
+  if (!isOver && (!goesOn || isEntry)) {
+    const since = { sinceMs: atMs, mono: event.mono, isWhole: isEntry };
+    beginStay(registry, robot, pad, { pad: pad.id, fence, ...since, ...lease });
+  }
+  detectOverlap(registry, pad, atMs);
+  if (!isEntry) return false;
+  if (!pad.corridor) robot.entries += 1;
+  pad.entries += 1;
+  return true;
+}
+
+export function stayByExit(
+  registry: Registry,
+  robot: RobotFacts,
+  pad: PadFacts,
+  event: EventRecord,
+  atMs: number,
+): void {
+  detectOverlap(registry, pad, atMs);
+  pad.released = event.fence ?? pad.released;
+  if (robot.stay?.pad === pad.id) endStay(registry, robot, atMs);
+  // The turn of a robot that could not leave in time ends where it stands.
+  if (!STILL_THERE.has(event.reason) || robot.place === 'away') {
+    if (robot.corridors.delete(pad.id) && event.reason === 'done') notePassage(registry, pad);
+    if (robot.lastPad === pad.id) setLastPad(registry, robot, null);
+  }
+}
+
+export function takeRelease(
+  registry: Registry,
+  pad: PadFacts,
+  acceptor: RobotFacts | PadFacts,
+  event: EventRecord,
+  atMs: number,
+): void {
+  if (pad.grants.get(acceptor.id) === event.robot) setGrant(registry, pad, acceptor.id, null);
+  const fence = event.fence ?? null;
+  if (acceptor.id === pad.id) pad.released = fence;
+  const robot = typeof event.robot === 'string' ? registry.robots.get(event.robot) : undefined;
+  // On a robot-guarded pad, the lease may expire at one guard only, and the majority outvotes one.
+  const isSure =
+    acceptor === pad ||
+    acceptor === robot ||
+    (isGuard(acceptor, pad) &&
+      event.reason !== 'lease-over' &&
+      admitted(registry, pad) !== event.robot);
+  if (!robot?.stay || !isSure || robot.stay.pad !== pad.id) return;
+  if (fence && robot.stay.fence && compareFences(robot.stay.fence, fence) > 0) return;
+  endStay(registry, robot, event.reason === 'released' ? atMs : null);
+}
+
+export function forgetStayClock(robot: RobotFacts): void {
+  robot.stay &&= { ...robot.stay, mono: null };
+}
+
+function beginStay(registry: Registry, robot: RobotFacts, pad: PadFacts, stay: Stay): void {
   if (robot.stay) endStay(registry, robot, null);
   robot.stay = stay;
   if (pad.corridor) robot.corridors.add(pad.id);
@@ -59,7 +138,7 @@ export function noteElsewhere(registry: Registry, robot: RobotFacts): void {
 }
 
 /** A robot has driven through the corridor, so one that went down in it is no longer there. */
-export function notePassage(registry: Registry, corridor: PadFacts): void {
+function notePassage(registry: Registry, corridor: PadFacts): void {
   for (const member of registry.zones.get(corridor.zone ?? '')?.members ?? []) {
     if (member.kind !== 'robots' || !isDown(member) || !member.corridors.delete(corridor.id))
       continue;
@@ -241,4 +320,18 @@ export function detectOverlap(registry: Registry, pad: PadFacts, nowMs: number):
 function believes({ stay, online }: RobotFacts, lastEntryMs: number, nowMs: number): boolean {
   if (stay?.untilMs == null || nowMs > stay.untilMs || online === false) return false;
   return stay.leaseMs <= LONG_LEASE_MS || (stay.confirmedAtMs ?? lastEntryMs) >= lastEntryMs;
+}
+
+/** Call after the member has left the registry. */
+export function forgetStays(registry: Registry, { kind, id }: MemberFacts): void {
+  if (kind === 'pads')
+    for (const robot of registry.robots.values()) {
+      if (robot.lastPad === id) robot.lastPad = null;
+      if (robot.stay?.pad === id) endStay(registry, robot, null);
+    }
+  else
+    for (const pad of registry.pads.values()) {
+      const wasThere = pad.guests.delete(id);
+      if (pad.lastOn.delete(id) || wasThere) registry.dirtyPads.add(pad);
+    }
 }

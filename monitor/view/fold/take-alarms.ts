@@ -89,6 +89,10 @@ export function takeAlarmEvent(member: MemberFacts, alarm: ReportedAlarm, atMs: 
   list(member, atMs, [...others, { ...alarm, from: 'event', untilMs: atMs + EVENT_SHOWN_MS }]);
 }
 
+export function dropAlarms(member: MemberFacts, isOver: (alarm: ListedAlarm) => boolean): void {
+  if (member.alarms.length > 0) member.alarms = member.alarms.filter((alarm) => !isOver(alarm));
+}
+
 /** Keeps one alarm for each code. The first to be raised has the member's plain ID. */
 function list(
   member: MemberFacts,

@@ -138,3 +138,14 @@ export function recomputeToken(registry: Registry, pad: PadFacts, atMs: number):
     if (heard) applyTokenReport(registry, pad, member, heard, atMs);
   }
 }
+
+/** Only a controller publishes under a pad's id. */
+export function noteController(pad: PadFacts): void {
+  pad.guard ??= 'controller';
+}
+
+/** Call after the member has left the registry. */
+export function forgetGrants(registry: Registry, { kind, id }: MemberFacts): void {
+  if (kind === 'pads') return;
+  for (const pad of registry.pads.values()) if (pad.grants.delete(id)) registry.dirtyPads.add(pad);
+}

@@ -1,8 +1,9 @@
 import type { EventRecord } from '../../../src/runtime/trace.ts';
 import { isAtPadPhase, isOffPadPhase } from '../members.ts';
 import type { ReportedPhase } from '../telemetry.ts';
-import { isUp, type PadFacts, type RobotFacts } from './facts.ts';
+import { isUp, type MemberFacts, type PadFacts, type RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
+import { mayPrecede } from './timestamp.ts';
 
 /** A robot that changes queues may report `working` for an instant in between. */
 const REQUEUE_MS = 500;
@@ -119,4 +120,31 @@ export function endRequestByPhase(
   if (!timer || (timer.isForCorridor && isAtPadPhase(phase))) return;
   if (changedMono === null || !isOffPadPhase(phase)) robot.waitTimer = null;
   else timer.withdrawnMono ??= changedMono;
+}
+
+/** Ends the request according to a live state, unless that state may be older than the request. */
+export function endRequestByState(
+  registry: Registry,
+  robot: RobotFacts,
+  mono: number | null,
+  atMs: number,
+): void {
+  const { ask } = robot;
+  if (ask && !mayPrecede({ atMs, mono }, { atMs: ask.sinceMs, mono: ask.mono }))
+    endRequestByPhase(registry, robot);
+}
+
+export function forgetRequestClock({ ask }: RobotFacts): void {
+  if (ask) ask.mono = null;
+}
+
+/** Call after the member has left the registry. */
+export function forgetRequests(registry: Registry, { kind, id }: MemberFacts): void {
+  if (kind === 'pads') {
+    for (const robot of registry.robots.values())
+      if (robot.ask?.pad === id) endRequest(registry, robot);
+  } else {
+    for (const pad of registry.pads.values())
+      if (pad.askers.delete(id)) registry.dirtyPads.add(pad);
+  }
 }

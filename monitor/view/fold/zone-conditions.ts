@@ -16,8 +16,8 @@ import {
   type ZoneFacts,
 } from './facts.ts';
 import { BROKER_RETURNS_MS } from './offline-conditions.ts';
+import { HEARING_MS } from './reports.ts';
 import { alarmOf, FORK_CODE, LINK_CODES, VOTELESS_CODES } from './take-alarms.ts';
-import { HEARING_MS } from './take-state.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
 /** How long a replaced leader may take to learn of its successor. */

@@ -1,6 +1,7 @@
 /** A fold that is told things at times, and what it shows as text. */
 
-import { type ExpectedMember, type FoldOptions, SwarmFold } from '../../../monitor/view/fold.ts';
+import type { ExpectedMember } from '../../../monitor/view/fold/facts.ts';
+import { type FoldOptions, SwarmFold } from '../../../monitor/view/fold.ts';
 import type { MemberKind, Telemetry } from '../../../monitor/view/telemetry.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import type { EventName, EventRecord } from '../../../src/runtime/trace.ts';

@@ -1,0 +1,215 @@
+/** Keeps what each member has last reported about itself, in a state or an event. */
+
+import { PROGRAM_CODES } from '../../../src/runtime/software.ts';
+import type { EventRecord } from '../../../src/runtime/trace.ts';
+import { isProgramStarting } from '../released-alarms.ts';
+import type { MemberState, ReportedPhase } from '../telemetry.ts';
+import type { SoftwareView } from '../view.ts';
+import type { MemberFacts, PadFacts, RobotFacts } from './facts.ts';
+import { type CounterIncrease, increaseOf } from './frames.ts';
+import type { Registry } from './registry.ts';
+import { mayPrecede } from './timestamp.ts';
+import { takeWaitReport } from './waiting.ts';
+import { isAsking } from './waits.ts';
+
+/** How long the counts of received frames are kept. */
+export const HEARING_MS = 60_000;
+/** One minute of samples at ten states a second. */
+const MAX_HEARING = 600;
+
+const EARLY_RELEASE: SoftwareView = { version: null };
+
+export function takeCommon(
+  registry: Registry,
+  member: MemberFacts,
+  state: MemberState,
+  atMs: number | null,
+) {
+  const { boot = null, standing = null, fault = null, via = null } = state;
+  const { leader = null, epoch = null, at = member.at, health, links = null } = state;
+  Object.assign(member, { boot, standing, fault, via, at, links });
+  member.pads = state.pads ?? [];
+  member.roster = state.roster ?? null;
+  member.history = state.history ?? null;
+  member.claimsMembership = state.member ?? true;
+  registry.names.take(member.id, state.name ?? null);
+  member.health = {
+    ...member.health,
+    retries: health?.retries ?? null,
+    roundTripMs: health?.roundTripMs ?? null,
+    tokenAgeMs: health?.tokenAgeMs ?? {},
+  };
+  setLeader(registry, member, leader, epoch, atMs);
+}
+
+/** `atMs` is null for a retained state. */
+export function setLeader(
+  registry: Registry,
+  member: MemberFacts,
+  leader: string | null,
+  epoch: number | null,
+  atMs: number | null,
+): void {
+  if (leader !== member.id || atMs === null) member.leadsSinceMs = null;
+  else if (member.leadsSinceMs === null || member.epoch !== epoch) member.leadsSinceMs = atMs;
+  if (member.epoch !== null && (member.leader !== leader || member.epoch !== epoch))
+    member.leaderChangedAtMs = atMs;
+  member.leader = leader;
+  member.epoch = epoch;
+  registry.touch(member);
+  registry.markZoneDirty(member);
+}
+
+export function takeFrames(
+  member: MemberFacts,
+  { frames }: MemberState,
+  retained: boolean,
+  atMs: number,
+): CounterIncrease | null {
+  if (!frames) return null;
+  const growth = retained ? null : increaseOf(member.frames, frames);
+  member.frames = frames;
+  const sum = (counts: Readonly<Record<string, number>> | undefined) =>
+    counts ? Object.values(counts).reduce((total, count) => total + count, 0) : null;
+  const { sent, heard, dropped = {} } = frames;
+  member.health = { ...member.health, sent: sum(sent), heard: sum(heard), dropped };
+  if (growth && growth.misfits + growth.taken > 0) {
+    const { misfits, taken } = growth;
+    member.hearing.push({ atMs, misfits, taken });
+    while (member.hearing.length > MAX_HEARING || atMs - member.hearing[0]!.atMs > HEARING_MS)
+      member.hearing.shift();
+  }
+  return growth;
+}
+
+export function takePad(pad: PadFacts, state: MemberState, atMs: number | null): void {
+  const { phase = null, power = null, contact = null, waking = false } = state;
+  if (contact !== pad.contact) pad.contactSinceMs = atMs;
+  Object.assign(pad, { phase, power, contact, waking });
+}
+
+export function takeRobot(
+  robot: RobotFacts,
+  state: MemberState,
+  mono: number | null,
+  retained: boolean,
+  atMs: number,
+): void {
+  const { phase = null, battery = null, place = null, charging = null, held = false } = state;
+  Object.assign(robot, { place, charging, held, standby: state.standby ?? false });
+  if (robot.parkedBy && !state.parkedBy) robot.resumedAtMs = atMs;
+  robot.parkedBy = state.parkedBy ?? null;
+  robot.runSeconds = state.runSeconds;
+  robot.chargeSeconds = state.chargeSeconds;
+  robot.batteryFacts = state.batteryFacts ?? undefined;
+  robot.working = state.working ?? false;
+  const waiting = state.waiting ?? null;
+  // The age of a retained countdown is unknown.
+  takeWaitReport(robot, waiting && retained ? { ...waiting, secondsLeft: null } : waiting, atMs);
+  if (!retained && isOlder(robot, mono, atMs)) return;
+  // A parked robot gives its reason only in the `body` event.
+  if (phase !== 'parked' || robot.phase !== 'parked') robot.restReason = state.restReason;
+  robot.battery = battery;
+  setPhase(robot, phase, atMs, !retained && robot.phase !== null);
+  takeChargeEnd(robot, retained ? undefined : state.chargeSecondsLeft, atMs);
+}
+
+/** A gateway repeats its last state, which must not restart the countdown. */
+function takeChargeEnd(robot: RobotFacts, secondsLeft: number | undefined, nowMs: number): void {
+  if (secondsLeft === robot.chargeEnd?.secondsLeft) return;
+  robot.chargeEnd = secondsLeft ? { secondsLeft, atMs: nowMs + 1000 * secondsLeft } : undefined;
+}
+
+/** Whether the state may predate the event that reported the robot's phase. */
+function isOlder({ phaseMono, phaseSinceMs }: RobotFacts, mono: number | null, atMs: number) {
+  if (phaseMono === null) return false;
+  return mayPrecede({ atMs, mono }, { atMs: phaseSinceMs ?? 0, mono: phaseMono });
+}
+
+function setPhase(
+  robot: RobotFacts,
+  phase: ReportedPhase | null,
+  atMs: number,
+  isNew = true,
+): void {
+  if (robot.phase === phase) return;
+  robot.phase = phase;
+  robot.chargeEnd = undefined;
+  robot.phaseSinceMs = isNew ? atMs : null;
+  robot.phaseSeenAtMs = atMs;
+}
+
+export function takeBodyReport(
+  robot: RobotFacts,
+  phase: ReportedPhase,
+  { battery, mono, restReason }: EventRecord,
+  atMs: number,
+): void {
+  setPhase(robot, phase, atMs);
+  robot.phaseMono = mono;
+  if (battery !== undefined) robot.battery = battery;
+  if (!isAsking(robot)) robot.restReason = restReason;
+}
+
+/** A robot that exits for a restart keeps its place and its fence. */
+export function takeExitReason(robot: RobotFacts, { reason }: EventRecord): void {
+  robot.isRestarting = reason === 'restart';
+}
+
+export function takeBootOrStop(
+  registry: Registry,
+  member: RobotFacts | PadFacts,
+  { event, boot }: EventRecord,
+): void {
+  member.boot = boot;
+  setLeader(registry, member, null, 0, null);
+  if (member.kind === 'pads') return;
+  if (event === 'boot') noteNewBoot(member);
+  else member.phaseMono = null;
+}
+
+export function noteNewBoot(robot: RobotFacts): void {
+  robot.isRestarting = false;
+  robot.phaseMono = null;
+}
+
+/** An offline member neither leads nor powers a pad. */
+export function endClaims(member: RobotFacts | PadFacts): void {
+  if (member.kind === 'pads') member.waking = false;
+  member.leadsSinceMs = null;
+}
+
+/** Call after the state's alarms have been taken. */
+export function takeSoftware(
+  member: MemberFacts,
+  state: MemberState,
+  retained: boolean,
+  nowMs: number,
+): void {
+  const { software, programError: reported, via, t = nowMs } = state;
+  member.software =
+    software === undefined && via === undefined ? EARLY_RELEASE : (software ?? null);
+  // Earlier releases and gateways report an error only while it lasts.
+  const text =
+    reported || software
+      ? reported?.text
+      : member.alarms.find(
+          ({ code, reason, from }) =>
+            (from === 'state' || from === 'fault') &&
+            PROGRAM_CODES.has(code) &&
+            !isProgramStarting(code, reason),
+        )?.reason;
+  const known = member.programError;
+  if (text === undefined) {
+    if (known) member.programError = { ...known, key: null };
+    return;
+  }
+  const key = reported?.atMs ?? text;
+  if (key === known?.key) return;
+  // Only a live state reveals how wrong the member's clock is.
+  const atMs = (reported?.atMs ?? t) + (retained ? 0 : nowMs - t);
+  member.programError = {
+    key,
+    view: { text, atMs: Math.round(Math.max(0, Math.min(nowMs, atMs))) },
+  };
+}
