@@ -57,7 +57,8 @@ export function notesAfter(
   const added = REASON_KEYS.flatMap((key) => noteOf(key, body[key]) ?? []);
   switch (body.phase) {
     case 'requesting':
-      return added;
+      // A robot repeats its phase when it stops working, which is no new request.
+      return body.restReason ? notes : added;
     case 'waiting':
     case 'approaching':
       return notes;

@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { chargeText, commandText, waitedText } from '../../../src/runtime/logbook-text.ts';
+import {
+  chargeText,
+  commandText,
+  notesAfter,
+  waitedText,
+} from '../../../src/runtime/logbook-text.ts';
 
 const CHARGE = { pad: 'p1', before: 41, after: 90, lengthMs: 22 * 60_000, reason: 'done' };
 
@@ -24,3 +29,13 @@ test('a failed turn does not blame another pad', () => {
   const failed = { ...CHARGE, after: 41, reason: 'no-charge' };
   expect(chargeText({ ...failed, notes: ['padReason:others-failed'] })).toBe(chargeText(failed));
 });
+
+test.each(['requesting', 'waiting'] as const)(
+  'a robot that rests while %s keeps the notes on its request',
+  (phase) => {
+    const notes = notesAfter([], { phase: 'requesting', padReason: 'others-failed' });
+    expect(notesAfter(notes, { phase, restReason: 'long-wait' })).toEqual([
+      'padReason:others-failed',
+    ]);
+  },
+);
