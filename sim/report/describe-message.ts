@@ -93,10 +93,13 @@ export function describeMessage(message: Message, participants: Participants): s
       return `waits for ${message.pads.map((one) => participants.pads[one] ?? 'a new pad').join(' or ') || 'no pad'}`;
     case 'docking':
       return `${names([message.robot], participants)} ${message.hasLeft ? 'has left' : 'may still be on'} ${pad}`;
-    case 'present':
-      return message.pads.length === 0
-        ? 'not on a pad'
-        : `on ${message.pads.map((pad) => participants.pads[pad] ?? 'no pad').join(' or ')} without a lease`;
+    case 'present': {
+      if (message.pads.length === 0) return 'not on a pad';
+      const known = message.pads.flatMap((pad) => participants.pads[pad] ?? []);
+      // A number that is no pad marks a guess, or a robot in front of the pad.
+      const where = known.length < message.pads.length ? 'on or near' : 'on';
+      return `${where} ${known.join(' or ') || 'a pad'} without a lease`;
+    }
     case 'closed': {
       const pads = (some: readonly number[]) =>
         some.map((pad) => participants.pads[pad]).join(', ');

@@ -6,7 +6,7 @@ import { leasesOf } from '../../../sim/report/leases.ts';
 import { participantsOf } from '../../../sim/report/participants.ts';
 import { renderReport } from '../../../sim/report/report.ts';
 import { tokenStepsOf } from '../../../sim/report/token.ts';
-import { DOCKED_ATTEMPTS, type Message, NO_FENCE } from '../../../src/protocol/index.ts';
+import { DOCKED_ATTEMPTS, MAX_PADS, type Message, NO_FENCE } from '../../../src/protocol/index.ts';
 import { brokenInput, fence, fenced, ROBOTS, TraceWriter } from './sample.ts';
 
 const cast = participantsOf(ROBOTS, ['p1', 'p2'], []);
@@ -60,6 +60,11 @@ test.each<[Message]>([
   ],
 ])('message %# is described', (message) => {
   expect(describeMessage(message, cast)).toMatchSnapshot();
+});
+
+test('a marker in PRESENT is not listed as a pad', () => {
+  const text = describeMessage({ kind: 'present', pads: [0, MAX_PADS - 1] }, cast);
+  expect(text).toContain('on or near p1 without a lease');
 });
 
 test('a lease continues when a restarted controller readmits its robot', () => {
