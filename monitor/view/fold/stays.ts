@@ -152,6 +152,19 @@ export function isElsewhere(robot: RobotFacts): boolean {
   return isOffPadPhase(robot.phase) && !isStrandedAtPad(robot);
 }
 
+/** The robot that was last known to be on the pad. For one without any data, only a lease shows that. */
+export function lastOccupantOf(
+  registry: Registry,
+  { occupant, lastOn }: PadFacts,
+): RobotFacts | undefined {
+  if (occupant) return registry.robots.get(occupant.robot);
+  for (const id of lastOn) {
+    const robot = registry.robots.get(id);
+    if (robot?.member && !robot.isDisplaced) return robot;
+  }
+  return undefined;
+}
+
 /** Robots that went down on the pad and may still be there. */
 export function lostOn(registry: Registry, { lastOn, occupant, corridor }: PadFacts): string[] {
   const down = [...lastOn].flatMap((id) => registry.robots.get(id) ?? []).filter(isDown);

@@ -4,7 +4,6 @@
  */
 import { alarmId } from '../alarm-records.ts';
 import { formatList } from '../format.ts';
-import type { AlarmContext } from './alarm-context.ts';
 import { type Condition, condition } from './condition.ts';
 import {
   isAcknowledged,
@@ -16,6 +15,7 @@ import {
 } from './facts.ts';
 import { BROKER_RETURNS_MS } from './offline-conditions.ts';
 import { gatewayOf, TOGETHER_MS } from './presence.ts';
+import { lastOccupantOf } from './stays.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
 /** Without a sign that the pad is occupied, running robots get time to reconnect. */
@@ -23,7 +23,7 @@ const RECONNECT_MS = 5000;
 
 export function unheardRobots(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
   const { context } = zone;
-  const placed = lastOccupantOf(pad, context);
+  const placed = lastOccupantOf(context.registry, pad);
   const isPlaced = placed !== undefined && isUnheard(placed, zone);
   const robots = isPlaced ? [placed] : unplaced(pad, zone);
   if (robots.length === 0 || context.isRaised(alarmId('robot-left-on-pad', pad))) return null;
@@ -46,18 +46,6 @@ export function unheardRobots(pad: PadFacts, zone: ZoneAnalysis): Condition | nu
     deferred: true,
     graceMs: !isLikely ? RECONNECT_MS : context.isSnapshot ? 0 : undefined,
   });
-}
-
-function lastOccupantOf(
-  { occupant, lastOn }: PadFacts,
-  { registry }: AlarmContext,
-): RobotFacts | undefined {
-  if (occupant) return registry.robots.get(occupant.robot);
-  for (const id of lastOn) {
-    const robot = registry.robots.get(id);
-    if (robot?.member && !robot.isDisplaced) return robot;
-  }
-  return undefined;
 }
 
 /** A broker that lost power may have lost the last states, so any unheard robot may be on the pad. */

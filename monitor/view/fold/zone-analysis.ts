@@ -19,6 +19,7 @@ import {
   type ZoneFacts,
 } from './facts.ts';
 import { downSinceMs, wasHeard } from './presence.ts';
+import { lastOccupantOf } from './stays.ts';
 import { alarmOf, BLOCKING_CODES, deadPadOf, faultOrAlarmIds } from './take-alarms.ts';
 import { obstacleOf } from './waiting.ts';
 
@@ -203,8 +204,8 @@ export class ZoneAnalysis {
 
   /** The pads and corridors that the robot blocks, or may block. */
   blockedBy(robot: RobotFacts): PadFacts[] {
-    // Only a pad's lease shows where a robot without any data is.
-    if (!wasHeard(robot)) return this.pads.filter(({ occupant }) => occupant?.robot === robot.id);
+    if (!wasHeard(robot))
+      return this.pads.filter((pad) => lastOccupantOf(this.context.registry, pad) === robot);
     if (robot.lastPad === null && robot.corridors.size === 0 && robot.alarms.length === 0)
       return [];
     const blocked = this.pads.filter((pad) => blocks(robot, pad));

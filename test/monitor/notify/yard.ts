@@ -14,9 +14,10 @@ export class Yard {
   private saved: NotifierState | null = null;
   notifier = this.open();
 
-  constructor(guard: 'controller' | 'robots' = 'controller') {
+  constructor(guard: 'controller' | 'robots' = 'controller', { unheard = '' } = {}) {
     this.stage = new Stage({ expected: THREE_AND_A_PAD.map((one) => ({ ...one, guard })) });
-    for (const id of ['r1', 'r2', 'r3', ...(guard === 'robots' ? [] : ['p1'])]) this.set({}, id);
+    for (const id of ['r1', 'r2', 'r3', ...(guard === 'robots' ? [] : ['p1'])])
+      if (id !== unheard) this.set({}, id);
   }
 
   open(): Notifier {
