@@ -224,3 +224,6 @@ export interface CommandAnswer {
 
 /** The answer of `/api/output`. */
 export type { OutputLine, ProgramOutput } from '../../src/runtime/software.ts';
+
+/** How many commands the monitor accepts from one token. */
+export const COMMAND_LIMIT = { burst: 20, perSecond: 2 } as const;

@@ -5,6 +5,7 @@
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { ProgramOutput } from '../../src/runtime/software.ts';
+import { COMMAND_LIMIT } from '../view/wire.ts';
 import { checkHostAndOrigin, type HostNames } from './access.ts';
 import { answerCommand, authenticate, type CommandRoute } from './command-route.ts';
 import { answerHistory, sendTrace } from './history-routes.ts';
@@ -56,7 +57,7 @@ export async function startWeb(options: WebOptions): Promise<Web> {
     monitor,
     tokens: options.tokens,
     attempts: new RateLimit(10, 0.5, wallMs),
-    commands: new RateLimit(20, 2, wallMs),
+    commands: new RateLimit(COMMAND_LIMIT.burst, COMMAND_LIMIT.perSecond, wallMs),
   };
   let traces = 0;
   const reported = new Set<string>();

@@ -17,6 +17,7 @@ import type { ViewProps } from '../view-props.ts';
 import '../timeline/timeline.css';
 import '../../../viewer/colours.css';
 import './charts.css';
+import { RangeButtons } from '../range-buttons.tsx';
 import type { Columns } from './columns.ts';
 import { PlotCard } from './plot-card.tsx';
 import { batteryPlot, framesPlot, type Plot, radioPlot, waitPlot } from './plots.ts';
@@ -74,16 +75,11 @@ export function ChartsView({ store }: ViewProps) {
       </h1>
       <div class="tl-tools" role="toolbar" aria-label="Charts">
         <span class="tl-group">
-          {RANGES.map((range) => (
-            <button
-              key={range.name}
-              type="button"
-              aria-pressed={following && range.lengthMs === lengthMs}
-              onClick={() => follow(range.lengthMs)}
-            >
-              {range.name}
-            </button>
-          ))}
+          <RangeButtons
+            ranges={RANGES}
+            chosenMs={following ? lengthMs : null}
+            onChoose={(range) => follow(range.lengthMs)}
+          />
         </span>
         <span class="tl-group">
           <IconButton name="Earlier" sign="←" act={() => show(panSpan(span, -0.5))} />

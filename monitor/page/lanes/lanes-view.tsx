@@ -8,6 +8,7 @@ import { lengthOf, type Span } from '../../../viewer/span.ts';
 import { localOffsetMs, spanText, ticksOf } from '../../../viewer/times.ts';
 import type { ActivitiesAnswer, SeriesAnswer } from '../../view/wire.ts';
 import { lookup } from '../lookup.ts';
+import { RangeButtons } from '../range-buttons.tsx';
 import { navigate } from '../route.ts';
 import { FilterBar } from '../swarm/filter-bar.tsx';
 import { Pager } from '../swarm/pager.tsx';
@@ -74,19 +75,14 @@ export function LanesView({ store, query = '' }: ViewProps) {
       </h1>
       <div class="tl-tools" role="toolbar" aria-label="Timeline">
         <span class="tl-group">
-          {PRESETS.map((one) => (
-            <button
-              key={one.name}
-              type="button"
-              aria-pressed={one.lengthMs === lengthMs}
-              onClick={() => {
-                preset.value = one.lengthMs;
-                show(span.toMs, one.lengthMs);
-              }}
-            >
-              {one.name}
-            </button>
-          ))}
+          <RangeButtons
+            ranges={PRESETS}
+            chosenMs={lengthMs}
+            onChoose={(range) => {
+              preset.value = range.lengthMs;
+              show(span.toMs, range.lengthMs);
+            }}
+          />
         </span>
         <span class="tl-group">
           <button

@@ -1,6 +1,7 @@
 /** The buttons that park or resume all robots of the robot table. */
 import { useRef, useState } from 'preact/hooks';
 import { formatList, plural } from '../../view/format.ts';
+import { COMMAND_LIMIT } from '../../view/wire.ts';
 import type { Access } from '../access.ts';
 import { lookup } from '../lookup.ts';
 import type { Store } from '../store.ts';
@@ -13,9 +14,9 @@ interface Props {
   readonly access: Access;
 }
 
-/** This pace stays within the monitor's rate limit for commands (web/server.ts). */
-const BURST = 10;
-const INTERVAL_MS = 550;
+/** This pace leaves room for the operator's other commands, and for jitter. */
+const BURST = COMMAND_LIMIT.burst / 2;
+const INTERVAL_MS = 1100 / COMMAND_LIMIT.perSecond;
 
 export function FleetCommands({ ids, store, access }: Props) {
   const [chosen, setChosen] = useState<FleetCommand | null>(null);

@@ -4,6 +4,7 @@ import type { ChargesAnswer } from '../../view/charges.ts';
 import type { LogbookAnswer } from '../../view/logbook.ts';
 import type { SeriesAnswer } from '../../view/wire.ts';
 import { useName } from '../member-name.tsx';
+import { RangeButtons } from '../range-buttons.tsx';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { BatteryChart } from './battery-chart.tsx';
@@ -32,16 +33,11 @@ export function MemberHistory(props: Props) {
       <div class="section-head">
         <h3 id="member-history-title">Logbook</h3>
         <p class="buttons">
-          {RANGES.map((one) => (
-            <button
-              key={one.name}
-              type="button"
-              aria-pressed={one === range}
-              onClick={() => setRange(one)}
-            >
-              {one.name}
-            </button>
-          ))}
+          <RangeButtons
+            ranges={RANGES}
+            chosenMs={range.lengthMs}
+            onChoose={(one) => setRange(one)}
+          />
         </p>
       </div>
       {/* The key discards the previous range's data, which would appear under the new label. */}

@@ -3,6 +3,7 @@
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Span } from '../../../viewer/span.ts';
+import { RangeButtons } from '../range-buttons.tsx';
 import type { LaneFilter, LaneSelection } from './lane-selection.ts';
 import { PRESETS, rounded } from './span.ts';
 
@@ -28,16 +29,11 @@ export function TimelineTools(props: Props) {
   return (
     <div class="tl-tools" role="toolbar" aria-label="Timeline">
       <span class="tl-group">
-        {PRESETS.map(({ name, lengthMs }) => (
-          <button
-            key={name}
-            type="button"
-            aria-pressed={lengthMs === followedMs}
-            onClick={() => onFollow(lengthMs)}
-          >
-            {name}
-          </button>
-        ))}
+        <RangeButtons
+          ranges={PRESETS}
+          chosenMs={followedMs}
+          onChoose={({ lengthMs }) => onFollow(lengthMs)}
+        />
         <button
           type="button"
           aria-pressed={followedMs !== null}
