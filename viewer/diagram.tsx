@@ -5,12 +5,15 @@
 import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { type Action, KEYS } from './actions.ts';
 import { Canvas } from './canvas.tsx';
-import { drawDiagram } from './draw.ts';
-import { MANY_FRAMES } from './draw-frames.ts';
+import type { DrawContext } from './draw-context.ts';
+import { drawFrames, MANY_FRAMES } from './draw-frames.ts';
+import { drawLane } from './draw-lanes.ts';
+import { drawMarkers, drawMembers } from './draw-members.ts';
+import { drawBatteries, drawGrid } from './draw-time.ts';
 import type { FilteredModel } from './filtered-model.ts';
 import { listenToGestures } from './gestures.ts';
 import { heightOf, layoutOf, memberLines, type Strip } from './layout.ts';
-import type { ModelIndex } from './model-index.ts';
+import { lowerBound, type ModelIndex } from './model-index.ts';
 import { lineText } from './sentences.ts';
 import { panSpan, type Span, zoomSpan } from './span.ts';
 import type { Surface } from './surface.ts';
@@ -191,4 +194,50 @@ function Gutter({ data, strips, lines, onFold }: GutterProps) {
       )}
     </div>
   );
+}
+
+/**
+ * @param frames the frames in the window
+ * @param chosen the selected line, or -1
+ */
+function drawDiagram(
+  sheet: DrawContext,
+  strips: readonly Strip[],
+  frames: readonly number[],
+  chosen: number,
+): void {
+  const { surface, theme, data } = sheet;
+  const { context } = surface;
+  context.textBaseline = 'middle';
+  context.fillStyle = theme.of('ground');
+  strips.forEach(({ topPx, heightPx }, index) => {
+    if (index % 2 === 0) context.fillRect(0, topPx, surface.widthPx, heightPx);
+  });
+  drawGrid(sheet);
+  drawHeals(sheet);
+  for (const strip of strips) {
+    if (strip.sort === 'bars') drawLane(sheet, strip);
+    else if (strip.sort === 'batteries') drawBatteries(sheet, strip);
+  }
+  drawMembers(sheet);
+  const members = strips.find(({ sort }) => sort === 'members');
+  if (members?.folded === false) drawFrames(sheet, frames, chosen < 0 ? -1 : data.frameOf(chosen));
+  const marks = strips.find(({ sort }) => sort === 'marks')!;
+  drawMarkers(sheet, marks.topPx + marks.heightPx / 2);
+  for (const { atMs } of data.model.wrongs) surface.drawVerticalLine(atMs, theme.of('wrong'), 2);
+  if (chosen >= 0) surface.drawVerticalLine(data.atMs[chosen]!, theme.of('accent'), 1.5);
+}
+
+/** A vertical line at each `heal` event, where all faults end. */
+function drawHeals({ surface, theme, data, view }: DrawContext): void {
+  const { sorts, happenings } = data.model;
+  const heal = sorts.findIndex(({ name }) => name === 'heal');
+  if (heal < 0) return;
+  const end = lowerBound(data.eventTimesMs, view.toMs);
+  for (let index = lowerBound(data.eventTimesMs, view.fromMs); index < end; index += 1) {
+    if (happenings.sort[index] !== heal) continue;
+    const x = surface.x(happenings.atMs[index]!);
+    surface.drawVerticalLine(happenings.atMs[index]!, theme.of('well'), 2, [7, 4]);
+    surface.hitStroke(data.lineOfEvent[index]!, 0, x, 0, x, surface.heightPx);
+  }
 }

@@ -22,12 +22,17 @@ export function drawFrames(sheet: DrawContext, frames: readonly number[], chosen
   }
   const dimmed = frames.includes(chosen);
   for (const frame of frames)
-    if (frame !== chosen) drawFrame(sheet, frame, dimmed ? 0.3 : 1, false);
-  if (dimmed) drawFrame(sheet, chosen, 1, true);
+    if (frame !== chosen) drawFrame(sheet, frame, dimmed ? 0.3 : 1, { isChosen: false });
+  if (dimmed) drawFrame(sheet, chosen, 1, { isChosen: true });
   if (frames.length < FEW_FRAMES) drawKinds(sheet, frames);
 }
 
-function drawFrame(sheet: DrawContext, frame: number, alpha: number, isChosen: boolean): void {
+function drawFrame(
+  sheet: DrawContext,
+  frame: number,
+  alpha: number,
+  { isChosen }: { isChosen: boolean },
+): void {
   const { surface, theme, data, shown, lines } = sheet;
   const { arrivals, fates, frames, kinds } = data.model;
   const { context } = surface;
@@ -151,7 +156,7 @@ function drawDensity(
   const { context } = surface;
   context.globalAlpha = 0.75;
   /** Draws a histogram above or below each member's line. */
-  const drawBins = (counts: typeof sent, colour: string, up: boolean) => {
+  const drawBins = (counts: typeof sent, colour: string, { up }: { up: boolean }) => {
     context.fillStyle = theme.of(colour);
     lines.forEach((y, member) => {
       counts[member]?.forEach((number, bin) => {
@@ -162,7 +167,7 @@ function drawDensity(
       });
     });
   };
-  drawBins(sent, 'accent', true);
-  drawBins(lost, 'wrong', false);
+  drawBins(sent, 'accent', { up: true });
+  drawBins(lost, 'wrong', { up: false });
   context.globalAlpha = 1;
 }

@@ -13,7 +13,7 @@ import type { MemberState, ReportedPhase } from '../view/telemetry.ts';
 import type { HistoryEvent } from '../view/wire.ts';
 import type { RowQueue, Statements } from './rows.ts';
 
-interface Stay {
+interface RecordedStay {
   readonly table: 'stays' | 'passages';
   readonly id: number;
   readonly fence: string;
@@ -46,7 +46,7 @@ interface Robot {
   boot: unknown;
   seq: unknown;
   /** The latest stay, by pad. An ended one is kept, because its events may arrive out of order. */
-  readonly stays: Map<string, Stay>;
+  readonly stays: Map<string, RecordedStay>;
 }
 
 const MAX_ROBOTS = 20_000;
@@ -68,7 +68,7 @@ export class StayRecorder {
   private readonly rows: RowQueue;
   private readonly corridors: ReadonlySet<string>;
   private readonly robots = new Map<string, Robot>();
-  private readonly changed = new Set<Stay>();
+  private readonly changed = new Set<RecordedStay>();
 
   constructor(rows: RowQueue, corridors: ReadonlySet<string>) {
     this.rows = rows;
@@ -211,7 +211,7 @@ export class StayRecorder {
     // A renewal starts a stay only if the monitor missed its beginning.
     const battery = event.event === 'enter' ? robot.battery : null;
     if (event.event !== 'enter') robot.notes = [];
-    const stay: Stay = {
+    const stay: RecordedStay = {
       table,
       id,
       fence: String(what.fence),
@@ -233,13 +233,13 @@ export class StayRecorder {
   }
 
   /** The robot stayed docked while Roost restarted, so this is still the same charge. */
-  private resume(stay: Stay, leaseMs: number | null, nowMs: number): void {
+  private resume(stay: RecordedStay, leaseMs: number | null, nowMs: number): void {
     stay.untilMs = null;
     stay.hasExited = false;
     this.renew(stay, leaseMs, nowMs);
   }
 
-  private renew(stay: Stay, leaseMs: number | null, nowMs: number): void {
+  private renew(stay: RecordedStay, leaseMs: number | null, nowMs: number): void {
     // A renewal may arrive after the pad's `release`.
     if (stay.untilMs !== null) return;
     stay.leaseMs = leaseMs ?? stay.leaseMs;
@@ -250,7 +250,7 @@ export class StayRecorder {
     this.changed.add(stay);
   }
 
-  private exit(stay: Stay, what: HistoryEvent['what'], nowMs: number): void {
+  private exit(stay: RecordedStay, what: HistoryEvent['what'], nowMs: number): void {
     if (stay.hasExited) return;
     stay.hasExited = true;
     stay.last = what;
@@ -263,7 +263,7 @@ export class StayRecorder {
   }
 
   /** An acceptor has ended the lease. */
-  private release(stay: Stay, reason: unknown, nowMs: number): void {
+  private release(stay: RecordedStay, reason: unknown, nowMs: number): void {
     if (stay.untilMs !== null) return;
     const wasOnPad = stay.progress !== 'left';
     if (reason === 'lease-over') {
@@ -284,7 +284,7 @@ export class StayRecorder {
     this.end(stay, nowMs);
   }
 
-  private end(stay: Stay, untilMs: number): void {
+  private end(stay: RecordedStay, untilMs: number): void {
     stay.untilMs = untilMs;
     this.changed.add(stay);
   }
@@ -351,7 +351,12 @@ export class StayRecorder {
     this.changed.add(stay);
   }
 
-  private onPad(stay: Stay, phase: ReportedPhase, battery: number | null, nowMs: number): void {
+  private onPad(
+    stay: RecordedStay,
+    phase: ReportedPhase,
+    battery: number | null,
+    nowMs: number,
+  ): void {
     // After a gap in the renewals, this may be a later charge whose beginning was missed.
     if (stay.leaseMs !== null && stay.leaseMs < nowMs) return;
     if (phase === 'charging' && stay.progress === 'approaching') stay.batteryBefore = battery;
@@ -360,7 +365,7 @@ export class StayRecorder {
     this.changed.add(stay);
   }
 
-  private openStays(id: string): Stay[] {
+  private openStays(id: string): RecordedStay[] {
     const stays = [...(this.robots.get(id)?.stays.values() ?? [])];
     return stays.filter((stay) => stay.table === 'stays' && isOpen(stay));
   }
@@ -373,7 +378,7 @@ export class StayRecorder {
     return robot;
   }
 
-  private remember(id: string, pad: string, stay: Stay): void {
+  private remember(id: string, pad: string, stay: RecordedStay): void {
     const stays = this.robot(id)?.stays;
     stays?.delete(pad);
     stays?.set(pad, stay);
@@ -397,11 +402,11 @@ interface StayRow {
   readonly notes: string | null;
 }
 
-function isOpen({ untilMs, progress }: Stay): boolean {
+function isOpen({ untilMs, progress }: RecordedStay): boolean {
   return untilMs === null && progress !== 'left';
 }
 
-function isDuring(stay: Stay, { boot, seq }: HistoryEvent['what']): boolean {
+function isDuring(stay: RecordedStay, { boot, seq }: HistoryEvent['what']): boolean {
   const { first, last } = stay;
   if (first && first.boot === boot && Number(seq) < Number(first.seq)) return false;
   if (!stay.hasExited) return stay.progress !== 'left';
@@ -409,7 +414,7 @@ function isDuring(stay: Stay, { boot, seq }: HistoryEvent['what']): boolean {
 }
 
 /** An approach begins with the admission. A later one follows a slip off the contacts. */
-function isNew({ fromMs }: Stay, nowMs: number): boolean {
+function isNew({ fromMs }: RecordedStay, nowMs: number): boolean {
   return nowMs - fromMs <= DELIVERY_MS;
 }
 

@@ -27,7 +27,7 @@ interface Log {
   warn(text: string): void;
 }
 
-interface Entry {
+interface TrackedGroup {
   /** The alarm as last seen. It has consequences only while it is a cause. */
   group: AlarmGroup;
   /** What the owner was last told, or null. */
@@ -65,7 +65,7 @@ const MAX_ENTRIES = 20_000;
 
 export class AlarmTracker {
   private readonly log: Log;
-  private readonly entries = new Map<string, Entry>();
+  private readonly entries = new Map<string, TrackedGroup>();
   private readonly recentClears = new Map<string, { count: number; atMs: number }>();
   private lastMs: number | null = null;
   private connectedAtMs: number | null = null;
@@ -112,9 +112,9 @@ export class AlarmTracker {
   }
 
   /** Returns the causes that are news to the owner. */
-  private notePresent(observation: Observation, nowMs: number, stepMs: number): Entry[] {
+  private notePresent(observation: Observation, nowMs: number, stepMs: number): TrackedGroup[] {
     const { alarms, view, isPlanned } = observation;
-    const candidates: Entry[] = [];
+    const candidates: TrackedGroup[] = [];
     for (const group of groupAlarms(alarms)) {
       const { cause, consequences } = group;
       const isEnding = isRecovering(cause, view);
@@ -141,7 +141,7 @@ export class AlarmTracker {
     return candidates;
   }
 
-  private see(group: AlarmGroup, nowMs: number): Entry | null {
+  private see(group: AlarmGroup, nowMs: number): TrackedGroup | null {
     const { id, code, severity, text, causedBy } = group.cause;
     const key = keyOf(group.cause);
     let entry = this.entries.get(key);
@@ -180,7 +180,7 @@ export class AlarmTracker {
       if (nowMs - atMs >= RECENT_MS && !this.entries.has(id)) this.recentClears.delete(id);
   }
 
-  private takeRaised(candidates: readonly Entry[], nowMs: number): AlarmGroup[] {
+  private takeRaised(candidates: readonly TrackedGroup[], nowMs: number): AlarmGroup[] {
     // An alarm that came and went while the rate limit held it back is still reported.
     const missed = [...this.entries.values()].filter(
       ({ seenMs, waitMs }) => seenMs !== nowMs && waitMs <= 0,
@@ -227,7 +227,7 @@ function keyOf({ id, member, code }: AlarmView): string {
 }
 
 /** A warning that becomes critical is reported again, once. */
-function isNews({ group, reported }: Entry): boolean {
+function isNews({ group, reported }: TrackedGroup): boolean {
   if (reported === null) return true;
   return reported.cause.severity === 'warning' && group.cause.severity === 'critical';
 }

@@ -90,7 +90,7 @@ export class CommandLog {
   }
 
   /** Returns the row, for `end`. */
-  begin(request: Request, isPad: boolean): number {
+  begin(request: Request, { isPad }: { readonly isPad: boolean }): number {
     const { history, wallMs, zoneOf } = this.options;
     const { member } = request;
     const [atMs, text, pad] = [wallMs(), requestText(request), isPad ? member : null];
@@ -137,7 +137,7 @@ export class CommandLog {
     const member = acknowledgedMember(this.options.swarm, topic);
     if (member === null || this.isOwn(topic, payload)) return;
     const by = read.text(fieldsOf(payload).by) ?? '';
-    this.end(this.begin({ verb: 'looked', member, by, reason: null }, false), ACCEPTED);
+    this.end(this.begin({ verb: 'looked', member, by, reason: null }, { isPad: false }), ACCEPTED);
   }
 
   tick(elapsedMs: number): void {
@@ -176,7 +176,7 @@ export class CommandLog {
     const recent = known && isRecent(known) ? known : undefined;
     const text = JSON.stringify(request);
     if (recent?.signedRequest === text) return;
-    const row = this.begin(request, isPad || pad !== undefined);
+    const row = this.begin(request, { isPad: isPad || pad !== undefined });
     const signedRequest = parseSignature(read.text(fields.transaction)) ? text : undefined;
     if (recent?.earlyResult) {
       this.end(row, recent.earlyResult);
@@ -217,7 +217,7 @@ export class CommandLog {
     const fleetActions = (recent.fleetActions ?? 0) + 1;
     if (fleetActions > MAX_FLEET_ACTIONS) return;
     this.remember(key, { ...recent, fleetActions });
-    this.end(this.begin({ ...action, by: FLEET_MANAGER, reason: null }, false), result);
+    this.end(this.begin({ ...action, by: FLEET_MANAGER, reason: null }, { isPad: false }), result);
   }
 
   private remember(key: string, exchange: Exchange): void {

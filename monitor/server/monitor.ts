@@ -132,7 +132,8 @@ export class Monitor {
       ports,
       replyWithinMs: options.replyWithinMs,
       signer: options.signer,
-      publish: (topic, payload) => this.publishCommand(topic, utf8.encode(payload), false),
+      publish: (topic, payload) =>
+        this.publishCommand(topic, utf8.encode(payload), { retain: false }),
       onStopAccepted: (id) => options.notifier?.onStopAccepted(id),
     });
     this.commandLog =
@@ -199,7 +200,10 @@ export class Monitor {
     const { verb, member } = request;
     log.info(requestText({ ...request, by }));
     const view = this.view();
-    const row = this.commandLog?.begin({ ...request, by }, Object.hasOwn(view.pads, member));
+    const row = this.commandLog?.begin(
+      { ...request, by },
+      { isPad: Object.hasOwn(view.pads, member) },
+    );
     history?.flush();
     const result = await this.execute(request, by, view);
     const outcome = result.outcome === 'unknown' ? 'refused' : result.outcome;
@@ -221,7 +225,7 @@ export class Monitor {
     if (verb === 'looked') {
       const stateT = this.recorder.stateTimeOf(member);
       const publish = (topic: Uint8Array, payload: Uint8Array): boolean =>
-        this.publishCommand(Buffer.from(topic).toString(), payload, true);
+        this.publishCommand(Buffer.from(topic).toString(), payload, { retain: true });
       return acknowledge(view, member, { atMs: this.wallMs(), by, stateT }, { publish });
     }
     const caveat = this.options.fold.caveatOf(request);
@@ -234,7 +238,7 @@ export class Monitor {
     this.closed = true;
     for (const stop of this.stops) stop();
     this.commander.close();
-    this.publish(this.topic('health'), utf8.encode(this.offline()), true);
+    this.publish(this.topic('health'), utf8.encode(this.offline()), { retain: true });
     await this.link.close();
     this.options.history?.close();
   }
@@ -287,7 +291,9 @@ export class Monitor {
         ? pagesOf(reply, ports.newTransaction())
         : [JSON.stringify(reply)];
       for (const text of texts)
-        this.publish(logbookReplyTopic(swarm, request.client), utf8.encode(text), false);
+        this.publish(logbookReplyTopic(swarm, request.client), utf8.encode(text), {
+          retain: false,
+        });
     } catch (error) {
       log.warn(`cannot read the logbook of ${request.member}: ${String(error)}`);
     }
@@ -348,7 +354,7 @@ export class Monitor {
     const gapMs = this.isStateDirty ? changedGapMs : REPUBLISH_STATE_MS;
     if (Math.abs(nowMs - this.statePublishedMs) < gapMs) return;
     const state = boundedState(view);
-    if (state === null || !this.publish(this.topic('state'), state, true)) return;
+    if (state === null || !this.publish(this.topic('state'), state, { retain: true })) return;
     this.isStateDirty = false;
     this.statePublishedMs = nowMs;
   }
@@ -375,7 +381,7 @@ export class Monitor {
       history: history?.status() ?? null,
       atMs: this.wallMs(),
     });
-    this.publish(this.topic('health'), utf8.encode(text), true);
+    this.publish(this.topic('health'), utf8.encode(text), { retain: true });
   }
 
   /** Trims in small steps, so that messages are handled in between. */
@@ -408,12 +414,16 @@ export class Monitor {
     return `roost/${this.options.swarm}/hub/${what}`;
   }
 
-  private publishCommand(topic: string, payload: Uint8Array, retain: boolean): boolean {
+  private publishCommand(
+    topic: string,
+    payload: Uint8Array,
+    { retain }: { retain: boolean },
+  ): boolean {
     this.commandLog?.ignore(topic, payload);
-    return this.publish(topic, payload, retain);
+    return this.publish(topic, payload, { retain });
   }
 
-  private publish(topic: string, payload: Uint8Array, retain: boolean): boolean {
+  private publish(topic: string, payload: Uint8Array, { retain }: { retain: boolean }): boolean {
     return this.link.publish(utf8.encode(topic), payload, retain);
   }
 }

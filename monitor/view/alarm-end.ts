@@ -50,15 +50,17 @@ export function isOver(
   const gracesMs = RECORDS_BY_KIND.get(alarm.kind)?.map(({ graceMs = 0 }) => graceMs) ?? [0];
   // Just after connecting, an alarm is raised only because it has not lapsed yet.
   const wasConfirmed = connectedMs - absentMs > CARRIED_OVER_MS;
-  return hasEvidence(
-    alarm,
-    view,
-    wasConfirmed || connectedMs >= REDETECT_MS + Math.max(...gracesMs),
-  );
+  return hasEvidence(alarm, view, {
+    isSettled: wasConfirmed || connectedMs >= REDETECT_MS + Math.max(...gracesMs),
+  });
 }
 
 /** `isSettled` means that the monitor would have detected the alarm's condition by now. */
-function hasEvidence(alarm: AlarmView, view: SwarmView, isSettled: boolean): boolean {
+function hasEvidence(
+  alarm: AlarmView,
+  view: SwarmView,
+  { isSettled }: { isSettled: boolean },
+): boolean {
   const { kind, zone } = alarm;
   if (kind === 'broker-down') return true;
   const isAboutMember = kind === 'member-silent' || SELF_REPORTED.has(kind);
@@ -87,7 +89,11 @@ function hasEvidence(alarm: AlarmView, view: SwarmView, isSettled: boolean): boo
 
 /** A member or zone that is back keeps its alarm for a while, to group what it has caused. */
 export function isRecovering(alarm: AlarmView, view: SwarmView): boolean {
-  return alarm.kind === 'member-silent' && view.broker.up && hasEvidence(alarm, view, false);
+  return (
+    alarm.kind === 'member-silent' &&
+    view.broker.up &&
+    hasEvidence(alarm, view, { isSettled: false })
+  );
 }
 
 /** Removing a robot and switching it off does not move it. */

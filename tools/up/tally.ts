@@ -6,7 +6,7 @@
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { listedRobots } from '../../src/protocol/index.ts';
 import type { EventRecord } from '../../src/runtime/trace.ts';
-import { Stays } from './stays.ts';
+import { OverlapCounter } from './overlaps.ts';
 
 export interface Summary {
   readonly seconds: number;
@@ -32,7 +32,7 @@ export class Tally {
   /** The zone of each robot that runs here. Other robots have clocks that cannot be compared. */
   private readonly zones: ReadonlyMap<string, string>;
   private readonly epochs = new Map<string, number>();
-  private readonly stays = new Map<unknown, Stays>();
+  private readonly stays = new Map<unknown, OverlapCounter>();
   private readonly isJudged: boolean;
   private leaders = 0;
   private tokens = 0;
@@ -52,7 +52,7 @@ export class Tally {
     for (const id of this.zones.keys()) this.entries.set(id, 0);
     this.isJudged = zones.every(({ telemetry }) => !telemetry?.gateway);
     const pads = zones.flatMap(({ roster }) => roster.pads);
-    for (const { id } of pads) this.stays.set(id, new Stays());
+    for (const { id } of pads) this.stays.set(id, new OverlapCounter());
   }
 
   event(record: EventRecord): void {

@@ -10,8 +10,10 @@ import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
 import { listedRobots } from '../../../src/protocol/index.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
 import { adoptPlans } from '../../../tools/members/adopt-plans.ts';
+import type { Confirm } from '../../../tools/members/ask-leader.ts';
 import { askSwarm } from '../../../tools/members/ask-swarm.ts';
 import { planForStates } from '../../../tools/members/plan.ts';
+import { failureText, reconcileMembers } from '../../../tools/members/reconcile.ts';
 import { assumingConsent, replacesLocalRobots } from '../../../tools/members/unattended.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
 import { readyBrokers } from '../../../tools/up/brokers.ts';
@@ -21,7 +23,6 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { confirmation } from '../../terminal/confirm.ts';
 import { say } from '../../terminal/say.ts';
 import { onFile } from '../../terminal/shell.ts';
-import { updateMembers } from './members.ts';
 import { openPage } from './page.ts';
 import { endWith, runSwarm } from './run-swarm.ts';
 
@@ -169,4 +170,39 @@ function needMemory(members: number): void {
       'list the members to start, or select one zone with --set zone=NAME',
     EXIT.config,
   );
+}
+
+interface UpRun {
+  readonly zones: readonly SwarmConfig[];
+  readonly started: readonly string[];
+  readonly yes: boolean;
+  readonly report: (text: string) => void;
+  /** Stops the members. */
+  readonly stop: () => void;
+}
+
+/**
+ * Resolves to the error to exit with if `--yes` has left robots unable to charge. The members keep
+ * running as long as any robot can use them.
+ */
+async function updateMembers(run: UpRun): Promise<ExitError | null> {
+  const { started, yes, report } = run;
+  // The screen has the keyboard by now, so only --yes can confirm a repair.
+  const confirm: Confirm = async () => (yes ? 'yes' : 'unasked');
+  const zones = run.zones.filter(({ boards }) => started.some((id) => boards.has(id)));
+  const failures: string[] = [];
+  let isUseless = true;
+  for (const zone of zones) {
+    const result = await reconcileMembers(zone, { started, confirm, say: report });
+    const { problems, stranded } = result;
+    isUseless &&= listedRobots(zone.roster).every(({ id }) => stranded.includes(id));
+    if (stranded.length === 0) for (const { text } of problems) report(`warning: ${text}`);
+    else {
+      failures.push(failureText(result));
+      report(`${yes ? 'error' : 'warning'}: ${failureText(result)}`);
+    }
+  }
+  if (!yes || failures.length === 0) return null;
+  if (isUseless) run.stop();
+  return new ExitError(failures.join('\n'), EXIT.timeout);
 }

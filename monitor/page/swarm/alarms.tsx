@@ -143,7 +143,7 @@ function Advice({ group: { cause, consequences }, store, access }: GroupProps) {
   const [effect, ...effects] = cause.effects ?? [];
   const shown = isBrief ? urgent.filter(({ code }) => code !== 'robot-left-on-pad') : consequences;
   const fix = (
-    <p class="alarm-mend">
+    <p class="alarm-advice">
       <strong>What to do:</strong> <Fix text={cause.mend} /> <AlarmHelp code={cause.code} />
     </p>
   );

@@ -1,10 +1,10 @@
 /** The battery's part of a robot's panel. */
 import { useRef } from 'preact/hooks';
+import { formatDuration } from '../../view/format.ts';
 import { isCurrent } from '../../view/members.ts';
 import type { RobotView } from '../../view/view.ts';
 import type { Access } from '../access.ts';
 import type { Store } from '../store.ts';
-import { learnedLines, statedLines, suggestedSetting } from './battery-text.ts';
 import type { CommandOption } from './command-options.ts';
 import { CommandButtons } from './commands.tsx';
 import { Fact, PanelFacts } from './facts.tsx';
@@ -70,4 +70,42 @@ function Lines({
       ))}
     </Fact>
   );
+}
+
+const GAUGES = { voltage: 'Voltage gauge', fuel: 'Fuel gauge' } as const;
+
+const duration = (seconds: number) => formatDuration(1000 * seconds);
+const present = (lines: readonly unknown[]) => lines.filter((line) => typeof line === 'string');
+
+/** What is stated and learned about a robot's battery, in plain words. */
+function statedLines({ batteryFacts = {} }: RobotView): string[] {
+  const { gauge, gaugeFrom, statedChargeSeconds } = batteryFacts;
+  return present([
+    gauge && gaugeFrom === 'file' && GAUGES[gauge],
+    gauge && gaugeFrom === 'body' && `${GAUGES[gauge]} (reported by the robot)`,
+    statedChargeSeconds && `Charges from empty in ${duration(statedChargeSeconds)}`,
+  ]);
+}
+
+function learnedLines({ batteryFacts = {}, runSeconds, chargeSeconds }: RobotView): string[] {
+  const { gauge, gaugeFrom, statedChargeSeconds, estimatedChargeSeconds, fullPercent } =
+    batteryFacts;
+  // Unless a fuel gauge has measured it, `chargeSeconds` may only repeat the stated time.
+  const isMeasured = !statedChargeSeconds || (gauge === 'fuel' && runSeconds);
+  const learnedSeconds =
+    (gauge !== 'fuel' && estimatedChargeSeconds) || (isMeasured && chargeSeconds);
+  return present([
+    gauge && gaugeFrom === 'learned' && GAUGES[gauge],
+    learnedSeconds && `Charges from empty in ${duration(learnedSeconds)}`,
+    runSeconds && `Runs for ${duration(runSeconds)} when full`,
+    fullPercent && `Full at ${Math.round(fullPercent)} %`,
+  ]);
+}
+
+/** The swarm file's line for a robot that times its charges by an estimate; otherwise null. */
+function suggestedSetting({ batteryFacts = {} }: RobotView): string | null {
+  const { gauge, statedChargeSeconds, estimatedChargeSeconds } = batteryFacts;
+  if (gauge !== 'voltage' || statedChargeSeconds || !estimatedChargeSeconds) return null;
+  const minutes = Math.max(1, Math.floor(estimatedChargeSeconds / 60));
+  return `battery: { gauge: voltage, charge: ${minutes}m, measured: true }`;
 }

@@ -16,7 +16,7 @@ import {
 import type { AlarmView, PadView, RobotView, SwarmView } from '../../view/view.ts';
 import type { CommandRequest } from '../../view/wire.ts';
 
-export type Verb = CommandRequest['verb'];
+export type PageCommandName = CommandRequest['verb'];
 
 export interface CommandText {
   readonly title: string;
@@ -29,7 +29,7 @@ export interface CommandText {
   readonly request?: Partial<CommandRequest>;
 }
 
-export type CommandOption = readonly [Verb, CommandText];
+export type CommandOption = readonly [PageCommandName, CommandText];
 
 export const SHORTEST_REASON = 3;
 export const LONGEST_REASON = 200;
@@ -88,7 +88,7 @@ function removalText(robot: string, place: string): CommandText {
 }
 
 export interface FleetCommand extends CommandText {
-  readonly verb: Verb;
+  readonly verb: PageCommandName;
   readonly ids: readonly string[];
 }
 
@@ -103,7 +103,12 @@ export function fleetCommands(listed: readonly RobotView[]): FleetCommand[] {
   const toResume = parked.filter((robot) => !inRepair.includes(robot));
   const note = (label: string, some: readonly RobotView[]) =>
     some.length === 0 ? '' : ` ${label}: ${formatList(some.map(({ id, name = id }) => name))}.`;
-  const command = (verb: Verb, label: string, some: readonly RobotView[], does: string) => ({
+  const command = (
+    verb: PageCommandName,
+    label: string,
+    some: readonly RobotView[],
+    does: string,
+  ) => ({
     verb,
     ids: some.map(({ id }) => id),
     title: verb === 'park' ? 'Park all' : 'Return all to work',
@@ -155,9 +160,9 @@ export function protocolCommands(robot: RobotView): readonly CommandOption[] {
 }
 
 /** Keeps the commands that have a text. */
-function offered(texts: Partial<Record<Verb, CommandText | false>>): CommandOption[] {
+function offered(texts: Partial<Record<PageCommandName, CommandText | false>>): CommandOption[] {
   return Object.entries(texts).flatMap(([verb, text]) =>
-    text ? [[verb as Verb, text] as const] : [],
+    text ? [[verb as PageCommandName, text] as const] : [],
   );
 }
 

@@ -13,8 +13,8 @@ import {
   type CommandText,
   commandsTo,
   LONGEST_REASON,
+  type PageCommandName,
   SHORTEST_REASON,
-  type Verb,
 } from './command-options.ts';
 
 export { answersTo } from './command-options.ts';
@@ -103,7 +103,7 @@ export function CommandButtons({ member, store, access, choices }: ButtonsProps)
     if (asking !== null && chosen === null && !busy) setAsking(null);
   }, [asking, chosen === null, busy]);
 
-  const send = async (verb: Verb, commandText: CommandText, reason: string | null) => {
+  const send = async (verb: PageCommandName, commandText: CommandText, reason: string | null) => {
     setBusy(true);
     setOutcome({ ok: true, text: 'Sending...' });
     const { title, request, done = `${title}: accepted` } = commandText;

@@ -12,7 +12,7 @@ import { type AlarmId, fixFields } from '../alarm-records.ts';
 import type { AlarmView } from '../view.ts';
 import type { Condition } from './condition.ts';
 
-interface Entry {
+interface TrackedCondition {
   condition: Condition;
   readonly firstSeenMs: number;
   lastSeenMs: number;
@@ -20,7 +20,7 @@ interface Entry {
   isCurrent: boolean;
   /** Null until the alarm is raised. */
   sinceMs: number | null;
-  root: Entry | null;
+  root: TrackedCondition | null;
   shown: AlarmView | null;
 }
 
@@ -31,7 +31,7 @@ const MAX_DELAY_MS = 30_000;
 const MAX_DEPTH = 5;
 
 export class AlarmBoard {
-  private readonly entries = new Map<AlarmId, Entry>();
+  private readonly entries = new Map<AlarmId, TrackedCondition>();
   private raisedCount = 0;
 
   /**
@@ -100,7 +100,7 @@ export class AlarmBoard {
     return hasRaised;
   }
 
-  private rootOf(entry: Entry, depth = 0): Entry | null {
+  private rootOf(entry: TrackedCondition, depth = 0): TrackedCondition | null {
     if (depth === MAX_DEPTH) return null;
     for (const id of entry.condition.causes ?? []) {
       const cause = this.entries.get(id);
@@ -118,7 +118,7 @@ export class AlarmBoard {
     const all = [...this.entries.values()];
     const roots = new Map(all.map((entry) => [entry, this.rootOf(entry)]));
     const explaining = new Set(all.map((entry) => (entry.isCurrent ? roots.get(entry) : null)));
-    const isRecovered = (entry: Entry) =>
+    const isRecovered = (entry: TrackedCondition) =>
       entry.condition.mode === 'recovering' && !explaining.has(entry);
     for (const entry of all) {
       const found = roots.get(entry);
@@ -135,7 +135,7 @@ export class AlarmBoard {
   /** Updates the views of the raised alarms, and returns whether any has changed. */
   private show(): boolean {
     const raised = [...this.entries.values()].filter(({ sinceMs }) => sinceMs !== null);
-    const critical = new Set<Entry | null>();
+    const critical = new Set<TrackedCondition | null>();
     for (const entry of raised)
       if (entry.condition.severity === 'critical') critical.add(entry).add(entry.root);
     let changed = raised.length !== this.raisedCount;

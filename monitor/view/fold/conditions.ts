@@ -11,22 +11,22 @@ import { isUnconfirmed, type PadFacts, type RobotFacts } from './facts.ts';
 import { leftBehind } from './left-behind.ts';
 import { deferInMaintenance } from './maintenance.ts';
 import { clockDrift, ownAlarms } from './member-conditions.ts';
-import { mixedUpPads, updateMixUps } from './mixed-up-pads.ts';
 import { offlineCondition, outageCondition } from './offline-conditions.ts';
-import { overload } from './overload.ts';
 import {
   longStay,
+  mixedUpPads,
   noCharge,
   outOfService,
   overlap,
   stalledQueue,
+  updateMixUps,
   updateStall,
 } from './pad-conditions.ts';
 import { unansweredRobot, unansweringPad, updatePassedOver } from './radio-conditions.ts';
 import { unheardRobots } from './unheard-robots.ts';
 import { criticalBattery, refusedWait } from './wait-conditions.ts';
 import { ZoneAnalysis } from './zone-analysis.ts';
-import { blameFork, zoneConditions } from './zone-conditions.ts';
+import { blameFork, overload, zoneConditions } from './zone-conditions.ts';
 
 type Check<Member> = (member: Member, zone: ZoneAnalysis) => Condition | null;
 

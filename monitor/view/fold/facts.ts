@@ -148,7 +148,7 @@ export interface RobotFacts extends MemberFacts {
   chargeEnd?: { readonly secondsLeft: number; readonly atMs: number } | undefined;
   /** It keeps working while it is in a queue. */
   working: boolean;
-  stay: Stay | null;
+  stay: ReportedStay | null;
   /** The robot's last pad, until it reports being elsewhere. This outlasts any lease. */
   lastPad: string | null;
   /** Another robot has used `lastPad` while this one was down. */
@@ -176,7 +176,7 @@ export interface RobotFacts extends MemberFacts {
 }
 
 /** A robot's stay on a pad, as the robot reports it. */
-export interface Stay {
+export interface ReportedStay {
   readonly pad: string;
   readonly fence: FencePair | null;
   readonly sinceMs: number;
@@ -196,7 +196,7 @@ export interface Stay {
 export interface PendingRequest {
   readonly pad: string;
   readonly sinceMs: number;
-  /** As in `Stay`. */
+  /** As in `ReportedStay`. */
   mono: number | null;
   readonly urgency: number | null;
 }

@@ -1,7 +1,7 @@
 /** Decides which robots and pads belong to a zone, from the rosters that its members publish. */
 import { isDown, isLive, isUnconfirmed, isUp, type MemberFacts, type ZoneFacts } from './facts.ts';
-import { forkAmong } from './forks.ts';
 import { markPadsDirty, type Registry } from './registry.ts';
+import { alarmOf, FORK_CODE } from './take-alarms.ts';
 
 type Roster = MemberFacts['roster'];
 
@@ -71,4 +71,18 @@ function belongs(one: MemberFacts, roster: Roster): boolean {
   if (kind === 'pads' || Object.hasOwn(robots, id)) return claimsMembership || isDown(one);
   // Visitors are in no roster.
   return !expected && claimsMembership;
+}
+
+/** `witnesses` are the running members, or all of them if none runs. */
+function forkAmong(witnesses: readonly MemberFacts[]): ZoneFacts['fork'] {
+  if (witnesses.some((one) => alarmOf(one, FORK_CODE))) return 'heard';
+  const names = new Map<number | undefined, string>();
+  for (const one of witnesses) {
+    const { history } = one;
+    const version = one.roster?.version;
+    if (history === null || isUnconfirmed(one)) continue;
+    if ((names.get(version) ?? history) !== history) return 'unheard';
+    names.set(version, history);
+  }
+  return null;
 }

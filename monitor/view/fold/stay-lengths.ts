@@ -7,7 +7,13 @@ import { MAX_PADS } from '../../../src/protocol/index.ts';
 import { SETTLE_MS } from '../../../src/roles/charging/index.ts';
 import { MIN_REAL_VISIT_SETTLES } from '../../../src/roles/index.ts';
 import type { MemberState } from '../telemetry.ts';
-import { type FencePair, isSameFence, type PadFacts, type RobotFacts, type Stay } from './facts.ts';
+import {
+  type FencePair,
+  isSameFence,
+  type PadFacts,
+  type ReportedStay,
+  type RobotFacts,
+} from './facts.ts';
 import type { Registry } from './registry.ts';
 
 const MAX_STAYS = 16;
@@ -39,7 +45,12 @@ export function stopStayTimer(
   return atMs - admission.atMs;
 }
 
-export function recordLength(pad: PadFacts, robot: RobotFacts, stay: Stay, endMs: number): void {
+export function recordLength(
+  pad: PadFacts,
+  robot: RobotFacts,
+  stay: ReportedStay,
+  endMs: number,
+): void {
   if (!stay.isWhole) return;
   stay.isWhole = false;
   pad.pastStays.push({ robot: robot.id, ms: Math.max(0, endMs - stay.sinceMs) });

@@ -17,8 +17,8 @@ import {
   isSameFence,
   type MemberFacts,
   type PadFacts,
+  type ReportedStay,
   type RobotFacts,
-  type Stay,
 } from './facts.ts';
 import type { Registry } from './registry.ts';
 import { recordLength } from './stay-lengths.ts';
@@ -107,7 +107,7 @@ export function forgetStayClock(robot: RobotFacts): void {
   robot.stay &&= { ...robot.stay, mono: null };
 }
 
-function beginStay(registry: Registry, robot: RobotFacts, pad: PadFacts, stay: Stay): void {
+function beginStay(registry: Registry, robot: RobotFacts, pad: PadFacts, stay: ReportedStay): void {
   if (robot.stay) endStay(registry, robot, null);
   robot.stay = stay;
   if (pad.corridor) robot.corridors.add(pad.id);
@@ -269,7 +269,7 @@ export function admitted(registry: Registry, pad: PadFacts): string | null | und
 /** Ends expired stays and returns the pad's current occupant. */
 export function occupantOf(registry: Registry, pad: PadFacts, nowMs: number) {
   const lease = admitted(registry, pad);
-  let newest: { readonly robot: RobotFacts; readonly stay: Stay } | null = null;
+  let newest: { readonly robot: RobotFacts; readonly stay: ReportedStay } | null = null;
   for (const id of pad.guests) {
     const robot = registry.robots.get(id);
     if (!robot?.stay) continue;
@@ -290,7 +290,7 @@ export function occupantOf(registry: Registry, pad: PadFacts, nowMs: number) {
 
 function isOver(
   robot: RobotFacts,
-  { untilMs, leaseMs }: Stay,
+  { untilMs, leaseMs }: ReportedStay,
   lease: string | null | undefined,
   nowMs: number,
 ): boolean {

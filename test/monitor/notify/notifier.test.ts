@@ -1,8 +1,8 @@
 /** What an owner is told, and when, in virtual time. */
 
 import { describe, expect, it } from 'vitest';
-import { discordFailure } from '../../../monitor/notify/discord.ts';
 import type { Failure } from '../../../monitor/notify/outbox.ts';
+import { discordFailure } from '../../../monitor/notify/webhook.ts';
 import { isCampaign } from '../../support/campaign.ts';
 import { MonitorStage } from '../server/stage.ts';
 import { alarm, BACK, NotifierStage } from './stage.ts';

@@ -94,7 +94,7 @@ test('an alarm opens its row of the manual, and its fix opens the section that i
   onTestFinished(close);
   for (const [index, id] of ['retention', 'no-charge'].entries()) {
     await page.goto(alarmed.url);
-    await page.locator('.alarm-mend a').nth(index).click();
+    await page.locator('.alarm-advice a').nth(index).click();
     expect(await page.locator(':target').getAttribute('id')).toBe(id);
     await page.waitForLoadState();
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);

@@ -3,7 +3,10 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { interpretResponse } from '../../../../monitor/page/command-answer.ts';
 import { NO_BROKER } from '../../../../monitor/page/live.ts';
-import { commandsTo, type Verb } from '../../../../monitor/page/swarm/command-options.ts';
+import {
+  commandsTo,
+  type PageCommandName,
+} from '../../../../monitor/page/swarm/command-options.ts';
 import type { CommandAnswer } from '../../../../monitor/view/wire.ts';
 import { pastDay } from '../../../monitor/page/sample.ts';
 import {
@@ -60,7 +63,7 @@ const isUp = (up: 'yes' | 'no') => page.locator(`main[data-live="${up}"]`).waitF
 const hasFocus = (selector: string) =>
   page.evaluate(`document.activeElement.matches('${selector}')`);
 const dialog = () => page.getByRole('dialog');
-const verb = (name: Verb) => dialog().locator(`[data-verb="${name}"]`);
+const verb = (name: PageCommandName) => dialog().locator(`[data-verb="${name}"]`);
 const form = () => dialog().locator('.confirm');
 const submit = (within: Locator) => within.locator('[type="submit"]').click();
 const outcome = (ok: 'yes' | 'no') => dialog().locator(`.outcome[data-ok="${ok}"]`);
@@ -90,7 +93,7 @@ async function confirm(): Promise<void> {
 }
 
 /** Opens a command's form, and checks that it explains the command. */
-async function choose(id: string, name: Verb): Promise<void> {
+async function choose(id: string, name: PageCommandName): Promise<void> {
   await verb(name).click();
   const { robots, pads } = monitor.view;
   const { does } = new Map(commandsTo(robots[id] ?? pads[id]!, String)).get(name)!;

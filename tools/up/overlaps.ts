@@ -5,7 +5,7 @@
 
 import type { EventRecord } from '../../src/runtime/trace.ts';
 
-interface Stay {
+interface LeaseSpan {
   readonly robot: string;
   readonly fromMs: number;
   /** The end of the lease, until the robot reports that it has left. */
@@ -16,8 +16,8 @@ interface Stay {
 /** Events about older stays are ignored. */
 const KEPT = 16;
 
-export class Stays {
-  private readonly stays: Stay[] = [];
+export class OverlapCounter {
+  private readonly stays: LeaseSpan[] = [];
   private counted = 0;
 
   /** Takes a robot's `enter`, `renew` or `exit` event. */
@@ -52,7 +52,7 @@ export class Stays {
   }
 }
 
-function overlaps({ robot, fromMs, untilMs }: Stay, others: readonly Stay[]): number {
+function overlaps({ robot, fromMs, untilMs }: LeaseSpan, others: readonly LeaseSpan[]): number {
   return others.filter(
     (other) => other.robot !== robot && other.fromMs < untilMs && fromMs < other.untilMs,
   ).length;
