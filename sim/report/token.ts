@@ -134,7 +134,7 @@ export function waitsOf(records: readonly TraceRecord[], endMs: number): readonl
     const { mono: atMs, from, event } = record;
     const robot = isOfWorld(record, 'down') ? (textOf(record, 'member') ?? from) : from;
     const pad = textOf(record, 'pad') ?? '';
-    tracker.note(robot, { event, atMs, pad, phase: textOf(record, 'phase'), record: index });
+    tracker.note(robot, { event, atMs, pad, phase: record.phase, record: index });
   });
   return tracker.until(endMs).flatMap(({ robot, toMs, requests, admission }) =>
     requests.map(({ pad, atMs, record }) => ({

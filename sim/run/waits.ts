@@ -3,14 +3,14 @@
  * it stops asking. It shares no code with the monitor, so that each can check the other.
  */
 import type { Phase } from '../../src/roles/index.ts';
-import type { TraceEvent } from '../../src/runtime/trace.ts';
+import type { TraceEvent, TraceRecord } from '../../src/runtime/trace.ts';
 
 /** A robot's event, from a running swarm or from a trace. `down` is the end of its process. */
 export interface WaitEvent {
-  readonly event: string;
+  readonly event: TraceRecord['event'];
   readonly atMs: number;
   readonly pad?: string | number;
-  readonly phase?: string | null | undefined;
+  readonly phase?: TraceRecord['phase'];
 }
 
 interface Wait<Robot, Event extends WaitEvent> {

@@ -3,7 +3,7 @@
 import { useSignal } from '@preact/signals';
 import { blockers } from '../../view/blockers.ts';
 import type { ChargesAnswer } from '../../view/charges.ts';
-import { isCurrent, isUnheard, namesOf, statusOf } from '../../view/members.ts';
+import { isCurrent, isUnheard, namesOf, type RobotStatus, statusOf } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
 import type { PadView, SwarmView, WaitView } from '../../view/view.ts';
 import { lookup } from '../lookup.ts';
@@ -299,7 +299,7 @@ function QueueRow({ wait, store }: { readonly wait: WaitView; readonly store: St
   );
 }
 
-function statusIn(view: SwarmView | null, id: string): string | null {
+function statusIn(view: SwarmView | null, id: string): RobotStatus | null {
   const robot = lookup(view?.robots, id);
   return robot && statusOf(robot);
 }

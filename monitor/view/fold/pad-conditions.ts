@@ -149,7 +149,7 @@ export function noCharge(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
 }
 
 /** The reports of one docking arrive within this time, even during a Wi-Fi stall. */
-const TOGETHER_MS = 12_000;
+const SAME_DOCKING_MS = 12_000;
 
 /** Remembers a mix-up once the intended pad has had time to detect the robot. */
 export function updateMixUps(pad: PadFacts, zone: ZoneAnalysis): void {
@@ -158,7 +158,7 @@ export function updateMixUps(pad: PadFacts, zone: ZoneAnalysis): void {
   for (const id of pad.lastOn) {
     const robot = registry.robots.get(id);
     const touched = robot && touchedInstead(robot, zone);
-    if (touched && nowMs - robot.phaseSinceMs! >= TOGETHER_MS) noteMixUp(robot, pad, touched);
+    if (touched && nowMs - robot.phaseSinceMs! >= SAME_DOCKING_MS) noteMixUp(robot, pad, touched);
   }
 }
 
@@ -186,6 +186,6 @@ function touchedInstead(robot: RobotFacts, zone: ZoneAnalysis): PadFacts | undef
     (pad) =>
       alarmOf(pad, 'pad-blocked') &&
       pad.contactSinceMs !== null &&
-      Math.abs(pad.contactSinceMs - phaseSinceMs) < TOGETHER_MS,
+      Math.abs(pad.contactSinceMs - phaseSinceMs) < SAME_DOCKING_MS,
   );
 }
