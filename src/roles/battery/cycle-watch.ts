@@ -146,7 +146,8 @@ export class CycleWatch {
         lagMs: this.hidesSags ? LAG_SETTLES * settleMs : 0,
       });
     else if (isWarm) curve.note(level, this.percent ?? level, nowMs - atMs);
-    return isWorking ? workedMs + nowMs - atMs : 0;
+    // The command to work may have come only at the end of a long rest without reports.
+    return isWorking && rates.activity !== 'resting' ? workedMs + nowMs - atMs : 0;
   }
 
   private dock(isStranded: boolean, nowMs: number): void {

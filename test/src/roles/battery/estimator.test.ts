@@ -425,3 +425,12 @@ test('the work curve learns nothing from the fall within a load peak', () => {
   curve.endDischarge();
   expect(curve.meanMs).toBeNull();
 });
+
+test('the sag when work resumes after a long rest is not learned as consumption', () => {
+  const rig = new EstimatorRig(42);
+  [rig.command, rig.activity] = ['wait', 'resting'];
+  rig.read(42, 7 * MINUTE_MS);
+  [rig.command, rig.activity] = ['work', 'working'];
+  rig.ramp(42, 30, 500).at('docked').read(30, 0);
+  expect(rig.estimator.curve.meanMs).toBeNull();
+});
