@@ -39,7 +39,7 @@ describe.each(sample(Object.entries(PACKS).reverse()))('the %s pack', (_, pack) 
   });
 });
 
-test('a stated charge goes on after the robot is told to relearn', () => {
+test('a charge with a stated time continues after relearn', () => {
   const { scenario } = trialOf({ ...PACKS.resistive, measured: true }, 'steady');
   const { all } = batteryDay({ ...scenario, forMs: 360 * MINUTE_MS }, (swarm) => ({
     onDock: (host) => void swarm.schedule.after(20 * MINUTE_MS, () => host.command('relearn')),

@@ -48,20 +48,20 @@ describe('a robot that cannot dock', () => {
   });
   const during = [...stage.tally.entriesOf];
 
-  it('keeps nobody from charging, and overtakes nobody', () => {
+  it('neither blocks nor overtakes other robots', () => {
     expect(stage.swarm.failure).toBeNull();
     for (const robot of [1, 2, 3]) expect(during[robot]! - before[robot]!).toBeGreaterThan(3);
     // It tries in its turns, and in no more of them.
     expect(during[0]! - before[0]!).toBeGreaterThan(3);
   });
 
-  it('calls for a person, once in each of its lives: its battery runs empty on the way', () => {
+  it('raises one alarm per start, and runs empty on the way', () => {
     const alarms = stage.alarms(CANNOT_DOCK);
     expect(new Set(alarms)).toEqual(new Set(['r1']));
     expect(alarms.length).toBeLessThanOrEqual(stage.swarm.robots[0]!.incarnation);
   });
 
-  it('charges in its turn when it can again', () => {
+  it('charges in its turn once it can dock again', () => {
     let max = 0;
     bodyOf(stage, 0).missesNext = false;
     steps(stage, 30_000, 20, () => {
@@ -85,7 +85,7 @@ describe('a pad that breaks', () => {
   const entries = stage.tally.entries;
   stage.run(12_000);
 
-  it('gives no power, admits nobody, and is told of', () => {
+  it('gives no power, admits no robot, and raises an alarm', () => {
     const shown = pad.role!.describe();
     expect(shown).toMatchObject({ power: false });
     const { fault } = shown;
@@ -94,7 +94,7 @@ describe('a pad that breaks', () => {
     expect(stage.alarms(fault)).toEqual(['p1']);
   });
 
-  it('is left by the robot that stands on it, which tries to dock again', () => {
+  it('is left by its robot, which tries to dock again', () => {
     expect(stage.alarms(NO_CHARGE)).toEqual([]);
     const left = stage.logged.find(
       ({ robot, atMs, event }) =>
@@ -106,7 +106,7 @@ describe('a pad that breaks', () => {
     expect(left.atMs - brokenAtMs).toBeLessThan(6000);
   });
 
-  it('is used again when it is mended, by all', () => {
+  it('is used by all robots again after its repair', () => {
     stage.injector.inject({ do: 'heal', atMs: stage.schedule.nowMs });
     const since = [...stage.tally.entriesOf];
     stage.run(40_000);
@@ -125,7 +125,7 @@ describe('a gauge that is lost', () => {
   stage.injector.inject({ do: 'lose-gauge', atMs, member: 'r2', forMs: 5000 });
   stage.run(1000);
 
-  it('parks its robot, which does not wait any more', () => {
+  it('parks its robot, which leaves the queue', () => {
     expect(stage.swarm.robots[1]!.role!.describe()).toMatchObject({
       phase: 'parked',
       battery: null,
@@ -138,7 +138,7 @@ describe('a gauge that is lost', () => {
     expect(stage.tally.entriesOf[1]).toBe(entries);
   });
 
-  it('and lets it go on when it is there again', () => {
+  it('lets its robot resume when the reading returns', () => {
     const entries = stage.tally.entriesOf[1]!;
     stage.run(40_000);
     expect(stage.tally.entriesOf[1]).toBeGreaterThan(entries);

@@ -45,7 +45,7 @@ describe.each(['controller', 'robots'] as const)('a corridor that the %s guard',
   const stage = begin({ guard });
   stage.run(60_000);
 
-  it('is taken after the pad, given back on it, and taken again to leave', () => {
+  it('is acquired after the pad, released on docking, and acquired again to leave', () => {
     const [pad] = stage.of('r1');
     const id = pad!.slice('enter '.length);
     expect(stage.of('r1').slice(0, 11)).toEqual([
@@ -63,7 +63,7 @@ describe.each(['controller', 'robots'] as const)('a corridor that the %s guard',
     ]);
   });
 
-  it('lets everybody through', () => {
+  it('lets every robot through', () => {
     expect(stage.swarm.failure).toBeNull();
     // Two hours of its own time are twelve seconds here.
     for (const robot of ['r1', 'r2', 'r3', 'r4'])

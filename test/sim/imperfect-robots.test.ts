@@ -104,7 +104,7 @@ describe('a robot that does not obey', () => {
     expect(hasDocked(second)).toBe(true);
   });
 
-  test('ignore-stop: it works on, and drains its battery', () => {
+  test('ignore-stop: it keeps working, and drains its battery', () => {
     const blank = 'at: 40m, blank-gauge: r1, for: 30m';
     const stopped = play([blank], '71m').first;
     const ignoring = play(['at: 39m, ignore-stop: r1', blank], '71m').first;
@@ -173,7 +173,7 @@ describe('a robot that misreports', () => {
     expect(first.exits.at(-1)).toEqual(CHARGED);
   });
 
-  test('jump-gauge: the charge is measured on when the jump ends on the pad', () => {
+  test('jump-gauge: the charge continues when the jump ends on the pad', () => {
     const { first } = play(['at: 12s, jump-gauge: r1, by: 60, for: 35m'], '80m');
     expect(first.exits.at(-1)).toEqual(CHARGED);
   });
@@ -218,7 +218,7 @@ describe('--faults bodies', () => {
     expect(ALL_FAULTS).not.toContain('bodies');
   });
 
-  test.each([2, 4])('seed %i keeps every promise, alone and with all', (seed) => {
+  test.each([2, 4])('seed %i violates no guarantee, with or without the other faults', (seed) => {
     for (const names of [['bodies'], ['all', 'bodies']] as const)
       expect(run(scenarioOf(seed, names), { crypto: nodeCrypto }).failure).toBeNull();
   });

@@ -27,11 +27,11 @@ function maxVersions(parts: Partial<Scenario>): number {
 }
 
 describe.each(['controller', 'robots'] as const)('guard: %s', (guard) => {
-  test('with every fault there is', () => {
+  test('roster changes violate no guarantee under all faults', () => {
     expect(maxVersions({ guard, faults: [...ALL_FAULTS, 'change-members'] })).toBeGreaterThan(5);
   });
 
-  test('while members cannot hear each other', () => {
+  test('roster changes violate no guarantee while members cannot hear each other', () => {
     const faults = ['crash', 'partition', 'one-way', 'change-members'] as const;
     expect(maxVersions({ guard, faults })).toBeGreaterThan(5);
   });

@@ -19,13 +19,10 @@ const mean = (values: readonly number[]) =>
   values.reduce((sum, value) => sum + value, 0) / values.length;
 
 // Pollaczek and Khinchine: the mean wait for a server that takes the same time for each, rho S / 2 (1 - rho).
-test.each([0.3, 0.7])(
-  'first come, first served at load %d: the mean of queueing theory',
-  (load) => {
-    const expected = (load * FRAME_MS) / (2 * (1 - load));
-    expect(mean(waits(load, false)) / expected).toBeCloseTo(1, 1);
-  },
-);
+test.each([0.3, 0.7])('the mean FIFO delay at load %d matches queueing theory', (load) => {
+  const expected = (load * FRAME_MS) / (2 * (1 - load));
+  expect(mean(waits(load, false)) / expected).toBeCloseTo(1, 1);
+});
 
 test.each([false, true])('no small frame overtakes another one (priority: %s)', (priority) => {
   const schedule = new Schedule();
@@ -40,7 +37,7 @@ test.each([false, true])('no small frame overtakes another one (priority: %s)', 
 });
 
 // What is left of the frame on the wire: none is there for 1 - rho of the time, else half of it in the mean.
-test.each([0.3, 0.7])('with priority at load %d: never more than one frame', (load) => {
+test.each([0.3, 0.7])('with priority at load %d, the delay is at most one frame', (load) => {
   const all = waits(load, true);
   expect(Math.max(...all)).toBeLessThan(FRAME_MS);
   expect(mean(all) / ((load * FRAME_MS) / 2)).toBeCloseTo(1, 1);

@@ -85,13 +85,13 @@ describe('a command', () => {
     ['garbage r1 99999'],
     ['firmware r1'],
     ['stats now'],
-  ])('%s: what is wrong with it', (line) => {
+  ])('%s is rejected with a reason', (line) => {
     const parsed = parseCommand(line, NAMES);
     expect(parsed.do).toBe('none');
     expect((parsed as { wrong: string }).wrong).toMatchSnapshot();
   });
 
-  test('nobody to do it to', () => {
+  test('is rejected if it has no possible target', () => {
     const names = { ...NAMES, switches: [] };
     expect(parseCommand('power p2 on', names)).toMatchInlineSnapshot(`
       {
@@ -101,7 +101,7 @@ describe('a command', () => {
     `);
   });
 
-  test('all of them stand in the help', () => {
+  test('is always listed in the help', () => {
     for (const verb of [
       ...['relay', 'feedback', 'contact', 'amps', 'ina219', 'battery', 'charge', 'miss', 'aim'],
       ...['put', 'take', 'power', 'unplug', 'cut', 'plug', 'garbage', 'reset', 'hang', 'resume'],
@@ -124,7 +124,7 @@ const STATISTICS: Statistics = {
   pads: [{ id: 'p1', closures: 2, closedMs: 1234.5 }],
 };
 
-describe('what is told', () => {
+describe('the output', () => {
   test.each<[happening: BoardEmulatorEvent]>([
     [{ event: 'relay', board: 'p1', closed: true }],
     [{ event: 'relay', board: 'p1', closed: false }],
@@ -156,13 +156,13 @@ describe('what is told', () => {
     });
   });
 
-  test('what all boards have missed', () => {
+  test('reports the time that the emulation skipped', () => {
     expect(textLine({ event: 'missed', ms: 120 }, 4812.4)).toMatchInlineSnapshot(
       `"    4.812  this machine is overloaded: the emulation skipped 120 ms"`,
     );
   });
 
-  test('which boards are ready, and where', () => {
+  test('lists the ready boards and their ports', () => {
     const boards = [
       { id: 'r1', role: 'robot', path: '/tmp/r1' },
       { id: 'p1', role: 'pad', path: '/tmp/p1' },
@@ -170,7 +170,7 @@ describe('what is told', () => {
     expect(textLine({ event: 'ready', boards }, 0)).toBe('r1  /tmp/r1\np1  /tmp/p1');
   });
 
-  test('an answer as it is, and the statistics at the end', () => {
+  test('prints answers unchanged, and statistics at the end', () => {
     expect(textLine({ event: 'answer', command: 'x', ok: false, text: 'no' }, 0)).toBe('no');
     expect(textLine({ event: 'end', statistics: STATISTICS }, 0)).toMatchInlineSnapshot(`
       "61.0 s, 1 robot collision

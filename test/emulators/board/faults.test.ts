@@ -29,7 +29,7 @@ function sceneOf(robot = 'robot-uno') {
   return { scene, world, type, pass, drive, robot: scene.robot('r1'), pad: scene.pad('p1') };
 }
 
-test('put, take: somebody carries a robot; one pad is for one robot', () => {
+test('put and take move a robot, and a pad holds only one', () => {
   const { type, robot, scene } = sceneOf();
   expect(type('put r1 p1')).toMatchInlineSnapshot(`"r1 is on p1"`);
   expect(robot.track.touches).toBe('p1');
@@ -53,7 +53,7 @@ test('put, take: somebody carries a robot; one pad is for one robot', () => {
   ]);
 });
 
-test('power: a pad without a board gives it from the start, until it is taken', () => {
+test('power switches off a pad without a board, which starts powered', () => {
   const { type, pass, scene } = sceneOf();
   pass(50);
   type('put r2 p2');
@@ -68,7 +68,7 @@ test('power: a pad without a board gives it from the start, until it is taken', 
   ]);
 });
 
-test('relay: welded it has power at once; whole again it has none', () => {
+test('a welded relay powers the pad until it is repaired', () => {
   const { type, pad, scene } = sceneOf();
   expect(type('relay p1 welded')).toMatchInlineSnapshot(`"the relay of p1 is welded"`);
   expect(pad.relay.isClosed).toBe(true);
@@ -79,7 +79,7 @@ test('relay: welded it has power at once; whole again it has none', () => {
   expect(pad.relay.isClosed).toBe(false);
 });
 
-test('contact, feedback: of a robot, of a pad, of a relay', () => {
+test('contact and feedback set the defects of contacts and relays', () => {
   const { type, world, robot, pad } = sceneOf();
   type('contact r1 closed');
   expect(robot.dock.isClosed(world.nowMs)).toBe(true);
@@ -96,7 +96,7 @@ test('contact, feedback: of a robot, of a pad, of a relay', () => {
   ]);
 });
 
-test('amps: what flows, whatever is taken', () => {
+test('amps forces a current regardless of the load', () => {
   const { type, world, pad, pass } = sceneOf();
   type('put r1 p1');
   type('relay p1 welded');
@@ -111,7 +111,7 @@ test('amps: what flows, whatever is taken', () => {
 });
 
 describe('battery', () => {
-  test('its charge, and its sensor', () => {
+  test('sets the charge and the sensor defect', () => {
     const { type, robot } = sceneOf();
     expect(type('charge r1 40')).toMatchInlineSnapshot(`"the battery of r1 is at 40 %"`);
     expect(robot.battery.charge).toBe(0.4);
@@ -124,7 +124,7 @@ describe('battery', () => {
     );
   });
 
-  test('an INA219 that is absent, where there is one', () => {
+  test('disconnects an INA219 only on a board that has one', () => {
     const { type, scene } = sceneOf('robot-uno-ina219');
     const { devices } = scene.roster.wirings.get('r1')!;
     expect([...devices.keys()]).toEqual([0x40]);
@@ -141,7 +141,7 @@ describe('battery', () => {
   });
 });
 
-test('miss: so many times, and then it finds the contacts; aim: which pad', () => {
+test('miss fails a number of dockings, and aim selects the pad', () => {
   const { type, pass, drive, robot, scene } = sceneOf();
   expect(type('miss r1 2')).toMatchInlineSnapshot(
     `"r1 will miss the contacts on its next 2 approaches"`,

@@ -19,7 +19,7 @@ function stageWith(makeBoard: (nowMs: () => number) => StageBoard) {
   return { world, stage };
 }
 
-test('pins see every bounce of a contact, however far time is moved at once', () => {
+test('pins see every bounce of a contact, even in a large time step', () => {
   const seen: boolean[] = [];
   const { world, stage } = stageWith((nowMs) => ({
     sense: () => {
@@ -37,7 +37,7 @@ test('pins see every bounce of a contact, however far time is moved at once', ()
   expect(stage.nowMs).toBe(150);
 });
 
-test('boards go on in slices of two milliseconds at most, up to the very end', () => {
+test('boards advance to the target time in slices of at most 2 ms', () => {
   const times: number[] = [];
   const { stage } = stageWith(() => ({
     sense: () => {},
@@ -50,7 +50,7 @@ test('boards go on in slices of two milliseconds at most, up to the very end', (
   expect(times.at(-1)).toBe(121);
 });
 
-test('a board may take the world a little further than its slice', () => {
+test('a board may advance the world slightly beyond its slice', () => {
   const { world, stage } = stageWith(() => ({
     sense: () => {},
     advance: (toMs) => world.advance(toMs + 0.5),

@@ -44,13 +44,13 @@ describe('commands', () => {
     ['cut r1 r9'],
     ['heal now'],
     ['explode'],
-  ])('%s is answered with what is wrong', (line) => {
+  ])('%s is rejected with a reason', (line) => {
     const parsed = parseCommand(line, NAMES);
     expect(parsed.do).toBe('none');
     expect(parsed).toMatchSnapshot();
   });
 
-  test('help shows each command as it is understood', () => {
+  test('help shows each command in a form that parses', () => {
     for (const line of HELP.split('\n')) {
       const example = line.slice(0, 12).trim();
       expect(parseCommand(example, NAMES).do, example).toBe(example.split(' ')[0]);
@@ -71,7 +71,7 @@ const STATISTICS = {
   airShare: 0.1,
 };
 
-describe('what it tells', () => {
+describe('the output', () => {
   const cases: readonly [EtherEmulatorEvent, json: object][] = [
     [
       { event: 'ready', ports: [{ id: 'r1', path: '/tmp/r1' }] },
@@ -129,7 +129,7 @@ describe('what it tells', () => {
     expect(JSON.parse(line)).toEqual({ schemaVersion: 1, atMs: 1500, ...json });
   });
 
-  test('statistics name only what happened', () => {
+  test('statistics omit counts of zero', () => {
     expect(statisticsText(STATISTICS)).toMatchInlineSnapshot(`
       "3 frames (120 bytes) sent in 12.0 s
       2 collisions

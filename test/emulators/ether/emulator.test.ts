@@ -4,7 +4,7 @@ import { EtherPort } from '../../../emulators/ether/port.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 
-test('the bench confirms each command', async () => {
+test('the emulator confirms each command', async () => {
   // A real port needs socat.
   const port = { async plug() {}, async unplug() {} } as EtherPort;
   const take = vi.spyOn(EtherPort, 'take').mockResolvedValue(port);

@@ -20,7 +20,7 @@ function frames(stage: EtherStage) {
 }
 
 describe('a packet', () => {
-  test('what one computer writes, all others read, byte for byte and once', () => {
+  test('reaches every other computer once and unchanged', () => {
     const stage = new EtherStage();
     stage.write(0, FRAME);
     stage.run(LONG_MS);
@@ -43,7 +43,7 @@ describe('a packet', () => {
     ['sik', sik],
     ['lora-sf7', RADIO_PROFILES['lora-sf7']],
     ['lora-sf9', RADIO_PROFILES['lora-sf9']],
-  ] as const)('on %s it takes the time that the profile foretells', (_, profile) => {
+  ] as const)('on %s takes the time that the profile predicts', (_, profile) => {
     const stage = new EtherStage({ profile });
     const startMs = stage.timeline.nowMs;
     stage.write(0, FRAME);
@@ -65,7 +65,7 @@ describe('a packet', () => {
     expect(stage.read(1)).toEqual(FRAME);
   });
 
-  test('a pause of three bytes ends it', () => {
+  test('ends after a pause of three bytes', () => {
     const stage = new EtherStage();
     stage.write(0, bytes(10));
     // Ten bytes take 10.42 ms on the UART, three more 3.13 ms.
@@ -76,7 +76,7 @@ describe('a packet', () => {
     expect(stage.read(1)).toEqual(Uint8Array.from([...bytes(10), ...bytes(10, 100)]));
   });
 
-  test('so does the limit of a packet', () => {
+  test('ends at the size limit', () => {
     const stage = new EtherStage();
     const limit = packetBytesOf(hc12);
     stage.write(0, bytes(limit + 10));
@@ -85,7 +85,7 @@ describe('a packet', () => {
     expect(stage.read(2)).toEqual(bytes(limit + 10));
   });
 
-  test('a computer that writes much faster than its UART loses what finds no room', () => {
+  test('loses the bytes that overflow the UART buffer', () => {
     const stage = new EtherStage();
     stage.write(0, bytes(20_000));
     stage.run(60_000);
@@ -96,8 +96,8 @@ describe('a packet', () => {
   });
 });
 
-describe('what goes wrong', () => {
-  test('two at the same time collide: nobody else gets either', () => {
+describe('channel faults', () => {
+  test('two simultaneous packets collide, and neither is received', () => {
     const stage = new EtherStage();
     stage.write(0, FRAME);
     stage.run(1);
@@ -108,7 +108,7 @@ describe('what goes wrong', () => {
     expect(stage.ether.statistics().lost).toEqual({ collision: 2, deaf: 2 });
   });
 
-  test('who listens first waits for the other instead', () => {
+  test('a station that listens before sending avoids the collision', () => {
     const stage = new EtherStage({ profile: sik });
     stage.write(0, FRAME);
     stage.run(1);
@@ -118,7 +118,7 @@ describe('what goes wrong', () => {
     expect(stage.ether.statistics()).toMatchObject({ frames: 2, collisions: 0 });
   });
 
-  test('loss takes whole copies, each for itself', () => {
+  test('loss drops whole copies independently', () => {
     const stage = new EtherStage();
     stage.ether.setImpairments({ loss: 0.5 });
     for (let sent = 0; sent < 100; sent += 1) {
@@ -139,7 +139,7 @@ describe('what goes wrong', () => {
     expect(stage.read(1)).toEqual(FRAME);
   });
 
-  test('the same seed loses the same', () => {
+  test('the same seed loses the same packets', () => {
     const heardBy = (seed: number) => {
       const stage = new EtherStage({ seed });
       stage.ether.setImpairments({ loss: 0.5 });
@@ -182,7 +182,7 @@ describe('what goes wrong', () => {
     expect(stage.read(1)).toEqual(FRAME);
   });
 
-  test('a duty cycle ends a talker, and says why', () => {
+  test('an exhausted duty cycle blocks the sender, with a reason', () => {
     const stage = new EtherStage({
       profile: { ...hc12, dutyCycle: { share: 0.1, windowMs: 1000 } },
     });
@@ -201,7 +201,7 @@ describe('the jammer', () => {
     ['sik', sik],
     ['xbee', RADIO_PROFILES.xbee],
     ['lora-sf9', RADIO_PROFILES['lora-sf9']],
-  ] as const)('on %s nobody gets a packet while it lasts, and everybody after it', (_, profile) => {
+  ] as const)('on %s blocks all packets until it stops', (_, profile) => {
     const stage = new EtherStage({ profile });
     stage.ether.jam(3000);
     for (let sent = 0; sent < 40; sent += 1) {
@@ -220,7 +220,7 @@ describe('the jammer', () => {
     ]);
   });
 
-  test('a packet on the air when it begins is lost', () => {
+  test('destroys a packet that is already on the air', () => {
     const stage = new EtherStage();
     stage.write(0, FRAME);
     stage.run(60);
@@ -229,7 +229,7 @@ describe('the jammer', () => {
     expect(stage.ether.statistics()).toMatchObject({ frames: 1, heard: 0, collisions: 1 });
   });
 
-  test('receivers without a checksum give out rubbish', () => {
+  test('makes receivers without a checksum output garbage', () => {
     const stage = new EtherStage();
     stage.ether.jam(1000);
     stage.run(1500);
@@ -241,7 +241,7 @@ describe('the jammer', () => {
     expect(stage.reads).toEqual([]);
   });
 
-  test('a new jam takes the place of the old one', () => {
+  test('replaces a running jam with a new one', () => {
     const stage = new EtherStage();
     stage.ether.jam(200);
     stage.run(100);
@@ -253,7 +253,7 @@ describe('the jammer', () => {
     expect(stage.events.filter((event) => event.event === 'jam' && !event.on)).toEqual([]);
   });
 
-  test('its noise is no part of the statistics', () => {
+  test('is excluded from the statistics', () => {
     const stage = new EtherStage();
     stage.ether.jam(1000);
     stage.run(3000);
@@ -261,8 +261,8 @@ describe('the jammer', () => {
   });
 });
 
-describe('plug', () => {
-  test('who is unplugged hears nothing and says nothing', () => {
+describe('unplugging', () => {
+  test('stops a station from receiving and sending', () => {
     const stage = new EtherStage();
     stage.ether.unplug(1);
     stage.write(0, FRAME);
@@ -280,7 +280,7 @@ describe('plug', () => {
   test.each([
     ['on the UART', 20],
     ['on the air', 60],
-  ])('pulled while its packet is %s, it never arrives', (_, afterMs) => {
+  ])('loses a packet that is %s', (_, afterMs) => {
     const stage = new EtherStage();
     stage.write(0, FRAME);
     stage.run(afterMs);
@@ -293,7 +293,7 @@ describe('plug', () => {
     expect(stage.read(1)).toEqual(FRAME);
   });
 
-  test('pulled before the packet is whole, it sends nothing of it', () => {
+  test('discards an incomplete packet', () => {
     const stage = new EtherStage();
     stage.write(0, bytes(10));
     stage.run(11);
@@ -306,7 +306,7 @@ describe('plug', () => {
     expect(stage.read(1)).toEqual(FRAME);
   });
 
-  test('pulled while it is being heard, nothing of it is read later', () => {
+  test('discards a packet that is being received', () => {
     const stage = new EtherStage();
     stage.write(0, FRAME);
     stage.run(100);
@@ -317,31 +317,28 @@ describe('plug', () => {
     expect(stage.read(2)).toEqual(FRAME);
   });
 
-  test('the stations are those that were made', () => {
+  test('throws for an unknown station', () => {
     const stage = new EtherStage();
     expect(() => stage.ether.plug(3)).toThrow('unknown station 3');
     expect(() => stage.ether.cut(0, 3)).toThrow('unknown station 3');
   });
 });
 
-describe('the speed of the port', () => {
-  test.each([4800, 19_200, 57_600, 115_200])(
-    'at %d instead of 9600 nothing is understood',
-    (baud) => {
-      const stage = new EtherStage();
-      stage.ether.setHostBaud(0, baud);
-      stage.write(0, FRAME);
-      stage.run(LONG_MS);
-      expect(Buffer.from(stage.read(1)).includes(Buffer.from(FRAME))).toBe(false);
-      stage.reads.length = 0;
-      stage.write(1, FRAME);
-      stage.run(LONG_MS);
-      expect(Buffer.from(stage.read(0)).includes(Buffer.from(FRAME))).toBe(false);
-      expect(stage.read(2)).toEqual(FRAME);
-    },
-  );
+describe('the baud rate of a port', () => {
+  test.each([4800, 19_200, 57_600, 115_200])('garbles all data at %d instead of 9600', (baud) => {
+    const stage = new EtherStage();
+    stage.ether.setHostBaud(0, baud);
+    stage.write(0, FRAME);
+    stage.run(LONG_MS);
+    expect(Buffer.from(stage.read(1)).includes(Buffer.from(FRAME))).toBe(false);
+    stage.reads.length = 0;
+    stage.write(1, FRAME);
+    stage.run(LONG_MS);
+    expect(Buffer.from(stage.read(0)).includes(Buffer.from(FRAME))).toBe(false);
+    expect(stage.read(2)).toEqual(FRAME);
+  });
 
-  test('set right again, all is well', () => {
+  test('restores communication when it is corrected', () => {
     const stage = new EtherStage();
     expect(stage.ether.hasRightBaud(0)).toBe(true);
     stage.ether.setHostBaud(0, 115_200);

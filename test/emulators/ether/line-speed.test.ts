@@ -6,7 +6,7 @@ import { hex, unhex } from './stage.ts';
 
 const BAUDS = [1200, 2400, 4800, 9600, 19_200, 38_400, 57_600, 115_200];
 
-test('at the same speed, or nearly, all is read as it was sent', () => {
+test('bytes arrive unchanged at equal or nearly equal baud rates', () => {
   fc.assert(
     fc.property(fc.uint8Array(), fc.constantFrom(0.98, 1, 1.02), (bytes, error) => {
       expect(readAtSpeed(bytes, 9600 * error, 9600)).toEqual(bytes);
@@ -14,7 +14,7 @@ test('at the same speed, or nearly, all is read as it was sent', () => {
   );
 });
 
-describe('drawn by hand', () => {
+describe('worked examples', () => {
   test.each([
     // Sender at half the speed: each bit is read twice. Low: start and bit 0; high: the rest.
     ['FF', 9600, 19_200, 'FE'],
@@ -30,7 +30,7 @@ describe('drawn by hand', () => {
   });
 });
 
-test('a frame at any other usual speed is never understood', () => {
+test('a frame is garbled at every other common baud rate', () => {
   const frame = fc.uint8Array({ minLength: 11, maxLength: 60 });
   const speed = fc.constantFrom(...BAUDS);
   fc.assert(
@@ -45,7 +45,7 @@ test('a frame at any other usual speed is never understood', () => {
   );
 });
 
-test('a line without a speed is a fault of the caller', () => {
+test('an invalid baud rate throws', () => {
   for (const [from, to] of [
     [0, 9600],
     [9600, 0],

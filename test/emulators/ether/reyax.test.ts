@@ -24,7 +24,7 @@ describe('settings', () => {
     ['AT+IPR?', '+IPR=115200'],
     ['AT+MODE?', '+MODE=0'],
     ['AT+VER?', '+VER=RYLR998_REYAX_V1.2.2'],
-  ])('from the factory: %s is answered %s', (command, answer) => {
+  ])('with factory settings, %s returns %s', (command, answer) => {
     expect(ask(command)).toBe(`${answer}\r\n`);
   });
 
@@ -35,7 +35,7 @@ describe('settings', () => {
     ['BAND', '868500000'],
     ['PARAMETER', '8,7,4,12'],
     ['CRFOP', '10'],
-  ])('AT+%s=%s is taken, told and kept without power', (name, value) => {
+  ])('AT+%s=%s is accepted, reported and kept through a power cut', (name, value) => {
     expect(ask(`AT+${name}=${value}`)).toBe('+OK\r\n');
     expect(textOf(harness.hear((module) => module.powerOn()))).toBe('+READY\r\n');
     expect(ask(`AT+${name}?`)).toBe(`+${name}=${value}\r\n`);
@@ -69,7 +69,7 @@ describe('settings', () => {
     expect(ask('AT+PARAMETER=9,7,1,8')).toBe('+ERR=18\r\n');
   });
 
-  test('a new speed is answered at the old one and holds from then on', () => {
+  test('a new baud rate applies after its confirmation', () => {
     expect(ask('AT+IPR=9600')).toBe('+IPR=9600\r\n');
     expect(harness.module.baud).toBe(9600);
   });
@@ -82,13 +82,13 @@ describe('settings', () => {
     expect(ask('AT+ADDRESS?')).toBe('+ADDRESS=0\r\n');
   });
 
-  test('what is no command of a modem is refused with +ERR=2', () => {
+  test('an unknown command is refused with +ERR=2', () => {
     expect(ask('HELLO')).toBe('+ERR=2\r\n');
   });
 });
 
 describe('AT+SEND', () => {
-  test('goes to the air as it is, and +OK comes when it is over', () => {
+  test('transmits the data unchanged, and then answers +OK', () => {
     expect(ask('AT+SEND=50,5,HELLO')).toBe('');
     expect(harness.sent).toEqual([
       { bytes: bytesOf('HELLO'), network: 18, source: 0, destination: 50 },
@@ -96,7 +96,7 @@ describe('AT+SEND', () => {
     expect(textOf(harness.hear((module) => module.onOver(harness.sent[0]!)))).toBe('+OK\r\n');
   });
 
-  test('a second one meanwhile is refused with +ERR=17; other commands are not', () => {
+  test('is refused with +ERR=17 during a transmission, unlike other commands', () => {
     ask('AT+SEND=0,5,HELLO');
     expect(ask('AT+SEND=0,5,AGAIN')).toBe('+ERR=17\r\n');
     expect(ask('AT+ADDRESS?')).toBe('+ADDRESS=0\r\n');
@@ -106,7 +106,7 @@ describe('AT+SEND', () => {
     expect(harness.sent).toHaveLength(2);
   });
 
-  test('what could not be sent is told with +ERR=10', () => {
+  test('reports a failed transmission with +ERR=10', () => {
     ask('AT+SEND=0,5,HELLO');
     const answer = harness.hear((module) => module.onUnsent(harness.sent[0]!, 'channel-busy'));
     expect(textOf(answer)).toBe('+ERR=10\r\n');
@@ -127,13 +127,13 @@ describe('AT+SEND', () => {
     expect(harness.sent).toEqual([]);
   });
 
-  test('240 bytes are the most; commas belong to the data', () => {
+  test('accepts up to 240 bytes, including commas', () => {
     const data = ','.repeat(240);
     ask(`AT+SEND=0,240,${data}`);
     expect(textOf(harness.sent[0]!.bytes)).toBe(data);
   });
 
-  test('a line without end is dropped whole, and the next one is read', () => {
+  test('drops an overlong line, and reads the next', () => {
     expect(ask('x'.repeat(100_000))).toBe('+ERR=13\r\n');
     expect(ask('AT')).toBe('+OK\r\n');
   });
@@ -144,25 +144,25 @@ describe('+RCV', () => {
   const heard = (change: Partial<typeof packet> = {}) =>
     textOf(harness.hear((module) => module.onHear(packet.bytes, { ...packet, ...change }, -99)));
 
-  test('has address, length, data, signal and its distance to noise', () => {
+  test('contains the address, length, data, RSSI and SNR', () => {
     expect(heard()).toBe('+RCV=50,5,HELLO,-99,11\r\n');
   });
 
-  test('comes for the own address and for all, in the own network', () => {
+  test('reports only broadcasts and packets for this address, within its network', () => {
     ask('AT+ADDRESS=7');
     expect(heard({ destination: 7 })).not.toBe('');
     expect(heard({ destination: 8 })).toBe('');
     expect(heard({ network: 6 })).toBe('');
   });
 
-  test('damaged data come as they are, with their own length', () => {
+  test('passes on damaged data with its actual length', () => {
     const damaged = bytesOf('HE');
     expect(textOf(harness.hear((module) => module.onHear(damaged, packet, -60)))).toBe(
       '+RCV=50,2,HE,-60,11\r\n',
     );
   });
 
-  test('noise is no packet', () => {
+  test('is not emitted for noise', () => {
     expect(harness.hear((module) => module.onNoise())).toHaveLength(0);
   });
 });
@@ -176,7 +176,7 @@ test('over the ether: +RCV at the others, then +OK at the sender', () => {
   expect(stage.readText(2)).toBe('+RCV=0,5,HELLO,-60,11\r\n');
 });
 
-test('other bands, spreading factors and networks are deaf to each other', () => {
+test('modules with different bands, spreading factors or networks do not hear each other', () => {
   for (const setting of ['BAND=868500000', 'PARAMETER=8,7,1,12', 'NETWORKID=6']) {
     const stage = new EtherStage({ family: 'reyax', profile: RADIO_PROFILES['lora-sf7'] });
     stage.write(1, `AT+${setting}\r\n`);
@@ -188,7 +188,7 @@ test('other bands, spreading factors and networks are deaf to each other', () =>
   }
 });
 
-test('whatever comes, it goes on and answers the next command', () => {
+test('the module still answers commands after arbitrary input', () => {
   fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 400 }), { maxLength: 20 }), (chunks) => {
       const module = new ModuleHarness((ports) => new ReyaxModule(ports));

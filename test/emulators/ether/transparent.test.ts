@@ -13,7 +13,7 @@ let harness: ModuleHarness<TransparentModule>;
 const ask = (text: string) => harness.askText(text);
 const sent = () => harness.sent.map(({ bytes }) => textOf(bytes));
 
-test('a plain modem knows no commands', () => {
+test('a plain modem has no command mode', () => {
   harness = new ModuleHarness((ports) => {
     const commander = plainCommander(9600);
     return new TransparentModule({ ports, packetBytes: PACKET_BYTES, commander });
@@ -61,7 +61,7 @@ describe('HC-12', () => {
     expect(sent()).toEqual([]);
   });
 
-  test('settings are told at once and hold when SET is released', () => {
+  test('settings are confirmed immediately, and apply when SET is released', () => {
     ask('AT+B57600');
     ask('AT+C021');
     expect(ask('AT+RX')).toContain('OK+B57600\r\nOK+RC021');
@@ -79,7 +79,7 @@ describe('HC-12', () => {
     expect(sent()).toEqual(['AT']);
   });
 
-  test('what is heard in command mode is not passed on', () => {
+  test('packets received in command mode are dropped', () => {
     expect(harness.hear((module) => module.onHear(bytesOf('data')))).toHaveLength(0);
     commander.set(false);
     expect(textOf(harness.hear((module) => module.onHear(bytesOf('data'))))).toBe('data');
@@ -108,25 +108,25 @@ describe('SiK', () => {
     expect(sent()).toEqual([]);
   });
 
-  test('the second before is needed', () => {
+  test('+++ is ignored without a second of silence before it', () => {
     ask('data');
     expect(harness.askText('+++', 1100)).toBe('');
     expect(sent()).toEqual(['data', '+++']);
   });
 
-  test('so is the second after', () => {
+  test('+++ is ignored without a second of silence after it', () => {
     harness.ask('', 1000);
     expect(harness.askText('+++', 500)).toBe('');
     expect(harness.askText('x', 2000)).toBe('');
   });
 
-  test('the plusses go on the air, as everything does until then', () => {
+  test('+++ is also transmitted as data', () => {
     harness.ask('', 1000);
     harness.ask('+++', 1100);
     expect(sent()).toEqual(['+++']);
   });
 
-  test('registers are told, set, refused', () => {
+  test('registers can be read and set, and invalid values are refused', () => {
     enter();
     expect(ask('ATS3?\r')).toBe('ATS3?\r\n25\r\n');
     expect(ask('ATS3=77\r')).toBe('ATS3=77\r\nOK\r\n');
@@ -137,7 +137,7 @@ describe('SiK', () => {
     expect(ask('ATI5\r')).toContain('S1: SERIAL_SPEED=57\r\nS2: AIR_SPEED=64\r\nS3: NETID=77\r\n');
   });
 
-  test('AT&W keeps them, ATZ lets them take effect', () => {
+  test('AT&W saves the registers, and ATZ applies them', () => {
     enter();
     const before = harness.module.tuning;
     ask('ATS3=77\r');
@@ -154,7 +154,7 @@ describe('SiK', () => {
     expect(ask('ATS3?\r')).toBe('ATS3?\r\n25\r\n');
   });
 
-  test('ATO and a command that is too long lead back to data', () => {
+  test('ATO or an overlong command returns to data mode', () => {
     enter();
     expect(ask('ATO\r')).toBe('ATO\r\n');
     ask('data');
@@ -165,7 +165,7 @@ describe('SiK', () => {
     expect(sent()).toEqual(['data']);
   });
 
-  test('power lost in command mode leads back to data', () => {
+  test('a power cut returns to data mode', () => {
     enter();
     harness.module.powerOn();
     ask('data');
@@ -173,7 +173,7 @@ describe('SiK', () => {
   });
 });
 
-test('whatever comes, bytes and packets stay within bounds', () => {
+test('output stays bounded for arbitrary input', () => {
   fc.assert(
     fc.property(
       fc.constantFrom('hc12', 'sik', 'none'),

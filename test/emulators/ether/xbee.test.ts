@@ -15,7 +15,7 @@ function framesIn(bytes: Uint8Array): Uint8Array[] {
 }
 
 describe('frames', () => {
-  test('a modem status as the guide prints it', () => {
+  test('a modem status matches the example in the user guide', () => {
     expect(hex(apiFrame(unhex('8A 00')))).toBe('7E 00 02 8A 00 75');
   });
 
@@ -25,7 +25,7 @@ describe('frames', () => {
     expect(framesIn(unhex('7E 00 02 23 7D 31 CB')).map(hex)).toEqual(['23 11']);
   });
 
-  test('every data comes back, however the bytes are cut', () => {
+  test('any payload is decoded, however its bytes are split', () => {
     const data = fc.uint8Array({ minLength: 1, maxLength: 300 });
     fc.assert(
       fc.property(fc.array(data, { maxLength: 5 }), fc.integer({ min: 1, max: 50 }), (all, cut) => {
@@ -46,11 +46,11 @@ describe('frames', () => {
     ['a length of nothing', '7E 00 00 FF'],
     ['an absurd length', '7E FF FF 8A 00 75'],
     ['no start', '00 02 8A 00 75'],
-  ])('%s is passed over, and the next frame is read', (_, text) => {
+  ])('%s is skipped, and the next frame is read', (_, text) => {
     expect(framesIn(unhex(`${text} 7E 00 02 8A 01 74`)).map(hex)).toEqual(['8A 01']);
   });
 
-  test('a start in the middle begins anew', () => {
+  test('a start byte inside a frame begins a new frame', () => {
     expect(framesIn(unhex('7E 00 05 8A 7E 00 02 8A 01 74')).map(hex)).toEqual(['8A 01']);
   });
 });
@@ -63,7 +63,7 @@ beforeEach(() => {
   harness = new ModuleHarness((ports) => new XbeeModule(ports, 0x40520001, 115_200));
 });
 
-test('power up is told', () => {
+test('the module reports its power-up', () => {
   expect(hex(harness.hear((module) => module.powerOn()))).toBe('7E 00 02 8A 00 75');
 });
 
@@ -91,7 +91,7 @@ describe('AT commands', () => {
     ['MY', '12 34'],
     ['PL', '00'],
     ['BD', '00 00 00 03'],
-  ])('%s takes %s at once', (name, value) => {
+  ])('%s applies %s immediately', (name, value) => {
     expect(set(name, value)).toEqual([`88 01 ${hex(bytesOf(name))} 00`]);
     expect(query(name)).toEqual([`88 52 ${hex(bytesOf(name))} 00 ${value}`]);
     expect(harness.retunes).toBe(1);
@@ -111,12 +111,12 @@ describe('AT commands', () => {
     expect(harness.retunes).toBe(0);
   });
 
-  test('a new speed holds after its answer', () => {
+  test('a new baud rate applies after its confirmation', () => {
     set('BD', '00 00 00 03');
     expect(harness.module.baud).toBe(9600);
   });
 
-  test('what WR did not keep is gone with the power', () => {
+  test('a power cut loses the settings that WR has not saved', () => {
     set('CH', '10');
     expect(ask('08 01 57 52')).toEqual(['88 01 57 52 00']);
     set('CH', '11');
@@ -124,7 +124,7 @@ describe('AT commands', () => {
     expect(query('CH')).toEqual(['88 52 43 48 00 10']);
   });
 
-  test('FR starts anew, RE goes back to the factory', () => {
+  test('FR restarts the module, and RE restores factory settings', () => {
     set('CH', '10');
     expect(ask('08 01 46 52')).toEqual(['88 01 46 52 00', '8A 01']);
     expect(query('CH')).toEqual(['88 52 43 48 00 0C']);
@@ -133,7 +133,7 @@ describe('AT commands', () => {
     expect(query('CH')).toEqual(['88 52 43 48 00 0C']);
   });
 
-  test('frame id 0 wants no answer', () => {
+  test('frame id 0 suppresses the response', () => {
     expect(ask('08 00 43 48 10')).toEqual([]);
     expect(query('CH')).toEqual(['88 52 43 48 00 10']);
   });
@@ -142,7 +142,7 @@ describe('AT commands', () => {
 describe('transmit', () => {
   const over = () => framesIn(harness.hear((module) => module.onOver(harness.sent[0]!))).map(hex);
 
-  test('16-bit broadcast: status 0x89 when it is over', () => {
+  test('a 16-bit broadcast ends with a 0x89 status', () => {
     expect(ask('01 52 FF FF 00 54 78')).toEqual([]);
     expect(harness.sent).toEqual([
       { bytes: bytesOf('Tx'), network: 0x3332, source: 0, destination: 0xffff },
@@ -150,19 +150,19 @@ describe('transmit', () => {
     expect(over()).toEqual(['89 52 00']);
   });
 
-  test('64-bit broadcast: the same', () => {
+  test('a 64-bit broadcast ends with a 0x89 status', () => {
     ask('00 52 00 00 00 00 00 00 FF FF 00 54 78');
     expect(harness.sent[0]).toMatchObject({ bytes: bytesOf('Tx'), destination: 0xffff });
     expect(over()).toEqual(['89 52 00']);
   });
 
-  test('0x10: status 0x8B', () => {
+  test('a 0x10 request ends with a 0x8B status', () => {
     ask('10 52 00 00 00 00 00 00 FF FF FF FE 00 00 54 78');
     expect(harness.sent[0]).toMatchObject({ bytes: bytesOf('Tx'), destination: 0xffff });
     expect(over()).toEqual(['8B 52 FF FE 00 00 00']);
   });
 
-  test('frame id 0 wants no status', () => {
+  test('frame id 0 suppresses the status', () => {
     ask('01 00 FF FF 00 54 78');
     expect(over()).toEqual([]);
   });
@@ -177,13 +177,13 @@ describe('transmit', () => {
     expect(framesIn(answer).map(hex)).toEqual([`89 52 ${status}`]);
   });
 
-  test('111 bytes are too many, 110 are not', () => {
+  test('the payload is limited to 110 bytes', () => {
     expect(ask(`01 52 FF FF 00 ${'55'.repeat(111)}`)).toEqual(['89 52 74']);
     expect(ask(`01 52 FF FF 00 ${'55'.repeat(110)}`)).toEqual([]);
     expect(harness.sent).toHaveLength(1);
   });
 
-  test('requests without end find no buffers', () => {
+  test('a flood of requests exhausts the buffers', () => {
     for (let sent = 0; sent < 32; sent += 1) expect(ask('01 52 FF FF 00 54')).toEqual([]);
     expect(ask('01 53 FF FF 00 54')).toEqual(['89 53 32']);
     expect(harness.sent).toHaveLength(32);
@@ -199,23 +199,23 @@ describe('receive', () => {
     return framesIn(said).map(hex);
   };
 
-  test('0x81 as the guide prints it, for a broadcast', () => {
+  test('a broadcast gives the 0x81 frame of the user guide', () => {
     expect(heard()).toEqual(['81 12 34 5E 02 54 78 44 61 74 61']);
   });
 
-  test('0x90 with AO = 0', () => {
+  test('AO = 0 selects 0x90 frames', () => {
     ask('08 00 41 4F 00');
     expect(heard()).toEqual(['90 FF FF FF FF FF FF FF FF 12 34 02 54 78 44 61 74 61']);
   });
 
-  test('a sender without a short address comes with its long one', () => {
+  test('a sender without a short address is identified by its long one', () => {
     const source = 2 ** 32 + 0x40520002;
     expect(heard({ source })).toEqual(['80 00 13 A2 00 40 52 00 02 5E 02 54 78 44 61 74 61']);
     ask('08 00 41 4F 00');
     expect(heard({ source })).toEqual(['90 00 13 A2 00 40 52 00 02 FF FE 02 54 78 44 61 74 61']);
   });
 
-  test('comes for the own address and for all, in the own network', () => {
+  test('accepts only broadcasts and packets for this address, within its network', () => {
     ask('08 00 4D 59 00 07');
     expect(heard({ destination: 7 })).toEqual(['81 12 34 5E 00 54 78 44 61 74 61']);
     expect(heard({ destination: 8 })).toEqual([]);
@@ -228,7 +228,7 @@ describe('over the ether', () => {
   const profile = RADIO_PROFILES.xbee;
   const reported = (stage: EtherStage, station: number) => framesIn(stage.read(station)).map(hex);
 
-  test('a broadcast comes to all, and its status to the sender', () => {
+  test('a broadcast reaches all modules, and the sender gets a status', () => {
     const stage = new EtherStage({ family: 'xbee', profile });
     stage.write(0, apiFrame(unhex('01 01 FF FF 00 7E 7D 11 13')));
     stage.run(100);
@@ -237,14 +237,14 @@ describe('over the ether', () => {
     expect(reported(stage, 2)).toEqual(['81 00 00 3C 02 7E 7D 11 13']);
   });
 
-  test('it works on the air of any radio', () => {
+  test('the module works with any radio profile', () => {
     const stage = new EtherStage({ family: 'xbee', profile: RADIO_PROFILES.hc12 });
     stage.write(0, apiFrame(unhex('01 01 FF FF 00 55')));
     stage.run(500);
     expect(reported(stage, 1)).toEqual(['81 00 00 3C 02 55']);
   });
 
-  test('a channel without end of noise is a CCA failure', () => {
+  test('continuous noise causes a CCA failure', () => {
     const stage = new EtherStage({ family: 'xbee', profile });
     stage.ether.jam(1000);
     stage.run(10);
@@ -256,7 +256,7 @@ describe('over the ether', () => {
   test.each([
     ['channel', '08 01 43 48 10', '88 01 43 48 00'],
     ['network', '08 01 49 44 00 01', '88 01 49 44 00'],
-  ])('another %s is deaf to it', (_, command, answer) => {
+  ])('a module with another %s receives nothing', (_, command, answer) => {
     const stage = new EtherStage({ family: 'xbee', profile });
     stage.write(1, apiFrame(unhex(command)));
     stage.run(100);
@@ -267,7 +267,7 @@ describe('over the ether', () => {
   });
 });
 
-test('whatever comes, it goes on and answers the next command', () => {
+test('the module still answers commands after arbitrary input', () => {
   const noise = fc.array(fc.uint8Array({ maxLength: 400 }), { maxLength: 20 });
   const frame = fc.array(fc.uint8Array({ minLength: 1, maxLength: 40 }).map(apiFrame));
   fc.assert(

@@ -48,7 +48,7 @@ describe.each<Burst>([
   });
 });
 
-test('every directed link has a state of its own', () => {
+test('each directed link has a separate burst state', () => {
   const links = new BurstLinks(3);
   const burst: Burst = { begin: 0.1, end: 0.1, loss: 0.9 };
   expect(links.lossOfNext(5, burst, 0.05)).toBe(0.9);
@@ -57,7 +57,7 @@ test('every directed link has a state of its own', () => {
   expect(links.lossOfNext(5, burst, 0.05)).toBe(0);
 });
 
-test('on the air: losses one by one and in bursts are one decision for each copy', () => {
+test('random and burst loss take one decision per copy', () => {
   const decisions = new SeededDecisions(1);
   decisions.fraction = (purpose, { number }, to) => {
     expect(purpose).toBe('burst');
@@ -89,7 +89,7 @@ test('on the air: losses one by one and in bursts are one decision for each copy
   ]);
 });
 
-test('on the air: in the long run the share of losses is that of bad frames times their loss', () => {
+test('the long-run loss is the share of bad frames times their loss rate', () => {
   const burst: Burst = { begin: 0.05, end: 0.2, loss: 0.5 };
   const stage = new Stage({ profile: RADIO_PROFILES.lan, stations: 5, impairments: { burst } });
   const frames = 5000;

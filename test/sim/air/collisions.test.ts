@@ -41,7 +41,7 @@ describe('hidden terminals: A and C cannot hear each other, B hears both', () =>
     expect(stage.at(1)).toEqual(['0', '2 collision']);
   });
 
-  test('a little less than the threshold is not enough', () => {
+  test('B loses both just below the capture threshold', () => {
     const stage = row();
     stage.air.setGain(0, 1, 5.9);
     stage.sendAt(0, 0);
@@ -50,7 +50,7 @@ describe('hidden terminals: A and C cannot hear each other, B hears both', () =>
     expect(stage.at(1)).toEqual(['0 collision', '2 collision']);
   });
 
-  test('a stronger one that comes second is taken during the preamble, and destroys both after it', () => {
+  test('a later, stronger frame is captured during the preamble, and destroys both after it', () => {
     const during = row();
     during.air.setGain(2, 1, 10);
     during.sendAt(0, 0);
@@ -66,7 +66,7 @@ describe('hidden terminals: A and C cannot hear each other, B hears both', () =>
     expect(after.at(1)).toEqual(['0 collision', '2 collision']);
   });
 
-  test('listening does not help: who is not heard is not waited for', () => {
+  test('listening does not prevent a collision with a hidden sender', () => {
     const stage = row({ ...PLAIN, listenBeforeTalk: LISTENING });
     stage.sendAt(0, 0);
     stage.sendAt(20, 2);
@@ -74,7 +74,7 @@ describe('hidden terminals: A and C cannot hear each other, B hears both', () =>
     expect(stage.at(1)).toEqual(['0 collision', '2 collision']);
   });
 
-  test('nor does it where one is heard but too faint to be noticed', () => {
+  test('listening does not prevent a collision with a sender below the carrier threshold', () => {
     const stage = row({ ...PLAIN, listenBeforeTalk: LISTENING });
     stage.air.setGain(0, 2, -35);
     stage.sendAt(0, 0);
@@ -84,7 +84,7 @@ describe('hidden terminals: A and C cannot hear each other, B hears both', () =>
   });
 });
 
-test('listening avoids the collision of those who hear each other', () => {
+test('listening prevents collisions between stations in range', () => {
   const deafened = new Stage({ profile: PLAIN, stations: 3 });
   const listening = new Stage({
     profile: { ...PLAIN, listenBeforeTalk: LISTENING },
@@ -100,7 +100,7 @@ test('listening avoids the collision of those who hear each other', () => {
   expect(listening.lost()).toEqual([]);
 });
 
-test('interference is added in milliwatts, and only what is on the air at once', () => {
+test('interference is the sum of simultaneous signals in milliwatts', () => {
   // Station 3 wants station 0; 1 and 2 reach it 7 dB weaker each: 4 dB weaker together.
   // Station 4, the faintest, comes last: what was worse before it still counts.
   const outcome = (secondMs: number): string[] => {
@@ -119,7 +119,7 @@ test('interference is added in milliwatts, and only what is on the air at once',
   expect(outcome(16)).toContain('0');
 });
 
-test('a signal too weak to be heard still disturbs another that is nearly so', () => {
+test('an inaudible signal still disturbs a barely audible one', () => {
   const stage = new Stage({ profile: PLAIN, stations: 3 });
   stage.air.setGain(0, 2, -39);
   stage.air.setGain(1, 2, -41);
@@ -130,7 +130,7 @@ test('a signal too weak to be heard still disturbs another that is nearly so', (
   expect(stage.at(2)).toEqual(['0 collision', '1 faded', '0']);
 });
 
-test('each receiver decides for itself', () => {
+test('reception is decided separately for each receiver', () => {
   const stage = new Stage({ profile: PLAIN, stations: 5 });
   stage.air.setGain(0, 3, CUT_OFF);
   stage.air.setGain(1, 4, -20);
@@ -166,7 +166,7 @@ describe('half-duplex', () => {
     expect(stage.at(0)).toEqual(['1 deaf', '1']);
   });
 
-  test('who stops sending in the middle of a frame does not catch the rest', () => {
+  test('a station misses a frame that began while it was sending', () => {
     const stage = new Stage({ profile: PLAIN, stations: 3 });
     stage.air.setGain(0, 2, CUT_OFF);
     stage.sendAt(0, 0, 10);
@@ -176,7 +176,7 @@ describe('half-duplex', () => {
     expect(stage.at(2)).toEqual(['0 faded', '1']);
   });
 
-  test('after its own frame a station is free for a new one, though the old one goes on faintly', () => {
+  test('a station that has finished sending receives a new frame over a faint earlier one', () => {
     const stage = new Stage({ profile: PLAIN, stations: 3 });
     stage.air.setGain(1, 0, -20);
     stage.sendAt(0, 1, 60);
@@ -186,7 +186,7 @@ describe('half-duplex', () => {
     expect(stage.at(0)).toEqual(['2', '1 deaf']);
   });
 
-  test('links for themselves, as on a LAN, have none of this', () => {
+  test('does not apply to separate links, as on a LAN', () => {
     const lan = new Stage({
       profile: { medium: 'switched', hopMs: 40, mtuBytes: 99, receivedDbm: 0, sensitivityDbm: -40 },
       stations: 3,
@@ -232,7 +232,7 @@ describe('a cut link', () => {
     expect(stage.at(1)).toEqual(['0 cut']);
   });
 
-  test('brings no interference', () => {
+  test('carries no interference', () => {
     const stage = new Stage({ profile: PLAIN, stations: 3 });
     stage.air.setLink(2, 1, false);
     stage.sendAt(0, 0);
@@ -241,7 +241,7 @@ describe('a cut link', () => {
     expect(stage.at(1)).toEqual(['0', '2 cut']);
   });
 
-  test('or a gain that is too small, also where nothing collides', () => {
+  test('or a low gain also loses frames on a medium without collisions', () => {
     const stage = new Stage({
       profile: {
         medium: 'switched',

@@ -11,7 +11,7 @@ function stageIn(impairments: Partial<Impairments>, decisions = new SeededDecisi
   return new Stage({ profile: LAN, stations: 3, impairments, decisions });
 }
 
-test('calm air gives everybody the very same bytes and asks fate nothing', () => {
+test('calm air delivers identical bytes without a random decision', () => {
   const decisions = new SeededDecisions(1);
   const bytes = frame(9, 40);
   for (const profile of [LAN, RADIO_PROFILES.hc12]) {
@@ -24,8 +24,8 @@ test('calm air gives everybody the very same bytes and asks fate nothing', () =>
   expect(decisions.asked).toEqual([]);
 });
 
-describe('one kind of bad luck, always', () => {
-  test('loss', () => {
+describe('an impairment with probability 1', () => {
+  test('loss drops every copy', () => {
     const stage = stageIn({ loss: 1 });
     stage.sendAt(0, 0);
     stage.timeline.run();
@@ -33,7 +33,7 @@ describe('one kind of bad luck, always', () => {
     expect(stage.at(2)).toEqual(['0 struck']);
   });
 
-  test('a flip changes one bit of one copy and leaves the sender its frame', () => {
+  test('a flip changes one bit of a copy, but not the original', () => {
     const stage = stageIn({ flips: 1 });
     const bytes = frame(0b1010, 40);
     const before = bytes.slice();
@@ -63,7 +63,7 @@ describe('one kind of bad luck, always', () => {
     }
   });
 
-  test('a delay lets frames overtake each other, by no more than it may', () => {
+  test('a delay reorders frames within its limit', () => {
     const stage = stageIn({ late: 1, lateMs: 100 });
     for (let index = 0; index < 50; index += 1) stage.sendAt(index, 0);
     stage.timeline.run();
@@ -77,7 +77,7 @@ describe('one kind of bad luck, always', () => {
     expect(order).not.toEqual(order.toSorted((a, b) => a - b));
   });
 
-  test('a repeater sends the unharmed frame once more', () => {
+  test('duplication delivers the undamaged frame again', () => {
     const stage = stageIn({ duplication: 1, lateMs: 50, flips: 1 });
     const bytes = frame(0, 40);
     stage.air.send(0, bytes);
@@ -90,7 +90,7 @@ describe('one kind of bad luck, always', () => {
     expect(atOne[1]?.atMs).toBeLessThan(LAN.hopMs + 50);
   });
 
-  test('a merge glues a frame in front of the next', () => {
+  test('a merge prepends a frame to the next', () => {
     const stage = stageIn({ merges: 1 });
     stage.sendAt(0, 0, 3);
     stage.sendAt(10, 2, 2);
@@ -103,7 +103,7 @@ describe('one kind of bad luck, always', () => {
     expect([...atOne[1]!.bytes]).toEqual([0, 0]);
   });
 
-  test('what was held back comes out when the weather is calm again, but not after a power failure', () => {
+  test('a held frame is delivered when the air is calm again, but not after a power failure', () => {
     const stage = stageIn({ merges: 1 });
     stage.sendAt(0, 0, 3);
     stage.timeline.at(5, () => {
@@ -120,7 +120,7 @@ describe('one kind of bad luck, always', () => {
   });
 });
 
-test('damage adds up: a frame may be cut, flipped and late at once', () => {
+test('one frame can be cut, flipped and delayed', () => {
   const stage = stageIn({ cuts: 1, flips: 1, late: 1, lateMs: 10 });
   const bytes = frame(0, 40);
   for (let count = 0; count < 20; count += 1) stage.air.send(0, bytes);
@@ -140,39 +140,36 @@ test.each<[key: keyof Impairments, mishap: FrameFault]>([
   ['flips', 'flip'],
   ['cuts', 'cut'],
   ['merges', 'merge'],
-])(
-  '%s alone asks only whether to %s, with its probability, and strikes its share',
-  (key, frameFault) => {
-    const share = 0.2;
-    const decisions = new SeededDecisions(7);
-    const stage = stageIn({ [key]: share, lateMs: 0 }, decisions);
-    const bytes = frame(0, 4);
-    const frames = 3000;
-    for (let count = 0; count < frames; count += 1) stage.air.send(0, bytes);
-    stage.timeline.run();
-    expect(new Set(decisions.asked.map((one) => `${one.frameFault} ${one.probability}`))).toEqual(
-      new Set([`${frameFault} ${share}`]),
-    );
-    expect(decisions.asked.length).toBeLessThanOrEqual(2 * frames);
-    const unharmed = stage.heard().filter((note) => note.bytes === bytes).length;
-    const struck = {
-      lose: stage.lost().length,
-      double: unharmed - 2 * frames,
-      delay: -1,
-      flip: 2 * frames - unharmed,
-      cut: 2 * frames - unharmed,
-      merge: stage.lost().length,
-    }[frameFault];
-    // Who has a frame held back is not asked again for the next one: of 1 + share frames, share.
-    const expected = frameFault === 'merge' ? share / (1 + share) : share;
-    const deviation = Math.sqrt((expected * (1 - expected)) / (2 * frames));
-    if (frameFault !== 'delay') {
-      expect(Math.abs(struck / (2 * frames) - expected)).toBeLessThan(4 * deviation);
-    } else expect(unharmed).toBe(2 * frames);
-  },
-);
+])('%s decides only whether to %s, and affects its share of the frames', (key, frameFault) => {
+  const share = 0.2;
+  const decisions = new SeededDecisions(7);
+  const stage = stageIn({ [key]: share, lateMs: 0 }, decisions);
+  const bytes = frame(0, 4);
+  const frames = 3000;
+  for (let count = 0; count < frames; count += 1) stage.air.send(0, bytes);
+  stage.timeline.run();
+  expect(new Set(decisions.asked.map((one) => `${one.frameFault} ${one.probability}`))).toEqual(
+    new Set([`${frameFault} ${share}`]),
+  );
+  expect(decisions.asked.length).toBeLessThanOrEqual(2 * frames);
+  const unharmed = stage.heard().filter((note) => note.bytes === bytes).length;
+  const struck = {
+    lose: stage.lost().length,
+    double: unharmed - 2 * frames,
+    delay: -1,
+    flip: 2 * frames - unharmed,
+    cut: 2 * frames - unharmed,
+    merge: stage.lost().length,
+  }[frameFault];
+  // Who has a frame held back is not asked again for the next one: of 1 + share frames, share.
+  const expected = frameFault === 'merge' ? share / (1 + share) : share;
+  const deviation = Math.sqrt((expected * (1 - expected)) / (2 * frames));
+  if (frameFault !== 'delay') {
+    expect(Math.abs(struck / (2 * frames) - expected)).toBeLessThan(4 * deviation);
+  } else expect(unharmed).toBe(2 * frames);
+});
 
-test('the same draws strike on a radio as on a LAN', () => {
+test('the same random decisions affect a radio and a LAN', () => {
   const lostOn = (profile: (typeof RADIO_PROFILES)['lan' | 'hc12']): string[] => {
     const stage = new Stage({
       profile,
@@ -188,7 +185,7 @@ test('the same draws strike on a radio as on a LAN', () => {
   expect(lostOn(LAN).length).toBeGreaterThan(10);
 });
 
-test('the weather may change in the middle of a run', () => {
+test('impairments can change during a run', () => {
   const stage = stageIn({});
   for (const atMs of [0, 10, 20]) stage.sendAt(atMs, 0);
   stage.timeline.at(5, () => {

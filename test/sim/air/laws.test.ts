@@ -58,7 +58,7 @@ function overlap(one: Transmission, other: Transmission): boolean {
   return one !== other && one.startMs < other.endMs && other.startMs < one.endMs;
 }
 
-test('each frame is unsent, or has one fate at every other station', () => {
+test('each frame is either unsent, or has exactly one outcome at every other station', () => {
   fc.assert(
     fc.property(profiles, sends, gains, (profile, plan, links) => {
       const stage = play(profile, plan, links);
@@ -110,7 +110,7 @@ function worstInterferenceMw(
   return Math.max(...sums);
 }
 
-test('what is heard is loud enough; what is alone and loud enough is heard; the rest has its reason', () => {
+test('reception needs enough signal, an undisturbed frame needs no more, and each loss has a reason', () => {
   const profile: SharedProfile = PLAIN;
   fc.assert(
     fc.property(sends, gains, (plan, links) => {
@@ -145,7 +145,7 @@ test('what is heard is loud enough; what is alone and loud enough is heard; the 
   );
 });
 
-test('the same seed gives the same run again, note by note; another seed another', () => {
+test('the same seed repeats a run exactly, and another seed does not', () => {
   const run = (profile: RadioProfile, seed: number): unknown[] => {
     const stage = new Stage({
       profile,

@@ -20,7 +20,7 @@ function timesOf(stage: Stage): { startMs: number; endMs: number }[] {
 }
 
 describe('the queue', () => {
-  test('holds a few frames, sends them one after the other and refuses what is too much', () => {
+  test('sends its frames in order, and refuses more when full', () => {
     const stage = new Stage({ profile: PLAIN, stations: 2 });
     for (let count = 0; count < 6; count += 1) stage.sendAt(0, 0, 10 + count);
     stage.timeline.run();
@@ -34,7 +34,7 @@ describe('the queue', () => {
     }
   });
 
-  test('takes frames again when it has sent some', () => {
+  test('accepts frames again after sending some', () => {
     const stage = new Stage({ profile: PLAIN, stations: 2 });
     for (let count = 0; count < 5; count += 1) stage.sendAt(0, 0, 10);
     stage.sendAt(15, 0, 10);
@@ -58,7 +58,7 @@ test.each(Object.entries(RADIO_PROFILES))('%s refuses a frame above its MTU', (_
 describe('listen before talk', () => {
   const profile: SharedProfile = { ...PLAIN, listenBeforeTalk: LISTENING };
 
-  test('waits a random number of slots, of which there are twice as many after each try', () => {
+  test('backs off for a random number of slots, doubling the window after each try', () => {
     const decisions = new SeededDecisions(1);
     const asked: string[] = [];
     decisions.fraction = (purpose, { number }, to) => {
@@ -80,7 +80,7 @@ describe('listen before talk', () => {
     ]);
   });
 
-  test('two that listen within one turnaround collide', () => {
+  test('lets two stations collide if they listen within one turnaround', () => {
     const decisions = new SeededDecisions(1);
     decisions.fraction = () => 0;
     const stage = new Stage({ profile, stations: 3, decisions });
@@ -103,7 +103,7 @@ describe('listen before talk', () => {
     expect(stage.at(2)).toEqual(heard);
   });
 
-  test('goes on with the queue after a frame that it had to drop', () => {
+  test('continues with the queue after dropping a frame', () => {
     const stage = new Stage({ profile, stations: 3 });
     stage.sendAt(0, 0, 100);
     stage.sendAt(20, 1, 20);
@@ -117,7 +117,7 @@ describe('listen before talk', () => {
     expect(own.length + stage.unsent().length).toBe(4);
   });
 
-  test('a busy channel with eight stations: most frames get through, without it few', () => {
+  test('delivers most frames of eight busy stations, compared with few without it', () => {
     const lostWith = (listenBeforeTalk: ListenBeforeTalk | null): number => {
       const stage = new Stage({ profile: { ...PLAIN, listenBeforeTalk }, stations: 9 });
       for (let index = 0; index < 200; index += 1) stage.sendAt(30 * index, index % 8, 20);
@@ -147,7 +147,7 @@ describe('duty cycle', () => {
     ]);
   });
 
-  test('the fault that uses it up holds for that station and window alone', () => {
+  test('an exhausted budget affects only that station and window', () => {
     const stage = new Stage({ profile, stations: 3 });
     stage.timeline.at(500, () => stage.air.exhaustDutyCycle(0));
     stage.sendAt(600, 0, 1);
@@ -177,7 +177,7 @@ describe('the UART of the receiver', () => {
     uart: { bitsPerSecond: 5000, framingBytes: 0, framingOnAir: false, bufferBytes: 20 },
   };
 
-  test('is slower than the air: frames of several senders wait for one another', () => {
+  test('queues frames that arrive faster than it can pass them on', () => {
     const stage = new Stage({ profile, stations: 4 });
     stage.sendAt(0, 0, 10); // on the air 20-30, handed over at 50
     stage.sendAt(12, 1, 10); // 32-42, waits until 50, handed over at 70
@@ -198,7 +198,7 @@ describe('the UART of the receiver', () => {
 });
 
 describe('a station loses its power', () => {
-  test('what it is sending breaks off and disturbs nobody any more', () => {
+  test('its transmission stops, and no longer interferes', () => {
     const stage = new Stage({ profile: PLAIN, stations: 3 });
     stage.sendAt(0, 0, 100);
     stage.timeline.at(30, () => stage.air.stationDown(0));
@@ -210,7 +210,7 @@ describe('a station loses its power', () => {
     expect([broken?.atMs, broken?.transmission.endMs]).toEqual([30, 30]);
   });
 
-  test('its queue is gone, with the frame that was on its way to the modem', () => {
+  test('its queue is cleared, including the frame on its way to the modem', () => {
     const slow = { ...PLAIN, uart: { ...PLAIN.uart, bitsPerSecond: 10_000 } };
     const stage = new Stage({ profile: slow, stations: 2 });
     for (let count = 0; count < 3; count += 1) stage.sendAt(0, 0, 40 + count);
@@ -224,7 +224,7 @@ describe('a station loses its power', () => {
     ]);
   });
 
-  test('it may send again, and the frames of its former life neither come back nor end the new one', () => {
+  test('it can send again, unaffected by its earlier frames', () => {
     const stage = new Stage({ profile: PLAIN, stations: 3 });
     stage.sendAt(0, 0, 40);
     stage.sendAt(0, 0, 41);
@@ -250,7 +250,7 @@ describe('a station loses its power', () => {
     expect(stage.at(2)).toEqual(['0', '0']);
   });
 
-  test('what its modem had received but not handed over is gone, and the UART is free', () => {
+  test('its receive buffer is cleared, and the UART is free', () => {
     const uart = { bitsPerSecond: 5000, framingBytes: 0, framingOnAir: false, bufferBytes: 100 };
     const stage = new Stage({ profile: { ...PLAIN, uart }, stations: 4 });
     stage.sendAt(0, 0, 10); // on the air 20-30, handed over at 50
@@ -263,7 +263,7 @@ describe('a station loses its power', () => {
     expect(atSecond.map(({ atMs }) => Math.round(atMs))).toEqual([80]);
   });
 
-  test('a frame that a broker already has arrives all the same', () => {
+  test('a frame that has reached the broker is still delivered', () => {
     const stage = new Stage({ profile: RADIO_PROFILES.mars, stations: 2 });
     stage.sendAt(0, 0);
     stage.timeline.at(1000, () => stage.air.stationDown(0));
@@ -272,7 +272,7 @@ describe('a station loses its power', () => {
   });
 });
 
-test('a station that does not exist is a mistake of the caller', () => {
+test('an unknown station throws', () => {
   const { air } = new Stage({ profile: PLAIN, stations: 3 });
   expect(() => air.send(3, frame(0, 1))).toThrowErrorMatchingInlineSnapshot(
     `[RangeError: station 3 does not exist: the stations are numbered 0 to 2]`,

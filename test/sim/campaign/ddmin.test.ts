@@ -5,7 +5,7 @@ import { ddmin } from '../../../sim/campaign/ddmin.ts';
 
 const range = (count: number): number[] => Array.from({ length: count }, (_, item) => item);
 
-test('finds exactly the items that must come together, in their order', () => {
+test('ddmin finds exactly the items that fail together, in order', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 200 }), fc.infiniteStream(fc.nat()), (count, picks) => {
       const causes = new Set(
@@ -19,7 +19,7 @@ test('finds exactly the items that must come together, in their order', () => {
   );
 });
 
-test('no single item of the result can be left out, whatever the test is', () => {
+test('ddmin leaves no removable item, for any predicate', () => {
   fc.assert(
     fc.property(
       fc.array(fc.integer({ min: 0, max: 9 }), { maxLength: 60 }),
@@ -36,7 +36,7 @@ test('no single item of the result can be left out, whatever the test is', () =>
   );
 });
 
-test('one cause among a thousand takes few trials', () => {
+test('ddmin finds one cause among a thousand in few trials', () => {
   let trials = 0;
   const found = ddmin(range(1000), (subset) => {
     trials += 1;
@@ -47,7 +47,7 @@ test('one cause among a thousand takes few trials', () => {
   expect(trials).toBeLessThanOrEqual(24);
 });
 
-test('what fails with nothing shrinks to nothing; what does not fail is refused', () => {
+test('ddmin returns nothing if the empty list fails, and rejects a list that passes', () => {
   expect(ddmin([1, 2, 3], () => true)).toEqual([]);
   expect(() => ddmin([1, 2, 3], () => false)).toThrowErrorMatchingInlineSnapshot(
     `[RangeError: cannot shrink an input that does not fail]`,

@@ -65,7 +65,7 @@ describe('an idle robot', () => {
     expect([a.pad, b.dockings]).toEqual([null, 1]);
   });
 
-  it.each([BUSY, {}])('leaves at once when its program reports %o', (status) => {
+  it.each([BUSY, {}])('leaves immediately when its program reports %o', (status) => {
     const { run, a } = standingBy();
     a.report(status);
     run(0.1);
@@ -215,7 +215,7 @@ describe('a busy robot', () => {
 });
 
 describe('a need', () => {
-  it('is confirmed at once if the battery has that charge', () => {
+  it('is confirmed immediately if the battery has that charge', () => {
     const { run, a } = openSite();
     a.report({ needPercent: 60 });
     run(1);

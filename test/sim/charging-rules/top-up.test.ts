@@ -73,7 +73,7 @@ describe('a top-up', () => {
     expect([a.dockings, alarms]).toEqual([1, []]);
   });
 
-  it('becomes a full charge when an operator orders one', () => {
+  it('becomes a full charge on the command charge', () => {
     const { run, a, b } = openSite({ topUpBelow: 70 });
     a.setLevel(65);
     run(5);

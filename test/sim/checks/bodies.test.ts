@@ -12,7 +12,7 @@ describe('S1, one body at a time', () => {
     return scene;
   }
 
-  test('is broken by who comes while another could have driven off', () => {
+  test('is violated by an admission while another robot has had time to leave', () => {
     const scene = standing(UNDOCK_MS + 150);
     scene.enter(2, at(1));
     expect(scene.broken).toBe('S1');
@@ -31,7 +31,7 @@ describe('S1, one body at a time', () => {
         host.thaw();
       },
     ],
-  ])('is kept while the other %s', (_, forMs, change) => {
+  ])('holds while the other %s', (_, forMs, change) => {
     const scene = standing(forMs);
     change(scene.robot(1));
     scene.enter(2, at(1));
@@ -48,7 +48,7 @@ function felt(runsMs: number): Scene {
 }
 
 describe('S1, at the contacts of a pad', () => {
-  test('is broken by a controller that admits while a robot stands on them', () => {
+  test('is violated by a controller that admits while a robot stands on them', () => {
     const scene = felt(1000);
     scene.admit(at(1));
     expect(scene.broken).toBe('S1');
@@ -61,7 +61,7 @@ describe('S1, at the contacts of a pad', () => {
     ['nobody stands there', 1000, ({ robots }) => Object.assign(robots[0]!.body!, { onPad: null })],
     ['the controller has just started', 50, () => {}],
     ['the controller is slow', 1000, ({ pad }) => Object.assign(pad, { slowMs: 500 })],
-  ])('is kept when %s', (_, runsMs, change) => {
+  ])('holds when %s', (_, runsMs, change) => {
     const scene = felt(runsMs);
     change(scene);
     scene.admit(at(1));
@@ -79,7 +79,7 @@ describe('S1, after a restart', () => {
       reason: 'restarted',
     });
 
-  test('is broken by who frees the pad under a body that still stands on it', () => {
+  test('is violated if a pad is freed while the body is still on it', () => {
     const scene = felt(1000);
     scene.enter(1, at(3));
     free(scene, 3);
@@ -89,7 +89,7 @@ describe('S1, after a restart', () => {
     );
   });
 
-  test('is kept when the body is off the pad, or the lease is an older one', () => {
+  test('holds when the body is off the pad, or the lease is an older one', () => {
     const off = new Scene();
     off.enter(1, at(3));
     free(off, 3);
@@ -110,7 +110,7 @@ describe('S1, after a thaw', () => {
     return scene;
   }
 
-  test('is broken by a body that does not drive off', () => {
+  test('is violated by a body that does not drive off', () => {
     const scene = thawed();
     scene.stage.run(UNDOCK_MS + 150);
     expect(scene.broken).toBe('S1');
@@ -119,7 +119,7 @@ describe('S1, after a thaw', () => {
     );
   });
 
-  test('is kept by one that does, in time', () => {
+  test('holds if the body leaves in time', () => {
     const scene = thawed();
     scene.stage.run(UNDOCK_MS);
     (scene.robot(1).body as IdleBody).onPad = null;

@@ -42,7 +42,7 @@ function leased(): Powered {
   return scene;
 }
 
-describe('S6 is broken', () => {
+describe('S6 is violated', () => {
   test.each<[string, () => Powered]>([
     ['by power before any lease', () => new Powered().grant()],
     ['by power after the release', () => leased().release().grant()],
@@ -73,7 +73,7 @@ describe('S6 is broken', () => {
   });
 });
 
-describe('S6 is kept by a pad that', () => {
+describe('S6 holds for a pad that', () => {
   test.each<[string, () => Powered]>([
     ['gives power to the end of each renewal', () => leased().grant().wait(1000).grant()],
     ['is off at the instant at which the lease ends', () => leased().grant().release().off()],

@@ -18,7 +18,7 @@ describe('L1 and L3, after a heal', () => {
     return { scene, resumeMs, serveMs: servedWithinMs(swarm) };
   }
 
-  test('L3 is broken when nobody is admitted within the bound, and not before', () => {
+  test('L3 is violated only once the bound passes without an admission', () => {
     const { scene, resumeMs, serveMs } = healed();
     expect(resumeMs).toBeLessThan(serveMs);
     scene.stage.run(resumeMs - 1);
@@ -27,7 +27,7 @@ describe('L1 and L3, after a heal', () => {
     expect(scene.broken).toBe('L3');
   });
 
-  test('L3 is kept by one admission, and its time is the worst so far', () => {
+  test('L3 holds after one admission, and records the longest delay', () => {
     const { scene, resumeMs } = healed();
     scene.stage.run(700);
     scene.visit(3, at(1));
@@ -36,7 +36,7 @@ describe('L1 and L3, after a heal', () => {
     expect(scene.stage.checks.resumption.worstMs).toBeCloseTo(700);
   });
 
-  test('L1 is broken by those who were never admitted', () => {
+  test('L1 is violated if a robot is never admitted', () => {
     const { scene, serveMs } = healed();
     scene.visit(3, at(1));
     scene.visit(1, at(2));
@@ -47,7 +47,7 @@ describe('L1 and L3, after a heal', () => {
     expect(scene.what).toMatch(/: r2, r4$/);
   });
 
-  test('L1 is kept when everybody in the core was admitted', () => {
+  test('L1 holds if every servable robot is admitted', () => {
     const { scene, serveMs } = healed();
     [3, 1, 4, 2].forEach((number, index) => {
       scene.visit(number, at(index + 1));
@@ -57,7 +57,7 @@ describe('L1 and L3, after a heal', () => {
     expect(scene.broken).toBeNull();
   });
 
-  test('both are asked for no more when new faults come, and not of an empty core', () => {
+  test('neither applies after new faults, or without a servable robot', () => {
     const { scene, serveMs } = healed();
     scene.stage.checks.served.interrupt();
     scene.stage.checks.resumption.interrupt();
@@ -66,7 +66,7 @@ describe('L1 and L3, after a heal', () => {
     expect(scene.broken).toBeNull();
   });
 
-  test('a later heal has a bound of its own', () => {
+  test('a later heal starts a new deadline', () => {
     const { scene, resumeMs } = healed();
     scene.stage.run(resumeMs - 10);
     scene.stage.checks.resumption.interrupt();
@@ -91,7 +91,7 @@ describe('L1, in a run without faults', () => {
     return { scene, served, serveMs: servedWithinMs(swarm) };
   }
 
-  test('is broken by a request that is not served', () => {
+  test('is violated by a request that is not served', () => {
     const { scene, serveMs } = asked(true);
     scene.visit(1, at(1));
     scene.stage.run(serveMs - 1);
@@ -103,7 +103,7 @@ describe('L1, in a run without faults', () => {
     );
   });
 
-  test('is broken when whoever asked went down, and nobody was admitted', () => {
+  test('is violated if the requester goes down and no robot is admitted', () => {
     const { scene, serveMs } = asked(true);
     scene.robot(2).crash('battery empty', false);
     scene.stage.run(serveMs + 1);
@@ -121,7 +121,7 @@ describe('L1, in a run without faults', () => {
     expect(scene.broken).toBeNull();
   });
 
-  test('is kept by an entry, and not asked for while faults may come', () => {
+  test('holds after an admission, and does not apply while faults may occur', () => {
     const { scene, serveMs } = asked(true);
     scene.visit(2, at(1));
     scene.stage.run(serveMs + 1);
@@ -140,7 +140,7 @@ describe('L2', () => {
     return scene;
   }
 
-  test('is broken by one overtaking more than the bound', () => {
+  test('is violated by one overtaking more than the bound', () => {
     const scene = overtaken(3);
     expect(scene.broken).toBe('L2');
     expect(scene.what).toMatchInlineSnapshot(
@@ -148,7 +148,7 @@ describe('L2', () => {
     );
   });
 
-  test('is kept at the bound', () => {
+  test('holds at the bound', () => {
     const scene = overtaken(2);
     expect([scene.broken, scene.stage.checks.overtaking.worst]).toEqual([null, 2]);
   });
@@ -165,7 +165,7 @@ describe('L2', () => {
         scene.robot(2).start();
       },
     ],
-  ])('%s begins the count anew', (_, epoch, change) => {
+  ])('%s resets the count', (_, epoch, change) => {
     const scene = overtaken(2);
     change(scene);
     scene.visit(3, at(9, epoch));

@@ -46,11 +46,11 @@ function swarm(forgets: boolean) {
   return stage;
 }
 
-test('a second robot comes onto the pad, and S1 is broken', () => {
+test('a second robot comes onto the pad, and S1 is violated', () => {
   expect(swarm(true).swarm.failure?.promise).toBe('S1');
 });
 
-test('without it, the lease of the frozen robot is waited for', () => {
+test('without sabotage, the next robot waits for the lease of the frozen one', () => {
   const { swarm: kept, tally } = swarm(false);
   expect(kept.failure).toBeNull();
   expect(kept.robots.some(({ frozen }) => frozen)).toBe(true);

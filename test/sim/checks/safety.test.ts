@@ -5,7 +5,7 @@ import type { Fence } from '../../../src/protocol/index.ts';
 import { at, Scene } from './scene.ts';
 
 describe('S1, one belief at a time', () => {
-  test('is broken by a second robot under a live lease', () => {
+  test('is violated by a second robot under a live lease', () => {
     const scene = new Scene();
     scene.enter(1, at(1));
     scene.enter(2, at(2));
@@ -15,7 +15,7 @@ describe('S1, one belief at a time', () => {
     );
   });
 
-  test('is broken by a renewal under the lease of another', () => {
+  test('is violated by a renewal under the lease of another', () => {
     const scene = new Scene();
     scene.enter(1, at(1), 100);
     scene.stage.run(150);
@@ -35,7 +35,7 @@ describe('S1, one belief at a time', () => {
       'its clock has jumped past the end',
       (scene) => scene.robot(1).changeClock((clock) => clock.step(1001)),
     ],
-  ])('is kept when %s', (_, change) => {
+  ])('holds when %s', (_, change) => {
     const scene = new Scene();
     scene.enter(1, at(1));
     change(scene);
@@ -43,7 +43,7 @@ describe('S1, one belief at a time', () => {
     expect(scene.broken).toBeNull();
   });
 
-  test('is kept with a robot on each of two pads', () => {
+  test('holds with a robot on each of two pads', () => {
     const scene = new Scene({ pads: 2 });
     scene.enter(1, at(1));
     const untilMs = scene.robot(2).localMs() + 1000;
@@ -52,7 +52,7 @@ describe('S1, one belief at a time', () => {
     expect(scene.broken).toBeNull();
   });
 
-  test('is not asked for where clocks may go wrong beyond the bound, and S2 is', () => {
+  test('does not apply if clocks may exceed the drift bound, unlike S2', () => {
     const scene = new Scene();
     const { swarm } = scene.stage;
     swarm.observers.length = 0;
@@ -81,7 +81,7 @@ describe('S2', () => {
       reason: 'holder-silent',
     });
 
-  test('is broken by a second leader of an epoch', () => {
+  test('is violated by a second leader of an epoch', () => {
     const scene = new Scene();
     lead(scene, 1, 50);
     lead(scene, 2, 50);
@@ -89,14 +89,14 @@ describe('S2', () => {
     expect(scene.what).toMatchInlineSnapshot(`"r1 and r2 both became leader of epoch 50"`);
   });
 
-  test.each([1, 2])('is broken by a second token of an epoch, of r%i', (second) => {
+  test.each([1, 2])('is violated by a second token of an epoch, of r%i', (second) => {
     const scene = new Scene();
     mint(scene, 1, at(1));
     mint(scene, second, at(2));
     expect(scene.broken).toBe('S2');
   });
 
-  test('is kept by who says it twice, other epochs, and another pad', () => {
+  test('holds for a repeated announcement, other epochs and another pad', () => {
     const scene = new Scene({ pads: 2 });
     lead(scene, 1, 50);
     lead(scene, 1, 50);
@@ -111,7 +111,7 @@ describe('S2', () => {
 });
 
 describe('S3', () => {
-  test.each([2, 1])('is broken by (50,%i) after (50,2)', (counter) => {
+  test.each([2, 1])('is violated by (50,%i) after (50,2)', (counter) => {
     const scene = new Scene();
     scene.admit(at(2));
     scene.admit(at(counter));
@@ -119,7 +119,7 @@ describe('S3', () => {
     expect(scene.what).toMatchSnapshot();
   });
 
-  test('is broken by who forgets in a restart what others have heard', () => {
+  test('is violated if a restart loses a fence that others have heard', () => {
     const scene = new Scene();
     scene.admit(at(2));
     scene.emitAdmitted(scene.pad, at(2));
@@ -129,7 +129,7 @@ describe('S3', () => {
     expect(scene.broken).toBe('S3');
   });
 
-  test('is kept by fences that rise, and by what nobody had heard', () => {
+  test('holds for rising fences, and for lost ones that no member heard', () => {
     const scene = new Scene();
     scene.admit(at(1));
     scene.admit(at(9));
@@ -140,7 +140,7 @@ describe('S3', () => {
     expect(scene.broken).toBeNull();
   });
 
-  test('is of each acceptor by itself', () => {
+  test('applies to each acceptor separately', () => {
     const scene = new Scene({ guard: 'robots' });
     for (const host of scene.robots)
       scene.stage.swarm.onEvent(host, { event: 'admit', pad: 0, fence: at(1), robot: 0 });
@@ -150,7 +150,7 @@ describe('S3', () => {
 
 describe('S4', () => {
   test.each([at(2), at(1), at(9, 49)])(
-    'is broken by an entry with $epoch,$counter after 50,2',
+    'is violated by an entry with $epoch,$counter after 50,2',
     (fence) => {
       const scene = new Scene();
       scene.visit(1, at(2));
@@ -159,7 +159,7 @@ describe('S4', () => {
     },
   );
 
-  test('is kept by fences that rise', () => {
+  test('holds for fences that rise', () => {
     const scene = new Scene();
     scene.visit(1, at(2));
     scene.visit(1, at(3));
@@ -178,7 +178,7 @@ describe('S4', () => {
       released: null,
     });
 
-  test('is broken by who goes back to a token of an older epoch', () => {
+  test('is violated by a return to a token of an older epoch', () => {
     const scene = new Scene();
     hold(scene, 51);
     enter(scene, 50);
@@ -188,7 +188,7 @@ describe('S4', () => {
     );
   });
 
-  test('is broken by an acceptor that admits what it has refused as older', () => {
+  test('is violated by an acceptor that admits what it has refused as older', () => {
     const scene = new Scene();
     const refusal = { robot: 1, attempt: 1, reason: 'stale', waitMs: 0 } as const;
     const fences = { fence: at(1), highest: at(1, 51) };
@@ -197,7 +197,7 @@ describe('S4', () => {
     expect(scene.broken).toBe('S4');
   });
 
-  test('is kept by who has forgotten in a restart, and by another member', () => {
+  test('holds after a restart, and for another member', () => {
     const scene = new Scene();
     hold(scene, 51);
     scene.say(scene.robot(2), { kind: 'hold', pad: 0, fence: at(9), asking: [] });
@@ -209,7 +209,7 @@ describe('S4', () => {
 });
 
 describe('S5', () => {
-  test('is broken by two votes in an epoch', () => {
+  test('is violated by two votes in an epoch', () => {
     const scene = new Scene();
     scene.vote(1, 2, 50);
     scene.vote(1, 3, 50);
@@ -217,7 +217,7 @@ describe('S5', () => {
     expect(scene.what).toMatchInlineSnapshot(`"r1 voted for both r2 and r3 in epoch 50"`);
   });
 
-  test('is broken by a claim after a vote for another', () => {
+  test('is violated by a claim after a vote for another', () => {
     const scene = new Scene();
     scene.vote(1, 2, 50);
     scene.say(scene.robot(1), { kind: 'claim', epoch: 50 });
@@ -228,7 +228,7 @@ describe('S5', () => {
     ['votes', (scene) => scene.vote(1, 2, 50)],
     ['claims', (scene) => scene.say(scene.robot(1), { kind: 'claim', epoch: 50 })],
     ['admits', (scene) => scene.emitAdmitted(scene.robot(1), at(1))],
-  ])('is broken by who has lost its disk and %s', (_, speak) => {
+  ])('is violated by a member that has lost its disk and %s', (_, speak) => {
     const scene = new Scene();
     scene.vote(1, 3, 49);
     scene.robot(1).disk.wipe();
@@ -258,7 +258,7 @@ describe('S5', () => {
     },
   );
 
-  test('is kept by who lost a disk that had promised nothing: it was no member yet', () => {
+  test('holds if a robot lost its disk before it became a member', () => {
     const scene = new Scene();
     scene.robot(1).disk.wipe();
     scene.vote(1, 2, 50);
@@ -266,7 +266,7 @@ describe('S5', () => {
     expect(scene.broken).toBeNull();
   });
 
-  test('is kept by the same vote again, other epochs, and a pad with a new disk', () => {
+  test('holds for the same vote again, other epochs, and a pad with a new disk', () => {
     const scene = new Scene();
     scene.vote(1, 2, 50);
     scene.vote(1, 2, 50);
@@ -279,7 +279,7 @@ describe('S5', () => {
     expect(scene.broken).toBeNull();
   });
 
-  test('is broken by a new life under an old boot number, and not when the disk was lost', () => {
+  test('is violated by a reused boot number, unless the disk was lost', () => {
     const restarted = (): Scene => {
       const scene = new Scene();
       scene.say(scene.robot(1), { kind: 'welcome', answers: [] }, 4);

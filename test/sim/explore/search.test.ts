@@ -51,7 +51,7 @@ function jugs(wanted: number): Model {
 
 const SOLVED = [1, 2, 3, 4, 5, 6, 7, 8, 0];
 
-test('meets all 181,440 positions of the 8-puzzle; the hardest is 31 moves away', () => {
+test('the search visits all 181,440 positions of the 8-puzzle within 31 moves', () => {
   const result = search(eightPuzzle(SOLVED));
   // Each move is possible both ways: 2 * (4 * 2 + 4 * 3 + 4) / 9 ways out of a position, on average.
   expect(result).toEqual({
@@ -63,7 +63,7 @@ test('meets all 181,440 positions of the 8-puzzle; the hardest is 31 moves away'
   });
 });
 
-test('a path is a shortest one, and leads where it says', () => {
+test('a reported path is a shortest one, and reaches its state', () => {
   const hardest = [8, 6, 7, 2, 5, 4, 3, 0, 1];
   const model = eightPuzzle(hardest, SOLVED);
   const { violations } = search(model, { stopAtFirst: true });
@@ -92,7 +92,7 @@ test('a violation at the start has an empty path', () => {
   ]);
 });
 
-test('the search goes on around a violation, and does not leave it', () => {
+test('the search continues after a violation, but does not expand its state', () => {
   const around = search(jugs(5));
   expect(around.complete).toBe(true);
   expect(around.violations).toEqual([{ promise: '5 litres', path: [1] }]);
@@ -101,7 +101,7 @@ test('the search goes on around a violation, and does not leave it', () => {
   expect(around.states).toBeLessThan(16);
 });
 
-test('limits: a bound on the depth is completed, a bound on the states is not', () => {
+test('a search is complete at its depth limit, but not at its state limit', () => {
   // Positions of the 8-puzzle with the hole in a corner, by distance (Reinefeld 1993).
   const byDepth = [1, 2, 4, 8, 16, 20, 39, 62, 116, 152];
   let states = 0;
@@ -116,7 +116,7 @@ test('limits: a bound on the depth is completed, a bound on the states is not', 
   expect(search(eightPuzzle(SOLVED), { maxStates: 1000 })).toMatchObject({ complete: false });
 });
 
-test('progress is told now and then', () => {
+test('the search reports its progress periodically', () => {
   const reported: number[] = [];
   search(eightPuzzle(SOLVED), { onProgress: ({ states }) => reported.push(states) });
   expect(reported).toHaveLength(2);

@@ -12,7 +12,7 @@ const weekWith = (robots: number, pads: number, seed = 1) =>
   weekOf('level', { seed, robots, pads, days: 7 });
 const mean = (values: readonly number[]) => values.reduce((a, b) => a + b) / values.length;
 
-test('without crashes it reaches the no-waiting limit, and crashes cost it about a point', () => {
+test('the dispatcher reaches the no-waiting limit, and crashes cost it about a point', () => {
   const week = weekWith(17, 1);
   const { workShare, hasCapacity } = noWaitingLimit(week);
   const calm = mean(dispatch({ ...week, script: [] }, RULE).workShares);
@@ -36,7 +36,7 @@ test('a robot without navigation does no work, unless it runs a minimal program'
   expect(workShare(true)).toBeGreaterThan(0.9);
 });
 
-test('it cannot exceed the capacity of a pad', () => {
+test('the dispatcher cannot exceed the capacity of a pad', () => {
   const week = weekWith(25, 1);
   const limit = noWaitingLimit(week);
   const { ranEmpty, workShares } = dispatch(week, RULE);
@@ -46,14 +46,14 @@ test('it cannot exceed the capacity of a pad', () => {
 });
 
 test.each(sample([2, 3, 4, 5]))(
-  'it never sends two robots onto one of several pads: seed %i',
+  'the dispatcher never sends two robots onto one of several pads: seed %i',
   (seed) => {
     expect(dispatch(weekWith(36, 2, seed), RULE).waitsMs.length).toBeGreaterThan(500);
   },
 );
 
 if (isCampaign())
-  test('a smaller docking budget makes it call robots later', () => {
+  test('a smaller docking budget makes the dispatcher call robots later', () => {
     const week = weekOf('level', { seed: 1, robots: 17, pads: 1, days: 3 });
     const free = dispatcherRow(week, Number.POSITIVE_INFINITY);
     const tight = dispatcherRow(week, free.visits - 1);

@@ -23,7 +23,7 @@ test('a uniform fleet is one queue', () => {
   expect(planFor(times(8), 2)).toMatchObject(planOf(8, 2, PROFILE));
 });
 
-test('robots that fit only one pad overload it, although the pads would do in total', () => {
+test('robots that fit only one pad overload it, although the total capacity is enough', () => {
   const plan = planFor([...times(7, { pads: [1] }), {}], 3);
   expect([planFor(times(8), 3).isEnough, plan.isEnough]).toEqual([true, false]);
   expect(plan.groups.map(({ padIds, robots, isEnough }) => [padIds, robots, isEnough])).toEqual([
@@ -44,7 +44,7 @@ test('a pad that no robot fits adds no capacity', () => {
   expect(plan.busyShare).toBeCloseTo(single.busyShare / 2);
 });
 
-test('own levels change the queue, and one robot out of reach is enough for a warning', () => {
+test('per-robot levels change the queue, and one robot out of reach causes a warning', () => {
   expect(planFor(times(5, { chargeTo: 60 }), 1).waitMs).toBeLessThan(planFor(times(5), 1).waitMs);
   const far = { ...PROFILE, wayMs: HOUR_MS };
   expect(planFor(times(3), 1, far).isInReach).toBe(true);

@@ -24,8 +24,8 @@ function expectNoWorse(better: Outlook, worse: Outlook): void {
   expect(better.workShare).toBeGreaterThanOrEqual(worse.workShare - 1e-4);
 }
 
-describe('whatever the fleet is like', () => {
-  it('is never worse off with a pad more, or better with a robot more', () => {
+describe('any fleet', () => {
+  it('is never worse off with another pad, or better off with another robot', () => {
     fc.assert(
       fc.property(fleets, (fleet) => {
         const outlook = outlookOf(fleet);
@@ -76,12 +76,15 @@ test.each([
   { robots: 12, pads: 2, workMs: 264 * MINUTE_MS, visitMs: 50 * MINUTE_MS },
   { robots: 12, pads: 3, workMs: 264 * MINUTE_MS, visitMs: 50 * MINUTE_MS },
   { robots: 30, pads: 4, workMs: 480 * MINUTE_MS, visitMs: 60 * MINUTE_MS },
-])('$robots robots and $pads pads wait as long as when it is played, within a fifth', (fleet) => {
-  const reckoned = outlookOf(fleet);
-  const { waitMs, longWaitMs } = played(fleet);
-  expect(Math.abs(reckoned.waitMs / waitMs - 1)).toBeLessThan(0.2);
-  expect(Math.abs(reckoned.longWaitMs / longWaitMs - 1)).toBeLessThan(0.2);
-});
+])(
+  'the estimated wait of $robots robots at $pads pads is within a fifth of the simulated one',
+  (fleet) => {
+    const reckoned = outlookOf(fleet);
+    const { waitMs, longWaitMs } = played(fleet);
+    expect(Math.abs(reckoned.waitMs / waitMs - 1)).toBeLessThan(0.2);
+    expect(Math.abs(reckoned.longWaitMs / longWaitMs - 1)).toBeLessThan(0.2);
+  },
+);
 
 test('a plan names the fewest pads that are enough, and the most robots', () => {
   const profile = { batteryMs: 480 * MINUTE_MS, chargeMs: 90 * MINUTE_MS, wayMs: MINUTE_MS };

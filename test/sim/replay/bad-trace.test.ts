@@ -41,8 +41,8 @@ it('an unchanged trace is accepted', () => {
   expect(refusal(trace)).toBeNull();
 });
 
-describe('a line', () => {
-  it('that was cut in the middle of the trace', () => {
+describe('replay rejects a line', () => {
+  it('that is truncated in the middle of the trace', () => {
     const cut = trace.with(9, trace[9]!.slice(0, 40));
     expect(refusalAt(10, cut).replace(cut[9]!, 'CUT')).toMatchInlineSnapshot(
       `"invalid JSON: CUT; the line may be truncated or corrupted, so replay only the lines before it (head -n PREVIOUS)"`,
@@ -57,18 +57,18 @@ describe('a line', () => {
     ['{"level":"info","msg":"x"}'],
     ['{"v":1,"t":1,"mono":1,"from":7}'],
     ['{"v":2}'],
-  ])('that is foreign: %j', (text) => {
+  ])('that is not a trace record: %j', (text) => {
     expect(refusalAt(5, trace.toSpliced(4, 0, text))).toMatchSnapshot();
   });
 
-  it('is missing', () => {
+  it('that follows a missing one', () => {
     expect(refusalAt(7, trace.toSpliced(6, 3))).toMatchInlineSnapshot(
       `"records from r1 are missing: the sequence number jumps from 6 to 10; the disk was full or lines were removed, so replay only the lines before this one (head -n PREVIOUS)"`,
     );
   });
 });
 
-describe('a trace', () => {
+describe('replay rejects a trace', () => {
   it('that was recorded without frames', () => {
     const events = [
       '{"v":1,"t":1,"mono":1,"from":"r1","boot":1,"seq":1,"event":"boot","reason":"x"}',
@@ -84,14 +84,14 @@ describe('a trace', () => {
     );
   });
 
-  it('that goes on with a run without frames', () => {
+  it('that continues with a run without frames', () => {
     const boot = { ...JSON.parse(trace[3]!), seq: 1, event: 'boot', reason: 'restart' };
     expect(refusalAt(21, [...trace.slice(0, 20), JSON.stringify(boot)])).toMatchInlineSnapshot(
       `"r1 restarts without a startup record ('life'), so this run was recorded without --trace-frames; replay only the lines before this one (head -n PREVIOUS), or record a new trace"`,
     );
   });
 
-  it('that has nothing in it, or only the world', () => {
+  it('that is empty, or has only records of the world', () => {
     const nothing = refusal([]);
     expect(nothing).toMatchInlineSnapshot(
       `"null: no member records found; record a trace with --trace FILE --trace-frames"`,
@@ -100,13 +100,13 @@ describe('a trace', () => {
     expect(refusal([world])).toBe(nothing);
   });
 
-  it('that has nothing of the member that is asked for', () => {
+  it('that lacks the requested member', () => {
     expect(refusal(trace, 'r9')).toMatchInlineSnapshot(
       `"null: no records found for r9; the trace has records for r1"`,
     );
   });
 
-  it('in which something is done before anything is given', () => {
+  it('with an output before the first input', () => {
     const [first, , ...rest] = trace.map((line) => JSON.parse(line));
     const lines = [first, ...rest.map((record) => ({ ...record, seq: record.seq - 1 }))];
     const shifted = lines.map((record) => JSON.stringify(record));
@@ -116,7 +116,7 @@ describe('a trace', () => {
   });
 });
 
-describe('a life', () => {
+describe('replay rejects a start record', () => {
   it.each([
     [{ format: 2 }],
     [{ wire: 9, roost: '7.1.0' }],
@@ -125,13 +125,13 @@ describe('a life', () => {
     [{ role: 'dog' }],
     [{ durable: {} }],
     [{ report: { place: 'moon' } }],
-  ])('that says %j', (change) => {
+  ])('that contains %j', (change) => {
     const [lines, number] = withChange('life', change);
     expect(refusalAt(number, lines).replace(version, 'VERSION')).toMatchSnapshot();
   });
 
   it.each([[{ self: 99 }], [{ self: 1 }], [{ self: 5 }], [{ timing: {} }], [{ undockMs: -1 }]])(
-    'of which the configuration says %j',
+    'whose configuration contains %j',
     (change) => {
       const { config } = JSON.parse(trace[0]!);
       expect(config.roster.robots).toHaveLength(5);
@@ -141,7 +141,7 @@ describe('a life', () => {
   );
 });
 
-describe('an input', () => {
+describe('replay rejects the input', () => {
   const message = { kind: 'beat', epoch: 1, idle: false, pads: [] };
   it.each([
     ['timer', { at: undefined }],

@@ -17,13 +17,13 @@ async function read(content: string | Uint8Array): Promise<string[]> {
   return lines;
 }
 
-it('passes over empty lines at the end, and a mark at the beginning', async () => {
+it('the reader skips a byte order mark and trailing empty lines', async () => {
   expect(await read('\uFEFF{}\r\n{ü}\r\n\r\n  \n\n')).toEqual(['1 {}', '2 {ü}']);
   expect(await read('{}\n\n\n{}\n')).toEqual(['1 {}', '2 ', '4 {}']);
   expect(await read('{}\n{')).toEqual(['1 {}', '2 cut {']);
 });
 
-it('names the line that is not in UTF-8', async () => {
+it('the reader names a line that is not UTF-8', async () => {
   const error = read(Buffer.from('{}\n{ü}\n', 'latin1'));
   await expect(error).rejects.toMatchObject({ line: 2 });
   await expect(error).rejects.toThrowErrorMatchingInlineSnapshot(
@@ -31,7 +31,7 @@ it('names the line that is not in UTF-8', async () => {
   );
 });
 
-it('gives back what was written, however long the lines are', async () => {
+it('the reader returns long lines unchanged', async () => {
   const lines = fc.array(fc.string({ unit: 'grapheme', minLength: 1, maxLength: 40 }), {
     minLength: 1,
     maxLength: 9,
@@ -53,7 +53,7 @@ it('gives back what was written, however long the lines are', async () => {
   );
 });
 
-it('a line without an end is no trace', async () => {
+it('the reader rejects an endless line', async () => {
   await expect(
     read(Buffer.alloc(17 * 1024 * 1024, 0x61)),
   ).rejects.toThrowErrorMatchingInlineSnapshot(

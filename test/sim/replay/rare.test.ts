@@ -101,7 +101,7 @@ class MemberRig {
   }
 }
 
-it('a twin that uses the same sequence numbers, and answers when it is asked who it is', () => {
+it('replays a duplicate member that reuses sequence numbers and answers a challenge', () => {
   const rig = new MemberRig(ROBOT);
   const duplicate = new Link(CODEC, 0);
   duplicate.startBoot(rig.driver.bootNumber);
@@ -114,7 +114,7 @@ it('a twin that uses the same sequence numbers, and answers when it is asked who
   expect(replay(rig.lines)).toMatchObject({ differences: [], lives: 1 });
 });
 
-it('a HELLO under the own name, and a life beyond it', () => {
+it('replays a HELLO with the name of its receiver, and the following incarnation', () => {
   const rig = new MemberRig(ROBOT);
   const duplicate = new Link(CODEC, 0);
   duplicate.startBoot(7);
@@ -124,7 +124,7 @@ it('a HELLO under the own name, and a life beyond it', () => {
   expect(replay(rig.lines).differences).toEqual([]);
 });
 
-it('commands of a person, and an orderly end', () => {
+it('replays operator commands and a graceful stop', () => {
   const rig = new MemberRig(ROBOT);
   rig.driver.feed({ type: 'command', verb: 'charge', ticket: 1 });
   rig.wait(40).driver.feed({ type: 'command', verb: 'release', ticket: 2 });
@@ -135,7 +135,7 @@ it('commands of a person, and an orderly end', () => {
   expect(replay(rig.lines)).toMatchObject({ differences: [], lives: 1 });
 });
 
-it('noise between the records of a step', () => {
+it('replays noise between the records of a step', () => {
   const rig = new MemberRig(ROBOT).wait(30);
   rig.driver.hear(Uint8Array.of(1, 2, 3));
   rig.driver.drop('noise', 30);
@@ -145,7 +145,7 @@ it('noise between the records of a step', () => {
   expect(replay(rig.lines).differences).toEqual([]);
 });
 
-it('a boot without numbers for its frames', () => {
+it('reports a difference if the sequence numbers were exhausted artificially', () => {
   const rig = new MemberRig(ROBOT);
   // A replay has no link that was turned on so far, so it must not be able to follow.
   (rig.link as unknown as { sequence: number }).sequence = 0xffffff;
@@ -157,7 +157,7 @@ it('a boot without numbers for its frames', () => {
   });
 });
 
-it('a pad with something on it', () => {
+it('replays a pad with an object on it', () => {
   const rig = new MemberRig(PAD_INCARNATION).wait(100);
   const report = { contact: true, fault: null, alarm: null };
   rig.driver.feed({ type: 'pad-body', report });

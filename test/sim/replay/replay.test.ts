@@ -95,7 +95,7 @@ describe('the trace of a storm', () => {
     expect([...kinds]).toEqual(expect.arrayContaining([...usual, ...outputs]));
   });
 
-  it('can be replayed for one member alone', () => {
+  it('can be replayed for a single member', () => {
     const lines = traceOf(51);
     const all = replay(lines);
     const each = all.members.map((member) => replay(lines, member));

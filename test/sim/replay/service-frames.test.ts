@@ -138,8 +138,8 @@ function without(lines: readonly string[], fits: (record: { event: string }) => 
 
 const isServiceRecord = ({ event }: { event: string }) => event === 'aside';
 
-describe('asides that a member says', () => {
-  it('take numbers that the frames after them do not get', () => {
+describe('service frames that a member sends', () => {
+  it('consume sequence numbers', () => {
     const rig = new MemberRig().wait(30).say().say().wait(300).say().wait(3000);
     rig.driver.close();
     expect(rig.events().filter((event) => event === 'aside')).toHaveLength(3);
@@ -154,14 +154,14 @@ describe('asides that a member says', () => {
     });
   });
 
-  it('before the boot is on disk are not said, so nothing of them is in a trace', () => {
+  it('are neither sent nor traced before the boot number is saved', () => {
     const rig = new MemberRig();
     rig.driver.close();
     rig.say();
     expect(rig.events()).not.toContain('aside');
   });
 
-  it('may be said from within whatever the member does, also many at once', () => {
+  it('can be sent during any step, also several at a time', () => {
     const coinFlips = fc.array(fc.boolean(), { minLength: 40, maxLength: 40 });
     const steps = fc.array(
       fc.oneof(
@@ -194,8 +194,8 @@ describe('asides that a member says', () => {
   });
 });
 
-describe('asides that a member hears', () => {
-  it('mark the replay guard: a late frame is refused in the replay, too', () => {
+describe('service frames that a member receives', () => {
+  it('advance the replay guard, so a late frame is also refused in the replay', () => {
     const rig = new MemberRig().wait(30).prove();
     const late = rig.peer.seal({ kind: 'claim', epoch: 4 })!;
     for (let number = 0; number < 70; number += 1) rig.hear(report(number));
@@ -214,7 +214,7 @@ describe('asides that a member hears', () => {
     });
   });
 
-  it('of a new life of the sender make frames of its former life old', () => {
+  it('from a new incarnation make the earlier frames of that sender stale', () => {
     const rig = new MemberRig().wait(30).prove();
     const former = rig.peer.seal({ kind: 'claim', epoch: 4 })!;
     rig.peer.startBoot(2);
@@ -224,7 +224,7 @@ describe('asides that a member hears', () => {
     expect(replay(without(rig.lines, isServiceRecord)).differences).toHaveLength(1);
   });
 
-  it('from somebody unknown, or twice, stand there with their bytes', () => {
+  it('are recorded with their bytes if duplicated or from an unknown sender', () => {
     const rig = new MemberRig().wait(30).hear(report(1)).wait(10).prove();
     const frame = rig.peer.seal(report(2))!;
     rig.driver.hear(frame);
@@ -249,7 +249,7 @@ describe('asides that a member hears', () => {
   });
 });
 
-describe('the record of an aside', () => {
+describe('the record of a service frame', () => {
   const rig = new MemberRig().wait(30).say().wait(30).prove().hear(report(1)).wait(300);
   const own = rig.lines.findIndex((line) => line.includes('"frame":"r1/1/2"'));
   const heard = rig.lines.findLastIndex((line) => line.includes('"event":"aside"'));
@@ -265,7 +265,7 @@ describe('the record of an aside', () => {
     }
   }
 
-  it('is there as it should be', () => {
+  it('has the expected fields', () => {
     expect(JSON.parse(rig.lines[own]!)).toMatchObject({ event: 'aside', kind: 'report' });
     expect(JSON.parse(rig.lines[heard]!)).toMatchObject({ event: 'aside', frame: 'r2/1/2' });
     expect(replay(rig.lines).differences).toEqual([]);
@@ -295,7 +295,7 @@ describe('the record of an aside', () => {
     );
   });
 
-  it('with another number is a difference in its line', () => {
+  it('with another sequence number is a difference at its line', () => {
     const record = { ...JSON.parse(rig.lines[own]!), frame: 'r1/1/3' };
     const lines = rig.lines.with(own, JSON.stringify(record));
     expect(replay(lines).differences[0]).toMatchObject({
@@ -305,7 +305,7 @@ describe('the record of an aside', () => {
     });
   });
 
-  it('where nothing could be said is a difference', () => {
+  it('is a difference where the member could not have sent it', () => {
     const closed = [...rig.lines];
     const { t, mono } = JSON.parse(closed.at(-1)!);
     const more = (event: string, fields: object) => {

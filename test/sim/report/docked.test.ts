@@ -23,7 +23,7 @@ describe('the outcomes', () => {
     interruptions: { 'not-renewed': 607 },
   });
 
-  test('come before all else, with their causes', () => {
+  test('come first, with their causes', () => {
     const html = renderReport(brokenInput({ outcomes, workShare: 0.706 }));
     const head = html.slice(html.indexOf('</h1>'), html.indexOf('<p class="broke">'));
     expect(head.replaceAll(/(<[^>]*>|\s)+/g, ' ').trim()).toMatchInlineSnapshot(
@@ -31,7 +31,7 @@ describe('the outcomes', () => {
     );
   });
 
-  test('decide the verdict when no promise was broken', () => {
+  test('decide the verdict if no guarantee was violated', () => {
     const html = renderReport(brokenInput({ outcomes, failure: null }));
     expect(html).toContain('<span class="verdict poor">Poor outcome</span>');
     expect(html).not.toContain('All guarantees held');

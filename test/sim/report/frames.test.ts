@@ -16,7 +16,7 @@ import { brokenInput, brokenRecords, fence, PADS, ROBOTS, rhythm, TraceWriter } 
 const beat: Message = { kind: 'beat', epoch: 1, idle: false, pads: [] };
 
 describe('frames', () => {
-  test('each copy is an arrow to what became of it', () => {
+  test('each copy has an arrow that shows its outcome', () => {
     const trace = new TraceWriter();
     trace.send(10, 'r1', beat, { r2: 0.25, r3: { lost: 'cut' }, p1: { refused: 'unproven' } });
     const { frames, arrivals } = framesOf(trace.records());
@@ -28,7 +28,7 @@ describe('frames', () => {
     ]);
   });
 
-  test('a frame that is played again has a long arrow from where it was first sent', () => {
+  test('a replayed frame has an arrow from its original transmission', () => {
     const trace = new TraceWriter();
     const frame = trace.send(10, 'r1', beat, { r2: 0.25 });
     trace.at(9000, 'r2', 'drop', { reason: 'replayed', bytes: 20, frame });
@@ -37,7 +37,7 @@ describe('frames', () => {
     expect(arrivals.at(-1)).toMatchObject({ frame: 0, atMs: 9000, reason: 'replayed' });
   });
 
-  test('a name that comes again after a lost disk is another frame', () => {
+  test('a frame name that is reused after a lost disk is a separate frame', () => {
     const trace = new TraceWriter();
     for (const atMs of [10, 500]) {
       trace.at(atMs, 'r1', 'tx', { kind: 'beat', bytes: 20, frame: 'r1/1/1', message: beat });
@@ -48,7 +48,7 @@ describe('frames', () => {
     expect(arrivals.map(({ frame }) => frame)).toEqual([0, 1]);
   });
 
-  test('of two with one name the message tells which was heard', () => {
+  test('the message distinguishes two frames with the same name', () => {
     const trace = new TraceWriter();
     const common = { kind: 'election', bytes: 20, frame: 'r1/1/1' };
     const election = (epoch: number) => ({ ...common, message: { kind: 'election', epoch } });
@@ -58,7 +58,7 @@ describe('frames', () => {
     expect(framesOf(trace.records()).arrivals.map(({ frame }) => frame)).toEqual([0, 1]);
   });
 
-  test('one that was sent before the trace begins is known by those who hear it', () => {
+  test('a frame sent before the trace begins is inferred from its receivers', () => {
     const trace = new TraceWriter();
     trace.at(5, 'r2', 'rx', {
       kind: 'beat',
@@ -72,7 +72,7 @@ describe('frames', () => {
     ]);
   });
 
-  test.each([{}, { to: 'all' }])('one that never left its sender has no receiver: %o', (to) => {
+  test.each([{}, { to: 'all' }])('an unsent frame has no receiver: %o', (to) => {
     const trace = new TraceWriter();
     const frame = trace.send(10, 'r1', beat, {});
     trace.world(10, 'lost', { frame, reason: 'duty-cycle', ...to });
@@ -83,7 +83,7 @@ describe('frames', () => {
   });
 });
 
-test('the model refers only to what is in it, whatever the trace', () => {
+test('the model has no dangling references for any trace', () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 60 }), fc.integer({ min: 0, max: 60 }), (beats, cut) => {
       const records = rhythm(beats).slice(cut);
@@ -103,7 +103,7 @@ test('the model refers only to what is in it, whatever the trace', () => {
   );
 });
 
-test('bars lead to the lines of their records, whatever has no line before them', () => {
+test('bars link to the lines of their records, even after records without a line', () => {
   const trace = new TraceWriter();
   trace.at(1, 'r1', 'timer', { at: 1, due: 1 });
   trace.world(2, 'battery', { robot: 'r1', percent: 50 });
@@ -118,7 +118,7 @@ test('bars lead to the lines of their records, whatever has no line before them'
   expect(transcript.leftOut).toBe(1);
 });
 
-describe('words', () => {
+describe('descriptions', () => {
   const cast = participantsOf(ROBOTS, PADS, []);
   const messages: Readonly<Record<MessageKind, Message>> = {
     hello: { kind: 'hello', nonce: 1, disk: 2, offPad: true },
@@ -205,7 +205,7 @@ describe('words', () => {
     expect(groupOf(message.kind)).toBeDefined();
   });
 
-  test('members of a pad without a controller have no line of their own', () => {
+  test('a pad without a controller has no line', () => {
     expect(cast.members).toEqual(ROBOTS);
     expect(cast.nameOf(3)).toBe('p1');
     expect(cast.nameOf(9)).toBe('#9');
@@ -214,7 +214,7 @@ describe('words', () => {
     expect(participantsOf(ROBOTS, PADS, trace.records()).members).toEqual([...ROBOTS, 'p1']);
   });
 
-  test('events of members and of the world are told apart', () => {
+  test('events of members and of the world are distinguished', () => {
     const trace = new TraceWriter();
     trace.at(1, 'r1', 'leader', { leader: 'r1', epoch: 2 });
     trace.at(2, 'r1', 'leader', { leader: 'r3', epoch: 2 });
@@ -247,7 +247,7 @@ describe('the story', () => {
     );
   });
 
-  test('has what comes again and again once', () => {
+  test('lists a repeated event once', () => {
     const trace = new TraceWriter();
     for (const atMs of [1, 2, 3]) trace.at(atMs, 'r1', 'election', { epoch: 1 });
     for (const robot of ['r2', 'r3']) trace.at(4, robot, 'election', { epoch: 1 });
@@ -261,7 +261,7 @@ describe('the story', () => {
   });
 });
 
-describe('of a run that is too long for a page', () => {
+describe('a report with a record limit', () => {
   const keep = (records: readonly TraceRecord[], max: number) => {
     const kept = new KeptRecords(max);
     for (const record of records) kept.add(record);
@@ -270,7 +270,7 @@ describe('of a run that is too long for a page', () => {
   const long = rhythm(200);
   const request = { ...brokenRecords().find(({ event }) => event === 'request')!, mono: 5 };
 
-  test('all that happened is kept, and the frames of its end', () => {
+  test('keeps all events, and the latest frames', () => {
     const { records, left } = keep([request, ...long], 100);
     expect(records).toHaveLength(100);
     expect(records[0]).toBe(request);
@@ -278,7 +278,7 @@ describe('of a run that is too long for a page', () => {
     expect(left).toEqual({ framesBeforeMs: long.at(-100)!.mono, allBeforeMs: 0 });
   });
 
-  test('of too many happenings the last are kept, beside frames', () => {
+  test('keeps the latest events and some frames if there are too many events', () => {
     const { records, left } = keep(
       [...Array.from({ length: 300 }, () => ({ ...request })), ...long],
       100,
@@ -288,7 +288,7 @@ describe('of a run that is too long for a page', () => {
     expect(left.allBeforeMs).toBe(5);
   });
 
-  test('one that is not too long is left as it is', () => {
+  test('keeps a short run unchanged', () => {
     expect(keep(long, 1000)).toEqual({
       records: long,
       left: { framesBeforeMs: 0, allBeforeMs: 0 },
@@ -301,7 +301,7 @@ describe('the focus', () => {
   const framesMs = Array.from({ length: 10_000 }, (_, count) => count * 10);
   const evidence = { whole, framesMs, clashes: [], healsMs: [] };
 
-  test('is everything when all is well', () => {
+  test('covers the whole run if there is no failure', () => {
     expect(focusOf({ ...evidence, failure: null })).toEqual(whole);
   });
 
@@ -314,7 +314,7 @@ describe('the focus', () => {
     expect(far.fromMs).toBeGreaterThan(88_000);
   });
 
-  test('always holds the failure, and stays within the run', () => {
+  test('always contains the failure, and stays within the run', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 100_000 }),

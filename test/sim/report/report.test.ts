@@ -32,7 +32,7 @@ describe('a report', () => {
       expect(html.match(new RegExp(`</${tag}>`, 'g')), tag).toHaveLength(1);
   });
 
-  test('refers to nothing outside itself', () => {
+  test('has no external references', () => {
     // Names of XML look like addresses.
     expect(html.replaceAll('http://www.w3.org/', '').match(/https?:\/\//)).toBeNull();
     expect(html.match(/\bsrc=|url\(|@import ["']/)).toBeNull();
@@ -52,22 +52,22 @@ describe('a report', () => {
     expect(policy).not.toContain('unsafe');
   });
 
-  test('has no handlers and no styles in its elements', () => {
+  test('has no inline handlers or styles', () => {
     const markup = html.replace(/<(script|style)[^>]*>[\s\S]*?<\/\1>/g, '');
     expect(markup.match(/\son[a-z]+=/i)).toBeNull();
     expect(markup.match(/\sstyle=/i)).toBeNull();
   });
 
-  test('has a script that can be read', () => {
+  test('has a script that parses', () => {
     const script = contentOf(html, '<script type="module">', '</script>');
     expect(() => new vm.Script(script)).not.toThrow();
   });
 
-  test('carries the data that was worked out', () => {
+  test('embeds the computed model', () => {
     expect(modelIn(html)).toEqual(JSON.parse(JSON.stringify(buildModel(brokenInput()).model)));
   });
 
-  test('says in words what was broken, when, and how to see it again', () => {
+  test('describes the violation, its time, and how to reproduce it', () => {
     expect(html).toContain('<title>seed 7: S1 broken at 5.000 s</title>');
     expect(html).toContain(explainGuarantee('S1').meaning);
     expect(html).toContain('<code id="command">roost sim --seed 7 --faults all</code>');
@@ -79,13 +79,13 @@ describe('a report', () => {
     );
   });
 
-  test('has the main happenings as a table', () => {
+  test('lists the main events in a table', () => {
     const table = contentOf(html, '<table>', '</table>');
     expect(table.split('</tr>').map(textOf).join('\n')).toMatchSnapshot();
     expect(table).not.toContain('BEAT');
   });
 
-  test('says what was left out', () => {
+  test('states which records were omitted', () => {
     const NOTE = '<p class="note"><strong>';
     expect(html).not.toContain(NOTE);
     const cut = (framesBeforeMs: number, allBeforeMs: number, records = brokenInput().records) =>
@@ -105,7 +105,7 @@ describe('a report', () => {
 describe('a run without a failure', () => {
   const html = renderReport(brokenInput({ failure: null, title: 'seed 8: all guarantees held' }));
 
-  test('is told of as one', () => {
+  test('is reported as passed', () => {
     expect(textOf(contentOf(html, '<h1>', '</h1>'))).toMatchInlineSnapshot(
       `"All guarantees held seed 8: all guarantees held"`,
     );
@@ -120,7 +120,7 @@ describe('a run without a failure', () => {
 });
 
 test.each(['S1', 'S2', 'S3', 'S4', 'S5', 'L1', 'L2', 'L3', 'L4', 'crash'])(
-  'what %s means is explained',
+  'the report explains %s',
   (promise) => {
     const failure = { promise, atMs: 5000, what: 'something' };
     const html = renderReport(brokenInput({ failure }));
@@ -153,14 +153,14 @@ describe('hostile text', () => {
   });
   const html = renderReport(input);
 
-  test('stays text', () => {
+  test('is escaped', () => {
     expect(html.match(/<img/i)).toBeNull();
     expect(html).not.toContain('<!--');
     expect(html.match(/<script/gi)).toHaveLength(2);
     expect(html.match(/<\/script>/gi)).toHaveLength(2);
   });
 
-  test('comes through whole', () => {
+  test('is preserved in full', () => {
     expect(JSON.stringify(modelIn(html))).toContain(JSON.stringify(HOSTILE).slice(1, -1));
     expect(modelIn(html)).toEqual(JSON.parse(JSON.stringify(buildModel(input).model)));
     expect(html).toContain('&lt;/script&gt;&lt;img src=x onerror=&quot;alert(1)&quot;&gt;');

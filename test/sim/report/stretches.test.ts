@@ -18,7 +18,7 @@ function traced(write: (trace: TraceWriter) => void) {
   return trace.records();
 }
 
-describe('lives', () => {
+describe('downtimes', () => {
   const downtimes = (write: (trace: TraceWriter) => void) =>
     downtimesOf(traced(write), { fromMs: 0, toMs: END_MS }).map(
       ({ member, state, fromMs, toMs }) => `${member} ${state} ${fromMs}..${toMs}`,
@@ -33,7 +33,7 @@ describe('lives', () => {
     expect(found).toEqual(['r1 down 0..5', 'r1 down 100..150']);
   });
 
-  test('one that was heard before is not taken for down', () => {
+  test('a member with earlier records is not shown as down', () => {
     const found = downtimes((trace) => {
       trace.at(3, 'r1', 'body', { phase: 'working' });
       trace.world(5, 'start', { member: 'r1' });
@@ -41,7 +41,7 @@ describe('lives', () => {
     expect(found).toEqual([]);
   });
 
-  test('a freeze lasts until the thaw, is told once, and a crash ends it', () => {
+  test('a freeze appears once, and lasts until the thaw or a crash', () => {
     const found = downtimes((trace) => {
       trace.world(10, 'fault', { fault: 'freeze', members: ['r1', 'r2'], what: '' });
       trace.world(10, 'freeze', { member: 'r1' });
@@ -60,7 +60,7 @@ describe('beliefs', () => {
         `${robot} ${fromMs}..${toMs}, ${renewals} renewed, ${end}`,
     );
 
-  test('end with exit, with their time, with their robot, or not at all', () => {
+  test('end at an exit, an expiry or a crash, or else stay open', () => {
     expect(
       describeSpans((trace) => {
         trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 100 });
@@ -82,7 +82,7 @@ describe('beliefs', () => {
     ).toEqual([`r1 10..${END_MS}, 0 renewed, none`]);
   });
 
-  test('a late exit does not draw out a belief that was over', () => {
+  test('are not extended by an exit after their expiry', () => {
     expect(
       describeSpans((trace) => {
         trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 100 });
@@ -91,7 +91,7 @@ describe('beliefs', () => {
     ).toEqual(['r1 10..100, 0 renewed, lease over']);
   });
 
-  test('a renewal after the end is a belief of its own', () => {
+  test('start again with a renewal after their expiry', () => {
     expect(
       describeSpans((trace) => {
         trace.at(10, 'r1', 'enter', { ...fenced(1, 2), until: 100 });
@@ -114,7 +114,7 @@ describe('beliefs', () => {
     expect(clashes(200, 'p2')).toEqual([]);
   });
 
-  test('a clash is seen though the run ends at the moment in which it begins', () => {
+  test('clash even if the overlap begins at the end of the run', () => {
     const beliefs = beliefsOf(brokenRecords(), 5000);
     expect(clashesOf(beliefs)).toEqual([
       { pad: 'p1', robots: ['r1', 'r2'], fromMs: 5000, toMs: 5000 },
@@ -170,7 +170,7 @@ describe('leases', () => {
   });
 });
 
-test('epochs: each member lives in its own, and two may lead at once in different ones', () => {
+test('epochs are tracked per member, and different epochs can have simultaneous leaders', () => {
   const epochs = epochsOf(
     traced((trace) => {
       trace.at(10, 'r1', 'leader', { leader: 'r1', epoch: 1 });
@@ -204,7 +204,7 @@ describe('the token', () => {
     return tokenStepsOf(records, participantsOf(ROBOTS, PADS, records), END_MS);
   };
 
-  test('goes from hand to hand, and HOLD adds to its queue', () => {
+  test('passes between holders, and HOLD extends its queue', () => {
     const found = steps((trace) => {
       trace.at(10, 'r1', 'mint', { ...fenced(1, 1), reason: 'first-token' });
       trace.at(20, 'r1', 'token', { ...fenced(1, 2), to: 'r2', queue: ['r3'] });
@@ -234,7 +234,7 @@ describe('the token', () => {
     ]);
   });
 
-  test('of an older epoch does not count any more', () => {
+  test('of an older epoch is ignored', () => {
     const found = steps((trace) => {
       trace.at(10, 'r1', 'mint', { ...fenced(1, 1), reason: 'first-token' });
       trace.at(20, 'r3', 'mint', { ...fenced(2, 1), reason: 'holder-silent' });
@@ -295,7 +295,7 @@ describe('faults', () => {
   const faults = (write: (trace: TraceWriter) => void) =>
     faultsOf(traced(write), END_MS).map(({ fault, fromMs, toMs }) => [fault, fromMs, toMs]);
 
-  test('last as long as they say, but not beyond a heal or the end', () => {
+  test('last for their duration, but not beyond a heal or the end of the run', () => {
     expect(
       faults((trace) => {
         trace.world(100, 'fault', { fault: 'partition', members: ['r1'], forMs: 50, what: '' });
@@ -312,7 +312,7 @@ describe('faults', () => {
     ]);
   });
 
-  test('without a length last until what ends them, or are of a moment', () => {
+  test('without a duration last until their ending event, or are instantaneous', () => {
     expect(
       faults((trace) => {
         trace.world(100, 'fault', { fault: 'weather', members: [], what: '' });

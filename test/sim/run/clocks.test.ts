@@ -30,7 +30,7 @@ function vectorTimesOf(events: readonly Event[]): vector.VectorTime[] {
   return times;
 }
 
-test('whatever could have influenced an event has a smaller Lamport time', () => {
+test('every causal predecessor of an event has a smaller Lamport time', () => {
   fc.assert(
     fc.property(execution, (events) => {
       const times = lamportTimesOf(events);
@@ -57,7 +57,7 @@ test('vector times are in order exactly when one event could have influenced the
   );
 });
 
-test('Lamport times alone do not tell that two events know nothing of each other', () => {
+test('Lamport times cannot show that two events are concurrent', () => {
   const apart: readonly Event[] = [
     { member: 0, heard: null },
     { member: 1, heard: null },

@@ -13,8 +13,8 @@ const refuses = (frame: string) => frameEvent({ event: 'drop', frame, reason: 'r
 const noise: TraceEvent = { event: 'drop', reason: 'forged', bytes: 24 };
 const wakes: TraceEvent = { event: 'timer', at: 0, due: 0 };
 
-describe('the time', () => {
-  test('of a member goes on with each event, and beyond that of a frame that it hears', () => {
+describe('the Lamport time', () => {
+  test('of a member advances with each event, and past that of a received frame', () => {
     const times = new LogicalTimes();
     expect(times.ofEvent('r1', wakes)).toBe(1);
     expect(times.ofEvent('r1', wakes)).toBe(2);
@@ -29,7 +29,7 @@ describe('the time', () => {
     expect(times.ofEvent('r4', noise)).toBe(1);
   });
 
-  test('of a frame is the newest, when a lost disk makes its name come again', () => {
+  test('of a reused frame name is that of the newest frame', () => {
     const times = new LogicalTimes();
     times.ofEvent('r1', sends('r1/1/1'));
     times.ofEvent('r1', wakes);
@@ -47,7 +47,7 @@ describe('the time', () => {
     expect(times.ofEvent('r2', wakes)).toBe(7);
   });
 
-  test('of what befalls nobody comes after everything, and moves no clock', () => {
+  test('of an event without members follows all others, and advances no clock', () => {
     const times = new LogicalTimes();
     expect(times.ofWorld([])).toBe(1);
     times.ofEvent('r1', wakes);
@@ -64,7 +64,7 @@ function lived({ from, member, members }: TraceRecord): readonly unknown[] {
   return Array.isArray(members) ? members : [member].filter((name) => name !== undefined);
 }
 
-test('whatever could have influenced a record of a storm has a smaller time', () => {
+test('in a storm, every causal predecessor of a record has a smaller time', () => {
   const seen = { replayed: 0, late: 0, lost: 0, restarts: 0, 'names again': 0 };
   const violations: TraceRecord[] = [];
   for (const seed of [1, 3, 6]) {

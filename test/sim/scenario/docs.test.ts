@@ -22,7 +22,7 @@ function unquoted(cell: string): string {
   return cell.replaceAll('`', '');
 }
 
-test('every setting has its row', () => {
+test('the manual has a row for every setting', () => {
   expect(rowsOf('Settings').map(([key]) => unquoted(key!))).toEqual([
     ...Object.keys(scenarioShape.shape).filter((key) => !['script', 'expect'].includes(key)),
     'script',
@@ -30,7 +30,7 @@ test('every setting has its row', () => {
   ]);
 });
 
-test('the defaults are those of the page', () => {
+test('the manual states the actual defaults', () => {
   const lines = rowsOf('Settings').flatMap(([key, value]) =>
     value!.startsWith('`') && key !== '`drift`' ? [`${unquoted(key!)}: ${unquoted(value!)}`] : [],
   );
@@ -57,13 +57,13 @@ describe('the example events', () => {
     return examples!.split('; ').map((example) => `{ ${time}${unquoted(example)} }`);
   });
 
-  test('can all be read', () => {
+  test('all parse', () => {
     const script = events.map((text) => `  - ${text}`).join('\n');
     const scenario = parseScenario(`for: 20m\npads: 2\nscript:\n${spread(script)}`, 'page');
     expect(scenario.script).toHaveLength(events.length);
   });
 
-  test('have every verb', () => {
+  test('cover every event name', () => {
     const shown = EVENT_NAMES.filter((verb) => events.some((text) => text.includes(` ${verb}: `)));
     expect(shown).toEqual(EVENT_NAMES);
   });
@@ -80,19 +80,19 @@ describe('the example events', () => {
 
 const blocks = [...page.matchAll(/^```yaml\n([\s\S]*?)^```/gm)].map(([, block]) => block!);
 
-test('blocks of YAML are scenarios', () => {
+test('the YAML blocks of the manual are valid scenarios', () => {
   expect(blocks).toHaveLength(2);
   for (const block of blocks) expect(parseScenario(block, 'block').script).not.toEqual([]);
 });
 
 const files = globSync('docs/scenarios/*.yaml', { cwd: root }).sort();
 
-test('the page names the files that are there', () => {
+test('the manual lists the existing example files', () => {
   const named = [...page.matchAll(/\(\.\.\/scenarios\/([\w-]+\.yaml)\)/g)].map(([, name]) => name!);
   expect(named.map((name) => `docs/scenarios/${name}`).sort()).toEqual(files);
 });
 
-test.each(files)('%s can be read, and says how to run it', (file) => {
+test.each(files)('%s parses, and explains how to run it', (file) => {
   expect(readScenario(join(root, file)).expect).toBe(null);
   expect(readFileSync(join(root, file), 'utf8')).toContain(`roost sim ${file}`);
 });

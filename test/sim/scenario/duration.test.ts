@@ -22,13 +22,13 @@ test.each<[ms: number, text: string]>([
 });
 
 test.each(['', '3', 's', '+3s', '--3s', '.5s', '3.s', '1e3s', '1:30'])(
-  "'%s' is no time",
+  "'%s' is rejected as a duration",
   (text) => {
     expect(parseTime(text)).toBe(null);
   },
 );
 
-test('every number of milliseconds is read back to its last bit', () => {
+test('every duration survives formatting and parsing exactly', () => {
   const numbers = fc.double({ noNaN: true, noDefaultInfinity: true }).map((ms) => ms + 0);
   fc.assert(
     fc.property(numbers, (ms) => {
@@ -37,7 +37,7 @@ test('every number of milliseconds is read back to its last bit', () => {
   );
 });
 
-test('what stands in a file may be typed as an option, too', () => {
+test('options accept the same durations as files', () => {
   fc.assert(
     fc.property(fc.double({ min: 1e-300, max: 1e300, noNaN: true }), (ms) => {
       expect(parseDuration(formatExactDuration(ms))).toBe(ms);

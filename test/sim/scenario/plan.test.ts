@@ -48,7 +48,7 @@ function refused(line: string, path: string | null = null): string {
   return 'nothing';
 }
 
-test('nothing typed is the default scenario', () => {
+test('no options give the default scenario', () => {
   expect(typed('')).toEqual({
     scenario: scenarioWith(),
     seeds: { from: 1, to: 1 },
@@ -77,14 +77,14 @@ test('options make a scenario', () => {
   });
 });
 
-describe('over a file', () => {
-  test('without options it is the file', () => {
+describe('with a scenario file', () => {
+  test('no options leave the file unchanged', () => {
     const { scenario, seeds } = typed('', file);
     expect(scenario).toMatchObject({ seed: 3, robots: 4, faults: ALL_FAULTS });
     expect(scenario.script).toHaveLength(2);
     expect(seeds).toEqual({ from: 3, to: 3 });
   });
-  test('options take the place of what it says, and of nothing else', () => {
+  test('options override only their own settings', () => {
     const before = typed('', file).scenario;
     const line = '--robots 6 --radio sik --faults none';
     expect(typed(line, file).scenario).toEqual({
@@ -100,7 +100,7 @@ describe('over a file', () => {
       repeat: `roost sim ${file} --seed 10`,
     });
   });
-  test('numbers of a timing differ from the profile of the radio that is typed', () => {
+  test('timing values override the profile of the radio option', () => {
     const path = join(folder, 'numbers.yaml');
     writeFileSync(path, 'timing: { drift: 0.01 }\n');
     const { timing, drift } = typed('--radio sik', path).scenario;
@@ -110,12 +110,12 @@ describe('over a file', () => {
     });
     expect(drift).toBe(0.01);
   });
-  test('its path stands in the command that repeats it, fit for a shell', () => {
+  test('the repeat command contains its shell-quoted path', () => {
     expect(repeatCommand("it's.yaml", { robots: 3 }, 9)).toBe(
       "roost sim 'it'\\''s.yaml' --seed 9 --robots 3",
     );
   });
-  test('options of other kinds are left alone', () => {
+  test('unrelated options are ignored', () => {
     expect(typed('--trace t.ndjson', file)).toEqual(typed('', file));
   });
 });
@@ -130,7 +130,7 @@ describe('faults', () => {
   ])('%s', (text, faults) => {
     expect(typed(`--faults ${text}`).scenario.faults).toEqual(faults);
   });
-  test('in any order they are the same run', () => {
+  test('give the same run in any order', () => {
     expect(typed('--faults burst,crash')).toEqual(typed('--faults crash,burst'));
   });
 });
@@ -160,20 +160,20 @@ describe('usage', () => {
     expect(refusal).toMatchSnapshot();
   });
 
-  test('an empty name of a fault', () => {
+  test('an empty fault name is rejected', () => {
     expect(
       refused('--faults crash,').replace(/(none, all, crash), .*/, '$1, ...'),
     ).toMatchInlineSnapshot(
       `"2: option '--faults <list>' argument 'crash,' is invalid. A fault name is empty; use one of: none, all, crash, ..."`,
     );
   });
-  test('they are usage errors of the parser', () => {
+  test('invalid values are usage errors of the parser', () => {
     expect(() => typed('--seed x')).toThrow(CommanderError);
   });
 });
 
 describe('options that contradict each other or the file', () => {
-  test('an option is blamed, with what it contradicts', () => {
+  test('the error names the option and what it contradicts', () => {
     expect(refused('--robots 3 --guard robots --for 1m', file)).toMatchInlineSnapshot(`
       "2: the command line has 3 problems
         --for 1m: script.1 would never happen, because the run ends at 1m; use an earlier time, or make the run longer with the for setting
@@ -187,7 +187,7 @@ describe('options that contradict each other or the file', () => {
       `"2: --speed 0.01: leaseMs (2000) is too short for a robot that takes 50000 ms to leave the pad; set leaseMs to more than 100000"`,
     );
   });
-  test('the file is blamed for what it says itself, whatever is typed', () => {
+  test('a contradiction within the file is attributed to the file', () => {
     const path = join(folder, 'bad.yaml');
     writeFileSync(path, 'robots: 99\nscript: [{ at: 20m, crash: r2 }]\n');
     expect(refused('--for 15m', path)).toMatchInlineSnapshot(`
@@ -199,7 +199,7 @@ describe('options that contradict each other or the file', () => {
       `"3: none.yaml: file not found; check the path of the scenario file"`,
     );
   });
-  test('an option mends what the file says', () => {
+  test('an option can fix a contradiction in the file', () => {
     const path = join(folder, 'many.yaml');
     writeFileSync(path, 'robots: 99\n');
     expect(typed('--robots 9', path).scenario.robots).toBe(9);

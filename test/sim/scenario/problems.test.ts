@@ -31,11 +31,11 @@ function ofScript(...events: string[]): string {
   return complaint(`script:\n${events.map((event) => `  - ${event}\n`).join('')}`);
 }
 
-test('a good file has no complaint', () => {
+test('a valid file has no problems', () => {
   expect(complaint('seed: 7\nscript:\n  - { at: 10s, crash: r2, for: 3s }\n')).toBe('nothing');
 });
 
-test('every problem is told, in the order of the file', () => {
+test('all problems are reported in file order', () => {
   const text = `sed: 3
 seed: seven
 robots: 65
@@ -126,7 +126,7 @@ expect: S1
   `);
 });
 
-test('what contradicts something else is told, too, and with it', () => {
+test('contradictions are reported together with other problems', () => {
   const text = `robots: 3
 zones: 2
 guard: robots
@@ -161,7 +161,7 @@ script:
   `);
 });
 
-test('text that is not YAML', () => {
+test('invalid YAML is rejected', () => {
   expect(complaint('seed: 1\nseed: 2\n')).toMatchInlineSnapshot(`
     "
     storm.yaml:2:1: duplicate setting; remove one of the two
@@ -174,7 +174,7 @@ test('text that is not YAML', () => {
   `);
 });
 
-test('a file that cannot be used at all', () => {
+test('an unusable file is rejected', () => {
   expect(complaintAbout(join(folder, 'none.yaml'))).toMatchInlineSnapshot(`
     "
     none.yaml: file not found; check the path of the scenario file
@@ -197,7 +197,7 @@ test('a file that cannot be used at all', () => {
   `);
 });
 
-test('empty settings', () => {
+test('empty settings are reported', () => {
   expect(complaint('gains:\nscript:\nfaults:\n')).toMatchInlineSnapshot(`
     "
     storm.yaml has 3 problems
@@ -208,7 +208,7 @@ test('empty settings', () => {
   `);
 });
 
-test('what is wrong by itself is not compared with the rest', () => {
+test('an invalid value is not also checked for contradictions', () => {
   expect(complaint('charging: { chargeTo: -5 }\n')).toMatchInlineSnapshot(`
     "
     storm.yaml:1:23: charging.chargeTo must be at least 0, but is -5; use a higher value
@@ -216,14 +216,14 @@ test('what is wrong by itself is not compared with the rest', () => {
   `);
 });
 
-test('names that mean something to JavaScript', () => {
+test('names of JavaScript built-ins get no special treatment', () => {
   expect(complaint('__proto__: { robots: 3 }')).toContain("'__proto__'");
   expect(ofScript('{ at: 3s, constructor: r1 }')).toContain("'constructor'");
   expect(ofScript('{ at: 3s, __proto__: r1 }')).toContain("'__proto__'");
 });
 
 describe('members', () => {
-  test('that are not there', () => {
+  test('that do not exist are rejected', () => {
     expect(
       ofScript(
         '{ at: 1s, crash: r6 }',
@@ -247,7 +247,7 @@ describe('members', () => {
       "
     `);
   });
-  test('pads that the robots guard are none', () => {
+  test('do not include pads without a controller', () => {
     const script = 'script: [{ at: 1s, mute: p1 }, { at: 1s, mute: p2 }]';
     expect(complaint(`guard: robots\n${script}\n`)).toMatchInlineSnapshot(`
       "
@@ -257,7 +257,7 @@ describe('members', () => {
       "
     `);
   });
-  test('nothing is said of them while their number is wrong', () => {
+  test('are not checked while their count is invalid', () => {
     expect(complaint('robots: 5x\nscript: [{ at: 1s, crash: r64 }]\n')).toMatchInlineSnapshot(`
       "
       storm.yaml:1:9: robots must be a number, but is the string '5x'; for example, use robots: 5
@@ -266,8 +266,8 @@ describe('members', () => {
   });
 });
 
-describe('the order of things', () => {
-  test('the past after the future', () => {
+describe('the order of events', () => {
+  test('events out of time order are rejected', () => {
     expect(
       ofScript('{ at: 12s, crash: r1 }', '{ lose: r1/1/1, to: r2 }', '{ at: 11s, freeze: r2 }'),
     ).toMatchInlineSnapshot(`
@@ -283,7 +283,7 @@ describe('the order of things', () => {
     );
     expect(twice.match(/:\d+:\d+: .*\b12s\b/g)).toHaveLength(2);
   });
-  test('after the end', () => {
+  test('an event after the end of the run is rejected', () => {
     expect(ofScript('{ at: 10m, crash: r1 }', '{ at: 2h, heal: all }')).toMatchInlineSnapshot(`
       "
       storm.yaml has 2 problems
@@ -293,7 +293,7 @@ describe('the order of things', () => {
     `);
     expect(ofScript('{ at: 599s, crash: r1, for: 1h }')).toBe('nothing');
   });
-  test('what is down cannot go down, freeze or be slow', () => {
+  test('a member that is down cannot crash, freeze or slow down', () => {
     expect(
       ofScript(
         '{ at: 1s, crash: r1, for: 3s }',
@@ -316,7 +316,7 @@ describe('the order of things', () => {
       "
     `);
   });
-  test('what is down for good stays down, also after a heal', () => {
+  test('a permanent crash outlasts a heal', () => {
     expect(
       ofScript('{ at: 1s, lose-disk: r1 }', '{ at: 2s, heal: all }', '{ at: 3s, crash: r1 }'),
     ).toMatchInlineSnapshot(`
@@ -325,7 +325,7 @@ describe('the order of things', () => {
       "
     `);
   });
-  test('what lasts is not begun again before its end', () => {
+  test('a lasting fault cannot begin again before it ends', () => {
     for (const verb of ['freeze: r1', 'deafen: r1', 'mute: r1', 'slow: r1, by: 1s']) {
       const begin = `{ at: 1s, ${verb}, for: 3s }`;
       expect(ofScript(begin, `{ at: 2s, ${verb} }`)).toMatchSnapshot(verb);
@@ -333,7 +333,7 @@ describe('the order of things', () => {
       expect(ofScript(begin, '{ at: 2s, heal: all }', `{ at: 2s, ${verb} }`)).toBe('nothing');
     }
   });
-  test('who is down for a while may be kept from coming back', () => {
+  test('a temporary crash can be made permanent', () => {
     const [first, second] = ['{ at: 1s, crash: r1, for: 3s }', '{ at: 2s, crash: r1 }'];
     expect(ofScript(first, second, '{ at: 3s, heal: all }')).toBe('nothing');
     expect(ofScript(first, second, '{ at: 5s, freeze: r1 }')).toMatchInlineSnapshot(`
@@ -343,11 +343,11 @@ describe('the order of things', () => {
     `);
     expect(ofScript(second, '{ at: 3s, crash: r1 }')).toMatch(/storm\.yaml:3:\d+: r1 .*\b2s\b/);
   });
-  test('a heal brings back who is down for a while', () => {
+  test('a heal restarts a member that is temporarily down', () => {
     const script = ['{ at: 1s, crash: r1, for: 1m }', '{ at: 2s, heal: all }'];
     expect(ofScript(...script, '{ at: 3s, crash: r1, for: 3s }')).toBe('nothing');
   });
-  test('who is frozen may be killed, and is not frozen when it comes back', () => {
+  test('a frozen member can crash, and restarts unfrozen', () => {
     expect(
       ofScript(
         '{ at: 1s, freeze: r1 }',
@@ -362,13 +362,13 @@ describe('the order of things', () => {
   });
 });
 
-test('what is played again reaches its own sender, too', () => {
+test('a replayed frame may target its sender', () => {
   expect(ofScript('{ at: 3s, replay: r1/3/4, to: r1 }', '{ flip: r1/3/4, to: r1 }')).toBe(
     'nothing',
   );
 });
 
-test('cuts that separate nobody', () => {
+test('a cut that separates no members is rejected', () => {
   expect(
     ofScript(
       '{ at: 1s, partition: [r1, r2, r3, r4, r5, p1] }',
@@ -386,7 +386,7 @@ test('cuts that separate nobody', () => {
   expect(complaint(`guard: robots\nscript: [${some}]\n`)).toMatch(/^\nstorm\.yaml:2:31: /);
 });
 
-test('who belongs to the swarm, when that makes no sense', () => {
+test('an impossible membership change is rejected', () => {
   expect(complaint('robots: 4\nlate: 2\nvisitors: 2\n')).toMatchInlineSnapshot(`
     "
     storm.yaml:3:11: no robot can be the leader, because late (2) and visitors (2) leave no voting member among 4 robots; reduce late and visitors to at most 3 in total

@@ -3,7 +3,7 @@ import { idsByRosterIndex } from '../../../sim/scenario/scenario.ts';
 
 const members = { robots: 3, pads: 1, guard: 'controller' as const, corridors: 1 };
 
-test('machines are numbered as the roster has them: pads, corridors, and then robots that come late', () => {
+test('hosts are numbered in roster order: pads, corridors, and then late robots', () => {
   expect(idsByRosterIndex({ ...members, late: 0, visitors: 0 })).toEqual([
     'r1',
     'r2',

@@ -80,7 +80,7 @@ test.each([
   'script: [{ at: 3s, miss-dock: p1 }]',
   'script: [{ lose: r1/0/1, to: r2 }]',
   'script: [{ at: 3s, lose: r1/1/1, to: r2 }]',
-])('both refuse %s', (text) => {
+])('the reader and the schema both reject %s', (text) => {
   expect(judged(text)).toEqual({ reader: false, editor: false });
 });
 
@@ -109,7 +109,7 @@ test('every setting is described, and every mapping is closed', () => {
 });
 
 if (isCampaign())
-  test('roost schema scenario prints it', async () => {
+  test('roost schema scenario prints the schema', async () => {
     const { code, stdout, stderr } = await roost(['schema', 'scenario']);
     expect({ code, stdout, stderr }).toEqual({ code: 0, stdout: scenarioSchemaJson(), stderr: '' });
   });

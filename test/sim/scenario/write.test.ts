@@ -43,7 +43,7 @@ const SCRIPT: readonly ScenarioEvent[] = [
   { do: 'heal', atMs: 60_000 },
 ];
 
-test('it reads well', () => {
+test('a scenario is written as readable YAML', () => {
   const scenario = scenarioWith({
     seed: 7,
     robots: 3,

@@ -18,7 +18,7 @@ function rig() {
 }
 
 describe('a relay', () => {
-  it('closes at once, and opens by itself when its time is over', () => {
+  it('closes immediately, and opens automatically when its time expires', () => {
     const { schedule, relay, changes, give } = rig();
     give(2000);
     expect(relay.closed).toBe(true);
@@ -39,7 +39,7 @@ describe('a relay', () => {
     ]);
   });
 
-  it('opens when it is told to, and when it was given less', () => {
+  it('opens on command, or earlier if a renewal shortens its time', () => {
     const { schedule, relay, changes, give } = rig();
     give(2000);
     schedule.at(100, () => relay.command({ do: 'power', on: false }));
@@ -70,7 +70,7 @@ describe('a relay', () => {
     ]);
   });
 
-  it('goes by a clock that has changed its rate', () => {
+  it('follows a change of the clock rate', () => {
     const { schedule, clock, relay, changes, give } = rig();
     give(2000);
     schedule.at(500, () => {

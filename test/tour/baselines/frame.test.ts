@@ -11,7 +11,7 @@ const stations = fc.integer({ min: 2, max: 128 }).chain((robots) =>
   }),
 );
 
-test('a frame comes to those whom it is for, and says what was said', () => {
+test('a frame reaches its addressees with its message unchanged', () => {
   fc.assert(
     fc.property(
       stations,
@@ -34,7 +34,7 @@ test('a frame comes to those whom it is for, and says what was said', () => {
   );
 });
 
-test("the smallest frame is as long as Roost's own without a body, and three bytes", () => {
+test('the smallest frame is three bytes longer than an empty Roost frame', () => {
   const frame = encodeFrame({ from: 1, boot: 1, sequence: 1, address: 2, kind: 1, parts: [] });
   expect(frame.length).toBe(HEADER_BYTES + 2 + TAG_BYTES);
 });

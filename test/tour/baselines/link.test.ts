@@ -19,7 +19,7 @@ function linkOn(schedule: Schedule, options: Pick<LinkOptions, 'self' | 'send' |
   });
 }
 
-test('two that have talked at the same time do not do so again', () => {
+test('two senders that have collided retry at different times', () => {
   const schedule = new Schedule();
   const stream = new RandomStream(1, 'links');
   const saidMs = [0, 1].map((self) => {
@@ -36,7 +36,7 @@ test('two that have talked at the same time do not do so again', () => {
 test.each([
   { address: 40, frames: 3 },
   { address: null, frames: 40 },
-])('robot 40 acknowledges what is for $address after $frames frames', ({ address, frames }) => {
+])('robot 40 acknowledges a frame for $address after $frames frames', ({ address, frames }) => {
   const schedule = new Schedule();
   const saidMs: number[] = [];
   const send = (): void => void saidMs.push(schedule.nowMs);

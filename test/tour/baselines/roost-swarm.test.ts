@@ -4,7 +4,7 @@ import { roostGroup } from '../../../tour/baselines/exclusion/roost-group.ts';
 import { PROFILES } from '../../../tour/profiles.ts';
 import { worldOf } from '../../../tour/world.ts';
 
-test('a fault of its own code is no property of the algorithm: the comparison ends', () => {
+test('a crash in Roost aborts the comparison instead of counting as a result', () => {
   const setup = { profile: PROFILES.lan[0]!, robots: 3, medium: 'broadcast', seed: 1 } as const;
   const { world } = worldOf(setup);
   // No frame has room for half a millisecond.

@@ -37,7 +37,7 @@ function saidAfter(heard: Message[0]) {
   return said;
 }
 
-test('those who answer the same frame do so one after the other, and nothing overtakes an answer', () => {
+test('answers to one frame are staggered, and no later message overtakes them', () => {
   expect(saidAfter('question')).toEqual([
     [0, 2, 'answer'],
     [5, 2, 'news'],
@@ -48,7 +48,7 @@ test('those who answer the same frame do so one after the other, and nothing ove
   ]);
 });
 
-test('what only one answers is answered at once', () => {
+test('a frame with one respondent is answered immediately', () => {
   expect(saidAfter('news').filter(([, , kind]) => kind === 'answer')).toEqual([
     [0, 0, 'answer'],
     [0, 2, 'answer'],

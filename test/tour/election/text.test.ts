@@ -21,7 +21,7 @@ const row: ElectionRow = {
   struckRobots: 7,
 };
 
-test('a page says what an election costs, what stops it, and how it grows', () => {
+test('the text shows the cost of an election, its faults and its growth', () => {
   const nobody = { framesPerElection: null, worstFrames: null, electionMs: null, worstMs: null };
   const text = electionText(PROFILES.lan[0]!, [row, { ...row, ...nobody, robots: 9 }]);
   expect(text).toMatchInlineSnapshot(`

@@ -34,16 +34,16 @@ function row(algorithm: string, part: Partial<ExclusionRow>): ExclusionRow {
 const cheapButStuck = row('cheap', { framesPerEntry: 1, outcomes: [{ ...fine, live: false }] });
 const dear = row('dear', { framesPerEntry: 9 });
 
-describe('the advice for a place', () => {
+describe('the advice for a profile', () => {
   const [lan] = PROFILES.lan;
 
-  test('is the cheapest of those that withstood everything, with the price of safety', () => {
+  test('names the cheapest algorithm that survives all faults, and the cost of safety', () => {
     expect(adviceFor(lan!, [cheapButStuck, dear, row('right', {})])).toMatchInlineSnapshot(
       `"Recommended for lan: right (4 frames per entry). It stayed safe and kept making progress under every tested fault. If failures are not a concern, cheap performs better (1 frame per entry)."`,
     );
   });
 
-  test('says so when one alone is fit, and the cheapest at that', () => {
+  test('states when the only suitable algorithm is also the cheapest', () => {
     expect(
       adviceFor(lan!, [row('right', { framesPerEntry: 0.5 }), cheapButStuck]),
     ).toMatchInlineSnapshot(
@@ -51,19 +51,19 @@ describe('the advice for a place', () => {
     );
   });
 
-  test('is not taken in by whoever lets the same robot in again and again', () => {
+  test('rejects an algorithm that keeps admitting the same robot', () => {
     const greedy = row('greedy', { framesPerEntry: 0.1, fairness: 0.3 });
     expect(adviceFor(lan!, [greedy, dear])).toMatch(/^[^:]*: dear \(/);
     expect(adviceFor(lan!, [greedy, cheapButStuck])).toMatch(/^[^:]*: greedy \(/);
   });
 
-  test('goes by the delay where that matters', () => {
+  test('ranks by delay where that matters', () => {
     const [room] = PROFILES['ar-room'];
     const quick = row('quick', { framesPerEntry: 20, clientDelayMs: 1 });
     expect(adviceFor(room!, [dear, quick])).toMatch(/^[^:]*: quick \(/);
   });
 
-  test('is none where nothing withstood everything, or nobody got in', () => {
+  test('names no algorithm if none survives all faults or admits a robot', () => {
     expect(adviceFor(lan!, [cheapButStuck])).toBeNull();
     expect(adviceFor(lan!, [row('stuck', { framesPerEntry: null, fairness: null })])).toBeNull();
   });

@@ -14,7 +14,7 @@ const ENTERS = describeEvent(
   false,
 )!.replace(/(?<=p1).*/, '');
 
-describe.each([1, 2, 3, 4, 5])('a robot stands still before it acts (seed %i)', (seed) => {
+describe.each([1, 2, 3, 4, 5])('when a lease holder pauses before it acts (seed %i)', (seed) => {
   const random = new RandomStream(seed, 'pauses');
   const between = (low: number, high: number): PauseScenario => ({
     seed,
@@ -28,17 +28,17 @@ describe.each([1, 2, 3, 4, 5])('a robot stands still before it acts (seed %i)', 
     expect(runPausedHolder(between(1600, 3400), false).together).toBe(2);
   });
 
-  test('a fence does', () => {
+  test('a fencing token keeps it off the pad', () => {
     const late = runPausedHolder(between(2100, 3400), true);
     expect(late.together).toBe(1);
     expect(isRefused(late)).toBe(true);
   });
 
-  test('but not if it comes before the other one, whose fence the pad has not seen', () => {
+  test('a fencing token does not help until the pad has seen a newer one', () => {
     expect(runPausedHolder(between(1600, 1900), true).together).toBe(2);
   });
 
-  test('in Roost nothing goes wrong, however long it stands still', () => {
+  test('Roost stays safe for any length of the pause', () => {
     for (const accident of [between(0, 1500), between(1500, 2500), between(2500, 8000)]) {
       const { together, story } = runLateAdmission(nodeCrypto, accident);
       expect(together, `${accident.pauseMs} ms`).toBe(1);

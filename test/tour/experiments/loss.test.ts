@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { repeatsAt } from '../../../tour/experiments/loss.ts';
 
 test.each([0.1, 0.25])(
-  'with %d of all frames lost, a message is sent as often as theory says',
+  'at a frame loss of %d, the number of transmissions matches the theory',
   (loss) => {
     for (const seed of [11, 12, 13]) {
       const { untilHeard, untilKnown } = repeatsAt(loss, seed);

@@ -9,13 +9,13 @@ const up = (robots: number, isUp: (robot: number) => boolean) =>
   Array.from({ length: robots }, (_, robot) => isUp(robot));
 
 describe('any two quorums have a robot in common', () => {
-  test.each(SIZES)('majorities of %i: when one decides, all others together cannot', (robots) => {
+  test.each(SIZES)('among %i robots, those outside a majority cannot form another', (robots) => {
     const { size, isLeft } = majorities(robots);
     expect(isLeft(up(robots, (robot) => robot < size))).toBe(true);
     expect(isLeft(up(robots, (robot) => robot >= size))).toBe(false);
   });
 
-  test.each(SIZES)('groups of Maekawa among %i', (robots) => {
+  test.each(SIZES)('for Maekawa quorums among %i robots', (robots) => {
     const { isLeft } = maekawas(robots);
     for (let robot = 0; robot < robots; robot += 1) {
       const group = new Set(quorumOf(robot, robots));

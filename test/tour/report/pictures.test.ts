@@ -8,10 +8,10 @@ import { algorithmPictures } from '../../../tour/report/pictures.ts';
 const folder = join(import.meta.dirname, '../../../docs/pictures/algorithms');
 const pictures = algorithmPictures(nodeCrypto);
 
-test('each algorithm has its picture in the docs, and no other is left there', () => {
+test('the manual has exactly one picture for each algorithm', () => {
   expect(readdirSync(folder).toSorted()).toEqual([...pictures.keys()].toSorted());
 });
 
-test.each([...pictures])('%s is what the run of the algorithm draws', (name, svg) => {
+test.each([...pictures])('%s matches a run of its algorithm', (name, svg) => {
   expect(readFileSync(join(folder, name), 'utf8')).toBe(svg);
 });

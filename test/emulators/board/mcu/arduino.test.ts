@@ -14,7 +14,7 @@ function started(): Arduino {
 }
 
 describe('the serial line', () => {
-  it('takes as long for each byte as its baud rate says', () => {
+  it('transfers each byte at its baud rate', () => {
     const arduino = started();
     const timesMs: number[] = [];
     arduino.onBytes = () => timesMs.push(arduino.nowMs);
@@ -28,7 +28,7 @@ describe('the serial line', () => {
     expect(timesMs[2]! - timesMs[0]!).toBeCloseTo(2 * BYTE_MS, 2);
   });
 
-  it('has room for two bytes that nobody takes, and loses the rest', () => {
+  it('buffers two unread bytes, and drops the rest', () => {
     const arduino = started();
     arduino.hang();
     arduino.feed(Uint8Array.of(1, 2, 3, 4, 5));
@@ -38,7 +38,7 @@ describe('the serial line', () => {
 });
 
 describe('a reset', () => {
-  it('lets go of all pins, and starts the firmware anew; time goes on', () => {
+  it('releases all pins and restarts the firmware, but not the clock', () => {
     const arduino = started();
     const reported: string[] = [];
     arduino.onPin = (pin, level) => reported.push(`${pin} ${level}`);
@@ -56,7 +56,7 @@ describe('a reset', () => {
     expect(heard.slice(0, 3)).toEqual([0xf9, 2, 6]);
   });
 
-  it('leaves the world as it is', () => {
+  it('leaves the world unchanged', () => {
     const arduino = started();
     arduino.drive('D2', 'high');
     arduino.setVolts('A0', 5);
@@ -70,8 +70,8 @@ describe('a reset', () => {
   });
 });
 
-describe('its pins', () => {
-  it('tell the duty of a motor, and no edges', () => {
+describe('the pins', () => {
+  it('report the duty cycle of a motor instead of its edges', () => {
     const arduino = started();
     const levels: string[] = [];
     const duties: string[] = [];
@@ -91,7 +91,7 @@ describe('its pins', () => {
     expect(duties.slice(-3)).toEqual(['1.000', '0.750', '0.000']);
   });
 
-  it('have the level of the moment while they pulse', () => {
+  it('show the instantaneous level during PWM', () => {
     const arduino = started();
     arduino.feed(Uint8Array.of(0xf4, 6, 3, 0xe6, 64, 0));
     arduino.advance(100);
@@ -115,7 +115,7 @@ describe('its pins', () => {
   });
 });
 
-describe('its port', () => {
+describe('the port', () => {
   const reported = () => new Promise((resolve) => setImmediate(resolve));
 
   it('opens, passes bytes both ways, and closes', async () => {
@@ -141,7 +141,7 @@ describe('its port', () => {
     expect(seen.at(-1)).toBe('close by the host');
   });
 
-  it('is lost when the cable is pulled, while the Arduino goes on', async () => {
+  it('is lost when the cable is pulled, while the Arduino keeps running', async () => {
     const arduino = started();
     const port = emulatedPort(arduino, '/dev/ttyACM7');
     let why: (Error & { readonly disconnected?: boolean }) | null = null;

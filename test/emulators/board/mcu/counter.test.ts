@@ -46,7 +46,7 @@ const courses = fc
     from: course.bothWays ? Math.min(course.from, course.top) : course.from,
   }));
 
-it('counts as a timer does', () => {
+it('the counter counts like a hardware timer', () => {
   fc.assert(
     fc.property(courses, (course) => {
       const { counts } = byTicks(course, false);
@@ -55,7 +55,7 @@ it('counts as a timer does', () => {
   );
 });
 
-it('knows when a count comes next', () => {
+it('the counter predicts when it next reaches a value', () => {
   fc.assert(
     fc.property(
       courses,
@@ -71,7 +71,7 @@ it('knows when a count comes next', () => {
   );
 });
 
-it('knows when it overflows next', () => {
+it('the counter predicts its next overflow', () => {
   fc.assert(
     fc.property(courses, fc.boolean(), fc.integer({ min: 0, max: 60 }), (course, atTop, after) => {
       const { overflows } = byTicks(course, atTop);

@@ -103,7 +103,7 @@ describe.each(sample(CASES))('$name', ({ firmware, name, version, readyMs, analo
     expect(await readOnce(stage, firmata, 0x40, 5)).toEqual([0x12, 0x34]);
   });
 
-  it('says that a device on the I2C bus is absent', async () => {
+  it('reports an absent I2C device', async () => {
     const said: string[] = [];
     firmata.on('string', (text: string) => said.push(text));
     firmata.i2cConfig();
@@ -120,7 +120,7 @@ describe.each(sample(CASES))('$name', ({ firmware, name, version, readyMs, analo
     expect(replies).toEqual(firmware === 'roost' ? [[]] : []);
   });
 
-  it('reads a device on the I2C bus again and again', async () => {
+  it('reads an I2C device continuously', async () => {
     const device = { 2: [0, 1] };
     const read: (readonly number[])[] = [];
     stage.arduino.attach(0x40, registers(device));

@@ -50,7 +50,7 @@ class Board {
   }
 }
 
-it('brings boards up to the present every few milliseconds, without drifting', () => {
+it('the pacer advances boards every few milliseconds without drifting', () => {
   const timeline = new HandTimeline();
   const pace = new Pacer({ timeline });
   const board = new Board(500);
@@ -60,7 +60,7 @@ it('brings boards up to the present every few milliseconds, without drifting', (
   expect(Math.max(...board.stepsMs)).toBeLessThan(2.01);
 });
 
-it('brings them up to the present at once when asked', () => {
+it('the pacer advances boards immediately on request', () => {
   const timeline = new HandTimeline();
   const pace = new Pacer({ timeline, everyMs: 50 });
   const board = new Board();
@@ -70,7 +70,7 @@ it('brings them up to the present at once when asked', () => {
   expect(board.nowMs).toBeCloseTo(20, 2);
 });
 
-it('does not make up for a time in which the process was held up', () => {
+it('the pacer skips the time during which the process was stalled', () => {
   const timeline = new HandTimeline();
   const pace = new Pacer({ timeline });
   const board = new Board();
@@ -83,7 +83,7 @@ it('does not make up for a time in which the process was held up', () => {
   expect(board.nowMs).toBeCloseTo(2100, 0);
 });
 
-it('lets boards come and go', () => {
+it('boards can be added to and removed from the pacer', () => {
   const timeline = new HandTimeline();
   const pace = new Pacer({ timeline });
   const [first, second] = [new Board(), new Board()];

@@ -8,12 +8,12 @@ const SUPPLY: Supply = { volts: 8.3, limitAmps: 2.5 };
 const MINUTE_MS = 60_000;
 
 describe('a battery', () => {
-  test('rests at the volts of its board file when it is empty and full', () => {
+  test('has the resting voltages of its board file when empty and full', () => {
     expect(new Battery(NATURE, 0).restingVolts).toBe(6.4);
     expect(new Battery(NATURE, 1).restingVolts).toBe(8.3);
   });
 
-  test('has more volts the fuller it is, in no straight line', () => {
+  test('has a voltage that rises nonlinearly with its charge', () => {
     const volts = Array.from({ length: 101 }, (_, k) => new Battery(NATURE, k / 100).restingVolts);
     for (const [k, value] of volts.slice(1).entries()) expect(value).toBeGreaterThan(volts[k]!);
     const straight = (6.4 + 8.3) / 2;
@@ -27,7 +27,7 @@ describe('a battery', () => {
     expect(battery.volts(2)).toBeCloseTo(battery.restingVolts + 2 * battery.ohms);
   });
 
-  test('gives and takes what flows, within what it holds', () => {
+  test('charges and discharges within its capacity', () => {
     const battery = new Battery(NATURE, 0.5);
     expect(battery.flow(1.1, 30 * MINUTE_MS)).toBeCloseTo(0.55);
     expect(battery.charge).toBeCloseTo(0.75);
@@ -46,7 +46,7 @@ describe('a charger', () => {
     expect(flow.volts).toBeLessThan(8.3);
   });
 
-  test('holds its volts from some point on, while the current falls to nothing', () => {
+  test('holds a constant voltage near full, while the current falls to zero', () => {
     const battery = new Battery(NATURE, 0.3);
     let limitedMinutes = 0;
     let lastAmps = Number.POSITIVE_INFINITY;
@@ -70,19 +70,19 @@ describe('a charger', () => {
     expect(battery.restingVolts).toBeLessThanOrEqual(8.3);
   });
 
-  test('with too little current for the load, the battery gives the rest', () => {
+  test('leaves the battery to supply a load that exceeds its current', () => {
     const flow = flowOf(new Battery(NATURE, 0.5), 0.3, { volts: 8.3, limitAmps: 0.1 });
     expect(flow.supplyAmps).toBe(0.1);
     expect(flow.batteryAmps).toBeCloseTo(-0.2);
   });
 
-  test('takes nothing out of a battery that is fuller than its own volts', () => {
+  test('does not discharge a battery with a higher voltage', () => {
     const flow = flowOf(new Battery(NATURE, 0.9), 0.3, { volts: 7, limitAmps: 2.5 });
     expect(flow.supplyAmps).toBe(0);
     expect(flow.batteryAmps).toBeCloseTo(-0.3);
   });
 
-  test('without it the battery feeds the load, until it is empty', () => {
+  test('that is disconnected leaves the battery to supply the load until empty', () => {
     expect(flowOf(new Battery(NATURE, 0.5), 0.3, null).batteryAmps).toBe(-0.3);
     expect(flowOf(new Battery(NATURE, 0), 0.3, null).batteryAmps).toBeCloseTo(0);
   });

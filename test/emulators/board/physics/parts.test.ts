@@ -10,7 +10,7 @@ import {
 import { Relay } from '../../../../emulators/board/physics/relay.ts';
 
 describe('a motor', () => {
-  test('draws much while it starts, and little when it runs', () => {
+  test('draws an inrush current, and less once it runs', () => {
     const motor = new Motor();
     motor.drive(0.6, 100);
     expect(motor.amps(100)).toBeCloseTo(0.6 * STALL_AMPS);
@@ -20,7 +20,7 @@ describe('a motor', () => {
     expect(motor.isStarting(1000)).toBe(false);
   });
 
-  test('starts anew when it turns round, and not for more power', () => {
+  test('has another inrush when it reverses, but not when it speeds up', () => {
     const motor = new Motor();
     motor.drive(0.5, 0);
     motor.drive(1, 1000);
@@ -29,7 +29,7 @@ describe('a motor', () => {
     expect(motor.amps(2000)).toBeCloseTo(STALL_AMPS);
   });
 
-  test('draws as much as at its start for as long as it is held, and none without power', () => {
+  test('draws its inrush current while stalled, and none without power', () => {
     const motor = new Motor();
     motor.drive(0.5, 0);
     motor.hold(true, 500);
@@ -52,7 +52,7 @@ function edges(contact: Contact, fromMs: number, toMs: number): [ms: number, clo
 }
 
 describe('a contact', () => {
-  test.each([true, false])('bounces for some milliseconds when it comes to be %s', (closed) => {
+  test.each([true, false])('bounces for a few milliseconds when it changes to %s', (closed) => {
     const contact = new Contact();
     contact.touch(!closed, -1000);
     contact.touch(closed, 100);
@@ -65,27 +65,30 @@ describe('a contact', () => {
     expect(contact.isClosed(150)).toBe(closed);
   });
 
-  test('stays as it is when it is touched again', () => {
+  test('does not bounce when its state is set again', () => {
     const contact = new Contact();
     contact.touch(true, 0);
     contact.touch(true, 50);
     expect(contact.nextMs(50)).toBe(Number.POSITIVE_INFINITY);
   });
 
-  test.each(['open', 'closed'] as const)('stuck %s, it shows no touch until it is mended', (as) => {
-    const contact = new Contact();
-    contact.touch(as === 'open', 0);
-    contact.break(as, 100);
-    expect(contact.isClosed(100)).toBe(as === 'closed');
-    contact.touch(as === 'closed', 200);
-    contact.touch(as === 'open', 300);
-    expect(contact.isClosed(301)).toBe(as === 'closed');
-    expect(contact.nextMs(300)).toBe(Number.POSITIVE_INFINITY);
-    contact.break(null, 400);
-    expect(contact.isClosed(400)).toBe(as === 'open');
-  });
+  test.each(['open', 'closed'] as const)(
+    'that is stuck %s ignores touches until it is repaired',
+    (as) => {
+      const contact = new Contact();
+      contact.touch(as === 'open', 0);
+      contact.break(as, 100);
+      expect(contact.isClosed(100)).toBe(as === 'closed');
+      contact.touch(as === 'closed', 200);
+      contact.touch(as === 'open', 300);
+      expect(contact.isClosed(301)).toBe(as === 'closed');
+      expect(contact.nextMs(300)).toBe(Number.POSITIVE_INFINITY);
+      contact.break(null, 400);
+      expect(contact.isClosed(400)).toBe(as === 'open');
+    },
+  );
 
-  test('a flapping one opens and closes until it is mended', () => {
+  test('that flaps opens and closes until it is repaired', () => {
     const contact = new Contact();
     contact.break('flapping', 1000.1);
     const seen = edges(contact, 1000.1, 2000);
@@ -114,7 +117,7 @@ describe('a relay', () => {
     expect(relay.isClosed).toBe(false);
   });
 
-  test('a pulse shorter than that does nothing', () => {
+  test('ignores a pulse shorter than its switching time', () => {
     const relay = new Relay();
     relay.energise(true, 100);
     relay.energise(false, 103);
@@ -123,7 +126,7 @@ describe('a relay', () => {
     expect(relay.isClosed).toBe(false);
   });
 
-  test('welded it stays closed, dead it stays open, and mended it follows its coil', () => {
+  test('stays closed if welded and open if dead, until it is repaired', () => {
     const relay = new Relay();
     relay.break('welded');
     expect(relay.isClosed).toBe(true);

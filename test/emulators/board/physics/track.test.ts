@@ -24,8 +24,8 @@ function go(subject: Track, ms: number): void {
   }
 }
 
-describe('forwards', () => {
-  test('it passes the mouth, touches the contacts, and is held by the stop', () => {
+describe('a robot that drives forward', () => {
+  test('passes the entrance, touches the contacts, and stops at the end', () => {
     const subject = way();
     subject.speedMmPerMs = 0.2;
     expect(subject.untilNextMs).toBeCloseTo((300 - MOUTH_MM) / 0.2);
@@ -45,7 +45,7 @@ describe('forwards', () => {
     expect(subject.touches).toBe('p1');
   });
 
-  test('beside the contacts it touches nothing, and nothing holds it', () => {
+  test('touches nothing if it misses the contacts', () => {
     const subject = way({ at: 'beside', pad: 'p1' });
     subject.speedMmPerMs = 0.2;
     go(subject, 5000);
@@ -61,7 +61,7 @@ describe('forwards', () => {
     expect(subject.touches).toBe('p1');
   });
 
-  test('against a pad that is taken it pushes until that is free', () => {
+  test('pushes against an occupied pad until that is free', () => {
     const subject = way({ at: 'blocked' }, { at: 'blocked' });
     subject.speedMmPerMs = 0.2;
     go(subject, 5000);
@@ -78,7 +78,7 @@ describe('forwards', () => {
     expect(subject.touches).toBe('p1');
   });
 
-  test('who no longer pushes does not bump', () => {
+  test('does not collide once it stops pushing', () => {
     const subject = way({ at: 'blocked' });
     subject.speedMmPerMs = 0.2;
     go(subject, 5000);
@@ -87,8 +87,8 @@ describe('forwards', () => {
   });
 });
 
-describe('backwards', () => {
-  test('the contacts open, and it is clear of the pad behind the mouth', () => {
+describe('a robot that reverses', () => {
+  test('opens the contacts, and is clear after the entrance', () => {
     const subject = way();
     subject.put('p1');
     expect(subject.touches).toBe('p1');
@@ -102,7 +102,7 @@ describe('backwards', () => {
     expect(subject.stand.at).toBe('outside');
   });
 
-  test('it goes no further than its work', () => {
+  test('stops at its work area', () => {
     const subject = way();
     subject.speedMmPerMs = -1;
     go(subject, 1000);
@@ -111,7 +111,7 @@ describe('backwards', () => {
   });
 });
 
-test('its work takes it away, but never out of or into a mouth', () => {
+test('work moves a robot away, but never through the entrance of a pad', () => {
   const subject = way();
   subject.wander(-1000);
   expect(subject.distanceMm).toBe(MOUTH_MM);
@@ -122,7 +122,7 @@ test('its work takes it away, but never out of or into a mouth', () => {
   expect(subject.distanceMm).toBe(0);
 });
 
-test('cut into however many pieces, a drive comes to the same marks', () => {
+test('a drive passes the same marks with any step size', () => {
   for (const pieces of [1, 3, 7, 1000]) {
     const subject = way();
     subject.speedMmPerMs = 0.17;

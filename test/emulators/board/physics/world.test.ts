@@ -66,7 +66,7 @@ describe('docking', () => {
     expect(r1.left.amps(world.nowMs)).toBeGreaterThan(1);
   });
 
-  test('with one motor alone it is half as fast, and with both against each other it stays', () => {
+  test('one motor gives half the speed, and opposing motors give none', () => {
     const { world, r1 } = worldOf();
     r1.drive(POWER, 0, 0);
     world.settle();
@@ -78,7 +78,7 @@ describe('docking', () => {
     expect(r1.track.distanceMm).toBeCloseTo(farMm / 2);
   });
 
-  test('one that misses stands beside the contacts, and may try again', () => {
+  test('a robot that misses stops beside the contacts, and can retry', () => {
     const { world, told: reported, r1, p1, drive } = worldOf();
     r1.misses = 1;
     drive(r1, POWER);
@@ -111,7 +111,7 @@ describe('docking', () => {
     expect(robot('r1').track.stand.at).toBe('outside');
   });
 
-  test('with two pads each robot finds a free one, unless it is told which', () => {
+  test('with two pads, each robot finds a free one unless a pad is specified', () => {
     const { world, robot, drive } = worldOf({ robots: ['r1', 'r2', 'r3'], pads: ['p1', 'p2'] });
     robot('r1').aim = 'p2';
     for (const id of ['r1', 'r2', 'r3']) {
@@ -123,7 +123,7 @@ describe('docking', () => {
     expect(robot('r3').track.bumps).toBe(true);
   });
 
-  test('after it has left, its work takes it away after a moment, and it is as far as before', () => {
+  test('a robot that has left soon returns to its original distance', () => {
     const { world, r1, drive } = worldOf();
     r1.track.put('p1');
     world.settle();
@@ -173,7 +173,7 @@ describe('power', () => {
     expect(p1.closedMs).toBe(97 + 92);
   });
 
-  test.each([1, 60, 600])('no charge is made or lost, with a battery %i times as fast', (speed) => {
+  test.each([1, 60, 600])('charge is conserved with a battery %i times as fast', (speed) => {
     const { world, r1, drive, relay } = worldOf({ speed });
     const before = r1.battery.charge;
     drive(r1, POWER);
@@ -195,7 +195,7 @@ describe('power', () => {
     expect(load).toBeLessThan(0.2 * BATTERY.capacityAh);
   });
 
-  test('motors run in real time, and a fast battery feels no more of them', () => {
+  test('motors run in real time, and use no more of a fast battery', () => {
     const drained = [0, POWER].map((power) => {
       const { world, r1 } = worldOf({ speed: 600, charge: 0.2 });
       r1.drive(power, -power, 0);
@@ -207,7 +207,7 @@ describe('power', () => {
     expect(drained[1]! - drained[0]!).toBeLessThan(2 * motorAh);
   });
 
-  test('the steps that it is asked in make no difference', () => {
+  test('does not depend on the step size', () => {
     // Most of it at constant voltage, where the current falls all the time.
     const charges = [1, 7, 1000].map((steps) => {
       const { world, r1, drive, relay } = worldOf({ speed: 600, charge: 0.85 });
@@ -220,7 +220,7 @@ describe('power', () => {
     expect(charges[2]).toBeCloseTo(charges[0]!, 4);
   });
 
-  test('ninety minutes of work are about half of the battery, half an hour of charging as much', () => {
+  test('90 minutes of work use about half the battery, and 30 minutes of charging restore it', () => {
     const { world, r1, relay } = worldOf({ charge: 0.9 });
     world.advance(90 * 60_000);
     expect(r1.battery.charge).toBeGreaterThan(0.25);
@@ -234,7 +234,7 @@ describe('power', () => {
     expect(r1.battery.charge - before).toBeLessThan(0.65);
   });
 
-  test('a robot that is low works no more, and lasts', () => {
+  test('a low robot stops working, which saves its battery', () => {
     const { world, r1 } = worldOf({ charge: 0.31 });
     world.advance(20 * 60_000);
     const low = r1.battery.charge;
@@ -245,7 +245,7 @@ describe('power', () => {
     expect(low - r1.battery.charge).toBeLessThan(0.06);
   });
 
-  test('a full battery takes no more, and that is told', () => {
+  test('a full battery stops charging, which is reported', () => {
     const { world, told: reported, r1, relay } = worldOf({ charge: 0.95, speed: 600 });
     relay('p1', true);
     r1.track.put('p1');
@@ -268,7 +268,7 @@ describe('power', () => {
   });
 });
 
-describe('what is broken', () => {
+describe('defects', () => {
   test('a welded relay gives power although its coil is off', () => {
     const { world, r1, p1 } = worldOf();
     r1.track.put('p1');
@@ -296,7 +296,7 @@ describe('what is broken', () => {
     expect(world.padAmps(p1)).toBe(0);
   });
 
-  test('a stuck contact of the pad tells of nobody, and current flows all the same', () => {
+  test('a stuck pad contact detects no robot, but current still flows', () => {
     const { world, told: reported, r1, p1, relay } = worldOf();
     p1.contact.break('closed', 0);
     world.settle();

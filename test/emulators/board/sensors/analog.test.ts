@@ -3,14 +3,14 @@ import { describe, expect, test } from 'vitest';
 import { currentVolts, dividerVolts } from '../../../../emulators/board/sensors/analog.ts';
 import { Gauge } from '../../../../emulators/board/sensors/gauge.ts';
 
-test('a divider shows its share of the volts, up to the reference', () => {
+test('a divider scales the voltage, up to the reference', () => {
   const board = { kind: 'divider', pin: 'A0', ratio: 3, referenceVolts: 5 } as const;
   expect(dividerVolts(board, 7.5)).toBe(2.5);
   expect(dividerVolts(board, 18)).toBe(5);
   expect(dividerVolts(board, -1)).toBe(0);
 });
 
-test('a current sensor shows amps around its zero', () => {
+test('a current sensor outputs an offset from its zero voltage', () => {
   const board = {
     kind: 'analog',
     pin: 'A2',
@@ -27,11 +27,11 @@ test('a current sensor shows amps around its zero', () => {
 describe('a battery sensor', () => {
   const at = [0, 300, 600, 900, 1200, 1500];
 
-  test('whole, shows what is', () => {
+  test('shows the true value when intact', () => {
     expect(new Gauge().shown(7.4, 0)).toBe(7.4);
   });
 
-  test('stuck, shows what was', () => {
+  test('keeps its last value when stuck', () => {
     const gauge = new Gauge();
     gauge.break('stuck', 7.4);
     expect(gauge.shown(6.8, 1000)).toBe(7.4);
@@ -39,7 +39,7 @@ describe('a battery sensor', () => {
     expect(gauge.shown(6.8, 1000)).toBe(6.8);
   });
 
-  test('jumping, shows steps of a tenth and more, and now and then the truth', () => {
+  test('shows errors of a tenth or more between true values when jumping', () => {
     const gauge = new Gauge();
     gauge.break('jumping', 7.4);
     const shown = at.map((ms) => gauge.shown(7.4, ms));
@@ -49,7 +49,7 @@ describe('a battery sensor', () => {
     expect(shown).toContain(7.4);
   });
 
-  test('with its wire off, shows next to nothing', () => {
+  test('shows almost zero when disconnected', () => {
     const gauge = new Gauge();
     gauge.break('off', 7.4);
     expect(gauge.shown(7.4, 0)).toBeLessThan(0.1);

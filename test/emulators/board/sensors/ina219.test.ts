@@ -22,7 +22,7 @@ function chip({ amps = 1, volts = 8, shuntOhms = 0.1 } = {}) {
 
 const signed = (word: number) => (word << 16) >> 16;
 
-test('after power-on it measures all the time, with 32 V and 320 mV', () => {
+test('the INA219 starts in continuous mode, with ranges of 32 V and 320 mV', () => {
   const { read } = chip();
   expect(read(CONFIG)).toBe(0x399f);
   expect(read(SHUNT)).toBe(10_000);
@@ -41,7 +41,7 @@ test('the worked example of the data sheet: 10 A through 2 mOhm at 12 V', () => 
   expect(read(POWER)).toBe(0x1766);
 });
 
-test('a current the other way is negative', () => {
+test('a reverse current reads negative', () => {
   const { read, write } = chip({ amps: -0.5 });
   write(CALIBRATION, 4096);
   expect(signed(read(SHUNT))).toBe(-5000);
@@ -53,20 +53,20 @@ test.each([
   [1, 8000],
   [2, 16_000],
   [3, 20_000],
-])('gain %i ends at its full scale', (gain, max) => {
+])('gain %i saturates at its full scale', (gain, max) => {
   const { read, write } = chip({ amps: 2 });
   write(CONFIG, (0x399f & ~0x1800) | (gain << 11));
   expect(read(SHUNT)).toBe(max);
 });
 
-test('the range of 16 V ends there', () => {
+test('the 16 V range saturates at 16 V', () => {
   const { read, write } = chip({ volts: 20 });
   expect(read(BUS) >> 3).toBe(5000);
   write(CONFIG, 0x199f);
   expect(read(BUS) >> 3).toBe(4000);
 });
 
-test('triggered, it measures once; powered down, not at all', () => {
+test('the INA219 measures once when triggered, and never when powered down', () => {
   const { world, read, write } = chip({ volts: 8 });
   write(CONFIG, 0x399b);
   world.volts = 7;
@@ -78,7 +78,7 @@ test('triggered, it measures once; powered down, not at all', () => {
   expect(read(BUS) >> 3).toBe(1750);
 });
 
-test('the bus register says that a conversion is ready, until the power was read', () => {
+test('the conversion-ready flag stays set until the power register is read', () => {
   const { read, write } = chip();
   write(CONFIG, 0x399b);
   expect(read(BUS) & 2).toBe(2);
@@ -86,7 +86,7 @@ test('the bus register says that a conversion is ready, until the power was read
   expect(read(BUS) & 2).toBe(0);
 });
 
-test('a calibration too large overflows, which the bus register tells', () => {
+test('an excessive calibration sets the overflow flag', () => {
   const { read, write } = chip({ amps: 3 });
   expect(read(BUS) & 1).toBe(0);
   write(CALIBRATION, 0xfffe);
@@ -94,7 +94,7 @@ test('a calibration too large overflows, which the bus register tells', () => {
   expect(read(CURRENT)).toBe(0x7fff);
 });
 
-test('a reset brings back what it was at power-on', () => {
+test('a reset restores the power-on values', () => {
   const { read, write } = chip();
   write(CALIBRATION, 4096);
   write(CONFIG, 0x8000);
@@ -109,7 +109,7 @@ test('the lowest bit of the calibration is always 0, and the results cannot be w
   expect(read(SHUNT)).toBe(10_000);
 });
 
-test('more bytes than a register has are ones', () => {
+test('bytes read beyond a register are all ones', () => {
   const { device } = chip();
   device.write(Uint8Array.of(CONFIG));
   expect([...device.read(4)]).toEqual([0x39, 0x9f, 0xff, 0xff]);

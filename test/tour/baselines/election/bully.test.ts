@@ -21,7 +21,7 @@ function begunBy(first: number, robots: number) {
 }
 
 test.each([3, 5, 9, 16])(
-  '%i robots: begun by the weakest, it costs as much as by all',
+  'with %i robots, an election started by the lowest costs as much as one started by all',
   (robots) => {
     const setup = setupWith({ robots, medium: 'unicast' });
     for (const found of successions(candidate, setup, begunBy(0, robots)))
@@ -30,7 +30,7 @@ test.each([3, 5, 9, 16])(
 );
 
 test.each([3, 5, 9, 16])(
-  '%i robots: begun by the strongest, it asks the dead one and tells the rest',
+  'with %i robots, the highest asks only the crashed leader, and then announces itself',
   (robots) => {
     const order = begunBy(robots - 2, robots);
     const framesIn = (medium: 'broadcast' | 'unicast') =>
@@ -40,7 +40,7 @@ test.each([3, 5, 9, 16])(
   },
 );
 
-test('whoever hears that a weaker one leads, asks for the lead itself', () => {
+test('a robot starts an election when a lower one claims the lead', () => {
   const sent: unknown[] = [];
   const network = { self: 1, robots: 3, others: [0, 2], isFirstIncarnation: true, random: () => 0 };
   const ring = new Ring(1, [0, 1, 2], () => true);

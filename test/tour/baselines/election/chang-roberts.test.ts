@@ -12,7 +12,7 @@ electionContract(candidate);
 exactIn(candidate, [3, 4, 5, 9, 16, 40]);
 
 test.each([3, 5, 9, 16])(
-  '%i robots in the right order: each number but the highest goes one step',
+  'with %i robots in the best order, each id except the highest travels one hop',
   (robots) => {
     const ring = Array.from({ length: robots }, (_, robot) => robot);
     const order = { ring, looks: ring.map(() => 0) };

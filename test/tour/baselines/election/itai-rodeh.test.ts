@@ -12,7 +12,7 @@ const candidate = textbook(itaiRodeh);
 electionContract(candidate);
 
 test.each(sample([5, 16, 40]))(
-  '%i robots: two rounds at least, and about N log N messages',
+  'an election among %i robots takes at least two rounds and about N log N messages',
   (robots) => {
     const members = robots - 1;
     const frames = Array.from({ length: 20 }, (_, seed) =>
@@ -34,7 +34,7 @@ function leaderOf(one: Candidate, numbers: readonly number[]): number {
   return numbers.indexOf(leader!);
 }
 
-test('the same place wins, whatever the numbers of the robots; with Chang and Roberts the highest number does', () => {
+test('the winner does not depend on the ids, unlike with Chang and Roberts', () => {
   const orders = [
     [0, 1, 2, 3, 4, 5, 6],
     [6, 5, 4, 3, 2, 1, 0],

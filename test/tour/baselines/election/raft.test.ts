@@ -14,12 +14,15 @@ test.each([
   { robots: 3, broadcast: 3, unicast: 5 },
   { robots: 5, broadcast: 5, unicast: 11 },
   { robots: 16, broadcast: 16, unicast: 44 },
-])('$robots robots: one request, the votes, and the first beat', ({ robots, ...frames }) => {
-  for (const medium of ['broadcast', 'unicast'] as const) {
-    const found = successions(candidate, setupWith({ robots, medium }));
-    expect(Math.min(...found.map((one) => one!.frames))).toBe(frames[medium]);
-  }
-});
+])(
+  'an election among $robots robots takes one request, the votes and one heartbeat',
+  ({ robots, ...frames }) => {
+    for (const medium of ['broadcast', 'unicast'] as const) {
+      const found = successions(candidate, setupWith({ robots, medium }));
+      expect(Math.min(...found.map((one) => one!.frames))).toBe(frames[medium]);
+    }
+  },
+);
 
 /** Its votes and terms are forgotten when it crashes. */
 const forgetful = textbook({
@@ -50,7 +53,7 @@ const generous = textbook({
   },
 });
 
-test('what makes it safe: votes that are kept, and on a disk', () => {
+test('Raft is safe only if votes are binding and stored on disk', () => {
   const unsafeUnder = (one: Candidate) =>
     electionOutcomes(one, setupWith({ robots: 7 }))
       .filter(({ safe }) => !safe)

@@ -1,15 +1,18 @@
 import { expect, test } from 'vitest';
 import { differenceCover, quorumOf } from '../../../../tour/baselines/exclusion/quorums.ts';
 
-test.each([1, 2, 3, 5, 8, 16, 31, 50, 100, 128])('any two quorums of %i robots meet', (robots) => {
-  const quorums = Array.from({ length: robots }, (_, robot) => quorumOf(robot, robots));
-  const apart = quorums.flatMap((one) =>
-    quorums.filter((other) => !one.some((member) => other.includes(member))),
-  );
-  expect(apart).toEqual([]);
-});
+test.each([1, 2, 3, 5, 8, 16, 31, 50, 100, 128])(
+  'any two quorums of %i robots intersect',
+  (robots) => {
+    const quorums = Array.from({ length: robots }, (_, robot) => quorumOf(robot, robots));
+    const apart = quorums.flatMap((one) =>
+      quorums.filter((other) => !one.some((member) => other.includes(member))),
+    );
+    expect(apart).toEqual([]);
+  },
+);
 
-test('everybody asks itself and about as many others as the root of all', () => {
+test('each quorum contains its owner, and grows with the square root of the group', () => {
   for (let robots = 1; robots <= 128; robots += 1) {
     expect(quorumOf(robots - 1, robots)).toContain(robots - 1);
     expect(differenceCover(robots).length).toBeLessThanOrEqual(1.5 * Math.sqrt(robots) + 1);
