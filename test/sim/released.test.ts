@@ -61,10 +61,10 @@ describe.each(['controller', 'robots'] as const)('a pad guarded by %s', (guard) 
       stage.release();
       stage.run(5000);
       const [exit] = stage.heard('exit', atMs);
-      expect(exit).toMatchObject({ host: onPad, event: { reason: 'released' } });
+      expect([exit!.host.name, exit!.event.reason]).toEqual([onPad.name, 'released']);
       expect(stage.heard('mint', atMs)[0]!.event.reason).toBe('released');
       const [enter] = stage.heard('enter', atMs);
-      expect(enter!.host).not.toBe(onPad);
+      expect(enter!.host.name).not.toBe(onPad.name);
       expect(enter!.event.fence.epoch).toBeGreaterThan(epoch);
       expect(stage.heard('mint', atMs)).toHaveLength(1);
       expect(stage.swarm.failure).toBeNull();
