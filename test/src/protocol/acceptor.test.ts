@@ -85,7 +85,7 @@ describe('refuses', () => {
     ]);
   });
 
-  it('and says what to go beyond, and when to come back', () => {
+  it('with the highest fence and the time to wait before a retry', () => {
     const pad = leased();
     pad.wait(500).hear(1, enter(5, 11, { attempt: 3 }));
     expect(pad.messages('refuse')).toEqual([
@@ -106,7 +106,7 @@ describe('refuses', () => {
 });
 
 describe('a pad that is not safe to use', () => {
-  it('says so before it says that something stands on it, and when to come back', () => {
+  it('refuses with a retry time, and reports the fault rather than the obstruction', () => {
     const pad = Actor.ready(PAD).step({ type: 'contact', pad: 0, contact: true, faulty: true });
     pad.hear(0, enter(5, 10));
     expect(pad.messages('refuse')).toMatchObject([
@@ -114,13 +114,13 @@ describe('a pad that is not safe to use', () => {
     ]);
   });
 
-  it('renews the lease of whoever is on it: it is safer there with a lease than without', () => {
+  it("renews its occupant's lease, because the robot is safer with one than without", () => {
     const pad = faulty(leased());
     pad.wait(1500).hear(0, enter(5, 10, { attempt: 2 }));
     expect(pad.messages('admit')).toMatchObject([{ robot: 0, attempt: 2 }]);
   });
 
-  it('admits again, once it is', () => {
+  it('admits robots again once it is safe', () => {
     const pad = faulty(Actor.ready(PAD)).hear(0, enter(5, 10));
     expect(pad.messages('refuse')).toHaveLength(1);
     pad.step({ type: 'contact', pad: 0, contact: false, faulty: false });
@@ -130,7 +130,7 @@ describe('a pad that is not safe to use', () => {
 });
 
 describe('renews', () => {
-  it('the lease of the fence that is in, from the receipt of each ENTER', () => {
+  it('the lease of the admitted fence, relative to the receipt of each ENTER', () => {
     const pad = leased();
     for (let attempt = 2; attempt < 6; attempt += 1) {
       pad.wait(1500).hear(0, enter(5, 10, { attempt }));
@@ -146,7 +146,7 @@ describe('renews', () => {
     ]);
   });
 
-  it('no lease of another life of the robot', () => {
+  it('no lease from another incarnation of the robot', () => {
     const pad = leased();
     pad.hear(0, enter(5, 10, { attempt: 2 }), 2);
     expect(pad.messages('refuse')).toMatchObject([{ reason: 'stale' }]);
@@ -159,12 +159,12 @@ describe('a lease ends', () => {
     '- lease pad=0 lease=-',
   ];
 
-  it('by EXIT', () => {
+  it('on EXIT', () => {
     const pad = leased().hear(0, { kind: 'exit', pad: 0, fence: fence(5, 10) });
     expect(pad.take()).toEqual(RELEASED);
   });
 
-  it('by the TOKEN of its holder', () => {
+  it('when its holder sends a TOKEN', () => {
     const pass = {
       kind: 'token' as const,
       pad: 0,
@@ -183,7 +183,7 @@ describe('a lease ends', () => {
     ).toEqual([]);
   });
 
-  it('by the ENTER of the next, which is admitted at once', () => {
+  it('on the ENTER of the next robot, which is admitted immediately', () => {
     const pad = leased().hear(1, enter(5, 12, { released: fence(5, 10) }));
     expect(pad.take()).toEqual([
       ...RELEASED,
@@ -208,7 +208,7 @@ describe('a lease ends', () => {
       expect(leased().hear(1, { kind: 'exit', pad: 0, fence: other }).take()).toEqual([]);
   });
 
-  it('when its robot starts anew with its body off the pad, and not before (section 5)', () => {
+  it('when its robot restarts off the pad, and not before (section 5)', () => {
     const hello = { kind: 'hello' as const, nonce: 1, disk: 100, offPad: true };
     const ended = [
       '* release pad=0 fence=(5,10) robot=0 reason=restarted',
@@ -224,7 +224,7 @@ describe('a lease ends', () => {
     expect(leased().hear(1, hello, 2).take(/^[*-]/)).toEqual([]);
   });
 
-  it('and a late ENTER of it does not bring it back', () => {
+  it('and a late ENTER does not restore it', () => {
     const pad = leased().hear(0, { kind: 'exit', pad: 0, fence: fence(5, 10) });
     pad.take();
     pad.hear(0, enter(5, 10, { attempt: 2 }));
@@ -233,7 +233,7 @@ describe('a lease ends', () => {
     expect(pad.messages('admit')).toHaveLength(1);
   });
 
-  it('also when only its EXIT came, and its ENTER comes after it', () => {
+  it('even if its EXIT arrives before its ENTER', () => {
     const pad = Actor.ready(PAD).hear(0, { kind: 'exit', pad: 0, fence: fence(5, 10) });
     pad.hear(0, enter(5, 10));
     expect(pad.messages('refuse')).toMatchObject([{ reason: 'stale' }]);
@@ -241,7 +241,7 @@ describe('a lease ends', () => {
 });
 
 describe('after a restart', () => {
-  it('the acceptor refuses everybody for a lease, stretched by the drift of both clocks', () => {
+  it('the acceptor refuses all robots for one lease plus the drift of both clocks', () => {
     const drift = 0.01;
     const timing = { ...LAN, drift };
     const pad = new Actor(PAD, { timing });
@@ -253,7 +253,7 @@ describe('after a restart', () => {
     expect(pad.messages('admit')).toHaveLength(1);
   });
 
-  it('it waits for the longest lease that it ever granted, whatever the profile is now', () => {
+  it('the acceptor waits out the longest lease ever granted, whatever its profile', () => {
     const former = Actor.ready(PAD, { timing: { ...LAN, leaseMs: 9000 } }).hear(0, enter(5, 10));
     const again = new Actor(PAD, { durable: former.disk });
     again.wait(9000).hear(0, enter(5, 99));
@@ -262,7 +262,7 @@ describe('after a restart', () => {
     expect(again.messages('admit')).toHaveLength(1);
   });
 
-  it('it refuses all that its former life may have admitted (S3)', () => {
+  it('the acceptor refuses every fence that it may have admitted before (S3)', () => {
     const former = leased();
     const again = Actor.ready(PAD, { durable: former.disk });
     again.hear(1, enter(5, 11));
@@ -272,7 +272,7 @@ describe('after a restart', () => {
     expect(again.messages('admit')).toMatchObject([{ fence: fence(5, 75) }]);
   });
 
-  it('and its disk was written before the ADMIT that needs it, and then seldom', () => {
+  it('the state was saved before the ADMIT that needs it, and rarely afterwards', () => {
     const pad = Actor.ready(PAD);
     let saves = 0;
     for (let counter = 1; counter <= 640; counter += 1) {
@@ -292,7 +292,7 @@ describe('after a restart', () => {
 describe('with a lost disk', () => {
   const lost: StageOptions = { durable: { acceptors: {}, disk: 99, standing: 'joining' } };
 
-  it('a controller asks for an epoch, and admits from the one that was won for it on', () => {
+  it('a controller requests a new epoch, and admits robots only from that epoch on', () => {
     const pad = new Actor(PAD, lost);
     const stuck = pad.wait(LAN.beatMs).messages('stuck');
     expect(stuck).toEqual([{ kind: 'stuck', pad: 0, fence: fence(0, 0), disk: 99 }]);
@@ -308,7 +308,7 @@ describe('with a lost disk', () => {
     expect(pad.messages('admit')).toHaveLength(1);
   });
 
-  it('keeps asking until it is heard', () => {
+  it('a controller repeats its request until it is answered', () => {
     const pad = new Actor(PAD, lost);
     expect(pad.wait(5000).messages('stuck').length).toBeGreaterThan(4);
   });
@@ -317,7 +317,7 @@ describe('with a lost disk', () => {
 describe('a robot that guards a passive pad', () => {
   const passive: StageOptions = { guard: 'robots' };
 
-  it('answers others on air, and itself not', () => {
+  it('answers other robots over the radio', () => {
     const robot = Actor.ready(0, passive);
     robot.hear(1, enter(5, 10));
     expect(robot.take(/admit!/)).toEqual([
@@ -325,7 +325,7 @@ describe('a robot that guards a passive pad', () => {
     ]);
   });
 
-  it('admits nobody while its standing is not known (S5)', () => {
+  it('admits no robot while its standing is unknown (S5)', () => {
     for (const standing of ['joining', 'outsider'] as const) {
       const robot = Actor.ready(0, { ...passive, durable: { standing } });
       robot.hear(1, enter(5, 10));

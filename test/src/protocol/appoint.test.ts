@@ -23,8 +23,8 @@ const claim = (epoch: number, appointed = false): Message => ({
   ...(appointed ? { appointed } : {}),
 });
 
-describe('the robot that is to lead', () => {
-  it('claims the next epoch at once, though it hears a leader of higher rank', () => {
+describe('a robot that is appointed leader', () => {
+  it('claims the next epoch immediately, although it hears a higher-ranked leader', () => {
     const robot = Actor.ready(0, { durable: { epoch: 4 } }).hear(2, beat(4));
     robot.outputs = [];
     robot.step({ type: 'lead' });
@@ -37,7 +37,7 @@ describe('the robot that is to lead', () => {
     expect(robot.wait(2 * LAN.slotMs).messages('beat')).toMatchObject([{ appointed: true }]);
   });
 
-  it('lets it be when it cannot win, so that others can lead', () => {
+  it('gives up the appointment if it cannot win, so that others can lead', () => {
     const robot = Actor.ready(0, { durable: { epoch: 4 } }).step({ type: 'lead' });
     robot.wait(60 * LAN.beatMs);
     const claims = robot.messages('claim');
@@ -45,20 +45,20 @@ describe('the robot that is to lead', () => {
     expect(claims.at(-1)).not.toHaveProperty('appointed');
   });
 
-  it('leads no more once another does', () => {
+  it('steps down once another robot leads', () => {
     const robot = Actor.ready(0, { durable: { epoch: 4 } }).step({ type: 'lead' });
     robot.hear(1, vote(5, 0)).hear(1, beat(6, true));
     expect(robot.state.election).toMatchObject({ phase: 'follower', appointed: 1 });
   });
 
-  it('needs a disk that it knows', () => {
+  it('does not claim an epoch if it is a non-voting member', () => {
     const robot = Actor.ready(0, { durable: { standing: 'outsider' } }).step({ type: 'lead' });
     expect(robot.take()).toEqual([]);
   });
 });
 
 describe('the others', () => {
-  it('vote for it, whatever its rank, and for whom they hear; but once in an epoch (S2)', () => {
+  it('vote for the appointed robot despite its rank, but only once per epoch (S2)', () => {
     const robot = Actor.ready(2, { durable: { epoch: 4 } }).hear(1, beat(4));
     robot.outputs = [];
     expect(robot.hear(0, claim(5)).messages('vote')).toEqual([]);
@@ -66,7 +66,7 @@ describe('the others', () => {
     expect(robot.hear(1, claim(6, true)).messages('vote')).toEqual([]);
   });
 
-  it('do not take over from it, although they outrank it', () => {
+  it('do not take over from the appointed leader, although they outrank it', () => {
     const follower = (appointed: boolean) => {
       const robot = Actor.ready(2, { durable: { epoch: 5 } });
       for (let beats = 0; beats < 40; beats += 1)
@@ -77,12 +77,12 @@ describe('the others', () => {
     expect(follower(true)).toBe(0);
   });
 
-  it('do not let a higher rank take over that has not heard of it', () => {
+  it('block a takeover by a higher rank that has missed the appointment', () => {
     const robot = Actor.ready(1, { durable: { epoch: 5 } }).hear(0, beat(5, true));
     expect(robot.hear(2, claim(6)).messages('vote')).toEqual([]);
   });
 
-  it('elect by rank again when it is gone', () => {
+  it('elect by rank again when the appointed leader is gone', () => {
     const robot = Actor.ready(2, { durable: { epoch: 5 } }).hear(0, beat(5, true));
     robot.wait(20 * LAN.beatMs);
     expect(robot.messages('claim')[0]).toEqual({ kind: 'claim', epoch: 6 });

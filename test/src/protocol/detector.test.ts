@@ -17,13 +17,13 @@ function watchSigns(lateMs: readonly number[]): { watch: Watch; nowMs: number } 
 }
 
 describe('the failure detector', () => {
-  it('suspects two intervals and a margin after the last sign, when all came in time', () => {
+  it('suspects a punctual peer two intervals and a margin after its last heartbeat', () => {
     const { watch, nowMs } = watchSigns(new Array(100).fill(0));
     expect(suspectAtMs(watch, MARGIN)).toBe(nowMs + 2 * BEAT + MARGIN);
     expect(suspectAtMs(startWatch(50, BEAT), MARGIN)).toBe(50 + 2 * BEAT + MARGIN);
   });
 
-  it('never suspects earlier than that, and within 9 intervals and a margin at the latest', () => {
+  it('suspects a peer after 2 to 9 intervals plus a margin', () => {
     const gaps = fc.array(fc.integer({ min: -200, max: 3000 }), { maxLength: 60 });
     fc.assert(
       fc.property(gaps, (late) => {
@@ -41,7 +41,7 @@ describe('the failure detector', () => {
     );
   });
 
-  it('waits longer where signs come late, and less again when they no longer do', () => {
+  it('lengthens its timeout while heartbeats are late, and shortens it afterwards', () => {
     const steady = watchSigns(new Array(50).fill(0));
     const late = watchSigns(new Array(50).fill(0).map((_, sign) => (sign % 2) * 60));
     const waitOf = ({ watch, nowMs }: typeof steady) => suspectAtMs(watch, MARGIN) - nowMs;
@@ -53,7 +53,7 @@ describe('the failure detector', () => {
     expect(waitOf(better)).toBeLessThan(waitOf(steady) + 5);
   });
 
-  it('grows by half an interval with each suspicion that was wrong, up to six', () => {
+  it('adds half an interval for each false suspicion, up to six', () => {
     const watch = startWatch(0, BEAT);
     for (let falseSuspicions = 1; falseSuspicions <= 20; falseSuspicions += 1) {
       watch.suspected = true;
@@ -64,7 +64,7 @@ describe('the failure detector', () => {
     }
   });
 
-  it('is wrong once in 32 signs at most, in the long run, when delays are bounded', () => {
+  it('averages at most one false suspicion in 32 heartbeats if delays are bounded', () => {
     const gaps = fc.array(fc.nat({ max: 4 * BEAT }), { minLength: 1000, maxLength: 1000 });
     fc.assert(
       fc.property(gaps, (late) => {
@@ -83,7 +83,7 @@ describe('the failure detector', () => {
     );
   });
 
-  it('is not wrong any more once signs come in time again', () => {
+  it('raises no more false suspicions once heartbeats are on time again', () => {
     const { watch, nowMs } = watchSigns(new Array(40).fill(0).map((_, sign) => (sign % 3) * 900));
     for (let sign = 1; sign <= 500; sign += 1) {
       const atMs = nowMs + sign * BEAT;
@@ -92,7 +92,7 @@ describe('the failure detector', () => {
     }
   });
 
-  it('forgets a wrong suspicion after 32 signs in time', () => {
+  it('forgets a false suspicion after 32 punctual heartbeats', () => {
     const watch = startWatch(0, BEAT);
     watch.suspected = true;
     noteSign(watch, 0, BEAT);
@@ -102,7 +102,7 @@ describe('the failure detector', () => {
     expect(watch.extraIntervals).toBe(0);
   });
 
-  it('follows the pace that was promised last', () => {
+  it('uses the most recently announced interval', () => {
     const watch = startWatch(0, BEAT);
     noteSign(watch, BEAT, 4 * BEAT);
     expect(suspectAtMs(watch, MARGIN)).toBe(BEAT + 8 * BEAT + MARGIN);

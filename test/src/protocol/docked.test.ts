@@ -102,7 +102,7 @@ describe('after a restart the acceptor', () => {
   const restarted = (pad: Actor, starts = 0) =>
     new Actor(PAD, { timing, durable: { ...pad.disk, boot: pad.disk.boot + starts } });
 
-  it('renews the docked lease at once, and keeps others off for all of it', () => {
+  it('renews the docked lease immediately, and refuses others for its full duration', () => {
     expect(restarted(granting()).hear(0, docked(3)).take(/admit/)[0]).toBe(
       '* readmit pad=0 fence=(5,11) robot=0',
     );
@@ -110,7 +110,7 @@ describe('after a restart the acceptor', () => {
     expect(reasons(pad.hear(1, enter(1, fence(6, 2))))).toEqual(['occupied']);
   });
 
-  it('does not renew one that was revoked', () => {
+  it('does not renew a revoked lease', () => {
     const pad = restarted(granting().step({ type: 'release', pad: 0 })).wait(DOCKED_MS);
     expect(reasons(pad.hear(0, docked(3)))).toEqual(['quarantine']);
   });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { atNewSlot, type Durable, freshDurable } from '../../../src/protocol/durable.ts';
 
 describe('a robot that is given a new slot', () => {
-  it('votes at once if its disk has never been used', () => {
+  it('votes immediately if its disk has never been used', () => {
     expect(atNewSlot(freshDurable(7)).standing).toBe('member');
   });
 

@@ -48,7 +48,7 @@ function beliefs(robot: Actor, from: number): number[] {
 }
 
 describe('an ADMIT', () => {
-  it('counts from the send time of its attempt, shrunk by the drift (S1)', () => {
+  it('is relative to the send time of its attempt, and shortened by the drift (S1)', () => {
     const robot = asking();
     const sentAtMs = robot.now;
     robot.wait(50).hear(PAD, admit(1));
@@ -56,7 +56,7 @@ describe('an ADMIT', () => {
     expect(BELIEF).toBeCloseTo((2000 * 0.999) / 1.001, 9);
   });
 
-  it('of an earlier attempt is anchored at that one, not at the last (section 9, 3)', () => {
+  it('for an earlier attempt is timed from that attempt, not the last (section 9, 3)', () => {
     const robot = asking();
     const firstMs = robot.now;
     robot.wait(200);
@@ -65,14 +65,14 @@ describe('an ADMIT', () => {
     expect(beliefs(robot, firstMs)).toEqual([BELIEF]);
   });
 
-  it('lasts as long as its acceptor said, not as the robot would have it', () => {
+  it("lasts for the acceptor's lease duration, not the robot's", () => {
     const robot = asking();
     const sentAtMs = robot.now;
     robot.hear(PAD, admit(1, { leaseMs: 700 }));
     expect(beliefs(robot, sentAtMs)).toEqual([beliefMs(700, LAN.drift)]);
   });
 
-  it('comes too late when its lease would be over', () => {
+  it('is ignored if its lease would already have expired', () => {
     const robot = asking();
     robot.now += LAN.leaseMs;
     robot.hear(PAD, admit(1));
@@ -89,12 +89,12 @@ describe('an ADMIT', () => {
     expect(robot.take()).toEqual([]);
   });
 
-  it('of a robot changes nothing at a pad that has a controller', () => {
+  it('from a robot is ignored at a pad that has a controller', () => {
     const robot = asking().hear(1, admit(1));
     expect(robot.pad().entry!.untilMs).toBeNull();
   });
 
-  it('of an old attempt never shortens what was granted since', () => {
+  it('for an old attempt never shortens a lease that was granted later', () => {
     const robot = asking();
     robot.hear(PAD, admit(1)).wait(700);
     const untilMs = robot.pad().entry!.untilMs!;
@@ -121,7 +121,7 @@ describe('at a passive pad, a quorum', () => {
     return robot;
   }
 
-  it('is of one attempt: admissions of two do not add up', () => {
+  it('does not combine admissions from different attempts', () => {
     const robot = askingWithoutOwn();
     robot.hear(1, admit(1)).hear(2, admit(1)).wait(100);
     robot.hear(3, admit(2)).hear(4, admit(2));
@@ -175,7 +175,7 @@ describe('at a passive pad, a quorum', () => {
     expect(factors).toEqual([8, factor, factor, factor, factor]);
   });
 
-  it('has the robot itself in it', () => {
+  it('includes the requesting robot', () => {
     const robot = Actor.ready(0, passive).step({ type: 'want', pad: 0, urgency: 0 });
     robot.hear(1, pass({ lastServed: [0, 0, 0, 0, 0] }));
     robot.hear(1, admit(1));
@@ -186,7 +186,7 @@ describe('at a passive pad, a quorum', () => {
 });
 
 describe('a lease', () => {
-  it('is renewed after a third of it, and asked for again while nobody answers', () => {
+  it('is renewed after a third of its duration, with retries while unanswered', () => {
     const robot = asking().hear(PAD, admit(1));
     robot.outputs = [];
     const startMs = robot.now;
@@ -200,7 +200,7 @@ describe('a lease', () => {
     expect(new Set(asked.map((message) => message.fence.counter))).toEqual(new Set([11]));
   });
 
-  it('that is not renewed makes the body leave in time, and then is over', () => {
+  it('that is not renewed makes the robot leave in time, and then expires', () => {
     const robot = asking({ undockMs: 300 }).hear(PAD, admit(1));
     const startMs = robot.now;
     robot.outputs = [];
@@ -220,7 +220,7 @@ describe('a lease', () => {
     expect(robot.step({ type: 'vacated', pad: 0 }).take()).toEqual(['> exit pad=0 fence=(5,11)']);
   });
 
-  it('is over before anything else when the process thaws too late (S1)', () => {
+  it('expires before anything else happens if a frozen process resumes late (S1)', () => {
     const robot = asking().hear(PAD, admit(1));
     robot.outputs = [];
     robot.now += 10_000;
@@ -241,7 +241,7 @@ describe('a robot that may still be on the pad after its lease', () => {
     expect(robot.wait(BELIEF).messages('token')).toMatchObject([{ to: 1, released: null }]);
   });
 
-  it('sends no EXIT when it thaws', () => {
+  it('sends no EXIT when its frozen process resumes', () => {
     const robot = admitted();
     robot.now += 10_000;
     expect(robot.step({ type: 'tick' }).messages('exit')).toEqual([]);
@@ -306,7 +306,7 @@ describe('an orphaned entry: a newer token was minted', () => {
     pads: [{ fence: fence(6, 1), holder: 2 }],
   };
 
-  it('stays for its lease, renews nothing, and passes nothing on (section 7)', () => {
+  it('lasts until its lease expires, without renewal or token pass (section 7)', () => {
     const robot = asking().hear(PAD, admit(1));
     robot.hear(1, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 }).hear(2, beat);
     robot.outputs = [];
@@ -319,14 +319,14 @@ describe('an orphaned entry: a newer token was minted', () => {
     expect(robot.step({ type: 'vacated', pad: 0 }).take()).toEqual(['> exit pad=0 fence=(5,11)']);
   });
 
-  it('that only asks ends at once, and its robot asks for the new token', () => {
+  it('ends immediately if not yet admitted, and its robot requests the new token', () => {
     const robot = asking().hear(2, beat);
     expect(robot.take()).toEqual(['* leader leader=2 epoch=6', '> exit pad=0 fence=(5,11)']);
     robot.wait(3 * LAN.slotMs);
     expect(robot.take()).toEqual(['> request pad=0 epoch=6 n=3 urgency=0']);
   });
 
-  it('is not forgotten when the new token comes to its robot while it is inside (S1)', () => {
+  it('is kept if its robot receives the new token while on the pad (S1)', () => {
     const robot = asking({ undockMs: 100 }).hear(PAD, admit(1));
     const untilMs = robot.pad().entry!.untilMs!;
     // The leader believed somebody else, and serves the robot's old request.

@@ -47,7 +47,7 @@ describe('an acceptor', () => {
     expect(answerTo(pad, enter(DOCKED_ATTEMPTS + 3))).toEqual(['released']);
   });
 
-  it('with an empty disk takes its first epoch from no leader that has been replaced', () => {
+  it('with an empty disk does not take its first epoch from a replaced leader', () => {
     const pad = Actor.ready(PAD, { durable: { acceptors: {}, disk: 55 } });
     pad.hear(2, { kind: 'coordinator', epoch: 7, disk: 0 });
     pad.hear(1, { kind: 'coordinator', epoch: 6, disk: 55 });

@@ -36,18 +36,18 @@ function holder(boot: number): Actor {
 const waiting = (robot: Actor) => robot.pad().token?.queue.map((entry) => entry.robot);
 const coordinator: Message = { kind: 'coordinator', epoch: 3, disk: 0 };
 
-describe('a holder that hears of a new life', () => {
-  it('keeps the request that this life has made: it came with the token', () => {
+describe('a token holder that learns of a new incarnation', () => {
+  it('keeps a request from that incarnation that arrived with the token', () => {
     const robot = holder(incarnationOf(5)).hear(2, coordinator, 5);
     expect(waiting(robot)).toEqual([2, 3]);
     expect(robot.pad().token?.queue[0]?.overtaken).toBe(1);
   });
 
-  it('drops the request of the life before: it is over', () => {
+  it('drops the request of the previous incarnation', () => {
     expect(waiting(holder(incarnationOf(4)).hear(2, coordinator, 5))).toEqual([3]);
   });
 
-  it('puts what the new life asks for behind those who waited longer', () => {
+  it('queues the request of the new incarnation behind older requests', () => {
     const robot = holder(incarnationOf(4));
     robot.hear(2, { kind: 'request', pad: 0, epoch: 3, n: 1, urgency: 0 }, 5);
     robot.step({ type: 'cancel', pad: 0 });
@@ -56,26 +56,26 @@ describe('a holder that hears of a new life', () => {
   });
 });
 
-describe('whoever gets the token', () => {
-  it('keeps the request of a life two beyond the one that it knows: nobody is overtaken for that (L2)', () => {
+describe('a robot that receives the token', () => {
+  it('keeps a request from two incarnations ahead, so no robot is overtaken (L2)', () => {
     const robot = Actor.ready(0, FIVE);
     robot.hear(2, coordinator, 5).step({ type: 'want', pad: 0, urgency: 0 });
     expect(waiting(robot.hear(1, token(incarnationOf(7))))).toEqual([2, 3]);
   });
 
-  it('leaves out the requests of lives that it knows to be over', () => {
+  it('drops requests from incarnations that it knows have ended', () => {
     const robot = Actor.ready(0, FIVE);
     robot.hear(2, coordinator, 6).step({ type: 'want', pad: 0, urgency: 0 });
     expect(waiting(robot.hear(1, token(incarnationOf(5))))).toEqual([3]);
   });
 
-  it('keeps those of lives that it has not heard of yet', () => {
+  it('keeps requests from incarnations that it does not know yet', () => {
     const robot = Actor.ready(0, FIVE);
     robot.hear(2, coordinator, 4).step({ type: 'want', pad: 0, urgency: 0 });
     expect(waiting(robot.hear(1, token(incarnationOf(5))))).toEqual([2, 3]);
   });
 
-  it('numbers the lives of those whom it puts in', () => {
+  it('records the incarnation of each robot that it enqueues', () => {
     const robot = holder(incarnationOf(5));
     robot.hear(4, { kind: 'request', pad: 0, epoch: 3, n: 2, urgency: 0 }, 7);
     robot.step({ type: 'cancel', pad: 0 });

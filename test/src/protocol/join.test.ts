@@ -16,7 +16,7 @@ function welcome(robot: Actor, change: { boot?: number; otherDisk?: boolean } = 
 const standing = (robot: Actor): string => robot.disk.standing;
 
 describe('a new disk', () => {
-  it('is a member’s when a majority of the others has no other disk on record', () => {
+  it('becomes a full member if a majority of the others has no other disk on record', () => {
     const robot = new Actor(0, NEW);
     robot.hear(1, welcome(robot)).hear(1, welcome(robot));
     expect(standing(robot)).toBe('joining');
@@ -32,7 +32,7 @@ describe('a new disk', () => {
     expect(robot.messages('hello').filter(({ offPad }) => offPad)).toEqual([]);
   });
 
-  it('is nobody’s while answers are to another HELLO', () => {
+  it('is still joining if the replies are to another HELLO', () => {
     const robot = new Actor(0, NEW);
     const stale: Message = {
       kind: 'welcome',
@@ -46,7 +46,7 @@ describe('a new disk', () => {
     expect(robot.take(/prove/)).toEqual([]);
   });
 
-  it('is an outsider’s when one witness knows another one, even after others did not', () => {
+  it('becomes non-voting if even one witness has another disk on record', () => {
     const robot = new Actor(0, NEW);
     robot.hear(1, welcome(robot)).hear(2, welcome(robot, { boot: 6, otherDisk: true }));
     robot.hear(3, welcome(robot));
@@ -66,7 +66,7 @@ describe('a new disk', () => {
     ]);
   });
 
-  it('that too few answer charges, in a boot that no former life had, and neither votes nor admits', () => {
+  it('with too few replies charges under an unused boot number, but cannot vote or admit', () => {
     const robot = new Actor(0, { ...NEW, robots: 5 });
     robot.hear(1, welcome(robot)).step({ type: 'want', pad: 0, urgency: 0 });
     robot.hear(1, { kind: 'hold', pad: 0, fence: fence(4, 7), asking: [] });
@@ -93,7 +93,7 @@ describe('a new disk', () => {
     expect([standing(robot), robot.disk.boot]).toEqual(['member', boot]);
   });
 
-  it('whose HELLO left late, as with a full disk, gives the others time to answer', () => {
+  it('gives peers time to reply if its HELLO was sent late, as with a full disk', () => {
     const robot = new Actor(0, { ...NEW, robots: 5 }).step({ type: 'want', pad: 0, urgency: 0 });
     robot.hear(1, { kind: 'hold', pad: 0, fence: fence(4, 7), asking: [] });
     robot.wait(20 * LAN.leaseMs).take();
@@ -103,7 +103,7 @@ describe('a new disk', () => {
     expect([standing(robot), robot.disk.boot]).toEqual(['member', 1]);
   });
 
-  it('of a swarm that does not run yet asks a controller all the same', () => {
+  it('requests a pad with a controller even if the swarm is not running yet', () => {
     const robot = new Actor(0, { ...NEW, robots: 5 });
     robot.hear(5, welcome(robot)).step({ type: 'want', pad: 0, urgency: 0 });
     expect(robot.wait(10_000).messages('request')).not.toEqual([]);
@@ -111,7 +111,7 @@ describe('a new disk', () => {
     expect(robot.disk.boot).toBeGreaterThan(1000);
   });
 
-  it('of a swarm that does not run yet waits for the others where robots guard the pad', () => {
+  it('waits for the rest of a new swarm if robots guard the pad', () => {
     const robot = new Actor(0, { ...NEW, robots: 5, guard: 'robots' });
     robot.hear(1, welcome(robot)).step({ type: 'want', pad: 0, urgency: 0 });
     robot.wait(60_000);
@@ -119,7 +119,7 @@ describe('a new disk', () => {
     expect([standing(robot), robot.disk.boot]).toEqual(['joining', 1]);
   });
 
-  it('asks until somebody answers, with longer and longer breaks', () => {
+  it('retries with a growing backoff until it gets a reply', () => {
     const robot = new Actor(0, NEW);
     robot.wait(60_000);
     const hellos = robot.messages('hello').length;
@@ -127,7 +127,7 @@ describe('a new disk', () => {
     expect(hellos).toBeLessThan(60_000 / (3 * LAN.beatMs));
   });
 
-  it('of a swarm of two robots has one witness, and of one robot with a pad its pad', () => {
+  it('needs one witness with two robots, and uses the pad as witness with one robot', () => {
     const two = new Actor(0, { ...NEW, robots: 2, guard: 'robots' });
     two.hear(1, welcome(two));
     expect(standing(two)).toBe('member');
@@ -139,7 +139,7 @@ describe('a new disk', () => {
   });
 });
 
-describe('a lost disk', () => {
+describe('a member that lost its disk', () => {
   /** A witness that last heard the former life, with disk 100, in `boot`. */
   const witness = (self: number, boot: number): Actor =>
     Actor.ready(self, {
@@ -164,13 +164,13 @@ describe('a lost disk', () => {
     return robot;
   }
 
-  it('goes beyond the boot number of its former life', () => {
+  it('exceeds the boot number of its previous incarnation', () => {
     const robot = wiped();
     talk(robot, [witness(1, 6), witness(2, 6)]);
     expect(robot.disk).toMatchObject({ standing: 'outsider', boot: 7 });
   });
 
-  it('goes beyond it also when those who heard least of that life answer first', () => {
+  it('exceeds that boot number even if the least informed peers reply first', () => {
     // Otherwise two lives share request numbers, frames and leases: seed 1144 of a storm starves.
     const robot = wiped();
     const [behind, ahead] = [witness(1, 2), witness(2, 3)];
@@ -183,7 +183,7 @@ describe('a lost disk', () => {
     expect(robot.disk.boot).toBeGreaterThan(3);
   });
 
-  it('does not climb for ever because others remember the boots that it has just used', () => {
+  it('does not raise its boot number forever because peers recall its latest boots', () => {
     const robot = wiped();
     const witnesses = [witness(1, 4), witness(2, 5)];
     for (let round = 0; round < 20; round += 1) {
@@ -193,7 +193,7 @@ describe('a lost disk', () => {
     expect(robot.disk.boot).toBeLessThan(9);
   });
 
-  it('says that its body is off the pad only with the disk that took the leases', () => {
+  it('reports being off the pad only with the disk that acquired the leases', () => {
     const hello = (options: StageOptions): boolean[] => {
       const robot = new Actor(0, options);
       return robot
@@ -211,7 +211,7 @@ describe('a lost disk', () => {
 describe('a witness', () => {
   const hello = (disk: number): Message => ({ kind: 'hello', nonce: 9, disk, offPad: false });
 
-  it('says what it has on record of other disks of the newcomer', () => {
+  it("reports its record of the newcomer's other disks", () => {
     const witness = Actor.ready(1, {
       durable: { peers: { 0: { boot: 4, disk: 100, bootDisk: 100, otherBoot: 0 } } },
     });
@@ -223,7 +223,7 @@ describe('a witness', () => {
     expect(witness.messages('welcome')[0]!.answers).toMatchObject([{ boot: 5, otherDisk: true }]);
   });
 
-  it('knows of another disk also when its own was lost since, and it has heard the newcomer in a later boot (S5)', () => {
+  it("that lost its own disk infers another disk from a newcomer's later boot (S5)", () => {
     // Seed 2 of a storm: witnesses whose disks had been replaced one after the other took a lost disk for a new one.
     const witness = Actor.ready(1, { durable: { peers: {} } });
     witness.hear(0, { kind: 'answer', epoch: 1 }, 20).hear(0, hello(101), 1).wait(LAN.slotMs);
@@ -232,7 +232,7 @@ describe('a witness', () => {
     expect(witness.messages('welcome')[0]!.answers).toMatchObject([{ otherDisk: false }]);
   });
 
-  it('has it on disk before it says so', () => {
+  it('saves its record before it replies', () => {
     const witness = Actor.ready(1, { durable: { peers: {} } });
     witness.hear(0, hello(101), 1);
     expect(witness.disk.peers[0]).toMatchObject({ boot: 1, disk: 101 });
@@ -248,15 +248,15 @@ describe('a witness', () => {
   });
 });
 
-describe('a twin', () => {
-  it('is not told of by one frame of a life that is lost', () => {
+describe('a member with a duplicate ID', () => {
+  it('is not reported because of one frame from a lost incarnation', () => {
     const fresh = new Actor(0, NEW);
     fresh.step({ type: 'own-frame', boot: 4 }).wait(4 * LAN.slotMs);
     expect(fresh.take(/twin/)).toEqual([]);
     expect(fresh.disk).toMatchObject({ standing: 'outsider', boot: 5 });
   });
 
-  it('is told apart from a recording of a life that no witness has heard', () => {
+  it('is distinguished from a replay of an incarnation that no witness has heard', () => {
     const member = Actor.ready(0, { durable: { boot: 7 } });
     const { boot } = member.hear(2, welcome(member)).disk;
     member.step({ type: 'own-frame', boot });
@@ -269,14 +269,14 @@ describe('a twin', () => {
     expect(member.take(/twin/)).toHaveLength(1);
   });
 
-  it('is told of when somebody answers in our name', () => {
+  it("is reported when a reply arrives under the receiver's own ID", () => {
     const member = new Actor(0);
     member.hear(0, welcome(member));
     expect(member.take(/twin/)).toHaveLength(1);
   });
 
   // A disk or a host was slow, so that it went on beyond the boot of the one that was there first. Speaking on, it ended that one too.
-  it('is told of when the answer comes after the next boot', () => {
+  it('is reported even if its reply arrives after the next boot', () => {
     const second = new Actor(0, NEW);
     const late = welcome(second);
     second.step({ type: 'own-frame', boot: 4 }).wait(4 * LAN.slotMs);
@@ -284,7 +284,7 @@ describe('a twin', () => {
     expect(second.hear(0, late).take(/twin/)).toHaveLength(1);
   });
 
-  it('is not what an echo from before the present boot comes from', () => {
+  it('is not inferred from an echo of an earlier boot', () => {
     const member = Actor.ready(0, { durable: { boot: 7 } });
     member.step({ type: 'stranger', from: 1 }).wait(LAN.beatMs);
     const hello = member.messages('hello')[0]!;
@@ -317,8 +317,8 @@ describe('a restored backup that no peer has answered', () => {
   });
 });
 
-describe('strangers', () => {
-  it('are asked within eight beats despite their steady traffic on a fast network', () => {
+describe('unverified peers', () => {
+  it('are challenged within eight heartbeats despite steady traffic on a fast link', () => {
     const robot = Actor.ready(0, { robots: 20, pads: 8 });
     for (let beat = 0; beat < 8; beat += 1) {
       for (let pad = 0; pad < 8; pad += 1) {
@@ -330,7 +330,7 @@ describe('strangers', () => {
     expect(robot.messages('hello')).not.toEqual([]);
   });
 
-  it('are asked again within eight beats while they go on speaking (L1)', () => {
+  it('are challenged again within eight heartbeats while they keep sending (L1)', () => {
     const robot = Actor.ready(0).step({ type: 'stranger', from: 1 });
     // Its HELLOs are lost, and become ever rarer.
     robot.wait(500 * LAN.beatMs).take();
@@ -342,7 +342,7 @@ describe('strangers', () => {
     expect(hellos).toBeLessThanOrEqual(11);
   });
 
-  it('are asked to prove themselves, and no more once they have', () => {
+  it('are challenged only until they are verified', () => {
     const robot = Actor.ready(0).step({ type: 'stranger', from: 1 });
     robot.wait(500);
     expect(robot.messages('hello').length).toBeGreaterThan(0);
@@ -350,7 +350,7 @@ describe('strangers', () => {
     expect(robot.messages('hello')).toEqual([]);
   });
 
-  it('that never answer are not asked for ever: each HELLO costs a WELCOME of everybody', () => {
+  it('that never reply are not challenged forever, as all members answer each HELLO', () => {
     const robot = Actor.ready(0);
     robot.hear(2, welcome(robot)).step({ type: 'stranger', from: 1 });
     robot.wait(600_000);
@@ -358,15 +358,15 @@ describe('strangers', () => {
   });
 });
 
-describe('a member whose twin was taken for its next life', () => {
-  it('tells the twin that it is there', () => {
+describe('a member whose duplicate was mistaken for its next incarnation', () => {
+  it('announces itself to the duplicate', () => {
     const first = Actor.ready(0);
     const hello = { kind: 'hello', nonce: 5, disk: 99, offPad: true } as const;
     first.step({ type: 'own-hello', boot: 9, hello });
     expect(first.messages('welcome')[0]).toMatchObject({ answers: [{ to: 0, nonce: 5 }] });
   });
 
-  it('goes on beyond its boot, so that it is heard again', () => {
+  it("exceeds the duplicate's boot number, so that its frames are accepted again", () => {
     const first = Actor.ready(0);
     const { boot } = first.disk;
     const hello = { kind: 'hello', nonce: 5, disk: 99, offPad: true } as const;
@@ -376,7 +376,7 @@ describe('a member whose twin was taken for its next life', () => {
     expect(first.messages('hello').map((said) => said.offPad)).toEqual([false]);
   });
 
-  it('stays in its boot when the twin is behind it', () => {
+  it("keeps its boot number if the duplicate's is lower", () => {
     const first = Actor.ready(0, { durable: { boot: 7 } });
     const { boot } = first.disk;
     const hello = { kind: 'hello', nonce: 5, disk: 99, offPad: true } as const;
@@ -385,13 +385,13 @@ describe('a member whose twin was taken for its next life', () => {
   });
 });
 
-describe('a recording of a later boot, from a disk that is lost', () => {
+describe('a replay of a later boot from a lost disk', () => {
   const hello = { kind: 'hello', nonce: 5, disk: 99, offPad: true } as const;
   /** Lost its disk, was told so, and runs in a boot of its own since. */
   const outsider = () => Actor.ready(0, { durable: { boot: 7, standing: 'outsider' } });
   const beyond = (robot: Actor) => robot.wait(10 * LAN.slotMs).disk.boot;
 
-  it('as HELLO, WELCOME or in a TOKEN makes it go on beyond that boot', () => {
+  it('in a HELLO, WELCOME or TOKEN makes the member exceed that boot number', () => {
     expect(beyond(outsider().step({ type: 'own-hello', boot: 20, hello }))).toBe(21);
     const answers = [{ to: 2, nonce: 1, boot: 0, otherDisk: false }];
     expect(beyond(outsider().hear(0, { kind: 'welcome', answers }, 20))).toBe(21);
@@ -400,7 +400,7 @@ describe('a recording of a later boot, from a disk that is lost', () => {
     expect(beyond(outsider().hear(1, token))).toBe(21);
   });
 
-  it('of an earlier boot, or with the disk that it has, changes nothing', () => {
+  it('is ignored if it has an earlier boot number or the current disk', () => {
     const { boot, disk } = outsider().disk;
     expect(beyond(outsider().step({ type: 'own-hello', boot: 3, hello }))).toBe(boot);
     const own = { ...hello, disk };
@@ -409,13 +409,13 @@ describe('a recording of a later boot, from a disk that is lost', () => {
     expect(beyond(outsider().hear(0, { kind: 'welcome', answers }, boot))).toBe(boot);
   });
 
-  it('leaves a living twin the time to say that it is one', () => {
+  it('gives a running duplicate time to identify itself', () => {
     const robot = outsider().step({ type: 'own-hello', boot: 20, hello });
     const { boot } = robot.disk;
     expect(robot.wait(LAN.slotMs).disk.boot).toBe(boot);
   });
 
-  it('does not move a member in full: its disk knows all its boots', () => {
+  it('does not affect a full member, whose disk records all its boots', () => {
     const member = Actor.ready(0, { durable: { boot: 7 } });
     const { boot } = member.disk;
     const answers = [{ to: 2, nonce: 1, boot: 0, otherDisk: false }];

@@ -19,7 +19,7 @@ function ask(pad: Actor, robots: readonly number[], forMs: number, also?: Messag
   return [...new Set(pad.messages('token'))];
 }
 
-it('after twenty beats, above every epoch that it has heard of, in the order of the requests', () => {
+it('a controller issues a token after 20 heartbeats, above all known epochs, in request order', () => {
   const pad = Actor.ready(PAD).hear(2, { kind: 'claim', epoch: 9 });
   expect(ask(pad, [1], 0)).toEqual([]);
   expect(ask(pad, [0, 1], TIMEOUT_MS - 2 * EVERY_MS)).toEqual([]);
@@ -28,7 +28,7 @@ it('after twenty beats, above every epoch that it has heard of, in the order of 
   expect(isControllerFence(token!.fence)).toBe(true);
 });
 
-it('three times later while a leader is heard', () => {
+it('a controller waits three times as long to issue a token while it hears a leader', () => {
   const beat = { kind: 'beat', epoch: 5, idle: false, pads: [] } as const;
   const pad = Actor.ready(PAD);
   expect(ask(pad, [0], 3 * TIMEOUT_MS - EVERY_MS, beat)).toEqual([]);
@@ -55,7 +55,7 @@ it('to the next robot, and ever more rarely, when one does not use it', () => {
   expect(ask(Actor.ready(PAD), [0], 3_600_000).length).toBeLessThan(16);
 });
 
-it("and voids it together with a leader's token of the same epoch", () => {
+it("a controller voids its token together with a leader's token of the same epoch", () => {
   const pad = Actor.ready(PAD);
   const { epoch, counter } = ask(pad, [0], TIMEOUT_MS)[0]!.fence;
   const entry = { kind: 'enter', pad: 0, attempt: 1, released: null } as const;
@@ -66,7 +66,7 @@ it("and voids it together with a leader's token of the same epoch", () => {
   expect(pad.messages('refuse')).toMatchObject([voided, voided]);
 });
 
-it("and a robot takes no token from another pad's controller", () => {
+it("a robot accepts no token from another pad's controller", () => {
   const taken = [PAD, PAD + 1].map((from) => {
     const robot = Actor.ready(0, { pads: 2 }).step({ type: 'want', pad: 0, urgency: 0 });
     const token = { fence: fence(6, 2 ** 30), released: null, lastServed: [0, 0, 0], queue: [] };
@@ -76,7 +76,7 @@ it("and a robot takes no token from another pad's controller", () => {
   expect(taken).toEqual([1, 0]);
 });
 
-it('never while robots take turns and each ENTER overtakes the TOKEN before it', () => {
+it('a controller issues no token while robots take turns and ENTERs overtake TOKENs', () => {
   const pad = Actor.ready(PAD);
   for (let turn = 1; turn <= 12; turn += 1) {
     const robot = turn % 3;

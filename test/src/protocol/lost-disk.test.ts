@@ -22,7 +22,7 @@ const enter = (counter: number): Enter => ({
   released: null,
 });
 
-test('a TOKEN to the former life does not make the pad give up the lease of the next robot (S1)', () => {
+test("a TOKEN for an earlier incarnation does not end the next robot's lease (S1)", () => {
   // r3 passed the token to r1 in r1's boot 1. r1 used it, passed it on, and lost its disk; r3 was
   // deaf and repeats the TOKEN. r2 is on the pad. The new life of r1 is in boot 1 again.
   const pad = Actor.ready(PAD).hear(1, enter(12));

@@ -15,7 +15,7 @@ const REMOVE: RosterChange = { do: 'remove', place: 1 };
 const members = (actor: Actor) => robotMembers(actor.state.context.roster);
 
 describe('a change of the roster', () => {
-  it('is made by the leader, and reaches everybody', () => {
+  it('is committed by the leader, and reaches every member', () => {
     const company = new Cluster(FIVE).wait(1000).change(REMOVE).wait(500);
     expect(company.versions).toEqual([1, 1, 1, 1, 1, 1]);
     expect(members(company.actors[2]!)).toEqual([0, 2, 3, 4]);
@@ -37,7 +37,7 @@ describe('a change of the roster', () => {
     expect(r1.wait(1000).messages('request')).not.toEqual([]);
   });
 
-  it('is made by nobody else', () => {
+  it('can be made only by the leader', () => {
     const company = new Cluster(FIVE).wait(1000);
     expect(company.leader.self).toBe(4);
     company.actors[0]!.step({ type: 'change', change: REMOVE });
@@ -56,7 +56,7 @@ describe('a change of the roster', () => {
     expect(company.versions[2]).toBe(version);
   });
 
-  it('is the only one at its time', () => {
+  it('cannot start while another is in progress', () => {
     const company = new Cluster(FIVE).wait(1000);
     const { leader } = company;
     company.change(REMOVE);
@@ -76,7 +76,7 @@ describe('a change of the roster', () => {
     expect(company.wait(3000).versions.slice(2, 5)).toEqual([1, 1, 1]);
   });
 
-  it('needs a majority of those after it as well', () => {
+  it('also needs a majority of the new roster', () => {
     const company = new Cluster({ robots: 3 }).wait(1000);
     // Two of three agree, and that is not enough for four, of which the new one says nothing.
     company.away.add(0);
@@ -86,7 +86,7 @@ describe('a change of the roster', () => {
     expect(company.wait(2000).versions).toEqual([1, 1, 1, 1]);
   });
 
-  it('is gone on with by the next leader, when its own one is gone', () => {
+  it('is completed by the next leader if its proposer goes offline', () => {
     const company = new Cluster(FIVE).wait(1000).change(REMOVE).wait(10);
     company.away.add(4);
     company.wait(4000);
@@ -96,7 +96,7 @@ describe('a change of the roster', () => {
     expect(company.wait(4000).versions).toEqual([1, 1, 1, 1, 1, 1]);
   });
 
-  it('is told to the robot that it adds by whoever wants to lead next: without its vote nobody could (L1)', () => {
+  it('is sent to the added robot by the next candidate, which needs its vote (L1)', () => {
     // r1 is gone, and r3 is cut off while it adds r4: of four robots three must vote, and r2 and r3 are two.
     const company = new Cluster({ robots: 3 }).wait(1000);
     const newcomer = company.enter(4, { disk: 77, standing: 'joining', peers: {} });
@@ -111,7 +111,7 @@ describe('a change of the roster', () => {
     expect(company.versions).toEqual([0, 1, 1, 1, 1]);
   });
 
-  it('is told to whoever was away, one after the other', () => {
+  it('is sent in order to members that were offline', () => {
     const company = new Cluster(FIVE).wait(1000);
     company.away.add(0);
     company.change(REMOVE).wait(1000).change({ do: 'rank', place: 2, rank: 9 }).wait(1000);
@@ -134,7 +134,7 @@ describe('a robot that is added', () => {
     expect(members(again)).toEqual([0, 1, 2, 3, 4, 6]);
   });
 
-  it('does not vote with another disk than the one that it was taken in with (S5)', () => {
+  it('does not vote with a disk other than the one that it was added with (S5)', () => {
     const company = new Cluster(FIVE).wait(1000).change(ADD).wait(1000);
     const impostor = company.enter(6, { disk: 78, standing: 'joining', peers: {} });
     company.wait(3000);
@@ -148,7 +148,7 @@ describe('a candidate', () => {
   const claim = { kind: 'claim', epoch: 9 } as const;
   const changes = [{ epoch: 3, change: REMOVE }];
 
-  it('that has missed a change gets no vote, and the news', () => {
+  it('that has missed a change is sent the change instead of a vote', () => {
     const robot = Actor.ready(0, { ...FIVE, durable: { changes, epoch: 3 } }).hear(4, claim);
     expect(robot.messages('vote')).toEqual([]);
     expect(robot.wait(500).messages('change')).toMatchObject([{ version: 1, made: true }]);
@@ -156,7 +156,7 @@ describe('a candidate', () => {
     expect(robot.messages('vote')).toHaveLength(1);
   });
 
-  it('that does not know of a change to which the voter has agreed gets none either', () => {
+  it('gets no vote if it is unaware of a change that the voter has agreed to', () => {
     const agreed = { epoch: 3, change: REMOVE };
     const robot = Actor.ready(0, { ...FIVE, durable: { agreed, epoch: 3 } }).hear(4, claim);
     const said = robot.outputs.flatMap((output) => (output.do === 'send' ? [output.message] : []));
@@ -199,13 +199,13 @@ describe('a pad that robots guard', () => {
     expect(acceptor.messages('admit')).toHaveLength(1);
   });
 
-  it('takes no token of before the change (S4)', () => {
+  it('accepts no token from before the change (S4)', () => {
     const acceptor = Actor.ready(0, { ...PASSIVE, durable: { changes, epoch: 3 } });
     acceptor.hear(2, { ...enter, fence: fence(3, 900), roster: 1 });
     expect(acceptor.messages('refuse')).toMatchObject([{ reason: 'stale', highest: fence(4, 0) }]);
   });
 
-  it('keeps the next change waiting until leases of before the last one are over', () => {
+  it('delays the next change until leases from before the last one have expired', () => {
     const company = new Cluster(PASSIVE).wait(1000).change(REMOVE).wait(1000);
     company.change({ do: 'rank', place: 2, rank: 9 }).wait(500);
     expect(company.versions[0]).toBe(1);
@@ -213,7 +213,7 @@ describe('a pad that robots guard', () => {
   });
 });
 
-it('a robot that was removed leads no more, and asks for no pad', () => {
+it('a removed robot stops leading, and requests no pad', () => {
   const company = new Cluster(FIVE).wait(1000).change({ do: 'remove', place: 4 }).wait(100);
   const gone = company.actors[4]!;
   gone.step({ type: 'want', pad: 0, urgency: 3 });

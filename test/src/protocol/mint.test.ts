@@ -33,11 +33,11 @@ const mints = (leader: Actor): string[] => leader.take(/mint/);
 const NEVER = known({ fence: fence(0, 0), holder: null });
 
 describe('a new leader', () => {
-  it('mints the first token when nobody knows of one', () => {
+  it('mints the first token if no robot knows of one', () => {
     expect(mints(leading(NEVER))).toEqual(['* mint pad=0 fence=(5,1) reason=first-token']);
   });
 
-  it('mints nothing while a voter holds the token, or its holder gives signs', () => {
+  it('mints nothing while a voter holds the token, or its holder is still heard', () => {
     const leader = leading(known({ holder: 1, holds: true }));
     for (let beat = 0; beat < 20; beat += 1) {
       leader.hear(1, { kind: 'hold', pad: 0, fence: fence(4, 8), asking: [] });
@@ -46,7 +46,7 @@ describe('a new leader', () => {
     expect(mints(leader)).toEqual([]);
   });
 
-  it('mints when the holder is silent for two beats and a slot', () => {
+  it('mints when the holder is silent for two heartbeats and a slot', () => {
     const leader = leading();
     // Somebody waits, so the beat is quick.
     leader.hear(1, { kind: 'request', pad: 0, epoch: 4, n: 1, urgency: 0 });
@@ -56,7 +56,7 @@ describe('a new leader', () => {
     expect(mints(leader)).toEqual(['* mint pad=0 fence=(5,1) reason=holder-silent']);
   });
 
-  it('mints when the holder only asks for the pad: who asks has lost the token (L1)', () => {
+  it('mints if the holder sends only requests, which shows it lost the token (L1)', () => {
     // Its new life was not noticed by this leader; its requests must not pass for signs of holding.
     const leader = leading();
     for (let ms = 0; ms < 20 * LAN.beatMs; ms += 100) {
@@ -66,7 +66,7 @@ describe('a new leader', () => {
     expect(mints(leader)).toHaveLength(1);
   });
 
-  it('mints no token of an epoch that is over: it first wins a newer one (S4)', () => {
+  it('wins a newer epoch before it mints if its own is superseded (S4)', () => {
     const leader = leading();
     // Somebody else was elected meanwhile; only a refusal tells of it.
     const refusal = { pad: 0, robot: 0, fence: fence(4, 9), attempt: 1, waitMs: 0 };
@@ -84,7 +84,7 @@ describe('a new leader', () => {
     expect(mints(leader)).toEqual(['* mint pad=0 fence=(5,1) reason=holder-restarted']);
   });
 
-  it('mints nothing for a holder that joined the swarm later, and has gone on since before this leader started', () => {
+  it('mints nothing for a holder that was added later and has not restarted', () => {
     const change = { do: 'add', place: 4, id: 'r4', rank: 0, disk: 9 } as const;
     const { peers } = settled(rosterOf({}));
     const leader = Actor.ready(2, {
@@ -110,7 +110,7 @@ describe('a new leader', () => {
     expect(mints(leader)).toEqual(['* mint pad=0 fence=(5,1) reason=token-stuck']);
   });
 
-  it('serves those that wait, whom its voters know', () => {
+  it('serves the waiting robots that its voters report', () => {
     const queue = [{ robot: 1, life: 1, urgency: 1 as const, overtaken: 3 }];
     const leader = leading(known({ queue }));
     leader.wait(3 * LAN.beatMs);
@@ -119,7 +119,7 @@ describe('a new leader', () => {
 });
 
 describe('at most one token in an epoch (S2)', () => {
-  it('whatever is lost again, restarts or is stuck', () => {
+  it('despite further losses, restarts or stuck tokens', () => {
     const leader = leading(NEVER);
     const seen = new Set<number>();
     for (let turn = 0; turn < 300; turn += 1) {
@@ -144,7 +144,7 @@ describe('at most one token in an epoch (S2)', () => {
     expect(seen.size).toBeGreaterThan(10);
   });
 
-  it('and a second one needs a new epoch that is won', () => {
+  it('a second token requires winning a new epoch', () => {
     const leader = leading(NEVER);
     leader.outputs = [];
     leader.hear(0, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 });
@@ -156,7 +156,7 @@ describe('at most one token in an epoch (S2)', () => {
     expect(mints(leader)).toEqual(['* mint pad=0 fence=(6,1) reason=holder-restarted']);
   });
 
-  it('and nobody mints who does not lead', () => {
+  it('only the leader mints', () => {
     const robot = Actor.ready(2).hear(1, {
       kind: 'token',
       pad: 0,
@@ -176,7 +176,7 @@ describe('at most one token in an epoch (S2)', () => {
 describe('a pad that lost its disk', () => {
   const stuck: Message = { kind: 'stuck', pad: 0, fence: fence(0, 0), disk: 77 };
 
-  it('gets an epoch that is claimed after it asked, even when this one has had no token', () => {
+  it('gets an epoch claimed after its request, even if the current one had no token', () => {
     const leader = leading();
     leader.outputs = [];
     leader.hear(3, stuck);
@@ -188,7 +188,7 @@ describe('a pad that lost its disk', () => {
     ]);
   });
 
-  it('is not believed when a robot says so, nor a robot that a pad says is stuck', () => {
+  it("cannot be reported by a robot, nor can a pad send a robot's STUCK", () => {
     const leader = leading();
     leader.outputs = [];
     leader.hear(0, stuck).hear(3, { ...stuck, disk: 0, fence: fence(4, 8) });
@@ -216,13 +216,13 @@ describe('a token of an older epoch (S4)', () => {
     expect(holder.messages('token')).toEqual([]);
   });
 
-  it('is not taken when a newer one is known', () => {
+  it('is rejected if a newer one is known', () => {
     const robot = Actor.ready(0).hear(1, { kind: 'passed', pad: 0, fence: fence(5, 1) });
     robot.hear(1, pass);
     expect(robot.pad().token).toBeNull();
   });
 
-  it('is not taken twice, nor by another life than it was sent to', () => {
+  it('is accepted only once, and only by the incarnation that it was sent to', () => {
     const holder = Actor.ready(0).hear(1, pass);
     holder.hear(2, { kind: 'request', pad: 0, epoch: 4, n: 1, urgency: 0 });
     expect(holder.messages('token')).toMatchObject([{ to: 2, fence: fence(4, 9) }]);
@@ -234,7 +234,7 @@ describe('a token of an older epoch (S4)', () => {
     expect(other.messages('stuck')).toMatchObject([{ fence: fence(4, 8), disk: 0 }]);
   });
 
-  it('is not taken by a member whose disk is new: its former life may have had it', () => {
+  it('is rejected by a member with a new disk, which may have held it before', () => {
     // Boots of a new disk start at one again, so the number of the life does not tell them apart.
     const robot = Actor.ready(0, { durable: { standing: 'joining', disk: 55 } }).hear(1, pass);
     expect(robot.pad().token).toBeNull();

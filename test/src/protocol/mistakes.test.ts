@@ -93,7 +93,7 @@ test('2: a stale refusal raises the counter; only a newer epoch voids the token'
   expect(robot.pad().token).toBeNull();
 });
 
-test('3: an ADMIT counts for its own attempt, from the send time of that one', () => {
+test("3: an ADMIT applies to its own attempt, relative to that attempt's send time", () => {
   const robot = Actor.ready(0).step({ type: 'want', pad: 0, urgency: 0 }).hear(1, pass());
   const [first] = robot.messages('enter');
   const firstMs = robot.now;
@@ -105,7 +105,7 @@ test('3: an ADMIT counts for its own attempt, from the send time of that one', (
   expect(robot.now - firstMs).toBe(500);
 });
 
-test('4: a robot that is named stays silent, until it is named no more', () => {
+test('4: a robot repeats its request only once the holder stops listing it', () => {
   const robot = Actor.ready(0).step({ type: 'want', pad: 0, urgency: 1 });
   const hold = { kind: 'hold' as const, pad: 0, fence: fence(5, 3), asking: [0] };
   const requests: number[] = [robot.messages('request').length];
@@ -163,7 +163,7 @@ test('5: a leader that has minted wins a new epoch before it mints again', () =>
   expect(leader.take(/mint/)).toEqual([expect.stringContaining(`mint pad=0 fence=(${epoch},1)`)]);
 });
 
-test('a BEAT names the holder, and the holder alone answers it', () => {
+test('a BEAT names the holder, and only the holder replies', () => {
   const beat: Beat = {
     kind: 'beat',
     epoch: 5,

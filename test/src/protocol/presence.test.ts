@@ -21,17 +21,17 @@ describe.each([
   ['a controller', () => Actor.ready(3, { pads: 2, timing })],
   ['a robot that guards the pad', () => Actor.ready(2, { guard: 'robots', pads: 2, timing })],
 ])('%s', (_, open) => {
-  test.each([[[0]], [[0, 1]]])('refuses others while a robot may stand on %j', (pads) => {
+  test.each([[[0]], [[0, 1]]])('refuses others while a robot may be on %j', (pads) => {
     const acceptor = open().hear(0, present(...pads));
     expect(answer(acceptor, 1, 1)).toBe('contact');
     expect(answer(acceptor.hear(0, present()), 1, 2)).toBe('admit');
   });
 
-  test('admits others while the robot stands on another pad', () => {
+  test('admits others while the robot is on another pad', () => {
     expect(answer(open().hear(0, present(1)), 1, 1)).toBe('admit');
   });
 
-  test('admits the robot that stands there', () => {
+  test('admits the robot that is already on the pad', () => {
     expect(answer(open().hear(0, present(0)), 0, 1)).toBe('admit');
   });
 
@@ -61,7 +61,7 @@ describe.each([
   });
 });
 
-test('a robot that guards the pad refuses others while it stands there itself', () => {
+test('a robot that guards the pad refuses others while it is on the pad itself', () => {
   const robot = Actor.ready(2, { guard: 'robots' }).step({ type: 'present', pads: [0] });
   expect(answer(robot, 1, 1)).toBe('contact');
 });
@@ -75,10 +75,10 @@ test.each([
   expect(answer(pad, 0, 1)).toBe(expected);
 });
 
-describe('a robot that stands on a pad', () => {
+describe('a robot that is on a pad', () => {
   const standing = () => Actor.ready(0, { timing }).step({ type: 'present', pads: [0] });
 
-  test('repeats that at the pace of docked renewals, and sooner for a robot on its way', () => {
+  test('announces itself at the docked renewal rate, and sooner if a robot approaches', () => {
     const robot = standing().wait(60_000);
     robot.take();
     expect(robot.wait(60_000).messages('present')).toHaveLength(6);

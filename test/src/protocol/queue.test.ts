@@ -25,7 +25,7 @@ const robots = (queue: Queue) => queue.map((entry) => entry.robot);
 const request = (robot: number, urgency: Urgency) => ({ robot, life: 1, urgency });
 
 describe('the queue of a token', () => {
-  it('lets nobody be overtaken more often than the bound (L2)', () => {
+  it('lets no robot be overtaken more often than the bound (L2)', () => {
     fc.assert(
       fc.property(history, bound, (steps, maxOvertakes) => {
         let queue: Queue = [];
@@ -53,7 +53,7 @@ describe('the queue of a token', () => {
     );
   });
 
-  it('serves each request after at most the bound plus those that stood before it', () => {
+  it('serves each request within the bound plus the number of requests ahead of it', () => {
     fc.assert(
       fc.property(history, bound, (steps, maxOvertakes) => {
         let queue: Queue = [{ robot: 0, life: 1, urgency: 0, overtaken: 0 }];
@@ -71,7 +71,7 @@ describe('the queue of a token', () => {
     );
   });
 
-  it('is first in, first out among equals', () => {
+  it('is first in, first out at equal urgency', () => {
     fc.assert(
       fc.property(
         fc.uniqueArray(fc.nat({ max: 40 })),
@@ -86,7 +86,7 @@ describe('the queue of a token', () => {
     );
   });
 
-  it('is by urgency while nobody has reached the bound', () => {
+  it('is ordered by urgency while no robot has reached the bound', () => {
     fc.assert(
       fc.property(
         fc.uniqueArray(fc.record({ robot: fc.nat({ max: 40 }), urgency: anyUrgency() }), {
@@ -117,7 +117,7 @@ describe('the queue of a token', () => {
     );
   });
 
-  it('keeps a robot that asks again where it stands, and moves it up when it is more urgent', () => {
+  it('keeps the position of a repeated request, and moves it up if it is more urgent', () => {
     const queue: Queue = [0, 1, 2].map((robot) => ({ robot, life: 1, urgency: 1, overtaken: 0 }));
     expect(enqueue(queue, request(2, 0), 4)).toBe(queue);
     expect(enqueue(queue, request(2, 1), 4)).toBe(queue);
@@ -128,7 +128,7 @@ describe('the queue of a token', () => {
     ]);
   });
 
-  it('stops at the first that may not be overtaken, even with others before it that may', () => {
+  it('never inserts a request ahead of a robot that has reached the bound', () => {
     const queue: Queue = [
       { robot: 0, life: 1, urgency: 0, overtaken: 0 },
       { robot: 1, life: 1, urgency: 0, overtaken: 2 },
@@ -137,14 +137,14 @@ describe('the queue of a token', () => {
     expect(robots(enqueue(queue, request(3, 3), 2))).toEqual([0, 1, 3, 2]);
   });
 
-  it('without a robot is the same queue when it was not in it', () => {
+  it('is unchanged by removing a robot that is not in it', () => {
     const queue: Queue = [{ robot: 0, life: 1, urgency: 0, overtaken: 0 }];
     expect(withoutRobot(queue, 1)).toBe(queue);
     expect(withoutRobot(queue, 0)).toEqual([]);
     expect([isQueued(queue, 0), isQueued(queue, 1)]).toEqual([true, false]);
   });
 
-  it('keeps what a later life asked for when an older one is heard to be over, and drops the older', () => {
+  it('drops the request of an ended incarnation, but keeps that of a later one', () => {
     const queue: Queue = [{ robot: 0, life: incarnationOf(5), urgency: 0, overtaken: 1 }];
     for (const boot of [4, 5]) expect(withoutOldIncarnation(queue, 0, boot)).toBe(queue);
     for (const boot of [6, 7]) expect(withoutOldIncarnation(queue, 0, boot)).toEqual([]);

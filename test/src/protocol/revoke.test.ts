@@ -54,7 +54,7 @@ describe('the controller', () => {
   }
   const release = (pad: Actor) => pad.step({ type: 'release', pad: 0 });
 
-  it('says so, and gives no power and no renewal; but the lease lasts as long as it was granted (S1)', () => {
+  it('announces a revocation and stops power and renewals, but lets the lease run out (S1)', () => {
     const pad = leased();
     const untilMs = pad.now + LAN.leaseMs;
     release(pad.wait(500));
@@ -77,14 +77,14 @@ describe('the controller', () => {
     expect(pad.take(/admit pad/)[0]).toBe('* admit pad=0 fence=(5,2) robot=1');
   });
 
-  it('admits the next at once when the robot leaves', () => {
+  it('admits the next robot as soon as the occupant leaves', () => {
     const pad = release(leased()).hear(0, { kind: 'exit', pad: 0, fence: fence(4, 8) });
     pad.outputs = [];
     pad.hear(1, enter(5, 2));
     expect(pad.take(/^\* admit/)).toEqual(['* admit pad=0 fence=(5,2) robot=1']);
   });
 
-  it('says it again until it sees the newer token, also when the pad is free by then', () => {
+  it('repeats the revocation until it sees a newer token, even if the pad is free', () => {
     const pad = release(leased());
     const everyMs = passTimeoutMs(pad.state.context);
     pad.wait(3 * everyMs);
@@ -96,7 +96,7 @@ describe('the controller', () => {
     expect(pad.messages('refuse')).toEqual([]);
   });
 
-  it('does nothing while nobody is on the pad', () => {
+  it('does nothing while the pad is empty', () => {
     const pad = release(Actor.ready(PAD));
     expect(pad.take()).toEqual([]);
     expect(pad.member.nextDeadlineMs()).toBeNull();
@@ -129,7 +129,7 @@ describe('the leader', () => {
     return leader;
   }
 
-  it('mints at once in its epoch, though the holder is alive, and serves the next', () => {
+  it('mints immediately in its epoch despite a live holder, and serves the next robot', () => {
     const leader = leading().hear(PAD, released());
     expect(leader.take(/mint|> token|claim/)).toEqual([
       '* mint pad=0 fence=(5,1) reason=released',
@@ -137,13 +137,13 @@ describe('the leader', () => {
     ]);
   });
 
-  it('does not put the robot into the queue again for the request that was served', () => {
+  it('does not requeue a request that was already served', () => {
     const leader = leading().hear(PAD, released());
     expect(leader.pad().view.lastServed[0]).toBeGreaterThan(0);
     expect(leader.messages('token')[0]!.queue).toEqual([]);
   });
 
-  it('wins a new epoch first when its own has had its token (S2), whatever voters say that they hold', () => {
+  it('first wins a new epoch if its own had a token (S2), whatever the voters hold', () => {
     // The token of r1 is of epoch 5, which r3 has won and minted in.
     const leader = leading();
     leader.hear(0, { kind: 'hello', nonce: 1, disk: 100, offPad: true }, 2);
@@ -157,19 +157,19 @@ describe('the leader', () => {
     expect(leader.take(/mint/)).toEqual(['* mint pad=0 fence=(7,1) reason=released']);
   });
 
-  it('mints once, however often it is told', () => {
+  it('mints only once for a repeated revocation', () => {
     const leader = leading();
     for (let time = 0; time < 5; time += 1) leader.hear(PAD, released());
     expect(leader.take(/mint|claim/)).toEqual(['* mint pad=0 fence=(5,1) reason=released']);
   });
 
-  it('does not believe a robot: the pad has a controller', () => {
+  it('ignores a revocation from a robot if the pad has a controller', () => {
     const leader = leading().hear(1, released());
     expect(leader.take(/mint|claim/)).toEqual([]);
   });
 });
 
-describe('the robot that is told to go', () => {
+describe('a robot whose lease is revoked', () => {
   /** r1 is on the pad under (4,8). */
   function inside(options: StageOptions = {}): Actor {
     const robot = Actor.ready(0, { undockMs: 200, ...options });
@@ -180,7 +180,7 @@ describe('the robot that is told to go', () => {
     return robot;
   }
 
-  it('leaves at once, under the lease that it has, and asks for no other', () => {
+  it('leaves immediately under its current lease, and requests no other', () => {
     const robot = inside();
     const { untilMs } = robot.pad().entry!;
     robot.hear(PAD, released());
@@ -195,7 +195,7 @@ describe('the robot that is told to go', () => {
     ]);
   });
 
-  it('may ask again', () => {
+  it('may request the pad again', () => {
     const robot = inside().hear(PAD, released()).step({ type: 'leave', pad: 0 });
     const served = robot.state.pads[0]!.turn.lastN;
     robot.outputs = [];
@@ -203,7 +203,7 @@ describe('the robot that is told to go', () => {
     expect(robot.messages('request')).toMatchObject([{ epoch: 5, n: served + 1 }]);
   });
 
-  it('goes at the end of its lease when its body does not obey (S1)', () => {
+  it('loses the pad when its lease expires, even if its hardware does not obey (S1)', () => {
     const robot = inside().hear(PAD, released()).wait(LAN.leaseMs);
     expect(robot.take(/exit|enter/)).toEqual([
       '* exit pad=0 fence=(4,8) reason=lease-over',
@@ -212,7 +212,7 @@ describe('the robot that is told to go', () => {
     expect(robot.step({ type: 'vacated', pad: 0 }).take()).toEqual(['> exit pad=0 fence=(4,8)']);
   });
 
-  it('gives up an entry that nobody has admitted, and asks anew', () => {
+  it('abandons an entry that was not yet admitted, and requests again', () => {
     const robot = Actor.ready(0).step({ type: 'want', pad: 0, urgency: 0 }).hear(1, pass());
     robot.outputs = [];
     robot.hear(PAD, released()).wait(LAN.beatMs);
@@ -220,7 +220,7 @@ describe('the robot that is told to go', () => {
     expect(robot.pad().want).not.toBeNull();
   });
 
-  it('is not told by an answer about another fence', () => {
+  it('ignores a revocation for another fence', () => {
     const robot = inside();
     robot.hear(PAD, released({ fence: fence(3, 9), highest: fence(4, 0) }));
     expect(robot.take(/must-leave/)).toEqual([]);
@@ -243,7 +243,7 @@ describe('a pad that robots guard', () => {
     return leader;
   }
 
-  it('is released by the leader: it mints, and its own lease lasts as long as it was granted', () => {
+  it('is released by the leader, which mints but lets the granted lease run out', () => {
     const leader = leading();
     const { untilMs } = leader.pad().acceptor!.lease!;
     leader.step({ type: 'release', pad: 0 });
@@ -258,7 +258,7 @@ describe('a pad that robots guard', () => {
     expect(leader.pad().acceptor!.lease).toMatchObject({ robot: 0, untilMs, revoked: true });
   });
 
-  it('hears no ADMIT from whoever has said that it is released (S4)', () => {
+  it('gets no ADMIT from an acceptor that has announced the release (S4)', () => {
     // On a shared channel acceptors answer one after the other.
     const timing = { ...LAN, staggerMs: 30 };
     const acceptor = Actor.ready(2, { ...guarded, timing }).hear(0, enter(4, 8));
@@ -269,14 +269,14 @@ describe('a pad that robots guard', () => {
     ]);
   });
 
-  it('is released also when only others have admitted the robot', () => {
+  it('is released even if only other acceptors have admitted the robot', () => {
     const leader = leading();
     leader.pad().acceptor!.lease = null;
     leader.step({ type: 'release', pad: 0 });
     expect(leader.take(/mint/)).toEqual(['* mint pad=0 fence=(5,1) reason=released']);
   });
 
-  it('is released also when the leader itself is on it', () => {
+  it('is released even if the leader itself is on it', () => {
     const leader = Actor.ready(2, { ...guarded, durable: { epoch: 4 } });
     leader.state.context.setTimer('leader', leader.now);
     const pads = [{ fence: fence(0, 0), holder: null, holds: false, queue: [] }];
@@ -308,7 +308,7 @@ describe('a pad that robots guard', () => {
     ]);
   });
 
-  it('is renewed by no other acceptor either', () => {
+  it('has its revoked lease renewed by no other acceptor', () => {
     const other = Actor.ready(1, guarded).hear(0, enter(4, 8));
     const { untilMs } = other.pad().acceptor!.lease!;
     other.outputs = [];

@@ -27,7 +27,7 @@ function restarted(pad: Actor): Actor {
 }
 
 describe('a pad on hold', () => {
-  it('admits nobody, and says so to whoever asks, long before it would be its turn', () => {
+  it('admits no robot, and refuses each request without waiting for its turn', () => {
     const pad = service(Actor.ready(PAD), 'held');
     expect(pad.take()).toEqual(['* service pad=0 service=held']);
     pad.hear(1, request());
@@ -38,7 +38,7 @@ describe('a pad on hold', () => {
     expect(pad.take(/^\*/)).toEqual(['* refuse pad=0 fence=(4,5) robot=1 reason=held']);
   });
 
-  it('takes the pad from whoever is on it, who has its lease to leave (S1)', () => {
+  it('evicts its occupant, which has the rest of its lease to leave (S1)', () => {
     const pad = Actor.ready(PAD).hear(0, enter(5));
     const { untilMs } = pad.pad().acceptor!.lease!;
     pad.outputs = [];
@@ -47,13 +47,13 @@ describe('a pad on hold', () => {
     expect(pad.pad().acceptor!.lease).toMatchObject({ robot: 0, untilMs, revoked: true });
   });
 
-  it('tells those who wait at once', () => {
+  it('notifies waiting robots immediately', () => {
     const pad = Actor.ready(PAD).hear(1, request()).hear(2, request());
     service(pad, 'held');
     expect(pad.messages('refuse')).toMatchObject([{ robot: 1, reason: 'held' }]);
   });
 
-  it('stays so when its power fails, until somebody ends it', () => {
+  it('stays on hold across a power failure, until the hold is lifted', () => {
     const pad = restarted(service(Actor.ready(PAD), 'held'));
     pad.hear(1, enter(5));
     expect(pad.messages('refuse')).toMatchObject([{ reason: 'held' }]);
@@ -66,7 +66,7 @@ describe('a pad on hold', () => {
   });
 });
 
-describe('a pad that is drained', () => {
+describe('a draining pad', () => {
   /** r1 is on it, r2 waits. */
   function draining(): Actor {
     const pad = Actor.ready(PAD).hear(0, request()).hear(0, enter(5)).hear(1, request());
@@ -75,7 +75,7 @@ describe('a pad that is drained', () => {
   }
   const exit = (counter: number): Message => ({ kind: 'exit', pad: 0, fence: fence(4, counter) });
 
-  it('lets the one on it finish, serves who waited, and is on hold then', () => {
+  it('lets the occupant finish, serves the waiting robots, and then goes on hold', () => {
     const pad = draining();
     pad.hear(0, enter(5, 2)).hear(0, exit(5)).hear(1, enter(7)).hear(1, exit(7));
     expect(pad.take(/^\*/)).toEqual([
@@ -87,7 +87,7 @@ describe('a pad that is drained', () => {
     ]);
   });
 
-  it('turns away whoever comes later, and whoever comes again', () => {
+  it('refuses robots that request later or for a second time', () => {
     const pad = draining().hear(2, request());
     const turnedAway = { reason: 'draining', attempt: 0, waitMs: 20 * LAN.beatMs };
     expect(pad.messages('refuse')).toMatchObject([{ robot: 2, ...turnedAway }]);
@@ -98,7 +98,7 @@ describe('a pad that is drained', () => {
     ]);
   });
 
-  it('does not wait for one that waits no more: nobody names it', () => {
+  it('stops waiting for a robot that is no longer listed as waiting', () => {
     const pad = draining().hear(0, exit(5));
     pad.outputs = [];
     for (let beats = 0; beats < 12; beats += 1) pad.hear(0, hold(5, [1])).wait(LAN.beatMs);
@@ -107,13 +107,13 @@ describe('a pad that is drained', () => {
     expect(pad.take(/service/)).toEqual(['* service pad=0 service=held']);
   });
 
-  it('goes on with the same ones after a restart', () => {
+  it('continues with the same robots after a restart', () => {
     const pad = restarted(draining()).hear(2, enter(70));
     expect(pad.messages('refuse')).toMatchObject([{ reason: 'draining' }]);
     expect(pad.hear(1, enter(80)).messages('admit')).toHaveLength(1);
   });
 
-  it('is on hold at once when nobody is there', () => {
+  it('goes on hold immediately if it is idle', () => {
     const pad = service(Actor.ready(PAD), 'draining');
     expect(pad.take()).toEqual(['* service pad=0 service=held']);
   });
@@ -131,13 +131,13 @@ describe('a robot', () => {
     waitMs: 6000,
   });
 
-  it('keeps off a pad that is on hold, whoever was told so', () => {
+  it('avoids a pad that is on hold, whichever robot was refused', () => {
     const robot = Actor.ready(0).hear(PAD, refuse(1, 'held'));
     expect(robot.member.isOutOfOrder(0)).toBe(true);
     expect(robot.member.isTurnedAway(0)).toBe(false);
   });
 
-  it('keeps off a pad that is drained only when it was turned away itself, and for a while', () => {
+  it('avoids a draining pad temporarily, and only if it was refused itself', () => {
     const robot = Actor.ready(0).hear(PAD, refuse(1, 'draining'));
     expect(robot.member.isTurnedAway(0)).toBe(false);
     robot.hear(PAD, refuse(0, 'draining'));
@@ -150,7 +150,7 @@ describe('a planned stop', () => {
   const quarantined = (pad: Actor) => pad.hear(1, enter(500)).take(/^\* refuse/).length > 0;
   const start = (pad: Actor) => new Actor(PAD, { durable: pad.disk });
 
-  it('spares the next start its wait', () => {
+  it('lets the next start skip the quarantine', () => {
     const pad = Actor.ready(PAD).hear(0, enter(5));
     pad.hear(0, { kind: 'exit', pad: 0, fence: fence(4, 5) });
     pad.step({ type: 'stop', reason: 'shut down' });
@@ -159,7 +159,7 @@ describe('a planned stop', () => {
     expect(quarantined(start(pad))).toBe(false);
   });
 
-  it('but not the start after a crash (S1)', () => {
+  it('does not skip the quarantine after a later crash (S1)', () => {
     const rested = start(
       Actor.ready(PAD)
         .hear(0, enter(5))
@@ -169,13 +169,13 @@ describe('a planned stop', () => {
     expect(quarantined(start(rested))).toBe(true);
   });
 
-  it('is none while somebody has a lease, or may have one of a former life (S1)', () => {
+  it('keeps the quarantine if a lease is live, or may be from an earlier boot (S1)', () => {
     const leased = Actor.ready(PAD).hear(0, enter(5)).step({ type: 'rest' });
     expect(quarantined(start(leased))).toBe(true);
     expect(quarantined(start(new Actor(PAD).step({ type: 'rest' })))).toBe(true);
   });
 
-  it('admits nobody after it has said so', () => {
+  it('admits no robot once it is recorded', () => {
     const pad = Actor.ready(PAD)
       .hear(0, enter(5))
       .wait(LAN.leaseMs + 1)
@@ -204,7 +204,7 @@ describe('a pad that robots guard', () => {
     return leader;
   }
 
-  it('is put on hold by the leader, who tells the others, and tells them again', () => {
+  it('is put on hold by the leader, which announces the hold repeatedly', () => {
     const leader = service(leading(), 'held');
     expect(leader.take(/service|closed/)).toEqual([
       '* service pad=0 service=held',
@@ -214,7 +214,7 @@ describe('a pad that robots guard', () => {
     expect(leader.messages('closed').length).toBeGreaterThanOrEqual(2);
   });
 
-  it('is refused and kept off by all of them, until they hear that it is over', () => {
+  it('is refused and avoided by all robots until they hear that the hold has ended', () => {
     const robot = Actor.ready(1, guarded).hear(2, closed(5, 1, [0]));
     expect(robot.member.isTurnedAway(0)).toBe(true);
     robot.hear(0, enter(5));
@@ -224,7 +224,7 @@ describe('a pad that robots guard', () => {
     expect(robot.member.isTurnedAway(0)).toBe(false);
   });
 
-  it('stays on hold whatever an older word says, and whoever says that is told', () => {
+  it('stays on hold despite an outdated message, whose sender is corrected', () => {
     const robot = Actor.ready(1, guarded).hear(2, closed(5, 2, [0]));
     robot.outputs = [];
     robot.hear(0, closed(5, 1, [])).wait(LAN.beatMs);
@@ -241,7 +241,7 @@ describe('a pad that robots guard', () => {
     expect(acceptor.hear(0, enter(5, 2)).messages('admit')).toHaveLength(1);
   });
 
-  it('is made known to a new leader by one that knows, unless another was quicker', () => {
+  it('has its hold reported to a new leader, unless another robot did so first', () => {
     const elected = { kind: 'coordinator', epoch: 6, disk: 0 } as const;
     const robot = Actor.ready(1, guarded)
       .hear(2, closed(5, 2, [0]))
@@ -253,7 +253,7 @@ describe('a pad that robots guard', () => {
     expect(robot.messages('closed')).toEqual([]);
   });
 
-  it('is drained: whoever waits stays, nobody else comes, and when all are gone it is on hold', () => {
+  it('drains by serving only the waiting robots, and then goes on hold', () => {
     const leader = leading().hear(0, request());
     expect(leader.pad().view.queue.length + Number(leader.pad().passing !== null)).toBe(1);
     service(leader, 'draining').wait(LAN.beatMs);

@@ -40,7 +40,7 @@ const hello = (asks?: number[]): Message => ({
 });
 
 describe('votes', () => {
-  it('come in the order of ranks, the highest first, the vote itself on disk at once', () => {
+  it('are saved immediately, and sent in descending order of rank', () => {
     // For r4: r5, then r3, then r2.
     const r2 = Actor.ready(1, SHARED).hear(3, claim(7));
     expect(r2.disk.votedFor).toBe(3);
@@ -50,7 +50,7 @@ describe('votes', () => {
     expect(Actor.ready(4, SHARED).hear(3, claim(7)).messages('answer')).toEqual([]);
   });
 
-  it('are kept back when the candidate has its majority without them', () => {
+  it('are suppressed if the candidate already has a majority', () => {
     const r1 = Actor.ready(0, SHARED).hear(3, claim(7));
     r1.hear(2, vote(7, 3))
       .hear(1, vote(7, 3))
@@ -64,12 +64,12 @@ describe('votes', () => {
     expect(r1.messages('vote')).toHaveLength(1);
   });
 
-  it('are kept back when the leader has spoken, or this robot claims itself', () => {
+  it('are suppressed once the leader is heard, or the voter makes its own claim', () => {
     const r1 = Actor.ready(0, SHARED).hear(3, claim(7)).hear(3, coordinator(7));
     expect(r1.wait(5 * STAGGER_MS).messages('vote')).toEqual([]);
   });
 
-  it('for an older claim stay as they are when a newer one is refused', () => {
+  it('for an older claim are still sent when a newer claim is refused', () => {
     const r1 = Actor.ready(0, SHARED).hear(3, claim(7)).hear(1, claim(7));
     r1.wait(5 * STAGGER_MS);
     expect(r1.take(/^> (vote|answer)/)).toEqual([
@@ -78,7 +78,7 @@ describe('votes', () => {
     ]);
   });
 
-  it('are waited for until all can have come', () => {
+  it('are awaited until all have had time to arrive', () => {
     const r5 = Actor.ready(4, SHARED);
     r5.state.context.setTimer('leader', r5.now);
     r5.step({ type: 'tick' });
@@ -89,8 +89,8 @@ describe('votes', () => {
   });
 });
 
-describe('a claim from below', () => {
-  it('is answered by the highest alone, which then claims', () => {
+describe('a claim from a lower rank', () => {
+  it('is answered only by the highest rank, which then makes its own claim', () => {
     const r4 = Actor.ready(3, SHARED).hear(0, claim(7));
     expect(r4.messages('answer')).toEqual([]);
     r4.wait(LAN.slotMs);
@@ -102,7 +102,7 @@ describe('a claim from below', () => {
 });
 
 describe('admissions to a passive pad', () => {
-  it('come in the order of the roster, from the robot that asks on', () => {
+  it('are sent in roster order, starting from the requesting robot', () => {
     // r1 asks: r2 answers at once, r4 after two others.
     expect(Actor.ready(1, PASSIVE).hear(0, enter(1)).messages('admit')).toHaveLength(1);
     const r4 = Actor.ready(3, PASSIVE).hear(0, enter(1));
@@ -131,7 +131,7 @@ describe('admissions to a passive pad', () => {
     ]);
   });
 
-  it('are kept back when the quorum has admitted that very attempt', () => {
+  it('are suppressed once a quorum has admitted the same attempt', () => {
     const r5 = Actor.ready(4, PASSIVE).hear(0, enter(1));
     for (const other of [1, 2, 3]) r5.hear(other, admit(2));
     expect(r5.wait(5 * STAGGER_MS).messages('admit')).toHaveLength(1);
@@ -140,7 +140,7 @@ describe('admissions to a passive pad', () => {
     expect(r5.wait(5 * STAGGER_MS).messages('admit')).toEqual([]);
   });
 
-  it('never come after the lease has ended', () => {
+  it('are never sent after the lease has ended', () => {
     const r4 = Actor.ready(3, PASSIVE).hear(0, enter(1));
     r4.hear(0, { kind: 'exit', pad: 0, fence: fence(3, 4) });
     expect(r4.wait(5 * STAGGER_MS).messages('admit')).toEqual([]);
@@ -148,7 +148,7 @@ describe('admissions to a passive pad', () => {
 });
 
 describe('WELCOMEs', () => {
-  it('come in turns, one for all that have asked by then', () => {
+  it('are staggered, and each answers all HELLOs received so far', () => {
     // In the round in which r1 spoke first, r4 has its place after three others.
     const r4 = Actor.ready(3, SHARED).hear(0, hello()).wait(STAGGER_MS).hear(1, hello());
     expect(r4.wait(STAGGER_MS - 1).messages('welcome')).toEqual([]);
@@ -160,7 +160,7 @@ describe('WELCOMEs', () => {
     expect(r4.wait(1).messages('welcome')).toHaveLength(1);
   });
 
-  it('and HELLOs of one member never leave in the same place', () => {
+  it('and HELLOs from one member are never sent in the same time slot', () => {
     const r4 = Actor.ready(3, SHARED);
     const spoke: number[] = [];
     for (let position = 0; position < 60; position += 1) {
@@ -181,7 +181,7 @@ describe('WELCOMEs', () => {
     expect(r1.messages('hello').at(-1)).toMatchObject({ asks: [1, 3, 4, 5, 7] });
   });
 
-  it('are asked again only of those who have not answered', () => {
+  it('are requested again only from members that have not replied', () => {
     const r1 = new Actor(0, { ...SHARED, durable: { standing: 'joining', disk: 55, peers: {} } });
     const { nonce } = r1.state.join;
     const answers = [{ to: 0, nonce, boot: 0, otherDisk: false }];
@@ -194,8 +194,8 @@ describe('WELCOMEs', () => {
   });
 });
 
-describe('a medium that carries answers side by side', () => {
-  it('lets everybody answer at once', () => {
+describe('a medium that carries concurrent replies', () => {
+  it('lets all members reply immediately', () => {
     const side: StageOptions = { robots: 5, guard: 'robots' };
     expect(Actor.ready(0, side).hear(3, claim(7)).messages('vote')).toHaveLength(1);
     expect(Actor.ready(4, side).hear(0, enter(1)).messages('admit')).toHaveLength(1);

@@ -37,7 +37,7 @@ describe('fences', () => {
 describe('request numbers', () => {
   const pairs = fc.tuple(fc.nat({ max: 0xffff }), uint);
 
-  it('compare as (boot, n) does, and come apart again', () => {
+  it('are ordered like (boot, n), and can be split into those parts', () => {
     fc.assert(
       fc.property(pairs, pairs, ([bootA, nA], [bootB, nB]) => {
         const [a, b] = [requestNumber(bootA, nA), requestNumber(bootB, nB)];
@@ -54,7 +54,7 @@ describe('the table of timers', () => {
     selector: ([key]) => key,
   });
 
-  it('gives what is due, the earliest first, and leaves the rest', () => {
+  it('returns due timers, earliest first, and keeps the rest', () => {
     fc.assert(
       fc.property(tables, fc.nat({ max: 50 }), (entries, nowMs) => {
         const timers = new Timers<string>();
@@ -96,7 +96,7 @@ describe('the table of timers', () => {
 });
 
 describe('durations', () => {
-  it('are such that a belief ends before the lease does, whatever both clocks do (S1)', () => {
+  it('make a lease expire at the robot first, however both clocks drift (S1)', () => {
     const rate = (drift: number) => fc.double({ min: 1 - drift, max: 1 + drift, noNaN: true });
     const cases = fc
       .double({ min: 0, max: 0.05, noNaN: true })
@@ -127,7 +127,7 @@ describe('durations', () => {
 });
 
 describe('majorities', () => {
-  it('share a member, and are no larger than that takes', () => {
+  it('always intersect, and are no larger than necessary', () => {
     for (let count = 1; count <= 64; count += 1) {
       expect(2 * majority(count)).toBeGreaterThan(count);
       expect(2 * (majority(count) - 1)).toBeLessThanOrEqual(count);
@@ -135,8 +135,8 @@ describe('majorities', () => {
   });
 });
 
-describe('chance', () => {
-  it('is the same from the same seed, and spread evenly', () => {
+describe('the random number generator', () => {
+  it('is deterministic for a seed, and uniformly distributed', () => {
     const [a, b] = [{ word: 9 }, { word: 9 }];
     const counts = new Array<number>(16).fill(0);
     for (let draw = 0; draw < 16_000; draw += 1) {

@@ -18,7 +18,7 @@ function visited(): Cluster {
   return company.wait(1000);
 }
 
-test('a visitor comes onto the pad in its turn', () => {
+test('a visitor is admitted to the pad in its turn', () => {
   const company = visited();
   for (const robot of [V1, 0, V2]) {
     company.actors[robot]!.step({ type: 'want', pad: 0, urgency: 0 });
@@ -33,7 +33,7 @@ test('a visitor comes onto the pad in its turn', () => {
   expect(entries()).toEqual([V1, 0, V2]);
 });
 
-test('it neither votes nor leads, whatever its rank, and makes no majority', () => {
+test('a visitor of any rank does not vote, lead or count toward a majority', () => {
   const company = visited();
   expect(company.leader.self).toBe(2);
   // Of three robots one is left, and visitors do not stand in for the others.
@@ -47,13 +47,13 @@ test('it neither votes nor leads, whatever its rank, and makes no majority', () 
   expect([V1, V2].map((robot) => company.actors[robot]!.disk.votedFor)).toEqual([null, null]);
 });
 
-test('nor is it missed: two of three robots go on without it', () => {
+test('two of three robots elect a leader while the visitors are offline', () => {
   const company = visited();
   for (const robot of [V1, V2, 2]) company.away.add(robot);
   expect(company.wait(6000).leader.self).toBe(1);
 });
 
-test('no change of the roster makes more of it', () => {
+test('a roster change cannot add or remove a visitor', () => {
   const { leader } = visited();
   const whyNot = (change: RosterChange) => leader.member.validateChange(change);
   const reason = whyNot({ do: 'add', place: V1, id: 'v1', rank: 9, disk: 77 });

@@ -27,7 +27,7 @@ function looking(self: number, options: StageOptions = {}): Actor {
 }
 
 describe('a vote', () => {
-  it('is on disk before it leaves, and is given once per epoch (S2)', () => {
+  it('is saved before it is sent, and is cast once per epoch (S2)', () => {
     const robot = Actor.ready(1, FIVE).hear(3, claim(7));
     expect(robot.take(/^(disk|>)/)).toEqual([
       'disk boot=1 epoch=7 votedFor=3 standing=member',
@@ -37,7 +37,7 @@ describe('a vote', () => {
     expect(robot.hear(4, claim(6)).take(/^(disk|>)/)).toEqual(['> answer epoch=7']);
   });
 
-  it('is repeated for the same candidate, when its first one was lost', () => {
+  it('is repeated for the same candidate if the first one was lost', () => {
     const robot = Actor.ready(1, FIVE).hear(3, claim(7)).hear(3, claim(7));
     expect(robot.take(/^disk/)).toHaveLength(1);
     expect(Actor.ready(1, FIVE).hear(3, claim(7)).hear(3, claim(7)).messages('vote')).toHaveLength(
@@ -45,7 +45,7 @@ describe('a vote', () => {
     );
   });
 
-  it('is remembered by the next life (S5)', () => {
+  it('survives a restart (S5)', () => {
     const former = Actor.ready(1, FIVE).hear(3, claim(7));
     const again = Actor.ready(1, { ...FIVE, durable: former.disk });
     expect(again.hear(4, claim(7)).messages('vote')).toEqual([]);
@@ -53,7 +53,7 @@ describe('a vote', () => {
     expect(again.hear(4, claim(8)).messages('vote')).toHaveLength(1);
   });
 
-  it.each(['joining', 'outsider'] as const)('is not given by one that is %s (S5)', (standing) => {
+  it.each(['joining', 'outsider'] as const)('is not cast with the standing %s (S5)', (standing) => {
     const robot = Actor.ready(1, { ...FIVE, durable: { standing } });
     robot.hear(3, claim(7)).hear(4, claim(8));
     expect(robot.take(/vote|answer|epoch=8/)).toEqual([]);
@@ -62,12 +62,12 @@ describe('a vote', () => {
     expect(robot.take(/claim|election/)).toEqual([]);
   });
 
-  it('is not given to a rank below, which is answered and outbid', () => {
+  it('is denied to a lower rank, which is answered and outbid', () => {
     const robot = Actor.ready(3, FIVE).hear(1, claim(7));
     expect(robot.take(/^[>*]/)).toEqual(['> answer epoch=7', '>@ claim! epoch=8']);
   });
 
-  it('is not given to a rank below a leader that is still heard', () => {
+  it('is denied to a candidate that ranks below a live leader', () => {
     const robot = Actor.ready(0, FIVE).hear(3, beat(6));
     robot.outputs = [];
     expect(robot.hear(2, claim(7)).take(/^>/)).toEqual(['> answer epoch=7']);
@@ -77,7 +77,7 @@ describe('a vote', () => {
     expect(deaf.hear(2, claim(7)).messages('vote')).toHaveLength(1);
   });
 
-  it('tells what the voter knows, and whether it holds the token', () => {
+  it('reports what the voter knows, and whether it holds the token', () => {
     const robot = Actor.ready(1, FIVE);
     const queue = [{ robot: 4, life: 1, urgency: 2 as const, overtaken: 1 }];
     robot.hear(0, {
@@ -98,7 +98,7 @@ describe('a vote', () => {
 });
 
 describe('a claim', () => {
-  it('is of the next epoch, on disk with its own vote before it leaves', () => {
+  it("uses the next epoch, and is saved with the candidate's vote before it is sent", () => {
     const robot = looking(4, { durable: { epoch: 6 } });
     expect(robot.take(/^(disk|>)/)).toEqual([
       'disk boot=1 epoch=7 votedFor=4 standing=member',
@@ -106,7 +106,7 @@ describe('a claim', () => {
     ]);
   });
 
-  it('goes above every epoch that was heard of, won or not', () => {
+  it('exceeds every known epoch, whether or not it was won', () => {
     const robot = Actor.ready(4, FIVE).hear(1, { kind: 'answer', epoch: 30 });
     robot.state.context.setTimer('leader', robot.now);
     expect(robot.step({ type: 'tick' }).messages('claim')).toEqual([{ kind: 'claim', epoch: 31 }]);
@@ -125,7 +125,7 @@ describe('a claim', () => {
     ]);
   });
 
-  it('does not win with votes of another epoch, for another, or after it has voted', () => {
+  it('does not win with votes for another epoch or robot, or after voting for a rival', () => {
     const robot = looking(4);
     robot.hear(0, vote(2, 4)).hear(1, vote(1, 3)).hear(2, vote(0, 4)).hear(5, vote(1, 4));
     robot.hear(3, vote(1, 4));
@@ -137,7 +137,7 @@ describe('a claim', () => {
     expect(other.take(/leader/)).toEqual([]);
   });
 
-  it('is repeated, and given up for a while when nobody votes', () => {
+  it('is retried, and then suspended for a while if no robot votes', () => {
     const robot = looking(4);
     robot.wait(6 * LAN.slotMs - 1);
     expect(robot.messages('claim').map((message) => message.epoch)).toEqual([1, 1, 1]);
@@ -150,7 +150,7 @@ describe('a claim', () => {
 });
 
 describe('an election', () => {
-  it('costs ELECTION, CLAIM and COORDINATOR, beside the votes', () => {
+  it('needs ELECTION, CLAIM and COORDINATOR in addition to the votes', () => {
     const robot = looking(2);
     robot.wait((2 + 2) * LAN.slotMs);
     robot.hear(0, vote(1, 2)).hear(1, vote(1, 2));
@@ -177,7 +177,7 @@ describe('an election', () => {
     expect([3, 2, 1].map(slotsUntilAnswer)).toEqual([1, 2, 3]);
   });
 
-  it('leaves those silent that heard a higher rank answer, and not the others', () => {
+  it('is answered only by robots that have not heard a higher rank answer', () => {
     const robot = Actor.ready(2, FIVE).hear(4, beat(1)).hear(0, { kind: 'election', epoch: 1 });
     robot.outputs = [];
     robot.hear(3, { kind: 'answer', epoch: 1 }).wait(5 * LAN.slotMs);
@@ -187,20 +187,20 @@ describe('an election', () => {
     expect(robot.messages('answer')).toHaveLength(1);
   });
 
-  it('is stopped by an answer from above', () => {
+  it('is stopped by an answer from a higher rank', () => {
     const robot = looking(2).hear(3, { kind: 'answer', epoch: 4 });
     robot.outputs = [];
     robot.wait(6 * LAN.slotMs);
     expect(robot.messages('claim')).toEqual([]);
   });
 
-  it('does not wait for ever for a rank that only answers', () => {
+  it('does not wait forever for a robot that answers but never claims', () => {
     const robot = looking(2);
     for (let time = 0; time < 40; time += 1) robot.hear(3, { kind: 'answer', epoch: 4 }).wait(100);
     expect(robot.messages('claim').length).toBeGreaterThan(0);
   });
 
-  it('is won by the former leader when it is merely asked for', () => {
+  it('is answered by the current leader with a heartbeat', () => {
     const robot = looking(4).hear(0, vote(1, 4)).hear(1, vote(1, 4));
     robot.wait(LAN.beatMs).take();
     robot.hear(0, { kind: 'election', epoch: 1 }).wait(2 * LAN.slotMs);
@@ -209,7 +209,7 @@ describe('an election', () => {
 });
 
 describe('Bully', () => {
-  it('takes over from a rank below, but only after it was stable for a while', () => {
+  it('takes over from a lower rank only after a period of stability', () => {
     const robot = Actor.ready(4, FIVE).hear(2, beat(3));
     for (let ms = 0; ms < LAN.stableMs; ms += 100) {
       expect(robot.messages('claim')).toEqual([]);
@@ -219,7 +219,7 @@ describe('Bully', () => {
     expect(robot.messages('claim')[0]).toEqual({ kind: 'claim', epoch: 4 });
   });
 
-  it('leaves a higher rank alone', () => {
+  it('does not challenge a higher rank', () => {
     const robot = Actor.ready(2, FIVE);
     for (let ms = 0; ms < 4 * LAN.stableMs; ms += 100) robot.hear(4, beat(3)).wait(100);
     expect(robot.messages('claim')).toEqual([]);

@@ -34,7 +34,7 @@ describe('LoRa', () => {
     expect(airtimeMs({ ...LORA, ...radio }, bytes)).toBeCloseTo(expectedMs, 9);
   });
 
-  test('a checksum of two bytes takes as long as two bytes', () => {
+  test('a two-byte checksum takes as long as two bytes of payload', () => {
     for (let bytes = 0; bytes < 100; bytes += 1) {
       expect(airtimeMs({ ...LORA, crc: false }, bytes + 2)).toBe(airtimeMs(LORA, bytes));
     }

@@ -42,7 +42,7 @@ function neverFree(profile: SharedProfile): SharedProfile {
 describe.each(SHARED)('%s', (name) => {
   const profile = RADIO_PROFILES[name];
 
-  test('on a quiet channel, a modem that draws no back-off is busy for as long as reckoned', () => {
+  test('on a quiet channel, a modem without backoff is busy for the computed time', () => {
     for (const bytes of [20, 40, profile.mtuBytes]) {
       expect(sentMs(profile, bytes, 0)).toBeCloseTo(busyMs(profile, bytes), 9);
       const receivedMs = busyMs(profile, bytes) + frameUartMs(profile, bytes);
@@ -50,7 +50,7 @@ describe.each(SHARED)('%s', (name) => {
     }
   });
 
-  test('on a channel that is never free, with the longest back-offs, it keeps to the bound', () => {
+  test('on a saturated channel, the longest backoffs stay within the bound', () => {
     const endMs = sentMs(neverFree(profile), 40, 1 - 1e-9);
     if (profile.listenBeforeTalk?.afterwards === 'drop') expect(endMs).toBeNull();
     else expect(endMs).toBeCloseTo(busyMs(profile, 40) + longestBackOffMs(profile), 6);
@@ -58,7 +58,7 @@ describe.each(SHARED)('%s', (name) => {
   });
 });
 
-test('back-offs: 1, 2, 4, 8, 16 and 32 choices of a slot, the longest of each', () => {
+test('the longest total backoff sums the maximum of each contention window', () => {
   expect(longestBackOffMs(RADIO_PROFILES.hc12)).toBe(0);
   // 0 + 1 + 3 + 7 + 15 slots, and 31 for each of the other 12 tries, of 10.24 ms.
   expect(longestBackOffMs(RADIO_PROFILES['lora-sf7'])).toBeCloseTo(398 * 10.24, 9);

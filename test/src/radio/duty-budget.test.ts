@@ -11,7 +11,7 @@ const RULE = { share: 0.1, windowMs: 3_600_000 };
 const BUDGET_MS = 360_000;
 const MINUTE_MS = 60_000;
 
-test('the sum over a span counts what of a frame lies within it', () => {
+test('the sum over an interval counts only the part of a frame that lies within it', () => {
   const onAir = [
     { startMs: 0, airMs: 10 },
     { startMs: 95, airMs: 10 },
@@ -76,7 +76,7 @@ describe('in any hour', () => {
     );
   });
 
-  test('reports stay within half of it', () => {
+  test('reports stay within half of the budget', () => {
     fc.assert(
       fc.property(anyIncarnations, (incarnations) => {
         const reports = live(incarnations).filter(({ kind }) => kind === 'report');
@@ -89,26 +89,23 @@ describe('in any hour', () => {
   test.each<[FrameClass, number]>([
     ['coordination', BUDGET_MS],
     ['report', BUDGET_MS / 2],
-  ])(
-    'the worst that can be asked for of %s comes near to %i ms and not beyond',
-    (kind, limitMs) => {
-      // Saved up for an hour, then all at once, restarts included; what was paid early goes on the air late.
-      const airMs = 100;
-      const onAir: OnAir[] = [];
-      const startMs = RULE.windowMs;
-      let budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, nowMs: 0 });
-      for (let nowMs = startMs - LAG_MS; nowMs <= 2 * RULE.windowMs; nowMs += 500) {
-        const minute = (nowMs - startMs) / MINUTE_MS;
-        if (minute > 0 && minute <= RESTARTS && Number.isInteger(minute))
-          budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, nowMs });
-        while (budget.spend(kind, nowMs, airMs))
-          onAir.push({ startMs: Math.max(nowMs, startMs), airMs });
-      }
-      const maxMs = maxOnAirMs(thinned(onAir), RULE.windowMs);
-      expect(maxMs).toBeLessThanOrEqual(limitMs);
-      expect(maxMs).toBeGreaterThan(0.97 * limitMs);
-    },
-  );
+  ])('the worst-case demand of %s approaches %i ms without exceeding it', (kind, limitMs) => {
+    // Saved up for an hour, then all at once, restarts included; what was paid early goes on the air late.
+    const airMs = 100;
+    const onAir: OnAir[] = [];
+    const startMs = RULE.windowMs;
+    let budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, nowMs: 0 });
+    for (let nowMs = startMs - LAG_MS; nowMs <= 2 * RULE.windowMs; nowMs += 500) {
+      const minute = (nowMs - startMs) / MINUTE_MS;
+      if (minute > 0 && minute <= RESTARTS && Number.isInteger(minute))
+        budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, nowMs });
+      while (budget.spend(kind, nowMs, airMs))
+        onAir.push({ startMs: Math.max(nowMs, startMs), airMs });
+    }
+    const maxMs = maxOnAirMs(thinned(onAir), RULE.windowMs);
+    expect(maxMs).toBeLessThanOrEqual(limitMs);
+    expect(maxMs).toBeGreaterThan(0.97 * limitMs);
+  });
 });
 
 /** Frames that begin at one moment count as one. */
@@ -118,7 +115,7 @@ function thinned(onAir: readonly OnAir[]): OnAir[] {
   return [...sums].map(([startMs, airMs]) => ({ startMs, airMs }));
 }
 
-test('coordination that keeps to its half is never refused, whatever reports do', () => {
+test('coordination within its half of the budget is never refused, despite any reports', () => {
   fc.assert(
     fc.property(fc.array(anyWish, { maxLength: 300 }), (wishes) => {
       const budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, nowMs: 0 });
@@ -135,7 +132,7 @@ test('coordination that keeps to its half is never refused, whatever reports do'
   );
 });
 
-test('when it says that there will be enough, there is, and not much earlier', () => {
+test('the budget is sufficient at the predicted time, and not much earlier', () => {
   fc.assert(
     fc.property(fc.array(anyWish, { minLength: 1, maxLength: 60 }), (wishes) => {
       const budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, nowMs: 0 });
@@ -155,12 +152,12 @@ test('when it says that there will be enough, there is, and not much earlier', (
   );
 });
 
-test('for a frame that is longer than all that can be saved, it never is', () => {
+test('a frame that exceeds the largest possible credit is never ready', () => {
   const budget = new DutyBudget({ rule: RULE, lagMs: 0, nowMs: 0 });
   expect(budget.readyMs('coordination', 0, BUDGET_MS)).toBe(Number.POSITIVE_INFINITY);
 });
 
-test('a member that has just started can say hello on each radio', () => {
+test('a member that has just started can send HELLO on every radio', () => {
   for (const name of ['hc12', 'sik', 'lora-sf7', 'lora-sf9'] as const) {
     const profile = RADIO_PROFILES[name];
     const stage = new TransmitStage({ profile });
@@ -170,7 +167,7 @@ test('a member that has just started can say hello on each radio', () => {
   }
 });
 
-describe('a queue that is asked for more than the band allows', () => {
+describe('a queue whose load exceeds the duty cycle', () => {
   const profile = RADIO_PROFILES.hc12;
 
   /** Two hours of a coordination frame each `everyMs` and all reports that are let through. */
@@ -199,7 +196,7 @@ describe('a queue that is asked for more than the band allows', () => {
     );
   }
 
-  test('uses most of the budget, and says of the rest why it was not sent', () => {
+  test('uses most of the budget, and reports why the other frames were not sent', () => {
     const stage = flood(200);
     const maxMs = maxOnAirMs(byMinute(onAirOf(stage)), RULE.windowMs);
     expect(maxMs).toBeLessThanOrEqual(BUDGET_MS);
@@ -207,7 +204,7 @@ describe('a queue that is asked for more than the band allows', () => {
     expect(new Set(stage.unsent.map(({ reason }) => reason))).toEqual(new Set(['duty-cycle']));
   });
 
-  test('sends all coordination that takes half of it, and reports with the other half', () => {
+  test('sends all coordination that fits half the budget, and reports with the rest', () => {
     // 31.47 ms each 800 ms are 3.9 %; half of what flows in is 4.2 %.
     const stage = flood(800);
     expect(stage.losses).toEqual([]);
@@ -216,7 +213,7 @@ describe('a queue that is asked for more than the band allows', () => {
     expect(reportsMs).toBeGreaterThan(0.42 * BUDGET_MS);
   });
 
-  test('asks for no report that it could not send, however long they are', () => {
+  test('requests no report that it could not send, whatever the report size', () => {
     const stage = new TransmitStage({ profile, reportShare: 1 });
     stage.queue.setReports(() => frameOf(2, 250));
     stage.run(RULE.windowMs);
@@ -240,7 +237,7 @@ describe('a queue that is asked for more than the band allows', () => {
     expect(maxMs).toBeGreaterThan(0.85 * rule.share * rule.windowMs);
   });
 
-  test('reckons with a lag that costs it little of the inflow', () => {
+  test('assumes a lag of less than 3 percent of the window', () => {
     for (const name of ['hc12', 'sik', 'lora-sf7', 'lora-sf9'] as const) {
       const { queueFrames, mtuBytes } = RADIO_PROFILES[name];
       const lagMs = (queueFrames + 1) * longestBusyMs(RADIO_PROFILES[name], mtuBytes);

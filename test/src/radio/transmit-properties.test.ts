@@ -110,7 +110,7 @@ function always(check: (happened: Happened, completion: Completion, relayed: boo
   );
 }
 
-test('never two frames in flight', () => {
+test('at most one frame is in flight', () => {
   always(({ stage: { puts, profile }, signalsMs, clearsMs }, completion, isRelayed) => {
     for (let i = 1; i < puts.length; i += 1) {
       const { atMs, frame } = puts[i - 1]!;
@@ -125,7 +125,7 @@ test('never two frames in flight', () => {
   });
 });
 
-test('coordination keeps its order, and so do reports', () => {
+test('coordination frames and reports each stay in order', () => {
   always(({ stage, sent, reports }) => {
     for (const kind of [sent, reports]) {
       const names = stage.names.filter((name) => kind.has(name));
@@ -134,7 +134,7 @@ test('coordination keeps its order, and so do reports', () => {
   });
 });
 
-test('each frame is sent once or told as unsent once; only a link that goes down loses it', () => {
+test('each frame is sent or reported as unsent exactly once, unless the link goes down', () => {
   always(({ stage, sent, reports, clearsMs }) => {
     const ends = [...stage.names, ...stage.losses.map(([name]) => name)];
     expect(new Set(ends).size).toBe(ends.length);
@@ -169,7 +169,7 @@ test('coordination never waits behind more than one report', () => {
   });
 });
 
-test('the timeline holds a few calls at most, however long it goes on', () => {
+test('the number of pending timers stays bounded, however long the run', () => {
   let max = 0;
   always(({ stage }) => {
     max = Math.max(max, stage.maxPending);

@@ -11,7 +11,7 @@ const BUSY_40 = 79.38;
 const NO_DUTY = { ...HC12, dutyCycle: null };
 
 describe('one frame in flight', () => {
-  test('the next one is handed over when the time of the first on UART and air has passed', () => {
+  test('the next frame is written after the UART time and airtime of the first', () => {
     const stage = new TransmitStage();
     for (const name of [1, 2, 3]) stage.queue.send(frameOf(name, 40));
     expect(stage.names).toEqual([1]);
@@ -21,7 +21,7 @@ describe('one frame in flight', () => {
     expect(stage.times).toEqual([0, BUSY_40, 158.77]);
   });
 
-  test('a frame that comes after the end of the last one is handed over at once', () => {
+  test('a frame is written immediately if the previous one has finished', () => {
     const stage = new TransmitStage();
     stage.queue.send(frameOf(1, 40));
     stage.run(100);
@@ -29,7 +29,7 @@ describe('one frame in flight', () => {
     expect(stage.times).toEqual([0, 100]);
   });
 
-  test('the sender may change the bytes of a frame that waits', () => {
+  test('the sender may reuse the buffer of a queued frame', () => {
     const stage = new TransmitStage();
     const frame = frameOf(2, 40);
     stage.queue.send(frameOf(1, 40));
@@ -39,7 +39,7 @@ describe('one frame in flight', () => {
     expect(stage.puts[1]!.frame).toEqual(frameOf(2, 40));
   });
 
-  test('what is sent from within put waits for its turn', () => {
+  test('a frame that is sent from within put waits for its turn', () => {
     const stage = new TransmitStage();
     stage.onPut = ([name]) => name === 1 && stage.queue.send(frameOf(2, 40));
     stage.queue.send(frameOf(1, 40));
@@ -48,7 +48,7 @@ describe('one frame in flight', () => {
     expect(stage.times).toEqual([0, BUSY_40]);
   });
 
-  test('a computed end takes no notice of signals', () => {
+  test('completion signals are ignored if the end of a frame is computed', () => {
     const stage = new TransmitStage();
     for (const name of [1, 2]) stage.queue.send(frameOf(name, 40));
     stage.run(79);
@@ -59,14 +59,14 @@ describe('one frame in flight', () => {
   });
 });
 
-describe('a signalled end', () => {
+describe('a signalled end of transmission', () => {
   const twoFrames = () => {
     const stage = new TransmitStage({ completion: 'signalled' });
     for (const name of [1, 2]) stage.queue.send(frameOf(name, 40));
     return stage;
   };
 
-  test('is when the module says so', () => {
+  test('occurs when the module signals it', () => {
     const stage = twoFrames();
     stage.run(120);
     expect(stage.names).toEqual([1]);
@@ -84,7 +84,7 @@ describe('a signalled end', () => {
     expect(stage.times).toEqual([0, BUSY_40]);
   });
 
-  test('comes by itself when the signal is lost, and a late signal does not end the next frame', () => {
+  test('times out if the signal is lost, and a late signal does not end the next frame', () => {
     const stage = twoFrames();
     const boundMs = longestBusyMs(HC12, 40);
     expect(boundMs).toBeCloseTo(2 * BUSY_40, 1);
@@ -108,7 +108,7 @@ describe('a signalled end', () => {
     expect(stage.times).toEqual([0, BUSY_40]);
   });
 
-  test('is told once: a second signal says nothing new', () => {
+  test('counts once, and a second signal is ignored', () => {
     const stage = new TransmitStage({ completion: 'signalled', holdOffMs: () => 100 });
     for (const name of [1, 2]) stage.queue.send(frameOf(name, 40));
     for (const afterMs of [90, 90]) {
@@ -119,7 +119,7 @@ describe('a signalled end', () => {
     expect(stage.times).toEqual([0, 190]);
   });
 
-  test('has nothing to end when nothing is in flight', () => {
+  test('is ignored when no frame is in flight', () => {
     const stage = new TransmitStage({ completion: 'signalled' });
     stage.queue.finished();
     stage.queue.send(frameOf(1, 40));
@@ -127,8 +127,8 @@ describe('a signalled end', () => {
   });
 });
 
-describe('frames that are not sent', () => {
-  test('longer than the radio takes', () => {
+describe('the transmit queue', () => {
+  test('drops a frame that is too long for the radio', () => {
     const stage = new TransmitStage();
     stage.queue.send(frameOf(1, 255));
     stage.queue.send(frameOf(2, 254));
@@ -136,7 +136,7 @@ describe('frames that are not sent', () => {
     expect(stage.names).toEqual([2]);
   });
 
-  test('of nine that wait, the oldest', () => {
+  test('drops the oldest of nine waiting frames', () => {
     const stage = new TransmitStage({ profile: RADIO_PROFILES.xbee });
     for (let name = 0; name <= 9; name += 1) stage.queue.send(frameOf(name, 20));
     expect(stage.losses).toEqual([[1, 'queue-full']]);
@@ -144,7 +144,7 @@ describe('frames that are not sent', () => {
     expect(stage.names).toEqual([0, 2, 3, 4, 5, 6, 7, 8, 9]);
   });
 
-  test('those that have waited for five frame times, the oldest first', () => {
+  test('drops frames that have waited for five frame times, oldest first', () => {
     const staleMs = 5 * endToEndMs(HC12, 40);
     expect(staleMs).toBeCloseTo(620.85, 1);
     const stage = new TransmitStage();
@@ -158,7 +158,7 @@ describe('frames that are not sent', () => {
     ]);
   });
 
-  test('after a stale one, the next that is not', () => {
+  test('sends the next fresh frame after dropping a stale one', () => {
     const stage = new TransmitStage();
     for (let name = 1; name <= 5; name += 1) stage.queue.send(frameOf(name, 100));
     stage.run(600);
@@ -169,7 +169,7 @@ describe('frames that are not sent', () => {
 });
 
 describe('reports', () => {
-  test('wait for all coordination, and are asked for one at a time', () => {
+  test('wait for all coordination frames, and are requested one at a time', () => {
     const stage = new TransmitStage({ reportShare: 1 });
     const asked: number[] = [];
     const next = sourceOf(frameOf(101, 40), frameOf(102, 40));
@@ -187,7 +187,7 @@ describe('reports', () => {
     expect(asked.slice(0, 2)).toEqual([stage.puts[2]!.atMs, stage.puts[4]!.atMs]);
   });
 
-  test('say what holds when they are sent, not when they were thought of', () => {
+  test('contain the data from when they are sent, not from when they were scheduled', () => {
     const stage = new TransmitStage();
     let newest = 101;
     stage.queue.send(frameOf(1, 40));
@@ -197,7 +197,7 @@ describe('reports', () => {
     expect(stage.names).toEqual([1, 102]);
   });
 
-  test('a source that had nothing is asked again after wake, and not before', () => {
+  test('are requested from an empty source again only after wake', () => {
     const stage = new TransmitStage();
     const reports: Uint8Array[] = [];
     let asked = 0;
@@ -213,7 +213,7 @@ describe('reports', () => {
     expect(stage.names).toEqual([1, 101]);
   });
 
-  test('leave the channel to others: a hundredth of the time, if nothing else is said', () => {
+  test('use one percent of the channel time by default', () => {
     const stage = new TransmitStage({ profile: NO_DUTY });
     stage.queue.setReports(() => frameOf(101, 40));
     stage.run(60_000);
@@ -233,7 +233,7 @@ describe('reports', () => {
     expect(reportShareOf(0)).toBe(0.1);
   });
 
-  test('are spread, so that two members do not meet each time', () => {
+  test('are jittered, so that two members do not collide every time', () => {
     const fractions = [0, 0.5, 0.25];
     const stage = new TransmitStage({ reportShare: 0.1, fraction: () => fractions.shift() ?? 0 });
     stage.queue.setReports(() => frameOf(101, 40));
@@ -242,7 +242,7 @@ describe('reports', () => {
     expect(stage.times).toEqual([0, pauseMs, 708, 1062]);
   });
 
-  test('are no more when there is no source', () => {
+  test('stop when the source is removed', () => {
     const stage = new TransmitStage({ reportShare: 1 });
     stage.queue.setReports(() => frameOf(101, 40));
     stage.run(BUSY_40 / 2);
@@ -252,7 +252,7 @@ describe('reports', () => {
     expect(stage.names).toEqual([101]);
   });
 
-  test('go out first when coordination comes up while their source is asked', () => {
+  test('are sent before a coordination frame that is queued while they are built', () => {
     const stage = new TransmitStage();
     stage.queue.setReports(() => {
       stage.queue.send(frameOf(1, 40));
@@ -264,7 +264,7 @@ describe('reports', () => {
     expect(stage.names).toEqual([101, 1]);
   });
 
-  test('that are too long are told, and do not end the others', () => {
+  test('that are too long are reported as unsent, and do not block later ones', () => {
     const stage = new TransmitStage();
     stage.queue.setReports(sourceOf(frameOf(101, 255), frameOf(102, 40)));
     stage.run(20_000);
@@ -273,10 +273,10 @@ describe('reports', () => {
   });
 });
 
-describe('a relay gets its turn', () => {
+describe('the hold-off for a relay', () => {
   const holdOffMs = (bytes: number) => endToEndMs(HC12, bytes);
 
-  test('after a frame that was heard', () => {
+  test('follows a received frame', () => {
     const stage = new TransmitStage({ holdOffMs });
     stage.queue.heard(40);
     stage.queue.send(frameOf(1, 40));
@@ -285,7 +285,7 @@ describe('a relay gets its turn', () => {
     expect(stage.times).toEqual([124.18]);
   });
 
-  test('after a long frame, even if a short one is heard meanwhile', () => {
+  test('after a long frame is not cut short by a short frame', () => {
     const stage = new TransmitStage({ holdOffMs });
     stage.queue.heard(200);
     stage.queue.heard(20);
@@ -294,7 +294,7 @@ describe('a relay gets its turn', () => {
     expect(stage.puts[0]!.atMs).toBeCloseTo(holdOffMs(200), 6);
   });
 
-  test('after a frame of its own', () => {
+  test('follows a transmitted frame', () => {
     for (const completion of ['computed', 'signalled'] as const) {
       const stage = new TransmitStage({ holdOffMs, completion });
       for (const name of [1, 2]) stage.queue.send(frameOf(name, 40));
@@ -306,14 +306,14 @@ describe('a relay gets its turn', () => {
     }
   });
 
-  test('and what waits for it so long is not stale for that', () => {
+  test('does not make waiting frames stale', () => {
     const stage = new TransmitStage({ holdOffMs });
     for (let name = 1; name <= 5; name += 1) stage.queue.send(frameOf(name, 40));
     stage.run(5000);
     expect(stage.names).toEqual([1, 2, 3, 4, 5]);
   });
 
-  test('without a relay nobody waits', () => {
+  test('does not apply without a relay', () => {
     const stage = new TransmitStage();
     stage.queue.heard(200);
     stage.queue.send(frameOf(1, 40));
@@ -322,7 +322,7 @@ describe('a relay gets its turn', () => {
 });
 
 describe('when the link goes down', () => {
-  test('nothing that was sent before arrives later', () => {
+  test('no previously queued frame is sent later', () => {
     const stage = new TransmitStage();
     for (const name of [1, 2, 3]) stage.queue.send(frameOf(name, 40));
     stage.queue.clear();
@@ -333,7 +333,7 @@ describe('when the link goes down', () => {
     expect(stage.losses).toEqual([]);
   });
 
-  test('no report is asked for until somebody wakes the queue', () => {
+  test('no report is requested until the queue is woken', () => {
     const stage = new TransmitStage({ reportShare: 1 });
     stage.queue.setReports(() => frameOf(101, 40));
     stage.queue.clear();
@@ -343,7 +343,7 @@ describe('when the link goes down', () => {
     expect(stage.names).toEqual([101, 101]);
   });
 
-  test('a signal that never came is not waited for, the end of the transmission is', () => {
+  test('the queue waits for the transmission to end, but not for a missing signal', () => {
     const stage = new TransmitStage({ completion: 'signalled' });
     stage.queue.send(frameOf(1, 40));
     stage.queue.clear();
@@ -354,7 +354,7 @@ describe('when the link goes down', () => {
     expect(stage.times).toEqual([0, BUSY_40]);
   });
 
-  test('the silence for a relay is over', () => {
+  test('the hold-off for a relay is canceled', () => {
     const stage = new TransmitStage({ holdOffMs: () => 1000 });
     stage.queue.heard(40);
     stage.queue.clear();

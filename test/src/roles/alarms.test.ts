@@ -56,7 +56,7 @@ test("a pad's state lists its alarms beside a fault, and reports each once", () 
   });
 });
 
-test('the wording of the other alarms that tests wait for', () => {
+test('the other alarms that tests wait for keep their wording', () => {
   expect([NO_MAJORITY, OCCUPIED_WITHOUT_LEASE]).toMatchInlineSnapshot(`
     [
       "cannot reach a majority of the robots; there is no leader, but each pad still serves the robots that can reach it",
@@ -92,7 +92,7 @@ test('a problem without a code gets a generic one, and no problem has none', () 
     expect(Object.keys(role.describe()).join()).not.toMatch(/Code|alarmPad/);
 });
 
-test('the codes of a blocked pad and of a missing majority', () => {
+test('a blocked pad and a missing majority are reported with their codes', () => {
   const pad = padActor(true);
   expect([codesOf(pad), pad.role.describe().alarmCode]).toEqual([['pad-blocked'], 'pad-blocked']);
   expect(codesOf(new RobotActor().wait(60_000))).toEqual(['no-majority']);

@@ -123,7 +123,7 @@ describe('a robot that reports a charge without a cable', () => {
     expect([commands(robot), robot.take(/alarm/)]).toEqual([['stop', 'work'], []]);
   });
 
-  test('works on if the signal lags behind an undocking', () => {
+  test('keeps working if the signal lags behind an undocking', () => {
     const robot = start({ batteryPercent: 30 }).admit().body({ place: 'docked', charging: true });
     robot.command('release').body({ place: 'away', batteryPercent: 61 }).wait(MINUTE_MS);
     expect(commands(robot)).not.toContain('stop');

@@ -69,11 +69,11 @@ class Walk {
 }
 
 describe('the way to a pad', () => {
-  it('is free where no corridor leads there', () => {
+  it('is free if no corridor leads to the pad', () => {
     expect(new Walk().approach(2)).toEqual(['drive approach']);
   });
 
-  it('takes its corridors one after the other, in the order of their names', () => {
+  it('acquires its corridors one at a time, in name order', () => {
     const walk = new Walk();
     expect(walk.approach(0)).toEqual(['want w1']);
     expect(walk.enter(W1)).toEqual(['want w2']);
@@ -82,7 +82,7 @@ describe('the way to a pad', () => {
     expect(walk.be('docked')).toEqual(['leave w1', 'leave w2']);
   });
 
-  it('needs them again to leave', () => {
+  it('needs its corridors again when the robot leaves', () => {
     const walk = Walk.docked();
     expect(walk.leave()).toEqual(['want w1']);
     walk.enter(W1);
@@ -91,7 +91,7 @@ describe('the way to a pad', () => {
     expect(walk.be('away')).toEqual(['leave w1', 'leave w2']);
   });
 
-  it('is kept for another try after a miss, and given back when there is none', () => {
+  it('is kept for a retry after a missed docking, and released if there is no retry', () => {
     const walk = new Walk();
     walk.approach(1);
     walk.enter(W2);
@@ -102,7 +102,7 @@ describe('the way to a pad', () => {
     expect(walk.be('away')).toEqual(['leave w2']);
   });
 
-  it('is asked for no more when the robot gives up', () => {
+  it('is no longer requested when the robot gives up', () => {
     const walk = new Walk();
     walk.approach(0);
     walk.enter(W1);
@@ -111,7 +111,7 @@ describe('the way to a pad', () => {
 });
 
 describe('a lease that is not renewed', () => {
-  it('makes a robot turn round that is on its way', () => {
+  it('makes an approaching robot turn back', () => {
     const walk = new Walk();
     walk.approach(1);
     walk.enter(W2);
@@ -120,7 +120,7 @@ describe('a lease that is not renewed', () => {
     expect(walk.leave()).toEqual(['drive leave']);
   });
 
-  it('does not make one turn round that was frozen until it was over: it may be on the pad by now', () => {
+  it('does not turn back a robot that was frozen past the expiry, as it may have docked', () => {
     const walk = new Walk();
     walk.approach(1);
     walk.enter(W2);
@@ -131,14 +131,14 @@ describe('a lease that is not renewed', () => {
     expect(walk.enter(W2)).toEqual(['drive leave']);
   });
 
-  it('is given back by one that still waits, with all that comes later, and asked for anew', () => {
+  it('makes a waiting robot release that and all later corridors, and request again', () => {
     const walk = new Walk();
     walk.approach(0);
     walk.enter(W1);
     expect(walk.mustLeave(W1)).toEqual(['leave w1', 'cancel w2', 'want w1']);
   });
 
-  it('is asked for again when it is over before the robot is out', () => {
+  it('is requested again if it expires before the robot is out', () => {
     const walk = Walk.docked();
     walk.leave();
     walk.enter(W1);
@@ -151,7 +151,7 @@ describe('a lease that is not renewed', () => {
 });
 
 describe('a robot that has restarted', () => {
-  it('does not know on which pad it stands, and takes all corridors', () => {
+  it('acquires all corridors, because it does not know which pad it is on', () => {
     const walk = new Walk();
     walk.place = 'docked';
     expect(walk.leave()).toEqual(['want w1']);
@@ -159,15 +159,15 @@ describe('a robot that has restarted', () => {
     expect(walk.enter(W2)).toEqual(['drive leave']);
   });
 
-  it('drives out at once when it stands in a corridor', () => {
+  it('drives out immediately if it is in a corridor', () => {
     const walk = new Walk();
     walk.place = 'approaching';
     expect(walk.leave()).toEqual(['drive leave', 'want w1']);
   });
 });
 
-describe('a robot that ends', () => {
-  it('leaves nothing behind, and asks for nothing', () => {
+describe('a robot that shuts down', () => {
+  it('releases its corridors, cancels its requests, and makes no new ones', () => {
     const walk = Walk.docked();
     walk.leave();
     walk.enter(W1);
@@ -175,7 +175,7 @@ describe('a robot that ends', () => {
     expect(walk.leave()).toEqual([]);
   });
 
-  it('keeps the corridor that its body is in', () => {
+  it('keeps the corridor that it is still in', () => {
     const walk = new Walk();
     walk.approach(1);
     walk.enter(W2);

@@ -20,7 +20,7 @@ test('timeouts double a derived limit up to half an hour, and never a configured
   expect(approachS(1, 3, 45_000)).toBe(45);
 });
 
-test('leave is repeated at growing gaps of up to a minute', () => {
+test('leave is repeated at growing intervals of up to a minute', () => {
   const deadline = new MoveDeadline(undefined);
   const gaps = [0, 1, 2, 3, 4, 2000].map((repeats) => {
     while (deadline.repeats < repeats) deadline.noteRepeat();

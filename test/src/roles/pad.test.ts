@@ -34,7 +34,7 @@ const contact = (
 const on = (atMs: number): string => `power on until ${atMs + LAN.leaseMs}`;
 
 describe('power', () => {
-  it('flows from contact under a lease until either ends', () => {
+  it('is on only while there is both contact and a lease', () => {
     const pad = ready(false).hear(0, enter(10));
     expect(pad.take(SHOWN)).toEqual(['* admit pad=0 fence=(5,10) robot=0']);
     const admittedAtMs = pad.now;
@@ -51,7 +51,7 @@ describe('power', () => {
     ]);
   });
 
-  it('ends with the lease, with nobody saying anything', () => {
+  it('goes off when the lease expires, without any message', () => {
     const pad = ready(false).hear(0, enter(10)).step(contact(true));
     pad.outputs = [];
     expect(pad.wait(LAN.leaseMs - 1).take(SHOWN)).toEqual([]);
@@ -62,7 +62,7 @@ describe('power', () => {
     ]);
   });
 
-  it('goes on through renewals, each of which says when the lease ends now', () => {
+  it('stays on across renewals, each of which updates the expiry', () => {
     const pad = ready(false).hear(0, enter(10)).step(contact(true));
     pad.outputs = [];
     for (let attempt = 2; attempt < 9; attempt += 1) {
@@ -72,7 +72,7 @@ describe('power', () => {
     expect(pad.wait(LAN.leaseMs).take(/^power/)).toEqual(['power off']);
   });
 
-  it('is not granted anew by news that change nothing of the lease', () => {
+  it('is not granted again by inputs that leave the lease unchanged', () => {
     const pad = ready(false).hear(0, enter(10)).step(contact(true));
     pad.outputs = [];
     pad
@@ -83,7 +83,7 @@ describe('power', () => {
     expect(pad.take(/^power/)).toEqual([]);
   });
 
-  it('goes off before the ADMIT of the next robot leaves', () => {
+  it("goes off before the next robot's ADMIT is sent", () => {
     const pad = ready(false).hear(0, enter(10)).step(contact(true));
     pad.outputs = [];
     pad.step(contact(false)).step(contact(true));
@@ -99,12 +99,12 @@ describe('power', () => {
     expect(lines.slice(3)).toEqual([expect.stringMatching(/refuse.*reason=contact/)]);
   });
 
-  it('flows under a lease alone where there is no sensor', () => {
+  it('needs only a lease if the pad has no sensor', () => {
     const pad = ready(null).hear(0, enter(10));
     expect(pad.take(SHOWN)).toEqual(['* admit pad=0 fence=(5,10) robot=0', on(pad.now)]);
   });
 
-  it('does not flow while the pad has a fault, which is told once', () => {
+  it('stays off while the pad has a fault, which is reported once', () => {
     const pad = ready(false).hear(0, enter(10)).step(contact(true));
     pad.outputs = [];
     pad.step(contact(true, 'relay stuck')).step(contact(true, 'relay stuck'));
@@ -112,7 +112,7 @@ describe('power', () => {
     expect(pad.step(contact(true)).take(SHOWN)).toEqual([on(pad.now)]);
   });
 
-  it('is off after a stop, and stays off, whoever still renews', () => {
+  it('stays off after a stop, despite further renewals', () => {
     const pad = ready(false).hear(0, enter(10)).step(contact(true));
     pad.outputs = [];
     pad.step({ type: 'stop', reason: 'SIGTERM', now: false });
@@ -126,7 +126,7 @@ describe('power', () => {
 });
 
 describe('a pad with a fault', () => {
-  it('admits nobody until it is mended', () => {
+  it('admits no robot until the fault is fixed', () => {
     const pad = ready(false).step(contact(false, 'the relay is welded'));
     pad.outputs = [];
     expect(pad.hear(0, enter(10)).take(SHOWN)).toEqual([
@@ -136,7 +136,7 @@ describe('a pad with a fault', () => {
     expect(pad.take(SHOWN)).toEqual(['* admit pad=0 fence=(5,10) robot=0']);
   });
 
-  it('says so from its start on', () => {
+  it('reports a fault that is present at startup', () => {
     const pad = padActor(false, 'no board answers').wait(quarantineMs(LAN.leaseMs, LAN.drift));
     expect(pad.take(/alarm/)).toEqual(['* alarm reason=no board answers']);
     expect(pad.hear(0, enter(10)).take(/refuse pad/)).toEqual([
@@ -150,7 +150,7 @@ describe('a pad with a fault', () => {
   });
 });
 
-describe('an alarm of its board', () => {
+describe("an alarm from the pad's board", () => {
   it.each([
     ['charge', true, 1],
     ['top-up', true, 0],
@@ -165,7 +165,7 @@ describe('an alarm of its board', () => {
     expect(pad.take(/alarm/)).toHaveLength(times);
   });
 
-  it('is told once, and shown, and keeps nobody off', () => {
+  it('is reported once, appears in the state, and blocks no robot', () => {
     const pad = ready(false).step(contact(false, null, 'the feedback contact bounces'));
     pad.step(contact(false, null, 'the feedback contact bounces')).hear(0, enter(10));
     expect(pad.take(SHOWN)).toEqual([
@@ -198,7 +198,7 @@ describe('a lease without contact', () => {
     return pad.take(/alarm/)[0];
   }
 
-  it('becomes an alarm after two minutes, once, though nobody says a word just then', () => {
+  it('raises one alarm after two minutes, even if no message arrives at that time', () => {
     const pad = ready(false).hear(0, enter(10));
     renew(pad, CONTACT_TIMEOUT_MS - 1);
     expect(pad.take(/alarm/)).toEqual([]);
@@ -214,7 +214,7 @@ describe('a lease without contact', () => {
     expect(pad.take(/alarm/)).toEqual([]);
   });
 
-  it('is over when the robot comes, and counted anew when it drops off', () => {
+  it('clears its alarm on contact, and restarts the timeout when contact is lost', () => {
     const pad = ready(false).hear(0, enter(10));
     const attempt = renew(pad, CONTACT_TIMEOUT_MS - 10);
     pad.step(contact(true)).step(contact(false));
@@ -232,14 +232,14 @@ describe('a lease without contact', () => {
     expect(pad.wait(1001).role.describe()).toMatchObject({ alarmCode: 'robot-not-docked' });
   });
 
-  it('is not counted from one robot to the next', () => {
+  it('restarts the timeout for each robot', () => {
     const pad = ready(false).hear(0, enter(10));
     renew(pad, CONTACT_TIMEOUT_MS - 10);
     pad.hear(1, { ...enter(12), released: fence(5, 10) } as Message);
     expect(pad.wait(1000).take(/alarm/)).toEqual([]);
   });
 
-  it('is reported once beside a fault', () => {
+  it('is reported once alongside a fault', () => {
     const pad = ready(false).hear(0, enter(10));
     renew(pad, CONTACT_TIMEOUT_MS - 1);
     pad.step(contact(false, 'the relay is welded'));
@@ -251,7 +251,7 @@ describe('a lease without contact', () => {
     expect(pad.step(contact(false)).take(/alarm/)).toEqual([]);
   });
 
-  it('is nothing to a pad without a sensor', () => {
+  it('raises no alarm on a pad without a sensor', () => {
     const pad = ready(null).hear(0, enter(10));
     renew(pad, CONTACT_TIMEOUT_MS + 1000);
     expect(pad.take(/alarm/)).toEqual([]);
@@ -268,21 +268,21 @@ describe('something on the contacts without a lease', () => {
     expect(pad.take(SHOWN)).toEqual(['* admit pad=0 fence=(5,10) robot=0']);
   });
 
-  it('is noticed when it stood there at the start', () => {
+  it('is detected if it is already there at startup', () => {
     const pad = padActor(true);
     expect(pad.take(SHOWN)).toEqual([ALARM + OCCUPIED_WITHOUT_LEASE]);
     pad.wait(quarantineMs(LAN.leaseMs, LAN.drift)).hear(0, enter(10));
     expect(pad.take(/refuse pad/)).toEqual([expect.stringContaining('reason=contact')]);
   });
 
-  it('is nobody that was seen by the power that flowed, when that is off', () => {
+  it('is not inferred from a current reading once the power is off', () => {
     const pad = ready(null).hear(0, enter(10));
     pad.step({ type: 'pad-body', report: { ...contact(true).report, byPower: true } });
     pad.hear(0, { kind: 'exit', pad: 0, fence: fence(5, 10) });
     expect(pad.take(/alarm/)).toEqual([]);
   });
 
-  it('is told of again when it comes again', () => {
+  it('is reported again when it returns', () => {
     const pad = ready(false).step(contact(true)).step(contact(false)).step(contact(true));
     expect(pad.take(/alarm/)).toHaveLength(2);
   });
@@ -291,7 +291,7 @@ describe('something on the contacts without a lease', () => {
 describe('a command', () => {
   const release = { type: 'command', verb: 'release', ticket: 4 } as const;
 
-  it('is refused in plain words', () => {
+  it('is refused with a readable reason', () => {
     const pad = ready(null);
     pad.step({ type: 'command', verb: 'lead', ticket: 3 }).step(release);
     pad.step({ ...release, ticket: 5, pad: 1 });
@@ -304,7 +304,7 @@ describe('a command', () => {
     `);
   });
 
-  it('to release takes the power at once, and the lease at its end (S1)', () => {
+  it('to release cuts the power immediately, but lets the lease run out (S1)', () => {
     const pad = ready(true).step(contact(false)).hear(0, enter(10)).step(contact(true));
     expect(pad.role.describe()).toMatchObject({ phase: 'leased', power: true });
     pad.take();

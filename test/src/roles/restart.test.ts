@@ -82,7 +82,7 @@ test('a program that restarts with a kept charge is away only after a command to
 test.each([
   ['its lease ended while it was stopped', { leaveAtMs: 900 }],
   ['the machine has rebooted', { stoppedAtMs: 5000 }],
-])('a robot leaves at once if %s', (_, times) => {
+])('a robot leaves immediately if %s', (_, times) => {
   expect(start({ charge: { ...charge, ...times } }, DOCKED).take(LEAVE)).toHaveLength(1);
 });
 

@@ -6,27 +6,27 @@ import { RobotActor } from './stage.ts';
 const OFF_THE_PAD = { place: 'away', charging: null } as const;
 const lastPhase = (robot: RobotActor) => robot.take(/^phase/).at(-1);
 
-it('after its lease was not renewed', () => {
+it('a charge resumes after its lease was not renewed', () => {
   const robot = RobotActor.charging()
     .body({ batteryPercent: 70 })
     .wait(LAN.leaseMs - 100);
   expect(lastPhase(robot.body(OFF_THE_PAD))).toBe('phase requesting 70');
 });
 
-it('after its process was frozen beyond its lease', () => {
+it('a charge resumes after the process was frozen beyond its lease', () => {
   const robot = RobotActor.charging().body({ batteryPercent: 70 });
   robot.now += 10 * LAN.leaseMs;
   expect(lastPhase(robot.body({}).body(OFF_THE_PAD))).toBe('phase requesting 70');
 });
 
-it('after a restart on the pad, unless the battery is full', () => {
+it('a charge resumes after a restart on the pad, unless the battery is full', () => {
   const phases = [70, 90].map((batteryPercent) =>
     lastPhase(new RobotActor({ place: 'docked', batteryPercent }).body(OFF_THE_PAD)),
   );
   expect(phases).toEqual(['phase requesting 70', 'phase working 90']);
 });
 
-it('but not when an operator has put the robot on hold meanwhile', () => {
+it('a charge does not resume if an operator has put the robot on hold meanwhile', () => {
   const robot = RobotActor.charging()
     .body({ batteryPercent: 70 })
     .wait(LAN.leaseMs - 100);

@@ -26,7 +26,7 @@ function dock(robot: RobotActor, report: Partial<BodyReport> = {}): RobotActor {
 }
 
 describe('a battery below the critical level', () => {
-  it('while it waits: it calls, once, and is urgent', () => {
+  it('makes a waiting robot raise one alarm and send an urgent request', () => {
     const robot = new RobotActor({ batteryPercent: 30 });
     robot.take();
     robot.body({ batteryPercent: 11 }).body({ batteryPercent: 10 }).body({ batteryPercent: 8 });
@@ -40,7 +40,7 @@ describe('a battery below the critical level', () => {
     ]);
   });
 
-  it('while it is on hold: it parks and calls, and asks for nothing', () => {
+  it('makes a robot on hold park and raise an alarm, without requesting a pad', () => {
     const robot = new RobotActor({ batteryPercent: 12 }).command('hold');
     robot.take();
     robot.body({ batteryPercent: 10 }).body({ batteryPercent: 9 }).wait(5000);
@@ -58,7 +58,7 @@ describe('a battery below the critical level', () => {
     ]);
   });
 
-  it('is told of again when it comes again, and not for a percent more or less', () => {
+  it('is reported again when it recurs, but not for a change of one percent', () => {
     const robot = new RobotActor({ batteryPercent: 30 }).command('hold');
     for (const batteryPercent of [10, 11, 12, 10, 9]) robot.body({ batteryPercent });
     expect(robot.take(/alarm|phase/)).toHaveLength(4);
@@ -83,7 +83,7 @@ describe('a battery below the critical level', () => {
     expect(codes.includes('battery-critical')).toBe(!works);
   });
 
-  it('still brings it to the pad when it is admitted, and the call is over as it charges', () => {
+  it('still lets an admitted robot dock, and the alarm clears as it charges', () => {
     const robot = dock(new RobotActor({ batteryPercent: 8 }));
     expect(takeOwn(robot, SHOWN)).toEqual([
       'phase requesting 8',
@@ -100,7 +100,7 @@ describe('a battery below the critical level', () => {
     expect(robot.role.describe()).toMatchObject({ alarm: null });
   });
 
-  it('does not move it when it is told to stop', () => {
+  it('does not move a robot that was commanded to stop', () => {
     const robot = new RobotActor({ batteryPercent: 5 }).command('hold');
     robot.take();
     robot.step({ type: 'stop', reason: 'SIGTERM', now: false });
@@ -109,7 +109,7 @@ describe('a battery below the critical level', () => {
 });
 
 describe('a gauge that is lost', () => {
-  it('at work: it parks, tells it once, and asks for no pad', () => {
+  it('at work: the robot parks, reports it once, and requests no pad', () => {
     const robot = new RobotActor();
     robot.take();
     robot
@@ -128,7 +128,7 @@ describe('a gauge that is lost', () => {
     });
   });
 
-  it('at the start, too', () => {
+  it('at startup: the robot also parks', () => {
     expect(new RobotActor(LOST).take(/phase|body|alarm|request/)).toEqual([
       LOST_ALARM,
       'phase parked null',
@@ -186,7 +186,7 @@ describe('a gauge that is lost', () => {
     },
   );
 
-  it('that comes back: it goes on, and asks if it has to', () => {
+  it('and then recovers: the robot resumes, and requests a pad if necessary', () => {
     const robot = new RobotActor().body(LOST);
     robot.take();
     robot.body({ batteryPercent: 60, alarm: null });
@@ -197,7 +197,7 @@ describe('a gauge that is lost', () => {
     expect(robot.take()).toEqual(['phase requesting 20', 'body {"do":"wait","pad":0,"ahead":0}']);
   });
 
-  it('keeps a person from sending it to a pad', () => {
+  it('prevents an operator from sending the robot to a pad', () => {
     const robot = new RobotActor().body(LOST).command('charge');
     expect(robot.take(/reply|request/)).toMatchInlineSnapshot(`
       [
@@ -206,13 +206,13 @@ describe('a gauge that is lost', () => {
     `);
   });
 
-  it('is not one that has said nothing yet', () => {
+  it('is not assumed before the first reading', () => {
     expect(new RobotActor({ batteryPercent: null }).take(/phase|body/)).toEqual([]);
   });
 });
 
 describe('a pad that gives no charge', () => {
-  it('is left within a minute where a sensor tells, and tried again later', () => {
+  it('is left within a minute if a sensor detects that, and retried later', () => {
     const robot = dock(new RobotActor({ batteryPercent: 30 }), { charging: false });
     robot.take();
     robot.stay(MINUTE_MS - 10);
@@ -236,7 +236,7 @@ describe('a pad that gives no charge', () => {
     ]);
   });
 
-  it('is tried ever more rarely', () => {
+  it('is retried with a growing backoff', () => {
     const robot = new RobotActor({ batteryPercent: 30 });
     const waits: number[] = [];
     dock(robot, { charging: false });
@@ -269,7 +269,7 @@ describe('a pad that gives no charge', () => {
     expect(takeOwn(robot, /alarm/)).toEqual([ALARM + NO_GAIN]);
   });
 
-  it('is forgiven when it gives charge again', () => {
+  it('has its alarm cleared when it charges the robot again', () => {
     const robot = dock(new RobotActor({ batteryPercent: 30 }), { charging: false });
     robot.stay(MINUTE_MS + 10);
     robot.body({ place: 'leaving', charging: null }).body({ place: 'away' }).wait(MINUTE_MS);
@@ -281,7 +281,7 @@ describe('a pad that gives no charge', () => {
     expect(robot.role.describe()).toMatchObject({ alarm: null });
   });
 
-  it('may be asked for by a person all the same', () => {
+  it('can still be requested by an operator', () => {
     const robot = dock(new RobotActor({ batteryPercent: 30 }), { charging: false });
     robot.stay(MINUTE_MS + 10);
     robot.body({ place: 'leaving', charging: null }).body({ place: 'away' }).take();

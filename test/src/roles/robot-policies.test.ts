@@ -22,13 +22,13 @@ describe('a robot that waits', () => {
   const levels = (robot: RobotActor): string[] =>
     [25, 17, 9].flatMap((batteryPercent) => requests(robot.body({ batteryPercent })));
 
-  it('says so whenever it becomes more urgent, if its policy looks ahead', () => {
+  it('announces each rise in urgency if its policy is predictive', () => {
     const robot = waits('urgency');
     expect(requests(robot)).toEqual(['pad=0urgency=0']);
     expect(levels(robot)).toEqual(['pad=0urgency=1', 'pad=0urgency=2', 'pad=0urgency=3']);
   });
 
-  it('otherwise only when it is about to run empty, and by fifo never', () => {
+  it('otherwise announces only a nearly empty battery, and never under fifo', () => {
     const [byLevel, fifo] = [waits(), waits('fifo')];
     for (const robot of [byLevel, fifo]) expect(requests(robot)).toEqual(['pad=0urgency=0']);
     expect(levels(byLevel)).toEqual(['pad=0urgency=3']);
@@ -49,14 +49,14 @@ describe('a robot on the pad', () => {
     return robot;
   };
 
-  it('leaves with a little less while two wait, if its policy looks ahead', () => {
+  it('leaves slightly early while two robots wait, if its policy is predictive', () => {
     const robot = charging('urgency');
     // One more than a few, of four: a quarter of the way from 90 down to enough.
     expect(robot.body({ batteryPercent: 83 }).take(/phase/)).toEqual([]);
     expect(robot.body({ batteryPercent: 84 }).take(/phase/)).toEqual(['phase leaving 84']);
   });
 
-  it('otherwise charges as far as ever', () => {
+  it('charges to the usual target under other policies', () => {
     const robot = charging();
     expect(robot.body({ batteryPercent: 89 }).take(/phase/)).toEqual([]);
     expect(robot.body({ batteryPercent: 90 }).take(/phase/)).toEqual(['phase leaving 90']);
@@ -111,7 +111,7 @@ describe('a robot that would be served sooner at another pad', () => {
     ]);
   });
 
-  it('has asked in vain when both tokens come: the entry that was only asked for is over', () => {
+  it('abandons the entry that was not admitted if both tokens arrive', () => {
     const robot = comes(comes(second(), 1, []), 0, [1]);
     expect(robot.take(/> enter/)).toHaveLength(2);
     expect(admitted(robot, 1).take(/phase|> (token|exit)/)).toEqual([
@@ -122,7 +122,7 @@ describe('a robot that would be served sooner at another pad', () => {
     expect(admitted(robot, 0).take(/phase|body/)).toEqual([]);
   });
 
-  it('stands in no queue any more when it is held', () => {
+  it('leaves all queues when it is put on hold', () => {
     const robot = second().command('hold');
     expect(robot.take(/phase/)).toEqual(['phase working 30']);
     for (const pad of [0, 1])

@@ -64,14 +64,14 @@ function experienced(): RobotActor {
   return robot;
 }
 
-describe('a robot that knows what it draws', () => {
-  it('asks at its level when nobody else wants the pad', () => {
+describe('a robot that knows its consumption', () => {
+  it('requests at its threshold if no other robot wants the pad', () => {
     const robot = spend(experienced(), 89, 36, 1);
     expect(robot.take(/phase requesting/)).toEqual([]);
     expect(spend(robot, 35, 35, 1).take(/phase requesting/)).toEqual(['phase requesting 35']);
   });
 
-  it('asks earlier when the queue is long, works on meanwhile, and rests when it gets low', () => {
+  it('requests earlier if the queue is long, keeps working, and rests when low', () => {
     const robot = experienced();
     // Half an hour each; it never rested long enough to know that this draws less.
     occupy(robot);
@@ -88,7 +88,7 @@ describe('a robot that knows what it draws', () => {
     expect(spend(robot, 35, 34, 1).take(/^body/)).toEqual(['body {"do":"wait","pad":0,"ahead":2}']);
   });
 
-  it('works on while it is next, until it has just the time to come near', () => {
+  it('keeps working while it is next, until it has just enough time to approach', () => {
     const robot = spend(experienced(), 89, 60, 1);
     occupy(robot);
     spend(robot, 59, 50, 1);
@@ -113,7 +113,7 @@ describe('a robot that knows what it draws', () => {
     expect(robot.take(/^body/)).toEqual(['body {"do":"wait","pad":0,"ahead":1}']);
   });
 
-  it('goes to the pad at once when it is its turn before that', () => {
+  it('drives to the pad immediately if its turn comes earlier', () => {
     const robot = spend(experienced(), 89, 60, 1);
     occupy(robot);
     spend(robot, 59, 50, 1);
@@ -126,8 +126,8 @@ describe('a robot that knows what it draws', () => {
   });
 });
 
-describe('on the pad, beside another that waits', () => {
-  it('it gives way to one that is about to run empty, once it has enough itself', () => {
+describe('a robot on the pad while another waits', () => {
+  it('yields to a robot that is about to run empty, once it has enough charge', () => {
     const robot = RobotActor.charging().hear(1, asks(3));
     robot.body({ batteryPercent: 62 });
     expect(robot.take(/^(phase|body)/)).toEqual([]);
@@ -140,13 +140,13 @@ describe('on the pad, beside another that waits', () => {
     ]);
   });
 
-  it('it leaves as soon as it hears of that', () => {
+  it('leaves as soon as it hears that the other is about to run empty', () => {
     const robot = RobotActor.charging().body({ batteryPercent: 80 });
     expect(robot.hear(1, asks(2)).take()).toEqual([]);
     expect(robot.hear(2, asks(3)).take()).toEqual(['phase leaving 80', 'body {"do":"leave"}']);
   });
 
-  it('it stays for one that has been served', () => {
+  it('does not yield to a robot that has already been served', () => {
     const robot = RobotActor.charging().body({ batteryPercent: 80 });
     const { view } = (robot.role as unknown as { parts: Assembly }).parts.member.layers.pads[0]!;
     view.lastServed = [0, requestNumber(1, 1), 0];
@@ -154,7 +154,7 @@ describe('on the pad, beside another that waits', () => {
   });
 });
 
-describe('a turn in which it cannot dock', () => {
+describe('a turn in which the robot cannot dock', () => {
   /** Misses the contacts in all approaches of a turn. */
   function miss(robot: RobotActor): RobotActor {
     for (let time = 0; time < 3; time += 1)
@@ -162,7 +162,7 @@ describe('a turn in which it cannot dock', () => {
     return robot;
   }
 
-  it('is given up for those who wait, and asked for again behind them', () => {
+  it('is yielded to the waiting robots, and requested again behind them', () => {
     const robot = new RobotActor({ batteryPercent: 30 }).admit();
     robot.hear(1, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 });
     robot.take();
@@ -176,7 +176,7 @@ describe('a turn in which it cannot dock', () => {
     expect(miss(robot).take(/approach"/)).toHaveLength(2);
   });
 
-  it('is an alarm from the third in a row on, once, until it docks', () => {
+  it('raises one alarm at the third failure in a row, until the robot docks', () => {
     const alarms: number[] = [];
     const robot = new RobotActor({ batteryPercent: 30 }).admit();
     for (let turn = 1; turn <= 5; turn += 1) {
@@ -218,7 +218,7 @@ describe('a pad that is broken', () => {
   };
 
   it.each(['fault', 'contact'] as const)(
-    'is left for another one by all who wait for it, as soon as they hear of it: %s',
+    'makes all waiting robots switch pads as soon as they hear of the fault: %s',
     (reason) => {
       const robot = waiting().hear(3, { ...refusal(0, 1), reason });
       expect(robot.take(/> request|phase/)).toEqual([
@@ -229,12 +229,12 @@ describe('a pad that is broken', () => {
     },
   );
 
-  it('is not one that refuses for another reason', () => {
+  it('is not inferred from a refusal for another reason', () => {
     const robot = waiting().hear(3, { ...refusal(0, 1), reason: 'occupied' });
     expect(robot.take(/phase/)).toEqual([]);
   });
 
-  it('is waited for when the other one is broken, too', () => {
+  it('keeps its waiting robot if the other pad is also broken', () => {
     const robot = waiting().hear(4, refusal(1, 1)).hear(3, refusal(0, 1));
     expect(robot.take(/phase/)).toEqual([]);
     expect(new RobotActor({ batteryPercent: 30 }).hear(3, refusal(0, 1)).take(/phase/)).toEqual([
@@ -242,7 +242,7 @@ describe('a pad that is broken', () => {
     ]);
   });
 
-  it('is not asked for while that is known, and tried again after a while, or when it admits', () => {
+  it('is avoided, and retried after a delay or when it admits a robot', () => {
     const asked = (robot: RobotActor) => {
       robot.take();
       return robot.body({ batteryPercent: 30 }).take(/> request/)[0];
@@ -268,7 +268,7 @@ describe('a pad that is broken', () => {
     expect(lower).toBeLessThan(higher!);
   });
 
-  it('is left by a robot that a person has sent to a pad', () => {
+  it('makes a robot switch pads even after a charge command', () => {
     const robot = new RobotActor({}, 2).command('charge');
     robot.take();
     expect(robot.hear(3, refusal(0, 1)).take(/> request/)).toEqual([
@@ -278,7 +278,7 @@ describe('a pad that is broken', () => {
 });
 
 describe('a fault', () => {
-  it('is told, once for each reason', () => {
+  it('is reported once for each reason', () => {
     const robot = new RobotActor();
     robot.take();
     robot.body({ fault: 'the board does not answer' }).body({ fault: 'the board does not answer' });
@@ -300,7 +300,7 @@ describe('a fault', () => {
     expect(robot.body({ fault: 'the board does not answer' }).take(/alarm/)).toHaveLength(1);
   });
 
-  it('that lasts until somebody has looked is over with `resume`', () => {
+  it('that is latched is cleared by `resume`', () => {
     const robot = new RobotActor().body({ fault: 'lifted off the pad' });
     robot.take();
     expect(robot.command('resume').take()).toEqual([
@@ -310,7 +310,7 @@ describe('a fault', () => {
     expect(robot.body({ fault: null }).take()).toEqual(['phase working 80', 'body {"do":"work"}']);
   });
 
-  it('at the start keeps it from asking, and from driving off the pad before it can', () => {
+  it('at startup blocks requests, and delays undocking until the robot can drive', () => {
     const robot = new RobotActor({ place: 'docked', batteryPercent: 20, fault: 'no board' });
     expect(robot.take()).toEqual([
       '* alarm reason=no board',
@@ -328,7 +328,7 @@ describe('a fault', () => {
     ]);
   });
 
-  it('at the start that turns out to be off the pad says so', () => {
+  it('at startup is followed by an off-pad HELLO if the robot turns out to be away', () => {
     const robot = new RobotActor({ place: 'docked', batteryPercent: 80, fault: 'no board' });
     robot.take();
     robot.body({ place: 'away', fault: null });
@@ -339,7 +339,7 @@ describe('a fault', () => {
   });
 });
 
-it('what the body measures and what a person should know is shown', () => {
+it("the state shows the hardware's charging flag and alarm", () => {
   const robot = RobotActor.charging();
   robot.body({ charging: true, alarm: 'the left motor is hot' });
   expect(robot.take(/alarm/)).toEqual(['* alarm reason=the left motor is hot']);

@@ -7,7 +7,7 @@ import { RobotActor, UNDOCK_MS } from './stage.ts';
 const BELIEF = beliefMs(LAN.leaseMs, LAN.drift);
 
 describe('a turn on the pad', () => {
-  it('goes from work to work', () => {
+  it('starts and ends with the robot working', () => {
     const robot = new RobotActor();
     robot.body({ batteryPercent: 36 }).body({ batteryPercent: 35 });
     robot.hear(1, { kind: 'hold', pad: 0, fence: { epoch: 5, counter: 9 }, asking: [0] });
@@ -31,7 +31,7 @@ describe('a turn on the pad', () => {
     `);
   });
 
-  it('drives to the pad only with a lease, and says that it left only when it has (S1)', () => {
+  it('approaches only with a lease, and reports the exit only after leaving (S1)', () => {
     const robot = new RobotActor({ batteryPercent: 30 });
     robot.wait(1000);
     expect(robot.take(/approach/)).toEqual([]);
@@ -51,25 +51,25 @@ describe('a turn on the pad', () => {
     [18, 2],
     [10, 3],
     [0, 3],
-  ])('is asked for at %i %% with urgency %i', (batteryPercent, urgency) => {
+  ])('is requested at %i %% with urgency %i', (batteryPercent, urgency) => {
     const robot = new RobotActor({ batteryPercent });
     expect(robot.take(/> request/)[0]).toContain(`urgency=${urgency}`);
   });
 
-  it('is asked for again when the battery becomes critical, once', () => {
+  it('is requested once more when the battery becomes critical', () => {
     const robot = new RobotActor({ batteryPercent: 30 });
     robot.take();
     robot.body({ batteryPercent: 15 }).body({ batteryPercent: 10 }).body({ batteryPercent: 9 });
     expect(robot.take(/> request/)).toEqual([expect.stringContaining('urgency=3')]);
   });
 
-  it('is not asked for by a robot whose sensor gives no sense', () => {
+  it('is not requested without a battery reading', () => {
     expect(new RobotActor({ batteryPercent: null }).wait(5000).take(/request/)).toEqual([]);
   });
 });
 
 describe('a missed docking', () => {
-  it('is tried again twice, and then the turn is given up', () => {
+  it('is retried twice, and then the turn is given up', () => {
     const robot = new RobotActor({ batteryPercent: 30 }).admit();
     robot.take();
     for (let time = 0; time < 3; time += 1)
@@ -80,14 +80,14 @@ describe('a missed docking', () => {
     expect(robot.role.describe()).not.toMatchObject({ phase: 'approaching' });
   });
 
-  it('is no success while the body says that it is on its way', () => {
+  it('is not assumed while the hardware reports that it is approaching', () => {
     const robot = new RobotActor({ batteryPercent: 30 }).admit();
     robot.body({ place: 'approaching' }).take();
     robot.body({ batteryPercent: 29 }).body({ batteryPercent: 28 });
     expect(robot.take()).toEqual([]);
   });
 
-  it('of a robot that is pushed off the pad is tried again, too', () => {
+  it('is also retried if the robot is pushed off the pad', () => {
     const robot = RobotActor.charging();
     expect(robot.body({ place: 'away' }).take()).toEqual([
       'phase approaching 30',
@@ -97,7 +97,7 @@ describe('a missed docking', () => {
 });
 
 describe('a lease that is not renewed', () => {
-  it('makes the body leave early enough to be clear when it ends', () => {
+  it('makes the robot leave early enough to be clear when it expires', () => {
     const robot = RobotActor.charging();
     robot.wait(BELIEF - UNDOCK_MS - LAN.slotMs - 1);
     expect(robot.take()).toEqual([]);
@@ -109,7 +109,7 @@ describe('a lease that is not renewed', () => {
     expect(robot.take(/exit/)).toEqual(['* exit pad=0 fence=(5,11) reason=not-renewed']);
   });
 
-  it('makes a body leave earlier that says it takes longer', () => {
+  it('makes the robot leave earlier if its hardware reports needing longer', () => {
     const leaveMs = UNDOCK_MS + 300;
     const robot = RobotActor.charging({ leaveMs });
     robot.wait(BELIEF - leaveMs - LAN.slotMs - 1);
@@ -117,7 +117,7 @@ describe('a lease that is not renewed', () => {
     expect(robot.wait(1).take()).toEqual(['phase leaving 30', 'body {"do":"leave"}']);
   });
 
-  it('ends while the body is still there: it keeps leaving, and releases nothing then', () => {
+  it('expires with the robot on the pad, which keeps leaving and releases nothing', () => {
     const robot = RobotActor.charging();
     robot.wait(BELIEF + 100);
     expect(robot.take(/phase|body|\* exit/)).toEqual([
@@ -133,14 +133,14 @@ describe('a lease that is not renewed', () => {
     ]);
   });
 
-  it('is found over when a frozen process thaws, before its body is believed (S1)', () => {
+  it('expires when a frozen process resumes, before hardware reports count (S1)', () => {
     const robot = RobotActor.charging();
     robot.now += 60_000;
     robot.body({ batteryPercent: 60 });
     expect(robot.take()).toEqual(['phase leaving 30', 'body {"do":"leave"}']);
   });
 
-  it('that is renewed in time keeps it there', () => {
+  it('keeps the robot on the pad if a renewal does arrive in time', () => {
     const robot = RobotActor.charging();
     for (let third = 0; third < 30; third += 1) {
       robot.wait(LAN.leaseMs / 3);
@@ -150,7 +150,7 @@ describe('a lease that is not renewed', () => {
   });
 });
 
-describe('a word of the body that is older than its way to the pad', () => {
+describe('a hardware report that predates the approach', () => {
   /** The host is slow: what it hears now was said before it told the body to drive. */
   function misled(): RobotActor {
     const robot = new RobotActor({ batteryPercent: 30 }).admit();
@@ -158,7 +158,7 @@ describe('a word of the body that is older than its way to the pad', () => {
     return robot.command('hold').command('release');
   }
 
-  it('does not free the pad that the body is about to reach', () => {
+  it('does not release the pad that the robot is about to reach', () => {
     const robot = misled();
     expect(robot.take(/^body|exit/)).toEqual(['body {"do":"leave"}']);
     for (const place of ['approaching', 'docked', 'leaving'] as const) robot.body({ place });
@@ -169,7 +169,7 @@ describe('a word of the body that is older than its way to the pad', () => {
     ]);
   });
 
-  it('counts once the body must have left, whatever it did', () => {
+  it('is accepted once the robot must have left in any case', () => {
     const robot = misled();
     robot.take();
     expect(robot.wait(LAN.leaseMs).take(/^(body|phase)/)).toEqual([
@@ -178,7 +178,7 @@ describe('a word of the body that is older than its way to the pad', () => {
     ]);
   });
 
-  it('does not free it after a fault either', () => {
+  it('does not release the pad after a fault either', () => {
     const robot = new RobotActor({ batteryPercent: 30 }).admit().body({ fault: 'no answer' });
     robot.take();
     expect(robot.body({ fault: null }).take(/^body|exit/)).toEqual(['body {"do":"leave"}']);
@@ -186,7 +186,7 @@ describe('a word of the body that is older than its way to the pad', () => {
     expect(robot.body({ place: 'away' }).take(/\* exit/)).toHaveLength(1);
   });
 
-  it('is waited for once, also by a robot that can not drive', () => {
+  it('times out only once, even if the robot cannot drive', () => {
     const robot = misled()
       .body({ fault: 'the motors do not answer' })
       .wait(2 * LAN.leaseMs);
@@ -195,7 +195,7 @@ describe('a word of the body that is older than its way to the pad', () => {
 });
 
 describe('a fault', () => {
-  it('stops the motors; away from the pad the turn is given up', () => {
+  it('stops the motors, and gives up the turn if the robot is away from the pad', () => {
     const robot = new RobotActor({ batteryPercent: 30 }).admit();
     robot.take();
     robot.body({ place: 'approaching' }).body({ place: 'away', fault: 'wheel' });
@@ -209,7 +209,7 @@ describe('a fault', () => {
     expect(robot.take().slice(0, 2)).toEqual(['phase working 30', 'body {"do":"work"}']);
   });
 
-  it('on the pad keeps the lease while it can, for the body is in the way', () => {
+  it('on the pad keeps the lease as long as possible, because the robot blocks it', () => {
     const robot = RobotActor.charging();
     robot.body({ fault: 'wheel' });
     expect(robot.take(/phase|body|exit/)).toEqual(['phase fault 30', 'body {"do":"stop"}']);
@@ -219,7 +219,7 @@ describe('a fault', () => {
     expect(robot.take()).toEqual(['phase charging 30', 'body {"do":"stop"}']);
   });
 
-  it('while it waits takes it out of the queue', () => {
+  it('removes a waiting robot from the queue', () => {
     const robot = new RobotActor({ batteryPercent: 30 });
     robot.body({ fault: 'wheel' }).take();
     expect(() => robot.admit()).toThrow('no ENTER');
@@ -228,7 +228,7 @@ describe('a fault', () => {
 });
 
 describe('a command', () => {
-  it('charge makes it ask with a full enough battery, and is refused with a full one', () => {
+  it('charge requests a pad above the threshold, but is refused with a full battery', () => {
     const robot = new RobotActor().command('charge', 7);
     expect(robot.take()).toEqual([
       'reply 7 ok',
@@ -250,12 +250,12 @@ describe('a command', () => {
     `);
   });
 
-  it('charge, given twice, is carried out once; on hold, too', () => {
+  it('charge runs only once if it is sent twice, also on hold', () => {
     const robot = new RobotActor().command('hold').command('charge').command('charge');
     expect(robot.role.describe()).toMatchObject({ phase: 'requesting' });
   });
 
-  it('charge is not called carried out when it is dropped', () => {
+  it('charge does not report success if it is dropped', () => {
     const robot = RobotActor.charging().command('release', 2);
     robot.body({ place: 'leaving' }).take();
     const [reply] = robot.command('charge', 3).take(/reply/);
@@ -264,7 +264,7 @@ describe('a command', () => {
     expect(asks || reply !== 'reply 3 ok').toBe(true);
   });
 
-  it('release makes it leave the pad, and is refused elsewhere', () => {
+  it('release makes the robot leave the pad, and is refused elsewhere', () => {
     expect(RobotActor.charging().command('release').take()).toEqual([
       'phase leaving 30',
       'body {"do":"leave"}',
@@ -300,7 +300,7 @@ describe('a command', () => {
     }
   });
 
-  it('hold gives up a wait, and keeps it from asking until resume', () => {
+  it('hold withdraws a request, and blocks new ones until resume', () => {
     const robot = new RobotActor({ batteryPercent: 30 });
     robot.take();
     expect(robot.command('hold').take(/phase|reply/)).toEqual(['reply 1 ok', 'phase working 30']);
@@ -312,7 +312,7 @@ describe('a command', () => {
     ]);
   });
 
-  it('hold leaves a robot that is on the pad there', () => {
+  it('hold does not move a robot off the pad', () => {
     expect(RobotActor.charging().command('hold').take()).toEqual(['reply 1 ok']);
   });
 });
@@ -320,19 +320,19 @@ describe('a command', () => {
 describe('a stop', () => {
   const stop = { type: 'stop' as const, reason: 'SIGTERM', now: false };
 
-  it('away from the pad is done at once', () => {
+  it('completes immediately away from the pad', () => {
     const robot = new RobotActor();
     robot.take();
     expect(robot.step(stop).take(/finished|stop/)).toEqual(['* stop reason=SIGTERM', 'finished']);
   });
 
-  it('while it waits takes the request back', () => {
+  it('withdraws the request of a waiting robot', () => {
     const robot = new RobotActor({ batteryPercent: 30 });
     robot.take();
     expect(robot.step(stop).take(/finished|stop/)).toEqual(['* stop reason=SIGTERM', 'finished']);
   });
 
-  it('on the pad leaves first, releases, and is done then', () => {
+  it('on the pad completes after the robot has left and released it', () => {
     const robot = RobotActor.charging();
     expect(robot.step(stop).take()).toEqual(['phase leaving 30', 'body {"do":"leave"}']);
     expect(robot.body({ place: 'leaving' }).take()).toEqual([]);
@@ -344,7 +344,7 @@ describe('a stop', () => {
     ]);
   });
 
-  it('that is forced releases nothing of a pad that the body stands on (S1)', () => {
+  it('that is forced does not release a pad that the robot is still on (S1)', () => {
     const robot = RobotActor.charging();
     robot.step(stop).take();
     robot.step({ ...stop, now: true });
@@ -373,7 +373,7 @@ describe('a stop', () => {
 });
 
 describe('a restart on the pad', () => {
-  it('leaves it first, without a lease, and then says that it is off', () => {
+  it('makes the robot leave without a lease, and then announce that it is off', () => {
     const robot = new RobotActor({ place: 'docked', batteryPercent: 30 });
     expect(robot.take()).toEqual(['phase leaving 30', 'body {"do":"leave"}']);
     robot.wait(100);
@@ -388,7 +388,7 @@ describe('a restart on the pad', () => {
     ]);
   });
 
-  it('says before that it may still be there', () => {
+  it('first announces that the robot may still be on the pad', () => {
     const robot = new RobotActor({ place: 'docked' });
     expect(robot.take(/hello/)).toEqual([expect.stringContaining('offPad=false')]);
     expect(new RobotActor().take(/hello/)).toEqual([expect.stringContaining('offPad=true')]);

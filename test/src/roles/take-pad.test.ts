@@ -25,11 +25,11 @@ function led(member: Member, by: number): Member {
 }
 
 describe('a pad that robots guard', () => {
-  it('is taken by the leader', () => {
+  it('can be released by the leader', () => {
     expect(whyNotTakePad(led(member(), 1), 0)).toBeNull();
   });
 
-  it('is not taken by another, which says who leads', () => {
+  it('cannot be released by a follower, which names the leader', () => {
     expect(whyNotTakePad(led(member(), 2), 0)).toMatchInlineSnapshot(
       `"r2 does not lead the zone; send the command to r3"`,
     );
@@ -38,18 +38,18 @@ describe('a pad that robots guard', () => {
     );
   });
 
-  it('is not called free while a robot announces that it blocks it', () => {
+  it('is not reported as free while a robot announces that it blocks it', () => {
     const blocked = Actor.ready(1, { guard: 'robots' }).hear(0, { kind: 'present', pads: [0] });
     expect(whyNotTakePad(led(blocked.member, 1), 0)).toMatch(/^r1 .* switch it off/);
   });
 
-  it('is not taken while it is free', () => {
+  it('cannot be released while it is free', () => {
     const free = Actor.ready(1, { guard: 'robots' }).member;
     expect(whyNotTakePad(led(free, 1), 0)).toMatchInlineSnapshot(`"p1 is already free"`);
   });
 });
 
-it('a pad with a controller is not taken by a robot', () => {
+it('a robot cannot force the release of a pad with a controller', () => {
   const reason = whyNotTakePad(led(member({ guard: 'controller' }), 1), 0);
   expect(reason).toMatchInlineSnapshot(`"p1 has a pad controller; send the command to p1"`);
   const robot = RobotActor.charging();
@@ -58,7 +58,7 @@ it('a pad with a controller is not taken by a robot', () => {
   expect(robot.take()).toEqual([`reply 3 ${reason}`]);
 });
 
-it('a robot that is told to go drives off, and asks again', () => {
+it('a robot whose lease is revoked undocks, and requests again', () => {
   const robot = RobotActor.charging();
   robot.hear(3, {
     kind: 'refuse',

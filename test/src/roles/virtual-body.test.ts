@@ -49,7 +49,7 @@ describe.each([1, 600])('at %i times the speed', (speed) => {
     expect(body.undockMs).toBe(virtualUndockMs(speed));
   });
 
-  it('draws a tenth at rest', () => {
+  it('draws a tenth of the power at rest', () => {
     const body = at(speed, 60);
     body.command({ do: 'wait', pad: 0, ahead: 1 }, 0);
     expect(body.report((90 * MINUTE) / speed).batteryPercent).toBe(54);
@@ -66,7 +66,7 @@ describe('behind a corridor', () => {
   };
   const isAway = (body: VirtualBody, ms: number) => body.report(ms).place === 'away';
 
-  it('is off the contacts long before it is out', () => {
+  it('leaves the contacts long before it leaves the corridor', () => {
     const body = docked();
     body.command({ do: 'leave' }, 4000);
     expect(body.isOnContacts(4040)).toBe(true);
@@ -76,7 +76,7 @@ describe('behind a corridor', () => {
     expect(body.undockMs).toBe(1050);
   });
 
-  it('takes as long out of it as it had driven in', () => {
+  it('takes as long to drive out as it spent driving in', () => {
     const before = docked();
     before.command({ do: 'leave' }, 1900);
     expect(before.report(1900).place).toBe('away');
@@ -87,7 +87,7 @@ describe('behind a corridor', () => {
     expect(whenMs(inside, 2300, isAway)).toBeCloseTo(2600, 1);
   });
 
-  it('stands where it has stopped, and drives out from there', () => {
+  it('stays where it stopped, and drives out from there', () => {
     const body = docked();
     body.command({ do: 'leave' }, 4000);
     body.command({ do: 'stop' }, 4040);
@@ -111,7 +111,7 @@ describe('a virtual body', () => {
   );
   const script = fc.array(fc.tuple(commands, fc.nat({ max: 40_000 })), { maxLength: 12 });
 
-  it('shows the same until it said that it would change, and something else then', () => {
+  it('changes its report exactly at the time that it predicted', () => {
     // On the pad the next percent came a rounding too early.
     const charging: [[BodyCommand, number][], number] = [
       [
@@ -165,7 +165,7 @@ describe('a virtual body', () => {
     expect(body.report(900 * MINUTE)).toMatchObject({ place: 'docked', batteryPercent: 100 });
   });
 
-  it('comes near while it waits, and goes away again with its work', () => {
+  it('moves toward the pad while waiting, and away again while working', () => {
     const pace = { ...USUAL_PACE, driveMs: 120_000, nearMs: 10_000 };
     const levels = { speed: 1, batteryPercent: 50, requestBelow: 35, chargeTo: 90, pace };
     const docksAfterMs = (before: readonly [BodyCommand, forMs: number][]) => {
@@ -191,7 +191,7 @@ describe('a virtual body', () => {
     ).toBeCloseTo(30_000, 1);
   });
 
-  it('turns round when it is told to on its way', () => {
+  it('turns back on command during an approach', () => {
     const body = at(1, 50);
     body.command({ do: 'approach', pad: 0 }, 0);
     body.command({ do: 'leave' }, 1000);
@@ -199,7 +199,7 @@ describe('a virtual body', () => {
     expect(body.report(60_000).place).toBe('away');
   });
 
-  it('takes no longer to leave when it is told twice', () => {
+  it('takes no longer to leave if the command is repeated', () => {
     const body = at(1, 50);
     body.command({ do: 'approach', pad: 0 }, 0);
     body.report(30_000);
@@ -208,7 +208,7 @@ describe('a virtual body', () => {
     expect(body.report(40_500).place).toBe('away');
   });
 
-  it('leaves also when it was stopped in between', () => {
+  it('leaves even if it was stopped in between', () => {
     const body = at(1, 50);
     body.command({ do: 'approach', pad: 0 }, 0);
     body.report(30_000);
@@ -219,7 +219,7 @@ describe('a virtual body', () => {
     expect(body.report(90_500).place).toBe('away');
   });
 
-  it('on a pad that gives no charge draws what it draws at rest, until it does', () => {
+  it('discharges at its resting rate until the pad supplies current', () => {
     const body = at(1, 50);
     body.command({ do: 'approach', pad: 0 }, 0);
     body.setPower(false, 30_000);
@@ -229,7 +229,7 @@ describe('a virtual body', () => {
     expect(body.report(30_000 + 96 * MINUTE).batteryPercent).toBe(55);
   });
 
-  it('tells whether charge flows where it can measure that', () => {
+  it('reports whether it is charging if it can measure that', () => {
     const levels = { speed: 1, batteryPercent: 50, requestBelow: 35, chargeTo: 90 };
     const body = new VirtualBody({ ...levels, measures: true }, 0);
     const blind = new VirtualBody(levels, 0);

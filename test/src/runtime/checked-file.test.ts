@@ -37,12 +37,12 @@ const write = (known: Format, value: object) => encodeChecked(nodeCrypto, known,
 describe('a format with a new version', () => {
   const first = write(format(1, 1), { starts: 7 });
 
-  it('is read upwards from any version before', () => {
+  it('is migrated from any earlier version', () => {
     expect(read(format(2, 2), first)).toEqual({ state: 'intact', value: { boots: 7 } });
     expect(read(format(3, 3), first)).toEqual({ state: 'intact', value: { boots: { count: 7 } } });
   });
 
-  it('is written as the release before reads it, until that has learned the new one', () => {
+  it('is written in the old version until the previous release can read the new one', () => {
     // It brings version 2, and a guard may go back from it.
     const bringing = write(format(2, 1), { boots: 8 });
     expect(read(format(1, 1), bringing)).toEqual({ state: 'intact', value: { starts: 8 } });
@@ -54,7 +54,7 @@ describe('a format with a new version', () => {
     );
   });
 
-  it('is no damage to whoever does not know it', () => {
+  it('is not treated as damaged by a release that does not know it', () => {
     const loaded = read(format(1, 1), write(format(2, 2), { boots: 9 }));
     expect(loaded.state).toBe('newer');
     expect(loaded).toMatchInlineSnapshot(`
@@ -81,7 +81,7 @@ describe('a state whose checksum fits', () => {
     return loaded.state === 'intact' ? 'intact' : `${loaded.state}: ${loaded.reason}`;
   };
 
-  it('may have more in it than this version knows', () => {
+  it('may contain fields that this version does not know', () => {
     expect(look({ ...durable, mood: 'fine' })).toBe('intact');
   });
 

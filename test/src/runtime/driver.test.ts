@@ -155,7 +155,7 @@ describe('a boot', () => {
     expect(rig.take()).toEqual(['sent 1 boot 1', 'sent 2 boot 1', 'sent 3 boot 1']);
   });
 
-  it('that follows in the same life is on disk, too, whatever waited for the one before', async () => {
+  it('that changes without a restart is also saved before any waiting frame uses it', async () => {
     const rig = await DriverRig.started();
     rig.tick(persist(1, 7), send(7, { durable: true }), persist(9, 7), { do: 'reboot', boot: 9 });
     rig.saves[1]!.resolve();
@@ -168,8 +168,8 @@ describe('a boot', () => {
   });
 });
 
-describe('a promise', () => {
-  it('waits for every state that was given out before it', async () => {
+describe('a durable message', () => {
+  it('waits until every earlier state is saved', async () => {
     const rig = await DriverRig.started();
     rig.tick(persist(1, 4), send(4, { durable: true }), send(5), persist(1, 6));
     rig.tick(send(6, { durable: true }));
@@ -182,12 +182,12 @@ describe('a promise', () => {
     expect(rig.take()).toEqual(['sent 6 boot 1']);
   });
 
-  it('needs no save when none is under way', async () => {
+  it('does not wait if no save is in progress', async () => {
     const rig = await DriverRig.started();
     expect(rig.tick(send(4, { durable: true })).take()).toEqual(['sent 4 boot 1']);
   });
 
-  it('is never sent when its save failed, until a later state is safe', async () => {
+  it('is withheld after a failed save until a later state is saved', async () => {
     const rig = await DriverRig.started();
     rig.tick(persist(1, 4), send(4, { durable: true }));
     rig.saves[1]!.reject();
@@ -201,7 +201,7 @@ describe('a promise', () => {
     expect(rig.take()).toEqual(['save boot 1 epoch 6', 'sent 4 boot 1']);
   });
 
-  it('comes back to its own sender when it is safe, as others hear it', async () => {
+  it('is looped back to its sender only after the save', async () => {
     const rig = await DriverRig.started();
     rig.tick(persist(1, 4), send(4, { durable: true, self: true }));
     expect(rig.role.heard.filter((input) => input.type === 'message')).toEqual([]);
@@ -217,14 +217,14 @@ describe('a promise', () => {
     });
   });
 
-  it('to itself alone is not on air', async () => {
+  it('that is only for its sender is not transmitted', async () => {
     const rig = await DriverRig.started();
     rig.tick(send(4, { air: false, self: true }));
     expect(rig.take()).toEqual([]);
     expect(rig.role.heard.at(-1)).toMatchObject({ message: claim(4) });
   });
 
-  it('waits among a bounded number of others: a slow disk costs the oldest', async () => {
+  it('waits in a bounded queue, which drops the oldest if the disk is slow', async () => {
     const rig = await DriverRig.started();
     rig.tick(persist(1, 4));
     for (let epoch = 0; epoch < 1000; epoch += 1) rig.tick(send(epoch, { durable: true }));
@@ -250,7 +250,7 @@ describe('a promise', () => {
 });
 
 describe('inputs', () => {
-  it('before the start are not heard, and commands are answered', () => {
+  it('are ignored before the start, but commands get a reply', () => {
     const rig = new DriverRig();
     rig.driver.feed({ type: 'tick' });
     rig.driver.feed({ type: 'command', verb: 'hold', ticket: 3 });
@@ -263,7 +263,7 @@ describe('inputs', () => {
     `);
   });
 
-  it('that come while outputs are carried out wait until all of them are', async () => {
+  it('that arrive while outputs are executing wait until all have finished', async () => {
     const rig = await DriverRig.started();
     // A radio that hands a frame of somebody else back from within `send`.
     const other = new Link(ours, 1);
@@ -280,7 +280,7 @@ describe('inputs', () => {
     expect(rig.role.heard.at(-1)).toMatchObject({ type: 'message', from: 1 });
   });
 
-  it('are taken in the order in which they came, own messages among them', async () => {
+  it('are processed in arrival order, including loopback messages', async () => {
     const rig = await DriverRig.started();
     rig.role.next(send(1, { self: true }), send(2, { self: true }));
     rig.driver.feed({ type: 'tick' });
@@ -290,7 +290,7 @@ describe('inputs', () => {
     expect(epochs).toEqual([1, 2]);
   });
 
-  it('set the alarm once each, to what the role wants then', async () => {
+  it("each set the timer once, to the role's next deadline", async () => {
     const rig = await DriverRig.started();
     rig.deadlines.length = 0;
     rig.role.deadlineMs = 250;
@@ -337,7 +337,7 @@ describe('outputs', () => {
     ]);
   });
 
-  it('that fit no frame are counted, and the others go on', async () => {
+  it('that do not fit a frame are counted, and the others still execute', async () => {
     const rig = await DriverRig.started();
     const asking = Array.from({ length: 200 }, () => 40);
     const hold: Message = { kind: 'hold', pad: 0, fence: { epoch: 1, counter: 1 }, asking };
@@ -346,7 +346,7 @@ describe('outputs', () => {
     expect(rig.driver.counts.dropped).toEqual({ oversized: 1 });
   });
 
-  it('stop in order, to start anew, before a boot runs out of sequence numbers', async () => {
+  it('trigger a graceful restart before a boot runs out of sequence numbers', async () => {
     const rig = await DriverRig.started();
     (rig.link as unknown as { sequence: number }).sequence = 0xffffff - 0xffff;
     rig.tick(send(2));
@@ -356,7 +356,7 @@ describe('outputs', () => {
     expect(rig.role.heard.filter((input) => input.type === 'stop')).toHaveLength(1);
   });
 
-  it('tells of whom it hears, once that is no recording', () => {
+  it('report a peer as heard only if its frame cannot be a replay', () => {
     const rig = new DriverRig();
     const said = (sequence: number) => ours.seal({ source: 1, boot: 3, sequence }, claim(4))!;
     rig.role.next(persist(1));

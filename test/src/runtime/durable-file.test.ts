@@ -42,7 +42,7 @@ const EXAMPLE: Durable = {
 const FILE = encodeDurable(nodeCrypto, EXAMPLE);
 
 describe('a state file', () => {
-  it('brings back what was saved', () => {
+  it('returns what was saved', () => {
     fc.assert(
       fc.property(durables, (durable) => {
         const loaded = decodeDurable(nodeCrypto, encodeDurable(nodeCrypto, durable));
@@ -51,14 +51,14 @@ describe('a state file', () => {
     );
   });
 
-  it('can be read by a person', () => {
+  it('is human-readable', () => {
     const lines = Buffer.from(FILE).toString().split('\n');
     expect(lines[0]).toMatch(/^roost-state 1 [0-9a-f]{64}$/);
     expect(JSON.parse(lines[1]!)).toEqual(EXAMPLE);
     expect(lines.slice(2)).toEqual(['']);
   });
 
-  it('is damaged by a change of any one byte, to anything', () => {
+  it('is detected as damaged after any change to a single byte', () => {
     for (let at = 0; at < FILE.length; at += 1)
       for (const value of [0, 0x0a, 0x20, 0x30, 0xff, FILE[at]! ^ 1, FILE[at]! ^ 0x80]) {
         if (value === FILE[at]) continue;
@@ -68,21 +68,21 @@ describe('a state file', () => {
       }
   });
 
-  it('is damaged when it is cut at any byte', () => {
+  it('is detected as damaged if it is truncated at any byte', () => {
     for (let length = 0; length < FILE.length; length += 1)
       expect(decodeDurable(nodeCrypto, FILE.subarray(0, length))).toMatchObject({
         state: 'damaged',
       });
   });
 
-  it('is damaged when there is more after it', () => {
+  it('is detected as damaged if it has trailing data', () => {
     for (const more of ['x', ' ', '{}', '\n', '\nx'])
       expect(decodeDurable(nodeCrypto, Buffer.concat([FILE, Buffer.from(more)]))).toMatchObject({
         state: 'damaged',
       });
   });
 
-  it('says what is wrong with it', () => {
+  it('that is damaged is reported with the reason', () => {
     const reasonOf = (text: string) => {
       const loaded = decodeDurable(nodeCrypto, Buffer.from(text));
       return loaded.state === 'intact' ? null : loaded.reason;
@@ -95,7 +95,7 @@ describe('a state file', () => {
     expect(reasonOf('roost-state 1 abc\n{}\n')).toMatchInlineSnapshot(`"checksum mismatch"`);
   });
 
-  it('never throws, whatever it holds', () => {
+  it('is parsed without throwing, whatever it contains', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), fc.nat({ max: 200 }), (bytes, keep) => {
         const mixed = Buffer.concat([FILE.subarray(0, keep), bytes]);

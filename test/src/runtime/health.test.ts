@@ -36,7 +36,7 @@ function make() {
 }
 
 describe('retries', () => {
-  it('are ENTERs of one entry that follow one without an answer', () => {
+  it('include ENTERs that follow an unanswered ENTER of the same entry', () => {
     const { health } = make();
     health.sent(enter(1), 0);
     health.sent(enter(2), 60);
@@ -51,7 +51,7 @@ describe('retries', () => {
     expect(health.report(800).retries).toBe(2);
   });
 
-  it('do not count where a refusal has answered', () => {
+  it('exclude attempts that follow a refusal', () => {
     const { health } = make();
     health.sent(enter(1), 0);
     const { kind: _, leaseMs: __, ...answer } = admit(1);
@@ -63,7 +63,7 @@ describe('retries', () => {
     expect(health.report(60).retries).toBe(0);
   });
 
-  it('are REQUESTs under the same number, and TOKENs under the same fence', () => {
+  it('include REQUESTs with the same number, and TOKENs with the same fence', () => {
     const { health } = make();
     for (const n of [1, 1, 1, 2]) health.sent(request(n), 0);
     expect(health.report(0).retries).toBe(2);
@@ -81,7 +81,7 @@ describe('retries', () => {
     expect(health.report(0).retries).toBe(3);
   });
 
-  it('of others are none of ours', () => {
+  it('of other members are not counted', () => {
     const { health } = make();
     for (const n of [1, 1]) health.heard(request(n), 0);
     expect(health.report(0).retries).toBe(0);
@@ -89,7 +89,7 @@ describe('retries', () => {
 });
 
 describe('a round trip', () => {
-  it('is from an attempt to the first admission of that attempt', () => {
+  it('is measured from an attempt to its first admission', () => {
     const { health, roundTrips } = make();
     expect(health.report(0).roundTripMs).toBeNull();
     health.sent(enter(1), 0);
@@ -124,7 +124,7 @@ describe('a round trip', () => {
 });
 
 describe('the age of a token', () => {
-  it('starts anew only when its fence grows, whoever shows it', () => {
+  it('resets only when its fence increases, whichever member reports it', () => {
     const { health } = make();
     expect(health.report(50).tokenAgeMs).toEqual({});
     health.heard(hold(8), 100);
@@ -141,7 +141,7 @@ describe('the age of a token', () => {
     expect(health.report(700).tokenAgeMs).toEqual({ p1: 100, p2: 0 });
   });
 
-  it('goes on while only the end of the old one is known', () => {
+  it('keeps growing while the old token is void but no new one is known', () => {
     const { health } = make();
     health.heard(hold(8), 100);
     const pads = [{ fence: fence(5, 0), holder: null }];

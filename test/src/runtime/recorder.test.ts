@@ -112,7 +112,7 @@ function said(by: number, message: Message, boot = 1): { link: Link; bytes: Uint
 }
 
 describe('a record', () => {
-  it('of a life comes first, with all that the role was made of, and without a key', () => {
+  it("of the incarnation comes first, with all of the role's parameters but no key", () => {
     const rig = new RecorderRig().next([persist({ boot: 1 })]);
     rig.driver.drop('noise', 3);
     rig.driver.feed({ type: 'tick' });
@@ -140,7 +140,7 @@ describe('a record', () => {
     ]);
   });
 
-  it('of a frame names it, and says what became of it', () => {
+  it('of a frame has its name and its outcome', () => {
     const rig = RecorderRig.started();
     const { link, bytes } = said(1, claim(5));
     const frame = {
@@ -163,7 +163,7 @@ describe('a record', () => {
     ]);
   });
 
-  it('of a frame under the own name tells a twin from an echo', () => {
+  it("of a frame with the member's own ID is written for a duplicate, not an echo", () => {
     const rig = RecorderRig.started().tick(send(1));
     const duplicate = said(0, claim(9), 2);
     rig.take();
@@ -176,7 +176,7 @@ describe('a record', () => {
     expect(rig.heard.at(-1)).toMatchObject({ type: 'own-frame', boot: 2 });
   });
 
-  it('of each output stands after its input, in order', () => {
+  it('of each output follows its input, in order', () => {
     const rig = RecorderRig.started();
     rig.tick(
       send(3),
@@ -207,7 +207,7 @@ describe('a record', () => {
     ]);
   });
 
-  it('of state has what is new in it', () => {
+  it('of a state contains only the changes', () => {
     const rig = RecorderRig.started();
     const peer = { boot: 1, disk: 2, bootDisk: 0, otherBoot: 0 };
     const acceptor = { ceiling: { epoch: 1, counter: 2 }, leaseMs: 1, floorEpoch: 0 };
@@ -222,7 +222,7 @@ describe('a record', () => {
     ]);
   });
 
-  it('of a save that is done stands before the frames that waited for it', () => {
+  it('of a completed save precedes the frames that waited for it', () => {
     const rig = RecorderRig.started();
     rig.tick(persist({ boot: 1, epoch: 2 }), { ...send(2), durable: true } as RoleOutput);
     expect(rig.take().map(({ event }) => event)).toEqual(['timer', 'persist']);
@@ -233,7 +233,7 @@ describe('a record', () => {
     ]);
   });
 
-  it('of what the member says to itself is told as its own', () => {
+  it('of a loopback message is marked as `own`', () => {
     const rig = RecorderRig.started().tick(send(3, true, false));
     const own = { type: 'message', from: 0, boot: 1, sequence: 0, message: claim(3), proven: true };
     expect(rig.take()).toEqual([
@@ -242,7 +242,7 @@ describe('a record', () => {
     ]);
   });
 
-  it('of the end of a boot’s numbers is told as its own', () => {
+  it('of a stop for exhausted sequence numbers is marked as `own`', () => {
     const rig = RecorderRig.started();
     (rig.link as unknown as { sequence: number }).sequence = 0xffffff;
     rig.tick(send(2));
@@ -254,7 +254,7 @@ describe('a record', () => {
     ]);
   });
 
-  it('is none of those that are published', () => {
+  it('is distinct from the published events', () => {
     const rig = RecorderRig.started().tick(send(3), {
       do: 'event',
       event: { event: 'stop', reason: 'x' },
@@ -267,8 +267,8 @@ describe('a record', () => {
   });
 });
 
-describe('what comes in while outputs are carried out', () => {
-  it('waits until what the member said to itself is done, whatever it is', () => {
+describe('an input that arrives while outputs are executing', () => {
+  it('waits until loopback messages are processed, whatever its type', () => {
     const rig = RecorderRig.started();
     const { bytes } = said(1, claim(6));
     rig.link.prove(1, 1, 0);
@@ -295,7 +295,7 @@ describe('what comes in while outputs are carried out', () => {
     ]);
   });
 
-  it('is judged after them: who was proved by them is believed', () => {
+  it('is checked afterwards, so a peer that the outputs verify is trusted', () => {
     const rig = RecorderRig.started();
     rig.onDeed = () => rig.driver.hear(said(1, claim(6)).bytes);
     rig.tick(send(3), { do: 'prove', peer: 1, boot: 1, sequence: 0 });
@@ -303,7 +303,7 @@ describe('what comes in while outputs are carried out', () => {
     expect(events).toEqual(['timer', 'tx', 'prove', 'rx']);
   });
 
-  it('and its end stops what is left of them', () => {
+  it('cancels the remaining outputs if it closes the driver', () => {
     const rig = RecorderRig.started();
     rig.onDeed = () => rig.driver.close();
     rig.tick(send(3, true), send(4));
@@ -314,7 +314,7 @@ describe('what comes in while outputs are carried out', () => {
     expect(rig.take()).toEqual([]);
   });
 
-  it('and its end stops frames that waited for the disk', () => {
+  it('cancels frames that waited for the disk if it closes the driver', () => {
     const rig = RecorderRig.started();
     const waiting = { ...send(5), durable: true } as RoleOutput;
     rig.tick(persist({ boot: 1, epoch: 2 }), waiting, waiting).take();
@@ -324,7 +324,7 @@ describe('what comes in while outputs are carried out', () => {
   });
 });
 
-it('without frames, only events are told', () => {
+it('only events are recorded if frame tracing is off', () => {
   const rig = RecorderRig.started(false);
   rig.tick(send(3, true), persist({ boot: 1, epoch: 3 }), {
     do: 'event',

@@ -3,7 +3,7 @@ import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { newLedger } from '../../../src/protocol/index.ts';
 import { decodeSlotLedger, encodeSlotLedger } from '../../../src/runtime/slots-file.ts';
 
-it('a file of slots that a power cut has torn is damaged, and never read as an empty book', () => {
+it('a slots file torn by a power cut is reported as damaged, and never read as empty', () => {
   const book = newLedger(5);
   const bytes = encodeSlotLedger(nodeCrypto, book);
   expect(decodeSlotLedger(nodeCrypto, bytes)).toEqual({ state: 'intact', book });

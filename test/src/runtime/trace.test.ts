@@ -44,7 +44,7 @@ describe('a trace record', () => {
     });
   });
 
-  it('says until when a lease lasts on the host’s clock', () => {
+  it("gives a lease's expiry on the host's clock", () => {
     const entered = record({
       event: 'enter',
       pad: 0,
@@ -55,7 +55,7 @@ describe('a trace record', () => {
     expect(entered).not.toHaveProperty('untilMs');
   });
 
-  it('is of the pad where a pad speaks', () => {
+  it("from a pad has the pad's ID as its source", () => {
     const admitted = record(
       { event: 'admit', pad: 0, fence: { epoch: 1, counter: 2 }, robot: 1 },
       2,
@@ -63,12 +63,12 @@ describe('a trace record', () => {
     expect(admitted).toMatchObject({ from: 'p1', pad: 'p1', robot: 'bob' });
   });
 
-  it('calls the sender of a frame so, and leaves the own name alone', () => {
+  it('puts the sender of a frame in `sender`, and leaves `from` unchanged', () => {
     const heard = record({ event: 'drop', reason: 'replayed', kind: 'beat', bytes: 28, from: 3 });
     expect(heard).toMatchObject({ from: 'ada', sender: 'p2', kind: 'beat', bytes: 28 });
   });
 
-  it('keeps what is neither index nor time', () => {
+  it('keeps fields other than indices and times unchanged', () => {
     expect(
       record({ event: 'request', pad: 0, epoch: 4, number: [3, 12], urgency: 2 }),
     ).toMatchObject({ pad: 'p1', epoch: 4, number: [3, 12], urgency: 2 });
@@ -83,7 +83,7 @@ describe('a trace record', () => {
     expect(record({ event: 'suspect', member: 7 })).toMatchObject({ member: '#7' });
   });
 
-  it('survives JSON', () => {
+  it('round-trips through JSON', () => {
     const said = record({ event: 'exit', pad: 0, fence: { epoch: 1, counter: 2 }, reason: 'done' });
     expect(JSON.parse(JSON.stringify(said))).toEqual(said);
   });

@@ -60,7 +60,7 @@ describe('the examples of the paper and of its users', () => {
     expect(read(encoded)).toEqual({ frames: [plain.replaceAll(' ', '')], drops: [] });
   });
 
-  test('a frame that no reader would take is refused', () => {
+  test('a frame that no decoder would accept is rejected', () => {
     expect(() => encodeCobs(new Uint8Array(0))).toThrow(RangeError);
     expect(() => encodeCobs(new Uint8Array(257))).toThrow(/257/);
   });
@@ -78,7 +78,7 @@ describe('decoding is strict', () => {
     expect(drops).toEqual([['malformed', bytes(between).length]]);
   });
 
-  test('each frame has one encoding: what decodes, encodes to the same bytes', () => {
+  test('the encoding is canonical: a decoded frame encodes to the same bytes', () => {
     const between = fc.oneof(
       fc.uint8Array({ min: 1, minLength: 1, maxLength: 12 }),
       fc.uint8Array({ min: 1, max: 4, minLength: 1, maxLength: 12 }),
@@ -94,13 +94,13 @@ describe('decoding is strict', () => {
     );
   });
 
-  test('delimiters without anything between them are no frames and no drops', () => {
+  test('consecutive delimiters count as neither frames nor drops', () => {
     expect(read(new Uint8Array(5000))).toEqual({ frames: [], drops: [] });
   });
 });
 
-describe('any frames', () => {
-  test('come out as they went in, however the stream is cut', () => {
+describe('arbitrary frames', () => {
+  test('round-trip however the stream is split', () => {
     fc.assert(
       fc.property(
         fc.array(frame, { maxLength: 6 }),
@@ -119,7 +119,7 @@ describe('any frames', () => {
     );
   });
 
-  test('are without zeros between their ends, and within the cap', () => {
+  test('contain no zeros between their delimiters, and stay within the size limit', () => {
     fc.assert(
       fc.property(frame, (plain) => {
         const encoded = encodeCobs(plain);
@@ -131,7 +131,7 @@ describe('any frames', () => {
   });
 });
 
-describe('damage costs what it hits, and nothing else', () => {
+describe('corruption affects only the damaged frames', () => {
   /** One piece of the stream: a frame, possibly damaged, or noise between frames. */
   const flip = fc.record({ at: fc.nat(), value: fc.integer({ min: 1, max: 255 }) });
   const piece = fc.record({
@@ -144,7 +144,7 @@ describe('damage costs what it hits, and nothing else', () => {
     noise: fc.uint8Array({ maxLength: 20 }),
   });
 
-  test('every frame whose own bytes arrive is heard, in order, whatever happens to the others', () => {
+  test('every intact frame is received in order, whatever happens to the others', () => {
     fc.assert(
       fc.property(fc.array(piece, { minLength: 1, maxLength: 6 }), (pieces) => {
         const whole: string[] = [];
@@ -165,7 +165,7 @@ describe('damage costs what it hits, and nothing else', () => {
     );
   });
 
-  test('one byte that changes costs one frame of three', () => {
+  test('one corrupted byte loses one frame of three', () => {
     const frames = ['aa0011', 'bb0022', 'cc0033'].map(bytes);
     const stream = joined(frames.map(encodeCobs));
     for (let at = 0; at < stream.length; at++) {
@@ -178,7 +178,7 @@ describe('damage costs what it hits, and nothing else', () => {
 });
 
 describe('noise', () => {
-  test('without end takes no memory, and the next frame is heard', () => {
+  test('of any length does not grow the buffer, and the next frame is received', () => {
     const reader = new CobsReader();
     const heard: string[] = [];
     const drops: [string, number][] = [];
@@ -205,7 +205,7 @@ describe('noise', () => {
     expect(read(Uint8Array.of(0, ...stuffed, 0)).drops).toEqual([['oversized', 259]]);
   });
 
-  test('that fits, and is a byte longer than any frame when unstuffed, is no frame', () => {
+  test('that fits the buffer is dropped if it decodes to one byte over the limit', () => {
     // Two blocks that are not full: there is a zero between them.
     const block = [129, ...new Uint8Array(128).fill(7)];
     const stuffed = Uint8Array.of(0, ...block, ...block, 0);
@@ -213,7 +213,7 @@ describe('noise', () => {
     expect(read(stuffed)).toEqual({ frames: [], drops: [['oversized', 258]] });
   });
 
-  test('a reset forgets half a frame', () => {
+  test('a reset discards a partial frame', () => {
     const reader = new CobsReader();
     const heard: string[] = [];
     const push = (chunk: Uint8Array) =>
@@ -228,7 +228,7 @@ describe('noise', () => {
     expect(heard).toEqual(['22']);
   });
 
-  test('frames that were heard stay as they are while others come', () => {
+  test('received frames are not overwritten by later ones', () => {
     const reader = new CobsReader();
     const kept: Uint8Array[] = [];
     for (const value of [1, 2, 3])

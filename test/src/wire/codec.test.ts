@@ -152,7 +152,7 @@ const LIMITS: { readonly [K in MessageKind]: readonly (number | null)[] } = {
 describe.each(KINDS)('%s', (kind) => {
   const fields = fieldsOf(EXAMPLES[kind]);
 
-  it('comes back as it was said', () => {
+  it('round-trips', () => {
     fc.assert(
       fc.property(MESSAGES[kind] as fc.Arbitrary<Message>, (said) => {
         const heard = decodeBody(kind, encodeBody(said), padOfMessage(said), BOUNDS);
@@ -162,14 +162,14 @@ describe.each(KINDS)('%s', (kind) => {
     );
   });
 
-  it('has the fields that its limits are stated for', () => {
+  it('has as many fields as declared limits', () => {
     expect(fields.map((field) => (typeof field === 'number' ? 'number' : 'bytes'))).toEqual(
       LIMITS[kind].map((limit) => (limit === null ? 'bytes' : 'number')),
     );
     expect(decodeFields(kind, fields)).toEqual(EXAMPLES[kind]);
   });
 
-  it('is nothing with a field above its limit, and something at the limit', () => {
+  it('is accepted with a field at its limit, and rejected above it', () => {
     LIMITS[kind].forEach((limit, index) => {
       if (limit === null) return;
       // ENTER and TOKEN bound the distance to the released fence by the fence itself.
@@ -196,32 +196,32 @@ describe.each(KINDS)('%s', (kind) => {
     ['a map', new Map([[1, 1]])],
     ['a date', new Date(0)],
     ['a set', new Set([1])],
-  ])('is nothing with a field that is %s', (_, odd) => {
+  ])('is rejected with a field that is %s', (_, odd) => {
     fields.forEach((_field, index) => {
       expect(decodeFields(kind, fields.with(index, odd)), `field ${index}`).toBeNull();
     });
   });
 
-  it('is nothing with bytes in place of a number, or a number in place of bytes', () => {
+  it('is rejected with bytes in place of a number, or a number in place of bytes', () => {
     fields.forEach((field, index) => {
       const other = typeof field === 'number' ? Uint8Array.of(0) : 0;
       expect(decodeFields(kind, fields.with(index, other)), `field ${index}`).toBeNull();
     });
   });
 
-  it('is nothing without its last field, if it has any', () => {
+  it('is rejected without its last field, if it has any', () => {
     // A BEAT that lacks only one field reads as one with a pad fewer and the roster state.
     const end = kind === 'hold' ? 1 : kind === 'beat' ? -2 : -1;
     expect(decodeFields(kind, fields.slice(0, end))).toEqual(fields.length ? null : EXAMPLES[kind]);
   });
 
-  it('is nothing with one field more', () => {
+  it('is rejected with an extra field', () => {
     // WELCOME and HOLD are lists: what is too much for them is half an answer, or an odd robot.
     expect(decodeFields(kind, [...fields, kind === 'hold' ? 64 : 0])).toBeNull();
     expect(decodeFields(kind, [...fields, Uint8Array.of(0)])).toBeNull();
   });
 
-  it('has a number of its own that fits six bits', () => {
+  it('has a unique kind number that fits six bits', () => {
     expect(kindNumber(kind)).toBeLessThan(64);
     expect(kindOf(kindNumber(kind))).toBe(kind);
   });
@@ -253,7 +253,7 @@ describe('a body', () => {
     ['a list with a two-byte length', '99000105'],
     ['an integer of 64 bits', '811b0000000100000000'],
     ['a float', '81f93e00'],
-  ])('that is %s says nothing', (_, text) => {
+  ])('that is %s is rejected', (_, text) => {
     expect(decodeBody('claim', Buffer.from(text, 'hex'), 0, BOUNDS)).toBeNull();
   });
 
@@ -261,16 +261,16 @@ describe('a body', () => {
     ['half', '81f94500'],
     ['single', '81fa40a00000'],
     ['double', '81fb4014000000000000'],
-  ])('with a whole number as a %s float says nothing: fields are integers', (_, text) => {
+  ])('with an integer encoded as a %s float is rejected', (_, text) => {
     expect(decodeBody('claim', Buffer.from(text, 'hex'), 0, BOUNDS)).toBeNull();
   });
 
-  it('of many nested lists says nothing', () => {
+  it('with deeply nested lists is rejected', () => {
     for (const depth of [2, 100, 230])
       expect(decodeBody('claim', new Uint8Array(depth).fill(0x81), 0, BOUNDS)).toBeNull();
   });
 
-  it('that was hostile leaves no trace in the next one', () => {
+  it('that is malicious does not affect the next one', () => {
     const good = encodeBody(EXAMPLES.claim);
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
@@ -281,7 +281,7 @@ describe('a body', () => {
     );
   });
 
-  it('gives bytes that do not change when the buffer of the radio is used again', () => {
+  it("decodes to bytes that do not change when the radio's buffer is reused", () => {
     const body = encodeBody(EXAMPLES.token);
     const heard = decodeBody('token', body, 0, BOUNDS);
     body.fill(0xff);

@@ -38,7 +38,7 @@ function resealed(frame: Uint8Array, source = frame[5]!): Uint8Array {
 }
 
 describe('a frame', () => {
-  it('is decoded correctly when beats repeat and change in a reused buffer', () => {
+  it('is decoded correctly when heartbeats repeat and change in a reused buffer', () => {
     const pads = [{ fence: { epoch: 1, counter: 1 }, holder: null }];
     const beats = [1, 1, 2, 1].map((epoch): Message => ({ kind: 'beat', epoch, idle: true, pads }));
     const buffer = Buffer.from(sealed(beats[0]!));
@@ -48,7 +48,7 @@ describe('a frame', () => {
     }
   });
 
-  it('brings its header and its message, whatever they are', () => {
+  it('round-trips any header and message', () => {
     const headers = fc.record({
       source: fc.nat({ max: 65 }),
       boot: fc.nat({ max: 0xffff }),
@@ -73,7 +73,7 @@ describe('a frame', () => {
     expect(frame.length).toBe(11 + 3 + 8);
   });
 
-  it('is tagged as an independent computation tags it', () => {
+  it('has a tag that matches an independent computation', () => {
     const frame = sealed(EXIT);
     expect(Buffer.from(frame).equals(resealed(frame))).toBe(true);
   });
@@ -93,7 +93,7 @@ describe('a frame', () => {
     }
   });
 
-  it('is never accepted with one bit flipped, whatever it says', () => {
+  it('with any message is never accepted with one bit flipped', () => {
     fc.assert(
       fc.property(message, fc.nat(), (said, where) => {
         const frame = ours.seal(header, said);
@@ -106,7 +106,7 @@ describe('a frame', () => {
     );
   });
 
-  it('is never accepted when it is cut short, or longer', () => {
+  it('is never accepted when truncated or extended', () => {
     const frame = sealed(EXIT);
     for (let length = 0; length < frame.length; length += 1) {
       const opened = ours.open(frame.subarray(0, length));
@@ -138,13 +138,13 @@ describe('a frame', () => {
     expect(ours.open(frame)).toBe('version');
   });
 
-  it('of a member beyond the roster is dropped', () => {
+  it('from a member outside the roster is dropped', () => {
     const frame = sealed(EXIT);
     frame[5] = 66;
     expect(ours.open(frame)).toBe('unknown-source');
   });
 
-  it('of another member is forged, since each has a key of its own', () => {
+  it("with another member's ID is rejected as forged, as each has a separate key", () => {
     const frame = sealed(EXIT);
     frame[5] = 4;
     expect(ours.open(frame)).toBe('forged');
@@ -152,7 +152,7 @@ describe('a frame', () => {
     expect(ours.open(resealed(frame, 4))).toMatchObject({ source: 4 });
   });
 
-  it('about a pad is forged when it is made to be about another', () => {
+  it('is rejected as forged if its pad is changed', () => {
     const frame = sealed(EXIT);
     frame[4] = 1;
     expect(ours.open(frame)).toBe('forged');
@@ -162,7 +162,7 @@ describe('a frame', () => {
     expect(ours.open(frame)).toBe('unknown-pad');
   });
 
-  it('about a pad that the receiver calls by another name is forged', () => {
+  it('is rejected as forged if the receiver has another name for its pad', () => {
     const pads = [{ id: 'dock', guard: 'controller' as const }, ROSTER.pads[1]!];
     const theirs = codec({ roster: { ...ROSTER, pads } });
     expect(theirs.open(sealed(EXIT))).toBe('forged');
@@ -177,7 +177,7 @@ describe('a frame', () => {
     }
   });
 
-  it('that is authentic but is about a pad where none belongs is malformed, and vice versa', () => {
+  it('that is authentic is malformed if it has an unexpected pad, or lacks its pad', () => {
     const exit = sealed(EXIT);
     exit[4] = 0xff;
     expect(ours.open(resealed(exit))).toBe('malformed');
@@ -186,7 +186,7 @@ describe('a frame', () => {
     expect(ours.open(resealed(claim))).toBe('malformed');
   });
 
-  it('that is authentic with a body of another kind is malformed or that kind, and no more', () => {
+  it("that is resealed as another kind is rejected, or decodes with the header's pad", () => {
     fc.assert(
       fc.property(message, fc.nat({ max: 63 }), (said, number) => {
         const frame = ours.seal(header, said);
@@ -225,11 +225,11 @@ describe('a codec with several keys', () => {
   const both = withKey(FIRST, key(2));
   const under = (id: number) => sealed(EXIT, ringed(switchedTo(both, id)));
 
-  it('of one key is that of the short form', () => {
+  it('matches the single-key codec if its ring has one key', () => {
     expect(ringed(FIRST).seal(header, EXIT)).toEqual(ours.seal(header, EXIT));
   });
 
-  it('hears under each and sends under one', () => {
+  it('receives with every key, and sends with one', () => {
     const codec = ringed(both);
     expect(codec.sendingId).toBe(1);
     expect(sealed(EXIT, codec)[1]).toBe(1);
@@ -239,7 +239,7 @@ describe('a codec with several keys', () => {
     expect(under(2).subarray(2, 4)).toEqual(under(1).subarray(2, 4));
   });
 
-  it('does not take a frame of one key for one of the other', () => {
+  it('does not accept a frame under the ID of another key', () => {
     const frame = under(1);
     frame[1] = 2;
     expect(ringed(both).open(frame)).toBe('forged');
@@ -247,7 +247,7 @@ describe('a codec with several keys', () => {
     expect(ringed(both).open(frame)).toBe('unknown-key');
   });
 
-  it('adopts another ring: new keys are heard, those that are gone are not', () => {
+  it('accepts new keys and rejects removed ones after adopting another ring', () => {
     const codec = ringed(FIRST);
     expect(codec.open(under(2))).toBe('unknown-key');
     codec.adopt(switchedTo(both, 2));
@@ -259,7 +259,7 @@ describe('a codec with several keys', () => {
     expect(codec.open(under(2))).toMatchObject({ message: EXIT });
   });
 
-  it('hears a revoked member no more, under no key, from the switch on', () => {
+  it('rejects a revoked member under every key after the switch', () => {
     const ring = withKey(FIRST, key(2, [header.source]));
     const codec = ringed(ring);
     expect(codec.open(under(1))).toMatchObject({ message: EXIT });
@@ -273,7 +273,7 @@ describe('a codec with several keys', () => {
     expect(codec.open(under(1))).toMatchObject({ message: EXIT });
   });
 
-  it('keeps a key under its id apart from another one under the same', () => {
+  it('distinguishes two keys that have the same ID', () => {
     const codec = ringed(both);
     codec.adopt({ ...both, keys: [both.keys[0]!, { ...key(2), key: key(5).key }] });
     expect(codec.open(under(2))).toBe('forged');
@@ -294,26 +294,26 @@ describe('a frame between the administrator and a member', () => {
   const offer = administrator.seal(from, said)!;
   const reply = ringed(FIRST, 3).seal(header, answer)!;
 
-  it('bears key id 0, and the member in place of a pad', () => {
+  it('has key ID 0, and the member in the pad field', () => {
     expect([offer[1], offer[4], offer[5]]).toEqual([0, 3, ADMINISTRATOR]);
     expect([reply[1], reply[4], reply[5]]).toEqual([0, 0xff, 3]);
   });
 
-  it('is opened by these two, whatever swarm keys they have', () => {
+  it('can be opened by both, whatever swarm keys they have', () => {
     const behind = ringed({ ...FIRST, keys: [key(9)], sendingId: 9 }, 3);
     for (const codec of [ringed(FIRST, 3), behind])
       expect(codec.open(offer)).toMatchObject({ source: ADMINISTRATOR, message: said });
     expect(administrator.open(reply)).toMatchObject({ source: 3, message: answer });
   });
 
-  it('is nothing for all others', () => {
+  it('cannot be opened by other members', () => {
     for (const codec of [ours, ringed(FIRST, 4), ringed(withKey(FIRST, key(2)), 65)]) {
       expect(codec.open(offer)).toBe('not-ours');
       expect(codec.open(reply)).toBe('not-ours');
     }
   });
 
-  it('cannot be made to be for another, or from another', () => {
+  it('is rejected if its recipient or sender is changed', () => {
     const toOther = offer.slice();
     toOther[4] = 4;
     expect(ringed(FIRST, 4).open(toOther)).toBe('forged');
@@ -345,18 +345,18 @@ describe('a frame between the administrator and a member', () => {
   });
 });
 
-describe('the word to switch', () => {
+describe('the command to switch keys', () => {
   const both = withKey(FIRST, key(2));
   const from = { source: ADMINISTRATOR, boot: 0, sequence: 6 };
   const roll = ringed(both).seal(from, { kind: 'roll', keyId: 2 })!;
 
-  it('is heard by all who have that key, before anybody sends under it', () => {
+  it('is accepted by all members that have the key, before any sends with it', () => {
     expect(roll[1]).toBe(2);
     expect(ringed(both, 5).open(roll)).toMatchObject({ message: { kind: 'roll', keyId: 2 } });
     expect(ringed(FIRST, 5).open(roll)).toBe('unknown-key');
   });
 
-  it('comes from the administrator alone, who says nothing else under a key of the swarm', () => {
+  it('comes only from the administrator, who sends nothing else under a swarm key', () => {
     const fromMember = roll.slice();
     fromMember[5] = 3;
     expect(ringed(both).open(fromMember)).toBe('unknown-kind');
@@ -368,7 +368,7 @@ describe('the word to switch', () => {
     expect(ringed(both).open(aboutPad)).toBe('unknown-pad');
   });
 
-  it('cannot be said of a key that one does not have', () => {
+  it('cannot be sent for a key that the sender lacks', () => {
     expect(ringed(FIRST).seal(from, { kind: 'roll', keyId: 2 })).toBeNull();
     const underFirst = roll.slice();
     underFirst[1] = 1;

@@ -44,7 +44,7 @@ const steps = fc.array(
 );
 
 describe('the replay guard', () => {
-  it('judges as its model does, once the peer has proved itself at its first frame', () => {
+  it('matches its model once the peer is verified at its first frame', () => {
     fc.assert(
       fc.property(steps, (frames) => {
         const guard = new ReplayGuard();
@@ -58,7 +58,7 @@ describe('the replay guard', () => {
     );
   });
 
-  it('never takes the same frame twice', () => {
+  it('never accepts the same frame twice', () => {
     fc.assert(
       fc.property(steps, (frames) => {
         const guard = new ReplayGuard();
@@ -75,7 +75,7 @@ describe('the replay guard', () => {
     );
   });
 
-  it('takes each of the 64 newest once, in any order', () => {
+  it('accepts each of the 64 newest frames once, in any order', () => {
     for (const jump of [1, 31, 32, 33, 63, 64, 65, 1000]) {
       const guard = new ReplayGuard();
       guard.prove(0, 1, 0);
@@ -91,7 +91,7 @@ describe('the replay guard', () => {
     }
   });
 
-  it('knows nobody at first, and each peer by itself', () => {
+  it('starts with all peers unverified, and verifies each separately', () => {
     const guard = new ReplayGuard();
     expect(guard.check(0, 1, 1)).toBe('unproven');
     guard.prove(0, 1, 1);
@@ -99,7 +99,7 @@ describe('the replay guard', () => {
     expect(guard.check(0, 1, 2)).toBe('fresh');
   });
 
-  it('drops what an earlier boot said, and starts afresh with a later one', () => {
+  it('drops frames from an earlier boot, and resets for a later boot', () => {
     const guard = new ReplayGuard();
     guard.prove(0, 5, 100);
     expect(guard.check(0, 4, 500)).toBe('old-boot');
@@ -108,7 +108,7 @@ describe('the replay guard', () => {
     expect(guard.check(0, 6, 3)).toBe('replayed');
   });
 
-  it('forgets nothing when an old proof comes late', () => {
+  it('keeps its state when an old proof arrives late', () => {
     const guard = new ReplayGuard();
     guard.prove(0, 5, 100);
     expect(guard.check(0, 5, 101)).toBe('fresh');
@@ -117,7 +117,7 @@ describe('the replay guard', () => {
     expect(guard.check(0, 5, 101)).toBe('replayed');
   });
 
-  it('believes frames after the proof, and none before it: they may be a recording', () => {
+  it('accepts only frames after the proof, because earlier ones may be replays', () => {
     const guard = new ReplayGuard();
     guard.prove(0, 5, 100);
     const before = [99, 98, 70, 69, 68, 37].map((sequence) => guard.check(0, 5, sequence));

@@ -51,14 +51,14 @@ const heard = (keyId: number): RekeyInput => ({ type: 'heard', keyId });
 const saved = (ok = true): RekeyInput => ({ type: 'saved', ok });
 
 describe('a member that is offered a key', () => {
-  it('has it on its disk before it says so, and goes on under the old one', () => {
+  it('saves it before acknowledging it, and keeps sending with the old key', () => {
     const { step } = member();
     expect(step(offer(2))).toEqual(['save 1+2 sends 1']);
     expect(step(saved())).toEqual(['adopt 1+2 sends 1', 'tell got 2', 'answer 7: has 2, sends 1']);
     expect(step(offer(2, 8))).toEqual(['answer 8: has 2, sends 1']);
   });
 
-  it('does nothing else while a save is on its way', () => {
+  it('does nothing else while a save is in progress', () => {
     const { step } = member();
     step(offer(2));
     expect(step(offer(2, 8))).toEqual([]);
@@ -67,7 +67,7 @@ describe('a member that is offered a key', () => {
     expect(step(saved())).toContain('answer 7: has 2, sends 1');
   });
 
-  it('says nothing when the save fails, and tries again after a second', () => {
+  it('does not acknowledge if the save fails, and retries after a second', () => {
     const { step } = member();
     step(offer(2));
     expect(step(saved(false), 100)).toEqual([]);
@@ -84,19 +84,19 @@ describe('a member that is offered a key', () => {
       'tell refused 1',
     ],
     ['one that revokes itself', offer(3, 7, { revoked: [SELF] }), 'tell refused 3'],
-  ])('does not take %s, and tells of it once', (_, input, reported) => {
+  ])('rejects %s, and reports it once', (_, input, reported) => {
     const { step } = member({ ...FIRST, keys: [key(2)], sendingId: 2 });
     expect(step(input)).toEqual(['answer 7: has 2, sends 2, refused', reported]);
     expect(step(input)).toEqual(['answer 7: has 2, sends 2, refused']);
   });
 
-  it('takes one that skips ids, and one that revokes others', () => {
+  it('accepts a key that skips IDs, and one that revokes other members', () => {
     const { step } = member();
     expect(step(offer(5, 7, { revoked: [SELF + 1] }))).toEqual(['save 1+5 sends 1']);
   });
 });
 
-describe('a member that is offered a recording of a key', () => {
+describe('a member that receives a replayed key offer', () => {
   it('does not answer it more often than the administrator would ask', () => {
     const { step } = member(FIRST, 100);
     step(offer(2), 0);
@@ -111,10 +111,10 @@ describe('a member that is offered a recording of a key', () => {
   });
 });
 
-describe('a member that hears somebody under a newer key', () => {
+describe('a member that hears a peer use a newer key', () => {
   const both = { ...FIRST, keys: [...FIRST.keys, key(2)] };
 
-  it('switches, on the disk first, and listens to the old key for a while', () => {
+  it('saves and then switches, and still accepts the old key for a while', () => {
     const { rekey, step } = member(both);
     expect(rekey.nextDeadlineMs()).toBeNull();
     expect(step(heard(2), 1000)).toEqual(['save 1+2 sends 2']);
@@ -130,7 +130,7 @@ describe('a member that hears somebody under a newer key', () => {
     expect(step(saved(), 1550)).toEqual(['adopt 2 sends 2']);
   });
 
-  it('asks for no alarm while the disk is at work, and lets go of the old key then', () => {
+  it('sets no timer during a save, and discards the old key afterwards', () => {
     const { rekey, step } = member();
     step(offer(2));
     step(saved());
@@ -145,14 +145,14 @@ describe('a member that hears somebody under a newer key', () => {
     expect(step({ type: 'tick' }, 701)[0]).toBe('adopt 2+3 sends 2');
   });
 
-  it('lets go of the old key with whatever comes after the overlap', () => {
+  it('discards the old key on any input after the overlap', () => {
     const { step } = member(both);
     step(heard(2));
     step(saved());
     expect(step(heard(1), 600)).toEqual(['adopt 2 sends 2', 'tell alone 2', 'save 2 sends 2']);
   });
 
-  it('stays where it is when it is an older one, or one that it does not have', () => {
+  it('does not switch to an older key, or to one that it lacks', () => {
     const { step } = member(both);
     step(heard(2));
     step(saved());
@@ -160,7 +160,7 @@ describe('a member that hears somebody under a newer key', () => {
     expect(step(heard(9), 100)).toEqual([]);
   });
 
-  it('goes on when another key comes during the overlap', () => {
+  it('continues if another key arrives during the overlap', () => {
     const { step } = member(both);
     step(heard(2));
     step(saved());
@@ -171,7 +171,7 @@ describe('a member that hears somebody under a newer key', () => {
     expect(step({ type: 'tick' }, 800)).toContain('adopt 3 sends 3');
   });
 
-  it('that it was never given tells its owner, now and then', () => {
+  it('periodically reports being left behind if it never received that key', () => {
     const { step } = member();
     const unknown = (keyId: number): RekeyInput => ({ type: 'unknown', keyId });
     expect(step(unknown(1), 0)).toEqual([]);
@@ -180,7 +180,7 @@ describe('a member that hears somebody under a newer key', () => {
     expect(step(unknown(3), 600_000)).toEqual(['tell left-behind 3']);
   });
 
-  it('tells those who have not heard of it, when it alone has switched', () => {
+  it('repeats the switch command if it is the only member that has switched', () => {
     const { step } = member();
     for (const input of [offer(2), saved(), heard(2), saved()]) step(input);
     step({ type: 'tick' }, 600);
@@ -194,7 +194,7 @@ describe('a member that hears somebody under a newer key', () => {
     expect(step(unknown, 2_000_000)).toEqual([]);
   });
 
-  it('is not moved by the answer to a save that nobody asked for', () => {
+  it('ignores the result of a save that it did not request', () => {
     expect(member().step(saved())).toEqual([]);
   });
 });
@@ -202,7 +202,7 @@ describe('a member that hears somebody under a newer key', () => {
 describe('a swarm that changes its key', () => {
   const everybody = [0, 1, 2, 3, 4];
 
-  it('speaks under the new one within a moment, and the old one is dead', () => {
+  it('quickly switches to the new key, and rejects the old one', () => {
     const swarm = new KeySwarm(1, 4);
     swarm.run(10);
     const old = swarm.members.map((each) => each.say());
@@ -216,7 +216,7 @@ describe('a swarm that changes its key', () => {
     for (const frame of old) expect(swarm.openedBy(1, frame)).toBe('unknown-key');
   });
 
-  it('is never deaf on the way: what anybody says is heard by all at every step', () => {
+  it('delivers every frame to every member at each step of the change', () => {
     const swarm = new KeySwarm(2, 4);
     swarm.beginChange();
     for (let step = 0; step < 300; step += 1) {
@@ -226,7 +226,7 @@ describe('a swarm that changes its key', () => {
     expect(newestKey(swarm.members[0]!.ring).id).toBe(2);
   });
 
-  it('without the revoked one drops it, under the old key at once and for ever', () => {
+  it('locks out a revoked member, even under the old key', () => {
     const swarm = new KeySwarm(3, 4);
     swarm.run(5);
     const thief = swarm.members[2]!;
@@ -249,7 +249,7 @@ describe('a swarm that changes its key', () => {
       expect(thief.codec.open(frame)).not.toMatchObject({ message: { kind: 'key' } });
   });
 
-  it('drops the revoked one from the switch on, while others are still heard under the old key', () => {
+  it('rejects a revoked member after the switch, but accepts others under the old key', () => {
     const swarm = new KeySwarm(4, 4);
     swarm.beginChange([2]);
     for (let step = 0; step < 1000 && swarm.members[0]!.ring.sendingId === 1; step += 1)
@@ -262,7 +262,7 @@ describe('a swarm that changes its key', () => {
     expect(swarm.openedBy(0, from(1))).toMatchObject({ source: 1 });
   });
 
-  it('takes along a member that was off, when the key is handed out once more', () => {
+  it('updates a member that was offline when the key is distributed again', () => {
     const swarm = new KeySwarm(5, 4);
     const off = swarm.members.splice(3, 1)[0]!;
     swarm.beginChange();
@@ -278,7 +278,7 @@ describe('a swarm that changes its key', () => {
     expect(swarm.deafness(everybody)).toEqual([]);
   });
 
-  it('takes along one that missed two changes', () => {
+  it('updates a member that missed two changes', () => {
     const swarm = new KeySwarm(6, 4);
     const off = swarm.members.splice(3, 1)[0]!;
     for (const _ of [2, 3]) {
@@ -293,7 +293,7 @@ describe('a swarm that changes its key', () => {
     expect(swarm.deafness(everybody)).toEqual([]);
   });
 
-  it('after a change of mind goes to the later key', () => {
+  it('ends on the later key if a second change interrupts the first', () => {
     const swarm = new KeySwarm(7, 4);
     swarm.beginChange();
     swarm.run(4);
@@ -304,7 +304,7 @@ describe('a swarm that changes its key', () => {
     expect(swarm.openedBy(0, swarm.members[1]!.say())).toBe('unknown-key');
   });
 
-  it('comes together whatever is lost, crashes or fails to save, and whenever', {
+  it('converges despite lost frames, crashes and failed saves at any time', {
     timeout: 60_000,
   }, () => {
     const storm: Weather = { lost: 400, crashes: 20, failedSaves: 200, administratorCrashes: 10 };

@@ -38,8 +38,8 @@ const rings = fc
   .uniqueArray(fc.integer({ min: FIRST_KEY_ID, max: 12 }), { minLength: 1, maxLength: MAX_KEYS })
   .chain((ids) => fc.constantFrom(...ids).map((id) => ringOf(id, ...ids.sort((a, b) => a - b))));
 
-describe('a ring', () => {
-  it('of a first key sends under it', () => {
+describe('a keyring', () => {
+  it('sends with its initial key', () => {
     const first = new Uint8Array(32).fill(9);
     const ring = ringOfOne(NAMESPACE, first);
     expect(ring.sendingId).toBe(1);
@@ -58,12 +58,12 @@ describe('a ring', () => {
     expect(of(7, 'a', 'b')).toBe(all[0]);
   });
 
-  it('takes keys in whatever order, and the same one once', () => {
+  it('accepts keys in any order, and ignores duplicates', () => {
     expect(idsOf(withKey(ringOf(1, 1, 3), key(2)))).toEqual([1, 2, 3]);
     expect(idsOf(withKey(ringOf(1, 1, 2), key(2)))).toEqual([1, 2]);
   });
 
-  it('of too many keys loses the oldest that waits, and never the one that is sent under', () => {
+  it('with too many keys drops the oldest pending key, never the sending key', () => {
     expect(idsOf(withKey(ringOf(1, 1, 2, 3, 4), key(5)))).toEqual([1, 3, 4, 5]);
     expect(idsOf(withKey(ringOf(4, 1, 2, 3, 4), key(5)))).toEqual([2, 3, 4, 5]);
     fc.assert(
@@ -78,7 +78,7 @@ describe('a ring', () => {
     );
   });
 
-  it('switches, and lets go of what was before', () => {
+  it('switches keys, and discards the earlier ones', () => {
     const switched = switchedTo(ringOf(1, 1, 2, 3), 2);
     expect([switched.sendingId, idsOf(switched)]).toEqual([2, [1, 2, 3]]);
     expect(idsOf(withoutOlder(switched))).toEqual([2, 3]);
@@ -93,7 +93,7 @@ describe('a ring', () => {
   });
 });
 
-describe('rings of two places', () => {
+describe('keyrings from two sources', () => {
   it.each<[string, KeyRing, KeyRing, number, number[]]>([
     ['an old key file and a newer disk', ringOf(1, 1), ringOf(2, 2), 2, [2]],
     ['a newer key file and an old disk', ringOf(3, 3), ringOf(1, 1, 2), 3, [3]],
@@ -107,7 +107,7 @@ describe('rings of two places', () => {
     expect([merged.ring.sendingId, idsOf(merged.ring)]).toEqual([sendingId, ids]);
   });
 
-  it('never go back, and always have the key that is sent under', () => {
+  it('never revert to an older key, and always contain the sending key', () => {
     fc.assert(
       fc.property(rings, rings, (given, kept) => {
         const merged = mergeRings(given, kept);
@@ -123,12 +123,12 @@ describe('rings of two places', () => {
     );
   });
 
-  it('of different swarms are not one', () => {
+  it('cannot be merged if they belong to different swarms', () => {
     const other = { ...ringOf(2, 2), namespace: Uint8Array.of(1, 3) };
     expect(mergeRings(ringOf(1, 1), other)).toEqual({ problem: 'other-swarm' });
   });
 
-  it('with two keys under one id are not one', () => {
+  it('cannot be merged if they have different keys with the same ID', () => {
     const other = { ...ringOf(2, 2), keys: [key(2, { key: key(9).key })] };
     expect(mergeRings(ringOf(1, 1, 2), other)).toEqual({ problem: 'other-key', id: 2 });
   });
@@ -145,7 +145,7 @@ describe('an offer', () => {
   });
   const kek = new Uint8Array(32).fill(3);
 
-  it('brings what was offered, whatever it is', () => {
+  it('round-trips any content', () => {
     fc.assert(
       fc.property(offers, (offer) => {
         const wrapped = wrapOffer(nodeKeyWrap, kek, offer);
@@ -155,7 +155,7 @@ describe('an offer', () => {
     );
   });
 
-  it('is for nobody else, and worth nothing when a bit of it is changed', () => {
+  it('is rejected by other members, or if one bit is flipped', () => {
     const wrapped = wrapOffer(nodeKeyWrap, kek, key(2, { revoked: [4] }));
     expect(unwrapOffer(nodeKeyWrap, new Uint8Array(32).fill(4), wrapped)).toBeNull();
     for (let bit = 0; bit < wrapped.length * 8; bit += 1) {
@@ -167,7 +167,7 @@ describe('an offer', () => {
       expect(unwrapOffer(nodeKeyWrap, kek, wrapped.subarray(0, length))).toBeNull();
   });
 
-  it('has one form: any other, however it was wrapped, says nothing', () => {
+  it('is rejected in any non-canonical form, even if correctly wrapped', () => {
     const plain = encodeOffer(key(2, { revoked: [4] }));
     expect(decodeOffer(plain)).toEqual(key(2, { revoked: [4] }));
     const at = (index: number, value: number) => {

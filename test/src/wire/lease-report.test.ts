@@ -7,7 +7,7 @@ import { decodeBody, encodeBody } from '../../../src/wire/codec.ts';
 const BOUNDS = { robots: 5, served: 5, members: 17, pads: 12 };
 const answers = [{ to: 5, nonce: 7, boot: 3, otherDisk: true }];
 
-test('every report is read as it was written', () => {
+test('every lease report round-trips', () => {
   const pads = fc.subarray([...Array(BOUNDS.pads).keys()]);
   const report = fc.record({ version: fc.nat(4095), pads }, { noNullPrototype: true });
   fc.assert(
@@ -18,13 +18,13 @@ test('every report is read as it was written', () => {
   );
 });
 
-test('it has the bytes of an answer to a nonce that nobody waits for', () => {
+test('a lease report is encoded like an answer to an unused nonce', () => {
   const asAnswer = { to: 0, nonce: 0xc1ea0002, boot: 0b101, otherDisk: false };
   const bytes = [...encodeBody({ kind: 'welcome', answers, leases: { version: 2, pads: [0, 2] } })];
   expect(bytes).toEqual([...encodeBody({ kind: 'welcome', answers: [...answers, asAnswer] })]);
 });
 
-test('one about a pad that no zone can have is malformed', () => {
+test('a lease report with an out-of-range pad is malformed', () => {
   const body = encodeBody({ kind: 'welcome', answers, leases: { version: 0, pads: [12] } });
   expect(decodeBody('welcome', body, 0, BOUNDS)).toBeNull();
 });

@@ -27,7 +27,7 @@ function link(self: number, boot: number): Link {
   return created;
 }
 
-describe('what a member says', () => {
+describe('an outgoing frame', () => {
   it('is numbered from one in each boot', () => {
     const a = link(0, 7);
     a.seal(CLAIM);
@@ -38,7 +38,7 @@ describe('what a member says', () => {
     expect(a.lastSequence).toBe(1);
   });
 
-  it('comes back as an echo, however late', () => {
+  it('is recognized as an echo, however late it returns', () => {
     const a = link(0, 7);
     const frames = Array.from({ length: 600 }, () => a.seal(CLAIM)!);
     for (const frame of [frames[599]!, frames[0]!, frames[343]!, frames[344]!])
@@ -47,7 +47,7 @@ describe('what a member says', () => {
     expect(later.receive(frames[0]!)).toMatchObject({ type: 'drop', reason: 'echo' });
   });
 
-  it('ends when its boot has no numbers left', () => {
+  it('is not sent once the boot has run out of sequence numbers', () => {
     const a = link(0, 7);
     (a as unknown as { sequence: number }).sequence = MAX_SEQUENCE - 1;
     expect(a.exhausted).toBe(false);
@@ -59,8 +59,8 @@ describe('what a member says', () => {
   });
 });
 
-describe('a twin', () => {
-  it('shows by frames under our name that we did not send', () => {
+describe('a member with a duplicate ID', () => {
+  it('is detected by frames with our ID that we did not send', () => {
     const a = link(0, 7);
     const duplicate = link(0, 7);
     a.seal(CLAIM);
@@ -69,7 +69,7 @@ describe('a twin', () => {
     expect(a.receive(link(0, 9).seal(CLAIM)!)).toMatchObject({ type: 'own-frame', boot: 9 });
   });
 
-  it('of an earlier boot shows by its HELLO alone: other frames may just be late', () => {
+  it('in an earlier boot is detected only by HELLO, as other frames may be late', () => {
     const a = link(0, 7);
     const duplicate = link(0, 6);
     expect(a.receive(duplicate.seal(HELLO)!)).toMatchObject({
@@ -86,8 +86,8 @@ describe('a twin', () => {
   });
 });
 
-describe('what others say', () => {
-  it('is heard when the peer is proven, once', () => {
+describe('an incoming frame', () => {
+  it('from a verified peer is accepted once', () => {
     const [a, b] = [link(0, 1), link(1, 5)];
     a.prove(1, 5, 0);
     const frame = b.seal(CLAIM)!;
@@ -96,7 +96,7 @@ describe('what others say', () => {
     expect(a.receive(frame)).toMatchObject({ type: 'drop', reason: 'replayed' });
   });
 
-  it('of an unproven peer is heard only when it introduces or answers', () => {
+  it('from an unverified peer is accepted only if it is a HELLO or WELCOME', () => {
     const [a, b] = [link(0, 1), link(1, 5)];
     expect(a.receive(b.seal(CLAIM)!)).toMatchObject({ type: 'stranger', from: 1, message: CLAIM });
     expect(a.receive(b.seal(HELLO)!)).toMatchObject({ type: 'message', proven: false });
@@ -104,7 +104,7 @@ describe('what others say', () => {
     expect(a.receive(b.seal(CLAIM)!)).toMatchObject({ type: 'stranger', from: 1 });
   });
 
-  it('of an earlier boot is dropped, but for a HELLO: its disk may be lost', () => {
+  it('from an earlier boot is dropped, except a HELLO, as the disk may be lost', () => {
     const [a, b] = [link(0, 1), link(1, 4)];
     a.prove(1, 5, 10);
     expect(a.receive(b.seal(CLAIM)!)).toMatchObject({ type: 'drop', reason: 'old-boot' });
@@ -112,7 +112,7 @@ describe('what others say', () => {
     expect(a.receive(b.seal(HELLO)!)).toMatchObject({ type: 'message', boot: 4 });
   });
 
-  it('is a HELLO also when a lost disk makes it count from one again in its first boot', () => {
+  it("is accepted as a HELLO even if a lost disk resets its first boot's sequence", () => {
     // Its former life said more in boot 1 than this one; else nobody tells it what it forgot (S5).
     const [a, former] = [link(0, 1), link(1, 1)];
     a.prove(1, 1, 0);
@@ -124,7 +124,7 @@ describe('what others say', () => {
     });
   });
 
-  it('is dropped with the reason of the frame when it is none', () => {
+  it("that is invalid is dropped with the decoder's reason", () => {
     const a = link(0, 1);
     expect(a.receive(Uint8Array.of(1, 2, 3))).toMatchObject({ type: 'drop', reason: 'short' });
     const frame = link(1, 5).seal(CLAIM)!;
@@ -152,7 +152,7 @@ describe('keys', () => {
     return { link: created, codec: mine, heard };
   }
 
-  it('that others speak under are told of: authentic ones apart from unknown ones', () => {
+  it('that peers use are reported as either authenticated or unknown', () => {
     const { link: mine, codec: codecOfMine, heard } = watching(both);
     const old = watching(one, 1).link.seal(CLAIM)!;
     const ahead = watching(switchedTo(both, 2), 1).link.seal(CLAIM)!;
@@ -174,7 +174,7 @@ describe('keys', () => {
     expect(heard).toEqual(['key 1', 'key 2', 'unknown 9', 'key 2', 'key 1']);
   });
 
-  it('change under way: numbers and what was heard before stay as they were', () => {
+  it('can change without resetting sequence numbers or the replay guard', () => {
     const a = watching(both);
     const b = watching(both, 1);
     a.link.prove(1, 1, 0);
@@ -189,7 +189,7 @@ describe('keys', () => {
     expect(b.link.receive(before)).toMatchObject({ type: 'drop', reason: 'echo' });
   });
 
-  it('are the one thing that is taken from the administrator, however often', () => {
+  it('are accepted from the administrator even in repeated frames', () => {
     const { link: mine } = watching(both);
     const administrator = codecOf(both);
     const header = { source: ADMINISTRATOR, boot: 0, sequence: 1 };

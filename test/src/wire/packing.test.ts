@@ -12,7 +12,7 @@ import {
 import { lastServed, queue } from './arbitraries.ts';
 
 describe('a packed queue', () => {
-  it('comes back, two bytes an entry', () => {
+  it('round-trips with two bytes per entry', () => {
     fc.assert(
       fc.property(queue(), (entries) => {
         const packed = packQueue(entries);
@@ -22,7 +22,7 @@ describe('a packed queue', () => {
     );
   });
 
-  it('keeps its bound when an entry was overtaken more often than it can say', () => {
+  it('saturates an overtake count that is too large to encode', () => {
     const packed = packQueue([{ robot: 1, life: 2, urgency: 3, overtaken: 64 }]);
     expect(unpackQueue(packed, 2)).toEqual([{ robot: 1, life: 2, urgency: 3, overtaken: 63 }]);
   });
@@ -38,7 +38,7 @@ describe('a packed queue', () => {
 });
 
 describe('packed LN', () => {
-  it('comes back, whatever boots and counts are', () => {
+  it('round-trips any boot numbers and counts', () => {
     fc.assert(
       fc.property(lastServed(16), (numbers) => {
         expect(unpackLastServed(packLastServed(numbers), 16)).toEqual(numbers);
@@ -47,7 +47,7 @@ describe('packed LN', () => {
     );
   });
 
-  it('comes back at the extremes', () => {
+  it('round-trips extreme values', () => {
     const top = requestNumber(0xffff, 0xffffffff);
     for (const numbers of [
       [top, top],
@@ -58,12 +58,12 @@ describe('packed LN', () => {
       expect(unpackLastServed(packLastServed(numbers), 2)).toEqual(numbers);
   });
 
-  it('takes a byte a robot while they ask about equally often', () => {
+  it('takes one byte per robot while their request counts are similar', () => {
     const numbers = Array.from({ length: 64 }, (_, robot) => requestNumber(3, 900 + (robot % 64)));
     expect(packLastServed(numbers).length).toBe(64 + 3);
   });
 
-  it('is malformed, or LN within its ranges, for any bytes', () => {
+  it('is rejected or decodes within its ranges, for any bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 24 }), (bytes) => {
         let numbers: number[] = [];
@@ -96,7 +96,7 @@ describe('packed LN', () => {
 });
 
 describe('text', () => {
-  it('becomes the bytes that the platform would make of it', () => {
+  it("is encoded to the same bytes as by the platform's encoder", () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (value) => {
         expect(utf8(value)).toEqual(new Uint8Array(Buffer.from(value, 'utf8')));

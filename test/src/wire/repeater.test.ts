@@ -46,7 +46,7 @@ describe('a relay', () => {
     ]);
   });
 
-  it('repeats nothing of its own, that another relay has repeated', () => {
+  it('does not repeat its own frames when another relay repeats them', () => {
     expect(repeaterOf().repeats(frame(1, PAD))).toBe(false);
   });
 
@@ -60,7 +60,7 @@ describe('a relay', () => {
     expect(repeater.repeats(frame(1))).toBe(true);
   });
 
-  it('passes on what the administrator says to others, which it cannot read', () => {
+  it("forwards the administrator's frames for others, which it cannot read", () => {
     const repeater = repeaterOf();
     const administrator = codecOf(7, () => new Uint8Array(32).fill(3));
     const offer: ServiceFrame = { kind: 'key', to: 0, ticket: 9, wrapped: Uint8Array.of(1, 2, 3) };
@@ -68,7 +68,7 @@ describe('a relay', () => {
     expect([repeater.repeats(bytes), repeater.repeats(bytes)]).toEqual([true, false]);
   });
 
-  it('passes on what it cannot read seldom, and nothing long: it may be a forgery', () => {
+  it('forwards unreadable frames only rarely and if short, as they may be forged', () => {
     const repeater = repeaterOf();
     const administrator = codecOf(7, () => new Uint8Array(32).fill(3));
     const offer = (ticket: number, bytes: number) =>
@@ -85,7 +85,7 @@ describe('a relay', () => {
     expect(repeater.repeats(frame(1))).toBe(true);
   });
 
-  it('remembers no more than it needs, and still repeats what is new', () => {
+  it('keeps a bounded history, and still repeats new frames', () => {
     const repeater = repeaterOf();
     for (let sequence = 1; sequence <= 1000; sequence += 1)
       expect(repeater.repeats(frame(sequence))).toBe(true);
@@ -95,7 +95,7 @@ describe('a relay', () => {
     expect(repeater.repeats(frame(1001))).toBe(true);
   });
 
-  it('does not make anything count twice', () => {
+  it('causes no frame to be accepted twice', () => {
     const repeater = repeaterOf();
     const receiver = new Link(codecOf(), 1);
     receiver.prove(0, 1, 0);

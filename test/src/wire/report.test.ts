@@ -183,7 +183,7 @@ describe('a state', () => {
     ],
     ['with an alarm of a pad', PAD, { ...PAD_STATE, alarm: 'the feedback contact bounces' }],
     ['with a field that is new', ROBOT, { ...ROBOT_STATE, load: 'box', rooms: [1, { far: true }] }],
-  ])('%s comes back as it was, its fields in the same order', (_, member, state) => {
+  ])('%s round-trips with its field order', (_, member, state) => {
     const content = codec.decode(encoded('state', packState(ROSTER, member, state)))!;
     const back = unpackState(ROSTER, member, content.fields[0]!)!;
     expect(back).toEqual(state);
@@ -191,7 +191,7 @@ describe('a state', () => {
     expect(Object.keys(back).filter((field) => known.includes(field))).toEqual(known);
   });
 
-  it('loses the fractions of its numbers, and what is no number of 32 bits', () => {
+  it('has its numbers rounded, and replaced by null if they do not fit 32 bits', () => {
     const state = { ...ROBOT_STATE, battery: 54.6, load: -3, range: 2 ** 40, ratio: Number.NaN };
     const back = unpackState(ROSTER, ROBOT, packState(ROSTER, ROBOT, state));
     expect(back).toMatchObject({ battery: 55, load: null, range: null, ratio: null });
@@ -220,7 +220,7 @@ describe('a state', () => {
 });
 
 describe('an event', () => {
-  it.each(EVENTS.map((event) => [event.event, event] as const))('%s comes back', (_, event) => {
+  it.each(EVENTS.map((event) => [event.event, event] as const))('%s round-trips', (_, event) => {
     const content = codec.decode(encoded('events', packEvent(event, 1500.4)))!;
     const { v, t, mono, from, boot, seq, event: name, until, ...fields } = event;
     expect(unpackEvent(content.fields[0]!)).toEqual({
@@ -235,12 +235,12 @@ describe('an event', () => {
     expect(mono).toBe(stamp.mono);
   });
 
-  it('has the fields of the topic in their order', () => {
+  it('has the same fields in the same order as on its topic', () => {
     const packed = packEvent(EVENTS[0]!, 0);
     expect(Object.keys(unpackEvent(packed)!.fields)).toEqual(['pad', 'epoch', 'fence']);
   });
 
-  it('that was over before it was told has nothing left', () => {
+  it('that expired before it was reported has zero time left', () => {
     const late = { ...EVENTS[0]!, until: stamp.mono - 5 };
     expect(packEvent(late, -3)).toMatchObject({ left: 0, age: 0 });
   });
@@ -277,7 +277,7 @@ describe('counts', () => {
     [{ sent: { hello: 'r1' }, heard: {}, dropped: {} }],
     [{ sent: { hello: [1] }, heard: {}, dropped: {} }],
     [{ sent: {}, heard: {}, dropped: {}, more: {} }],
-  ])('%j are none', (fields) => {
+  ])('%j are rejected', (fields) => {
     expect(unpackCounts(fields as PlainFields)).toBeNull();
   });
 });
@@ -312,7 +312,7 @@ describe('a report', () => {
     );
   });
 
-  it('is plain: rounding and cutting a second time changes nothing', () => {
+  it('is unchanged by rounding and truncating a second time', () => {
     fc.assert(
       fc.property(anything, (value) => {
         const plain = plainOf(value);
@@ -322,7 +322,7 @@ describe('a report', () => {
     );
   });
 
-  it('has no half characters, whether they came so or were cut in two', () => {
+  it('has no partial characters, whether from the input or from truncation', () => {
     const fields = plainFields({ fault: 'a\ud800b', reason: `${'x'.repeat(119)}😀` });
     expect(fields).toEqual({ fault: 'a\ufffdb', reason: `${'x'.repeat(119)}\ufffd` });
     const content: ReportContent = { what: 'state', gateway: 0, fields: [fields] };
@@ -339,7 +339,7 @@ describe('a report', () => {
   });
 });
 
-describe('bytes that are no report', () => {
+describe('invalid report bytes', () => {
   const options = { useRecords: false, tagUint8Array: false, useTag259ForMaps: false };
   const encoder = new Encoder(options);
   let deep: unknown = 1;
@@ -378,7 +378,7 @@ describe('bytes that are no report', () => {
     expect(codec.decode(Uint8Array.from(encoder.encode(value)))).toBeNull();
   });
 
-  it('a report that was cut, or has a byte more, or a bit turned', () => {
+  it('a truncated or extended report is rejected, as is a non-canonical bit flip', () => {
     const whole = encoded('state', packState(ROSTER, ROBOT, ROBOT_STATE));
     for (let length = 0; length < whole.length; length += 1)
       expect(codec.decode(whole.slice(0, length))).toBeNull();
@@ -392,7 +392,7 @@ describe('bytes that are no report', () => {
     }
   });
 
-  it('anything at all neither throws nor passes in a form of its own', () => {
+  it('arbitrary bytes never throw, and decode only if they are canonical', () => {
     const noise = fc.oneof(
       fc.uint8Array({ maxLength: 80 }),
       fc.uint8Array({ maxLength: 60 }).map((rest) => Uint8Array.of(0x83, 0, 1, 0xa3, ...rest)),

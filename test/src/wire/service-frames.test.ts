@@ -54,7 +54,7 @@ function shown(message: object): object {
 }
 
 describe('a body', () => {
-  it('comes back as it was', () => {
+  it('round-trips', () => {
     fc.assert(
       fc.property(serviceFrame, (each) => {
         expect(kindOf(kindNumber(each.kind))).toBe(each.kind);
@@ -84,7 +84,7 @@ describe('a body', () => {
   });
 });
 
-it('asides are told from messages of the protocol', () => {
+it('service frames are distinguished from protocol messages', () => {
   for (const kind of ['report', 'command', 'reply']) expect(isServiceFrame({ kind })).toBe(true);
   for (const kind of ['hello', 'beat', 'constructor', ''])
     expect(isServiceFrame({ kind })).toBe(false);
@@ -99,12 +99,12 @@ describe('over a link', () => {
     return [new Link(ours, 5), sender];
   }
 
-  it('an aside of somebody who has not proved to be alive is that of a stranger', () => {
+  it('a service frame from an unverified peer is classified as `stranger`', () => {
     const [hearer, sender] = links();
     expect(hearer.receive(sender.seal(A_REPORT)!)).toMatchObject({ type: 'stranger', from: 3 });
   });
 
-  it('is heard once, with its sender and its boot', () => {
+  it('a service frame is accepted once, with its sender and boot number', () => {
     const [hearer, sender] = links();
     hearer.prove(3, 2, 0);
     const frame = sender.seal(A_REPORT)!;
@@ -116,19 +116,19 @@ describe('over a link', () => {
     expect(hearer.receive(frame)).toMatchObject({ type: 'drop', reason: 'replayed' });
   });
 
-  it('of a former life is refused', () => {
+  it('a service frame from an earlier incarnation is rejected', () => {
     const [hearer, sender] = links();
     const former = sender.seal(A_REPORT)!;
     hearer.prove(3, 3, 0);
     expect(hearer.receive(former)).toMatchObject({ type: 'drop', reason: 'old-boot' });
   });
 
-  it('that comes back to its sender is an echo', () => {
+  it('a service frame that returns to its sender is an echo', () => {
     const [, sender] = links();
     expect(sender.receive(sender.seal(A_REPORT)!)).toMatchObject({ type: 'drop', reason: 'echo' });
   });
 
-  it('is forged when a bit of it was turned', () => {
+  it('a service frame with a flipped bit is rejected as forged', () => {
     const [hearer, sender] = links();
     hearer.prove(3, 2, 0);
     const frame = sender.seal(A_REPORT)!;
@@ -137,7 +137,7 @@ describe('over a link', () => {
   });
 });
 
-it('frames are as short as the timing of reports takes them to be', () => {
+it('service frames have the sizes that the report timing assumes', () => {
   const link = new Link(codec(), 3);
   link.startBoot(1);
   const length = (each: ServiceFrame) => link.seal(each)!.length;

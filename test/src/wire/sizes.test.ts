@@ -55,9 +55,9 @@ function sizes(at: { epoch: number; counter: number }, boot: number): Record<str
   };
 }
 
-describe('frames on the wire, COBS and tag included', () => {
+describe('frame sizes on the wire, including COBS and the tag', () => {
   // Budget of wire.md: BEAT 28, REQUEST 30, TOKEN 43 / 53 / 114 for 8 / 16 / 64 robots.
-  it('in a young swarm', () => {
+  it('in a new swarm', () => {
     expect(sizes({ epoch: 3, counter: 20 }, 2)).toMatchInlineSnapshot(`
       {
         "beat": 28,
@@ -118,7 +118,7 @@ describe('a frame fits the medium', () => {
     expect(sizeOf(robots, aged(robots, waitingRobots))).not.toBeNull();
   });
 
-  it('when a VOTE tells of several pads with queues', () => {
+  it('when a VOTE reports several pads with queues', () => {
     const pads = Array.from({ length: 4 }, () => ({
       fence,
       holder: 3,
@@ -128,7 +128,7 @@ describe('a frame fits the medium', () => {
     expect(sizeOf(64, { kind: 'vote', epoch: 40, candidate: 3, pads }, 4)).not.toBeNull();
   });
 
-  it('when everybody is named by HOLD, and a full WELCOME is given', () => {
+  it('when a HOLD lists every robot, or a WELCOME is full', () => {
     const asking = Array.from({ length: 64 }, (_, robot) => robot);
     expect(sizeOf(64, { kind: 'hold', pad: 0, fence, asking })).not.toBeNull();
     const answers = Array.from({ length: 12 }, (_, to) => ({

@@ -58,7 +58,7 @@ const message: SlotMessage = {
 };
 
 describe('a body', () => {
-  it('means what was said', () => {
+  it('round-trips', () => {
     fc.assert(
       fc.property(fc.oneof(ofRobot, ofPad), (said) => {
         expect(decodeBody('seat', encodeBody(said), 0xff, BOUNDS)).toEqual(said);
@@ -66,7 +66,7 @@ describe('a body', () => {
     );
   });
 
-  it('that makes no sense says nothing', () => {
+  it('that is invalid is rejected', () => {
     const first = message.given[0]!;
     const invalid: Partial<SlotMessage>[] = [
       { disk: 0 },
@@ -85,7 +85,7 @@ describe('a body', () => {
 });
 
 describe('a frame', () => {
-  it('fits the shortest of our radios, and is heard by whoever has the key', () => {
+  it('fits the smallest radio MTU, and is accepted by any member with the key', () => {
     const frame = codec.seal(header, message)!;
     expect(frame.length).toBeLessThanOrEqual(100);
     expect(codec.open(frame)).toMatchObject({ ...header, message });
@@ -95,7 +95,7 @@ describe('a frame', () => {
     expect(codec.open(forged)).toBe('forged');
   });
 
-  it('says nothing but SEAT in the name of newcomers, and SEAT in no other name', () => {
+  it('from a newcomer must be a SEAT, and a SEAT must be from a newcomer', () => {
     const claim = codec.seal({ ...header, source: 2 }, { kind: 'claim', epoch: 9 })!;
     claim[5] = NEWCOMER;
     expect(codec.open(claim)).toBe('unknown-kind');
@@ -104,7 +104,7 @@ describe('a frame', () => {
     expect(codec.open(own)).toBe('unknown-kind');
   });
 
-  it('goes past the replay guard, and through a relay once, whoever else is new', () => {
+  it('bypasses the replay guard, and is relayed once for each newcomer', () => {
     const link = new Link(codec, 0);
     const frame = codec.seal(header, message)!;
     for (let time = 0; time < 2; time += 1)

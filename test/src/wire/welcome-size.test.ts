@@ -9,7 +9,7 @@ import { Actor, rosterOf, settled } from '../protocol/stage.ts';
 const ROBOTS = 40;
 
 test.each(['controller', 'robots'] as const)(
-  'with as many answers as it may carry (%s)',
+  'a WELCOME with the maximum number of answers fits a frame (%s)',
   (guard) => {
     const roster = rosterOf({ robots: ROBOTS, guard });
     // Everybody has been there for long: boot numbers take most bytes.

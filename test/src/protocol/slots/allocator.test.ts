@@ -25,7 +25,7 @@ function weathered(options: WorldOptions, calmMs = 30_000): SlotWorld {
   return world;
 }
 
-describe('in every storm', () => {
+describe('under random faults', () => {
   const swarms: readonly [what: string, options: Omit<WorldOptions, 'seed'>][] = [
     ['as many robots as places', { places: 12, machines: 12, controllers: 1 }],
     ['bare pads', { places: 12, machines: 12, controllers: 0 }],
@@ -37,7 +37,7 @@ describe('in every storm', () => {
     ['two robots', { places: 2, machines: 2, controllers: 1 }],
     ['one robot', { places: 1, machines: 1, controllers: 0 }],
   ];
-  it.each(swarms)('%s: each robot has a place of its own', (_what, options) => {
+  it.each(swarms)('%s: each robot gets a unique slot', (_what, options) => {
     for (let seed = 1; seed <= SEEDS; seed += 1) {
       const world = weathered({ seed, ...options });
       expect([seed, world.broken, world.seeking]).toEqual([seed, [], 0]);
@@ -45,7 +45,7 @@ describe('in every storm', () => {
     }
   });
 
-  it('more robots than places, with a controller: the others wait, and say so', () => {
+  it('with a controller and too few slots, the extra robots wait and report it', () => {
     for (let seed = 1; seed <= SEEDS; seed += 1) {
       const world = weathered({ seed, places: 5, machines: 8, controllers: 1 });
       expect([seed, world.broken, world.seeking]).toEqual([seed, [], 3]);
@@ -53,7 +53,7 @@ describe('in every storm', () => {
     }
   });
 
-  it('many more robots than places, and bare pads: this is not promised, and this test would see it', () => {
+  it('without a controller and with far too few slots, the test detects the known violations', () => {
     let broken = 0;
     for (let seed = 1; seed <= SEEDS; seed += 1)
       broken += weathered({ seed, places: 5, machines: 8, controllers: 0 }).broken.length;
@@ -61,14 +61,14 @@ describe('in every storm', () => {
   });
 });
 
-describe('a calm start', () => {
-  it('takes twelve robots no second', () => {
+describe('a start without faults', () => {
+  it('assigns slots to twelve robots within a second', () => {
     const world = new SlotWorld({ seed: 1, places: 12, machines: 12, controllers: 1 });
     world.pass(1000);
     expect(world.seeking).toBe(0);
   });
 
-  it('leaves a slow channel time for others', () => {
+  it('does not saturate a slow channel', () => {
     const timing = timingOf('hc12', { robots: 12, passive: false, relayed: false });
     const world = new SlotWorld({ seed: 1, places: 12, machines: 12, controllers: 1, timing });
     world.pass(120_000);
@@ -81,7 +81,7 @@ describe('a calm start', () => {
   });
 });
 
-describe('one robot among five places', () => {
+describe('one robot with five slots', () => {
   const roster = rosterOf({ robots: 5 });
   const claim = (disk: number, slot: number, more: Partial<SlotClaim> = {}): SlotClaim => ({
     ...{ disk, place: slot, turn: 1, settled: false, ...more },
@@ -139,7 +139,7 @@ describe('one robot among five places', () => {
     return { stage, place: stage.book.place! };
   };
 
-  it('has its place when three of five have given it, and the pad', () => {
+  it('gets its slot once three of five robots and the pad have granted it', () => {
     const { stage, place: slot } = drawn();
     const own = claim(500, slot);
     stage.hear(saying(claim(1, (slot + 1) % 5), { given: [own] }));
@@ -151,7 +151,7 @@ describe('one robot among five places', () => {
     expect(stage.allocator.slot).toBe(slot);
   });
 
-  it('counts nobody twice, and nobody who gave it an earlier place', () => {
+  it('counts neither duplicate grants nor grants for an earlier claim', () => {
     const { stage, place: slot } = drawn();
     const pad = { kind: 'seat', guard: 0, disk: 0, turn: 0, place: null, settled: false } as const;
     stage.hear({ ...pad, asks: false, given: [claim(500, slot)] });
@@ -161,7 +161,7 @@ describe('one robot among five places', () => {
     expect(stage.book.settled).toBe(false);
   });
 
-  it('goes elsewhere when the place is settled, or wanted by a smaller disk, and stays before a larger one', () => {
+  it('yields its slot to a settled claim or a lower disk ID, but not to a higher one', () => {
     for (const [other, stays] of [
       [{ disk: 900, settled: true }, false],
       [{ disk: 100 }, false],
@@ -173,7 +173,7 @@ describe('one robot among five places', () => {
     }
   });
 
-  it('gives a place once, and to another only when the first has gone on', () => {
+  it('grants a slot to a second robot only after the first has claimed another', () => {
     const stage = new Stage(newLedger(0), 0);
     const given = () => stage.book.given[3]?.disk;
     stage.hear(saying(claim(10, 3), { asks: true })).hear(saying(claim(20, 3), { asks: true }));
@@ -187,7 +187,7 @@ describe('one robot among five places', () => {
     expect(given()).toBe(20);
   });
 
-  it('says nothing that is not on its disk', () => {
+  it('announces a grant only after saving it', () => {
     const allocator = new SlotAllocator({ roster, timing: LAN, guard: 0 }, newLedger(0), 7);
     const heard = allocator.step(
       { type: 'heard', message: saying(claim(10, 3), { asks: true }) },
@@ -201,7 +201,7 @@ describe('one robot among five places', () => {
     expect(after).toMatchObject([{ do: 'say', message: { given: [claim(10, 3)] } }]);
   });
 
-  it('begins anew when somebody speaks with a later copy of its disk', () => {
+  it('starts over when it hears a robot with a later copy of its disk', () => {
     const { stage } = drawn();
     stage.hear(saying(claim(500, 2, { turn: 5 })));
     expect(stage.book.disk).not.toBe(500);

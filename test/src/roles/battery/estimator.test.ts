@@ -148,7 +148,7 @@ describe('a gauge that is based on voltage', () => {
     expect(rig.read(59, MINUTE_MS + 10_000)).toBe(34);
   });
 
-  test('what the reading regains between two jobs is no charge', () => {
+  test('a reading that recovers between two jobs does not count as a charge', () => {
     const rig = new EstimatorRig(30);
     visit(rig, jump);
     rig.program = { activity: 'busy' };
@@ -192,7 +192,7 @@ describe('a gauge that is based on voltage', () => {
     });
   });
 
-  test('a gauge that has been replaced is believed again', () => {
+  test('a replaced gauge is trusted again', () => {
     const rig = new EstimatorRig(30);
     visit(rig, jump);
     expect(rig.at('docked').ramp(30, 100, 30_000).estimator.percent).toBe(100);
@@ -200,7 +200,7 @@ describe('a gauge that is based on voltage', () => {
     expect(rig.estimator.learned.offset).toBe(0);
   });
 
-  test('a recalibration that lasts is no offset', () => {
+  test('a lasting recalibration is not treated as an offset', () => {
     const rig = new EstimatorRig(70);
     rig.at('docked').read(100, 10_000);
     rig.at('away').read(100, MINUTE_MS);
@@ -225,7 +225,7 @@ describe('a gauge that is based on voltage', () => {
     },
   );
 
-  test('a fast charge followed by another battery is no offset', () => {
+  test('a fast charge followed by a battery swap is not treated as an offset', () => {
     const rig = new EstimatorRig(30).at('docked').ramp(30, 90, 250);
     expect(rig.at('away').read(32, MINUTE_MS)).toBe(32);
     expect(rig.estimator.learned.offset).toBe(0);

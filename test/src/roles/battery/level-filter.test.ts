@@ -18,7 +18,7 @@ function start(first: number, isVoltage = true) {
   };
 }
 
-describe('a voltage', () => {
+describe('the filter for a voltage gauge', () => {
   test('hides a sag of a minute, and follows a drop within two', () => {
     const read = start(60);
     expect(read(35, 60).percent).toBe(60);
@@ -38,7 +38,7 @@ describe('a voltage', () => {
     expect(read(8, 12, REST)).toMatchObject({ percent: 8, needsRest: false });
   });
 
-  test('believes a critical reading that ends at rest only if it returns with the work', () => {
+  test('trusts a critical reading that clears at rest only if it recurs under load', () => {
     const read = start(60);
     read(0, 45);
     expect(read(18, 3, REST)).toMatchObject({ percent: 60, needsRest: false });

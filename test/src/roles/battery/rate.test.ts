@@ -36,14 +36,14 @@ function watch(
 }
 
 describe('a rate', () => {
-  it('is not known before it was seen three times', () => {
+  it('is unknown until there are three samples', () => {
     const begun = watch(UNKNOWN_RATE, { fromPercent: 80.5, perMs: SLOW, forMs: 6 * MINUTE_MS });
     expect(perMsOf(begun)).toBeNull();
     const enough = watch(UNKNOWN_RATE, { fromPercent: 80.5, perMs: SLOW, forMs: 7 * MINUTE_MS });
     expect(perMsOf(enough)).toBeCloseTo(SLOW, 6);
   });
 
-  it('is right to a percent though the gauge shows whole ones, wherever the look begins', () => {
+  it('is accurate from any starting level, although the gauge shows whole percents', () => {
     for (const fromPercent of [80, 80.1, 80.5, 80.99]) {
       const known = watch(UNKNOWN_RATE, { fromPercent, perMs: SLOW, forMs: 30 * MINUTE_MS });
       expect(perMsOf(known)! / SLOW).toBeGreaterThan(0.97);
@@ -51,14 +51,14 @@ describe('a rate', () => {
     }
   });
 
-  it('of a battery that fills is learned as well', () => {
+  it('is also learned for a charging battery', () => {
     let known = UNKNOWN_RATE;
     for (let percent = 30; percent < 45; percent += 1)
       known = addReading(known, percent * MINUTE_MS, percent, 1);
     expect(perMsOf(known)).toBeCloseTo(SLOW, 9);
   });
 
-  it('follows a robot that has come to draw twice as much', () => {
+  it("adapts when a robot's consumption doubles", () => {
     const first = watch(UNKNOWN_RATE, { fromPercent: 90, perMs: SLOW, forMs: 20 * MINUTE_MS });
     const later = {
       fromPercent: 70,
@@ -72,7 +72,7 @@ describe('a rate', () => {
   });
 });
 
-describe('what is no sample', () => {
+describe('the rate ignores', () => {
   const learned = watch(UNKNOWN_RATE, { fromPercent: 90, perMs: SLOW, forMs: 20 * MINUTE_MS });
 
   it.each([
@@ -87,7 +87,7 @@ describe('what is no sample', () => {
     expect(perMsOf(known)).toBe(perMsOf(learned));
   });
 
-  it('a gauge that goes the wrong way', () => {
+  it('a gauge that moves in the wrong direction', () => {
     let known = learned;
     for (let step = 1; step < 30; step += 1)
       known = addReading(known, 20 * MINUTE_MS + step * 100, 70 + step, -1);
@@ -106,7 +106,7 @@ describe('what is no sample', () => {
     expect(endSample(UNKNOWN_RATE)).toBe(UNKNOWN_RATE);
   });
 
-  it('many reports at one moment, as a process finds them that has slept', () => {
+  it('a burst of simultaneous reports, as after a process was suspended', () => {
     let known = learned;
     for (let percent = 68; percent > 60; percent -= 1)
       known = addReading(known, 25 * MINUTE_MS, percent, -1);

@@ -5,7 +5,7 @@ import { isCritical, targetPercent, urgencyOf } from '../../../../src/roles/char
 const LEVELS = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
 
 describe('critical', () => {
-  it('is a battery at its level or below', () => {
+  it('applies to a battery at or below the critical level', () => {
     expect([11, 10, 9, 0].map((percent) => isCritical(percent, LEVELS, false))).toEqual([
       false,
       true,
@@ -14,7 +14,7 @@ describe('critical', () => {
     ]);
   });
 
-  it('it stays until it has clearly recovered', () => {
+  it('persists until the battery has clearly recovered', () => {
     expect([10, 11, 12, 12.1].map((percent) => isCritical(percent, LEVELS, true))).toEqual([
       true,
       true,
@@ -24,7 +24,7 @@ describe('critical', () => {
   });
 });
 
-it('urgency has four classes, and none for who does not know', () => {
+it('urgency has four classes, and is 0 if the level is unknown', () => {
   const of = (percent: number | null) => urgencyOf(percent, LEVELS);
   expect([80, 35, 27, 26, 19, 18, 11, 10, 0, null].map(of)).toEqual([0, 0, 0, 1, 1, 2, 2, 3, 3, 0]);
 });

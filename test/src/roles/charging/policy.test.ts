@@ -17,15 +17,15 @@ const NEED: Need = { byLevel: 0, emptyMs: 20 * HOUR_MS, visitMs: HOUR_MS / 2, id
 const urgency = (policy: PolicyName, need: Partial<Need>) =>
   POLICIES[policy].urgencyOf({ ...NEED, ...need });
 
-it('fifo: who asked first, even when another is about to run empty', () => {
+it('fifo serves the earliest request, even if another robot is about to run empty', () => {
   expect(urgency('fifo', { byLevel: 3, emptyMs: 1, idleShare: 1 })).toBe(0);
 });
 
-it('level: who has the lowest charge, whatever it draws', () => {
+it('level serves the lowest battery first, regardless of consumption', () => {
   expect(urgency('level', { byLevel: 1, emptyMs: 1 })).toBe(1);
 });
 
-describe('urgency: who would run empty first', () => {
+describe('the urgency policy, which prefers the robot that would run empty first', () => {
   test.each([
     [1.4, 3],
     [1.5, 2],
@@ -36,14 +36,14 @@ describe('urgency: who would run empty first', () => {
     expect(urgency('urgency', { emptyMs: hours * HOUR_MS })).toBe(expected);
   });
 
-  it('by its level while it knows no better, and when it has to park', () => {
+  it('uses the battery level if there is no estimate, or if the robot has to park', () => {
     expect(urgency('urgency', { byLevel: 2, emptyMs: null })).toBe(2);
     expect(urgency('urgency', { byLevel: 2, visitMs: null })).toBe(2);
     expect(urgency('urgency', { byLevel: 3 })).toBe(3);
   });
 });
 
-describe('fair: who was kept from its work most', () => {
+describe('the fair policy, which prefers the robot that has been idle most', () => {
   test.each([
     [0.1, 0],
     [0.15, 1],
@@ -53,17 +53,17 @@ describe('fair: who was kept from its work most', () => {
     expect(urgency('fair', { idleShare })).toBe(expected);
   });
 
-  it('but who is about to run empty goes before all', () => {
+  it('gives top priority to a robot that is about to run empty', () => {
     expect(urgency('fair', { emptyMs: HOUR_MS })).toBe(3);
   });
 });
 
-test('every policy has a name that a swarm file may say', () => {
+test('every policy has a name that is valid in a swarm file', () => {
   expect(POLICY_NAMES).toEqual(['level', 'fifo', 'urgency', 'fair']);
 });
 
-describe('the share of its time that a robot stood idle', () => {
-  it('is 0 at first, and then what it is', () => {
+describe("a robot's share of idle time", () => {
+  it('starts at 0, and then follows the samples', () => {
     expect(idleShareOf(NEVER_IDLE)).toBe(0);
     const known = addIdleSample(addIdleSample(NEVER_IDLE, 30, true), 90, false);
     expect(idleShareOf(known)).toBe(0.25);

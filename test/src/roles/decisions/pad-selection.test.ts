@@ -27,12 +27,12 @@ describe('a robot asks for the pad', () => {
     expect(choosePad([near, offer(1, { wayMs: 20 * MINUTE_MS })], VISIT_MS)).toBe(1);
   });
 
-  it('that it likes best, where several are as good', () => {
+  it('that it prefers, if several are equally good', () => {
     const offers = [offer(0, { weight: 1 }), offer(1, { weight: 2, wayMs: 2 * MINUTE_MS })];
     expect(choosePad(offers, VISIT_MS)).toBe(1);
   });
 
-  it('and takes one where it has not been to be as far as the others', () => {
+  it('assuming that an unvisited pad is as far away as the others', () => {
     const known = [offer(0, { wayMs: 20 * MINUTE_MS }), offer(1, { wayMs: 10 * MINUTE_MS })];
     expect(choosePad([...known, offer(2, { wayMs: null, weight: 9 })], VISIT_MS)).toBe(1);
     expect(choosePad([known[0]!, offer(2, { wayMs: null, weight: 9 })], VISIT_MS)).toBe(2);
@@ -48,7 +48,7 @@ describe('idle pads are shared', () => {
     });
   const before = homes([1, 2, 3, 4]);
 
-  it('by all of them alike', () => {
+  it('evenly among the robots', () => {
     for (const pad of [1, 2, 3, 4]) {
       const share = before.filter((home) => home === pad).length / ROBOTS;
       expect(share).toBeGreaterThan(0.2);
@@ -56,7 +56,7 @@ describe('idle pads are shared', () => {
     }
   });
 
-  it('and a pad that joins moves those alone who come to it', () => {
+  it('and adding a pad reassigns robots only to that pad', () => {
     const after = homes([1, 2, 3, 4, 5]);
     const moved = after.filter((home, robot) => home !== before[robot]);
     expect(new Set(moved)).toEqual(new Set([5]));
@@ -64,7 +64,7 @@ describe('idle pads are shared', () => {
     expect(moved.length / ROBOTS).toBeLessThan(0.25);
   });
 
-  it('and one that dies those alone who stood there', () => {
+  it('and losing a pad reassigns only the robots that used it', () => {
     homes([1, 2, 4]).forEach((home, robot) => {
       if (before[robot] !== 3) expect(home).toBe(before[robot]);
     });
