@@ -118,7 +118,7 @@ describe('a board', () => {
     ]);
   });
 
-  test('of identical robots gets their grants', () => {
+  test('for identical robots gets their permissions', () => {
     const board = { program: ['python3', '-u', '/opt/rover/drive.py'], allow: { groups: ['lp'] } };
     expect(textOf(load(null, { count: 2, board }), undefined, 'robot')).toBe(
       'body program\ncommand python3\nscript /opt/rover/drive.py\ngroup lp\n',
@@ -131,7 +131,7 @@ describe('a board', () => {
     );
   });
 
-  test('passes the words of run unchanged', () => {
+  test('passes the arguments of run unchanged', () => {
     const words = [
       ...randomStrings(['a', ' b', "'", '"', 'x$PATH', '`id`', '\\', '\nc', ';*'], 50),
     ];

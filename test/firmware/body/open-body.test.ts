@@ -36,7 +36,7 @@ function contextOf(config: BodyContext['config'], self: number, more: Partial<Bo
 
 const nobody = () => {};
 
-test('a virtual robot begins at its charge, or at one of its own', async () => {
+test('a virtual robot starts at its configured battery level, or at a default', async () => {
   const config = configOf('{ virtual: { battery: 55 } }', 'virtual');
   const percents = await Promise.all(
     [0, 1].map(async (self) => {
@@ -49,13 +49,13 @@ test('a virtual robot begins at its charge, or at one of its own', async () => {
   expect(percents).toEqual([40, 55]);
 });
 
-test('a virtual pad', async () => {
+test('a virtual pad reports no contact reading, fault or alarm', async () => {
   const body = await openPad(contextOf(configOf('virtual', 'virtual'), 2), nobody);
   expect(body.report()).toEqual({ contact: null, fault: null, alarm: null });
   await body.close();
 });
 
-test('virtual boards need nothing of johnny-five', async () => {
+test('virtual boards do not need johnny-five', async () => {
   const script = `
     import { registerHooks } from 'node:module';
     registerHooks({
@@ -89,8 +89,8 @@ function urlOf(path: string): string {
 }
 
 // Each test waits four seconds for the port.
-describe.concurrent('an Arduino that is not there', () => {
-  test('is a fault of the body, and the robot might stand on the pad', async () => {
+describe.concurrent('a missing Arduino', () => {
+  test('is a robot fault, and the robot is assumed to be docked', async () => {
     const context = contextOf(
       configOf(`{ johnny-five: firmata, port: ${folder}/none }`, 'virtual'),
       1,
@@ -103,7 +103,7 @@ describe.concurrent('an Arduino that is not there', () => {
     expect(body.undockMs).toBe(800);
   });
 
-  test('is a fault of the pad', async () => {
+  test('is a pad fault', async () => {
     const context = contextOf(
       configOf('virtual', `{ johnny-five: firmata, port: ${folder}/none }`),
       2,
@@ -115,7 +115,7 @@ describe.concurrent('an Arduino that is not there', () => {
   });
 });
 
-test('a program that joins by itself is not started', async () => {
+test('Roost does not start a program that joins the swarm itself', async () => {
   const config = configOf('own', 'own');
   expect(
     normalize(await rejectionOf(openRobot(contextOf(config, 1), nobody))),
@@ -125,7 +125,7 @@ test('a program that joins by itself is not started', async () => {
   await expect(openPad(contextOf(config, 2), nobody)).rejects.toThrow('board: own');
 });
 
-test('a program of the user’s own says where its robot is', async () => {
+test('a custom program reports its robot’s place', async () => {
   const say = `process.stdin.resume().on('end', process.exit); console.log('{"place":"away"}')`;
   const program = `{ program: [${process.execPath}, -e, ${JSON.stringify(say)}] }`;
   const body = await openRobot(contextOf(configOf(program, 'virtual'), 1), nobody);

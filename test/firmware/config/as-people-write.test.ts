@@ -21,13 +21,13 @@ const load = (content: string | Uint8Array) => {
   return loadSwarm(file, { env: {} });
 };
 
-describe('saved by any program', () => {
+describe('file encodings', () => {
   test.each(Object.entries(SAVED_AS))('%s', (_name, saved) => {
     const text = withLines({ x: 'state: ./süd' });
     expect(load(saved(text))).toEqual(load(text));
   });
 
-  test('an old code page in a value is a warning, because its letters are lost', () => {
+  test('a value in a legacy code page gets a warning, because characters are lost', () => {
     writeFileSync(
       file,
       inCodePage(withLines({ radio: 'radio: { mqtt: "mqtt://me:schlüssel@h" }' })),
@@ -54,7 +54,7 @@ describe('one cause is one message', () => {
     expect(complaint(given)).toMatchSnapshot();
   });
 
-  test('comments may have anything in them', () => {
+  test('comments may contain any character', () => {
     expect(complaint(`# “süd”\u00A0– here\n${text}`)).toBe('nothing');
   });
 });
@@ -76,7 +76,7 @@ describe('values are kept as they are typed, or told', () => {
     expect(about(line)).toMatchSnapshot();
   });
 
-  test('with --set, as well', () => {
+  test('a misread --set value is reported with a fix', () => {
     expect(aboutSet('zone=0012')).toMatchInlineSnapshot(`
       "
       --set zone=0012: zone must be a string, but is the number 12; put the value in quotes: zone: "0012"
@@ -89,7 +89,7 @@ describe('values are kept as they are typed, or told', () => {
     `);
   });
 
-  test('names of zones', () => {
+  test('zone names that look like numbers or booleans stay strings', () => {
     const lists =
       'robots: [{ id: "%zone-r1", board: virtual }]\npads: [{ id: "%zone-p", board: virtual }]';
     writeFileSync(
@@ -100,7 +100,7 @@ describe('values are kept as they are typed, or told', () => {
     expect(zones.toSorted()).toEqual(['01', '1', 'no']);
   });
 
-  test('what is written once with << counts for all, and an anchor may be used often', () => {
+  test('a << merge applies to every robot, and an anchor can be reused many times', () => {
     const robots = Array.from({ length: 62 }, (_, n) => `  - { <<: *r, id: r${n + 2} }`).join('\n');
     const text = withLines({
       robots: `robots:\n  - &r { id: r1, board: &b { virtual: { speed: 2 } } }\n${robots}`,
@@ -110,7 +110,7 @@ describe('values are kept as they are typed, or told', () => {
     ).toHaveLength(63);
   });
 
-  test('what is shown of a value means the same when it is typed', () => {
+  test('a printed value parses back to the same value', () => {
     const value = fc.oneof(
       fc.string(),
       fc.integer(),
@@ -138,7 +138,7 @@ describe('the address of a broker', () => {
     },
   );
 
-  test('whatever is in a password, it comes out as it went in, or the address is refused or warned about', () => {
+  test('any password is preserved exactly, or the URL gets an error or a warning', () => {
     fc.assert(
       fc.property(fc.string({ minLength: 1 }), (password) => {
         fc.pre(password.isWellFormed());
@@ -153,7 +153,7 @@ describe('the address of a broker', () => {
     );
   });
 
-  test('an address of the network card, as ip prints it', () => {
+  test('accepts an IPv6 address with an interface name, as ip prints it', () => {
     for (const url of ['mqtt://[fe80::1%wlan0]:1883', 'mqtt://me:x@[fe80::1%25wlan0]'])
       expect(parseBrokerUrl(url)).toMatchObject({
         host: 'fe80::1%wlan0',
@@ -163,7 +163,7 @@ describe('the address of a broker', () => {
     expect(parseBrokerUrl('mqtt://[::1]')).toMatchObject({ host: '::1' });
   });
 
-  test('letters of any language in the name of a host', () => {
+  test('accepts a non-ASCII host name', () => {
     expect(parseBrokerUrl('mqtt://hüb.local')).toMatchObject({ host: 'xn--hb-xka.local' });
     expect(parseBrokerUrl('wss://hub/mqtt@home')).toMatchObject({
       host: 'hub',
@@ -191,13 +191,13 @@ describe('secrets', () => {
     return 'nothing';
   };
 
-  test.each(Object.entries(SAVED_AS))('a key and a password, %s', (_name, saved) => {
+  test.each(Object.entries(SAVED_AS))('a key and a password load: %s', (_name, saved) => {
     const key = { file: secret('a.key', saved(`${KEY}\n`)) };
     expect(Buffer.from(loadKey({ key })).toString('hex')).toBe(KEY);
     expect(credentials(secret('a.password', saved('schlüssel\n'))).password).toBe('schlüssel');
   });
 
-  test('a passphrase of 32 bytes is the key', () => {
+  test('a 32-byte passphrase is used as the key', () => {
     for (const text of ['correct-horse-battery-staple-123', 'Schlüssel für den süd-Garten!']) {
       const key = { file: secret('typed.key', text) };
       expect(Buffer.byteLength(text)).toBe(32);
@@ -212,7 +212,7 @@ describe('secrets', () => {
   });
 
   test.each([`key: ${KEY}`, `key: { env: ${KEY} }`, `key: { file: ${KEY} }`, `zone: ${KEY}`])(
-    'a key in the place of something else is not shown: %s',
+    'a key pasted into another setting is not shown: %s',
     (line) => {
       expect(about(line)).toMatch(/^\nswarm\.yaml:/);
       expect(about(line)).not.toContain(KEY.slice(0, 16));
@@ -220,7 +220,7 @@ describe('secrets', () => {
     },
   );
 
-  test('a fix can be typed as it stands', () => {
+  test('a suggested fix can be typed verbatim', () => {
     mkdirSync(join(folder, 'Mein Garten (süd)'), { recursive: true });
     const key = { file: secret('Mein Garten (süd)/swarm.key', KEY, 0o644) };
     expect(refusal(() => loadKey({ key }))).toContain(
@@ -229,7 +229,7 @@ describe('secrets', () => {
   });
 });
 
-test('behind a link, paths count from the folder of the file itself', () => {
+test('paths in a symlinked file are relative to the folder of its target', () => {
   for (const name of ['real', 'link']) mkdirSync(join(folder, name), { recursive: true });
   const real = join(folder, 'real/swarm.yaml');
   const link = join(folder, 'link/swarm.yaml');
@@ -254,7 +254,7 @@ describe('too much', () => {
     expect(complaint(text)).toMatchSnapshot();
   });
 
-  test('ten thousand keys take no longer for each than ten', () => {
+  test('a duplicate is found among ten thousand keys', () => {
     const keys = Array.from({ length: 10_000 }, (_, n) => `k${n}: 1`).join('\n');
     expect(readYaml(`${keys}\nk7: 2`)).toMatchInlineSnapshot(`
       [

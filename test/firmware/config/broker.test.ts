@@ -37,7 +37,7 @@ function refusal(run: () => unknown): string {
 }
 
 describe('credentials', () => {
-  test('one file for all, a user and a password for each', () => {
+  test('one swarm file gives each member a separate user and password', () => {
     writePassword('r1.password', 'first secret\n');
     writePassword('monitor.password', 'its own\r\n');
     const config = load({ radio: SECURE, x: OWN });
@@ -52,7 +52,7 @@ describe('credentials', () => {
     });
   });
 
-  test('a password without a user is that of the member', () => {
+  test('the user defaults to the member ID if only a password is set', () => {
     writePassword('r2.password', 'x');
     const config = load({ x: 'broker: { passwordFile: ./broker/%id.password }' });
     expect(brokerCredentials(config, 'r2', {})).toEqual({
@@ -62,7 +62,7 @@ describe('credentials', () => {
     });
   });
 
-  test('none of it, or a user alone', () => {
+  test('may be omitted, or specify only a user', () => {
     expect(brokerCredentials(load({}), 'r1', {})).toEqual({
       user: null,
       password: null,
@@ -72,7 +72,7 @@ describe('credentials', () => {
     expect([user, password]).toEqual(['fleet-r1', null]);
   });
 
-  test('the environment goes over the file, and the file is not even read', () => {
+  test('the environment overrides the password file, which is not read', () => {
     const config = load({ radio: SECURE, x: OWN });
     const env = { ROOST_BROKER_USER: 'viewer', ROOST_BROKER_PASSWORD: 'look' };
     const expected = { user: 'viewer', password: 'look', caFile: ca };
@@ -107,7 +107,7 @@ describe('credentials', () => {
 });
 
 describe('contradictions', () => {
-  test('two users: in the URL, and beside it', () => {
+  test('a user in both the URL and the broker settings is rejected', () => {
     const reported = complaint(
       withLines({
         radio: 'radio: { mqtt: "mqtts://me:secret@hub" }',
@@ -122,12 +122,12 @@ describe('contradictions', () => {
     expect(reported).not.toContain('secret');
   });
 
-  test('a user in the URL and an authority beside it are none', () => {
+  test('a user in the URL with a separate caFile is accepted', () => {
     const lines = { radio: 'radio: { mqtt: "mqtts://me:x@hub" }', x: 'broker: { caFile: ca.crt }' };
     expect(complaint(withLines(lines))).toBe('nothing');
   });
 
-  test('passwords of several members for one user', () => {
+  test('per-member passwords for one shared user are rejected', () => {
     const x = 'broker: { user: robot, passwordFile: ./%id.password }';
     expect(complaint(withLines({ x }))).toMatchInlineSnapshot(`
       "
@@ -136,7 +136,7 @@ describe('contradictions', () => {
     `);
   });
 
-  test('an authority for what is not encrypted', () => {
+  test('a caFile without TLS is rejected', () => {
     expect(complaint(withLines({ x: 'broker: { caFile: ca.crt }' }))).toMatchInlineSnapshot(`
       "
       swarm.yaml:10:19: broker.caFile is set, but the connection to mqtt://localhost:1883 does not use TLS; use an mqtts:// or wss:// URL, or remove caFile
@@ -144,7 +144,7 @@ describe('contradictions', () => {
     `);
   });
 
-  test('what is no setting', () => {
+  test('unknown or invalid broker settings are rejected', () => {
     const x = 'broker: { usr: a, passwordFile: 3, caFile: "" }';
     expect(complaint(withLines({ x }))).toMatchInlineSnapshot(`
       "

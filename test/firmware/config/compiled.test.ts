@@ -63,7 +63,7 @@ function read(change: { set?: string[]; release?: string; env?: NodeJS.ProcessEn
 test.each([
   ['boards, a broker with TLS, a feed for fleet tools', SWARM],
   ['a module at a serial port', SERIAL],
-])('what comes out is what the swarm file says: %s', (_what, text) => {
+])('a compiled configuration matches the swarm file: %s', (_what, text) => {
   writeFileSync(file, text);
   compile(['zone=west']);
   const loaded = loadSwarm(file, { set: ['zone=west'], env: {} });
@@ -72,14 +72,14 @@ test.each([
   expect(Object.isFrozen((compiled as SwarmConfig).roster.robots[0])).toBe(true);
 });
 
-test('the environment counts at each start, and is not compiled', () => {
+test('environment variables are read at each start, and are not compiled in', () => {
   compile();
   const env = { ROOST_STATE: '/var/lib/roost', ROOST_KEY: 'ab' };
   expect(read({ env })).toStrictEqual(loadSwarm(file, { env }));
   expect(readFileSync(compiledPath(file), 'utf8')).not.toContain('ROOST_KEY');
 });
 
-test('it can be made before the folder has its place', () => {
+test('a configuration can be compiled before its target folder exists', () => {
   const later = join(root, 'later');
   rmSync(later, { recursive: true, force: true });
   const at = join(later, 'swarm.yaml');
@@ -157,7 +157,7 @@ describe('a member', () => {
     expect(await load(RELEASE)).toMatchObject({ config: { zone: 'compiled' }, stale: [] });
   });
 
-  test('reads the swarm file when the compiled one is of another time, and says so', async () => {
+  test('falls back to the swarm file with a warning if the compiled one is stale', async () => {
     compile();
     writeFileSync(file, SWARM.replace('zone: east', 'zone: north'));
     const { config, stale } = await load(RELEASE);
@@ -169,7 +169,7 @@ describe('a member', () => {
     `);
   });
 
-  test('gets the default docked lease beside what an earlier release has compiled', async () => {
+  test('gets the default docked lease with a file compiled by an earlier release', async () => {
     const { timing, ...config } = loadSwarm(file, { env: {} });
     const { dockedLeaseMs: _, ...earlier } = timing;
     const scope = { release: '0.1.0-1e9ddf7', set: [] };
@@ -177,14 +177,14 @@ describe('a member', () => {
     expect((await load(RELEASE)).config.timing.dockedLeaseMs).toBe(180_000);
   });
 
-  test('of a checkout reads the swarm file', async () => {
+  test('reads the swarm file when it runs from a checkout', async () => {
     compile();
     writeFileSync(file, SWARM.replace('zone: east', 'zone: north'));
     expect(await load(null)).toMatchObject({ config: { zone: 'north' }, stale: [] });
   });
 });
 
-test('a swarm file that is not fit for use is not compiled', () => {
+test('an invalid swarm file is not compiled', () => {
   writeFileSync(file, SWARM.replace('vda5050: "3.0"', 'vda5050: "4.0"'));
   expect(() => compile()).toThrow('vda5050');
 });

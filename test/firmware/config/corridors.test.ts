@@ -18,7 +18,7 @@ function swarm(pads: readonly string[], corridors: string | null): string {
   });
 }
 
-test('pads know their corridors, and robots guard these', () => {
+test('the roster lists each pad’s corridors, which robots guard by default', () => {
   const file = join(folder, 'good.yaml');
   const pads = ['id: p1, through: [way-2, way-1]', 'id: p2'];
   writeFileSync(file, swarm(pads, '{ id: way-2 }, { id: way-1, guard: controller }'));
@@ -34,7 +34,7 @@ test('pads know their corridors, and robots guard these', () => {
   expect(boards.get('way-1')?.kind).toBe('virtual');
 });
 
-test('an order of names that would end in a deadlock', () => {
+test('an ID order that could cause a deadlock is rejected', () => {
   const text = swarm(['id: pad-1, through: [corridor]', 'id: pad-2'], '{ id: corridor }');
   expect(complaint(text)).toMatchInlineSnapshot(`
     "
@@ -43,7 +43,7 @@ test('an order of names that would end in a deadlock', () => {
   `);
 });
 
-test('a corridor that is not there, and one that leads nowhere', () => {
+test('an unknown corridor and a corridor that leads to no pad are rejected', () => {
   expect(complaint(swarm(['id: p1, through: [wya-1]'], '{ id: way-1 }'))).toMatchInlineSnapshot(`
     "
     swarm.yaml has 2 problems
@@ -58,7 +58,7 @@ test('a corridor that is not there, and one that leads nowhere', () => {
   `);
 });
 
-test('a pad that nobody feels robots on', () => {
+test('a pad without a controller is rejected in a zone with corridors', () => {
   const pads = ['id: p1, through: [way-1]', 'id: p2, guard: robots'];
   expect(complaint(swarm(pads, '{ id: way-1 }'))).toMatchInlineSnapshot(`
     "
@@ -67,7 +67,7 @@ test('a pad that nobody feels robots on', () => {
   `);
 });
 
-test('a name twice, and more than a zone can have', () => {
+test('a duplicate ID and too many pads and corridors are rejected', () => {
   const pads = Array.from({ length: 12 }, (_, pad) => `id: p${pad}, through: [r1]`);
   expect(complaint(swarm(pads, '{ id: r1 }'))).toMatchInlineSnapshot(`
     "
@@ -78,7 +78,7 @@ test('a name twice, and more than a zone can have', () => {
   `);
 });
 
-test('a lease that ends in the corridor', () => {
+test('a lease that is too short to leave the corridor is rejected', () => {
   const text = swarm(['id: p1, through: [way-1]'], '{ id: way-1 }').replace(
     'speed: 60',
     'speed: 1',

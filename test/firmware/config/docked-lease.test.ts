@@ -39,7 +39,7 @@ test('a docked lease below the ordinary one is an error with its location and fi
   `);
 });
 
-test('it is compared with the lease that follows from an unstated leaveMs', () => {
+test('the docked lease is checked against the lease derived from the default leaveMs', () => {
   expect(aboutSet('robots.r1.board=own', 'timing.dockedLeaseMs=10000')).toMatchInlineSnapshot(`
     "
     --set timing.dockedLeaseMs=10000: dockedLeaseMs (10000) must not be less than leaseMs (30000); set dockedLeaseMs to at least 30000, or remove it to use the default

@@ -28,7 +28,7 @@ test('robots come first, then pads', () => {
   expect([findMember(config, 'scout', 'robot'), findMember(config, 'mat', 'pad')]).toEqual([0, 3]);
 });
 
-test('an id that is nearly right', () => {
+test('a misspelled ID gets a suggestion', () => {
   expect(complaint('houler')).toMatchInlineSnapshot(`
     "
     /etc/roost/swarm.yaml: unknown member 'houler'; did you mean 'hauler'? (robots: scout, hauler; pads: dock, mat)
@@ -41,7 +41,7 @@ test('an id that is nearly right', () => {
   `);
 });
 
-test('an id that is nothing like it', () => {
+test('an unknown ID without a close match is rejected', () => {
   expect(complaint('r1', 'robot')).toMatchInlineSnapshot(`
     "
     /etc/roost/swarm.yaml: unknown robot 'r1'; use an ID from the file (robots: scout, hauler; pads: dock, mat)
@@ -54,7 +54,7 @@ test('an id that is nothing like it', () => {
   `);
 });
 
-test('a pad where a robot is wanted, and the other way round', () => {
+test('a pad ID is rejected where a robot is expected, and vice versa', () => {
   expect(complaint('dock', 'robot')).toMatchInlineSnapshot(`
     "
     /etc/roost/swarm.yaml: 'dock' is a pad, not a robot; run roost pad dock, or specify a robot: scout, hauler

@@ -14,7 +14,7 @@ function load(robots: string, set: string[] = []) {
 }
 
 describe('a count of robots', () => {
-  test('becomes a list of places, all with the same board', () => {
+  test('expands to a list of slots with the same board', () => {
     const { anonymous, roster, boards } = load('robots: 12');
     expect(anonymous).toBe(true);
     expect(roster.robots.map(({ id }) => id)).toEqual(
@@ -24,7 +24,7 @@ describe('a count of robots', () => {
     expect(boards.get('robot-12')).toEqual(boards.get('robot-1'));
   });
 
-  test('goes with any board; they share its port and its file', () => {
+  test('works with any board, whose port and file the robots share', () => {
     const robots = 'robots: { count: 3, board: { johnny-five: firmata, port: /dev/%id } }';
     const { boards } = load(robots);
     expect(boards.get('robot-3')).toMatchObject({ kind: 'firmata', port: '/dev/robot' });
@@ -35,7 +35,7 @@ describe('a count of robots', () => {
   });
 });
 
-test('what is wrong with it is told once, where it stands', () => {
+test('has each error reported once, at its location', () => {
   expect(complaint(withLines({ robots: 'robots: 0' }))).toMatchInlineSnapshot(`
     "
     swarm.yaml:5:9: robots must be at least 1, but is 0; use a higher value

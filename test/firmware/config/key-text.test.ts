@@ -71,7 +71,7 @@ function signed(covered: string): string {
 }
 
 describe('a key file', () => {
-  test('is one line that a person can make out', () => {
+  test('is one human-readable line', () => {
     expect(LINE).toBe(
       'roost-key-1 swarm=orchard zone=main member=r3 namespace=5f0a ' +
         'kek=AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE sending=2 ' +
@@ -80,7 +80,7 @@ describe('a key file', () => {
     );
   });
 
-  test('brings all that was put in, whatever it is', () => {
+  test('round-trips any content', () => {
     fc.assert(
       fc.property(files, (file) => {
         const line = formatKeyFile(file);
@@ -90,7 +90,7 @@ describe('a key file', () => {
     );
   });
 
-  test('is nothing with any one character changed, left out or doubled', () => {
+  test('is rejected if any one character is changed, missing or duplicated', () => {
     for (let at = 0; at < LINE.length; at += 1) {
       const other = LINE[at] === 'x' ? 'y' : 'x';
       for (const middle of [other, '', LINE[at]! + LINE[at]!]) {
@@ -100,7 +100,7 @@ describe('a key file', () => {
     }
   });
 
-  test('is nothing when it is cut short', () => {
+  test('is rejected if it is truncated', () => {
     for (let length = 0; length < LINE.length; length += 1)
       expect(typeof parseKeyFile(LINE.slice(0, length))).toBe('string');
     expect(parseKeyFile(LINE.slice(0, 100))).toMatchInlineSnapshot(`"the content is truncated"`);
@@ -111,7 +111,7 @@ describe('a key file', () => {
   });
 
   const covered = LINE.slice(0, LINE.lastIndexOf(' sum='));
-  test('with a checksum that fits is still looked at', () => {
+  test('with a recomputed checksum and valid content is accepted', () => {
     expect(parseKeyFile(signed(covered))).toEqual(EXAMPLE);
   });
 
@@ -141,17 +141,17 @@ describe('a key file', () => {
     ['a revoked member twice', '4.5', '4.4'],
     ['a revoked member that nobody can be', '4.5', '4.255'],
     ['a readmission that is none', 'member=r3', 'member=r3 readmitted=r3'],
-  ])('with %s makes no sense', (_, from, to) => {
+  ])('with %s is rejected', (_, from, to) => {
     expect(covered).toContain(from);
     expect(parseKeyFile(signed(covered.replace(from, to)))).toBe(invalidContent());
   });
 
-  test('with too many keys makes no sense', () => {
+  test('with too many keys is rejected', () => {
     const more = [3, 4, 5].map((id) => ` key=${id},${'A'.repeat(43)},0,`).join('');
     expect(typeof parseKeyFile(signed(covered + more))).toBe('string');
   });
 
-  test('of any characters at all is a key file or a reason', () => {
+  test('with arbitrary text parses or gives an error message', () => {
     fc.assert(
       fc.property(fc.string({ maxLength: 300 }), (text) => {
         expect(typeof parseKeyFile(text)).toBe('string');

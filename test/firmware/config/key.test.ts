@@ -39,7 +39,7 @@ describe('a key in a file', () => {
     expect(key.constructor).toBe(Uint8Array);
   });
 
-  test('plain bytes that begin and end like spaces', () => {
+  test('raw bytes that start and end with whitespace are not trimmed', () => {
     const bytes = Uint8Array.from(KEY);
     bytes[0] = 0x20;
     bytes[31] = 0x0a;
@@ -50,7 +50,7 @@ describe('a key in a file', () => {
     expect(complaint(() => loadKey(keyFile(HEX, mode)))).toMatchSnapshot();
   });
 
-  test('mode 0400 will do, and the mode of a link does not matter', () => {
+  test('mode 0400 is accepted, and the mode of a symlink is ignored', () => {
     const link = join(folder, 'link');
     keyFile(HEX, 0o400);
     symlinkSync(path, link);
@@ -58,7 +58,7 @@ describe('a key in a file', () => {
     chmodSync(path, 0o600);
   });
 
-  test('none', () => {
+  test('a missing file is an error', () => {
     const key = { file: join(folder, 'none.key') };
     expect(complaint(() => loadKey({ key }))).toMatchInlineSnapshot(`
       "
@@ -67,7 +67,7 @@ describe('a key in a file', () => {
     `);
   });
 
-  test('a folder', () => {
+  test('a directory is an error', () => {
     const file = join(folder, 'folder.key');
     mkdirSync(file, { mode: 0o700 });
     expect(complaint(() => loadKey({ key: { file } }))).toMatchInlineSnapshot(`
@@ -77,7 +77,7 @@ describe('a key in a file', () => {
     `);
   });
 
-  test('empty', () => {
+  test('an empty file is an error', () => {
     expect(complaint(() => loadKey(keyFile('')))).toMatchInlineSnapshot(`
       "
       swarm.key: the file is empty; copy the file from another member again, or for a new swarm delete it and run: roost keygen swarm.key
@@ -97,7 +97,7 @@ describe('a key in a file', () => {
     }
   });
 
-  test('a card that lost its content', () => {
+  test('a key of identical bytes, as from an erased card, is rejected', () => {
     expect(complaint(() => loadKey(keyFile(new Uint8Array(32))))).toMatchInlineSnapshot(`
       "
       swarm.key: invalid key: all of its bytes are the same; generate a key with roost keygen
@@ -123,7 +123,7 @@ describe('a key in the environment', () => {
     expect(loadKey(config, { ROOST_KEY: text })).toEqual(KEY);
   });
 
-  test('none, and a wrong one, which is not shown', () => {
+  test('a missing or invalid key is an error that does not show the value', () => {
     expect(complaint(() => loadKey(config, {}))).toMatchInlineSnapshot(`
       "
       environment variable ROOST_KEY: no key is set; set it to the swarm key, or for a new swarm run: export ROOST_KEY=$(roost keygen -)
@@ -143,13 +143,13 @@ describe('a key in the environment', () => {
 });
 
 describe('a new key', () => {
-  test('is 64 hex digits, another one each time', () => {
+  test('is 64 hex digits, and differs each time', () => {
     const [one, two] = [newKeyText(), newKeyText()];
     expect(one).toMatch(/^[0-9a-f]{64}\n$/);
     expect(one).not.toBe(two);
   });
 
-  test('is for its owner alone, whatever the umask, and can be loaded', () => {
+  test('is readable only by its owner regardless of the umask, and can be loaded', () => {
     const file = join(folder, 'new.key');
     const umask = process.umask(0);
     try {
@@ -161,7 +161,7 @@ describe('a new key', () => {
     expect(loadKey({ key: { file } })).toHaveLength(32);
   });
 
-  test('never takes the place of an old one', () => {
+  test('never overwrites an existing key', () => {
     const before = HEX;
     keyFile(before);
     expect(() => writeNewKey(path)).toThrow(expect.objectContaining({ code: 'EEXIST' }));

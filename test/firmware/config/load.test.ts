@@ -48,7 +48,7 @@ function load(set: string[] = [], env: NodeJS.ProcessEnv = {}) {
   return loadSwarm(file, { set, env });
 }
 
-test('the whole file comes out, with absolute paths', () => {
+test('loads every setting, with absolute paths', () => {
   expect(load()).toEqual({
     file,
     swarm: 'orchard',
@@ -91,12 +91,12 @@ test('the whole file comes out, with absolute paths', () => {
   });
 });
 
-test('what else telemetry is for', () => {
+test('loads the Home Assistant and VDA 5050 telemetry settings', () => {
   const { telemetry } = load(['telemetry.homeAssistant=true', 'telemetry.vda5050="2.1"']);
   expect(telemetry).toMatchObject({ homeAssistant: true, vda5050: '2.1' });
 });
 
-test('what is left out has its default', () => {
+test('omitted settings get their defaults', () => {
   writeFileSync(file, SMALLEST);
   expect(load()).toMatchObject({
     telemetry: null,
@@ -108,7 +108,7 @@ test('what is left out has its default', () => {
   });
 });
 
-test('paths count from the folder of the file, wherever the process stands', () => {
+test('paths are relative to the swarm file, not to the working directory', () => {
   const deep = join(folder, 'deep');
   mkdirSync(deep);
   const other = join(deep, 'other.yaml');
@@ -117,7 +117,7 @@ test('paths count from the folder of the file, wherever the process stands', () 
   expect([config.key, config.state]).toEqual([{ file: join(deep, 'k') }, join(deep, 'state')]);
 });
 
-test('nothing of it can be changed', () => {
+test('the loaded configuration is immutable', () => {
   const config = load();
   const parts = [config, config.timing, config.roster.robots, config.roster.robots[0]];
   expect(parts.map(Object.isFrozen)).toEqual([true, true, true, true]);
@@ -141,13 +141,13 @@ test('an anchor may be used for several boards', () => {
 });
 
 describe('timing', () => {
-  test.each(TIMING_PROFILES)('the profile %s is without a fault', (name) => {
+  test.each(TIMING_PROFILES)('the profile %s is valid', (name) => {
     const config = load([`timing=${name}`]);
     const timing = timingOf(name, { ...sharersOf(config.roster), relayed: false });
     expect([config.timing, config.timingProfile]).toEqual([withDockedLease(timing), name]);
   });
 
-  test('numbers stand in place of those of a profile, lan when none is named', () => {
+  test('explicit values override the profile, which defaults to lan', () => {
     writeFileSync(file, EXAMPLE.replace('timing: lan', 'timing: { profile: sik, slotMs: 60 }'));
     const sharers = { ...sharersOf(load().roster), relayed: false };
     expect(load().timing).toEqual({ ...withDockedLease(timingOf('sik', sharers)), slotMs: 60 });
@@ -156,7 +156,7 @@ describe('timing', () => {
   });
 });
 
-test('a robot of its own gets a lease that it can leave in, however short its board is written', () => {
+test('a custom robot gets the same longer lease for the short and long form of board', () => {
   const leaseMs = (board: string) => {
     writeFileSync(file, SMALLEST);
     return load([`robots.0.board=${board}`]).timing.leaseMs;
@@ -166,13 +166,13 @@ test('a robot of its own gets a lease that it can leave in, however short its bo
 });
 
 describe('--set', () => {
-  test('goes into the long form of what was written short', () => {
+  test('expands a shorthand setting to change one of its fields', () => {
     const config = load(['timing.leaseMs=3000', 'robots.0.board.virtual.speed=600']);
     expect(config.timing).toEqual({ ...LAN_TIMING, leaseMs: 3000, dockedLeaseMs: 3000 });
     expect(config.boards.get('r1')).toEqual({ kind: 'virtual', speed: 600, batteryPercent: null });
   });
 
-  test('names members by number or by id, and makes mappings that are missing', () => {
+  test('selects members by index or ID, and creates missing mappings', () => {
     writeFileSync(file, SMALLEST);
     const config = load([
       'robots.r.rank=7',
@@ -205,12 +205,12 @@ describe('--set', () => {
 });
 
 describe('the environment', () => {
-  test('ROOST_STATE and ROOST_KEY come before the file', () => {
+  test('ROOST_STATE and ROOST_KEY override the file', () => {
     const config = load(['state=./elsewhere'], { ROOST_STATE: '/var/lib/roost', ROOST_KEY: 'x' });
     expect([config.state, config.key]).toEqual(['/var/lib/roost', { env: 'ROOST_KEY' }]);
   });
 
-  test('ROOST_STATE counts from the working folder; an empty variable is none', () => {
+  test('ROOST_STATE is relative to the working directory; an empty variable is ignored', () => {
     expect(load([], { ROOST_STATE: 'here' }).state).toBe(join(process.cwd(), 'here'));
     const config = load([], { ROOST_STATE: '', ROOST_KEY: '' });
     expect([config.state, config.key]).toEqual([

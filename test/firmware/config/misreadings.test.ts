@@ -91,7 +91,7 @@ test('a scenario warns about a split number, and about a fraction as the cut-off
   expect(warnings.join('\n')).toMatch(/the comma in 1,1.*\n.*use emptyAt: 12/);
 });
 
-test('a warning never repeats the text, and quotes always end it', () => {
+test('a warning never repeats the text, and quoting always removes the warning', () => {
   const property = fc.property(fc.stringMatching(/^[a-z]{3}\d{4}$/), (secret) => {
     const value = `${secret} #${secret}`;
     expect(found(`user: ${value}`).map((one) => JSON.stringify(one).includes(secret))).toEqual([

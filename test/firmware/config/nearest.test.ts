@@ -12,7 +12,7 @@ test.each([
   ['rang', 'rank', 1],
   ['kitten', 'sitting', 3],
   ['ca', 'abc', 3],
-])('%s to %s takes %i', (a, b, letters) => {
+])('the edit distance from %s to %s is %i', (a, b, letters) => {
   expect(distance(a, b)).toBe(letters);
 });
 
@@ -39,6 +39,6 @@ test.each([
   ['colour', null],
   ['x', null],
   ['', null],
-])('%s is meant as %s', (name, meant) => {
+])('the suggestion for %s is %s', (name, meant) => {
   expect(nearest(name, names)).toBe(meant);
 });

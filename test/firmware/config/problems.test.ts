@@ -10,11 +10,11 @@ import { complaints, withLines } from './complaint.ts';
 
 const { about, aboutSet, complaint, complaintAbout, folder } = complaints();
 
-test('a good file has no complaint', () => {
+test('a valid file has no errors', () => {
   expect(complaint(withLines({}))).toBe('nothing');
 });
 
-test('every problem is told, in the order of the file', () => {
+test('every problem is reported, in file order', () => {
   const text = `swarm: or chard
 zoen: east
 key: { file: ./swarm.key, env: KEY }
@@ -70,35 +70,35 @@ state: ''
 });
 
 describe('text that is not YAML', () => {
-  test('a key twice', () => {
+  test('reports a duplicate key', () => {
     expect(complaint('swarm: a\nzone: b\nswarm: c\n')).toMatchInlineSnapshot(`
       "
       swarm.yaml:3:1: duplicate setting; remove one of the two
       "
     `);
   });
-  test('a tab', () => {
+  test('reports a tab', () => {
     expect(complaint('robots:\n\t- id: r1\n')).toMatchInlineSnapshot(`
       "
       swarm.yaml:2:1: invalid YAML: Tabs are not allowed as indentation; indent with spaces
       "
     `);
   });
-  test('a quote that does not end', () => {
+  test('reports an unterminated quote', () => {
     expect(complaint('swarm: "orchard\nzone: east\n')).toMatchInlineSnapshot(`
       "
       swarm.yaml:3:1: invalid YAML: Missing closing "quote; check for a missing colon, quote, bracket or comma near this line
       "
     `);
   });
-  test('a bracket that does not end', () => {
+  test('reports an unclosed bracket', () => {
     expect(complaint('key: { file: a\nzone: east\n')).toMatchInlineSnapshot(`
       "
       swarm.yaml:2:1: invalid YAML: Flow map in block collection must be sufficiently indented and end with a }; indent all entries of a mapping or list by the same amount
       "
     `);
   });
-  test('crooked indentation', () => {
+  test('reports inconsistent indentation', () => {
     expect(
       complaint('robots:\n  - id: r1\n    rank: 1\n   board: virtual\n'),
     ).toMatchInlineSnapshot(`
@@ -107,21 +107,21 @@ describe('text that is not YAML', () => {
       "
     `);
   });
-  test('two documents', () => {
+  test('reports multiple documents', () => {
     expect(complaint('swarm: a\n---\nswarm: b\n')).toMatchInlineSnapshot(`
       "
       swarm.yaml:2:1: a second YAML document starts here; remove the --- separator
       "
     `);
   });
-  test('a tag', () => {
+  test('reports a tag', () => {
     expect(complaint('swarm: !important a\n')).toMatchInlineSnapshot(`
       "
       swarm.yaml:1:8: invalid YAML: Unresolved tag: !important; remove the tag that starts with !
       "
     `);
   });
-  test('an anchor that is not there, and one within itself', () => {
+  test('reports an undefined or recursive anchor', () => {
     expect(complaint('swarm: *a\n')).toMatchInlineSnapshot(`
       "
       swarm.yaml:1:1: cannot load the YAML: Unresolved alias (the anchor must be set before the alias): a; replace the anchors (&) and aliases (*) with plain values
@@ -133,7 +133,7 @@ describe('text that is not YAML', () => {
       "
     `);
   });
-  test('nothing, and something else', () => {
+  test('reports a file that is empty or not a mapping', () => {
     expect(complaint('')).toMatchInlineSnapshot(`
       "
       swarm.yaml:1:1: the file is empty; add settings such as swarm: orchard, or create a swarm file with roost init
@@ -150,7 +150,7 @@ describe('text that is not YAML', () => {
       "
     `);
   });
-  test('bytes that are no text', () => {
+  test('reports binary data', () => {
     const file = join(folder, 'binary.yaml');
     writeFileSync(file, Buffer.from([0x7f, 0x45, 0x4c, 0x46, 0, 0xff, 0xfe, 0x0a]));
     expect(complaintAbout(file)).toContain('binary.yaml:1:1: ');
@@ -158,21 +158,21 @@ describe('text that is not YAML', () => {
 });
 
 describe('a file that cannot be read', () => {
-  test('none', () => {
+  test('reports a missing file', () => {
     expect(complaintAbout(join(folder, 'none.yaml'))).toMatchInlineSnapshot(`
       "
       none.yaml: file not found; check the path given with -c, or create a swarm file with roost init
       "
     `);
   });
-  test('a folder', () => {
+  test('reports a directory', () => {
     expect(complaintAbout(`${folder}/.`)).toMatchInlineSnapshot(`
       "
       .: expected a file, but found a directory; specify the swarm file in it, for example swarm.yaml
       "
     `);
   });
-  test('one without rights', () => {
+  test('reports missing read permission', () => {
     const file = join(folder, 'shut.yaml');
     writeFileSync(file, '');
     chmodSync(file, 0);
@@ -193,7 +193,7 @@ describe('a file that cannot be read', () => {
 });
 
 describe('names', () => {
-  test('unknown keys, with the nearest or all', () => {
+  test('an unknown key gets the closest match or a list of valid keys', () => {
     expect(about('pads: [{ id: p1, bord: virtual }]')).toMatchInlineSnapshot(`
       "
       swarm.yaml:8:18: unknown setting 'bord' in pads.0; did you mean 'board'?
@@ -215,7 +215,7 @@ describe('names', () => {
       "
     `);
   });
-  test('keys that mean something to JavaScript', () => {
+  test('keys with a special meaning in JavaScript are rejected', () => {
     expect(complaint(withLines({ x: '__proto__: { zone: x }' }))).toMatchInlineSnapshot(`
       "
       swarm.yaml:10:1: unknown setting '__proto__'; use one of: swarm, zone, key, ssh, hub, bridge, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, battery, queue, state
@@ -233,7 +233,7 @@ describe('names', () => {
     `);
     expect(({} as Record<string, unknown>).polluted).toBeUndefined();
   });
-  test('names of profiles and guards', () => {
+  test('unknown profile and guard names are rejected', () => {
     expect(complaint(withLines({ x: 'timing: lora-sf8' }))).toMatchInlineSnapshot(`
       "
       swarm.yaml:10:9: invalid value for timing: 'lora-sf8'; did you mean 'lora-sf7'?
@@ -265,7 +265,7 @@ describe('names', () => {
 });
 
 describe('members', () => {
-  test('none of a kind', () => {
+  test('an empty list of robots or pads is rejected', () => {
     expect(complaint(withLines({ robots: 'robots: []', pads: 'pads: []' }))).toMatchInlineSnapshot(`
       "
       swarm.yaml has 2 problems
@@ -281,10 +281,10 @@ describe('members', () => {
       "
     `);
   });
-  test('a robot without a rank', () => {
+  test('a robot without a rank is accepted', () => {
     expect(about('robots: [{ id: r1, board: virtual }]')).toBe('nothing');
   });
-  test('ids and ranks twice', () => {
+  test('duplicate IDs and ranks are rejected', () => {
     const text = withLines({
       robots: `robots:
   - { id: r1, rank: 2, board: virtual }
@@ -303,7 +303,7 @@ describe('members', () => {
       "
     `);
   });
-  test('too many', () => {
+  test('too many members are rejected', () => {
     const robots = Array.from(
       { length: 65 },
       (_, n) => `  - { id: r${n}, rank: ${n}, board: virtual }`,
@@ -346,7 +346,7 @@ describe('numbers that contradict each other', () => {
       "
     `);
   });
-  test('a lease that is too short', () => {
+  test('a lease that is too short is rejected', () => {
     expect(complaint(withLines({ x: 'timing: { leaseMs: 90 }' }))).toMatchInlineSnapshot(`
       "
       swarm.yaml has 3 problems
@@ -356,7 +356,7 @@ describe('numbers that contradict each other', () => {
       "
     `);
   });
-  test('a lease that is too short for a slow body', () => {
+  test('a lease that is too short for a slow robot is rejected', () => {
     const slow = 'robots: [{ id: r1, rank: 1, board: { virtual: { speed: 0.25 } } }]';
     expect(about(slow)).toBe('nothing');
     expect(about(slow, ['timing.leaseMs=2000'])).toMatchInlineSnapshot(`
@@ -366,7 +366,7 @@ describe('numbers that contradict each other', () => {
     `);
     expect(about(slow, ['timing.leaseMs=4001'])).toBe('nothing');
   });
-  test('slots, retries and beats', () => {
+  test('retry and heartbeat intervals that are too short for slotMs are rejected', () => {
     const text = 'timing: { slotMs: 400 }';
     expect(complaint(withLines({ x: text }))).toMatchInlineSnapshot(`
       "
@@ -382,7 +382,7 @@ describe('numbers that contradict each other', () => {
       expect(complaint(withLines({ x: `timing: { ${pair} }` }))).toMatchSnapshot();
     },
   );
-  test('a bad number is not compared as well', () => {
+  test('an invalid number causes no additional comparison error', () => {
     expect(complaint(withLines({ x: 'timing: { slotMs: -4000 }' }))).toMatchInlineSnapshot(`
       "
       swarm.yaml:10:19: timing.slotMs must be greater than 0, but is -4000; use a higher value
@@ -391,10 +391,10 @@ describe('numbers that contradict each other', () => {
   });
 });
 
-describe('telemetry beyond topics', () => {
+describe('telemetry integrations', () => {
   const reported = (keys: string) =>
     complaint(withLines({ x: `telemetry: { mqtt: mqtt://h, ${keys} }` }));
-  test('a version of VDA 5050 is text, so that 3.0 does not become 3', () => {
+  test('the VDA 5050 version must be a string, so that 3.0 does not become 3', () => {
     expect(reported('vda5050: 3.0')).toMatchInlineSnapshot(`
       "
       swarm.yaml:10:39: invalid value for telemetry.vda5050: 3; use one of: "2.1", "3.0"
@@ -406,7 +406,7 @@ describe('telemetry beyond topics', () => {
       "
     `);
   });
-  test('Home Assistant is there, or it is not', () => {
+  test('homeAssistant must be a boolean, and a misspelled key gets a suggestion', () => {
     expect(reported('homeAssistant: localhost')).toMatchInlineSnapshot(`
       "
       swarm.yaml:10:45: telemetry.homeAssistant must be true or false, but is the string 'localhost'; for example, use homeAssistant: true
@@ -430,7 +430,7 @@ describe('URLs of brokers', () => {
 });
 
 describe('--set', () => {
-  test('a problem that an option made names the option', () => {
+  test('an error caused by an option names that option', () => {
     expect(aboutSet('timing.leaseMs=300', 'robots.1.rank=1', 'zone=a b')).toMatchInlineSnapshot(`
       "
       swarm.yaml has 4 problems
@@ -446,10 +446,10 @@ describe('--set', () => {
       "
     `);
   });
-  test('of several options for one setting the last is named', () => {
+  test('an error names the last of several options for the same setting', () => {
     expect(aboutSet('zone=a b', 'zone=c', 'zone=d e')).toContain('--set zone=d e: ');
   });
-  test('an option that cannot be read', () => {
+  test('a malformed option is rejected', () => {
     expect(aboutSet('zone', '=x', 'a..b=1', 'zone={')).toMatchInlineSnapshot(`
       "
       the command line has 4 problems
@@ -460,7 +460,7 @@ describe('--set', () => {
       "
     `);
   });
-  test('a path that leads nowhere', () => {
+  test('a nonexistent setting path is rejected', () => {
     expect(
       aboutSet(
         'robots.r3.rank=1',
@@ -484,14 +484,14 @@ describe('--set', () => {
       "
     `);
   });
-  test('an option that contradicts the file', () => {
+  test('an option that conflicts with the file is rejected', () => {
     expect(aboutSet('key.env=KEY')).toMatchInlineSnapshot(`
       "
       --set key.env=KEY: invalid value for key: { file: ./swarm.key, env: KEY }; use either { file: ./swarm.key } or { env: ROOST_KEY }
       "
     `);
   });
-  test('a board that does not exist', () => {
+  test('an unknown board is rejected', () => {
     expect(aboutSet('robots.0.board.virtul.speed=2')).toMatchInlineSnapshot(`
       "
       --set robots.0.board.virtul.speed=2: unknown setting 'virtul' in robots.0.board; did you mean 'virtual'?
@@ -500,7 +500,7 @@ describe('--set', () => {
   });
 });
 
-test('problems can be read by a program', () => {
+test('problems are machine-readable', () => {
   const file = join(folder, 'swarm.yaml');
   writeFileSync(file, withLines({ zone: 'zone: 3' }));
   try {

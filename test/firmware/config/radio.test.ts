@@ -26,7 +26,7 @@ const robots = (count: number) =>
   `robots: [${Array.from({ length: count }, (_, i) => `{ id: r${i + 1}, board: virtual }`).join()}]`;
 
 describe('a serial radio', () => {
-  test('has its path from the folder of the file, with %id still in it', () => {
+  test('has a path relative to the swarm file, with %id unexpanded', () => {
     expect(load({}).links[0]!.serial).toMatchObject({
       driver: 'transparent',
       baud: 9600,
@@ -42,21 +42,21 @@ describe('a serial radio', () => {
     ['driver: reyax, path: p', 'lora-sf9'],
     ['driver: reyax, path: p, spreadingFactor: 7', 'lora-sf7'],
     ['driver: xbee, path: p', 'xbee'],
-  ] as const)('%s has the timing of that radio without another: %s', (serial, profile) => {
+  ] as const)('%s defaults to the timing profile %s', (serial, profile) => {
     const { timing, timingProfile, roster } = load({ radio: `radio: { serial: { ${serial} } }` });
     expect(timingProfile).toBe(profile);
     const sharers = { robots: roster.robots.length, passive: false, relayed: false };
     expect(timing).toEqual(withDockedLease(timingOf(profile, sharers)));
   });
 
-  test('takes longer for all when a pad repeats every frame', () => {
+  test('has longer slots if a pad repeats every frame', () => {
     const plain = load({});
     const relayed = load({ pads: 'pads: [{ id: p1, board: virtual, relay: true }]' });
     expect(relayed.relays).toEqual(['p1']);
     expect(relayed.timing.slotMs).toBeGreaterThan(2 * plain.timing.slotMs);
   });
 
-  test('is seen over MQTT through the first pad that has a controller, or who is named', () => {
+  test('uses the first pad with a controller as its gateway, unless one is specified', () => {
     const telemetry = 'telemetry: { mqtt: mqtt://h }';
     const pads = 'pads: [{ id: p1, board: virtual, guard: robots }, { id: p2, board: virtual }]';
     expect(load({ x: telemetry, pads }).telemetry?.gateway).toBe('p2');
@@ -65,12 +65,12 @@ describe('a serial radio', () => {
   });
 });
 
-describe('the share of time on the air', () => {
+describe('the duty cycle', () => {
   const serial = (more: string) => ({
     radio: `radio: { serial: { driver: reyax, path: p, frequencyMhz: 868.1${more} } }`,
   });
 
-  test('is what the band allows, or what is written; 100 % is no rule', () => {
+  test('is the band limit unless dutyPercent is set, where 100 means unlimited', () => {
     expect(sharedProfile(load(serial('')))?.dutyCycle?.share).toBe(0.01);
     expect(sharedProfile(load(serial(', dutyPercent: 2')))?.dutyCycle?.share).toBe(0.02);
     expect(sharedProfile(load(serial(', dutyPercent: 100')))?.dutyCycle).toBeNull();
@@ -93,19 +93,19 @@ describe('the share of time on the air', () => {
     expect(sharedProfile(load({ radio }))?.dutyCycle?.share).toBe(share);
   });
 
-  test('LoRa modules are deaf to others, but for an E22 that is told to listen', () => {
+  test('listen-before-talk is off on an E22 unless listen is set', () => {
     const e22 = (more: string) =>
       `radio: { serial: { driver: transparent, path: p, module: e22, lines: { set: rts }${more} } }`;
     expect(sharedProfile(load({ radio: e22('') }))?.listenBeforeTalk).toBeNull();
     expect(sharedProfile(load({ radio: e22(', listen: true') }))?.listenBeforeTalk).not.toBeNull();
   });
 
-  test('that fits the band is no matter for a warning', () => {
+  test('gets no warning if dutyPercent matches the band', () => {
     expect(radioWarnings(load(serial('')))).toHaveLength(1);
     expect(radioWarnings(load(serial(', dutyPercent: 1')))).toEqual([]);
   });
 
-  test('has its limits', () => {
+  test('rejects a dutyPercent that is out of range', () => {
     expect(of(serial(', dutyPercent: 0'))).toContain('radio.serial.dutyPercent');
     expect(of(serial(', dutyPercent: 101'))).toContain('radio.serial.dutyPercent');
   });
@@ -120,7 +120,7 @@ describe('contradictions', () => {
       expect(of({ radio })).toMatchSnapshot();
   });
 
-  test('timing of a network', () => {
+  test('timing that does not suit a serial radio is rejected', () => {
     expect(of({ x: 'timing: lan' })).toMatchInlineSnapshot(`
       "
       swarm.yaml:10:9: the timing profile lan cannot be used with a serial radio; use the profile that best matches the module: hc12, sik, lora-sf7, lora-sf9, xbee
@@ -136,7 +136,7 @@ describe('contradictions', () => {
     `);
   });
 
-  test('gateways', () => {
+  test('a missing or invalid gateway is rejected', () => {
     const passive = 'pads: [{ id: p1, board: virtual, guard: robots }]';
     expect(of({ x: 'telemetry: { mqtt: mqtt://h }', pads: passive })).toMatchInlineSnapshot(`
       "
@@ -157,7 +157,7 @@ describe('contradictions', () => {
     `);
   });
 
-  test('relays', () => {
+  test('a repeater without a controller or a serial radio is rejected', () => {
     expect(
       of({ pads: 'pads: [{ id: p1, board: virtual, guard: robots, relay: true }]' }),
     ).toMatchInlineSnapshot(`
@@ -179,7 +179,7 @@ describe('contradictions', () => {
 });
 
 describe('a swarm that is too large for its radio', () => {
-  test('is told for the channel', () => {
+  test('gets a warning if it overloads the channel', () => {
     expect(radioWarnings(load({ robots: robots(30) }))).toEqual([]);
     expect(radioWarnings(load({ robots: robots(50) }))).toMatchInlineSnapshot(`
       [
@@ -188,7 +188,7 @@ describe('a swarm that is too large for its radio', () => {
     `);
   });
 
-  test('is told for its longest frames', () => {
+  test('gets a warning if its token can exceed the frame size', () => {
     const radio = 'radio: { serial: { driver: xbee, path: p } }';
     expect(radioWarnings(load({ radio, robots: robots(8) }))).toEqual([]);
     expect(radioWarnings(load({ radio, robots: robots(20) }))).toMatchInlineSnapshot(`
@@ -198,7 +198,7 @@ describe('a swarm that is too large for its radio', () => {
     `);
   });
 
-  test('is told for a SiK, whose turns are made for two', () => {
+  test('gets a warning with more than two SiK radios', () => {
     const radio = 'radio: { serial: { driver: transparent, path: p, module: sik } }';
     expect(radioWarnings(load({ radio }))).toMatchInlineSnapshot(`
       [
@@ -208,7 +208,7 @@ describe('a swarm that is too large for its radio', () => {
     expect(radioWarnings(load({ radio, robots: robots(1) }))).toEqual([]);
   });
 
-  test('is no matter over MQTT', () => {
+  test('gets no warning over MQTT', () => {
     expect(radioWarnings(load({ radio: 'radio: { mqtt: mqtt://h }', robots: robots(64) }))).toEqual(
       [],
     );
@@ -229,7 +229,7 @@ describe('a module that is set otherwise than its timing reckons with', () => {
   const reyax = 'driver: reyax';
   const hc12 = `driver: transparent, module: hc12, ${pins}`;
 
-  test('is told for slow LoRa', () => {
+  test('gets a warning for slow LoRa settings', () => {
     expect(warnings(`${reyax}, spreadingFactor: 12`)).toMatchInlineSnapshot(`
       [
         "with these module settings, a frame takes 8.2 times as long as the lora-sf9 timing profile assumes, so replies arrive late and air time is undercounted; configure a faster air rate, or set timing to a profile that matches the module",
@@ -250,7 +250,7 @@ describe('a module that is set otherwise than its timing reckons with', () => {
       expect(warnings(serial)).toMatchSnapshot(serial);
   });
 
-  test('is told for a frequency where less is allowed', () => {
+  test('gets a warning for a frequency with a lower duty cycle limit', () => {
     expect(warnings(`${reyax}, frequencyMhz: 868.5`)).toMatchInlineSnapshot(`
       [
         "the European duty cycle limit at 868.5 MHz is 1 %, which leaves members little air time; use frequencyMhz: 869.525, where the limit is 10 %, or set dutyPercent if your country has a higher limit",
@@ -266,7 +266,7 @@ describe('a module that is set otherwise than its timing reckons with', () => {
     expect(warnings(`${reyax}, frequencyMhz: 869.42`)).toHaveLength(1);
   });
 
-  test('is not told for settings that fit', () => {
+  test('gets no warning if its settings match the profile', () => {
     for (const serial of [
       reyax,
       `${reyax}, spreadingFactor: 9`,

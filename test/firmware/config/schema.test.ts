@@ -37,7 +37,7 @@ test.each<[string, object]>([
   ['a smart plug', { pads: [{ id: 'p1', board: { plug: 'shelly', topic: 'barn' } }] }],
   ['a deadline and a settling time', { charging: { approachMs: 90_000, settleMs: 0 } }],
   ['all the rest', { charging: { chargeTo: 80 }, queue: { maxOvertakes: 1 }, state: '/s' }],
-])('both take %s', (_what, change) => {
+])('the loader and the JSON Schema both accept %s', (_what, change) => {
   expect(judged({ ...GOOD, ...change })).toEqual({ loader: true, editor: true });
 });
 
@@ -63,7 +63,7 @@ test.each<[string, object]>([
   ['no time to approach', { charging: { approachMs: 0 } }],
   ['a negative settling time', { charging: { settleMs: -1 } }],
   ['text for a number', { charging: { chargeTo: '80' } }],
-])('both refuse %s', (_what, change) => {
+])('the loader and the JSON Schema both reject %s', (_what, change) => {
   expect(judged({ ...GOOD, ...change })).toEqual({ loader: false, editor: false });
 });
 
@@ -75,11 +75,11 @@ test.each<[string, object, boolean]>([
   ['neither zone nor zones', { zone: undefined }, false],
   ['a robot without a name', { robots: [{ board: 'virtual' }] }, false],
   ['no range', { robots: [{ ids: 'r1', board: 'virtual' }] }, false],
-])('of what is put together before it is checked, editors know %s', (_what, change, good) => {
+])('the JSON Schema covers forms that the loader expands first: %s', (_what, change, good) => {
   expect(editor(JSON.parse(JSON.stringify({ ...GOOD, ...change })))).toBe(good);
 });
 
-test('a key is in one place: the loader says so, and the schema by counting', () => {
+test('the loader and the JSON Schema both require exactly one key source', () => {
   expect(Array.isArray(checkShape({ ...GOOD, key: { file: 'a', env: 'B' } }))).toBe(true);
   expect(Array.isArray(checkShape({ ...GOOD, key: {} }))).toBe(true);
   expect(json.properties.key).toMatchObject({ minProperties: 1, maxProperties: 1 });
@@ -94,7 +94,7 @@ interface Schema {
   readonly anyOf?: readonly Schema[];
 }
 
-test('every setting is described, and every mapping is closed', () => {
+test('every setting has a description, and no mapping allows unknown keys', () => {
   const lacking: string[] = [];
   const look = (schema: Schema, path: string) => {
     const { additionalProperties: others } = schema;

@@ -10,11 +10,11 @@ const GOOD = 'ed25519:MFYMDspwGJYFxLmQtWMEm7kwz5c2ZHM0pEqUQg2MsOY=';
 const withUpdate = (key: string, telemetry = TELEMETRY) =>
   withLines({ telemetry, x: `update: { publicKey: "${key}" }` });
 
-test('a public key', () => {
+test('a valid public key is accepted', () => {
   expect(complaint(withUpdate(GOOD))).toBe('nothing');
 });
 
-test('what is none', () => {
+test('an invalid or missing public key is rejected', () => {
   expect(
     complaint(withUpdate('MFYMDspwGJYFxLmQtWMEm7kwz5c2ZHM0pEqUQg2MsOY=')),
   ).toMatchInlineSnapshot(`
@@ -25,7 +25,7 @@ test('what is none', () => {
   expect(complaint(withLines({ telemetry: TELEMETRY, x: 'update: {}' }))).toMatch(/publicKey/);
 });
 
-test('nothing to hear of updates by', () => {
+test('update is rejected without a telemetry broker', () => {
   expect(complaint(withUpdate(GOOD, 'telemetry:'))).toMatchInlineSnapshot(`
     "
     swarm.yaml:11:1: updates over MQTT require a telemetry broker; add telemetry: { mqtt: ... }, or remove update

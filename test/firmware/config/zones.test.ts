@@ -39,7 +39,7 @@ function load(text: string, options: object = {}) {
   return loadSwarm(file, { env: {}, ...options });
 }
 
-test('forty zones that are alike are one line each', () => {
+test('forty identical zones need only one line each', () => {
   writeFileSync(file, FORTY);
   const zones = loadZones(file, { env: {} });
   expect(zones.map(({ zone }) => zone)).toEqual(
@@ -55,14 +55,14 @@ test('forty zones that are alike are one line each', () => {
   expect(zones[6]!.boards.get('hall-7-r50')).toMatchObject({ speed: 600 });
 });
 
-test('a zone has what is its own, and all else from the swarm', () => {
+test('a zone inherits every swarm setting that it does not override', () => {
   const west = load(TWO, { set: ['zone=west'] });
   expect(west.roster.robots.map(({ id }) => id)).toEqual(['r4', 'r08', 'r09', 'r10', 'r11']);
   expect(west.roster.pads).toEqual([{ id: 'west-p1', guard: 'controller' }]);
   expect([west.timing.leaseMs, load(TWO, { member: 'r2' }).timing.leaseMs]).toEqual([3000, 2000]);
 });
 
-test('a member is enough to say which zone is meant', () => {
+test('a member ID is enough to select its zone', () => {
   expect(load(TWO, { member: 'r10' }).zone).toBe('west');
   expect(load(TWO, { member: 'east-p1' }).zone).toBe('east');
   expect(
@@ -70,7 +70,7 @@ test('a member is enough to say which zone is meant', () => {
   ).toMatchObject({ speed: 7 });
 });
 
-test('a file of one zone may have ranges, and name its zone', () => {
+test('a single-zone file can use ranges and name its zone', () => {
   const one = load(
     'swarm: s\nzone: z\nkey: { file: "%zone" }\nradio: { mqtt: mqtt://h }\n' +
       'robots: [{ ids: r1..64, board: virtual }]\npads: [{ id: p, board: virtual }]\n',
@@ -78,11 +78,11 @@ test('a file of one zone may have ranges, and name its zone', () => {
   expect([one.roster.robots.length, one.key]).toEqual([64, { file: join(folder, 'z') }]);
 });
 
-describe('what is wrong is told with its place', () => {
+describe('errors are reported with their location', () => {
   const about = (from: string | RegExp, to: string, set: string[] = []) =>
     complaint(TWO.replace(from, to), set);
 
-  test('which of them is meant', () => {
+  test('for a missing or invalid zone selection', () => {
     expect(complaint(TWO)).toMatchInlineSnapshot(`
       "
       swarm.yaml: this command works on one zone, but the file has 2; select one, for example with --set zone=east
@@ -101,7 +101,7 @@ describe('what is wrong is told with its place', () => {
     );
   });
 
-  test('in a zone', () => {
+  test('for an invalid setting in a zone', () => {
     expect(about('timing: { l', 'timin: { l', ['zone=west'])).toMatchInlineSnapshot(`
       "
       swarm.yaml:10:5: unknown setting 'timin'; did you mean 'timing'?
@@ -155,7 +155,7 @@ describe('what is wrong is told with its place', () => {
     `);
   });
 
-  test('in ranges', () => {
+  test('for an invalid ID range', () => {
     expect(about('r08..11', 'r8-11')).toMatchInlineSnapshot(`
       "
       swarm.yaml:13:16: ids must be a range, but is the string 'r8-11'; use the first ID and the last number, for example r1..50
@@ -188,7 +188,7 @@ describe('what is wrong is told with its place', () => {
     `);
   });
 
-  test('in the zones as such', () => {
+  test('for an invalid zones mapping', () => {
     expect(about(/zones:.*/s, 'zones: [east, west]')).toMatchInlineSnapshot(`
       "
       swarm.yaml:6:8: zones must be a mapping, but is a list; for example, use zones: { east: {}, west: {} }
@@ -216,7 +216,7 @@ describe('what is wrong is told with its place', () => {
     `);
   });
 
-  test('what holds for all is wrong once', () => {
+  test('only once for a setting that all zones share', () => {
     writeFileSync(file, FORTY.replace('%zone.local', '').replace('speed: 600', 'speed: -1'));
     expect(normalize(thrownBy(() => loadZones(file, { env: {} })))).toMatchInlineSnapshot(`
       "ConfigError: <scratch>/swarm.yaml has 2 problems

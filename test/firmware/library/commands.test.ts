@@ -108,7 +108,7 @@ test.each([Number.NaN, -1, 255])(
   },
 );
 
-test('a programming error throws after the valid fields have counted', async () => {
+test('a programming error throws after the valid fields are applied', async () => {
   const { body, robot } = await libraryRobot();
   const report = () => robot.report({ place: 'nowhere' as never, fault: 'stuck', battery: 40 });
   expect(report).toThrow(TypeError);

@@ -42,7 +42,7 @@ async function joinRobot(getClear?: () => unknown) {
   return robot;
 }
 
-test('a turn: called to the pad, charged there, and off it again', async () => {
+test('in one turn, a robot is called to the pad, charges and leaves', async () => {
   const reported: string[] = [];
   const robot = await joinRobot();
   robot.onTask(({ do: task }) => reported.push(task));
@@ -97,7 +97,7 @@ test('a turn that is lost on the way is aborted', async () => {
 });
 
 describe('a turn that fails', () => {
-  test('is followed by getClear, and by another try', async () => {
+  test('is followed by getClear and a retry', async () => {
     let [turns, clears] = [0, 0];
     const robot = await joinRobot(() => {
       clears += 1;

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { Robot } from '../../../firmware/library/robot.ts';
 import type { RobotOrder } from '../../../hardware/program/messages.ts';
 
-test('is driven by one at a time, though it is called again before it is clear', async () => {
+test('handlers never overlap, even if the robot is called again before it is clear', async () => {
   const log: string[] = [];
   const robot = new Robot(async () => {
     log.push('gets clear');

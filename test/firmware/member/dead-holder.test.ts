@@ -20,7 +20,7 @@ test.each([
   { timing: 'wifi', afterMs: 5 * SECOND_MS, leaseMs: WIFI_LEASE_MS },
   { timing: 'wifi', afterMs: 2 * MINUTE_MS, leaseMs: DOCKED_LEASE_MS },
   { timing: 'lan', afterMs: 2 * MINUTE_MS, leaseMs: DOCKED_LEASE_MS },
-])('the leader is the only robot that waits, and follows in time: %j', async (variant) => {
+])('the leader, as the only waiting robot, follows a dead holder in time: %j', async (variant) => {
   const set = [`timing=${variant.timing}`];
   await withSwarm({ batteries: [20, 90, 34], guard: 'robots', set }, async (swarm) => {
     await swarm.startAll();

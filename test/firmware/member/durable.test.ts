@@ -23,7 +23,7 @@ function load(name: string, text: string) {
   return { folder, start: () => loadDurable(store, folder, 'r1', random) };
 }
 
-test('a state of a later version: the member says so and stops, and the file stays', () => {
+test('a state file from a newer version stops the member with an error, and is kept', () => {
   const text = release.text('killed/r1.state').replace('roost-state 1', 'roost-state 2');
   const { folder, start } = load('later', text);
   expect(start).toThrow(StoreError);
@@ -33,7 +33,7 @@ test('a state of a later version: the member says so and stops, and the file sta
   expect(readFileSync(join(folder, 'r1.state'), 'utf8')).toBe(text);
 });
 
-test('a damaged state is kept under another name, and the member is an outsider', () => {
+test('a corrupt state file is renamed, and the member becomes non-voting', () => {
   const { folder, start } = load(
     'damaged',
     release.text('killed/r1.state').replace('boot', 'boat'),
@@ -46,7 +46,7 @@ test('a damaged state is kept under another name, and the member is an outsider'
   expect(readdirSync(folder)).toEqual([expect.stringMatching(/^r1\.state\.damaged-\d+$/)]);
 });
 
-test('a book of places of a later version stays as well', () => {
+test('a slot ledger from a newer version is rejected and kept', () => {
   const folder = join(root, 'places');
   const options = { folder, id: 'robot', isRobot: true, random, log: quiet };
   const { store } = openLedgerFile(options);

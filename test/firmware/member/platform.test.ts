@@ -54,7 +54,7 @@ describe.each(
     expect(await outputOf({ ...OPTIONS, ...radio, seed: SEED + 1 })).not.toEqual(first);
   });
 
-  test('members set no timer of the system', async () => {
+  test('members set no system timers', async () => {
     const spies = [vi.spyOn(globalThis, 'setTimeout'), vi.spyOn(globalThis, 'setInterval')];
     for (const spy of spies) onTestFinished(() => spy.mockRestore());
     await outputOf({ ...OPTIONS, ...radio });

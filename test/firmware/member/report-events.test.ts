@@ -73,7 +73,7 @@ test.each([
   expect(line).toMatchSnapshot();
 });
 
-test('a pad that is starting: the seconds left', () => {
+test('a starting pad reports the remaining seconds', () => {
   expect(
     logged('waiting', { reason: 'pad-starting', position: 1, secondsLeft: 23 }),
   ).toMatchInlineSnapshot(
@@ -111,7 +111,7 @@ test("a controller's token is normal, a replaced token is a warning", () => {
   );
 });
 
-test('a lease that outlives a restart, and a flat robot that is woken', () => {
+test('reports a lease that survives a restart, and the waking of a flat robot', () => {
   expect(logged('readmit', { robot: 'r1' })).toMatchInlineSnapshot(
     `"info r1 keeps the turn on pad p1 that it had before the restart"`,
   );

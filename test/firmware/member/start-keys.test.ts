@@ -71,7 +71,7 @@ describe('a member starts', () => {
     expect(load()).toEqual({ ring: ring(1, 1), kek: KEK, warning: null });
   });
 
-  test('with a plain key, which is the first one of its swarm and has no other', () => {
+  test('with a plain key as its only key, with ID 1 and no key-encryption key', () => {
     const plain = newKeyText().trim();
     write('r1.key', `${plain}\n`);
     const start = load();
@@ -90,25 +90,25 @@ describe('a member starts', () => {
     );
   });
 
-  test('with what it was sent since, and the key-encryption key of its file', () => {
+  test('with keys that it received later, and the key-encryption key from its file', () => {
     write('r1.key', file());
     kept(file({ kek: null, ring: ring(2, 1, 2) }));
     expect(load()).toEqual({ ring: ring(2, 2), kek: KEK, warning: null });
   });
 
-  test('with a key file that is newer than what it was sent', () => {
+  test('with its key file if that is newer than the received keys', () => {
     write('r1.key', file({ ring: ring(4, 4) }));
     kept(file({ kek: null, ring: ring(2, 2) }));
     expect(load().ring).toEqual(ring(4, 4));
   });
 
-  test('without the key before, which whoever was shut out still has', () => {
+  test('without the previous key, which a revoked member still has', () => {
     // As roost join makes it while the others switch.
     write('r1.key', file({ ring: ring(2, 1, 2, 3) }));
     expect(load().ring).toEqual(ring(2, 2, 3));
   });
 
-  test('with its key file when what it was sent is damaged, which is kept and told of', () => {
+  test('with its key file if the received keys are corrupt, which it keeps and reports', () => {
     write('r1.key', file());
     kept(formatKeyFile(file({ ring: ring(2, 2) })).slice(0, -20));
     const { ring: started, warning } = load();
@@ -123,7 +123,7 @@ describe('a member starts', () => {
 });
 
 describe('a member does not start', () => {
-  test('without the keys that a later version has kept, which stay as they are', () => {
+  test('with keys saved by a newer version, and leaves them unchanged', () => {
     write('r1.key', file());
     kept(formatKeyFile(file({ ring: ring(2, 2) })).replace('roost-key-1', 'roost-key-2'));
     expect(normalize(thrownBy(load), { folder })).toMatchInlineSnapshot(
@@ -149,7 +149,7 @@ describe('a member does not start', () => {
     );
   });
 
-  test('with half of a key file', () => {
+  test('with a truncated key file', () => {
     write('r1.key', formatKeyFile(file()).slice(0, 80));
     expect(complaint(load)).toMatchInlineSnapshot(
       `"r1.key: invalid key file: the content is truncated; create a new one with roost join"`,
@@ -177,7 +177,7 @@ describe('a member does not start', () => {
 describe('the administrator', () => {
   const open = (env = {}) => openAdministrator(zoneIn(folder), null, env);
 
-  test('gives each member a key-encryption key of its own, always the same one', () => {
+  test('derives a separate, stable key-encryption key for each member', () => {
     writeNewSecret(join(folder, 'swarm.key'), newKeyText());
     writeNewSecret(join(folder, 'swarm.master'), newMasterText());
     const keks = [0, 1, 2, 3].map((member) => memberFile(open(), member).kek!);
@@ -186,7 +186,7 @@ describe('the administrator', () => {
     expect(memberFile(open(), 3)).toMatchObject({ member: 'p1', swarm: 'test', zone: 'hall' });
   });
 
-  test('gets other ones from another master, swarm, zone or readmission', () => {
+  test('derives different keys for another master key, swarm, zone or readmission', () => {
     const master = new Uint8Array(32).fill(1);
     const names = { swarm: 'a', zone: 'b', id: 'c' };
     const all = [
@@ -200,7 +200,7 @@ describe('the administrator', () => {
     expect(new Set(all.map(String)).size).toBe(all.length);
   });
 
-  test('needs the master, which is looked for beside the key', () => {
+  test('needs the master key, which is expected next to the swarm key', () => {
     write('swarm.key', newKeyText());
     expect(complaint(open)).toMatchInlineSnapshot(
       `"swarm.master: master key not found; run this command on the machine where you first ran roost join, or restore the file from a backup; if the swarm never had a master key, run: roost keygen --master swarm.master"`,
@@ -219,7 +219,7 @@ describe('the administrator', () => {
     expect(open().file.member).toBeNull();
   });
 
-  test('is told of a master in which one letter is another, and takes those of before', () => {
+  test('detects a typo in the master key, and accepts the old format without a checksum', () => {
     write('swarm.key', newKeyText());
     const text = newMasterText();
     expect(text).toMatch(/^roost-master-1 [\w-]{43} sum=[\w-]{11}\n$/);
@@ -247,7 +247,7 @@ describe('the administrator', () => {
     );
   });
 
-  test('is not on a machine with the key of a member, or with one in the environment', () => {
+  test('cannot use a member’s key file or a key from the environment', () => {
     write('swarm.master', newMasterText());
     write('swarm.key', file());
     expect(complaint(open)).toMatchInlineSnapshot(
@@ -265,7 +265,7 @@ describe('the administrator', () => {
 describe('the keys of a machine', () => {
   const check = (env = {}) => checkKeys(zoneIn(folder), env);
 
-  test('are fit for use when all that are there are', () => {
+  test('pass the check only if every existing key file is valid', () => {
     write('r1.key', file());
     expect(check()).toBeUndefined();
     write('p1.key', file({ member: 'p1' }));
@@ -281,13 +281,13 @@ describe('the keys of a machine', () => {
     );
   });
 
-  test('are not when there is none', () => {
+  test('fail the check if no key file exists', () => {
     expect(complaint(check)).toMatchInlineSnapshot(
       `"%id.key: no key file found for any member or for the administrator; import a member key with roost join --accept, or create a key for a new swarm with: roost keygen swarm.key"`,
     );
   });
 
-  test('of one name are looked at as they are', () => {
+  test('are checked directly if they come from a fixed path or a variable', () => {
     const zone = { ...zoneIn(folder), key: { file: join(folder, 'my.key') } };
     expect(complaint(() => checkKeys(zone, {}))).toMatchInlineSnapshot(
       `"my.key: key not found; copy it from another member, or for a new swarm run: roost keygen my.key"`,

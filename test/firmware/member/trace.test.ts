@@ -83,7 +83,7 @@ test('a write that fails is reported with its cause', () => {
   `);
 });
 
-test('a disk that is full is told once, never thrown, and leaves whole lines after it', () => {
+test('a full disk is reported once and never throws, and later lines are intact', () => {
   const disk = join(scratch, 'tiny');
   mkdirSync(disk);
   const mounted = spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=16k', 'tmpfs', disk]).status === 0;

@@ -34,7 +34,7 @@ beforeEach(() => {
   rmSync(known, { force: true });
 });
 
-test('a robot starts at home, goes where it is told, and is still there after a power cut', async () => {
+test('a robot starts in its home zone, travels on command, and stays after a power cut', async () => {
   const robot = travel();
   expect(await robot.resume()).toBeNull();
   expect(robot.current.config.zone).toBe('east');
@@ -54,7 +54,7 @@ test('a robot starts at home, goes where it is told, and is still there after a 
   expect(memoryFolder(again.current.config, again.current.self)).toBe(join(folder, 'state'));
 });
 
-test('it stays where it is when there is no such zone, or no place for it there', async () => {
+test('a robot stays in its zone if the target zone is unknown or has no slot for it', async () => {
   const robot = travel();
   const refused = async (zone: string) => (await robot.prepare(zone))?.replaceAll(`${folder}/`, '');
   expect(await refused('east')).toMatchInlineSnapshot(`"r1 is already in zone east"`);
@@ -76,7 +76,7 @@ test('it stays where it is when there is no such zone, or no place for it there'
   );
 });
 
-test('where its zone is gone it starts at home, and says so', async () => {
+test('a robot whose zone was removed starts in its home zone, and reports that', async () => {
   writeFileSync(known, 'south\n');
   const robot = travel();
   expect(normalize(await robot.resume())).toMatchInlineSnapshot(

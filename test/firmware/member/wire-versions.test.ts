@@ -34,7 +34,7 @@ class Stage {
 }
 
 describe('frames of another wire version', () => {
-  it('are told of once, at the third, and shown from then on', () => {
+  it('are reported once, at the third frame, and then shown as an alarm', () => {
     const stage = new Stage();
     stage.hear(frameOf(2), 2);
     expect([stage.reported, stage.versions.alarm]).toEqual([[], null]);
@@ -45,7 +45,7 @@ describe('frames of another wire version', () => {
     );
   });
 
-  it('are told of again after an hour, while they go on', () => {
+  it('are reported again after an hour if they continue', () => {
     const stage = new Stage();
     for (let minute = 0; minute < 150; minute += 1) {
       stage.hear(frameOf(2));
@@ -54,7 +54,7 @@ describe('frames of another wire version', () => {
     expect(stage.reported).toHaveLength(3);
   });
 
-  it('are forgotten ten minutes after the last, and told of again when they come back', () => {
+  it('expire ten minutes after the last one, and are reported again if they return', () => {
     const stage = new Stage();
     stage.hear(frameOf(2), 3);
     stage.nowMs += 10 * MINUTE_MS - 1;
@@ -67,7 +67,7 @@ describe('frames of another wire version', () => {
     expect(stage.reported).toHaveLength(2);
   });
 
-  it('of an older version are the matter of whoever sends them', () => {
+  it('raise an alarm that asks to update the sender if their version is older', () => {
     const stage = new Stage(2);
     stage.hear(frameOf(1), 3);
     expect(stage.versions.alarm).toMatchInlineSnapshot(
@@ -75,7 +75,7 @@ describe('frames of another wire version', () => {
     );
   });
 
-  it('of two versions are both told, and the newer one is shown', () => {
+  it('are reported for each of two versions, and the alarm shows the newer one', () => {
     const stage = new Stage(2);
     stage.hear(frameOf(1), 3);
     stage.hear(frameOf(3), 3);
@@ -83,7 +83,7 @@ describe('frames of another wire version', () => {
     expect(`3: ${stage.versions.alarm}`).toBe(stage.reported[1]);
   });
 
-  it('fit into a report over the radio, which cuts texts', () => {
+  it('raise an alarm that fits into a radio report without truncation', () => {
     const stage = new Stage();
     stage.hear(frameOf(0), 3);
     stage.hear(frameOf(2), 3);
@@ -98,19 +98,19 @@ it.each([
   ['of another swarm, by its first byte', frameOf(2, [0xaa, 0xcd])],
   ['that are too short to be any', frameOf(2, [...NAMESPACE], 19)],
   ['that are empty', new Uint8Array()],
-])('frames %s are nobody’s business', (_, frame) => {
+])('frames %s cause no report or alarm', (_, frame) => {
   const stage = new Stage();
   stage.hear(frame, 100);
   expect([stage.reported, stage.versions.alarm]).toEqual([[], null]);
 });
 
-describe('what is told before a swarm is flashed', () => {
-  it('is nothing when the release understands those that run', () => {
+describe('the wire version notice before flashing', () => {
+  it('is absent if the release uses the running wire version', () => {
     expect(wireNotice({ version: '0.2.0', wire: WIRE_VERSION })).toBeNull();
     expect(wireNotice({ version: '0.2.0', wire: 3 }, 3)).toBeNull();
   });
 
-  it('says which way it is', () => {
+  it('states whether the release is newer or older', () => {
     expect(wireNotice({ version: '0.2.0', wire: 2 }, 1)).toMatchInlineSnapshot(
       `"release 0.2.0 uses wire protocol version 2, which is newer than the running version 1. Members on different versions cannot communicate. Pads stay exclusive, but some robots cannot charge until all boards are updated, so charge them first and flash all boards in one session"`,
     );

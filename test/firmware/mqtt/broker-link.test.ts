@@ -49,7 +49,7 @@ test.each([
     [20, 80, 80, 200, 100, 200, 100, 200],
   ],
   ['the default limits', {}, [50, 200, 200, 800, 800, 3200, 2500, 5000]],
-])('tries again with growing, jittered waits within %s', async (_what, limits, expected) => {
+])('retries with a growing, jittered backoff within %s', async (_what, limits, expected) => {
   const broker = await startBroker({ refuse: true });
   const connectTimeoutMs = 60_000;
   let draws = 0;
@@ -70,7 +70,7 @@ test.each([
   expect(link.told).toEqual([expect.stringContaining(broker.url)]);
 });
 
-test('a broker that ends each connection at once: the cause is looked for in the client ids', async () => {
+test('suggests a duplicate client ID if the broker closes every connection immediately', async () => {
   const broker = await startBroker();
   const link = linkTo(broker.url, {
     timing: { firstRetryMs: 5, longestRetryMs: 5 },
@@ -86,7 +86,7 @@ test('a broker that ends each connection at once: the cause is looked for in the
   `);
 });
 
-test('after close there is no further try', async () => {
+test('does not reconnect after close', async () => {
   const broker = await startBroker({ refuse: true });
   const link = linkTo(broker.url, { timing: { firstRetryMs: 20 } });
   await until('a try', () => broker.connectedAtMs.length >= 1);
@@ -98,7 +98,7 @@ test('after close there is no further try', async () => {
   expect(connect).not.toHaveBeenCalled();
 });
 
-test('what a broker does not take is lost, and does not pile up', async () => {
+test('drops messages instead of queueing them if the broker stops reading', async () => {
   const broker = await startBroker();
   const link = linkTo(broker.url);
   await until('up', () => link.told.includes('up'));
@@ -142,7 +142,7 @@ test('a frame is on its way when send returns', async () => {
   expect((write.mock.contexts[0] as Socket).writableLength).toBe(0);
 });
 
-test('a broker that sends what was not asked for is not heard', async () => {
+test('ignores messages that it has not subscribed to', async () => {
   const broker = await startBroker();
   const station = radioOn(broker.url);
   await allUp(station);

@@ -163,7 +163,7 @@ describe('a broker that closes the connection', () => {
   });
 });
 
-describe('closes that are no refusals', () => {
+describe('disconnects that are not refusals', () => {
   const frame = (bytes: number): OutgoingMessage => ({
     topic: 'radio',
     payload: new Uint8Array(bytes),
@@ -290,7 +290,7 @@ describe('a broker that drops large messages silently', () => {
   });
 });
 
-test('a refusal is tried again ever more rarely', () => {
+test('a refused operation is retried with a growing backoff', () => {
   let nowMs = 1;
   vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   const message = (bytes: number): OutgoingMessage => ({

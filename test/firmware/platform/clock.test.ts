@@ -28,7 +28,7 @@ function machine({ stepMs = 10, bootedMs = 123_456.7 } = {}) {
   };
 }
 
-test('without sleep it is the other clock', () => {
+test('the clock follows its monotonic source while the machine does not sleep', () => {
   const { sources, runMs, trueMs } = machine();
   const clock = monotonicClock(sources);
   for (let i = 0; i < 10_000; i++) {
@@ -65,7 +65,7 @@ test('sleeps add up, and the clock never runs backwards', () => {
   expect(Math.abs(clock.nowMs() - trueMs())).toBeLessThan(1);
 });
 
-test('the uptime is looked at every 20 ms at most', () => {
+test('the uptime is read at most every 20 ms', () => {
   const { sources, runMs } = machine();
   let looks = 0;
   const clock = monotonicClock({
@@ -84,7 +84,7 @@ test('the uptime is looked at every 20 ms at most', () => {
   expect(looks).toBeLessThanOrEqual(6);
 });
 
-describe('an uptime of whole seconds', () => {
+describe('an uptime with one-second resolution', () => {
   test('is not mistaken for sleep', () => {
     const { sources, runMs, trueMs } = machine({ stepMs: 1000 });
     const clock = monotonicClock(sources);
@@ -94,7 +94,7 @@ describe('an uptime of whole seconds', () => {
     }
   });
 
-  test('still shows a long sleep, two seconds off at most', () => {
+  test('still detects a long sleep, to within two seconds', () => {
     const { sources, runMs, sleepMs, trueMs } = machine({ stepMs: 1000 });
     const clock = monotonicClock(sources);
     sleepMs(60_000);
@@ -136,7 +136,7 @@ test('an uptime that leaps ahead and back again does no harm', () => {
   expect(clock.nowMs()).toBeGreaterThanOrEqual(trueMs() - 0.01);
 });
 
-test("this machine's clocks: in step, with fractions, and that of the host", () => {
+test('the real clock is monotonic, has sub-millisecond resolution and matches hrtime', () => {
   const clock = monotonicClock();
   const hostMs = () => Number(process.hrtime.bigint()) / 1e6;
   const [beforeMs, monoMs, afterMs] = [hostMs(), clock.monoMs(), hostMs()];

@@ -43,7 +43,7 @@ test.each([
   expect(hex(nodeCrypto.hmacSha256(key, message.slice(0, 5), message.slice(5)))).toBe(tag);
 });
 
-test('HMAC of any key and parts is that of OpenSSL', () => {
+test('HMAC matches OpenSSL for any key and message parts', () => {
   fc.assert(
     fc.property(
       fc.uint8Array({ maxLength: 200 }),
@@ -56,7 +56,7 @@ test('HMAC of any key and parts is that of OpenSSL', () => {
   );
 });
 
-test('a tag stays what it was when others are made', () => {
+test('a tag is not overwritten when later tags are computed', () => {
   const key = bytes('01'.repeat(32));
   const first = nodeCrypto.hmacSha256(key, text('first'));
   const before = hex(first);
@@ -72,7 +72,7 @@ test('HKDF as in RFC 5869, test case 3 (no salt, no info)', () => {
   );
 });
 
-test('HKDF tells infos apart', () => {
+test('HKDF derives different keys for different info values', () => {
   const key = bytes('07'.repeat(32));
   const a = hex(nodeCrypto.hkdfSha256(key, text('ns'), 2));
   const b = hex(nodeCrypto.hkdfSha256(key, text('mac'), 32));

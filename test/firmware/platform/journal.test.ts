@@ -28,7 +28,7 @@ test('each line has the level', () => {
   ).toBe('<3>x\n<4>x\n<6>x\n<7>x\n<7>x\n');
 });
 
-test('the log in the journal: words alone, since time and unit are its own', () => {
+test('journal lines omit the time and unit, which the journal adds', () => {
   const lines: string[] = [];
   const log = createLog({ member: 'r1', journal: true, write: (line) => lines.push(line) });
   log.warn('the disk is full');

@@ -9,7 +9,7 @@ function logged(options: Parameters<typeof createLog>[0]) {
   return { log, lines };
 }
 
-test('JSON, one object a line, with the level by name', () => {
+test('writes one JSON object per line, with the level name', () => {
   const { log, lines } = logged({ member: 'r1', pretty: false });
   vi.useFakeTimers({ toFake: ['Date'], now: Date.parse('2026-01-02T03:04:05.678Z') });
   onTestFinished(() => void vi.useRealTimers());
@@ -21,13 +21,13 @@ test('JSON, one object a line, with the level by name', () => {
   expect(line.time).toBe('2026-01-02T03:04:05.678Z');
 });
 
-test('short lines for people', () => {
+test('the pretty format writes short, human-readable lines', () => {
   const { log, lines } = logged({ member: 'r1', pretty: true });
   log.warn('the disk is full');
   expect(lines[0]).toMatch(/^\d\d:\d\d:\d\d\.\d{3} r1 warn {2}the disk is full\n$/);
 });
 
-test('what others said forges no line and clears no screen', () => {
+test('untrusted text cannot forge a log line or clear the screen', () => {
   const said = 'r2 refuses: \u001b[2J\r12:00\n12:00:00.000 r1 info all is well';
   const shown = 'r2 refuses: \\u{1b}[2J\\u{d}12:00\n    12:00:00.000 r1 info all is well\n';
   const pretty = logged({ member: 'r1', pretty: true });
@@ -38,20 +38,20 @@ test('what others said forges no line and clears no screen', () => {
   expect(journal.lines[0]).toBe(`<4>${shown.replace('\n ', '\n<4> ')}`);
 });
 
-test('of nobody in particular', () => {
+test('a line without a member ID has only the time, level and message', () => {
   const { log, lines } = logged({ pretty: true });
   log.error('cannot go on');
   expect(lines[0]).toMatch(/^\S+ error cannot go on\n$/);
 });
 
-test('the level keeps the rest away', () => {
+test('messages below the log level are suppressed', () => {
   const { log, lines } = logged({ level: 'warn' });
   log.info('hidden');
   log.warn('shown');
   expect(lines).toHaveLength(1);
 });
 
-test('by default it is JSON on stderr, complete even when the process ends at once', () => {
+test('the default is JSON on stderr, complete even if the process exits immediately', () => {
   const module = join(import.meta.dirname, '../../../firmware/platform/log.ts');
   const code = `const { createLog } = await import(${JSON.stringify(module)});
     createLog({ member: 'r1' }).info('last words');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { systemRandom } from '../../../firmware/platform/random.ts';
 
-test('words of 32 bits, spread over all of them', () => {
+test('returns 32-bit words that are spread over the whole range', () => {
   const random = systemRandom();
   const words = Array.from({ length: 1000 }, () => random.uint32());
   for (const word of words) {
@@ -13,7 +13,7 @@ test('words of 32 bits, spread over all of them', () => {
   expect(mean).toBeLessThan(0.6);
 });
 
-test('two sources share nothing', () => {
+test('two random sources are independent', () => {
   const a = systemRandom();
   const b = systemRandom();
   const words = new Set(Array.from({ length: 100 }, () => a.uint32()));

@@ -30,8 +30,8 @@ function byHand() {
   return { timeline, advanceTo, isArmed: () => pending !== null };
 }
 
-describe('what is to happen', () => {
-  test('happens in the order of time, and of being asked for, never early', () => {
+describe('scheduled callbacks', () => {
+  test('run in time order, then in scheduling order, and never early', () => {
     const { timeline, advanceTo } = byHand();
     const happened: string[] = [];
     timeline.at(1030, () => happened.push('c'));
@@ -46,7 +46,7 @@ describe('what is to happen', () => {
     expect(happened).toEqual(['a', 'b', 'c', 'd']);
   });
 
-  test('any times come out sorted, those of the same time as they went in', () => {
+  test('run in stable sorted order for arbitrary times', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 900, max: 1050 }), { maxLength: 30 }), (times) => {
         const { timeline, advanceTo } = byHand();
@@ -62,7 +62,7 @@ describe('what is to happen', () => {
     );
   });
 
-  test('a time that has passed comes soon, but not from within at', () => {
+  test('run soon if their time has passed, but never synchronously', () => {
     const { timeline, advanceTo } = byHand();
     let happened = 0;
     timeline.at(0, () => happened++);
@@ -71,7 +71,7 @@ describe('what is to happen', () => {
     expect(happened).toBe(1);
   });
 
-  test('an act may ask for more, even for now, without holding up the process', () => {
+  test('can schedule more callbacks, even for now, without blocking the process', () => {
     const { timeline, advanceTo } = byHand();
     let rounds = 0;
     const again = () => {
@@ -83,7 +83,7 @@ describe('what is to happen', () => {
     expect(rounds).toBe(100);
   });
 
-  test('the same act may be asked for twice', () => {
+  test('can be scheduled twice', () => {
     const { timeline, advanceTo } = byHand();
     let happened = 0;
     const act = () => happened++;
@@ -96,7 +96,7 @@ describe('what is to happen', () => {
   });
 });
 
-test('an act that throws does not take the others with it', () => {
+test('still run if another callback throws', () => {
   const { timeline, advanceTo } = byHand();
   const happened: string[] = [];
   timeline.at(1010, () => {
@@ -110,7 +110,7 @@ test('an act that throws does not take the others with it', () => {
 });
 
 describe('after close', () => {
-  test('nothing happens, and nothing keeps the process alive', () => {
+  test('no callback runs, and nothing keeps the process alive', () => {
     const { timeline, advanceTo, isArmed } = byHand();
     let happened = 0;
     timeline.at(1010, () => happened++);
@@ -121,7 +121,7 @@ describe('after close', () => {
     expect(happened).toBe(0);
   });
 
-  test('what was due at the same time does not happen either', () => {
+  test('callbacks that were due at the same time do not run', () => {
     const { timeline, advanceTo } = byHand();
     let happened = 0;
     timeline.at(1010, () => timeline.close());
@@ -131,7 +131,7 @@ describe('after close', () => {
   });
 });
 
-test('on the clock of the machine, too', async () => {
+test('callbacks never run early on the real clock', async () => {
   const timeline = realTimeline();
   onTestFinished(() => timeline.close());
   const startMs = timeline.nowMs;

@@ -43,8 +43,8 @@ function manualTimers(earlyMs = 0) {
   };
 }
 
-describe('with timers by hand', () => {
-  test('a postponed deadline keeps the timeout, and rings at the new time', () => {
+describe('with fake timers', () => {
+  test('a postponed deadline keeps the timeout, and fires at the new time', () => {
     const { clock, timers, advanceTo, armed } = manualTimers();
     const rings: number[] = [];
     const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
@@ -54,7 +54,7 @@ describe('with timers by hand', () => {
     expect(rings).toEqual([1300]);
   });
 
-  test('rings once, when the time has come', () => {
+  test('fires once, at the deadline', () => {
     const { clock, timers, advanceTo, pending } = manualTimers();
     const rings: number[] = [];
     const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
@@ -79,7 +79,7 @@ describe('with timers by hand', () => {
     expect(rings[0]).toBeLessThan(1102);
   });
 
-  test('setting replaces, null takes back', () => {
+  test('set replaces the deadline, and null cancels it', () => {
     const { clock, timers, advanceTo } = manualTimers();
     const rings: number[] = [];
     const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
@@ -96,7 +96,7 @@ describe('with timers by hand', () => {
     expect(rings).toEqual([]);
   });
 
-  test('a time that has passed rings soon, but not from within set', () => {
+  test('a past deadline fires soon, but never synchronously', () => {
     const { clock, timers, advanceTo } = manualTimers();
     let rang = 0;
     const timer = clockTimer(clock, () => rang++, timers);
@@ -106,7 +106,7 @@ describe('with timers by hand', () => {
     expect(rang).toBe(1);
   });
 
-  test('set to now again and again, it rings all the same', () => {
+  test('still fires if it is repeatedly set to the current time', () => {
     const { clock, timers, advanceTo } = manualTimers();
     const rings: number[] = [];
     const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
@@ -125,7 +125,7 @@ describe('with timers by hand', () => {
     expect(rings.at(-1)).toBe(1500);
   });
 
-  test('ring may set the next time', () => {
+  test('the callback can set the next deadline', () => {
     const { clock, timers, advanceTo } = manualTimers();
     const rings: number[] = [];
     const timer = clockTimer(
@@ -141,7 +141,7 @@ describe('with timers by hand', () => {
     expect(rings).toEqual([1010, 1020, 1030]);
   });
 
-  test('a time of years ahead does not overflow, and is waited for in short pieces', () => {
+  test('a deadline years ahead does not overflow, and is split into short timeouts', () => {
     const { clock, timers, advanceTo, pending, armed } = manualTimers();
     let rang = 0;
     const timer = clockTimer(clock, () => rang++, timers);
@@ -155,7 +155,7 @@ describe('with timers by hand', () => {
     expect(rang).toBe(0);
   });
 
-  test('rings within a second after the machine slept beyond the time', () => {
+  test('fires within a second after the machine has slept past the deadline', () => {
     const { clock, timers, advanceTo, sleepMs } = manualTimers();
     const rings: number[] = [];
     const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
@@ -167,7 +167,7 @@ describe('with timers by hand', () => {
   });
 });
 
-test('never early with the timers of this machine', async () => {
+test('never fires early with real timers', async () => {
   const clock = monotonicClock();
   let rang = Promise.withResolvers<number>();
   const timer = clockTimer(clock, () => rang.resolve(clock.nowMs()));

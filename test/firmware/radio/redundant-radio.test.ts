@@ -44,7 +44,7 @@ async function open() {
   return { radio, listener, brokers, link, timeline, onNotice };
 }
 
-test('the radio is up from its first link to its last', async () => {
+test('the radio is up while at least one link is up', async () => {
   const { listener, brokers } = await open();
   const [a, b] = brokers as [BrokerLinkOptions, BrokerLinkOptions];
   const reported = () => listener.onLink.mock.calls.map(([up]) => up);

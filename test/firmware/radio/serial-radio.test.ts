@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { warnOnDutyCycle } from '../../../firmware/radio/serial-radio.ts';
 
-test('a member that has used up its air time says so, and not at every frame', () => {
+test('a member reports that its air time is used up, but not for every frame', () => {
   const notices: string[] = [];
   const unsent: string[] = [];
   const timeline = { nowMs: 0, at: () => {} };

@@ -24,7 +24,7 @@ function folder(name: string): string {
   return path;
 }
 
-test('one setting a line, for everybody to read, whatever the umask', () => {
+test('the health file has one field per line, and is world-readable with any umask', () => {
   const path = join(folder('a'), 'health');
   const before = process.umask(0o077);
   try {
@@ -38,7 +38,7 @@ test('one setting a line, for everybody to read, whatever the umask', () => {
   expect(statSync(path).mode & 0o777).toBe(0o644);
 });
 
-test('is replaced as a whole, when something has changed, and goes with the member', async () => {
+test('the health file is replaced atomically on a change, and is removed on close', async () => {
   const directory = folder('b');
   const path = join(directory, 'health');
   const file = openHealthFile(path, expect.fail);
@@ -60,14 +60,14 @@ test('is replaced as a whole, when something has changed, and goes with the memb
   expect(readdirSync(directory)).toEqual([]);
 });
 
-test('what one that crashed has left is gone before the next one is ready', () => {
+test('a crashed member’s health file is removed before the next member is ready', () => {
   const path = join(folder('d'), 'health');
   openHealthFile(path, expect.fail).write(HEALTH);
   openHealthFile(path, expect.fail);
   expect(() => statSync(path)).toThrow('ENOENT');
 });
 
-test('where it cannot be written, that is said once, and it is written when it can', () => {
+test('a write failure is reported once, and the file is written when possible', () => {
   const directory = folder('c');
   const reported: string[] = [];
   const file = openHealthFile(join(directory, 'health'), (message) => reported.push(message));

@@ -67,7 +67,7 @@ describe('a member as a service', () => {
   );
   afterEach(() => void vi.useRealTimers());
 
-  test('is ready when its loop has begun, and not before, with no link at all', () => {
+  test('is ready only once its loop has started, even without a link', () => {
     const { service: member, reported, health, hasHealth } = service();
     member.setBoard(false);
     member.changed();
@@ -120,7 +120,7 @@ describe('a member as a service', () => {
     member.close();
   });
 
-  test('tells what it is doing at most once a second, and only news', () => {
+  test('reports its status at most once a second, and only when it changes', () => {
     const { service: member, world, reported } = service(false);
     member.running();
     member.setLink(true);
@@ -141,7 +141,7 @@ describe('a member as a service', () => {
     member.close();
   });
 
-  test('feeds the watchdog as long as its alarm rings', () => {
+  test('feeds the watchdog as long as its timer fires', () => {
     const { service: member, world, reported, errors } = service();
     const timer = member.watchTimer({ set() {} });
     member.running();
@@ -161,7 +161,7 @@ describe('a member as a service', () => {
     member.close();
   });
 
-  test('says how long its end may take', () => {
+  test('reports how long its shutdown may take', () => {
     const { service: member, reported } = service(false);
     member.running();
     member.stopping(45_000);
@@ -169,7 +169,7 @@ describe('a member as a service', () => {
     member.close();
   });
 
-  test('the monitor is ready when it serves, and feeds as long as its hub comes round', () => {
+  test('the monitor is ready once it is serving, and feeds the watchdog while it runs', () => {
     const reported = join(scratch, 'told-monitor');
     let idleMs = 0;
     let status = 'no broker';
@@ -202,7 +202,7 @@ describe('a member as a service', () => {
   });
 });
 
-test('started by hand it tells nobody', () => {
+test('sends no notifications if it is started manually', () => {
   const member = new MemberService({
     ...{ role: 'pad', id: 'p1', version: '0.1.0', log: silent, clock: { nowMs: () => 0 } },
     describe: () => expect.fail('nobody asks'),

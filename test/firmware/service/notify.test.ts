@@ -18,7 +18,7 @@ describe('messages', () => {
     return written;
   }
 
-  test('are those of sd_notify, each in one write', () => {
+  test('follow the sd_notify format, with one write each', () => {
     expect(
       reported((notifier) => {
         notifier.ready();
@@ -35,7 +35,7 @@ describe('messages', () => {
     ]);
   });
 
-  test('that systemd has no time for are lost without harm', () => {
+  test('are dropped safely if systemd is busy', () => {
     const full = () => {
       throw Object.assign(new Error('full'), { code: 'EAGAIN' });
     };
@@ -43,7 +43,7 @@ describe('messages', () => {
   });
 });
 
-test('nobody is told where nobody asked, or somebody else was asked', () => {
+test('there is no notifier if ROOST_NOTIFY is unset, invalid or for another process', () => {
   for (const value of [undefined, '', '3', 'x:77', '3:78', '3:77 '])
     expect(openNotifier({ ROOST_NOTIFY: value }, 77), value).toBeNull();
   expect(openNotifier({ ROOST_NOTIFY: '3:77' }, 77)).not.toBeNull();
@@ -66,7 +66,7 @@ describe('notify.pl', () => {
   test.each([
     ['with a path', join(scratch, 'notify')],
     ['with an abstract name', `@roost-test-${process.pid}`],
-  ])('connects a socket %s, and becomes the program', async (_, socket) => {
+  ])('connects a socket %s, and execs the program', async (_, socket) => {
     const receiver = await startNotifyReceiver(socket);
     receivers.push(receiver);
     const ended = spawnSync('perl', [launcher, ...node], {
@@ -78,7 +78,7 @@ describe('notify.pl', () => {
     expect(receiver.heard).toEqual(['READY=1', 'STATUS=here a b,$c']);
   });
 
-  test('with a socket at which nobody listens the program runs, and that is said', () => {
+  test('warns and still runs the program if the socket has no listener', () => {
     const ended = spawnSync('perl', [launcher, ...node], {
       encoding: 'utf8',
       env: { ...process.env, NOTIFY_SOCKET: join(scratch, 'nowhere') },
@@ -90,13 +90,13 @@ describe('notify.pl', () => {
     `);
   });
 
-  test('without a socket it only becomes the program', () => {
+  test('only execs the program if there is no socket', () => {
     const { NOTIFY_SOCKET: _, ...env } = process.env;
     const ended = spawnSync('perl', [launcher, ...node], { encoding: 'utf8', env });
     expect(ended).toMatchObject({ status: 7, stdout: 'nobody to tell', stderr: '' });
   });
 
-  test('says which program is missing', () => {
+  test('names a missing program', () => {
     const ended = spawnSync('perl', [launcher, '/nowhere/roost'], { encoding: 'utf8' });
     expect(ended.status).toBe(127);
     expect(ended.stderr).toBe(
@@ -104,7 +104,7 @@ describe('notify.pl', () => {
     );
   });
 
-  test('is clean Perl', () => {
+  test('passes the Perl syntax check', () => {
     const output = execFileSync('perl', ['-wc', launcher], {
       encoding: 'utf8',
       stdio: ['ignore', 'pipe', 'pipe'],

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { watchTimer } from '../../../firmware/service/member-service.ts';
 import { feedWatchdog, watchdogMs } from '../../../firmware/service/watchdog.ts';
 
-describe('who is watched', () => {
+describe('the watchdog timeout from the environment', () => {
   test.each([
     [{}, null],
     [{ WATCHDOG_USEC: '30000000' }, 30_000],
@@ -32,7 +32,7 @@ describe('the watchdog', () => {
     return { state, stop };
   }
 
-  test('is fed at once, and three times in its time', () => {
+  test('is fed immediately, and three times per timeout period', () => {
     const { state, stop } = feeding();
     expect(state.feeds).toBe(1);
     vi.advanceTimersByTime(30_000);
@@ -42,7 +42,7 @@ describe('the watchdog', () => {
     expect(state.feeds).toBe(4);
   });
 
-  test('is not fed while the loop stalls, which is told once, and again when it goes on', () => {
+  test('is not fed until a stalled loop resumes, and each stall is reported once', () => {
     const { state } = feeding();
     state.reason = 'it hangs';
     vi.advanceTimersByTime(29_000);
@@ -55,7 +55,7 @@ describe('the watchdog', () => {
     expect(state.stalls).toEqual(['it hangs', 'it hangs again']);
   });
 
-  test('a loop that is late once, as after a freeze, is fed in time all the same', () => {
+  test('is still fed in time if the loop is late once, as after a freeze', () => {
     const { state } = feeding();
     vi.advanceTimersByTime(9000);
     state.reason = 'just thawed';
@@ -66,14 +66,14 @@ describe('the watchdog', () => {
   });
 });
 
-describe('the alarm of a loop', () => {
+describe('the watched timer of a loop', () => {
   function watched() {
     const world = { nowMs: 1000, set: [] as (number | null)[] };
     const timer = { set: (atMs: number | null) => void world.set.push(atMs) };
     return { world, alarm: watchTimer(timer, { nowMs: () => world.nowMs }) };
   }
 
-  test('is passed on', () => {
+  test('forwards its deadlines to the underlying timer', () => {
     const { world, alarm: timer } = watched();
     timer.set(1200);
     timer.set(null);
@@ -94,7 +94,7 @@ describe('the alarm of a loop', () => {
     expect(timer.stalled()).toBeNull();
   });
 
-  test('has not stalled when nothing is waited for', () => {
+  test('has not stalled if no deadline is set', () => {
     const { world, alarm: timer } = watched();
     timer.set(2000);
     timer.set(null);

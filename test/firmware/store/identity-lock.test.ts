@@ -44,7 +44,7 @@ async function refusal(folder: string, id: string): Promise<IdentityTaken> {
   return error as IdentityTaken;
 }
 
-test('a second process is told at once who is in the way', async () => {
+test('a second process fails immediately with an error that names the lock holder', async () => {
   const folder = newFolder();
   const first = await holder(folder, 'r1');
   const error = await refusal(folder, 'r1');
@@ -54,14 +54,14 @@ test('a second process is told at once who is in the way', async () => {
   );
 });
 
-test('so it is while the first is frozen', async () => {
+test('the lock stays held while its process is frozen', async () => {
   const folder = newFolder();
   const first = await holder(folder, 'r1');
   first.kill('SIGSTOP');
   expect((await refusal(folder, 'r1')).pid).toBe(first.pid);
 });
 
-test('after kill -9 the identity is free at once', async () => {
+test('the lock is released immediately after kill -9', async () => {
   const folder = newFolder();
   for (let round = 0; round < 3; round++) {
     const first = await holder(folder, 'r1');
@@ -72,7 +72,7 @@ test('after kill -9 the identity is free at once', async () => {
   }
 });
 
-test('on macOS it is held as well, and free after kill -9 and after its release', async () => {
+test('on macOS, the lock is exclusive, and is freed by kill -9 or by release', async () => {
   const folder = newFolder();
   const first = await holder(folder, 'r1', 'darwin');
   first.kill('SIGSTOP');
@@ -86,7 +86,7 @@ test('on macOS it is held as well, and free after kill -9 and after its release'
   }
 });
 
-test('on Windows a member says where to run it', async () => {
+test('on Windows, the error explains where a member can run', async () => {
   await expect(
     acquireIdentity(newFolder(), 'r1', 'win32'),
   ).rejects.toThrowErrorMatchingInlineSnapshot(
@@ -94,7 +94,7 @@ test('on Windows a member says where to run it', async () => {
   );
 });
 
-test('released, it can be taken again; releasing twice is no harm', async () => {
+test('a released lock can be acquired again, and release is idempotent', async () => {
   const folder = newFolder();
   const first = await acquireIdentity(folder, 'r1');
   expect((await refusal(folder, 'r1')).pid).toBe(process.pid);
@@ -104,7 +104,7 @@ test('released, it can be taken again; releasing twice is no harm', async () => 
   await second.release();
 });
 
-test('other ids and other folders are free', async () => {
+test('the lock does not affect other IDs or folders', async () => {
   const folder = newFolder();
   const held = [
     await acquireIdentity(folder, 'r1'),
@@ -114,7 +114,7 @@ test('other ids and other folders are free', async () => {
   for (const identity of held) await identity.release();
 });
 
-test('a link to the folder is no way around', async () => {
+test('a symlink to the folder does not bypass the lock', async () => {
   const folder = newFolder();
   mkdirSync(folder);
   const link = newFolder();
@@ -124,7 +124,7 @@ test('a link to the folder is no way around', async () => {
   await identity.release();
 });
 
-test('a number left by a dead process, or none, is not named', async () => {
+test('the error omits a stale, invalid or missing PID', async () => {
   const folder = newFolder();
   const identity = await acquireIdentity(folder, 'r1');
   for (const left of ['4194304999', 'nonsense', '']) {
@@ -140,7 +140,7 @@ test('a number left by a dead process, or none, is not named', async () => {
   await identity.release();
 });
 
-test('a folder that cannot be made is an error of the store', async () => {
+test('a folder that cannot be created causes a store error', async () => {
   const file = join(scratch, 'a-file');
   writeFileSync(file, '');
   await expect(acquireIdentity(file, 'r1')).rejects.toBeInstanceOf(StoreError);

@@ -24,7 +24,7 @@ async function load(make: (path: string) => unknown) {
   return { path: store.path, bytes: loaded && [...loaded], warnings };
 }
 
-test('a missing file is no record', async () => {
+test('a missing file is read as no record', async () => {
   expect(await load(() => {})).toMatchObject({ bytes: null, warnings: [] });
 });
 

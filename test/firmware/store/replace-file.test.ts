@@ -24,7 +24,7 @@ test('a file keeps its mode, and its neighbours are left alone', () => {
   expect(readFileSync(`${path}.next`, 'utf8')).toBe('mine');
 });
 
-test('a link is written through', () => {
+test('writing to a symlink updates its target', () => {
   writeFileSync(join(folder, 'target'), 'old');
   symlinkSync('target', join(folder, 'link'));
   writeAtomically(join(folder, 'link'), 'new');

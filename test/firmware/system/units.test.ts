@@ -18,7 +18,7 @@ function settings(text: string): Map<string, string[]> {
   return found;
 }
 
-test('there are units for robot, pad and monitor, and what they start with', () => {
+test('the folder contains the robot, pad and monitor units and notify.pl', () => {
   expect(readdirSync(folder).sort()).toEqual([
     'notify.pl',
     'roost-monitor.service',
@@ -27,7 +27,7 @@ test('there are units for robot, pad and monitor, and what they start with', () 
   ]);
 });
 
-test('robot and pad differ in their names alone', () => {
+test('the robot and pad units differ only in their names', () => {
   const robot = settings(textOf('robot'));
   const pad = settings(
     textOf('pad').replaceAll('pad controller', 'robot').replaceAll('pad', 'robot'),
@@ -39,7 +39,7 @@ describe.each(UNITS)('the unit of the %s', (name) => {
   const unit = settings(textOf(name));
   const one = (key: string) => unit.get(key)?.join('\n');
 
-  test('runs the release in use as the user roost, over what connects it with systemd', () => {
+  test('runs the current release as the user roost, through notify.pl', () => {
     expect(one('ExecStart')).toMatch(
       new RegExp(
         `^/usr/bin/perl /opt/roost/current/release/systemd/notify.pl ` +
@@ -49,17 +49,17 @@ describe.each(UNITS)('the unit of the %s', (name) => {
     expect([one('Type'), one('NotifyAccess'), one('User')]).toEqual(['notify', 'main', 'roost']);
   });
 
-  test('is watched, and started again for good', () => {
+  test('has a watchdog, and is restarted indefinitely', () => {
     expect([one('WatchdogSec'), one('Restart')]).toEqual(['30', 'always']);
   });
 
-  test('waits for no network', () => {
+  test('does not wait for the network', () => {
     expect(one('After')).toBe('network.target');
     expect(textOf(name)).not.toMatch(/^(Wants|Requires)=/m);
   });
 });
 
-test('the folder in /run belongs to the member: another unit would take it away at its end', () => {
+test('only the member’s unit owns the /run folder, since another would delete it on exit', () => {
   expect(UNITS.map((name) => settings(textOf(name)).get('RuntimeDirectory'))).toEqual([
     ['roost'],
     ['roost'],
@@ -67,7 +67,7 @@ test('the folder in /run belongs to the member: another unit would take it away 
   ]);
 });
 
-test('a crash loop calls the guard, whichever way the member ends', () => {
+test('a crash loop triggers the guard, however the member exits', () => {
   const unit = settings(textOf('robot'));
   const number = (key: string) => Number(unit.get(key)![0]);
   expect(unit.get('OnFailure')).toEqual(['roost-rollback.service']);

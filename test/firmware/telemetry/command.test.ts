@@ -46,7 +46,7 @@ test.each([
   expect((parsed as { error: string }).error).toMatchSnapshot();
 });
 
-test('a refusal carries the transaction when it is sound', () => {
+test('a refusal includes the transaction ID if that is valid', () => {
   expect(parseCommand('dance', utf8('{"transaction":"t1"}'))).toMatchObject({ transaction: 't1' });
   expect(parseCommand('hold', utf8('{"transaction":"t1","x":1}'))).toMatchObject({
     error: expect.stringContaining('"x"'),
@@ -54,7 +54,7 @@ test('a refusal carries the transaction when it is sound', () => {
   });
 });
 
-test('what is too long is not even read', () => {
+test('an oversized payload is rejected without being parsed', () => {
   const payload = utf8(`{"transaction":"t"${' '.repeat(MAX_COMMAND_BYTES)}}`);
   expect(parseCommand('hold', payload)).toMatchObject({
     error: expect.stringContaining('the limit is 4096'),
@@ -64,7 +64,7 @@ test('what is too long is not even read', () => {
   expect(parseCommand('hold', fits)).toEqual({ verb: 'hold', ...NOTHING, transaction: 't' });
 });
 
-test('no payload makes it throw, and none but the right form passes', () => {
+test('the parser never throws, and accepts only well-formed payloads', () => {
   const payloads = fc.oneof(
     fc.uint8Array({ maxLength: 300 }),
     fc.json().map(utf8),
@@ -81,7 +81,7 @@ test('no payload makes it throw, and none but the right form passes', () => {
   );
 });
 
-test('who asks for what and why is told in one line', () => {
+test('the sender, command and reason are described in one line', () => {
   const reported = (verb: string, payload: object) => {
     const parsed = parseCommand(verb, utf8(JSON.stringify(payload)));
     return 'error' in parsed ? parsed.error : describeCommand(parsed, null);
@@ -92,7 +92,7 @@ test('who asks for what and why is told in one line', () => {
   ).toMatchInlineSnapshot(`"p1: released by alice: it "hangs""`);
 });
 
-test('replies have one form', () => {
+test('all replies have the same format', () => {
   expect(replyOf({ status: 'ok' }, 't1')).toEqual({
     status: 'ok',
     data: {},

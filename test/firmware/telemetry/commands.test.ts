@@ -21,14 +21,14 @@ function make() {
 }
 
 describe('a command', () => {
-  it('to stop ends the member, once it is answered', () => {
+  it('to stop is answered before the member exits', () => {
     const { fed, answers, run } = make();
     run('stop', null, 'it');
     expect(answers).toEqual(['it ok', 'stops']);
     expect(fed).toEqual([]);
   });
 
-  it('to travel ends the member once it is ready, and never for a zone that there is not', async () => {
+  it('to travel stops the member once it is ready, and fails for an unknown zone', async () => {
     const { fed, answers, run } = make();
     run('travel', null, 'it', 'moon');
     await Promise.resolve();
@@ -38,7 +38,7 @@ describe('a command', () => {
     expect(fed).toEqual([]);
   });
 
-  it('is fed to the role with a ticket of its own, and the pad by its number', () => {
+  it('is passed to the role with a unique ticket and the pad index', () => {
     const { fed, run } = make();
     run('charge', null, 'first');
     run('release', 'p2', 'second');
@@ -48,7 +48,7 @@ describe('a command', () => {
     ]);
   });
 
-  it('is answered once, whichever is answered first', () => {
+  it('is answered exactly once, even if answers arrive out of order', () => {
     const { commands, answers, run } = make();
     run('charge', null, 'first');
     run('charge', null, 'second');
@@ -59,7 +59,7 @@ describe('a command', () => {
     expect(answers).toEqual(['second the battery is full', 'first ok']);
   });
 
-  it('about a pad that there is not never comes to the role', () => {
+  it('for an unknown pad never reaches the role', () => {
     const { fed, answers, run } = make();
     run('release', 'p9', 'it');
     run('release', 'r1', 'it');
@@ -73,7 +73,7 @@ describe('a command', () => {
   });
 });
 
-test('an order goes over the air as text and comes back', () => {
+test('a command round-trips through its text form for the radio', () => {
   for (const order of [
     { verb: 'charge', pad: null },
     { verb: 'release', pad: null },

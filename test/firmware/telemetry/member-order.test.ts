@@ -18,6 +18,6 @@ test.each([
   'eat r3',
   'remove a/b',
   'remove  r3',
-])('%j is none', (text) => {
+])('%j is rejected', (text) => {
   expect(memberOrderOf(text)).toBeNull();
 });

@@ -45,7 +45,7 @@ async function open(change: Partial<MetricsOptions> = {}) {
 
 const LABELS = 'swarm="orchard",zone="east",member="r1"';
 
-test('all that it tells has its unit, its labels and its help', async () => {
+test('every metric has a unit, labels and help text', async () => {
   const { metrics, lines } = await open();
   metrics.roundTrip(40);
   metrics.roundTrip(3000);
@@ -79,7 +79,7 @@ test('all that it tells has its unit, its labels and its help', async () => {
   }
 });
 
-test('what is so no more is gone, and what is not known is not told', async () => {
+test('stale metrics are removed, and unknown values are omitted', async () => {
   let phase: Phase = 'charging';
   const { lines } = await open({
     describe: () => ({ ...STATUS, phase, battery: null, epoch: 7, boot: 3 }),
@@ -106,13 +106,13 @@ test('each of several links has a gauge', async () => {
   ]);
 });
 
-test('nothing else is served', async () => {
+test('the server serves only the metrics', async () => {
   const { url } = await open();
   for (const path of ['/', '/metrics/', '/etc/passwd'])
     expect((await fetch(new URL(path, url))).status, path).toBe(404);
 });
 
-test('a port that is taken is told, and no reason to stop', async () => {
+test('a port in use is reported, and is not fatal', async () => {
   const other = createServer();
   onTestFinished(() => void other.close());
   await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve));
@@ -126,7 +126,7 @@ test('a port that is taken is told, and no reason to stop', async () => {
   metrics.roundTrip(40);
 });
 
-test('a figure that cannot be read is told as an error, and the next question is answered', async () => {
+test('an unreadable metric causes an error, and the next request is still answered', async () => {
   let fails = true;
   const { url, log } = await open({
     counts: () => {

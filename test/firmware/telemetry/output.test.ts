@@ -57,7 +57,7 @@ test('a cursor from before a restart of the member starts at the first line', ()
   expect(buffer.read(buffer.read(START, 1), 1).lines).toEqual([]);
 });
 
-test('a reply has small parts, which only the key and its request open', () => {
+test('a reply has small parts, which decrypt only with the key and the request', () => {
   const { buffer, ask } = setUp();
   buffer.add('secret'.repeat(500), 'print');
   const replies = ask(REQUEST);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { PositionFilter } from '../../../firmware/telemetry/position-filter.ts';
 
-test('steps of less than half a metre are not worth a state', () => {
+test('a move of less than half a metre does not trigger a state update', () => {
   let moves = 0;
   const shown = new PositionFilter(() => {
     moves += 1;
@@ -15,7 +15,7 @@ test('steps of less than half a metre are not worth a state', () => {
   expect(shown.at).toEqual([3.12, 4]);
 });
 
-test('a map with lanes gets steps of ten centimetres', () => {
+test('a map with lanes uses a threshold of ten centimetres', () => {
   const shown = new PositionFilter(() => {}, true);
   for (const x of [1, 1.15, 1.2]) shown.hear([x, 2]);
   expect(shown.at).toEqual([1.15, 2]);

@@ -8,7 +8,7 @@ import { type Range, WINDOW_BYTES } from '../../../firmware/update/want.ts';
 const FAST = { bytesPerSecond: 1e12 };
 const sum = (ranges: readonly Range[]) => ranges.reduce((bytes, range) => bytes + range.bytes, 0);
 
-test('a window of whole pieces, over several files', () => {
+test('requests one window of whole chunks across several files', () => {
   const files = [
     { sha256: 'a', bytes: 1000, have: 1000 },
     { sha256: 'b', bytes: 50_000, have: 20_000 },
@@ -24,7 +24,7 @@ test('a window of whole pieces, over several files', () => {
   expect(intake.haveBytes).toBe(21_000);
 });
 
-test('more, when half of it has come', () => {
+test('requests more once half of the window has arrived', () => {
   const intake = new Download([{ sha256: 'a', bytes: 10 * WINDOW_BYTES, have: 0 }], 0, FAST);
   intake.nextRequest(0);
   for (let at = 0; at < WINDOW_BYTES / 2; at += CHUNK_BYTES) {
@@ -37,7 +37,7 @@ test('more, when half of it has come', () => {
   expect(intake.nextRequest(1)).toEqual({ anew: false, ranges: [{ sha256: 'a', offset, bytes }] });
 });
 
-test('only the next piece of a file is taken', () => {
+test('accepts only the next chunk of a file', () => {
   const intake = new Download([{ sha256: 'a', bytes: 100, have: 10 }], 0, FAST);
   intake.nextRequest(0);
   expect(intake.expects('a', 0, 10)).toBe(false);
@@ -47,7 +47,7 @@ test('only the next piece of a file is taken', () => {
   expect(intake.expects('a', 10, 90)).toBe(true);
 });
 
-test('what does not come is asked for anew, and less and less often', () => {
+test('requests missing chunks again, with a growing backoff', () => {
   const intake = new Download([{ sha256: 'a', bytes: 100, have: 0 }], 0, FAST);
   const times: number[] = [];
   for (let nowMs = 0; nowMs < 60_000; nowMs += 10) {
@@ -65,7 +65,7 @@ test('what does not come is asked for anew, and less and less often', () => {
   });
 });
 
-test('not faster than it may', () => {
+test('stays within the rate limit', () => {
   const options = { bytesPerSecond: 100_000 };
   const intake = new Download([{ sha256: 'a', bytes: 5_000_000, have: 0 }], 0, options);
   let had = 0;

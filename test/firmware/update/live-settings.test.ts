@@ -16,7 +16,7 @@ const UPDATE: SettingsUpdate = {
   },
 };
 
-test('settings are accepted only unchanged, with the trusted key, and never as an order', () => {
+test('settings are accepted only unchanged, with the trusted key, and never as an update', () => {
   const { text } = signSettings(UPDATE, privateKey);
   expect(readSettingsUpdate(Buffer.from(text), publicKey)).toMatchObject({ value: UPDATE });
   for (const result of [

@@ -33,12 +33,12 @@ const ORDER: Order = {
 const read = (text: string) => readOrder(Buffer.from(text), key);
 
 describe('an order', () => {
-  test('as it was signed', () => {
+  test('is accepted exactly as it was signed', () => {
     const order = signOrder(ORDER, KEY);
     expect(read(order.text)).toEqual(order);
   });
 
-  test('with any bit of it changed', () => {
+  test('is rejected if any bit is changed', () => {
     const bytes = Buffer.from(signOrder(ORDER, KEY).text);
     const malformed = readOrder(Buffer.from('x'), key);
     const forged = readOrder(
@@ -84,7 +84,7 @@ describe('a list', () => {
   const list = (...lines: string[]) =>
     readSums(Buffer.from(lines.map((line) => `${line}\n`).join('')));
 
-  test('of files', () => {
+  test('is parsed into hashes and paths', () => {
     expect(list(`${hash}  bin/node`, `${sums}  lib/a.b-c_d.js`)).toEqual([
       { sha256: hash, path: 'bin/node' },
       { sha256: sums, path: 'lib/a.b-c_d.js' },
@@ -107,7 +107,7 @@ describe('a list', () => {
     expect(list(line)).toMatchSnapshot();
   });
 
-  test('not with a path twice, or cut off', () => {
+  test('is rejected if it has a duplicate path or is truncated', () => {
     expect(list(`${hash}  a`, `${sums}  a`)).toMatchInlineSnapshot(
       `"line 2 must contain a SHA-256 hash and a unique relative path"`,
     );
@@ -116,7 +116,7 @@ describe('a list', () => {
     );
   });
 
-  test('whose sizes do not fit', () => {
+  test('is rejected if the sizes do not match its files', () => {
     const files = [
       { sha256: hash, path: 'a' },
       { sha256: hash, path: 'b' },
@@ -127,7 +127,7 @@ describe('a list', () => {
   });
 });
 
-test('whatever a stranger publishes as a member, reading it throws nothing', () => {
+test('parsing never throws on anything that an impostor publishes as a member', () => {
   fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 300 }), jsonBytes()), (bytes) => {
       expect([null, 'object']).toContain(readWant(bytes) === null ? null : 'object');

@@ -87,7 +87,7 @@ describe('root', () => {
   });
 });
 
-describe('an order', async () => {
+describe('an update request', async () => {
   const release = writeRelease(join(scratch, 'release'), {});
   const order = await makeOrder(release, { program });
   const read = (text: string) => readOrder(Buffer.from(text), publicKeyOf(PUBLIC_KEY));

@@ -52,7 +52,7 @@ const facts = (): BoardFacts => ({
 });
 const take = (more: Partial<BoardFacts> = {}) => takeUpdate(folder, key, { ...facts(), ...more });
 
-test('what came is at its place, and what the board has is left to it', async () => {
+test('downloaded files are put in place, and files that the board has are skipped', async () => {
   const order = await handedOver({}, ['lib/b.js']);
   expect(await take()).toMatchObject({ order: { id: order.id }, files: 2 });
   const there = (path: string) => readFileSync(join(folder, 'release', path), 'utf8');
@@ -92,7 +92,7 @@ describe('refused is', () => {
     expect(normalize(await rejectionOf(take()))).toMatchSnapshot();
   });
 
-  test('an order that was taken before', async () => {
+  test('an update request that was already accepted', async () => {
     const order = await handedOver();
     await expect(
       take({ lastSerial: order.value.serial }),
@@ -101,14 +101,14 @@ describe('refused is', () => {
     );
   });
 
-  test('an older version, however it came here', async () => {
+  test('an older version, however it was delivered', async () => {
     await handedOver();
     await expect(take({ version: '1.0.0' })).rejects.toThrowErrorMatchingInlineSnapshot(
       `[UpdateRefused: verification failed: version 0.2.0 is older than the running version 1.0.0; use --downgrade to install it anyway]`,
     );
   });
 
-  test('an order from next year, once a time server has set the clock of the board', async () => {
+  test('an update request dated next year, once the board’s clock is synchronized', async () => {
     const order = await handedOver({ nowMs: Date.now() + 365 * 86_400_000 });
     expect(
       normalize(await rejectionOf(take({ isClockSet: true })), {
@@ -121,7 +121,7 @@ describe('refused is', () => {
     expect(await take({ isClockSet: false })).toMatchObject({ order: { id: order.id } });
   });
 
-  test('an order for another member of the swarm', async () => {
+  test('an update request for another member', async () => {
     await handedOver({ member: 'r2' });
     await expect(take()).rejects.toThrowErrorMatchingInlineSnapshot(
       `[UpdateRefused: verification failed: the update is for r2 in swarm orchard, but this is r1 in swarm orchard]`,
@@ -134,7 +134,7 @@ function fileOf(content: string | null): string {
   return join(folder, 'files', sha256(content ?? list));
 }
 
-test('a board knows that a time server has set its clock since it started', () => {
+test('a board detects whether its clock has been synchronized since boot', () => {
   const board = new BoardInstallation({ ROOST_ROOT: folder });
   expect(board.isClockSet).toBe(false);
   mkdirSync(join(folder, 'run/systemd/timesync'), { recursive: true });
@@ -142,7 +142,7 @@ test('a board knows that a time server has set its clock since it started', () =
   expect(board.isClockSet).toBe(true);
 });
 
-test('the verdict of a trial is that of the update whose deployment it was', () => {
+test('a trial verdict applies only to the update with the same deployment number', () => {
   const trial = 'order=ab\nphase=trial\ndeployment=7\nreason=\n';
   expect(readResult(trial, '')).toEqual({ order: 'ab', phase: 'trial', reason: null });
   expect(readResult(trial, 'good 6\n')).toMatchObject({ phase: 'trial' });

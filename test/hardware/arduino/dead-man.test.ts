@@ -22,7 +22,7 @@ describe('a relay', () => {
     expect(rig.changes).toHaveLength(1);
   });
 
-  it('that closes at low never sees a low level while it is armed', () => {
+  it('that is active-low is never driven low by arming or a mode change', () => {
     const rig = new ArduinoRig();
     rig.send(say.arm(RELAY, HIGH, 2000), say.mode(RELAY, OUTPUT), say.mode(RELAY, PWM));
     expect(rig.changes.map(({ level }) => level)).toEqual(['high']);
@@ -40,7 +40,7 @@ describe('a relay', () => {
     expect(rig.changes.map(({ level }) => level)).toEqual(['low']);
   });
 
-  it('stays closed while grants come', () => {
+  it('stays closed while grants keep arriving', () => {
     const rig = closed();
     rig.keep(10_000);
     expect(rig.changes.map(({ level }) => level)).toEqual(['low', 'high']);
@@ -68,7 +68,7 @@ describe('a relay', () => {
     expect(lastedMs).toBeGreaterThan(forMs - 5);
   });
 
-  it('opens at once at a grant of 0, and that is no trip', () => {
+  it('opens immediately on a grant of 0, which does not count as a trip', () => {
     const rig = closed();
     rig.states();
     rig.send(say.grant(2, 0));
@@ -77,7 +77,7 @@ describe('a relay', () => {
     expect(rig.state()).toMatchObject({ granted: false, tripped: false, trips: 0 });
   });
 
-  it('is granted no more than the timeout', () => {
+  it('has its grants capped at the timeout', () => {
     const rig = closed(16_383, 500);
     const startMs = rig.lastChangeMs('D8');
     expect(rig.state().remainingMs).toBeLessThanOrEqual(500);
@@ -85,7 +85,7 @@ describe('a relay', () => {
     expect(rig.lastChangeMs('D8') - startMs).toBeLessThanOrEqual(502);
   });
 
-  it('stays open after a trip, however much is granted, until it is written anew', () => {
+  it('stays open after a trip despite new grants, until its pin is written again', () => {
     const rig = closed(50);
     rig.pass(100);
     rig.keep(2000);
@@ -94,7 +94,7 @@ describe('a relay', () => {
     expect(rig.arduino.level('D8')).toBe('high');
   });
 
-  it('is not closed after a trip by a LED of the same port', () => {
+  it('is not closed after a trip by a write to an LED on the same port', () => {
     const rig = closed(50);
     rig.pass(100);
     // Hosts repeat what they believe of all eight pins: the relay's bit is still set.
@@ -129,7 +129,7 @@ describe('a relay', () => {
     expect(rig.state()).toMatchObject({ armed: true, granted: false });
   });
 
-  it('is let go of by a reset in the middle, and stays so', () => {
+  it('is released by a reset during a grant, and stays released', () => {
     const rig = closed();
     rig.arduino.reset();
     expect(rig.arduino.level('D8')).toBeNull();
@@ -141,7 +141,7 @@ describe('a relay', () => {
 });
 
 describe('motors', () => {
-  it('stop when the host falls silent, all at once', () => {
+  it('all stop together when the host stops sending', () => {
     const rig = new ArduinoRig();
     for (const pin of [5, 6, 4, 7]) rig.send(say.arm(pin, LOW, 1000));
     rig.send(say.mode(5, PWM), say.mode(6, PWM));
@@ -161,7 +161,7 @@ describe('motors', () => {
     expect(rig.arduino.duty('D5')).toBeCloseTo(100 / 256, 1);
   });
 
-  it('that are not guarded turn on: only what is armed is guarded', () => {
+  it('keep running if their pins are not armed', () => {
     const rig = new ArduinoRig();
     rig.send(say.arm(RELAY, LOW, 500), say.mode(5, PWM), say.duty(5, 128));
     rig.pass(2000);
@@ -170,7 +170,7 @@ describe('motors', () => {
 });
 
 describe('the state', () => {
-  it('is told unasked at a trip, and counted', () => {
+  it('is sent unsolicited on a trip, and counts the trip', () => {
     const rig = closed(40);
     rig.states();
     rig.pass(60);
@@ -193,14 +193,14 @@ describe('the state', () => {
     expect(rig.states()).toMatchObject([{ tripped: true, trips: 2 }]);
   });
 
-  it('says how long the grant still lasts', () => {
+  it('reports the remaining time of the grant', () => {
     const rig = closed(1500);
     const { remainingMs } = rig.state();
     expect(remainingMs).toBeGreaterThan(1480);
     expect(remainingMs).toBeLessThanOrEqual(1500);
   });
 
-  it('is all zero before anything is armed, and a grant is worth nothing then', () => {
+  it('is all zero before arming, when a grant has no effect', () => {
     const rig = new ArduinoRig();
     rig.send(say.grant(7, 2000));
     expect(rig.state()).toEqual({
@@ -216,7 +216,7 @@ describe('the state', () => {
     });
   });
 
-  it('refuses to guard what is no output, and says so', () => {
+  it('reports a refusal to guard a pin that is not an output', () => {
     const rig = new ArduinoRig();
     rig.heard.length = 0;
     rig.send(say.arm(0, LOW, 2000), say.arm(20, LOW, 2000), say.arm(RELAY, 2, 2000));

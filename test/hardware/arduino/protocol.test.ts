@@ -11,15 +11,15 @@ function answer(rig: ArduinoRig, ...message: readonly number[]): string {
   return Buffer.from(rig.heard).toString('hex');
 }
 
-describe('questions', () => {
-  it('for the version and the firmware', () => {
+describe('queries', () => {
+  it('return the protocol version and the firmware', () => {
     const rig = new ArduinoRig();
     expect(answer(rig, 0xf9)).toBe('f90206');
     const name = Buffer.from('RoostFirmata', 'utf16le').toString('hex');
     expect(answer(rig, 0xf0, 0x79, 0xf7)).toBe(`f0790101${name}f7`);
   });
 
-  it('for what the pins can do', () => {
+  it('return the pin capabilities', () => {
     const plain = '00010b010101';
     const pulse = `${plain}0308`;
     const analog = `${plain}020a`;
@@ -35,7 +35,7 @@ describe('questions', () => {
     expect(answer(rig, 0xf0, 0x69, 0xf7)).toBe(`f06a${'7f'.repeat(14)}0001020304050607f7`);
   });
 
-  it('for the state of a pin', () => {
+  it('return the state of a pin', () => {
     const rig = new ArduinoRig();
     const state = (pin: number) => answer(rig, 0xf0, 0x6d, pin, 0xf7);
     expect(state(2)).toBe('f06e020000f7');
@@ -66,14 +66,14 @@ describe('pins', () => {
     expect(answer(rig)).toBe('');
   });
 
-  it('do not take what they cannot do', () => {
+  it('do not accept unsupported operations', () => {
     const rig = new ArduinoRig();
     rig.send(say.mode(13, 3), say.duty(13, 100), say.mode(2, 2), say.mode(1, 1), say.mode(4, 6));
     rig.send(say.level(13, 1), say.level(19, 1), say.level(100, 1), say.mode(100, 1));
     expect(rig.changes).toEqual([]);
   });
 
-  it('give more than 14 bits of duty as the most', () => {
+  it('clamp a duty value of more than 14 bits to the maximum', () => {
     const rig = new ArduinoRig();
     rig.send(say.mode(5, 3), [0xf0, 0x6f, 5, 100, 0, 0xf7]);
     expect(rig.arduino.duty('D5')).toBeCloseTo(100 / 256, 1);
@@ -81,7 +81,7 @@ describe('pins', () => {
     expect(rig.arduino.duty('D5')).toBe(1);
   });
 
-  it('get a pull-up by a 1 to an input, and keep it when neighbours are written', () => {
+  it('enable the pull-up when 1 is written to an input, and keep it on adjacent writes', () => {
     const rig = new ArduinoRig();
     rig.send(say.mode(3, 1), say.port(0, 0b0100), say.port(0, 0b1000));
     // Pin 2 is pulled up, pin 3 an output, which counts as low.
@@ -92,7 +92,7 @@ describe('pins', () => {
 });
 
 describe('reports', () => {
-  it('tell digital levels at once, and then each change within 2 ms', () => {
+  it('send digital levels immediately, and then each change within 2 ms', () => {
     const rig = new ArduinoRig();
     rig.send(say.mode(2, 11), say.mode(9, 11));
     expect(answer(rig, 0xd0, 1, 0xd1, 1)).toBe('900400910200');
@@ -113,7 +113,7 @@ describe('reports', () => {
     expect(answer(rig)).toBe('');
   });
 
-  it('tell analog values at their interval', () => {
+  it('send analog values at the sampling interval', () => {
     const rig = new ArduinoRig();
     rig.arduino.setVolts('A2', 2.5);
     const count = (ms: number) => {

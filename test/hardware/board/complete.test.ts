@@ -15,7 +15,7 @@ const SHORTEST_PAD = 'board: pad\nmodel: uno\nrelay: { pin: D8 }\ndeadMan: firmw
 const robot = (text: string) => parseBoard(text, 'r.yaml', 'robot').board;
 const pad = (text: string) => parseBoard(text, 'p.yaml', 'pad').board;
 
-test('the shortest robot', () => {
+test('a minimal robot file is completed with defaults', () => {
   expect(robot(SHORTEST_ROBOT)).toEqual({
     model: 'nano',
     battery: {
@@ -43,7 +43,7 @@ test('the shortest robot', () => {
   });
 });
 
-test('the shortest pad', () => {
+test('a minimal pad file is completed with defaults', () => {
   expect(pad(SHORTEST_PAD)).toEqual({
     model: 'uno',
     relay: { pin: 'D8', closed: 'high', feedback: null, settleMs: 50 },
@@ -56,7 +56,7 @@ test('the shortest pad', () => {
   });
 });
 
-test('what is written stays', () => {
+test('explicit settings are preserved', () => {
   const board = robot(`
 board: robot
 model: uno
@@ -114,7 +114,7 @@ deadMan: { firmware: { timeoutMs: 700 } }
   });
 });
 
-test('nothing in so many words is nothing', () => {
+test('an explicit null is the same as an omitted setting', () => {
   const text = `${SHORTEST_PAD}contact: null\ncurrent: null\nled: null\n`;
   expect(pad(text)).toEqual(pad(SHORTEST_PAD));
   const closed = `${SHORTEST_PAD.replace('pin: D8', 'pin: D8, closed: low, feedback: null')}`;
@@ -123,7 +123,7 @@ test('nothing in so many words is nothing', () => {
   expect(robot(motor)).toEqual(robot(SHORTEST_ROBOT));
 });
 
-test('the dead-man in its forms', () => {
+test('each form of the deadMan setting is parsed', () => {
   const deadMan = (text: string) => robot(`${SHORTEST_ROBOT}deadMan: ${text}`).deadMan;
   expect(deadMan('none')).toEqual({ kind: 'none' });
   expect(deadMan('firmware')).toEqual({ kind: 'firmware', timeoutMs: 1000 });
@@ -133,7 +133,7 @@ test('the dead-man in its forms', () => {
   expect(deadMan('{ pulse: { pin: D3, everyMs: 50 } }')).toEqual({ ...pulse, everyMs: 50 });
 });
 
-test('sensors in their shortest forms', () => {
+test('minimal sensor settings are completed with defaults', () => {
   const current = (text: string, model = 'uno') =>
     pad(
       `board: pad\nmodel: ${model}\nrelay: { pin: ${model === 'uno' ? 'D8' : 'GPIO17'} }\n` +

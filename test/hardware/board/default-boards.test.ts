@@ -119,7 +119,7 @@ test('pad-pi', () => {
   });
 });
 
-test('each is one that is tested here, and says by which schema an editor checks it', () => {
+test('every shipped board file is tested here, and names its JSON Schema', () => {
   const names = readdirSync(folder).sort();
   expect(names).toEqual([
     'pad-pi.yaml',
@@ -135,7 +135,7 @@ test('each is one that is tested here, and says by which schema an editor checks
   }
 });
 
-test('the usual boards are shipped ones, and a copy is not', () => {
+test('the default board files count as shipped, and a copy does not', () => {
   const usual = (['firmata', 'gpio'] as const).flatMap((link) =>
     (['robot', 'pad'] as const).map((role) => defaultBoardFile(link, role)),
   );

@@ -7,7 +7,7 @@ import { hexOf } from '../arduino/hex-of.ts';
 
 const END = ':00000001FF';
 
-it('puts bytes where they belong, and leaves the rest erased', () => {
+it('puts bytes at their addresses, and leaves the rest erased', () => {
   const flash = flashOf(`:0400100001020304E2\r\n:020000040000FA\n${END}\n`);
   expect([...flash.subarray(14, 22)]).toEqual([0xff, 0xff, 1, 2, 3, 4, 0xff, 0xff]);
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { calibratedRatio } from '../../../hardware/drivers/battery-calibration.ts';
 
 describe('calibration of a divider', () => {
-  it('makes the reading what the voltmeter says', () => {
+  it('makes the reading match the voltmeter', () => {
     const result = calibratedRatio({ ratio: 3, readVolts: 7.6, measuredVolts: 7.84 });
     expect(result).toEqual({ ok: true, ratio: 3.0947 });
     if (result.ok) expect((7.6 / 3) * result.ratio).toBeCloseTo(7.84, 3);
@@ -27,7 +27,7 @@ describe('calibration of a divider', () => {
     if (!result.ok) expect(result.problem).toMatchSnapshot();
   });
 
-  it('takes what resistors can be off by, and refuses what they cannot', () => {
+  it('accepts a deviation within resistor tolerance, and rejects a larger one', () => {
     const by = (factor: number) =>
       calibratedRatio({ ratio: 3, readVolts: 7, measuredVolts: 7 * factor }).ok;
     expect([by(1.29), by(0.78)]).toEqual([true, true]);

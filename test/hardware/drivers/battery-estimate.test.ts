@@ -36,15 +36,15 @@ class Cell {
   }
 }
 
-describe('the estimate of the charge, with amps', () => {
-  it('knows nothing before the first sample, and begins with what the volts say', () => {
+describe('the charge estimate with a current sensor', () => {
+  it('is unknown before the first sample, and starts from the voltage', () => {
     const cell = new Cell(62);
     expect(cell.estimate.percent).toBeNull();
     cell.run(0, 200);
     expect(cell.estimate.percent).toBeCloseTo(62, 5);
   });
 
-  it('takes the load off the volts: a working robot is not emptier than it is', () => {
+  it('compensates for the voltage sag under load', () => {
     const cell = new Cell(50);
     cell.ohms = 0.094;
     // 2 A through 94 mOhm are 0.19 V, which would be 18 percent of charge.
@@ -59,7 +59,7 @@ describe('the estimate of the charge, with amps', () => {
     expect(Math.abs(cell.run(2, HOUR / 2))).toBeLessThan(2);
   });
 
-  it('is not led away by a sensor that always adds 50 mA, since rest puts it right', () => {
+  it('does not drift with a 50 mA sensor offset, because it is corrected at rest', () => {
     const cell = new Cell(80);
     cell.run(0, SECOND);
     cell.offsetAmps = 0.05;
@@ -71,7 +71,7 @@ describe('the estimate of the charge, with amps', () => {
     expect(Math.abs(cell.estimate.percent! - cell.percent)).toBeLessThan(1);
   });
 
-  it('is full when the charger ends: full volts and hardly a current', () => {
+  it('is full when charging ends, at full voltage and almost no current', () => {
     const cell = new Cell(93);
     cell.run(0, SECOND);
     const { estimate } = cell;
@@ -88,7 +88,7 @@ describe('the estimate of the charge, with amps', () => {
     expect(charge(0.08, 8.4, 2 * SECOND)).toBe(100);
   });
 
-  it('does not take full volts for a full battery while it is being charged, or after the charger', () => {
+  it('does not treat full voltage as a full battery during or just after charging', () => {
     const hot = new Cell(70);
     hot.ohms = 0.3;
     hot.run(0, SECOND);
@@ -104,7 +104,7 @@ describe('the estimate of the charge, with amps', () => {
     expect(after.estimate.percent).toBeLessThan(90);
   });
 
-  it('is empty soon when the volts are, whatever was counted', () => {
+  it('soon drops to empty at the empty voltage, regardless of the counted charge', () => {
     const { estimate } = new Cell(0);
     for (let atMs = 0; atMs <= SECOND; atMs += 200) {
       estimate.note({ volts: 7.4, amps: -0.3, atMs }, false);
@@ -116,7 +116,7 @@ describe('the estimate of the charge, with amps', () => {
     expect(estimate.percent).toBeLessThan(1);
   });
 
-  it('finds back within minutes when the count is far from what the volts say', () => {
+  it('recovers within minutes if the counted charge disagrees widely with the voltage', () => {
     const cell = new Cell(90);
     cell.run(0, SECOND);
     // Half of it is gone in no time: a battery of half the capacity that the board file says, say.
@@ -163,7 +163,7 @@ describe('the estimate of the charge, with amps', () => {
     expect(cell.estimate.percent).toBeCloseTo(70, 0);
   });
 
-  it('asks the volts anew after a time without readings', () => {
+  it('restarts from the voltage after a gap in the readings', () => {
     const cell = new Cell(80);
     cell.run(-0.5, 10 * SECOND);
     cell.percent = 65;
@@ -172,7 +172,7 @@ describe('the estimate of the charge, with amps', () => {
     expect(Math.abs(cell.estimate.percent! - 65)).toBeLessThan(1);
   });
 
-  it('counts no reading twice and none that comes late', () => {
+  it('ignores duplicate and late readings', () => {
     const { estimate } = new Cell(0);
     estimate.note({ volts: 7.4, amps: 0, atMs: 1000 }, false);
     const before = estimate.percent;
@@ -183,8 +183,8 @@ describe('the estimate of the charge, with amps', () => {
   });
 });
 
-describe('the estimate of the charge, with volts alone', () => {
-  it('follows the volts at rest within seconds', () => {
+describe('the charge estimate from voltage only', () => {
+  it('follows the resting voltage within seconds', () => {
     const cell = new Cell(50);
     cell.measured = false;
     cell.run(0, 10 * SECOND);
@@ -201,7 +201,7 @@ describe('the estimate of the charge, with volts alone', () => {
     expect(Math.abs(cell.run(0, 1 * SECOND))).toBeLessThan(0.5);
   });
 
-  it('does not listen while the motors run, nor just after', () => {
+  it('ignores readings while the motors run, and shortly afterwards', () => {
     const cell = new Cell(50);
     cell.measured = false;
     cell.run(0, 10 * SECOND);
@@ -215,10 +215,10 @@ describe('the estimate of the charge, with volts alone', () => {
   });
 });
 
-describe('the inner resistance', () => {
+describe('the internal resistance', () => {
   const typical = new BatteryResistance(BATTERY).ohms;
 
-  it('begins with what is typical: about 0.1 ohm for two cells of 2.2 Ah', () => {
+  it('starts at a typical value: about 0.1 ohm for two cells of 2.2 Ah', () => {
     expect(typical).toBeCloseTo(0.094, 3);
   });
 

@@ -44,13 +44,13 @@ describe('the battery gauge', () => {
     expect(gauges).toEqual(['fuel', 'voltage', 'fuel']);
   });
 
-  it('knows nothing and complains of nothing before the first reading', () => {
+  it('reports no level and no problem before the first reading', () => {
     const stage = new Stage();
     expect(stage.state()).toEqual({ percent: null, charging: null, alarm: null });
     expect(stage.percent(57.3, 200)).toMatchObject({ percent: 57, charging: null, alarm: null });
   });
 
-  it('tells an empty battery from a broken sensor', () => {
+  it('distinguishes an empty battery from a broken sensor', () => {
     const stage = new Stage();
     expect(stage.volts(6.1, 60_000)).toMatchObject({ percent: 0, charging: null, alarm: null });
     const { percent, alarm } = stage.volts(0.05, 3000);
@@ -58,7 +58,7 @@ describe('the battery gauge', () => {
     expect(alarm).toMatch(/0\.1 V.*5.*9 V/);
   });
 
-  it('tells percent again after a sensor was broken, from what it reads then', () => {
+  it('reports a level from fresh readings after the sensor recovers', () => {
     const stage = new Stage();
     stage.percent(70, 5000);
     stage.volts(0, 3000);
@@ -66,7 +66,7 @@ describe('the battery gauge', () => {
     expect(stage.percent(40, 2000)).toMatchObject({ percent: 40, charging: null, alarm: null });
   });
 
-  it('says what the driver knows, and that it has heard nothing', () => {
+  it('reports the driver’s error, or that there are no readings', () => {
     const stage = new Stage();
     stage.percent(70, 1000);
     stage.gauge.note(null, null, 3500);
@@ -79,7 +79,7 @@ describe('the battery gauge', () => {
     });
   });
 
-  it('goes on with the volts when only the current sensor has failed, and says so', () => {
+  it('falls back to the voltage if the current sensor fails, and reports the failure', () => {
     const stage = new Stage();
     stage.percent(70.5, 5000, 0);
     expect(stage.state()).toMatchObject({ percent: 70, charging: false, alarm: null });
@@ -93,7 +93,7 @@ describe('the battery gauge', () => {
     expect(stage.percent(70, 1000, 0).alarm).toBeNull();
   });
 
-  it('takes a reading that it has had already for silence', () => {
+  it('treats an already processed reading as no reading', () => {
     const stage = new Stage();
     const reading = { volts: 7.4, amps: null, raw: 1, atMs: 100 };
     stage.gauge.note(reading, null, 100);
@@ -104,7 +104,7 @@ describe('the battery gauge', () => {
     expect(stage.state().alarm).toMatchInlineSnapshot(`"the battery sensor is not responding"`);
   });
 
-  it('does not flap between two percents', () => {
+  it('does not flap between two adjacent levels', () => {
     const stage = new Stage();
     stage.percent(50.5, 10_000);
     const seen = new Set<number | null>();
@@ -115,7 +115,7 @@ describe('the battery gauge', () => {
     expect(stage.percent(49.4, 30_000).percent).toBe(49);
   });
 
-  it('reaches both ends', () => {
+  it('reaches both 0 and 100 percent', () => {
     const stage = new Stage();
     stage.percent(98, 2000);
     expect(stage.volts(8.4, 60_000).percent).toBe(100);
@@ -123,7 +123,7 @@ describe('the battery gauge', () => {
     expect(stage.volts(6.3, 60_000).percent).toBe(0);
   });
 
-  it('says whether charge flows where that is measured, and not at each flicker of it', () => {
+  it('reports charging if current is measured, and ignores brief fluctuations', () => {
     const stage = new Stage();
     expect(stage.volts(7.5, 2000, 1.5).charging).toBe(true);
     expect(stage.volts(7.5, 200, 0).charging).toBe(true);

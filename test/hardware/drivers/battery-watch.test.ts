@@ -42,13 +42,13 @@ class Stage {
 }
 
 describe('the watch over the battery sensor', () => {
-  it('has nothing against a battery from full to empty, and below', () => {
+  it('reports no fault for voltages from full to below empty', () => {
     const stage = new Stage();
     for (let volts = 8.4; volts > 5.1; volts -= 0.01) expect(stage.read(volts)).toBe(true);
     expect(stage.fault).toBeNull();
   });
 
-  it('lets the motors start and stop: a sag of 0.8 V is no jump', () => {
+  it('does not count a 0.8 V sag from starting and stopping motors as a jump', () => {
     const stage = new Stage();
     for (let start = 0; start < 20; start += 1) {
       expect(stage.read(7.6)).toBe(true);
@@ -66,7 +66,7 @@ describe('the watch over the battery sensor', () => {
     expect(stage.fault).toMatchSnapshot();
   });
 
-  it('uses no reading outside, and does not cry over a single one', () => {
+  it('discards out-of-range readings, and reports no fault for a single one', () => {
     const near = new Stage();
     expect(near.read(8.9)).toBe(true);
     expect(near.read(9.1)).toBe(false);
@@ -79,7 +79,7 @@ describe('the watch over the battery sensor', () => {
     expect(stage.read(7.6)).toBe(true);
   });
 
-  it('says that a sensor jumps when it does so three times within ten seconds', () => {
+  it('reports an erratic sensor after three jumps within ten seconds', () => {
     const stage = new Stage();
     stage.read(7.6, 1000);
     stage.read(6.5, 1000);
@@ -91,7 +91,7 @@ describe('the watch over the battery sensor', () => {
     );
   });
 
-  it('takes rare jumps, and leaves the readings after one out', () => {
+  it('tolerates rare jumps, and discards the readings just after one', () => {
     const stage = new Stage();
     for (let jump = 0; jump < 6; jump += 1) {
       stage.read(jump % 2 ? 7.6 : 6.5, 6000);
@@ -104,7 +104,7 @@ describe('the watch over the battery sensor', () => {
     expect(stage.read(6.5)).toBe(true);
   });
 
-  it('says that a sensor has stuck when its count keeps still while the motors run', () => {
+  it('reports a stuck sensor if its raw value is constant while the motors run', () => {
     const stage = new Stage();
     stage.readRaw(7.41, 504, 60_000);
     expect(stage.fault).toBeNull();
@@ -117,7 +117,7 @@ describe('the watch over the battery sensor', () => {
     );
   });
 
-  it('says so when charge has flowed and the count has not moved', () => {
+  it('reports a stuck sensor if its raw value is constant although charge has flowed', () => {
     const stage = new Stage();
     // 3 percent of 2.2 Ah at 2 A take two minutes.
     stage.readRaw(7.41, 504, 110_000, { amps: -2 });
@@ -126,14 +126,14 @@ describe('the watch over the battery sensor', () => {
     expect(stage.fault).toContain('7.41 V');
   });
 
-  it('has nothing against a battery at rest, or one at the constant volts of its charger', () => {
+  it('reports no fault for a battery at rest or in constant-voltage charging', () => {
     const stage = new Stage();
     stage.readRaw(7.41, 504, 600_000);
     stage.readRaw(8.4, 572, 600_000, { amps: 1 });
     expect(stage.fault).toBeNull();
   });
 
-  it('has nothing against a count that moves by one now and then while the motors run', () => {
+  it('reports no fault if the raw value occasionally changes by one while motors run', () => {
     const stage = new Stage();
     for (let turn = 0; turn < 10; turn += 1) {
       stage.readRaw(7.41, 504 + (turn % 2), 7000, { driving: true });
@@ -141,7 +141,7 @@ describe('the watch over the battery sensor', () => {
     expect(stage.fault).toBeNull();
   });
 
-  it('says that there are no readings, or what the driver knows of it', () => {
+  it('reports missing readings, or the driver’s error if there is one', () => {
     const silent = new Stage();
     for (let atMs = 200; atMs < 3000; atMs += 200) silent.watch.missing(null, atMs);
     expect(silent.fault).toBeNull();
@@ -153,7 +153,7 @@ describe('the watch over the battery sensor', () => {
     expect(absent.fault).toBe('no INA219 answers');
   });
 
-  it('does not take its own sleep for the silence of the sensor', () => {
+  it('does not mistake a pause of the process for missing readings', () => {
     const stage = new Stage();
     stage.read(7.6, 1000);
     stage.watch.missing(null, stage.nowMs + 60_000);
@@ -163,7 +163,7 @@ describe('the watch over the battery sensor', () => {
     expect(stage.fault).toBeNull();
   });
 
-  it('trusts the sensor again after ten calm seconds, and not before', () => {
+  it('trusts the sensor again only after ten seconds without symptoms', () => {
     const stage = new Stage();
     stage.read(0, 2000);
     expect(stage.fault).not.toBeNull();
@@ -174,7 +174,7 @@ describe('the watch over the battery sensor', () => {
     expect(stage.read(7.6)).toBe(true);
   });
 
-  it('starts the calm anew at each symptom', () => {
+  it('restarts the recovery period at each symptom', () => {
     const stage = new Stage();
     stage.read(0, 2000);
     stage.read(7.6, 8000);
@@ -183,7 +183,7 @@ describe('the watch over the battery sensor', () => {
     expect(stage.fault).not.toBeNull();
   });
 
-  it('looks at no reading twice', () => {
+  it('processes each reading only once', () => {
     const stage = new Stage();
     const reading = { volts: 7.4, raw: 504, amps: null, atMs: 100 };
     expect(stage.watch.note(reading, false)).toBe(true);

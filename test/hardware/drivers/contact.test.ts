@@ -34,7 +34,7 @@ describe('polarity and pull-up', () => {
     expect(contact.steady).toBe(is);
   });
 
-  test('a board that knows no pull-up as a mode gets it by a write', async () => {
+  test('a board without a pull-up mode gets the pull-up through a digital write', async () => {
     const { time, io, contact } = open(BOARD, (fake) => {
       fake.pins[2]!.supportedModes = [0, 1];
     });
@@ -51,14 +51,14 @@ describe('polarity and pull-up', () => {
   });
 });
 
-test('nothing is known until the board has told', async () => {
+test('the contact state is unknown until the board reports it', async () => {
   const { time, contact } = open();
   expect(contact.closed).toBeNull();
   await time.settle();
   expect(contact.closed).toBe(false);
 });
 
-test('bounces are counted, and change nothing but steady', async () => {
+test('bounces are counted, and affect steady but not closed', async () => {
   const { time, io, contact } = open();
   await time.pass(100);
   for (let i = 0; i < 4; i++) {
@@ -79,7 +79,7 @@ test('bounces are counted, and change nothing but steady', async () => {
   expect(contact.closed).toBe(true);
 });
 
-test('each edge is told, and the end of each debouncing', async () => {
+test('each edge and the end of each debounce period are reported', async () => {
   const { time, io, changes } = open();
   await time.pass(100);
   changes.length = 0;
@@ -91,7 +91,7 @@ test('each edge is told, and the end of each debouncing', async () => {
   expect(changes).toHaveLength(2);
 });
 
-test('after closing it hears nothing and leaves nothing', async () => {
+test('a contact ignores input after close(), and leaks nothing', async () => {
   const { time, io, contact, changes } = open();
   await time.pass(100);
   io.drive(2, 'low');
@@ -104,7 +104,7 @@ test('after closing it hears nothing and leaves nothing', async () => {
   expect(io.listenerCount('digital-read-2')).toBe(0);
 });
 
-test('nothing is known before the first reading, which counts at once', () => {
+test('the state is unknown until the first reading, which applies immediately', () => {
   const debounce = new Debounce(20);
   expect(debounce.closed(0)).toBeNull();
   expect(debounce.steady(0)).toBe(false);
@@ -113,7 +113,7 @@ test('nothing is known before the first reading, which counts at once', () => {
   expect(debounce.closed(5)).toBe(true);
 });
 
-test('closed follows a change when it has lasted, steady is gone at its first sign', () => {
+test('closed changes after the debounce time, and steady clears at the first edge', () => {
   const debounce = new Debounce(20);
   debounce.read(true, 0);
   expect(debounce.steady(19)).toBe(false);
@@ -124,7 +124,7 @@ test('closed follows a change when it has lasted, steady is gone at its first si
   expect(debounce.closed(120)).toBe(false);
 });
 
-test('a bounce that is over in time changes closed never, and steady only after the whole time again', () => {
+test('a short bounce never changes closed, and restarts the debounce time for steady', () => {
   const debounce = new Debounce(20);
   debounce.read(true, 0);
   debounce.read(false, 100);
@@ -135,7 +135,7 @@ test('a bounce that is over in time changes closed never, and steady only after 
   expect(debounce.closed(130)).toBe(true);
 });
 
-test('a change that had lasted counts although nobody looked in between', () => {
+test('a change that outlasted the debounce time counts even if it was not polled', () => {
   const debounce = new Debounce(20);
   debounce.read(true, 0);
   debounce.read(false, 100);
@@ -144,14 +144,14 @@ test('a change that had lasted counts although nobody looked in between', () => 
   expect(debounce.closed(145)).toBe(true);
 });
 
-test('the same reading again is no change', () => {
+test('a repeated reading does not count as a change', () => {
   const debounce = new Debounce(20);
   debounce.read(true, 0);
   expect(debounce.read(true, 10)).toBe(false);
   expect(debounce.steady(20)).toBe(true);
 });
 
-test('it says when to look again', () => {
+test('the debouncer reports when to check it next', () => {
   const debounce = new Debounce(20);
   debounce.read(false, 100);
   expect(debounce.nextMs(100)).toBe(120);

@@ -34,24 +34,24 @@ describe('ampsOf', () => {
     [2.685, 1],
     [2.315, -1],
     [3.425, 5],
-  ])('%d V are %d A', (volts, amps) => {
+  ])('converts %d V to %d A', (volts, amps) => {
     expect(ampsOf((volts / 5) * 1023, ACS712)).toBeCloseTo(amps, 6);
   });
 
-  test('the scale is the reference, and zero and slope are the calibration', () => {
+  test('scales by the reference voltage, and applies the calibrated zero and slope', () => {
     const board = { zeroVolts: 1.65, voltsPerAmp: 0.1, referenceVolts: 3.3 };
     expect(ampsOf(1023, board)).toBeCloseTo(16.5, 6);
     expect(ampsOf(0, board)).toBeCloseTo(-16.5, 6);
   });
 });
 
-test('nothing is known before the first sample', () => {
+test('the current is unknown before the first sample', () => {
   const { sense: sensor } = open();
   expect(sensor.amps()).toBeNull();
   expect(sensor.fault).toBeNull();
 });
 
-test('samples are averaged, and each one is told', async () => {
+test('samples are averaged, and each one triggers a notification', async () => {
   const { sense: sensor, measure, readings } = open();
   await measure(2.685);
   expect(sensor.amps()).toBeCloseTo(1, 1);
@@ -78,7 +78,7 @@ test.each([0, 5])(
   },
 );
 
-test('a sensor that is not read any more is a fault', async () => {
+test('a sensor that stops delivering samples is a fault', async () => {
   const { time, sense: sensor, measure } = open();
   await measure(2.685);
   await time.pass(2000);
@@ -88,13 +88,13 @@ test('a sensor that is not read any more is a fault', async () => {
   expect(sensor.fault).toMatchInlineSnapshot(`"the current sensor at A2 has stopped reporting"`);
 });
 
-test('one that was never read is a fault too', async () => {
+test('a sensor that never delivers a sample is a fault', async () => {
   const { time, sense: sensor } = open();
   await time.pass(2001);
   expect(sensor.fault).toMatchInlineSnapshot(`"the current sensor at A2 has stopped reporting"`);
 });
 
-test('after closing it hears nothing', async () => {
+test('a closed sensor ignores samples', async () => {
   const { io, sense: sensor, readings } = open();
   sensor.close();
   io.setVolts(2, 3);

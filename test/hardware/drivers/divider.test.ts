@@ -20,7 +20,7 @@ const ACS712: AnalogCurrentBoard = {
   referenceVolts: 5,
 };
 
-describe('volts behind a divider', () => {
+describe('voltage readings through a divider', () => {
   function open() {
     const time = new HandTime();
     const io = new FakeIo();
@@ -34,7 +34,7 @@ describe('volts behind a divider', () => {
     return { time, io, sense: sensor, sample };
   }
 
-  it('are those of the battery', async () => {
+  it('are scaled to the battery voltage', async () => {
     const { sense: sensor, sample, time } = open();
     await sample(2.5, 4);
     expect(sensor.volts()).toBeNull();
@@ -43,7 +43,7 @@ describe('volts behind a divider', () => {
     expect(sensor.volts()!.atMs).toBe(time.nowMs());
   });
 
-  it('follow no single spike', async () => {
+  it('ignore a single spike', async () => {
     const { sense: sensor, sample } = open();
     await sample(2.5, 5);
     await sample(0, 2);
@@ -52,7 +52,7 @@ describe('volts behind a divider', () => {
     expect(sensor.volts()!.volts).toBeCloseTo(6, 1);
   });
 
-  it('give each sample as raw, so that a last bit that wiggles is seen', async () => {
+  it('include each raw sample, so that noise in the lowest bit is visible', async () => {
     const { sense: sensor, sample } = open();
     await sample(2.5, 5);
     const { raw, volts } = sensor.volts()!;
@@ -61,7 +61,7 @@ describe('volts behind a divider', () => {
     expect(sensor.volts()!.raw).toBe(raw + 1);
   });
 
-  it('are not read twice when no sample comes any more: the time stays', async () => {
+  it('keep their timestamp when no new sample arrives', async () => {
     const { sense: sensor, sample, time } = open();
     await sample(2.5, 5);
     const { atMs } = sensor.volts()!;
@@ -69,7 +69,7 @@ describe('volts behind a divider', () => {
     expect(sensor.volts()!.atMs).toBe(atMs);
   });
 
-  it('are heard no more once it is closed', async () => {
+  it('stop once the sensor is closed', async () => {
     const { io, sense: sensor } = open();
     expect(io.listenerCount('analog-read-0')).toBe(1);
     sensor.close();
@@ -77,12 +77,12 @@ describe('volts behind a divider', () => {
   });
 });
 
-describe('the sensors of a battery together', () => {
+describe('the combined battery sensors', () => {
   function ports(time: HandTime) {
     return { clock: time, makeTimer: time.makeTimer };
   }
 
-  it('have no amps where nothing measures them', async () => {
+  it('report no current without a current sensor', async () => {
     const time = new HandTime();
     const io = new FakeIo();
     const sensor = openBattery({ io }, { volts: DIVIDER, current: null }, ports(time));
@@ -93,7 +93,7 @@ describe('the sensors of a battery together', () => {
     sensor.close();
   });
 
-  it('ask one chip once for both', async () => {
+  it('poll a shared chip once for both voltage and current', async () => {
     const time = new HandTime();
     const io = new FakeI2cIo(time);
     io.registers.set(0x02, 1850 << 3);
@@ -106,7 +106,7 @@ describe('the sensors of a battery together', () => {
     expect(time.pending).toBe(0);
   });
 
-  it('ask two chips at two addresses', async () => {
+  it('poll two chips at separate addresses', async () => {
     const time = new HandTime();
     const io = new FakeI2cIo(time);
     const other = { ...INA219, address: 0x41 };
@@ -117,7 +117,7 @@ describe('the sensors of a battery together', () => {
     expect(time.pending).toBe(0);
   });
 
-  it('go on with volts alone when the current sensor has failed', async () => {
+  it('continue with only the voltage if the current sensor fails', async () => {
     const time = new HandTime();
     const io = new FakeIo();
     const sensor = openBattery({ io }, { volts: DIVIDER, current: ACS712 }, ports(time));
@@ -135,7 +135,7 @@ describe('the sensors of a battery together', () => {
     expect(io.listenerCount('analog-read-0') + io.listenerCount('analog-read-1')).toBe(0);
   });
 
-  it('say what their driver knows when there are no volts', async () => {
+  it('report the driver’s error if there is no voltage reading', async () => {
     const time = new HandTime();
     const io = new FakeI2cIo(time);
     io.absent = 'empty';

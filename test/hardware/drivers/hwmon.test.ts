@@ -46,8 +46,8 @@ function openAt(folder: string) {
   return { sense: sensor, readings: () => readings };
 }
 
-describe('the INA219 behind the kernel', () => {
-  it('is found by its name, and read again and again', async () => {
+describe('an INA219 through the kernel’s hwmon driver', () => {
+  it('is found by name, and is polled repeatedly', async () => {
     const folder = await mkdtemp(join(scratch, 'hwmon-'));
     await chip(folder, 'hwmon0', 'cpu_thermal', '1', '1');
     await chip(folder, 'hwmon1', 'ina219', '7412', '-1250');
@@ -65,7 +65,7 @@ describe('the INA219 behind the kernel', () => {
     expect(sensor.fault).toBeNull();
   });
 
-  it('is missed in plain words, and found when it comes, also in another folder', async () => {
+  it('is reported as missing, and is found when it appears, even in another folder', async () => {
     const folder = await mkdtemp(join(scratch, 'hwmon-'));
     await chip(folder, 'hwmon0', 'cpu_thermal', '1', '1');
     const { sense: sensor } = openAt(folder);
@@ -84,7 +84,7 @@ describe('the INA219 behind the kernel', () => {
     await until('a reading', () => sensor.volts()?.volts === 7.3);
   });
 
-  it('that gives no number, and a folder that is not there, are told', async () => {
+  it('reports a non-numeric value and a missing folder', async () => {
     const folder = await mkdtemp(join(scratch, 'hwmon-'));
     await chip(folder, 'hwmon0', 'ina219', 'garbage', '0');
     const first = openAt(folder).sense;
@@ -99,7 +99,7 @@ describe('the INA219 behind the kernel', () => {
     );
   });
 
-  it('is read no more once it is closed', async () => {
+  it('is no longer polled once it is closed', async () => {
     const folder = await mkdtemp(join(scratch, 'hwmon-'));
     await chip(folder, 'hwmon0', 'ina219', '7412', '0');
     const { sense: sensor, readings } = openAt(folder);

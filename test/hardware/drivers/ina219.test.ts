@@ -33,7 +33,7 @@ function amps(value: number): number {
 }
 
 describe('an INA219 on the bus', () => {
-  it('tells volts and amps, both ways', async () => {
+  it('reports the voltage, and the current in both directions', async () => {
     const { time, io, sense: sensor } = open();
     expect(sensor.volts()).toBeNull();
     expect(sensor.amps()).toBeNull();
@@ -56,7 +56,7 @@ describe('an INA219 on the bus', () => {
     expect(io.written).toEqual([{ address: 0x40, register: 0x00, bytes: [0x39, 0x9f] }]);
   });
 
-  it('reads some ten times a second, each reading once', async () => {
+  it('is read about ten times a second, without duplicate readings', async () => {
     const { time, readings, sense: sensor } = open();
     await time.pass(10_000);
     expect(readings()).toBeGreaterThan(70);
@@ -69,7 +69,7 @@ describe('an INA219 on the bus', () => {
     expect(second).toBeGreaterThanOrEqual(first);
   });
 
-  it('shows a change of either register in what it gives as raw', async () => {
+  it('reflects a change of either register in its raw value', async () => {
     const { time, io, sense: sensor } = open();
     await time.pass(200);
     const raw = [sensor.volts()!.raw];
@@ -108,7 +108,7 @@ describe.each([
     expect(io.waiting).toBeLessThanOrEqual(2);
   });
 
-  it('is told when it goes in the middle, and read again when it is back', async () => {
+  it('is reported if it disappears while in use, and is read again when it returns', async () => {
     const { time, io, sense: sensor } = open();
     await time.pass(1000);
     expect(sensor.volts()).not.toBeNull();
@@ -123,7 +123,7 @@ describe.each([
     expect(sensor.volts()!.volts).toBeCloseTo(7.4, 6);
   });
 
-  it('that misses once is no fault', async () => {
+  it('causes no fault if it misses one reply', async () => {
     const { time, io, sense: sensor } = open();
     await time.pass(1000);
     io.absent = absent;
@@ -135,8 +135,8 @@ describe.each([
   });
 });
 
-describe('answers that are late', () => {
-  it('are taken for no other question', async () => {
+describe('late replies', () => {
+  it('are not matched to another request', async () => {
     const { time, io, sense: sensor, readings } = open();
     await time.pass(1000);
     // The bus says 7.4 V late; meanwhile the battery is at 6.4 V.
@@ -152,7 +152,7 @@ describe('answers that are late', () => {
     expect(sensor.fault).toBeNull();
   });
 
-  it('are taken for no other question where nobody can be told to wait no more', async () => {
+  it('are not matched to another request on a board without i2cStop', async () => {
     const { time, io, sense: sensor, readings } = open();
     Object.assign(io, { i2cStop: undefined });
     await time.pass(1000);
@@ -171,7 +171,7 @@ describe('answers that are late', () => {
     expect(readings() - from).toBeLessThanOrEqual(100);
   });
 
-  it('do not pile up who waits for them', async () => {
+  it('do not cause listeners to accumulate', async () => {
     const { time, io, sense: sensor } = open();
     io.delayMs = 700;
     await time.pass(30_000);
@@ -181,7 +181,7 @@ describe('answers that are late', () => {
 });
 
 describe('closing', () => {
-  it('leaves no alarm, and hears nothing more', async () => {
+  it('leaves no timer, and ignores later replies', async () => {
     const { time, sense: sensor, readings } = open();
     await time.pass(1000);
     sensor.close();
@@ -192,7 +192,7 @@ describe('closing', () => {
   });
 });
 
-it('a board without a bus is told at once', () => {
+it('a board without an I2C bus is reported immediately', () => {
   const time = new HandTime();
   const ports = { clock: time, makeTimer: time.makeTimer };
   const sensor = openIna219({ io: new FakeIo() }, BOARD, ports, () => {});

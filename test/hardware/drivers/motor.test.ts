@@ -31,7 +31,7 @@ async function withMotor(
   end();
 }
 
-describe('a motor with a pulse-width pin', () => {
+describe('a motor with a PWM pin', () => {
   it('turns forward and backward at its speed, and stops', async () => {
     await withMotor(PULSED, 60, (motor, io) => {
       expect([io.duty(5), io.level(4)]).toEqual([0, 'high']);
@@ -64,7 +64,7 @@ describe('a motor with a pulse-width pin', () => {
     });
   });
 
-  it('has a bridge that wants both directions: the second pin is the complement', async () => {
+  it('drives a second direction pin as the complement of the first', async () => {
     await withMotor(BOTH, 60, (motor, io) => {
       motor.forward();
       expect([io.level(4), io.level(3), io.duty(5)]).toEqual(['high', 'low', 0.6]);
@@ -75,7 +75,7 @@ describe('a motor with a pulse-width pin', () => {
     });
   });
 
-  it('that is mounted the other way round turns the other way', async () => {
+  it('turns the opposite way if it is mounted in reverse', async () => {
     await withMotor({ ...PULSED, reversed: true }, 60, (motor, io) => {
       motor.forward();
       expect([io.duty(5), io.level(4)]).toEqual([0.6, 'low']);
@@ -84,7 +84,7 @@ describe('a motor with a pulse-width pin', () => {
     });
   });
 
-  it('writes its pins each time, since what was written may not be what is', async () => {
+  it('rewrites its pins on every command, since their actual state may differ', async () => {
     await withMotor(PULSED, 60, (motor, io) => {
       motor.off();
       io.writes.length = 0;
@@ -98,7 +98,7 @@ describe('a motor with a pulse-width pin', () => {
   });
 });
 
-describe('a motor that is only switched', () => {
+describe('a motor without PWM', () => {
   it('turns forward, backward, and stops', async () => {
     await withMotor(SWITCHED, 60, (motor, io) => {
       const pins = () => [io.level(4), io.level(3)];
@@ -112,7 +112,7 @@ describe('a motor that is only switched', () => {
     });
   });
 
-  it('never has both pins high, not for a moment', async () => {
+  it('never has both pins high, even briefly', async () => {
     await withMotor(SWITCHED, 60, (motor, io) => {
       let bothHigh = false;
       io.onPin = () => {
@@ -148,7 +148,7 @@ describe('both motors', () => {
     limitAmps: 2,
   };
 
-  it('drive one way, each as it is mounted', async () => {
+  it('drive in the same direction, according to how each is mounted', async () => {
     const { io, live, end } = await board();
     const motors = openDrive(live, drive);
     expect([io.duty(5), io.duty(6)]).toEqual([0, 0]);
@@ -162,7 +162,7 @@ describe('both motors', () => {
     end();
   });
 
-  it('are held by the dead-man at the pins without which they turn nowhere', () => {
+  it('have the pins that power them guarded by the dead-man switch', () => {
     expect(guardedMotorPins(drive)).toEqual([
       { pin: 'D5', safe: 'low' },
       { pin: 'D6', safe: 'low' },

@@ -38,14 +38,14 @@ const open = async (board: RelayBoard = BOARD, prepare: (io: FakeIo) => void = (
   return { time, io, relay, end, changes: () => changes };
 };
 
-test('it is opened at once, and never closed on the way', async () => {
+test('the relay opens immediately at startup, without closing briefly', async () => {
   const { io, relay } = await open();
   expect(io.level(8)).toBe('low');
   expect(io.writes.filter(({ pin }) => pin === 8).every(({ value }) => value === 0)).toBe(true);
   expect(relay.commandedClosed).toBe(false);
 });
 
-test('one that closes at low rests at high, and never gets a low level on the way', async () => {
+test('an active-low relay idles high, and is never driven low during startup', async () => {
   const { io, relay, time } = await open({ ...BOARD, closed: 'low', feedback: null });
   expect(io.level(8)).toBe('high');
   expect(io.writes.filter(({ pin, value }) => pin === 8 && value === 0)).toEqual([]);
@@ -56,7 +56,7 @@ test('one that closes at low rests at high, and never gets a low level on the wa
   expect(io.level(8)).toBe('high');
 });
 
-test('it closes only when it was seen open and has had its time', async () => {
+test('the relay closes only after it was seen open and its settling time has passed', async () => {
   const { io, relay, time } = await open();
   relay.close();
   expect(io.level(8)).toBe('low');
@@ -69,7 +69,7 @@ test('it closes only when it was seen open and has had its time', async () => {
   expect(relay.commandedClosed).toBe(true);
 });
 
-test('without feedback, time alone opens the way', async () => {
+test('without feedback, the relay may close once its settling time has passed', async () => {
   const { io, relay, time } = await open({ ...BOARD, feedback: null });
   await time.pass(50);
   relay.close();
@@ -87,7 +87,7 @@ describe('feedback', () => {
     return stage;
   };
 
-  test('follows: no trouble', async () => {
+  test('causes no fault while it matches the relay', async () => {
     const { io, relay, time } = await closed();
     await time.pass(8);
     io.drive(9, 'low');
@@ -101,7 +101,7 @@ describe('feedback', () => {
     expect(relay.fault).toBeNull();
   });
 
-  test('stays open: silent after its time, and told', async () => {
+  test('that stays open is reported as a fault after the timeout', async () => {
     const { relay, time, changes } = await closed();
     await time.pass(49);
     expect(relay.fault).toBeNull();
@@ -111,7 +111,7 @@ describe('feedback', () => {
     expect(changes()).toBeGreaterThan(before);
   });
 
-  test('stays closed: welded after its time, and it cannot be closed again', async () => {
+  test('that stays closed means welded after the timeout, and blocks further closing', async () => {
     const { io, relay, time } = await closed();
     io.drive(9, 'low');
     await time.pass(100);
@@ -125,7 +125,7 @@ describe('feedback', () => {
     expect(io.level(8)).toBe('low');
   });
 
-  test('opening it again and again gives a welded relay no more time', async () => {
+  test('repeated open commands do not delay the detection of a welded relay', async () => {
     const { io, relay, time } = await closed();
     io.drive(9, 'low');
     await time.pass(100);
@@ -136,14 +136,14 @@ describe('feedback', () => {
     expect(relay.fault).toBe('welded');
   });
 
-  test('closed from the beginning is welded too', async () => {
+  test('that is closed from the start means a welded relay', async () => {
     const { relay, time } = await open(BOARD, (io) => io.drive(9, 'low'));
     await time.pass(100);
     expect(relay.fault).toBe('welded');
   });
 });
 
-test('at the end it is open, and nothing is left', async () => {
+test('shutdown leaves the relay open, and leaks nothing', async () => {
   const { io, relay, time, end } = await open();
   await time.pass(100);
   relay.close();
@@ -152,7 +152,7 @@ test('at the end it is open, and nothing is left', async () => {
   expect(time.pending).toBe(0);
 });
 
-describe('a board behind a slow line', () => {
+describe('a board on a slow connection', () => {
   /** Answers a question about a pin only when it is told to. */
   class SlowIo extends FakeIo {
     readonly questions: (() => void)[] = [];
@@ -189,7 +189,7 @@ describe('a board behind a slow line', () => {
     return stage;
   };
 
-  test('has its time from when it has the command, and is judged when it has told what it saw', async () => {
+  test('has a relay fault only after it has confirmed the command and answered again', async () => {
     const { io, relay, time } = await closed();
     await time.pass(900);
     expect(relay.fault).toBeNull();
@@ -200,7 +200,7 @@ describe('a board behind a slow line', () => {
     expect(relay.fault).toBe('silent');
   });
 
-  test('tells of a relay that follows before it answers: no trouble', async () => {
+  test('has no fault if it reports matching feedback before it answers', async () => {
     const { io, relay, time } = await closed();
     await time.pass(900);
     io.answer();
@@ -223,7 +223,7 @@ describe('a board behind a slow line', () => {
     expect(relay.fault).toBe('silent');
   });
 
-  test('answers to an earlier command count for nothing', async () => {
+  test('answers to an earlier command are ignored', async () => {
     const { io, relay, time } = await closed();
     relay.open();
     io.answer();

@@ -46,11 +46,11 @@ describe('patterns', () => {
     else expect(shown.match(/#+/g)!.length).toBeGreaterThanOrEqual(3);
   });
 
-  test('an LED that is lit by a low level', async () => {
+  test('an active-low LED is lit by a low level', async () => {
     expect(await seen('double', 500, 'low')).toBe('##....##..');
   });
 
-  test('each repeats for ever', () => {
+  test('each pattern repeats indefinitely', () => {
     for (const pattern of Object.keys(LED_BEATS) as LedPattern[]) {
       const cycleMs = (LED_BEATS[pattern] ?? [0]).reduce((sum, ms) => sum + ms, 0);
       for (let sinceMs = 0; sinceMs < cycleMs; sinceMs += 7) {
@@ -70,7 +70,7 @@ describe('patterns', () => {
   });
 });
 
-test('a pattern that is shown already goes on without a break', async () => {
+test('setting the current pattern again does not restart it', async () => {
   const time = new HandTime();
   const io = new FakeIo();
   const led = openStatusLed(

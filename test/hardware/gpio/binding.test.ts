@@ -4,10 +4,10 @@ import { loadGpioBinding } from '../../../hardware/gpio/binding.ts';
 import { type Access, describeGpioError } from '../../../hardware/gpio/errors.ts';
 import { FakeGpiox } from './fake-gpiox.ts';
 
-describe('the package', () => {
+describe('loading the GPIO package', () => {
   const fix = 'npm install @iiot2k/gpiox@2.1.4';
 
-  test('as npm leaves it out on other machines', async () => {
+  test('fails with a fix if it is not installed', async () => {
     const load = () => import('no-such-package' as string);
     await expect(loadGpioBinding(load)).rejects.toThrow(fix);
     await expect(loadGpioBinding(load)).rejects.toThrowErrorMatchingInlineSnapshot(
@@ -15,24 +15,24 @@ describe('the package', () => {
     );
   });
 
-  test('as it is on a machine that is not ARM: there, and empty', async () => {
+  test('fails with a fix if it is empty, as on a non-ARM machine', async () => {
     await expect(loadGpioBinding(async () => ({ default: {} }))).rejects.toThrow(fix);
     await expect(loadGpioBinding(async () => ({}))).rejects.toThrow(fix);
   });
 
-  test('what it says itself is passed on', async () => {
+  test('passes on the package’s load error', async () => {
     const load = async () => {
       throw new Error('libstdc++.so.6: cannot open shared object file');
     };
     await expect(loadGpioBinding(load)).rejects.toThrow(/libstdc\+\+\.so\.6: cannot open/);
   });
 
-  test('when it is there', async () => {
+  test('returns the binding if it is installed', async () => {
     const gpiox = new FakeGpiox();
     await expect(loadGpioBinding(async () => ({ default: gpiox }))).resolves.toBe(gpiox);
   });
 
-  test('this machine has it when it is an ARM, and only then', async () => {
+  test('succeeds on this machine if and only if it is ARM', async () => {
     const loading = loadGpioBinding();
     if (process.arch.startsWith('arm')) expect(await loading).toHaveProperty('init_gpio');
     else await expect(loading).rejects.toThrow(fix);
@@ -55,7 +55,7 @@ describe('why a pin cannot be used', () => {
     expect(describeGpioError('GPIO17', detail)).toMatchSnapshot();
   });
 
-  test('the machine itself is asked', () => {
+  test('checks the real machine for a GPIO chip by default', () => {
     const isThere = ['/dev/gpiochip0', '/dev/gpiochip4'].some((path) => existsSync(path));
     const message = describeGpioError('GPIO17', 'chip error');
     const withoutChip = describeGpioError('GPIO17', 'chip error', access({}));

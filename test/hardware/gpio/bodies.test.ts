@@ -49,8 +49,8 @@ async function flow(pad: GpioPad, forMs: number): Promise<void> {
   await pad.pass(300);
 }
 
-describe('the dead-man of pulses', () => {
-  test('its pin changes every 100 ms while power may flow, and rests as soon as it may not', async () => {
+describe('the pulse dead-man switch', () => {
+  test('toggles its pin every 100 ms while power is allowed, and stops when it is not', async () => {
     const pad = await openPad();
     await flow(pad, 2300);
     await pad.pass(5000);
@@ -64,14 +64,14 @@ describe('the dead-man of pulses', () => {
     expect(Math.abs(last.atMs - offMs)).toBeLessThanOrEqual(100);
   });
 
-  test('there is none before power may flow', async () => {
+  test('gets no pulse before power is allowed', async () => {
     const pad = await openPad();
     pad.hands.setContact(true);
     await pad.pass(3000);
     expect(pad.pulses.map(({ level }) => level)).toEqual(['low']);
   });
 
-  test('a process that wakes after the end of the lease gives none, and opens the relay', async () => {
+  test('a process that wakes after the lease expires sends no pulse, and opens the relay', async () => {
     const pad = await openPad();
     await flow(pad, 2000);
     expect(pad.hands.relayClosed()).toBe(true);
@@ -83,10 +83,10 @@ describe('the dead-man of pulses', () => {
   });
 });
 
-describe('a relay that closes at low', () => {
+describe('an active-low relay', () => {
   const board: PadBoard = { ...PAD_PI, relay: { ...PAD_PI.relay, closed: 'low', feedback: null } };
 
-  test('is high from the first moment on, and after the end', async () => {
+  test('has its pin high from startup, and after shutdown', async () => {
     const levels: (string | null)[] = [];
     const pad = await openPad(board, (gpio) => {
       const { onPin } = gpio;
@@ -105,7 +105,7 @@ describe('a relay that closes at low', () => {
 });
 
 describe('a pin that another process holds', () => {
-  test('is a fault that names it, and all is well when it is free again', async () => {
+  test('is a fault that names the pin, and clears when the pin is released', async () => {
     const pad = await openPad(PAD_PI, (gpio) => gpio.occupy(22));
     expect(pad.body.report().fault).toMatch(/GPIO22.*gpioinfo/);
     pad.body.command({ do: 'power', on: true, untilMs: pad.time.nowMs() + 60_000 });
@@ -118,7 +118,7 @@ describe('a pin that another process holds', () => {
     expect(pad.hands.relayClosed()).toBe(true);
   });
 
-  test('that fails in the middle opens the relay', async () => {
+  test('a pin that fails during charging opens the relay', async () => {
     const pad = await openPad();
     await flow(pad, 60_000);
     expect(pad.hands.relayClosed()).toBe(true);

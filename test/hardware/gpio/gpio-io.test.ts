@@ -96,7 +96,7 @@ describe('inputs', () => {
     }
   });
 
-  test('a pin that nothing drives reads as its pull', async () => {
+  test('a floating pin reads the level of its pull resistor', async () => {
     const { io, gpiox, time } = await stage();
     const seen: [string, number][] = [];
     for (const [pin, mode] of [
@@ -160,7 +160,7 @@ describe('inputs', () => {
     expect(seen).toEqual([1]);
   });
 
-  test('each change is told once, as soon as its edge comes, and never from within the call', async () => {
+  test('each change is reported once, on its edge, and never synchronously', async () => {
     const { io, gpiox, time } = await stage();
     const seen: [number, number][] = [];
     io.pinMode(CONTACT, io.MODES.PULLUP);
@@ -194,7 +194,7 @@ describe('inputs', () => {
     expect(seen).toEqual([1, 0]);
   });
 
-  test('of a contact that bounces, the last level is what is told last', async () => {
+  test('the last report of a bouncing contact has its final level', async () => {
     const { io, gpiox, time } = await stage();
     const seen: number[] = [];
     io.pinMode(CONTACT, io.MODES.PULLUP);
@@ -220,7 +220,7 @@ describe('inputs', () => {
     expect(seen).toEqual([1]);
   });
 
-  test('who reads later is told the level too', async () => {
+  test('a listener that is added later also receives the level', async () => {
     const { io, time } = await stage();
     const seen: string[] = [];
     io.pinMode(CONTACT, io.MODES.PULLUP);
@@ -231,7 +231,7 @@ describe('inputs', () => {
     expect(seen).toEqual(['first 1', 'first 1', 'second 1']);
   });
 
-  test('a pin goes from output to input and back, held once at a time', async () => {
+  test('a pin switches from output to input and back, and is never held twice', async () => {
     const { io, gpiox } = await stage();
     io.digitalWrite(CONTACT, 1);
     io.pinMode(CONTACT, io.MODES.PULLUP);
@@ -243,7 +243,7 @@ describe('inputs', () => {
     expect(gpiox.open).toEqual([CONTACT]);
   });
 
-  test('nothing is looked at while nobody reads', async () => {
+  test('no pin is polled while there is no listener', async () => {
     const { io, time } = await stage();
     io.pinMode(CONTACT, io.MODES.PULLUP);
     io.digitalWrite(RELAY, 0);
@@ -251,14 +251,14 @@ describe('inputs', () => {
   });
 });
 
-describe('the end', () => {
+describe('shutdown', () => {
   const writes = { closesHigh: [0, 1], closesLow: [1, 0] } as const;
 
   test.each([
     ['high', writes.closesHigh, 'low'],
     ['low', writes.closesLow, 'high'],
   ] as const)(
-    'close() opens a relay that closes at %s, and gives all back',
+    'close() opens an active-%s relay, and releases all pins',
     async (_, levels, open) => {
       const { io, gpiox, time, exits } = await stage();
       for (const level of levels) io.digitalWrite(RELAY, level);
@@ -271,7 +271,7 @@ describe('the end', () => {
     },
   );
 
-  test('the end of the process opens the relay', async () => {
+  test('process exit opens the relay', async () => {
     const { io, gpiox, exits } = await stage();
     io.digitalWrite(RELAY, 0);
     io.digitalWrite(RELAY, 1);
@@ -279,7 +279,7 @@ describe('the end', () => {
     expect(gpiox.level(RELAY)).toBe('low');
   });
 
-  test('after close() nothing is written, read or taken', async () => {
+  test('no pin is written, read or acquired after close()', async () => {
     const { io, gpiox, time, changes } = await stage();
     io.digitalWrite(RELAY, 0);
     await io.close();
@@ -293,7 +293,7 @@ describe('the end', () => {
     expect(time.pending).toBe(0);
   });
 
-  test('without a stand-in, it is the end of this process that counts', async () => {
+  test('listens for the exit of the real process by default, until close()', async () => {
     const before = process.listenerCount('exit');
     const { gpiox, time } = await stage();
     const io = new GpioIo({ binding: gpiox.binding, clock: time, makeTimer: time.makeTimer });
@@ -304,7 +304,7 @@ describe('the end', () => {
 });
 
 describe('trouble', () => {
-  test('a pin that another process holds: said once, and everything else is switched off', async () => {
+  test('a pin held by another process is reported once, and all outputs are switched off', async () => {
     const { io, gpiox, time, troubles: errors } = await stage();
     gpiox.occupy(CONTACT);
     io.digitalWrite(RELAY, 0);
@@ -322,7 +322,7 @@ describe('trouble', () => {
     expect(gpiox.level(RELAY)).toBe('low');
   });
 
-  test('a pin that cannot be read any more', async () => {
+  test('a pin that becomes unreadable is reported', async () => {
     const { io, gpiox, time, troubles: errors } = await stage();
     const seen: number[] = [];
     io.pinMode(CONTACT, io.MODES.PULLUP);
@@ -335,7 +335,7 @@ describe('trouble', () => {
     expect(time.pending).toBe(0);
   });
 
-  test('trouble is not told after close()', async () => {
+  test('errors are not reported after close()', async () => {
     const { io, gpiox, time, troubles: errors } = await stage();
     gpiox.occupy(CONTACT);
     io.digitalRead(CONTACT, () => {});
@@ -345,7 +345,7 @@ describe('trouble', () => {
     expect(time.pending).toBe(0);
   });
 
-  test('what these pins cannot do is an error that says what can', async () => {
+  test('an unsupported operation is an error that names an alternative', async () => {
     const { io } = await stage();
     expect(() => io.pinMode(5, io.MODES.PWM)).toThrowErrorMatchingInlineSnapshot(
       `[Error: cannot use GPIO5 for analog input or PWM on a Raspberry Pi; measure voltage and current with an INA219 (hwmon), and configure the motors without pwm]`,

@@ -10,7 +10,7 @@ import { FakeIo } from '../fake-io.ts';
 import { HandTime } from '../hand-time.ts';
 
 describe('frames', () => {
-  test('numbers of 14 bits, lower 7 first, cut off at what fits', () => {
+  test('numbers are encoded in 14 bits, low 7 bits first, and clamped', () => {
     expect(armFrame(8, 0, 2000)).toEqual([0x0b, 1, 8, 0, 2000 & 0x7f, 2000 >> 7]);
     expect(grantFrame(127, 16_383)).toEqual([0x0b, 2, 127, 0x7f, 0x7f]);
     expect(grantFrame(1, 20_000)).toEqual([0x0b, 2, 1, 0x7f, 0x7f]);
@@ -22,7 +22,7 @@ describe('frames', () => {
 
   const message = (...data: number[]) => Uint8Array.from([0xf0, 0x0b, 3, ...data, 0xf7]);
 
-  test('a state', () => {
+  test('a state message is decoded', () => {
     expect(readState(message(7, 42, 0x68, 7, 3, 1, 8, 2, 0x50, 0x0f))).toEqual({
       armed: true,
       tripped: true,
@@ -41,7 +41,7 @@ describe('frames', () => {
     });
   });
 
-  test('what is none', () => {
+  test('a truncated or unrelated message is not decoded as a state', () => {
     expect(readState(message(7, 42, 0, 0, 0, 0, 8, 2, 0))).toBeNull();
     expect(readState(Uint8Array.of(0xf9, 2, 6))).toBeNull();
     expect(readState(Uint8Array.of(0xf0, 0x0b, 1, ...Array(10).fill(0), 0xf7))).toBeNull();
@@ -62,7 +62,7 @@ describe('the firmware', () => {
     timeoutMs: 2000,
   });
 
-  test('each grant has a new number, and it never outgrows its byte', () => {
+  test('each grant has a new sequence number, which always fits into its byte', () => {
     const beats: number[] = [];
     const deadMan = new FirmwareDeadMan((frame) => beats.push(frame[2]!));
     for (let i = 0; i < 300; i++) deadMan.grant(100);
@@ -70,7 +70,7 @@ describe('the firmware', () => {
     expect(beats.slice(126, 129)).toEqual([127, 0, 1]);
   });
 
-  test('a trip is told once, and what was before this life is none', () => {
+  test('a trip is reported once, and trips from before this session are ignored', () => {
     const deadMan = new FirmwareDeadMan(() => {});
     expect(deadMan.update(state(3, true))).toBe(false);
     expect(deadMan.update(state(3, true))).toBe(false);
@@ -97,14 +97,14 @@ describe('pulses', () => {
     return { time, io, deadMan, edgesMs };
   };
 
-  test('the pin rests until something is granted', async () => {
+  test('the pin is idle until the first grant', async () => {
     const { time, io, edgesMs } = open();
     await time.pass(1000);
     expect(io.level(23)).toBe('low');
     expect(edgesMs).toEqual([]);
   });
 
-  test('it changes at once and then every 100 ms, as long as granted', async () => {
+  test('the pin toggles immediately, and then every 100 ms while the grant lasts', async () => {
     const { time, io, deadMan, edgesMs } = open();
     deadMan.grant(250);
     await time.pass(200);
@@ -115,7 +115,7 @@ describe('pulses', () => {
     expect(time.pending).toBe(0);
   });
 
-  test('grants one after the other do not hurry it', async () => {
+  test('consecutive grants do not speed up the pulses', async () => {
     const { time, deadMan, edgesMs } = open();
     for (let i = 0; i < 20; i++) {
       deadMan.grant(500);
@@ -124,7 +124,7 @@ describe('pulses', () => {
     expect(edgesMs).toEqual([0, 100, 200]);
   });
 
-  test('nothing granted any more: it rests at once', async () => {
+  test('the pin goes idle immediately when the grant is revoked', async () => {
     const { time, io, deadMan, edgesMs } = open();
     deadMan.grant(5000);
     await time.pass(210);
@@ -135,7 +135,7 @@ describe('pulses', () => {
     expect(io.level(23)).toBe('low');
   });
 
-  test('a process that stood still beyond the grant gives no pulse more', async () => {
+  test('a process that stalls past the end of the grant sends no further pulse', async () => {
     const { time, deadMan, edgesMs } = open();
     deadMan.grant(500);
     await time.pass(150);

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { OLD_STANDARD, ROOST, STANDARD } from '../fake-arduino.ts';
 import { ARM, GUARDED, PORT, UNGUARDED, withStage, writesOf } from './stage.ts';
 
-test('it is up when the dead-man is armed, and not before', () =>
+test('the link is up only once the dead-man switch is armed', () =>
   withStage(async (stage) => {
     expect(stage.link.live).toBeNull();
     const live = await stage.up();
@@ -20,7 +20,7 @@ test('it is up when the dead-man is armed, and not before', () =>
     `);
   }));
 
-test('what an earlier process has left on is off when it is up', () =>
+test('outputs that an earlier process left on are off when the link is up', () =>
   withStage(
     async (stage) => {
       await stage.up();
@@ -45,7 +45,7 @@ test('a board that takes seconds to start is asked until it answers', () =>
     (arduino) => arduino.hang(),
   ));
 
-test('nobody answers: it says what to look at, once, and tries again for ever', () =>
+test('an unresponsive board is reported once with a hint, and is retried indefinitely', () =>
   withStage(
     async (stage) => {
       await stage.time.pass(60_000);
@@ -65,7 +65,7 @@ test('nobody answers: it says what to look at, once, and tries again for ever', 
     (arduino) => arduino.hang(),
   ));
 
-test('something else talks there: it says so', () =>
+test('a device that does not speak Firmata is reported', () =>
   withStage(
     async (stage) => {
       await stage.time.pass(100);
@@ -104,7 +104,7 @@ test.each([
   ),
 );
 
-test('where no dead-man is wanted, any Firmata 2 will do', () =>
+test('any Firmata 2 is accepted if no dead-man switch is required', () =>
   withStage(
     async (stage) => {
       const live = await stage.up();
@@ -116,7 +116,7 @@ test('where no dead-man is wanted, any Firmata 2 will do', () =>
     OLD_STANDARD,
   ));
 
-test('grants reach the dead-man, and it is told when it trips', () =>
+test('grants reach the dead-man switch, and a trip is reported', () =>
   withStage(async (stage) => {
     const { deadMan, io } = await stage.up();
     deadMan.grant(500);
@@ -138,7 +138,7 @@ test('grants reach the dead-man, and it is told when it trips', () =>
     expect(stage.downs).toEqual([]);
   }));
 
-test('blinking beside the relay never writes the relay', () =>
+test('blinking an LED next to the relay pin never writes the relay', () =>
   withStage(async (stage) => {
     const { deadMan, io } = await stage.up();
     deadMan.grant(300);
@@ -204,7 +204,7 @@ test('a level that was lost on the line is asked for again', () =>
     expect(levels.at(-1)).toBe(0);
   }));
 
-test('analog pins are sampled 20 times a second, also after the reset with which a life begins', () =>
+test('analog pins are sampled 20 times a second, even after the initial reset', () =>
   withStage(async (stage) => {
     const { io } = await stage.up();
     const samples: number[] = [];
@@ -214,7 +214,7 @@ test('analog pins are sampled 20 times a second, also after the reset with which
     expect(samples).toHaveLength(20);
   }));
 
-test('an analog pin that the firmware does not know is missed in plain words', () =>
+test('an analog pin that the firmware does not support causes a clear error', () =>
   withStage(async (stage) => {
     const { io } = await stage.up();
     expect(() => io.pinMode(7, io.MODES.ANALOG)).toThrowErrorMatchingInlineSnapshot(

@@ -5,7 +5,7 @@ import { countTimers } from '../../support/timers.ts';
 import { ROOST } from '../fake-arduino.ts';
 import { ARM, GUARDED, openStage, withStage, writesOf } from './stage.ts';
 
-test('it hangs: down within 2 s, told once, and up again when it answers', () =>
+test('a hung board is down within 2 s, is reported once, and is up when it responds', () =>
   withStage(async (stage) => {
     await stage.up();
     await stage.time.pass(10_000);
@@ -24,7 +24,7 @@ test('it hangs: down within 2 s, told once, and up again when it answers', () =>
     expect(stage.ups).toHaveLength(2);
   }));
 
-test('unplugged: down at once; what is written then goes nowhere; up again when it is back', () =>
+test('an unplugged board is down immediately, drops writes, and is up when it returns', () =>
   withStage(async (stage) => {
     const { io, board, deadMan } = await stage.up();
     stage.arduino.unplug();
@@ -49,7 +49,7 @@ test('unplugged: down at once; what is written then goes nowhere; up again when 
     expect(writesOf(stage, ARM)).toHaveLength(2);
   }));
 
-test('a port that breaks with an error says what the system said', () =>
+test('a port failure is reported with the system’s error message', () =>
   withStage(async (stage) => {
     await stage.up();
     stage.arduino.breakPort('some odd trouble');
@@ -62,7 +62,7 @@ test('a port that breaks with an error says what the system said', () =>
     await stage.up();
   }));
 
-test('reset in the middle: everything anew on the same port, armed again, and at once', () =>
+test('a board that resets is immediately set up and armed again on the same port', () =>
   withStage(async (stage) => {
     await stage.up();
     await stage.time.pass(5000);
@@ -78,7 +78,7 @@ test('reset in the middle: everything anew on the same port, armed again, and at
     expect(writesOf(stage, ARM)).toHaveLength(2);
   }));
 
-test('reset whose hello was lost: the dead-man is not armed any more, which shows', () =>
+test('a reset with a lost startup message is detected from the disarmed dead-man switch', () =>
   withStage(async (stage) => {
     await stage.up();
     stage.arduino.resetUnheard();
@@ -91,7 +91,7 @@ test('reset whose hello was lost: the dead-man is not armed any more, which show
     expect(stage.link.live?.deadMan.state()?.armed).toBe(true);
   }));
 
-test('a late answer to a question of the beginning is no reset', () =>
+test('a late reply to a handshake query does not count as a reset', () =>
   withStage(
     async (stage) => {
       await stage.time.pass(1200);
@@ -107,7 +107,7 @@ test('a late answer to a question of the beginning is no reset', () =>
     (arduino) => arduino.hang(),
   ));
 
-test('a firmware report that was asked for at the beginning and comes late is no reset', () =>
+test('a late firmware report from the handshake does not count as a reset', () =>
   withStage(
     async (stage) => {
       await stage.time.pass(1200);
@@ -123,7 +123,7 @@ test('a firmware report that was asked for at the beginning and comes late is no
     (arduino) => arduino.hang(),
   ));
 
-test('one that nobody has asked for is a reset, even just after the beginning', () =>
+test('an unsolicited firmware report counts as a reset, even just after the handshake', () =>
   withStage(async (stage) => {
     await stage.up();
     stage.arduino.reset();
@@ -135,7 +135,7 @@ test('one that nobody has asked for is a reset, even just after the beginning', 
     `);
   }));
 
-test('the noise of a boot loader before the first answer is no disturbed line', () =>
+test('boot loader output before the first reply does not count as line noise', () =>
   withStage(
     async (stage) => {
       await stage.time.pass(600);
@@ -150,7 +150,7 @@ test('the noise of a boot loader before the first answer is no disturbed line', 
     (arduino) => arduino.hang(),
   ));
 
-test('a port that takes its time to close is not opened before', () =>
+test('a port that closes slowly is not reopened until it has closed', () =>
   withStage(async (stage) => {
     await stage.up();
     stage.arduino.closesWithinMs = 700;
@@ -179,14 +179,14 @@ test('a port that never closes is given up after a second', async () => {
   await closed;
 });
 
-test('closing while it waits for the next try leaves no timer', async () => {
+test('closing during the retry delay leaves no timer', async () => {
   const stage = await openStage(GUARDED, ROOST, (arduino) => arduino.unplug());
   await stage.time.pass(10_000);
   await stage.link.close();
   expect(stage.time.pending).toBe(0);
 });
 
-test.each([false, true])('no timer of the system is left, the board hanging: %s', async (hangs) => {
+test.each([false, true])('no system timer is left behind (board hung: %s)', async (hangs) => {
   const timers = countTimers();
   const stage = await openStage(GUARDED, ROOST, (arduino) => arduino.hang(hangs));
   await stage.time.pass(1000);
@@ -196,7 +196,7 @@ test.each([false, true])('no timer of the system is left, the board hanging: %s'
   expect(timers()).toBe(0);
 });
 
-test('closing while the port is being opened gives it back', async () => {
+test('closing releases a port that is still being opened', async () => {
   const stage = await openStage(GUARDED, ROOST, (arduino) => {
     arduino.opensWithinMs = 500;
   });
@@ -209,7 +209,7 @@ test('closing while the port is being opened gives it back', async () => {
   expect(stage.time.pending).toBe(0);
 });
 
-test('what was gone for long is tried every 5 s, what was just there at once', () =>
+test('a long-absent board is retried every 5 s, and a newly lost one immediately', () =>
   withStage(async (stage) => {
     await stage.up();
     stage.arduino.unplug();
@@ -231,7 +231,7 @@ test('what was gone for long is tried every 5 s, what was just there at once', (
     await stage.up();
   }));
 
-test('a few bytes of garbage do nothing', () =>
+test('a few bytes of garbage are ignored', () =>
   withStage(async (stage) => {
     await stage.up();
     stage.arduino.noise(Uint8Array.of(0, 0x7f, 0xf0, 0x79, 0xf7, 0xc3, 0xf0, 0x6e, 0x40, 0, 0xf7));
@@ -239,7 +239,7 @@ test('a few bytes of garbage do nothing', () =>
     expect(stage.downs).toEqual([]);
   }));
 
-test('much garbage: the line is disturbed; down, and up again when it is quiet', () =>
+test('heavy line noise takes the link down until the line is quiet again', () =>
   withStage(async (stage) => {
     await stage.up();
     let state = 7;
@@ -259,7 +259,7 @@ test('much garbage: the line is disturbed; down, and up again when it is quiet',
     expect(stage.link.live).not.toBeNull();
   }));
 
-test('a process that was frozen does not take the board for lost', () =>
+test('a process that was frozen does not treat the board as lost', () =>
   withStage(async (stage) => {
     await stage.up();
     for (let i = 0; i < 4; i++) await stage.time.freeze(20_000);
@@ -267,7 +267,7 @@ test('a process that was frozen does not take the board for lost', () =>
     expect(stage.downs).toEqual([]);
   }));
 
-test('nor for mute while the board starts', () =>
+test('a process that was frozen does not treat a starting board as unresponsive', () =>
   withStage(async (stage) => {
     stage.arduino.hang();
     await stage.time.pass(1000);
@@ -277,7 +277,7 @@ test('nor for mute while the board starts', () =>
     expect(stage.downs).toEqual([]);
   }));
 
-test('a board with fewer pins than its model is told', () =>
+test('a board with fewer pins than its model is reported', () =>
   withStage(
     async (stage) => {
       await stage.time.pass(1000);
@@ -289,7 +289,7 @@ test('a board with fewer pins than its model is told', () =>
     { ...ROOST, pins: 8 },
   ));
 
-test('closing before the port is open leaves nothing', async () => {
+test('closing before the port is open leaks nothing', async () => {
   const stage = await openStage();
   await stage.link.close();
   await stage.time.pass(10_000);
@@ -298,7 +298,7 @@ test('closing before the port is open leaves nothing', async () => {
   expect(stage.time.pending).toBe(0);
 });
 
-test('closing takes back what was granted, and gives the port back', async () => {
+test('closing revokes the grant, and releases the port', async () => {
   const stage = await openStage();
   const { deadMan, io } = await stage.up();
   deadMan.grant(2000);
@@ -309,7 +309,7 @@ test('closing takes back what was granted, and gives the port back', async () =>
   expect(stage.arduino.isOpen).toBe(false);
 });
 
-test('the process keeps its own ways: no listener for signals, no reading of the terminal', () =>
+test('the link adds no signal listeners, and does not read from the terminal', () =>
   withStage(async (stage) => {
     const before = process.listenerCount('SIGINT') + process.listenerCount('exit');
     await stage.up();

@@ -16,7 +16,7 @@ const ANALOG = [0xe0, 0x7f, 0x07];
 const STATE = [0xf0, 0x0b, 3, 1, 0, 0, 0, 0, 0, 1, 1, 0x50, 0x0f, 0xf7];
 const ALL = [VERSION, FIRMWARE, LEVELS, ANALOG, STATE];
 
-test('whole messages come out as they were, wherever the bytes are split', () => {
+test('complete messages are passed on unchanged, wherever the bytes are split', () => {
   const bytes = ALL.flat();
   for (let at = 0; at <= bytes.length; at++)
     expect(cut([bytes.slice(0, at), bytes.slice(at)])).toEqual({ messages: ALL, garbage: 0 });
@@ -37,21 +37,21 @@ describe('garbage is dropped and counted', () => {
     expect(cut([bytes])).toEqual({ messages, garbage });
   });
 
-  test('a sysex that is none of ours is left out, and no garbage', () => {
+  test('an unknown sysex message is skipped, and is not counted as garbage', () => {
     expect(cut([[0xf0, 0x73, 99, 1, 0, 0xf7, ...VERSION]])).toEqual({
       messages: [VERSION],
       garbage: 0,
     });
   });
 
-  test('a sysex without an end takes no memory for ever', () => {
+  test('an unterminated sysex message uses bounded memory', () => {
     const { messages, garbage } = cut([[0xf0, 0x6c, ...Array(10_000).fill(1)], VERSION]);
     expect(messages).toEqual([VERSION]);
     expect(garbage).toBe(10_002);
   });
 });
 
-test('whatever comes, what is passed on has the form of a message', () => {
+test('only well-formed messages are passed on, for any input', () => {
   const byte = fc.oneof(
     fc.integer({ min: 0, max: 255 }),
     fc.constantFrom(0xf0, 0xf7, 0xf9, 0x79, 0x77, 0x0b, 0x91, 0xe0),
@@ -71,7 +71,7 @@ test('whatever comes, what is passed on has the form of a message', () => {
   );
 });
 
-test('after garbage of any kind the message after the next is heard', () => {
+test('the parser resynchronizes by the second message after any garbage', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (garbage) => {
       const { messages } = cut([[...garbage], VERSION, LEVELS]);

@@ -29,7 +29,7 @@ const open = async (openGpio: () => Promise<Io>, plan = PULSE) => {
   return { time, link, ups, downs, notices };
 };
 
-test('up, with a dead-man of pulses that rests', async () => {
+test('the link comes up with an idle pulse dead-man switch', async () => {
   const io = new FakeIo('GPIO');
   const { time, link, ups, notices } = await open(async () => io);
   await time.pass(10);
@@ -51,7 +51,7 @@ test('up, with a dead-man of pulses that rests', async () => {
   expect(time.pending).toBe(0);
 });
 
-test('without the package it says so once, and tries again', async () => {
+test('a missing GPIO package is reported once, and the link retries', async () => {
   let tries = 0;
   const { time, link, ups, downs } = await open(async () => {
     tries += 1;
@@ -65,7 +65,7 @@ test('without the package it says so once, and tries again', async () => {
   await link.close();
 });
 
-test('trouble of a pin: down, everything given back, and up again', async () => {
+test('after a pin error, the link goes down, releases all pins and comes up again', async () => {
   const ios: FakeIo[] = [];
   const { time, link, ups, downs } = await open(async () => {
     const io = new FakeIo('GPIO');
@@ -85,7 +85,7 @@ test('trouble of a pin: down, everything given back, and up again', async () => 
   expect(time.pending).toBe(0);
 });
 
-test('a firmware as dead-man is not to be had here', async () => {
+test('a firmware dead-man switch is not supported on GPIO', async () => {
   const { time, link, ups, downs } = await open(async () => new FakeIo('GPIO'), {
     ...PULSE,
     deadMan: { kind: 'firmware', timeoutMs: 2000 },
@@ -100,7 +100,7 @@ test('a firmware as dead-man is not to be had here', async () => {
   await link.close();
 });
 
-test('closed while it opens: nothing comes up', async () => {
+test('a link that is closed while opening never comes up', async () => {
   const io = new FakeIo('GPIO');
   const { time, link, ups } = await open(async () => io);
   await link.close();

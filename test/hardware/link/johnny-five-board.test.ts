@@ -23,7 +23,7 @@ const open = async () => {
   return { io, board };
 };
 
-test('two boards in one process: each component writes to its own', async () => {
+test('with two boards in one process, each component writes to its own board', async () => {
   const [first, second] = [await open(), await open()];
   new five.Relay({ board: second.board, pin: 8 }).close();
   expect(first.io.level(8)).toBeNull();
@@ -32,7 +32,7 @@ test('two boards in one process: each component writes to its own', async () => 
   disposeBoard(second.board);
 });
 
-test('it prints nothing, takes no signals, and leaves no timer', async () => {
+test('a board prints nothing, handles no signals, and leaves no timer', async () => {
   const log = vi.spyOn(console, 'log');
   onTestFinished(() => log.mockRestore());
   const signals = process.listenerCount('SIGINT');
@@ -44,7 +44,7 @@ test('it prints nothing, takes no signals, and leaves no timer', async () => {
   disposeBoard(board);
 });
 
-test('what is forgotten is held by nothing in johnny-five, and writing to it does nothing', async () => {
+test('johnny-five keeps no reference to a discarded board, and writes to it are ignored', async () => {
   const { io, board } = await open();
   const relay = new five.Relay({ board, pin: 8 }) as five.Relay & { io: unknown; board: unknown };
   const motor = new five.Motor({ board, pins: { pwm: 5, dir: 4 } });

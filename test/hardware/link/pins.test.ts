@@ -23,6 +23,6 @@ test.each(['', 'X1', 'D', '8', 'D8x', 'gpio4'])("'%s' is no pin", (pin) => {
   expect(() => devicePin(pin)).toThrowErrorMatchingSnapshot();
 });
 
-test('levels', () => {
+test('levelValue maps low to 0 and high to 1', () => {
   expect([levelValue('low'), levelValue('high')]).toEqual([0, 1]);
 });

@@ -37,7 +37,7 @@ const fault = ({ body }: ArduinoStage) => body.report().fault;
 const alarm = ({ body }: ArduinoStage) => body.report().alarm;
 
 describe('welded relay', () => {
-  test('its contacts stay closed when it is opened: a fault, until they are seen open for a while', () =>
+  test('contacts that fail to open are a fault until they have been open for a while', () =>
     withPad(async (pad) => {
       await flow(pad);
       pad.hands.isWelded = true;
@@ -56,7 +56,7 @@ describe('welded relay', () => {
       expect(fault(pad)).toBeNull();
     }));
 
-  test('it is welded from the beginning: never commanded closed', () =>
+  test('a relay that is welded at startup is never commanded to close', () =>
     withPad(
       async (pad) => {
         pad.hands.setContact(true);
@@ -75,7 +75,7 @@ describe('welded relay', () => {
       },
     ));
 
-  test('without feedback, current that flows although it is open gives it away', () =>
+  test('is detected without feedback from current that flows while it is open', () =>
     withPad(async (pad) => {
       await flow(pad);
       pad.hands.hasFeedback = false;
@@ -99,7 +99,7 @@ describe('welded relay', () => {
 });
 
 describe('lost feedback', () => {
-  test('the relay is opened again at once, and tried less and less often', () =>
+  test('the relay reopens immediately, and is retried with a growing backoff', () =>
     withPad(async (pad) => {
       pad.hands.hasFeedback = false;
       pad.hands.setContact(true);
@@ -123,7 +123,7 @@ describe('lost feedback', () => {
         expect(closedMs[i]! + closedMs[i + 1]!).toBeLessThan(100);
     }));
 
-  test('it breaks while power flows', () =>
+  test('is detected while power is on', () =>
     withPad(async (pad) => {
       await flow(pad);
       pad.hands.hasFeedback = false;
@@ -135,7 +135,7 @@ describe('lost feedback', () => {
       );
     }));
 
-  test('after it was mended and power has flown for a minute, the next one waits a minute again', () =>
+  test('the backoff resets to one minute after a repair and a minute of power', () =>
     withPad(async (pad) => {
       pad.hands.hasFeedback = false;
       pad.hands.setContact(true);
@@ -156,7 +156,7 @@ describe('lost feedback', () => {
 });
 
 describe('contact', () => {
-  test('stuck: it is told, and gives no power without a command', () =>
+  test('a stuck contact is reported as closed, and gives no power without a command', () =>
     withPad(
       async (pad) => {
         await pad.pass(5 * MINUTE_MS);
@@ -168,7 +168,7 @@ describe('contact', () => {
       (_arduino, world) => world.setContact(true),
     ));
 
-  test('stuck under a command: no current flows, which is an alarm that names it', () =>
+  test('a stuck contact with power on but no current raises an alarm that names it', () =>
     withPad(async (pad) => {
       pad.hands.loadAmps = 0;
       await flow(pad);
@@ -181,7 +181,7 @@ describe('contact', () => {
       expect(fault(pad)).toBeNull();
     }));
 
-  test('bouncing for some milliseconds is no news', () =>
+  test('bounces of a few milliseconds are not reported', () =>
     withPad(async (pad) => {
       for (let i = 0; i < 10; i++) {
         pad.hands.setContact(true);
@@ -194,7 +194,7 @@ describe('contact', () => {
       expect(pad.reports).toEqual([{ contact: true, fault: null, alarm: null }]);
     }));
 
-  test('a break of a millisecond opens the relay, and is not told', () =>
+  test('a break of one millisecond opens the relay, and is not reported', () =>
     withPad(async (pad) => {
       await flow(pad);
       const reported = pad.reports.length;
@@ -207,7 +207,7 @@ describe('contact', () => {
       expect(pad.reports).toHaveLength(reported);
     }));
 
-  test('flapping is a fault until it is calm', () =>
+  test('flapping is a fault until the contact is stable', () =>
     withPad(async (pad) => {
       await flow(pad);
       for (let i = 0; i < 6; i++) {
@@ -229,7 +229,7 @@ describe('contact', () => {
       expect(pad.hands.relayClosed()).toBe(true);
     }));
 
-  test('chattering without an end, too fast to ever be closed, is flapping too', () =>
+  test('continuous chatter that is too fast to count as closed is also flapping', () =>
     withPad(async (pad) => {
       pad.on(MINUTE_MS);
       for (let i = 0; i < 250; i++) {
@@ -246,7 +246,7 @@ describe('contact', () => {
 });
 
 describe('current', () => {
-  test('too much of it for a moment is the peak of switching on', () =>
+  test('a brief overcurrent is tolerated as inrush current', () =>
     withPad(async (pad) => {
       await flow(pad);
       pad.hands.onAmps(4);
@@ -272,7 +272,7 @@ describe('current', () => {
     }),
   );
 
-  test('too little is an alarm and no fault, and the power stays', () =>
+  test('low current raises an alarm but no fault, and the power stays on', () =>
     withPad(async (pad) => {
       await flow(pad);
       pad.hands.onAmps(0.02);
@@ -311,7 +311,7 @@ describe('current', () => {
 });
 
 describe('lost board', () => {
-  test('unplugged: the relay is off by the dead-man, the pad says so, and goes on when it is back', () =>
+  test('when unplugged, the dead-man cuts power, and the pad reports it and later resumes', () =>
     withPad(async (pad) => {
       await flow(pad);
       pad.arduino.unplug();
@@ -327,7 +327,7 @@ describe('lost board', () => {
       expect(pad.hands.relayClosed()).toBe(true);
     }));
 
-  test('it hangs: off by the dead-man within its 2 s, told within 2 s', () =>
+  test('a hang trips the dead-man switch and is reported, both within 2 s', () =>
     withPad(async (pad) => {
       await flow(pad);
       pad.arduino.hang();
@@ -341,7 +341,7 @@ describe('lost board', () => {
       expect(faults).toEqual([fault(pad)]);
     }));
 
-  test('it hangs when power is to go off: what looks like a welded relay is forgotten when it is back', () =>
+  test('a hang during power-off leaves no welded-relay fault after the board recovers', () =>
     withPad(async (pad) => {
       await flow(pad);
       pad.arduino.hang();
@@ -357,7 +357,7 @@ describe('lost board', () => {
       expect(pad.reports.at(-2)?.fault).toBe(first);
     }));
 
-  test('it is lost while its relay is welded: that is seen again when it is back', () =>
+  test('a welded relay is detected again after the board reconnects', () =>
     withPad(async (pad) => {
       await flow(pad);
       pad.hands.isWelded = true;
@@ -374,7 +374,7 @@ describe('lost board', () => {
       expect(pad.hands.relayClosed()).toBe(false);
     }));
 
-  test('it was reset: the relay fell off, and everything is set up anew', () =>
+  test('a reset releases the relay, and the board is set up again', () =>
     withPad(async (pad) => {
       await flow(pad);
       pad.arduino.reset();
@@ -391,7 +391,7 @@ describe('lost board', () => {
       expect(pad.hands.relayClosed()).toBe(true);
     }));
 
-  test('it is not there at all: a report with a fault after some seconds', () =>
+  test('a missing board is reported as a fault after a few seconds', () =>
     withPad(
       async (pad) => {
         expect(pad.time.nowMs()).toBeLessThan(5000);
@@ -405,7 +405,7 @@ describe('lost board', () => {
       (arduino) => arduino.unplug(),
     ));
 
-  test('a firmware without a dead-man: a fault with the fix, and the relay is never closed', () =>
+  test('firmware without a dead-man is a fault with a fix, and the relay never closes', () =>
     withPad(
       async (pad) => {
         expect(fault(pad)).toMatch(/StandardFirmata 2\.5.*roost flash --arduino \/dev\/ttyACM0/);
@@ -419,7 +419,7 @@ describe('lost board', () => {
       STANDARD,
     ));
 
-  test('a board file without a dead-man: never closed either', () =>
+  test('the relay never closes if the board file has no dead-man switch', () =>
     withPad(
       async (pad) => {
         expect(fault(pad)).toMatchInlineSnapshot(
@@ -436,7 +436,7 @@ describe('lost board', () => {
 });
 
 describe('a process that was frozen', () => {
-  test('beyond the end of the command: the board has opened at its end, and that is no fault', () =>
+  test('past the command’s expiry finds that the relay opened on time, without a fault', () =>
     withPad(async (pad) => {
       await flow(pad, 3000);
       const frozenMs = pad.time.nowMs();
@@ -449,7 +449,7 @@ describe('a process that was frozen', () => {
       expect(pad.time.nowMs() - frozenMs).toBe(10_000);
     }));
 
-  test('for longer than the dead-man waits: off, told, and on again when the board is sane', () =>
+  test('past the dead-man timeout reports the power cut, and resumes on recovery', () =>
     withPad(async (pad) => {
       await flow(pad);
       const reported = pad.reports.length;

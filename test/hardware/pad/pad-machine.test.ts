@@ -10,7 +10,7 @@ const flowing = (untilMs = 1_000_000) => {
   return stage;
 };
 
-describe('before it is up', () => {
+describe('before the board is up', () => {
   test('there is a fault, and a command does nothing', () => {
     const stage = new MachineStage();
     expect(stage.machine.report().fault).toMatchInlineSnapshot(`"the board has not responded yet"`);
@@ -19,14 +19,14 @@ describe('before it is up', () => {
     expect(stage.outputs.filter((output) => output.do !== 'report')).toEqual([]);
   });
 
-  test('a command from before holds when it comes up', () => {
+  test('a command is kept, and applies once the board is up', () => {
     const stage = new MachineStage();
     stage.on(5000);
     stage.up(DOCKED);
     expect(stage.isClosed).toBe(true);
   });
 
-  test('why it does not come is told', () => {
+  test('the reason for a failed connection is reported', () => {
     const stage = new MachineStage();
     stage.down('there is no port');
     stage.down('another reason');
@@ -37,14 +37,14 @@ describe('before it is up', () => {
   });
 });
 
-describe('inputs that the board has not told', () => {
+describe('inputs that the board has not reported yet', () => {
   const unread: PadReadings = {
     ...EMPTY,
     contact: { closed: null, steady: false, openings: 0 },
     unread: ['D2'],
   };
 
-  test('soon told: nobody hears of it', () => {
+  test('cause no fault report if they arrive soon', () => {
     const stage = new MachineStage().up(unread);
     expect(stage.machine.report().fault).toMatchInlineSnapshot(`"the board has not responded yet"`);
     stage.pass(500);
@@ -54,7 +54,7 @@ describe('inputs that the board has not told', () => {
     ]);
   });
 
-  test('not told within a second: a fault with the pin', () => {
+  test('cause a fault that names the pin after one second', () => {
     const stage = new MachineStage().up(unread);
     stage.pass(1000);
     expect(stage.machine.report()).toMatchObject({ contact: null, alarm: null });
@@ -67,7 +67,7 @@ describe('inputs that the board has not told', () => {
 });
 
 describe('power', () => {
-  test('is granted first and closed then; opened first and taken back then', () => {
+  test('is granted before the relay closes, and revoked after it opens', () => {
     const stage = flowing(2500);
     expect(stage.outputs.slice(-4).map((output) => output.do)).toEqual([
       'report',
@@ -121,7 +121,7 @@ describe('power', () => {
     expect(stage.isClosed).toBe(false);
   });
 
-  test('a command that comes after the end of the last one closes the relay anew', () => {
+  test('a command that arrives after the previous one expired closes the relay again', () => {
     const stage = flowing(2000);
     // The process stood still: neither the end was seen nor the renewal in time.
     stage.nowMs = 2400;
@@ -133,7 +133,7 @@ describe('power', () => {
 });
 
 describe('the dead-man', () => {
-  test('grants that ran out while power was meant to flow are a trip, before anything is heard of it', () => {
+  test('a grant that expires with power on is a trip, even before the board reports it', () => {
     const stage = flowing();
     stage.nowMs += 2000;
     stage.see({});
@@ -143,7 +143,7 @@ describe('the dead-man', () => {
     );
   });
 
-  test('just within the grant it goes on', () => {
+  test('power stays on just before the grant expires', () => {
     const stage = flowing();
     stage.nowMs += 1999;
     stage.see({});
@@ -151,7 +151,7 @@ describe('the dead-man', () => {
     expect(stage.machine.report().fault).toBeNull();
   });
 
-  test('a trip lasts as long as the board says so, and a second more', () => {
+  test('a trip lasts while the board reports it, plus one second', () => {
     const stage = flowing();
     stage.trip();
     stage.see({ tripped: true });
@@ -167,7 +167,7 @@ describe('the dead-man', () => {
     expect(stage.isClosed).toBe(true);
   });
 
-  test('that is a little early at the end of a command is none', () => {
+  test('a trip just before a command expires is not a fault', () => {
     const stage = flowing(5000);
     stage.pass(3950);
     expect(stage.isClosed).toBe(true);
@@ -177,7 +177,7 @@ describe('the dead-man', () => {
     expect(stage.machine.report().fault).toBeNull();
   });
 
-  test('while no power flows, a trip is nobody’s fault', () => {
+  test('a trip while the power is off is not a fault', () => {
     const stage = new MachineStage().up(DOCKED);
     stage.trip();
     expect(stage.machine.report().fault).toBeNull();
@@ -187,7 +187,7 @@ describe('the dead-man', () => {
     ]);
   });
 
-  test('none at all: a fault for ever', () => {
+  test('a missing dead-man switch is a permanent fault', () => {
     const stage = new MachineStage({ hasDeadMan: false }).up(DOCKED);
     stage.on(1_000_000);
     stage.pass(100_000);
@@ -198,8 +198,8 @@ describe('the dead-man', () => {
   });
 });
 
-describe('with nothing new from the board, it still looks when it is time', () => {
-  test('too much current opens after 100 ms', () => {
+describe('timed checks run without new input from the board', () => {
+  test('overcurrent opens the relay after 100 ms', () => {
     const stage = flowing();
     stage.see({ amps: 4 });
     stage.pass(99);
@@ -210,7 +210,7 @@ describe('with nothing new from the board, it still looks when it is time', () =
     expect(stage.isClosed).toBe(false);
   });
 
-  test('a contact that has flapped is calm at some time', () => {
+  test('a flapping fault eventually clears', () => {
     const stage = flowing();
     stage.off();
     for (let i = 1; i <= 6; i++) {
@@ -227,7 +227,7 @@ describe('with nothing new from the board, it still looks when it is time', () =
     expect(stage.machine.report().fault).toBeNull();
   });
 
-  test('a dead-man that has tripped is asked about every 250 ms', () => {
+  test('a tripped dead-man switch is polled every 250 ms', () => {
     const stage = flowing();
     stage.trip();
     stage.see({ tripped: true });
@@ -236,7 +236,7 @@ describe('with nothing new from the board, it still looks when it is time', () =
 });
 
 describe('a board that is lost', () => {
-  test('gets nothing said, its contact stays as it was, and power waits for the board', () => {
+  test('is sent nothing, keeps its last contact state, and gives no power until it is back', () => {
     const stage = flowing();
     stage.outputs.length = 0;
     stage.down('unplugged');
@@ -255,7 +255,7 @@ describe('a board that is lost', () => {
     expect(stage.machine.report().fault).toBeNull();
   });
 
-  test('and comes back six times makes no flapping contact', () => {
+  test('and reconnects six times does not count as a flapping contact', () => {
     const stage = flowing();
     for (let i = 0; i < 8; i++) {
       stage.down('reset');
@@ -269,7 +269,7 @@ describe('a board that is lost', () => {
 });
 
 describe('the LED', () => {
-  test('free, waiting for contact, under power, faulty', () => {
+  test('shows whether the pad is free, waiting for contact, powered or faulty', () => {
     const stage = new MachineStage().up(EMPTY);
     stage.on(5000);
     stage.see(DOCKED);
@@ -285,7 +285,7 @@ describe('the LED', () => {
     expect(stage.of('led').at(-1)?.pattern).toBe('slow');
   });
 
-  test('goes back when a command ends without contact', () => {
+  test('reverts when a command expires without contact', () => {
     const stage = new MachineStage().up(EMPTY);
     stage.on(5000);
     stage.pass(5000);
@@ -293,7 +293,7 @@ describe('the LED', () => {
   });
 });
 
-describe('whatever happens', () => {
+describe('for any sequence of events', () => {
   const contact = fc.constantFrom(
     { closed: true, steady: true, openings: 0 },
     { closed: true, steady: false, openings: 1 },
@@ -321,7 +321,7 @@ describe('whatever happens', () => {
     fc.constant({ well: true }),
   );
 
-  test('power flows only under a command, with contact, with nothing wrong, and within its grant', () => {
+  test('power is on only with a command, contact, no fault and a valid grant', () => {
     let powered = 0;
     const run = fc.property(fc.array(event, { minLength: 10, maxLength: 60 }), (events) => {
       const stage = new MachineStage().up(DOCKED);
@@ -364,7 +364,7 @@ describe('whatever happens', () => {
     expect(powered).toBeGreaterThan(2000);
   });
 
-  test('it never asks for a tick in the past, nor for ticks without an end', () => {
+  test('the machine never schedules a tick in the past, or an endless series of ticks', () => {
     fc.assert(
       fc.property(fc.array(event, { maxLength: 30 }), (events) => {
         const stage = new MachineStage().up(DOCKED);

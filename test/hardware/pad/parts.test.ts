@@ -3,7 +3,7 @@ import { PadCurrent } from '../../../hardware/pad/pad-current.ts';
 import { FlapWatch, PadFaults } from '../../../hardware/pad/pad-faults.ts';
 
 describe('faults', () => {
-  test('one is there as long as its cause, and the calm after it', () => {
+  test('a fault lasts as long as its cause, plus a recovery period', () => {
     const faults = new PadFaults();
     faults.set('flapping', 'it flaps', 100, 50);
     faults.set('flapping', 'it flaps', 10_000, 50);
@@ -17,7 +17,7 @@ describe('faults', () => {
     expect(faults.has('flapping')).toBe(false);
   });
 
-  test('the cause that is back ends the calm', () => {
+  test('a recurring cause cancels the recovery period', () => {
     const faults = new PadFaults();
     faults.set('welded', 'welded', 0, 50);
     faults.set('welded', null, 10, 50);
@@ -25,13 +25,13 @@ describe('faults', () => {
     expect(faults.first(1000)?.reason).toBe('welded');
   });
 
-  test('no cause and no fault: nothing begins', () => {
+  test('clearing an inactive fault starts no recovery period', () => {
     const faults = new PadFaults();
     faults.set('welded', null, 0, 1000);
     expect(faults.first(1)).toBeNull();
   });
 
-  test('strikes last a minute, then two, up to an hour, until forgiven', () => {
+  test('the fault backoff doubles from one minute up to an hour, until it is reset', () => {
     const faults = new PadFaults();
     const lasts: number[] = [];
     let nowMs = 0;
@@ -66,7 +66,7 @@ describe('faults', () => {
     expect(faults.first(0)).toEqual({ code, reason: 'text' });
   });
 
-  test('the graver one is told, whichever came first', () => {
+  test('the more severe fault is reported, whichever came first', () => {
     const faults = new PadFaults();
     faults.set('flapping', 'flaps', 0);
     faults.set('welded', 'welded', 0);
@@ -85,7 +85,7 @@ describe('flapping', () => {
     }
   };
 
-  test('six breaks in ten seconds, and not five', () => {
+  test('is detected at six breaks in ten seconds, but not at five', () => {
     const five = new FlapWatch();
     breaks(five, 5, 1000);
     expect(five.flaps(5000)).toBe(false);
@@ -98,13 +98,13 @@ describe('flapping', () => {
     expect(six.nextMs(10_500)).toBeNull();
   });
 
-  test('six breaks in a longer time are none', () => {
+  test('is not detected for six breaks over a longer time', () => {
     const watch = new FlapWatch();
     breaks(watch, 60, 2100);
     expect(watch.flaps(60 * 2100)).toBe(false);
   });
 
-  test('a contact that is never steady flaps by its edges', () => {
+  test('is detected from the edge count if the contact is never steady', () => {
     const watch = new FlapWatch();
     watch.observe(false, 200, 1000);
     expect(watch.flaps(1000)).toBe(false);
@@ -112,7 +112,7 @@ describe('flapping', () => {
     expect(watch.flaps(1001)).toBe(true);
   });
 
-  test('however many edges, they take no memory, and go away', () => {
+  test('any number of edges uses bounded memory, and old edges expire', () => {
     const watch = new FlapWatch();
     watch.observe(false, 1_000_000_000, 0);
     expect(watch.flaps(9999)).toBe(true);
@@ -148,7 +148,7 @@ describe('current', () => {
     expect(current.nextMs(1000 + afterMs)).toBeNull();
   });
 
-  test('the patience begins anew after each good reading', () => {
+  test('the grace period restarts after each good reading', () => {
     const current = new PadCurrent(limits);
     current.observe(4, true, 0);
     current.observe(4, true, 50);
@@ -158,14 +158,14 @@ describe('current', () => {
     expect(current.verdict(195)).toBe('over');
   });
 
-  test('nothing known, nothing said', () => {
+  test('an unknown current gives no verdict', () => {
     const current = new PadCurrent(limits);
     current.observe(4, true, 0);
     current.observe(null, true, 50);
     expect(current.verdict(1000)).toBeNull();
   });
 
-  test('a leak is more than twice the least that counts', () => {
+  test('a current above twice minAmps with the relay open is a leak', () => {
     const current = new PadCurrent({ minAmps: 0.5, maxAmps: 3 });
     current.observe(0.9, false, 0);
     expect(current.verdict(10_000)).toBeNull();

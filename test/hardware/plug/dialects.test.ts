@@ -40,7 +40,7 @@ const tasmotaAnswer = some({
 test.each([
   ['shelly', shelly, shellyAnswer],
   ['tasmota', tasmota, tasmotaAnswer],
-] as const)('malformed answers of a %s plug yield only well-typed news', (_, dialect, answer) => {
+] as const)('malformed replies of a %s plug yield only well-typed data', (_, dialect, answer) => {
   const texts = fc.array(
     fc.oneof(
       fc.string(),

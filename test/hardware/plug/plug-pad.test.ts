@@ -15,7 +15,7 @@ const on = ({ body, clock }: PlugStage, forMs: number) =>
   body.command({ do: 'power', on: true, untilMs: clock.nowMs() + forMs });
 
 describe.each(MAKES)('a %s plug', (make) => {
-  test('is off before the lease ends, though nobody can say so any more', async () => {
+  test('is off before the lease expires, even if it is unreachable', async () => {
     const stage = await plugOnStage(make);
     for (const leaseMs of [800, 2000, 5000, 25_000, 60_000]) {
       on(stage, leaseMs);
@@ -35,7 +35,7 @@ describe.each(MAKES)('a %s plug', (make) => {
     await stage.body.close();
   });
 
-  test('stays on while the lease is renewed, and half a lease is enough to say so', async () => {
+  test('stays on without interruption while the lease is renewed', async () => {
     const stage = await plugOnStage(make);
     for (let i = 0; i < 50; i++) {
       on(stage, 25_000);
@@ -45,7 +45,7 @@ describe.each(MAKES)('a %s plug', (make) => {
     await stage.body.close();
   });
 
-  test('sees a robot by what it takes, as long as there is power', async () => {
+  test('detects a robot from its power draw while it is on', async () => {
     const stage = await plugOnStage(make);
     on(stage, 100_000);
     await stage.pass(1500);
@@ -58,7 +58,7 @@ describe.each(MAKES)('a %s plug', (make) => {
     await stage.body.close();
   });
 
-  test('goes off on command, though its answers are lost', async () => {
+  test('switches off on command, even if its replies are lost', async () => {
     const stage = await plugOnStage(make);
     stage.mute();
     on(stage, 100_000);
@@ -70,7 +70,7 @@ describe.each(MAKES)('a %s plug', (make) => {
     await stage.body.close();
   });
 
-  test('that somebody has switched on is switched off', async () => {
+  test('that was switched on manually is switched off', async () => {
     const stage = await plugOnStage(make);
     stage.plug.press();
     expect(stage.plug.isOn).toBe(true);
@@ -91,7 +91,7 @@ describe.each(MAKES)('a %s plug', (make) => {
     await stage.body.close();
   });
 
-  test('is not blamed by a process that stood still itself', async () => {
+  test('has no fault when the controller process itself has stalled', async () => {
     const stage = await plugOnStage(make);
     const before = stage.reports.length;
     await stage.time.freeze(20_000);
@@ -99,7 +99,7 @@ describe.each(MAKES)('a %s plug', (make) => {
     await stage.body.close();
   });
 
-  test('without a broker is a fault that says why', async () => {
+  test('without a broker is a fault that gives the reason', async () => {
     const stage = await plugOnStage(make);
     stage.broker(false);
     await stage.pass(10);
@@ -112,7 +112,7 @@ describe.each(MAKES)('a %s plug', (make) => {
   });
 });
 
-test('a Shelly is off after a power cut, and a person at its button gets a minute', async () => {
+test('a Shelly is configured to start off, with a one-minute auto-off timer', async () => {
   const stage = await plugOnStage('shelly');
   expect((stage.plug as Shelly).config).toEqual({
     initial_state: 'off',
@@ -134,7 +134,7 @@ test('a Shelly without its timer is not trusted with a robot', async () => {
   await stage.body.close();
 });
 
-test('Tasmota is off after a power cut, and hardly ever writes into its memory', async () => {
+test('Tasmota is off after a power cut, and rarely writes to its flash memory', async () => {
   const stage = await plugOnStage('tasmota');
   const { settings } = stage.plug as Tasmota;
   expect(settings).toMatchObject({ PowerOnState: 0, SetOption0: 0 });

@@ -43,7 +43,7 @@ function robot(options: { wasAtPad?: boolean; leaveMs?: number; saveMs?: number 
   return { time, body, orders, saved, reports, spots, hear, tell: send, place };
 }
 
-test('before its program has said anything it may stand on a pad', async () => {
+test('a robot counts as possibly docked until its program first reports', async () => {
   const { body, orders, hear } = robot();
   expect(body.report()).toMatchObject({
     place: 'docked',
@@ -65,7 +65,7 @@ test('the place is a guess until the program reports more than away', async () =
   expect(body.report()).not.toHaveProperty('isPlaceGuessed');
 });
 
-test('where it is goes to the map, and is no news for the pads', async () => {
+test('a position update goes to the map, and triggers no report', async () => {
   const { reports, spots, hear } = robot();
   await hear({ place: 'away' });
   const before = reports.length;
@@ -74,7 +74,7 @@ test('where it is goes to the map, and is no news for the pads', async () => {
   expect(reports).toHaveLength(before);
 });
 
-test('a turn on the pad, with what is kept on the disk', async () => {
+test('a full turn on the pad updates the state on disk', async () => {
   const { time, orders, saved, hear, tell: send, place } = robot();
   await hear({ place: 'away' });
   await send('approach');
@@ -91,8 +91,8 @@ test('a turn on the pad, with what is kept on the disk', async () => {
   expect(saved).toEqual([1, 0]);
 });
 
-describe('lines that cross', () => {
-  test('what was said before an order was heard is asked for again', async () => {
+describe('messages that cross', () => {
+  test('a report that may predate a command is requested again', async () => {
     const { time, orders, hear, tell: send, place } = robot();
     await hear({ place: 'away' });
     await send('approach');
@@ -120,7 +120,7 @@ describe('lines that cross', () => {
     expect(place()).toBe('away');
   });
 
-  test('an empty answer confirms what was said before', async () => {
+  test('an empty reply confirms the previous report', async () => {
     const { time, hear, tell: send, place } = robot();
     await hear({ place: 'docked' });
     await send('leave');
@@ -144,7 +144,7 @@ describe('lines that cross', () => {
     expect(place()).toBe('away');
   });
 
-  test('a program that has followed is believed at once', async () => {
+  test('a program that has followed the command is trusted immediately', async () => {
     const { hear, tell: send, place } = robot();
     await hear({ place: 'away' });
     await send('approach');
@@ -153,7 +153,7 @@ describe('lines that cross', () => {
     expect(place()).toBe('away');
   });
 
-  test('an approach that is called off before it was told is never told', async () => {
+  test('an approach that is cancelled before it is sent never reaches the program', async () => {
     const { time, body, orders, hear } = robot();
     await hear({ place: 'away' });
     body.command({ do: 'approach', pad: 0 });
@@ -164,7 +164,7 @@ describe('lines that cross', () => {
 });
 
 describe('a program that dies', () => {
-  test('on the pad: its robot stands there until it was told to leave, and says that it has', async () => {
+  test('on the pad keeps it occupied until a commanded departure is confirmed', async () => {
     const { time, body, orders, hear, tell: send, place } = robot();
     await hear({ place: 'away', battery: 30 });
     await send('approach');
@@ -187,7 +187,7 @@ describe('a program that dies', () => {
     expect(place()).toBe('away');
   });
 
-  test('on the way: it may be anywhere between', async () => {
+  test('during an approach is not trusted when it next reports away', async () => {
     const { body, hear, tell: send, place } = robot();
     await hear({ place: 'away' });
     await send('approach');
@@ -197,7 +197,7 @@ describe('a program that dies', () => {
     expect(place()).toBe('leaving');
   });
 
-  test('away from the pads: it is where it says', async () => {
+  test('away from the pads is trusted when it next reports away', async () => {
     const { body, hear, place } = robot();
     await hear({ place: 'away' });
     body.lost('gone', 'ended');
@@ -212,7 +212,7 @@ describe('a program that dies', () => {
     expect([place(), saved]).toEqual(['away', [0]]);
   });
 
-  test('together with Roost: the disk remembers the pad', async () => {
+  test('together with Roost must still leave the pad, because of the state on disk', async () => {
     const { orders, saved, hear, tell: send, place } = robot({ wasAtPad: true });
     await hear({ place: 'away' });
     expect(place()).toBe('leaving');
@@ -226,7 +226,7 @@ describe('a program that dies', () => {
   });
 });
 
-test('a program that freezes knows where it is when it goes on', async () => {
+test('the place that a hung program reports is trusted when it resumes', async () => {
   const { body, hear, place } = robot();
   await hear({ place: 'docked', battery: 50 });
   body.lost('does not answer', 'hung');
@@ -236,7 +236,7 @@ test('a program that freezes knows where it is when it goes on', async () => {
   expect({ place: place(), fault: body.report().fault }).toEqual({ place: 'away', fault: null });
 });
 
-test('who takes longer to leave than the leases allow may not drive', async () => {
+test('a robot that needs longer to leave than the lease allows has a fault', async () => {
   const { body, hear } = robot();
   await hear({ place: 'away', leaveMs: 5001 });
   expect(body.report().fault).toMatchInlineSnapshot(
@@ -246,7 +246,7 @@ test('who takes longer to leave than the leases allow may not drive', async () =
   expect(body.report()).toMatchObject({ fault: null, leaveMs: 5000 });
 });
 
-test('ways are told by pad, and those to unknown pads not at all', async () => {
+test('travel times are reported by pad index, and unknown pads are omitted', async () => {
   const { body, hear } = robot();
   await hear({ place: 'away', reachMs: { p2: 20_000, p9: 1 } });
   expect(body.report().reachMs).toEqual({ 1: 20_000 });

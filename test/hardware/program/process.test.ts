@@ -56,7 +56,7 @@ function script(name: string, text: string) {
   return { kind: 'program', program: [`./${name}`], folder } as const;
 }
 
-test('Python is told not to buffer, stderr is the log, and secrets stay with Roost', async () => {
+test('Python runs unbuffered, stderr is logged, and secrets are not passed on', async () => {
   vi.stubEnv('ROOST_KEY', 'secret');
   vi.stubEnv('PYTHONUNBUFFERED', undefined);
   onTestFinished(() => void vi.unstubAllEnvs());
@@ -76,7 +76,7 @@ cat >/dev/null
   });
 });
 
-test('a program that ends is started again, less and less often', async () => {
+test('a program that exits is restarted with a growing backoff', async () => {
   const { time, told: reported } = await open(script('ends.sh', '#!/bin/sh\nexit 3\n'));
   const waitsMs: number[] = [];
   // The clock stands still while a process runs, so only the waits between them are measured.
@@ -109,7 +109,7 @@ test.each([
   );
 });
 
-test('a program that hangs is ended with all that it has started, and begins anew', async () => {
+test('a hung program is killed with its child processes, and restarted', async () => {
   const child = join(folder, 'child');
   const robot = script(
     'hangs.sh',
@@ -134,7 +134,7 @@ test('a program that hangs is ended with all that it has started, and begins ane
   `);
 });
 
-test('a program that answers soon after it was taken for hung is not killed', async () => {
+test('a program that responds soon after it was considered hung is not killed', async () => {
   const gate = join(folder, 'gate');
   const report = `echo '{"place":"away"}'`;
   const robot = script(
@@ -162,7 +162,7 @@ function stateOf(pid: number): string {
   }
 }
 
-test('what does not start is told with the fix', async () => {
+test('a program that fails to start is reported with a fix', async () => {
   writeFileSync(join(folder, 'plain.py'), '');
   const reasons: string[] = [];
   for (const file of ['./none.py', 'no-such-program', './plain.py']) {
@@ -216,7 +216,7 @@ function refusal(path: string): Promise<string> {
   );
 }
 
-test('a socket is there when nobody else has it, and takes one program at a time', async () => {
+test('a socket opens only if it is not in use, and accepts one program at a time', async () => {
   const path = join(folder, 'run/here/r1.sock');
   const { close, told: reported, heard } = await open({ kind: 'socket', path });
   expect(await refusal(path)).toMatchInlineSnapshot(
@@ -244,7 +244,7 @@ test('a socket is there when nobody else has it, and takes one program at a time
   expect(existsSync(path)).toBe(false);
 });
 
-test('the path of a socket has its limit', async () => {
+test('a socket path that is too long is rejected', async () => {
   const path = join(folder, 'x'.repeat(107));
   expect(await refusal(path)).toMatchInlineSnapshot(
     `"the socket path <path> is longer than 107 bytes; use a shorter path, such as /run/user/1000/r1.sock"`,

@@ -73,8 +73,8 @@ class Stage {
   }
 }
 
-describe('where a robot is, once its board is up', () => {
-  it('is taken for docked before the board was there, since it may stand on a pad', () => {
+describe('the place of a robot at startup', () => {
+  it('is assumed to be docked until the board is up, since it may be on a pad', () => {
     const stage = new Stage();
     expect(stage.state).toBe('docked, motors off');
     stage.motion.boardDown('no board');
@@ -86,7 +86,7 @@ describe('where a robot is, once its board is up', () => {
     expect(Stage.up(true).state).toBe('docked, motors off');
   });
 
-  it('may be half-way to the pad: the first leave drives back for a moment, others have no reason', () => {
+  it('may be halfway to the pad, so only the first leave reverses briefly', () => {
     const stage = Stage.up(false);
     expect(stage.do('leave')).toBe('leaving, motors backward');
     expect(stage.do('work')).toBe('leaving, motors backward');
@@ -107,7 +107,7 @@ describe('where a robot is, once its board is up', () => {
     expect(stage.motion.nextMs()).toBeNull();
   });
 
-  it('follows the contact while it stands still and is pushed about', () => {
+  it('follows the contact when the stopped robot is moved by hand', () => {
     const stage = Stage.up();
     expect(stage.contact(true)).toBe('docked, motors off');
     expect(stage.contact(false)).toBe('away, motors off');
@@ -123,7 +123,7 @@ describe('an approach', () => {
     expect(stage.pass(60_000)).toBe('docked, motors off');
   });
 
-  it('has missed when that takes too long: it backs off for a moment and is away', () => {
+  it('that times out is a miss: the robot backs off briefly and is away', () => {
     const stage = Stage.up();
     stage.do('approach');
     expect(stage.pass(15_000)).toBe('leaving, motors backward');
@@ -141,7 +141,7 @@ describe('an approach', () => {
     expect(stage.contact(true)).toBe('docked, motors off');
   });
 
-  it('is no longer for being commanded twice', () => {
+  it('is not extended by a repeated command', () => {
     const stage = Stage.up();
     stage.do('approach');
     stage.pass(10_000);
@@ -149,11 +149,11 @@ describe('an approach', () => {
     expect(stage.pass(5000)).toBe('leaving, motors backward');
   });
 
-  it('needs no motor where it stands on the pad already', () => {
+  it('does not run the motors if the robot is already docked', () => {
     expect(Stage.up(true).do('approach')).toBe('docked, motors off');
   });
 
-  it('that is given up backs off until it is clear for sure', () => {
+  it('that is cancelled backs off until the robot is safely clear', () => {
     const stage = Stage.up();
     stage.do('approach');
     stage.pass(5000);
@@ -161,7 +161,7 @@ describe('an approach', () => {
     expect(stage.pass(200)).toBe('away, motors off');
   });
 
-  it('that is given up for work or a wait is left in the same way', () => {
+  it('that is cancelled by work or wait also backs off', () => {
     for (const what of ['work', 'wait'] as const) {
       const stage = Stage.up();
       stage.do('approach');
@@ -181,7 +181,7 @@ describe('leaving', () => {
     expect(stage.pass(1)).toBe('away, motors off');
   });
 
-  it('never takes longer than the protocol has planned with', () => {
+  it('never takes longer than the protocol allows for', () => {
     const stage = Stage.docked();
     stage.do('leave');
     stage.pass(700);
@@ -190,7 +190,7 @@ describe('leaving', () => {
     expect(stage.pass(1)).toBe('away, motors off');
   });
 
-  it('counts the moment anew when the contact closes once more', () => {
+  it('restarts the extra reversing time if the contact closes again', () => {
     const stage = Stage.docked();
     stage.do('leave');
     stage.contact(false);
@@ -202,7 +202,7 @@ describe('leaving', () => {
     expect(stage.pass(50)).toBe('away, motors off');
   });
 
-  it('is not begun anew by a second command', () => {
+  it('is not restarted by a second command', () => {
     const stage = Stage.docked();
     stage.do('leave');
     stage.pass(500);
@@ -210,7 +210,7 @@ describe('leaving', () => {
     expect(stage.pass(300)).toMatch(/fault: .*800 ms/);
   });
 
-  it('goes on to its end when work or a wait is commanded meanwhile', () => {
+  it('completes even if work or wait is commanded meanwhile', () => {
     for (const what of ['work', 'wait'] as const) {
       const stage = Stage.docked();
       stage.do('leave');
@@ -220,14 +220,14 @@ describe('leaving', () => {
     }
   });
 
-  it('does nothing where it is away', () => {
+  it('does nothing if the robot is already away', () => {
     const stage = Stage.up();
     stage.do('work');
     expect(stage.do('leave')).toBe('away, motors off');
     expect(stage.motion.nextMs()).toBeNull();
   });
 
-  it('gets off a pad that a former life has left it on', () => {
+  it('undocks a robot that was on the pad before a restart', () => {
     const stage = Stage.up(true);
     expect(stage.do('leave')).toBe('leaving, motors backward');
     stage.contact(false);
@@ -243,31 +243,31 @@ describe('a robot that is stuck on the pad', () => {
     return stage;
   };
 
-  it('stops its motors and says so, and is not away', () => {
+  it('stops its motors, reports a fault, and is not away', () => {
     expect(stuck().state).toMatchInlineSnapshot(
       `"docked, motors off, fault: stuck on the pad: the dock contact is still closed after 800 ms of driving backward"`,
     );
   });
 
-  it('keeps its fault through the stop with which a role answers', () => {
+  it('keeps its fault when the role responds with stop', () => {
     expect(stuck().do('stop')).toBe(stuck().state);
   });
 
-  it('tries again when it is told to', () => {
+  it('retries on command', () => {
     const stage = stuck();
     expect(stage.do('leave')).toBe('leaving, motors backward');
     stage.contact(false);
     expect(stage.pass(200)).toBe('away, motors off');
   });
 
-  it('ends its rest when an operator resumes it, and stays stopped', () => {
+  it('ends its cool-down when an operator resumes it, and stays stopped', () => {
     const stage = stuck();
     stage.do('stop');
     expect(stage.resume()).toBe('docked, motors off');
     expect(stage.pass(60_000)).toBe('docked, motors off');
   });
 
-  it('is allowed another try after a rest, which is longer each time', () => {
+  it('may retry after a cool-down that grows each time', () => {
     const stage = stuck();
     stage.do('stop');
     for (let restMs = FAULT_REST_MS; restMs < LONGEST_FAULT_REST_MS; restMs *= 2) {
@@ -282,7 +282,7 @@ describe('a robot that is stuck on the pad', () => {
     expect(stage.pass(LONGEST_FAULT_REST_MS)).toBe('docked, motors off');
   });
 
-  it('rests as shortly as at first after all has gone well once', () => {
+  it('resets its cool-down after one success', () => {
     const stage = stuck();
     stage.pass(FAULT_REST_MS);
     stage.do('leave');
@@ -295,7 +295,7 @@ describe('a robot that is stuck on the pad', () => {
     expect(stage.pass(FAULT_REST_MS)).toBe('docked, motors off');
   });
 
-  it('is well again when somebody frees it, and still has to back off', () => {
+  it('clears its fault when it is freed by hand, and still has to back off', () => {
     const stage = stuck();
     expect(stage.contact(false)).toBe('leaving, motors off');
     expect(stage.do('leave')).toBe('leaving, motors backward');
@@ -303,7 +303,7 @@ describe('a robot that is stuck on the pad', () => {
   });
 });
 
-describe('motors that draw too much', () => {
+describe('motors that draw too much current', () => {
   it('are switched off after 200 ms', () => {
     const stage = Stage.up();
     stage.do('approach');
@@ -316,7 +316,7 @@ describe('motors that draw too much', () => {
     );
   });
 
-  it('are switched off whichever way the sensor is wired, backward too', () => {
+  it('are switched off with either sensor polarity, and also in reverse', () => {
     const stage = Stage.docked();
     stage.do('leave');
     stage.amps(-2.6);
@@ -324,7 +324,7 @@ describe('motors that draw too much', () => {
     expect(stage.amps(-2.6)).toMatch(/^docked, motors off, fault: .*2\.6 A/);
   });
 
-  it('may do so for a moment when they start, and need 200 ms in one piece', () => {
+  it('are tolerated briefly at startup, and trip only after 200 ms without a break', () => {
     const stage = Stage.up();
     stage.do('approach');
     for (let turn = 0; turn < 10; turn += 1) {
@@ -336,7 +336,7 @@ describe('motors that draw too much', () => {
     expect(stage.state).toBe('approaching, motors forward');
   });
 
-  it('count from the start of each move', () => {
+  it('are timed from the start of each move', () => {
     const stage = Stage.up();
     stage.amps(4);
     stage.pass(1000);
@@ -352,7 +352,7 @@ describe('motors that draw too much', () => {
     expect(stage.amps(4)).toBe('approaching, motors forward');
   });
 
-  it('are tried again by a command, or after a rest, but not by the stop', () => {
+  it('are retried on a command or after a cool-down, but not on stop', () => {
     const blocked = (): Stage => {
       const stage = Stage.up();
       stage.do('approach');
@@ -370,14 +370,14 @@ describe('motors that draw too much', () => {
 });
 
 describe('a contact that is lost while the robot stands on the pad', () => {
-  it('makes it push forward for a moment', () => {
+  it('makes the robot push forward briefly', () => {
     const stage = Stage.docked();
     stage.contact(false);
     expect(stage.pass(FLICKER_MS)).toBe('approaching, motors forward');
     expect(stage.contact(true)).toBe('docked, motors off');
   });
 
-  it('moves nothing while it only flickers, however often', () => {
+  it('causes no motion if it only flickers, however often', () => {
     const stage = Stage.docked();
     for (let round = 0; round < 10 * MAX_NUDGES; round += 1) {
       stage.contact(false);
@@ -414,7 +414,7 @@ describe('a contact that is lost while the robot stands on the pad', () => {
     return stage;
   };
 
-  it('makes it push and back off for a moment only; in vain, it stands still until somebody has looked', () => {
+  it('causes one brief push, and if that fails the robot backs off and waits for help', () => {
     const stage = Stage.docked();
     stage.contact(false);
     expect(stage.pass(FLICKER_MS + 199)).toBe('approaching, motors forward');
@@ -428,7 +428,7 @@ describe('a contact that is lost while the robot stands on the pad', () => {
     expect(stage.pass(LONGEST_FAULT_REST_MS)).toBe(lifted);
   });
 
-  it('is no fault any more once it is set onto a pad, when the hand is gone', () => {
+  it('stops being a fault once the robot is put back on a pad and has settled', () => {
     const stage = taken();
     const lifted = stage.do('stop').match(/fault: .+/)![0];
     expect(stage.contact(true)).toBe(`docked, motors off, ${lifted}`);
@@ -451,7 +451,7 @@ describe('a contact that is lost while the robot stands on the pad', () => {
     expect(stage.pass(14_999)).toBe('approaching, motors forward');
   });
 
-  it('makes it give up after some pushes, however well each goes', () => {
+  it('makes the robot give up after several pushes, even if each succeeds', () => {
     const stage = Stage.docked();
     for (let push = 0; push < MAX_NUDGES; push += 1) {
       stage.contact(false);
@@ -467,7 +467,7 @@ describe('a contact that is lost while the robot stands on the pad', () => {
     expect(stage.pass(FLICKER_MS)).toBe('approaching, motors forward');
   });
 
-  it('moves nothing when nobody has commanded it there', () => {
+  it('causes no motion if the robot was not commanded to dock', () => {
     expect(Stage.up(true).contact(false)).toBe('away, motors off');
     const stopped = Stage.docked();
     stopped.do('stop');
@@ -544,7 +544,7 @@ describe('a robot that has driven onto the pad, and loses the contact while it i
 });
 
 describe('stop', () => {
-  it('switches the motors off and changes no place', () => {
+  it('switches the motors off, and leaves the place unchanged', () => {
     const coming = Stage.up();
     coming.do('approach');
     expect(coming.do('stop')).toBe('approaching, motors off');
@@ -630,7 +630,7 @@ describe('a board that is lost', () => {
     },
   );
 
-  it('takes no command and hears no contact, nor does time heal it', () => {
+  it('ignores commands and contact changes, and its fault does not expire', () => {
     const stage = Stage.up();
     lose(stage);
     expect(stage.do('approach')).toBe(`away, motors off, fault: ${LOST}`);
@@ -639,7 +639,7 @@ describe('a board that is lost', () => {
     expect(stage.pass(3_600_000)).toBe(`away, motors off, fault: ${LOST}`);
   });
 
-  it('tells a newer reason', () => {
+  it('reports the latest reason', () => {
     const stage = Stage.up();
     lose(stage);
     stage.motion.boardDown('another firmware');
@@ -658,7 +658,7 @@ describe('a board that has stopped the motors by itself', () => {
     expect(stage.pass(FAULT_REST_MS)).toBe('approaching, motors off');
   });
 
-  it('is none while they are off', () => {
+  it('is not a fault while they are off', () => {
     const stage = Stage.docked();
     stage.motion.tripped(1000, stage.nowMs);
     expect(stage.state).toBe('docked, motors off');
@@ -691,8 +691,8 @@ const anyStep: fc.Arbitrary<Step> = fc.oneof(
   fc.constant({ kind: 'trip' } as const),
 );
 
-describe('whatever happens in whatever order', () => {
-  it('keeps the motors off in doubt, and says away only when it is clear', () => {
+describe('for any sequence of events', () => {
+  it('the robot keeps its motors off when in doubt, and reports away only when clear', () => {
     fc.assert(
       fc.property(fc.array(anyStep, { maxLength: 60 }), (steps) => {
         const stage = new Stage();
@@ -761,7 +761,7 @@ describe('whatever happens in whatever order', () => {
     );
   });
 
-  it('always gets clear of the pad in time, once told to and with a contact that opens', () => {
+  it('the robot clears the pad in time after leave, provided that the contact opens', () => {
     fc.assert(
       fc.property(
         fc.array(anyStep, { maxLength: 40 }),

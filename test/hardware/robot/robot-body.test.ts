@@ -15,8 +15,8 @@ const MEASURED: RobotBoard = {
   drive: { ...QUICK.drive, current: shippedBoard('robot-uno-ina219').drive.current },
 };
 
-describe('where it stands at the start', () => {
-  it('is the pad that a former life has left it on; it gets off', () =>
+describe('the place at startup', () => {
+  it('is docked if the robot was left on the pad, and it can undock', () =>
     withRobot(
       { prepare: (stage) => stage.fault({ do: 'put', id: 'r1', pad: 'p1' }) },
       async (stage) => {
@@ -26,7 +26,7 @@ describe('where it stands at the start', () => {
       },
     ));
 
-  it('is told with the charge, so that nobody has to guess', () =>
+  it('is in the initial report, together with the battery level', () =>
     withRobot({ batteryPercent: 80 }, async (stage) => {
       expect(stage.reports).toEqual([]);
       expect(stage.report.place).toBe('away');
@@ -36,7 +36,7 @@ describe('where it stands at the start', () => {
 });
 
 describe('an approach', () => {
-  it('that misses backs off and is away, and the next one may hit', () =>
+  it('that misses backs off and is away, and the next one can succeed', () =>
     withRobot({ board: QUICK }, async (stage) => {
       stage.fault({ do: 'miss', id: 'r1', times: 1 });
       stage.openBodyOrFail.command({ do: 'approach', pad: 0 });
@@ -46,7 +46,7 @@ describe('an approach', () => {
       await stage.dock();
     }));
 
-  it('against something that does not give way is stopped by what the motors draw', () =>
+  it('into a fixed obstacle is stopped by motor overcurrent', () =>
     withRobot(
       {
         board: MEASURED,
@@ -73,7 +73,7 @@ describe('an approach', () => {
       },
     ));
 
-  it('is not stopped by what motors draw when they start', () =>
+  it('is not stopped by the motors’ inrush current', () =>
     withRobot({ board: MEASURED }, async (stage) => {
       for (let round = 0; round < 3; round += 1) {
         await stage.dock();
@@ -130,7 +130,7 @@ describe('the dock contact', () => {
 });
 
 describe('closing', () => {
-  it('while the contact still bounces leaves nothing that waits for it', () =>
+  it('while the contact is bouncing leaves no pending timer', () =>
     withRobot({}, async (stage) => {
       stage.openBodyOrFail.command({ do: 'approach', pad: 0 });
       await stage.until('it touches', () => stage.robot.track.touches !== null);
@@ -154,23 +154,21 @@ describe('the battery sensor', () => {
   it.each([
     ['off', / 0\.\d V.*4\.5.*9\.5 V/],
     ['jumping', /\d\.\d V.*\d\.\d V/],
-  ] as const)(
-    'that is %s gives no percent but an alarm, and none once it is mended',
-    (fault, alarm) =>
-      withRobot({}, async (stage) => {
-        stage.fault({ do: 'battery', id: 'r1', fault });
-        await stage.until('an alarm', () => stage.report.alarm !== null, 12_000);
-        expect(stage.report).toMatchObject({ batteryPercent: null, charging: null, fault: null });
-        expect(stage.report.alarm).toMatch(alarm);
-        stage.fault({ do: 'battery', id: 'r1', fault: null });
-        await stage.pass(5000);
-        expect(stage.report.batteryPercent).toBeNull();
-        await stage.until('percent again', () => stage.report.batteryPercent !== null, 20_000);
-        expect(stage.report.alarm).toBeNull();
-      }),
+  ] as const)('that is %s gives no level, and an alarm until it is fixed', (fault, alarm) =>
+    withRobot({}, async (stage) => {
+      stage.fault({ do: 'battery', id: 'r1', fault });
+      await stage.until('an alarm', () => stage.report.alarm !== null, 12_000);
+      expect(stage.report).toMatchObject({ batteryPercent: null, charging: null, fault: null });
+      expect(stage.report.alarm).toMatch(alarm);
+      stage.fault({ do: 'battery', id: 'r1', fault: null });
+      await stage.pass(5000);
+      expect(stage.report.batteryPercent).toBeNull();
+      await stage.until('percent again', () => stage.report.batteryPercent !== null, 20_000);
+      expect(stage.report.alarm).toBeNull();
+    }),
   );
 
-  it('that has stuck is found out while it drives', () =>
+  it('that is stuck is detected while the robot is driving', () =>
     withRobot({ driveMs: 10_000 }, async (stage) => {
       stage.fault({ do: 'battery', id: 'r1', fault: 'stuck' });
       await stage.pass(20_000);
@@ -181,7 +179,7 @@ describe('the battery sensor', () => {
       expect(stage.report.batteryPercent).toBeNull();
     }));
 
-  it('that is well makes no alarm through hours of work, approaches and charging', () =>
+  it('that works raises no alarm through hours of work, approaches and charging', () =>
     withRobot({}, async (stage) => {
       for (let round = 0; round < 4; round += 1) {
         await stage.dock();
@@ -202,8 +200,8 @@ describe('the battery sensor', () => {
     }));
 });
 
-describe('the sensor of the motors', () => {
-  it('is an alarm when its wire is off; the robot drives all the same', () =>
+describe('the motor current sensor', () => {
+  it('raises an alarm when it is disconnected, and the robot still drives', () =>
     withRobot({ board: MEASURED }, async (stage) => {
       await stage.dock();
       expect(stage.report.alarm).toBeNull();
@@ -218,7 +216,7 @@ describe('the sensor of the motors', () => {
     }));
 });
 
-describe('the light', () => {
+describe('the status LED', () => {
   const litShare = async (stage: RobotStage): Promise<number> => {
     let lit = 0;
     for (let i = 0; i < 200; i += 1) {
@@ -228,7 +226,7 @@ describe('the light', () => {
     return lit / 200;
   };
 
-  it('tells work from rest, approach, charging and a fault', () =>
+  it('distinguishes working, idle, approaching, charging and a fault', () =>
     withRobot({ driveMs: 6000 }, async (stage) => {
       const body = stage.openBodyOrFail;
       body.command({ do: 'work' });
@@ -263,7 +261,7 @@ it('a LiFePO4 battery without a current sensor gets one notice that names the fi
 });
 
 describe('without a dead-man', () => {
-  it('it says once that the motors would run on', () =>
+  it('the robot warns once that the motors could keep running', () =>
     withRobot({}, async (stage) => {
       const warnings = stage.notices.filter((text) => text.includes('deadMan'));
       expect(warnings).toMatchInlineSnapshot(`
@@ -274,7 +272,7 @@ describe('without a dead-man', () => {
     }));
 });
 
-describe('a dead-man of pulses', () => {
+describe('a pulse dead-man switch', () => {
   const changes = async (stage: RobotStage): Promise<number> => {
     let seen = 0;
     let before = stage.gpio.level(23);
@@ -287,7 +285,7 @@ describe('a dead-man of pulses', () => {
     return seen;
   };
 
-  it('is fed only while the motors are to turn, and is at rest afterwards', () =>
+  it('is fed only while the motors should run, and is idle afterwards', () =>
     withRobot({ wire: 'GPIO', board: shippedBoard('robot-pi'), speed: 1 }, async (stage) => {
       expect(await changes(stage)).toBe(0);
       stage.openBodyOrFail.command({ do: 'approach', pad: 0 });
@@ -299,8 +297,8 @@ describe('a dead-man of pulses', () => {
     }));
 });
 
-describe('a board that cannot do what its board file says', () => {
-  it('is a fault in plain words, and nothing breaks', () => {
+describe('a board that does not support the settings in its board file', () => {
+  it('is a fault with a clear message, and causes no crash', () => {
     const drive = { ...UNO.drive, left: { ...UNO.drive.left, pwm: 'D77' } };
     return withRobot({ board: { ...UNO, drive } }, async (stage) => {
       expect(stage.report.place).toBe('docked');

@@ -180,7 +180,7 @@ test('a restarted Roost cancels the undocking of the previous process', async ()
   expect(on.robot.where).toBe('half');
 });
 
-test('a docking waits until it is on the disk, and an undocking does not', async () => {
+test('a docking waits until the state is saved to disk, and an undocking does not', async () => {
   const on = await openStage({ isDiskStuck: true });
   on.robot.where = 'docked';
   await reach(on, 'docked');

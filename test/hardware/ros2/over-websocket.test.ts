@@ -108,7 +108,7 @@ test('closing in the middle of an approach stops the robot', async () => {
   expect(robot.motors).toBe('off');
 });
 
-test('without rosbridge it says where it looked, and goes on looking', async () => {
+test('an unreachable rosbridge is reported with its address, and is retried', async () => {
   const { port, reports, serve, open, until } = await stage();
   const body = await open();
   expect(body.report().fault?.replace(`${port}`, '<port>')).toMatchInlineSnapshot(

@@ -3,7 +3,7 @@ import { TO_DOCK_MS } from './nav2-robot.ts';
 import { actions, dock, openStage, reach } from './stage.ts';
 
 describe('docks', () => {
-  test('are called as the pads, unless the file says otherwise', async () => {
+  test('are named after their pads, unless the file overrides that', async () => {
     const on = await openStage({
       docks: ['p1', 'north_wall'],
       board: { docks: { p2: 'north_wall' } },
@@ -16,7 +16,7 @@ describe('docks', () => {
     expect(ids).toEqual(['p1', 'north_wall']);
   });
 
-  test('and actions and topics of a robot in a fleet have its name before theirs', async () => {
+  test('actions and topics of a robot in a fleet are prefixed with its namespace', async () => {
     const on = await openStage({ namespace: '/r3', board: { namespace: '/r3' } });
     await dock(on);
     expect(actions(on)).toEqual(['/r3/dock_robot']);
@@ -53,8 +53,8 @@ describe('a docking that fails is an alarm, and the robot gets clear of the pad'
   });
 });
 
-describe('a robot that may be in a dock is brought out, whatever Nav2 says', () => {
-  test('when it was called back halfway into it', async () => {
+describe('a robot that may be in a dock backs out, regardless of what Nav2 reports', () => {
+  test('when its docking was cancelled halfway', async () => {
     const on = await openStage();
     on.body.command({ do: 'approach', pad: 0 });
     await on.pass(TO_DOCK_MS + 500);
@@ -65,7 +65,7 @@ describe('a robot that may be in a dock is brought out, whatever Nav2 says', () 
     expect(actions(on)).toEqual(['/dock_robot', '/undock_robot', '/backup']);
   });
 
-  test('when Nav2 was started anew, and no charge flows', async () => {
+  test('when Nav2 has restarted, and the robot is not charging', async () => {
     const on = await openStage();
     await dock(on);
     on.robot.hasPower = false;
@@ -75,7 +75,7 @@ describe('a robot that may be in a dock is brought out, whatever Nav2 says', () 
     expect(on.robot.where).toBe('away');
   });
 
-  test('when Roost was started anew', async () => {
+  test('when Roost has restarted', async () => {
     const on = await openStage({
       remembered: Uint8Array.of(1),
       prepare: (robot) => {
@@ -90,7 +90,7 @@ describe('a robot that may be in a dock is brought out, whatever Nav2 says', () 
     expect(on.saved).toEqual([0]);
   });
 
-  test('but one of which nobody knows anything is not moved when Nav2 says that it is clear', async () => {
+  test('unless it has no saved state and Nav2 reports that it is clear', async () => {
     const on = await openStage({ remembered: null });
     expect(on.body.report().place).toBe('docked');
     on.body.command({ do: 'leave' });
@@ -99,7 +99,7 @@ describe('a robot that may be in a dock is brought out, whatever Nav2 says', () 
     expect(on.robot.motors).toBe('off');
   });
 
-  test('it is on the disk that it goes in, before it goes', async () => {
+  test('a docking is saved to disk before the robot moves', async () => {
     const on = await openStage();
     await dock(on);
     expect(on.saved).toEqual([1, 2]);
@@ -110,7 +110,7 @@ describe('a robot that may be in a dock is brought out, whatever Nav2 says', () 
 });
 
 describe('rosbridge', () => {
-  test('that ends is a fault, and what was under way then is cancelled when it is back', async () => {
+  test('that exits is a fault, and the goal in progress is cancelled when it returns', async () => {
     const on = await openStage();
     on.body.command({ do: 'approach', pad: 0 });
     await on.pass(500);

@@ -4,7 +4,7 @@ import { SerialPort } from 'serialport';
 import { expect, test } from 'vitest';
 import { allSent } from '../../../hardware/serial/all-sent.ts';
 
-test('what is queued behind a slow write is out before the port is closed', async () => {
+test('data queued behind a slow write is sent before the port closes', async () => {
   const { binding, sent } = slowBinding();
   const port = new SerialPort({ ...{ binding }, path: '/dev/ttyACM0', baudRate: 57_600 });
   await new Promise((resolve) => port.once('open', resolve));

@@ -95,7 +95,7 @@ test('on this machine, the group of a port is found by its name', async () => {
   expect(message).toBe(await describePortError(path, 'Permission denied', around([], group)));
 });
 
-test('on this machine, a path with nothing there says what there is', async () => {
+test('on this machine, the error for a missing port lists any available ports', async () => {
   const message = await describePortError('/dev/ttyNOPE', 'No such file');
   const withoutPorts = await describePortError('/dev/ttyNOPE', 'No such file', around([]));
   expect(message === withoutPorts || /ttyNOPE.*\/dev\//.test(message), message).toBe(true);

@@ -3,14 +3,14 @@
 import { describe, expect, test } from 'vitest';
 import { complaint, complaints, SHIPPED, shippedText } from './complaints.ts';
 
-test('what is shipped has no complaint', () => {
+test('the shipped board files have no errors', () => {
   expect(SHIPPED.map((name) => complaint(shippedText(name), 'robot'))).toEqual(
     SHIPPED.map(() => 'nothing'),
   );
 });
 
 describe('pins', () => {
-  test('of an Arduino', () => {
+  test('invalid Arduino pins are rejected', () => {
     expect(
       complaints('robot-uno', [
         'dock: { pin: D2 -> dock: { pin: D22',
@@ -50,7 +50,7 @@ describe('pins', () => {
     `);
   });
 
-  test('of a Nano', () => {
+  test('invalid Nano pins are rejected', () => {
     const nano = shippedText('robot-uno').replace('model: uno', 'model: nano');
     expect(complaint(nano.replace('pin: A0', 'pin: A7'), 'robot')).toBe('nothing');
     expect(complaint(nano.replace('pin: D2', 'pin: A7'), 'robot')).toMatchInlineSnapshot(
@@ -58,7 +58,7 @@ describe('pins', () => {
     );
   });
 
-  test('of a Raspberry Pi', () => {
+  test('invalid Raspberry Pi pins are rejected', () => {
     expect(
       complaints('robot-pi', [
         'pin: GPIO22 -> pin: GPIO28',
@@ -95,7 +95,7 @@ describe('pins', () => {
     `);
   });
 
-  test('that two things claim', () => {
+  test('a pin that is used twice is rejected', () => {
     expect(
       complaints('robot-uno', [
         'direction: D7 -> direction: D4',
@@ -150,7 +150,7 @@ describe('pins', () => {
     `);
   });
 
-  test('that would switch something on while the board starts', () => {
+  test('a pin that would switch an output on during boot is rejected', () => {
     expect(
       complaints('pad-uno', ['led: { pin: D13, lit: high } -> ', 'pin: D8 -> pin: D13']),
     ).toMatchInlineSnapshot(`
@@ -193,7 +193,7 @@ describe('pins', () => {
 });
 
 describe('numbers that contradict each other', () => {
-  test('of the battery', () => {
+  test('are rejected in the battery settings', () => {
     expect(
       complaints('robot-uno', [
         'emptyVolts: 6.4 -> emptyVolts: 8.3',
@@ -244,7 +244,7 @@ describe('numbers that contradict each other', () => {
     `);
   });
 
-  test('of the drive', () => {
+  test('are rejected in the drive settings', () => {
     expect(
       complaints('robot-uno', [
         'clearMs: 200 -> clearMs: 800',
@@ -303,7 +303,7 @@ describe('numbers that contradict each other', () => {
     `);
   });
 
-  test('of a pad', () => {
+  test('are rejected in the pad settings', () => {
     expect(
       complaints('pad-uno', [
         'minAmps: 0.05 -> minAmps: 3',
@@ -334,8 +334,8 @@ describe('numbers that contradict each other', () => {
   });
 });
 
-describe('sensors and boards that do not go together', () => {
-  test('sensors', () => {
+describe('incompatible sensors and boards', () => {
+  test('an invalid or unsupported sensor is rejected', () => {
     expect(
       complaints('robot-uno', [
         'volts: { divider: { pin: A0, ratio: 3.0 } } -> volts: { hwmon: {} }',
@@ -377,7 +377,7 @@ describe('sensors and boards that do not go together', () => {
     `);
   });
 
-  test('a dead-man that the board does not have', () => {
+  test('a dead-man switch that the board does not support is rejected', () => {
     expect(
       complaints('pad-pi', [
         'deadMan: { pulse: { pin: GPIO23, everyMs: 100 } } -> deadMan: firmware',
@@ -396,7 +396,7 @@ describe('sensors and boards that do not go together', () => {
     `);
   });
 
-  test('a pad without a dead-man', () => {
+  test('a pad without a dead-man switch is rejected', () => {
     const dead = 'deadMan: { firmware: { timeoutMs: 2000 } }';
     expect(
       complaints('pad-uno', [
@@ -432,8 +432,8 @@ describe('sensors and boards that do not go together', () => {
   });
 });
 
-describe('the shape', () => {
-  test('of a robot, everything at once', () => {
+describe('structural errors', () => {
+  test('in a robot file are all reported together', () => {
     expect(
       complaint(
         `board: robto
@@ -462,7 +462,7 @@ deadMan: maybe
     `);
   });
 
-  test('of a pad, everything at once', () => {
+  test('in a pad file are all reported together', () => {
     expect(
       complaint(
         `board: pad
@@ -486,7 +486,7 @@ maxAmps: -1
     `);
   });
 
-  test('nothing, and no mapping', () => {
+  test('are reported for a file that is empty or not a mapping', () => {
     expect(
       ['', 'robot', '- board: robot', 'board: [robot', '\t'].map((text) =>
         complaint(text, 'robot'),

@@ -14,7 +14,7 @@ function boardsOf(changes: Readonly<Record<string, string>>) {
   return Object.fromEntries(loadSwarm(file, { env: {} }).boards);
 }
 
-test('paths count from the folder of the swarm file, and %id is the id of the member', () => {
+test('paths are relative to the swarm file, and %id expands to the member ID', () => {
   const robots = `robots:
   - { id: r1, board: { program: [python3, ./drive.py, --name, "%id"], leaveMs: 900 } }
   - { id: r2, board: { socket: "./run/%id.sock" } }
@@ -66,12 +66,12 @@ test('paths count from the folder of the swarm file, and %id is the id of the me
   });
 });
 
-test('robots that are all alike share a program, and draw their ids', () => {
+test('identical robots share a program, whose ID placeholder expands to robot', () => {
   const robots = 'robots: { count: 2, board: { program: [./drive, "%id"] } }';
   expect(boardsOf({ robots })).toMatchObject({ 'robot-2': { program: ['./drive', 'robot'] } });
 });
 
-test('mistakes are told with their fix', () => {
+test('each mistake is reported with a fix', () => {
   vi.stubEnv('HOME', '/home/ann');
   onTestFinished(() => {
     vi.unstubAllEnvs();
@@ -167,7 +167,7 @@ test('a robot that is slow to leave needs a lease that allows it', () => {
   ).toMatchInlineSnapshot(`"nothing"`);
 });
 
-test('a plug needs a broker, and a radio without one is none', () => {
+test('a smart plug needs a broker setting if the radio has no MQTT link', () => {
   const text = withLines({
     radio: 'radio: { serial: { driver: transparent, path: /dev/ttyUSB0 } }',
     pads: 'pads: [{ id: p1, board: { plug: shelly, topic: barn } }]',
@@ -179,7 +179,7 @@ test('a plug needs a broker, and a radio without one is none', () => {
   `);
 });
 
-test('bare contacts have nobody who would switch a charger', () => {
+test('a pad without a controller cannot have a smart plug', () => {
   expect(
     about('pads: [{ id: p1, guard: robots, board: { plug: shelly, topic: barn } }]'),
   ).toMatchInlineSnapshot(`

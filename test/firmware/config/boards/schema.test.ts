@@ -19,7 +19,7 @@ const judged = (role: 'robot' | 'pad', value: unknown) => ({
   editor: editors[role].safeParse(value).success,
 });
 
-test.each(SHIPPED)('both take %s', (name) => {
+test.each(SHIPPED)('the loader and the JSON Schema both accept %s', (name) => {
   const role = name.startsWith('pad') ? 'pad' : 'robot';
   expect(judged(role, parse(shippedText(name)))).toEqual({ loader: true, editor: true });
 });
@@ -39,7 +39,7 @@ test.each<[string, object]>([
   ['an address beyond the chip', { battery: { volts: { ina219: { address: 3 } } } }],
   ['a dead-man of another kind', { deadMan: 'watchdog' }],
   ['a dead-man that waits too long', { deadMan: { firmware: { timeoutMs: 5000 } } }],
-])('both refuse a robot with %s', (_what, change) => {
+])('the loader and the JSON Schema both reject a robot with %s', (_what, change) => {
   expect(judged('robot', changed('robot-uno', change))).toEqual({ loader: false, editor: false });
 });
 
@@ -48,7 +48,7 @@ test.each<[string, object]>([
   ['no word of a dead-man', { deadMan: undefined }],
   ['a relay without a pin', { relay: { closed: 'high' } }],
   ['less than no current', { minAmps: -1 }],
-])('both refuse a pad with %s', (_what, change) => {
+])('the loader and the JSON Schema both reject a pad with %s', (_what, change) => {
   expect(judged('pad', changed('pad-uno', change))).toEqual({ loader: false, editor: false });
 });
 
@@ -65,7 +65,7 @@ interface Schema {
 describe.each(['robot', 'pad'] as const)('the schema of a %s', (role) => {
   const json: Schema = JSON.parse(boardSchemaJson(role));
 
-  test('describes every setting, and closes every mapping', () => {
+  test('describes every setting, and allows no unknown keys', () => {
     const lacking: string[] = [];
     const look = (schema: Schema, path: string) => {
       if (schema.type === 'object' && schema.additionalProperties !== false) lacking.push(path);
@@ -87,7 +87,7 @@ describe.each(['robot', 'pad'] as const)('the schema of a %s', (role) => {
   });
 });
 
-test('one sensor of several: the loader says so, and the schema by counting', () => {
+test('the JSON Schema requires exactly one voltage sensor', () => {
   const json = JSON.parse(boardSchemaJson('robot'));
   const { volts } = json.properties.battery.properties;
   expect(volts).toMatchObject({ minProperties: 1, maxProperties: 1 });

@@ -34,8 +34,8 @@ function load(changes: Readonly<Record<string, string>>, set: string[] = []) {
 
 const UNO = '{ johnny-five: firmata, port: /dev/ttyACM0 }';
 
-describe('what comes out', () => {
-  test('the usual board without a file', () => {
+describe('a loaded board', () => {
+  test('uses the default wiring without a board file', () => {
     const config = load({ robots: robots(UNO, '{ johnny-five: gpio }'), pads: pad(UNO) });
     expect(config.boards.get('r1')).toMatchObject({
       kind: 'firmata',
@@ -55,7 +55,7 @@ describe('what comes out', () => {
     });
   });
 
-  test('paths count from the folder of the file, and %id is the id of the member', () => {
+  test('has paths relative to the swarm file, with %id expanded to the member ID', () => {
     const config = load({
       robots: robots('{ johnny-five: firmata, port: ports/%id, file: ./boards/%id.yaml }'),
     });
@@ -66,12 +66,12 @@ describe('what comes out', () => {
     });
   });
 
-  test('nothing of it can be changed', () => {
+  test('is immutable', () => {
     const board = load({ pads: pad(UNO) }).boards.get('p1')!;
     expect(board.kind === 'firmata' && Object.isFrozen(board.board.led)).toBe(true);
   });
 
-  test('--set changes a part of it, or puts another board in place of one', () => {
+  test('can be modified or replaced with --set', () => {
     const config = load({ robots: robots(UNO, 'virtual') }, [
       'robots.r1.board.port=/tmp/x/%id',
       'robots.r1.board.file=./boards/r1.yaml',
@@ -85,7 +85,7 @@ describe('what comes out', () => {
     ]);
   });
 
-  test('the time to leave the pad must go into the lease', () => {
+  test('needs a lease that covers its time to leave the pad', () => {
     put('r1.yaml', shippedText('robot-uno').replace('leaveMs: 800', 'leaveMs: 999'));
     const entry = '{ johnny-five: firmata, port: /dev/x, file: ./boards/r1.yaml }';
     expect(load({ robots: robots(entry) }).timing.leaseMs).toBe(2000);
@@ -112,7 +112,7 @@ describe('what comes out', () => {
 });
 
 describe('mistakes', () => {
-  test('in the entry', () => {
+  test('an invalid board setting is rejected', () => {
     const entries = [
       '{}',
       '{ virtual: {}, johnny-five: gpio }',
@@ -160,7 +160,7 @@ describe('mistakes', () => {
     `);
   });
 
-  test('with --set on a virtual board', () => {
+  test('--set rejects hardware settings on a virtual board', () => {
     expect(about(pad('virtual'), ['pads.p1.board.port=/dev/x'])).toMatchInlineSnapshot(`
       "
       --set pads.p1.board.port=/dev/x: pads.0.board.port: port does not apply to a virtual board; remove it
@@ -178,7 +178,7 @@ describe('mistakes', () => {
     `);
   });
 
-  test('files that cannot be read', () => {
+  test('an unreadable board file is reported', () => {
     const file = (name: string) => `{ johnny-five: firmata, port: /dev/x, file: ${name} }`;
     expect(about(robots(file('./boards/%id.yml'), file('./boards')))).toMatchInlineSnapshot(`
       "
@@ -189,7 +189,7 @@ describe('mistakes', () => {
     `);
   });
 
-  test('a board of another kind', () => {
+  test('a board file for another role or model is rejected', () => {
     const file = (name: string) => `{ johnny-five: firmata, port: /dev/x, file: ./boards/${name} }`;
     expect(about(robots(file('p1.yaml'), file('pi.yaml')))).toMatchInlineSnapshot(`
       "
@@ -210,7 +210,7 @@ describe('mistakes', () => {
     `);
   });
 
-  test('those of all files at once, and of a shared file once', () => {
+  test('errors in all files are reported together, and only once for a shared file', () => {
     put('r1.yaml', shippedText('robot-uno').replace('pin: D2', 'pin: D0').replace('2.2', '0'));
     put('p1.yaml', shippedText('pad-uno').replace('deadMan: {', 'deadman: {'));
     const entry = '{ johnny-five: firmata, port: /dev/x, file: ./boards/r1.yaml }';
@@ -229,7 +229,7 @@ describe('mistakes', () => {
     `);
   });
 
-  test('only in a board file', () => {
+  test('an error in a board file is reported with its location in that file', () => {
     put('r1.yaml', shippedText('robot-uno').replace('model: uno', 'model: due'));
     expect(
       about(robots('{ johnny-five: firmata, port: /dev/x, file: ./boards/r1.yaml }')),
@@ -240,7 +240,7 @@ describe('mistakes', () => {
     `);
   });
 
-  test('a radio and a board at one port', () => {
+  test('a radio and a board on the same port are rejected', () => {
     const radio = 'radio: { serial: { driver: transparent, path: ./ports/%id } }';
     const entry = '{ johnny-five: firmata, port: ./ports/r1 }';
     expect(
@@ -252,7 +252,7 @@ describe('mistakes', () => {
     `);
   });
 
-  test('a board for bare contacts', () => {
+  test('a board for a pad without a controller is rejected', () => {
     expect(about(`pads: [{ id: p1, guard: robots, board: ${UNO} }]`)).toMatchInlineSnapshot(`
       "
       swarm.yaml:8:40: pad p1 has guard: robots, so it has no controller to operate its hardware; set board: virtual or guard: controller
@@ -262,12 +262,12 @@ describe('mistakes', () => {
 });
 
 describe('warnings', () => {
-  test('none for virtual boards, and none for good ones', () => {
+  test('virtual and correctly configured boards get no warning', () => {
     expect(boardWarnings(load({}))).toEqual([]);
     expect(boardWarnings(load({ pads: pad(UNO) }))).toEqual([]);
   });
 
-  test('the same port is right on several computers only', () => {
+  test('members that use the same port get a warning', () => {
     put('r1.yaml', shippedText('robot-uno-ina219'));
     const entry = '{ johnny-five: firmata, port: /dev/ttyACM0, file: boards/r1.yaml }';
     expect(
@@ -281,7 +281,7 @@ describe('warnings', () => {
     expect(boardWarnings(load({ robots: robots(own, own), pads: pad(UNO) }))).toEqual([]);
   });
 
-  test('motors that nothing stops, and relays that nobody watches', () => {
+  test('unprotected motors and unmonitored relays get a warning', () => {
     put('p1.yaml', 'board: pad\nmodel: uno\nrelay: { pin: D8 }\ndeadMan: firmware\n');
     const pads = pad('{ johnny-five: firmata, port: /dev/x, file: boards/p1.yaml }');
     expect(boardWarnings(load({ robots: robots(UNO), pads }))).toMatchInlineSnapshot(`

@@ -10,12 +10,12 @@ import { inCodePage, SAVED_AS } from '../../../support/saved-as.ts';
 const lines = (text: string | object) =>
   typeof text === 'string' ? text.replaceAll('\r\n', '\n').trimEnd() : text;
 
-test.each(Object.entries(SAVED_AS))('%s: the letters stay', (_name, saved) => {
+test.each(Object.entries(SAVED_AS))('%s: all characters are preserved', (_name, saved) => {
   const text = 'swarm: Obstgärten\nstate: ./süd 🐝\n';
   expect(lines(cleanText(saved(text)))).toBe(text.trimEnd());
 });
 
-test('a letter of a code page is told with its place, and is not shown', () => {
+test('a non-UTF-8 character is reported with its position, and is not shown', () => {
   expect(cleanText(inCodePage('a: 1\nb: schlüssel\n'))).toMatchInlineSnapshot(`
     {
       "column": 8,
@@ -30,12 +30,12 @@ test.each([
   ['a program', Buffer.from([0x7f, 0x45, 0x4c, 0x46, 0, 1, 2, 3, 0xff])],
   ['zeros', new Uint8Array(64)],
   ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0])],
-])('%s is no text', (_what, bytes) => {
+])('%s is rejected as not text', (_what, bytes) => {
   expect(cleanText(bytes)).toMatchObject({ line: 1, column: 1 });
 });
 
-describe('whatever the bytes are', () => {
-  test('a text comes out that has no lost letters, or a place', () => {
+describe('for arbitrary input', () => {
+  test('the result is well-formed text or an error position', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         const text = cleanText(bytes);
@@ -46,7 +46,7 @@ describe('whatever the bytes are', () => {
     );
   });
 
-  test('a text comes through every way to save it', () => {
+  test('text round-trips through every supported encoding', () => {
     const texts = fc.array(fc.stringMatching(/^[ -~äöüßéЖ果]{1,20}$/), {
       minLength: 1,
       maxLength: 5,
@@ -61,7 +61,7 @@ describe('whatever the bytes are', () => {
   });
 });
 
-test('what looks like a space, or like nothing, is found and named', () => {
+test('invisible and space-like characters are detected and named', () => {
   expect(oddCharacters('a\tb\r\nc d')).toEqual([]);
   expect(oddCharacters('a\u00A0b\u200Bc\uFFFD')).toEqual([1, 3, 5]);
   expect(describeOddCharacter('\u00A0')).toMatchInlineSnapshot(`

@@ -25,7 +25,7 @@ const ROWS: Readonly<Record<string, string>> = {
 
 const folder = scratchFolder();
 
-test('what is too large is refused at once', async () => {
+test('oversized input is rejected immediately', async () => {
   const worker = new Worker(join(import.meta.dirname, '../../../support/limits-worker.ts'), {
     workerData: folder,
     resourceLimits: { maxOldGenerationSizeMb: 64 },

@@ -79,7 +79,7 @@ const noise = fc.oneof(
 );
 
 describe.each(families)('%s', (_name, config, make) => {
-  test('that talks nonsense all the while comes up when it is back to its senses', async () => {
+  test('that sends garbage comes up once it responds normally again', async () => {
     const moments = fc.array(fc.tuple(noise, fc.integer({ min: 0, max: 400 })), { maxLength: 12 });
     await fc.assert(
       fc.asyncProperty(moments, async (all) => {

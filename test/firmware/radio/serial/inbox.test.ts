@@ -5,7 +5,7 @@ import { VirtualTime } from './virtual-time.ts';
 const lineOf = (held: Uint8Array) => linesOf(held)[0] ?? null;
 
 describe('waiting for an answer', () => {
-  test('ends with it, however it is cut', async () => {
+  test('resolves with the answer, however it is split into chunks', async () => {
     const time = new VirtualTime();
     const inbox = new Inbox(time);
     const answer = inbox.wait(lineOf, 100);
@@ -13,7 +13,7 @@ describe('waiting for an answer', () => {
     expect(await answer).toBe('OK');
   });
 
-  test('sees what came before it', async () => {
+  test('sees data that arrived before the wait', async () => {
     const inbox = new Inbox(new VirtualTime());
     inbox.push(encodeAscii('OK\n'));
     expect(await inbox.wait(lineOf, 100)).toBe('OK');
@@ -21,7 +21,7 @@ describe('waiting for an answer', () => {
     expect(inbox.size).toBe(0);
   });
 
-  test('ends when the time is up, and the time of an earlier wait is not that of the next', async () => {
+  test('times out, and is not affected by the timeout of an earlier wait', async () => {
     const time = new VirtualTime();
     const inbox = new Inbox(time);
     inbox.push(encodeAscii('OK\n'));
@@ -35,7 +35,7 @@ describe('waiting for an answer', () => {
     expect(await time.until(inbox.wait(lineOf, 300))).toBeNull();
   });
 
-  test('ends at the end, and at once after it', async () => {
+  test('returns null when the inbox ends, and immediately after it has ended', async () => {
     const inbox = new Inbox(new VirtualTime());
     const waiting = inbox.wait(lineOf, 1e9);
     inbox.end();
@@ -46,7 +46,7 @@ describe('waiting for an answer', () => {
   });
 });
 
-test('what is held is bounded, and the newest stays', () => {
+test('the buffer is bounded, and keeps the newest bytes', () => {
   const inbox = new Inbox(new VirtualTime());
   for (let i = 0; i < 100; i++) inbox.push(new Uint8Array(500).fill(i));
   expect(inbox.size).toBe(1024);
@@ -54,7 +54,7 @@ test('what is held is bounded, and the newest stays', () => {
   expect(inbox.size).toBe(1024);
 });
 
-test('text of a module is shown short and harmless', () => {
+test('text from a module is truncated and sanitized for display', () => {
   expect(printable('OK\x1b[31m\x00\xff!')).toBe('OK.[31m.!');
   expect(printable('x'.repeat(100))).toBe(`${'x'.repeat(60)}...`);
 });

@@ -33,7 +33,7 @@ function reyax(settings: Partial<ReyaxSettings> = {}) {
 const sends = (module: FakeReyax) => module.commands.filter((line) => line.startsWith('AT+SEND'));
 
 describe('setting up', () => {
-  test('writes what the module has not', async () => {
+  test('writes only the settings that differ', async () => {
     const lora = { spreadingFactor: 7, bandwidthKhz: 125, codingRate: 1, preambleSymbols: 12 };
     const { module, links, time } = reyax({
       address: 3,
@@ -59,7 +59,7 @@ describe('setting up', () => {
     ]);
   });
 
-  test('leaves the preamble as it is, for each model has its own', async () => {
+  test('keeps the preamble, which differs between models', async () => {
     const lora = { spreadingFactor: 9, bandwidthKhz: 125, codingRate: 1, preambleSymbols: null };
     const { module, time } = reyax({ lora });
     module.settings.set('PARAMETER', '12,7,1,4');
@@ -67,7 +67,7 @@ describe('setting up', () => {
     expect(module.commands.at(-1)).toBe('AT+PARAMETER=9,7,1,4');
   });
 
-  test('tells of a module that is slower than its timing', async () => {
+  test('reports a module that is slower than its timing profile', async () => {
     const module = new FakeReyax(new FakeEther());
     const { notices, time } = rigOn(at(), module, { profile: RADIO_PROFILES['lora-sf9'] });
     module.settings.set('PARAMETER', '12,7,1,4');
@@ -79,7 +79,7 @@ describe('setting up', () => {
     `);
   });
 
-  test('tells what the module does not take, with the meaning of the number', async () => {
+  test('reports a rejected setting, and explains the error code', async () => {
     const { module, links, time } = reyax({ network: 2 });
     module.refusal = { to: /NETWORKID=2/, answer: '+ERR=4' };
     await time.pass(1000);
@@ -90,7 +90,7 @@ describe('setting up', () => {
     `);
   });
 
-  test('tells a module that says nothing', async () => {
+  test('reports a module that does not respond', async () => {
     const { module, links, time } = reyax();
     module.refusal = { to: /.*/, answer: null };
     await time.pass(10_000);
@@ -101,7 +101,7 @@ describe('setting up', () => {
     `);
   });
 
-  test('tells a module at another speed', async () => {
+  test('reports a module with a different baud rate', async () => {
     const { module, links, time, plug } = reyax();
     module.baud = 9600;
     module.hear = () => module.toHost(ascii('+ERR=2\r\n'));
@@ -114,7 +114,7 @@ describe('setting up', () => {
     `);
   });
 
-  test('is not led astray by frames that come meanwhile', async () => {
+  test('is not disturbed by incoming frames', async () => {
     const { module, links, heard, time } = reyax({ address: 9 });
     const answer = module.hear.bind(module);
     module.hear = (bytes) => {
@@ -129,7 +129,7 @@ describe('setting up', () => {
 });
 
 describe('in operation', () => {
-  test('a frame goes as text, and comes back as it was', async () => {
+  test('a frame is sent as text, and is received unchanged', async () => {
     const { module, said, radio, heard, time } = reyax();
     await time.pass(1000);
     radio.send(Uint8Array.of(0xff, 0x00, 0x0d, 0x0a));
@@ -161,7 +161,7 @@ describe('in operation', () => {
     expect(sends(module)).toHaveLength(2);
   });
 
-  test('+OK at once does not let a frame go before the air time is over', async () => {
+  test('an immediate +OK does not release the next frame before the air time is over', async () => {
     const { module, radio, time } = reyax();
     await time.pass(1000);
     radio.send(Uint8Array.of(1));
@@ -172,7 +172,7 @@ describe('in operation', () => {
     expect(sends(module)).toHaveLength(2);
   });
 
-  test('+ERR ends a transmission, and is told once while it stays the same', async () => {
+  test('+ERR ends a transmission, and a repeated error is reported once', async () => {
     const { module, radio, notices, time } = reyax();
     await time.pass(1000);
     module.refusal = { to: /SEND/, answer: '+ERR=17' };
@@ -194,7 +194,7 @@ describe('in operation', () => {
     expect(notices).toHaveLength(2);
   });
 
-  test('a module that starts again is set up again', async () => {
+  test('a module that restarts is reconfigured', async () => {
     const { module, links, time } = reyax({ address: 5 });
     await time.pass(1000);
     module.settings.set('ADDRESS', '0');
@@ -206,7 +206,7 @@ describe('in operation', () => {
     expect([links.at(-1), module.settings.get('ADDRESS')]).toEqual(['up', '5']);
   });
 
-  test('a module that falls silent is noticed', async () => {
+  test('a module that stops responding is detected', async () => {
     const { module, radio, links, time } = reyax();
     await time.pass(1000);
     module.refusal = { to: /.*/, answer: null };
@@ -235,7 +235,7 @@ describe('in operation', () => {
   });
 });
 
-describe('taking apart', () => {
+describe('the parser', () => {
   function said(...chunks: Uint8Array[]): ReyaxOutput[] {
     const lines = new ReyaxLines();
     const all: ReyaxOutput[] = [];
@@ -249,7 +249,7 @@ describe('taking apart', () => {
     maxLength: 240,
   });
 
-  test('data is counted, whatever stands in it, however the stream is cut', () => {
+  test('reads a payload by its length, regardless of content and chunk boundaries', () => {
     fc.assert(
       fc.property(
         fc.array(
@@ -286,7 +286,7 @@ describe('taking apart', () => {
     ['no strength', '+RCV=1,3,abc\r\n'],
     ['an endless line', `${'x'.repeat(5000)}\r\n`],
     ['a line that is no text', '\xff\x80\x00\r\n'],
-  ])('%s costs its own line', (_name, noise) => {
+  ])('%s loses only that line', (_name, noise) => {
     const wanted = 'abcd'.repeat(50);
     const all = said(ascii(noise), ascii(received(wanted)), ascii(received(wanted)));
     expect(all.filter((one) => one.said !== 'noise')).toEqual([
@@ -296,12 +296,12 @@ describe('taking apart', () => {
     expect(all[0]!.said).toBe('noise');
   });
 
-  test('a length that cannot be is not waited for', () => {
+  test('rejects an impossible length immediately', () => {
     expect(said(ascii('+RCV=1,241,abc,-1,1\r\n'))).toEqual([{ said: 'noise', bytes: 21 }]);
     expect(said(ascii('+RCV=1,240,abc,-1,1\r\n'))).toEqual([]);
   });
 
-  test('noise is counted, and takes no memory', () => {
+  test('counts noise without buffering it', () => {
     const lines = new ReyaxLines();
     const all: ReyaxOutput[] = [];
     const push = (chunk: Uint8Array) => lines.push(chunk, (one) => all.push(one));
@@ -317,7 +317,7 @@ describe('taking apart', () => {
     ]);
   });
 
-  test('any bytes at all: it never throws, and a line after them is heard', () => {
+  test('never throws on arbitrary bytes, and parses a line that follows them', () => {
     fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 400 }), { maxLength: 5 }), (chunks) => {
         const end = ascii(`${'\n'.repeat(300)}+OK\r\n`);
@@ -327,7 +327,7 @@ describe('taking apart', () => {
   });
 });
 
-test('the frames of two members come through each other', async () => {
+test('a frame from one member reaches the other member unchanged', async () => {
   const ether = new FakeEther<string>();
   const [a, b] = [rigOn(at(), new FakeReyax(ether)), rigOn(at(), new FakeReyax(ether))];
   await a.time.pass(1000);

@@ -15,7 +15,7 @@ function read(yaml: string) {
 
 const at = 'path: /dev/ttyUSB0';
 
-describe('a file that says little gets the speeds of the makers', () => {
+describe('a minimal file gets the manufacturer’s default speeds', () => {
   test.each([
     ['driver: transparent', { driver: 'transparent', baud: 9600, module: { kind: 'plain' } }],
     ['driver: transparent, module: sik', { driver: 'transparent', baud: 57_600 }],
@@ -27,7 +27,7 @@ describe('a file that says little gets the speeds of the makers', () => {
   });
 });
 
-describe('all settings arrive', () => {
+describe('all settings are loaded', () => {
   test.each([
     [
       'driver: transparent, module: hc12, channel: 21, powerDbm: -1, mode: FU3, lines: { set: rts }',

@@ -86,7 +86,7 @@ function linkOn(
 
 const waits = (opens: readonly number[]) => opens.slice(1).map((atMs, i) => atMs - opens[i]!);
 
-test('the waits between tries grow to the longest, and the reason is told once', async () => {
+test('the retry delay grows to its maximum, and the reason is reported once', async () => {
   const { plug, time, told: reported, opens } = linkOn();
   plug.unplug();
   await time.pass(20_000);
@@ -98,7 +98,7 @@ test('the waits between tries grow to the longest, and the reason is told once',
   `);
 });
 
-test('the waits are jittered, between half and all of what they grow to', async () => {
+test('retry delays are jittered between half and all of the backoff', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(fc.double({ min: 0, max: 0.999, noNaN: true }), { minLength: 8, maxLength: 8 }),
@@ -118,7 +118,7 @@ test('the waits are jittered, between half and all of what they grow to', async 
   );
 });
 
-test('another reason is told, and the same one again after the link was up', async () => {
+test('a new reason is reported, and so is the same reason after the link was up', async () => {
   const { plug, time, told: reported } = linkOn();
   plug.refusal = 'a';
   await time.pass(500);
@@ -132,7 +132,7 @@ test('another reason is told, and the same one again after the link was up', asy
   expect(reported).toEqual(['down a', 'down b', 'up', 'down b', 'down c']);
 });
 
-test('a link that stood for a while is tried again soon, and one that did not, later', async () => {
+test('a link that was stable is retried sooner than one that failed quickly', async () => {
   const { plug, time, opens } = linkOn();
   plug.refusal = 'a';
   await time.pass(3000);
@@ -151,7 +151,7 @@ test('a link that stood for a while is tried again soon, and one that did not, l
   expect(opens.at(-1)).toBeGreaterThan(brokeMs + 100);
 });
 
-test('a module that is not ready gives the port back, and is tried again', async () => {
+test('the link closes the port and retries if the module is not ready', async () => {
   const answers: (string | null)[] = ['not yet', 'not yet', null];
   const { plug, time, told: reported } = linkOn({ ready: async () => answers.shift() ?? null });
   await time.pass(5000);
@@ -159,7 +159,7 @@ test('a module that is not ready gives the port back, and is tried again', async
   expect(plug.opened).toBe(3);
 });
 
-test('what comes while the module is set up is not heard, and nothing is sent', async () => {
+test('no frames are received or sent during module setup', async () => {
   let isReady: (error: null) => void = () => {};
   const {
     link,
@@ -203,7 +203,7 @@ test('a port that breaks while the module is set up does not come up', async () 
   expect(reported).toEqual(['down gone']);
 });
 
-test('a session that is over is not heard', async () => {
+test('input from a closed session is ignored', async () => {
   const { plug, time, told: reported, events } = linkOn();
   await time.pass(1);
   const old = events();
@@ -217,7 +217,7 @@ test('a session that is over is not heard', async () => {
   expect(reported).toEqual([]);
 });
 
-test('trouble ends the session once, and gives the port back', async () => {
+test('an error ends the session once, and closes the port', async () => {
   const { plug, time, told: reported, events, ended } = linkOn();
   await time.pass(1);
   events().onFailure('it restarted');
@@ -228,7 +228,7 @@ test('trouble ends the session once, and gives the port back', async () => {
 });
 
 describe('close', () => {
-  test('gives the port back, tells nothing, and may come twice', async () => {
+  test('releases the port, reports nothing, and is idempotent', async () => {
     const { link, plug, time, told: reported } = linkOn();
     await time.pass(1);
     await link.close();
@@ -238,7 +238,7 @@ describe('close', () => {
     expect(plug.opened).toBe(1);
   });
 
-  test('while the port is being opened gives it back all the same', async () => {
+  test('releases a port that is still being opened', async () => {
     const { link, plug, time, told: reported } = linkOn();
     await link.close();
     expect(plug.isOpen).toBe(false);
@@ -246,7 +246,7 @@ describe('close', () => {
     expect([plug.isOpen, reported]).toEqual([false, []]);
   });
 
-  test('waits for a port that opens slowly, and gives it back', async () => {
+  test('waits for a port that opens slowly, and releases it', async () => {
     const { link, plug, time } = linkOn({ openMs: 700 });
     let isClosed = false;
     void link.close().then(() => {
@@ -258,7 +258,7 @@ describe('close', () => {
     expect([isClosed, plug.opened, plug.isOpen]).toEqual([true, 1, false]);
   });
 
-  test('while the module is set up ends that', async () => {
+  test('aborts a module setup in progress', async () => {
     let isReady: (error: null) => void = () => {};
     const {
       link,
@@ -280,7 +280,7 @@ describe('close', () => {
     expect([plug.isOpen, reported]).toEqual([false, []]);
   });
 
-  test('between two tries ends them', async () => {
+  test('cancels a pending retry', async () => {
     const { link, plug, time, opens } = linkOn();
     plug.unplug();
     await time.pass(200);
@@ -290,7 +290,7 @@ describe('close', () => {
     expect(opens).toHaveLength(before);
   });
 
-  test('from within what is told is fine', async () => {
+  test('can be called from a callback', async () => {
     const onReported = (text: string) => {
       if (text.startsWith('down')) void rig.link.close();
     };

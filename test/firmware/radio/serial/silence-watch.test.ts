@@ -14,7 +14,7 @@ function watch(holder: PortHolder | null = null) {
   };
 }
 
-test('a radio that hears nobody says so, once until somebody is heard', async () => {
+test('a radio that hears no member reports that once, until it hears one', async () => {
   const stage = watch();
   stage.watch.begin();
   await stage.timeline.pass(59_000);
@@ -32,7 +32,7 @@ test('a radio that hears nobody says so, once until somebody is heard', async ()
   expect(stage.told).toHaveLength(2);
 });
 
-test('and names the program that takes its bytes away', async () => {
+test('the warning names another program that is reading from the port', async () => {
   const stage = watch({ pid: 7, command: 'gpsd /dev/ttyUSB0' });
   stage.watch.begin();
   await stage.timeline.pass(60_000);
@@ -41,7 +41,7 @@ test('and names the program that takes its bytes away', async () => {
   );
 });
 
-test('one that is not ready says nothing', async () => {
+test('a radio that is not ready reports no silence', async () => {
   const stage = watch();
   stage.watch.begin();
   stage.watch.end();

@@ -22,7 +22,7 @@ const HC12: Hc12Settings = {
 };
 
 describe('an HC-12', () => {
-  test('gets what it has not, and the link is up in operation', async () => {
+  test('gets the settings that differ, and the link comes up in normal mode', async () => {
     const module = new FakeHc12();
     const rig = rigOn(at({ ...HC12, channel: 21, powerDbm: 14, mode: 'FU3' }), module);
     await rig.time.pass(2000);
@@ -44,7 +44,7 @@ describe('an HC-12', () => {
     expect(rig.links).toEqual(['up']);
   });
 
-  test('with another speed is found at that of its maker, and gets the speed of the port', async () => {
+  test('is found at its factory baud rate, and is set to the baud rate of the port', async () => {
     const module = new FakeHc12('dtr');
     const rig = rigOn(at({ ...HC12, setLine: 'dtr' }, 19_200), module);
     await rig.time.pass(4000);
@@ -55,7 +55,7 @@ describe('an HC-12', () => {
     expect(rig.heard).toEqual(['09']);
   });
 
-  test('that says RC for its channel is not written either', async () => {
+  test('that reports the correct channel with the prefix RC is not written to', async () => {
     const module = new FakeHc12();
     module.settings = { mode: 'FU3', baud: 9600, channel: '007', power: 1 };
     module.saysRc = true;
@@ -65,7 +65,7 @@ describe('an HC-12', () => {
     expect(rig.links).toEqual(['up']);
   });
 
-  test.each([4800, 1200])('that a mode has lowered to %i baud is found there', async (baud) => {
+  test.each([4800, 1200])('is found after its mode has lowered it to %i baud', async (baud) => {
     const module = new FakeHc12();
     module.settings = { ...module.settings, baud };
     module.baud = baud;
@@ -75,7 +75,7 @@ describe('an HC-12', () => {
     expect(module.baud).toBe(9600);
   });
 
-  test('that refuses is told with the command and its answer, and tried again', async () => {
+  test('that rejects a command is reported with the command and reply, then retried', async () => {
     const module = new FakeHc12();
     module.refuses = /C099/;
     const rig = rigOn(at({ ...HC12, channel: 99 }), module);
@@ -91,7 +91,7 @@ describe('an HC-12', () => {
     expect(module.settings.channel).toBe('099');
   });
 
-  test('that says nothing is told with what to look at', async () => {
+  test('that does not respond is reported with a troubleshooting hint', async () => {
     const module = new FakeHc12();
     module.isMute = true;
     const rig = rigOn(at(HC12), module);
@@ -104,7 +104,7 @@ describe('an HC-12', () => {
     `);
   });
 
-  test('on a port without lines says so', async () => {
+  test('on a port without control lines is reported', async () => {
     const rig = rigOn(at(HC12), new FakeHc12());
     rig.plug.hasLines = false;
     await rig.time.pass(1000);
@@ -135,7 +135,7 @@ const E22: E22Settings = {
 };
 
 describe('an E22', () => {
-  test('gets its registers in one write, and is back at its own speed', async () => {
+  test('gets its registers in one write, and returns to its operating baud rate', async () => {
     const module = new FakeEbyte('e22');
     module.registers = [0, 0, 0, 0x62, 0x80, 0x17, 0xc0];
     const settings = { ...E22, channel: 65, network: 7, address: 0x1234, airRate: 4800 };
@@ -157,7 +157,7 @@ describe('an E22', () => {
     expect([rig.links, module.writes]).toEqual([['up'], 0]);
   });
 
-  test('that does not take them is told with both sides', async () => {
+  test('that rejects its registers is reported with the expected and actual values', async () => {
     const module = new FakeEbyte('e22');
     module.isReadOnly = true;
     const rig = rigOn(at({ ...E22, channel: 5 }), module);
@@ -169,7 +169,7 @@ describe('an E22', () => {
     `);
   });
 
-  test('that says nothing is told with its wires', async () => {
+  test('that does not respond is reported with a wiring hint', async () => {
     const module = new FakeEbyte('e22');
     module.isMute = true;
     const rig = rigOn(at({ ...E22, channel: 5 }), module);
@@ -179,14 +179,14 @@ describe('an E22', () => {
     );
   });
 
-  test('the last two bits of a power say the same in modules of 22 and of 30 dBm', () => {
+  test('uses the same two power bits in its 22 dBm and 30 dBm models', () => {
     const power = (powerDbm: number) =>
       e22Registers([0, 0, 0, 0, 3, 0, 0], { ...E22, powerDbm }, 9600)[4];
     expect([22, 17, 13, 10].map(power)).toEqual([0, 1, 2, 3]);
     expect([30, 27, 24, 21].map(power)).toEqual([0, 1, 2, 3]);
   });
 
-  test('what is not given stays, but for what the driver needs', () => {
+  test('keeps unspecified settings, except those that the driver requires', () => {
     const present = [1, 2, 3, 0b011_01_010, 0b11_1_000_01, 9, 0b1110_1011];
     const wanted = [1, 2, 3, 0b011_00_010, 0b00_1_000_01, 9, 0b0000_1011];
     expect(e22Registers(present, E22, 9600)).toEqual(wanted);
@@ -203,7 +203,7 @@ const E32: E32Settings = {
 };
 
 describe('an E32', () => {
-  test('gets its parameters, and they are read again', async () => {
+  test('gets its parameters, which are then read back', async () => {
     const module = new FakeEbyte('e32', 'dtr');
     const settings = { ...E32, channel: 6, address: 0xffff, airRate: 9600, powerDbm: 10 };
     const rig = rigOn(at(settings, 19_200), module);
@@ -220,7 +220,7 @@ describe('an E32', () => {
     expect([rig.links, module.writes]).toEqual([['up'], 0]);
   });
 
-  test('that does not take them is told with what it has', async () => {
+  test('that rejects its parameters is reported with its actual values', async () => {
     const module = new FakeEbyte('e32', 'dtr');
     module.isReadOnly = true;
     const rig = rigOn(at({ ...E32, channel: 5 }), module);
@@ -246,7 +246,7 @@ describe('a SiK radio', () => {
     return { module, ...rigOn(at(settings, 57_600), module, { time }) };
   }
 
-  test('gets what it has not, keeps it, and starts again', async () => {
+  test('gets the settings that differ, saves them and restarts', async () => {
     const { module, links, time } = sikOn({ ...SIK, network: 7, powerDbm: 20, airRate: 64_000 });
     await time.pass(6000);
     expect(links).toEqual(['up']);
@@ -255,7 +255,7 @@ describe('a SiK radio', () => {
     expect([module.restarts, module.isCommanded]).toEqual([1, false]);
   });
 
-  test('that is as it should be only leaves its commands', async () => {
+  test('that is already configured only leaves command mode', async () => {
     const { module, links, time } = sikOn({ ...SIK, network: 25 }, ({ parameters }) =>
       parameters.set(6, '0'),
     );
@@ -265,13 +265,13 @@ describe('a SiK radio', () => {
     expect([module.restarts, module.isCommanded]).toEqual([0, false]);
   });
 
-  test('without settings is up at once, and hears no plus signs', async () => {
+  test('without settings is up immediately, and is not sent +++', async () => {
     const { module, links, plug, time } = sikOn(SIK);
     await time.pass(10);
     expect([links, module.commands, plug.written]).toEqual([['up'], [], []]);
   });
 
-  test('that an earlier process left among its commands is brought back', async () => {
+  test('that an earlier process left in command mode is recovered', async () => {
     const { module, links, time } = sikOn({ ...SIK, network: 25 }, (radio) => {
       radio.isCommanded = true;
     });
@@ -279,7 +279,7 @@ describe('a SiK radio', () => {
     expect([links, module.isCommanded]).toEqual([['up'], false]);
   });
 
-  test('that refuses is told with the command and its answer', async () => {
+  test('that rejects a command is reported with the command and reply', async () => {
     const { links, time } = sikOn({ ...SIK, powerDbm: 30 });
     await time.pass(6000);
     expect(links[0]).toMatchInlineSnapshot(
@@ -287,7 +287,7 @@ describe('a SiK radio', () => {
     );
   });
 
-  test('at another speed is told as garbage or as silence', async () => {
+  test('with another baud rate is reported as sending garbage or not responding', async () => {
     const { links, time } = sikOn({ ...SIK, network: 1 }, (radio) => {
       radio.baud = 115_200;
     });

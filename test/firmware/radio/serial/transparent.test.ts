@@ -20,7 +20,7 @@ const PLAIN: TransparentConfig = {
 
 const numbered = (i: number) => Uint8Array.of(i, i, i, i);
 
-test('a frame is handed over when the one before it has left the air', async () => {
+test('a frame is written only after the air time of the previous frame', async () => {
   const { radio, plug, time } = rigOn(PLAIN, new FakePlain());
   await time.pass(1);
   for (let i = 1; i <= 3; i++) radio.send(numbered(i));
@@ -34,7 +34,7 @@ test('a frame is handed over when the one before it has left the air', async () 
   expect(plug.written).toHaveLength(3);
 });
 
-test('the radio takes frames of 254 bytes and no more', async () => {
+test('the radio accepts frames of at most 254 bytes', async () => {
   const { radio, plug, time, unsent } = rigOn(PLAIN, new FakePlain());
   await time.pass(1);
   expect(radio.mtuBytes).toBe(254);
@@ -47,7 +47,7 @@ test('the radio takes frames of 254 bytes and no more', async () => {
   expect(unsent).toEqual(['too-long']);
 });
 
-test('an empty frame is nothing', async () => {
+test('an empty frame is ignored', async () => {
   const { radio, plug, time, unsent } = rigOn(PLAIN, new FakePlain());
   await time.pass(1);
   radio.send(new Uint8Array(0));
@@ -55,7 +55,7 @@ test('an empty frame is nothing', async () => {
   expect([plug.written, unsent]).toEqual([[], []]);
 });
 
-test('what waits when the port breaks is not sent when it is back', async () => {
+test('frames that are queued when the port fails are not sent after reconnecting', async () => {
   const { radio, plug, time, links } = rigOn(PLAIN, new FakePlain());
   await time.pass(1);
   for (let i = 1; i <= 5; i++) radio.send(numbered(i));
@@ -75,7 +75,7 @@ test('what waits when the port breaks is not sent when it is back', async () => 
   expect(hex(plug.written[1]!)).toBe('00050a0a0a0a00');
 });
 
-test('half a frame of an earlier life does not reach into the next', async () => {
+test('a partial frame is not carried over to the next connection', async () => {
   const module = new FakePlain();
   const { plug, time, heard, drops } = rigOn(PLAIN, module);
   await time.pass(1);
@@ -89,7 +89,7 @@ test('half a frame of an earlier life does not reach into the next', async () =>
 });
 
 describe('reports', () => {
-  test('are asked for when the channel has room, and only while the link is up', async () => {
+  test('are requested when the channel has capacity, and only while the link is up', async () => {
     const { radio, plug, time } = rigOn(PLAIN, new FakePlain());
     const reports = [1, 2].map(numbered);
     let asked = 0;
@@ -110,7 +110,7 @@ describe('reports', () => {
     expect(asked).toBe(before);
   });
 
-  test('give way to coordination', async () => {
+  test('have lower priority than coordination frames', async () => {
     const { radio, plug, time } = rigOn(PLAIN, new FakePlain());
     await time.pass(1);
     radio.send(numbered(1));
@@ -120,7 +120,7 @@ describe('reports', () => {
     expect(plug.written.map((bytes) => bytes[2])).toEqual([1, 2, 9]);
   });
 
-  test('that are too long are lost', async () => {
+  test('that are too long are dropped', async () => {
     const { radio, plug, time, unsent } = rigOn(PLAIN, new FakePlain());
     await time.pass(1);
     radio.setReports(() => new Uint8Array(300));
@@ -141,7 +141,7 @@ describe('echoes', () => {
     expect(heard).toEqual(['01010101']);
   });
 
-  test('are the last frames sent, and nothing else', () => {
+  test('match only recently sent frames', () => {
     const frame = fc.uint8Array({ minLength: 1, maxLength: 20 });
     fc.assert(
       fc.property(fc.array(frame, { maxLength: 8 }), frame, (sent, heard) => {
@@ -152,7 +152,7 @@ describe('echoes', () => {
     );
   });
 
-  test('are not sought in what is longer than any frame', async () => {
+  test('are not searched for in data that is longer than any frame', async () => {
     const module = new FakePlain();
     const { radio, time, heard, drops } = rigOn(PLAIN, module);
     await time.pass(1);
@@ -200,7 +200,7 @@ describe('AUX', () => {
     expect(plug.written).toHaveLength(2);
   });
 
-  test('that is high at once does not let a frame go before the air time is over', async () => {
+  test('that is high immediately releases no frame before the air time is over', async () => {
     const { radio, plug, time } = rigOn(E22, new FakeEbyte('e22'));
     await time.pass(1);
     radio.send(numbered(1));
@@ -222,7 +222,7 @@ describe('AUX', () => {
     expect(plug.written).toHaveLength(2);
   });
 
-  test('on a port without it is told', async () => {
+  test('is reported as unreadable on a port without a CTS line', async () => {
     const { links, plug, time } = rigOn(E22, new FakeEbyte('e22'));
     plug.hasLines = false;
     await time.pass(10);
@@ -237,7 +237,7 @@ describe('AUX', () => {
 describe('bytes without frames', () => {
   const noise = () => Uint8Array.from({ length: 50 }, (_, i) => (i % 200) + 1);
 
-  test('are told once, and again after a frame', async () => {
+  test('are reported once, and again after a valid frame', async () => {
     const module = new FakePlain();
     const { time, notices, heard } = rigOn(PLAIN, module);
     await time.pass(1);
@@ -259,7 +259,7 @@ describe('bytes without frames', () => {
     expect(notices).toHaveLength(2);
   });
 
-  test('are no news in a short burst, nor as a trickle', async () => {
+  test('are not reported for a short burst or a slow trickle', async () => {
     const module = new FakePlain();
     const { time, notices } = rigOn(PLAIN, module);
     await time.pass(1);

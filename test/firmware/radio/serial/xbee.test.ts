@@ -29,7 +29,7 @@ function xbee(settings: Partial<XbeeSettings> = {}, { baud = 9600, apiMode = 2 }
 }
 
 describe('setting up', () => {
-  test('sets what the module has not, and writes nothing to flash', async () => {
+  test('changes only the settings that differ, and writes nothing to flash', async () => {
     const { module, links, time } = xbee({
       channel: 15,
       network: 0x1234,
@@ -42,7 +42,7 @@ describe('setting up', () => {
     expect(module.settings.get('ID')).toBe(0x1234);
   });
 
-  test('one that looks for a free channel in its own way does as the standard has it', async () => {
+  test('sets the channel access parameters RN and CA to the standard values', async () => {
     const { module, links, time } = xbee();
     // As an S2C comes.
     module.settings.set('RN', 0);
@@ -58,13 +58,13 @@ describe('setting up', () => {
     expect([links, module.changed, module.apiMode]).toEqual([['up'], ['AP'], 2]);
   });
 
-  test('a new module, that takes typed commands only, is put in mode 2', async () => {
+  test('a new module that accepts only AT commands is put in API mode 2', async () => {
     const { module, links, time } = xbee({ channel: 15 }, { apiMode: 0 });
     await time.pass(8000);
     expect([links, module.changed]).toEqual([['up'], ['AP', 'CH']]);
   });
 
-  test('a new module gets the speed of the port', async () => {
+  test('a new module is set to the baud rate of the port', async () => {
     const { module, links, time, radio, air } = xbee({}, { baud: 115_200 });
     await time.pass(8000);
     expect([links, module.changed, module.baud]).toEqual([['up'], ['BD'], 115_200]);
@@ -73,7 +73,7 @@ describe('setting up', () => {
     expect(air).toEqual(['05']);
   });
 
-  test('tells what the module does not take', async () => {
+  test('reports a setting that the module rejects', async () => {
     const { module, links, time } = xbee({ channel: 26 });
     module.refuses = 'CH';
     await time.pass(200);
@@ -84,7 +84,7 @@ describe('setting up', () => {
     `);
   });
 
-  test('tells a module that says nothing', async () => {
+  test('reports a module that does not respond', async () => {
     const { module, links, time } = xbee();
     module.hear = () => {};
     await time.pass(60_000);
@@ -95,7 +95,7 @@ describe('setting up', () => {
     `);
   });
 
-  test('tells a module that speaks in another way', async () => {
+  test('reports a module that sends unreadable data', async () => {
     const { module, links, time } = xbee();
     module.hear = () => module.toHost(Uint8Array.from({ length: 50 }, (_, i) => 0x7a + (i % 10)));
     await time.pass(20_000);
@@ -106,7 +106,7 @@ describe('setting up', () => {
     `);
   });
 
-  test('tells it of bytes with no start of a frame in them, too', async () => {
+  test('reports unreadable data even if it contains no start delimiter', async () => {
     const { module, links, time } = xbee();
     module.hear = () => module.toHost(Uint8Array.of(0x55, 0x81, 0xf0));
     await time.pass(20_000);
@@ -119,7 +119,7 @@ describe('setting up', () => {
 });
 
 describe('in operation', () => {
-  test('a frame is broadcast, as the example of the guide has it', async () => {
+  test('a frame is broadcast as in the example in the user guide', async () => {
     const { plug, radio, time } = xbee();
     await time.pass(1000);
     const before = plug.written.length;
@@ -145,7 +145,7 @@ describe('in operation', () => {
     expect(receiver.heard).toEqual([hex(frame)]);
   });
 
-  test('the radio takes a hundred bytes', async () => {
+  test('the radio has an MTU of 100 bytes', async () => {
     const { radio, time, unsent } = xbee();
     await time.pass(1000);
     expect(radio.mtuBytes).toBe(100);
@@ -171,7 +171,7 @@ describe('in operation', () => {
     expect(air).toEqual(['01', '02']);
   });
 
-  test('a frame that was not sent is told once while the reason stays', async () => {
+  test('a repeated send failure with the same reason is reported once', async () => {
     const { module, radio, notices, time } = xbee();
     await time.pass(1000);
     module.status = 2;
@@ -191,7 +191,7 @@ describe('in operation', () => {
     );
   });
 
-  test('a module that starts again is set up again', async () => {
+  test('a module that restarts is reconfigured', async () => {
     const { module, links, time } = xbee({ channel: 20 });
     await time.pass(1000);
     module.settings.set('CH', 12);
@@ -203,7 +203,7 @@ describe('in operation', () => {
     expect([links.at(-1), module.settings.get('CH')]).toEqual(['up', 20]);
   });
 
-  test('other modem status is no trouble', async () => {
+  test('any other modem status is ignored', async () => {
     const { module, links, time } = xbee();
     await time.pass(1000);
     for (const status of [0x02, 0x03, 0x06]) module.sendFrame([0x8a, status]);
@@ -211,7 +211,7 @@ describe('in operation', () => {
     expect(links).toEqual(['up']);
   });
 
-  test('a module that falls silent is noticed', async () => {
+  test('a module that stops responding is detected', async () => {
     const { module, radio, links, time } = xbee();
     await time.pass(1000);
     module.hear = () => {};
@@ -278,7 +278,7 @@ describe('API frames', () => {
       .map((values) => Uint8Array.from(values)),
   );
 
-  test('any data comes out as it went in, however the stream is cut', () => {
+  test('any data round-trips, however the stream is split', () => {
     fc.assert(
       fc.property(
         fc.array(data, { maxLength: 5 }),
@@ -294,7 +294,7 @@ describe('API frames', () => {
     );
   });
 
-  test('the start byte stands only at the start', () => {
+  test('the start delimiter appears only at the start', () => {
     fc.assert(
       fc.property(data, (one) => {
         expect(encodeXbee(one).lastIndexOf(0x7e)).toBe(0);
@@ -303,7 +303,7 @@ describe('API frames', () => {
     );
   });
 
-  test('noise and damage cost what they hit: the next frame is heard', () => {
+  test('noise and corruption lose only the affected frame, and the next one is parsed', () => {
     const good = encodeXbee(unhex('8100012802aabbcc'));
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), data, fc.nat(), (noise, other, at) => {
@@ -328,7 +328,7 @@ describe('API frames', () => {
     expect(read(unhex(bad + good)).noise).toBeGreaterThanOrEqual(3);
   });
 
-  test('noise without end takes no memory', () => {
+  test('endless noise uses bounded memory', () => {
     const reader = new XbeeReader();
     const frames: string[] = [];
     let noise = 0;

@@ -124,7 +124,7 @@ test('members that all move at once find each other by name', async () => {
   });
 });
 
-describe('an outsider', () => {
+describe('a non-member', () => {
   test('gets no answer to random, truncated, altered or oversized datagrams', async () => {
     await withRunning({}, async (swarm, network) => {
       const random = new RandomStream(SEED, 'datagrams');

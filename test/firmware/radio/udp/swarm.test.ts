@@ -126,7 +126,7 @@ test('copies over two routes to one member are no replays, but a repeat on one r
   });
 });
 
-describe('an outsider', () => {
+describe('a non-member', () => {
   test('gets at most the handshake for replays of a member that is off', async () => {
     await withRunning({}, async (swarm, network) => {
       swarm.crash('r1');

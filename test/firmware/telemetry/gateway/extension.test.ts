@@ -83,7 +83,7 @@ class Zone {
 }
 
 describe('a zone', () => {
-  it('states and events come to the gateway, and commands to the member', async () => {
+  it('states and events reach the gateway, and commands reach the member', async () => {
     const zone = new Zone();
     zone.add(P1);
     const r3 = zone.add(R3);
@@ -104,7 +104,7 @@ describe('a zone', () => {
     expect(zone.dropped).toEqual([]);
   });
 
-  it('a second gateway, by another file, shows nothing', () => {
+  it('a second gateway drops reports that are addressed to the first', () => {
     const zone = new Zone();
     zone.add(9, 9);
     zone.add(R3);
@@ -113,7 +113,7 @@ describe('a zone', () => {
     expect(new Set(zone.dropped)).toEqual(new Set(['report-for-another']));
   });
 
-  it('a command of somebody else than the gateway is not heeded, but counted', () => {
+  it('a command that is not from the gateway is ignored and counted', () => {
     const zone = new Zone();
     zone.add(R3);
     zone.say(1, { kind: 'command', to: R3, ticket: 1, verb: utf8('charge') });
@@ -123,7 +123,7 @@ describe('a zone', () => {
     expect(zone.dropped).toEqual(['command-unheeded']);
   });
 
-  it('a member that was closed tells nothing more, and a gateway takes leave', async () => {
+  it('a closed member stops reporting, and a closed gateway disconnects gracefully', async () => {
     const zone = new Zone();
     const p1 = zone.add(P1);
     const r3 = zone.add(R3);

@@ -56,7 +56,7 @@ class Stage {
 }
 
 describe('a state', () => {
-  it('is shown on the member’s topic as the member would have shown it, and who spoke for it', () => {
+  it('is published on the member’s topic in the usual format, and names the gateway', () => {
     const stage = new Stage();
     stage.state({ battery: 55 });
     stage.report('counts', [packCounts(COUNTS)]);
@@ -72,7 +72,7 @@ describe('a state', () => {
     expect(Object.keys(states[1]!)).toEqual([...Object.keys(own), 'frames', 'via']);
   });
 
-  it('of another pad goes to the pads, and each member has a connection of its own', () => {
+  it('of another pad is published under pads, with a separate connection per member', () => {
     const stage = new Stage();
     const pad = { power: true, contact: null };
     const { battery, place, held, ...common } = stateOf({ phase: 'leased' });
@@ -90,7 +90,7 @@ describe('a state', () => {
     expect(stage.links[1]!.states).toHaveLength(2);
   });
 
-  it('waits for counts no longer, and counts alone are none', () => {
+  it('includes earlier frame counts, which are not published without a state', () => {
     const stage = new Stage();
     stage.report('counts', [packCounts(COUNTS)]);
     expect(stage.links[0]!.states).toEqual([]);
@@ -98,7 +98,7 @@ describe('a state', () => {
     expect(stage.links[0]!.states).toMatchObject([{ frames: COUNTS }]);
   });
 
-  it('may come in pieces', () => {
+  it('can arrive in fragments', () => {
     const stage = new Stage();
     const bytes = codec.encode({
       what: 'state',
@@ -119,7 +119,7 @@ describe('a state', () => {
 });
 
 describe('events', () => {
-  it('are shown one by one, at the time of the gateway less their age', () => {
+  it('are published individually, with the gateway’s time minus their age', () => {
     const stage = new Stage();
     const enter = record('enter', { pad: 'p1', epoch: 5, fence: [5, 31], until: 2500 }, 7);
     const exit = record('exit', { pad: 'p1', epoch: 5, fence: [5, 31], reason: 'done' }, 8);
@@ -135,7 +135,7 @@ describe('events', () => {
     ]);
   });
 
-  it('that are records of a trace are not shown', () => {
+  it('that are trace records are not published', () => {
     const stage = new Stage();
     const sound = packEvent(record('exit'), 1);
     stage.report('events', [packEvent(record('tx'), 1), sound, packEvent(record('a b'), 1)]);
@@ -144,7 +144,7 @@ describe('events', () => {
   });
 });
 
-describe('what cannot be shown is counted, and opens no connection', () => {
+describe('input that cannot be published is counted, and opens no connection', () => {
   it.each<[string, (stage: Stage) => void, string[]]>([
     ['noise', (stage) => stage.bytes(Uint8Array.of(1, 2, 3)), ['report-malformed']],
     ['a state that is none', (stage) => stage.report('state', [{}]), ['report-malformed']],
@@ -206,7 +206,7 @@ describe('what cannot be shown is counted, and opens no connection', () => {
     expect(stage.links).toEqual([]);
   });
 
-  it('anything at all', () => {
+  it('arbitrary frames leave the gateway working', () => {
     const stage = new Stage();
     const serviceFrame: fc.Arbitrary<ServiceFrame> = fc.oneof(
       fc.record({
@@ -241,7 +241,7 @@ describe('what cannot be shown is counted, and opens no connection', () => {
 });
 
 describe('availability', () => {
-  it('is that of the connection: it ends with the silence of the member, and begins anew', async () => {
+  it('follows the connection, which closes when the member goes offline, and reopens', async () => {
     const stage = new Stage();
     stage.state();
     stage.schedule.run(TIMES.silenceMs - 1);
@@ -291,7 +291,7 @@ describe('a command', () => {
   });
 });
 
-it('a broker that is away is a warning once, not once for each member', () => {
+it('an unreachable broker causes one warning, not one per member', () => {
   const stage = new Stage();
   for (const from of [1, 2, 3]) stage.state({}, from);
   stage.log.length = 0;

@@ -31,7 +31,7 @@ class Stage {
 }
 
 describe('the connection', () => {
-  it('is there from the first report, for as long as the member is heard', () => {
+  it('opens at the first report, and stays open while the member is heard', () => {
     const stage = new Stage();
     for (let second = 0; second < 20; second += 1) {
       stage.run(999);
@@ -44,7 +44,7 @@ describe('the connection', () => {
     expect(stage.reported).toEqual(['silence']);
   });
 
-  it('comes back when the member does, without its old state', async () => {
+  it('reopens when the member returns, without its old state', async () => {
     const stage = new Stage();
     stage.spoken.state({ battery: 1 });
     stage.run(1000);
@@ -60,7 +60,7 @@ describe('the connection', () => {
     expect(stage.open).toEqual([false, false]);
   });
 
-  it('does not come back before the former one has said offline', async () => {
+  it('does not reopen until the previous connection has published offline', async () => {
     const stage = new Stage();
     stage.run(1000);
     stage.run(10);
@@ -77,7 +77,7 @@ describe('the connection', () => {
     expect(stage.links[1]!.events).toEqual([]);
   });
 
-  it('passes states and events on', () => {
+  it('forwards states and events', () => {
     const stage = new Stage();
     stage.spoken.state({ battery: 7 });
     stage.spoken.event({ seq: 1 });
@@ -88,7 +88,7 @@ describe('the connection', () => {
   });
 });
 
-describe('the end', () => {
+describe('closing the proxy', () => {
   it('closes the connection once, and nothing opens another', async () => {
     const stage = new Stage();
     const done = stage.spoken.close();
@@ -103,7 +103,7 @@ describe('the end', () => {
     expect(stage.reported).toEqual([]);
   });
 
-  it('waits for a connection that is taking leave', async () => {
+  it('waits for a connection that is still closing', async () => {
     const stage = new Stage();
     stage.run(1000);
     stage.spoken.heard();

@@ -40,7 +40,7 @@ class Stage {
 }
 
 describe('a command', () => {
-  it('is said at once, and its reply is the outcome', async () => {
+  it('is sent immediately, and resolves with its reply', async () => {
     const stage = new Stage();
     const ticket = stage.ask();
     expect(stage.said[0]!.command).toEqual({
@@ -61,13 +61,13 @@ describe('a command', () => {
     expect(stage.said[0]!.command.verb).toEqual(utf8('release p1'));
   });
 
-  it('that is refused fails with the words of the member', async () => {
+  it('that is refused fails with the member’s error message', async () => {
     const stage = new Stage();
     stage.answer(stage.ask(), { error: utf8('the battery is full') });
     expect(await stage.run(0)).toEqual([{ status: 'error', error: 'the battery is full' }]);
   });
 
-  it('is repeated with the same ticket, more and more rarely, and given up', async () => {
+  it('is retried with the same ticket and a growing backoff, and then times out', async () => {
     const stage = new Stage();
     const ticket = stage.ask();
     expect(await stage.run(7499)).toEqual([]);
@@ -86,7 +86,7 @@ describe('a command', () => {
     expect(stage.said).toHaveLength(4);
   });
 
-  it('is told from others by its ticket, whoever answers first', async () => {
+  it('is matched to its reply by ticket, in any reply order', async () => {
     const stage = new Stage();
     const [first, second] = [stage.ask(2), stage.ask(2, 'hold')];
     expect(first).not.toBe(second);
@@ -101,7 +101,7 @@ describe('a reply', () => {
     ['of another member', { from: 3 }],
     ['to another gateway', { to: 3 }],
     ['with another ticket', { ticket: 99 }],
-  ])('%s answers nothing', async (_, change) => {
+  ])('%s is ignored', async (_, change) => {
     const stage = new Stage();
     const ticket = stage.ask();
     expect(stage.answer(ticket, change)).toBe(false);
@@ -109,14 +109,14 @@ describe('a reply', () => {
     expect(stage.answer(ticket)).toBe(true);
   });
 
-  it('that is no text is a text all the same', async () => {
+  it('with invalid UTF-8 is decoded with replacement characters', async () => {
     const stage = new Stage();
     stage.answer(stage.ask(), { error: Uint8Array.of(0xff, 0x41) });
     expect(await stage.run(0)).toEqual([{ status: 'error', error: '\ufffdA' }]);
   });
 });
 
-it('too many at once are refused, without being said', async () => {
+it('commands beyond the pending limit are refused without being sent', async () => {
   const stage = new Stage();
   for (let count = 0; count < 64; count += 1) stage.ask(count % 8);
   stage.ask();
@@ -131,7 +131,7 @@ it('too many at once are refused, without being said', async () => {
   `);
 });
 
-it('when the gateway stops, whoever waits is told so, and nothing more is said', async () => {
+it('stopping the gateway fails all pending commands, and nothing more is sent', async () => {
   const stage = new Stage();
   stage.ask();
   stage.asked.close();

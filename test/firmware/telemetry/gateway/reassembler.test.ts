@@ -20,18 +20,18 @@ const whole = (parts: number, mark: number) =>
   new Uint8Array(10 * parts + (parts * (parts - 1)) / 2).fill(mark);
 
 describe('a report', () => {
-  it('of one piece is there at once', () => {
+  it('with one fragment is delivered immediately', () => {
     expect(new Reassembler().push(3, 1, pieces(7, 1)[0]!)).toEqual(whole(1, 7));
   });
 
-  it('of many pieces is there with the last of them, in any order', () => {
+  it('with several fragments is delivered once all have arrived, in any order', () => {
     const reassembler = new Reassembler();
     const [a, b, c] = pieces(7, 3);
     expect([c!, a!].map((piece) => reassembler.push(3, 1, piece))).toEqual(['more', 'more']);
     expect(reassembler.push(3, 1, b!)).toEqual(whole(3, 7));
   });
 
-  it('is there once, whatever is doubled', () => {
+  it('is delivered once despite duplicate fragments', () => {
     const reassembler = new Reassembler();
     const [a, b] = pieces(7, 2);
     expect([a!, a!].map((piece) => reassembler.push(3, 1, piece))).toEqual(['more', 'more']);
@@ -39,7 +39,7 @@ describe('a report', () => {
     expect([a!, b!].map((piece) => reassembler.push(3, 1, piece))).toEqual(['more', 'more']);
   });
 
-  it('is not mixed with another of the same number: of another member, or of another life', () => {
+  it('is not mixed with one of the same number from another member or incarnation', () => {
     const reassembler = new Reassembler();
     const [a, b] = pieces(0, 2, 1);
     const [otherA, otherB] = pieces(0, 2, 2);
@@ -53,7 +53,7 @@ describe('a report', () => {
     expect(reassembler.incomplete).toBe(1);
   });
 
-  it('with a lost piece gives way to later ones', () => {
+  it('with a lost fragment is evicted by later reports', () => {
     const reassembler = new Reassembler();
     for (let number = 0; number < 5; number += 1)
       expect(reassembler.push(3, 1, pieces(number, 2)[0]!)).toBe('more');
@@ -63,7 +63,7 @@ describe('a report', () => {
     expect(reassembler.push(3, 1, pieces(1, 2)[1]!)).toEqual(whole(2, 1));
   });
 
-  it('whose pieces do not fit each other is odd', () => {
+  it('rejects inconsistent fragments', () => {
     const reassembler = new Reassembler();
     reassembler.push(3, 1, pieces(0, 2)[0]!);
     expect(reassembler.push(3, 1, pieces(0, 3)[1]!)).toBe('odd');
@@ -71,7 +71,7 @@ describe('a report', () => {
     expect(reassembler.push(3, 1, { ...pieces(1, 1)[0]!, part: 4 })).toBe('odd');
   });
 
-  it('that grows too long is odd, and forgotten', () => {
+  it('that grows too long is rejected and discarded', () => {
     const reassembler = new Reassembler();
     const bytes = new Uint8Array(240);
     const long = pieces(0, 6).map((piece) => ({ ...piece, bytes }));
@@ -80,7 +80,7 @@ describe('a report', () => {
     expect(results).toEqual(['more', 'more', 'more', 'more', 'odd', 'more']);
   });
 
-  it('keeps its bytes when the frame that brought them is used again', () => {
+  it('keeps its bytes when the frame buffer is reused', () => {
     const reassembler = new Reassembler();
     const [a, b] = pieces(7, 2);
     reassembler.push(3, 1, a!);
@@ -89,7 +89,7 @@ describe('a report', () => {
   });
 });
 
-it('on a bad channel: what comes out was sent, whole, and once', () => {
+it('is delivered intact and at most once on an unreliable channel', () => {
   const report = fc.record({ sender: fc.nat(2), parts: fc.integer({ min: 1, max: 5 }) });
   const outcome = fc.record({
     lost: fc.integer({ min: 0, max: 9 }).map((random) => random === 0),

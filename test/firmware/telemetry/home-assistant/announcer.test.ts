@@ -23,7 +23,7 @@ function announcer(random = 0.5) {
   return { ...made, up, hear };
 }
 
-test('as soon as the link is up, each time', () => {
+test('announces each time the link comes up', () => {
   const { up } = announcer();
   up();
   expect(published).toEqual([`${discovery.topic} ${JSON.stringify(discovery.payload)}`]);
@@ -31,7 +31,7 @@ test('as soon as the link is up, each time', () => {
   expect(published).toHaveLength(2);
 });
 
-test('a while after Home Assistant has started, and not at once', () => {
+test('announces after a delay when Home Assistant starts', () => {
   const { up, hear } = announcer(0.5);
   up();
   hear('online');
@@ -41,7 +41,7 @@ test('a while after Home Assistant has started, and not at once', () => {
   expect(published).toHaveLength(2);
 });
 
-test('members wait differently, and none for longer than the bound', () => {
+test('the delay differs between members, and never exceeds its limit', () => {
   const [early, late] = [announcer(0), announcer(0.999)];
   for (const { up, hear } of [early, late]) {
     up();
@@ -53,7 +53,7 @@ test('members wait differently, and none for longer than the bound', () => {
   expect(published).toHaveLength(4);
 });
 
-test('once for many starts within the wait', () => {
+test('announces once if Home Assistant starts several times during the delay', () => {
   const { up, hear } = announcer();
   up();
   for (let count = 0; count < 1000; count += 1) hear('online');
@@ -73,7 +73,7 @@ test.each([
   ['bytes that are no text', '\u0000\uffff\u0000', false, 'homeassistant/status'],
   ['a megabyte', 'online'.repeat(200_000), false, 'homeassistant/status'],
   ['another topic', 'online', false, 'homeassistant/status/x'],
-])('%s is no reason', (_, text, retained, topic) => {
+])('%s triggers no announcement', (_, text, retained, topic) => {
   const { up, hear } = announcer();
   up();
   hear(text, retained, topic);
@@ -81,7 +81,7 @@ test.each([
   expect(published).toHaveLength(1);
 });
 
-test('nothing after the end', () => {
+test('announces nothing after closing', () => {
   const { up, hear, close } = announcer();
   up();
   hear('online');

@@ -8,7 +8,7 @@ import { DISCOVERY_TOPIC, discoverySchema } from './schema.ts';
 const robot = announced('robots', 'r1');
 const pad = announced('pads', 'p1');
 
-describe('what is announced', () => {
+describe('the discovery message', () => {
   test.each([
     ['a robot', robot],
     ['a pad', pad],
@@ -18,7 +18,7 @@ describe('what is announced', () => {
     expect(discoverySchema.safeParse(JSON.parse(JSON.stringify(payload))).error).toBeUndefined();
   });
 
-  test('members of any name', () => {
+  test('is valid for any member name', () => {
     const name = fc.stringMatching(/^[A-Za-z0-9_-]{1,32}$/);
     const cases = fc.record({ kind: fc.constantFrom(...KINDS), id: name, swarm: name, via: name });
     fc.assert(
@@ -31,7 +31,7 @@ describe('what is announced', () => {
     );
   });
 
-  test('a device, and where it comes from', () => {
+  test('describes the device and its origin', () => {
     expect(announced('robots', 'r2', { via: 'p1' }).payload).toMatchObject({
       device: {
         identifiers: ['roost_orchard_r2'],
@@ -53,7 +53,7 @@ describe('what is announced', () => {
       expect(expire_after, String(unique_id)).toBe(platform === 'button' ? undefined : 105);
   });
 
-  test('an entity in full', () => {
+  test('has all the expected fields of an entity', () => {
     expect(robot.payload.components.battery).toEqual({
       platform: 'sensor',
       unique_id: 'roost_orchard_r1_battery',
@@ -82,7 +82,7 @@ describe('what is announced', () => {
     });
   });
 
-  test('keys, which stand in databases and may not change', () => {
+  test('keeps its entity keys, which are stored in databases', () => {
     expect(Object.keys(robot.payload.components).join(' ')).toBe(
       'battery charging phase queue_place held parked charge release hold park resume problem alarm alarm_code leader epoch',
     );
@@ -91,7 +91,7 @@ describe('what is announced', () => {
     );
   });
 
-  test('nothing is shared by two members, or by members of two swarms', () => {
+  test('shares no topic or ID between members or swarms', () => {
     const all = ['orchard', 'mill'].flatMap((swarm) =>
       ['a1', 'a2'].flatMap((id) => [announced('robots', id, { swarm })]),
     );
@@ -104,7 +104,7 @@ describe('what is announced', () => {
 });
 
 /** The schema would be worth nothing if it took anything. */
-describe('what Home Assistant does not take', () => {
+describe('the schema rejects what Home Assistant would reject', () => {
   type Changed = Record<string, unknown>;
   const broken = (
     change: (payload: Record<string, Changed>, parts: Record<string, Changed>) => void,
@@ -115,7 +115,7 @@ describe('what Home Assistant does not take', () => {
     return error?.issues.map(({ path }) => path.join('.')).join();
   };
 
-  test('the payload as it is would do', () => {
+  test('the unmodified payload is accepted', () => {
     expect(broken(() => {})).toBeUndefined();
   });
 
@@ -240,7 +240,7 @@ describe('what Home Assistant does not take', () => {
     'homeassistant/device/a b/config',
     'homeassistant/device/ä/config',
     'homeassistant/device/config',
-  ])('the topic %s', (topic) => {
+  ])('the topic %s is rejected', (topic) => {
     expect(topic).not.toMatch(DISCOVERY_TOPIC);
   });
 });

@@ -19,18 +19,18 @@ const recorded: readonly Recorded[] = JSON.parse(
   readFileSync(join(import.meta.dirname, RECORD), 'utf8'),
 ).renderings;
 
-test('the record is of these templates and states; else: node states.ts | python3 render.py > rendered.json', () => {
+test('the recorded renderings are up to date (to update: node states.ts | python3 render.py > rendered.json)', () => {
   expect(recorded.map(({ rendered: _, ...rest }) => rest)).toEqual(renderings());
 });
 
 describe.each(CASES)('$name', ({ name, kind, shown }) => {
   const { rendered } = recorded.find((one) => one.name === name)!;
 
-  test('is shown so', () => {
+  test('renders the expected values', () => {
     expect(rendered).toEqual(shown);
   });
 
-  test('as the platforms can read it', () => {
+  test('renders values that are valid for each entity platform', () => {
     const { components } = announced(kind, kind === 'robots' ? 'r1' : 'p1').payload;
     for (const [key, text] of Object.entries(rendered)) {
       const { platform, options, state_class } = components[key]!;

@@ -27,7 +27,7 @@ function book() {
   };
 }
 
-test('startCharging ends when charge flows, however long the queue', () => {
+test('startCharging finishes when charging starts, however long the queue is', () => {
   const { made, failures, facts, through } = book();
   made.begin(start, 'charge');
   made.answered('s', ok, facts('working'));
@@ -56,14 +56,14 @@ test('startCharging ends when charge flows, however long the queue', () => {
   expect(failures).toEqual([]);
 });
 
-test('startCharging is over at once for a robot that charges', () => {
+test('startCharging finishes immediately if the robot is already charging', () => {
   const { made, facts } = book();
   made.begin(start, 'charge');
   made.answered('s', ok, facts('charging'));
   expect(made.states[0]?.status).toBe('FINISHED');
 });
 
-test('startCharging fails when the robot refuses, gives up, holds or breaks', () => {
+test('startCharging fails if the robot refuses, gives up, goes on hold or has a fault', () => {
   const refused = book();
   refused.made.begin(start, 'charge');
   refused.made.answered('s', { status: 'error', error: 'the battery is full' }, null);
@@ -104,7 +104,7 @@ test('startCharging fails when the robot refuses, gives up, holds or breaks', ()
   `);
 });
 
-test('a robot that was told to hold before is sent all the same', () => {
+test('startCharging keeps running for a robot that was already on hold', () => {
   const { made, facts } = book();
   made.follow(facts('working', { held: true }));
   made.begin(start, 'charge');
@@ -113,7 +113,7 @@ test('a robot that was told to hold before is sent all the same', () => {
   expect(made.states[0]?.status).toBe('RUNNING');
 });
 
-test('stopCharging ends when no charge flows any more', () => {
+test('stopCharging finishes when charging has stopped', () => {
   const { made, facts, through } = book();
   made.begin(stop, 'release');
   made.answered('e', ok, facts('charging'));
@@ -136,7 +136,7 @@ test.each(['approaching', 'charging'])(
   },
 );
 
-test('stopCharging calls off a startCharging that is under way', () => {
+test('stopCharging cancels a startCharging in progress', () => {
   const { made, failures, facts } = book();
   made.begin(start, 'charge');
   made.answered('s', ok, facts('approaching'));
@@ -166,7 +166,7 @@ test.each(['waiting', 'charging'])(
   },
 );
 
-test('stopCharging of a robot at work has nothing to do; of one in a queue it fails', () => {
+test('stopCharging is a no-op for a working robot, and fails for a queued one', () => {
   const error = { status: 'error', error: 'the robot is not on a pad' } as const;
   const atWork = book();
   atWork.made.begin(stop, 'release');
@@ -178,13 +178,13 @@ test('stopCharging of a robot at work has nothing to do; of one in a queue it fa
   expect(waiting.failures).toEqual(['e: the robot is not on a pad']);
 });
 
-test('before the robot has taken a command, its state says nothing about it', () => {
+test('the robot’s state does not affect an action until it has accepted the command', () => {
   const { made, through } = book();
   made.begin(start, 'charge');
   expect(through('requesting', 'working')).toEqual(['RUNNING', 'RUNNING']);
 });
 
-test('is bounded: 16 under way, 32 in all, and what had to go is told until it is cleared', () => {
+test('keeps at most 16 running and 32 total actions, and reports evictions until cleared', () => {
   const { made } = book();
   const begun = Array.from({ length: 17 }, (_, i) =>
     made.begin({ ...start, actionId: `b${i}` }, 'charge'),

@@ -69,7 +69,7 @@ describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
   const dialect = dialectOf(version);
   const parse = (payload: Uint8Array) => parseInstantActions(payload, dialect, 'orchard.r1');
 
-  test('takes what the official schema takes, and nothing else', () => {
+  test('accepts exactly what the official schema accepts', () => {
     const verdicts = { taken: 0, refused: 0 };
     fc.assert(
       fc.property(someMessage, (message) => {
@@ -88,7 +88,7 @@ describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
     expect(verdicts.refused).toBeGreaterThan(200);
   });
 
-  test('throws at nothing, and takes no bytes that are no message', () => {
+  test('never throws, and rejects bytes that are not a message', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (payload) => {
         expect(parse(payload)).toHaveProperty('error');
@@ -100,18 +100,18 @@ describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
   });
 });
 
-describe('refuses', () => {
+describe('validation', () => {
   const refusal = (changes: object, version: '2.1' | '3.0' = '3.0') => {
     const message = { ...header, actions: [action], ...changes };
     const parsed = parseInstantActions(bytes(message), dialectOf(version), 'orchard.r1');
     return 'error' in parsed ? parsed.error : null;
   };
 
-  test('nothing that is as it should be', () => {
+  test('accepts a valid message', () => {
     expect(refusal({})).toBeNull();
   });
 
-  test('what is addressed to another', () => {
+  test('rejects a message for another robot', () => {
     expect(refusal({ serialNumber: 'orchard.r2' })).toMatchInlineSnapshot(
       `"serialNumber must be 'orchard.r1'"`,
     );
@@ -120,13 +120,13 @@ describe('refuses', () => {
     );
   });
 
-  test('an action that blocks others, in 3.0', () => {
+  test('rejects a blocking action in 3.0', () => {
     const actions = [action, { ...action, blockingType: 'HARD' }];
     expect(refusal({ actions })).toMatchInlineSnapshot(`"actions[1].blockingType must be NONE"`);
     expect(refusal({ actions }, '2.1')).toBeNull();
   });
 
-  test('too much', () => {
+  test('rejects a message that exceeds the limits', () => {
     const actions = Array.from({ length: MAX_ACTIONS + 1 }, () => action);
     expect(refusal({ actions })).toMatchInlineSnapshot(
       `"actions has 17 entries, but the limit is 16"`,

@@ -8,7 +8,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('the first is told at once, the others as a number', () => {
+test('the first refusal is logged immediately, and later ones as a count', () => {
   const reported: string[] = [];
   const refusals = new RefusalLog((message) => reported.push(message), 1000);
   for (let i = 0; i < 1000; i++) refusals.note(`nonsense ${i}`);

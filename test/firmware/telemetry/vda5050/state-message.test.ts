@@ -27,7 +27,7 @@ function messageOf(version: VdaVersion, state: object, more: Partial<StateInput>
 }
 
 describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
-  test('a robot in any phase, with what it could have to say, satisfies the official schema', () => {
+  test('the message satisfies the official schema for a robot in any phase', () => {
     for (const phase of PHASES) {
       const message = messageOf(version, robotState({ phase }));
       expect(problemsOf(version, 'state', message)).toEqual([]);
@@ -40,7 +40,7 @@ describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
     );
   });
 
-  test('nonsense in a state satisfies it too, since it may come over the radio', () => {
+  test('the message satisfies the schema even for an invalid state from the radio', () => {
     fc.assert(
       fc.property(oddState, (state) => {
         expect(problemsOf(version, 'state', messageOf(version, state))).toEqual([]);
@@ -49,7 +49,7 @@ describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
     );
   });
 
-  test('instant actions and errors satisfy it, however long', () => {
+  test('instant actions and errors of any length satisfy the schema', () => {
     const long = 'x\u0000\ud800'.repeat(1000);
     const errors = new MessageErrors(dialectOf(version));
     const book = new InstantActionTracker((_, reason) => errors.add('chargingFailed', reason, {}));
@@ -73,7 +73,7 @@ describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
     expect(JSON.stringify(message).length).toBeLessThan(20_000);
   });
 
-  test('the schema would tell', () => {
+  test('the schema rejects incomplete or invalid messages', () => {
     const good = messageOf(version, robotState({ fault: 'stuck' }));
     expect(problemsOf(version, 'state', good)).toEqual([]);
     for (const key of Object.keys(good).filter((key) => key !== 'information')) {
@@ -94,7 +94,7 @@ describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
     }
   });
 
-  test('driving unless it is known to stand', () => {
+  test('driving is true unless the robot is known to be stationary', () => {
     const driving = (state: object) => messageOf(version, robotState(state)).driving;
     expect(driving({ phase: 'working', place: 'away' })).toBe(true);
     expect(driving({ phase: 'approaching', place: 'approaching' })).toBe(true);
@@ -107,19 +107,19 @@ describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
 
 const power = (state: object) => messageOf('3.0', robotState(state)).powerSupply;
 
-test('the battery in whole percent, in the words of the version', () => {
+test('the battery level is in whole percent, with the field names of the version', () => {
   expect(power({ battery: 53.7 })).toEqual({ stateOfCharge: 54, charging: false });
   const old = messageOf('2.1', robotState({ battery: 53.7, charging: true }));
   expect(old.batteryState).toEqual({ batteryCharge: 54, charging: true });
 });
 
-test('charging as it is measured; on the pad where nothing measures it', () => {
+test('charging follows the measurement, or being on the pad if there is no sensor', () => {
   expect(power({ phase: 'charging', charging: null }).charging).toBe(true);
   expect(power({ phase: 'charging', charging: false }).charging).toBe(false);
   expect(power({ phase: 'waiting', charging: null }).charging).toBe(false);
 });
 
-test('an unknown battery is empty, with an error that says so', () => {
+test('an unknown battery level is reported as empty, with an error', () => {
   const message = messageOf('3.0', robotState({ battery: null }));
   expect(message.powerSupply.stateOfCharge).toBe(0);
   expect(message.errors).toMatchObject([{ errorType: 'BATTERY_UNKNOWN', errorLevel: 'URGENT' }]);
@@ -166,7 +166,7 @@ test('faults are fatal, alarms are urgent, and 2.1 has no such level', () => {
   expect(messageOf('3.0', robotState()).errors).toEqual([]);
 });
 
-test('a robot that joins is starting up, and an outsider is told', () => {
+test('a joining robot is in STARTUP in 3.0, and a non-voting member reports an error', () => {
   const joining = robotState({ standing: 'joining' });
   expect(messageOf('3.0', joining).operatingMode).toBe('STARTUP');
   expect(messageOf('2.1', joining).operatingMode).toBe('AUTOMATIC');
@@ -175,7 +175,7 @@ test('a robot that joins is starting up, and an outsider is told', () => {
   expect(errors).toMatchObject([{ errorType: 'ROBOT_OUTSIDER' }]);
 });
 
-test('information: why it waits, without a countdown that would cost a message a second', () => {
+test('information includes the wait reason, but no countdown that changes every second', () => {
   const waiting = { pad: 'p1', reason: 'pad-starting', position: 2, secondsLeft: 9 };
   const message = messageOf('3.0', { ...robotState({ phase: 'waiting' }), waiting });
   expect(problemsOf('3.0', 'state', message)).toEqual([]);
@@ -192,7 +192,7 @@ test('information: why it waits, without a countdown that would cost a message a
     expect(robotFacts('r1', { waiting: odd }).waiting).toBeNull();
 });
 
-test('information: phase, pad, place in the queue, leader', () => {
+test('information includes the phase, pad, queue position and leader', () => {
   const queued = { pad: 'p2', holder: 'r3', queue: ['r2', 'r1', 'r4'] };
   const waiting = robotState({ phase: 'waiting', pads: [queued], held: true, via: 'p1' });
   expect(messageOf('3.0', waiting).information).toMatchInlineSnapshot(`
@@ -259,7 +259,7 @@ test('information: phase, pad, place in the queue, leader', () => {
   });
 });
 
-test('messages are numbered, and timed in UTC with milliseconds', () => {
+test('messages are numbered, and have UTC timestamps with milliseconds', () => {
   const times = [0, 1_795_233_681_306.079];
   const next = headerSource({ version: '3.0.0', serialNumber: 's', wallMs: () => times.shift()! });
   expect([next(), next()]).toMatchObject([

@@ -10,7 +10,7 @@ import {
 
 const name = fc.stringMatching(/^[A-Za-z0-9_-]{1,32}$/);
 
-test('are those that the standard suggests', () => {
+test('topics follow the layout that the standard suggests', () => {
   expect(vdaTopics('2.1', 'orchard', 'r1')).toEqual({
     connection: 'uagv/v2/roost/orchard.r1/connection',
     state: 'uagv/v2/roost/orchard.r1/state',
@@ -43,7 +43,7 @@ test('a serial number has allowed characters, and belongs to one robot', () => {
   expect(serialNumber('a_b', 'c')).not.toBe(serialNumber('a', 'b_c'));
 });
 
-test('whose a topic is can be read from it', () => {
+test('the owner of a topic can be parsed from it', () => {
   fc.assert(
     fc.property(fc.constantFrom(...VDA_VERSIONS), name, name, (version, swarm, id) => {
       for (const topic of Object.values(vdaTopics(version, swarm, id))) {

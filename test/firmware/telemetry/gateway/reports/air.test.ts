@@ -107,7 +107,7 @@ describe.each(['hc12', 'sik', 'lora-sf7', 'xbee'] as const)('on %s', (name) => {
   const profile = RADIO_PROFILES[name];
   const times = reportTimes(profile, MEMBERS);
 
-  it('however much there is to tell, all reports together take a tenth of the channel', () => {
+  it('all reports together use a tenth of the channel, regardless of the backlog', () => {
     const swarm = new Swarm(profile, 7, 200);
     const spanMs = 40 * times.reportEveryMs;
     swarm.schedule.run(spanMs);
@@ -115,7 +115,7 @@ describe.each(['hc12', 'sik', 'lora-sf7', 'xbee'] as const)('on %s', (name) => {
     expect(swarm.airMs / spanMs).toBeGreaterThan(0.05);
   });
 
-  it('the gateway has a new state of each, and important events, in spite of losses', () => {
+  it('the gateway gets fresh states and important events despite frame loss', () => {
     const swarm = new Swarm(profile, 7, times.reportEveryMs);
     const spanMs = 60 * times.reportEveryMs;
     swarm.schedule.run(spanMs);

@@ -69,7 +69,7 @@ describe('a command', () => {
     expect(stage.obeyed).toHaveLength(1);
   });
 
-  it('with another ticket is another one', () => {
+  it('with a different ticket counts as a new command', () => {
     const stage = new Stage();
     stage.hear(1);
     stage.hear(2);
@@ -78,7 +78,7 @@ describe('a command', () => {
     expect(stage.said()).toEqual(['1 ok', '2 ok', '1 ok']);
   });
 
-  it('with the ticket of the gateway’s former life is another one, and the former answer is kept back', () => {
+  it('that reuses a ticket after a gateway restart is new, and the old reply is dropped', () => {
     const stage = new Stage();
     stage.waits = true;
     stage.hear(1);
@@ -91,7 +91,7 @@ describe('a command', () => {
     expect(stage.hear(9, 'charge', {}, GATEWAY, 1)).toBe(false);
   });
 
-  it('that is not known is answered, also when it is no text', () => {
+  it('that is unknown is answered, even if it is not valid text', () => {
     const stage = new Stage();
     stage.hear(1, 'dance');
     stage.hear(2, '', { verb: Uint8Array.of(0xff, 0xfe) });
@@ -109,7 +109,7 @@ describe('a command', () => {
     expect(stage.obeyed).toEqual(['release p1']);
   });
 
-  it('for somebody else, or from somebody else, is neither obeyed nor answered', () => {
+  it('with the wrong recipient or sender is neither executed nor answered', () => {
     const stage = new Stage();
     expect(stage.hear(1, 'charge', { to: 3 })).toBe(false);
     expect(stage.hear(1, 'charge', {}, 1)).toBe(false);
@@ -117,7 +117,7 @@ describe('a command', () => {
   });
 });
 
-it('an old ticket that was forgotten is not obeyed again', () => {
+it('an old ticket that was evicted is not executed again', () => {
   const stage = new Stage();
   for (let ticket = 1; ticket <= 40; ticket += 1) stage.hear(ticket);
   stage.said();
@@ -127,7 +127,7 @@ it('an old ticket that was forgotten is not obeyed again', () => {
   expect(stage.said()).toHaveLength(32);
 });
 
-it('a long answer is cut, between characters', () => {
+it('a long reply is truncated at a character boundary', () => {
   const stage = new Stage();
   stage.error = 'x'.repeat(63) + 'é'.repeat(40);
   stage.hear(1);

@@ -13,7 +13,7 @@ function filled(...events: string[]): EventQueue {
 
 const names = (queue: EventQueue) => queue.all.map(({ record: { event } }) => event);
 
-it('the important first, and of these the older first', () => {
+it('events are ordered by priority, then oldest first', () => {
   const queue = filled('body', 'request', 'enter', 'token', 'admit', 'alarm');
   expect(names(queue)).toEqual(['enter', 'alarm', 'request', 'admit', 'body', 'token']);
   expect(queue.isUrgent).toBe(true);
@@ -22,20 +22,20 @@ it('the important first, and of these the older first', () => {
   expect(queue.first?.record.event).toBe('request');
 });
 
-it('why a robot waits goes last, because the state says it too', () => {
+it('a wait reason has the lowest priority, because the state includes it', () => {
   expect(names(filled('waiting', 'body', 'request'))).toEqual(['request', 'body', 'waiting']);
 });
 
-it('nothing is urgent when there is nothing', () => {
+it('an empty queue has no urgent event', () => {
   const queue = new EventQueue();
   expect([queue.isUrgent, queue.first, queue.take(3)]).toEqual([false, undefined, []]);
 });
 
-it('an event whose name is a property of every object is a usual one', () => {
+it('an event named after an Object.prototype property has normal priority', () => {
   expect(names(filled('renew', 'constructor', 'exit'))).toEqual(['exit', 'constructor', 'renew']);
 });
 
-it('is never longer than 32, and gives up the oldest of the least important', () => {
+it('the queue holds at most 32 events, and drops the oldest of the lowest priority', () => {
   const queue = filled(...Array.from({ length: 31 }, () => 'enter'), 'renew');
   expect(queue.unsent).toBe(0);
   queue.push({ record: record('request', {}, 100), sinceMs: 100 });
@@ -49,14 +49,14 @@ it('is never longer than 32, and gives up the oldest of the least important', ()
   expect(queue.unsent).toBe(2);
 });
 
-it('keeps the newest of those that are alike', () => {
+it('a full queue keeps the newest events of equal priority', () => {
   const queue = filled(...Array.from({ length: 40 }, () => 'renew'));
   expect(queue.all[0]?.record.seq).toBe(8);
   expect(queue.all.at(-1)?.record.seq).toBe(39);
   expect(queue.unsent).toBe(8);
 });
 
-it('whatever comes: as much as comes goes out, is given up, or waits, in order', () => {
+it('for any input, each event is sent, dropped or still queued, in order', () => {
   const event = fc.constantFrom('alarm', 'enter', 'exit', 'request', 'admit', 'renew', 'body');
   const act = fc.oneof(event, fc.nat(4));
   fc.assert(

@@ -29,7 +29,7 @@ function started(): SourceStage {
 }
 
 describe('the state', () => {
-  it('is told as soon as there is a link, and not before', () => {
+  it('is sent as soon as the link is up, and not before', () => {
     const stage = new SourceStage();
     stage.source.changed();
     stage.source.note(record('boot', { reason: 'restart' }));
@@ -40,7 +40,7 @@ describe('the state', () => {
     expect(said(stage)).toEqual(['boot', 'state working']);
   });
 
-  it('is the newest when the radio has room for it, however often it changed', () => {
+  it('is sent in its latest version when the radio has capacity', () => {
     const stage = started();
     for (const phase of ['requesting', 'waiting', 'approaching']) {
       stage.state = stateOf({ phase });
@@ -80,7 +80,7 @@ describe('the state', () => {
       expect(text).toContain(word);
   });
 
-  it('is not told more often than the air allows', () => {
+  it('is not sent more often than the air time budget allows', () => {
     const stage = started();
     for (let change = 0; change < 1000; change += 1) {
       stage.state = stateOf({ battery: change % 100 });
@@ -90,7 +90,7 @@ describe('the state', () => {
     expect(said(stage).length).toBeLessThanOrEqual(10);
   });
 
-  it('is not told again when it is the same, but from time to time', () => {
+  it('is resent only periodically while it is unchanged', () => {
     const stage = started();
     stage.source.changed();
     stage.run(TIMES.reportEveryMs + 10);
@@ -101,7 +101,7 @@ describe('the state', () => {
     expect(said(stage).filter((one) => one === 'state working')).toHaveLength(3);
   });
 
-  it('that is too long to be told is left out, and everything else goes on', () => {
+  it('is skipped if it is too long, and other reports continue', () => {
     const stage = new SourceStage();
     stage.state = stateOf({ notes: Array.from({ length: 40 }, () => 'x'.repeat(100)) });
     stage.source.setLink(true);
@@ -115,14 +115,14 @@ describe('the state', () => {
   });
 });
 
-describe('counts of frames', () => {
-  it('come now and then', () => {
+describe('frame counts', () => {
+  it('are sent periodically', () => {
     const stage = started();
     stage.run(3 * TIMES.countsEveryMs + 1000);
     expect(said(stage).filter((one) => one === 'counts')).toHaveLength(3);
   });
 
-  it('have the events in them that were given up', () => {
+  it('include the number of dropped events', () => {
     const stage = new SourceStage();
     for (let seq = 0; seq < 40; seq += 1) stage.source.note(record('renew', {}, seq));
     stage.source.setLink(true);
@@ -150,7 +150,7 @@ describe('events', () => {
     expect(said(stage)).toEqual(['enter', 'state charging', 'admit']);
   });
 
-  it('that fit one piece go together', () => {
+  it('that fit into one fragment are sent together', () => {
     const stage = started();
     for (let seq = 1; seq <= 4; seq += 1)
       stage.source.note(record('suspect', { member: 'r1' }, seq));
@@ -161,7 +161,7 @@ describe('events', () => {
     expect(Math.max(...pieces)).toBeLessThanOrEqual(40);
   });
 
-  it('that are long go alone, in several pieces', () => {
+  it('that are long are sent separately, in several fragments', () => {
     const stage = started();
     const reason = 'something stands on the pad without a lease';
     stage.source.note(record('alarm', { reason }));
@@ -175,7 +175,7 @@ describe('events', () => {
     expect(said(stage)).toEqual(['alarm', 'suspect']);
   });
 
-  it('have the age that they have when they leave', () => {
+  it('carry their age at the time of sending', () => {
     const stage = started();
     stage.source.setLink(false);
     stage.source.note(record('exit', { reason: 'done' }));
@@ -187,8 +187,8 @@ describe('events', () => {
   });
 });
 
-describe('a report that was begun', () => {
-  it('is finished before another is, whatever happens meanwhile', () => {
+describe('a partly sent report', () => {
+  it('is always completed before the next one starts', () => {
     const stage = started();
     stage.run(TIMES.reportEveryMs);
     stage.state = stateOf({ phase: 'fault', fault: 'the left motor draws more than ten amperes' });
@@ -204,7 +204,7 @@ describe('a report that was begun', () => {
     expect(said(stage)).toEqual(['state fault', 'alarm']);
   });
 
-  it('is forgotten when the link breaks', () => {
+  it('is discarded when the link fails', () => {
     const stage = started();
     stage.run(TIMES.reportEveryMs);
     stage.state = stateOf({ phase: 'fault', fault: 'the left motor draws more than ten amperes' });
@@ -232,7 +232,7 @@ describe('a report that was begun', () => {
   });
 });
 
-it('the radio is never woken from within what the member does, and not for nothing', () => {
+it('the radio is never woken synchronously or unnecessarily', () => {
   const stage = started();
   const { wakes } = stage;
   stage.source.note(record('enter'));
@@ -246,7 +246,7 @@ it('the radio is never woken from within what the member does, and not for nothi
   expect(stage.wakes - before).toBeLessThanOrEqual(1);
 });
 
-it('whatever happens: pieces are in order, small, and make whole reports', () => {
+it('for any input, fragments are ordered, small, and form complete reports', () => {
   const act = fc.oneof(
     fc.nat(20_000).map((ms) => (stage: SourceStage) => stage.run(ms)),
     fc.nat(100).map((battery) => (stage: SourceStage) => {

@@ -11,7 +11,7 @@ const SHARED = Object.entries(RADIO_PROFILES).filter(
 
 describe.each(SHARED)('on %s', (_, profile) => {
   it.each([2, 6, 11, 76])(
-    '%i members tell all that they must with a tenth of the channel',
+    'the required reports of %i members fit into a tenth of the channel',
     (members) => {
       const times = reportTimes(profile, members);
       const pieceMs = frameAirMs(profile, REPORT_FRAME_BYTES);
@@ -23,7 +23,7 @@ describe.each(SHARED)('on %s', (_, profile) => {
     },
   );
 
-  it('more members report more rarely, and a relay makes all of it rarer', () => {
+  it('report intervals grow with more members, and with a repeater', () => {
     const [few, many, relayed] = [
       reportTimes(profile, 6),
       reportTimes(profile, 60),
@@ -35,7 +35,7 @@ describe.each(SHARED)('on %s', (_, profile) => {
     expect(relayed.commandEveryMs).toBeGreaterThanOrEqual(few.commandEveryMs);
   });
 
-  it('a member is gone only after it has missed several states', () => {
+  it('a member counts as offline only after several missed states', () => {
     for (const members of [2, 6, 76]) {
       const { silenceMs, stateEveryMs, reportEveryMs, countsEveryMs } = reportTimes(
         profile,
@@ -49,7 +49,7 @@ describe.each(SHARED)('on %s', (_, profile) => {
   });
 });
 
-it('in seconds', () => {
+it('report intervals in seconds match the table for each profile and swarm size', () => {
   const rows = SHARED.flatMap(([name, profile]) =>
     [6, 11, 51].map((members) => {
       const times = reportTimes(profile, members);
