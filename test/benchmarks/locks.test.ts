@@ -17,29 +17,29 @@ function trace(...lines: readonly string[]): Line[] {
   });
 }
 
-describe('two inside at once', () => {
+describe('mutual exclusion violations', () => {
   test('are found, in whatever order the traces are read', () => {
     const lines = trace('1 r1 enter', '4 r1 exit', '3 r2 enter', '5 r2 exit');
     expect(overlaps(lines)).toEqual(['r2 acquired the lock at 3.000 while r1 held it']);
   });
 
-  test('are not there when one leaves before the next comes', () => {
+  test('are not reported if one holder leaves before the next enters', () => {
     expect(overlaps(trace('1 r1 enter', '2 r1 exit', '3 r2 enter', '4 r2 exit'))).toEqual([]);
   });
 
-  test('are not there when the first was killed', () => {
+  test('are not reported if the first holder was killed', () => {
     const lines = trace('1 r1 enter', '9 r2 enter');
     expect(overlaps(lines)).toHaveLength(1);
     expect(overlaps([...lines, ...trace('2 r1 killed')])).toEqual([]);
   });
 });
 
-test('a wait lasts from asking to being in', () => {
+test('a wait lasts from the request until the lock is acquired', () => {
   const lines = trace('0 r1 ask', '1 r2 ask', '2 r1 enter', '3 r1 exit', '4 r1 ask', '8 r2 enter');
   expect(waits(lines)).toEqual([2, 7]);
 });
 
-test('bytes are those sent and received on all connections that ss shows', () => {
+test('the byte count sums both directions of all connections that ss lists', () => {
   const shown = [
     '0 0 127.0.0.1:1883 127.0.0.1:40000',
     '\t cubic rto:200 bytes_sent:1200 bytes_acked:1200 bytes_received:34 segs_out:9 lastsnd:5',
@@ -64,7 +64,7 @@ test('other systems are compared with the first', () => {
   ]);
 });
 
-test('the page has the table of promises that the benchmark prints', () => {
+test('the page has the table of guarantees that the benchmark prints', () => {
   const page = readFileSync(join(import.meta.dirname, '../../docs/algorithms/locks.md'), 'utf8');
   expect(page).toContain(markdown(GUARANTEES));
 });

@@ -57,14 +57,14 @@ describe('defaults', () => {
   });
 });
 
-test('the pins of each model', () => {
+test('the manual lists the pins of each model', () => {
   expect(page).toContain(
     `| \`uno\` | ${MODELS.uno.range} | A0 to A5 | ${pinsFor('uno', 'pwm').join(', ')} |`,
   );
   expect(page).toContain(`| \`pi\` | ${MODELS.pi.range} | None | None |`);
 });
 
-test('the example is a board', () => {
+test("the manual's example is a valid board file", () => {
   const [, , example = ''] = page.split('```yaml\n');
   const text = example.split('```')[0]!;
   expect(parseBoard(text, 'example', 'robot').board.model).toBe('uno');

@@ -74,7 +74,7 @@ async function exposed(): Promise<Map<string, Set<string>>> {
   return series;
 }
 
-test('asks for nothing that the monitor does not tell', async () => {
+test('the dashboard queries only metrics that the monitor exports', async () => {
   const series = await exposed();
   const missing: string[] = [];
   for (const expression of expressions) {
@@ -90,7 +90,7 @@ test('asks for nothing that the monitor does not tell', async () => {
   expect(expressions.join()).toContain('roost_wait_seconds_bucket');
 });
 
-test('names series by labels that they have', async () => {
+test("the dashboard's legends use only labels that the series have", async () => {
   const series = await exposed();
   const missing = targets.flatMap(({ expr, legendFormat }) => {
     const grouped = [...expr.matchAll(/by \(([^)]*)\)/g)].flatMap(([, list]) => list!.split(/, */));
@@ -105,7 +105,7 @@ test('names series by labels that they have', async () => {
   expect(missing).toEqual([]);
 });
 
-test('shows one swarm, whatever else the same Prometheus knows', () => {
+test('the dashboard shows one swarm, even if Prometheus has data from others', () => {
   const open = targets.filter(({ expr }) => {
     const asked = [...expr.matchAll(/\broost_\w+(\{[^}]*\})?/g)];
     return !asked.every(([, selector]) => selector?.includes('swarm="$swarm"'));
@@ -114,7 +114,7 @@ test('shows one swarm, whatever else the same Prometheus knows', () => {
   expect(variables.map(({ name }) => name)).toEqual(['swarm', 'zone']);
 });
 
-test('panels say what they show, and none lies on another', () => {
+test("the dashboard's panels are described, and do not overlap", () => {
   const cells = new Map<string, string>();
   for (const { title, description, gridPos } of dashboard.panels) {
     expect([title, description.length > 10]).toEqual([title, true]);

@@ -39,7 +39,7 @@ test('the timer of a Raspberry Pi outlasts the pulses and ends within 2.5 s, whi
   expect(Math.max(...extremes)).toBeLessThan(2.5);
 });
 
-test('the example of a calibrated divider', () => {
+test("the manual's example of a calibrated divider is correct", () => {
   const [, ratio, measuredVolts, readVolts, result] =
     /: ([\d.]+) x ([\d.]+) V \/ ([\d.]+) V = ([\d.]+)\./.exec(calibration)!.map(Number);
   expect(
@@ -47,7 +47,7 @@ test('the example of a calibrated divider', () => {
   ).toMatchObject({ ok: true, ratio: result });
 });
 
-test('what a step of the converter and a change of USB are, in percent of charge', () => {
+test("the manual's charge errors for one ADC step and a USB voltage change are correct", () => {
   const { battery } = board('robot-uno');
   const perPercent = (voltsOfPercent(40, battery) - voltsOfPercent(30, battery)) / 10;
   const stepVolts = (5 / 1023) * battery.volts.divider.ratio;

@@ -24,7 +24,7 @@ function rows(): { packages: string[]; loaded: boolean }[] {
   }));
 }
 
-describe('the list of known holes', () => {
+describe('the list of known vulnerabilities', () => {
   test('names every package with its version, and no other', () => {
     const installed = [
       ...new Set([...tree].map(([location, entry]) => identityOf(location, entry))),
@@ -33,7 +33,7 @@ describe('the list of known holes', () => {
     expect(listed.toSorted()).toEqual(installed.toSorted());
   });
 
-  test('says rightly what a board loads', () => {
+  test('correctly states which packages a board loads', () => {
     const script = `
       require('johnny-five'); require('firmata-io');
       const name = /.*node_modules\\/((?:@[^/]+\\/)?[^/]+)/;
@@ -47,7 +47,7 @@ describe('the list of known holes', () => {
     expect([...new Set(loaded)].toSorted()).toEqual([...new Set(marked)].toSorted());
   });
 
-  test('is right that of stk500 only what says a command is loaded', () => {
+  test('correctly states that only the command-sending part of stk500 is loaded', () => {
     const sources = globSync(
       '{src,firmware,hardware,tools,sim,tour,emulators,bin,monitor}/**/*.ts',
       {
@@ -72,13 +72,13 @@ describe('the list of known holes', () => {
     expect(asked.map(([, name]) => name)).toEqual(['./receiveData', './statics', './statics']);
   });
 
-  test('is right that async has no mapValues, and that debounce has the slow pattern', () => {
+  test('correctly states that async lacks mapValues, and debounce has the slow regex', () => {
     expect(read('node_modules/async/lib/async.js')).not.toContain('mapValues');
     expect(read('node_modules/lodash.debounce/index.js')).toContain('/^\\s+|\\s+$/g');
   });
 });
 
-describe('the packages that johnny-five drags in', () => {
+describe('the transitive dependencies of johnny-five', () => {
   test('only the binding of serialport has an install script', () => {
     const scripted = [...tree]
       .filter(([, entry]) => entry.hasInstallScript)
@@ -94,7 +94,7 @@ describe('the packages that johnny-five drags in', () => {
     expect(loose).toEqual([]);
   });
 
-  test('what stands in for another is what the page says', () => {
+  test('the overrides match the documentation', () => {
     const standIns = [...tree]
       .filter(([, entry]) => entry.name !== undefined)
       .map(
@@ -114,7 +114,7 @@ describe('the packages that johnny-five drags in', () => {
   });
 });
 
-describe('the walk through the lock file', () => {
+describe('the lock file traversal', () => {
   const small: LockFile = {
     'node_modules/a': {
       version: '1.0.0',
@@ -130,11 +130,11 @@ describe('the walk through the lock file', () => {
   const names = (roots: string[]) =>
     [...treeOf(small, roots)].map(([location, entry]) => identityOf(location, entry));
 
-  test('takes what stands nearest, follows circles once, and leaves the rest out', () => {
+  test('resolves the nearest package, follows cycles once, and omits unused packages', () => {
     expect(names(['a'])).toEqual(['a@1.0.0', 'b@2.0.0', '@d/e@3.0.0', 'f@1.0.0', 'b@1.0.0']);
   });
 
-  test('says what is not there', () => {
+  test('reports a missing package', () => {
     expect(() => names(['h'])).toThrow('h, wanted by the project, is not there');
   });
 });

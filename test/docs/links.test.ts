@@ -15,18 +15,18 @@ const pages = [
   ...globSync('docs/**/*.md', { cwd: root }),
 ];
 
-test.each(pages)('links of %s', (page) => {
+test.each(pages)('all links in %s resolve', (page) => {
   expect(brokenLinks(join(root, page))).toEqual([]);
 });
 
-test.each(pages)('files that %s names', (page) => {
+test.each(pages)('all files that %s names exist', (page) => {
   const path =
     /`((?:src|firmware|hardware|tools|sim|tour|emulators|monitor|viewer|bin|test|scripts|bench|docs)\/[\w./-]+)`/g;
   const named = [...prose(join(root, page)).matchAll(path)].map(([, file]) => file!);
   expect(named.filter((file) => file !== 'bin/roost' && !existsSync(join(root, file)))).toEqual([]);
 });
 
-test('the index of the book lists every page', () => {
+test("the manual's index lists every page", () => {
   const index = readFileSync(join(root, 'docs/README.md'), 'utf8');
   const unlisted = pages
     .filter((page) => page.startsWith('docs/') && page !== 'docs/README.md')
@@ -37,7 +37,7 @@ test('the index of the book lists every page', () => {
 /** A cited page with an optional heading, such as docs/run/keys.md, "Rotate the key". */
 const NAMED = /(docs\/[\w/-]+\.md)(?:, (?:"([^"]+)"|([^"():;,.]+)\)))?/g;
 
-test('pages and headings that the sources name', () => {
+test('all pages and headings that the sources refer to exist', () => {
   const files = execFileSync('git', ['ls-files', ':!*.md'], { cwd: root, encoding: 'utf8' });
   const named = files
     .trim()

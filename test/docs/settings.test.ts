@@ -22,7 +22,7 @@ function keysOf(schema: unknown): string[] {
   return [...Object.keys(properties), ...Object.values(schema).flatMap(keysOf)];
 }
 
-test('every setting is told', () => {
+test('every setting is documented', () => {
   const text = pages.map((page) => readFileSync(join(docs, `${page}.md`), 'utf8')).join('\n');
   const labels = new Set(text.match(/[\w-]+/g));
   const keys = new Set(keysOf(JSON.parse(schemaJson())));

@@ -17,8 +17,8 @@ const spanOf = (min: number) =>
     )
     .map(([fromMs, forMs]) => ({ fromMs, toMs: fromMs + forMs }));
 
-describe('the window of time', () => {
-  test('stays at the run, and is never empty', () => {
+describe('the time window', () => {
+  test('is clamped to the run, and is never empty', () => {
     fc.assert(
       fc.property(spanOf(0), spanOf(1), (wanted, run) => {
         const { fromMs, toMs } = clampSpan(wanted, run);
@@ -30,7 +30,7 @@ describe('the window of time', () => {
     );
   });
 
-  test('is left alone when it fits, and zooms around its anchor and back again', () => {
+  test('is unchanged if it fits, and zooms reversibly around its anchor', () => {
     const start = { fromMs: 100, toMs: 300 };
     expect(clampSpan(start, { fromMs: 0, toMs: 1000 })).toEqual(start);
     const near = zoomSpan(start, 0.5, 150);
@@ -38,7 +38,7 @@ describe('the window of time', () => {
     expect(zoomSpan(near, 2, 150)).toEqual(start);
   });
 
-  test('moves only to what it does not show', () => {
+  test('moves only to reveal a time that is outside it', () => {
     const start = { fromMs: 100, toMs: 300 };
     expect(revealTime(start, 200)).toBe(start);
     expect(revealTime(start, 900)).toEqual({ fromMs: 800, toMs: 1000 });
@@ -47,7 +47,7 @@ describe('the window of time', () => {
 
 describe('the axis', () => {
   test.each([null, 0, 5.5 * HOUR_MS])(
-    'has round times, neither too many nor too few: %s',
+    'has a suitable number of ticks at round times: %s',
     (offset) => {
       fc.assert(
         fc.property(spanOf(0.2), (span) => {
@@ -69,15 +69,15 @@ describe('the axis', () => {
     expect(labels.slice(0, 3)).toEqual(first);
   });
 
-  test('stands at round local times', () => {
+  test('places its ticks at round local times', () => {
     const view = { fromMs: NOON_MS - 24 * HOUR_MS, toMs: NOON_MS };
     const labels = ticksOf(view, 320, 96, 5.5 * HOUR_MS).map(({ label }) => label);
     expect(labels).toEqual(['21 Nov', '12:00']);
   });
 });
 
-describe('times in words', () => {
-  test('are local, or seconds as finely as needed', () => {
+describe('formatted times', () => {
+  test('are local times, or seconds with the necessary precision', () => {
     expect(timeText(NOON_MS + 9250, HOUR_MS)).toBe('13:00:09.250');
     expect(dayAndTime(NOON_MS, 'minute', 13 * HOUR_MS)).toBe('22 Nov 01:00');
     expect([1, 0.1, 1000].map((step) => timeText(12_345.678, null, step))).toEqual([
@@ -103,7 +103,7 @@ describe('times in words', () => {
   });
 });
 
-test('bars in a row never cover each other while there are rows', () => {
+test('bars never overlap while a free row is available', () => {
   const span = fc
     .tuple(fc.integer({ min: 0, max: 1000 }), fc.integer({ min: 0, max: 200 }))
     .map(([fromMs, forMs]) => ({ fromMs, toMs: fromMs + forMs }));
@@ -121,7 +121,7 @@ test('bars in a row never cover each other while there are rows', () => {
   );
 });
 
-test('robots next to each other by number have hues that lie apart, and none is red', () => {
+test('robots with consecutive numbers get distinct hues, and none is red', () => {
   for (let n = 1; n < 60; n += 1) {
     const [one, next] = [hueOf(numberIn(`r${n}`)), hueOf(numberIn(`r${n + 1}`))];
     expect(Math.abs(one - next)).toBeGreaterThan(60);

@@ -21,11 +21,11 @@ import { type Event, execution, MEMBERS, pastsOf } from '../sim/run/execution.ts
 
 const broken = new ModelIndex(buildModel(brokenInput()).model);
 
-describe('the data', () => {
+describe('the trace index', () => {
   const dataOf = (beats: number) =>
     new ModelIndex(buildModel(brokenInput({ records: rhythm(beats), failure: null })).model);
 
-  test('finds all frames that are on their way in a window', () => {
+  test('finds all frames that are in flight during a window', () => {
     const data = dataOf(900);
     const { frames, arrivals } = data.model;
     fc.assert(
@@ -47,14 +47,14 @@ describe('the data', () => {
     );
   });
 
-  test('knows each arrival by its frame, once', () => {
+  test('lists each arrival exactly once, under its frame', () => {
     const data = dataOf(40);
     const { frames, arrivals } = data.model;
     const all = frames.name.flatMap((_, frame) => [...data.arrivalsOf(frame)]);
     expect(all.toSorted((a, b) => a - b)).toEqual(arrivals.frame.map((_, index) => index));
   });
 
-  test('finds a line again by its moment, or the nearest', () => {
+  test('finds the line at a given time, or the nearest one', () => {
     for (let line = 0; line < broken.atMs.length; line += 1)
       expect(broken.lineOf(broken.momentOf(line))).toBe(line);
     expect(broken.atMs[broken.lineOf({ atMs: 3110, nth: 0 })]).toBe(3100.25);
@@ -63,7 +63,7 @@ describe('the data', () => {
     expect(empty.lineOf({ atMs: 5, nth: 0 })).toBe(-1);
   });
 
-  test('tells the lines of a trace as sentences', () => {
+  test('renders the lines of a trace as sentences', () => {
     const sentenceAt = (atMs: number) => sentenceOf(broken, broken.lineAt(atMs));
     expect(sentenceAt(1001)).toMatchInlineSnapshot(
       `"sends ENTER p1, fencing token (1,2), attempt 1 → received by r2 p1; lost: collision (r3)"`,
@@ -80,13 +80,13 @@ describe('the data', () => {
   });
 });
 
-describe('what is shown', () => {
+describe('the filter', () => {
   const linesWith = (choice: Partial<typeof DEFAULT_FILTER>) =>
     [...new FilteredModel(broken, { ...DEFAULT_FILTER, ...choice }).lines].map((line) =>
       lineText(broken, line),
     );
 
-  test('goes by boxes and by a text', () => {
+  test('selects lines by checkboxes and search text', () => {
     const all = linesWith({});
     expect(all.length).toBeGreaterThan(20);
     const arrival = lineText(broken, broken.lineAt(1001.25));
@@ -102,7 +102,7 @@ describe('what is shown', () => {
     expect(linesWith({ hidden: new Set(names) }).every((text) => !/ r\d /.test(text))).toBe(true);
   });
 
-  test('of 2,000 members those have a line of whom there is the most to tell', () => {
+  test('shows only the most active of 2,000 members', () => {
     const robots = Array.from({ length: 2000 }, (_, index) => `r${index + 1}`);
     const trace = new TraceWriter();
     for (const robot of robots) trace.at(1, robot, 'request', { pad: 'p1' });
@@ -129,7 +129,7 @@ describe('buttons and keys', () => {
     acts.reduce((now, act) => applyAction({ ...scene, look: now }, act), look);
   const lineAfter = (look: ViewState) => selectedLine({ data: broken, look });
 
-  test('lead to what broke the promise with one press, and closer with the next', () => {
+  test('jump to the violation on the first press, and zoom in on the second', () => {
     const there = after(first, 'wrong');
     expect(sentenceOf(broken, lineAfter(there))).toMatchInlineSnapshot(
       `"guarantee S1 is violated: r2 may be on the pad beside r1"`,
@@ -141,7 +141,7 @@ describe('buttons and keys', () => {
     expect(after(closer, 'whole').view).toEqual({ fromMs: model.fromMs, toMs: model.toMs });
   });
 
-  test('go from line to line, and what is selected keeps its place as they zoom', () => {
+  test('step between lines, and keep the selection in place while zooming', () => {
     const there = after(first, 'wrong');
     expect(lineAfter(after(there, 'previous'))).toBeLessThan(lineAfter(there));
     expect(lineAfter(after(there, 'previous', 'next'))).toBe(lineAfter(there));
@@ -152,7 +152,7 @@ describe('buttons and keys', () => {
     expect(share(after(there, 'in'))).toBeCloseTo(share(there));
   });
 
-  test('move by shares of the window', () => {
+  test('pan by fractions of the window', () => {
     const near = after(first, 'in', 'in');
     expect(after(near, 'later', 'earlier').view.fromMs).toBeCloseTo(near.view.fromMs);
     expect(after(near, 'start').view.fromMs).toBe(model.fromMs);
@@ -181,7 +181,7 @@ function recordsOf(events: readonly Event[]) {
   return trace.records();
 }
 
-test('lines are before, after or concurrent as the frames that were heard have it', () => {
+test('lines are ordered as before, after or concurrent according to received frames', () => {
   fc.assert(
     fc.property(execution, (events) => {
       const records = recordsOf(events);

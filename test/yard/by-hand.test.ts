@@ -41,7 +41,7 @@ test('the robot boots, and charges under a lease without undocking', () => {
 });
 
 test.each(['release', 'hold', 'a fault', 'a restart', 'a freeze', 'the robot is taken off'])(
-  'the power ends for good with %s',
+  'the power stays off after %s',
   (what) => {
     const yard = withFlatRobot();
     const { swarm, run, pad, body } = yard;
@@ -66,7 +66,7 @@ test.each(['release', 'hold', 'a fault', 'a restart', 'a freeze', 'the robot is 
 );
 
 test.each(['is empty', 'is on hold', 'has a fault', 'is in use'])(
-  'a pad that %s wakes nobody',
+  'a pad that %s wakes no robot',
   (what) => {
     const isOccupied = what === 'is on hold' || what === 'has a fault';
     const yard = isOccupied ? withFlatRobot() : open({ seed: 17, robots: 3 });

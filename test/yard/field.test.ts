@@ -7,7 +7,7 @@ test.each([
   { seed: 7, robots: 5, order: ['r1', 'r5', 'r1'] },
   { seed: 8, robots: 3, order: ['r3', 'r2', 'r3'], radio: 'hc12' },
   { seed: 9, robots: 8, order: ['r8', 'r1', 'r4'], radio: 'wifi', pads: 2 },
-] as const)('robots come home one after the other: %j', ({ order, ...options }) => {
+] as const)('robots that come into range one at a time charge: %j', ({ order, ...options }) => {
   const yard = open(options);
   const pads = yard.swarm.hosts.filter(({ isRobot }) => !isRobot);
   for (const robot of order.map(yard.host)) {

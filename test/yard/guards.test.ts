@@ -4,7 +4,7 @@ import { RandomStream } from '../../sim/world/random-stream.ts';
 import { bodyOf, connect, expectToCharge, MINUTE_MS, open, watchPads } from './yard.ts';
 
 test.each([{ seed: 17, robots: 5 }] as const)(
-  'a minority of $robots gets no bare contacts',
+  'a minority of $robots robots cannot dock at a pad without a controller',
   (yard) => {
     const stage = open({ ...yard, guard: 'robots' });
     const seen = watchPads(stage);
@@ -29,7 +29,7 @@ test.each([{ seed: 18, robots: 3 }] as const)(
 );
 
 test.each([{ seed: 19, robots: 3 }] as const)(
-  'one of $robots dies on the pad: power ends, and the next comes only when it is carried off',
+  'if one of $robots dies on the pad, power stops, and the next docks only after its removal',
   (yard) => {
     const stage = open(yard);
     const { swarm, run, host } = stage;
@@ -51,7 +51,7 @@ test.each([
   { seed: 22, robots: 4, sensorless: true },
   { seed: 23, robots: 5, pads: 2, programs: true },
 ] as const)(
-  'links of $robots robots come and go, members restart: no promise of safety breaks (seed $seed)',
+  'safety holds for $robots robots while links flap and members restart (seed $seed)',
   (yard) => {
     const stage = open(yard);
     const { swarm, run } = stage;

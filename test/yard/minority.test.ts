@@ -81,7 +81,7 @@ test.each([
   { seed: 4, robots: 9, on: ['r9'], radio: 'sik' },
   { seed: 5, robots: 4, on: ['r2'], radio: 'hc12', sensorless: true },
 ] as const)(
-  'after a power cut few start, and the others disturb nobody later: %j',
+  'a minority charges after a power cut, undisturbed by robots that start later: %j',
   ({ on, ...options }) => {
     const yard = open(options);
     const { swarm, run, host } = yard;

@@ -37,7 +37,7 @@ test.each([
   expect(yard.host(who).role!.describe().standing).toBe('outsider');
 });
 
-test('it is noticed by peers that have restarted since', () => {
+test('a restored card is detected by peers that have restarted since', () => {
   const yard = open({ seed: 22, robots: 3 });
   restoreAfter(yard, 'r1', 1, () => {
     for (const name of ['r2', 'r3', 'p1']) restart(yard, yard.host(name), 0);
@@ -48,7 +48,7 @@ test('it is noticed by peers that have restarted since', () => {
   expect(alarmsOf(yard, 'r1')).toHaveLength(1);
 });
 
-test('ordinary restarts are not taken for a backup', () => {
+test('ordinary restarts are not mistaken for a restored backup', () => {
   const yard = open({ seed: 23, robots: 3, radio: 'wifi' });
   for (let round = 0; round < 40; round += 1) {
     restart(yard, yard.swarm.hosts[round % 4]!, 10);

@@ -171,7 +171,7 @@ test.each([
   },
 );
 
-test('a robot that waits for a corridor says so', () => {
+test('a robot reports that it is waiting for a corridor', () => {
   const yard = open({ seed: 9, robots: 3, corridors: 1, programs: true });
   yard.host('w1').crash('fault', false);
   lineUp(yard, ['r1']);

@@ -32,7 +32,7 @@ beforeEach(() => {
   disk.isFull = false;
 });
 
-test('the monitor starts without one, says so, and begins one as soon as there is room', () => {
+test('on a full disk, the monitor warns, and creates its history once there is space', () => {
   disk.isFull = true;
   const it = stage(path);
   expect(it.warnings).toEqual([expect.stringContaining('database or disk is full')]);
@@ -50,7 +50,7 @@ test('the monitor starts without one, says so, and begins one as soon as there i
   expect(readdirSync(join(path, '..'))).toContain('history');
 });
 
-test('a file that is damaged meanwhile does not keep it closed for good', () => {
+test('a history that is damaged while the disk is full reopens once there is space', () => {
   const it = stage(path);
   const damaged = Object.assign(new Error('database disk image is malformed'), { errcode: 11 });
   const { history } = it as unknown as { history: { fail(error: unknown, nowMs: number): void } };

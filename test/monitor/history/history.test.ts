@@ -28,7 +28,7 @@ function refusal(path: string): string {
 }
 
 describe('stays', () => {
-  it('go from enter to exit, and carry the fence', () => {
+  it('last from enter to exit, and include the fence', () => {
     const { history } = stage(newPath());
     const at = START_MS;
     history.event(event(at, 'r1', 'enter', { pad: 'p1', fence: [2, 3], until: 3000 }), 'east');
@@ -40,7 +40,7 @@ describe('stays', () => {
     expect(history.queries.timeline(ALL, 'west').stays).toEqual([]);
   });
 
-  it('last while the lease does, and end with it when no exit comes', () => {
+  it('end when the lease expires if no exit arrives', () => {
     const it = stage(newPath());
     const { history } = it;
     const at = START_MS;
@@ -70,7 +70,7 @@ describe('stays', () => {
     expect(history.queries.timeline(ALL, null).stays).toMatchObject([{ untilMs }]);
   });
 
-  it('are known from a renewal on when the monitor came later than the robot', () => {
+  it('are recorded from the first renewal if the monitor missed their start', () => {
     const { history } = stage(newPath());
     history.event(event(START_MS, 'r1', 'renew', { pad: 'p1', until: 3000 }), null);
     history.event(event(START_MS + 9, 'r1', 'exit', { pad: 'p1' }), null);
@@ -80,7 +80,7 @@ describe('stays', () => {
 });
 
 describe('marks, alarms and commands', () => {
-  it('marks the leader once, elections and mints', () => {
+  it('records elections and mints, and each leader once', () => {
     const { history } = stage(newPath());
     history.event(event(START_MS, 'r1', 'election'), 'east');
     history.event(event(START_MS + 1, 'r2', 'leader', { leader: 'r2', epoch: 4 }), 'east');
@@ -111,7 +111,7 @@ describe('marks, alarms and commands', () => {
     `);
   });
 
-  it('gives an alarm its end, also that of a monitor that died', () => {
+  it('records the end of an alarm, even after the monitor has crashed', () => {
     const path = newPath();
     const first = stage(path);
     first.history.updateAlarms([anAlarm('a', START_MS), anAlarm('b', START_MS)], START_MS);
@@ -143,7 +143,7 @@ describe('marks, alarms and commands', () => {
     ]);
   });
 
-  it('keeps who asked for what and why, and what came of it', () => {
+  it('records the sender, reason and outcome of each command', () => {
     const { history } = stage(newPath());
     const asked = { verb: 'release', member: 'p1', reason: 'r1 is stuck on it' } as const;
     const number = history.command({
@@ -163,7 +163,7 @@ describe('marks, alarms and commands', () => {
 });
 
 describe('events, frames and traces', () => {
-  it('shows all around a moment, and nothing else', () => {
+  it('returns only the records around a given time', () => {
     const { history } = stage(newPath());
     for (const offset of [0, 1000, 2000]) {
       history.event(event(START_MS + offset, 'r1', 'request', { n: offset }), 'east');
@@ -180,7 +180,7 @@ describe('events, frames and traces', () => {
     expect(around.truncated).toBe(false);
   });
 
-  it('gives back what members wrote, to the letter, in as many pieces as it takes', () => {
+  it("returns the members' records verbatim, in as many chunks as needed", () => {
     const { history } = stage(newPath());
     const events = Array.from({ length: 1203 }, (_, n) =>
       event(START_MS + n, 'r1', 'body', { phase: '<b>"ü\u2028', n }),
@@ -193,7 +193,7 @@ describe('events, frames and traces', () => {
     expect(lines.map((line) => JSON.parse(line))).toEqual(events.map(({ what }) => what));
   });
 
-  it('goes on counting events after a restart', () => {
+  it('continues numbering events after a restart', () => {
     const path = newPath();
     const first = stage(path);
     expect(first.history.event(event(START_MS, 'r1', 'boot'), null).id).toBe(1);
@@ -203,7 +203,7 @@ describe('events, frames and traces', () => {
 });
 
 describe('series', () => {
-  it('thins batteries to 2,000 points at most, in columns of one length', () => {
+  it('downsamples battery levels to at most 2,000 points, in equal-length columns', () => {
     const { history } = stage(newPath());
     for (let at = 0; at < 5000; at += 1) {
       for (const robot of ['r1', 'r2'])
@@ -224,7 +224,7 @@ describe('series', () => {
     expect([...answer.atMs]).toEqual([...answer.atMs].sort((a, b) => a - b));
   });
 
-  it('takes a battery each 30 s, and each 10 s while it changes', () => {
+  it('samples a battery every 30 s, and every 10 s while it changes', () => {
     const { history } = stage(newPath());
     for (let second = 0; second <= 60; second += 1) {
       history.battery('still', 50, START_MS + second * 1000);
@@ -244,7 +244,7 @@ describe('series', () => {
     expect(count('still')).toBe(2); // buckets of 43 s over a day
   });
 
-  it('has waits and shares of the radio', () => {
+  it('include wait times and shares of radio traffic', () => {
     const { history } = stage(newPath());
     const figures = (p50: number | null, share: Record<string, number>) => ({
       ...{ entries: 1, entriesInAll: 1, framesPerSecond: 2, framesPerEntry: 11 },
@@ -279,7 +279,7 @@ describe('bounds', () => {
     history.flush();
   };
 
-  it('forgets what is older than it should keep', () => {
+  it('deletes rows that are older than the retention period', () => {
     const it = stage(newPath(), { keepMs: 10_000 });
     fill(it.history, 0, 3000);
     it.nowMs = START_MS + 12_000;
@@ -290,7 +290,7 @@ describe('bounds', () => {
     expect(it.history.status().sinceMs).toBe(START_MS + 2000);
   });
 
-  it('stays below its size, forgets the oldest, and gives the room back, in steps of milliseconds', () => {
+  it('stays below its size limit by deleting the oldest rows and freeing space in short steps', () => {
     const path = newPath();
     const it = stage(path, { maxBytes: 12 * 1024 * 1024 });
     fill(it.history, 0, 25_000);
@@ -332,7 +332,7 @@ describe('bounds', () => {
     ]);
   });
 
-  it('goes on without a file that may grow no more, says so once, and comes back', () => {
+  it('continues if the file cannot grow, warns once, and recovers', () => {
     const it = stage(newPath(), { maxBytes: 1024 * 1024 });
     // Nothing trims here: SQLite refuses at its last bound, as it does on a full disk.
     fill(it.history, 0, 25_000);
@@ -355,7 +355,7 @@ describe('bounds', () => {
     expect(it.history.status().trouble).toBe(null);
   });
 
-  it('has room for a bounded number of rows between two batches', () => {
+  it('buffers a bounded number of rows between two batches', () => {
     const { history } = stage(newPath());
     for (let n = 0; n < 20_500; n += 1) history.event(event(START_MS, 'r1', 'boot'), null);
     history.flush();
@@ -364,7 +364,7 @@ describe('bounds', () => {
 });
 
 describe('a batch', () => {
-  it('is written as a whole or not at all, and waits then', () => {
+  it('is written atomically, and stays queued if the write fails', () => {
     const database = new DatabaseSync(':memory:');
     database.exec('CREATE TABLE numbers (id INTEGER PRIMARY KEY)');
     const rows = new RowQueue(10);
@@ -401,7 +401,7 @@ describe('files that are no history', () => {
     expect(it.history.queries.around(ALL, null).events).toHaveLength(1);
   });
 
-  it('leaves the database of something else alone', () => {
+  it("does not modify another application's database", () => {
     const path = newPath();
     const other = new DatabaseSync(path);
     other.exec('CREATE TABLE events (day TEXT)');
@@ -411,7 +411,7 @@ describe('files that are no history', () => {
     );
   });
 
-  it('is of one monitor at a time', () => {
+  it('allows only one monitor at a time', () => {
     const path = newPath();
     const first = stage(path);
     expect(refusal(path)).toMatchInlineSnapshot(
@@ -421,7 +421,7 @@ describe('files that are no history', () => {
     expect(stage(path).warnings).toEqual([]);
   });
 
-  it('begins anew when the file breaks while it is open, with what can be read', () => {
+  it('starts a new file with the readable rows if the open file is corrupted', () => {
     const path = newPath();
     // More than SQLite keeps in memory.
     written(path, 8000, 1500);
@@ -482,7 +482,7 @@ describe('a file of another version, or one that was damaged', () => {
     expect(stage(path).warnings).toEqual([]);
   });
 
-  it('may have more in it than this version knows', () => {
+  it('may contain data that this version does not know', () => {
     const path = newPath();
     written(path, 10);
     change(
@@ -496,7 +496,7 @@ describe('a file of another version, or one that was damaged', () => {
     expect(it.warnings).toEqual([]);
   });
 
-  it('is kept when a later monitor wrote it, and all that is known of it goes on', () => {
+  it('is set aside if a later release wrote it, and its known rows are recovered', () => {
     const path = newPath();
     written(path, 10);
     change(path, 'ALTER TABLE events RENAME COLUMN event TO name; PRAGMA user_version = 99');
@@ -507,7 +507,7 @@ describe('a file of another version, or one that was damaged', () => {
     expect(it.history.queries.around(ALL, null).events).toHaveLength(11);
   });
 
-  it('is told of at the start when a page is damaged, and all others go on', () => {
+  it('is reported at startup if a page is damaged, and the rest is recovered', () => {
     const path = newPath();
     written(path, 3000);
     breakPages(path, 200, 202);

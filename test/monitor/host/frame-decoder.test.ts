@@ -43,8 +43,8 @@ const admit: Message = { kind: 'admit', pad: 0, robot: 1, fence, attempt: 1, lea
 
 writeNewKey(join(folder, 'swarm.key'));
 
-describe('an ear at the radio topic', () => {
-  it('says who said what to whom about which pad', () => {
+describe('the frame decoder on the radio topic', () => {
+  it('reports the sender, kind, recipient and pad of a frame', () => {
     const ear = frameDecoder(swarm(), () => 0) as FrameDecoder;
     expect(ear.topic).toBe('roost/orchard/radio/east');
     expect(ear.decode(frame(2, admit))).toEqual({ from: 'p1', kind: 'admit', to: 'r2', pad: 'p1' });
@@ -62,7 +62,7 @@ describe('an ear at the radio topic', () => {
     expect(frameDecoder(udp, () => 0)).toBe('the members do not communicate over MQTT');
   });
 
-  it('takes nothing that is not authentic', () => {
+  it('rejects frames that are not authentic', () => {
     const ear = frameDecoder(swarm(), () => 0) as FrameDecoder;
     const forged = frame(2, admit);
     forged[forged.length - 1]! ^= 1;
@@ -71,7 +71,7 @@ describe('an ear at the radio topic', () => {
     expect(ear.decode(new Uint8Array(10_000_000))).toBe(null);
   });
 
-  it('learns the key that comes after, from the file', () => {
+  it('loads the next key from the key file', () => {
     const config = swarm();
     let nowMs = 0;
     const ear = frameDecoder(config, () => nowMs) as FrameDecoder;
@@ -95,7 +95,7 @@ describe('an ear at the radio topic', () => {
     writeFileSync(path, before);
   });
 
-  it('says why there is none', () => {
+  it('reports why it is unavailable', () => {
     expect(frameDecoder(swarm('mqtt://elsewhere:1883'), () => 0)).toMatchInlineSnapshot(
       `"the members communicate through a different broker than the telemetry broker"`,
     );

@@ -28,7 +28,7 @@ const anyPayload = fc.oneof(
   arbitraryState.map((state) => utf8.encode(JSON.stringify(state))),
 );
 
-test('never throws, and counts each message that it throws away', () => {
+test('ingest never throws, and counts each message that it drops', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(anyTopic, anyPayload, fc.boolean())), (messages) => {
       const ingest = new Ingest({ swarm: 'orchard' });
@@ -42,7 +42,7 @@ test('never throws, and counts each message that it throws away', () => {
   );
 });
 
-test('a state with anything in any known field is of the right types, or dropped', () => {
+test('a state with arbitrary values in known fields is correctly typed, or dropped', () => {
   let passed = 0;
   fc.assert(
     fc.property(arbitraryState, (given) => {

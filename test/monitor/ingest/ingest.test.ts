@@ -16,7 +16,7 @@ function bytes(value: unknown): Uint8Array {
 
 const EVENT_OF_R1 = { v: 1, t: 5, mono: 7, from: 'r1', boot: 1, seq: 2, event: 'alarm' };
 
-test('subscribes to what members tell, and not to commands or to what monitors tell', () => {
+test("subscribes to the members' telemetry, but not to commands or monitor output", () => {
   expect(newIngest().topics).toEqual([
     'roost/orchard/robots/+/availability',
     'roost/orchard/robots/+/state',
@@ -28,7 +28,7 @@ test('subscribes to what members tell, and not to commands or to what monitors t
   ]);
 });
 
-test('that a person has looked after a member', () => {
+test("parses an operator's acknowledgment of a member", () => {
   const ingest = newIngest();
   const topic = 'roost/orchard/hub/looked/r1';
   expect(ingest.take(topic, bytes({ atMs: 5, by: 'alice' }), true)).toEqual({
@@ -42,7 +42,7 @@ test('that a person has looked after a member', () => {
   expect(ingest.dropped).toEqual({ malformed: 1, 'foreign-topic': 1 });
 });
 
-test('why a robot waits, and that a pad wakes one', () => {
+test("parses a robot's waiting reason and a pad's waking flag", () => {
   const ingest = newIngest();
   const waiting = { pad: 'p1', reason: 'of-a-later-release', position: 2, secondsLeft: 9 };
   const take = (state: object) => ingest.take(STATE, bytes({ v: 1, id: 'r1', ...state }), false);
@@ -58,7 +58,7 @@ test('why a robot waits, and that a pad wakes one', () => {
   expect(ingest.dropped).toEqual({ malformed: 5 });
 });
 
-test('a state as the book shows it', () => {
+test('parses a state in the documented format', () => {
   const state = {
     zone: 'east',
     t: 1795233681306.079,
@@ -87,7 +87,7 @@ test('a state as the book shows it', () => {
   expect(ingest.dropped).toEqual({});
 });
 
-test('availability, and topics that were cleared', () => {
+test('parses availability messages and cleared topics', () => {
   const ingest = newIngest();
   const topic = 'roost/orchard/pads/p1/availability';
   const about = { kind: 'pads', id: 'p1' };
@@ -105,7 +105,7 @@ test('availability, and topics that were cleared', () => {
   });
 });
 
-test('an event keeps what is simple, also what this version does not know', () => {
+test('an event keeps its simple fields, even those unknown to this version', () => {
   const fields = { pad: 'p1', fence: [7, 12], until: 99.5, colour: 'red', big: 3, on: true };
   const given = { ...EVENT_OF_R1, ...fields, deep: { a: 1 }, constructor: 'x' };
   expect(newIngest().take(EVENT, bytes(given), false)).toEqual({
@@ -182,7 +182,7 @@ test.each([
   expect(DROP_REASONS).toContain(reason);
 });
 
-test('bytes that are no UTF-8 are dropped', () => {
+test('invalid UTF-8 is dropped', () => {
   const ingest = newIngest();
   expect(
     ingest.take(STATE, Uint8Array.from([0x7b, 0x22, 0xc3, 0x28, 0x22, 0x7d]), false),
@@ -190,12 +190,12 @@ test('bytes that are no UTF-8 are dropped', () => {
   expect(ingest.dropped).toEqual({ 'not-utf8': 1 });
 });
 
-test('what is in quotes is neither deep nor many', () => {
+test('punctuation inside a string does not count toward the depth and item limits', () => {
   const fault = `\\"${'[{,'.repeat(2000)}`;
   expect(newIngest().take(STATE, bytes(`{"fault":"${fault}"}`), false)).not.toBeNull();
 });
 
-test('text of members is cut, and what cannot be seen stands there as its code', () => {
+test('text from members is truncated, and invisible characters are escaped', () => {
   const stateWith = (fault: string) =>
     newIngest().take(STATE, bytes({ fault }), false) as { state: { fault: string } } | null;
   expect(stateWith('a\nb\u202ec\u0000\u200b')?.state.fault).toBe(
@@ -206,7 +206,7 @@ test('text of members is cut, and what cannot be seen stands there as its code',
   expect(stateWith('\ud83d')?.state.fault).toBe('\ufffd');
 });
 
-test('names that every object has change nothing, wherever they stand', () => {
+test('property names of Object.prototype have no effect, wherever they appear', () => {
   const frames = '{"sent":{"__proto__":{"polluted":1},"constructor":5,"hello":1}}';
   const telemetry = newIngest().take(
     STATE,
@@ -219,7 +219,7 @@ test('names that every object has change nothing, wherever they stand', () => {
   expect(({} as { polluted?: number }).polluted).toBeUndefined();
 });
 
-test('there is room for 10,000 members, and always for those of the swarm file', () => {
+test('accepts up to 10,000 members, and always those in the swarm file', () => {
   const ingest = new Ingest({ swarm: 'orchard', expected: ['r1'] });
   const feed = (id: string) => ingest.take(`roost/orchard/robots/${id}/state`, bytes({}), false);
   for (let number = 0; number < 10_000; number += 1) expect(feed(`x${number}`)).not.toBeNull();

@@ -112,7 +112,7 @@ describe('the count', () => {
 });
 
 describe('--trace-frames of a released member', () => {
-  it('causes gaps that are no loss', () => {
+  it('causes gaps that do not count as lost events', () => {
     const { send, frames, after } = stage();
     frames(100);
     send([230, 290], { mono: 1 });

@@ -33,7 +33,7 @@ function stage(view: SwarmView = fakeSwarm({ robots: 4, pads: 2, nowMs: NOW_MS }
 }
 
 describe('gauges', () => {
-  it('show what the view shows', async () => {
+  it('match the view', async () => {
     const { it: of, read } = stage();
     const { value, types } = await read();
     const { robots, pads, zones, alarms, hub } = of.view;
@@ -63,7 +63,7 @@ describe('gauges', () => {
     expect(types.get('roost_wait_seconds')).toBe('histogram');
   });
 
-  it('forget a robot that was removed, and a battery that is old news', async () => {
+  it('omit a removed robot and a stale battery level', async () => {
     const { it: of, read } = stage();
     expect((await read()).value('roost_robot_online', { robot: 'r1' })).toBeDefined();
     const { r1: _, r2, ...others } = of.view.robots;
@@ -74,7 +74,7 @@ describe('gauges', () => {
     expect(value('roost_robot_online', { robot: 'r2' })).toBeDefined();
   });
 
-  it('escape what would break the text', async () => {
+  it('escape characters that would break the text format', async () => {
     const { it: of, read } = stage();
     const odd = 'r"1\\\n# HELP';
     of.view = { ...of.view, robots: { [odd]: { ...of.view.robots.r1!, id: odd } } };
@@ -83,7 +83,7 @@ describe('gauges', () => {
 });
 
 describe('counters and histograms', () => {
-  it('count entries, and measure waits and stays', async () => {
+  it('count charging sessions, and measure waits and stays', async () => {
     const { event, read } = stage();
     event('r1', 'request', NOW_MS, { pad: 'p1' });
     event('r1', 'body', NOW_MS, { phase: 'requesting' });
@@ -124,7 +124,7 @@ describe('counters and histograms', () => {
     expect((await read()).value('roost_wait_seconds_count', { pad: 'p1' })).toBe(0);
   });
 
-  it('are 0 before the first event, so that this one shows in a rate', async () => {
+  it('start at 0, so that the first event shows in a rate', async () => {
     const { value } = await stage().read();
     for (const event of ['election', 'mint', 'enter'])
       expect(value('roost_events_total', { event })).toBe(0);
@@ -133,7 +133,7 @@ describe('counters and histograms', () => {
     expect(value('roost_hub_dropped_total', { reason: 'malformed' })).toBe(0);
   });
 
-  it('have no label for every word that somebody makes up', async () => {
+  it('create no labels for arbitrary unknown values', async () => {
     const { event, read, metrics } = stage();
     for (let n = 0; n < 100; n += 1) event('r1', `made-up-${n}`, NOW_MS);
     metrics.onFrame('hold');
@@ -143,7 +143,7 @@ describe('counters and histograms', () => {
     expect(value('roost_frames_total', { kind: 'hold' })).toBe(2);
   });
 
-  it('have a bounded number of labels for pads that events make up', async () => {
+  it('have a bounded number of labels for unknown pads in events', async () => {
     const { event, read } = stage();
     await read();
     for (let n = 0; n < 2100; n += 1) event('r1', 'enter', NOW_MS, { pad: `made-up-${n}` });
@@ -153,7 +153,7 @@ describe('counters and histograms', () => {
     expect(value('roost_entries_total', { pad: 'p1' })).toBe(1);
   });
 
-  it('never run backwards while the monitor runs', async () => {
+  it('never decrease while the monitor runs', async () => {
     const { it: of, read } = stage();
     const dropped = { malformed: 4 };
     of.view = { ...of.view, hub: { ...of.view.hub, messages: 10, dropped } };

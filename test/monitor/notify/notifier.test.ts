@@ -101,7 +101,7 @@ describe('one cause', () => {
     );
   });
 
-  it('is not news when its robot is back with a low battery', async () => {
+  it('is not reported again when its robot returns with a low battery', async () => {
     const stage = new NotifierStage();
     await stage.hold(MINUTE, { ...DEAD, severity: 'warning' });
     await stage.hold(MINUTE, { ...DEAD, text: BACK }, CAUSED);
@@ -284,7 +284,7 @@ describe('a planned shutdown', () => {
     }
   }
 
-  it('wakes no one, even if the broker stops and the monitor restarts', async () => {
+  it('sends no notification, even if the broker stops and the monitor restarts', async () => {
     const stage = new NotifierStage();
     await shutDown(stage, ['r1', 'r2', 'r3', 'p1']);
     await stage.hold(HOUR, ALL_SILENT);

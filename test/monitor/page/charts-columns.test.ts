@@ -25,8 +25,8 @@ const answer = (atMs: number[], series: SeriesAnswer['series']): SeriesAnswer =>
   series,
 });
 
-describe('values that hold on', () => {
-  test('until the next one, but no longer than they can be believed', () => {
+describe('forward filling', () => {
+  test('repeats a value until the next one, or until it is stale', () => {
     const { series } = fillForward(
       {
         atMs: [0, 30_000, 60_000, 90_000, 120_000, 150_000],
@@ -39,7 +39,7 @@ describe('values that hold on', () => {
     expect(gap.series.r1).toEqual([80, 80, null]);
   });
 
-  test('longer where a point stands for more time; and nothing before the first', () => {
+  test('lasts longer at a coarser resolution, and fills nothing before the first value', () => {
     const { series } = fillForward(
       { atMs: [0, 1, 300_000], series: { r1: [null, 80, null] } },
       120_000,
@@ -48,8 +48,8 @@ describe('values that hold on', () => {
   });
 });
 
-describe('what comes later', () => {
-  test('goes behind what there is, and is right where both know', () => {
+describe('appending columns', () => {
+  test('adds new points at the end, and prefers them where they overlap', () => {
     const before = appendColumns(NOTHING, answer([10, 20, 30], { r1: [1, 2, 3] }), 0);
     const after = appendColumns(before, answer([30, 40], { r1: [4, 5], r2: [6, 7] }), 0);
     expect(after).toEqual({
@@ -58,7 +58,7 @@ describe('what comes later', () => {
     });
   });
 
-  test('lets go of what is too old, and keeps what nothing new is told of', () => {
+  test('drops expired points, and keeps series that have no new data', () => {
     const before = appendColumns(NOTHING, answer([10, 20, 30], { r1: [1, 2, 3] }), 0);
     expect(appendColumns(before, answer([], {}), 20)).toEqual({
       atMs: [20, 30],
@@ -67,8 +67,8 @@ describe('what comes later', () => {
   });
 });
 
-describe('many as few', () => {
-  test('the spread is over those that are known at the time', () => {
+describe('aggregation', () => {
+  test('the spread covers only the series that have a value at that time', () => {
     const { series } = spreadOf({
       atMs: [1, 2, 3],
       series: { a: [10, 10, null], b: [30, null, null], c: [50, 20, null] },
@@ -80,7 +80,7 @@ describe('many as few', () => {
     });
   });
 
-  test('groups are sums, and layers stand on each other', () => {
+  test('groups are summed, and layers are stacked', () => {
     const { series } = groupedBy(
       { atMs: [1, 2], series: { enter: [1, null], exit: [2, null], beat: [4, 5] } },
       (kind) => (kind === 'beat' ? 'beat' : 'admission'),
@@ -97,16 +97,16 @@ describe('many as few', () => {
     ]);
   });
 
-  test('figures leave out what is not known', () => {
+  test('statistics ignore unknown values', () => {
     expect(figuresOf([null, 5, 2, 9, 4, null])).toEqual({ last: 4, lowest: 2, highest: 9 });
     expect(figuresOf([null])).toEqual({ last: null, lowest: null, highest: null });
   });
 });
 
-describe('whose batteries', () => {
+describe('the battery chart selects', () => {
   const many = Array.from({ length: 2000 }, (_, i) => `r${i + 1}`);
 
-  test('each of a few; the spread of many, asked of a hundred evenly; those that were chosen', () => {
+  test('all of a few robots, an even sample of 100 out of many, or the chosen robots', () => {
     expect(batteriesOf(['r10', 'r2'], [])).toEqual({
       members: ['r2', 'r10'],
       spread: false,
@@ -119,7 +119,7 @@ describe('whose batteries', () => {
     expect(batteriesOf(many, ['r7'])).toEqual({ members: ['r7'], spread: false, robots: 2000 });
   });
 
-  test('the lowest now', () => {
+  test('the robots with the lowest current levels', () => {
     const view = fakeSwarm({ robots: 30 });
     const lowest = lowestOf(view);
     expect(lowest).toHaveLength(MAX_LINES);
@@ -129,14 +129,14 @@ describe('whose batteries', () => {
 });
 
 describe('charts', () => {
-  test('say their units', () => {
+  test('show their units', () => {
     expect(batteryPlot(NOTHING, false, '', String).format(41.6)).toBe('42 %');
     expect(waitPlot(NOTHING).format(200_000)).toBe('3 min 20 s');
     expect(framesPlot(NOTHING).format(9.44)).toBe('9.4');
     expect(radioPlot(NOTHING).format(12.34)).toBe('12.3 %');
   });
 
-  test('the radio is stacked by what frames are for, in an order that stays', () => {
+  test('radio traffic is stacked by frame purpose, in a stable order', () => {
     const plot = radioPlot({
       atMs: [1],
       series: { beat: [0.5], request: [0.1], enter: [0.2], exit: [0.1], novel: [0.1] },
@@ -149,7 +149,7 @@ describe('charts', () => {
     ]);
   });
 
-  test('lines have colours and dashes of their own', () => {
+  test('lines have distinct colours and dash patterns', () => {
     const ids = Array.from({ length: MAX_LINES }, (_, i) => `r${i + 1}`);
     const series = Object.fromEntries(ids.map((id) => [id, [50]]));
     const { lines } = batteryPlot({ atMs: [1], series }, false, '', String);

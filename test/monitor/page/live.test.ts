@@ -103,12 +103,12 @@ describe('the link to the monitor', () => {
     stage = new Stage();
   });
 
-  test('is not live before the monitor has told anything', () => {
+  test("is not live before the monitor's first message", () => {
     expect(stage.live).toEqual({ up: false, sinceMs: 77, why: CONNECTING });
     expect(stage.views).toEqual([]);
   });
 
-  test('shows a snapshot, and is live from then on, on the clock of the monitor', () => {
+  test("becomes live with a snapshot, and uses the monitor's clock", () => {
     stage.hear(snapshot(10));
     expect(stage.views).toEqual([view]);
     expect(stage.live).toEqual({ up: true, sinceMs: MONITOR_MS, why: null });
@@ -129,7 +129,7 @@ describe('the link to the monitor', () => {
     expect(stage.sockets).toHaveLength(1);
   });
 
-  test('asks anew when a delta is missing, and shows nothing of the one that came', () => {
+  test('resynchronizes when a delta is missing, and does not apply the later one', () => {
     stage.hear(snapshot(10));
     stage.hear(battery(12, 50));
     expect(stage.views).toHaveLength(1);
@@ -141,14 +141,14 @@ describe('the link to the monitor', () => {
     expect(stage.live.up).toBe(true);
   });
 
-  test('asks anew when a delta comes twice', () => {
+  test('resynchronizes when a delta arrives twice', () => {
     stage.hear(snapshot(10));
     stage.hear(battery(11, 50));
     stage.hear(battery(11, 50));
     expect(stage.live.up).toBe(false);
   });
 
-  test('takes no delta before the snapshot of its own connection', () => {
+  test('accepts no delta before the snapshot of the current connection', () => {
     stage.hear(snapshot(10));
     stage.socket.listener.onClose('gone');
     stage.pass(250);
@@ -157,7 +157,7 @@ describe('the link to the monitor', () => {
     expect(stage.live.up).toBe(false);
   });
 
-  test('is not live after three seconds of silence, since the last word', () => {
+  test('is not live after three silent seconds, dated from the last message', () => {
     stage.hear(snapshot(10));
     stage.pass(1000);
     stage.hear(tick(MONITOR_MS + 1000));
@@ -169,7 +169,7 @@ describe('the link to the monitor', () => {
     expect(stage.sockets[0]!.closed).toBe(true);
   });
 
-  test('does not take ticks for a swarm: without a snapshot it tries again', () => {
+  test('retries if it receives ticks but no snapshot', () => {
     for (let second = 1; second <= 5; second += 1) {
       stage.pass(1000);
       stage.hear(tick(MONITOR_MS + second * 1000));
@@ -197,7 +197,7 @@ describe('the link to the monitor', () => {
     expect(stage.live.up).toBe(true);
   });
 
-  test('does not grow younger with each attempt that fails', () => {
+  test('keeps the start time of an outage across failed attempts', () => {
     stage.hear(snapshot(10));
     for (let attempt = 0; attempt < 5; attempt += 1) {
       stage.socket.listener.onClose('the monitor does not answer');
@@ -207,7 +207,7 @@ describe('the link to the monitor', () => {
     expect(stage.live.why).toBe('the monitor does not answer');
   });
 
-  test('tries again after waits that double up to ten seconds, half of each by chance', () => {
+  test('retries with a backoff that doubles up to ten seconds, half of it jitter', () => {
     const waits = (randomValue: number) => {
       const other = new Stage();
       other.randomValue = randomValue;
@@ -223,7 +223,7 @@ describe('the link to the monitor', () => {
     expect(waits(0)).toEqual([125, 250, 500, 1000, 2000, 4000, 5000, 5000]);
   });
 
-  test('begins with short waits again after a success', () => {
+  test('resets the backoff after a success', () => {
     for (let attempt = 0; attempt < 6; attempt += 1) {
       stage.socket.listener.onClose('gone');
       stage.pass(10_000);
@@ -235,7 +235,7 @@ describe('the link to the monitor', () => {
     expect(stage.sockets).toHaveLength(length + 1);
   });
 
-  test('hears nothing more of a connection that it has given up', () => {
+  test('ignores messages from an abandoned connection', () => {
     stage.hear(snapshot(10));
     const old = stage.socket;
     old.listener.onClose('gone');
@@ -248,7 +248,7 @@ describe('the link to the monitor', () => {
     expect(stage.sockets).toHaveLength(2);
   });
 
-  test('is not live while the monitor has no broker, though the monitor speaks', () => {
+  test('is not live while the monitor responds but has no broker', () => {
     const broker = { up: false, sinceMs: MONITOR_MS - 9000, reason: 'ECONNREFUSED' };
     stage.hear(snapshot(10));
     stage.hear({ type: 'delta', seq: 11, atMs: MONITOR_MS, broker });
@@ -270,7 +270,7 @@ describe('the link to the monitor', () => {
     expect(stage.socket.closed).toBe(true);
   });
 
-  test('passes events on, and lets be what a newer monitor may say', () => {
+  test('forwards events, and ignores unknown messages from a newer monitor', () => {
     stage.hear(snapshot(10));
     stage.hear('{"type":"weather","rain":true}');
     const event = {

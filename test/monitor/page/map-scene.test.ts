@@ -25,7 +25,7 @@ function yard(change: Partial<SwarmView> = {}): SwarmView {
   };
 }
 
-test('north is up, one scale holds for both ways, and who is on a pad stands there', () => {
+test('the map has north up and one scale for both axes, and draws occupants on pads', () => {
   const scene = sceneOf(yard(), null)!;
   expect(scene.pads.map(({ id, x, y }) => [id, x, y])).toEqual([
     ['p1', 8, 50],
@@ -41,7 +41,7 @@ test('north is up, one scale holds for both ways, and who is on a pad stands the
   expect(scene.scale).toEqual({ metres: 5, length: 21 });
 });
 
-test('each thing has a text', () => {
+test('every pad and robot on the map has a description', () => {
   const { pads, robots } = sceneOf(yard(), null)!;
   expect([...pads, ...robots].map(({ text }) => text)).toMatchInlineSnapshot(`
     [
@@ -54,7 +54,7 @@ test('each thing has a text', () => {
   `);
 });
 
-test('there is none without places, or in another zone; one pad alone has a yard around it', () => {
+test('there is no map without positions in the zone, and a single pad is centered', () => {
   expect(sceneOf(view(), null)).toBeNull();
   expect(sceneOf(yard(), 'west')).toBeNull();
   const alone = sceneOf(yard({ robots: {}, pads: { p1: pad('p1', { at: [1e5, -3] }) } }), null)!;

@@ -31,13 +31,13 @@ const order = (view: ReturnType<typeof swarmOf>, by: RobotColumn, descending = f
   orderRobots(view, ALL, { by, descending }).join(' ');
 
 describe('order', () => {
-  test('by name, as people count', () => {
+  test('sorts names in natural order', () => {
     const view = swarmOf(['r10', 'r2', 'r1'].map((id) => ({ id })));
     expect(order(view, 'id')).toBe('r1 r2 r10');
     expect(order(view, 'id', true)).toBe('r10 r2 r1');
   });
 
-  test('by battery; what is not known comes last, both ways', () => {
+  test('sorts by battery, with unknown levels last in both directions', () => {
     const view = swarmOf([
       { id: 'r1', battery: null },
       { id: 'r2', battery: 80 },
@@ -48,7 +48,7 @@ describe('order', () => {
     expect(order(view, 'battery', true)).toBe('r2 r4 r3 r1');
   });
 
-  test('by place in the queue; who has just asked comes behind, who waits for nothing last', () => {
+  test('sorts by queue position, then new requests, then robots that are not waiting', () => {
     const view = swarmOf([
       { id: 'r1' },
       waiting('r2', null, NOW_MS, 1),
@@ -58,7 +58,7 @@ describe('order', () => {
     expect(order(view, 'place')).toBe('r4 r3 r2 r1');
   });
 
-  test('by wait: the shortest first; by expectation', () => {
+  test('sorts by elapsed or expected wait, shortest first', () => {
     const view = swarmOf([
       waiting('r1', 1, NOW_MS - 9000, 5000),
       waiting('r2', 2, NOW_MS - 1000, 9000),
@@ -90,7 +90,7 @@ describe('filter', () => {
     expect(found.join(' ')).toBe(expected);
   });
 
-  test('phases are counted in the order of a robot that charges', () => {
+  test('phases are counted in the order of the charging cycle', () => {
     expect(countPhases(view, null)).toEqual([
       ['working', 1],
       ['charging', 1],
@@ -100,7 +100,7 @@ describe('filter', () => {
   });
 });
 
-test('2,000 robots are put in order by the number in their id', () => {
+test('2,000 robots are sorted by the number in their ID', () => {
   const view = fakeSwarm({ robots: 2000, zones: 40, pads: 120, nowMs: NOW_MS });
   expect(orderRobots(view, ALL, { by: 'id', descending: true })[0]).toBe('r2000');
 });
@@ -121,6 +121,6 @@ test.each([
   ]);
 });
 
-test('nothing has one empty page', () => {
+test('an empty list has one empty page', () => {
   expect(pageOf([], 0, 50)).toEqual({ items: [], page: 0, pages: 1, count: 0, first: 0 });
 });

@@ -7,7 +7,7 @@ import { pageFolder } from '../../../monitor/page/build.ts';
 
 const MAX_BYTES = 60 * 1024;
 
-test('what a view needs is small, with the page around it', async () => {
+test('the scripts of each view, including shared ones, stay within the size limit', async () => {
   const folder = await pageFolder();
   const html = readFileSync(join(folder, 'index.html'), 'utf8');
   const scripts = [...html.matchAll(/(?:src|href)="\.\/([^"]+\.js)"/g)].map((match) => match[1]!);
@@ -24,7 +24,7 @@ test('what a view needs is small, with the page around it', async () => {
   }
 });
 
-test('it is the build for those who use it, also when a test has made it', async () => {
+test('the page is a production build, even when a test builds it', async () => {
   const assets = join(await pageFolder(), 'assets');
   for (const name of readdirSync(assets).filter((file) => file.endsWith('.js'))) {
     const text = readFileSync(join(assets, name), 'utf8');
@@ -32,13 +32,13 @@ test('it is the build for those who use it, also when a test has made it', async
   }
 });
 
-test('nothing stands in the page itself, and nothing comes from elsewhere', async () => {
+test('the page has no inline scripts or styles, and no external resources', async () => {
   const folder = await pageFolder();
   const html = readFileSync(join(folder, 'index.html'), 'utf8');
   expect(html).not.toMatch(/<style|style=|<script(?![^>]*\bsrc=)|\son\w+=|https?:|\/\//);
 });
 
-test('a page that is built is not built again', async () => {
+test('an existing build of the page is reused', async () => {
   const said: string[] = [];
   const first = await pageFolder();
   expect(await pageFolder((text) => said.push(text))).toBe(first);

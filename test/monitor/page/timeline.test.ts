@@ -41,7 +41,7 @@ const answer = (stays: HistoryStay[], marks: HistoryMark[] = []): TimelineAnswer
   ...{ schemaVersion: 1, fromMs: 0, toMs: 100_000, stays, marks, alarms: [], truncated: false },
 });
 
-describe('the picture of a swarm', () => {
+describe('the timeline of a swarm', () => {
   const history = fakeHistory(NOON_MS);
   const span = { fromMs: NOON_MS - 10 * MINUTE_MS, toMs: NOON_MS };
   const view = fakeSwarm({ robots: 6, pads: 2, zones: 2, nowMs: NOON_MS });
@@ -57,7 +57,7 @@ describe('the picture of a swarm', () => {
     return { ...data.model, data, lines };
   };
 
-  test('has lanes for alarms, leaders and pads, and says all of it in lines', () => {
+  test('has lanes for alarms, leaders and pads, and a matching transcript', () => {
     const { lanes, lines, known, data } = pictureOf(null);
     expect(known).toBe('lanes');
     const titles = lanes.map(({ title }) => title);
@@ -86,7 +86,7 @@ describe('the picture of a swarm', () => {
     expect(lanes[1]?.bars.at(-1)?.label).toBe('r5');
   });
 
-  test('leads to the gravest alarm', () => {
+  test('links to the most severe alarm', () => {
     const { wrongs, lines } = pictureOf(null);
     expect(wrongs.map(({ line }) => lines[line])).toMatchInlineSnapshot(`
       [
@@ -95,7 +95,7 @@ describe('the picture of a swarm', () => {
     `);
   });
 
-  test('of a short time has members with what they said, in the words of a report', () => {
+  test('shows members and their frames for a short range, worded as in a report', () => {
     const { members, lines, known, frames, arrivals, memberBars } = pictureOf(
       `?at=${NOON_MS - 2 * MINUTE_MS}&window=2500`,
     );
@@ -117,7 +117,7 @@ describe('the picture of a swarm', () => {
     ]);
   });
 
-  test('many pads come in pages; each pad is on one, p2 before p10', () => {
+  test('paginates many pads, listing each once, with p2 before p10', () => {
     const pads = Array.from({ length: 2 * PADS_PER_PAGE + 1 }, (_, i) => `p${i + 1}`);
     const seen = [0, 1, 2].flatMap((page) => selectLanes(null, pads, { zone: null, page }).pads);
     expect(seen).toEqual(pads);
@@ -140,7 +140,7 @@ describe('epochs', () => {
     expect(epochsOf({ ...none, marks })).toMatchObject([{ epoch: 2, leader: null }]);
   });
 
-  test('begin when their leader says so, and end with the next', () => {
+  test('begin when their leader announces them, and end with the next epoch', () => {
     const marks = [
       mark('leader', 20_000, { epoch: 2, from: 'r2' }),
       mark('leader', 21_000, { epoch: 2, from: 'r2' }),
@@ -153,7 +153,7 @@ describe('epochs', () => {
     ]);
   });
 
-  test('a pad that was taken begins one under the same leader; one whose token is older begins none', () => {
+  test('begin under the same leader on a forced release, but not for an older token', () => {
     const stays = [stay('p1', 'r1', 10_000, 50_000), stay('p1', 'r2', 52_000, null)];
     stays[1] = { ...stays[1]!, fence: [4, 1] };
     const marks = [mark('mint', 50_000, { epoch: 4, from: 'r7', pad: 'p1' })];
@@ -165,7 +165,7 @@ describe('epochs', () => {
     expect(epochsOf({ ...none, stays: older }).map(({ epoch }) => epoch)).toEqual([4]);
   });
 
-  test('the one of now is known even when nothing happened, but says nothing of a time that has ended', () => {
+  test('include the current epoch even without events, except in a past range', () => {
     const now = zone(9, -5000);
     const epochs = [{ epoch: 9, leader: 'r7', fromMs: -5000, untilMs: null }];
     expect(epochsOf({ ...none, now })).toEqual(epochs);
@@ -194,7 +194,7 @@ describe('live events', () => {
     expect(withEvents(answer([]), [odd]).stays[0]?.fence).toBeNull();
   });
 
-  test('become marks, unless the answer has them', () => {
+  test('become marks, unless the response already contains them', () => {
     const events = [
       event('election', 1000),
       event('leader', 2000, { leader: 'r1', epoch: 3 }),
@@ -231,7 +231,7 @@ describe('live events', () => {
 describe('the address', () => {
   const span = { fromMs: 1000, toMs: 61_000 };
 
-  test('says what is shown, and is understood again', () => {
+  test('encodes the current view, and round-trips', () => {
     const hash = '#events?from=1000&to=61000&at=5000&window=1000';
     const position = parsePosition(hash);
     expect(position).toEqual({
@@ -242,7 +242,7 @@ describe('the address', () => {
     expect(parsePosition(hashOf(all))).toEqual(all);
   });
 
-  test('of an instant alone shows ten minutes around it; without anything the page follows the present', () => {
+  test('shows ten minutes around a single instant, and follows the present if empty', () => {
     const { span: whole, close } = parsePosition(`#events?at=${NOON_MS}`);
     expect(whole).toEqual(spanAround(NOON_MS, 10 * MINUTE_MS));
     expect(close).toEqual(spanAround(NOON_MS, 5000));
@@ -258,7 +258,7 @@ describe('the address', () => {
     expect(parsePosition(hash)).toEqual({ span: null, close: null, chosen: null });
   });
 
-  test('what lies beyond the whole takes it along; what lies within does not', () => {
+  test('moves the overall range only if the view extends beyond it', () => {
     const at = (fromMs: number, toMs: number) =>
       positionFor(span, { view: { fromMs, toMs }, chosen: null });
     expect(at(5000, 6000)).toMatchObject({ span, close: { fromMs: 5000, toMs: 6000 } });
@@ -270,7 +270,7 @@ describe('the address', () => {
     expect(at(0, 100_000)).toMatchObject({ span: { fromMs: 0, toMs: 100_000 }, close: null });
   });
 
-  test('a span is no longer than the monitor answers for, and not in the future', () => {
+  test("limits a range to the monitor's maximum, and excludes the future", () => {
     expect(lengthOf(withinHistory(spanAround(NOON_MS, 1e12), NOON_MS))).toBe(LONGEST_MS);
     expect(withinHistory(spanAround(NOON_MS + 1e7, 1000), NOON_MS).toMs).toBe(NOON_MS + 50);
     expect(withinHistory(span, NOON_MS)).toBe(span);

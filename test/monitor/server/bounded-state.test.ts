@@ -7,15 +7,15 @@ import { fakeSwarm } from '../../support/fake-swarm.ts';
 
 const read = (bytes: Uint8Array | null) => JSON.parse(Buffer.from(bytes!).toString());
 
-describe('the view on its topic', () => {
-  it('is whole for a usual swarm', () => {
+describe('the published view', () => {
+  it('is complete for a typical swarm', () => {
     const view = fakeSwarm({ robots: 50, pads: 3 });
     const { robotsLeftOut, ...rest } = read(boundedState(view));
     expect(robotsLeftOut).toBe(0);
     expect(rest).toEqual(JSON.parse(JSON.stringify(view)));
   });
 
-  it('leaves calm robots out of a large one, and never one that somebody should look at', () => {
+  it('omits healthy robots in a large swarm, but never one that needs attention', () => {
     const view = fakeSwarm({ robots: 3000, pads: 20, zones: 4 });
     const odd = Object.keys(view.robots)[7]!;
     const robots = {
@@ -42,7 +42,7 @@ describe('the view on its topic', () => {
     expect(read(boundedState(view))).toMatchObject({ alarms: view.alarms, padsLeftOut: 500 });
   });
 
-  it('has no robots at all before it is too long, and is not told when even that is too long', () => {
+  it('omits all robots if necessary, and is not published if it is still too long', () => {
     const view: SwarmView = fakeSwarm({ robots: 200, pads: 3 });
     const { robots: _, ...rest } = view;
     const minBytes = JSON.stringify(rest).length + 100;

@@ -12,7 +12,7 @@ function commandsOf(stage: MonitorStage) {
 }
 
 describe('a command', () => {
-  it('goes to the member with a name, and its answer comes back', async () => {
+  it('is sent to the member with a transaction ID, and returns the reply', async () => {
     const stage = new MonitorStage();
     const answer = stage.monitor.command(CHARGE, 'alice');
     const [sent] = stage.publishedOn('roost/orchard/robots/r1/cmd/charge');
@@ -26,7 +26,7 @@ describe('a command', () => {
     ]);
   });
 
-  it('is not answered by others, by other names, or by nonsense', async () => {
+  it('ignores malformed replies, and those of other members or transactions', async () => {
     const stage = new MonitorStage();
     const answer = stage.monitor.command(CHARGE, 'alice');
     const ok = { status: 'ok', transaction: 't1' };
@@ -43,7 +43,7 @@ describe('a command', () => {
     expect(error!.length).toBe(500);
   });
 
-  it('ends without an answer after a while', async () => {
+  it('times out without a reply', async () => {
     const stage = new MonitorStage();
     const answer = stage.monitor.command(CHARGE, 'alice');
     await stage.wait(5000);
@@ -57,7 +57,7 @@ describe('a command', () => {
     expect(commandsOf(stage)[0]!.outcome).toBe('no-answer');
   });
 
-  it('is not sent without a broker, and says so', async () => {
+  it('fails with an error if there is no broker', async () => {
     const stage = new MonitorStage();
     stage.linkTakes = false;
     const { outcome, error } = await stage.monitor.command(CHARGE, 'alice');
@@ -65,7 +65,7 @@ describe('a command', () => {
     expect(error).toMatchInlineSnapshot(`"not connected to the broker; the command was not sent"`);
   });
 
-  it('of which too many wait is refused', async () => {
+  it('is refused if too many are pending', async () => {
     const stage = new MonitorStage();
     const all = Array.from({ length: 65 }, () => stage.monitor.command(CHARGE, 'alice'));
     expect((await all[64]!).error).toMatchInlineSnapshot(
@@ -78,11 +78,11 @@ describe('a command', () => {
   });
 });
 
-describe('a pad that a person takes from a robot', () => {
+describe("an operator's release of a pad", () => {
   const release = (pad: string) =>
     ({ verb: 'release', member: pad, reason: 'r2 is dead' }) as const;
 
-  it('is told so itself where it has a controller; it stands in the timeline', async () => {
+  it('is sent to the pad if it has a controller, and appears in the timeline', async () => {
     const stage = new MonitorStage();
     void stage.monitor.command(release('p1'), 'alice');
     const [sent] = stage.publishedOn('roost/orchard/pads/p1/cmd/release');
@@ -98,7 +98,7 @@ describe('a pad that a person takes from a robot', () => {
     ]);
   });
 
-  it('is told to the leader where the robots guard it', async () => {
+  it('is sent to the leader if robots guard the pad', async () => {
     const stage = new MonitorStage();
     const nobody = await stage.monitor.command(release('p2'), 'alice');
     expect(nobody.error).toMatchInlineSnapshot(
@@ -117,10 +117,10 @@ describe('a pad that a person takes from a robot', () => {
   });
 });
 
-describe('a person has looked after a member that is silent', () => {
+describe('an acknowledgment of an offline member', () => {
   const looked = (member: string) => ({ verb: 'looked', member, reason: null }) as const;
 
-  it('which the broker keeps for all who watch, and which ends its alarm', async () => {
+  it("is published as a retained message, and clears the member's alarm", async () => {
     const stage = new MonitorStage();
     stage.link.onUp();
     stage.hear('robots/r1/availability', 'online');
@@ -139,7 +139,7 @@ describe('a person has looked after a member that is silent', () => {
     expect(commandsOf(stage)[0]).toMatchObject({ verb: 'looked', by: 'alice', outcome: 'ok' });
   });
 
-  it('is refused for one that is on, for nobody, and without a broker', async () => {
+  it('is refused for an online or unknown member, and fails without a broker', async () => {
     const stage = new MonitorStage();
     stage.hear('robots/r1/availability', 'online');
     const { outcome, error } = await stage.monitor.command(looked('r1'), 'bob');

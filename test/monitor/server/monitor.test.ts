@@ -8,7 +8,7 @@ import { MonitorStage, START_MS } from './stage.ts';
 const ALL = { fromMs: START_MS - 1000, toMs: START_MS + 86_400_000 };
 
 describe('an open page', () => {
-  it('comes by deltas to the same view as by a new snapshot', async () => {
+  it('gets the same view from deltas as from a new snapshot', async () => {
     const stage = new MonitorStage();
     stage.link.onUp();
     const first = JSON.parse(stage.monitor.snapshot()) as Snapshot;
@@ -31,7 +31,7 @@ describe('an open page', () => {
     expect(now.robots.r1).toMatchObject({ phase: 'waiting', battery: 30 });
   });
 
-  it('hears ten times a second at most what changes, and each second that the monitor is there', async () => {
+  it('receives changes at most ten times a second, and a heartbeat every second', async () => {
     const stage = new MonitorStage();
     stage.listen();
     for (let n = 0; n < 200; n += 1) {
@@ -44,7 +44,7 @@ describe('an open page', () => {
     expect(stage.pageMessagesOf('tick')[9]!.atMs).toBe(START_MS + 10_000);
   });
 
-  it('hears events in the form of the history, a bounded number at a time', async () => {
+  it("receives events in the history's format, in bounded batches", async () => {
     const stage = new MonitorStage();
     stage.listen();
     for (let n = 0; n < 300; n += 1) stage.event('r1', 'body', { phase: 'working', battery: 50 });
@@ -58,7 +58,7 @@ describe('an open page', () => {
 });
 
 describe('hub topics', () => {
-  it('are not listened to by the monitor itself', () => {
+  it("with the monitor's own state and health are not subscribed to", () => {
     const { topics } = new MonitorStage().link;
     expect(topics).toContain('roost/orchard/robots/+/state');
     expect(topics).toContain('roost/orchard/pads/+/cmd/+/reply');
@@ -90,7 +90,7 @@ describe('hub topics', () => {
     expect(states().length - calm).toBeLessThan(12);
   });
 
-  it('say how the monitor does, which monitor it is, and when it has gone', async () => {
+  it("report the monitor's health, identity and availability", async () => {
     const stage = new MonitorStage();
     expect(stage.link.will).toEqual({
       topic: 'roost/orchard/hub/health',
@@ -112,7 +112,7 @@ describe('hub topics', () => {
     expect(stage.linkClosed).toBe(true);
   });
 
-  it('are silent while there is no broker, and the page says since when', async () => {
+  it('are not published without a broker, and the page shows when it was lost', async () => {
     const stage = new MonitorStage();
     stage.link.onUp();
     stage.link.onDown('no broker listens');
@@ -126,7 +126,7 @@ describe('hub topics', () => {
 });
 
 describe('the history', () => {
-  it('has faults when they come and go, batteries, and alarms with their ends', async () => {
+  it('records battery levels, and the start and end of faults and alarms', async () => {
     const stage = new MonitorStage();
     stage.link.onUp();
     stage.state('r1', { phase: 'working', battery: 80, fault: null });
@@ -154,7 +154,7 @@ describe('the history', () => {
     expect(stage.monitor.queries!.series(ALL, 'battery', []).series.r1).toBeDefined();
   });
 
-  it('takes nothing for new that the broker had kept', async () => {
+  it('does not record retained messages as new', async () => {
     const stage = new MonitorStage();
     const state = { v: 1, id: 'r1', phase: 'fault', battery: 3, fault: 'old news' };
     stage.hear('robots/r1/state', state, true);
@@ -174,7 +174,7 @@ describe('the history', () => {
 });
 
 describe('frames', () => {
-  it('go into figures and history; what is no frame is counted', async () => {
+  it('are added to the statistics and the history, and invalid ones are counted', async () => {
     const topic = 'roost/orchard/radio/east';
     const decode = (bytes: Uint8Array) =>
       bytes.length === 3 ? { from: 'r1', kind: 'hold', to: null, pad: 'p1' } : null;

@@ -41,7 +41,7 @@ const silent = () =>
     .alarms.filter(({ kind }) => kind === 'member-silent')
     .map(({ id }) => id);
 
-test('a clock that is set back by two hours hides nobody who has died', () => {
+test('setting the clock back by two hours does not hide a dead member', () => {
   pass(10);
   wallMs -= 2 * HOUR_MS;
   pass(60);
@@ -51,7 +51,7 @@ test('a clock that is set back by two hours hides nobody who has died', () => {
   expect(fold.view().atMs).toBe(wallMs);
 });
 
-test('a clock that is set two days ahead makes nobody silent', () => {
+test('setting the clock two days ahead marks no member as offline', () => {
   pass(10);
   wallMs += 48 * HOUR_MS;
   pass(60);
@@ -60,7 +60,7 @@ test('a clock that is set two days ahead makes nobody silent', () => {
   expect(r1!.heardAtMs).toBe(wallMs - 70_000);
 });
 
-test('after a step all is told anew in the time of the wall, once', () => {
+test('after a clock step, the whole view is sent once with the new wall-clock times', () => {
   pass(10);
   fold.changes();
   wallMs += HOUR_MS;

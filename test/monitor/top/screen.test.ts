@@ -61,7 +61,7 @@ const alarm = (id: string, change: Partial<AlarmView> = {}): AlarmView => ({
 });
 
 describe('the screen', () => {
-  test('why robots wait fits 80 columns, and a wider screen adds the fix', () => {
+  test('fits the waiting reasons in 80 columns, and adds the fix when wider', () => {
     const waits = (id: string, reason: string, secondsLeft: number | null = null, more = {}) => {
       const waiting = { pad: 'p1', reason, position: 3, secondsLeft };
       return robot(id, { phase: 'waiting', wait: wait(id, null, null), waiting, ...more });
@@ -95,7 +95,7 @@ describe('the screen', () => {
     expect(text(stuck, {}, { width: 160 })).toContain(hint!.slice(0, 40));
   });
 
-  test('who is on which pad, who is next, and how everybody is', () => {
+  test("shows each pad's occupant, the next robot, and every member's status", () => {
     expect(text(busy, {}, { height: 14 })).toMatchInlineSnapshot(`
       "
        roost orchard  live   6 robots, 2 pads, 1 offline
@@ -116,7 +116,7 @@ describe('the screen', () => {
     `);
   });
 
-  test('alarms stand above everything, and say how many more there are', () => {
+  test('shows alarms at the top, with the number omitted', () => {
     const alarms = [
       alarm('r1', { severity: 'critical', text: 'two robots are seen on p1' }),
       ...['r2', 'r3', 'r4', 'r5'].map((id) => alarm(id)),
@@ -139,7 +139,7 @@ describe('the screen', () => {
     `);
   });
 
-  test('a broker that is gone is told in the first line', () => {
+  test('reports a lost broker in the first line', () => {
     const broker = { up: false, sinceMs: NOW_MS - 30_000, reason: 'no broker listens at b:1883' };
     expect(text(view({ broker }), {}, { height: 6 }).split('\n')[1]).toMatchInlineSnapshot(
       `" roost orchard  NOT LIVE for 30 s: no broker listens at b:1883"`,
@@ -210,12 +210,12 @@ describe('the screen', () => {
     `);
   });
 
-  test('a note stands below the title', () => {
+  test('shows a note below the title', () => {
     const lines = text(view(), {}, { height: 6, note: 'http://127.0.0.1:8080/' }).split('\n');
     expect(lines[2]).toBe(' http://127.0.0.1:8080/');
   });
 
-  test('what the broker kept is told apart from what is new', () => {
+  test('distinguishes retained data from live data', () => {
     const faint: Paint = (tone, text) => (tone === 'faint' ? `<${text}>` : text);
     const old = view({ robots: [robot('r1', { stale: true }), robot('r2')] });
     const { lines } = screen(old, INITIAL_STATE, { width: 80, height: 8, note: null }, faint);
@@ -243,7 +243,7 @@ describe('the screen', () => {
       }
   });
 
-  test('scrolling, searching and a zone choose the robots', () => {
+  test('selects robots by scroll position, search and zone', () => {
     const robots = Array.from({ length: 30 }, (_, index) =>
       robot(`r${index + 1}`, { zone: index % 2 === 0 ? 'east' : 'west' }),
     );
@@ -256,7 +256,7 @@ describe('the screen', () => {
     expect(ids({ sort: 'name', zone: 'west' })).toEqual(['r2', 'r4', 'r6', 'r8', 'r10']);
   });
 
-  test('by battery the emptiest comes first, and one that is not known last', () => {
+  test('sorts by battery with the lowest first and unknown levels last', () => {
     const order = [...text(busy, { sort: 'battery' }).matchAll(/^ (r\d+) /gm)].map(([, id]) => id);
     expect(order).toEqual(['r3', 'r2', 'r1', 'r4', 'r10', 'r5']);
   });

@@ -20,14 +20,14 @@ function after(keys: string, look: TopState = INITIAL_STATE): TopState | null {
 }
 
 describe('keys', () => {
-  test('q ends, Ctrl-C ends, also while something is typed', () => {
+  test('q quits, and Ctrl-C quits even during text input', () => {
     expect(after('q')).toBeNull();
     expect(
       applyKey({ ...INITIAL_STATE, typing: true }, { name: 'c', ctrl: true }, context),
     ).toBeNull();
   });
 
-  test('scrolling stays within the robots', () => {
+  test('scrolling stays within the list of robots', () => {
     expect(after('<up>')?.scroll).toBe(0);
     expect(after('<down><down><pagedown>')?.scroll).toBe(12);
     expect(after('<end>')?.scroll).toBe(20);
@@ -35,7 +35,7 @@ describe('keys', () => {
     expect(after('<end><home>')?.scroll).toBe(0);
   });
 
-  test('s and z go round', () => {
+  test('s and z cycle through their options', () => {
     expect(['s', 'ss', 'sss', 'ssss'].map((keys) => after(keys)?.sort)).toEqual([
       'name',
       'battery',
@@ -45,7 +45,7 @@ describe('keys', () => {
     expect(['z', 'zz', 'zzz'].map((keys) => after(keys)?.zone)).toEqual(['east', 'west', null]);
   });
 
-  test('a search takes letters that are keys otherwise, and nothing that controls', () => {
+  test('a search accepts shortcut letters, but no control characters', () => {
     expect(after('/q1s')).toMatchObject({ search: 'q1s', typing: true });
     expect(after('/q1s<backspace><return>')).toMatchObject({ search: 'q1', typing: false });
     expect(after('/q1<escape>')).toMatchObject({ search: '', typing: false });
@@ -55,7 +55,7 @@ describe('keys', () => {
     expect(after(`/${'x'.repeat(100)}`)?.search).toHaveLength(40);
   });
 
-  test('any key leaves the help', () => {
+  test('any key closes the help', () => {
     expect(after('?')?.help).toBe(true);
     expect(after('?s')).toEqual(INITIAL_STATE);
   });

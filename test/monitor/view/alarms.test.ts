@@ -20,11 +20,11 @@ function alarms(stage: Stage): string {
   return up.map(({ severity, id, text }) => `${severity} ${id}: ${text}`).join('\n');
 }
 
-test('a calm swarm has none', () => {
+test('a healthy swarm has no alarms', () => {
   expect(alarms(calm().at(30))).toBe('');
 });
 
-test('a robot that dies on the pad, also when the pad says that its lease is over', () => {
+test('a robot that dies on the pad has an alarm, even after its lease has expired', () => {
   const stage = calm().at(1).enter('r1', 'p1', [2, 3]);
   stage.event('p1', 'admit', { pad: 'p1', fence: [2, 3], robot: 'r1' });
   expect(alarms(stage.at(2))).toBe('');
@@ -44,7 +44,7 @@ test('a robot that dies on the pad, also when the pad says that its lease is ove
   expect(alarms(stage.online('r1').at(8.5))).toBe('');
 });
 
-test('a short break of a connection is none; an orderly end has its reason', () => {
+test('a brief disconnect raises no alarm, and a graceful stop is shown with its reason', () => {
   const stage = calm().at(1).offline('r2').at(1.9);
   expect(alarms(stage)).toBe('');
   expect(alarms(stage.online('r2').at(4))).toBe('');
@@ -54,7 +54,7 @@ test('a short break of a connection is none; an orderly end has its reason', () 
   );
 });
 
-test('a member that tells nothing, though its connection stands; and one that never came', () => {
+test('a member that sends no data, or has never connected, raises a warning', () => {
   const stage = new Stage().online('r1', 'r2', 'p1').at(50);
   for (const id of ['r1', 'p1']) stage.state(id, { leader: 'r1', epoch: 1 });
   expect(stage.at(75).alarmIds).toEqual(['robot-unheard:p1']);
@@ -65,12 +65,12 @@ test('a member that tells nothing, though its connection stands; and one that ne
   expect(alarms(stage.state('r2', { leader: 'r1', epoch: 1 }).online('r3').at(77))).toBe('');
 });
 
-test('a passive pad has no process that could be silent', () => {
+test('a passive pad is never reported as offline, because it has no process', () => {
   const pads = [{ kind: 'pads', id: 'p1', zone: 'east', guard: 'robots' }] as const;
   expect(alarms(new Stage({ expected: pads }).at(200))).toBe('');
 });
 
-test('no leader: only after an election has had its time, and only where somebody runs', () => {
+test('no-leader is raised only after time for an election, and if a robot is online', () => {
   const way = { kind: 'pads', id: 'way', zone: 'east', guard: 'robots', corridor: true } as const;
   const stage = new Stage({ expected: [...THREE_AND_A_PAD, way] })
     .state('p1', { contact: false })
@@ -88,7 +88,7 @@ test('no leader: only after an election has had its time, and only where somebod
   expect(alarms(stage.at(41.5))).toContain('critical no-leader:east');
 });
 
-test('no leader is critical where robots guard a pad or a corridor', () => {
+test('no-leader is critical if robots guard a pad or a corridor', () => {
   const way = { kind: 'pads', id: 'way', zone: 'east', guard: 'robots', corridor: true } as const;
   const stage = new Stage({ expected: [...THREE_AND_A_PAD, way] });
   expect(
@@ -110,7 +110,7 @@ test.each(['state-restored', 'pad-blocked'])('advice for the alarm %s', (code) =
   expect(stage.view.alarms[0]?.mend).toMatchSnapshot();
 });
 
-test('two leaders in one epoch at once; in two epochs when the older one says so again', () => {
+test('two-leaders is raised immediately in one epoch, or if an old leader claims again', () => {
   const stage = calm().at(1);
   stage.state('r2', { leader: 'r2', epoch: 3 });
   // r3 may be frozen, or not have heard it yet.
@@ -134,7 +134,7 @@ test('a leader claim in a retained state raises no alarm', () => {
   expect(stage.view.robots.r2?.leader).toBe('r2');
 });
 
-test('two robots that both say that they have the pad', () => {
+test('two robots that report using the same pad raise a critical alarm', () => {
   const stage = calm().at(1).enter('r1', 'p1', [2, 3], 20);
   // Messages cross: the one that leaves is heard a little later than the one that comes.
   stage.at(5).enter('r2', 'p1', [2, 4], 20).at(5.9);
@@ -155,7 +155,7 @@ test('two robots that both say that they have the pad', () => {
   expect(alarms(stage.at(70))).toBe('');
 });
 
-test('two on a pad for longer than messages cross, though nobody looked meanwhile', () => {
+test('an overlap on a pad beyond the message delay is detected even between ticks', () => {
   const stage = calm().at(1).enter('r1', 'p1', [2, 3], 20).enter('r2', 'p1', [2, 4], 20);
   const event = { v: 1, t: 0, mono: 2500, from: 'r1', boot: 1, seq: 99, event: 'exit', pad: 'p1' };
   const late = stage.view.atMs + 1500;
@@ -164,13 +164,13 @@ test('two on a pad for longer than messages cross, though nobody looked meanwhil
   expect(stage.alarmIds).toEqual(['two-on-a-pad:p1']);
 });
 
-test('a robot whose lease is over by its own word does not count as a second one', () => {
+test('a robot whose reported lease has expired is not a second occupant', () => {
   const stage = calm().at(1).enter('r1', 'p1', [2, 3], 2).at(3.1).enter('r2', 'p1', [2, 4], 60);
   expect(alarms(stage.at(8))).toBe('');
   expect(stage.view.pads.p1?.occupant?.robot).toBe('r2');
 });
 
-test('a token that rests, while somebody waits and the pad is free', () => {
+test('an idle token raises a warning while a robot waits and the pad is free', () => {
   const stage = calm().at(1);
   const ask = () =>
     stage.event('r1', 'request', { pad: 'p1', epoch: 2, number: [1, 1], urgency: 1 });
@@ -189,7 +189,7 @@ test('a token that rests, while somebody waits and the pad is free', () => {
   expect(alarms(stage.at(100))).toBe('');
 });
 
-test('a robot below its critical level that waits', () => {
+test('a waiting robot below its critical level raises a critical alarm', () => {
   const stage = calm().at(1);
   stage.event('r1', 'body', { phase: 'waiting', battery: 11 });
   stage.event('r1', 'request', { pad: 'p1', urgency: 3 });
@@ -202,7 +202,7 @@ test('a robot below its critical level that waits', () => {
   expect(alarms(stage.at(7))).toBe('');
 });
 
-test("a member's own alarms", () => {
+test('faults and alarms that members report are shown as member alarms', () => {
   const stage = calm().at(1);
   stage.state('p1', { leader: 'r3', epoch: 2, fault: 'the relay is stuck' });
   stage.state('r1', { leader: 'r3', epoch: 2, alarm: 'no charge flows on p1' });
@@ -220,14 +220,14 @@ test("a member's own alarms", () => {
   expect(alarms(stage.at(64))).toBe('');
 });
 
-test('an alarm that came as an event and stands in the state goes with the state', () => {
+test('an alarm that is in both an event and the state clears with the state', () => {
   const stage = calm().at(1).event('r1', 'alarm', { reason: 'no charge flows on p1' });
   stage.state('r1', { leader: 'r3', epoch: 2, alarm: 'no charge flows on p1' }).at(3);
   expect(stage.alarmIds).toEqual(['member-alarm:r1']);
   expect(alarms(stage.state('r1', { leader: 'r3', epoch: 2 }).at(6))).toBe('');
 });
 
-test('a clock beyond its bound, and one that stood still', () => {
+test('a clock that drifts beyond its bound, or that has stalled, raises an alarm', () => {
   const stage = calm();
   // r1 gains 2000 ppm; r2 stands still for five seconds after 100 s; what they say takes up to 30 ms.
   for (let seconds = 5; seconds <= 260; seconds += 5) {
@@ -249,7 +249,7 @@ test('a clock beyond its bound, and one that stood still', () => {
   expect(Math.abs(stage.view.robots.r3!.clock!.driftPpm! - 500)).toBeLessThan(100);
 });
 
-test('frames under another key: by the rise of the counts, not by their height', () => {
+test("frames with another key raise an alarm by the counters' increase, not their total", () => {
   const stage = calm().at(1);
   const drop = (id: string, foreign: number, forged = 0, beat = 100) => {
     const dropped = { foreign, forged, echo: 1000 };
@@ -276,7 +276,7 @@ test('frames under another key: by the rise of the counts, not by their height',
   expect(alarms(stage.at(147))).toBe('');
 });
 
-test('messages that no member would send', () => {
+test('invalid messages raise a hostile-input warning for a minute', () => {
   const stage = calm().at(1);
   stage.fold.setMonitor({ messages: 9, dropped: { 'too-deep': 1, overload: 7 } });
   expect(alarms(stage.at(2))).toMatchInlineSnapshot(
@@ -287,7 +287,7 @@ test('messages that no member would send', () => {
   expect(alarms(stage.at(62))).toBe('');
 });
 
-test('the broker is down: nothing else is judged, and nothing is forgotten', () => {
+test('while the broker is down, no other alarm is raised or cleared', () => {
   const stage = calm().at(1).offline('r2').at(3);
   expect(stage.alarmIds).toEqual(['member-silent:r2']);
   stage.fold.setBroker(false, 'connection refused', stage.view.atMs);
@@ -325,7 +325,7 @@ test('a pad out of service is an alarm only if a robot needs it', () => {
   `);
 });
 
-test('a robot that keeps its pad for hours while another waits', () => {
+test('a robot that occupies its pad for hours while another waits raises a warning', () => {
   const stage = calm().at(1).enter('r1', 'p1', [2, 3], 1e6);
   const states = { r1: { phase: 'charging' }, r2: { phase: 'waiting' } };
   stage.event('r2', 'request', { pad: 'p1', urgency: 0 });
@@ -335,7 +335,7 @@ test('a robot that keeps its pad for hours while another waits', () => {
   );
 });
 
-test('a robot that gets no answer from a pad that serves others', () => {
+test('a robot that cannot reach a pad that serves others raises a warning', () => {
   const stage = calm().at(1).enter('r1', 'p1', [2, 3], 1e6);
   const waiting = { pad: 'p1', reason: 'pad-unreachable', position: 1 };
   const states = { r1: { phase: 'charging' }, r2: { phase: 'requesting', waiting } };
@@ -345,6 +345,6 @@ test('a robot that gets no answer from a pad that serves others', () => {
   );
 });
 
-test('all kinds were seen here', () => {
+test('the tests in this file cover every kind of alarm', () => {
   expect([...seen].sort()).toEqual([...ALARM_KINDS].sort());
 });

@@ -22,7 +22,7 @@ function busy(stage = new Stage({ silentAfterMs: 1e9 })): Stage {
 const shown = (stage: Stage) => describeAlarms(stage.view.alarms);
 const roots = ({ view }: Stage) => view.alarms.filter((one) => !one.causedBy).map(({ id }) => id);
 
-test('a robot is stuck on the pad', () => {
+test('a robot that is stuck on the pad is shown as the cause of the waits', () => {
   const stuck = { ...LED, phase: 'leaving', place: 'docked' };
   const stage = busy().state('r1', stuck).at(50);
   stage.event('r1', 'exit', { pad: 'p1', fence: [2, 3], reason: 'lease-over' });
@@ -49,7 +49,7 @@ test('a robot is stuck on the pad', () => {
   expect(stage.view.pads.p1?.lost).toEqual(['r1']);
 });
 
-test('a robot breaks down on the pad', () => {
+test('a robot that breaks down on the pad is shown as the cause of the waits', () => {
   const fault = { ...LED, phase: 'fault', place: 'docked', fault: 'the motors are blocked' };
   expect(shown(busy().state('r1', fault).at(21))).toMatchInlineSnapshot(`
     "critical: r1 has a fault and is blocking pad p1: the motors are blocked
@@ -61,7 +61,7 @@ test('a robot breaks down on the pad', () => {
   `);
 });
 
-test('a pad has a fault, in a swarm with a pad in another zone', () => {
+test('a pad fault blocks its zone even if another zone has a pad', () => {
   const west = { kind: 'pads', id: 'p9', zone: 'west', guard: 'robots' } as const;
   const stage = busy(new Stage({ expected: [...THREE_AND_A_PAD, west] }));
   stage.state('p1', { ...LED, fault: 'the relay does not open' });

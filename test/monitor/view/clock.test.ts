@@ -29,7 +29,7 @@ const delayShares = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), {
   maxLength: 40,
 });
 
-test('a quick network shows the drift within two minutes and a little', () => {
+test('clock drift is measured in just over two minutes on a fast network', () => {
   const course = { everyMs: 1000, delayMs: 20, delayShares: [0.9, 0.1, 0.5, 0.3, 1, 0, 0.7] };
   expect(watched({ ...course, ppm: 800, forMs: 119_000 }).view).toEqual({
     offsetMs: 60_000,
@@ -42,7 +42,7 @@ test('a quick network shows the drift within two minutes and a little', () => {
   }
 });
 
-test('slow messages, which may take half a second, make no good clock look bad', () => {
+test('message delays of up to half a second cause no false drift or clock step', () => {
   let misled = 0;
   for (let seed = 1; seed <= 200; seed += 1) {
     const dice = new RandomStream(seed, 'delays');
@@ -59,7 +59,7 @@ test('slow messages, which may take half a second, make no good clock look bad',
   expect(misled).toBeGreaterThan(0);
 });
 
-test('a bad clock is seen through all of that', () => {
+test('a drifting clock is detected despite message delays of up to half a second', () => {
   fc.assert(
     fc.property(delayShares, fc.constantFrom(-1, 1), (delays, sign) => {
       const course = {
@@ -75,7 +75,7 @@ test('a bad clock is seen through all of that', () => {
   );
 });
 
-test('another host with another monotonic clock is no step', () => {
+test('a move to a host with another monotonic clock is not reported as a clock step', () => {
   const track = watched({ ppm: 0, everyMs: 1000, forMs: 200_000, delayMs: 5, delayShares: [0.5] });
   for (let sentMs = 201_000; sentMs < 400_000; sentMs += 1000)
     track.take(1e12 + sentMs, 1e12 + sentMs, sentMs);

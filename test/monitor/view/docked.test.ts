@@ -58,7 +58,7 @@ test('a renewal that arrives after the exit does not begin a new stay', () => {
   expect(occupant(renew(stage))).toBeNull();
 });
 
-test('a lost exit does not make two on a pad, even if a gateway repeats the old state', () => {
+test('a lost exit does not raise two-on-a-pad, even if a gateway repeats the old state', () => {
   const stage = docked().enter('r2', 'p1', [2, 5], 30).at(10);
   stage.state('r1', { ...LED, phase: 'charging', via: 'r3' }).at(20);
   expect([occupant(stage), stage.alarmIds]).toEqual(['r2', []]);

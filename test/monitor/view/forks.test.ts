@@ -82,7 +82,7 @@ test('sides that cannot hear each other are a fork too', () => {
   expect(stage.view.alarms[0]!.mend).toContain('within range');
 });
 
-test('a member that only lags behind is no fork', () => {
+test('a member that only lags behind is not reported as a fork', () => {
   const stage = new Stage({ expected: EXPECTED }).online(...IDS);
   stage.state('r1', sideOf('r1')).state('r2', { ...sideOf('r2', 1), leader: 'r1' });
   expect(stage.at(1).alarmIds).toEqual([]);

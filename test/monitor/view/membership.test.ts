@@ -17,7 +17,7 @@ const running = () =>
   new Stage({ expected: ALL }).online(...ALL.map(({ id }) => id)).state('r2', LED);
 
 describe.each(['r3', 'p2'])('after %s was removed', (id) => {
-  test('its alarms are over, and return when it is taken back', () => {
+  test('its alarms clear, and return when it is added again', () => {
     const stage = running().state(id, { fault: 'broken' }).at(1).offline(id).at(3);
     const { alarms } = stage.view;
     const { view } = stage.state('r2', { ...LED, roster: REDUCED }).at(6);

@@ -17,8 +17,8 @@ function calm(): Stage {
 
 const texts = (stage: Stage) => stage.view.alarms.map(({ text }) => text);
 
-describe('a robot that asks waits', () => {
-  test('though a state that was written before leaves after that, with a later stamp', () => {
+describe('a robot that has requested a pad', () => {
+  test('is shown as waiting despite an outdated state with a later timestamp', () => {
     const stage = calm();
     stage.event('r1', 'body', { phase: 'requesting', battery: 30 });
     stage.event('r1', 'request', { pad: 'p2', urgency: 1 });
@@ -31,13 +31,13 @@ describe('a robot that asks waits', () => {
     expect(stage.view.robots.r1).toMatchObject({ phase: 'working', wait: null });
   });
 
-  test('and is on the pad, though such a state says that it waits', () => {
+  test('is shown on the pad after entering, despite an outdated waiting state', () => {
     const stage = calm().enter('r1', 'p1', [2, 3], 60).at(20.1);
     stage.state('r1', { phase: 'waiting', leader: 'r3', epoch: 2 });
     expect(stage.view.pads.p1?.occupant?.robot).toBe('r1');
   });
 
-  test('until it is taken out of the swarm, by its own word or that of two members', () => {
+  test('leaves the queue when it, or two other members, report its removal', () => {
     const stage = calm();
     for (const id of ['r1', 'r2']) {
       stage.event(id, 'body', { phase: 'waiting', battery: 5 });
@@ -55,7 +55,7 @@ describe('a robot that asks waits', () => {
   });
 });
 
-describe('nobody can tell when it is whose turn', () => {
+describe('the ETA is unknown', () => {
   const waiting = () => {
     const stage = calm().enter('r1', 'p1', [2, 3], 60).at(30);
     stage.event('r1', 'exit', { pad: 'p1', fence: [2, 3], reason: 'done' });
@@ -63,7 +63,7 @@ describe('nobody can tell when it is whose turn', () => {
   };
   const turnMs = (stage: Stage) => stage.view.pads.p1?.queue[0]?.expectedMs;
 
-  test('at a pad that is silent, closed or broken', () => {
+  test('at a pad that is offline, on hold or faulty', () => {
     expect(turnMs(waiting())).toBe(0);
     expect(turnMs(waiting().offline('p1'))).toBeNull();
     expect(turnMs(waiting().state('p1', { fault: 'the relay is stuck' }))).toBeNull();
@@ -79,7 +79,7 @@ describe('nobody can tell when it is whose turn', () => {
   });
 });
 
-describe('a robot that fell silent on a pad may still stand there', () => {
+describe('a robot that went offline on a pad is assumed to block it', () => {
   /** alarms.test.ts pins the wording. */
   const LOST = expect.stringMatching(/^r1 .*p1/);
   /** Its lease is over long before the broker notices that it has gone. */
@@ -90,7 +90,7 @@ describe('a robot that fell silent on a pad may still stand there', () => {
     return stage.at(35).offline('r1').at(300);
   };
 
-  test('whatever the lease says, until it speaks and is elsewhere', () => {
+  test('regardless of its lease, until it reports being elsewhere', () => {
     const stage = lost();
     expect(texts(stage)).toContainEqual(LOST);
     expect(stage.view.pads.p1).toMatchObject({ occupant: null, lost: ['r1'] });
@@ -104,7 +104,7 @@ describe('a robot that fell silent on a pad may still stand there', () => {
     expect(stage.view.pads.p1?.lost).toEqual([]);
   });
 
-  test('or until a person has looked', () => {
+  test('until an operator acknowledges the alarm', () => {
     const stage = lost();
     stage.feed({ what: 'looked', id: 'r1', atMs: stage.view.atMs }).at(310);
     expect(texts(stage).filter((text) => text.startsWith('r1'))).toEqual([]);
@@ -115,7 +115,7 @@ describe('a robot that fell silent on a pad may still stand there', () => {
     expect(texts(stage.at(330))).toContainEqual(LOST);
   });
 
-  test('also for a monitor that starts later, unless somebody has looked since', () => {
+  test('even by a monitor that starts later, unless it was acknowledged since', () => {
     const later = (lookedAt: number | null) => {
       const stage = new Stage({ expected: EXPECTED });
       const t = stage.view.atMs;
@@ -131,7 +131,7 @@ describe('a robot that fell silent on a pad may still stand there', () => {
   });
 });
 
-test('a pad that is off for good can be written off, and counts again when it speaks', () => {
+test('an offline pad can be dismissed, and is monitored again once it reconnects', () => {
   const stage = calm().offline('p2').at(25);
   expect(texts(stage)).toMatchInlineSnapshot(`
     [
@@ -144,8 +144,8 @@ test('a pad that is off for good can be written off, and counts again when it sp
   expect(texts(stage.at(33))).toHaveLength(1);
 });
 
-describe('one alarm is enough', () => {
-  test('for a broker that starts anew: it says of all that they have gone, and they come back', () => {
+describe('only one alarm is raised', () => {
+  test('for a broker restart, during which all members appear offline and then return', () => {
     const stage = calm().enter('r1', 'p1', [2, 3], 60).at(25);
     stage.event('r2', 'request', { pad: 'p2', urgency: 0 });
     for (const id of ALL) stage.offline(id);
@@ -172,7 +172,7 @@ describe('one alarm is enough', () => {
     expect([...seen]).toEqual(['broker-down', 'robot-unheard:p1']);
   });
 
-  test('but whoever does not come back is told, and whoever was gone before stays', () => {
+  test('for each member that was offline before a broker restart, or does not return', () => {
     const stage = calm().offline('r1').at(23).offline('r2');
     stage.fold.setBroker(false, null, stage.view.atMs + 50);
     stage.at(40).fold.setBroker(true, null, stage.view.atMs);
@@ -180,7 +180,7 @@ describe('one alarm is enough', () => {
     expect(stage.at(60).alarmIds).toEqual(['member-silent:r1', 'member-silent:r2']);
   });
 
-  test('for a swarm that is switched off, or without power; and for who was on a pad', () => {
+  test('for a swarm that is shut down or loses power, plus one for a robot on a pad', () => {
     const off = calm();
     for (const id of ALL) off.event(id, 'stop', { reason: 'the swarm is shut down' }).offline(id);
     expect(texts(off.at(30))).toMatchInlineSnapshot(`
@@ -201,13 +201,13 @@ describe('one alarm is enough', () => {
     expect(texts(dark.at(93)).filter((text) => text.includes('is offline'))).toHaveLength(4);
   });
 
-  test('for a pad that is silent while robots wait for it', () => {
+  test('for a pad that is offline while robots wait for it', () => {
     const stage = calm().event('r1', 'request', { pad: 'p1', urgency: 0 }).offline('p1').at(60);
     expect(stage.alarmIds).toEqual(['member-silent:p1']);
   });
 });
 
-test('a first start has no warnings: those of the last time are off until they have started', () => {
+test('retained offline messages from the last run raise no warnings while members start', () => {
   const stage = new Stage({ expected: EXPECTED });
   for (const id of ALL) {
     const kind = id.startsWith('p') ? 'pads' : 'robots';

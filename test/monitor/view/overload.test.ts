@@ -46,7 +46,7 @@ test('a pad that all robots avoid does not count as working', () => {
   expect(queueFor(['p1', 'p2'], 2)(6)).toEqual([expect.stringContaining('get p2 working again')]);
 });
 
-test('a queue is no alarm if the pad has capacity, or if its robots keep working', () => {
+test('a queue raises no alarm if the pad has capacity, or if its robots keep working', () => {
   expect(queueFor(['p1'], 4)(10)).toEqual([]);
   expect(queueFor(['p1'], 2, { working: true })(10)).toEqual([]);
 });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Stage } from './stage.ts';
 
-test('a robot asks, enters and leaves; the next one follows', () => {
+test('the view follows a robot that requests, enters and leaves, and then the next one', () => {
   const stage = new Stage().online('r1', 'r2', 'r3', 'p1').fast('r2');
   stage.at(1).event('r1', 'body', { phase: 'requesting', battery: 34 });
   stage.event('r1', 'request', { pad: 'p1', epoch: 1, number: [1, 1], urgency: 0 });

@@ -18,7 +18,7 @@ function others(): Stage {
   return stage;
 }
 
-test.each([-DAY_MS, -START_MS, DAY_MS])('a retained state dated %d ms from now', (byMs) => {
+test.each([-DAY_MS, -START_MS, DAY_MS])('distrusts a retained state %d ms from now', (byMs) => {
   const dead = retained(others(), 'r1', START_MS + byMs, { fault: 'an old fault' }).at(34);
   expect(dead.view.robots.r1).toMatchObject({ online: null, unknown: 'no-data' });
   expect([dead.alarmIds, dead.view.zones.east?.online]).toEqual([['robot-unheard:p1'], 3]);
@@ -68,7 +68,7 @@ test('a live message shows that a member of unknown availability is online', () 
   expect([r1?.online, r1?.onlineSinceMs, r2?.online, r3?.online]).toEqual([true, null, true, null]);
 });
 
-test('the last wills of a gateway that lost power arrive in any order', () => {
+test('a gateway that loses power raises one alarm, even if its last will arrives late', () => {
   const stage = new Stage().online('r1', 'r2', 'r3', 'p1').state('p1', LED);
   for (const id of ['r1', 'r2', 'r3']) stage.state(id, { ...LED, via: 'p1' });
   stage.at(20).offline('r1').at(24).offline('r2');

@@ -146,7 +146,7 @@ const deed: fc.Arbitrary<Deed> = fc.oneof(
   fc.constantFrom('frame', 'changes', 'view').map((what): Deed => ({ do: what })),
 );
 
-test('deltas add up to the view, and the view keeps its promises', () => {
+test("deltas add up to the view, and the view's invariants hold", () => {
   let occupied = 0;
   let queued = 0;
   let grouped = 0;

@@ -34,7 +34,7 @@ test('the broker goes down: everything keeps its last value', () => {
   });
 });
 
-test('a member whose topics were cleared is forgotten; one of the swarm file stays', () => {
+test('a member whose topics were cleared is forgotten, unless it is in the swarm file', () => {
   const stage = new Stage()
     .at(1)
     .online('r1', 'x9')
@@ -50,7 +50,7 @@ test('a member whose topics were cleared is forgotten; one of the swarm file sta
   expect(Object.keys(stage.view.zones)).toEqual(['east']);
 });
 
-test('a robot that was renamed leaves no guest and no place in a queue', () => {
+test('a renamed robot does not remain as an occupant or in a queue', () => {
   const stage = new Stage().at(1).online('x9');
   stage.enter('x9', 'p1', [1, 1]).event('x9', 'request', { pad: 'p1', urgency: 0 });
   expect(stage.view.pads.p1?.occupant?.robot).toBe('x9');
@@ -58,7 +58,7 @@ test('a robot that was renamed leaves no guest and no place in a queue', () => {
   expect(stage.pads()).toBe('p1: free; token x9; nobody waits');
 });
 
-test('a pad that was taken out leaves nobody on it and nobody waiting for it', () => {
+test('a removed pad has no occupant and no waiting robots', () => {
   const stage = new Stage().at(1).online('p9').enter('r1', 'p9', [1, 1], 60);
   stage.event('r2', 'request', { pad: 'p9', urgency: 0 });
   expect(stage.view.robots).toMatchObject({ r1: { pad: 'p9' }, r2: { wait: { pad: 'p9' } } });
@@ -69,7 +69,7 @@ test('a pad that was taken out leaves nobody on it and nobody waiting for it', (
   expect(stage.pads()).toBe('p1: free; token ?; ? r2');
 });
 
-test('pads that robots guard have no topics of their own and are known all the same', () => {
+test('pads that robots guard are shown although they have no topics', () => {
   const stage = new Stage({ expected: [] }).at(1).online('r1', 'r2', 'r3');
   for (const id of ['r1', 'r2'])
     stage.state(id, { zone: 'west', pads: [{ pad: 'q1', lease: 'r3', fence: [1, 2] }] });
@@ -81,7 +81,7 @@ test('pads that robots guard have no topics of their own and are known all the s
   expect(stage.view.pads.q1?.occupant).toBeNull();
 });
 
-test('the leader is that of the highest epoch, of those that are on, whoever spoke last', () => {
+test('the leader comes from the highest epoch among online members, not the last report', () => {
   const stage = new Stage().at(1).online('r1', 'r2', 'r3', 'p1');
   stage.state('r1', { leader: 'r1', epoch: 3 }).state('r2', { leader: 'r3', epoch: 2 });
   expect(stage.view.zones.east).toEqual({
@@ -99,7 +99,7 @@ test('the leader is that of the highest epoch, of those that are on, whoever spo
   expect(stage.view.zones.east).toMatchObject({ leader: 'r3', epoch: 2, online: 3 });
 });
 
-test('a robot whose host started anew counts its time from nothing, and is believed', () => {
+test("a robot's reports are accepted after a reboot resets its monotonic clock", () => {
   const stage = new Stage().at(1).online('r1').event('r1', 'request', { pad: 'p1', urgency: 0 });
   stage.event('r1', 'body', { phase: 'waiting', battery: 30, mono: 5e6 });
   stage.state('r1', { boot: 1, phase: 'waiting', mono: 5e6 });
@@ -111,7 +111,7 @@ test('a robot whose host started anew counts its time from nothing, and is belie
   expect(stage.view.robots.r1).toMatchObject({ phase: 'leaving', battery: 82 });
 });
 
-test('a clock that is set back moves nothing back', () => {
+test('a clock that is set back does not revert the view', () => {
   const stage = new Stage().at(100);
   const { atMs } = stage.view;
   stage.fold.tick(atMs - 50_000);

@@ -25,7 +25,7 @@ function occupant(stage: Stage): string | null {
   return id;
 }
 
-test('it renews: for as long as it does', () => {
+test('a robot remains the occupant while it renews its lease', () => {
   const stage = entered();
   for (let seconds = 2; seconds < 20; seconds += 1)
     stage
@@ -34,7 +34,7 @@ test('it renews: for as long as it does', () => {
   expect(occupant(stage.at(21))).toBe('r1');
 });
 
-test('it is dead: for as long as the pad says that its lease lives', () => {
+test('a dead robot remains the occupant while the pad reports its lease', () => {
   const stage = padSays(entered(), 'r1').offline('r1').at(30);
   expect(occupant(stage)).toBe('r1');
   expect(stage.view.pads.p1?.occupant).toEqual({
@@ -46,25 +46,25 @@ test('it is dead: for as long as the pad says that its lease lives', () => {
   expect(occupant(padSays(stage, null))).toBeNull();
 });
 
-test('it is dead, and so is the pad: until its own time is over', () => {
+test('a dead robot on a dead pad remains the occupant until its lease expires', () => {
   const stage = padSays(entered(), 'r1').offline('r1').offline('p1');
   expect(occupant(stage.at(2.9))).toBe('r1');
   expect(occupant(stage.at(3.2))).toBeNull();
 });
 
-test('it is frozen, and the pad has let go: until a late renewal would have come', () => {
+test('a frozen robot that the pad has released remains until a renewal is overdue', () => {
   const stage = padSays(entered().at(2), null);
   expect(occupant(stage.at(4.4))).toBe('r1');
   expect(occupant(stage.at(4.8))).toBeNull();
 });
 
-test('it is frozen, and the pad is dead: for one more lease, since renewals may be lost', () => {
+test('a frozen robot on a dead pad remains for one more lease, as renewals may be lost', () => {
   const stage = padSays(entered(), 'r1').offline('p1');
   expect(occupant(stage.at(4.9))).toBe('r1');
   expect(occupant(stage.at(5.3))).toBeNull();
 });
 
-test('the monitor came later: what the pad has admitted, unless the robot says otherwise', () => {
+test('a late monitor takes the occupant from the pad, unless the robot contradicts it', () => {
   const stage = new Stage().at(1);
   padSays(stage, 'r1');
   expect(stage.view.pads.p1?.occupant).toEqual({
@@ -80,7 +80,7 @@ test('the monitor came later: what the pad has admitted, unless the robot says o
   expect(stage.view.robots.r1?.pad).toBe('p1');
 });
 
-test('the monitor has just started: what the broker has kept of the pad', () => {
+test('a new monitor takes the occupant from the retained state of an online pad', () => {
   const stage = new Stage().at(1);
   const pads = [{ pad: 'p1', lease: 'r1' }];
   stage.state('p1', { phase: 'leased', pads }, true);
@@ -90,14 +90,14 @@ test('the monitor has just started: what the broker has kept of the pad', () => 
   expect(padSays(stage, null).view.pads.p1?.occupant).toBeNull();
 });
 
-test('a renewal that comes after its end was told brings nobody back', () => {
+test('a renewal that arrives after the release does not restore the occupant', () => {
   const stage = entered().at(2);
   stage.event('p1', 'release', { pad: 'p1', fence: [2, 3], robot: 'r1', reason: 'released' });
   stage.event('r1', 'renew', { pad: 'p1', fence: [2, 3], until: 4000 });
   expect(occupant(stage)).toBeNull();
 });
 
-test('a restart ends what the robot believes; the pad still knows better', () => {
+test('a restarted robot remains the occupant until the pad releases it', () => {
   const stage = padSays(entered(), 'r1').at(2).event('r1', 'boot', { reason: 'start' });
   stage.event('r1', 'body', { phase: 'leaving', battery: 40 });
   expect(stage.view.robots.r1?.pad).toBeNull();

@@ -38,7 +38,7 @@ function stay(stage: Stage, id: string, counter: number, from: number, seconds: 
   stage.at(from + seconds).event(id, 'exit', { pad: 'p1', fence: [1, counter], reason: 'done' });
 }
 
-test('the expected wait is the rest of the present stay, and a usual stay for each ahead', () => {
+test('the ETA is the rest of the current stay plus a typical stay for each robot ahead', () => {
   const stage = five().fast(...R);
   const ask = (id: string, urgency = 0) => stage.event(id, 'request', { pad: 'p1', urgency });
   ask('r2');
@@ -84,7 +84,7 @@ test('time on standby neither lengthens the usual stay nor delays the next robot
   expect([waits(), stage.view.robots.r1?.standby]).toEqual([[0, 30_000], undefined]);
 });
 
-test('a stay of which nobody saw the beginning or the end tells nothing about the next ones', () => {
+test('a stay whose start or end was not observed does not affect the estimates', () => {
   const stage = five().at(1);
   heard(stage, 'r1', [1, 1], 'r1', [], { phase: 'charging', occupied: true });
   expect(stage.pads()).toBe('p1: r1 [1,1]; token r1; nobody waits');
@@ -94,14 +94,14 @@ test('a stay of which nobody saw the beginning or the end tells nothing about th
   expect(stage.pads()).toBe('p1: free; token r2; ? r3!0');
 });
 
-test('the queue is that of the highest fence, and not of whoever spoke last', () => {
+test('the queue comes from the highest fence, not from the latest report', () => {
   const stage = five().at(1);
   heard(stage, 'r1', [1, 5], 'r2', ['r3', 'r4']);
   heard(stage, 'r4', [1, 4], 'r1', ['r2', 'r3', 'r4'], { phase: 'waiting' });
   expect(stage.pads()).toBe('p1: free; token r2; 1 r3, 2 r4');
 });
 
-test('of one fence the holder knows best, then the leader, then who told of it first', () => {
+test('for one fence, the queue comes from the holder, the leader, or the first report', () => {
   const stage = five().at(1);
   heard(stage, 'r1', [1, 5], 'r2', ['r3']);
   heard(stage, 'r4', [1, 5], 'r2', ['r4'], { phase: 'waiting' });
@@ -114,7 +114,7 @@ test('of one fence the holder knows best, then the leader, then who told of it f
   expect(stage.pads()).toBe('p1: free; token r2; 1 r3, ? r4');
 });
 
-test('a swarm that was started anew counts its fences from one again', () => {
+test('the view accepts fences that restart from one after the swarm is recreated', () => {
   const stage = five().at(1);
   heard(stage, 'r1', [9, 50], 'r1', ['r2'], { phase: 'waiting' });
   heard(stage, 'r2', [9, 50], 'r1', ['r2'], { phase: 'waiting' });
@@ -124,7 +124,7 @@ test('a swarm that was started anew counts its fences from one again', () => {
   expect(stage.view.pads.p1).toMatchObject({ fence: [1, 1], holder: 'r3' });
 });
 
-test('what a dead member told last does not outlive what the others tell', () => {
+test('reports from live members override the last report of a dead member', () => {
   const stage = five().at(1);
   heard(stage, 'r1', [3, 1], 'r2', ['r3']);
   heard(stage, 'r4', [2, 9], 'r4', ['r2']);
@@ -133,7 +133,7 @@ test('what a dead member told last does not outlive what the others tell', () =>
   expect(stage.view.pads.p1).toMatchObject({ fence: [2, 9], holder: 'r4' });
 });
 
-test('the holder that is not in yet is next', () => {
+test('a token holder that has not entered yet is next', () => {
   const stage = five().at(1).event('r1', 'request', { pad: 'p1', urgency: 2 });
   heard(stage, 'r5', [1, 5], 'r1', ['r2']);
   expect(stage.pads()).toBe('p1: free; token r1; 1 r1!2, 2 r2');
@@ -141,7 +141,7 @@ test('the holder that is not in yet is next', () => {
   expect(stage.pads()).toBe('p1: r1 [1,6]; token r1; 1 r2');
 });
 
-test('a robot that waits, though nobody heard it ask: known by its phase', () => {
+test('a robot whose request was missed is shown as waiting because of its phase', () => {
   const stage = five().at(1);
   stage.event('r3', 'body', { phase: 'waiting', battery: 30 });
   heard(stage, 'r3', [1, 1], null, [], { phase: 'waiting' });
@@ -159,7 +159,7 @@ test('a robot that waits, though nobody heard it ask: known by its phase', () =>
   expect(stage.pads()).toBe('p1: free; token ?; nobody waits');
 });
 
-test('whoever gives up, stops, dies or starts anew waits no longer', () => {
+test('a robot that cancels, stops, dies or restarts is no longer waiting', () => {
   const stage = five().at(1);
   for (const id of R) stage.event(id, 'request', { pad: 'p1', urgency: 0 });
   stage.at(5).event('r1', 'body', { phase: 'working', battery: 80 });
@@ -169,13 +169,13 @@ test('whoever gives up, stops, dies or starts anew waits no longer', () => {
   expect(stage.pads()).toBe('p1: free; token ?; ? r5!0');
 });
 
-test('a robot that dies while it waits, and has told of no pad but by asking', () => {
+test('a robot that dies leaves the queue, even if only its request named the pad', () => {
   const stage = five().at(1).event('r4', 'request', { pad: 'p1', urgency: 0 });
   expect(stage.pads()).toContain('? r4!0');
   expect(stage.offline('r4').pads()).toContain('nobody waits');
 });
 
-test('a state that was written before an event, and comes after it, undoes nothing', () => {
+test('a state that predates an event but arrives after it does not undo the event', () => {
   const stage = five().at(1);
   stage.event('r1', 'body', { phase: 'requesting', battery: 30 });
   stage.event('r1', 'request', { pad: 'p1', urgency: 1 });
@@ -193,7 +193,7 @@ test('a state that was written before an event, and comes after it, undoes nothi
   expect(stage.pads()).toBe('p1: free; token r1; nobody waits');
 });
 
-test('a robot whose phase was not known yet asks: an older state does not take that back', () => {
+test('an older state does not undo the request of a robot whose phase was unknown', () => {
   const stage = five().at(1).event('r1', 'request', { pad: 'p1', urgency: 1 });
   stage.at(1.1).state('r1', { phase: 'working', mono: 950 });
   expect(stage.pads()).toContain('? r1!1');
@@ -201,7 +201,7 @@ test('a robot whose phase was not known yet asks: an older state does not take t
   expect(stage.pads()).toContain('nobody waits');
 });
 
-test('figures by the nearest rank, of the last ten minutes', () => {
+test('wait statistics are nearest-rank percentiles over the last ten minutes', () => {
   const stage = five();
   for (let number = 1; number <= 100; number += 1) {
     const from = number * 2;
@@ -226,7 +226,7 @@ test('figures by the nearest rank, of the last ten minutes', () => {
   });
 });
 
-test('frames: as the monitor hears them, else as the members count them', () => {
+test("frame statistics use the frames that the monitor hears, or the members' counters", () => {
   const stage = five().at(1);
   const sent = (id: string, hello: number, token: number) =>
     stage.state(id, { frames: { sent: { hello, token }, heard: {}, dropped: {} } });

@@ -32,7 +32,7 @@ async function command(body: unknown, headers: Record<string, string> = {}, port
 const CHARGE = { verb: 'charge', member: 'r1', reason: null };
 
 describe('a command', () => {
-  it('goes to the monitor with the name of the token', async () => {
+  it("is passed to the monitor with the name of the token's owner", async () => {
     expect(await command(CHARGE)).toEqual({
       status: 200,
       answer: { schemaVersion: 1, ok: true, error: null },
@@ -45,7 +45,7 @@ describe('a command', () => {
     ]);
   });
 
-  it('is answered with what the member said, or that it said nothing', async () => {
+  it("returns the member's reply, or reports that there was none", async () => {
     const failed = { schemaVersion: 1, ok: false } as const;
     monitor.answer = { ...failed, error: 'not on a pad', outcome: 'refused' };
     expect(await command(CHARGE)).toEqual({
@@ -94,7 +94,7 @@ describe('a command', () => {
     expect(monitor.asked.map(({ request }) => request)).toEqual([wake, stop]);
   });
 
-  it('is JSON and short', async () => {
+  it('must be JSON within the size limit', async () => {
     expect((await command(CHARGE, { 'content-type': 'text/plain' })).status).toBe(400);
     const long = await command({ ...CHARGE, reason: 'x'.repeat(5000) });
     expect(long.status).toBe(413);
@@ -118,13 +118,13 @@ describe('a command', () => {
     await readOnly.close();
   });
 
-  it('of a page of another site is not looked at', async () => {
+  it('from another origin is rejected', async () => {
     const { status } = await command(CHARGE, { origin: 'http://attacker.example' });
     expect(status).toBe(403);
     expect(monitor.asked).toEqual([]);
   });
 
-  it('comes at a bounded rate, and so do tries of tokens', async () => {
+  it('is rate-limited, and so are attempts to authenticate', async () => {
     for (let n = 0; n < 20; n += 1) expect((await command(CHARGE)).status).toBe(200);
     expect((await command(CHARGE)).status).toBe(429);
     monitor.nowMs += 1000;

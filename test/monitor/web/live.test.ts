@@ -42,7 +42,7 @@ function open(options: { origin?: string; host?: string; path?: string } = {}) {
 }
 
 describe('an open page', () => {
-  it('gets a snapshot, and then all that is said', async () => {
+  it('receives a snapshot, and then every message', async () => {
     const page = open();
     await until('a snapshot', () => page.texts.length === 1);
     expect(JSON.parse(page.texts[0]!)).toMatchObject({ type: 'snapshot', commands: true });
@@ -54,7 +54,7 @@ describe('an open page', () => {
     await until('it is forgotten', () => web.pages() === 0);
   });
 
-  it('is closed when it says more than a page says', async () => {
+  it('is disconnected if it sends an oversized message', async () => {
     const page = open();
     await until('a snapshot', () => page.texts.length === 1);
     page.socket.send('x'.repeat(5000));
@@ -62,7 +62,7 @@ describe('an open page', () => {
     await until('it is forgotten', () => web.pages() === 0);
   });
 
-  it('may be of this monitor alone', async () => {
+  it("must have the monitor's own origin", async () => {
     const good = open({ origin: `http://127.0.0.1:${web.port}` });
     const proxied = open({ origin: 'https://hub.example', host: 'hub.example' });
     const foreign = open({ origin: 'https://attacker.example' });
@@ -77,7 +77,7 @@ describe('an open page', () => {
 });
 
 describe('a page that does not read', () => {
-  it('misses messages, holds nobody up, and gets a snapshot when it reads again', async () => {
+  it('skips messages without blocking others, and gets a snapshot when it resumes', async () => {
     const slow = open();
     const quick = open();
     await until('snapshots', () => slow.texts.length + quick.texts.length === 2);
@@ -109,7 +109,7 @@ describe('a page that does not read', () => {
 });
 
 describe('the server', () => {
-  it('lives on when somebody speaks nonsense', async () => {
+  it('survives malformed input', async () => {
     const malformed = connect(web.port, '127.0.0.1');
     malformed.on('error', () => {}).resume();
     malformed.write('\x16\x03\x01\x02nonsense\r\n\r\n');
@@ -123,7 +123,7 @@ describe('the server', () => {
     await until('a snapshot', () => page.texts.length === 1);
   });
 
-  it('ends in order with pages open', async () => {
+  it('shuts down gracefully while pages are open', async () => {
     const page = open();
     await until('a snapshot', () => page.texts.length === 1);
     await web.close();

@@ -34,7 +34,7 @@ describe('charges', () => {
 });
 
 describe('the page', () => {
-  it('comes with headers that let nothing run but its own files', async () => {
+  it('is served with headers that allow only its own files to run', async () => {
     const { status, headers, text } = await ask(port, '/');
     expect(status).toBe(200);
     expect(text).toContain('<title>page</title>');
@@ -49,7 +49,7 @@ describe('the page', () => {
     expect(headers['cache-control']).toBe('no-cache');
   });
 
-  it('is compressed for who takes it, kept by its hashed name, and not sent twice', async () => {
+  it('is compressed if accepted, cached by its hashed name, and not sent twice', async () => {
     const path = '/assets/index-Dw9j1j66.js';
     const packed = await ask(port, path, { headers: { 'accept-encoding': 'br, gzip' } });
     expect(packed.headers['content-encoding']).toBe('gzip');
@@ -75,21 +75,21 @@ describe('the page', () => {
     '/index.html%00.js',
     '/__proto__',
     '/constructor',
-  ])('has nothing at %s', async (path) => {
+  ])('serves nothing at %s', async (path) => {
     const { status, text } = await ask(port, path);
     expect(status).toBe(404);
     expect(text).not.toContain('not for everybody');
   });
 
-  it('is only read', async () => {
+  it('is read-only', async () => {
     const { status, headers } = await ask(port, '/api/state', { method: 'DELETE' });
     expect([status, headers.allow]).toEqual([405, 'GET, HEAD']);
   });
 });
 
-describe('who may ask', () => {
+describe('the host and origin check', () => {
   it.each(['localhost', '127.0.0.1', '192.168.1.5:8080', '[::1]:8080', 'hub.example:443'])(
-    'whoever calls it %s',
+    'accepts the host %s',
     async (host) => {
       const { status } = await ask(port, '/api/state', { headers: { host } });
       expect(status).toBe(200);
@@ -101,13 +101,13 @@ describe('who may ask', () => {
     'hub.example.attacker.example',
     'localhost.attacker.example',
     'hub',
-  ])('not who calls it %s: a name that points here is no leave to look', async (host) => {
+  ])('rejects the host %s, even if it resolves to the monitor', async (host) => {
     const { status, text } = await ask(port, '/api/state', { headers: { host } });
     expect(status).toBe(403);
     expect(text).not.toContain('"robots"');
   });
 
-  it('not a page of another site', async () => {
+  it('rejects a request from another origin', async () => {
     const headers = { host: 'localhost', origin: 'https://attacker.example' };
     expect((await ask(port, '/api/state', { headers })).status).toBe(403);
     const own = { host: 'hub.example', origin: 'https://hub.example' };
@@ -116,14 +116,14 @@ describe('who may ask', () => {
     expect((await ask(port, '/api/state', { headers: nobody })).status).toBe(403);
   });
 
-  it('its own page behind a proxy that asks in its own name, or without the port', async () => {
+  it('accepts its own page behind a proxy that rewrites the host or omits the port', async () => {
     for (const host of ['127.0.0.1:8080', 'hub.example']) {
       const headers = { host, origin: 'https://hub.example:8443' };
       expect((await ask(port, '/api/state', { headers })).status).toBe(200);
     }
   });
 
-  it('and the log says once who was refused, and what to do if that was wrong', async () => {
+  it('logs each rejected name once, with a suggested fix', async () => {
     const reported: string[] = [];
     const other = await startTestWeb(monitor, { onRefused: (reason) => reported.push(reason) });
     const headers = { host: '127.0.0.1:8080', origin: 'https://hub.example' };
@@ -137,7 +137,7 @@ describe('who may ask', () => {
 });
 
 describe('answers', () => {
-  it('says whether the broker is there', async () => {
+  it('/healthz reports whether the broker is connected', async () => {
     expect(await ask(port, '/healthz')).toMatchObject({ status: 200, text: 'ok\n' });
     monitor.brokerUp = false;
     const { status, text } = await ask(port, '/healthz');
@@ -149,7 +149,7 @@ describe('answers', () => {
     `);
   });
 
-  it('has the whole view, and figures where they are asked for', async () => {
+  it('serves the whole view, and metrics if they are enabled', async () => {
     const state = await ask(port, '/api/state', { headers: { 'accept-encoding': 'gzip' } });
     expect(JSON.parse(gunzipSync(state.body).toString()).swarm).toBe('orchard');
     expect(state.headers['cache-control']).toBe('no-store');
@@ -159,7 +159,7 @@ describe('answers', () => {
     await without.close();
   });
 
-  it('gives the history in the form of the page', async () => {
+  it("serves the history in the page's format", async () => {
     const get = async (path: string) => JSON.parse((await ask(port, path)).text);
     const span = `from=${START_MS}&to=${START_MS + 30_000}`;
     expect((await get(`/api/history/timeline?${span}`)).stays).toHaveLength(1);
@@ -170,7 +170,7 @@ describe('answers', () => {
     expect((await get(`/api/history/commands?${span}`)).commands).toEqual([]);
   });
 
-  it('sends the trace a line an event, as a file', async () => {
+  it('serves the trace as a file with one event per line', async () => {
     const { text, headers } = await ask(
       port,
       `/api/history/trace?from=${START_MS + 1000}&to=${START_MS + 9000}`,
@@ -200,7 +200,7 @@ describe('answers', () => {
     expect(JSON.parse(text).error).toMatchSnapshot();
   });
 
-  it('says so when there is no history', async () => {
+  it('reports that there is no history', async () => {
     const bare = await startTestWeb(new FakeMonitor());
     for (const what of ['timeline', 'trace']) {
       const { status, text } = await ask(bare.port, `/api/history/${what}`);
@@ -212,7 +212,7 @@ describe('answers', () => {
     await bare.close();
   });
 
-  it('tells a fault to whoever runs the monitor, and not to whoever asks', async () => {
+  it('reports an internal error to the operator, but not to the client', async () => {
     const faults: unknown[] = [];
     const broken = new FakeMonitor();
     broken.view = () => {
