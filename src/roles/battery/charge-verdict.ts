@@ -114,15 +114,15 @@ export function endOfCharge(progress: ChargeProgress, purpose: Purpose): Ending 
   const { percent, visit, goal, isWanted } = state;
   const isOverstated = hasOnlyRecovered(visit) && visit.pausedAtPercent! < goal;
   if (!isOverstated && percent !== null && percent >= goal) return ['full', NOW];
-  const { doubtMs } = stallTimes(state);
+  const { doubtAtMs } = stallTimes(state);
   // A robot without a gauge stays until an operator or a waiting robot ends the visit.
   if (visit.maxPercent === null)
-    return ['no-charge', visit.dryAtMs === null ? Number.POSITIVE_INFINITY : doubtMs];
+    return ['no-charge', visit.noCurrentAtMs === null ? Number.POSITIVE_INFINITY : doubtAtMs];
   // On standby, a charger lets the level sink before it starts again.
   const isFull = visit.maxPercent >= goal && state.lostPercent <= FAR && !isOverstated;
   if (isFull || (state.isTimeUp && !visit.isPaused))
     return [percent === null ? 'timed' : 'full', NOW];
-  if (visit.isPaused) return ['paused', doubtMs + (isWanted ? 0 : MAX_PAUSE_MS)];
+  if (visit.isPaused) return ['paused', doubtAtMs + (isWanted ? 0 : MAX_PAUSE_MS)];
   if (visit.isTimed) return ['full', Number.POSITIVE_INFINITY];
   return endOfStall(state, visit.maxPercent);
 }
@@ -130,47 +130,48 @@ export function endOfCharge(progress: ChargeProgress, purpose: Purpose): Ending 
 /** What it means if the level stops at `top`. */
 function endOfStall(state: ChargeState, top: number): Ending {
   const { visit, levels, goal, limit, stop, lostPercent, isWanted } = state;
-  const { doubtMs, guessMs, sureMs, fallenMs, dryMs, flatMs, pauseEndsAtMs } = stallTimes(state);
+  const { doubtAtMs, guessAtMs, sureAtMs, fallenAtMs, noCurrentMs, flatMs, pauseEndsAtMs } =
+    stallTimes(state);
   const percent = state.percent ?? top;
   const hasEnough = percent > midpointOf(levels);
   const lacksCharge = percent < state.needPercent;
   const mayBeFull = percent > levels.requestBelow + FAR && lostPercent <= FAR;
   const flows = visit.flowedMs === Number.POSITIVE_INFINITY;
-  if (flows && !visit.hasGained && hasFallen(state)) return ['charger-weak', fallenMs];
-  if (mayBeFull && limit !== null && top >= limit - SAME_LEVEL) return ['limit', guessMs];
+  if (flows && !visit.hasGained && hasFallen(state)) return ['charger-weak', fallenAtMs];
+  if (mayBeFull && limit !== null && top >= limit - SAME_LEVEL) return ['limit', guessAtMs];
   // A charger may test a battery briefly, and then refuse it.
-  const isAlive = visit.hasGained || visit.flowedMs > (mayBeFull && !state.slip ? 0 : dryMs);
+  const isAlive = visit.hasGained || visit.flowedMs > (mayBeFull && !state.slip ? 0 : noCurrentMs);
   if (!isAlive) return hasEnough && mayBeFull ? endNearFull(state, percent) : endOnDeadPad(state);
   // Many gauges stop just below 100, where a pause could not withhold much either.
   if (mayBeFull && top >= goal - NEAR)
-    return ['full', lacksCharge && top < 100 - SAME_LEVEL ? sureMs : guessMs];
+    return ['full', lacksCharge && top < 100 - SAME_LEVEL ? sureAtMs : guessAtMs];
   if (!visit.hasGained && !mayBeFull && visit.flowedMs >= flatMs) {
     // A gauge that has moved down is not stuck.
     const verdict = percent < top - 2 * state.noise ? 'charger-weak' : 'gauge-not-rising';
-    return [verdict, flows && !isWanted ? sureMs : guessMs];
+    return [verdict, flows && !isWanted ? sureAtMs : guessAtMs];
   }
-  if (lostPercent > FAR) return ['stalled', doubtMs];
+  if (lostPercent > FAR) return ['stalled', doubtAtMs];
   const isAtStop = mayBeFull && stop !== null && Math.abs(top - stop.percent) <= SAME_LEVEL;
   // On standby, a charger lets the level sink before it starts again.
   const maySink = isAtStop || (state.isIdle && hasEnough && !lacksCharge);
   // A slow fall on a precise gauge shows a slip. A voltage also drops when the charger pauses.
   const isPrecise = state.seenUncertainty <= 1;
-  const pausedUntilMs = Math.max(visit.gainedAtMs, visit.dryAtMs ?? NOW) + SHORT_PAUSE_MS;
+  const pausedUntilMs = Math.max(visit.gainedAtMs, visit.noCurrentAtMs ?? NOW) + SHORT_PAUSE_MS;
   const waitsOut = state.isKnownToPause && !isWanted;
-  const slipMs = waitsOut ? pauseEndsAtMs : Math.min(sureMs, Math.max(doubtMs, pausedUntilMs));
+  const slipMs = waitsOut ? pauseEndsAtMs : Math.min(sureAtMs, Math.max(doubtAtMs, pausedUntilMs));
   const mustStay = hasEnough ? lacksCharge : visit.hasGained;
   if (!flows && !maySink && lostPercent >= state.seenUncertainty && (mustStay || !isWanted))
-    return ['slipped', isPrecise && lostPercent < SAME_LEVEL && !waitsOut ? doubtMs : slipMs];
+    return ['slipped', isPrecise && lostPercent < SAME_LEVEL && !waitsOut ? doubtAtMs : slipMs];
   // Other parked robots wait for standby without a request, and a guess costs this one nothing.
   if (state.isParked && hasEnough && !isWanted)
-    return ['refused', Math.max(guessMs, visit.gainedAtMs + CHARGER_PAUSE_MS)];
-  if (isAtStop) return ['limit', sureMs];
-  if (isWanted && !mustStay) return [hasEnough ? 'give-way' : 'paused', guessMs];
+    return ['refused', Math.max(guessAtMs, visit.gainedAtMs + CHARGER_PAUSE_MS)];
+  if (isAtStop) return ['limit', sureAtMs];
+  if (isWanted && !mustStay) return [hasEnough ? 'give-way' : 'paused', guessAtMs];
   const isSinking = state.isUnlifted && lostPercent > 1;
-  const hasStopped = visit.dryAtMs !== null || ((isPrecise || isSinking) && !flows);
+  const hasStopped = visit.noCurrentAtMs !== null || ((isPrecise || isSinking) && !flows);
   if (hasStopped && !hasEnough && visit.hasGained) return ['slipped', slipMs];
   // An idle robot gains nothing by leaving.
-  return [state.isIdle && hasEnough && !lacksCharge ? 'refused' : 'stalled', sureMs];
+  return [state.isIdle && hasEnough && !lacksCharge ? 'refused' : 'stalled', sureAtMs];
 }
 
 /** Whether a charge has stopped a while ago, and the battery has lost most of it again. */
@@ -190,26 +191,28 @@ function hasFallen({ percent, visit, noise }: ChargeState): boolean {
 /** The visit has shown neither current nor a gain, but the battery may be full. */
 function endNearFull(state: ChargeState, percent: number): Ending {
   const { highest, stop, isTopUp, isWanted, needPercent } = state;
-  const { doubtMs, sureMs, heldMs } = stallTimes(state);
+  const { doubtAtMs, sureAtMs, heldMs } = stallTimes(state);
   if (percent < highest - FAR) return endOnDeadPad(state);
-  if (isTopUp && percent >= needPercent) return ['refused', doubtMs];
+  if (isTopUp && percent >= needPercent) return ['refused', doubtAtMs];
   if (stop === null || Math.abs(percent - stop.percent) > NEAR) return endOnDeadPad(state);
   // Only a working charger holds the level of a running robot.
-  const provenMs = Math.max(sureMs, stop.atMs + heldMs);
-  const isHeld = percent >= stop.percent && (!isWanted || provenMs === sureMs);
-  return isHeld ? ['limit', provenMs] : ['stalled', Math.max(sureMs, awaitsChargerUntilMs(state))];
+  const provenMs = Math.max(sureAtMs, stop.atMs + heldMs);
+  const isHeld = percent >= stop.percent && (!isWanted || provenMs === sureAtMs);
+  return isHeld
+    ? ['limit', provenMs]
+    : ['stalled', Math.max(sureAtMs, awaitsChargerUntilMs(state))];
 }
 
 /** The visit has shown neither current nor a gain. */
 function endOnDeadPad(state: ChargeState): Ending {
   const { visit, isPadKnown, isWanted, hasOtherPad, uncertainty, pointMs } = state;
-  const { doubtMs, fallenMs, flatMs } = stallTimes(state);
-  if (state.slip) return ['stalled', Math.max(doubtMs, awaitsChargerUntilMs(state))];
-  if (hasFallen(state)) return ['no-charge', Math.min(doubtMs, fallenMs)];
+  const { doubtAtMs, fallenAtMs, flatMs } = stallTimes(state);
+  if (state.slip) return ['stalled', Math.max(doubtAtMs, awaitsChargerUntilMs(state))];
+  if (hasFallen(state)) return ['no-charge', Math.min(doubtAtMs, fallenAtMs)];
   const isSharp = isPadKnown && pointMs !== null && (uncertainty < NEAR || state.isUnlifted);
-  if (visit.dryAtMs !== null || isSharp) return ['no-charge', doubtMs];
+  if (visit.noCurrentAtMs !== null || isSharp) return ['no-charge', doubtAtMs];
   const leavingHelps = !isPadKnown && (isWanted || hasOtherPad);
-  return leavingHelps ? ['stalled', doubtMs] : ['no-charge', doubtMs + flatMs];
+  return leavingHelps ? ['stalled', doubtAtMs] : ['no-charge', doubtAtMs + flatMs];
 }
 
 /** A robot that has docked again in vain stays, unless that would harm it or another robot. */
@@ -220,7 +223,7 @@ function awaitsChargerUntilMs(state: ChargeState): number {
 }
 
 /** Until the rate is known: a slow charge, and longer than a charger takes to test a battery. */
-const UNLEARNED = { pointMs: 120_000, dryMs: 60_000 } as const;
+const UNLEARNED = { pointMs: 120_000, noCurrentMs: 60_000 } as const;
 /** A relay, a charger and a filter settle within `min`, however fast the battery charges. */
 const TIMEOUT_MS = { min: 5000, max: 3 * 3_600_000 } as const;
 
@@ -240,37 +243,37 @@ export function stallTimes({
   const bounded = (ms: number): number =>
     Math.min(Math.max(ms, TIMEOUT_MS.min, staleMs), TIMEOUT_MS.max);
   const timeFor = (points: number): number => bounded(points * (pointMs ?? UNLEARNED.pointMs));
-  const { gainedAtMs, dryAtMs, flowedMs } = visit;
-  const dryMs = pointMs === null ? UNLEARNED.dryMs : timeFor(2);
+  const { gainedAtMs, noCurrentAtMs, flowedMs } = visit;
+  const noCurrentMs = pointMs === null ? UNLEARNED.noCurrentMs : timeFor(2);
   // Gauges lag, and may dip as a charger starts.
   const flatPoints = 2 * uncertainty + 3;
   const flatMs = timeFor(flatPoints);
   // A trickle may be below the sensor's threshold, so a rising gauge also counts as progress.
-  const fromMs = Math.max(dryAtMs ?? gainedAtMs, gainedAtMs);
-  const doubtMs = fromMs + (dryAtMs === null ? flatMs : dryMs);
+  const fromMs = Math.max(noCurrentAtMs ?? gainedAtMs, gainedAtMs);
+  const doubtAtMs = fromMs + (noCurrentAtMs === null ? flatMs : noCurrentMs);
   const flows = flowedMs === Number.POSITIVE_INFINITY;
   const surePoints = (flows ? 20 : 4) * flatPoints;
-  const stoppedMs = timeFor(dryAtMs === null ? surePoints : 30);
+  const stoppedMs = timeFor(noCurrentAtMs === null ? surePoints : 30);
   // A battery that has never been higher may be full, so the charge just seen bounds the wait.
   const top = visit.maxPercent ?? 0;
   const seenMs = gain && !flows && top >= highest - SAME_LEVEL ? gain.ms : Number.POSITIVE_INFINITY;
   const isLikely =
     top >= LIKELY_FULL.percent && seenMs >= LIKELY_FULL.points * (gain?.pointMs ?? 0);
-  const maxMs = Math.max(doubtMs - fromMs, seenMs * (isLikely ? LIKELY_FULL.share : 1.5));
+  const maxMs = Math.max(doubtAtMs - fromMs, seenMs * (isLikely ? LIKELY_FULL.share : 1.5));
   return {
     /** How long a sensor may report no current, and the gauge may stay unchanged. */
-    dryMs,
+    noCurrentMs,
     flatMs,
     /** Until when a charger that has worked may pause. A fast test battery gets less time. */
     pauseEndsAtMs: fromMs + Math.max(stoppedMs, Math.min(MAX_PAUSE_MS, 1.5 * stoppedMs)),
     /** From when a level below the one at docking is more than a dip. */
-    fallenMs: visit.sinceMs + timeFor(NEAR),
+    fallenAtMs: visit.sinceMs + timeFor(NEAR),
     /** When charging has probably stopped. */
-    doubtMs,
-    /** Like `doubtMs`, but far later while a sensor reports current. */
-    guessMs: flows ? fromMs + timeFor(4 * flatPoints) : doubtMs,
+    doubtAtMs,
+    /** Like `doubtAtMs`, but far later while a sensor reports current. */
+    guessAtMs: flows ? fromMs + timeFor(4 * flatPoints) : doubtAtMs,
     /** When neither a pause nor a slower charger is a likely explanation. */
-    sureMs: fromMs + Math.min(maxMs, stoppedMs),
+    sureAtMs: fromMs + Math.min(maxMs, stoppedMs),
     /** How long a level must hold to show that a charger is holding it. */
     heldMs: Math.min(maxMs, Math.max(timeFor(60), bounded(2 * uncertainty * restPointMs))),
   };

@@ -103,20 +103,26 @@ export class ChargeWatch {
   private get gain(): Stop['gain'] {
     const { full, kind, gauge } = this.estimator;
     const { timer } = this.estimator.cycle;
-    const { firstPercent, maxPercent, gainedAtMs, sinceMs, dryAtMs, flowedMs } = this.visit!;
+    const { firstPercent, maxPercent, gainedAtMs, sinceMs, noCurrentAtMs, flowedMs } = this.visit!;
     const points = maxPercent! - firstPercent!;
     // A coarse gauge may show a whole step for a single point.
     const isStep = points > 0 && points <= 2 * gauge.seenStep && gauge.seenStep >= SUDDEN;
     if (kind.followsVoltage || (isStep && !timer?.ramp.pointMs)) return undefined;
     const ms = gainedAtMs - sinceMs;
     const hasEnded =
-      dryAtMs !== null && flowedMs > 0 && points >= SUDDEN && ms < 2 * LOAD_SETTLES * this.settleMs;
+      noCurrentAtMs !== null &&
+      flowedMs > 0 &&
+      points >= SUDDEN &&
+      ms < 2 * LOAD_SETTLES * this.settleMs;
     if (ms > 0 && points > 0 && (hasEnded || timer?.ramp.pointMs))
       return { pointMs: ms / points, ms };
     if (points < JUMP) return full.isAtStop(maxPercent!) ? full.stop!.gain : undefined;
     // A voltage rises suddenly too, but less far, and the current goes on.
     const mayBeLift =
-      kind.name === null && dryAtMs === null && (timer?.sudden ?? 0) >= SUDDEN && points < 4 * JUMP;
+      kind.name === null &&
+      noCurrentAtMs === null &&
+      (timer?.sudden ?? 0) >= SUDDEN &&
+      points < 4 * JUMP;
     return mayBeLift || 2 * (timer?.jump ?? 0) > points ? undefined : { pointMs: ms / points, ms };
   }
 
@@ -164,7 +170,7 @@ export class ChargeWatch {
     if (verdict === 'limit' && estimator.full.isAtStop(top)) estimator.full.confirmLimit(top);
     const hasStopped =
       ['stalled', 'paused', 'slipped'].includes(verdict) ||
-      (verdict === 'give-way' && !visit.isTimed && nowMs >= stallTimes(progress).guessMs);
+      (verdict === 'give-way' && !visit.isTimed && nowMs >= stallTimes(progress).guessAtMs);
     if (hasStopped && !visit.isPaused && (visit.hasGained || visit.flowedMs > 0))
       estimator.full.noteStop({ percent: top, atMs: nowMs, gain: progress.gain });
   }
@@ -173,12 +179,12 @@ export class ChargeWatch {
     const { hasGained, flowedMs, firstPercent, percent } = progress.visit;
     const docksAgain = verdict === 'slipped' || (verdict === 'stalled' && hasGained);
     if (!this.slip && !docksAgain) return;
-    const { doubtMs, pauseEndsAtMs } = stallTimes(progress);
+    const { doubtAtMs, pauseEndsAtMs } = stallTimes(progress);
     if (docksAgain) {
       // Noise can pass for a gain on a dead pad, but leaves the level no higher.
       const hasCharged = flowedMs > 0 || percent! > firstPercent!;
       this.slip = hasCharged ? { pad: this.visit!.pad, hasGained, untilMs: pauseEndsAtMs } : null;
       this.isKnownToPause = false;
-    } else if (nowMs >= doubtMs) this.slip &&= { ...this.slip, isFutile: true };
+    } else if (nowMs >= doubtAtMs) this.slip &&= { ...this.slip, isFutile: true };
   }
 }

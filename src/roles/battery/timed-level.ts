@@ -53,13 +53,13 @@ function hasEndedNearFull({ charging, level }: Charge, percent: number): boolean
 
 function stoppedLevel({ timer, full, level, charging }: Charge, nowMs: number): TimedLevel {
   const { from, flowedMs, offset, run } = timer;
-  const isDry = charging === false;
+  const hasNoCurrent = charging === false;
   if (level === null)
-    return { percent: null, isRunning: false, isOver: isDry && flowedMs > 0, dueMs: NEVER };
+    return { percent: null, isRunning: false, isOver: hasNoCurrent && flowedMs > 0, dueMs: NEVER };
   // Without a sensor, the charger may only have slowed down, and still lift the reading a little.
-  const lift = isDry || flowedMs === 0 ? 0 : Math.round(offset / 3);
+  const lift = hasNoCurrent || flowedMs === 0 ? 0 : Math.round(offset / 3);
   const percent = Math.max(Math.min(level, from), level - lift);
-  const heldAtMs = run.atMs + (isDry ? 0 : 3 * SHORT_PAUSE_MS);
+  const heldAtMs = run.atMs + (hasNoCurrent ? 0 : 3 * SHORT_PAUSE_MS);
   const mayBeWorn = !full.limit && !charging && nowMs >= heldAtMs && level >= FULL_READING.worn;
   const isAtTop = mayBeWorn || percent >= full.top - (full.limit ? 1 : SUDDEN);
   const isOver = isAtTop && (flowedMs > 0 || full.isAtStop(from));

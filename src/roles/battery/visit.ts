@@ -17,7 +17,7 @@ export interface Visit {
   /** The level comes from the time on the pad, so only the reading can prove a gain. */
   readonly isTimed: boolean;
   /** Since when a sensor has reported no current; null while current flows, or without a sensor. */
-  readonly dryAtMs: number | null;
+  readonly noCurrentAtMs: number | null;
   /** Until when a sensor reported current, relative to `sinceMs`: 0 for never, infinite for now. */
   readonly flowedMs: number;
   /** The body's alarm, and the highest level at the time it was raised. */
@@ -49,7 +49,7 @@ export function beginVisit(atMs: number, report: ChargeReport): Visit {
     firstPercent: batteryPercent,
     maxPercent: batteryPercent,
     gainedAtMs: atMs,
-    dryAtMs: null,
+    noCurrentAtMs: null,
     percent: batteryPercent,
     peakAtMs: atMs,
     settledPercent: report.reading ?? batteryPercent,
@@ -94,7 +94,7 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
     (charging !== true && isSeen && hasNoGainSince(alarm?.percent));
   // After a pause, the charger gets the full timeout to start again.
   const hasResumed = visit.isPaused && !isPaused;
-  const dryAtMs = hasResumed ? atMs : (visit.dryAtMs ?? atMs);
+  const noCurrentAtMs = hasResumed ? atMs : (visit.noCurrentAtMs ?? atMs);
   const known = batteryPercent ?? visit.percent;
   const hasLost = !visit.hasGained && known !== null && known < firstPercent!;
   return {
@@ -108,7 +108,7 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
     maxPercent,
     gainedAtMs:
       (maxPercent ?? -1) > (visit.maxPercent ?? -1) || hasResumed ? atMs : visit.gainedAtMs,
-    dryAtMs: charging === false ? dryAtMs : null,
+    noCurrentAtMs: charging === false ? noCurrentAtMs : null,
     flowedMs:
       charging === true
         ? Number.POSITIVE_INFINITY
@@ -126,11 +126,11 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
 /** Excludes the interval from `fromMs` to `toMs` from the visit's timeouts. */
 export function excludeInterval(visit: Visit, fromMs: number, toMs: number): Visit {
   const later = (atMs: number): number => Math.min(toMs, atMs + toMs - fromMs);
-  const { gainedAtMs, dryAtMs } = visit;
+  const { gainedAtMs, noCurrentAtMs } = visit;
   return {
     ...visit,
     gainedAtMs: later(gainedAtMs),
-    dryAtMs: dryAtMs === null ? null : later(dryAtMs),
+    noCurrentAtMs: noCurrentAtMs === null ? null : later(noCurrentAtMs),
   };
 }
 

@@ -127,7 +127,7 @@ function limitOf(
   const { visit, turnSinceMs, seenUncertainty } = progress;
   const { isTimed, firstPercent, hasGained, isPaused, sinceMs } = visit;
   const uncertainty = defect ? battery.gauge.step : seenUncertainty;
-  const { doubtMs, fallenMs } = stallTimes({ ...progress, uncertainty });
+  const { doubtAtMs, fallenAtMs } = stallTimes({ ...progress, uncertainty });
   const percent = isTimed ? visit.percent : battery.percent;
   const mayGain = hasGained || isTimed;
   const spentMs = pad.atMs - turnSinceMs;
@@ -144,7 +144,7 @@ function limitOf(
   const worthwhile = (firstPercent ?? 0) + WORTHWHILE_PERCENT;
   const worthwhileMs = mayGain ? battery.chargeMs(pad.pad, firstPercent ?? 0, worthwhile) : null;
   const isWorthwhile = (percent ?? 0) >= worthwhile;
-  const guessMs = mayGain && isWorthwhile ? 0 : fallenMs - sinceMs;
+  const guessMs = mayGain && isWorthwhile ? 0 : fallenAtMs - sinceMs;
   const shortestMs = Math.max(worthwhileMs ?? guessMs, MIN_TRIPS * (trips.usualMs ?? 0));
   const isCreeping = !isWorthwhile && pad.atMs - sinceMs > MAX_STALL_MS;
   // The robot's own need counts only while its visit makes progress.
@@ -152,9 +152,9 @@ function limitOf(
   const sharedAtMs = Math.max(sinceMs + Math.min(shortestMs, MAX_STALL_MS), sharesAtMs(ownMs));
   const patientUntilMs =
     urgentWaits(pad) || defect
-      ? doubtMs
+      ? doubtAtMs
       : Math.min(visit.gainedAtMs + MAX_STALL_MS, sharesAtMs(null));
-  const stalledAtMs = isTimed ? NEVER : Math.max(doubtMs, patientUntilMs);
+  const stalledAtMs = isTimed ? NEVER : Math.max(doubtAtMs, patientUntilMs);
   const atMs = Math.min(sharedAtMs, stalledAtMs);
   const mayHideGain = progress.isCoarse || (percent ?? 0) > (firstPercent ?? 0);
   const mayHaveGained = mayGain || (mayHideGain && atMs < stalledAtMs);

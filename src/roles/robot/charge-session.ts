@@ -59,7 +59,7 @@ export class ChargeSession {
   /** The current visit has made no progress for so long that charging has probably stopped. */
   get isStalling(): boolean {
     if (this.watch.visit?.isTimed) return !this.parts.situation.battery.cycle.timer?.flows;
-    return !this.watch.visit || this.parts.situation.nowMs >= stallTimes(this.progress).doubtMs;
+    return !this.watch.visit || this.parts.situation.nowMs >= stallTimes(this.progress).doubtAtMs;
   }
 
   /** Why the robot neither charges nor is ready, if it waits for its own battery. */
@@ -133,9 +133,10 @@ export class ChargeSession {
     watch.noteVerdict(verdict, progress, nowMs);
     this.hasNews ||= situation.battery.limit !== progress.limit;
     record.noteVerdict(verdict, goal, mayStandBy);
-    const doubtMs = watch.isPauseUnclear && !demand.isTopUp ? stallTimes(progress).doubtMs : NEVER;
-    if (nowMs >= doubtMs && !alarms.has('charge')) alarms.set('charge', 'charge-paused', pad);
-    const dueMs = Math.min(...[atMs, doubtMs].filter((ms) => ms > nowMs));
+    const doubtAtMs =
+      watch.isPauseUnclear && !demand.isTopUp ? stallTimes(progress).doubtAtMs : NEVER;
+    if (nowMs >= doubtAtMs && !alarms.has('charge')) alarms.set('charge', 'charge-paused', pad);
+    const dueMs = Math.min(...[atMs, doubtAtMs].filter((ms) => ms > nowMs));
     this.plan = { dueMs, expectedAtMs };
     if (verdict === 'stay') return null;
     // A switched pad has cut the power with the lease, which is no fault.
@@ -176,20 +177,25 @@ export class ChargeSession {
   /** A paused battery would pause anywhere, so it backs off from all pads. */
   private noteStall(pad: PadIndex, progress: ChargeProgress, code: AlarmCode | null): void {
     const { situation, failures } = this.parts;
-    const { isPaused, dryAtMs, flowedMs, sinceMs } = progress.visit;
+    const { isPaused, noCurrentAtMs, flowedMs, sinceMs } = progress.visit;
     const hasGained = progress.visit.hasGained || !!progress.slip?.hasGained;
-    const delayMs = stallTimes(progress)[code === 'gauge-not-rising' ? 'flatMs' : 'dryMs'];
+    const delayMs = stallTimes(progress)[code === 'gauge-not-rising' ? 'flatMs' : 'noCurrentMs'];
     const times = failures.noteFailure(
       isPaused ? EVERY_PAD : pad,
       delayMs,
       situation.nowMs,
       hasGained,
     );
-    if (code === 'no-charge' && dryAtMs === null && times === DOUBTED_AFTER && !situation.defect)
+    if (
+      code === 'no-charge' &&
+      noCurrentAtMs === null &&
+      times === DOUBTED_AFTER &&
+      !situation.defect
+    )
       situation.battery.rates.doubtCharging();
     // Without an alarm, a battery that has enough may just be full.
     const isFruitless = code !== null || !(isPaused || hasGained || this.hasEnough);
-    const mayBeGauge = dryAtMs === null || flowedMs > 0 || this.parts.record.isGaugeFlat;
+    const mayBeGauge = noCurrentAtMs === null || flowedMs > 0 || this.parts.record.isGaugeFlat;
     // Waiting robots may end every visit before it has shown the cause.
     const isDead = times > 1 && flowedMs === 0;
     if (isFruitless)
