@@ -32,18 +32,26 @@ const ENDING_EVENTS: ReadonlySet<string> = new Set<TraceEvent['event'] | 'down'>
 const ENDING_PHASES: ReadonlySet<string> = new Set<Phase>(['working', 'parked', 'fault']);
 
 export class WaitTracker<Robot, Event extends WaitEvent = WaitEvent> {
-  private readonly requests = new Map<Robot, Event[]>();
+  private readonly requests = new Map<Robot, readonly Event[]>();
   private readonly ended: Wait<Robot, Event>[] = [];
 
   note(robot: Robot, event: Event): void {
     if (event.event === 'request') {
-      const requests = this.requests.get(robot) ?? [];
-      if (!requests.some(({ pad }) => pad === event.pad))
-        this.requests.set(robot, [...requests, event]);
+      const requests = this.requests.get(robot) ?? this.reopen(robot, event.atMs);
+      const isRepeated = requests.some(({ pad }) => pad === event.pad);
+      this.requests.set(robot, isRepeated ? requests : [...requests, event]);
     } else if (this.requests.has(robot) && endsWait(event)) {
       this.ended.push(this.waitOf(robot, event.atMs, event.event === 'enter' ? event : null));
       this.requests.delete(robot);
     }
+  }
+
+  /** A robot that changes queues may report `working` in between, within the same step. */
+  private reopen(robot: Robot, atMs: number): readonly Event[] {
+    const last = this.ended.at(-1);
+    if (last?.robot !== robot || last.toMs !== atMs || last.admission) return [];
+    this.ended.pop();
+    return last.requests;
   }
 
   /** All waits, in order of their ends. Open ones last until `endMs`. */
