@@ -29,8 +29,8 @@
 static uint8_t reset_cause __attribute__((section(".noinit")));
 
 /* Runs before all else. After a reset by the watchdog it is still on, and can't be set before its flag is cleared. */
-void begin(void) __attribute__((naked, used, section(".init3")));
-void begin(void) {
+void before_main(void) __attribute__((naked, used, section(".init3")));
+void before_main(void) {
   reset_cause = MCUSR & 0x0F;
   MCUSR = 0;
 }
