@@ -28,6 +28,7 @@ function greedyBody(host: Host) {
 
 /** What a pad's role and its protocol keep to themselves. */
 interface Inside {
+  lease: unknown;
   readonly member: { readonly layers: { readonly pads: { acceptor: { lease: unknown } }[] } };
 }
 
@@ -35,10 +36,12 @@ function swarm(forgets: boolean) {
   const stage = makeStage({ seed: 5, robots: 5, makeBody: greedyBody });
   const { hosts, robots } = stage.swarm;
   const strike = (): void => {
-    const { acceptor } = (hosts.at(-1)!.role as unknown as Inside).member.layers.pads[0]!;
+    const pad = hosts.at(-1)!.role as unknown as Inside;
+    const { acceptor } = pad.member.layers.pads[0]!;
     const [holder] = stage.checks.exclusion.occupants(0);
     if (holder && robots.every(({ frozen }) => !frozen)) holder.freeze();
-    if (forgets) acceptor.lease = null;
+    // If only the acceptor forgot, an assertion would end the run before the check.
+    if (forgets) for (const part of [pad, acceptor]) part.lease = null;
     stage.schedule.after(100, strike);
   };
   stage.schedule.after(4000, strike);
