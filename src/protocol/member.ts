@@ -135,7 +135,7 @@ export class Member {
    */
   readonly layers: Layers;
   /** The boot numbers are exhausted, so the member stays silent. */
-  private isOutOfBoots = false;
+  isOutOfBoots = false;
 
   /**
    * `durable` is the stored state, and `seed` is 32 random bits. The first input must be `start`.

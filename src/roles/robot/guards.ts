@@ -18,7 +18,7 @@ import type { TurnRecord } from './turn-record.ts';
 export interface Facts {
   readonly current: StateView;
   readonly situation: Situation;
-  readonly member: Omit<Member, 'step' | 'layers'>;
+  readonly member: Readonly<Omit<Member, 'step' | 'layers'>>;
   readonly sensors: View<Sensors, 'filtered' | 'hasNoLevel'>;
   readonly cable: View<Cable, 'isAttached' | 'mayBeAttached'>;
   readonly doubt: View<DockDoubt, 'isOpen'>;

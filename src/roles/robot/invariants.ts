@@ -12,7 +12,7 @@ import type { TurnRecord } from './turn-record.ts';
 interface Parts {
   readonly step: Step;
   readonly current: StateView;
-  readonly member: View<Member, 'facts' | 'pads'>;
+  readonly member: View<Member, 'facts' | 'pads' | 'isOutOfBoots'>;
   readonly sensors: View<Sensors, 'filtered'>;
   readonly motion: View<RobotMotion, 'lastCommand' | 'boundFor'>;
   readonly session: View<ChargeSession, 'plan'>;
@@ -23,7 +23,7 @@ interface Parts {
 export function assertInvariants(parts: Parts): void {
   // A robot that has stopped has left its lease to expire, or to its next incarnation.
   if (parts.current.isFinished) return;
-  assertProtocol(parts);
+  if (!parts.member.isOutOfBoots) assertProtocol(parts);
   assertBody(parts);
   assertRecords(parts);
 }
