@@ -128,7 +128,7 @@ function isLateAt(
 
 /** The longest queue counts, because a pad that the other robots avoid may have failed. */
 function mustSave(situation: Situation, isQueued: boolean): boolean {
-  if (!hasRoom(situation)) return false;
+  if (!hasRoom(situation, isQueued)) return false;
   const isLong = ({ queue, waitMs }: PadOutlook): boolean =>
     queue.length > 0 && isTooLong(situation, waitMs, isQueued);
   return savesForOutage(situation, isQueued) || situation.pads.some(isLong);

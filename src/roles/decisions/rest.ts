@@ -82,7 +82,7 @@ function isLow({ battery, levels }: Situation, isResting: boolean): boolean {
 export function savesForOutage(situation: Situation, isSaving: boolean): boolean {
   const { outageMs, settleMs } = situation;
   const expectedMs = Math.min(OUTAGE.factor * outageMs, OUTAGE.maxSettles * settleMs);
-  return isTooLong(situation, expectedMs, isSaving) && hasRoom(situation);
+  return isTooLong(situation, expectedMs, isSaving) && hasRoom(situation, isSaving);
 }
 
 /**

@@ -99,10 +99,13 @@ export function isFull(situation: Situation): boolean {
   return (battery.percent ?? 0) >= goal && !battery.isSettling;
 }
 
-/** Whether a visit could add a worthwhile amount of charge. */
-export function hasRoom({ levels, targets, battery }: Situation): boolean {
+/**
+ * Whether a visit could add a worthwhile amount of charge. A robot that `isSaving` for it needs
+ * less room, because its reading rises at rest.
+ */
+export function hasRoom({ levels, targets, battery }: Situation, isSaving = false): boolean {
   const top = Math.min(levels.chargeTo, targets.chargeTo, battery.limit ?? 100);
-  return (battery.percent ?? top) <= top - 2 * WORTHWHILE_PERCENT;
+  return (battery.percent ?? top) <= top - (isSaving ? 1 : 2) * WORTHWHILE_PERCENT;
 }
 
 /**

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { decideRequest } from '../../../../src/roles/decisions/request.ts';
 import { decideRest, type RestReason } from '../../../../src/roles/decisions/rest.ts';
 import { type Change, freePad, MINUTE_MS, occupiedPad, situationAt } from './situation.ts';
 
@@ -48,6 +49,33 @@ test('a resting robot resumes once it can spare 5 points', () => {
     decideRest(situationAt(percent, EARLY), LONG_QUEUE, true),
   );
   expect(rests).toEqual([{ reason: 'long-wait', atMs: 0 }, null]);
+});
+
+/** A point lasts a minute even at rest, so the robot must save at any level. */
+const SHORT_LIVED = { battery: { restMs: (from: number, to: number) => (from - to) * MINUTE_MS } };
+const OUTAGE = { outageMs: 60 * MINUTE_MS, pads: [freePad({ health: 'closed' })] };
+
+test.each<readonly [string, Change]>([
+  ['an outage', OUTAGE],
+  ['an outage with a small battery', { ...OUTAGE, ...SHORT_LIVED }],
+  ['an outage during a job', { ...OUTAGE, ...SHORT_LIVED, ...BUSY }],
+  ['a long queue', { pads: [LONG_QUEUE] }],
+  ['a long queue during a job', { pads: [LONG_QUEUE], ...SHORT_LIVED, ...BUSY }],
+])('a reading that rises by 4 points at rest ends no rest or request in %s', (_, change) => {
+  let rests = 0;
+  for (let percent = 11; percent <= 96; percent += 1) {
+    const demand = { reason: 'early', askedAtPercent: percent } as const;
+    const loaded = situationAt(percent, { demand, ...change });
+    const rested = situationAt(percent + 4, { demand, ...change });
+    for (const pad of [null, loaded.pads[0]!]) {
+      if (!decideRest(loaded, pad, false)) continue;
+      rests += 1;
+      expect(decideRest(rested, pad, true), `rest at ${percent}`).not.toBeNull();
+      if (pad && decideRequest(loaded, null).wantsPad)
+        expect(decideRequest(rested, pad).wantsPad, `request at ${percent}`).toBe(true);
+    }
+  }
+  expect(rests).toBeGreaterThan(30);
 });
 
 test('the next robot stops working one and a half drives before the pad is free', () => {
