@@ -35,11 +35,8 @@ jobs:
           - .ci/full processes
           - .ci/full kernel
           - scripts/nightly exhaustive
-          - scripts/nightly all --shard 1/4
-          - scripts/nightly all --shard 2/4
-          - scripts/nightly all --shard 3/4
-          - scripts/nightly all --shard 4/4
-          - scripts/nightly everything
+          - scripts/nightly tests
+          - scripts/nightly seeds --within 4h
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ startsWith(matrix.command, '.ci/') && 40 || 360 }}
     # The system tests install Debian packages, and start containers with systemd-nspawn.
@@ -54,12 +51,5 @@ jobs:
           fetch-depth: 0
       # The checkout belongs to the runner's user, and the tests call git as root.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - run: echo "ROOST_SEED=$(($(date +%s) / 86400))" >> "$GITHUB_ENV"
       - run: npm ci
       - run: ${{ matrix.command }}
-      - if: failure()
-        uses: actions/upload-artifact@v4
-        with:
-          name: failed-seed-${{ strategy.job-index }}
-          path: failed-seed.yaml
-          if-no-files-found: ignore
