@@ -152,7 +152,7 @@ export function violationsOf(path: string, text: string): string[] {
 function foreignWrites(path: string, text: string): string[] {
   const code = blankNonCode(text);
   const records = code.match(/^interface \w+ \{$[^}]*/gm)?.join('') ?? '';
-  const assignments = /(?<!\bthis)\.(\w+)(?= (?:[-+*/]|\?\?|\|\||&&)?= )/g;
+  const assignments = new RegExp(String.raw`(?<!\bthis)\.(\w+)(?=${ASSIGNMENT})`, 'g');
   return [...code.matchAll(assignments)]
     .filter(([, field]) => !records.includes(`\n  ${field}:`))
     .map(
@@ -161,8 +161,9 @@ function foreignWrites(path: string, text: string): string[] {
     );
 }
 
-const FIELD_WRITE =
-  /(\w*)[!?]?\.(\w+)(?= (?:[-+*/]|\?\?|\|\||&&)?=\s|\+\+|--|\.(?:add|set|delete|clear|push|pop|shift|unshift|splice)\()/g;
+const ASSIGNMENT = String.raw` (?:[-+*/]|\?\?|\|\||&&)?=\s|\+\+|--`;
+const MUTATION = String.raw`\.(?:add|set|delete|clear|push|pop|shift|unshift|splice)\(`;
+const FIELD_WRITE = new RegExp(String.raw`(\w*)[!?]?\.(\w+)(?=${ASSIGNMENT}|${MUTATION})`, 'g');
 const BULK_WRITE = /Object\.assign\(\s*(\w+),\s*\{([^}]*)\}/g;
 
 /** The fields of other objects that a file assigns, or whose collections it changes. */
