@@ -5,6 +5,7 @@
 
 import {
   type Durable,
+  type KeptCharge,
   Member,
   type MemberConfig,
   type Message,
@@ -58,12 +59,14 @@ interface Start {
   readonly learned: Learned | undefined;
 }
 
-export type Assembly = Readonly<ReturnType<typeof assembleRobot>>;
-type Basics = ReturnType<typeof basicsOf>;
-type Knowledge = ReturnType<typeof withKnowledge>;
+export interface Assembly extends Knowledge, MovingParts, AnnouncingParts {
+  readonly perception: Perception;
+  readonly overhearing: Overhearing;
+  readonly announcer: Announcer;
+  readonly machine: RobotStateMachine;
+}
 
-/** The return types are inferred, because they would only repeat the lists of parts. */
-export function assembleRobot(step: Step, start: Start) {
+export function assembleRobot(step: Step, start: Start): Assembly {
   const known = withKnowledge(basicsOf(step, start), start);
   const parts = { ...known, ...movingParts(known, start), ...announcingParts(known, start) };
   const graceMs = Math.max(known.situation.settleMs, CLAIM_BEATS * start.config.timing.beatMs);
@@ -76,8 +79,27 @@ export function assembleRobot(step: Step, start: Start) {
   return { ...parts, perception, overhearing, announcer, machine };
 }
 
+interface Basics {
+  readonly step: Step;
+  readonly parking: Parking;
+  readonly demand: DemandRecord;
+  readonly estimator: Estimator;
+  readonly sensors: Sensors;
+  readonly config: MemberConfig;
+  readonly member: Member;
+  readonly queues: OverheardQueues;
+  readonly keptCharge: KeptCharge | null;
+  readonly hold: Hold;
+  readonly current: CurrentState;
+  readonly record: TurnRecord;
+  readonly cable: Cable;
+  readonly occupancy: Occupancy;
+  readonly lookout: Lookout;
+  readonly alarms: ActiveAlarms;
+}
+
 /** The sensors, the protocol, and the records that depend only on these. */
-function basicsOf(step: Step, { config, durable, seed, charging, report, learned }: Start) {
+function basicsOf(step: Step, { config, durable, seed, charging, report, learned }: Start): Basics {
   const { held = false, parked = false, charge } = notesOf(durable);
   const { settleMs = SETTLE_MS } = charging;
   const parking = new Parking(parked);
@@ -114,10 +136,18 @@ function basicsOf(step: Step, { config, durable, seed, charging, report, learned
   };
 }
 
+interface Knowledge extends Basics {
+  readonly situation: LiveSituation;
+  readonly session: ChargeSession;
+  readonly doubt: DockDoubt;
+  readonly memory: BatteryMemory;
+  readonly dockingAlarms: DockingAlarms;
+}
+
 /** Adds what the robot concludes from them. That completes the facts for its guards. */
-function withKnowledge(basics: Basics, { durable, charging, learned }: Start) {
+function withKnowledge(basics: Basics, { durable, charging, learned }: Start): Knowledge {
   const { mayBeDocked = false, dockCrashes = 0 } = notesOf(durable);
-  const { current, member, sensors, cable, hold, occupancy, record, lookout, alarms } = basics;
+  const { member, cable, hold, lookout, alarms } = basics;
   const situation = new LiveSituation(basics, charging);
   const session = new ChargeSession({ ...basics, situation, failures: lookout.failures });
   const doubt = new DockDoubt({ member, situation, cable, hold }, mayBeDocked);
@@ -128,18 +158,31 @@ function withKnowledge(basics: Basics, { durable, charging, learned }: Start) {
     doubt,
     memory: new BatteryMemory({ ...basics, situation, session }, learned),
     dockingAlarms: new DockingAlarms(alarms, situation, dockCrashes),
-    facts: { current, situation, member, sensors, cable, doubt, hold, occupancy, record, session },
   };
 }
 
+interface MovingParts {
+  readonly route: CorridorRoute;
+  readonly way: Way;
+  readonly motion: RobotMotion;
+}
+
 /** A command reaches the body through `motion`, `route` and `way`. */
-function movingParts(known: Knowledge, { config, charging }: Start) {
+function movingParts(known: Knowledge, { config, charging }: Start): MovingParts {
   const route = new CorridorRoute(config.roster, known.sensors);
   const way = new Way(known, charging.pads?.[0] ?? 0);
   return { route, way, motion: new RobotMotion({ ...known, route, way }, charging.approachMs) };
 }
 
-function announcingParts(known: Knowledge, { config }: Start) {
+interface AnnouncingParts {
+  readonly hints: HintSender;
+  readonly bystanders: Bystanders;
+  readonly batteryAlarms: BatteryAlarms;
+  readonly membershipAlarm: MembershipAlarm;
+  readonly waitStatus: WaitStatus;
+}
+
+function announcingParts(known: Knowledge, { config }: Start): AnnouncingParts {
   const { step, member, queues, estimator, alarms } = known;
   const { settleMs } = known.situation;
   const sendHint = (message: Message): void => {

@@ -77,6 +77,11 @@ export class CorridorRoute {
     return news === 'must-leave' && this.isUnderWay;
   }
 
+  /** Whether `settle` may have anything to do. Most sites have no corridor. */
+  get isInUse(): boolean {
+    return this.corridors.length + this.held.size > 0 || (this.asked ?? this.bound) !== null;
+  }
+
   /**
    * Yields the inputs that request missing corridors and release unneeded ones. Each must reach the
    * protocol, and its notices `note`, before the next.

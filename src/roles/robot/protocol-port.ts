@@ -1,4 +1,4 @@
-/** Steps the protocol for a robot, and separates its notices from the outputs for the driver. */
+/** Separates the protocol's notices for a robot from its outputs for the driver. */
 import {
   type Member,
   type MemberInput,
@@ -39,11 +39,6 @@ export class ProtocolPort {
 
   constructor(parts: Parts) {
     this.parts = parts;
-  }
-
-  step(input: MemberInput): readonly Output[] {
-    const { member, step } = this.parts;
-    return member.step(input, step.nowMs);
   }
 
   /** Passes an output on to the driver. Returns the notice in it, if any. */

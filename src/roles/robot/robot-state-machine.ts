@@ -10,6 +10,7 @@ import {
   isCorridor,
   type KeptCharge,
   type LeaveReason,
+  type Member,
   type MemberInput,
   type PadIndex,
 } from '../../protocol/index.ts';
@@ -59,21 +60,20 @@ const MAX_ROUNDS = 8;
 /** Missed approaches after which the robot gives up its turn. */
 const MAX_APPROACHES = 3;
 
-interface Parts {
+interface Parts extends Facts {
   readonly step: Step;
-  readonly facts: Facts;
   readonly situation: SituationView & Pick<LiveSituation, 'noteNews'>;
-  readonly member: Facts['member'];
-  readonly cable: Facts['cable'];
-  readonly doubt: View<DockDoubt, 'withholdsAway' | 'mustUndock'>;
+  readonly member: Member;
+  readonly doubt: Facts['doubt'] & View<DockDoubt, 'withholdsAway' | 'mustUndock'>;
   readonly current: CurrentState;
   readonly port: ProtocolPort;
   readonly motion: RobotMotion;
   readonly stranding: Stranding;
-  readonly route: Pick<CorridorRoute, 'note' | 'settle' | 'end'>;
+  readonly route: Pick<CorridorRoute, 'isInUse' | 'note' | 'settle' | 'end'>;
   readonly occupancy: Readonly<Omit<Occupancy, 'update' | 'suspect'>>;
   readonly demand: DemandRecord;
-  readonly record: View<TurnRecord, 'start' | 'use' | 'verdict' | 'isCalled' | 'begin' | 'end'>;
+  readonly record: Facts['record'] &
+    View<TurnRecord, 'start' | 'use' | 'verdict' | 'isCalled' | 'begin' | 'end'>;
   readonly session: ChargeSession;
   readonly dockingAlarms: DockingAlarms;
   readonly alarms: Pick<ActiveAlarms, 'has' | 'set'>;
@@ -86,19 +86,17 @@ export class RobotStateMachine {
   /** When the earliest decision that does not apply yet will. */
   private plannedAtMs: number | null = null;
   private readonly current: CurrentState;
-  private readonly facts: Facts;
   private readonly parts: Parts;
 
   constructor(parts: Parts) {
     this.current = parts.current;
-    this.facts = parts.facts;
     this.parts = parts;
   }
 
   /** Steps the protocol, and acts on each notice before its next output, so that events stay in order. */
   receive(input: MemberInput): void {
-    const { port } = this.parts;
-    for (const output of port.step(input)) {
+    const { member, port } = this.parts;
+    for (const output of member.step(input, this.nowMs)) {
       const notice = port.forward(output);
       if (notice) this.onNotice(notice);
     }
@@ -120,7 +118,8 @@ export class RobotStateMachine {
   }
 
   reserveRoute(): void {
-    this.submitAll(this.parts.route.settle());
+    const { route } = this.parts;
+    if (route.isInUse) this.submitAll(route.settle());
   }
 
   private onNotice(notice: Notice): void {
@@ -153,15 +152,15 @@ export class RobotStateMachine {
 
   /** An operator keeps the robot from requesting a pad automatically. */
   private get isHeld(): boolean {
-    return this.facts.hold.isOn;
+    return this.parts.hold.isOn;
   }
 
   private get mustStandStill(): boolean {
-    return guards.mustStandStill(this.facts, this.parts.motion.isWorking);
+    return guards.mustStandStill(this.parts, this.parts.motion.isWorking);
   }
 
   private get report(): BodyReport {
-    return this.facts.sensors.filtered;
+    return this.parts.sensors.filtered;
   }
 
   private get nowMs(): number {
@@ -278,7 +277,7 @@ export class RobotStateMachine {
    */
   private requestPad(kept: PadIndex | null): boolean {
     const { situation, demand } = this.parts;
-    const mayRequest = guards.mayRequest(this.facts);
+    const mayRequest = guards.mayRequest(this.parts);
     if (mayRequest && this.demand.isUnfinished && isFull(situation))
       demand.update({ isUnfinished: false });
     const wish = mayRequest ? decideRequest(situation, null) : null;
@@ -346,7 +345,7 @@ export class RobotStateMachine {
 
   private wait(request: Queued): void {
     const { situation, demand } = this.parts;
-    const wish = guards.mustKeepOff(this.facts)
+    const wish = guards.mustKeepOff(this.parts)
       ? null
       : decideRequest(situation, situation.outlookOf(request.pad));
     demand.noteWish(wish, true, this.nowMs);
@@ -411,7 +410,7 @@ export class RobotStateMachine {
   private takeTurn(state: AtPad): void {
     const { occupancy } = this.parts;
     if (this.current.stopping !== null) this.leave('shutdown');
-    else if (state.turn.lease === 'over' && !guards.mayOutstayLease(this.facts))
+    else if (state.turn.lease === 'over' && !guards.mayOutstayLease(this.parts))
       this.leave('not-renewed');
     else if (this.report.place !== 'docked') this.superviseApproach(state);
     else if (occupancy.pad !== state.turn.pad) this.handleWrongPad(state);
@@ -442,7 +441,7 @@ export class RobotStateMachine {
     const { session, record, demand } = this.parts;
     const { pad } = turn;
     const isLeased = turn.lease !== 'over';
-    const reason = session.review(pad, isLeased, isLeased && guards.mayStandBy(this.facts, pad));
+    const reason = session.review(pad, isLeased, isLeased && guards.mayStandBy(this.parts, pad));
     const { verdict } = record;
     if (reason !== null && verdict !== 'stay') this.leave(reason, { leaveReason: verdict });
     else if (isLeased && record.use !== use) this.announceUse(turn);
@@ -464,7 +463,7 @@ export class RobotStateMachine {
 
   private endVisit(reason: LeaveReason): void {
     const { demand, record, session } = this.parts;
-    demand.update({ isUnfinished: guards.mustReturn(this.facts, reason) });
+    demand.update({ isUnfinished: guards.mustReturn(this.parts, reason) });
     if (this.current.turn?.lease === 'over') {
       record.end(this.report, this.nowMs);
       this.cancel(this.current.turn.pad);
@@ -493,7 +492,7 @@ export class RobotStateMachine {
     motion.cleared();
     if (this.demand.command === 'this-turn') demand.update({ command: null });
     if (pad === undefined) return null;
-    const resumes = isFree(this.state) && guards.keepsTurn(this.facts, pad, reason);
+    const resumes = isFree(this.state) && guards.keepsTurn(this.parts, pad, reason);
     this.submit({ type: 'leave', pad, reason, resumes });
     return resumes ? pad : null;
   }
@@ -538,7 +537,7 @@ export class RobotStateMachine {
     // A grant that arrived late may end while the robot is declining it.
     const holdsLease = leasedTurnOf(this.state) !== null || this.current.request !== null;
     this.parts.step.assert(holdsLease, 'only a lease that the robot holds can end');
-    if (guards.mayOutstayLease(this.facts)) return;
+    if (guards.mayOutstayLease(this.parts)) return;
     this.setLease('ending');
     this.leave(reason);
   }
@@ -547,7 +546,7 @@ export class RobotStateMachine {
   private onLeaseEnded(): void {
     const { record } = this.parts;
     this.setLease('over');
-    if (guards.mayOutstayLease(this.facts))
+    if (guards.mayOutstayLease(this.parts))
       this.submit({ type: 'want', pad: this.current.turn!.pad, urgency: this.urgency });
     else if (isAtPad(this.state)) this.leave('not-renewed');
     else record.end(this.report, this.nowMs);
@@ -646,7 +645,7 @@ export class RobotStateMachine {
     }
     alarms.set('pad', 'blocking-pad', occupancy.pad ?? motion.boundFor);
     const hasRefused = deadline.repeats % 2 === 1 && state.reason !== 'released';
-    const pad = hasRefused && !leasedTurnOf(state) ? guards.claimablePad(this.facts) : null;
+    const pad = hasRefused && !leasedTurnOf(state) ? guards.claimablePad(this.parts) : null;
     deadline.noteRepeat();
     if (pad === null) motion.vacate();
     else this.claim(pad);
@@ -698,7 +697,7 @@ export class RobotStateMachine {
     const isKnown = state.name === 'stray' && state.isDocked === isDocked;
     const untilMs = isKnown ? state.untilMs : this.nowMs + graceMs;
     this.change({ name: 'stray', during, isDocked, untilMs });
-    const pad = guards.claimablePad(this.facts);
+    const pad = guards.claimablePad(this.parts);
     if (isDocked) motion.stop();
     const mustPark = !isDocked && (this.mustStandStill || situation.isCritical);
     if (mustPark || this.nowMs >= untilMs) this.sendOff(null);
@@ -752,7 +751,7 @@ export class RobotStateMachine {
   /** Keeps the body where it started for as long as there is a reason. Returns whether there is. */
   private stay(given: Staying): boolean {
     const { motion, occupancy, alarms } = this.parts;
-    const staying = guards.mayContinue(this.facts, given) ? given : this.withoutCharge(given);
+    const staying = guards.mayContinue(this.parts, given) ? given : this.withoutCharge(given);
     const { charge, hasAsked } = staying;
     if (!charge && (this.report.place === 'away' || !this.isHeld || this.demand.command !== null)) {
       alarms.set('pad', null);
@@ -802,7 +801,7 @@ export class RobotStateMachine {
   private leaveAfterStart(): void {
     const { place } = this.report;
     const { member, situation, demand, motion, graceMs } = this.parts;
-    if (situation.isCritical && guards.claimablePad(this.facts) !== null) {
+    if (situation.isCritical && guards.claimablePad(this.parts) !== null) {
       // The lease of the previous incarnation has to expire first.
       const untilMs = this.nowMs + graceMs + 2 * dockedLeaseOf(member.facts.timing);
       this.change({ name: 'stray', during: { name: 'working' }, isDocked: true, untilMs });

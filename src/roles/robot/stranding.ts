@@ -25,14 +25,13 @@ import type { Turn } from './robot-state.ts';
 import { Debounced } from './sensors.ts';
 import type { TurnRecord } from './turn-record.ts';
 
-interface Parts {
-  readonly facts: Facts;
+interface Parts extends Facts {
   readonly situation: SituationView;
   readonly occupancy: View<Occupancy, 'pad' | 'recordedPad' | 'blocked'>;
   readonly motion: View<RobotMotion, 'deadline' | 'stop' | 'cleared'>;
   readonly demand: View<DemandRecord, 'current' | 'update'>;
-  readonly record: Pick<TurnRecord, 'begin'>;
-  readonly session: Pick<ChargeSession, 'forgetFailures'>;
+  readonly record: Facts['record'] & Pick<TurnRecord, 'begin'>;
+  readonly session: Facts['session'] & Pick<ChargeSession, 'forgetFailures'>;
   readonly dockingAlarms: Pick<DockingAlarms, 'forgetMisses'>;
   readonly alarms: View<ActiveAlarms, 'id' | 'set'>;
   readonly graceMs: number;
@@ -70,13 +69,13 @@ export class Stranding {
 
   /** The pad in front of the body, if the robot should drive onto it now. */
   get padToDockOn(): PadIndex | null {
-    const { situation, facts } = this.parts;
+    const { situation, member } = this.parts;
     const { report, levels, demand, isParked } = situation;
     const { place, reachablePad: pad, batteryPercent } = report;
-    if (place !== 'leaving' || pad === undefined || !mayRequest(facts)) return null;
+    if (place !== 'leaving' || pad === undefined || !mayRequest(this.parts)) return null;
     const isLow = (batteryPercent ?? NEVER) <= levels.requestBelow;
     const isWanted = isLow || demand.command === 'standing' || (isParked && !!report.isStranded);
-    return isWanted && mayClaim(situation, pad) && !facts.member.isOccupied(pad) ? pad : null;
+    return isWanted && mayClaim(situation, pad) && !member.isOccupied(pad) ? pad : null;
   }
 
   /** Prepares to dock again, and returns the turn for that. The short drive counts as no trip. */

@@ -5,9 +5,8 @@ import type { Step } from '../member/step.ts';
 import { type Facts, mayMakeWay } from './guards.ts';
 import type { SituationView } from './live-situation.ts';
 
-interface Parts {
+interface Parts extends Facts {
   readonly step: Step;
-  readonly facts: Facts;
   readonly situation: SituationView;
 }
 
@@ -36,7 +35,7 @@ export class Way {
 
   send(command: BodyCommand): void {
     if ('pad' in command) this.pad = command.pad;
-    else if (command.do !== 'work') this.pad ??= this.parts.facts.occupancy.pad ?? this.anyPad;
+    else if (command.do !== 'work') this.pad ??= this.parts.occupancy.pad ?? this.anyPad;
     // `resume` is a one-time event.
     this.command = command.do === 'stop' ? { do: 'stop' } : command;
     this.permit = this.currentPermit();
@@ -54,7 +53,7 @@ export class Way {
     const { way, place, fault } = parts.situation.report;
     if (way === undefined || command === null || pad === null) return {};
     if (command.do === 'approach' || command.do === 'leave') return {};
-    if (place !== 'away' || fault !== null || !mayMakeWay(parts.facts)) return {};
+    if (place !== 'away' || fault !== null || !mayMakeWay(parts)) return {};
     const isNext = command.do === 'wait' && parts.situation.outlookOf(pad).before === 0;
     return { makeWay: pad, ...(isNext && { next: true }) };
   }
