@@ -1,6 +1,6 @@
 /**
  * The public API of the package: functions that join a robot or pad to a swarm
- * (docs/start/own-robot.md), the version, and the types of the documents that Roost publishes and
+ * (docs/reference/program.md), the version, and the types of the documents that Roost publishes and
  * prints (docs/reference/program.md). The types are as stable as the documents.
  */
 

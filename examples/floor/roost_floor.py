@@ -1,4 +1,4 @@
-"""The motors and sensors of a robot in `roost demo --floor` (docs/start/floor.md)."""
+"""The motors and sensors of a robot in `roost demo --floor` (docs/reference/floor.md)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-/** Runs a room in real time, and lets a program drive each rover over a socket (docs/start/floor.md). */
+/** Runs a room in real time, and lets a program drive each rover over a socket (docs/reference/floor.md). */
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';

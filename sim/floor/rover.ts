@@ -5,7 +5,7 @@ import { type Point, ROBOT_RADIUS } from './layout.ts';
 import type { Pack } from './pack.ts';
 import { type Part, touching } from './parts.ts';
 
-/** What a program can sense (docs/start/floor.md). */
+/** What a program can sense (docs/reference/floor.md). */
 export interface Readings {
   readonly pose: readonly [x: number, y: number, heading: number];
   readonly ranges: readonly number[];

@@ -10,8 +10,8 @@ const pages = [
   'reference/settings',
   'reference/boards',
   'reference/radios',
-  'start/own-robot',
-  'start/ros2',
+  'reference/program',
+  'reference/ros2',
   'start/smart-plugs',
   'reference/plugs',
 ];

@@ -1,4 +1,4 @@
-/** The first commands of docs/start/own-robot.md, as a new user types them: a program of one's own charges among virtual robots. */
+/** `roost demo --program` (docs/reference/program.md): a program of one's own charges among virtual robots. */
 
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';

@@ -153,7 +153,7 @@ test.concurrent('a Nav2 robot charges, works, and comes back', async () => {
 });
 
 test.concurrent('the two Nav2 robots of the manual share a factory dock without a program', async () => {
-  const manual = readFileSync(join(ROOT, 'docs/start/ros2.md'), 'utf8');
+  const manual = readFileSync(join(ROOT, 'docs/reference/ros2.md'), 'utf8');
   await withSwarm(/```yaml\n(swarm:[^`]*)```/.exec(manual)![1]!, async ({ cleanup, start }) => {
     const settings = [
       'charging={ requestBelow: 35, chargeTo: 40, criticalBelow: 10 }',

@@ -1,4 +1,4 @@
-/** The physics and the judge of the floor, in virtual time. The values are those of docs/start/floor.md. */
+/** The physics and the judge of the floor, in virtual time. The values are those of docs/reference/floor.md. */
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** The level away from a pad, as docs/run/batteries.md describes it. */
+/** The level away from a pad, as docs/reference/charging-rules.md describes it. */
 import { describe, expect, test } from 'vitest';
 import { LevelFilter } from '../../../../src/roles/battery/level-filter.ts';
 import { SETTLE_MS } from '../../../../src/roles/charging/levels.ts';

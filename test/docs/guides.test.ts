@@ -1,0 +1,58 @@
+/** The guides stay short, and lead a new owner along one path. */
+
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+
+const docs = join(import.meta.dirname, '../../docs');
+const GUIDES = globSync('{start,run}/*.md', { cwd: docs });
+const PATH = [
+  'start/floor.md',
+  'start/layout.md',
+  'start/own-robot.md',
+  'start/first-charge.md',
+  'start/bench.md',
+  'start/acceptance.md',
+  'run/routine.md',
+];
+
+function read(page: string): string {
+  return readFileSync(join(docs, page), 'utf8').trim();
+}
+
+function countWords(pages: readonly string[]): number {
+  return pages.flatMap((page) => read(page).split(/\s+/)).length;
+}
+
+test('the guides have at most 25,700 words', () => {
+  expect(GUIDES).toEqual(expect.arrayContaining(PATH));
+  expect(countWords(GUIDES)).toBeLessThanOrEqual(25_700);
+});
+
+test('"First charge" has at most 871 words', () => {
+  expect(countWords(['start/first-charge.md'])).toBeLessThanOrEqual(871);
+});
+
+test('the index numbers the pages of the path in order', () => {
+  const steps = [...read('README.md').matchAll(/^(\d+)\. \[.+?\]\((.+?)\)/gm)];
+  expect(steps.map(([, number, page]) => [Number(number), page])).toEqual(
+    PATH.map((page, index) => [index + 1, page]),
+  );
+});
+
+test.each(PATH)('%s needs neither a checkout nor protocol terms', (page) => {
+  expect(read(page)).not.toMatch(/bin\/roost|npm (ci|run|start)|[ "`]examples\//);
+  expect(read(page)).not.toMatch(/\b(token(?!=)|lease|vote|epoch)/i);
+});
+
+test('no guide names a release of Roost, because upgrading has its own page', () => {
+  const headings = read('../CHANGELOG.md').matchAll(/^## ([\d.]+)/gm);
+  const releases = [...headings].map(([, version]) => version);
+  expect(releases).toContain('0.5.0');
+  const naming = GUIDES.filter((page) =>
+    read(page)
+      .match(/\d+(\.\d+)+/g)
+      ?.some((number) => releases.includes(number)),
+  );
+  expect(naming).toEqual([]);
+});
