@@ -3,13 +3,10 @@
  * checks. Larger swarms have more zones of three pads each. The sizes are measured in rotation.
  */
 import { nodeCrypto } from '../firmware/platform/crypto.ts';
+import { FleetLedger } from '../sim/campaign/ledger.ts';
 import { quantile } from '../sim/report/statistics.ts';
 import { Run } from '../sim/run/run.ts';
 import { scenarioWith } from '../sim/scenario/defaults.ts';
-import type { Host } from '../sim/world/host.ts';
-import type { Observer } from '../sim/world/observer.ts';
-import type { Schedule } from '../sim/world/schedule.ts';
-import type { TraceEvent } from '../src/runtime/trace.ts';
 import { heapBytes } from '../test/support/heap.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure, short } from './figures.ts';
@@ -83,16 +80,20 @@ function nameOf({ zones, robots }: (typeof SIZES)[number]): string {
 function costOf({ zones, robots }: (typeof SIZES)[number], seed: number): Cost {
   const all = zones * robots;
   const heapBefore = heapBytes();
-  const waits: Waits[] = [];
+  const ledgers: FleetLedger[] = [];
   const scenario = scenarioWith({
-    ...{ seed, zones, robots, pads: PADS, speed: SPEED },
+    seed,
+    zones,
+    robots,
+    pads: PADS,
+    speed: SPEED,
     forMs: Math.max(FOR_MS, SETTLED_MS + (ROBOT_HOURS * HOUR_MS) / all),
   });
   const run = new Run(scenario, {
     crypto: nodeCrypto,
-    observe: ({ schedule }) => {
-      waits.push(new Waits(schedule));
-      return waits.slice(-1);
+    observe: (swarm) => {
+      ledgers.push(new FleetLedger(swarm));
+      return ledgers.slice(-1);
     },
   });
   run.advance(SETTLED_MS);
@@ -100,7 +101,7 @@ function costOf({ zones, robots }: (typeof SIZES)[number], seed: number): Cost {
   const usage = process.cpuUsage();
   run.advance(FOR_MS);
   const after = run.result();
-  const waitedMs = waits.flatMap(({ endedMs }) => [...endedMs]);
+  const waitedMs = ledgers.flatMap(({ waitsMs }) => waitsMs);
   run.advance();
   const { user, system } = process.cpuUsage(usage);
   if (run.failure) throw new Error(`${run.failure.promise}: ${run.failure.what}`);
@@ -116,23 +117,4 @@ function costOf({ zones, robots }: (typeof SIZES)[number], seed: number): Cost {
     waitP50Ms: quantile(waitedMs, 0.5),
     waitP95Ms: quantile(waitedMs, 0.95),
   };
-}
-
-/** From a robot's request to its admission. */
-class Waits implements Observer {
-  readonly endedMs: number[] = [];
-  private readonly schedule: Schedule;
-  private readonly since = new Map<Host, number>();
-
-  constructor(schedule: Schedule) {
-    this.schedule = schedule;
-  }
-
-  onEvent(host: Host, { event }: TraceEvent): void {
-    const { nowMs } = this.schedule;
-    if (event === 'request' && !this.since.has(host)) this.since.set(host, nowMs);
-    if (event !== 'enter') return;
-    this.endedMs.push(nowMs - (this.since.get(host) ?? nowMs));
-    this.since.delete(host);
-  }
 }
