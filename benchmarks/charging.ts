@@ -14,11 +14,14 @@ import {
 import { SHIFT_RULES, shiftWeekOf, type WeekOptions, weekOf, weekWith } from '../sim/plan/week.ts';
 import { columns } from '../sim/report/columns.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
-import { RECOMMENDED_CHARGING } from '../src/roles/charging/levels.ts';
+import { type ChargingSettings, RECOMMENDED_CHARGING } from '../src/roles/charging/levels.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
+/** From 5301 on, the first two seeds with a pad load above 100 %, and the first eight below. */
+export const OVERLOADED_SEEDS = [5311, 5314];
+const UNTUNED_SEEDS = [5301, 5302, 5303, 5304, 5305, 5306, 5307, 5308, ...OVERLOADED_SEEDS];
 const WEEK = { robots: 17, pads: 1, days: 7 };
 
 const SETTINGS = {
@@ -34,11 +37,17 @@ function rowOf(week: Scenario) {
 
 const percent = (share: number): string => (100 * share).toFixed(2);
 
-/** The table of `roost compare policies --robots 17` for ten seeds. */
+/** The week of `roost compare policies --robots 17`, with the pad protected as by `roost init`. */
+export function protectedWeek(seed: number, changes: Partial<ChargingSettings> = {}): Scenario {
+  const week = weekWith({ ...RECOMMENDED_CHARGING, ...changes }, { ...WEEK, seed });
+  return { ...week, waitUntilClear: true };
+}
+
+/** That week with and without top-ups, and under both dispatchers. */
 export async function policies(): Promise<Figure[]> {
-  const weeks = SEEDS.map((seed) => {
-    const week = SETTINGS['recommended rules']({ ...WEEK, seed });
-    const before = rowOf(SETTINGS['level rule']({ ...WEEK, seed }));
+  const weeks = UNTUNED_SEEDS.map((seed) => {
+    const week = protectedWeek(seed);
+    const before = rowOf({ ...weekOf('level', { ...WEEK, seed }), waitUntilClear: true });
     const dispatchers = DISPATCHERS.map(({ variant }) =>
       dispatcherRow(week, DOCKING_BUDGET * before.visits, variant),
     );
@@ -66,7 +75,7 @@ export async function policies(): Promise<Figure[]> {
   const gaps = (group: string, some: typeof weeks) =>
     DISPATCHERS.map(({ name }, at) =>
       figure(
-        `17 robots, ${group}: gap to a ${name}`,
+        `17 robots, ${group}: gap to the ${name}`,
         'points',
         some.map(({ dispatchers, after }) => 100 * (dispatchers[at]!.workShare - after.workShare)),
       ),

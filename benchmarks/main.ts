@@ -25,6 +25,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<Figure[]>>> = {
   'fleet-size': async () => (await import('./charging.ts')).fleetSize(),
   sites: async () => (await import('./scarcity.ts')).sites(),
   loads: async () => (await import('./scarcity.ts')).loads(),
+  gap: async () => (await import('./scarcity.ts')).gap(),
   faulty: async () => (await import('./scarcity.ts')).faulty(),
   mixed: async () => (await import('./scarcity.ts')).mixed(),
   levels: async () => (await import('./scarcity.ts')).levels(),

@@ -61,10 +61,10 @@ export interface PolicyComparison {
 /** The dispatcher may dock this many times as often as `level` without top-ups. */
 export const DOCKING_BUDGET = 1.7;
 
-/** The dispatcher's variants. `clear-pad` obeys the rule that a robot approaches only a clear pad. */
+/** The gap between these two is the cost of safety. */
 export const DISPATCHERS = [
-  { name: 'central dispatcher', variant: {} },
-  { name: 'clear-pad dispatcher', variant: { waitsUntilClear: true } },
+  { name: 'ideal dispatcher', variant: {} },
+  { name: 'safe dispatcher', variant: { isSafe: true } },
 ] as const;
 
 /** `onProgress` receives the number of finished runs and their total. */
@@ -121,7 +121,7 @@ export function policyRow(crypto: Crypto, scenario: Scenario): PolicyRow {
 export function bestDispatch(
   week: Scenario,
   maxVisits: number,
-  variant: Pick<DispatchRule, 'waitsUntilClear'> = {},
+  variant: Pick<DispatchRule, 'isSafe'> = {},
 ): DispatchResult {
   const tried = DISPATCH_RULES.map((rule) => dispatch(week, { ...rule, ...variant }));
   const excess = ({ waitsMs }: DispatchResult): number => Math.max(0, waitsMs.length - maxVisits);

@@ -3,13 +3,14 @@
  *
  * It sees every true battery level and every defect, loses no messages and never fails. It calls
  * the robot that would run empty first, early enough to arrive as the pad becomes free.
+ * The safe variant gives up only what no server could do safely.
  */
 
 import { type ChargingSettings, withReserve } from '../../src/roles/charging/index.ts';
 import { USUAL_PACE } from '../../src/roles/index.ts';
 import { type EventName, isFrameFault, noteOf, type TimedEvent } from '../faults/faults.ts';
 import type { Run } from '../run/run.ts';
-import type { Scenario } from '../scenario/scenario.ts';
+import { type Scenario, timingNumbers } from '../scenario/scenario.ts';
 import { type BodyOwner, RobotBody } from '../world/body.ts';
 import { profileOf } from '../world/fleet.ts';
 import { bodyOptionsOf } from '../world/pace.ts';
@@ -26,8 +27,11 @@ export interface DispatchRule {
   readonly lead: number;
   /** A docked robot makes room for any other from this level on, to avoid a taper. */
   readonly enough?: number;
-  /** As in a swarm, a robot approaches only a clear pad, and waits near it until then. */
-  readonly waitsUntilClear?: boolean;
+  /**
+   * A robot approaches only a clear pad, and waits near it until then. One that fails on its way
+   * blocks the pad until it returns. A relay opens one lease after its controller has failed.
+   */
+  readonly isSafe?: boolean;
 }
 
 /** Rules that put survival before work, the most cautious first. */
@@ -68,6 +72,9 @@ const OUTAGES: Readonly<Record<Outage, readonly EventName[]>> = {
   dry: ['stick', 'misalign', 'loosen-contacts', 'pause-charge',
     'break-pad', 'dead-charger', 'weak-charger'],
 };
+
+/** The faults during which a controller cannot keep its relay closed. */
+const CONTROLLER_FAILURES: readonly EventName[] = ['crash', 'lose-disk', 'restore', 'freeze'];
 
 interface Member {
   readonly name: string;
@@ -191,10 +198,10 @@ class Dispatcher {
     const { pace = USUAL_PACE, speed, chargeTo, requestBelow } = model;
     const points = speed * (chargeTo - requestBelow);
     const work = pace.workMs / points;
-    const { waitsUntilClear } = this.rule;
+    const { isSafe } = this.rule;
     const { driveMs } = pace;
     // A robot that sets off for an occupied pad must never arrive early.
-    const nearMs = waitsUntilClear ? (pace.nearMs ?? driveMs) : driveMs;
+    const nearMs = isSafe ? (pace.nearMs ?? driveMs) : driveMs;
     const robot: Robot = {
       name,
       outages: new Map(),
@@ -204,7 +211,7 @@ class Dispatcher {
         work,
         rest: work / Math.max(pace.restShare, Number.EPSILON ** 0.5),
         charge: pace.chargeMs / points,
-        drive: (waitsUntilClear ? driveMs - nearMs : driveMs) / speed,
+        drive: (isSafe ? driveMs - nearMs : driveMs) / speed,
       },
       pad: null,
       lowSinceMs: null,
@@ -230,9 +237,12 @@ class Dispatcher {
       if (event.do !== 'heal') continue;
       for (const cause of outages.keys()) if (cause !== 'empty') outages.delete(cause);
     }
+    if (this.rule.isSafe && CONTROLLER_FAILURES.includes(event.do))
+      this.schedule.at(this.relayOpensAtMs(event), () => this.switchRelays());
     if (outage && forMs !== null)
       this.schedule.after(forMs, () => {
         for (const { outages } of members) outages.delete(event);
+        this.switchRelays();
         this.update(this.robots);
       });
     for (const { name, body } of this.robots)
@@ -244,7 +254,23 @@ class Dispatcher {
       for (const { body, levels } of this.robots)
         if (body.onPad === null)
           body.carryAway('percent' in event ? event.percent : levels.requestBelow);
+    this.switchRelays();
     this.update(this.robots);
+  }
+
+  private relayOpensAtMs({ atMs, do: name }: TimedEvent): number {
+    if (!CONTROLLER_FAILURES.includes(name)) return Number.POSITIVE_INFINITY;
+    return atMs + timingNumbers(this.scenario).leaseMs;
+  }
+
+  private switchRelays(): void {
+    if (!this.rule.isSafe) return;
+    for (const { outages, robots } of this.pads) {
+      const isOpen = [...outages.keys()].some(
+        (cause) => cause !== 'empty' && this.relayOpensAtMs(cause) <= this.schedule.nowMs,
+      );
+      robots[0]?.body.setPower(!isOpen);
+    }
   }
 
   private update(robots: readonly Robot[]): void {
@@ -266,7 +292,9 @@ class Dispatcher {
       const mustRest = has(robot, 'down') || percent <= levels.criticalBelow + this.rule.reserve;
       this.command(robot, mustRest ? 'stop' : 'work');
     } else if (place === 'approaching') {
-      if (isDisrupted(pad)) this.command(robot, 'leave');
+      if (this.rule.isSafe && has(robot, 'down')) this.command(robot, 'stop');
+      else if (isDisrupted(pad)) this.command(robot, 'leave');
+      else if (robot.task === 'stop') this.command(robot, 'approach');
     } else if (!isNext && !has(robot, 'down')) {
       if (percent >= goalOf(robot) || body.hasSlipped || has(pad, 'dry') || has(robot, 'dry'))
         this.command(robot, 'leave');
@@ -311,7 +339,7 @@ class Dispatcher {
     pad.robots.push(next);
     next.pad = pad;
     next.lowSinceMs = null;
-    this.command(next, holder && this.rule.waitsUntilClear ? 'wait' : 'approach');
+    this.command(next, holder && this.rule.isSafe ? 'wait' : 'approach');
   }
 
   private mostUrgent({ index }: Pad): Robot | null {

@@ -1,6 +1,7 @@
 /** The baseline must be strong, and must obey the same physics as a swarm. */
 
 import { expect, test } from 'vitest';
+import type { TimedEvent } from '../../../sim/faults/faults.ts';
 import { dispatcherRow, noWaitingLimit } from '../../../sim/plan/compare.ts';
 import { dispatch } from '../../../sim/plan/dispatcher.ts';
 import { faultySiteOf } from '../../../sim/plan/sites.ts';
@@ -62,11 +63,11 @@ if (isCampaign())
   });
 
 test.each([10_000, 120_000, 300_000])(
-  'with waitsUntilClear, a busy pad is unused for the last %i ms of each drive',
+  'the safe dispatcher leaves a busy pad unused for the last %i ms of each drive',
   (nearMs) => {
     const week = weekWith(40, 1);
     const bodies = { ...week.bodies!, driveMs: 300_000, nearMs, restShare: 0 };
-    const rule = { callBelow: 10, reserve: 0, lead: 100, waitsUntilClear: true };
+    const rule = { callBelow: 10, reserve: 0, lead: 100, isSafe: true };
     const visits = (forMs: number) =>
       dispatch({ ...week, bodies, script: [], forMs }, rule).waitsMs.length;
     const turnMs = week.forMs / (visits(2 * week.forMs) - visits(week.forMs));
@@ -84,6 +85,49 @@ test.each([
 ] as const)('with the defect "%s" of r1, the robots %j run empty', (defect, emptied) => {
   const site = { seed: 1, robots: 3, pads: 1, guard: 'controller', restShare: 0.6 } as const;
   const scenario = faultySiteOf({ ...site, sensor: false, hasCharged: false }, defect);
-  for (const waitsUntilClear of [false, true])
-    expect([...dispatch(scenario, { ...RULE, waitsUntilClear }).emptied]).toEqual(emptied);
+  for (const isSafe of [false, true])
+    expect([...dispatch(scenario, { ...RULE, isSafe }).emptied]).toEqual(emptied);
+});
+
+const MINUTE_MS = 60_000;
+
+/**
+ * Both robots start at 10 % and rest without using power. r1 is called first, drives for a minute
+ * and charges for about 29. The lease is 12 minutes. Returns the minutes until r2 is called.
+ */
+function secondCall(isSafe: boolean, crash?: readonly [string, number, number]): number {
+  const week = weekWith(2, 1);
+  const script: TimedEvent[] = [{ do: 'set-batteries', atMs: 0, percent: 10 }];
+  if (crash) {
+    const [member, at, down] = crash;
+    script.push({
+      do: 'crash',
+      member,
+      atMs: at * MINUTE_MS,
+      forMs: down * MINUTE_MS,
+      torn: false,
+    });
+  }
+  const bodies = { ...week.bodies!, differ: 0, restShare: 0 };
+  const rule = { callBelow: 10, reserve: 0, lead: 100, isSafe };
+  const { waitsMs } = dispatch({ ...week, bodies, script, forMs: 120 * MINUTE_MS }, rule);
+  return waitsMs[1]! / MINUTE_MS;
+}
+
+test('a robot that crashes on its way blocks the pad only under the safe dispatcher', () => {
+  expect(secondCall(false, ['r1', 0.5, 20])).toBeCloseTo(0.5);
+  expect(secondCall(true, ['r1', 0.5, 20]) - secondCall(true)).toBeCloseTo(20.5, 0);
+});
+
+test.each([
+  [11, 0],
+  [20, 8],
+])('a controller that is down for %i minutes costs only the safe dispatcher %i', (down, lost) => {
+  expect(secondCall(false, ['p1', 2, down])).toBeCloseTo(secondCall(false));
+  expect(secondCall(true, ['p1', 2, down]) - secondCall(true)).toBeCloseTo(lost);
+});
+
+test('the safe dispatcher keeps charging a crashed robot, and waits only until it returns', () => {
+  expect(secondCall(true, ['r1', 2, 20])).toBeCloseTo(secondCall(true));
+  expect(secondCall(true, ['r1', 2, 60])).toBeCloseTo(62, 1);
 });
