@@ -98,6 +98,7 @@ export {
 } from './ssh-entry.ts';
 export {
   GAUGE_NAMES,
+  hasBatteryWarning,
   measuredEntry,
   unmeasuredBatteryHints,
 } from './stated-battery.ts';

@@ -98,6 +98,11 @@ export function resolveStatedBatteries(settings: readonly BatterySetting[], zone
   return { stated, warnings: [...warnings] };
 }
 
+/** Whether loading the file has already warned about the `battery` at this location. */
+export function hasBatteryWarning({ batteries = [] }: SwarmConfig, where: string): boolean {
+  return batteries.some((one) => one.where === where && statementOf(one).mistakes.length > 0);
+}
+
 /** Only for `roost check`, because an entry that is meant for simulations is no mistake. */
 export function unmeasuredBatteryHints(config: SwarmConfig): string[] {
   const real = realRobots(config);

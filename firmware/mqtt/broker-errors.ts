@@ -4,11 +4,13 @@ import { shownPath } from '../config/shown-path.ts';
 import type { BrokerAddress } from './broker-url.ts';
 import { lookup } from './host-lookup.ts';
 
+const UNAVAILABLE = 3;
+
 /** CONNACK return codes of MQTT 3.1.1, section 3.2.2.3. */
 const REFUSALS: Readonly<Record<number, string>> = {
   1: 'it does not support MQTT 3.1.1',
   2: 'it rejected the client ID',
-  3: 'its MQTT service is unavailable',
+  [UNAVAILABLE]: 'its MQTT service is unavailable',
   4: 'bad user name or password',
   5: 'not authorized; check the user name, password and access list',
 };
@@ -80,9 +82,14 @@ export function describeTimeout({ host, shown }: BrokerAddress): string {
     : `${shown} is not responding; check the network connection, and that this address is an MQTT broker`;
 }
 
-/** Whether the message from `describeBrokerError` is about a broker that runs, but is not ready. */
-export function isBrokerBusy(message: string): boolean {
-  return /(closed|reset) the connection$/.test(message) || message.endsWith(REFUSALS[3]!);
+export function isCloseByPeer(error: unknown): boolean {
+  const { code } = (error ?? {}) as { code?: unknown };
+  return error === undefined || code === 'ECONNRESET' || code === 'EPIPE';
+}
+
+/** Whether the error may come from a broker that runs, but is not ready. */
+export function isBrokerBusy(error: unknown): boolean {
+  return isCloseByPeer(error) || (error as { code?: unknown }).code === UNAVAILABLE;
 }
 
 /** The fix for a message of this size, topic included, that a broker does not accept. */

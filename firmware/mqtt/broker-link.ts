@@ -8,7 +8,7 @@
 
 import { randomBytes } from 'node:crypto';
 import { readAuthority } from './authority.ts';
-import { describeBrokerError } from './broker-errors.ts';
+import { describeBrokerError, isBrokerBusy, isCloseByPeer } from './broker-errors.ts';
 import {
   type BrokerAddress,
   type BrokerCredentials,
@@ -46,6 +46,9 @@ export interface Will {
   /** Defaults to 0. */
   readonly qos?: 0 | 1;
 }
+
+/** `busy`: the broker runs, but has turned the client away without a lasting reason. */
+export type DownCode = 'busy';
 
 export interface BrokerLinkOptions {
   readonly url: string;
@@ -87,7 +90,7 @@ export interface BrokerLinkOptions {
   /** Called when the broker has acknowledged the subscriptions. */
   onUp(): void;
   /** May be called before the first `onUp`. The same reason is not reported twice in a row. */
-  onDown(reason: string): void;
+  onDown(reason: string, code?: DownCode): void;
   onMessage(topic: string, payload: Uint8Array, retained: boolean): void;
   /** Called after `onUp`, once the broker has been asked for all `retainedTopics`. */
   onRetainedFetched?(): void;
@@ -339,6 +342,7 @@ class ReconnectingLink implements BrokerLink {
     const { caFile } = target.credentials;
     this.reportDown(
       refusal ?? (typeof error === 'string' ? error : describeBrokerError(at, error, caFile)),
+      refusal === null && isBrokerBusy(error) ? 'busy' : undefined,
     );
   }
 
@@ -366,10 +370,10 @@ class ReconnectingLink implements BrokerLink {
     this.retryTimer = setTimeout(() => this.connect(at, open), jittered);
   }
 
-  private reportDown(reason: string): void {
+  private reportDown(reason: string, code?: DownCode): void {
     if (this.closed || reason === this.lastReason) return;
     this.lastReason = reason;
-    this.options.onDown(reason);
+    this.options.onDown(reason, code);
   }
 }
 
@@ -377,11 +381,6 @@ function clientWill(given: BrokerLinkOptions['will']): ClientWill | undefined {
   if (given === undefined) return undefined;
   const { topic, payload, qos = 0 } = typeof given === 'function' ? given() : given;
   return { topic, payload: Buffer.from(payload), qos, retain: true };
-}
-
-function isCloseByPeer(error: unknown): boolean {
-  const { code } = (error ?? {}) as { code?: unknown };
-  return error === undefined || code === 'ECONNRESET' || code === 'EPIPE';
 }
 
 /** Whether the answer to a CONNECT may be due to its will. Code 5 is "not authorized". */

@@ -7,11 +7,12 @@
  */
 
 import { systemTimers, type Timers } from '../platform/timer.ts';
-import { describeTimeout, isBrokerBusy } from './broker-errors.ts';
+import { describeTimeout } from './broker-errors.ts';
 import {
   type BrokerLink,
   type BrokerLinkOptions,
   CONNECT_TIMEOUT_MS,
+  type DownCode,
   FIRST_RETRY_MS,
   MAX_RETRY_MS,
   type OpenLink,
@@ -75,9 +76,9 @@ export function openClusterLink(
       attempt.resolve();
       options.onUp(null);
     },
-    onDown(reason) {
+    onDown(reason, code) {
       attempt.resolve();
-      options.onDown(reason);
+      options.onDown(reason, code);
     },
   });
   return {
@@ -115,6 +116,7 @@ class MovingLink implements ClusterLink {
   private attempts: Attempt[] = [];
   /** The latest failure, by node. */
   private readonly reasons: string[] = [];
+  private readonly codes: (DownCode | undefined)[] = [];
   private lastReason: string | null = null;
   private search = Promise.withResolvers<void>();
   private searchStartMs = performance.now();
@@ -193,22 +195,24 @@ class MovingLink implements ClusterLink {
         this.search.resolve();
         options.onUp(shown);
       },
-      onDown: (reason) => (isUp ? this.onLost(node, reason) : this.onFailed(node, reason)),
+      onDown: (reason, code) =>
+        isUp ? this.onLost(node, reason) : this.onFailed(node, reason, code),
     });
   }
 
-  private onFailed(node: number, reason: string): void {
+  private onFailed(node: number, reason: string, code?: DownCode): void {
     void this.disconnect();
     this.reasons[node] = reason;
+    this.codes[node] = code;
     const next = this.attempts.shift();
     if (next !== undefined) {
       this.connect(next);
       return;
     }
-    const isElecting =
-      this.reasons.some(isBrokerBusy) && performance.now() - this.searchStartMs < ELECTION_MS;
+    const isBusy = this.codes.includes('busy');
+    const isElecting = isBusy && performance.now() - this.searchStartMs < ELECTION_MS;
     if (!isElecting) this.search.resolve();
-    this.retry(describeFailures(this.urls, this.reasons));
+    this.retry(describeFailures(this.urls, this.reasons), isBusy ? 'busy' : undefined);
   }
 
   private onLost(node: number, reason: string): void {
@@ -220,14 +224,14 @@ class MovingLink implements ClusterLink {
   }
 
   /** Backs off with jitter, because all clients of a node lose it at the same moment. */
-  private retry(reason: string): void {
+  private retry(reason: string, code?: DownCode): void {
     const { options, retryMs } = this;
     this.retryMs = Math.min(retryMs * 2, options.timing?.longestRetryMs ?? MAX_RETRY_MS);
     // Schedule the round first, because the callback may close the link.
     this.setTimer(retryMs * (0.5 + Math.random() / 2), () => this.startRound());
     if (reason === this.lastReason) return;
     this.lastReason = reason;
-    options.onDown(reason);
+    options.onDown(reason, code);
   }
 
   private setTimer(delayMs: number, callback: () => void): void {

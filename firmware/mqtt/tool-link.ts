@@ -19,9 +19,9 @@ export function openToolLink(
       Object.assign(status, { isUp: true, downReason: null });
       options.onUp?.(node);
     },
-    onDown(downReason) {
+    onDown(downReason, code) {
       Object.assign(status, { isUp: false, downReason });
-      options.onDown?.(downReason);
+      options.onDown?.(downReason, code);
     },
   });
   return Object.assign(status, {

@@ -39,7 +39,13 @@ export interface ProgramLinkListener {
   onUp(): void;
   onBytes(chunk: Uint8Array): void;
   /** The program has exited or disconnected. The link waits for the next one. */
-  onDown(reason: string): void;
+  onDown(reason: string, crash?: ProgramCrash): void;
+}
+
+/** The two parts of the reason, if the program has exited with an exception. */
+export interface ProgramCrash {
+  readonly exit: string;
+  readonly exception: string;
 }
 
 export interface ProgramLink {

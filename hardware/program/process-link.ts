@@ -13,6 +13,7 @@ import { launch } from './launch.ts';
 import { MAX_UNREAD_BYTES, readInSlices } from './line-reader.ts';
 import type {
   ProgramConnection,
+  ProgramCrash,
   ProgramLink,
   ProgramLinkListener,
   ProgramLinkPorts,
@@ -112,7 +113,9 @@ export class ProcessLink implements ProgramLink {
       const why = this.hasHung ? 'stopped responding and was killed' : `exited (${how})`;
       void Promise.all(backlogs.map((drain) => drain())).then(() => {
         const exception = code ? this.stderr.recentException : null;
-        this.ended(child, `${this.name} ${why}${exception ? `: ${exception}` : ''}`);
+        const exit = `${this.name} ${why}`;
+        if (exception) this.ended(child, `${exit}: ${exception}`, { exit, exception });
+        else this.ended(child, exit);
       });
     });
     if (child.pid === undefined) return;
@@ -121,7 +124,7 @@ export class ProcessLink implements ProgramLink {
     this.listener.onUp();
   }
 
-  private ended(child: Child, reason: string): void {
+  private ended(child: Child, reason: string, crash?: ProgramCrash): void {
     if (this.child !== child) return;
     this.child = null;
     this.killTimer.set(null);
@@ -131,7 +134,7 @@ export class ProcessLink implements ProgramLink {
     }
     this.stderr.reportDropped();
     this.ports.onOutput?.(reason, 'exit');
-    this.listener.onDown(reason);
+    this.listener.onDown(reason, crash);
     this.retry.schedule();
   }
 

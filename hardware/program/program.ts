@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Timer } from '../../src/runtime/ports.ts';
 import type {
   ProgramConnection,
+  ProgramCrash,
   ProgramLink,
   ProgramLinkListener,
   ProgramLinkPorts,
@@ -26,7 +27,7 @@ interface ProgramListener<Values> {
   ): void;
   /** Invalid output, which is also logged. `line` is null if it was too long to keep. */
   onIssue?(issue: ReportIssue, line: string | null): void;
-  onLost(reason: string, loss: ProgramLoss): void;
+  onLost(reason: string, loss: ProgramLoss, crash?: ProgramCrash): void;
 }
 
 /** The maximum number of logged errors per minute. */
@@ -119,7 +120,7 @@ export class Program<Order extends { readonly do: string }, Values extends objec
     this.link = await openProgramLink(this.connection, this.ports, {
       onUp: () => this.begin(),
       onBytes: (chunk) => this.session?.hear(chunk),
-      onDown: (reason) => this.end(reason),
+      onDown: (reason, crash) => this.end(reason, crash),
     });
     this.closing = null;
   }
@@ -175,11 +176,11 @@ export class Program<Order extends { readonly do: string }, Values extends objec
     listener.onUp?.();
   }
 
-  private end(reason: string): void {
+  private end(reason: string, crash?: ProgramCrash): void {
     this.session?.close();
     this.session = null;
     this.ports.onBoard?.(false);
-    if (this.withheldLoss === null) this.listener.onLost(reason, 'ended');
+    if (this.withheldLoss === null) this.listener.onLost(reason, 'ended', crash);
     else this.withheldLoss = { reason, loss: 'ended' };
   }
 

@@ -1,6 +1,11 @@
 /** The warnings of `roost init` and `roost check` about a fleet that does not fit its pads. */
 
-import { asListed, type SwarmConfig, shownPath } from '../../../firmware/config/index.ts';
+import {
+  asListed,
+  hasBatteryWarning,
+  type SwarmConfig,
+  shownPath,
+} from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
 import type { Battery } from '../../../sim/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
@@ -43,9 +48,7 @@ export async function capacityWarnings(
     return [...batteryWarnings(config, undefined), ...(await shortages(config, batteries))];
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
-    // Loading the file reports the mistakes of a measured entry.
-    const { where } = error.problems[0]!;
-    if (config.warnings?.some((warning) => warning.startsWith(`${where}: `))) return [];
+    if (hasBatteryWarning(config, error.problems[0]!.where)) return [];
     return [`${error.message} (members still start, but roost sim and roost plan fail)`];
   }
 }

@@ -8,7 +8,6 @@
 
 import { serialNumber } from '../../config/serial-number.ts';
 import type { VdaVersion } from '../../config/swarm-config.ts';
-import { isBrokerBusy } from '../../mqtt/broker-errors.ts';
 import { type ClusterLinkOptions, isCluster, openClusterLink } from '../../mqtt/cluster-link.ts';
 import { startInterval, systemTimers } from '../../platform/timer.ts';
 import type { Telemetry, TelemetryPlatform } from '../telemetry.ts';
@@ -172,11 +171,11 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
       shown = null;
       showState();
     },
-    onDown(reason) {
+    onDown(reason, code) {
       up = false;
       log.warn(`VDA 5050: ${reason}`);
       // NATS 2.9 gives no reason: it closes a connection whose last will has a dot in its topic.
-      if (!wasUp && isBrokerBusy(reason))
+      if (!wasUp && code === 'busy')
         warnOfDot('if this persists, the broker may be rejecting the dot in the serial number');
     },
     onWarning: (message) => log.warn(`VDA 5050: ${message}`),

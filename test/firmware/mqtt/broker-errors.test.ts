@@ -1,6 +1,8 @@
 /** The messages for a broker that cannot be used. */
 
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readAuthority } from '../../../firmware/mqtt/authority.ts';
@@ -62,4 +64,28 @@ test('a link reports a broker that no longer answers its pings', async () => {
   onTestFinished(() => link.close());
   await up.promise;
   expect(normalize(await down.promise)).toMatchSnapshot();
+});
+
+test.each([
+  ['closes the connection', 'busy', []],
+  ['is unavailable', 'busy', [0x20, 2, 0, 3]],
+  ['refuses the password', undefined, [0x20, 2, 0, 4]],
+])('a link reports a broker that %s with the code %s', async (_what, code, reply) => {
+  const server = createServer((socket) =>
+    socket.on('error', () => {}).once('data', () => socket.end(Buffer.from(reply))),
+  );
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close());
+  const down = Promise.withResolvers<string | undefined>();
+  const link = openBrokerLink({
+    url: `mqtt://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    clientName: 'test',
+    topics: ['t'],
+    backlogBytes: 1024,
+    onUp() {},
+    onDown: (_reason, reported) => down.resolve(reported),
+    onMessage() {},
+  });
+  onTestFinished(() => link.close());
+  expect(await down.promise).toBe(code);
 });

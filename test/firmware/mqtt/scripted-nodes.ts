@@ -37,7 +37,8 @@ export function scriptedNodes(behaviour: Record<string, Behaviour>) {
     const answer = () => {
       isUp = typeof how === 'number';
       if (isUp) options.onUp();
-      else options.onDown(describeBrokerError(address, how === 'busy' ? undefined : REFUSED, null));
+      else if (how === 'busy') options.onDown(describeBrokerError(address, undefined, null), how);
+      else options.onDown(describeBrokerError(address, REFUSED, null));
     };
     const timer =
       how === 'frozen' ? undefined : setTimeout(answer, typeof how === 'number' ? how : 1);

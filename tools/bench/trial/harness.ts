@@ -138,12 +138,12 @@ export class ProgramHarness {
           this.watch.noteRestart();
         },
         onReport: (update, line, bad) => this.onReport(update, line, bad),
-        onLost: (reason, loss) => {
+        onLost: (reason, loss, crash) => {
           // The exit of a launched program follows, and explains more than its closed socket.
           if (loss !== 'hung' && library?.launch) return;
           const last = this.lastStderr === '' ? '' : `; last line on stderr: ${this.lastStderr}`;
           if (library && loss === 'hung') this.onLost(this.wording.noAnswer);
-          else this.onLost(last ? reason.replace(`: ${this.lastStderr}`, '') : reason, last);
+          else this.onLost(crash?.exception === this.lastStderr ? crash.exit : reason, last);
         },
       },
     );

@@ -190,7 +190,7 @@ describe('the log names the setting for the serial number', () => {
     expect(stage({ serialTemplate: '%swarm_%id' }, 'busy').hints()).toEqual([]);
     expect(stage({}, 'refuses').hints()).toEqual([]);
     const { connections, hints } = stage();
-    connections[0]!.options.onDown('the broker at mqtt://a closed the connection');
+    connections[0]!.options.onDown('the broker at mqtt://a closed the connection', 'busy');
     expect(hints()).toEqual([]);
   });
 });
