@@ -8,8 +8,8 @@ import { type DutyProfile, planOf } from '../sim/plan/plan.ts';
 import { calmWeekOf } from '../sim/plan/week.ts';
 import { columns } from '../sim/report/columns.ts';
 import { quantile } from '../sim/report/statistics.ts';
-import { formatRoughDuration } from '../sim/scenario/duration.ts';
 import { RECOMMENDED_CHARGING } from '../src/roles/charging/levels.ts';
+import { formatDuration } from '../src/runtime/format.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 
@@ -81,7 +81,7 @@ export async function plan(): Promise<Figure[]> {
       (of) => `${Math.round(100 * planned[of])} / ${Math.round(100 * simulated[of])} %`,
     ),
     ...(['waitMs', 'longWaitMs'] as const).map(
-      (of) => `${formatRoughDuration(planned[of])} / ${formatRoughDuration(simulated[of])}`,
+      (of) => `${formatDuration(planned[of])} / ${formatDuration(simulated[of])}`,
     ),
   ]);
   progress(`planned / simulated\n${columns(head, rows)}`);

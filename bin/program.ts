@@ -88,9 +88,15 @@ const COMMANDS: Readonly<Record<string, readonly ((program: Command) => void)[]>
   ],
 };
 
+/** Hints for commands that other tools have. The parser suggests only similar spellings. */
+const GUESSED_COMMANDS: ReadonlyMap<string | undefined, string> = new Map([
+  ['status', 'To see the status of the swarm, run: roost top\n'],
+  ['history', 'To see the history of a robot or pad, run: roost logs ID\n'],
+]);
+
 export function buildProgram(): Command {
   setInvocation({});
-  const program = new Command('roost')
+  const program: Command = new Command('roost')
     .description('Roost lets a swarm of robots share charging pads safely.')
     .version(version, '-v, --version', 'print the version')
     .addOption(new Option('-V').hideHelp())
@@ -112,7 +118,7 @@ export function buildProgram(): Command {
           withDashHint(text.replace(/https?:\/\/[^\s']+/gi, withoutSecrets)).replace(
             /^error: /,
             'roost: ',
-          ),
+          ) + (GUESSED_COMMANDS.get(program.args[0]) ?? ''),
         ),
     });
   for (const [heading, group] of Object.entries(COMMANDS)) {

@@ -3,7 +3,7 @@
  * are built for each query, so they cost nothing per message and use the current names.
  */
 
-import { formatDuration } from '../../src/runtime/format.ts';
+import { formatWholeSeconds } from '../../src/runtime/format.ts';
 import {
   chargeText,
   commandText,
@@ -169,7 +169,7 @@ function spells(query: LogbookQuery): LogbookEntry[] {
 function spellText(query: LogbookQuery, row: SpellRow): string {
   const { kind, pad, reason, battery } = row;
   const lengthMs = row.until_ms === null ? null : row.until_ms - row.at_ms;
-  const length = lengthMs === null ? '' : ` for ${formatDuration(lengthMs)}`;
+  const length = lengthMs === null ? '' : ` for ${formatWholeSeconds(lengthMs)}`;
   switch (kind) {
     case 'wait': {
       const text = waitedText(namesOf(query.view)(pad!), reason!, lengthMs);
@@ -271,7 +271,7 @@ function alarms(query: LogbookQuery): LogbookEntry[] {
       ? undefined
       : view.alarms.find((one) => one.id === row.alarm);
     const length =
-      untilMs === null || untilMs === atMs ? '' : ` (lasted ${formatDuration(untilMs - atMs)})`;
+      untilMs === null || untilMs === atMs ? '' : ` (lasted ${formatWholeSeconds(untilMs - atMs)})`;
     return {
       id: `alarm:${id}`,
       kind: 'alarm',

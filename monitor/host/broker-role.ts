@@ -4,7 +4,7 @@ import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { shownUrl } from '../../firmware/mqtt/index.ts';
 import { radioBrokerUrl, radioBrokerUrls } from '../../firmware/radio/index.ts';
 import { dockedLeaseOf } from '../../src/protocol/index.ts';
-import { formatDuration } from '../view/format.ts';
+import { formatWholeSeconds } from '../view/format.ts';
 
 /** How many of the zone's links run over the telemetry broker, or over nodes of its cluster. */
 export function linksOnTelemetryBroker(config: SwarmConfig): number {
@@ -20,7 +20,7 @@ export function outlastsTelemetry(config: SwarmConfig): boolean {
 export function brokerOutageEffect(zones: readonly SwarmConfig[]): string {
   const stopped = zones.filter(needsBroker);
   if (stopped.length === zones.length) {
-    const lease = formatDuration(Math.max(...zones.map(({ timing }) => dockedLeaseOf(timing))));
+    const lease = formatWholeSeconds(Math.max(...zones.map(({ timing }) => dockedLeaseOf(timing))));
     return `The robots have no other link: if the broker is down, no charge can start, and a running charge ends within ${lease}.`;
   }
   const others = zones.filter((zone) => !needsBroker(zone));

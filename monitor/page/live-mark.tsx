@@ -1,6 +1,6 @@
 /** Shows whether the page is live: a permanent indicator, plus a banner while it is not. */
 import { useEffect, useState } from 'preact/hooks';
-import { formatDuration } from '../view/format.ts';
+import { formatWholeSeconds } from '../view/format.ts';
 import { CONNECTING, type LiveStatus, NO_BROKER } from './live.ts';
 import type { Store } from './store.ts';
 import { Moment } from './swarm/ages.tsx';
@@ -54,7 +54,7 @@ export function LiveBanner({ store }: { readonly store: Store }) {
 function Ago({ store, sinceMs }: { readonly store: Store; readonly sinceMs: number }) {
   return (
     <p class="live-ago number" aria-live="off">
-      No updates for {formatDuration(store.nowMs.value - sinceMs)}
+      No updates for {formatWholeSeconds(store.nowMs.value - sinceMs)}
     </p>
   );
 }

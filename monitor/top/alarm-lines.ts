@@ -1,7 +1,7 @@
 /** Formats alarms: each cause on one line, and beneath it as much detail as there is room for. */
 
 import { type AlarmGroup, groupAlarms } from '../view/alarm-groups.ts';
-import { formatDuration, plural } from '../view/format.ts';
+import { formatWholeSeconds, plural } from '../view/format.ts';
 import type { AlarmView } from '../view/view.ts';
 import { type Paint, type Part, truncate, widthOf } from './fit.ts';
 
@@ -33,7 +33,7 @@ export function alarmLines(
     spare -= details.length;
     const mark = severity === 'critical' ? '!!' : ' !';
     return [
-      ['bad', `${mark} ${text} (for ${formatDuration(nowMs - sinceMs)})`],
+      ['bad', `${mark} ${text} (for ${formatWholeSeconds(nowMs - sinceMs)})`],
       ...details.map(([tone, detail]): Part => [tone, `${INDENT}${detail}`]),
     ];
   });

@@ -1,7 +1,7 @@
 /** Formats one line per pad, with its occupant and its queue. */
 
 import { blockers } from '../view/blockers.ts';
-import { formatDuration, phaseLabel } from '../view/format.ts';
+import { formatWholeSeconds, phaseLabel } from '../view/format.ts';
 import type { PadView } from '../view/view.ts';
 import { lineOf, nameCell, type Paint, type Part, padEnd, type RowFrame } from './fit.ts';
 import { softwareParts } from './software-parts.ts';
@@ -33,7 +33,10 @@ function statusOf(pad: PadView, { view, nowMs, nameOf }: RowFrame): Part {
   if (waking) return ['busy', 'Waking a robot'];
   if (lost.length > 0) return ['bad', `${lost.map(nameOf).join(', ')} (offline)`];
   if (occupant)
-    return ['good', `${nameOf(occupant.robot)} for ${formatDuration(nowMs - occupant.sinceMs)}`];
+    return [
+      'good',
+      `${nameOf(occupant.robot)} for ${formatWholeSeconds(nowMs - occupant.sinceMs)}`,
+    ];
   const blocker = blockers(view).get(pad.id);
   if (blocker?.isCertain) return ['bad', `Blocked by ${nameOf(blocker.robot)}`];
   if (blocker || pad.leftBehind !== undefined) return ['bad', 'May be occupied'];
@@ -47,7 +50,7 @@ function nextText({ queue }: PadView, { nameOf }: RowFrame): string {
   if (queue.length === 0) return '';
   const waiting = queue.map(
     ({ robot, expectedMs }) =>
-      `${nameOf(robot)}${expectedMs === null ? '' : ` in ${formatDuration(expectedMs)}`}`,
+      `${nameOf(robot)}${expectedMs === null ? '' : ` in ${formatWholeSeconds(expectedMs)}`}`,
   );
   return `Next: ${waiting.join(', ')}`;
 }

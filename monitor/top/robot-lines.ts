@@ -2,7 +2,7 @@
 
 import { rowOf, type WordTable } from '../../src/runtime/received.ts';
 import { explainWait } from '../view/blockers.ts';
-import { formatDuration, phaseLabel } from '../view/format.ts';
+import { formatWholeSeconds, phaseLabel } from '../view/format.ts';
 import { isOnCable, isStranded, type NameOf, withNames } from '../view/members.ts';
 import { queuePositionOf } from '../view/order.ts';
 import type { ReportedPhase } from '../view/telemetry.ts';
@@ -84,8 +84,8 @@ function restOf(robot: RobotView, { view, nowMs, nameOf, padCells }: RobotFrame)
   if (problem !== null && waiting === null) return [gauge, ['bad', problem]];
   const cells = [
     robot.pad && !waiting ? `on ${nameOf(robot.pad)}` : turn(robot, nameOf),
-    wait?.sinceMs == null ? '' : formatDuration(nowMs - wait.sinceMs),
-    wait?.expectedMs == null ? '' : formatDuration(wait.expectedMs),
+    wait?.sinceMs == null ? '' : formatWholeSeconds(nowMs - wait.sinceMs),
+    wait?.expectedMs == null ? '' : formatWholeSeconds(wait.expectedMs),
     String(robot.entries).padStart(4),
   ].map((text, index) => padEnd(text, index === 0 ? padCells : CELLS[index + 2]!));
   const reported = waiting && explainWait(view, waiting);
@@ -117,7 +117,7 @@ function absenceOf(
   if (!robot.member) return { tone: 'faint', detail: 'not a member' };
   if (online === null && !unknown) return { tone: 'faint', detail: 'not seen yet' };
   const sinceMs = unknown ? heardAtMs : (onlineSinceMs ?? heardAtMs);
-  const detail = sinceMs === null ? '' : `for ${formatDuration(nowMs - sinceMs)}`;
+  const detail = sinceMs === null ? '' : `for ${formatWholeSeconds(nowMs - sinceMs)}`;
   return { tone: looked ? 'faint' : 'bad', detail };
 }
 

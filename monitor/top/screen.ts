@@ -5,7 +5,7 @@
  */
 
 import { plural } from '../../src/runtime/format.ts';
-import { formatDuration } from '../view/format.ts';
+import { formatWholeSeconds } from '../view/format.ts';
 import { isRemoved, namesOf } from '../view/members.ts';
 import { compareIds } from '../view/order.ts';
 import { outdatedMembers } from '../view/outdated.ts';
@@ -88,7 +88,7 @@ function nameCellsOf(members: readonly MemberView[], min: number): number {
 function titleLine(view: SwarmView, look: TopState, width: number, paint: Paint): string {
   const { atMs, broker, swarm } = view;
   const name = ` roost ${swarm}${look.zone === null ? '' : `, zone ${look.zone}`}  `;
-  const notLive = `NOT LIVE for ${formatDuration(atMs - broker.sinceMs)}: ${broker.reason ?? 'connecting to the broker'}`;
+  const notLive = `NOT LIVE for ${formatWholeSeconds(atMs - broker.sinceMs)}: ${broker.reason ?? 'connecting to the broker'}`;
   const state: Part = broker.up
     ? ['plain', `live   ${countsText(view, look.zone)}`]
     : ['bad', notLive];

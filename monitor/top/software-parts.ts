@@ -1,6 +1,6 @@
 /** The end of a member's line: an update that it has missed, and its program's last error. */
 
-import { formatDuration } from '../view/format.ts';
+import { formatWholeSeconds } from '../view/format.ts';
 import { outdatedMembers } from '../view/outdated.ts';
 import type { MemberView } from '../view/view.ts';
 import type { Part, RowFrame } from './fit.ts';
@@ -19,7 +19,7 @@ export function softwareParts(
   if (programError && programError.text !== (fault ?? alarm))
     parts.push([
       'faint',
-      ` Error ${formatDuration(nowMs - programError.atMs)} ago: ${programError.text}`,
+      ` Error ${formatWholeSeconds(nowMs - programError.atMs)} ago: ${programError.text}`,
     ]);
   return parts;
 }

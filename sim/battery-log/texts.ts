@@ -1,7 +1,6 @@
 /** Describes what the importer found in a log, and what it had to assume. */
 
-import { formatCount, plural } from '../../src/runtime/format.ts';
-import { formatRoughDuration } from '../scenario/duration.ts';
+import { formatCount, formatDuration, plural } from '../../src/runtime/format.ts';
 import type { Columns } from './columns.ts';
 import { ASSUMED_CHARGE_S } from './curves.ts';
 import type { VoltageEvidence } from './gauge.ts';
@@ -37,7 +36,7 @@ export function forecastsText(logs: readonly BatteryLog[]): string {
 }
 
 export function duration(seconds: number): string {
-  return formatRoughDuration(1000 * seconds);
+  return formatDuration(1000 * seconds);
 }
 
 export function readingsText(

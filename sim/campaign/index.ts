@@ -1,6 +1,6 @@
 /** Entry point for running many seeds, summarizing them and shrinking a failure. */
 
-export { EXCEPTION_NAMES, EXCEPTIONS } from '../world/exceptions.ts';
+export { EXCEPTION_NAMES } from '../world/exceptions.ts';
 export {
   type FleetFigures,
   fleetFigures,
@@ -12,11 +12,14 @@ export { FleetLedger } from './ledger.ts';
 export type { MixedPart } from './mix.ts';
 export { campaignScenario, type Mix } from './mix-owners.ts';
 export {
+  chargingWarning,
   describeCauses,
+  describeExceptions,
   formatShare,
   NO_OUTCOMES,
   outcomeFigures,
   outcomeWarning,
+  verdictText,
 } from './outcomes.ts';
 export { type Shard, seedsOf } from './shard.ts';
 export { shrink } from './shrink.ts';

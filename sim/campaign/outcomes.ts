@@ -1,5 +1,6 @@
 /** Charging outcomes of one or more runs, for summaries and for display. */
-import { formatCount } from '../../src/runtime/format.ts';
+import { formatCount, plural } from '../../src/runtime/format.ts';
+import { EXCEPTION_NAMES, EXCEPTIONS, type ExceptionCounts } from '../world/exceptions.ts';
 import type { Interruption } from '../world/observer.ts';
 import { type Outcomes, sumOutcomes } from '../world/outcomes.ts';
 
@@ -75,14 +76,45 @@ export function describeCauses({
     .map(([cause, count]) => [CAUSES[cause as Interruption] ?? cause, count]);
 }
 
+/** The outcomes, and how often a named exception excused a guarantee. */
+export type JudgedFigures = OutcomeFigures & { readonly exceptions?: ExceptionCounts };
+
+/** The verdict on runs without a violation. */
+export function verdictText(figures: JudgedFigures): string {
+  const warning = outcomeWarning(figures);
+  const count = describeExceptions(figures).reduce((sum, [, times]) => sum + times, 0);
+  if (count === 0)
+    return warning === null ? 'all guarantees held' : `${warning}, but no guarantee was violated`;
+  const held = `the guarantees held only with ${plural(count, 'exception')}`;
+  return warning === null ? held : `${warning}; ${held}`;
+}
+
+export function describeExceptions({ exceptions }: JudgedFigures): [text: string, count: number][] {
+  return EXCEPTION_NAMES.flatMap((name) =>
+    exceptions?.[name] ? [[`${EXCEPTIONS[name]} (${name})`, exceptions[name]]] : [],
+  );
+}
+
 /** Why the runs are a poor result even if no guarantee was violated; null if they are not. */
 export function outcomeWarning(figures: OutcomeFigures): string | null {
+  const { sentToOccupiedPad: sent = 0 } = figures.outcomes;
+  const charging = chargingWarning(figures);
+  if (sent === 0) return charging;
+  const danger =
+    sent === 1
+      ? 'a robot was sent to an occupied pad'
+      : `robots were sent to an occupied pad ${formatCount(sent)} times`;
+  return charging === null ? danger : `${danger}, and ${charging}`;
+}
+
+/** The part of `outcomeWarning` that more pads or other levels may cure. */
+export function chargingWarning(figures: OutcomeFigures): string | null {
   const { runsWithOutcomes: runs, runsWithoutCharge } = figures;
   const { chargesCompleted, chargesInterrupted, ranEmpty } = figures.outcomes;
   const warnings: string[] = [];
   if (runsWithoutCharge > 0)
     warnings.push(
-      `no charge was completed${runs > 1 ? ` in ${runsWithoutCharge} of ${runs} runs` : ''}`,
+      `no charge was completed${runs > 1 ? ` in ${formatCount(runsWithoutCharge)} of ${formatCount(runs)} runs` : ''}`,
     );
   else if (chargesInterrupted > chargesCompleted) warnings.push('most charges were interrupted');
   if (ranEmpty === 1) warnings.push('a battery ran empty');

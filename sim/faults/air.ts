@@ -1,7 +1,7 @@
 /** Network faults: lost, late, corrupted and replayed frames, and broken links. */
 
+import { formatDuration } from '../../src/runtime/format.ts';
 import { CALM, type Impairments } from '../air/impairments.ts';
-import { formatDuration } from '../scenario/duration.ts';
 import {
   count,
   everybody,

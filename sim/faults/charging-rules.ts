@@ -1,6 +1,6 @@
 /** Wrong wall clocks. They shift a robot's schedule, and must never cost it a needed charge. */
 
-import { formatDuration } from '../scenario/duration.ts';
+import { formatDuration } from '../../src/runtime/format.ts';
 import { robot, shift } from '../scenario/fields.ts';
 import { inject } from './context.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';

@@ -1,6 +1,6 @@
 /** Disk faults: slow, read-only and full disks. */
 
-import { formatDuration } from '../scenario/duration.ts';
+import { formatDuration } from '../../src/runtime/format.ts';
 import { everybody, lasting, late, member } from '../scenario/fields.ts';
 import type { Disk } from '../world/disk.ts';
 import { type FaultContext, inject, randomBeats, randomHost } from './context.ts';

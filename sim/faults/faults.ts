@@ -3,8 +3,8 @@
  * derived from their records. To add a fault, add a record to the file for its category.
  */
 
+import { formatDuration } from '../../src/runtime/format.ts';
 import type { FrameFault } from '../air/decisions.ts';
-import { formatDuration } from '../scenario/duration.ts';
 import {
   count,
   frame,

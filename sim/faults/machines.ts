@@ -1,6 +1,6 @@
 /** Machine faults: clock errors, exhausted duty cycles and slow processes. */
 
-import { formatDuration } from '../scenario/duration.ts';
+import { formatDuration } from '../../src/runtime/format.ts';
 import { lasting, late, MAX_DRIFT, member, rate, shift } from '../scenario/fields.ts';
 import {
   type FaultContext,

@@ -1,9 +1,8 @@
 /** Formats a capacity plan and its assumptions. */
 
 import { USUAL_PACE } from '../../src/roles/index.ts';
-import { plural } from '../../src/runtime/format.ts';
+import { formatDuration, plural } from '../../src/runtime/format.ts';
 import { columns } from '../report/columns.ts';
-import { formatRoughDuration } from '../scenario/duration.ts';
 import { type Battery, cellModelOf, chemistryName, DEFAULT_STEP } from '../world/battery-kinds.ts';
 import type { FleetPlan, PlannedRobot } from './fleet-plan.ts';
 import {
@@ -52,7 +51,7 @@ function planText(plan: Plan): string {
   const waits =
     longWaitMs === 0
       ? noWaits
-      : `The average wait is ${formatRoughDuration(waitMs)}, and 1 in 100 waits is longer than ${formatRoughDuration(longWaitMs)}`;
+      : `The average wait is ${waitText(waitMs)}, and 1 in 100 waits is longer than ${waitText(longWaitMs)}`;
   return [
     ...(plan.isInReach
       ? []
@@ -99,15 +98,21 @@ function fixText(robots: number, fewestPads: number | null): string {
     : `${plural(robots, 'robot')} ${robots === 1 ? 'needs' : 'need'} ${plural(fewestPads, 'pad')}.`;
 }
 
+/** A predicted wait is an estimate, so finer units would be noise. */
+function waitText(ms: number): string {
+  const stepMs = ms < 60_000 ? 100 : 60_000;
+  return formatDuration(stepMs * Math.round(ms / stepMs));
+}
+
 function choicesText({ onePadMore, ...plan }: Plan): string {
   const choices: readonly Choice[] = onePadMore ? [plan, onePadMore] : [plan];
   return columns(
-    ['pads', 'in use', 'average wait', 'p99 wait', 'at work', 'waiting'],
+    ['pads', 'in use', 'average wait', '1 in 100 waits', 'at work', 'waiting'],
     choices.map(({ pads, busyShare, waitMs, longWaitMs, workShare, waitShare }) => [
       pads,
       percent(busyShare),
-      formatRoughDuration(waitMs),
-      formatRoughDuration(longWaitMs),
+      waitText(waitMs),
+      waitText(longWaitMs),
       percent(workShare),
       percent(waitShare),
     ]),
@@ -124,7 +129,7 @@ export function outOfReachText(profile: DutyProfile): string {
       : 'move the pads closer, or use larger batteries';
   return (
     `robots will run out of battery on the way to a pad: they request one at ${requestBelow} %, with ` +
-    `${formatRoughDuration(reserveMs(profile))} of runtime left, but the drive takes ${formatRoughDuration(wayMs)}; ${fix}`
+    `${formatDuration(reserveMs(profile))} of runtime left, but the drive takes ${formatDuration(wayMs)}; ${fix}`
   );
 }
 
@@ -134,8 +139,8 @@ export function longWaitText(profile: DutyProfile, longWaitMs: number): string |
   const lastsMs = (reserveMs(profile) - wayMs) / (battery?.rest ?? USUAL_PACE.restShare);
   if (!battery || longWaitMs <= lastsMs) return null;
   return (
-    `robots may run out of battery in the queue: a waiting robot lasts ${formatRoughDuration(lastsMs)}, but ` +
-    `1 in 100 waits is longer than ${formatRoughDuration(longWaitMs)}; add a pad, or raise charging.requestBelow`
+    `robots may run out of battery in the queue: a waiting robot lasts ${formatDuration(lastsMs)}, but ` +
+    `1 in 100 waits is longer than ${waitText(longWaitMs)}; add a pad, or raise charging.requestBelow`
   );
 }
 
@@ -166,7 +171,7 @@ function batteryLines({
   battery,
 }: NonNullable<PlannedRobot['duty']>): string[] {
   return [
-    `A full battery lasts ${formatRoughDuration(batteryMs)} (--work), and a full charge takes ${formatRoughDuration(chargeMs)}${battery?.recording ? ' plus any taper' : ''} (--charge).`,
+    `A full battery lasts ${formatDuration(batteryMs)} (--work), and a full charge takes ${formatDuration(chargeMs)}${battery?.recording ? ' plus any taper' : ''} (--charge).`,
     battery
       ? `C${batteryText(battery).slice(1)}. Only roost sim models gauges and chargers.`
       : 'Batteries charge at a constant rate and last until 0 % (--battery).',
@@ -197,7 +202,7 @@ export function assumptionsText(
     .map(({ id }) => id);
   const assumptions = [
     ...(robots.some(({ duty }) => duty) ? mixedBatteryLines(robots) : batteryLines(profile)),
-    `The drive to a pad${way} takes ${formatRoughDuration(wayMs)} (--drive or --distance).`,
+    `The drive to a pad${way} takes ${formatDuration(wayMs)} (--drive or --distance).`,
     `Robots request a pad at ${requestBelow} % and charge to ${chargeTo} %${hours}.`,
     ...(topUpBelow > requestBelow
       ? [

@@ -1,9 +1,8 @@
 /** The part of a report that a fleet's owner reads: problems, advice, batteries, pads and waits. */
 
-import { formatCount, formatPercent, plural } from '../../src/runtime/format.ts';
+import { formatCount, formatDuration, formatPercent, plural } from '../../src/runtime/format.ts';
 import type { BatteryLog } from '../battery-log/log.ts';
 import type { RobotHistory, ZoneHistory } from '../history/history.ts';
-import { formatRoughDuration } from '../scenario/duration.ts';
 import { Charts, logChart } from './charts.ts';
 import { escapeHtml } from './html.ts';
 import type { FleetInput } from './input.ts';
@@ -164,7 +163,7 @@ function waitFacts({ robots, endMs }: ZoneHistory): string[] {
 }
 
 function waitText(longestMs: number): string {
-  return longestMs < MIN_WAIT_MS ? 'no waiting' : `longest stop ${formatRoughDuration(longestMs)}`;
+  return longestMs < MIN_WAIT_MS ? 'no waiting' : `longest stop ${formatDuration(longestMs)}`;
 }
 
 function batteryLegend({ robots, windows }: ZoneHistory, hasBands: boolean): string {

@@ -1,6 +1,11 @@
 /** The text of a report: verdict and outcomes at the top, and the cards above the diagram. */
 import { formatCount, formatSeconds, plural } from '../../src/runtime/format.ts';
-import { describeCauses, formatShare, outcomeWarning } from '../campaign/outcomes.ts';
+import {
+  describeCauses,
+  describeExceptions,
+  formatShare,
+  outcomeWarning,
+} from '../campaign/outcomes.ts';
 import type { BuiltReport } from './build-model.ts';
 import { explainGuarantee } from './guarantees.ts';
 import { escapeHtml } from './html.ts';
@@ -24,7 +29,7 @@ export function headHtml(input: ReportInput): string {
 <p class="eyebrow">Roost simulation report</p>
 <h1>${verdictHtml(input)} <span class="title">${escapeHtml(title)}</span></h1>
 ${outcomesHtml(input)}
-${failure ? failureHtml(failure) : '<p>No protocol guarantee was violated in this run.</p>'}
+${failure ? failureHtml(failure) : exceptionsHtml(input)}
 ${caveats.join('')}
 </header>`;
 }
@@ -49,13 +54,25 @@ ${faultsHtml(built, left.allBeforeMs > 0 || excerpt !== null)}
 function verdictHtml({ failure, outcomes, fleet }: ReportInput): string {
   if (failure)
     return `<span class="verdict broken">${failure.promise === 'crash' ? 'Internal error' : `Violation: ${escapeHtml(failure.promise)}`}</span>`;
-  return outcomeWarning(outcomes) === null && fleet.problems.length === 0
-    ? '<span class="verdict kept">All guarantees held</span>'
-    : '<span class="verdict poor">Poor outcome</span>';
+  if (outcomeWarning(outcomes) !== null || fleet.problems.length > 0)
+    return '<span class="verdict poor">Poor outcome</span>';
+  return describeExceptions(outcomes).length > 0
+    ? '<span class="verdict poor">Exceptions applied</span>'
+    : '<span class="verdict kept">All guarantees held</span>';
+}
+
+function exceptionsHtml({ outcomes }: ReportInput): string {
+  const items = describeExceptions(outcomes).map(
+    ([text, count]) => `<li><b>${plural(count, 'time')}</b> ${escapeHtml(text)}</li>`,
+  );
+  return items.length === 0
+    ? '<p>No protocol guarantee was violated in this run.</p>'
+    : `<p>The guarantees held only with these exceptions:</p><ul>${items.join('')}</ul>`;
 }
 
 function outcomesHtml({ outcomes: figures, workShare, fleet }: ReportInput): string {
-  const { dockings, chargesCompleted, chargesInterrupted, ranEmpty } = figures.outcomes;
+  const { dockings, chargesCompleted, chargesInterrupted, ranEmpty, sentToOccupiedPad } =
+    figures.outcomes;
   const tile = (label: string, value: number | string, isPoor = false): string =>
     `<div${isPoor ? ' class="poor"' : ''}><dt>${label}</dt><dd>${value.toLocaleString('en')}</dd></div>`;
   const tiles = [
@@ -65,6 +82,7 @@ function outcomesHtml({ outcomes: figures, workShare, fleet }: ReportInput): str
     tile('Charges completed', chargesCompleted, chargesCompleted === 0),
     tile('Charges interrupted', chargesInterrupted, chargesInterrupted > 0),
     tile('Empty batteries', ranEmpty, ranEmpty > 0),
+    sentToOccupiedPad ? tile('Sent to an occupied pad', sentToOccupiedPad, true) : '',
   ];
   const causes = describeCauses(figures).map(
     ([cause, count]) => `<li><b>${formatCount(count)}</b> interrupted: ${escapeHtml(cause)}</li>`,
@@ -103,7 +121,7 @@ function figuresHtml({ commit, robots, pads, records, summary, scenario }: Repor
   ];
   const rows = figures.map(
     ([name, value]) =>
-      `<div><dt>${escapeHtml(name)}</dt><dd>${escapeHtml(String(value))}</dd></div>`,
+      `<div><dt>${escapeHtml(name)}</dt><dd>${escapeHtml(value.toLocaleString('en'))}</dd></div>`,
   );
   const list = `<dl class="figures">${rows.join('')}</dl>`;
   if (scenario === null) return list;

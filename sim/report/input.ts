@@ -3,7 +3,7 @@
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import type { BatteryLog } from '../battery-log/log.ts';
 import type { PadFigures } from '../campaign/fleet.ts';
-import type { OutcomeFigures } from '../campaign/outcomes.ts';
+import type { JudgedFigures } from '../campaign/outcomes.ts';
 import type { ZoneHistory } from '../history/history.ts';
 import type { Failure } from '../world/failure.ts';
 import type { LeftOut } from './kept.ts';
@@ -24,7 +24,7 @@ export interface ReportInput {
   readonly records: readonly TraceRecord[];
   readonly failure: Failure | null;
   /** Of the whole run and all its zones, whatever the records leave out. */
-  readonly outcomes: OutcomeFigures;
+  readonly outcomes: JudgedFigures;
   /** The share of their time that all robots together worked, 0 to 1. */
   readonly workShare: number | null;
   readonly left: LeftOut;

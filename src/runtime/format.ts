@@ -2,33 +2,46 @@
 
 /** `1 robot`, `3 robots`. Pass `many` for an irregular plural. */
 export function plural(count: number, one: string, many: string = `${one}s`): string {
-  return `${count} ${count === 1 ? one : many}`;
+  return `${formatCount(count)} ${count === 1 ? one : many}`;
 }
 
 /** `1,250`: an integer with thousands separators. */
 export function formatCount(count: number): string {
-  return count.toLocaleString('en');
+  // `toLocaleString` would load the locale data into a member's memory.
+  return String(count).replace(/\d+/, (whole) => whole.replace(/\B(?=(\d{3})+$)/g, ','));
 }
 
-/** `1.50 s`, with a fixed number of decimals. */
+/** `1.50 s`: an instant in a trace, or a measurement whose decimals matter. */
 export function formatSeconds(ms: number, decimals: number): string {
   return `${(ms / 1000).toFixed(decimals)} s`;
 }
 
-/** `45 s`, `3 min 20 s`, `12 min`, `2 h 05 min`, `3 d 4 h`. */
-export function formatDuration(ms: number): string {
-  const seconds = Math.max(0, Math.round(ms / 1000));
+/**
+ * A duration for people: `250 ms`, `2.5 s`, `45 s`, `3 min 20 s`, `90 min`, `2 h 5 min`, `3 d 4 h`.
+ * Pass `Math.ceil` for an upper bound. Values that are parsed again use `formatExactDuration`.
+ */
+export function formatDuration(ms: number, round: (value: number) => number = Math.round): string {
+  if (round(ms) === 0) return '0 s';
+  if (ms < 0) return `-${formatDuration(-ms, round)}`;
+  if (round(ms) < 1000) return `${round(ms)} ms`;
+  if (ms < 10_000) return `${round(ms / 100) / 10} s`;
+  const seconds = round(ms / 1000);
   if (seconds < 60) return `${seconds} s`;
-  const minutes = Math.floor(seconds / 60);
-  if (minutes < 10 && seconds % 60 > 0) return `${minutes} min ${two(seconds % 60)} s`;
-  if (minutes < 60) return `${minutes} min`;
-  const hours = Math.floor(minutes / 60);
-  if (hours < 48) return `${hours} h ${two(minutes % 60)} min`;
-  return `${Math.floor(hours / 24)} d ${hours % 24} h`;
+  if (seconds < 600) return twoUnits(seconds, 60, 'min', 's');
+  const minutes = round(ms / 60_000);
+  if (minutes <= 90) return `${minutes} min`;
+  if (minutes <= 48 * 60) return twoUnits(minutes, 60, 'h', 'min');
+  return twoUnits(round(ms / 3_600_000), 24, 'd', 'h');
 }
 
-function two(value: number): string {
-  return String(value).padStart(2, '0');
+function twoUnits(amount: number, perLarge: number, large: string, small: string): string {
+  const whole = `${formatCount(Math.floor(amount / perLarge))} ${large}`;
+  return amount % perLarge === 0 ? whole : `${whole} ${amount % perLarge} ${small}`;
+}
+
+/** `formatDuration` for a running time, which must not flicker, run ahead or be negative. */
+export function formatWholeSeconds(ms: number): string {
+  return formatDuration(1000 * Math.max(0, Math.round(ms / 1000)), Math.floor);
 }
 
 /** `42 %` for a share of 0.42, with at most `decimals` decimals. */

@@ -3,7 +3,7 @@
  * logbook. Each text omits its subject, which is the robot or pad.
  */
 import type { OrderName, Reasons, WaitReason } from '../roles/index.ts';
-import { formatDuration } from './format.ts';
+import { formatWholeSeconds } from './format.ts';
 import { exitText, waitText } from './reason-text.ts';
 import type { EventRecord } from './trace.ts';
 
@@ -110,7 +110,7 @@ export function chargeText(charge: ChargeSummary): string {
 }
 
 function stayText({ pad, before, after, lengthMs, isStandby }: ChargeSummary): string {
-  const length = formatDuration(lengthMs);
+  const length = formatWholeSeconds(lengthMs);
   if (before === null || after === null) return `had a turn of ${length} on ${pad}`;
   const [from, to] = [Math.round(before), Math.round(after)];
   if (to <= from) return `did not charge in ${length} on ${pad} (battery ${to} %)`;
@@ -142,7 +142,7 @@ export function waitedText(pad: string, reason: string, lengthMs: number | null)
   const cause = Object.hasOwn(WAIT_CAUSES, reason)
     ? WAIT_CAUSES[reason as WaitReason]!(pad)
     : `for ${pad}: ${waitText({ pad, reason, position: 1 }).label}`;
-  return `${lengthMs === null ? 'waiting' : `waited ${formatDuration(lengthMs)}`} ${cause}`;
+  return `${lengthMs === null ? 'waiting' : `waited ${formatWholeSeconds(lengthMs)}`} ${cause}`;
 }
 
 export interface CommandSummary {

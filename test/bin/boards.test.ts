@@ -49,9 +49,9 @@ describe('init', () => {
         board p1   an Arduino Uno at /dev/ttyACM0, orchard/boards/p1.yaml
         leader     elected by 2 of 2 robots; without a leader, each pad serves the robots that it can reach
         timing     wifi: heartbeat 300 ms, slot 25 ms
-        lease      30000 ms, including 800 ms to leave the pad; maximum clock drift 0.001
-        docked     180000 ms lease, so charging continues through shorter outages
-        recovery   at most 185900 ms to free a pad after its robot fails, unless the pad waits until clear
+        lease      30 s, including 800 ms to leave the pad; maximum clock drift 0.1 %
+        docked     3 min lease, so charging continues through shorter outages
+        recovery   at most 3 min 6 s to free a pad after its robot fails, unless the pad waits until clear
         charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883
@@ -77,9 +77,9 @@ describe('init', () => {
         board p1   a Raspberry Pi, boards/p1.yaml
         leader     elected by 1 of 1 robots; without a leader, each pad serves the robots that it can reach
         timing     wifi: heartbeat 300 ms, slot 25 ms
-        lease      30000 ms, including 800 ms to leave the pad; maximum clock drift 0.001
-        docked     180000 ms lease, so charging continues through shorter outages
-        recovery   at most 185900 ms to free a pad after its robot fails, unless the pad waits until clear
+        lease      30 s, including 800 ms to leave the pad; maximum clock drift 0.1 %
+        docked     3 min lease, so charging continues through shorter outages
+        recovery   at most 3 min 6 s to free a pad after its robot fails, unless the pad waits until clear
         charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883

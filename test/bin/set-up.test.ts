@@ -45,9 +45,9 @@ describe('init', () => {
         boards     all simulated
         leader     elected by 2 of 3 robots; without a leader, each pad serves the robots that it can reach
         timing     lan: heartbeat 300 ms, slot 25 ms
-        lease      2000 ms, including 500 ms to leave the pad; maximum clock drift 0.001
-        docked     180000 ms lease, so charging continues through shorter outages
-        recovery   at most 185900 ms to free a pad after its robot fails, unless the pad waits until clear
+        lease      2 s, including 500 ms to leave the pad; maximum clock drift 0.1 %
+        docked     3 min lease, so charging continues through shorter outages
+        recovery   at most 3 min 6 s to free a pad after its robot fails, unless the pad waits until clear
         charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883
@@ -172,9 +172,9 @@ describe('init', () => {
         boards     all simulated
         leader     elected by 3 of 5 robots, so 2 may fail; without a majority, no robot is admitted to p1, p2
         timing     lan: heartbeat 300 ms, slot 25 ms
-        lease      2000 ms, including 500 ms to leave the pad; maximum clock drift 0.001
-        docked     180000 ms lease, so charging continues through shorter outages
-        recovery   at most 185900 ms to free a pad after its robot fails, unless the pad waits until clear
+        lease      2 s, including 500 ms to leave the pad; maximum clock drift 0.1 %
+        docked     3 min lease, so charging continues through shorter outages
+        recovery   at most 3 min 6 s to free a pad after its robot fails, unless the pad waits until clear
         charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://hub:1884
@@ -193,8 +193,8 @@ describe('init', () => {
     const { stdout } = await here('check', ...set);
     expect(stdout.match(/^ {2}(approach|settle) .*/gm)).toMatchInlineSnapshot(`
       [
-        "  approach   90000 ms time limit to reach a pad",
-        "  settle     0 ms before a sudden change in a battery reading is accepted",
+        "  approach   1 min 30 s time limit to reach a pad",
+        "  settle     0 s before a sudden change in a battery reading is accepted",
       ]
     `);
     const json = await here('check', '--json', ...set);

@@ -2,6 +2,7 @@
 
 import { uptime } from 'node:os';
 import { pinnedNode } from '../../firmware/index.ts';
+import { formatDuration } from '../../src/runtime/format.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 
 interface Machine {
@@ -77,7 +78,7 @@ export function clockRow({ stepMicroseconds, uptimeSeconds, awakeSeconds }: Cloc
   }
   const slept =
     sleptSeconds > TOLERANCE_SECONDS
-      ? `detected ${sleptSeconds.toFixed(0)} s of suspend since boot`
+      ? `detected ${formatDuration(1000 * sleptSeconds)} of suspend since boot`
       : 'suspend can be detected';
   return ok('clock', `${step}; ${slept}`);
 }

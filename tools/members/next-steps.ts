@@ -5,6 +5,7 @@ import { keyPath, readZones, type SwarmConfig, shownPath } from '../../firmware/
 import { commandFor, quoted, swarmCommand } from '../../firmware/index.ts';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
 import { memberOf, padOf } from '../../src/protocol/index.ts';
+import { formatDuration } from '../../src/runtime/format.ts';
 import { udpAddresses } from '../doctor/udp-port.ts';
 import { flashingOrder } from '../flash/run/flashing-order.ts';
 import { knownAddress } from '../flash/ssh/known-address.ts';
@@ -150,7 +151,9 @@ function padNotes({ config, id }: Situation, pad: number): string[] {
   return [
     `You can restart the members one at a time. A robot can use ${id} once it has the new swarm file.`,
     ...(hasProcess(config, pad)
-      ? [`After its first start, ${id} may wait up to ${seconds} s before it admits a robot.`]
+      ? [
+          `After its first start, ${id} may wait up to ${formatDuration(1000 * seconds, Math.ceil)} before it admits a robot.`,
+        ]
       : []),
     `Releases that predate the --pad option are not compatible with ${id}. Until you update it, a board with such a release loses contact with the leader and may charge late or not at all.`,
   ];

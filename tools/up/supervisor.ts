@@ -90,7 +90,7 @@ export class Supervisor<Kind extends Member> {
     const { report, onAllGone } = this.options;
     const { id } = entry.member;
     if (isGraceful) {
-      report(`${id} has stopped: ${why}`);
+      report(`${id} has exited (${why})`);
       if (this.entries.every(({ process, again }) => process === null && again === null)) {
         onAllGone();
       }

@@ -5,7 +5,7 @@ import { ConfigError, commandFor, StoreError } from '../../../firmware/index.ts'
 import type { MemberEnd } from '../../../firmware/member/index.ts';
 import { acquireIdentity, IdentityTaken } from '../../../firmware/store/index.ts';
 import { dockedLeaseOf } from '../../../src/protocol/index.ts';
-import { errorMessage, formatSeconds } from '../../../src/runtime/format.ts';
+import { errorMessage, formatDuration } from '../../../src/runtime/format.ts';
 import { loadMembership, ownId } from '../../../tools/bench/turn/membership.ts';
 import { SwarmTurns } from '../../../tools/bench/turn/swarm-turns.ts';
 import {
@@ -82,7 +82,7 @@ async function reportBlockedPads(
   const request = `${problem}. The other robots stay away until you answer. Move it clear of the pad`;
   if (operator.isPresent && !yes && (await operator.confirm(request)))
     return turns.report({ place: 'away', batteryPercent: null });
-  const lease = formatSeconds(dockedLeaseOf(config.timing), 0);
+  const lease = formatDuration(dockedLeaseOf(config.timing), Math.ceil);
   say(
     `warning: ${problem}. Without waitUntilClear, another robot may drive there within ${lease}, so start ${id} or move it away now`,
   );

@@ -30,7 +30,7 @@ import {
   type Timing,
 } from '../../../src/protocol/index.ts';
 import { timingOf, withDockedLease } from '../../../src/radio/timing.ts';
-import { alignColumns } from '../../../src/runtime/format.ts';
+import { alignColumns, formatDuration, formatPercent } from '../../../src/runtime/format.ts';
 import { usesHub } from '../../../tools/broker/hub-settings.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
 import { storedRoster } from '../../../tools/members/stored-roster.ts';
@@ -185,10 +185,13 @@ function summary(config: SwarmConfig): string {
     ...memberRows(config),
     ...boardRows(config),
     ['leader', leaderText(roster)],
-    ['timing', `${timingName(config)}: heartbeat ${timing.beatMs} ms, slot ${timing.slotMs} ms`],
+    [
+      'timing',
+      `${timingName(config)}: heartbeat ${formatDuration(timing.beatMs)}, slot ${formatDuration(timing.slotMs)}`,
+    ],
     [
       'lease',
-      `${timing.leaseMs} ms, including ${Math.ceil(config.leaveMs)} ms to leave the pad; maximum clock drift ${timing.drift}`,
+      `${formatDuration(timing.leaseMs)}, including ${formatDuration(config.leaveMs)} to leave the pad; maximum clock drift ${formatPercent(timing.drift, 4)}`,
     ],
     ['docked', dockedText(timing)],
     ['recovery', recoveryText(config)],
@@ -352,13 +355,13 @@ function leaderText(roster: Roster): string {
 function dockedText(timing: Timing): string {
   const leaseMs = dockedLeaseOf(timing);
   return leaseMs === timing.leaseMs
-    ? `${leaseMs} ms lease, the same as while driving`
-    : `${leaseMs} ms lease, so charging continues through shorter outages`;
+    ? `${formatDuration(leaseMs)} lease, the same as while driving`
+    : `${formatDuration(leaseMs)} lease, so charging continues through shorter outages`;
 }
 
 function recoveryText(config: SwarmConfig): string {
   const mayWait = config.roster.pads.some(({ waitUntilClear }) => waitUntilClear);
-  return `at most ${recoveryMs(config)} ms to free a pad after its robot fails${mayWait ? ', unless the pad waits until clear' : ''}`;
+  return `at most ${formatDuration(recoveryMs(config), Math.ceil)} to free a pad after its robot fails${mayWait ? ', unless the pad waits until clear' : ''}`;
 }
 
 /**

@@ -1,6 +1,7 @@
 /** The rows of `roost check` that describe when robots charge. */
 
 import type { BatterySetting, SwarmConfig } from '../../../firmware/config/index.ts';
+import { formatDuration } from '../../../src/runtime/format.ts';
 
 type Row = [name: string, text: string];
 type Charging = SwarmConfig['charging'];
@@ -14,9 +15,12 @@ export function chargingRows({ charging, batteries = [] }: SwarmConfig): Row[] {
     rows.push(['top-up', `at or below ${topUpBelow} %, if no other robot needs the pad`]);
   rows.push(...scheduleRows(charging), ...robotRows(charging), ...batteryRows(batteries));
   if (approachMs !== undefined)
-    rows.push(['approach', `${approachMs} ms time limit to reach a pad`]);
+    rows.push(['approach', `${formatDuration(approachMs)} time limit to reach a pad`]);
   if (settleMs !== undefined)
-    rows.push(['settle', `${settleMs} ms before a sudden change in a battery reading is accepted`]);
+    rows.push([
+      'settle',
+      `${formatDuration(settleMs)} before a sudden change in a battery reading is accepted`,
+    ]);
   return rows;
 }
 

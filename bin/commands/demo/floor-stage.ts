@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { Floor, type FloorSummary, layOut } from '../../../sim/floor/index.ts';
 import { FLOOR_LIMITS } from '../../../sim/index.ts';
-import { formatSeconds, plural } from '../../../src/runtime/format.ts';
+import { formatDuration, plural } from '../../../src/runtime/format.ts';
 import { median } from '../../../src/runtime/median.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { PROGRAM_LEAVE_MS } from '../init/new-swarm.ts';
@@ -68,12 +68,12 @@ export function epilogueOf(floor: FloorSummary): Epilogue {
   const { charges, contacts, blockedSeconds, emptySeconds, handovers, failures } = floor;
   const gapMs = median(handovers.map(({ gapMs }) => gapMs));
   const lines = [
-    `floor: ${plural(charges, 'charge')}${gapMs === null ? '' : `, median handover ${formatSeconds(gapMs, 1)}`}`,
+    `floor: ${plural(charges, 'charge')}${gapMs === null ? '' : `, median handover ${formatDuration(gapMs)}`}`,
     `contacts: ${contacts.inLanes} in lanes, ${contacts.elsewhere} elsewhere, ${contacts.withWalls} with walls`,
-    `while a robot waited: docks blocked for ${Math.round(blockedSeconds)} s, empty for ${Math.round(emptySeconds)} s`,
+    `while a robot waited: docks blocked for ${formatDuration(1000 * blockedSeconds)}, empty for ${formatDuration(1000 * emptySeconds)}`,
     ...failures
       .slice(0, MAX_LISTED)
-      .map(({ atSeconds, text }) => `FAILURE at ${atSeconds} s: ${text}`),
+      .map(({ atSeconds, text }) => `FAILURE at ${formatDuration(1000 * atSeconds)}: ${text}`),
   ];
   const problem = `the floor found ${plural(failures.length, 'failure')}; ${MANUAL}`;
   return {

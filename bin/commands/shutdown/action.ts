@@ -8,7 +8,7 @@ import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
 import { hasNoTrace, Shutdown, type ShutdownResult } from '../../../monitor/server/shut-down.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { listedPads, listedRobots, type RobotEntry } from '../../../src/protocol/index.ts';
-import { formatSeconds, plural } from '../../../src/runtime/format.ts';
+import { formatDuration, plural } from '../../../src/runtime/format.ts';
 import { testRetained } from '../../../tools/broker/features.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
@@ -161,5 +161,5 @@ function report(
 }
 
 export function stoppedText(members: number, tookMs: number): string {
-  return `shut down ${plural(members, 'member')} in ${formatSeconds(tookMs, 1)}`;
+  return `shut down ${plural(members, 'member')} in ${formatDuration(tookMs)}`;
 }

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname } from 'node:path';
 import type { Mix, MixedPart, Summary } from '../../../sim/campaign/index.ts';
-import { outcomeWarning, type Shard, seedsOf } from '../../../sim/campaign/index.ts';
+import { chargingWarning, type Shard, seedsOf } from '../../../sim/campaign/index.ts';
 import { ALL_FAULTS } from '../../../sim/faults/index.ts';
 import { type BatteryLog, forecastsText, logsOf, logText } from '../../../sim/file/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
@@ -56,7 +56,7 @@ export async function run(command: SimCommand): Promise<void> {
       EXIT.usage,
     );
   const hasFile = path !== null || command.config !== undefined;
-  if (assumptions && !hasFile && command.robots === undefined && existsSync('swarm.yaml'))
+  if (!hasFile && command.robots === undefined && existsSync('swarm.yaml'))
     say('swarm.yaml is not used in this run; add -c swarm.yaml to simulate its robots');
   const isMixed = command.seeds !== undefined && !hasFile && !assumptions;
   if (command.mix && !isMixed)
@@ -103,7 +103,7 @@ export async function run(command: SimCommand): Promise<void> {
   });
   const histories = parts.flatMap((part) => part.histories);
   // The default robots overload their pad on purpose, so they get advice only if charging fails.
-  const isJudged = assumptions !== undefined || (outcomeWarning(summary) !== null && !isMixed);
+  const isJudged = assumptions !== undefined || (chargingWarning(summary) !== null && !isMixed);
   const isCutShort = assumptions !== undefined && summary.failures[0]?.promise === 'L4';
   const advice =
     isJudged && histories.length > 0 && (failures === 0 || isCutShort)

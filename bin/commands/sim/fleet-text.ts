@@ -2,7 +2,7 @@
 import type { FleetFigures, PadFigures, RobotFigures } from '../../../sim/campaign/index.ts';
 import type { ZoneHistory } from '../../../sim/history/index.ts';
 import { columns, quantile } from '../../../sim/report/index.ts';
-import { formatRoughDuration } from '../../../sim/scenario/index.ts';
+import { formatDuration } from '../../../src/runtime/format.ts';
 
 /** With more robots or pads than this, only the worst are listed. */
 const SHOWN = 12;
@@ -56,7 +56,7 @@ type Shown = Pick<RobotFigures, 'longestWaitMs' | 'lowestBattery' | 'workShare'>
 
 function rowOf(name: string, { longestWaitMs, lowestBattery, workShare }: Shown): string[] {
   const battery = lowestBattery === null ? 'unknown' : `${Math.round(lowestBattery)} %`;
-  return [name, formatRoughDuration(longestWaitMs), battery, percent(workShare)];
+  return [name, formatDuration(longestWaitMs), battery, percent(workShare)];
 }
 
 function medianOf(robots: readonly RobotFigures[]): string[] {

@@ -2,19 +2,18 @@
 
 import { closeSync, openSync, writeFileSync, writeSync } from 'node:fs';
 import { nodeCrypto, pathArgument, version } from '../../../firmware/index.ts';
-import { outcomeWarning, type Summary, shrink } from '../../../sim/campaign/index.ts';
+import { type Summary, shrink, verdictText } from '../../../sim/campaign/index.ts';
 import type { Scenario } from '../../../sim/index.ts';
 import { type FleetInput, KeptRecords, renderReport } from '../../../sim/report/index.ts';
 import { Recording, Run } from '../../../sim/run/index.ts';
 import {
   failureComment,
-  formatRoughDuration,
   memberIds,
   padAndCorridorIds,
   scenarioText,
 } from '../../../sim/scenario/index.ts';
 import { allRobots, memberIds as rosterIds } from '../../../src/protocol/index.ts';
-import { formatSeconds, plural } from '../../../src/runtime/format.ts';
+import { formatDuration, plural } from '../../../src/runtime/format.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 import { quoted } from '../../terminal/shell.ts';
 import { advance, type OnProgress } from './run-seed.ts';
@@ -63,12 +62,12 @@ export function showRun(
     );
   if (outputs.report !== undefined) {
     const verdict = failure
-      ? `${failure.promise === 'crash' ? 'internal error' : `${failure.promise} violated`} at ${formatSeconds(failure.atMs, 3)}`
-      : (outcomeWarning(summary) ?? 'all guarantees held');
+      ? `${failure.promise === 'crash' ? 'internal error' : `${failure.promise} violated`} at ${formatDuration(failure.atMs)}`
+      : verdictText(summary);
     const size = `${plural(summary.robots.length, 'robot')} and ${plural(summary.pads.length, 'pad')}`;
     const html = renderReport({
       title: isExcerpt
-        ? `${size} for ${formatRoughDuration(scenario.forMs)}`
+        ? `${size} for ${formatDuration(scenario.forMs)}`
         : `seed ${scenario.seed}: ${verdict}`,
       ...about,
       ...membersOf(scenario),
@@ -87,7 +86,7 @@ export function showRun(
       excerpt:
         excerptMs === null
           ? null
-          : `The diagram shows the first ${formatRoughDuration(excerptMs)}${isZoned ? ` in zone ${scenario.zone}` : ''}. Use --trace to record the whole run.`,
+          : `The diagram shows the first ${formatDuration(excerptMs)}${isZoned ? ` in zone ${scenario.zone}` : ''}. Use --trace to record the whole run.`,
     });
     writeFileSync(outputs.report, html);
     messages.push(`wrote the report to ${outputs.report}; open it in a browser`);

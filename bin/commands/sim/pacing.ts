@@ -3,10 +3,11 @@
  * take milliseconds to seconds, whereas its outcome depends on charges that take minutes to hours.
  */
 import type { Scenario } from '../../../sim/index.ts';
-import { formatRoughDuration, timingNumbers } from '../../../sim/scenario/index.ts';
+import { timingNumbers } from '../../../sim/scenario/index.ts';
 import { renewAfterMs } from '../../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { withDockedLease } from '../../../src/radio/timing.ts';
+import { formatDuration } from '../../../src/runtime/format.ts';
 
 /** Costs are in deliveries of a frame, each of which takes about a microsecond. */
 const MAX_EXACT_COST = 20_000_000;
@@ -34,12 +35,11 @@ export function paced(scenario: Scenario): { scenario: Scenario; assumption: str
   const slowed = choices.find((choice) => costOf(choice) <= PACED_COST) ?? choices.at(-1);
   if (!slowed) return null;
   const { beatMs, leaseMs } = timingNumbers(slowed);
-  const lease =
-    leaseMs === timing.leaseMs ? '' : ` and leases last ${formatRoughDuration(leaseMs)}`;
+  const lease = leaseMs === timing.leaseMs ? '' : ` and leases last ${formatDuration(leaseMs)}`;
   return {
     scenario: slowed,
     assumption:
-      `to keep the run short, heartbeats are sent every ${formatRoughDuration(beatMs)}${lease}, which can delay a hand-over ` +
+      `to keep the run short, heartbeats are sent every ${formatDuration(beatMs)}${lease}, which can delay a hand-over ` +
       `(use --set timing.beatMs=${timing.beatMs} for the exact timing)`,
   };
 }

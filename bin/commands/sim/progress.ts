@@ -1,6 +1,8 @@
 /** A progress bar with the remaining time. It prints nothing unless the stream is a terminal. */
+
+import { formatCount, formatWholeSeconds, plural } from '../../../src/runtime/format.ts';
+
 const WIDTH = 24;
-const MINUTE_MS = 60_000;
 
 export interface Progress {
   show(done: number, total: number, failures: number): void;
@@ -18,7 +20,7 @@ export function progressOn(stream: NodeJS.WriteStream): Progress {
       const broken = failures === 0 ? '' : `, ${failures} failed`;
       const leftMs = ((performance.now() - startMs) / done) * (total - done);
       stream.write(
-        `\r[${barOf(done / total)}] ${done} of ${total} runs${broken}${leftText(leftMs)}\x1b[K`,
+        `\r[${barOf(done / total)}] ${formatCount(done)} of ${plural(total, 'run')}${broken}${leftText(leftMs)}\x1b[K`,
       );
     },
     step(label, share) {
@@ -38,7 +40,5 @@ function barOf(share: number): string {
 /** Empty until the first run has finished. */
 function leftText(ms: number): string {
   if (!Number.isFinite(ms)) return '';
-  return ms < MINUTE_MS
-    ? `, ${Math.ceil(ms / 1000)} s left`
-    : `, ${Math.ceil(ms / MINUTE_MS)} min left`;
+  return `, ${formatWholeSeconds(ms)} left`;
 }

@@ -2,8 +2,9 @@
 
 import type { Battery, Scenario } from '../../../sim/index.ts';
 import { batteryText, bodiesOf } from '../../../sim/plan/index.ts';
-import { formatExactDuration, formatRoughDuration } from '../../../sim/scenario/index.ts';
+import { formatExactDuration } from '../../../sim/scenario/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
+import { formatDuration } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { quoted } from '../../terminal/shell.ts';
 import { batteryOf } from '../plan/battery.ts';
@@ -110,8 +111,8 @@ function batteryAssumptions(scenario: Scenario): string[] {
     return {
       id: roster ? allRobots(roster)[position]!.id : key,
       times:
-        `works for ${formatRoughDuration(battery.workMs ?? fullMs(workMs))} on a full battery (--work), ` +
-        `charges from empty to full in ${formatRoughDuration(battery.chargeMs ?? fullMs(chargeMs))}${battery.recording ? ' plus any taper' : ''} (--charge) and takes ${formatRoughDuration(driveMs)} to reach a pad (--drive)`,
+        `works for ${formatDuration(battery.workMs ?? fullMs(workMs))} on a full battery (--work), ` +
+        `charges from empty to full in ${formatDuration(battery.chargeMs ?? fullMs(chargeMs))}${battery.recording ? ' plus any taper' : ''} (--charge) and takes ${formatDuration(driveMs)} to reach a pad (--drive)`,
       kind: faults.includes('batteries')
         ? 'each robot has a random battery, gauge and charger (--faults batteries)'
         : batteryText(battery, restShare),
@@ -133,9 +134,9 @@ export function robotAssumptions(scenario: Scenario, flags: RobotFlags): string[
   const start = flags.start ? `at ${flags.start.typed}` : 'on Monday at 00:00';
   return [
     ...batteryAssumptions(scenario),
-    `batteries start at random levels, and an empty one is replaced after ${rescueMs ? formatRoughDuration(rescueMs) : '30 min'}`,
+    `batteries start at random levels, and an empty one is replaced after ${rescueMs ? formatDuration(rescueMs) : '30 min'}`,
     jobs
-      ? `on average, jobs take ${formatRoughDuration(jobs.jobMs)} (--job) with ${formatRoughDuration(jobs.idleMs)} between them (--idle)` +
+      ? `on average, jobs take ${formatDuration(jobs.jobMs)} (--job) with ${formatDuration(jobs.idleMs)} between them (--idle)` +
         `${jobs.shift ? `, from ${jobs.shift.from} to ${jobs.shift.to} (--shift)` : ''}, ` +
         `and robots ${jobs.reports ? 'report' : 'do not report'} whether they are idle or busy`
       : 'robots always have work and do not report whether they are idle or busy (--job, --idle)',

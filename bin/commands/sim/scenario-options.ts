@@ -136,7 +136,7 @@ export function addScenarioOptions(command: Command): Command {
 }
 
 function seedRange(text: string): SeedRange {
-  const hint = `Use two whole numbers from 0 to ${LIMITS.seed}, lowest first, for example 1..100.`;
+  const hint = `Use the first and the last seed, such as 1..100 for 100 runs. The highest seed is ${LIMITS.seed}.`;
   const match = /^(\d{1,10})\.\.(\d{1,10})$/.exec(text);
   const [from, to] = [Number(match?.[1]), Number(match?.[2])];
   if (match === null || from > to || to > LIMITS.seed) throw new InvalidArgumentError(hint);

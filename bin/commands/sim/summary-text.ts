@@ -3,18 +3,17 @@
 import type { UncheckedGuarantee } from '../../../sim/campaign/index.ts';
 import {
   describeCauses,
-  EXCEPTION_NAMES,
-  EXCEPTIONS,
+  describeExceptions,
   formatShare,
   missedStates,
   missedTransitions,
   outcomeWarning,
   type SeedFailure,
   type Summary,
+  verdictText,
 } from '../../../sim/campaign/index.ts';
 import { SOMETIMES, verdictOf } from '../../../sim/checks/index.ts';
-import { formatExactDuration } from '../../../sim/scenario/index.ts';
-import { formatCount, formatSeconds, plural } from '../../../src/runtime/format.ts';
+import { formatBytes, formatCount, formatDuration, plural } from '../../../src/runtime/format.ts';
 import { fleetLines } from './fleet-text.ts';
 import { adviceLines, assumptionLines, type Overview } from './overview.ts';
 
@@ -34,7 +33,7 @@ export function failureText(failure: SeedFailure, commit: string | null): string
   const { seed, promise, at, what, command } = failure;
   const on = commit === null ? '' : ` (commit ${commit})`;
   return [
-    `seed ${seed}: ${promise} at ${formatExactDuration(Math.round(at))}: ${VERDICT_LABELS[verdictOf(promise)]}`,
+    `seed ${seed}: ${promise} at ${formatDuration(at)}: ${VERDICT_LABELS[verdictOf(promise)]}`,
     ...what.split('\n').map((line) => `  ${line}`),
     `  repeat: ${command}${on}`,
     '',
@@ -54,25 +53,21 @@ export function summaryText(
   summary: Summary,
   { allFaults, speed = 1, overview }: SummaryOptions,
 ): string {
-  const { seeds, entries, framesPerEntry, deliveries } = summary;
-  const { cpuSeconds, simulatedSeconds, traceHash, worstResumptionMs } = summary;
+  const { seeds, simulatedSeconds, worstResumptionMs } = summary;
+  const length = formatDuration((1000 * simulatedSeconds) / seeds);
   const lines = [
-    ...outcomeLines(summary),
-    ...(overview?.figures.map(([label, value]) => row(label, value)) ?? []),
+    ...outcomeLines(summary, overview),
     ...(overview ? adviceLines(overview) : []),
     '',
-    `${countOf(seeds, 'run')} of ${formatExactDuration(Math.round((1000 * simulatedSeconds) / seeds))}` +
-      `${seeds === 1 ? '' : ' on average'}: ${verdicts(summary)}`,
-    `${countOf(entries, 'admission')}${framesPerEntry === null ? '' : ` (${framesPerEntry.toFixed(2)} frames each)`}, ` +
-      `${formatCount(deliveries)} frames received, ${cpuSeconds.toFixed(1)} s of CPU time`,
+    `${plural(seeds, 'run')} of ${length}${seeds === 1 ? '' : ' on average'}: ${verdicts(summary)}`,
+    ...summary.notChecked.map(notCheckedLine(seeds)),
   ];
   if (worstResumptionMs > 0)
     lines.push(
-      `after faults ended, the next robot was admitted within ${formatSeconds(worstResumptionMs, 3)}`,
+      `after faults ended, the next robot was admitted within ${formatDuration(worstResumptionMs, Math.ceil)}`,
     );
-  if (traceHash !== null) lines.push(`trace hash ${traceHash}`);
   if (seeds < CAMPAIGN_RUNS) lines.push(...fleetLines(summary, speed, overview?.zones));
-  lines.push(...summary.notChecked.map(notCheckedLine(seeds)));
+  lines.push('', ...detailLines(summary));
   if (allFaults && seeds >= CAMPAIGN_RUNS)
     lines.push(...rareStates(summary), transitionsLine(summary));
   if (overview && seeds > 1)
@@ -81,7 +76,7 @@ export function summaryText(
   return `${lines.join('\n')}\n`;
 }
 
-function outcomeLines(summary: Summary): string[] {
+function outcomeLines(summary: Summary, overview: Overview | undefined): string[] {
   const { outcomes, seeds, runsWithOutcomes, workShare } = summary;
   const atWork = workShare === null ? [] : [row('time at work', formatShare(workShare))];
   if (runsWithOutcomes === 0)
@@ -95,34 +90,46 @@ function outcomeLines(summary: Summary): string[] {
     ...(outcomes.avoidablyEmpty
       ? [`${row('', outcomes.avoidablyEmpty)}  avoidable with an ideal central dispatcher`]
       : []),
-    ...(outcomes.falseReady > 0 ? [row('false ready', outcomes.falseReady)] : []),
+    ...(outcomes.falseReady > 0
+      ? [
+          `${row('false ready', outcomes.falseReady)}  a robot was reported ready with too little charge for its job`,
+        ]
+      : []),
     ...(outcomes.falseAlarms > 0 ? [row('false alarms', outcomes.falseAlarms)] : []),
     ...(outcomes.sentToOccupiedPad ? [row('sent onto a robot', outcomes.sentToOccupiedPad)] : []),
     ...exceptionLines(summary),
     ...atWork,
-    ...wearLines(summary),
+    ...(overview?.figures.map(([label, value]) => row(label, value)) ?? []),
     ...(runsWithOutcomes < seeds
       ? [
-          `the counts cover ${runsWithOutcomes} of ${seeds} runs, because the others are from an older release`,
+          `the counts cover ${formatCount(runsWithOutcomes)} of ${formatCount(seeds)} runs, because the others are from an older release`,
         ]
       : []),
   ];
 }
 
-function exceptionLines({ exceptions }: Summary): string[] {
-  return EXCEPTION_NAMES.filter((name) => exceptions[name] > 0).map(
-    (name, index) =>
-      `${row(index === 0 ? 'exceptions' : '', exceptions[name])}  ${EXCEPTIONS[name]} (${name})`,
+function exceptionLines(summary: Summary): string[] {
+  return describeExceptions(summary).map(
+    ([text, count], index) => `${row(index === 0 ? 'exceptions' : '', count)}  ${text}`,
   );
+}
+
+function detailLines(summary: Summary): string[] {
+  const { entries, framesPerEntry, deliveries, cpuSeconds, traceHash } = summary;
+  const each =
+    framesPerEntry === null ? '' : ` (about ${plural(Math.round(framesPerEntry), 'frame')} each)`;
+  return [
+    `radio: ${plural(entries, 'turn')} granted${each}, ${plural(deliveries, 'frame')} received`,
+    ...wearLines(summary),
+    `simulator: ${formatDuration(1000 * cpuSeconds)} of CPU time${traceHash === null ? '' : `, trace hash ${traceHash}`}`,
+  ];
 }
 
 /** In a run of less than an hour, the writes of the start would dominate the daily figure. */
 function wearLines({ disk, simulatedSeconds, seeds }: Summary): string[] {
   if (disk.flushesPerDay === 0 || simulatedSeconds / seeds < 3600) return [];
-  const kilobytes = Math.ceil(disk.bytesPerDay / 1000).toLocaleString('en');
-  return [
-    `${row('disk flushes', disk.flushesPerDay)}  per day on the busiest member (${kilobytes} kB)`,
-  ];
+  const flushes = plural(disk.flushesPerDay, 'flush', 'flushes');
+  return [`disk: ${flushes} (${formatBytes(disk.bytesPerDay)}) per day on the busiest member`];
 }
 
 function row(label: string, value: number | string): string {
@@ -131,14 +138,12 @@ function row(label: string, value: number | string): string {
 
 function notCheckedLine(seeds: number): (unchecked: UncheckedGuarantee) => string {
   return ({ promise, why, runs }) =>
-    `not checked${seeds === 1 ? '' : ` in ${runs} of ${seeds} runs`}: ${promise}, because ${why}`;
+    `not checked${seeds === 1 ? '' : ` in ${formatCount(runs)} of ${formatCount(seeds)} runs`}: ${promise}, because ${why}`;
 }
 
 function verdicts(summary: Summary): string {
   const { failures } = summary;
-  const warning = outcomeWarning(summary);
-  if (failures.length === 0)
-    return warning === null ? 'all guarantees held' : `${warning}, but no guarantee was violated`;
+  if (failures.length === 0) return verdictText(summary);
   const counts = (['crash', 'safety', 'liveness'] as const)
     .map((verdict) => ({
       verdict,
@@ -148,7 +153,9 @@ function verdicts(summary: Summary): string {
     .map(({ verdict, count }) =>
       plural(count, verdict === 'crash' ? 'internal error' : `${verdict} violation`),
     );
-  return `${failures.length} failed (${counts.join(', ')})`;
+  const failed = `${formatCount(failures.length)} failed (${counts.join(', ')})`;
+  const warning = outcomeWarning(summary);
+  return warning === null ? failed : `${failed}; ${warning}`;
 }
 
 function rareStates(summary: Summary): string[] {
@@ -165,9 +172,4 @@ function transitionsLine(summary: Summary): string {
   const missed = missedTransitions(summary);
   if (missed.length === 0) return "every transition between a robot's states was taken";
   return `no robot took these transitions between its states: ${missed.join(', ')}`;
-}
-
-/** Like `plural`, with thousands separators. */
-function countOf(count: number, one: string, many: string = `${one}s`): string {
-  return `${formatCount(count)} ${count === 1 ? one : many}`;
 }

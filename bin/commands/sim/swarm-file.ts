@@ -14,7 +14,6 @@ import {
 } from '../../../firmware/config/index.ts';
 import { radioWarnings } from '../../../firmware/radio/index.ts';
 import type { Battery, RadioName, Scenario } from '../../../sim/index.ts';
-import { formatRoughDuration } from '../../../sim/scenario/index.ts';
 import {
   allRobots,
   MAX_PADS,
@@ -23,6 +22,7 @@ import {
   type Timing,
 } from '../../../src/protocol/index.ts';
 import { sharersOf } from '../../../src/radio/timing.ts';
+import { formatDuration } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { batteryWarnings, fleetBatteries } from '../plan/battery.ts';
 import { HOW_TO_DESCRIBE, missingPresetWarnings } from '../plan/missing-battery.ts';
@@ -249,7 +249,7 @@ function assumptionsOf(config: SwarmConfig, scenario: Scenario): string[] {
   const newPads = scenario.roster!.pads.filter(({ id }) => !boards.has(id));
   return [
     'robot programs and hardware drivers do not run, the settings under board.virtual are ignored, ' +
-      `and every robot clears a pad in ${leaveMs < 100 ? `${Math.ceil(leaveMs)} ms` : formatRoughDuration(leaveMs)}${kinds.length > 1 ? ', like the slowest robot in the file' : ''}`,
+      `and every robot clears a pad in ${formatDuration(leaveMs)}${kinds.length > 1 ? ', like the slowest robot in the file' : ''}`,
     ...when(radio === 'lan', 'the network never stalls (add stalls with --radio wifi)'),
     ...when(
       scenario.copiesPerSecond,
@@ -257,8 +257,8 @@ function assumptionsOf(config: SwarmConfig, scenario: Scenario): string[] {
     ),
     ...when(
       stalls,
-      `each member's Wi-Fi stalls for ${formatRoughDuration(stalls?.minMs ?? 0)} to ${formatRoughDuration(stalls?.maxMs ?? 0)} ` +
-        `about every ${formatRoughDuration(stalls?.everyMs ?? 0)} (--stall-for, --stall-every)`,
+      `each member's Wi-Fi stalls for ${formatDuration(stalls?.minMs ?? 0)} to ${formatDuration(stalls?.maxMs ?? 0)} ` +
+        `about every ${formatDuration(stalls?.everyMs ?? 0)} (--stall-for, --stall-every)`,
     ),
     ...when(
       links.some(({ mqtt }) => mqtt) && !scenario.faults.includes('links'),

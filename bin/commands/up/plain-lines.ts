@@ -15,17 +15,6 @@ const CAUSED_BY_ABSENCE: ReadonlySet<string> = new Set([
   'no-majority',
 ]);
 
-const MINT_CAUSES: ReadonlyMap<string, string> = new Map([
-  ['first-token', 'the pad had none yet'],
-  ['holder-silent', 'the previous holder is not responding'],
-  ['holder-restarted', 'the previous holder restarted'],
-  ['token-stuck', 'the previous one could not be handed over'],
-  ['pad-lost-disk', 'the pad controller started for the first time, or lost its saved state'],
-  ['last-resort', 'no robot passed the previous one on'],
-  ['released', 'an operator released the pad'],
-  ['roster', 'the set of robots that guard the pad has changed'],
-]);
-
 /** `pad` is the pad's view after the event. Returns null for an event that is not printed. */
 export function plainLine(record: EventRecord, pad: PadView | undefined): string | null {
   const message = messageOf(record);
@@ -59,11 +48,12 @@ export class WaitLines {
   }
 }
 
+/** The time is local, as in `roost logs`. */
 function lineOf(atMs: number, text: string): string {
-  return `${new Date(atMs).toISOString().slice(11, 21)}  ${text}\n`;
+  return `${new Date(atMs).toTimeString().slice(0, 8)}  ${text}\n`;
 }
 
-function messageOf({ event, from, leader, reason, seconds }: EventRecord): string | null {
+function messageOf({ event, reason, seconds }: EventRecord): string | null {
   switch (event) {
     case 'enter':
       return 'is cleared to charge';
@@ -75,10 +65,6 @@ function messageOf({ event, from, leader, reason, seconds }: EventRecord): strin
       return seconds === 0
         ? 'stopped waking a robot with an empty battery'
         : 'is waking a robot with an empty battery';
-    case 'mint':
-      return `created a token: ${MINT_CAUSES.get(String(reason)) ?? reason}`;
-    case 'leader':
-      return leader === from ? 'is the leader' : null;
     default:
       return null;
   }

@@ -8,7 +8,7 @@ import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
 import { watchSwarm } from '../../../monitor/host/watch-swarm.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
-import { errorMessage, formatSeconds, plural } from '../../../src/runtime/format.ts';
+import { errorMessage, formatCount, formatDuration, plural } from '../../../src/runtime/format.ts';
 import { type Launched, launcher } from '../../../tools/up/launch.ts';
 import { Supervisor } from '../../../tools/up/supervisor.ts';
 import { type Summary, Tally } from '../../../tools/up/tally.ts';
@@ -164,22 +164,19 @@ export function endWith(
 
 function summaryText(summary: Summary): string {
   const counts = Object.values(summary.entriesByRobot);
-  const share =
-    counts.length > 1 ? ` (${Math.min(...counts)} to ${Math.max(...counts)} per robot)` : '';
+  const range = new Set([Math.min(...counts), Math.max(...counts)].map(formatCount));
+  const share = counts.length > 1 ? ` (${[...range].join(' to ')} per robot)` : '';
   const wait =
     summary.waitP50Ms === null
       ? ''
-      : `\nwait: median ${formatSeconds(summary.waitP50Ms, 1)}, ` +
-        `maximum ${formatSeconds(summary.waitMaxMs!, 1)}`;
+      : `\nwait: median ${formatDuration(summary.waitP50Ms)}, ` +
+        `maximum ${formatDuration(summary.waitMaxMs!)}`;
   const verdict =
     summary.overlaps === null
       ? ''
       : summary.overlaps === 0
-        ? 'safety: never two robots on a pad at the same time\n'
+        ? 'safety: no two robots had a turn on the same pad at the same time\n'
         : `SAFETY VIOLATION: two robots were on a pad at the same time (${plural(summary.overlaps, 'time')})\n`;
-  return (
-    `${summary.seconds} s: ${plural(summary.entries, 'charge')}` +
-    `${share}${wait}\n` +
-    `${verdict}protocol: ${plural(summary.leaders, 'leader')} elected, ${plural(summary.tokens, 'token')} created\n`
-  );
+  const charges = `${plural(summary.entries, 'charge')} in ${formatDuration(1000 * summary.seconds)}`;
+  return `${charges}${share}${wait}\n${verdict}`;
 }

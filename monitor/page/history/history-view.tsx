@@ -1,7 +1,7 @@
 /** The history view: the past day's commands, with reasons and outcomes, and its alarms. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { formatDuration } from '../../view/format.ts';
+import { formatWholeSeconds } from '../../view/format.ts';
 import { namesOf } from '../../view/members.ts';
 import type {
   CommandsAnswer,
@@ -189,7 +189,7 @@ function AlarmsOfTheDay({
                   <td class="numeric when">
                     {alarm.untilMs === null
                       ? 'active'
-                      : formatDuration(alarm.untilMs - alarm.sinceMs)}
+                      : formatWholeSeconds(alarm.untilMs - alarm.sinceMs)}
                   </td>
                   <td class={alarm.severity === 'critical' ? 'bad' : 'warn'}>
                     {alarm.severity === 'critical' ? 'critical' : 'warning'}

@@ -1,7 +1,7 @@
 /** One robot's lane: its activities as colored bars, under a line for its battery level. */
 
 import { lengthOf, type Span } from '../../../viewer/span.ts';
-import { formatDuration } from '../../view/format.ts';
+import { formatWholeSeconds } from '../../view/format.ts';
 import { isCurrent } from '../../view/members.ts';
 import type { Activity, HistoryActivity, SeriesAnswer } from '../../view/wire.ts';
 import { lookup } from '../lookup.ts';
@@ -75,7 +75,7 @@ export function Lane({ id, store, span, nowMs, markedMs, activities, levels }: P
             y="-3"
             height="106"
           >
-            <title>{`${ACTIVITY_LABELS[bar.activity]} from ${clock(bar.fromMs)} for ${formatDuration(lengthOf(bar))}`}</title>
+            <title>{`${ACTIVITY_LABELS[bar.activity]} from ${clock(bar.fromMs)} for ${formatWholeSeconds(lengthOf(bar))}`}</title>
           </rect>
         ))}
         <path class="lane-gaps" d={gaps} />
@@ -93,7 +93,9 @@ function totalsText(bars: readonly Bar[]): string {
       (sum, bar) => sum + (bar.activity === activity ? lengthOf(bar) : 0),
       0,
     );
-    return totalMs < 1000 || activity === 'driving' ? [] : `${label} ${formatDuration(totalMs)}`;
+    return totalMs < 1000 || activity === 'driving'
+      ? []
+      : `${label} ${formatWholeSeconds(totalMs)}`;
   });
   return bars.length === 0 ? 'No data in this range' : totals.join(' · ');
 }

@@ -4,7 +4,7 @@
  * While the page is not live, durations freeze, because their current values are unknown. Only the
  * time since the last message keeps growing.
  */
-import { formatDuration } from '../../view/format.ts';
+import { formatWholeSeconds } from '../../view/format.ts';
 import type { Store } from '../store.ts';
 import { moment } from '../times.ts';
 
@@ -20,13 +20,13 @@ export function Age({ store, sinceMs }: Props) {
   const { up, sinceMs: downSinceMs } = store.live.value;
   const nowMs = up ? store.nowMs.value : downSinceMs;
   if (sinceMs === null) return <span class="unknown">unknown</span>;
-  return <span class="number">{formatDuration(nowMs - sinceMs)}</span>;
+  return <span class="number">{formatWholeSeconds(nowMs - sinceMs)}</span>;
 }
 
 /** The time since a message was received. */
 export function Heard({ store, sinceMs }: Props) {
   if (sinceMs === null) return <span class="unknown">none since the monitor started</span>;
-  return <span class="number">{formatDuration(store.nowMs.value - sinceMs)} ago</span>;
+  return <span class="number">{formatWholeSeconds(store.nowMs.value - sinceMs)} ago</span>;
 }
 
 /** A time of day, with its date once that is no longer today. */
@@ -37,5 +37,5 @@ export function Moment({ store, atMs }: { readonly store: Store; readonly atMs: 
 /** An estimated wait. It does not count down here, so it is valid only while the monitor updates it. */
 export function Expected({ store, inMs }: { readonly store: Store; readonly inMs: number | null }) {
   if (inMs === null || !store.live.value.up) return <span class="unknown">unknown</span>;
-  return <span class="number">{inMs < SOON_MS ? 'now' : formatDuration(inMs)}</span>;
+  return <span class="number">{inMs < SOON_MS ? 'now' : formatWholeSeconds(inMs)}</span>;
 }

@@ -1,6 +1,6 @@
 /** The battery's part of a robot's panel. */
 import { useRef } from 'preact/hooks';
-import { formatDuration } from '../../view/format.ts';
+import { formatWholeSeconds } from '../../view/format.ts';
 import { isCurrent } from '../../view/members.ts';
 import type { RobotView } from '../../view/view.ts';
 import type { Access } from '../access.ts';
@@ -74,7 +74,7 @@ function Lines({
 
 const GAUGES = { voltage: 'Voltage gauge', fuel: 'Fuel gauge' } as const;
 
-const duration = (seconds: number) => formatDuration(1000 * seconds);
+const duration = (seconds: number) => formatWholeSeconds(1000 * seconds);
 const present = (lines: readonly unknown[]) => lines.filter((line) => typeof line === 'string');
 
 /** What is stated and learned about a robot's battery, in plain words. */

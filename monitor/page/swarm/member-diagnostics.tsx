@@ -1,6 +1,6 @@
 /** The protocol diagnostics at the end of a member's panel. */
 import { useState } from 'preact/hooks';
-import { formatDuration } from '../../view/format.ts';
+import { formatWholeSeconds } from '../../view/format.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
 import type { Access } from '../access.ts';
 import { MemberLink } from '../member-name.tsx';
@@ -105,7 +105,7 @@ function MemberDetails({
       </Fact>
       {Object.entries(health.tokenAgeMs).map(([pad, ageMs]) => (
         <Fact key={pad} name={`Token age (${pad})`}>
-          {formatDuration(ageMs)} at the last update
+          {formatWholeSeconds(ageMs)} at the last update
         </Fact>
       ))}
       <Fact name="Clock offset">

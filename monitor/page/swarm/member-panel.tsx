@@ -1,7 +1,7 @@
 /** The details panel of a robot or a pad, with its commands. */
 
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { formatDuration } from '../../view/format.ts';
+import { formatWholeSeconds } from '../../view/format.ts';
 import { isCurrent, statusOf } from '../../view/members.ts';
 import type { Reported } from '../../view/telemetry.ts';
 import type { RobotView } from '../../view/view.ts';
@@ -166,7 +166,7 @@ function ChargeEnd({ robot, store }: { readonly robot: RobotView; readonly store
   const isKnown = leftMs > 0 && store.live.value.up;
   return (
     <Fact name="Charge ends">
-      {isKnown ? `in about ${formatDuration(leftMs)}` : <span class="unknown">unknown</span>}
+      {isKnown ? `in about ${formatWholeSeconds(leftMs)}` : <span class="unknown">unknown</span>}
     </Fact>
   );
 }

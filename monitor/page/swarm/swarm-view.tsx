@@ -5,7 +5,7 @@
 
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { formatDuration, plural } from '../../view/format.ts';
+import { formatWholeSeconds, plural } from '../../view/format.ts';
 import type { FiguresView } from '../../view/view.ts';
 import type { Access } from '../access.ts';
 import { Lazy } from '../lazy.tsx';
@@ -110,9 +110,9 @@ function Statistics({ store }: { readonly store: Store }) {
 }
 
 function factsOf({ entries, waitP50Ms, waitP99Ms, waiting }: FiguresView, nowMs: number) {
-  const wait = (ms: number | null) => (ms === null ? 'no data' : formatDuration(ms));
+  const wait = (ms: number | null) => (ms === null ? 'no data' : formatWholeSeconds(ms));
   const longest =
-    waiting?.sinceMs == null ? '' : `, longest ${formatDuration(nowMs - waiting.sinceMs)}`;
+    waiting?.sinceMs == null ? '' : `, longest ${formatWholeSeconds(nowMs - waiting.sinceMs)}`;
   return [
     ['Charges started', `${entries}`],
     ['Median wait', wait(waitP50Ms)],

@@ -2,7 +2,7 @@
 
 import { advise, type Fix, roost } from '../../../src/protocol/fix.ts';
 import { alarmId, type MonitorCode } from '../alarm-records.ts';
-import { formatDuration, formatList } from '../format.ts';
+import { formatList, formatWholeSeconds } from '../format.ts';
 import { compareIds } from '../order.ts';
 import type { AlarmContext } from './alarm-context.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
@@ -113,7 +113,7 @@ function describe(member: MemberFacts): { readonly state: string; readonly fix: 
     };
   const isOld = doubt !== null && doubt.ageMs > 0 && member.signAtMs === null;
   const age = isOld
-    ? ` By its own clock, its last state is over ${formatDuration(doubt.ageMs)} old.`
+    ? ` By its own clock, its last state is over ${formatWholeSeconds(doubt.ageMs)} old.`
     : '';
   return { state: 'has stopped sending data', fix: `${fix}${age}` };
 }
@@ -145,7 +145,7 @@ function padWording(pad: PadFacts, zone: ZoneAnalysis, behind: readonly string[]
 function dockedEffect({ id, occupant }: PadFacts, { context, rules }: ZoneAnalysis): string[] {
   const robot = occupant && context.registry.robots.get(occupant.robot);
   if (!robot || !isUp(robot) || robot.phase !== 'charging') return [];
-  const within = rules ? ` within ${formatDuration(rules.dockedLeaseMs)}` : '';
+  const within = rules ? ` within ${formatWholeSeconds(rules.dockedLeaseMs)}` : '';
   return [`${robot.id} is still docked, and leaves${within} unless ${id} renews its lease`];
 }
 
@@ -236,7 +236,7 @@ function leaseEffect(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): stri
   if (pad.occupant?.robot === id && !recordsGrants(pad, zone)) {
     const leaseMs = mayBeDocked(robot) ? rules?.dockedLeaseMs : rules?.leaseMs;
     const when =
-      leaseMs === undefined ? '' : `, about ${formatDuration(leaseMs)} after the last renewal`;
+      leaseMs === undefined ? '' : `, about ${formatWholeSeconds(leaseMs)} after the last renewal`;
     return [`${pad.id} stays reserved until the lease of ${id} expires${when}`];
   }
   if (pad.corridor)

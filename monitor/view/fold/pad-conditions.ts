@@ -3,7 +3,7 @@
 import { advise, roost } from '../../../src/protocol/fix.ts';
 import { alarmFix } from '../../../src/protocol/index.ts';
 import { alarmId, reportedAlarmId } from '../alarm-records.ts';
-import { formatDuration, formatList, waitText } from '../format.ts';
+import { formatList, formatWholeSeconds, waitText } from '../format.ts';
 import { isOnCable } from '../members.ts';
 import { type Condition, condition } from './condition.ts';
 import {
@@ -97,7 +97,7 @@ export function longStay(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
   if (queue.every(({ robot }) => canAffordToWait(robot, zone))) return null;
   return condition('long-stay', pad, {
     member: occupant.robot,
-    text: `${occupant.robot} has occupied ${nameOf(pad)} for over ${formatDuration(limitMs)}`,
+    text: `${occupant.robot} has occupied ${nameOf(pad)} for over ${formatWholeSeconds(limitMs)}`,
     fix: advise`Check that its battery level is rising. Run ${roost('release', occupant.robot)} to free the pad.`,
     effects: zone.waitsAt(pad),
     causes: [reportedAlarmId(occupant.robot), reportedAlarmId(pad.id)],

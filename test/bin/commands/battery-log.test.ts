@@ -36,9 +36,9 @@ test('plan prints what it found and assumed, then the verdict and the line for t
     The average wait is 9 min, and 1 in 100 waits is longer than 53 min.
     1 pad can serve up to 2 robots, so there is no room for more.
 
-    pads  in use  average wait  p99 wait  at work  waiting
-       1  63 %    9 min         53 min    64 %     5 %
-       2  33 %    0 s           0 s       67 %     0 %
+    pads  in use  average wait  1 in 100 waits  at work  waiting
+       1  63 %    9 min         53 min          64 %     5 %
+       2  33 %    0 s           0 s             67 %     0 %
 
     Assumptions:
       A full battery lasts 3 h 20 min (--work), and a full charge takes 1 h 37 min plus any taper (--charge).

@@ -68,7 +68,7 @@ test('top exits with 2 without a terminal', async () => {
   const { code, stdout, stderr } = await (await swarm()).roost('top');
   expect([code, stdout]).toEqual([2, '']);
   expect(stderr).toMatchInlineSnapshot(`
-    "roost: roost top requires a terminal; in a script or a pipe, use roost top --json
+    "roost: the live view requires a terminal; in a script or a pipe, use roost top --json
     "
   `);
 });

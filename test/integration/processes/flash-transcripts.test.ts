@@ -37,7 +37,7 @@ function stable(text: string): string {
     .replace(/\b[0-9a-f]{12,}\b/g, 'HASH')
     .replace(/\b(amd64|arm64)\b/g, 'ARCH')
     .replace(/\b[\d.]+ (s|[kM]?B)\b/g, 'N $1')
-    .replace(/(all|of) \d+ files/g, '$1 N files')
+    .replace(/(all|of) \d+ files?/g, '$1 N files')
     .replace(/("(?:pid|bytesSent|filesSent)":"?)[1-9]\d*/g, '$1N')
     .replace(/(warning: .* members): .*/g, '$1')
     .replace(/\(state \w+, /g, '(')

@@ -29,7 +29,7 @@ describe('the swarm view shows', () => {
     await page.goTo('#protocol');
     expect([page.text('.zones tbody'), page.text('.tokens tbody')]).toMatchInlineSnapshot(`
       [
-        "east r3 1 h 00 min 7 4 of 4",
+        "east r3 60 min 7 4 of 4",
         "p1 7.12 r1 r1 r2, r3 controller",
       ]
     `);

@@ -240,7 +240,7 @@ test('a hold keeps its start and its sender across a restart, and beyond the ran
   expect(texts(second, 'r1')).toMatchInlineSnapshot(`
     [
       "on hold, so it requests no pad",
-      "was on hold for 3 d 0 h (by alice: open day)",
+      "was on hold for 3 d (by alice: open day)",
     ]
   `);
   await second.monitor.close();

@@ -105,7 +105,7 @@ describe('the screen', () => {
        r1    Charging   █████·····  54 % on p1                              2
        r3    Waiting    █·········   9 % #1 for p1 40 s       1 min 40 s    2
        r2    Waiting    ██········  21 % #2 for p1 40 s       3 min 40 s    2
-       r4    Offline    for 2 min 05 s
+       r4    Offline    for 2 min 5 s
        r5    Fault      ··········   ? % the motors draw too much
        r10   Working    ████████··  80 %                                    2 Held
 
@@ -124,11 +124,11 @@ describe('the screen', () => {
     expect(text(view({ alarms }), {}, { height: 12 })).toMatchInlineSnapshot(`
       "
        roost orchard  live   3 robots, 1 pad
-      !! two robots are seen on p1 (for 1 min 05 s)
-       ! nothing is heard of r2 (for 1 min 05 s)
-       ! nothing is heard of r3 (for 1 min 05 s)
-       ! nothing is heard of r4 (for 1 min 05 s)
-       ! nothing is heard of r5 (for 1 min 05 s)
+      !! two robots are seen on p1 (for 1 min 5 s)
+       ! nothing is heard of r2 (for 1 min 5 s)
+       ! nothing is heard of r3 (for 1 min 5 s)
+       ! nothing is heard of r4 (for 1 min 5 s)
+       ! nothing is heard of r5 (for 1 min 5 s)
        p1     Free
        ROBOT STATUS     BATTERY          PAD       WAITED     ETA        CHARGES
        r1    Working    ████████··  80 %                                    2
@@ -163,24 +163,24 @@ describe('the screen', () => {
     expect(top(24)).toMatchInlineSnapshot(`
       "
        roost orchard  live   3 robots, 1 pad
-      !! r1 is offline and may be blocking pad p1 (for 1 min 05 s)
+      !! r1 is offline and may be blocking pad p1 (for 1 min 5 s)
          - p1 is the only pad in zone east, so no other robot there can charge while
            r1 is in the way
          - r2 is running low
          - r3 is running low
          look at its battery and its radio
-       ! nothing is heard of r4 (for 1 min 05 s)
+       ! nothing is heard of r4 (for 1 min 5 s)
          look at its battery and its radio
       "
     `);
     expect(top(14)).toMatchInlineSnapshot(`
       "
        roost orchard  live   3 robots, 1 pad
-      !! r1 is offline and may be blocking pad p1 (for 1 min 05 s)
+      !! r1 is offline and may be blocking pad p1 (for 1 min 5 s)
          - p1 is the only pad in zone east, so no other robot there can charge while …
          - 2 more consequences
          look at its battery and its radio
-       ! nothing is heard of r4 (for 1 min 05 s)
+       ! nothing is heard of r4 (for 1 min 5 s)
          look at its battery and its radio
       "
     `);

@@ -331,7 +331,7 @@ test('a robot that occupies its pad for hours while another waits raises a warni
   stage.event('r2', 'request', { pad: 'p1', urgency: 0 });
   expect(alarms(keepRunning(stage, 2, 6 * 3600 + 2, states))).toBe('');
   expect(alarms(keepRunning(stage, 6 * 3600 + 5, 6 * 3600 + 365, states))).toMatchInlineSnapshot(
-    `"warning long-wait:p1: r1 has occupied pad p1 for over 6 h 00 min"`,
+    `"warning long-wait:p1: r1 has occupied pad p1 for over 6 h"`,
   );
 });
 

@@ -1,6 +1,7 @@
 /** How a report shows outcomes, docked leases and a controller's token. */
 import { describe, expect, test } from 'vitest';
 import { outcomeFigures } from '../../../sim/campaign/outcomes.ts';
+import { emptySummary } from '../../../sim/campaign/summary.ts';
 import { describeMessage } from '../../../sim/report/describe-message.ts';
 import { leasesOf } from '../../../sim/report/leases.ts';
 import { participantsOf } from '../../../sim/report/participants.ts';
@@ -35,6 +36,18 @@ describe('the outcomes', () => {
     const html = renderReport(brokenInput({ outcomes, failure: null }));
     expect(html).toContain('<span class="verdict poor">Poor outcome</span>');
     expect(html).not.toContain('All guarantees held');
+  });
+
+  test('show approaches to an occupied pad and their exceptions', () => {
+    const none = emptySummary(null);
+    const excused = { ...none, exceptions: { ...none.exceptions, 'false-place': 3 } };
+    const sent = { ...none, outcomes: { ...none.outcomes, sentToOccupiedPad: 3 } };
+    const pages = [excused, sent].map((one) =>
+      renderReport(brokenInput({ outcomes: one, failure: null })),
+    );
+    for (const html of pages) expect(html).not.toContain('All guarantees held');
+    expect(pages[0]).toContain('(false-place)');
+    expect(pages[1]).toContain('<dt>Sent to an occupied pad</dt><dd>3</dd>');
   });
 });
 

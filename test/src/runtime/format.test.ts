@@ -4,8 +4,10 @@ import {
   errorMessage,
   formatBytes,
   formatCount,
+  formatDuration,
   formatPercent,
   formatSeconds,
+  formatWholeSeconds,
   plural,
 } from '../../../src/runtime/format.ts';
 
@@ -36,4 +38,31 @@ test('columns are as wide as their widest cell, without trailing spaces', () => 
     'robot1        7  ok',
     'p1',
   ]);
+});
+
+test('a count in a plural has thousands separators', () => {
+  expect([plural(999, 'run'), plural(12_345, 'run')]).toEqual(['999 runs', '12,345 runs']);
+});
+
+test.each([
+  [0.2, '0 s'],
+  [250.4, '250 ms'],
+  [999.6, '1 s'],
+  [-2540, '-2.5 s'],
+  [45_400, '45 s'],
+  [59_600, '1 min'],
+  [597_550, '9 min 58 s'],
+  [5_400_000, '90 min'],
+  [7_199_000, '2 h'],
+  [41_838_975, '11 h 37 min'],
+  [86_400_000, '24 h'],
+  [273_600_000, '3 d 4 h'],
+])('a duration of %d ms reads %s', (ms, text) => {
+  expect(formatDuration(ms)).toBe(text);
+});
+
+test('an upper bound is rounded up, and a running time is rounded down', () => {
+  expect(formatDuration(601_000, Math.ceil)).toBe('11 min');
+  expect(formatWholeSeconds(659_000)).toBe('10 min');
+  expect([-900, 250, 2400].map(formatWholeSeconds)).toEqual(['0 s', '0 s', '2 s']);
 });

@@ -52,13 +52,13 @@ test('the clock row reports suspends, and warns about a coarse or inconsistent c
       }
     `);
   expect(clockRow({ ...fine, awakeSeconds: 40 })).toMatchInlineSnapshot(`
-      {
-        "check": "clock",
-        "detail": "resolution 0.0 us; detected 60 s of suspend since boot",
-        "mend": null,
-        "status": "ok",
-      }
-    `);
+    {
+      "check": "clock",
+      "detail": "resolution 0.0 us; detected 1 min of suspend since boot",
+      "mend": null,
+      "status": "ok",
+    }
+  `);
   expect(clockRow({ ...fine, uptimeSeconds: 50 }).status).toBe('warn');
   expect(clockRow({ ...fine, stepMicroseconds: 4000 }).status).toBe('warn');
 });

@@ -1,6 +1,7 @@
 /** Checks the free memory, the hardware watchdog, and consoles on the member's serial ports. */
 
 import { basename, join } from 'node:path';
+import { formatCount } from '../../../src/runtime/format.ts';
 import { realpath } from '../ports.ts';
 import { ok, type Row, warn } from '../row.ts';
 import { namesIn, type QueryProgram, textOf } from './files.ts';
@@ -15,7 +16,7 @@ export function memoryRow(root: string): Row | null {
   const freeMb = Math.floor(field('proc/meminfo', 'MemAvailable') / 1024);
   const totalMb = Math.floor(field('proc/meminfo', 'MemTotal') / 1024);
   if (Number.isNaN(freeMb + totalMb)) return null;
-  const detail = `${freeMb} of ${totalMb} MB available`;
+  const detail = `${formatCount(freeMb)} of ${formatCount(totalMb)} MB available`;
   const kills = field('proc/vmstat', 'oom_kill');
   if (kills > 0)
     return warn(

@@ -1,7 +1,8 @@
 /** Advances a board's clock. Without a time server, a new card keeps the date of its image. */
 
+import { formatDuration } from '../../../src/runtime/format.ts';
 import { type BoardShell, errorSummary } from '../shell/board-shell.ts';
-import { isClockBehind, spanText } from './facts.ts';
+import { isClockBehind } from './facts.ts';
 
 interface Reporter {
   readonly log: (line: string) => void;
@@ -27,12 +28,12 @@ export async function advanceClock(shell: BoardShell, { log, warn }: Reporter): 
   const behindMs = askedAtMs - clockMs;
   const seconds = String(Math.round(Date.now() / 1000));
   const result = await shell.run(ADVANCE, { args: [seconds], asRoot: true });
-  const problem = `${shell.shown}: the board's clock is ${spanText(behindMs)} behind this machine's`;
+  const problem = `${shell.shown}: the board's clock is ${formatDuration(behindMs)} behind this machine's`;
   if (result.code !== 0)
     warn(
       `${problem}, and could not be set (${errorSummary(result)}); set it with ${shell.manualCommand(`sudo date -u -s @${seconds}`)}`,
     );
   else if (result.stdout.trimEnd().endsWith('synchronized'))
     warn(`${problem}, but follows a time server; check this machine's clock`);
-  else log(`advanced the board's clock by ${spanText(behindMs)}`);
+  else log(`advanced the board's clock by ${formatDuration(behindMs)}`);
 }

@@ -2,7 +2,7 @@
 
 import { commandFor } from '../../../firmware/index.ts';
 import type { Manifest } from '../../../firmware/update/index.ts';
-import { formatBytes } from '../../../src/runtime/format.ts';
+import { formatBytes, formatDuration } from '../../../src/runtime/format.ts';
 import { FlashError } from '../flash-error.ts';
 import type { BoardShell } from '../shell/board-shell.ts';
 
@@ -191,7 +191,7 @@ export function checkFacts(facts: Facts, demands: PreflightOptions): void {
   if (offMs > MAX_CLOCK_SKEW_MS) {
     const hand = shell.manualCommand(`sudo date -u -s @${Math.round(nowMs / 1000)}`);
     refuse(
-      `the board's clock is ${spanText(offMs)} ahead of this machine's, which affects certificate checks and ` +
+      `the board's clock is ${formatDuration(offMs)} ahead of this machine's, which affects certificate checks and ` +
         `trace timestamps; set it with ${hand}, or enable time synchronization with timedatectl set-ntp true`,
     );
   }
@@ -222,15 +222,4 @@ export function checkFit(
       `${shown}: not enough disk space (${formatBytes(bytesNeeded)} required, ${formatBytes(freeBytes)} free); free some space ` +
         '(sudo apt-get clean, sudo journalctl --vacuum-size=50M). Nothing was changed on the board',
     );
-}
-
-/** Formats a duration roughly, such as `3 minutes`. */
-export function spanText(ms: number): string {
-  const [minutes, hours, days] = [ms / 60_000, ms / 3_600_000, ms / 86_400_000].map(Math.round) as [
-    number,
-    number,
-    number,
-  ];
-  if (minutes < 120) return minutes === 1 ? 'a minute' : `${minutes} minutes`;
-  return hours < 48 ? `${hours} hours` : `${days} days`;
 }

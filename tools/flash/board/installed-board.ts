@@ -1,6 +1,7 @@
 /** Operations on an already flashed board: reading its status, and rolling it back. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { formatDuration } from '../../../src/runtime/format.ts';
 import { MEMBER_ENV, TRACKED } from '../etc/etc-files.ts';
 import { FlashError } from '../flash-error.ts';
 import { type BoardShell, logIndented } from '../shell/board-shell.ts';
@@ -103,7 +104,7 @@ async function awaitRestart(guard: Guard, { shell, id, waitMs }: RollBackRequest
       throw new FlashError(
         'time-out',
         `${shell.shown}: ${id} was rolled back to ${facts.current?.release ?? 'an empty installation'}, but did not start within ` +
-          `${Math.round(waitMs / 1000)} s; check its log: ${shell.manualCommand(`sudo journalctl -u roost-${facts.role ?? 'robot'} -n 50`)}`,
+          `${formatDuration(waitMs)}; check its log: ${shell.manualCommand(`sudo journalctl -u roost-${facts.role ?? 'robot'} -n 50`)}`,
       );
     await sleep(ASK_EVERY_MS);
   }

@@ -5,6 +5,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { commandFor } from '../../../firmware/index.ts';
+import { formatDuration } from '../../../src/runtime/format.ts';
 import type { Etc } from '../etc/etc-files.ts';
 import { FlashError } from '../flash-error.ts';
 import { type BoardShell, logIndented } from '../shell/board-shell.ts';
@@ -65,7 +66,7 @@ export async function runTrial(
   }
   throw new FlashError(
     'time-out',
-    `${shell.shown}: timed out after ${Math.round((waitMs + VERDICT_GRACE_MS) / 1000)} s waiting for the health check of deployment ${deployment}; the board ` +
+    `${shell.shown}: timed out after ${formatDuration(waitMs + VERDICT_GRACE_MS)} waiting for the health check of deployment ${deployment}; the board ` +
       `will keep it or roll it back automatically. Check the result with ${commandFor('flash', id, '--status')}`,
   );
 }

@@ -1,7 +1,7 @@
 /** Decides which files of a program a board needs. */
 
 import { sha256 } from '../../../firmware/update/index.ts';
-import { formatBytes } from '../../../src/runtime/format.ts';
+import { formatBytes, formatCount, plural } from '../../../src/runtime/format.ts';
 import type { EtcFile } from '../etc/named-files.ts';
 import {
   PROGRAM_LIST,
@@ -60,7 +60,7 @@ export function describeProgram(transfer: ProgramSummary, isDryRun: boolean): st
   if (changed.length === 0) return `${name}: all files are already on the board`;
   const shown = isDryRun ? changed : changed.slice(0, MAX_SHOWN_PATHS);
   const more = changed.length > shown.length ? ` and ${changed.length - shown.length} more` : '';
-  const count = `${changed.length} of ${totalFiles} files`;
+  const count = `${formatCount(changed.length)} of ${plural(totalFiles, 'file')}`;
   return `${name}: ${verb} ${count} (${formatBytes(bytes)}): ${shown.join(', ')}${more}`;
 }
 

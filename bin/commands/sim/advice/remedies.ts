@@ -1,10 +1,11 @@
 /** The changes that may improve a poor outcome, as options of `roost sim`. */
 import type { Spans, ZoneHistory } from '../../../../sim/history/index.ts';
 import type { Scenario } from '../../../../sim/index.ts';
-import { formatRoughDuration, timingNumbers } from '../../../../sim/scenario/index.ts';
+import { timingNumbers } from '../../../../sim/scenario/index.ts';
 import { allRobots, MAX_PADS } from '../../../../src/protocol/index.ts';
 import { WIFI_TIMING, withDockedLease } from '../../../../src/radio/timing.ts';
 import { RECOMMENDED_CHARGING } from '../../../../src/roles/charging/index.ts';
+import { formatDuration } from '../../../../src/runtime/format.ts';
 import { measure, type Problem } from './problems.ts';
 
 export interface Change {
@@ -92,7 +93,7 @@ function longerLeases(scenario: Scenario): Change[] {
   };
   if (Object.keys(values).length === 0) return [];
   const blockedMs = Math.max(dockedLeaseMs, timing.dockedLeaseMs);
-  const price = `a crashed robot then blocks its pad for up to ${formatRoughDuration(blockedMs)}`;
+  const price = `a crashed robot then blocks its pad for up to ${formatDuration(blockedMs)}`;
   return [setting(values, `so that leases outlast the outages (${price})`)];
 }
 

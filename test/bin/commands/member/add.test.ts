@@ -83,7 +83,7 @@ describe('roost member add with a new id', () => {
          or roost pad p2   # and restart the others
 
       You can restart the members one at a time. A robot can use p2 once it has the new swarm file.
-      After its first start, p2 may wait up to 90 s before it admits a robot.
+      After its first start, p2 may wait up to 1 min 30 s before it admits a robot.
       Releases that predate the --pad option are not compatible with p2. Until you update it, a board with such a release loses contact with the leader and may charge late or not at all.
       "
     `);

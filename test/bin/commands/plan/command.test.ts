@@ -18,9 +18,9 @@ test('reports whether there are enough pads, and how many are needed', async () 
     12 robots need 3 pads.
     2 pads can serve up to 10 robots.
 
-    pads  in use  average wait  p99 wait    at work  waiting
-       2  90 %    24 min        1 h 37 min  78 %     7 %
-       3  63 %    5 min         43 min      83 %     2 %
+    pads  in use  average wait  1 in 100 waits  at work  waiting
+       2  90 %    24 min        1 h 37 min      78 %     7 %
+       3  63 %    5 min         43 min          83 %     2 %
 
     Assumptions:
       A full battery lasts 8 h (--work), and a full charge takes 90 min (--charge).
@@ -36,9 +36,9 @@ test('reports whether there are enough pads, and how many are needed', async () 
     The average wait is 5 min, and 1 in 100 waits is longer than 43 min.
     3 pads can serve up to 17 robots, so you can add 5 more.
 
-    pads  in use  average wait  p99 wait  at work  waiting
-       3  63 %    5 min         43 min    83 %     2 %
-       4  48 %    1 min         25 min    84 %     under 1 %
+    pads  in use  average wait  1 in 100 waits  at work  waiting
+       3  63 %    5 min         43 min          83 %     2 %
+       4  48 %    1 min         25 min          84 %     under 1 %
 
     Assumptions:
       A full battery lasts 8 h (--work), and a full charge takes 90 min (--charge).

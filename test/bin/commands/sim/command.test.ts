@@ -24,7 +24,10 @@ describe('a run', () => {
     const { code, stdout, stderr } = await sim('--seed', '7', '--for', '2m', '--speed', '600');
     expect([code, stderr]).toEqual([0, '']);
     // The figures follow the protocol, and the CPU time follows the machine.
-    const layout = stdout.replace(/\b[0-9a-f]{16}\b/, 'HASH').replaceAll(/ *\b\d[\d,.]*\b/g, ' N');
+    const layout = stdout
+      .replace(/\b[0-9a-f]{16}\b/, 'HASH')
+      .replaceAll(/\b\d[\d.]* (ms|s)\b/g, '0 s')
+      .replaceAll(/ *\b\d[\d,.]*\b/g, ' N');
     expect(layout).toMatchInlineSnapshot(`
       "dockings N
       charges completed N
@@ -32,9 +35,7 @@ describe('a run', () => {
       empty batteries N
       time at work N %
 
-       N run of 2m: all guarantees held
-       N admissions ( N frames each), N frames received, N s of CPU time
-      trace hash HASH
+       N run of N min: all guarantees held
 
       robot  longest wait  lowest battery  at work
       r1 N s N % N %
@@ -44,6 +45,9 @@ describe('a run', () => {
       r5 N s N % N %
       pad utilization: p1 N %
       the robots ran at N times real speed; multiply the waiting times by N for real robots
+
+      radio: N turns granted (about N frames each), N frames received
+      simulator: N s of CPU time, trace hash HASH
       "
     `);
     const figures = stdout.split('\n', 4).map((line) => Number(/\d+$/.exec(line)?.[0]));
@@ -154,7 +158,7 @@ describe('a violated guarantee', () => {
     const { code, stdout } = await broken('--seeds', '4..6', '--mix', 'large', ...STORM);
     expect(code).toBe(6);
     const output =
-      /^seed (\d+): S2 at (\S+): .*\n {2}.*\n {2}\w+: roost (.*?)(?: \(commit .*\))?$/m.exec(
+      /^seed (\d+): S2 at ([^:]+): .*\n {2}.*\n {2}\w+: roost (.*?)(?: \(commit .*\))?$/m.exec(
         stdout,
       );
     const [, seed, when, command] = output!;
@@ -164,9 +168,15 @@ describe('a violated guarantee', () => {
     expect(again.code).toBe(6);
     expect(again.stdout).toContain(`seed ${seed}: S2 at ${when}: `);
     const verdict = again.stdout.split('\n').filter((line) => /^(1 run|seed \d)/.test(line));
-    expect(verdict.join('\n').replaceAll(/\b\d[\d.]*/g, 'N')).toMatchInlineSnapshot(`
-      "seed N: S2 at Ns: a safety guarantee was violated
-      N run of Ns: N failed (N safety violation)"
+    expect(
+      verdict
+        .join('\n')
+        .replaceAll(/;.*/g, '')
+        .replaceAll(' ms', ' s')
+        .replaceAll(/\b\d[\d.]*/g, 'N'),
+    ).toMatchInlineSnapshot(`
+      "seed N: S2 at N s: a safety guarantee was violated
+      N run of N s: N failed (N safety violation)"
     `);
     // It is the code that was at fault.
     expect((await sim(...args)).code).toBe(0);

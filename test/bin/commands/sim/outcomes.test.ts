@@ -53,7 +53,7 @@ describe('the text', () => {
         "empty batteries           0",
         "time at work         77.5 %",
         "",
-        "1 run of 1m: all guarantees held",
+        "1 run of 1 min: all guarantees held",
       ]
     `);
   });
@@ -61,16 +61,26 @@ describe('the text', () => {
   test.each([
     [{ chargesCompleted: 0 }],
     [{ ranEmpty: 1 }],
+    [{ sentToOccupiedPad: 1 }],
     [{ chargesInterrupted: 10 }],
     [{ chargesCompleted: 0, ranEmpty: 3 }],
   ])('does not call %j a success', (parts) => {
     expect(verdictOf(summaryWith(parts))).toMatchSnapshot();
   });
 
+  test('names approaches to an occupied pad and exceptions in the verdict', () => {
+    const summary = summaryWith({ sentToOccupiedPad: 2044 });
+    const exceptions = { ...summary.exceptions, 'false-place': 2000, 'record-lost': 44 };
+    expect(verdictOf({ ...summary, exceptions })).toBe(
+      '1 run of 1 min: robots were sent to an occupied pad 2,044 times; the guarantees held only with 2,044 exceptions',
+    );
+    expect(verdictOf({ ...summaryWith({}), exceptions })).toContain('2,044 exceptions');
+  });
+
   test('does not let other runs hide one without a charge', () => {
     const both = mergeSummaries(summaryWith({}), summaryWith({ chargesCompleted: 0 }));
     expect(verdictOf(both)).toMatchInlineSnapshot(
-      `"2 runs of 1m on average: no charge was completed in 1 of 2 runs, but no guarantee was violated"`,
+      `"2 runs of 1 min on average: no charge was completed in 1 of 2 runs, but no guarantee was violated"`,
     );
   });
 });
@@ -155,7 +165,7 @@ describe('--merge', () => {
         "no outcomes are available, because these runs are from an older release",
         "time at work         N %",
         "",
-        "N run of Ns: all guarantees held",
+        "N run of N s: all guarantees held",
       ]
     `);
     expect((await json('--merge old.json')).workShare).toBe(first.workShare);

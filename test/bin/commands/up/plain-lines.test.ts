@@ -1,9 +1,14 @@
 /** What `roost up` and `roost demo` print without a terminal. */
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
 import { plainLine, WaitLines } from '../../../../bin/commands/up/plain-lines.ts';
 import type { RobotView } from '../../../../monitor/view/view.ts';
 import { record } from '../../../firmware/telemetry/gateway/reports/stage.ts';
 import { robot, view } from '../../../monitor/top/a-view.ts';
+
+beforeAll(() => {
+  vi.stubEnv('TZ', 'UTC');
+  return () => void vi.unstubAllEnvs();
+});
 
 test('one line for each reason to wait, and none for the countdown or the position', () => {
   const lines = new WaitLines();
@@ -15,11 +20,11 @@ test('one line for each reason to wait, and none for the countdown or the positi
   expect(take({ waiting: { ...starting, position: 1, secondsLeft: 29 } })).toEqual([]);
   const inQueue = take({ waiting: queued });
   expect(inQueue).toMatchInlineSnapshot(`
-  [
-    "12:00:00.0  r1 is waiting for p1 (position 2): in the queue
-  ",
-  ]
-`);
+    [
+      "12:00:00  r1 is waiting for p1 (position 2): in the queue
+    ",
+    ]
+  `);
   expect(take({ waiting: null })).toEqual([]);
   expect(take({ waiting: queued })).toEqual(inQueue);
 });

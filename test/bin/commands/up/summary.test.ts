@@ -4,10 +4,12 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { plainLine } from '../../../../bin/commands/up/plain-lines.ts';
 import { endWith } from '../../../../bin/commands/up/run-swarm.ts';
 import { record } from '../../../firmware/telemetry/gateway/reports/stage.ts';
+import { unreadableNumbers } from '../../../support/unreadable.ts';
 
-test('an admission is printed with its time and robot', () => {
-  expect(plainLine(record('enter', { pad: 'p1' }), undefined)).toMatchInlineSnapshot(`
-    "00:00:01.0  r3 is cleared to charge
+test('an admission is printed with its local time and robot', () => {
+  const t = new Date(2026, 2, 4, 8, 30, 1).getTime();
+  expect(plainLine({ ...record('enter', { pad: 'p1' }), t }, undefined)).toMatchInlineSnapshot(`
+    "08:30:01  r3 is cleared to charge
     "
   `);
 });
@@ -25,16 +27,17 @@ test.each([
   // Called through a wider type, because `endWith` returns here.
   const end: (...args: Parameters<typeof endWith>) => void = endWith;
   end({
-    seconds: 60,
+    seconds: 4321.9,
     entries: 3,
     entriesByRobot: { r1: 1, r2: 2 },
     waitP50Ms: 2000,
-    waitMaxMs: 9000,
+    waitMaxMs: 597_550,
     overlaps,
     leaders: 1,
     tokens: 1,
     restarts: {},
   });
   expect(exit).toHaveBeenCalledWith(code);
+  expect(unreadableNumbers(String(write.mock.calls[0]![0]))).toEqual([]);
   expect(write.mock.calls[0]![0]).toMatchSnapshot();
 });

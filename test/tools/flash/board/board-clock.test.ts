@@ -45,7 +45,7 @@ async function advance(behindS: number, given: Record<string, string> = {}) {
 test("a clock that is months behind gets this machine's time", async () => {
   const startS = Math.floor(Date.now() / 1000);
   const { set, ...output } = await advance(90 * DAY_S);
-  expect(output).toEqual({ logs: ["advanced the board's clock by 90 days"], warnings: [] });
+  expect(output).toEqual({ logs: ["advanced the board's clock by 90 d"], warnings: [] });
   expect(Number(set.slice(1))).toBeGreaterThanOrEqual(startS);
   expect(Number(set.slice(1))).toBeLessThanOrEqual(Math.ceil(Date.now() / 1000));
 });
