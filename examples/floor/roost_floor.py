@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import itertools
 import json
 import os
 import socket
@@ -31,8 +32,12 @@ def sense() -> Readings:
 
 def _ask(request: dict[str, object]) -> Any:
     with _lock:
-        _socket.sendall(json.dumps(request).encode() + b"\n")
+        number = next(_numbers)
+        _socket.sendall(json.dumps({**request, "id": number}).encode() + b"\n")
         reply = json.loads(_replies.readline())
+        # Roost interrupts a call that takes too long, whose reply then arrives late.
+        while reply.pop("id", number) != number:
+            reply = json.loads(_replies.readline())
     if "error" in reply:
         raise ValueError(reply["error"])
     return reply
@@ -40,6 +45,7 @@ def _ask(request: dict[str, object]) -> Any:
 
 if "FLOOR_SOCKET" not in os.environ:
     sys.exit('roost_floor needs a floor; run: roost demo --floor --program "python3 FILE"')
+_numbers = itertools.count()
 _lock, _socket = threading.RLock(), socket.socket(socket.AF_UNIX)
 _socket.connect(os.environ["FLOOR_SOCKET"])
 _replies = _socket.makefile("rb")

@@ -9,7 +9,10 @@ import { Judge } from './judge.ts';
 import { Room, type RoomOptions, STEP_MS } from './room.ts';
 import type { Rover } from './rover.ts';
 
-const REQUEST = z.object({ drive: z.tuple([z.number(), z.number()]).optional() });
+const REQUEST = z.object({
+  id: z.number().optional(),
+  drive: z.tuple([z.number(), z.number()]).optional(),
+});
 const BAD_REQUEST = {
   error: 'send {} or {"drive":[SPEED,TURN]}, with finite numbers in m/s and rad/s',
 };
@@ -85,10 +88,10 @@ export class Floor {
 
 export function answer(rover: Rover, line: string): object {
   try {
-    const { drive } = REQUEST.parse(JSON.parse(line));
-    if (!drive) return rover.sense();
+    const { id, drive } = REQUEST.parse(JSON.parse(line));
+    if (!drive) return { id, ...rover.sense() };
     rover.drive(...drive);
-    return {};
+    return { id };
   } catch {
     return BAD_REQUEST;
   }

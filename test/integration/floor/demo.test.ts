@@ -61,6 +61,16 @@ test.each([
   });
 });
 
+test('a reply that an interrupted call has left unread does not answer the next call', async () => {
+  const source = `import roost_floor as base
+from unittest.mock import patch
+with patch.object(base, "_replies", **{"readline.side_effect": InterruptedError}):
+    try: base.drive(0, 0)
+    except InterruptedError: pass
+raise SystemExit(f"ranges={len(base.sense().ranges)}")`;
+  expect((await demo(withProgram(source))).stderr).toContain('ranges=24');
+});
+
 test('a missing Python is named', async () => {
   expect(await demo(['--floor'], { ...process.env, PATH: folder })).toMatchObject({
     code: 4,
