@@ -14,9 +14,20 @@ const COUNTS: Readonly<Record<string, (shift: Shift) => number>> = {
   mishaps: ({ mishaps }) => mishaps.length,
   'contacts in lanes': ({ contacts }) => contacts.inLanes,
   'other contacts': ({ contacts }) => contacts.elsewhere + contacts.withWalls,
-  failures: ({ failures }) => failures.length,
+  'robots sent to an occupied lane': failuresWith('sent-onto-robot'),
+  'docks blocked without an alarm': failuresWith('blocked-without-alarm'),
+  'empty batteries': failuresWith('battery-empty'),
+  'stuck robots freed as part of a mishap': ({ mishaps }) =>
+    mishaps.filter((kind) => kind === 'stuck').length,
+  // An empty robot must be carried to a charger, and a shift that does not end parked needs help too.
+  'other times that a person was needed': (shift) =>
+    shift.visits.length + failuresWith('battery-empty')(shift) + Number(!shift.isParked),
   'shifts that ended parked': ({ isParked }) => Number(isParked),
 };
+
+function failuresWith(wanted: Shift['failures'][number]['code']): (shift: Shift) => number {
+  return ({ failures }) => failures.filter(({ code }) => code === wanted).length;
+}
 
 async function shift(options: FloorOptions, kinds?: string[]): Promise<Shift> {
   const plan = { seed: options.seed, charges: CHARGES, ...(kinds && { kinds }) };

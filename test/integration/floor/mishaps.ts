@@ -3,6 +3,7 @@
 import { DOCK, type Point, ROBOT_RADIUS, ROOM } from '../../../sim/floor/layout.ts';
 import type { Rover } from '../../../sim/floor/rover.ts';
 import { RandomStream } from '../../../sim/world/random-stream.ts';
+import { commandsIn } from '../../../src/protocol/fix.ts';
 import type { FloorSwarm } from './swarm.ts';
 
 type Mishap = (swarm: FloorSwarm, random: RandomStream) => Promise<void>;
@@ -81,30 +82,70 @@ interface Shift {
   readonly kinds?: readonly string[];
 }
 
-/** An operator keeps sending robots to charge, so that the docks are contested. */
+/** How long the swarm gets to recover from a mishap without help. */
+const PATIENCE_SECONDS = 180;
+const MAX_VISITS = 3;
+const REMEDIES = ['charge', 'release', 'resume'];
+
+/** Sends each robot to charge early, so that the docks are contested. Returns a function that stops it. */
+function contestDocks({ rovers, floor, order }: FloorSwarm): () => void {
+  // A second command would end the pause after a failed turn, which is help from a person.
+  const sent = new Set<string>();
+  const timer = setInterval(() => {
+    for (const { id, pack } of rovers) {
+      if (pack.percent >= 80) sent.delete(id);
+      else if (!sent.has(id)) {
+        if (!floor.intentions.wants.has(id)) order(id, 'charge');
+        sent.add(id);
+      }
+    }
+  }, 1000);
+  return () => clearInterval(timer);
+}
+
+/**
+ * Waits for two more charges, and until no alarm names a member. If that takes too long, a person
+ * comes and sends the commands that the alarms advise. Each visit lists the codes of those alarms.
+ */
+export async function recover(
+  { floor, view, watch, order }: FloorSwarm,
+  seconds = PATIENCE_SECONDS,
+): Promise<{ visits: string[][]; hasRecovered: boolean }> {
+  const goal = floor.judge.summary.charges + 2;
+  const isNormal = () => floor.judge.summary.charges >= goal && floor.intentions.alarmed.size === 0;
+  const visits: string[][] = [];
+  while (!(await watch(seconds, isNormal))) {
+    if (visits.length === MAX_VISITS) return { visits, hasRecovered: false };
+    const { alarms } = view();
+    visits.push(alarms.map(({ code }) => code));
+    for (const { command, member, moved } of alarms.flatMap(({ fix }) => commandsIn(fix)))
+      if (member && !moved && REMEDIES.includes(command)) order(member, command);
+  }
+  return { visits, hasRecovered: true };
+}
+
 export async function runShift(
   swarm: FloorSwarm,
   { seed, charges, kinds = Object.keys(MISHAPS) }: Shift,
 ) {
-  const { floor, rovers, watch, order } = swarm;
+  const { judge } = swarm.floor;
   const random = new RandomStream(seed, 'mishaps');
-  const operator = setInterval(() => {
-    for (const { id, pack } of rovers)
-      if (pack.percent < 80 && !floor.intentions.wants.has(id)) order(id, 'charge');
-  }, 5000);
-  const done = () => floor.judge.summary.charges;
+  const stopContest = contestDocks(swarm);
   const mishaps: string[] = [];
-  while (done() < charges || mishaps.length < kinds.length) {
-    const before = done();
-    if (!(await watch(300, () => done() > before + 1))) break;
+  const visits: string[][] = [];
+  for (;;) {
+    const recovery = await recover(swarm);
+    visits.push(...recovery.visits);
+    const isComplete = judge.summary.charges >= charges && mishaps.length >= kinds.length;
+    if (isComplete || !recovery.hasRecovered) break;
     const kind = kinds[(seed + mishaps.length) % kinds.length];
     if (kind === undefined) continue;
     mishaps.push(kind);
     await MISHAPS[kind]!(swarm, random);
   }
-  clearInterval(operator);
+  stopContest();
   const isParked = await parkAll(swarm);
-  return { ...floor.judge.summary, mishaps, isParked };
+  return { ...judge.summary, mishaps, visits, isParked };
 }
 
 /** Returns whether every robot ends charged and at rest, on a dock or outside the lanes, without an alarm. */

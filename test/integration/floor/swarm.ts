@@ -3,7 +3,6 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { connectAsync } from 'mqtt';
 import { parse, stringify } from 'yaml';
 import { floorSwarmFile, intentionsOf } from '../../../bin/commands/demo/floor-swarm.ts';
@@ -20,6 +19,7 @@ import type { MemberProcess } from '../../../tools/up/supervisor.ts';
 import { installMember } from '../../released/install-member.ts';
 import { RELEASES } from '../../released/releases.ts';
 import { startTcpProxy, type TcpProxy } from '../../support/tcp-proxy.ts';
+import { watcherOf } from './watch.ts';
 
 /** Changes to the example's source. */
 const ROVERS = {
@@ -115,19 +115,11 @@ async function startSwarm(options: FloorOptions, folder: string) {
       await running.get(id)!.gone;
     },
     order: (id: string, verb: string) =>
-      operator.publish(`roost/demo/robots/${id}/cmd/${verb}`, '{}'),
-    /** Waits for at most this time on the floor, and returns what it has found. */
-    async watch<Found>(seconds: number, find?: () => Found): Promise<Found | undefined> {
-      for (
-        const endMs = floor.room.nowMs + 1000 * seconds;
-        floor.room.nowMs < endMs;
-        await sleep(50)
-      ) {
-        const found = find?.();
-        if (found) return found;
-      }
-      return undefined;
-    },
+      operator.publish(
+        `roost/demo/${layout.homes.has(id) ? 'robots' : 'pads'}/${id}/cmd/${verb}`,
+        '{}',
+      ),
+    watch: watcherOf(floor),
     async close() {
       clearInterval(watching);
       await Promise.all([...ids.map(swarm.switchOff), link.close(), operator.endAsync()]);
