@@ -11,6 +11,8 @@ export interface RoomOptions {
   readonly seed: number;
   /** How much faster than real time the batteries drain and charge. */
   readonly speed: number;
+  /** The range of the battery levels at the start. */
+  readonly firstPercent?: readonly [min: number, max: number];
 }
 
 /** A rover has touched another, or with null a wall. */
@@ -26,15 +28,16 @@ export class Room {
   readonly layout: Layout;
   readonly rovers = new Map<string, Rover>();
   nowMs = 0;
+  areDocksPowered = true;
   private readonly world = new World({ allowSleep: false });
   private readonly collisions: Collision[] = [];
 
-  constructor({ layout, seed, speed }: RoomOptions) {
+  constructor({ layout, seed, speed, firstPercent = FIRST_PERCENT }: RoomOptions) {
     this.layout = layout;
     this.build();
     for (const [id, home] of layout.homes) {
       const random = new RandomStream(seed, `rover ${id}`);
-      const pack = new Pack(random.between(...FIRST_PERCENT), speed, random);
+      const pack = new Pack(random.between(...firstPercent), speed, random);
       this.rovers.set(id, new Rover(this.world, id, home, pack, random));
     }
     this.world.on('begin-contact', (contact) => {
@@ -50,7 +53,8 @@ export class Room {
   /** Advances by `STEP_MS`, and returns the collisions that have begun. */
   step(): Collision[] {
     this.nowMs += STEP_MS;
-    for (const rover of this.rovers.values()) rover.step(STEP_MS / 1000, this.nowMs);
+    for (const rover of this.rovers.values())
+      rover.step(STEP_MS / 1000, this.nowMs, this.areDocksPowered);
     this.world.step(STEP_MS / 1000);
     return this.collisions.splice(0);
   }

@@ -119,10 +119,10 @@ export class Rover {
   }
 
   /** Applies the wheels' traction for the next step of the engine. */
-  step(seconds: number, nowMs: number): void {
+  step(seconds: number, nowMs: number, areDocksPowered: boolean): void {
     const { body, wheels, pack, random } = this;
     pack.update(
-      this.pad !== null,
+      areDocksPowered && this.pad !== null,
       wheels.some(({ speed }) => speed !== 0),
       nowMs,
     );
