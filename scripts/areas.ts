@@ -30,7 +30,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
       'scripts/promised',
     ],
   },
-  seeds: { campaigns: ['sim/campaign/campaign'] },
+  seeds: { campaigns: ['sim/seeds/*'] },
   faults: { campaigns: ['sim/campaign/*', 'sim/bodies.campaign'] },
   mutants: { campaigns: ['{mutants,sim/explore}/*'], system: ['sim/explore/*'] },
   monitor: {
@@ -73,6 +73,15 @@ export const AREAS: Readonly<Record<string, Area>> = {
 
 /** `.ci/run` runs the first two areas. */
 export const FULL_AREAS: readonly string[] = Object.keys(AREAS).slice(2);
+
+/** The name `full` stands for all areas of `.ci/full`. */
+export function areasNamed(names: readonly string[]): string[] {
+  const areas = names.flatMap((name) => (name === 'full' ? FULL_AREAS : name));
+  const unknown = areas.find((name) => !Object.hasOwn(AREAS, name));
+  if (unknown !== undefined)
+    throw new Error(`unknown area '${unknown}'; use any of: ${FULL_AREAS.join(', ')}`);
+  return [...new Set(areas)];
+}
 
 /** `file` is relative to the checkout. */
 export function matchesPattern(file: string, tier: Tier, pattern: string): boolean {

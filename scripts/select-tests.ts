@@ -3,7 +3,7 @@
 import { relative } from 'node:path';
 import { createVitest, parseCLI } from 'vitest/node';
 import { affectedTests, changedFiles } from './affected.ts';
-import { AREAS, areaOf, FULL_AREAS } from './areas.ts';
+import { areaOf, areasNamed } from './areas.ts';
 import { GROUPS, ROOT, readSource, TIERS, type Tier } from './tiers.ts';
 
 interface TestFile {
@@ -15,6 +15,7 @@ interface TestFile {
 
 interface Selection {
   readonly tests: readonly TestFile[];
+  readonly areas: readonly string[];
   /** File names or `--changed` narrow the selection to less than whole tiers or areas. */
   readonly isFiltered: boolean;
   readonly isWholeTiers: boolean;
@@ -35,7 +36,7 @@ export async function selectTests(
 ): Promise<Selection> {
   const otherArgs = args.filter((arg) => !OWN_OPTION.test(arg));
   const { filter } = parseCLI(['vitest', 'run', ...otherArgs]);
-  const areas = areasIn(args);
+  const areas = areasNamed(args.flatMap((arg) => /^--area=(.*)/.exec(arg)?.[1] ?? []));
   const isNarrowed = filter.length > 0 || areas.length > 0;
   const named = TIERS.filter(
     (tier) => args.includes(`--${tier}`) || (args.includes('--all') && tier !== 'nightly'),
@@ -49,20 +50,12 @@ export async function selectTests(
   const tests = changed ? affectedSince(changed.split('=')[1] || 'HEAD', found) : found;
   return {
     tests,
+    areas,
     isFiltered: filter.length > 0 || changed !== undefined,
     isWholeTiers: !isNarrowed && changed === undefined,
     vitestArgs: otherArgs.filter((arg) => !filter.includes(arg)),
     ...(changed && { affected: { selected: tests.length, of: found.length } }),
   };
-}
-
-function areasIn(args: readonly string[]): string[] {
-  const names = args.flatMap((arg) => /^--area=(.*)/.exec(arg)?.[1] ?? []);
-  const areas = names.flatMap((name) => (name === 'full' ? FULL_AREAS : name));
-  const unknown = areas.find((name) => !Object.hasOwn(AREAS, name));
-  if (unknown !== undefined)
-    throw new Error(`unknown area '${unknown}'; use any of: ${FULL_AREAS.join(', ')}`);
-  return areas;
 }
 
 function affectedSince(commit: string, tests: readonly TestFile[]): TestFile[] {

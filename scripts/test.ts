@@ -93,7 +93,7 @@ async function vitest(tier: Tier): Promise<TestCount> {
 
 async function runTier(tier: Tier): Promise<TestCount[]> {
   const start = { startMs: Date.now(), cpuSeconds: cpuSeconds() };
-  env.TEST_TIMES = join(timesFolder, `${tier}.ndjson`);
+  env.TEST_TIMES = join(timesFolder, `${[...selection.areas, tier].join('-')}.ndjson`);
   rmSync(env.TEST_TIMES, { force: true });
   if (tier !== 'unit' && !selection.isFiltered) env.ROOST_LAID ??= await layRoost();
   const count = await vitest(tier);

@@ -8,7 +8,7 @@ import { V8_FLAGS } from './v8-flags.ts';
 
 export const ROOT: string = join(import.meta.dirname, '..');
 
-/** Tiers run one after another, so a campaign never takes processor time from real processes. */
+/** `npm test` runs tiers one after another, so a campaign never slows real processes. */
 export const TIERS = ['unit', 'campaigns', 'integration', 'system', 'nightly'] as const;
 export type Tier = (typeof TIERS)[number];
 
@@ -30,21 +30,27 @@ const FROM_SOURCES = { ROOST_LAID: '' };
 const CAMPAIGNS = [
   'test/**/*.campaign.test.ts',
   'test/{mutants,yard,sim/explore}/**/*.test.ts',
-  'test/sim/{campaign/campaign,imperfect-robots,replay/replay}.test.ts',
+  'test/sim/{imperfect-robots,replay/replay}.test.ts',
 ];
 const NOT_UNIT = [...PROVISIONED_TIERS.map((tier) => `test/${tier}/**`), ...CAMPAIGNS];
-/** Unit test files that run a sample of their cases. The campaigns run all cases. */
+/** Unit test files that leave some of their tests to the campaigns tier. */
 const SAMPLED = testsUsing(
   ['test/support/campaign.ts'],
-  globSync('test/**/*.test.ts', { cwd: ROOT }).filter(
-    (path) => !PROVISIONED_TIERS.some((tier) => path.startsWith(`test/${tier}/`)),
-  ),
+  globSync('test/**/*.test.ts', { cwd: ROOT, exclude: NOT_UNIT }),
   (path) => (path.startsWith('test/') ? readSource(path) : ''),
 );
 const PROCESSES = ['test/integration/{processes,peers,hardware/program}/**/*.test.ts'];
 /** Emulated boards that must keep up with real time. */
 const BOARDS = ['test/system/boards/**/*.test.ts', 'test/system/bin/bench.test.ts'];
 const MACHINES = ['test/system/machines/**/*.test.ts'];
+
+/** Campaigns run at a low priority in `.ci/full`, and exhaustively in `scripts/nightly`. */
+const CAMPAIGN_OPTIONS = {
+  testTimeout: 5_400_000,
+  hookTimeout: 5_400_000,
+  isolate: false,
+  maxWorkers: 2,
+};
 
 export const GROUPS: readonly Group[] = [
   {
@@ -54,7 +60,7 @@ export const GROUPS: readonly Group[] = [
     options: {
       include: ['test/**/*.test.ts'],
       exclude: NOT_UNIT,
-      env: FROM_SOURCES,
+      env: { ...FROM_SOURCES, ROOST_PART: 'unit' },
       // No unit test runs long enough for TurboFan, or has enough garbage for several threads.
       execArgv: [...V8_FLAGS, '--max-opt=2', '--no-parallel-scavenge'],
       testTimeout: 60_000,
@@ -109,14 +115,13 @@ export const GROUPS: readonly Group[] = [
     name: 'campaigns',
     tier: 'campaigns',
     order: 5,
-    options: {
-      include: [...CAMPAIGNS, ...SAMPLED],
-      env: { ROOST_CAMPAIGN: '1' },
-      // The exhaustive versions of some tests (scripts/nightly) run far longer than an area.
-      testTimeout: 5_400_000,
-      isolate: false,
-      maxWorkers: 2,
-    },
+    options: { ...CAMPAIGN_OPTIONS, include: CAMPAIGNS },
+  },
+  {
+    name: 'sampled',
+    tier: 'campaigns',
+    order: 5,
+    options: { ...CAMPAIGN_OPTIONS, include: SAMPLED, env: { ROOST_PART: 'campaign' } },
   },
   {
     name: 'nightly',

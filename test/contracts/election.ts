@@ -8,7 +8,7 @@ import type { Candidate } from '../../tour/baselines/election/candidates.ts';
 import { type ElectionRun, startElectionRun } from '../../tour/election/election-run.ts';
 import { PROFILES } from '../../tour/profiles.ts';
 import type { RunSetup } from '../../tour/world.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 
 const SIZES = [3, 4, 5, 9, 16, 33, 64];
 
@@ -27,7 +27,7 @@ function replaceLeader({ reign, schedule, timing }: ElectionRun): number | null 
 
 export function electionContract(candidate: Candidate): void {
   describe(`${candidate.name} elects one leader`, () => {
-    test.each(sample(SIZES))(
+    sampled(test).each(SIZES)(
       '%i robots agree on one of them, and on another when it crashes',
       (robots) => {
         const electorate = startElectionRun(candidate, setupWith({ robots }));

@@ -4,7 +4,7 @@ import type { Contender } from '../../tour/baselines/exclusion/contenders.ts';
 import { MEDIA } from '../../tour/baselines/medium.ts';
 import { PROFILES } from '../../tour/profiles.ts';
 import { frameMsAt, type RunSetup, stageOf } from '../../tour/world.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 
 const [LAN] = PROFILES.lan;
 const [LORA] = PROFILES['lora-sf7'];
@@ -17,20 +17,22 @@ export function exclusionContract(contender: Contender): void {
   };
 
   describe(`${contender.name} provides mutual exclusion`, () => {
-    test.each([
-      ...MEDIA.flatMap((medium) =>
-        sample([2, 7, 3, 16, 40], 2).map((robots) => ({ medium, robots })),
-      ),
-    ])('$robots robots, $medium: all robots enter repeatedly, one at a time', (setup) => {
-      const { contest, until } = stage(setup, 'all');
-      until(6 * setup.robots, HOUR_MS);
-      expect(contest.overlapMs).toBeNull();
-      const times = Array.from(
-        { length: setup.robots },
-        (_, robot) => contest.entries.filter((entry) => entry.robot === robot).length,
-      );
-      expect(Math.min(...times)).toBeGreaterThanOrEqual(2);
-    });
+    const setups = [2, 7, 3, 16, 40].flatMap((robots) =>
+      MEDIA.map((medium) => ({ medium, robots })),
+    );
+    sampled(test, 2 * MEDIA.length).each(setups)(
+      '$robots robots, $medium: all robots enter repeatedly, one at a time',
+      (setup) => {
+        const { contest, until } = stage(setup, 'all');
+        until(6 * setup.robots, HOUR_MS);
+        expect(contest.overlapMs).toBeNull();
+        const times = Array.from(
+          { length: setup.robots },
+          (_, robot) => contest.entries.filter((entry) => entry.robot === robot).length,
+        );
+        expect(Math.min(...times)).toBeGreaterThanOrEqual(2);
+      },
+    );
 
     test('a single requester enters repeatedly', () => {
       const { contest, until } = stage({}, 'one');
@@ -48,7 +50,7 @@ export function exclusionContract(contender: Contender): void {
       expect(Math.min(...gaps)).toBeGreaterThanOrEqual(500);
     });
 
-    test.each(sample([1, 2, 3]))(
+    sampled(test).each([1, 2, 3])(
       'all robots enter although 30 percent of frames are lost, seed %i',
       (seed) => {
         const setup = { seed, mayLose: true, impairments: { loss: 0.3 } };

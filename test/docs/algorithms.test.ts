@@ -9,7 +9,7 @@ import { expect, test } from 'vitest';
 import { excerpt, shownCommands } from '../../scripts/shown-commands.ts';
 import { EXPERIMENTS } from '../../tour/experiments/experiments.ts';
 import { roostHere } from '../bin/roost-here.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { WHOLE } from '../support/whole.ts';
 
 const page = readFileSync(join(import.meta.dirname, '../../docs/algorithms/tour.md'), 'utf8');
@@ -28,7 +28,7 @@ test('an excerpt omits only the marked paragraphs', () => {
 
 const experiments = EXPERIMENTS.map(({ name }) => `compare ${name}`);
 
-test.each(WHOLE ? shown : sample(shown.filter(({ line }) => experiments.includes(line))))(
+sampled(test).each(WHOLE ? shown : shown.filter(({ line }) => experiments.includes(line)))(
   'roost $line',
   async ({ line, output }) => {
     const { code, stdout, stderr } = await roostHere(line.split(' '));

@@ -62,9 +62,10 @@ test('a mutant that changes nothing is reported as not caught', async () => {
 describe('the simulator', () => {
   beforeAll(begin);
 
-  test.each(hunted)('catches $name', async ({ name, hunt }) => {
+  test.each(hunted)('catches $name', async ({ name, hunt, knownSeed = 1 }) => {
     const found = await caught.get(name)!;
     expect(found.seed, found.what).not.toBeNull();
+    if (found.seed !== knownSeed) console.log(`to shorten this hunt, set knownSeed: ${found.seed}`);
     // A mutant whose own code is out of date crashes, which shows nothing about the checks.
     expect(found.what).not.toMatch(/^(Reference|Syntax|Type)Error/);
     expect(found.seed).toBeLessThanOrEqual(hunt!.withinSeeds);

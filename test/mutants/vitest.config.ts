@@ -9,7 +9,6 @@ export default defineConfig({
     // Node loads the sources itself, which spares each mutant from transforming them all again.
     experimental: { viteModuleRunner: false, nodeLoader: false },
     execArgv: [...V8_FLAGS, '--import', join(import.meta.dirname, 'from-environment.ts')],
-    env: { ROOST_CAMPAIGN: '1' },
     testTimeout: 600_000,
     maxWorkers: 1,
   },

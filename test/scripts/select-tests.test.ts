@@ -39,16 +39,16 @@ test('the scheduled workflow and CONTRIBUTING.md list every area', () => {
   expect(rows.map(([, area]) => area)).toEqual(FULL_AREAS);
 });
 
-test('a unit test that samples its cases, also through a contract, runs again as a campaign', () => {
+test('a file that leaves tests to the campaigns, also through a contract, runs in both tiers', () => {
   const samples = /support\/campaign\.ts'|\b(supervision|election|exclusion)Contract\(/;
   const sampling = unitFiles.filter((file) => samples.test(readSource(file)));
   expect(sampling).toContain('test/sim/regressions.test.ts');
-  for (const file of sampling) expect(groupsOf(file), file).toEqual(['campaigns', 'unit']);
+  for (const file of sampling) expect(groupsOf(file), file).toEqual(['sampled', 'unit']);
 });
 
 test('no other groups share a file', () => {
   const shared = found.map(({ file }) => groupsOf(file)).filter(({ length }) => length > 1);
-  expect(new Set(shared.map(String))).toEqual(new Set(['campaigns,unit']));
+  expect(new Set(shared.map(String))).toEqual(new Set(['sampled,unit']));
 });
 
 // These find their programs without the PATH, so the unit tier's short PATH does not stop them.

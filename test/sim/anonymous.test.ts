@@ -6,7 +6,7 @@ import { ALL_FAULTS } from '../../sim/faults/faults.ts';
 import { run } from '../../sim/run/run.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
 import type { Swarm } from '../../sim/world/swarm.ts';
-import { isCampaign, sample } from '../support/campaign.ts';
+import { inCampaign, sampled } from '../support/campaign.ts';
 
 const anonymous = scenarioWith({ anonymous: true, robots: 7, forMs: 120_000, speed: 600 });
 
@@ -29,12 +29,12 @@ test('without faults, each robot gets a slot and charges', () => {
 });
 
 describe('with all faults', () => {
-  test.each(sample([1, 2, 3, 4, 5, 6]))('seed %i violates no guarantee', (seed) => {
+  sampled(test).each([1, 2, 3, 4, 5, 6])('seed %i violates no guarantee', (seed) => {
     const storm = mixScenario({ ...anonymous, faults: ALL_FAULTS }, seed, new Set());
     expect(run(storm, { crypto: nodeCrypto }).failure).toBeNull();
   });
 
-  test.each(sample([3100, 3398]))(
+  sampled(test).each([3100, 3398])(
     'replayed frames of an unknown incarnation do not stop the pad: seed %i',
     (seed) => {
       const long = scenarioWith({ anonymous: true, forMs: 30_000, faults: ALL_FAULTS });
@@ -42,9 +42,10 @@ describe('with all faults', () => {
     },
   );
 
-  if (isCampaign())
+  inCampaign(() => {
     test('two robots with new disks join together while only a bare majority is left (seed 2240)', () => {
       const long = scenarioWith({ anonymous: true, forMs: 180_000, faults: ALL_FAULTS });
       expect(run(mixScenario(long, 2240, new Set()), { crypto: nodeCrypto }).failure).toBeNull();
     });
+  });
 });

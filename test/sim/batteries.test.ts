@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { BATTERY_PRESETS, type Battery, GAUGES } from '../../sim/world/battery-kinds.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Swarm } from '../../sim/world/swarm.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { batteryDay, HOUR_MS, LEVELS, MINUTE_MS, PACK } from './battery-day.ts';
 
 const JOBS = { jobMs: 20 * MINUTE_MS, idleMs: 10 * MINUTE_MS, reports: true, needPercent: 85 };
@@ -11,7 +11,7 @@ const IDLE = { jobMs: 0, idleMs: MINUTE_MS, reports: true };
 const KINDS = GAUGES.flatMap((gauge) => [true, false].map((sensor) => ({ gauge, sensor })));
 const bodyOf = (swarm: Swarm) => robotBodyOf(swarm.robots[0]!)!;
 
-describe.each(sample(KINDS))('a $gauge gauge (current sensor: $sensor)', (kind) => {
+sampled(describe).each(KINDS)('a $gauge gauge (current sensor: $sensor)', (kind) => {
   test('needs one docking per charge after the first, and raises no alarm', () => {
     const { all, alarms } = batteryDay({ battery: { ...PACK, ...kind }, forMs: 16 * HOUR_MS });
     const levels = all('leave').map(({ percent }) => percent);

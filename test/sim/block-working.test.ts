@@ -4,7 +4,7 @@ import { LinkCuts } from '../../sim/faults/cuts.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
 import { WIFI_TIMING } from '../../src/radio/timing.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { DRIVE_MS, EXPIRY_MS, makeLab, phaseOf } from './lab.ts';
 
 /** The ordinary lease, and some time to act on its end. */
@@ -74,9 +74,9 @@ const MISHAPS: Record<string, (floor: Floor) => void> = {
   },
 };
 
-describe.each(sample(PADS, 2))('on a pad with %s,', (_, options) => {
-  describe.each(sample(Object.entries(STOPS)))('a robot that is stuck %s', (_, stop) => {
-    test.each(sample(Object.entries(MISHAPS)))(
+sampled(describe, 2).each(PADS)('on a pad with %s,', (_, options) => {
+  sampled(describe).each(Object.entries(STOPS))('a robot that is stuck %s', (_, stop) => {
+    sampled(test).each(Object.entries(MISHAPS))(
       'keeps the others away through %s, and frees the pad once it can move',
       (_, mishap) => {
         const floor = makeFloor(options);
@@ -106,7 +106,7 @@ describe.each(sample(PADS, 2))('on a pad with %s,', (_, options) => {
     expect([floor.isNextSent(3000), floor.alarms()]).toEqual([true, []]);
   });
 
-  test.each(sample([30_000, 100_000, EXPIRY_MS]))(
+  sampled(test).each([30_000, 100_000, EXPIRY_MS])(
     'a release %i ms after a docked robot has died sends the next within 3 s',
     (afterMs) => {
       const floor = makeFloor(options);
@@ -261,7 +261,7 @@ test.each([60_000, EXPIRY_MS])(
   },
 );
 
-describe.each(sample(PADS, 2))('after a restart of the guard of a pad with %s,', (_, options) => {
+sampled(describe, 2).each(PADS)('after a restart of the guard of a pad with %s,', (_, options) => {
   test.each([12_000, EXPIRY_MS])(
     'a parked robot that was off for %i ms leaves without an alarm',
     (offMs) => {

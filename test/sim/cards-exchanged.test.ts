@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Host } from '../../sim/world/host.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { makeStage, type Stage } from './stage.ts';
 
 /** All are asked; the one that leads does it. */
@@ -11,14 +11,12 @@ function order({ swarm, run }: Stage, member: MemberOrder): void {
   run(20_000);
 }
 
-describe.each(
-  sample([
-    ['robots', 3],
-    ['robots', 5],
-    ['controller', 3],
-  ]),
-)('guarded by %s, %i robots', (guard, robots) => {
-  test.each(sample([1, 2, 3]))(
+sampled(describe).each([
+  ['robots', 3],
+  ['robots', 5],
+  ['controller', 3],
+] as const)('guarded by %s, %i robots', (guard, robots) => {
+  sampled(test).each([1, 2, 3])(
     'members with new disks detect that the last robot has lost its disk (seed %i)',
     (seed) => {
       const stage = makeStage({ seed, robots, guard });
@@ -42,12 +40,10 @@ describe.each(
   );
 });
 
-test.each(
-  sample([
-    ['for the first time', 'controller'],
-    ['with a new card', 'robots'],
-  ]),
-)(
+sampled(test).each([
+  ['for the first time', 'controller'],
+  ['with a new card', 'robots'],
+] as const)(
   'a robot finishes joining when it starts %s after most original members are gone',
   (how, guard) => {
     const stage = makeStage({ robots: 5, late: 2, guard });

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { PACKS, type Pack, trialOf } from '../../benchmarks/gauge-rig.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { taperFactor } from '../../sim/world/battery-kinds.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { batteryDay, MINUTE_MS } from './battery-day.ts';
 
 /** `factor` is the stated time relative to the true one, or null without a statement. */
@@ -25,7 +25,7 @@ function run(pack: Pack, factor: number | null, parts: Partial<Scenario> = {}) {
   };
 }
 
-describe.each(sample(Object.entries(PACKS).reverse()))('the %s pack', (_, pack) => {
+sampled(describe).each(Object.entries(PACKS).reverse())('the %s pack', (_, pack) => {
   test('is charged from the first visit on with a stated time', () => {
     const { lowestEnd, longestMs, alarms, outcomes } = run(pack, 1);
     expect(lowestEnd).toBeGreaterThanOrEqual(75);
@@ -60,7 +60,7 @@ test.each([0.45, 3])('a time that is wrong by a factor of %d causes one warning'
   expect(run(pack, factor).alarms).toEqual(['charge-time-wrong']);
 });
 
-test.each(sample([0.35, 0.3, 0.25]))(
+sampled(test).each([0.35, 0.3, 0.25])(
   'a robot keeps getting ready, although a sag of %d V hides its need',
   (sagVolts) => {
     const pack = {
@@ -80,7 +80,7 @@ test.each(sample([0.35, 0.3, 0.25]))(
   },
 );
 
-test.each(sample([0.3, 0.25, 0.35]))(
+sampled(test).each([0.3, 0.25, 0.35])(
   'without a stated time, a battery that sags by %d V stays no longer than 1.5 whole charges',
   (sagVolts) => {
     const pack = {

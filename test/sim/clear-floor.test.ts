@@ -6,7 +6,7 @@ import { LinkCuts } from '../../sim/faults/cuts.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
 import { WIFI_TIMING } from '../../src/radio/timing.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { DRIVE_MS, EXPIRY_MS, GUARDS, makeLab, phaseOf } from './lab.ts';
 
 const MINUTE_MS = 60_000;
@@ -37,7 +37,7 @@ function makeFloor(options: Parameters<typeof makeLab>[0]) {
 
 const levelOf = (robot: Host) => robotBodyOf(robot)!.batteryPercent!;
 
-describe.each(sample(GUARDS))('with the guard %s', (guard) => {
+sampled(describe).each(GUARDS)('with the guard %s', (guard) => {
   test('a robot that is put on the pad and switched off keeps it closed through a power cut', () => {
     const { swarm, r1, run, reboot, sendNext, carryAway, release, alarms } = makeFloor({ guard });
     robotBodyOf(r1)!.setDefects({ driveFault: true });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { UPKEEP_KINDS } from '../../sim/run/tally.ts';
 import { eagerBody } from '../../sim/world/body.ts';
 import { RandomStream } from '../../sim/world/random-stream.ts';
-import { isCampaign, sample } from '../support/campaign.ts';
+import { inCampaign, sampled } from '../support/campaign.ts';
 import { makeStage } from './stage.ts';
 
 const SEED = 3;
@@ -71,22 +71,26 @@ function costOfRest(robots: number): { beats: number; frames: number } {
   return { beats: after.beats - before.beats, frames: after.frames - before.frames };
 }
 
-test('a contended entry costs at most 4.2 frames without loss', () => {
-  const cost = costOfEntries(0, isCampaign() ? 1200 : 120);
-  if (isCampaign()) console.log('frames per contended entry, no loss:', cost.text);
-  expect(cost.entries).toBeGreaterThan(isCampaign() ? 1000 : 100);
-  expect(cost.framesPerEntry).toBeLessThanOrEqual(4.2);
-});
+sampled(test).each([100, 1000])(
+  'a contended entry costs at most 4.2 frames without loss (%i entries)',
+  (entries) => {
+    const cost = costOfEntries(0, 1.2 * entries);
+    if (entries === 1000) console.log('frames per contended entry, no loss:', cost.text);
+    expect(cost.entries).toBeGreaterThan(entries);
+    expect(cost.framesPerEntry).toBeLessThanOrEqual(4.2);
+  },
+);
 
-if (isCampaign())
+inCampaign(() => {
   test('a contended entry costs at most 6.5 frames at 10 % loss', () => {
     const cost = costOfEntries(0.1, 60_000);
     console.log('frames per contended entry, 10 % loss:', cost.text);
     expect(cost.entries).toBeGreaterThan(1000);
     expect(cost.framesPerEntry).toBeLessThanOrEqual(6.5);
   });
+});
 
-test.each(sample([3, 9, 32]))('an idle swarm of %i robots costs two frames a beat', (robots) => {
+sampled(test).each([3, 9, 32])('an idle swarm of %i robots costs two frames a beat', (robots) => {
   const { beats, frames } = costOfRest(robots);
   expect(frames / beats).toBeLessThanOrEqual(2.01);
   // A minute of slow beats.

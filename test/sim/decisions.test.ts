@@ -6,15 +6,14 @@ import { faultsOf } from '../../sim/faults/faults.ts';
 import { run } from '../../sim/run/run.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
 import { Member } from '../../src/protocol/index.ts';
-import { isCampaign, sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 
 const base = scenarioWith({
   faults: faultsOf(['all', 'upkeep']),
   pads: 2,
-  forMs: isCampaign() ? 60_000 : 20_000,
 });
-const hashOf = (seed: number): string =>
-  run(mixScenario(base, seed, new Set()), { crypto: nodeCrypto }).traceHash;
+const hashOf = (seed: number, forMs: number): string =>
+  run(mixScenario({ ...base, forMs }, seed, new Set()), { crypto: nodeCrypto }).traceHash;
 
 /** Wraps each step of every member. A spy would be slow, because it records every call. */
 function around(look: (member: Member, step: () => void) => void): void {
@@ -40,7 +39,11 @@ const knownBy = ({ pads }: Member): string =>
     }),
   );
 
-describe.each(sample([25, 29]))('in the run of seed %i', (seed) => {
+sampled(describe).each([
+  [25, 20_000],
+  [25, 60_000],
+  [29, 60_000],
+])('in a run of seed %i for %i ms', (seed, forMs) => {
   test('every change in the view of a pad increments `news`', () => {
     const changes = { noticed: 0, unnoticed: 0 };
     around((member, step) => {
@@ -48,17 +51,17 @@ describe.each(sample([25, 29]))('in the run of seed %i', (seed) => {
       step();
       if (knownBy(member) !== known) changes[member.news === news ? 'unnoticed' : 'noticed'] += 1;
     });
-    hashOf(seed);
-    expect(changes.noticed).toBeGreaterThan(base.forMs / 300);
+    hashOf(seed, forMs);
+    expect(changes.noticed).toBeGreaterThan(forMs / 300);
     expect(changes.unnoticed).toBe(0);
   });
 
   test('the trace is unchanged if robots decide again at every step', () => {
-    const hash = hashOf(seed);
+    const hash = hashOf(seed, forMs);
     around(({ layers }, step) => {
       layers.context.news += 1;
       step();
     });
-    expect(hashOf(seed)).toBe(hash);
+    expect(hashOf(seed, forMs)).toBe(hash);
   });
 });

@@ -11,11 +11,12 @@ import { type RunResult, run } from '../../sim/run/run.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { scenarioText } from '../../sim/scenario/write.ts';
-import { isCampaign, sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 
 const crypto = nodeCrypto;
-const base = scenarioWith({ faults: ALL_FAULTS, forMs: isCampaign() ? 60_000 : 12_000 });
-const scenarioOf = (seed: number): Scenario => mixScenario(base, seed, new Set());
+const base = scenarioWith({ faults: ALL_FAULTS });
+const scenarioOf = (seed: number, forMs: number): Scenario =>
+  mixScenario({ ...base, forMs }, seed, new Set());
 
 function traced(scenario: Scenario): { lines: string[]; result: RunResult } {
   const lines: string[] = [];
@@ -34,19 +35,20 @@ function decided(scenario: Scenario): { decisions: ScenarioEvent[]; result: RunR
 }
 
 describe('a run with a given seed', () => {
-  test.each(sample([11, 12]))(
-    'repeats record for record, with or without observers: seed %i',
-    (seed) => {
-      const first = traced(scenarioOf(seed));
-      const second = traced(scenarioOf(seed));
-      expect(first.lines.length).toBeGreaterThan(base.forMs / 20);
-      expect(second.lines.join('\n')).toBe(first.lines.join('\n'));
-      expect(second.result).toEqual(first.result);
-      expect(first.result.traceHash).toMatch(/^[0-9a-f]{16}$/);
-      expect(run(scenarioOf(seed), { crypto }).traceHash).toBe(first.result.traceHash);
-      expect(decided(scenarioOf(seed)).result.traceHash).toBe(first.result.traceHash);
-    },
-  );
+  sampled(test).each([
+    [11, 12_000],
+    [11, 60_000],
+    [12, 60_000],
+  ])('repeats record for record, with or without observers: seed %i, %i ms', (seed, forMs) => {
+    const first = traced(scenarioOf(seed, forMs));
+    const second = traced(scenarioOf(seed, forMs));
+    expect(first.lines.length).toBeGreaterThan(forMs / 20);
+    expect(second.lines.join('\n')).toBe(first.lines.join('\n'));
+    expect(second.result).toEqual(first.result);
+    expect(first.result.traceHash).toMatch(/^[0-9a-f]{16}$/);
+    expect(run(scenarioOf(seed, forMs), { crypto }).traceHash).toBe(first.result.traceHash);
+    expect(decided(scenarioOf(seed, forMs)).result.traceHash).toBe(first.result.traceHash);
+  });
 
   test('differs from the runs of other seeds', () => {
     const hashes = [11, 12, 13].map(
@@ -59,19 +61,25 @@ describe('a run with a given seed', () => {
 describe('the script of a run', () => {
   // Whoever lost its disk counts its boots anew: a name may then stand for two frames, and a script can't tell.
   const faults = ALL_FAULTS.filter((fault) => fault !== 'lost-disk' && fault !== 'power-loss');
-  const lossless = (seed: number): Scenario => ({ ...scenarioOf(seed), faults });
+  const lossless = (seed: number, forMs: number): Scenario => ({
+    ...scenarioOf(seed, forMs),
+    faults,
+  });
 
-  test.each(sample([12, 3, 14, 18]))(
-    'repeats the run, also from a scenario file: seed %i',
-    (seed) => {
-      const { decisions, result } = decided(lossless(seed));
-      expect(decisions.length).toBeGreaterThan(isCampaign() ? 20 : 0);
-      const text = scenarioText(asScript(lossless(seed), decisions));
-      const { eventCount: _, ...again } = run(parseScenario(text, 'script.yaml', []), { crypto });
-      expect(result).toMatchObject(again);
-      // Without its script the seed alone does something else.
-      const alone = run(asScript(lossless(seed), []), { crypto });
-      expect(alone.traceHash).not.toBe(result.traceHash);
-    },
-  );
+  sampled(test).each([
+    [12, 12_000, 0],
+    [12, 60_000, 20],
+    [3, 60_000, 20],
+    [14, 60_000, 20],
+    [18, 60_000, 20],
+  ])('repeats the run, also from a scenario file: seed %i, %i ms', (seed, forMs, minDecisions) => {
+    const { decisions, result } = decided(lossless(seed, forMs));
+    expect(decisions.length).toBeGreaterThan(minDecisions);
+    const text = scenarioText(asScript(lossless(seed, forMs), decisions));
+    const { eventCount: _, ...again } = run(parseScenario(text, 'script.yaml', []), { crypto });
+    expect(result).toMatchObject(again);
+    // Without its script the seed alone does something else.
+    const alone = run(asScript(lossless(seed, forMs), []), { crypto });
+    expect(alone.traceHash).not.toBe(result.traceHash);
+  });
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { SimulatedBody } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
 import { RandomStream } from '../../sim/world/random-stream.ts';
-import { isCampaign, sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { makeStage } from './stage.ts';
 
 /** Always wants the pad: some bodies are always about to run empty, others never. */
@@ -30,7 +30,12 @@ function pushyBody(host: Host, random: RandomStream): SimulatedBody {
   };
 }
 
-test.each(sample([1, 0, 4]))('a request is overtaken at most %i times', (maxOvertakes) => {
+sampled(test).each([
+  [1, 6000],
+  [1, 30_000],
+  [0, 30_000],
+  [4, 30_000],
+])('a request is overtaken at most %i times in %i ms', (maxOvertakes, forMs) => {
   const random = new RandomStream(9, 'pauses');
   const stage = makeStage({
     seed: 9,
@@ -59,7 +64,7 @@ test.each(sample([1, 0, 4]))('a request is overtaken at most %i times', (maxOver
         }
     },
   });
-  stage.run(isCampaign() ? 30_000 : 6000);
+  stage.run(forMs);
   expect(swarm.failure).toBeNull();
   expect(tally.entries).toBeGreaterThan(300);
   // The bound is reached, so the test would notice if it were lifted.

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Host } from '../../sim/world/host.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { timingOf } from '../../src/radio/timing.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { makeStage } from './stage.ts';
 
 /** Until all are members, in seconds, with the alarms that were told by then. */
@@ -25,13 +25,14 @@ function joinAll(robots: number, seed: number): { afterS: number; alarms: string
   return { afterS, alarms };
 }
 
-test.each(
-  sample([
-    [5, 20],
-    [20, 120],
-  ]),
-)('%i robots join within %i seconds, without an alarm about missing answers', (robots, withinS) => {
-  const joined = [1, 2, 3, 4, 5].map((seed) => joinAll(robots, seed));
-  expect(Math.max(...joined.map(({ afterS }) => afterS))).toBeLessThan(withinS);
-  expect(joined.flatMap(({ alarms }) => alarms).join()).not.toMatch(/others answered/);
-});
+sampled(test).each([
+  [5, 20],
+  [20, 120],
+])(
+  '%i robots join within %i seconds, without an alarm about missing answers',
+  (robots, withinS) => {
+    const joined = [1, 2, 3, 4, 5].map((seed) => joinAll(robots, seed));
+    expect(Math.max(...joined.map(({ afterS }) => afterS))).toBeLessThan(withinS);
+    expect(joined.flatMap(({ alarms }) => alarms).join()).not.toMatch(/others answered/);
+  },
+);

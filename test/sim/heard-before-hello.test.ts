@@ -1,11 +1,12 @@
 /** A robot that runs can be taken in, whichever of its frames the others heard first. */
 import { expect, test } from 'vitest';
-import { sample, seedsUpTo } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
+import { seedsUpTo } from '../support/seed.ts';
 import { makeStage } from './stage.ts';
 
-test('a running robot can be added, whichever of its frames arrived first', () => {
-  const refused: number[] = [];
-  for (const seed of sample(seedsUpTo(20))) {
+sampled(test).each(seedsUpTo(20))(
+  'a running robot can be added, whichever of its frames arrived first (seed %i)',
+  (seed) => {
     const { swarm, run } = makeStage({ seed, robots: 4, late: 1 });
     run(30_000);
     const { name, index } = swarm.robots[3]!;
@@ -13,7 +14,6 @@ test('a running robot can be added, whichever of its frames arrived first', () =
     for (const robot of swarm.robots)
       robot.command('member', undefined, { how: 'add', id: name, place: index, rank: 50 });
     run(5000);
-    if (swarm.members.version !== 1) refused.push(seed);
-  }
-  expect(refused).toEqual([]);
-});
+    expect(swarm.members.version).toBe(1);
+  },
+);

@@ -5,7 +5,7 @@ import { CALM } from '../../sim/air/impairments.ts';
 import { LinkCuts } from '../../sim/faults/cuts.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { DRIVE_MS, EXPIRY_MS, GUARDS, makeLab, phaseOf } from './lab.ts';
 
 const ALARM = { code: 'robot-left-on-pad', robot: 'r1', pad: 'p1' };
@@ -17,7 +17,7 @@ function switchOff(options: Parameters<typeof makeLab>[0]) {
   return { ...lab, others: lab.swarm.processes.filter(({ alive }) => alive) };
 }
 
-describe.each(sample(GUARDS))('guard %s', (guard) => {
+sampled(describe).each(GUARDS)('guard %s', (guard) => {
   test('others wait through power cuts, until an operator releases the pad', () => {
     const lab = switchOff({ guard });
     for (const waitMs of [EXPIRY_MS, DRIVE_MS]) {

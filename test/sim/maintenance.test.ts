@@ -3,10 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import type { Host } from '../../sim/world/host.ts';
 import type { Verb } from '../../src/roles/index.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { DRIVE_MS, EXPIRY_MS, GUARDS, makeLab, phaseOf } from './lab.ts';
 
-describe.each(sample(GUARDS))('an update of a docked robot, with guard %s', (guard) => {
+sampled(describe).each(GUARDS)('an update of a docked robot, with guard %s', (guard) => {
   function update(lab: ReturnType<typeof makeLab>, robot: Host, forMs = 10_000): void {
     robot.stop('update', true);
     lab.run(forMs);

@@ -3,18 +3,16 @@ import { expect, test } from 'vitest';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { timingOf } from '../../src/radio/timing.ts';
 import { encodeDurable } from '../../src/runtime/durable-file.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { makeStage } from './stage.ts';
 
-test.each(
-  sample([
-    [12, 70_000],
-    [6, 70_000],
-    [7, 70_000],
-    [9, 70_000],
-    [12, 300],
-  ]),
-)('a vote fits the shortest frame: %i pads, epoch %i', (pads, epoch) => {
+sampled(test).each([
+  [12, 70_000],
+  [6, 70_000],
+  [7, 70_000],
+  [9, 70_000],
+  [12, 300],
+])('a vote fits the shortest frame: %i pads, epoch %i', (pads, epoch) => {
   const timing = timingOf('xbee', { robots: 5, passive: false, relayed: false });
   const options = { pads, speed: 1, radio: RADIO_PROFILES.xbee, timing };
   const { swarm, run } = makeStage(options);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Host } from '../../sim/world/host.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { timingOf } from '../../src/radio/timing.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { makeStage, type Stage, type StageOptions } from './stage.ts';
 
 const MINUTE_MS = 60_000;
@@ -40,13 +40,11 @@ function giveToken({ run }: Stage, robot: Host): void {
   run(MINUTE_MS);
 }
 
-describe.each(
-  sample([
-    ['hc12', 3],
-    ['lan', 3],
-    ['sik', 5],
-  ]),
-)('on %s with %i robots', (radio, robots) => {
+sampled(describe).each([
+  ['hc12', 3],
+  ['lan', 3],
+  ['sik', 5],
+] as const)('on %s with %i robots', (radio, robots) => {
   const leads = `r${robots}`;
 
   test('a robot that the leader does not hear stays on the pad', () => {

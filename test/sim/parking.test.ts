@@ -5,7 +5,7 @@ import type { Battery } from '../../sim/world/battery-kinds.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
 import { RECOMMENDED_CHARGING } from '../../src/roles/charging/index.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { SEED } from '../support/seed.ts';
 import { batteryDay, HOUR_MS, MINUTE_MS, PACK } from './battery-day.ts';
 
@@ -65,7 +65,7 @@ describe('five robots that are parked at 18:00', () => {
     ['disabled top-ups', { charging: { ...RECOMMENDED_CHARGING, topUpBelow: 0 } }],
   ];
 
-  test.each(sample(SITES))('are charged at 08:00 with %s', (_, site) => {
+  sampled(test).each(SITES)('are charged at 08:00 with %s', (_, site) => {
     const result = night([PARK], { ...UNTIL_MORNING, ...site });
     expect(result).toMatchObject({ workedMinutes: 0, restarts: 0, docked: site.pads ?? 1 });
     // A robot returns 10 points below `chargeTo`, and may then have to wait.

@@ -5,11 +5,11 @@ import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { readScenario } from '../../sim/file/read.ts';
 import { run } from '../../sim/run/run.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 
 const FOLDER = join(import.meta.dirname, 'regressions');
 
-test.each(sample(readdirSync(FOLDER)))('%s violates no guarantee', (name) => {
+sampled(test).each(readdirSync(FOLDER))('%s violates no guarantee', (name) => {
   const { failure, entries } = run(readScenario(join(FOLDER, name), []), { crypto: nodeCrypto });
   expect(failure).toBeNull();
   expect(entries).toBeGreaterThan(0);

@@ -5,7 +5,7 @@ import { FaultInjector } from '../../sim/faults/injector.ts';
 import type { RobotBody } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { makeStage, type StageOptions } from './stage.ts';
 
 /** `enter` and `renew` are one type of event. */
@@ -50,7 +50,7 @@ function begin(options: StageOptions) {
 }
 
 describe.each(['controller', 'robots'] as const)('a pad guarded by %s', (guard) => {
-  it.each(sample([1, 2, 3, 4]))(
+  sampled(it).each([1, 2, 3, 4])(
     'passes to the next robot under a newer epoch when it is released (seed %i)',
     (seed) => {
       const stage = begin({ guard, seed });

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Host } from '../../sim/world/host.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { timingOf } from '../../src/radio/timing.ts';
-import { isCampaign, sample } from '../support/campaign.ts';
+import { inCampaign, sampled } from '../support/campaign.ts';
 import { makeStage, type Stage } from './stage.ts';
 
 const MINUTE_MS = 60_000;
@@ -25,13 +25,11 @@ function die(host: Host): void {
 }
 
 describe('with another pad', () => {
-  test.each(
-    sample([
-      [2, 2],
-      [4, 2],
-      [6, 3],
-    ]),
-  )('none of %i robots runs empty when one of %i pads stays offline', (robots, pads) => {
+  sampled(test).each([
+    [2, 2],
+    [4, 2],
+    [6, 3],
+  ])('none of %i robots runs empty when one of %i pads stays offline', (robots, pads) => {
     const stage = makeStage({ robots, pads, speed: SPEED });
     const flat = flatOnes(stage);
     stage.run((2 * HOUR_MS) / SPEED);
@@ -40,8 +38,8 @@ describe('with another pad', () => {
     expect(flat).toEqual([]);
   });
 
-  if (isCampaign())
-    test.each(sample([2, 3]))(
+  inCampaign(() => {
+    sampled(test).each([2, 3])(
       'no robot runs empty behind one that has broken down on a pad (seed %i)',
       (seed) => {
         const stage = makeStage({ seed, robots: 4, pads: 2, speed: SPEED });
@@ -55,9 +53,10 @@ describe('with another pad', () => {
         expect(flat).toEqual([]);
       },
     );
+  });
 });
 
-describe.each(sample(['hc12', 'lan', 'sik']))('on %s', (radio) => {
+sampled(describe).each(['hc12', 'lan', 'sik'] as const)('on %s', (radio) => {
   test.each([
     ['neither hears the other', true, true],
     ['it does not hear the pad', true, false],

@@ -1,7 +1,7 @@
 /** Times that are too short for a medium or a disk only make a swarm slower: everybody is admitted all the same. */
 import { describe, expect, test } from 'vitest';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
-import { isCampaign, sample } from '../support/campaign.ts';
+import { inCampaign, sampled } from '../support/campaign.ts';
 import { makeStage, type Stage, type StageOptions } from './stage.ts';
 
 const MINUTE_MS = 60_000;
@@ -21,33 +21,33 @@ function slowDown({ disk }: Stage['swarm']['hosts'][number], saveMs: number): vo
 }
 
 describe('all robots are admitted although', () => {
-  test.each(
-    sample([
-      ['frames and saves are both slow', 80, 100],
-      ['frames take 80 ms', 80, 1],
-      ['frames take 250 ms', 250, 1],
-      ['a save takes 80 ms', QUICK_MS, 80],
-      ['a save takes 250 ms', QUICK_MS, 250],
-    ]),
-  )('%s', (_, hopMs, saveMs) => {
+  sampled(test).each([
+    ['frames and saves are both slow', 80, 100],
+    ['frames take 80 ms', 80, 1],
+    ['frames take 250 ms', 250, 1],
+    ['a save takes 80 ms', QUICK_MS, 80],
+    ['a save takes 250 ms', QUICK_MS, 250],
+  ] as const)('%s', (_, hopMs, saveMs) => {
     const { run, tally } = slowStage(hopMs, saveMs);
     run(5 * MINUTE_MS);
     expect(Math.min(...tally.entriesOf)).toBeGreaterThan(0);
   });
 
-  if (isCampaign())
+  inCampaign(() => {
     test('frames take 100 ms, and nine robots guard the pad themselves', () => {
       const { run, tally } = slowStage(100, 1, { robots: 9, guard: 'robots', speed: 600 });
       run(2 * MINUTE_MS);
       expect(Math.min(...tally.entriesOf)).toBeGreaterThan(0);
     });
+  });
 
-  if (isCampaign())
+  inCampaign(() => {
     test('frames take up to 250 ms, and overtake each other', () => {
       const { run, tally } = slowStage(50, 1, { impairments: { late: 1, lateMs: 200 } });
       run(5 * MINUTE_MS);
       expect(Math.min(...tally.entriesOf)).toBeGreaterThan(0);
     });
+  });
 });
 
 test('a robot with a slow disk becomes the leader and remains it', () => {

@@ -1,10 +1,5 @@
 /** The large and long cases of slow-swarms.test.ts. */
 import { expect, test } from 'vitest';
-import { nodeCrypto } from '../../firmware/platform/crypto.ts';
-import { mixScenario } from '../../sim/campaign/mix.ts';
-import { faultsOf } from '../../sim/faults/faults.ts';
-import { run } from '../../sim/run/run.ts';
-import { scenarioWith } from '../../sim/scenario/defaults.ts';
 import { lowSwarm, MINUTE_MS } from './slow-swarms.ts';
 
 test.each([
@@ -70,14 +65,3 @@ test.each(['lora-sf9', 'hc12'] as const)(
     expect(outcomes.interruptions).toEqual({});
   },
 );
-
-test('disk faults among all others violate no guarantee', () => {
-  for (let seed = 1; seed <= 20; seed += 1) {
-    const scenario = mixScenario(
-      scenarioWith({ faults: faultsOf(['all', 'disks']) }),
-      seed,
-      new Set(),
-    );
-    expect(run(scenario, { crypto: nodeCrypto }).failure, `seed ${seed}`).toBeNull();
-  }
-});

@@ -1,7 +1,7 @@
 /** Busy networks, slow disks and failed disks slow a swarm down, but its robots still charge. */
 
 import { describe, expect, test } from 'vitest';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { lowSwarm, MINUTE_MS } from './slow-swarms.ts';
 
 test('16 robots start at 1,000 copies per second', () => {
@@ -17,7 +17,7 @@ test('a run fails if a network without faults is too slow to elect a leader', ()
   expect(lowSwarm({ copiesPerSecond: 1 }).failure).toMatchObject({ promise: 'L1' });
 });
 
-describe.each(sample(['controller', 'robots'] as const))('with guard: %s', (guard) => {
+sampled(describe).each(['controller', 'robots'] as const)('with guard: %s', (guard) => {
   test.each([
     ['wifi', 10_000],
     ['lan', 300],

@@ -5,7 +5,7 @@ import { parseScenario } from '../../sim/file/read.ts';
 import { Run } from '../../sim/run/run.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Observer } from '../../sim/world/observer.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 
 /** At the default speed, a second is a minute for the batteries. */
 const NIGHT_MS = 600_000;
@@ -77,7 +77,7 @@ const NIGHTS: [string, string[], Record<string, string>?][] = [
   ['a voltage gauge and no standby power', [], { ...VOLTAGE, ...NO_STANDBY_POWER }],
 ];
 
-test.for(sample(NIGHTS))(
+sampled(test).for(NIGHTS)(
   'with %s, a stranded robot stays charged all night, and then works',
   ([, events, settings]) => {
     const { r1, alarms, levels, until, codes, repair } = begin([ON_PAD, ...events], settings);
@@ -108,7 +108,7 @@ const PLACES: [string, string[]][] = [
 ];
 const FRUGAL = { bodies: '{ drive: 4m }', padSensors: 'false' };
 
-test.for(sample(PLACES))(
+sampled(test).for(PLACES)(
   'a robot %s raises one alarm while another needs that pad',
   ([, events]) => {
     for (const guard of ['controller', 'robots']) {
@@ -137,7 +137,7 @@ test('a robot that may have been carried while it was off blocks both pads, with
   expect([approaches, codes()]).toEqual([['r1'], ['blocking-pad', 'navigation-unavailable']]);
 });
 
-test.for(sample(PLACES.filter(([, events]) => !events.includes(RESTART))))(
+sampled(test).for(PLACES.filter(([, events]) => !events.includes(RESTART)))(
   'a robot %s sends the others to the second pad, even to queue',
   ([, events]) => {
     const low = ['r2', 'r3'].map(
@@ -171,7 +171,7 @@ const DOCKINGS: [string, string[]][] = [
   ['after failed attempts', ['at: 4s, misalign: r1, for: 15s', `${IN_FRONT}, docks: true`]],
 ];
 
-test.for(sample(DOCKINGS))('a base docks unaided %s', ([, events]) => {
+sampled(test).for(DOCKINGS)('a base docks unaided %s', ([, events]) => {
   const { r1, levels, until, codes } = begin(events, { bodies: FRUGAL.bodies });
   until(150_000);
   expect([r1.dockState, r1.batteryPercent]).toEqual(['docked', 100]);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { CALM } from '../../sim/air/impairments.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { DRIVE_MS, EXPIRY_MS, GUARDS, makeLab } from './lab.ts';
 
 type Lab = ReturnType<typeof makeLab>;
@@ -47,7 +47,7 @@ const ENDINGS: Readonly<Record<string, (lab: Lab) => void>> = {
   },
 };
 
-describe.each(sample(GUARDS))('a stuck robot on a pad guarded by %s', (guard) => {
+sampled(describe).each(GUARDS)('a stuck robot on a pad guarded by %s', (guard) => {
   /** `releases` lists the frames in which r1 releases a fence. */
   function stick(afterMs = DRIVE_MS): Lab & { releases: string[] } {
     const lab = makeLab({ guard, waitUntilClear: true });
@@ -64,7 +64,7 @@ describe.each(sample(GUARDS))('a stuck robot on a pad guarded by %s', (guard) =>
     return { ...lab, releases };
   }
 
-  describe.each(sample(Object.entries(ENDINGS)))('after %s', (_, endTurn) => {
+  sampled(describe).each(Object.entries(ENDINGS))('after %s', (_, endTurn) => {
     test('keeps others off when it is switched off', () => {
       const lab = stick();
       lab.r2.command('charge');
@@ -78,7 +78,7 @@ describe.each(sample(GUARDS))('a stuck robot on a pad guarded by %s', (guard) =>
       expect(lab.alarms()).toMatchObject([{ code: 'robot-left-on-pad', robot: 'r1' }]);
     });
 
-    test.each(sample([0, 1]))('frees the pad when it leaves, at a frame loss of %i', (loss) => {
+    sampled(test).each([0, 1])('frees the pad when it leaves, at a frame loss of %i', (loss) => {
       const lab = stick();
       lab.r1.command('hold');
       lab.r2.command('charge');

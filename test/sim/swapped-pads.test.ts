@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { batteryDay, HOUR_MS } from './battery-day.ts';
 
 function swapped(parts: Partial<Scenario>) {
@@ -34,7 +34,7 @@ test.each(['controller', 'robots'] as const)('charges at every docking, guard: %
   expect(alarms).not.toContain('dock-missed');
 });
 
-test.each(sample([1, 2, 3]))('shares the pads with other robots, seed %i', (seed) => {
+sampled(test).each([1, 2, 3])('shares the pads with other robots, seed %i', (seed) => {
   expect(swapped({ seed, robots: 4 }).charges).toBeGreaterThan(2);
 });
 

@@ -44,5 +44,4 @@ test.each([
     expect(outcomes).toMatchObject({ ranEmpty: 0, sentToOccupiedPad: 0 });
     expect(outcomes.chargesCompleted).toBeGreaterThan(HOURS / 4);
   },
-  300_000,
 );

@@ -4,7 +4,7 @@ import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import type { ScenarioEvent } from '../../sim/faults/faults.ts';
 import { run } from '../../sim/run/run.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
-import { isCampaign } from '../support/campaign.ts';
+import { inCampaign } from '../support/campaign.ts';
 
 const failureOf = (guard: 'controller' | 'robots', script: ScenarioEvent[]) =>
   run(scenarioWith({ guard, speed: 600, forMs: 90_000, script }), { crypto: nodeCrypto }).failure;
@@ -18,7 +18,7 @@ test('a pad that receives a shutdown only after the restart of the swarm serves 
   expect(failureOf('controller', script)).toBeNull();
 });
 
-if (isCampaign())
+inCampaign(() => {
   test('a passive pad on hold serves again when it is resumed while all robots are down', () => {
     const script: ScenarioEvent[] = [
       { do: 'hold-pad', atMs: 10_000, pad: 'p1', forMs: null },
@@ -27,8 +27,9 @@ if (isCampaign())
     ];
     expect(failureOf('robots', script)).toBeNull();
   });
+});
 
-if (isCampaign())
+inCampaign(() => {
   test('a drained pad serves again after a forced leader change and a restart', () => {
     for (const guard of ['controller', 'robots'] as const) {
       const script: ScenarioEvent[] = [
@@ -40,3 +41,4 @@ if (isCampaign())
       expect(failureOf(guard, script)).toBeNull();
     }
   });
+});

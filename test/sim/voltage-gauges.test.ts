@@ -6,7 +6,7 @@ import { PACKS, type Pack, trialOf, tryGauge } from '../../benchmarks/gauge-rig.
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { StopHolds } from '../../sim/checks/stop-holds.ts';
 import { decodeLearned } from '../../src/runtime/battery-file.ts';
-import { sample } from '../support/campaign.ts';
+import { sampled } from '../support/campaign.ts';
 import { batteryDay } from './battery-day.ts';
 
 /** The robot has no failure, and works about as much as with an exact gauge. */
@@ -22,7 +22,7 @@ function expectNearChargeTo(percents: readonly number[]): void {
   expect(percents.filter((percent) => percent < 80 || percent > 95)).toEqual([]);
 }
 
-describe.each(sample([false, true]))('with a charging flag: %s', (sensor) => {
+sampled(describe).each([false, true])('with a charging flag: %s', (sensor) => {
   const hobby = { ...PACKS.hobby, sensor };
 
   test('a full robot leaves although its formula never shows chargeTo', () => {
@@ -31,7 +31,7 @@ describe.each(sample([false, true]))('with a charging flag: %s', (sensor) => {
     expect(Math.abs(result.toPercent - 90)).toBeLessThanOrEqual(5);
   });
 
-  test.each(sample(['slow day', 'smaller battery', 'larger battery'] as const))(
+  sampled(test).each(['slow day', 'smaller battery', 'larger battery'] as const)(
     'the charging time is right again three charges after a %s',
     (situation) => {
       const result = tryGauge(hobby, situation);
@@ -67,7 +67,7 @@ describe.each(sample([false, true]))('with a charging flag: %s', (sensor) => {
     expect(readies.filter(({ percent }) => percent < jobs.needPercent! - 5)).toEqual([]);
   });
 
-  test.each(sample(['hobby', 'resistive', 'heavy load', 'nimh', 'lifepo4'] as const))(
+  sampled(test).each(['hobby', 'resistive', 'heavy load', 'nimh', 'lifepo4'] as const)(
     'a robot that has given up its job keeps waiting while its %s pack recovers',
     (name) => {
       const pack = { ...PACKS[name], sensor };
@@ -84,7 +84,7 @@ describe.each(sample([false, true]))('with a charging flag: %s', (sensor) => {
     },
   );
 
-  test.each(sample([500, 460, 480]))(
+  sampled(test).each([500, 460, 480])(
     'a robot with load peaks stops within a minute when a cell fails at minute %i',
     (minute) => {
       const atMs = minute * 60_000;

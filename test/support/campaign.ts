@@ -1,19 +1,53 @@
 /**
- * A unit test file that uses this module runs twice: with a sample of its cases in the unit tier, and
- * with all of them in the campaigns tier (scripts/tiers.ts).
+ * Divides the tests of one file between two tiers, so that each runs once. The campaigns tier runs
+ * those that are declared with `inCampaign`, and the unit tier runs the others (scripts/tiers.ts).
  */
 
-/** Whether to run all cases. */
-export function isCampaign(): boolean {
-  return process.env.ROOST_CAMPAIGN === '1';
+import { type RunnerTask, type SuiteAPI, type TestAPI, TestRunner } from 'vitest';
+
+declare module 'vitest' {
+  interface TaskMeta {
+    isCampaign?: true;
+  }
 }
 
-/** All cases in a campaign, and the first `count` in the unit tier. */
-export function sample<const Case>(cases: readonly Case[], count = 1): readonly Case[] {
-  return isCampaign() ? cases : cases.slice(0, count);
+/** Leaves the tests and suites that `declare` adds to the campaigns tier. */
+export function inCampaign(declare: () => void): void {
+  if (process.env.ROOST_PART === 'unit') return;
+  const { tasks } = TestRunner.getCurrentSuite();
+  const before = tasks.length;
+  declare();
+  for (const added of tasks.slice(before)) {
+    const task = added.type === 'collector' ? added.suite! : added;
+    task.meta = { ...task.meta, isCampaign: true };
+  }
 }
 
-/** The seeds from 1 to `count`. */
-export function seedsUpTo(count: number): number[] {
-  return Array.from({ length: count }, (_, index) => index + 1);
+type Table = (cases: readonly unknown[]) => (...args: unknown[]) => void;
+
+/** Like `test` or `describe`, but leaves all cases after the first `count` to the campaigns tier. */
+export function sampled<Api extends TestAPI | SuiteAPI>(
+  api: Api,
+  count = 1,
+): Pick<Api, 'each' | 'for'> {
+  const tables = api as unknown as Record<'each' | 'for', Table>;
+  const divided =
+    (method: 'each' | 'for'): Table =>
+    (cases) =>
+    (...args) => {
+      tables[method](cases.slice(0, count))(...args);
+      inCampaign(() => tables[method](cases.slice(count))(...args));
+    };
+  return { each: divided('each'), for: divided('for') } as unknown as Api;
+}
+
+/** Skips the tests that the unit tier runs. */
+export function skipUnitTests(task: RunnerTask): void {
+  if (task.meta.isCampaign) return;
+  if (task.type === 'suite') {
+    for (const child of task.tasks) skipUnitTests(child);
+    return;
+  }
+  task.mode = 'skip';
+  task.result = { state: 'skip' };
 }

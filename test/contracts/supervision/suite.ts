@@ -4,7 +4,7 @@
  */
 
 import { describe, test } from 'vitest';
-import { sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import { DEADLINES } from './rules/deadlines.ts';
 import { DESIRED_STATE } from './rules/desired-state.ts';
 import { JOBS } from './rules/jobs.ts';
@@ -35,7 +35,7 @@ const LOG_LINES = 30;
 export function supervisionContract(
   kind: BodyKind,
   openWorld: OpenWorld,
-  select = (all: readonly Scenario[]) => sample(all, kind === 'virtual' ? all.length : 1),
+  select = (all: readonly Scenario[]) => all,
 ): void {
   const canExpress = ({ needs = [] }: Scenario): boolean =>
     needs.every((situation) => !(situation in CANNOT_EXPRESS[kind]));
@@ -43,7 +43,10 @@ export function supervisionContract(
     const scenarios = select(all.filter(canExpress));
     if (scenarios.length === 0) continue;
     describe(`supervision of the ${kind} body: ${rule}`, () => {
-      for (const scenario of scenarios) test(scenario.title, () => play(scenario, openWorld));
+      const cases = scenarios.map((scenario) => [scenario.title, scenario] as const);
+      sampled(test, kind === 'virtual' ? cases.length : 1).for(cases)('%s', ([, scenario]) =>
+        play(scenario, openWorld),
+      );
     });
   }
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Document, isNode, parseDocument, stringify, visit } from 'yaml';
 import { parseLarge } from '../../../firmware/config/large-yaml.ts';
-import { isCampaign } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 
 const OPTIONS = { prettyErrors: false, strict: true, uniqueKeys: false, merge: true };
 
@@ -31,36 +31,39 @@ const texts = fc
     stringify({ a, b, again: a, end: [b, 1] }, { collectionStyle }),
   );
 
-test('gives the same document as the library', () => {
+sampled(test).each([30, 100])('gives the same document as the library (%i runs)', (numRuns) => {
   fc.assert(
     fc.property(texts, (text) => {
       expect(outcome(parseLarge(text, OPTIONS))).toEqual(outcome(parseDocument(text, OPTIONS)));
     }),
-    { numRuns: isCampaign() ? 100 : 30 },
+    { numRuns },
   );
 });
 
-test('agrees with the library about a damaged text', () => {
-  const damage = fc.constantFrom(
-    '',
-    ' ',
-    '\n',
-    ': ',
-    '- ',
-    '[',
-    '}',
-    ',',
-    '#',
-    '"',
-    '\t',
-    '\n---\n',
-  );
-  fc.assert(
-    fc.property(texts, fc.nat(), damage, (whole, number, added) => {
-      const at = number % whole.length;
-      const text = whole.slice(0, at) + added + whole.slice(at + 1);
-      expect(outcome(parseLarge(text, OPTIONS))).toEqual(outcome(parseDocument(text, OPTIONS)));
-    }),
-    { numRuns: isCampaign() ? 300 : 30 },
-  );
-});
+sampled(test).each([30, 300])(
+  'agrees with the library about a damaged text (%i runs)',
+  (numRuns) => {
+    const damage = fc.constantFrom(
+      '',
+      ' ',
+      '\n',
+      ': ',
+      '- ',
+      '[',
+      '}',
+      ',',
+      '#',
+      '"',
+      '\t',
+      '\n---\n',
+    );
+    fc.assert(
+      fc.property(texts, fc.nat(), damage, (whole, number, added) => {
+        const at = number % whole.length;
+        const text = whole.slice(0, at) + added + whole.slice(at + 1);
+        expect(outcome(parseLarge(text, OPTIONS))).toEqual(outcome(parseDocument(text, OPTIONS)));
+      }),
+      { numRuns },
+    );
+  },
+);

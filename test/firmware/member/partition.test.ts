@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { TraceLine } from '../../integration/processes/judge.ts';
-import { isCampaign, sample } from '../../support/campaign.ts';
+import { inCampaign, sampled } from '../../support/campaign.ts';
 import { withSwarm } from './virtual-swarm.ts';
 
 /** Every robot has to charge several times, so a charge takes 6 s and work takes 18 s. */
@@ -14,7 +14,7 @@ const MAJORITY = ['r2', 'r3', 'r4'];
 const isMinorityEntry = ({ event, from }: TraceLine) =>
   event === 'enter' && MINORITY.includes(from);
 
-describe.each(sample(['controller', 'robots'] as const))('with a pad guarded by %s', (guard) => {
+sampled(describe).each(['controller', 'robots'] as const)('with a pad guarded by %s', (guard) => {
   test('the majority continues when the leader and the charging robot fall silent', async () => {
     await withSwarm({ ...FIVE_ROBOTS, guard }, async (swarm) => {
       await swarm.startAll();
@@ -55,7 +55,7 @@ describe.each(sample(['controller', 'robots'] as const))('with a pad guarded by 
   });
 });
 
-if (isCampaign())
+inCampaign(() => {
   test('members whose frames are late by several slots still charge', async () => {
     await withSwarm(FIVE_ROBOTS, async (swarm) => {
       await swarm.startAll();
@@ -66,8 +66,9 @@ if (isCampaign())
       }
     });
   });
+});
 
-if (isCampaign())
+inCampaign(() => {
   test('a robot leaves a pad that has fallen silent when its lease ends', async () => {
     await withSwarm({ batteries: [30, 30, 30] }, async (swarm) => {
       await swarm.startAll();
@@ -82,3 +83,4 @@ if (isCampaign())
       await swarm.eachEnters();
     });
   });
+});

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { IdentityTaken } from '../../../firmware/store/identity-lock.ts';
-import { sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import { SEED } from '../../support/seed.ts';
 import { Operator, topicOf } from './operator.ts';
 import { MINUTE_MS, type SwarmOptions, withSwarm } from './virtual-swarm.ts';
@@ -42,12 +42,10 @@ async function outputOf(options: SwarmOptions): Promise<string[]> {
   return [...trace.map((line) => JSON.stringify(line)), ...published];
 }
 
-describe.each(
-  sample([
-    ['MQTT', {}],
-    ['a serial radio with a repeater', { serial: true, repeater: true }],
-  ]),
-)('over %s', (_radio, radio) => {
+sampled(describe).each([
+  ['MQTT', {}],
+  ['a serial radio with a repeater', { serial: true, repeater: true }],
+] as const)('over %s', (_radio, radio) => {
   test('the same seed gives the same trace and messages, and another seed does not', async () => {
     const first = await outputOf({ ...OPTIONS, ...radio, seed: SEED });
     expect(await outputOf({ ...OPTIONS, ...radio, seed: SEED })).toEqual(first);

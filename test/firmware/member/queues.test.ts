@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { MemberStatus } from '../../../src/roles/member/describe.ts';
-import { isCampaign, sample } from '../../support/campaign.ts';
+import { inCampaign, sampled } from '../../support/campaign.ts';
 import { Operator, topicOf } from './operator.ts';
 import {
   MINUTE_MS,
@@ -63,7 +63,7 @@ function whileR1Charges(
   });
 }
 
-describe.each(sample(['controller', 'robots'] as const))('at a pad guarded by %s', (guard) => {
+sampled(describe).each(['controller', 'robots'] as const)('at a pad guarded by %s', (guard) => {
   test('waiting robots are listed within a second, for as long as they wait', async () => {
     await whileR1Charges({ guard }, async (scene, swarm) => {
       await scene.request(['r3', 'r2']);
@@ -98,7 +98,7 @@ describe.each(sample(['controller', 'robots'] as const))('at a pad guarded by %s
   });
 });
 
-if (isCampaign())
+inCampaign(() => {
   test('an urgent robot is listed ahead of those that it will overtake', async () => {
     await whileR1Charges({ batteries: [25, 60, 60, 16], late: 'r4' }, async (scene, swarm) => {
       await scene.request(['r2', 'r3']);
@@ -110,6 +110,7 @@ if (isCampaign())
       expect((await swarm.line({ event: 'enter' })).from).toBe('r4');
     });
   });
+});
 
 describe('a robot leaves the queue', () => {
   test('when it restarts', async () => {
@@ -135,7 +136,7 @@ describe('a robot leaves the queue', () => {
     });
   });
 
-  if (isCampaign())
+  inCampaign(() => {
     test('when it has died and misses its turn', async () => {
       await whileR1Charges({}, async (scene, swarm) => {
         await scene.request(['r2', 'r3']);
@@ -145,6 +146,7 @@ describe('a robot leaves the queue', () => {
         expect(scene.queue('p1')).not.toContain('r2');
       });
     });
+  });
 
   test('when it dies at a pad that hears nothing else afterwards', async () => {
     await withSwarm({ batteries: [25], telemetry: true }, async (swarm) => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { CHEMISTRY_NAMES, likelyChemistries } from '../../../hardware/board/chemistry.ts';
 import { batteryAdvice } from '../../../hardware/drivers/battery-advice.ts';
 import { BatteryGauge } from '../../../hardware/drivers/battery-gauge.ts';
-import { sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import { batteryBoard, PACKS, SyntheticPack } from './synthetic-pack.ts';
 
 /** The true levels at docking and undocking, after three charges to learn from. */
@@ -11,7 +11,7 @@ function laterCycles(pack: SyntheticPack): { from: number[]; to: number[] } {
   return { from: cycles.map(({ from }) => from), to: cycles.map(({ to }) => to) };
 }
 
-describe.each(sample(CHEMISTRY_NAMES, 2))('%s with a current sensor', (name) => {
+sampled(describe, 2).each(CHEMISTRY_NAMES)('%s with a current sensor', (name) => {
   it.each([
     ['a named chemistry', {}, 0],
     ['no named chemistry', { chemistry: undefined }, 0],
@@ -75,7 +75,7 @@ describe.each(sample(CHEMISTRY_NAMES, 2))('%s with a current sensor', (name) => 
   });
 });
 
-describe.each(sample(CHEMISTRY_NAMES, 2))('%s without a current sensor', (name) => {
+sampled(describe, 2).each(CHEMISTRY_NAMES)('%s without a current sensor', (name) => {
   it('a working robot reads 30 percent between a true 15 and 50', () => {
     const pack = new SyntheticPack(name, { current: null });
     pack.runUntil(-0.1, () => pack.shown <= 30);

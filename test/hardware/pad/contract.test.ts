@@ -1,6 +1,6 @@
 import { openVirtualPad } from '../../../hardware/virtual.ts';
 import { padBodyContract } from '../../contracts/pad-body.ts';
-import { isCampaign } from '../../support/campaign.ts';
+import { inCampaign } from '../../support/campaign.ts';
 import { HandTime } from '../hand-time.ts';
 import { openArduinoPad, openEmulatedPad, openGpioPad } from './stage.ts';
 
@@ -23,5 +23,6 @@ padBodyContract('a pad on a fake Arduino', openArduinoPad, { relay: true });
 
 padBodyContract('a pad on fake GPIO', openGpioPad, { relay: true });
 
-if (isCampaign())
+inCampaign(() => {
   padBodyContract('a pad on the emulated Arduino', openEmulatedPad, { relay: true });
+});

@@ -1,7 +1,7 @@
 // How Roost finds the robot's servers, and what that costs the robot.
 
 import { describe, expect, test } from 'vitest';
-import { sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import { actions, DOCK_POSE, dock, leave, MODELS, openStage, reach } from './stage.ts';
 
 const waitingPose = { x: 1, y: -1, yaw: 0 };
@@ -10,7 +10,7 @@ const TURTLEBOT = MODELS['TurtleBot 4 on Jazzy'];
 describe.each(Object.entries(MODELS))('%s', (_, model) => {
   const board = { ...model.board, waitingPose };
 
-  test.each(sample(['forgets', 'remembers'] as const))(
+  sampled(test).each(['forgets', 'remembers'] as const)(
     'takes two turns without an alarm, through a plain client that %s the servers',
     async (plainClient) => {
       const on = await openStage({ ...model, board, plainClient });
@@ -36,14 +36,12 @@ test('a server that is discovered too late for the first goal raises no alarm', 
   expect(on.reports.filter(({ alarm }) => alarm !== null)).toEqual([]);
 });
 
-test.each(
-  sample([
-    ['crashed', undefined, 1],
-    ['crashed', 'forgets', 1],
-    ['inactive', undefined, 0],
-    ['inactive', 'forgets', 15],
-  ]),
-)(
+sampled(test).each([
+  ['crashed', undefined, 1],
+  ['crashed', 'forgets', 1],
+  ['inactive', undefined, 0],
+  ['inactive', 'forgets', 15],
+] as const)(
   'half an hour with Nav2 %s (plain client: %s) leaves at most %d threads in an old rosbridge',
   async (how, plainClient, threads) => {
     const on = await openStage({

@@ -1,12 +1,12 @@
 // rosbridge keeps a client for each goal that finds no server. It worked with 108, and failed with 216.
 
 import { describe, expect, test } from 'vitest';
-import { isCampaign, sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import { dock, MODELS, openStage, reach, type Stage, type StageOptions } from './stage.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
-const OUTAGE_MS = (isCampaign() ? 6 : 1) * HOUR_MS;
+const OUTAGE_MS = 6 * HOUR_MS;
 const TURTLEBOT = MODELS['TurtleBot 4 on Humble'];
 const CLIENTS = [
   ['a plain client', 'forgets'],
@@ -35,7 +35,7 @@ async function expectRecovery(on: Stage, withinMs: number): Promise<void> {
 }
 
 describe.each(CLIENTS)('with rosbridge as %s', (_, plainClient) => {
-  test.each(sample(Object.entries(MODELS)))(
+  sampled(test, 0).each(Object.entries(MODELS))(
     '%s leaks few clients in a long outage, and undocks within 6 s of its end',
     async (_, model) => {
       const on = await docked({ ...model, plainClient });
@@ -77,34 +77,35 @@ describe.each(CLIENTS)('with rosbridge as %s', (_, plainClient) => {
     await expectRecovery(on, 6000);
   });
 
-  test.each(
-    sample([
-      ['/backup', 'leave', {}],
-      ['/undock_robot', 'leave', MODELS.Humble],
-      ['/undock', 'leave', TURTLEBOT],
-      ['/dock_robot', 'approach', MODELS.Jazzy],
-      ['/dock', 'approach', TURTLEBOT],
-      ['/navigate_to_pose', 'approach', TURTLEBOT],
-    ]),
-  )('a missing %s leaks few clients although %s is repeated', async (action, command, model) => {
-    const on = await (command === 'leave' ? docked : openStage)({ ...model, plainClient });
-    const repeat = async (times: number): Promise<void> => {
-      for (let count = 0; count < times; count += 1) {
-        on.body.command(command === 'leave' ? { do: command } : { do: command, pad: 0 });
-        await on.pass(20_000);
-      }
-    };
-    // Nav2 refuses to undock a robot that it has not docked and that is not charging.
-    on.robot.hasPower = action !== '/backup';
-    on.robot.restartNav2();
-    on.robot.missingActions = [action];
-    await repeat(60);
-    expect(on.body.report().alarm).not.toBeNull();
-    expect(on.robot.bridge.clients.size).toBeLessThanOrEqual(12);
-    on.robot.missingActions = [];
-    await repeat(2);
-    expect(on.robot.where).toBe(command === 'leave' ? 'away' : 'docked');
-  });
+  sampled(test).each([
+    ['/backup', 'leave', {}],
+    ['/undock_robot', 'leave', MODELS.Humble],
+    ['/undock', 'leave', TURTLEBOT],
+    ['/dock_robot', 'approach', MODELS.Jazzy],
+    ['/dock', 'approach', TURTLEBOT],
+    ['/navigate_to_pose', 'approach', TURTLEBOT],
+  ] as const)(
+    'a missing %s leaks few clients although %s is repeated',
+    async (action, command, model) => {
+      const on = await (command === 'leave' ? docked : openStage)({ ...model, plainClient });
+      const repeat = async (times: number): Promise<void> => {
+        for (let count = 0; count < times; count += 1) {
+          on.body.command(command === 'leave' ? { do: command } : { do: command, pad: 0 });
+          await on.pass(20_000);
+        }
+      };
+      // Nav2 refuses to undock a robot that it has not docked and that is not charging.
+      on.robot.hasPower = action !== '/backup';
+      on.robot.restartNav2();
+      on.robot.missingActions = [action];
+      await repeat(60);
+      expect(on.body.report().alarm).not.toBeNull();
+      expect(on.robot.bridge.clients.size).toBeLessThanOrEqual(12);
+      on.robot.missingActions = [];
+      await repeat(2);
+      expect(on.robot.where).toBe(command === 'leave' ? 'away' : 'docked');
+    },
+  );
 });
 
 test('without service calls, the end of a short outage is noticed within 45 s', async () => {

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { metersBetween, type Point } from '../../../hardware/ros2/nav2.ts';
 import { exampleWaitingPose } from '../../../tools/bench/record/example-poses.ts';
-import { sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import type { Nav2Robot } from './nav2-robot.ts';
 import { shareDock } from './shared-dock.ts';
 import { actions, dock, leave, MODELS, openStage, type Stage } from './stage.ts';
@@ -28,7 +28,7 @@ async function expectRestAt(on: Stage, point: Point): Promise<void> {
 
 const published = ({ robot }: Stage): string[] => robot.heard.get('/roost')!;
 
-describe.each(sample(Object.entries(MODELS).reverse()))('%s', (_, model) => {
+sampled(describe).each(Object.entries(MODELS).reverse())('%s', (_, model) => {
   const open = (): Promise<Stage> =>
     openStage({ ...model, board: { ...model.board, waitingPose } });
 

@@ -5,7 +5,7 @@ import { alarmRecord } from '../../../src/protocol/index.ts';
 import { charges } from '../../contracts/supervision/scenario.ts';
 import type { Swarm } from '../../contracts/supervision/swarm.ts';
 import { MINUTE_MS } from '../../contracts/supervision/time.ts';
-import { sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import type { Nav2Robot } from './nav2-robot.ts';
 import { metersFromDock, shareDock } from './shared-dock.ts';
 import { MODELS } from './stage.ts';
@@ -56,10 +56,10 @@ function alarmsOf(swarm: Swarm): string[] {
 const severitiesOf = (swarm: Swarm) => alarmsOf(swarm).map((code) => alarmRecord(code).severity);
 const stopNav2 = (robot: Nav2Robot) => robot.breakNav2('crashed');
 
-describe.each(sample(setupsOf([...TURTLEBOTS, 'Jazzy', 'Humble'])))(
+sampled(describe).each(setupsOf([...TURTLEBOTS, 'Jazzy', 'Humble']))(
   '%s with rosbridge as %s',
   (_name, _client, model) => {
-    test.each(sample(OUTAGES))(
+    sampled(test).each(OUTAGES)(
       'both robots charge although Nav2 is %s for %d s while one %s',
       (how, seconds, phase) =>
         shareDock(model, [{ percent: 38 }, { percent: 75 }], async (swarm, robot) => {
@@ -90,7 +90,7 @@ describe.each(sample(setupsOf([...TURTLEBOTS, 'Jazzy', 'Humble'])))(
         }),
     );
 
-    test.each(sample(['crashed', 'inactive'] as const))(
+    sampled(test).each(['crashed', 'inactive'] as const)(
       'a robot stays docked while Nav2 is %s, with a critical alarm only while the other waits',
       (how) => {
         const prepare = (robot: Nav2Robot) => robot.breakNav2(how);
@@ -114,7 +114,7 @@ describe.each(sample(setupsOf([...TURTLEBOTS, 'Jazzy', 'Humble'])))(
   },
 );
 
-describe.each(sample(setupsOf(TURTLEBOTS)))('%s with rosbridge as %s', (_name, _client, model) => {
+sampled(describe).each(setupsOf(TURTLEBOTS))('%s with rosbridge as %s', (_name, _client, model) => {
   test('a robot that sees its dock charges without Nav2', () => {
     const prepare = (robot: Nav2Robot) => {
       stopNav2(robot);
@@ -125,12 +125,10 @@ describe.each(sample(setupsOf(TURTLEBOTS)))('%s with rosbridge as %s', (_name, _
     );
   });
 
-  test.each(
-    sample([
-      ['Nav2 has stopped', stopNav2],
-      ['Nav2 finds no path', (robot: Nav2Robot) => Object.assign(robot, { hasPath: false })],
-    ]),
-  )('an undocked robot turns around and charges again if %s', (_, fail) =>
+  sampled(test).each([
+    ['Nav2 has stopped', stopNav2],
+    ['Nav2 finds no path', (robot: Nav2Robot) => Object.assign(robot, { hasPath: false })],
+  ] as const)('an undocked robot turns around and charges again if %s', (_, fail) =>
     shareDock(model, [{ percent: 38 }, { percent: 90 }], async (swarm, robot) => {
       await swarm.until('r1 charges', 15 * MINUTE_MS, () => swarm.r1.truth.percent > 42);
       swarm.order(swarm.r1, 'release');
@@ -141,7 +139,7 @@ describe.each(sample(setupsOf(TURTLEBOTS)))('%s with rosbridge as %s', (_name, _
   );
 });
 
-test.each(sample(TURTLEBOTS))(
+sampled(test).each(TURTLEBOTS)(
   'a docked %s starts its lidar for a Nav2 that starts late',
   (name) => {
     const starts = [{ percent: 95, isDocked: true, prepare: stopNav2 }, { percent: 35 }] as const;

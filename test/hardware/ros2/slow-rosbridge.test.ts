@@ -1,7 +1,7 @@
 // A cancellation names no goal, so it hits whichever one is running when rosbridge gets to it.
 
 import { describe, expect, test } from 'vitest';
-import { sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import { dock, leave, MODELS, openStage, type Stage } from './stage.ts';
 
 const waitingPose = { x: -3, y: -1, yaw: 0 };
@@ -13,10 +13,10 @@ async function expectToEnd(on: Stage, where: 'docked' | 'away'): Promise<void> {
   expect(on.robot.where).toBe(where);
 }
 
-describe.each(sample(Object.entries(MODELS).reverse(), 2))('%s', (_, model) => {
+sampled(describe, 2).each(Object.entries(MODELS).reverse())('%s', (_, model) => {
   const options = { ...model, board: { ...model.board, waitingPose } };
 
-  describe.each(sample([3000, 1500, 4500]))('with %d ms for each service call', (delayMs) => {
+  sampled(describe).each([3000, 1500, 4500])('with %d ms for each service call', (delayMs) => {
     test.each(['nothing', 'stop', 'a reconnection'])(
       'no cancellation hits an approach after %s on the way to the waiting pose',
       async (event) => {

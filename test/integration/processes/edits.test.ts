@@ -18,9 +18,9 @@ import {
   type Step,
   swarmFileText,
 } from '../../sim/campaign/edit-sequences.ts';
-import { seedBlock } from '../../sim/campaign/storms.ts';
 import { startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
+import { seedBlock } from '../../support/seed.ts';
 import { until } from '../../support/until.ts';
 import { killAll, type RunningProcess, run } from './run.ts';
 import { STEPPED_CHARGING, STEPPED_TIMING, steppedBoard } from './stepped-robot.ts';

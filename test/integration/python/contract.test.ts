@@ -3,6 +3,6 @@ import { supervisionContract } from '../../contracts/supervision/suite.ts';
 import { pythonWorld } from '../../contracts/supervision/worlds/python.ts';
 import { wayContract } from '../../contracts/way.ts';
 
-supervisionContract('Python', pythonWorld(), (all) => all);
+supervisionContract('Python', pythonWorld());
 movesContract('the Python module', (program) => pythonWorld(() => ({}), program));
 wayContract('the Python module', (program) => pythonWorld(() => ({}), program));

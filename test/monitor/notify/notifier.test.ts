@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Failure } from '../../../monitor/notify/outbox.ts';
 import { discordFailure } from '../../../monitor/notify/webhook.ts';
-import { isCampaign } from '../../support/campaign.ts';
+import { inCampaign } from '../../support/campaign.ts';
 import { MonitorStage } from '../server/stage.ts';
 import { alarm, BACK, NotifierStage } from './stage.ts';
 
@@ -377,7 +377,7 @@ describe('a target that fails', () => {
     expect(stage.other.lines).toEqual(RAISED_AND_CLEARED);
   });
 
-  if (isCampaign())
+  inCampaign(() => {
     it('learns of active alarms after days, from a summary', async () => {
       const stage = new NotifierStage();
       stage.target.failure = DOWN;
@@ -388,6 +388,7 @@ describe('a target that fails', () => {
       await stage.hold(2 * HOUR, DEAD);
       expect(stage.target.lines).toEqual([`summary ${DEAD.id}`]);
     });
+  });
 
   it('is retried after an attempt that throws', async () => {
     const stage = new NotifierStage();

@@ -1,7 +1,7 @@
 /** Everything loses power with r1 docked, including the monitor. */
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../../sim/file/read.ts';
-import { sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import { MonitoredRun } from './monitored-run.ts';
 
 const PADS = {
@@ -38,7 +38,7 @@ async function morning(
   return run;
 }
 
-test.for(sample(MORNINGS))(
+sampled(test).for(MORNINGS)(
   'a robot that stays off on $pad always has an alarm that names the pad (retained messages: $hasRetained)',
   async (site) => {
     const run = await morning(site, '1h');
@@ -54,7 +54,7 @@ test.for(sample(MORNINGS))(
   },
 );
 
-test.for(sample(MORNINGS))(
+sampled(test).for(MORNINGS)(
   'a robot that starts last on $pad is not notified (retained messages: $hasRetained)',
   async (site) => {
     const run = await morning(site, site.hasRetained ? '30s' : '70s');

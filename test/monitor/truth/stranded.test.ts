@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { statusLabel } from '../../../monitor/top/robot-lines.ts';
 import { statusOf } from '../../../monitor/view/members.ts';
 import { parseScenario } from '../../../sim/file/read.ts';
-import { sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import { MonitoredRun } from './monitored-run.ts';
 
 const MINUTE_MS = 60_000;
@@ -18,7 +18,7 @@ const CASES: [string, string[], string?][] = [
   ['in front of its pad', ['at: 80s, lose-navigation: r1, near: true, for: 39m']],
 ];
 
-test.for(sample(CASES))(
+sampled(test).for(CASES)(
   'a robot that is stranded %s has one alarm, which is critical while its pad is needed',
   async ([, events, guard = 'controller']) => {
     const script = [

@@ -13,8 +13,8 @@ import {
   isFrameFaultName,
 } from '../../../sim/faults/faults.ts';
 import { parseScenario } from '../../../sim/file/read.ts';
-import { isCampaign, sample, seedsUpTo } from '../../support/campaign.ts';
-import { SEED } from '../../support/seed.ts';
+import { inCampaign, sampled } from '../../support/campaign.ts';
+import { SEED, seedsUpTo } from '../../support/seed.ts';
 import { WHOLE } from '../../support/whole.ts';
 import { CASES, type Case, NOT_SINGLE } from './cases.ts';
 import { MonitoredRun } from './monitored-run.ts';
@@ -55,10 +55,10 @@ test('every event and every fault of the simulator has a case', () => {
   expect([...EVENT_NAMES, ...FAULT_NAMES].filter((name) => !covered.includes(name))).toEqual([]);
 });
 
-const cases = sample(CASES.filter(({ isNightly }) => WHOLE || !isNightly));
+const cases = CASES.filter(({ isNightly }) => WHOLE || !isNightly);
 const delaysMs = new Map<Case, number>();
 
-test.for(cases.map((one) => [one.event, one.first ?? 'nothing', one] as const))(
+sampled(test).for(cases.map((one) => [one.event, one.first ?? 'nothing', one] as const))(
   '%s notifies %s',
   async ([, , fault]) => {
     const { first, atMinute = 5, minutes = 0, stays } = fault;
@@ -122,7 +122,7 @@ test('the manual lists every case', async () => {
   else expect(withoutDelays(page)).toBe(withoutDelays(generated));
 });
 
-if (isCampaign())
+inCampaign(() => {
   test.for(seedsUpTo(WHOLE ? 10 : 1).map((day) => 100 * SEED + day))(
     'a healthy swarm with random batteries and Wi-Fi stalls notifies nothing, seed %i',
     async (seed) => {
@@ -139,3 +139,4 @@ if (isCampaign())
       expect(run.fold.view().zones.z1!.online).toBe(6);
     },
   );
+});

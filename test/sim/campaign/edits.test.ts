@@ -1,18 +1,21 @@
 /** After any sequence of edits and interruptions, every listed robot charges. */
 import { expect, test } from 'vitest';
-import { isCampaign, sample } from '../../support/campaign.ts';
+import { inCampaign } from '../../support/campaign.ts';
 import { scratchFolder } from '../../support/scratch.ts';
+import { seedBlock } from '../../support/seed.ts';
 import { EDIT_NAMES } from './edit-sequences.ts';
 import { EditRun, SITUATIONS } from './edits.ts';
-import { seedBlock } from './storms.ts';
 
 const scratch = scratchFolder();
 
-test('random edit sequences converge', async () => {
+const SEEDS = seedBlock(1000);
+
+/** Returns the edits and situations that the sequences reached. */
+async function expectConvergence(seeds: readonly number[]): Promise<string[]> {
   const failures: string[] = [];
   const reached: string[] = [];
   let firstLog = '';
-  for (const seed of sample(seedBlock(1000), 2)) {
+  for (const seed of seeds) {
     const run = new EditRun(seed, scratch);
     const failure = await run.run();
     reached.push(...run.reached);
@@ -21,6 +24,17 @@ test('random edit sequences converge', async () => {
     firstLog ||= run.log.join('\n');
   }
   expect(failures, firstLog).toEqual([]);
-  for (const situation of isCampaign() ? [...EDIT_NAMES, ...SITUATIONS] : [])
-    expect(reached.filter((one) => one === situation).length, situation).toBeGreaterThan(5);
+  return reached;
+}
+
+test('two random edit sequences converge', async () => {
+  await expectConvergence(SEEDS.slice(0, 2));
+});
+
+inCampaign(() => {
+  test('random edit sequences converge, and reach every edit and situation', async () => {
+    const reached = await expectConvergence(SEEDS.slice(2));
+    for (const situation of [...EDIT_NAMES, ...SITUATIONS])
+      expect(reached.filter((one) => one === situation).length, situation).toBeGreaterThan(5);
+  });
 });

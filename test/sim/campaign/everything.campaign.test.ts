@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { roost } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { expectGuarantees, seedBlock } from './storms.ts';
+import { seedBlock } from '../../support/seed.ts';
 
 const scratch = scratchFolder();
 
@@ -29,12 +29,3 @@ test.each(['controller', 'robots'])(
     expect(outcomes.chargesCompleted).toBeGreaterThan(seeds.length);
   },
 );
-
-test("owners' swarms break no guarantee", async () => {
-  // The gate runs the first 20.
-  await expectGuarantees(['everything'], seedBlock(140).slice(20), 'owners');
-});
-
-test('larger swarms with fast bodies break no guarantee', async () => {
-  await expectGuarantees(['everything'], seedBlock(20));
-});

@@ -1,11 +1,26 @@
-/** Every fault that `--faults all` leaves out. `scripts/nightly` also combines them. */
+/** The faults that `--faults all` leaves out, unless the area `seeds` already plays them often enough. */
 import { test } from 'vitest';
-import { FAULT_NAMES, FAULTS } from '../../../sim/faults/faults.ts';
-import { expectGuarantees, seedBlock } from './storms.ts';
+import { scenarioOf } from '../../../bin/commands/sim/run-seed.ts';
+import { FAULT_NAMES, FAULTS, type FaultName } from '../../../sim/faults/faults.ts';
+import { seedBlock } from '../../support/seed.ts';
+import { FIXED_STORMS, readCover } from '../seeds/fixed.ts';
+import { taskOf } from '../seeds/storm.ts';
+import { expectGuarantees } from './storms.ts';
 
-test.each(FAULT_NAMES.filter((name) => FAULTS[name].isOptIn))(
+const SEEDS = 4;
+
+const played = FIXED_STORMS.filter(({ mix }) => mix === 'large').flatMap((storm) =>
+  readCover(storm).seeds.map((seed) => [
+    ...storm.faults,
+    ...scenarioOf(taskOf(storm), seed).faults,
+  ]),
+);
+
+function isRarelyPlayed(name: FaultName): boolean {
+  return played.filter((faults) => faults.includes(name)).length < SEEDS;
+}
+
+test.each(FAULT_NAMES.filter((name) => FAULTS[name].isOptIn && isRarelyPlayed(name)))(
   'four seeds that add %s to the usual faults break no guarantee',
-  async (name) => {
-    await expectGuarantees(['all', name], seedBlock(4));
-  },
+  (name) => expectGuarantees({ mix: 'large', faults: ['all', name] }, seedBlock(SEEDS)),
 );

@@ -1,6 +1,6 @@
 /** Mutual exclusion holds through repairs and removals, and every robot charges and votes afterward. */
 import { expect, test } from 'vitest';
-import { seedsUpTo } from '../../support/campaign.ts';
+import { seedsUpTo } from '../../support/seed.ts';
 import { Maintenance } from './maintenance.ts';
 
 test('a swarm is reconciled after it loses cards, robots and a pad', () => {

@@ -1,6 +1,6 @@
 /** Programs that report idle, busy or a need, with real roles on a simulated site. */
 import { describe, expect, it } from 'vitest';
-import { sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import { openSite } from './site.ts';
 
 const IDLE = { activity: 'idle' } as const;
@@ -20,7 +20,7 @@ function standingBy(options = {}) {
   return site;
 }
 
-describe.each(sample(SITES))('an idle robot on standby, with %s,', (_, options) => {
+sampled(describe).each(SITES)('an idle robot on standby, with %s,', (_, options) => {
   it('leaves for a robot that needs the pad', () => {
     const { run, a, b, alarms } = standingBy(options);
     b.setLevel(30);

@@ -1,10 +1,10 @@
 /** Top-ups, schedules and pad fit, with real roles on a simulated site. */
 import { describe, expect, it } from 'vitest';
 import { POLICY_NAMES } from '../../../src/roles/charging/policy.ts';
-import { sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import { openSite } from './site.ts';
 
-describe.each(sample(POLICY_NAMES))('top-ups under the policy %s', (policy) => {
+sampled(describe).each(POLICY_NAMES)('top-ups under the policy %s', (policy) => {
   it('serve the emptiest robot first, once each, and never stop a robot from working', () => {
     const { run, robots, a, b, c, alarms } = openSite({ topUpBelow: 70, policy });
     a.setLevel(65);

@@ -5,7 +5,7 @@ import { runPart } from '../../../bin/commands/sim/run-seed.ts';
 import type { Spans } from '../../../sim/history/history.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { isCampaign } from '../../support/campaign.ts';
+import { inCampaign } from '../../support/campaign.ts';
 
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
 const lengthOf = (spans: Spans) => sum(spans.map(([fromMs, toMs]) => toMs - fromMs));
@@ -17,7 +17,7 @@ function record(parts: Partial<Scenario>) {
   return { history: histories[0]!, ...part, plain: () => runPart(task, 1, null) };
 }
 
-if (isCampaign())
+inCampaign(() => {
   test('with faults, its totals are those of the run, which it does not change', () => {
     const crash = { do: 'crash', atMs: 5000, member: 'p1', forMs: 20_000, torn: false } as const;
     const { history, result, fleet, plain } = record({
@@ -34,6 +34,7 @@ if (isCampaign())
       history.robots.map(({ battery }) => Math.min(...battery.map(([, level]) => level))),
     ).toEqual(fleet.robots.map(({ lowestBattery }) => lowestBattery));
   });
+});
 
 test("work, waits, drives and charges add up to each robot's time", () => {
   const { history } = record({ robots: 6, speed: 600, forMs: 60_000 });
@@ -46,7 +47,7 @@ test("work, waits, drives and charges add up to each robot's time", () => {
   expect((awayMs + atPadMs) / (6 * endMs)).toBeCloseTo(1, 2);
 });
 
-if (isCampaign())
+inCampaign(() => {
   test('a long run keeps the peaks and troughs of its batteries in few points', () => {
     const { history, result } = record({ robots: 1, speed: 20_000, forMs: 40_000 });
     expect(result.outcomes.dockings).toBeGreaterThan(80);
@@ -56,6 +57,7 @@ if (isCampaign())
       result.outcomes.chargesCompleted,
     );
   });
+});
 
 test('parked robots do not count as waiting', () => {
   const schedule = [{ from: '00:00', to: '24:00', park: true }];

@@ -6,7 +6,7 @@ import { dispatcherRow, noWaitingLimit } from '../../../sim/plan/compare.ts';
 import { dispatch } from '../../../sim/plan/dispatcher.ts';
 import { faultySiteOf } from '../../../sim/plan/sites.ts';
 import { weekOf } from '../../../sim/plan/week.ts';
-import { isCampaign, sample } from '../../support/campaign.ts';
+import { inCampaign, sampled } from '../../support/campaign.ts';
 
 const RULE = { callBelow: 50, reserve: 0, lead: 60 };
 const weekWith = (robots: number, pads: number, seed = 1) =>
@@ -46,14 +46,14 @@ test('the dispatcher cannot exceed the capacity of a pad', () => {
   expect(mean(workShares)).toBeLessThan(limit.workShare - 0.03);
 });
 
-test.each(sample([2, 3, 4, 5]))(
+sampled(test).each([2, 3, 4, 5])(
   'the dispatcher never sends two robots onto one of several pads: seed %i',
   (seed) => {
     expect(dispatch(weekWith(36, 2, seed), RULE).waitsMs.length).toBeGreaterThan(500);
   },
 );
 
-if (isCampaign())
+inCampaign(() => {
   test('a smaller docking budget makes the dispatcher call robots later', () => {
     const week = weekOf('level', { seed: 1, robots: 17, pads: 1, days: 3 });
     const free = dispatcherRow(week, Number.POSITIVE_INFINITY);
@@ -61,6 +61,7 @@ if (isCampaign())
     expect(tight.visits).toBeLessThan(free.visits);
     expect(tight.workShare).toBeLessThan(free.workShare);
   });
+});
 
 test.each([10_000, 120_000, 300_000])(
   'the safe dispatcher leaves a busy pad unused for the last %i ms of each drive',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { fleetPlanOf, type PlannedRobot } from '../../../sim/plan/fleet-plan.ts';
 import { type DutyProfile, planOf } from '../../../sim/plan/plan.ts';
-import { isCampaign } from '../../support/campaign.ts';
+import { inCampaign } from '../../support/campaign.ts';
 
 const HOUR_MS = 3_600_000;
 const LEVELS = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
@@ -51,7 +51,7 @@ test('per-robot levels change the queue, and one robot out of reach causes a war
   expect(planFor([{}, {}, { requestBelow: 12 }], 1, far).isInReach).toBe(false);
 });
 
-if (isCampaign())
+inCampaign(() => {
   test('top-ups remove waiting, but cannot add capacity', () => {
     const topUp = { ...PROFILE, topUpBelow: 60 };
     expect(planOf(5, 1, topUp).waitShare).toBeLessThan(planOf(5, 1, PROFILE).waitShare / 4);
@@ -59,8 +59,9 @@ if (isCampaign())
     expect(planOf(12, 1, topUp).workShare).toBeCloseTo(planOf(12, 1, PROFILE).workShare, 2);
     expect(planOf(5, 1, { ...PROFILE, topUpBelow: 0 })).toEqual(planOf(5, 1, PROFILE));
   });
+});
 
-if (isCampaign())
+inCampaign(() => {
   test('a window counts by its length, and a short one does not fill the fleet', () => {
     const planWith = (from: string, to: string) => {
       const profile: DutyProfile = { ...PROFILE, schedule: [{ from, to, topUpBelow: 80 }] };
@@ -74,3 +75,4 @@ if (isCampaign())
     expect([short, long].map(({ windows }) => windows![0]!.isLongEnough)).toEqual([false, true]);
     expect(short.windows![0]!.endPercent).toBeLessThan(long.windows![0]!.endPercent);
   });
+});

@@ -4,11 +4,11 @@ import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { avoidablyEmpty } from '../../../sim/plan/dispatcher.ts';
 import { Run } from '../../../sim/run/run.ts';
-import { sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import { batteryDay, HOUR_MS, LEVELS, MINUTE_MS } from '../battery-day.ts';
 import { site } from './site.ts';
 
-test.each(sample([15, 8]))(
+sampled(test).each([15, 8])(
   'five robots that start at %i percent share one pad in short charges',
   (percent) => {
     const script = [{ do: 'set-batteries', atMs: 1000, percent }] as const;
@@ -30,12 +30,10 @@ test('a low robot rests while a pad without a controller is on hold', () => {
   expect(all('stop')[0]!.percent).toBeGreaterThanOrEqual(25);
 });
 
-test.each(
-  sample([
-    [3, undefined],
-    [40, HOUR_MS],
-  ]),
-)('a drive of %i minutes raises no alarm', (minutes, approachMs) => {
+sampled(test).each([
+  [3, undefined],
+  [40, HOUR_MS],
+])('a drive of %i minutes raises no alarm', (minutes, approachMs) => {
   const day = site(1, 1, 'none', 10);
   const bodies = { ...day.bodies!, driveMs: minutes * MINUTE_MS };
   const { alarms, outcomes } = batteryDay({ ...day, bodies, charging: { ...LEVELS, approachMs } });
@@ -43,13 +41,11 @@ test.each(
   expect(alarms).toEqual([]);
 });
 
-test.each(
-  sample([
-    ['unavoidable if the charger is dead', { do: 'dead-charger', pad: 'p1' }, false],
-    ['avoidable if only the network has failed', { do: 'router-restart' }, true],
-    ['unavoidable if the approach is blocked', { do: 'block-approach', pad: 'p1' }, false],
-  ]),
-)('an empty battery is %s', (_, event, isAvoidable) => {
+sampled(test).each([
+  ['unavoidable if the charger is dead', { do: 'dead-charger', pad: 'p1' }, false],
+  ['avoidable if only the network has failed', { do: 'router-restart' }, true],
+  ['unavoidable if the approach is blocked', { do: 'block-approach', pad: 'p1' }, false],
+] as const)('an empty battery is %s', (_, event, isAvoidable) => {
   const script = [{ ...event, atMs: 0, forMs: null }];
   const run = new Run(
     { ...site(2, 1, 'none', 14), script, rescueMs: 24 * HOUR_MS },

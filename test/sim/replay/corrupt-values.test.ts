@@ -2,10 +2,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { TraceError } from '../../../sim/replay/trace-error.ts';
-import { isCampaign } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import { replay, traceOf } from './storms.ts';
-
-const RUNS = isCampaign() ? 400 : 40;
 
 /** Sets the value at a path, of which each step is taken round the fields that there are. */
 function spoil(value: unknown, path: readonly number[], by: unknown): unknown {
@@ -17,24 +15,27 @@ function spoil(value: unknown, path: readonly number[], by: unknown): unknown {
   return Object.assign([...value], { [Number(key) || 0]: spoilt });
 }
 
-it('a corrupt value is rejected, reported as a difference, or harmless', () => {
-  const trace = traceOf(1, 4000)
-    .filter((line) => JSON.parse(line).from === 'r1')
-    .slice(0, 200);
-  const values = fc.constantFrom(0, -1, 1.5, 1e300, 4294967296, null, true, '', 'r1/1/1', [], {});
-  const path = fc.array(fc.nat(20), { minLength: 1, maxLength: 6 });
-  let refused = 0;
-  fc.assert(
-    fc.property(fc.nat(trace.length - 1), path, values, (index, at, by) => {
-      const line = JSON.stringify(spoil(JSON.parse(trace[index]!), at, by));
-      try {
-        replay(trace.with(index, line));
-      } catch (error) {
-        if (!(error instanceof TraceError)) throw error;
-        refused += 1;
-      }
-    }),
-    { numRuns: RUNS, examples: [[0, [10, 1, 3], 0]] },
-  );
-  expect(refused).toBeGreaterThan(RUNS / 8);
-});
+sampled(it).each([40, 400])(
+  'a corrupt value is rejected, reported as a difference, or harmless (%i runs)',
+  (numRuns) => {
+    const trace = traceOf(1, 4000)
+      .filter((line) => JSON.parse(line).from === 'r1')
+      .slice(0, 200);
+    const values = fc.constantFrom(0, -1, 1.5, 1e300, 4294967296, null, true, '', 'r1/1/1', [], {});
+    const path = fc.array(fc.nat(20), { minLength: 1, maxLength: 6 });
+    let refused = 0;
+    fc.assert(
+      fc.property(fc.nat(trace.length - 1), path, values, (index, at, by) => {
+        const line = JSON.stringify(spoil(JSON.parse(trace[index]!), at, by));
+        try {
+          replay(trace.with(index, line));
+        } catch (error) {
+          if (!(error instanceof TraceError)) throw error;
+          refused += 1;
+        }
+      }),
+      { numRuns, examples: [[0, [10, 1, 3], 0]] },
+    );
+    expect(refused).toBeGreaterThan(numRuns / 8);
+  },
+);

@@ -8,7 +8,7 @@ import { parseScenario } from '../../../sim/file/read.ts';
 import { Run, run } from '../../../sim/run/run.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import { scenarioText } from '../../../sim/scenario/write.ts';
-import { isCampaign, sample } from '../../support/campaign.ts';
+import { inCampaign, sampled } from '../../support/campaign.ts';
 
 const parse = (text: string) => parseScenario(text, 'links.yaml');
 const YARD = 'robots: 3\nspeed: 10\nfor: 30m\n';
@@ -19,38 +19,41 @@ function outcomesOf(text: string) {
   return outcomes;
 }
 
-describe.each(sample(['link-down', 'link-freeze']))('%s in the middle of a charge', (fault) => {
-  const script = (link: number) => `script: [{ at: 200s, ${fault}: ${link} }]\n`;
+sampled(describe).each(['link-down', 'link-freeze'] as const)(
+  '%s in the middle of a charge',
+  (fault) => {
+    const script = (link: number) => `script: [{ at: 200s, ${fault}: ${link} }]\n`;
 
-  if (isCampaign())
-    test('stops a swarm with one link', () => {
-      const { chargesCompleted, chargesInterrupted } = outcomesOf(script(1));
-      expect(chargesInterrupted).toBe(1);
-      expect(chargesCompleted).toBeLessThan(2);
+    inCampaign(() => {
+      test('stops a swarm with one link', () => {
+        const { chargesCompleted, chargesInterrupted } = outcomesOf(script(1));
+        expect(chargesInterrupted).toBe(1);
+        expect(chargesCompleted).toBeLessThan(2);
+      });
     });
 
-  test.each(
-    sample([
+    sampled(test).each([
       ['hc12', 1],
       ['lan', 1],
       ['lan', 2],
       ['hc12', 2],
-    ]),
-  )('interrupts no charge with a second link %s, when link %i fails', (radio, link) => {
-    const { chargesCompleted, chargesInterrupted } = outcomesOf(
-      `links: [${radio}]\n${script(link)}`,
-    );
-    expect(chargesInterrupted).toBe(0);
-    expect(chargesCompleted).toBeGreaterThan(5);
-  });
-});
+    ] as const)('interrupts no charge with a second link %s, when link %i fails', (radio, link) => {
+      const { chargesCompleted, chargesInterrupted } = outcomesOf(
+        `links: [${radio}]\n${script(link)}`,
+      );
+      expect(chargesInterrupted).toBe(0);
+      expect(chargesCompleted).toBeGreaterThan(5);
+    });
+  },
+);
 
-if (isCampaign())
+inCampaign(() => {
   test('a robot with only the serial link charges among members that have both links', () => {
     const script = 'script: [{ at: 1s, link-down: 1, of: r1 }]';
     const { chargesCompleted, ranEmpty } = outcomesOf(`links: [hc12]\n${script}`);
     expect([chargesCompleted > 5, ranEmpty]).toEqual([true, 0]);
   });
+});
 
 test('members that lose different links cannot reach each other', () => {
   const script = '[{ at: 1s, link-down: 1, of: r1 }, { at: 1s, link-down: 2, of: r2, for: 5s }]';
@@ -61,7 +64,7 @@ test('members that lose different links cannot reach each other', () => {
   expect(pairs).toEqual([false, true, true]);
 });
 
-if (isCampaign())
+inCampaign(() => {
   test('each link loses its own frames, and no copy counts as a replay', () => {
     const lossOf = (links: string) => {
       const [onSay, onLost] = [vi.fn(), vi.fn()];
@@ -78,6 +81,7 @@ if (isCampaign())
     expect(lossOf('')).toBeCloseTo(0.3, 1);
     expect(lossOf('links: [lan]\n')).toBeCloseTo(0.09, 1);
   });
+});
 
 test('the timing follows the serial link', () => {
   expect(parse('radio: wifi\nlinks: [hc12]').timing).toBe('hc12');
@@ -101,7 +105,7 @@ test('a run that is written as a script has the same faults on each link', () =>
 });
 
 // In seed 168 a slow robot fills its battery while it is leaving, and need not resume its charge.
-test.each(sample([1, 2, 3, 4, 5, 6, 168], 0))(
+sampled(test, 0).each([1, 2, 3, 4, 5, 6, 168])(
   'seed %i keeps every guarantee with two links and all faults',
   (seed) => {
     const base = scenarioWith({

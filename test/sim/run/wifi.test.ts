@@ -10,7 +10,7 @@ import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import { scenarioText } from '../../../sim/scenario/write.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { LAN_TIMING, timingOf } from '../../../src/radio/timing.ts';
-import { isCampaign } from '../../support/campaign.ts';
+import { inCampaign, sampled } from '../../support/campaign.ts';
 import { makeStage } from '../stage.ts';
 
 const outcomesOf = (text: string) => run(parseScenario(text, 'wifi.yaml'), { crypto }).outcomes;
@@ -20,7 +20,7 @@ test('the wifi timing is that of lan with a lease of 30 s', () => {
   expect(timingOf('wifi', sharers)).toEqual({ ...LAN_TIMING, leaseMs: 30_000 });
 });
 
-if (isCampaign())
+inCampaign(() => {
   test('stalls interrupt charges only when they outlast the docked lease', () => {
     const yard = 'robots: 3\nradio: wifi\nspeed: 10\nfor: 15m\n';
     const stalls = 'stalls: { every: 30s, for: 5s }\n';
@@ -31,8 +31,9 @@ if (isCampaign())
       expect([chargesInterrupted, chargesCompleted > 1]).toEqual([0, true]);
     }
   });
+});
 
-if (isCampaign())
+inCampaign(() => {
   test('the profile alone makes a swarm stall', () => {
     const suspicions = (radio: 'lan' | 'wifi'): number => {
       const stage = makeStage({ radio: RADIO_PROFILES[radio], speed: 10 });
@@ -48,24 +49,28 @@ if (isCampaign())
     expect(suspicions('lan')).toBe(0);
     expect(suspicions('wifi')).toBeGreaterThan(0);
   });
-
-test('a run that is written as a script has the same stalls', () => {
-  const stalls = { everyMs: 20_000, minMs: 1000, maxMs: 4000 };
-  const faults = ['crash', 'partition'] as const;
-  const scenario = scenarioWith({
-    seed: 5,
-    radio: 'wifi',
-    stalls,
-    faults,
-    forMs: isCampaign() ? 120_000 : 40_000,
-  });
-  const decisions: ScenarioEvent[] = [];
-  const first = run(scenario, { crypto, onDecision: (event) => decisions.push(event) });
-  expect(decisions).not.toEqual([]);
-  const written = parseScenario(scenarioText(asScript(scenario, decisions)), 'script.yaml');
-  expect(run(written, { crypto }).traceHash).toBe(first.traceHash);
-  expect(run({ ...written, stalls: null }, { crypto }).traceHash).not.toBe(first.traceHash);
 });
+
+sampled(test).each([40_000, 120_000])(
+  'a run that is written as a script has the same stalls (%i ms)',
+  (forMs) => {
+    const stalls = { everyMs: 20_000, minMs: 1000, maxMs: 4000 };
+    const faults = ['crash', 'partition'] as const;
+    const scenario = scenarioWith({
+      seed: 5,
+      radio: 'wifi',
+      stalls,
+      faults,
+      forMs,
+    });
+    const decisions: ScenarioEvent[] = [];
+    const first = run(scenario, { crypto, onDecision: (event) => decisions.push(event) });
+    expect(decisions).not.toEqual([]);
+    const written = parseScenario(scenarioText(asScript(scenario, decisions)), 'script.yaml');
+    expect(run(written, { crypto }).traceHash).toBe(first.traceHash);
+    expect(run({ ...written, stalls: null }, { crypto }).traceHash).not.toBe(first.traceHash);
+  },
+);
 
 test('a campaign keeps stalls and docked lease, and its batteries outlast a stall', () => {
   const text = 'radio: wifi\nstalls: { every: 1m }\ntiming: { dockedLeaseMs: 45000 }';

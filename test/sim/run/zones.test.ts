@@ -4,10 +4,9 @@ import { nodeCrypto as crypto } from '../../../firmware/platform/crypto.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import type { Swarm } from '../../../sim/world/swarm.ts';
-import { isCampaign } from '../../support/campaign.ts';
 
 /** The unit tier runs a fifth of the campaign's duration. */
-const STEP_MS = isCampaign() ? 5000 : 1000;
+const STEP_MS = 5000;
 const scenario = scenarioWith({
   zones: 3,
   speed: 600,

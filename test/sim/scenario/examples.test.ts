@@ -6,7 +6,7 @@ import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { readScenario } from '../../../sim/file/read.ts';
 import { type RunResult, run } from '../../../sim/run/run.ts';
 import { NO_MAJORITY, OCCUPIED_WITHOUT_LEASE } from '../../src/roles/alarms.ts';
-import { isCampaign } from '../../support/campaign.ts';
+import { inCampaign } from '../../support/campaign.ts';
 
 interface Watched extends RunResult {
   /** `member event` and, where it has one, its reason, each as often as it happened. */
@@ -37,7 +37,7 @@ function watch(name: string): Watched {
   return { ...result, events, lost };
 }
 
-if (isCampaign())
+inCampaign(() => {
   test('calm: every robot charges, without alarms or lost frames', () => {
     const { events, lost } = watch('calm.yaml');
     for (const robot of ['r1', 'r2', 'r3', 'r4', 'r5']) expect(events).toContain(`${robot} enter`);
@@ -45,13 +45,15 @@ if (isCampaign())
     // Only what was sent while the others had not started yet.
     expect([...lost.keys()]).toEqual(['down']);
   });
+});
 
-if (isCampaign())
+inCampaign(() => {
   test('hidden terminal: every robot charges although frames collide', () => {
     const { events, lost } = watch('hidden-terminal.yaml');
     expect(lost.get('collision')).toBeGreaterThan(100);
     for (const robot of ['r1', 'r2', 'r3', 'r4']) expect(events).toContain(`${robot} enter`);
   });
+});
 
 test('split brain: the minority raises an alarm, and admissions continue after the heal', () => {
   const { events, lost } = watch('split-brain.yaml');
@@ -65,10 +67,11 @@ test('split brain: the minority raises an alarm, and admissions continue after t
   );
 });
 
-if (isCampaign())
+inCampaign(() => {
   test('death on the pad: the controller raises an alarm, and again after its restart', () => {
     const { events } = watch('death-on-the-pad.yaml');
     const alarm = `p1 alarm ${OCCUPIED_WITHOUT_LEASE}`;
     expect(events.filter((event) => event === alarm)).toHaveLength(2);
     expect(events.slice(events.lastIndexOf(alarm))).toContain('r3 enter');
   });
+});

@@ -3,18 +3,21 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../../sim/file/read.ts';
 import { scenarioText } from '../../../sim/scenario/write.ts';
-import { isCampaign } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import { scenarios } from './arbitrary.ts';
 
-test('every scenario is read back as it was written', () => {
-  const seen = new Set<string>();
-  fc.assert(
-    fc.property(scenarios, (scenario) => {
-      for (const { do: verb } of scenario.script) seen.add(verb);
-      expect(parseScenario(scenarioText(scenario), 'written.yaml')).toEqual(scenario);
-    }),
-    { numRuns: isCampaign() ? 700 : 25 },
-  );
-  // The scripts contained every kind of event.
-  if (isCampaign()) expect(seen.size).toBe(64);
-});
+sampled(test).each([25, 700])(
+  'every scenario is read back as it was written (%i runs)',
+  (numRuns) => {
+    const seen = new Set<string>();
+    fc.assert(
+      fc.property(scenarios, (scenario) => {
+        for (const { do: verb } of scenario.script) seen.add(verb);
+        expect(parseScenario(scenarioText(scenario), 'written.yaml')).toEqual(scenario);
+      }),
+      { numRuns },
+    );
+    // The scripts contained every kind of event.
+    if (numRuns === 700) expect(seen.size).toBe(64);
+  },
+);

@@ -8,7 +8,7 @@ import { parseScenario } from '../../../sim/file/read.ts';
 import { scenarioSchemaJson } from '../../../sim/file/schema.ts';
 import { scenarioText } from '../../../sim/scenario/write.ts';
 import { roost } from '../../bin/run-roost.ts';
-import { isCampaign } from '../../support/campaign.ts';
+import { inCampaign, sampled } from '../../support/campaign.ts';
 import { scenarios } from './arbitrary.ts';
 
 const json = JSON.parse(scenarioSchemaJson());
@@ -24,14 +24,17 @@ function judged(text: string): { reader: boolean; editor: boolean } {
   return { reader: isRead, editor: editor.safeParse(parse(text)).success };
 }
 
-test('the reader and the schema both accept every valid scenario', () => {
-  fc.assert(
-    fc.property(scenarios, (scenario) => {
-      expect(judged(scenarioText(scenario))).toEqual({ reader: true, editor: true });
-    }),
-    { numRuns: isCampaign() ? 50 : 10 },
-  );
-});
+sampled(test).each([10, 50])(
+  'the reader and the schema both accept every valid scenario (%i runs)',
+  (numRuns) => {
+    fc.assert(
+      fc.property(scenarios, (scenario) => {
+        expect(judged(scenarioText(scenario))).toEqual({ reader: true, editor: true });
+      }),
+      { numRuns },
+    );
+  },
+);
 
 test.each([
   'colour: red',
@@ -108,8 +111,9 @@ test('every setting is described, and every mapping is closed', () => {
   expect(lacking).toEqual([]);
 });
 
-if (isCampaign())
+inCampaign(() => {
   test('roost schema scenario prints the schema', async () => {
     const { code, stdout, stderr } = await roost(['schema', 'scenario']);
     expect({ code, stdout, stderr }).toEqual({ code: 0, stdout: scenarioSchemaJson(), stderr: '' });
   });
+});

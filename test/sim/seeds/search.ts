@@ -1,7 +1,7 @@
 /** Tries new seeds for a fixed time, which it divides among the kinds of storm. */
 import type { SeedFailure, Summary } from '../../../sim/campaign/summary.ts';
 import { verdictOf } from '../../../sim/checks/checks.ts';
-import { nameOf, type Storm, taskOf } from './storm.ts';
+import { commandOf, nameOf, type Storm } from './storm.ts';
 
 /** Owners' swarms get half of the time. */
 const SHARES: readonly (readonly [Storm, share: number])[] = [
@@ -59,8 +59,9 @@ async function failuresOf(
   try {
     return (await run(storm, seed)).failures;
   } catch (error) {
-    const command = taskOf(storm).command.replaceAll('{seed}', String(seed));
-    return [{ seed, promise: 'crash', at: 0, what: String(error), command }];
+    return [
+      { seed, promise: 'crash', at: 0, what: String(error), command: commandOf(storm, seed) },
+    ];
   }
 }
 

@@ -17,12 +17,16 @@ export function nameOf({ mix, faults }: Storm): string {
   return `--mix ${mix} --faults ${faults.join(',')}`;
 }
 
+export function commandOf(storm: Storm, seed: number | '{seed}'): string {
+  return `bin/roost sim --seeds ${seed}..${seed} ${nameOf(storm)}`;
+}
+
 export function taskOf(storm: Storm): SeedTask {
   return {
     scenario: scenarioWith({ faults: faultsOf(storm.faults) }),
     given: [],
     mix: storm.mix,
     commit: COMMIT,
-    command: `bin/roost sim --seeds {seed}..{seed} ${nameOf(storm)}`,
+    command: commandOf(storm, '{seed}'),
   };
 }

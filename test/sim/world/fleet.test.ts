@@ -10,7 +10,7 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { scenarioText } from '../../../sim/scenario/write.ts';
 import { robotBodyOf } from '../../../sim/world/body.ts';
 import type { Observer } from '../../../sim/world/observer.ts';
-import { isCampaign } from '../../support/campaign.ts';
+import { inCampaign } from '../../support/campaign.ts';
 
 function runOf(scenario: string | Scenario, observer: Observer = {}) {
   const parsed = typeof scenario === 'string' ? parseScenario(scenario, 'test') : scenario;
@@ -78,7 +78,7 @@ test.each([
   expect([host.body!.onPad, run.failure?.promise]).toEqual([pad, promise]);
 });
 
-if (isCampaign())
+inCampaign(() => {
   test('a roster with its own ids and mixed guards survives faults', () => {
     const roster = {
       robots: ['alpha', 'pony', 'wasp'].map((id, at) => ({ id, rank: at + 1 })),
@@ -106,17 +106,25 @@ if (isCampaign())
     expect(swarm.processes.map(({ name }) => name)).toEqual(['alpha', 'pony', 'wasp', 'dock']);
     expect(pads).toEqual(new Set([0, 1]));
   });
+});
 
-test('every mix of the charging rules is a valid scenario file', () => {
-  const base = scenarioWith({ faults: faultsOf(['all', 'charging-rules']) });
-  const mixes = Array.from({ length: isCampaign() ? 100 : 10 }, (_, seed) =>
-    mixScenario(base, seed, new Set()),
-  );
-  for (const mix of mixes) expect(parseScenario(scenarioText(mix), 'mix')).toEqual(mix);
-  if (!isCampaign()) return;
-  const text = mixes.map((mix) => scenarioText(mix)).join('');
-  for (const part of ['topUpBelow', 'schedule', 'pads: [', 'work: 0s', 'idle: 0s', 'need', 'shift'])
-    expect(text).toContain(part);
+inCampaign(() => {
+  test('every mix of the charging rules is a valid scenario file', () => {
+    const base = scenarioWith({ faults: faultsOf(['all', 'charging-rules']) });
+    const mixes = Array.from({ length: 100 }, (_, seed) => mixScenario(base, seed, new Set()));
+    for (const mix of mixes) expect(parseScenario(scenarioText(mix), 'mix')).toEqual(mix);
+    const text = mixes.map((mix) => scenarioText(mix)).join('');
+    for (const part of [
+      'topUpBelow',
+      'schedule',
+      'pads: [',
+      'work: 0s',
+      'idle: 0s',
+      'need',
+      'shift',
+    ])
+      expect(text).toContain(part);
+  });
 });
 
 const recording = (followsVoltage: boolean) =>

@@ -4,7 +4,7 @@ import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { Estimator } from '../../../src/roles/battery/estimator.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import { decodeLearned, encodeLearned } from '../../../src/runtime/battery-file.ts';
-import { isCampaign } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import { SEED } from '../../support/seed.ts';
 
 const LEARNED = {
@@ -69,49 +69,59 @@ function isSound(estimator: Estimator, nowMs: number): boolean {
   );
 }
 
-test('any readings give valid levels and times, a later deadline, and a file that loads', () => {
-  const stretches = fc.array(STRETCH, { maxLength: 80, size: 'max' });
-  fc.assert(
-    fc.property(fc.constantFrom(undefined, LEARNED), stretches, (saved, steps) => {
-      const estimator = new Estimator(50, 3000, saved);
-      let [nowMs, level] = [0, 50];
-      for (const {
-        place,
-        charging,
-        program,
-        command,
-        pad,
-        jump,
-        drift,
-        readings,
-        everyMs,
-      } of steps) {
-        const isDocked = place === 'docked';
-        const load = command === 'work' ? 'working' : 'resting';
-        level += jump ?? 0;
-        for (let count = 0; count < readings; count += 1) {
-          level = Math.min(100, Math.max(0, level + (isDocked ? drift : -drift)));
-          const batteryPercent = jump === null ? null : level;
-          const report = { ...program, place, charging, batteryPercent, fault: null, alarm: null };
-          // A timer may fire late, which also bounds the cost of a long stretch.
-          for (
-            let atMs = nowMs;
-            atMs <= nowMs + everyMs;
-            atMs = Math.max(estimator.dueMs, atMs + everyMs / 20)
-          ) {
-            estimator.read(report, command, atMs, 0);
-            estimator.learn(isDocked ? 'charging' : load, isDocked ? pad : null, atMs);
-            if (!isSound(estimator, atMs))
-              expect.fail(
-                `at ${atMs} ms: ${JSON.stringify([estimator.percent, estimator.dueMs, estimator.learned])}`,
-              );
+sampled(test).each([20, 100])(
+  'any readings give valid levels and times, a later deadline, and a file that loads (%i runs)',
+  (numRuns) => {
+    const stretches = fc.array(STRETCH, { maxLength: 80, size: 'max' });
+    fc.assert(
+      fc.property(fc.constantFrom(undefined, LEARNED), stretches, (saved, steps) => {
+        const estimator = new Estimator(50, 3000, saved);
+        let [nowMs, level] = [0, 50];
+        for (const {
+          place,
+          charging,
+          program,
+          command,
+          pad,
+          jump,
+          drift,
+          readings,
+          everyMs,
+        } of steps) {
+          const isDocked = place === 'docked';
+          const load = command === 'work' ? 'working' : 'resting';
+          level += jump ?? 0;
+          for (let count = 0; count < readings; count += 1) {
+            level = Math.min(100, Math.max(0, level + (isDocked ? drift : -drift)));
+            const batteryPercent = jump === null ? null : level;
+            const report = {
+              ...program,
+              place,
+              charging,
+              batteryPercent,
+              fault: null,
+              alarm: null,
+            };
+            // A timer may fire late, which also bounds the cost of a long stretch.
+            for (
+              let atMs = nowMs;
+              atMs <= nowMs + everyMs;
+              atMs = Math.max(estimator.dueMs, atMs + everyMs / 20)
+            ) {
+              estimator.read(report, command, atMs, 0);
+              estimator.learn(isDocked ? 'charging' : load, isDocked ? pad : null, atMs);
+              if (!isSound(estimator, atMs))
+                expect.fail(
+                  `at ${atMs} ms: ${JSON.stringify([estimator.percent, estimator.dueMs, estimator.learned])}`,
+                );
+            }
+            nowMs += everyMs;
           }
-          nowMs += everyMs;
+          const bytes = encodeLearned(nodeCrypto, estimator.learned);
+          expect(decodeLearned(nodeCrypto, bytes)).toEqual(estimator.learned);
         }
-        const bytes = encodeLearned(nodeCrypto, estimator.learned);
-        expect(decodeLearned(nodeCrypto, bytes)).toEqual(estimator.learned);
-      }
-    }),
-    { seed: SEED, numRuns: isCampaign() ? 100 : 20 },
-  );
-});
+      }),
+      { seed: SEED, numRuns },
+    );
+  },
+);

@@ -17,10 +17,9 @@ import {
 import { Link, type Received } from '../../../src/wire/link.ts';
 import { Rekey } from '../../../src/wire/rekey.ts';
 import { ADMINISTRATOR, type ServiceFrame } from '../../../src/wire/service-frames.ts';
-import { isCampaign } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import { ROSTER } from './swarm.ts';
 
-const FORGERIES = isCampaign() ? 300_000 : 18_000;
 /** Who hears it all; `PEER` speaks to it; the thief has been revoked. */
 const SELF = 3;
 const PEER = 5;
@@ -241,9 +240,9 @@ const WAYS: Readonly<Record<string, (random: RandomState) => Uint8Array>> = {
   },
 };
 
-describe(`${FORGERIES} forgeries`, () => {
+sampled(describe).each([18_000, 300_000])('%i forgeries', (forgeries) => {
   const names = Object.keys(WAYS);
-  const each = Math.ceil(FORGERIES / names.length);
+  const each = Math.ceil(forgeries / names.length);
 
   it.each(names)('%s: none is accepted', (name) => {
     const { link, keysHeard } = listener();

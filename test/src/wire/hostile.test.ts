@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Message, nextUint32, type RandomState } from '../../../src/protocol/index.ts';
 import { decodeBody, encodeBody } from '../../../src/wire/codec.ts';
-import { isCampaign } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 import { heapBytes } from '../../support/heap.ts';
 import { SEED } from '../../support/seed.ts';
 import { WHOLE } from '../../support/whole.ts';
@@ -62,24 +62,24 @@ function mutated(random: RandomState, bytes: Uint8Array): Uint8Array {
 /** A leak of 25 bytes a frame would show. */
 const GROWTH_BYTES = 2e6;
 
-/** Runs `once` so often, and checks that the heap does not grow. The unit tier only runs a sample. */
-function repeatWithoutLeak(times: number, once: (round: number) => void): void {
+/** Runs `once` for some tenths of `times`, and checks that the heap does not grow after the first. */
+function repeatWithoutLeak(tenths: number, times: number, once: (round: number) => void): void {
   const runTenth = (): void => {
     for (let round = 0; round < times / 10; round += 1) once(round);
   };
   runTenth();
-  if (!isCampaign()) return;
+  if (tenths === 1) return;
   const before = heapBytes();
-  for (let part = 1; part < 10; part += 1) runTenth();
+  for (let part = 1; part < tenths; part += 1) runTenth();
   expect(heapBytes() - before).toBeLessThan(GROWTH_BYTES);
 }
 
-describe('the decoder', () => {
+sampled(describe).each([1, 10])('the decoder, given %i/10 of the frames,', (tenths) => {
   it('drops random and mutated frames without leaking memory', () => {
     const random = { word: SEED };
     const reasons = new Map<string, number>();
     let accepted = 0;
-    repeatWithoutLeak(FRAMES_OF_A_KIND, (round) => {
+    repeatWithoutLeak(tenths, FRAMES_OF_A_KIND, (round) => {
       const frame =
         round % 4 === 0
           ? randomBytes(random, nextUint32(random) % 300)
@@ -98,7 +98,7 @@ describe('the decoder', () => {
     const random = { word: SEED + 1 };
     let messages = 0;
 
-    repeatWithoutLeak(FRAMES_OF_A_KIND, (round) => {
+    repeatWithoutLeak(tenths, FRAMES_OF_A_KIND, (round) => {
       const kind = KINDS[round % KINDS.length]!;
       let body: Uint8Array;
       if (round % 3 === 0) {
@@ -116,7 +116,7 @@ describe('the decoder', () => {
   it('rejects CBOR record definitions without storing them', () => {
     // d8 69: a record definition of cbor-x; d9 dff0 and following: records that it has numbered.
     const random = { word: SEED + 2 };
-    repeatWithoutLeak(50_000, (round) => {
+    repeatWithoutLeak(tenths, 50_000, (round) => {
       const body = Uint8Array.of(
         0x82,
         0xd9,

@@ -9,7 +9,7 @@ import {
 import { PROFILES } from '../../../tour/profiles.ts';
 import type { ElectionRow } from '../../../tour/rows.ts';
 import { setupWith } from '../../contracts/election.ts';
-import { isCampaign, sample } from '../../support/campaign.ts';
+import { inCampaign, sampled } from '../../support/campaign.ts';
 
 const all = candidates(nodeCrypto);
 const [bully] = all;
@@ -33,7 +33,7 @@ function lacks(rows: readonly ElectionRow[]): Record<string, string> {
   );
 }
 
-if (isCampaign())
+inCampaign(() => {
   test('the rows show the faults under which each algorithm is unsafe or stuck', () => {
     expect(lacks(rowsWith({}))).toEqual({
       Bully: 'loss: two leaders, partition: two leaders, split: two leaders',
@@ -44,6 +44,7 @@ if (isCampaign())
       Roost: '',
     });
   });
+});
 
 test('the rows depend only on the seed', () => {
   const rows = (seed: number) => rowsWith({ candidates: [bully!], sizes: [5, 9], seed });
@@ -51,23 +52,22 @@ test('the rows depend only on the seed', () => {
   expect(rows(7)).not.toEqual(rows(8));
 });
 
-test.each(
-  sample([
-    [3, 4],
-    [9, 10],
-    [32, 27],
-  ] as const),
-)('an election in Roost among %i robots takes %i frames', (robots, frames) => {
+sampled(test).each([
+  [3, 4],
+  [9, 10],
+  [32, 27],
+] as const)('an election in Roost among %i robots takes %i frames', (robots, frames) => {
   const { framesPerElection, worstFrames } = electionCost(roost!, setupWith({ robots }));
   expect([framesPerElection, worstFrames]).toEqual([frames, frames]);
 });
 
-if (isCampaign())
+inCampaign(() => {
   test('on a shared channel, Roost elects with fewer frames than Raft', () => {
     const setup = setupWith({ profile: PROFILES.hc12[0]!, robots: 9 });
     const framesOf = (one: Candidate) => electionCost(one, setup).framesPerElection!;
     expect(framesOf(roost!)).toBeLessThan(framesOf(raft!));
   });
+});
 
 test('a group that is too large for an algorithm has no row', () => {
   expect(rowsWith({ candidates: [{ ...bully!, maxRobots: 5 }], sizes: [5, 6] })).toHaveLength(1);

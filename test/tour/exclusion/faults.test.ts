@@ -6,17 +6,18 @@ import { contenders, TEXTBOOKS } from '../../../tour/baselines/exclusion/contend
 import { outcomesOf } from '../../../tour/exclusion/faults.ts';
 import { PROFILES } from '../../../tour/profiles.ts';
 import { faultsWhere, INJECTED_FAULTS } from '../../../tour/rows.ts';
-import { isCampaign } from '../../support/campaign.ts';
+import { inCampaign } from '../../support/campaign.ts';
 
 const SETUP = { profile: PROFILES.lan[0]!, robots: 5, medium: 'broadcast', seed: 7 } as const;
 
-if (isCampaign())
+inCampaign(() => {
   test('Roost stays safe and makes progress under every fault', () => {
     const roost = contenders(nodeCrypto).find(({ name }) => name === 'Roost')!;
     const outcomes = outcomesOf(roost, SETUP);
     expect(faultsWhere({ outcomes }, ({ safe }) => safe)).toEqual(Object.keys(INJECTED_FAULTS));
     expect(faultsWhere({ outcomes }, ({ live }) => live)).toEqual(Object.keys(INJECTED_FAULTS));
   });
+});
 
 describe('the textbook algorithms', () => {
   const outcomes = new Map(TEXTBOOKS.map((one) => [one.name, outcomesOf(one, SETUP)]));

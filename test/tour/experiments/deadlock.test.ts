@@ -1,26 +1,21 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { dayOf, RULES, type Rule } from '../../../tour/experiments/deadlock.ts';
-import { sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 
-const DAYS = sample(
-  Array.from({ length: 30 }, (_, day) => 1000 + day),
-  3,
-);
+const DAYS = Array.from({ length: 30 }, (_, day) => 1000 + day);
 
-test('taking locks in any order causes a deadlock within a day', () => {
-  for (const seed of DAYS) {
+sampled(describe, 3).each(DAYS)('with seed %i', (seed) => {
+  test('taking locks in any order causes a deadlock within a day', () => {
     const { stuckAtMs, jobs } = dayOf('any order', seed);
-    expect(stuckAtMs, `seed ${seed}`).not.toBeNull();
+    expect(stuckAtMs).not.toBeNull();
     expect(jobs.every(({ beganMs }) => beganMs <= stuckAtMs!)).toBe(true);
-  }
-});
+  });
 
-test.each(['fixed order', 'both together'] as const)('%s: no deadlock occurs', (rule) => {
-  for (const seed of DAYS) {
+  test.each(['fixed order', 'both together'] as const)('%s: no deadlock occurs', (rule) => {
     const { stuckAtMs, jobs } = dayOf(rule, seed);
-    expect(stuckAtMs, `seed ${seed}`).toBeNull();
+    expect(stuckAtMs).toBeNull();
     expect(jobs.length).toBeGreaterThan(300);
-  }
+  });
 });
 
 test.each(Object.keys(RULES) as Rule[])('%s: no two robots share a resource', (rule) => {

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { bullies, voted } from '../../../tour/experiments/deaf-link.ts';
 import { watch } from '../../../tour/experiments/suspicions.ts';
-import { sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 
-describe.each(sample([1, 2, 3]))('seed %i', (seed) => {
+sampled(describe).each([1, 2, 3])('seed %i', (seed) => {
   test('only a detector that waits longer after each false suspicion stops making them', () => {
     const hours = 5;
     const fixed = watch('fixed (3 heartbeats)', seed, hours);

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { overlapMs } from '../../../tour/experiments/drift.ts';
-import { sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 
 /** Frames between the end of a lease and the next robot's entry take no longer. */
 const FRAMES_MS = 5;
 
-test.each(sample([1, 2, 3, 4, 5, 6]))(
+sampled(test).each([1, 2, 3, 4, 5, 6])(
   'the guard time is just long enough to prevent overlapping leases (seed %i)',
   (seed) => {
     const random = new RandomStream(seed, 'leases');

@@ -3,7 +3,7 @@ import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { ExclusionRun } from '../../../tour/exclusion/exclusion-run.ts';
 import { baselines, cutInTwo, type Half } from '../../../tour/experiments/partitions.ts';
 import { worldOf } from '../../../tour/experiments/world.ts';
-import { sample } from '../../support/campaign.ts';
+import { sampled } from '../../support/campaign.ts';
 
 const [highest, coordinator, token, roost, guardedByRobots] = baselines(nodeCrypto);
 const HALVES: readonly Half[] = ['majority', 'minority'];
@@ -16,7 +16,7 @@ test('without a partition, the highest reachable robot admits one robot at a tim
   expect(contest.overlapMs).toBeNull();
 });
 
-describe.each(sample([11, 12, 13]))('in a partition (seed %i)', (seed) => {
+sampled(describe).each([11, 12, 13])('in a partition (seed %i)', (seed) => {
   test('two robots share the pad if both halves continue', () => {
     const { visits, safe } = cutInTwo(highest!, seed, 'majority');
     expect(Math.min(visits.majority, visits.minority)).toBeGreaterThan(15);

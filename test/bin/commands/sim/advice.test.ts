@@ -12,7 +12,7 @@ import {
 import { remediesFor } from '../../../../bin/commands/sim/advice/remedies.ts';
 import { planOf } from '../../../../bin/commands/sim/plan.ts';
 import { runPart } from '../../../../bin/commands/sim/run-seed.ts';
-import { isCampaign } from '../../../support/campaign.ts';
+import { inCampaign } from '../../../support/campaign.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';
 import { simIn } from './follow-advice.ts';
@@ -40,7 +40,7 @@ test('a fleet that is fine gets no advice', async () => {
   });
 });
 
-if (isCampaign())
+inCampaign(() => {
   test('an overloaded pad gets the advice to add pads, whose command has the stated effect', async () => {
     writeSwarm(folder, 'swarm.yaml');
     const before = await sim('roost sim -c swarm.yaml --work 1h --charge 1h --drive 1s --for 3h');
@@ -49,6 +49,7 @@ if (isCampaign())
     expect(after.workShare).toBeGreaterThan(before.workShare);
     expect(effect).toContain((100 * after.workShare).toFixed(1));
   });
+});
 
 test('each problem and its change are described', () => {
   const before = { ...FINE, waitShare: 0.2, leasesLost: 5, tripsTimedOut: 4, critical: 2 };
@@ -98,7 +99,7 @@ test('the first step of each remedy names its change and its purpose', () => {
   `);
 });
 
-if (isCampaign())
+inCampaign(() => {
   test('a run that ends because charges keep being interrupted names the lease', async () => {
     writeSwarm(folder, 'short.yaml', {
       timing: { beatMs: 6000, leaseMs: 20_000, dockedLeaseMs: 20_000 },
@@ -111,6 +112,7 @@ if (isCampaign())
     expect(advice[0].change).toContain('timing.dockedLeaseMs');
     expect((await sim(advice[0].command)).outcomes.chargesInterrupted).toBe(0);
   });
+});
 
 test('a problem that no change solves is reported without advice', async () => {
   writeSwarm(folder, 'far.yaml', { robots: robots(1) });

@@ -3,7 +3,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { I2cDevice } from '../../../../emulators/board/mcu/arduino.ts';
 import type { FirmwareName } from '../../../../emulators/board/mcu/firmware.ts';
-import { sample } from '../../../support/campaign.ts';
+import { sampled } from '../../../support/campaign.ts';
 import { type Firmata, Stage } from './stage.ts';
 
 interface Case {
@@ -32,7 +32,7 @@ const CASES: readonly Case[] = [
   },
 ];
 
-describe.each(sample(CASES))('$name', ({ firmware, name, version, readyMs, analogs }) => {
+sampled(describe).each(CASES)('$name', ({ firmware, name, version, readyMs, analogs }) => {
   // One board for all of them: StandardFirmata blinks for long before it starts.
   const stage = new Stage(firmware);
   let firmata: Firmata;

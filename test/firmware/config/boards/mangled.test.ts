@@ -7,11 +7,11 @@ import { parseBoard } from '../../../../firmware/config/board-file.ts';
 import { ConfigError } from '../../../../firmware/config/config-error.ts';
 import type { PadBoard, RobotBoard } from '../../../../hardware/board/board.ts';
 import { MODELS } from '../../../../hardware/board/pins.ts';
-import { isCampaign, sample } from '../../../support/campaign.ts';
+import { sampled } from '../../../support/campaign.ts';
 import { SHIPPED, shippedText } from './complaints.ts';
 
 const file = fc.constantFrom(...SHIPPED);
-const RUNS = { numRuns: isCampaign() ? 400 : 100 };
+const RUNS = [100, 400];
 
 /** Signs of a value that was formatted by mistake, each with the input that would explain it. */
 const LEAKS: readonly (readonly [string, RegExp])[] = [
@@ -63,101 +63,134 @@ function pinsOf(value: unknown): string[] {
   );
 }
 
-test('a file with lost, doubled or strange characters gives a board or a clear error', () => {
-  const odd = fc.constantFrom('\t', '\0', '"', "'", '{', '}', '[', ']', ':', ',', '&a ', '*a', '!');
-  const edit = fc.record({
-    at: fc.nat(2000),
-    drop: fc.nat(12),
-    put: fc.oneof(odd, fc.string({ maxLength: 6 })),
-  });
-  const edits = fc.array(edit, { minLength: 1, maxLength: 4 });
-  fc.assert(
-    fc.property(file, edits, (name, changes) => {
-      let text = shippedText(name);
-      for (const { at, drop, put } of changes) {
-        const from = at % text.length;
-        text = text.slice(0, from) + put + text.slice(from + drop);
-      }
-      judge(text);
-    }),
-    RUNS,
-  );
-});
-
-test('a file with lost, doubled or swapped lines gives a board or a clear error', () => {
-  fc.assert(
-    fc.property(
-      file,
-      fc.array(fc.tuple(fc.nat(60), fc.nat(60)), { maxLength: 4 }),
-      (name, moves) => {
-        const lines = shippedText(name).split('\n');
-        for (const [from, to] of moves) {
-          const [line = ''] = lines.splice(from % lines.length, 1);
-          if (to % 3 > 0) lines.splice(to % (lines.length + 1), 0, line);
-          if (to % 3 === 2) lines.push(line);
+sampled(test).each(RUNS)(
+  'a file with lost, doubled or strange characters gives a board or a clear error (%i runs)',
+  (numRuns) => {
+    const odd = fc.constantFrom(
+      '\t',
+      '\0',
+      '"',
+      "'",
+      '{',
+      '}',
+      '[',
+      ']',
+      ':',
+      ',',
+      '&a ',
+      '*a',
+      '!',
+    );
+    const edit = fc.record({
+      at: fc.nat(2000),
+      drop: fc.nat(12),
+      put: fc.oneof(odd, fc.string({ maxLength: 6 })),
+    });
+    const edits = fc.array(edit, { minLength: 1, maxLength: 4 });
+    fc.assert(
+      fc.property(file, edits, (name, changes) => {
+        let text = shippedText(name);
+        for (const { at, drop, put } of changes) {
+          const from = at % text.length;
+          text = text.slice(0, from) + put + text.slice(from + drop);
         }
-        judge(lines.join('\n'));
-      },
-    ),
-    RUNS,
-  );
-});
+        judge(text);
+      }),
+      { numRuns },
+    );
+  },
+);
 
-test('a file with values of the wrong kind gives a board or a clear error', () => {
-  const pin = fc.constantFrom(
-    'D0',
-    'D2',
-    'D13',
-    'A4',
-    'A7',
-    'GPIO2',
-    'GPIO14',
-    'GPIO22',
-    '__proto__',
-  );
-  const word = fc.constantFrom('low', 'high', 'none', 'firmware', 'pad', 'robot', 'pi', 'nano', '');
-  const number = fc.oneof(fc.double(), fc.integer({ min: -5, max: 5000 }));
-  const plain = fc.oneof(pin, word, number, fc.boolean(), fc.constant(null));
-  const mapping = fc.dictionary(
-    fc.constantFrom(
-      'pin',
-      'ina219',
-      'hwmon',
-      'analog',
-      'divider',
-      'pulse',
+sampled(test).each(RUNS)(
+  'a file with lost, doubled or swapped lines gives a board or a clear error (%i runs)',
+  (numRuns) => {
+    fc.assert(
+      fc.property(
+        file,
+        fc.array(fc.tuple(fc.nat(60), fc.nat(60)), { maxLength: 4 }),
+        (name, moves) => {
+          const lines = shippedText(name).split('\n');
+          for (const [from, to] of moves) {
+            const [line = ''] = lines.splice(from % lines.length, 1);
+            if (to % 3 > 0) lines.splice(to % (lines.length + 1), 0, line);
+            if (to % 3 === 2) lines.push(line);
+          }
+          judge(lines.join('\n'));
+        },
+      ),
+      { numRuns },
+    );
+  },
+);
+
+sampled(test).each(RUNS)(
+  'a file with values of the wrong kind gives a board or a clear error (%i runs)',
+  (numRuns) => {
+    const pin = fc.constantFrom(
+      'D0',
+      'D2',
+      'D13',
+      'A4',
+      'A7',
+      'GPIO2',
+      'GPIO14',
+      'GPIO22',
+      '__proto__',
+    );
+    const word = fc.constantFrom(
+      'low',
+      'high',
+      'none',
       'firmware',
-      'constructor',
-    ),
-    plain,
-    { maxKeys: 2 },
-  );
-  const near = fc.record({ timesAsMuch: fc.double({ min: 0.8, max: 1.25, noNaN: true }) });
-  const value = fc.oneof(
-    { arbitrary: near, weight: 4 },
-    plain,
-    mapping,
-    fc.array(plain, { maxLength: 2 }),
-  );
-  const changes = fc.array(fc.tuple(fc.nat(100), value), { minLength: 1, maxLength: 3 });
-  const seen = { board: 0, problems: 0 };
-  fc.assert(
-    fc.property(file, changes, (name, given) => {
-      const board = parse(shippedText(name));
-      for (const [index, changed] of given) {
-        const paths = pathsIn(board);
-        const [holder, key] = paths[index % paths.length]!;
-        holder[key] = changeOf(changed, holder[key]);
-      }
-      seen[judge(stringify(board))] += 1;
-    }),
-    { ...RUNS, examples: [['robot-uno', [[0, Number.NaN]]]] },
-  );
-  // Else the test would only ever look at one of the two.
-  expect(Math.min(seen.board, seen.problems)).toBeGreaterThan(10);
-});
+      'pad',
+      'robot',
+      'pi',
+      'nano',
+      '',
+    );
+    const number = fc.oneof(fc.double(), fc.integer({ min: -5, max: 5000 }));
+    const plain = fc.oneof(pin, word, number, fc.boolean(), fc.constant(null));
+    const mapping = fc.dictionary(
+      fc.constantFrom(
+        'pin',
+        'ina219',
+        'hwmon',
+        'analog',
+        'divider',
+        'pulse',
+        'firmware',
+        'constructor',
+      ),
+      plain,
+      { maxKeys: 2 },
+    );
+    const near = fc.record({ timesAsMuch: fc.double({ min: 0.8, max: 1.25, noNaN: true }) });
+    const value = fc.oneof(
+      { arbitrary: near, weight: 4 },
+      plain,
+      mapping,
+      fc.array(plain, { maxLength: 2 }),
+    );
+    const changes = fc.array(fc.tuple(fc.nat(100), value), { minLength: 1, maxLength: 3 });
+    const seen = { board: 0, problems: 0 };
+    fc.assert(
+      fc.property(file, changes, (name, given) => {
+        const board = parse(shippedText(name));
+        for (const [index, changed] of given) {
+          const paths = pathsIn(board);
+          const [holder, key] = paths[index % paths.length]!;
+          holder[key] = changeOf(changed, holder[key]);
+        }
+        seen[judge(stringify(board))] += 1;
+      }),
+      { numRuns, examples: [['robot-uno', [[0, Number.NaN]]]] },
+    );
+    // Else the test would only ever look at one of the two.
+    expect(Math.min(seen.board, seen.problems)).toBeGreaterThan(10);
+  },
+);
 
-test.each(sample(SHIPPED))(
+sampled(test).each(SHIPPED)(
   '%s: no setting takes NaN or an infinity, and -0 counts as 0',
   (name) => {
     const board = parse(shippedText(name));

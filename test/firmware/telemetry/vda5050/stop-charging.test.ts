@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { VdaVersion } from '../../../../firmware/config/swarm-config.ts';
 import { dialectOf } from '../../../../firmware/telemetry/vda5050/dialect.ts';
 import { vdaTopics } from '../../../../firmware/telemetry/vda5050/topics.ts';
-import { isCampaign, sample } from '../../../support/campaign.ts';
+import { inCampaign, sampled } from '../../../support/campaign.ts';
 import { Operator } from '../../member/operator.ts';
 import { MINUTE_MS, SECOND_MS, type VirtualSwarm, withSwarm } from '../../member/virtual-swarm.ts';
 import { actionsMessage } from './fleet-tool.ts';
@@ -45,12 +45,10 @@ function fleetTool(swarm: VirtualSwarm, version: VdaVersion) {
   };
 }
 
-describe.each(
-  sample([
-    ['2.1', 'directly', false],
-    ['3.0', 'behind a gateway', true],
-  ] as const),
-)('VDA 5050 %s, %s', (version, _, serial) => {
+sampled(describe).each([
+  ['2.1', 'directly', false],
+  ['3.0', 'behind a gateway', true],
+] as const)('VDA 5050 %s, %s', (version, _, serial) => {
   /** At 30 %, r1 occupies the pad; at 90 % the pad stays free. */
   function scenario(
     batteries: readonly [r1: number, r2: number],
@@ -104,7 +102,7 @@ describe.each(
   });
 
   // This one runs through a whole charge.
-  if (isCampaign())
+  inCampaign(() => {
     test('a robot that is docking turns back even with a low battery, and asks again', async () => {
       await scenario([90, 30], async (swarm, tool) => {
         await tool.sees('approaching');
@@ -120,6 +118,7 @@ describe.each(
         await swarm.line({ from: 'r2', phase: 'charging' }, since);
       });
     });
+  });
 
   test('a robot that is waiting with a low battery keeps its turn', async () => {
     await scenario([30, 30], async (swarm, tool) => {

@@ -5,13 +5,13 @@ import { itaiRodeh } from '../../../../tour/baselines/election/itai-rodeh.ts';
 import { successions } from '../../../../tour/election/compare.ts';
 import { startElectionRun, worstOrder } from '../../../../tour/election/election-run.ts';
 import { electionContract, setupWith } from '../../../contracts/election.ts';
-import { sample } from '../../../support/campaign.ts';
+import { sampled } from '../../../support/campaign.ts';
 
 const candidate = textbook(itaiRodeh);
 
 electionContract(candidate);
 
-test.each(sample([5, 16, 40]))(
+sampled(test).each([5, 16, 40])(
   'an election among %i robots takes at least two rounds and about N log N messages',
   (robots) => {
     const members = robots - 1;

@@ -11,12 +11,12 @@ import { measureAlone, measureBusy } from '../../../../tour/exclusion/measure.ts
 import { theoryOf } from '../../../../tour/exclusion/theory.ts';
 import { PROFILES } from '../../../../tour/profiles.ts';
 import { type RunSetup, stageOf } from '../../../../tour/world.ts';
-import { sample } from '../../../support/campaign.ts';
+import { sampled } from '../../../support/campaign.ts';
 
 const [LAN] = PROFILES.lan;
 const SIZES = [3, 7, 13, 30];
-const SETUPS: readonly RunSetup[] = sample(
-  SIZES.flatMap((robots) => MEDIA.map((medium) => ({ profile: LAN!, medium, robots, seed: 1 }))),
+const SETUPS: readonly RunSetup[] = SIZES.flatMap((robots) =>
+  MEDIA.map((medium) => ({ profile: LAN!, medium, robots, seed: 1 })),
 );
 
 const named = (name: string) => contenders(nodeCrypto).find((one) => one.name === name)!;
@@ -30,7 +30,7 @@ describe('under contention, the frames per entry match the published formula', (
     'Suzuki-Kasami',
     'Roost',
   ])('%s', (name) => {
-    test.each(SETUPS)('$robots robots, $medium', (setup) => {
+    sampled(test).each(SETUPS)('$robots robots, $medium', (setup) => {
       const { frames } = theoryOf(name, setup.robots, setup.medium);
       // One frame answers all who had to wait; then only whoever has just left answers by itself.
       const isAnsweredAtOnce = name === 'Ricart-Agrawala' && setup.medium === 'broadcast';
@@ -42,7 +42,7 @@ describe('under contention, the frames per entry match the published formula', (
 
 describe('without contention, the frames per entry match the published formula', () => {
   describe.each(['centralised', 'Lamport', 'Ricart-Agrawala', 'Maekawa'])('%s', (name) => {
-    test.each(SETUPS)('$robots robots, $medium', (setup) => {
+    sampled(test).each(SETUPS)('$robots robots, $medium', (setup) => {
       const { frames } = theoryOf(name, setup.robots, setup.medium);
       expect(measureAlone(named(name), setup).aloneFramesPerEntry).toBe(frames);
     });
@@ -64,7 +64,7 @@ function singly(name: string, setup: RunSetup) {
   return costs;
 }
 
-test.each(SETUPS)(
+sampled(test).each(SETUPS)(
   'Suzuki-Kasami, $robots robots, $medium: the token holder enters without frames',
   (setup) => {
     const { frames } = theoryOf('Suzuki-Kasami', setup.robots, setup.medium);
@@ -73,7 +73,7 @@ test.each(SETUPS)(
   },
 );
 
-test.each(SETUPS)(
+sampled(test).each(SETUPS)(
   'Raymond, $robots robots, $medium: an entry costs twice the distance to the token',
   (setup) => {
     const depths = (robot: number): number[] =>
@@ -85,7 +85,7 @@ test.each(SETUPS)(
   },
 );
 
-test.each(SETUPS)(
+sampled(test).each(SETUPS)(
   'Maekawa, $robots robots, $medium: an entry costs at most five rounds',
   (setup) => {
     const { framesPerEntry } = measureBusy(named('Maekawa'), setup);

@@ -1,0 +1,91 @@
+/** Which parts of `.ci/full` run side by side, and the summary of their results. */
+
+import { AREAS } from './areas.ts';
+import { TIERS, type Tier } from './tiers.ts';
+
+/** Some tiers of an area, which one `npm test` runs. */
+export interface Job {
+  readonly area: string;
+  readonly tiers: readonly Tier[];
+  readonly niceness: number;
+}
+
+export interface Ended {
+  readonly area: string;
+  readonly exitCode: number | null;
+  readonly output: string;
+  readonly elapsedMs: number;
+}
+
+/** A fifth of a normal process's share. With much less, vitest's workers could fail to start in time. */
+const CAMPAIGN_NICENESS = 7;
+
+/**
+ * Tests in real time mostly wait, and campaigns use the CPU time that they leave. Integration tests
+ * start many processes at once, so their areas share one lane. Containers and QEMU have the other.
+ */
+export function planLanes(areas: readonly string[]): Job[][] {
+  const campaigns: Job[] = [];
+  const processes: Job[] = [];
+  const machines: Job[] = [];
+  for (const area of areas) {
+    const patterns = AREAS[area]!;
+    if (patterns.campaigns)
+      campaigns.push({ area, tiers: ['campaigns'], niceness: CAMPAIGN_NICENESS });
+    const tiers = TIERS.filter((tier) => tier !== 'campaigns' && patterns[tier]);
+    if (tiers.length > 0)
+      (patterns.integration ? processes : machines).push({ area, tiers, niceness: 0 });
+  }
+  return [campaigns, processes, machines];
+}
+
+export async function runLanes(
+  lanes: readonly (readonly Job[])[],
+  run: (job: Job) => Promise<Ended>,
+): Promise<Ended[]> {
+  const ended: Ended[] = [];
+  await Promise.all(
+    lanes.map(async (jobs) => {
+      for (const job of jobs) ended.push(await run(job));
+    }),
+  );
+  return ended;
+}
+
+/** An area's minutes are the sum of its jobs', so all areas add up to more than `elapsedMs`. */
+export function summarize(
+  areas: readonly string[],
+  ended: readonly Ended[],
+  elapsedMs: number,
+): { text: string; failed: number } {
+  const failures = ended.flatMap(({ output }) => output.match(/^failed: .*(\n {4}.*)*/gm) ?? []);
+  const rows = areas.map((area) => {
+    const jobs = ended.filter((job) => job.area === area);
+    return formatRow(
+      area,
+      jobs,
+      jobs.reduce((sum, job) => sum + job.elapsedMs, 0),
+    );
+  });
+  const { passed, failed } = count(ended);
+  const total = [formatRow('all', ended, elapsedMs), `${passed} passed, ${failed} failed`];
+  return { text: [...failures, ...rows, ...total].join('\n'), failed };
+}
+
+function formatRow(name: string, jobs: readonly Ended[], elapsedMs: number): string {
+  const { passed, failed } = count(jobs);
+  const minutes = (elapsedMs / 60_000).toFixed(1).padStart(6);
+  const result = failed > 0 ? 'FAILED' : 'ok';
+  return `${name.padEnd(14)}${result.padEnd(6)}${minutes} min  ${passed} of ${passed + failed} tests`;
+}
+
+/** A job that crashed or printed no count has at least one failure. */
+function count(jobs: readonly Ended[]): { passed: number; failed: number } {
+  const total = { passed: 0, failed: 0 };
+  for (const { output, exitCode } of jobs) {
+    const [, passed = 0, failed = 1] = /(\d+) passed, (\d+) failed$/.exec(output) ?? [];
+    total.passed += Number(passed);
+    total.failed += Math.max(Number(failed), exitCode === 0 ? 0 : 1);
+  }
+  return total;
+}

@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { AREAS, areasNamed, FULL_AREAS } from '../../scripts/areas.ts';
+import { planLanes, runLanes, summarize } from '../../scripts/lanes.ts';
+
+test('every tier of every area runs once, even if the area is named twice', () => {
+  const jobs = planLanes(areasNamed(['hub', 'full'])).flat();
+  const planned = jobs.flatMap(({ area, tiers }) => tiers.map((tier) => `${area} ${tier}`));
+  const all = FULL_AREAS.flatMap((area) =>
+    Object.keys(AREAS[area]!).map((tier) => `${area} ${tier}`),
+  );
+  expect(planned.sort()).toEqual(all.sort());
+});
+
+test('only campaigns have a low priority, and all integration tests share a lane', () => {
+  const lanes = planLanes(FULL_AREAS);
+  for (const { tiers, niceness } of lanes.flat())
+    for (const tier of tiers) expect(niceness > 0).toBe(tier === 'campaigns');
+  expect(
+    lanes.filter((jobs) => jobs.some(({ tiers }) => tiers.includes('integration'))),
+  ).toHaveLength(1);
+});
+
+test('a lane continues after a failure, and a crash or an empty area counts as one', async () => {
+  const results: Record<string, [exitCode: number | null, output: string]> = {
+    seeds: [1, 'noise\nfailed: a.test.ts > charges\n    AssertionError\n2 passed, 1 failed'],
+    monitor: [0, '5 passed, 0 failed'],
+    hub: [null, 'noise'],
+    sites: [1, '0 passed, 0 failed'],
+  };
+  const areas = Object.keys(results);
+  const ended = await runLanes(planLanes(areas), async ({ area }) => {
+    const [exitCode, output] = results[area]!;
+    return { area, exitCode, output, elapsedMs: 90_000 };
+  });
+  const { text, failed } = summarize(areas, ended, 180_000);
+  expect(failed).toBe(3);
+  expect(text).toMatchInlineSnapshot(`
+    "failed: a.test.ts > charges
+        AssertionError
+    seeds         FAILED   1.5 min  2 of 3 tests
+    monitor       ok       3.0 min  10 of 10 tests
+    hub           FAILED   1.5 min  0 of 1 tests
+    sites         FAILED   1.5 min  0 of 1 tests
+    all           FAILED   3.0 min  12 of 15 tests
+    12 passed, 3 failed"
+  `);
+});
