@@ -24,6 +24,7 @@ export const NO_OUTCOMES: OutcomeFigures = {
     falseReady: 0,
     falseAlarms: 0,
     sentToOccupiedPad: 0,
+    personNeeded: 0,
   },
   interruptions: {},
   runsWithOutcomes: 0,

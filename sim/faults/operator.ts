@@ -50,8 +50,10 @@ export class Operator {
       if (!robot) return;
       // The named robot hears the alarm's question, and must leave by itself.
       if (!this.isAway) this.removeLostRobots(robot);
-      if (!this.isAway && !mayReport(robot) && swarm.robotsInTheWay(pad).every(mayReport))
+      if (!this.isAway && !mayReport(robot) && swarm.robotsInTheWay(pad).every(mayReport)) {
+        swarm.outcomes.noteRelease(pad);
         reporter.command('release', pad);
+      }
       this.inspect(reporter, pad);
     });
   }
@@ -65,7 +67,9 @@ export class Operator {
   private removeLostRobots(except?: Host): void {
     for (const robot of this.swarm.robots) {
       const body = robotBodyOf(robot);
-      if (robot !== except && robot.program?.isLost) body?.carryAway(body.batteryPercent!);
+      if (robot === except || !robot.program?.isLost) continue;
+      this.swarm.outcomes.noteRemoval();
+      body?.carryAway(body.batteryPercent!);
     }
   }
 

@@ -31,6 +31,8 @@ export interface Outcomes {
   readonly falseAlarms: number;
   /** A robot was sent to a pad while another body was in the way. */
   readonly sentToOccupiedPad?: number;
+  /** An alarm made the simulated operator release a pad, or carry a robot away from one. */
+  readonly personNeeded?: number;
   /** The interrupted charges by cause. */
   readonly interruptions: Readonly<Partial<Record<Interruption, number>>>;
 }
@@ -50,6 +52,7 @@ export function sumOutcomes(all: readonly Outcomes[]): Outcomes {
     falseReady: sum((one) => one.falseReady),
     falseAlarms: sum((one) => one.falseAlarms),
     sentToOccupiedPad: sum((one) => one.sentToOccupiedPad ?? 0),
+    personNeeded: sum((one) => one.personNeeded ?? 0),
     interruptions: Object.fromEntries(
       [...causes].sort().map((cause) => [cause, sum((one) => one.interruptions[cause] ?? 0)]),
     ),
@@ -79,6 +82,9 @@ export class OutcomeCounter implements Observer {
   private chargesCompleted = 0;
   private ranEmpty = 0;
   private sentToOccupiedPad = 0;
+  private personNeeded = 0;
+  /** The pads that a person has released since their last admission. */
+  private readonly released = new Set<number>();
   private readonly interruptions: Partial<Record<Interruption, number>> = {};
   /** Robots whose charge has begun and not ended. */
   private readonly charging = new Set<Host>();
@@ -104,8 +110,19 @@ export class OutcomeCounter implements Observer {
       falseReady,
       falseAlarms,
       sentToOccupiedPad,
+      personNeeded: this.personNeeded,
       interruptions: { ...interruptions },
     };
+  }
+
+  /** Several members may ask for the same release, and a lost command is repeated. */
+  noteRelease(pad: number): void {
+    if (!this.released.has(pad)) this.personNeeded += 1;
+    this.released.add(pad);
+  }
+
+  noteRemoval(): void {
+    this.personNeeded += 1;
   }
 
   onDrive(host: Host, command: BodyCommand): void {
@@ -122,6 +139,7 @@ export class OutcomeCounter implements Observer {
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'request')
       this.requests.set(event.pad, [...(this.requests.get(event.pad) ?? []), host]);
+    if (event.event === 'enter') this.released.delete(event.pad);
     if (event.event === 'enter') this.outstaying.delete(host);
     if (event.event === 'enter' && event.resumed) this.restarting.delete(host);
     if (event.event === 'body' && event.phase !== 'parked' && this.restarting.delete(host))

@@ -65,7 +65,7 @@ function parseSummary(text: string, path: string): Summary {
   const whole = { ...none, ...summary, sometimes: { ...none.sometimes, ...summary.sometimes } };
   if (isMapping(whole.outcomes))
     whole.outcomes = Object.assign(
-      { avoidablyEmpty: 0, falseReady: 0, falseAlarms: 0, sentToOccupiedPad: 0 },
+      { avoidablyEmpty: 0, falseReady: 0, falseAlarms: 0, sentToOccupiedPad: 0, personNeeded: 0 },
       whole.outcomes,
     );
   if (!isMapping(whole.transitions)) return bad('transitions is not a mapping');

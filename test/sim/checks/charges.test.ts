@@ -30,7 +30,7 @@ test.each([
   const { failure, outcomes } = runWith(event);
   expect(failure).toBeNull();
   const counts = { dockings: 2, chargesCompleted: 1, chargesInterrupted: 1, ranEmpty: 0 };
-  const signals = { falseReady: 0, falseAlarms: 0, sentToOccupiedPad: 0 };
+  const signals = { falseReady: 0, falseAlarms: 0, sentToOccupiedPad: 0, personNeeded: 0 };
   expect(outcomes).toEqual({ ...counts, ...signals, interruptions: { [cause]: 1 } });
 });
 

@@ -81,3 +81,23 @@ test('the manual lists exactly the exceptions that the simulator counts', () => 
   const listed = [...page.matchAll(/^\| `([a-z-]+)` \| [SL]\d+ \|/gm)].map(([, name]) => name);
   expect(listed).toEqual(EXCEPTION_NAMES);
 });
+
+const IS_REMOVED = [DOCKS, '50s, switch-off: r1', '1m, carry: r1'];
+
+test.each([
+  ['a robot reboots on the pad', 0, [DOCKS, '50s, crash: r1, for: 30s'], {}],
+  ['a dead robot is removed', 1, IS_REMOVED, {}],
+  ['several robots ask for one release', 1, IS_REMOVED, { robots: 5, guard: 'robots' }],
+  ['a sensor detects the removal', 0, IS_REMOVED, { padSensors: true }],
+  [
+    'a robot is on the sensor unaware',
+    1,
+    [`${IS_PUT[0]}, for: 20s`, IS_PUT[1]!],
+    { minimalPrograms: true, padSensors: true },
+  ],
+] as const)(
+  'if %s, the count of times that a person is needed is %d',
+  (_, count, events, settings) => {
+    expect(play(events, settings).outcomes.personNeeded).toBe(count);
+  },
+);

@@ -85,6 +85,7 @@ describe('a run', () => {
         falseReady: 0,
         falseAlarms: 0,
         sentToOccupiedPad: 0,
+        personNeeded: expect.any(Number),
       },
       interruptions: expect.any(Object),
       runsWithOutcomes: 1,
