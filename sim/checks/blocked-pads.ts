@@ -2,8 +2,10 @@
  * L5: a running robot that blocks a pad raises an alarm that names it. A robot blocks a pad when it
  * has the turn and does not arrive, stands there without a turn, or does not obey `leave`.
  */
+
 import { type AlarmCode, dockedLeaseOf, isCorridor } from '../../src/protocol/index.ts';
 import type { BodyCommand } from '../../src/roles/index.ts';
+import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { type RobotBody, robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
@@ -146,7 +148,7 @@ export class BlockedPads implements Check {
     const { id } = this.swarm.roster.pads[body.pad]!;
     this.swarm.fail(
       'L5',
-      `${host.name} ${kind} and blocked ${id} for ${boundMs.toFixed(0)} ms without raising an alarm`,
+      `${host.name} ${kind} and blocked ${id} for ${formatDuration(boundMs)} without raising an alarm`,
     );
   }
 

@@ -3,8 +3,10 @@
  * The alarm excuses the pad only if the robot could not report its departure, and only until the
  * operator has followed it.
  */
+
 import type { History } from '../../src/protocol/index.ts';
 import type { Verb } from '../../src/roles/index.ts';
+import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { ledRobots, serves } from '../faults/servable.ts';
 import { robotBodyOf } from '../world/body.ts';
@@ -124,7 +126,7 @@ export class EmptyPads implements Check {
     )
       swarm.fail(
         'L7',
-        `${host.name} waited ${boundMs.toFixed(0)} ms for the empty pad ${id}, and no true alarm said how to free it`,
+        `${host.name} waited ${formatDuration(boundMs)} for the empty pad ${id}, and no true alarm said how to free it`,
       );
   }
 

@@ -3,7 +3,9 @@
  * of the robots that guard it is admitted. After each heal, every servable robot must be admitted
  * within a bound.
  */
+
 import { dockedLeaseOf, isCorridor } from '../../src/protocol/index.ts';
+import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
 import { slowestChargeMs } from '../world/fleet.ts';
@@ -60,7 +62,7 @@ export class EventualAdmission implements Check {
       const names = [...this.unserved].map((host) => host.name).join(', ');
       swarm.fail(
         'L1',
-        `robots still not admitted ${boundMs.toFixed(0)} ms after the faults ended: ${names}`,
+        `robots still not admitted ${formatDuration(boundMs)} after the faults ended: ${names}`,
       );
     });
   }
@@ -128,7 +130,7 @@ export class EventualAdmission implements Check {
     const request = { isWithdrawn: false };
     this.waiting.set(host, request);
     const boundMs = servedWithinMs(this.swarm, this.handOverMs);
-    const within = `${boundMs.toFixed(0)} ms`;
+    const within = formatDuration(boundMs);
     schedule.after(boundMs, () => {
       if (request.isWithdrawn || interruptions !== this.interruptions) return;
       if (this.waiting.get(host) === request)

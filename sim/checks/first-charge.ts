@@ -2,7 +2,9 @@
  * L1 and L4 for a swarm that is only slow: it elects a leader and charges. The other checks allow
  * for a whole queue of charges, or wait for the faults to end, so they miss a swarm that never starts.
  */
+
 import { dockedLeaseOf } from '../../src/protocol/index.ts';
+import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
 import type { FaultNote, Interruption } from '../world/observer.ts';
@@ -72,7 +74,7 @@ export class FirstCharge implements Check {
     else if (!this.isExcused && !isMet())
       this.swarm.fail(
         'L1',
-        `${problem} within ${boundMs.toFixed(0)} ms, although no fault prevented it`,
+        `${problem} within ${formatDuration(boundMs)}, although no fault prevented it`,
       );
   }
 }

@@ -2,6 +2,7 @@
  * L3 under lasting faults: no pad stays free for long while a robot that it can serve wants it.
  * This part has a separate bound (docs/protocol.md, "Persistent faults").
  */
+import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { serves } from '../faults/servable.ts';
 import type { Host } from '../world/host.ts';
@@ -62,7 +63,7 @@ export class PadUtilization implements Check {
       if (forMs > boundMs)
         swarm.fail(
           'L3',
-          `${swarm.roster.pads[pad]!.id} stayed free for ${boundMs.toFixed(0)} ms while a robot was waiting for it`,
+          `${swarm.roster.pads[pad]!.id} stayed free for ${formatDuration(boundMs)} while a robot was waiting for it`,
         );
     }
     swarm.schedule.after(swarm.options.timing.beatMs, () => this.poll());

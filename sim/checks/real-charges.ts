@@ -3,9 +3,11 @@
  * charge. No robot hops on and off a pad, although it may give way. A reported pause neither ends
  * a charge nor blames the pad.
  */
+
 import { isCorridor } from '../../src/protocol/index.ts';
 import { midpointOf } from '../../src/roles/charging/index.ts';
 import type { Phase, Verb } from '../../src/roles/index.ts';
+import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
@@ -79,7 +81,7 @@ export class RealCharges implements Check {
       const names = [...uncharged].map(({ name }) => name).join(', ');
       swarm.fail(
         'L6',
-        `robots still not charged ${boundMs.toFixed(0)} ms after the faults ended: ${names}`,
+        `robots still not charged ${formatDuration(boundMs)} after the faults ended: ${names}`,
       );
     });
   }

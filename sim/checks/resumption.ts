@@ -3,6 +3,7 @@
  * derived from the timing profile. After a heal, the bound is the sum of all possible waits. While
  * a docked robot renews its lease, the time counts from the last renewal.
  */
+
 import {
   dockedLeaseOf,
   lastResortMs,
@@ -12,6 +13,7 @@ import {
   type Timing,
 } from '../../src/protocol/index.ts';
 import type { BodyReport } from '../../src/roles/index.ts';
+import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { needsControllers } from '../faults/servable.ts';
 import type { Host } from '../world/host.ts';
@@ -82,7 +84,7 @@ export class Resumption implements Check {
       if (!idle.every((host) => this.mayBeFull(host)))
         return this.swarm.fail(
           'L3',
-          `no robot was admitted within ${boundMs.toFixed(0)} ms after the faults ended`,
+          `no robot was admitted within ${formatDuration(boundMs)} after the faults ended`,
         );
       if (idle.length > 0) this.swarm.countException('already-charged');
       this.await();

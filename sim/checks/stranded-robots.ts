@@ -2,8 +2,10 @@
  * What must hold for a robot that is stranded on a pad or in front of one, by its true position and
  * charge: no robot drives there (S8), it reports a robot that waits (L5), and it gets power (L6).
  */
+
 import { dockedLeaseOf } from '../../src/protocol/index.ts';
 import type { BodyCommand } from '../../src/roles/index.ts';
+import { formatDuration } from '../../src/runtime/format.ts';
 import { serves } from '../faults/servable.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
@@ -79,7 +81,7 @@ export class StrandedRobots implements Observer {
         const sinceMs = before.get(what) ?? nowMs;
         this.sinceMs.set(what, sinceMs);
         if (nowMs - sinceMs > boundMs)
-          swarm.fail(guarantee, `${what} for ${boundMs.toFixed(0)} ms`);
+          swarm.fail(guarantee, `${what} for ${formatDuration(boundMs)}`);
       }
     }
     swarm.schedule.after(timing.beatMs, () => this.poll());

@@ -98,6 +98,7 @@ function outcomeLines(summary: Summary, overview: Overview | undefined): string[
     ...(outcomes.falseAlarms > 0 ? [row('false alarms', outcomes.falseAlarms)] : []),
     ...(outcomes.sentToOccupiedPad ? [row('sent onto a robot', outcomes.sentToOccupiedPad)] : []),
     ...exceptionLines(summary),
+    ...(outcomes.personNeeded ? [row('a person was needed', outcomes.personNeeded)] : []),
     ...atWork,
     ...(overview?.figures.map(([label, value]) => row(label, value)) ?? []),
     ...(runsWithOutcomes < seeds
