@@ -150,10 +150,13 @@ function lostLinks(
   const linkAlarm = (member: MemberFacts) => alarmOf(member, ...LINK_CODES);
   const affected = members.filter((one) => linkAlarm(one) && !isDown(one));
   if (affected.length === 0) return [];
-  // The link may be the broker, whose outage has had its own alarm.
+  // An outage of the broker or of the member has had its own alarm.
   const { nowMs, broker, brokerLostAtMs, startedAtMs } = context;
-  const isRecovering =
-    brokerLostAtMs > startedAtMs && nowMs - broker.sinceMs < BROKER_RETURNS_MS + LINK_RECOVERS_MS;
+  const brokerBackAtMs = brokerLostAtMs > startedAtMs ? broker.sinceMs : null;
+  const isRecent = (atMs: number | null): boolean =>
+    atMs !== null && nowMs - atMs < BROKER_RETURNS_MS + LINK_RECOVERS_MS;
+  const mayRecover = (member: MemberFacts): boolean =>
+    isRecent(brokerBackAtMs) || isRecent(member.backAtMs) || isUnconfirmed(member);
   const textOf = (member: MemberFacts) =>
     alarmOf(member, 'all-links-down') ? ALL_LINKS_DOWN : linkAlarm(member)!.reason;
   return [...Map.groupBy(affected, textOf)].map(([alarm, group]) => {
@@ -172,7 +175,7 @@ function lostLinks(
             ? `${names} cannot take part in charging without a link`
             : 'Charging continues while another link works',
         ],
-        mode: isRecovering || group.every(isUnconfirmed) ? 'unconfirmed' : undefined,
+        mode: group.every(mayRecover) ? 'unconfirmed' : undefined,
       },
     );
   });

@@ -43,6 +43,19 @@ test('members that lost the same link share one alarm, which hides no other', ()
   expect(stage.view.alarms[0]!.mend).not.toContain('continues');
 });
 
+test.each(['link-down', 'all-links-down'] as const)(
+  'after a member was offline, its %s is reported only if it lasts',
+  (alarmCode) => {
+    const stage = new Stage().online(...IDS);
+    for (const id of IDS) stage.state(id, CALM);
+    stage.at(20).offline('r1').at(25).online('r1');
+    stage.state('r1', { ...CALM, alarm: LOST, alarmCode });
+    const codesAt = (seconds: number) => stage.at(seconds).view.alarms.map(({ code }) => code);
+    for (const seconds of [26, 45]) expect(codesAt(seconds)).not.toContain(alarmCode);
+    expect(codesAt(57)).toContain(alarmCode);
+  },
+);
+
 test('a pad without telemetry may still be serving robots over another link', () => {
   const stage = new Stage({ outlastTelemetry: new Set(['east']) }).online(...IDS);
   for (const id of IDS) stage.state(id, CALM);
