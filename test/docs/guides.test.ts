@@ -1,7 +1,7 @@
 /** The guides stay short, and lead a new owner along one path. */
 
 import { globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 
 const docs = join(import.meta.dirname, '../../docs');
@@ -38,6 +38,14 @@ test('the index numbers the pages of the path in order', () => {
   expect(steps.map(([, number, page]) => [Number(number), page])).toEqual(
     PATH.map((page, index) => [index + 1, page]),
   );
+});
+
+test('each page of the path ends with a link to the next', () => {
+  const targets = PATH.slice(0, -1).map((page) => {
+    const link = /\nNext: \[.+?\]\((.+?)\).*$/.exec(read(page))?.[1];
+    return link && join(dirname(page), link);
+  });
+  expect(targets).toEqual(PATH.slice(1));
 });
 
 test.each(PATH)('%s needs neither a checkout nor protocol terms', (page) => {
