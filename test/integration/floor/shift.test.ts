@@ -47,7 +47,12 @@ describe.concurrent('the floor', { timeout: 25 * 60_000 }, () => {
     const shift = await onFloor({ seed: SEED, pads: 2 }, (swarm) =>
       runShift(swarm, { seed: SEED, charges: 10 }),
     );
-    expect(shift).toMatchObject({ failures: [], isParked: true, mishaps: { length: 5 } });
+    expect(shift).toMatchObject({
+      failures: [],
+      visits: [],
+      isParked: true,
+      mishaps: { length: 5 },
+    });
   });
 
   test('a robot that rests in the lane blocks the dock, unless it makes way', async () => {

@@ -1,0 +1,154 @@
+/** Reads the lists of docs/start/acceptance.md as a program, in which each phrase has a function. */
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { DOCK, ROBOT_RADIUS } from '../../../sim/floor/index.ts';
+import { BOARDS, type Site } from './site.ts';
+
+type Phrase = readonly [RegExp, (site: Site, ...groups: string[]) => unknown];
+
+export interface Instruction {
+  readonly text: string;
+  readonly isCheck: boolean;
+  perform(site: Site): unknown;
+}
+
+const PAGE = readFileSync(join(import.meta.dirname, '../../../docs/start/acceptance.md'), 'utf8');
+const SECTIONS = PAGE.split(/^## /m);
+const FACING_DOCK = -Math.PI / 2;
+/** For a wait to which the page sets no limit. */
+const PATIENCE_MINUTES = 5;
+const ALARM_CODES: Readonly<Record<string, readonly string[]>> = {
+  offline: ['member-offline'],
+  'blocking p1': ['blocking-pad', 'program-fault'],
+};
+
+async function within(site: Site, minutes: number | string, isMet: () => unknown): Promise<void> {
+  expect(
+    await site.watch(60 * Number(minutes), isMet),
+    `not within ${minutes} minutes`,
+  ).toBeTruthy();
+}
+
+function areAllOnline({ view }: Site): boolean {
+  return BOARDS.every((id) => (view?.robots[id] ?? view?.pads[id])?.online);
+}
+
+export function untilOnline(site: Site): Promise<void> {
+  return within(site, PATIENCE_MINUTES, () => areAllOnline(site));
+}
+
+const ACTIONS: readonly Phrase[] = [
+  [/^(?:run )?`roost (.+?)`/i, (site, args) => site.roost(args)],
+  [/^Once r1 charges/, (site) => within(site, PATIENCE_MINUTES, () => site.r1.pack.isCharging)],
+  [/^If that is r1, run `roost (.+?)`/, (site, args) => site.r1.pad && site.roost(args)],
+  [/^Once r1 stands still/, (site) => within(site, PATIENCE_MINUTES, () => site.r1.isStill)],
+  [/^Disconnect r1 with the command below/, (site) => site.setLink('r1', 'down')],
+  [/^Let r1 reconnect/, (site) => site.setLink('r1', 'up')],
+  [/^Switch r1 off/, (site) => site.switchOff('r1')],
+  [/^Switch r1 on/, (site) => site.switchOn('r1')],
+  [
+    /^Switch the router (on|off)(?:, and let it start)?/,
+    (site, state) =>
+      Promise.all(BOARDS.map((id) => site.setLink(id, state === 'on' ? 'up' : 'down'))),
+  ],
+  [
+    /^Switch the hub and the dock (on|off)/,
+    (site, state) => {
+      site.floor.room.areDocksPowered = state === 'on';
+      return state === 'on' ? site.switchOn('p1') : site.switchOff('p1');
+    },
+  ],
+  [
+    /^Just before the dock, prop r1 up so that its wheels spin freely/,
+    async (site) => {
+      await within(site, PATIENCE_MINUTES, () => site.r1.position[1] < 0.5);
+      site.r1.isStuck = true;
+    },
+  ],
+  [
+    /^Put r1 down/,
+    ({ r1 }) => {
+      r1.isStuck = false;
+    },
+  ],
+  [/^Carry r1 away/, ({ r1, floor }) => r1.place(floor.room.layout.homes.get('r1')!, FACING_DOCK)],
+  [
+    /^put it on the contacts, and let go/,
+    ({ r1, floor }) =>
+      r1.place([floor.room.layout.docks.get('p1')!, DOCK.depth + ROBOT_RADIUS + 0.01], FACING_DOCK),
+  ],
+];
+
+const CHECKS: readonly Phrase[] = [
+  [
+    /^For (\d+) minutes, (r1 must keep charging, and )?r2 must wait/,
+    async ({ r1, r2, floor, watch }, minutes, mustCharge) => {
+      const findProblem = () =>
+        (r2.lanes.length > 0 && 'r2 entered the lane') ||
+        (floor.intentions.wants.get('r2')?.isSent && 'r2 was sent') ||
+        (mustCharge && !r1.pack.isCharging && 'r1 stopped charging');
+      expect(await watch(60 * Number(minutes), findProblem)).toBeUndefined();
+    },
+  ],
+  [
+    /^Your phone must report within (\d+) minutes that r1 (?:is|was) (offline|blocking p1)/,
+    (site, minutes, state) =>
+      within(site, minutes, () =>
+        site.notifications
+          .flatMap(({ event, alarms }) => (event === 'raised' ? alarms : []))
+          .flatMap((alarm) => [alarm, ...alarm.consequences])
+          .some(
+            ({ member, severity, code }) =>
+              member === 'r1' && severity === 'critical' && ALARM_CODES[state]!.includes(code),
+          ),
+      ),
+  ],
+  [
+    /^r2 must charge within (\d+) minutes/,
+    (site, minutes) => within(site, minutes, () => site.r2.pack.isCharging),
+  ],
+  [
+    /^Within (\d+) minutes, all members must be online, and one robot must charge/,
+    (site, minutes) =>
+      within(
+        site,
+        minutes,
+        () => areAllOnline(site) && [site.r1, site.r2].some(({ pack }) => pack.isCharging),
+      ),
+  ],
+  [
+    /^all alarms must clear within (\d+) minutes/,
+    (site, minutes) => within(site, minutes, () => site.view?.alarms.length === 0),
+  ],
+];
+
+function parse(text: string): Instruction[] {
+  if (text === '') return [];
+  const phrase = [...ACTIONS, ...CHECKS].find(([pattern]) => pattern.test(text));
+  if (!phrase) throw new Error(`acceptance.md: no test performs "${text}"; add a phrase for it`);
+  const [match, ...groups] = phrase[0].exec(text)!;
+  const perform = (site: Site) => phrase[1](site, ...groups);
+  const rest = text.slice(match.length).replace(/^[.,]? ?(and )?/, '');
+  return [{ text: match, isCheck: CHECKS.includes(phrase), perform }, ...parse(rest)];
+}
+
+function instructionsIn(section: string): Instruction[] {
+  return section.match(/(?<=^- ).*/gm)!.flatMap(parse);
+}
+
+const [, MIN_PERCENT, MAX_PERCENT] = /batteries between (\d+) and (\d+) %/.exec(PAGE)!;
+export const FIRST_PERCENT = [Number(MIN_PERCENT), Number(MAX_PERCENT)] as const;
+
+const listUnder = (title: string) =>
+  instructionsIn(SECTIONS.find((section) => section.startsWith(`${title}\n`))!);
+
+export const STEPS = SECTIONS.filter((section) => /^\d/.test(section)).map((section, at) => ({
+  title: section.split('\n')[0]!,
+  instructions: [
+    ...(at < 4 ? listUnder('Before steps 1 to 4') : []),
+    ...instructionsIn(section),
+    ...listUnder('After each step'),
+  ],
+}));
