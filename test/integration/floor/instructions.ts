@@ -75,7 +75,7 @@ const ACTIONS: readonly Phrase[] = [
   ],
   [/^Carry r1 away/, ({ r1, floor }) => r1.place(floor.room.layout.homes.get('r1')!, FACING_DOCK)],
   [
-    /^put it on the contacts, and let go/,
+    /^set it on the contacts, and let go/,
     ({ r1, floor }) =>
       r1.place([floor.room.layout.docks.get('p1')!, DOCK.depth + ROBOT_RADIUS + 0.01], FACING_DOCK),
   ],
