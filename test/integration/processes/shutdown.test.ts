@@ -23,7 +23,7 @@ test('roost shutdown ends every member with exit code 0', async () => {
     const { stopped, absent, left, tookMs } = JSON.parse(stdout);
     expect(stopped.toSorted()).toEqual(swarm.members.toSorted());
     expect({ absent, left }).toEqual({ absent: [], left: {} });
-    const withoutTime = (text: string) => text.replace(/\d+\.\d/g, '');
+    const withoutTime = (text: string) => text.replace(/ in \d.*/g, '');
     expect(withoutTime(stderr)).toContain(withoutTime(stoppedText(4, tookMs)));
     for (const id of swarm.members)
       expect(await swarm.process(id).ended).toEqual({ code: 0, signal: null });
