@@ -1,7 +1,7 @@
 /** When each test runs: in the gate (`.ci/run`), or in one area of `.ci/full`. */
 
 import { matchesGlob } from 'node:path';
-import type { Tier } from './tiers.ts';
+import { SLOW_UNIT_PATTERNS, type Tier } from './tiers.ts';
 
 /** Patterns by tier. They omit `.test.ts`, and are relative to the tier's directory or to `test`. */
 type Area = Readonly<Partial<Record<Tier, readonly string[]>>>;
@@ -10,8 +10,8 @@ const REST = ['**/*'];
 
 /** A file belongs to the first area that matches it. */
 export const AREAS: Readonly<Record<string, Area>> = {
-  unit: { unit: REST },
   gate: {
+    unit: SLOW_UNIT_PATTERNS,
     campaigns: [
       'mutants/apply',
       'released/days.campaign',
@@ -30,6 +30,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
       'scripts/promised',
     ],
   },
+  unit: { unit: REST },
   seeds: { campaigns: ['sim/seeds/*'] },
   faults: { campaigns: ['sim/campaign/*', 'sim/bodies.campaign'] },
   mutants: { campaigns: ['{mutants,sim/explore}/*'], system: ['sim/explore/*'] },

@@ -37,6 +37,8 @@ const LONGEST = [
   'sim/batteries.campaign',
   'yard/outage',
   'system/guard',
+  'member/dock-doubt',
+  'sim/clear-floor',
 ].map((name) => `/${name}.test.ts`);
 
 function position({ moduleId }: TestSpecification): number {

@@ -18,7 +18,7 @@ interface Selection {
   readonly areas: readonly string[];
   /** File names or `--changed` narrow the selection to less than whole tiers or areas. */
   readonly isFiltered: boolean;
-  readonly isWholeTiers: boolean;
+  readonly isWholeGroups: boolean;
   readonly vitestArgs: readonly string[];
   /** With `--changed`: how many test files the changes affect. */
   readonly affected?: { readonly selected: number; readonly of: number };
@@ -28,7 +28,8 @@ const OWN_OPTION = new RegExp(`^--(all|${TIERS.join('|')}|changed(=.*)?|area=.*)
 
 /**
  * Tiers, areas, file names and `--changed[=COMMIT]` each narrow the selection. Without any of the
- * first three, it is the unit tier. `--all` stands for every tier but the nightly one.
+ * first three, it is the unit tier, whose slow files only `--changed` then includes.
+ * `--all` stands for every tier but the nightly one.
  */
 export async function selectTests(
   args: readonly string[],
@@ -42,17 +43,18 @@ export async function selectTests(
     (tier) => args.includes(`--${tier}`) || (args.includes('--all') && tier !== 'nightly'),
   );
   const tiers: readonly Tier[] = named.length > 0 ? named : isNarrowed ? TIERS : ['unit'];
+  const changed = args.find((arg) => /^--changed(=|$)/.test(arg));
+  if (!isNarrowed && named.length === 0 && changed === undefined) areas.push('unit');
   const found = (await find(filter)).filter(
     ({ file, tier }) =>
       tiers.includes(tier) && (areas.length === 0 || areas.includes(areaOf(file, tier) ?? '')),
   );
-  const changed = args.find((arg) => /^--changed(=|$)/.test(arg));
   const tests = changed ? affectedSince(changed.split('=')[1] || 'HEAD', found) : found;
   return {
     tests,
     areas,
     isFiltered: filter.length > 0 || changed !== undefined,
-    isWholeTiers: !isNarrowed && changed === undefined,
+    isWholeGroups: !isNarrowed && changed === undefined,
     vitestArgs: otherArgs.filter((arg) => !filter.includes(arg)),
     ...(changed && { affected: { selected: tests.length, of: found.length } }),
   };

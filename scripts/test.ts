@@ -1,7 +1,7 @@
 /**
  * `npm test`: runs tests, and ends with the failures and one line `N passed, N failed`.
  *
- *   npm test                                    the unit tier
+ *   npm test                                    the unit tier, without its slow files
  *   npm test -- --integration --system          these tiers (tiers.ts), or `--all`
  *   npm test -- --area=gate --area=monitor      these areas (areas.ts), or `--area=full`
  *   npm test -- --changed[=COMMIT]              the unit tests that uncommitted or later changes affect
@@ -72,7 +72,7 @@ async function vitest(tier: Tier): Promise<TestCount> {
     ...['--reporter=default', '--reporter=json', `--outputFile.json=${resultFile}`],
     `--reporter=${join(ROOT, 'scripts/test-times.ts')}`,
     ...new Set(tests.map(({ group }) => `--project=${group}`)),
-    ...(selection.isWholeTiers ? [] : tests.map(({ file }) => file)),
+    ...(selection.isWholeGroups ? [] : tests.map(({ file }) => file)),
     ...selection.vitestArgs,
   ];
   const child = spawn(process.execPath, args, {
@@ -122,5 +122,7 @@ for (const failure of failures)
 if (failures.length > 0 && process.env.ROOST_SEED)
   process.stdout.write(`to reproduce, set ROOST_SEED=${process.env.ROOST_SEED}\n`);
 if (process.argv.length === 2)
-  process.stdout.write('These were the unit tests. .ci/run and .ci/full run the slower ones.\n');
+  process.stdout.write(
+    'These were the quick unit tests. .ci/run and .ci/full run the slower ones.\n',
+  );
 process.stdout.write(`${passed} passed, ${failures.length} failed\n`);

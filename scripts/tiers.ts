@@ -31,8 +31,29 @@ const CAMPAIGNS = [
   'test/**/*.campaign.test.ts',
   'test/{mutants,yard,sim/explore}/**/*.test.ts',
   'test/sim/{imperfect-robots,replay/replay}.test.ts',
+  'test/sim/{battery-log/clock,charging-time,plan/dispatcher,plan/faulty-robot,slow-swarms,voltage-gauges}.test.ts',
+  'test/monitor/{truth/dead-robot,view/causes,view/overload,view/sample-motors}.test.ts',
 ];
 const NOT_UNIT = [...PROVISIONED_TIERS.map((tier) => `test/${tier}/**`), ...CAMPAIGNS];
+/** Each takes several seconds of CPU time, so a plain `npm test` leaves them to the gate. */
+export const SLOW_UNIT_PATTERNS: readonly string[] = [
+  'bin/{keys,commands/battery-log,commands/flash/sd}',
+  'bin/commands/{compare,explore,replay}/command',
+  'bin/commands/sim/{command,outcomes,swarm-file}',
+  'firmware/member/{dock-doubt,member-settings,queues,redundancy,relearn,restarted-program,simulated-motors,upkeep}',
+  'firmware/radio/udp/swarm',
+  'firmware/telemetry/{gateway/reports/air,vda5050/stop-charging}',
+  'hardware/{drivers/battery-chemistries,gpio/bodies,robot/robot-body,robot/supervision}',
+  'monitor/history/{clock,history,retention}',
+  'monitor/{notify/maintenance,notify/notifier,notify/own-word,server/logbook}',
+  'scripts/release',
+  'sim/{block-working,clear-floor,forks,join-by-tool,left-on-pad,maintenance,stranded,stuck-on-pad}',
+  'sim/{batteries,battery-log/import,charging,charging-rules/activity,charging-rules/top-up,fleet,parking}',
+  'sim/{anonymous,cards-exchanged,checks/charges,checks/exceptions,corridors,determinism,faults/each-fault}',
+  'sim/{campaign/edits,campaign/growth,run/logical-times,run/zones}',
+  'src/roles/{full-below-target,robot-care,robot-state,robot-turns,robot/charge-session}',
+];
+const SLOW_UNIT = SLOW_UNIT_PATTERNS.map((pattern) => `test/${pattern}.test.ts`);
 /** Unit test files that leave some of their tests to the campaigns tier. */
 const SAMPLED = testsUsing(
   ['test/support/campaign.ts'],
@@ -44,6 +65,15 @@ const PROCESSES = ['test/integration/{processes,peers,hardware/program}/**/*.tes
 const BOARDS = ['test/system/boards/**/*.test.ts', 'test/system/bin/bench.test.ts'];
 const MACHINES = ['test/system/machines/**/*.test.ts'];
 
+const UNIT_OPTIONS = {
+  env: { ...FROM_SOURCES, ROOST_PART: 'unit' },
+  // No unit test runs long enough for TurboFan, or has enough garbage for several threads.
+  execArgv: [...V8_FLAGS, '--max-opt=2', '--no-parallel-scavenge'],
+  testTimeout: 60_000,
+  // Loading the modules again for each file would double the time of most files.
+  isolate: false,
+  maxWorkers: 3,
+};
 /** Campaigns run at a low priority in `.ci/full`, and exhaustively in `scripts/nightly`. */
 const CAMPAIGN_OPTIONS = {
   testTimeout: 5_400_000,
@@ -58,17 +88,12 @@ export const GROUPS: readonly Group[] = [
     tier: 'unit',
     order: 0,
     options: {
+      ...UNIT_OPTIONS,
       include: ['test/**/*.test.ts'],
-      exclude: NOT_UNIT,
-      env: { ...FROM_SOURCES, ROOST_PART: 'unit' },
-      // No unit test runs long enough for TurboFan, or has enough garbage for several threads.
-      execArgv: [...V8_FLAGS, '--max-opt=2', '--no-parallel-scavenge'],
-      testTimeout: 60_000,
-      // Loading the modules again for each file would double the time of most files.
-      isolate: false,
-      maxWorkers: 3,
+      exclude: [...NOT_UNIT, ...SLOW_UNIT],
     },
   },
+  { name: 'unit-slow', tier: 'unit', order: 0, options: { ...UNIT_OPTIONS, include: SLOW_UNIT } },
   {
     name: 'integration',
     tier: 'integration',

@@ -19,6 +19,13 @@ test('every test file belongs to the gate or to exactly one area', async () => {
   expect(found.filter((one) => run.filter((other) => other === one).length !== 1)).toEqual([]);
 });
 
+test('a plain npm test leaves out the slow unit files, and --unit includes them', async () => {
+  const groups = async (...args: string[]) =>
+    new Set((await select(...args)).map(({ group }) => group));
+  expect(await groups()).toEqual(new Set(['unit']));
+  expect(await groups('--unit')).toEqual(new Set(['unit', 'unit-slow']));
+});
+
 test('every pattern adds a file to its area, so a renamed file cannot leave the gate unnoticed', () => {
   const unused = Object.entries(AREAS).flatMap(([name, area]) =>
     TIERS.flatMap((tier) => {
@@ -43,12 +50,12 @@ test('a file that leaves tests to the campaigns, also through a contract, runs i
   const samples = /support\/campaign\.ts'|\b(supervision|election|exclusion)Contract\(/;
   const sampling = unitFiles.filter((file) => samples.test(readSource(file)));
   expect(sampling).toContain('test/sim/regressions.test.ts');
-  for (const file of sampling) expect(groupsOf(file), file).toEqual(['sampled', 'unit']);
+  for (const file of sampling) expect(groupsOf(file), file).toContain('sampled');
 });
 
 test('no other groups share a file', () => {
   const shared = found.map(({ file }) => groupsOf(file)).filter(({ length }) => length > 1);
-  expect(new Set(shared.map(String))).toEqual(new Set(['sampled,unit']));
+  expect(new Set(shared.map(String))).toEqual(new Set(['sampled,unit', 'sampled,unit-slow']));
 });
 
 // These find their programs without the PATH, so the unit tier's short PATH does not stop them.
@@ -67,7 +74,7 @@ test.each([
   ],
   [['--all'], ['unit', 'campaigns', 'integration', 'system']],
   [['--all', '--nightly'], TIERS],
-  [['--area=gate'], ['campaigns', 'integration']],
+  [['--area=gate'], ['unit', 'campaigns', 'integration']],
   [['--area=hardware', '--system'], ['system']],
   [['test/mutants'], ['campaigns']],
   [['firmware/store'], ['unit', 'integration']],
