@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seedsUpTo } from '../../support/seed.ts';
 import { coverOf, playCover } from './cover.ts';
-import { candidatesOf, FIXED_STORMS, readCover } from './fixed.ts';
+import { FIXED_STORMS, readCover, sparesOf } from './fixed.ts';
 
 test('a cover keeps a rare state, each guard, and the cheapest of equal seeds', () => {
   const equal = seedsUpTo(6).map((seed) => ({
@@ -31,5 +31,5 @@ test.each([
 
 test('the area repeats no seed of the gate', () => {
   for (const storm of FIXED_STORMS)
-    expect(Math.min(...readCover(storm).seeds, ...candidatesOf(storm))).toBeGreaterThan(storm.gate);
+    expect(Math.min(...readCover(storm).seeds, ...sparesOf(storm))).toBeGreaterThan(storm.gate);
 });

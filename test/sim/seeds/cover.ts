@@ -39,17 +39,17 @@ export function coverOf(candidates: readonly Candidate[]): Cover {
 }
 
 /**
- * Plays the cover's seeds. A change of timing gives a seed another run, so other candidates follow
+ * Plays the cover's seeds. A change of timing gives a seed another run, so spare seeds follow
  * for as long as a state is missing. `play` returns the states that a seed reached.
  */
 export function playCover(
   { seeds, states }: Cover,
-  candidates: readonly number[],
+  spares: readonly number[],
   play: (seed: number) => readonly string[],
 ): { missed: string[]; extraSeeds: number } {
   const missed = new Set(states);
   let played = 0;
-  for (const seed of new Set([...seeds, ...candidates])) {
+  for (const seed of new Set([...seeds, ...spares])) {
     if (played >= seeds.length && missed.size === 0) break;
     for (const state of play(seed)) missed.delete(state);
     played += 1;

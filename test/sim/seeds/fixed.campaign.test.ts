@@ -1,14 +1,14 @@
 /** The safety guarantees at every event of random fault storms, and liveness after each. */
 import { expect, test } from 'vitest';
 import { playCover } from './cover.ts';
-import { candidatesOf, FIXED_STORMS, readCover } from './fixed.ts';
+import { FIXED_STORMS, readCover, sparesOf } from './fixed.ts';
 import { type PlayedSeed, playSeed } from './states.ts';
 import { commandOf, nameOf } from './storm.ts';
 
 for (const storm of FIXED_STORMS)
   test(`the seeds of ${nameOf(storm)} break no guarantee, and reach their states`, () => {
     const played: PlayedSeed[] = [];
-    const { missed, extraSeeds } = playCover(readCover(storm), candidatesOf(storm), (seed) => {
+    const { missed, extraSeeds } = playCover(readCover(storm), sparesOf(storm), (seed) => {
       const run = playSeed(storm, seed);
       expect.soft(run.failure, commandOf(storm, seed)).toBeNull();
       played.push(run);

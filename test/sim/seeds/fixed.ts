@@ -16,11 +16,15 @@ export interface FixedStorm extends Storm {
   readonly required?: readonly string[];
 }
 
+/** Only `bodies` has dead chargers, without which this rare state hardly occurs. */
+const NO_CHARGE = 'no-charge-left';
+const OTHER_RARE_STATES = Object.keys(SOMETIMES).filter((name) => name !== NO_CHARGE);
+
 export const FIXED_STORMS: readonly FixedStorm[] = [
   { mix: 'owners', faults: ['everything'], gate: 20, last: 140 },
   { mix: 'large', faults: ['everything'], gate: 0, last: 20 },
-  { mix: 'large', faults: ['all'], gate: 6, last: 306, required: Object.keys(SOMETIMES) },
-  { mix: 'large', faults: ['bodies'], gate: 6, last: 50 },
+  { mix: 'large', faults: ['all'], gate: 6, last: 64, required: OTHER_RARE_STATES },
+  { mix: 'large', faults: ['bodies'], gate: 6, last: 35, required: [NO_CHARGE] },
   { mix: 'large', faults: ['all', 'bodies'], gate: 0, last: 20 },
   { mix: 'large', faults: ['all', 'charging-rules'], gate: 2, last: 17 },
   { mix: 'large', faults: ['all', 'disks'], gate: 0, last: 20 },
@@ -30,6 +34,11 @@ const FILE = join(import.meta.dirname, 'covers.yaml');
 
 export function candidatesOf({ gate, last }: FixedStorm): number[] {
   return seedsUpTo(last).slice(gate);
+}
+
+/** The seeds to try for a state that the cover no longer reaches. */
+export function sparesOf(storm: FixedStorm): number[] {
+  return candidatesOf({ ...storm, last: 5 * storm.last });
 }
 
 function readFile(): Record<string, Record<keyof Cover, string>> {
