@@ -143,10 +143,15 @@ function resized(zone: Zone, robotCount = zone.robots.length, padCount = zone.pa
 function zonesOf({ robots, pads, config, set }: PlanCommand): readonly Zone[] {
   const hasFile = config !== undefined || existsSync(DEFAULT_FILE);
   const wantsFile = config !== undefined || (hasFile && set.length > 0);
-  if (!wantsFile && robots !== undefined && pads !== undefined)
+  if (!wantsFile && robots !== undefined && pads !== undefined) {
+    if (hasFile)
+      say(
+        `${DEFAULT_FILE} is not used in this estimate; add -c ${DEFAULT_FILE} to use its settings`,
+      );
     return [
       resized({ zone: null, robots: [], pads: [], charging: chargingFrom(set) }, robots, pads),
     ];
+  }
   if (!hasFile)
     throw new ExitError(
       `--${robots === undefined ? 'robots' : 'pads'} is required because there is no ${DEFAULT_FILE} in this directory: ` +

@@ -177,6 +177,6 @@ function summaryText(summary: Summary): string {
       : summary.overlaps === 0
         ? 'safety: no two robots had a turn on the same pad at the same time\n'
         : `SAFETY VIOLATION: two robots were on a pad at the same time (${plural(summary.overlaps, 'time')})\n`;
-  const charges = `${plural(summary.entries, 'charge')} in ${formatDuration(1000 * summary.seconds)}`;
-  return `${charges}${share}${wait}\n${verdict}`;
+  const turns = `${plural(summary.entries, 'charging turn')} in ${formatDuration(1000 * summary.seconds)}`;
+  return `${turns}${share}${wait}\n${verdict}`;
 }

@@ -70,3 +70,11 @@ pads: [{ id: p1, board: virtual }, { id: p2, board: virtual }]
   const { code, stderr } = await roostHere(['plan', '--pads', '1'], { cwd: folder });
   expect([code, stderr]).toEqual([2, expect.stringContaining('r1 cannot use')]);
 });
+
+const withFile = scratchFolder();
+
+test('an estimate that ignores the swarm file names the option that uses it', async () => {
+  writeFileSync(join(withFile, 'swarm.yaml'), '');
+  const ended = await roostHere(['plan', '--robots', '2', '--pads', '1'], { cwd: withFile });
+  expect(ended).toMatchObject({ code: 0, stderr: expect.stringContaining('-c swarm.yaml') });
+});
