@@ -54,7 +54,9 @@ export async function policies(): Promise<Figure[]> {
     return { seed, limit: noWaitingLimit(week), before, after: rowOf(week), dispatchers };
   });
   const rows = weeks.map(({ seed, limit, before, after, dispatchers }) => [
-    ...[seed, percent(limit.padLoad), percent(limit.workShare)],
+    `${seed}`,
+    percent(limit.padLoad),
+    percent(limit.workShare),
     ...[before, after, ...dispatchers].map(
       ({ workShare, ranEmpty, visits }) => `${percent(workShare)} / ${ranEmpty} / ${visits}`,
     ),
