@@ -6,6 +6,7 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 const LONGEST = [
+  'floor/acceptance',
   'processes/first-charge',
   'scripts/try-package',
   'processes/releases',
