@@ -106,7 +106,8 @@ describe('--battery', () => {
     const { stdout, stderr, code } = await plan(...fleet, '--battery', 'turtlebot4');
     expect(code).toBe(0);
     expect(stderr + stdout.slice(stdout.indexOf('Assumptions'))).toMatchInlineSnapshot(`
-      "roost: warning: robots may run out of battery in the queue: a waiting robot lasts 67 min, but 1 in 100 waits is longer than 4 h 33 min; add a pad, or raise charging.requestBelow
+      "roost: swarm.yaml is not used in this estimate; add -c swarm.yaml to use its settings
+      roost: warning: robots may run out of battery in the queue: a waiting robot lasts 67 min, but 1 in 100 waits is longer than 4 h 33 min; add a pad, or raise charging.requestBelow
       Assumptions:
         A full battery lasts 3 h 8 min (--work), and a full charge takes 2 h 12 min (--charge).
         Charges slow down over their last 25 points (lithium-ion), batteries are full at 100 % and empty at 12 %, an idle robot draws 63 % of its working power, gauges are smooth, robots have a current sensor, and chargers are steady (--battery). Only roost sim models gauges and chargers.
