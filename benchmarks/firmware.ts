@@ -95,7 +95,7 @@ async function measured(programs: readonly Program[]): Promise<Figure[]> {
     for (const [index, all] of costs.entries()) {
       all.push({ userMs: users[index]!, peakMb: peaks[index]! });
     }
-    progress(`firmware, ${run}/${RUNS}: ${peaks.map((mb) => `${mb.toFixed(1)} MB`).join(', ')}`);
+    progress(`firmware, ${run}/${RUNS}: ${peaks.map((mb) => `${mb.toFixed(1)} MiB`).join(', ')}`);
   }
   const [bare] = costs;
   return (['peakMb', 'userMs'] as const).flatMap((what) => {
@@ -109,7 +109,7 @@ async function measured(programs: readonly Program[]): Promise<Figure[]> {
       0.5,
     );
     return programs.flatMap(({ name }, index) => [
-      figure(`${title}: ${name}`, isMemory ? 'MB' : 'ms', values(index)),
+      figure(`${title}: ${name}`, isMemory ? 'MiB' : 'ms', values(index)),
       ...(index === 0
         ? []
         : [
