@@ -15,7 +15,7 @@ import {
 import type { BodyReport } from '../../src/roles/index.ts';
 import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
-import { needsControllers } from '../faults/servable.ts';
+import { keepsLevel, needsControllers } from '../faults/servable.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
@@ -32,6 +32,8 @@ export class Resumption implements Check {
   private servable: readonly Host[] = [];
   /** The servable robots that have not been on a pad since the heal. */
   private offPad = new Set<Host>();
+  /** The heal has not lowered the batteries of these robots, because they were in a lane. */
+  private inLane = new Set<Host>();
   /** Robots that have been busy since the deadline began, and so need not have asked. */
   private readonly deferring = new Set<Host>();
 
@@ -43,6 +45,7 @@ export class Resumption implements Check {
     this.extraMs = controllerDelayMs(this.swarm, servable) + repeatGapMs(this.swarm);
     this.servable = servable;
     this.offPad = new Set(servable.filter(({ body }) => body?.onPad == null));
+    this.inLane = new Set(servable.filter((host) => keepsLevel(this.swarm, host)));
     if (this.offPad.size > 0) this.await();
   }
 
@@ -92,7 +95,8 @@ export class Resumption implements Check {
   }
 
   private mayBeFull(host: Host): boolean {
-    return !this.offPad.has(host) && host.role?.describe().phase === 'working';
+    const isLow = this.offPad.has(host) && !this.inLane.has(host);
+    return !isLow && host.role?.describe().phase === 'working';
   }
 
   interrupt(): void {

@@ -11,7 +11,7 @@ import { LinkCuts } from './cuts.ts';
 import { FRAME_FAULTS } from './frames.ts';
 import { Operator } from './operator.ts';
 import { FrameRecorder } from './recorder.ts';
-import { servableAfterHeal, servableDespiteFaults } from './servable.ts';
+import { keepsLevel, servableAfterHeal, servableDespiteFaults } from './servable.ts';
 
 /** Body time until a person finds a robot that died on the pad. */
 const FOUND_AFTER_MS = 10 * 60_000;
@@ -174,7 +174,7 @@ function withoutLost(swarm: Swarm, robots: readonly Host[]): Host[] {
 export function setBattery(swarm: Swarm, host: Host, percent = host.charging.requestBelow): void {
   const { body, dead } = host;
   if (dead || !(body instanceof RobotBody)) return;
-  if (!swarm.isInTheWay(host, body.pad)) body.carryAway(percent);
+  if (!keepsLevel(swarm, host)) body.carryAway(percent);
 }
 
 /** Raises each probability of `impairments` to at least that of `clear`. */

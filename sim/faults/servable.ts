@@ -9,6 +9,7 @@ import {
   padOf,
   rosterAfter,
 } from '../../src/protocol/index.ts';
+import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 
@@ -140,4 +141,10 @@ export function hearEachOther({ network }: Swarm, one: Host, other: Host): boole
   if (!one.alive || !other.alive) return false;
   const [a, b] = [one.station, other.station];
   return a === b || (network.reaches(a, b) && network.reaches(b, a));
+}
+
+/** A heal does not touch a robot that is in the way at a pad. */
+export function keepsLevel(swarm: Swarm, host: Host): boolean {
+  const body = robotBodyOf(host);
+  return !!body && swarm.isInTheWay(host, body.pad);
 }

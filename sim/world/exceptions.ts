@@ -15,8 +15,7 @@ export const EXCEPTIONS = {
   'hold-not-saved': 'S6: a restart lost a hold that was still waiting for the disk',
   'stop-restored': 'L1: a backup brought back a hold or parking without an alarm',
   'docked-unaware': 'L1: a robot was owed no turn, because it was at a pad without knowing that',
-  'already-charged':
-    'L3: no robot was admitted, because each was busy or had charged since the heal',
+  'already-charged': 'L3: no robot was admitted, because each was busy or already charged',
   'gauge-reads-high': 'L4: a top-up was not resumed, because the gauge hid a low battery',
   'formula-reads-high':
     "L4: a charge ended early, because the reading under load met the job's need",
