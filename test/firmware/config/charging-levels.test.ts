@@ -29,9 +29,9 @@ const MIXED = {
   - { id: r3, board: own }
   - { id: r4, board: own, added: true, pads: [p3, p1, p1] }`,
   pads: `pads:
-  - { id: p1, board: virtual, through: [way] }
-  - { id: p2, board: virtual }
-  - { id: p3, board: virtual, addedAfter: r4 }`,
+  - { id: p1, board: own, through: [way] }
+  - { id: p2, board: own }
+  - { id: p3, board: own, addedAfter: r4 }`,
   corridors: 'corridors: [{ id: way }]',
   charging: `charging: { topUpBelow: 60, timeZone: Asia/Tokyo, schedule: [{ ${NIGHT}, chargeTo: 100, park: true }] }`,
 };

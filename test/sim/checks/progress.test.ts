@@ -4,6 +4,7 @@ import { installChecks } from '../../../sim/checks/checks.ts';
 import { servedWithinMs } from '../../../sim/checks/eventual-admission.ts';
 import { resumesWithinMs } from '../../../sim/checks/resumption.ts';
 import { incarnationOf } from '../../../src/protocol/index.ts';
+import { formatDuration } from '../../../src/runtime/format.ts';
 import { at, Scene } from './scene.ts';
 
 describe('L1 and L3, after a heal', () => {
@@ -98,8 +99,8 @@ describe('L1, in a run without faults', () => {
     expect(scene.broken).toBeNull();
     scene.stage.run(2);
     expect(scene.broken).toBe('L1');
-    expect(scene.what.replace(String(serveMs), 'BOUND')).toMatchInlineSnapshot(
-      `"r2 requested a pad but was not admitted within BOUND ms"`,
+    expect(scene.what.replace(formatDuration(serveMs), 'BOUND')).toMatchInlineSnapshot(
+      `"r2 requested a pad but was not admitted within BOUND"`,
     );
   });
 
@@ -108,8 +109,8 @@ describe('L1, in a run without faults', () => {
     scene.robot(2).crash('battery empty', false);
     scene.stage.run(serveMs + 1);
     expect(scene.broken).toBe('L1');
-    expect(scene.what.replace(String(serveMs), 'BOUND')).toMatchInlineSnapshot(
-      `"r2 requested a pad, but no robot was admitted within BOUND ms"`,
+    expect(scene.what.replace(formatDuration(serveMs), 'BOUND')).toMatchInlineSnapshot(
+      `"r2 requested a pad, but no robot was admitted within BOUND"`,
     );
   });
 
