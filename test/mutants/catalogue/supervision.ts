@@ -131,7 +131,7 @@ export const SUPERVISION: readonly Mutant[] = [
     rule: 'a robot with a drive fault does not move aside',
     endangers: 'S9',
     file: 'src/roles/robot/way.ts',
-    find: ' || fault !== null || !mayMakeWay(parts.facts)',
+    find: ' || fault !== null || !mayMakeWay(parts)',
     replace: '',
     hunt: within(10, { ...BODIES, makesWay: true }),
   },

@@ -24,7 +24,7 @@ const whole = (some: readonly string[]) => `${some.join('\n')}\n`;
 
 /** The counts, the line numbers and the order of the members follow the protocol. */
 const withoutCounts = (text: string): string =>
-  text.replaceAll(/\b\d+\b/g, 'N').replaceAll(/\b[pr]\d(, [pr]\d)*\b/g, 'IDS');
+  text.replaceAll(/\b\d+(,\d{3})*\b/g, 'N').replaceAll(/\b[pr]\d(, [pr]\d)*\b/g, 'IDS');
 
 function replay(...args: string[]) {
   return roostHere(['replay', ...args], { cwd: folder });
