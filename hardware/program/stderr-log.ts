@@ -5,6 +5,7 @@
  */
 
 import { hidePossibleCredentials } from '../../src/runtime/credentials.ts';
+import { plural } from '../../src/runtime/format.ts';
 import { plainLine, plainLines } from '../../src/runtime/plain-text.ts';
 import type { Timer } from '../../src/runtime/ports.ts';
 import { LineReader, MAX_LINE_BYTES } from './line-reader.ts';
@@ -67,9 +68,9 @@ export class StderrLog {
     if (dropped.bytes === 0) return;
     this.dropped = { lines: 0, bytes: 0 };
     this.lastDroppedLine = null;
-    const lines = dropped.lines > 1 ? `${dropped.lines} lines` : '1 line';
+    const lines = plural(Math.max(1, dropped.lines), 'line');
     this.ports.onNotice(
-      `dropped ${dropped.bytes} bytes (${lines}) of the program's stderr: the log is limited to ` +
+      `dropped ${plural(dropped.bytes, 'byte')} (${lines}) of the program's stderr: the log is limited to ` +
         `${MAX_LINES_PER_WINDOW} lines or ${MAX_BYTES_PER_WINDOW / 1024} KB per minute; ` +
         'log less, or log to a separate file',
     );

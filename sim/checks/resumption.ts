@@ -32,8 +32,8 @@ export class Resumption implements Check {
   private servable: readonly Host[] = [];
   /** The servable robots that have not been on a pad since the heal. */
   private offPad = new Set<Host>();
-  /** The heal has not lowered the batteries of these robots, because they were in a lane. */
-  private inLane = new Set<Host>();
+  /** The robots whose batteries the heal has lowered, until they dock. */
+  private low = new Set<Host>();
   /** Robots that have been busy since the deadline began, and so need not have asked. */
   private readonly deferring = new Set<Host>();
 
@@ -45,15 +45,15 @@ export class Resumption implements Check {
     this.extraMs = controllerDelayMs(this.swarm, servable) + repeatGapMs(this.swarm);
     this.servable = servable;
     this.offPad = new Set(servable.filter(({ body }) => body?.onPad == null));
-    this.inLane = new Set(servable.filter((host) => keepsLevel(this.swarm, host)));
+    this.low = new Set([...this.offPad].filter((host) => !keepsLevel(this.swarm, host)));
     if (this.offPad.size > 0) this.await();
   }
 
   /** Robots that are all docked may finish their charges without another admission. */
   onDock(host: Host): void {
-    if (this.sinceMs === null) return;
-    const wasAdmitted = host.role?.describe().phase === 'approaching';
-    if (wasAdmitted && this.offPad.delete(host) && this.offPad.size === 0) this.interrupt();
+    if (this.sinceMs === null || host.role?.describe().phase !== 'approaching') return;
+    this.low.delete(host);
+    if (this.offPad.delete(host) && this.offPad.size === 0) this.interrupt();
   }
 
   onReport(host: Host, { activity }: BodyReport): void {
@@ -95,8 +95,7 @@ export class Resumption implements Check {
   }
 
   private mayBeFull(host: Host): boolean {
-    const isLow = this.offPad.has(host) && !this.inLane.has(host);
-    return !isLow && host.role?.describe().phase === 'working';
+    return !this.low.has(host) && host.role?.describe().phase === 'working';
   }
 
   interrupt(): void {

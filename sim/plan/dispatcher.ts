@@ -242,8 +242,7 @@ class Dispatcher {
     if (outage && forMs !== null)
       this.schedule.after(forMs, () => {
         for (const { outages } of members) outages.delete(event);
-        this.switchRelays();
-        this.update(this.robots);
+        this.onOutageChange();
       });
     for (const { name, body } of this.robots)
       if (event.do === 'slip-off' && event.member === name)
@@ -254,6 +253,10 @@ class Dispatcher {
       for (const { body, levels } of this.robots)
         if (body.onPad === null)
           body.carryAway('percent' in event ? event.percent : levels.requestBelow);
+    this.onOutageChange();
+  }
+
+  private onOutageChange(): void {
     this.switchRelays();
     this.update(this.robots);
   }

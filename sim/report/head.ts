@@ -74,7 +74,7 @@ function outcomesHtml({ outcomes: figures, workShare, fleet }: ReportInput): str
   const { dockings, chargesCompleted, chargesInterrupted, ranEmpty, sentToOccupiedPad } =
     figures.outcomes;
   const tile = (label: string, value: number | string, isPoor = false): string =>
-    `<div${isPoor ? ' class="poor"' : ''}><dt>${label}</dt><dd>${value.toLocaleString('en')}</dd></div>`;
+    `<div${isPoor ? ' class="poor"' : ''}><dt>${label}</dt><dd>${formatValue(value)}</dd></div>`;
   const tiles = [
     workShare === null ? '' : tile('Time at work', formatShare(workShare)),
     ...fleet.figures.map(([label, value]) => tile(label[0]!.toUpperCase() + label.slice(1), value)),
@@ -121,7 +121,7 @@ function figuresHtml({ commit, robots, pads, records, summary, scenario }: Repor
   ];
   const rows = figures.map(
     ([name, value]) =>
-      `<div><dt>${escapeHtml(name)}</dt><dd>${escapeHtml(value.toLocaleString('en'))}</dd></div>`,
+      `<div><dt>${escapeHtml(name)}</dt><dd>${escapeHtml(formatValue(value))}</dd></div>`,
   );
   const list = `<dl class="figures">${rows.join('')}</dl>`;
   if (scenario === null) return list;
@@ -170,4 +170,8 @@ function faultsHtml({ spans, transcript }: BuiltReport, isCut: boolean): string 
 <h2 id="done">Injected faults (${faults.length})</h2>
 ${list}
 </section>`;
+}
+
+function formatValue(value: number | string): string {
+  return typeof value === 'number' ? formatCount(value) : value;
 }

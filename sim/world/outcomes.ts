@@ -139,9 +139,11 @@ export class OutcomeCounter implements Observer {
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'request')
       this.requests.set(event.pad, [...(this.requests.get(event.pad) ?? []), host]);
-    if (event.event === 'enter') this.released.delete(event.pad);
-    if (event.event === 'enter') this.outstaying.delete(host);
-    if (event.event === 'enter' && event.resumed) this.restarting.delete(host);
+    if (event.event === 'enter') {
+      this.released.delete(event.pad);
+      this.outstaying.delete(host);
+      if (event.resumed) this.restarting.delete(host);
+    }
     if (event.event === 'body' && event.phase !== 'parked' && this.restarting.delete(host))
       this.end(host, 'restart');
     if (event.event !== 'exit' || isCorridor(this.swarm.roster, event.pad)) return;

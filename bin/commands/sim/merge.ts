@@ -63,11 +63,8 @@ function parseSummary(text: string, path: string): Summary {
   // Summaries from older releases lack some fields.
   const none = emptySummary(null);
   const whole = { ...none, ...summary, sometimes: { ...none.sometimes, ...summary.sometimes } };
-  if (isMapping(whole.outcomes))
-    whole.outcomes = Object.assign(
-      { avoidablyEmpty: 0, falseReady: 0, falseAlarms: 0, sentToOccupiedPad: 0, personNeeded: 0 },
-      whole.outcomes,
-    );
+  const { dockings, chargesCompleted, chargesInterrupted, ranEmpty, ...newer } = none.outcomes;
+  if (isMapping(whole.outcomes)) whole.outcomes = { ...newer, ...whole.outcomes };
   if (!isMapping(whole.transitions)) return bad('transitions is not a mapping');
   if (!isMapping(whole.exceptions) || !Object.values(whole.exceptions).every(Number.isFinite))
     return bad('the exception counts are not numbers');

@@ -98,7 +98,9 @@ function outcomeLines(summary: Summary, overview: Overview | undefined): string[
     ...(outcomes.falseAlarms > 0 ? [row('false alarms', outcomes.falseAlarms)] : []),
     ...(outcomes.sentToOccupiedPad ? [row('sent onto a robot', outcomes.sentToOccupiedPad)] : []),
     ...exceptionLines(summary),
-    ...(outcomes.personNeeded ? [row('a person was needed', outcomes.personNeeded)] : []),
+    ...(outcomes.personNeeded
+      ? [`${row('a person was needed', outcomes.personNeeded)}  to free a pad`]
+      : []),
     ...atWork,
     ...(overview?.figures.map(([label, value]) => row(label, value)) ?? []),
     ...(runsWithOutcomes < seeds

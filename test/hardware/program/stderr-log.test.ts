@@ -38,7 +38,7 @@ test('a flood is cut off, reported with its last line, and logging resumes', asy
   expect(lines.slice(MAX_LINES_PER_WINDOW)).toEqual(['last', 'better']);
   expect(notices).toMatchInlineSnapshot(`
     [
-      "dropped 8004 bytes (1001 lines) of the program's stderr: the log is limited to 200 lines or 64 KB per minute; log less, or log to a separate file",
+      "dropped 8,004 bytes (1,001 lines) of the program's stderr: the log is limited to 200 lines or 64 KB per minute; log less, or log to a separate file",
     ]
   `);
 });
