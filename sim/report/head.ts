@@ -1,5 +1,5 @@
 /** The text of a report: verdict and outcomes at the top, and the cards above the diagram. */
-import { formatCount, formatSeconds, plural } from '../../src/runtime/format.ts';
+import { formatCount, formatSeconds, formatValue, plural } from '../../src/runtime/format.ts';
 import {
   describeCauses,
   describeExceptions,
@@ -170,8 +170,4 @@ function faultsHtml({ spans, transcript }: BuiltReport, isCut: boolean): string 
 <h2 id="done">Injected faults (${faults.length})</h2>
 ${list}
 </section>`;
-}
-
-function formatValue(value: number | string): string {
-  return typeof value === 'number' ? formatCount(value) : value;
 }

@@ -11,6 +11,11 @@ export function formatCount(count: number): string {
   return String(count).replace(/\d+/, (whole) => whole.replace(/\B(?=(\d{3})+$)/g, ','));
 }
 
+/** A table cell, which holds either a count or finished text. */
+export function formatValue(value: number | string): string {
+  return typeof value === 'number' ? formatCount(value) : value;
+}
+
 /** `1.50 s`: an instant in a trace, or a measurement whose decimals matter. */
 export function formatSeconds(ms: number, decimals: number): string {
   return `${(ms / 1000).toFixed(decimals)} s`;

@@ -63,6 +63,7 @@ function parseSummary(text: string, path: string): Summary {
   // Summaries from older releases lack some fields.
   const none = emptySummary(null);
   const whole = { ...none, ...summary, sometimes: { ...none.sometimes, ...summary.sometimes } };
+  // Every release wrote these four counts, so they get no default.
   const { dockings, chargesCompleted, chargesInterrupted, ranEmpty, ...newer } = none.outcomes;
   if (isMapping(whole.outcomes)) whole.outcomes = { ...newer, ...whole.outcomes };
   if (!isMapping(whole.transitions)) return bad('transitions is not a mapping');

@@ -13,7 +13,13 @@ import {
   verdictText,
 } from '../../../sim/campaign/index.ts';
 import { SOMETIMES, verdictOf } from '../../../sim/checks/index.ts';
-import { formatBytes, formatCount, formatDuration, plural } from '../../../src/runtime/format.ts';
+import {
+  formatBytes,
+  formatCount,
+  formatDuration,
+  formatValue,
+  plural,
+} from '../../../src/runtime/format.ts';
 import { fleetLines } from './fleet-text.ts';
 import { adviceLines, assumptionLines, type Overview } from './overview.ts';
 
@@ -136,7 +142,7 @@ function wearLines({ disk, simulatedSeconds, seeds }: Summary): string[] {
 }
 
 function row(label: string, value: number | string): string {
-  return `${label.padEnd(LABEL_WIDTH)}${value.toLocaleString('en').padStart(VALUE_WIDTH)}`;
+  return `${label.padEnd(LABEL_WIDTH)}${formatValue(value).padStart(VALUE_WIDTH)}`;
 }
 
 function notCheckedLine(seeds: number): (unchecked: UncheckedGuarantee) => string {

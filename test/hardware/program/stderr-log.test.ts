@@ -66,7 +66,7 @@ test('an endless line is reported once a minute', async () => {
     await time.pass(60_000);
   }
   expect(lines).toEqual([]);
-  expect(notices).toEqual(Array(2).fill(expect.stringMatching(/\b1000000\b/)));
+  expect(notices).toEqual(Array(2).fill(expect.stringMatching(/\b1,000,000\b/)));
 });
 
 test('closing reports what was dropped, and leaves no timer', () => {
