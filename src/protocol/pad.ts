@@ -32,7 +32,10 @@ type TokenLoss = 'token-stuck' | 'pad-lost-disk' | 'released';
 export interface PadFacts {
   readonly index: PadIndex;
   readonly view: Readonly<
-    Pick<View, 'fence' | 'holder' | 'served' | 'lastServed' | 'queue' | 'inside' | 'docked' | 'use'>
+    Pick<
+      View,
+      'fence' | 'holder' | 'served' | 'heard' | 'lastServed' | 'queue' | 'inside' | 'docked' | 'use'
+    >
   >;
   /** This robot's open request, and its entry. */
   readonly turn: {

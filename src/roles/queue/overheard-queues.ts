@@ -26,10 +26,12 @@ import {
   type MemberInput,
   type Message,
   memberCount,
+  type PadFacts,
   type PadIndex,
   type Queue,
   type QueueEntry,
   requestNumber,
+  type TokenPass,
   type Urgency,
 } from '../../protocol/index.ts';
 import { MISSED, waitingIntervalMs } from './hints.ts';
@@ -40,6 +42,8 @@ const SILENT_IDLE_BEATS = 12;
 const NEVER = Number.POSITIVE_INFINITY;
 
 export type Listed = Pick<QueueEntry, 'robot' | 'urgency'>;
+
+type HeardRequests = PadFacts['view']['heard'];
 
 interface Waiter {
   urgency: Urgency;
@@ -127,7 +131,7 @@ class PadQueue {
     this.completeUntilMs = Math.min(this.completeUntilMs, silentAtMs);
   }
 
-  noteToken(to: MemberIndex, queue: Queue, nowMs: number): void {
+  noteToken({ to, queue, lastServed }: TokenPass, heard: HeardRequests, nowMs: number): void {
     this.noteHolder(to);
     this.receiver = to;
     const entries = [fixedEntry(to), ...queue];
@@ -141,6 +145,10 @@ class PadQueue {
       waiter.entry = entry;
       if (entry.robot !== to && entry.urgency > waiter.urgency) waiter.urgency = entry.urgency;
     }
+    // A robot may have had the token unnoticed, from a holder that this member cannot hear.
+    for (const [robot, { isNamed }] of this.waiters)
+      if (!isNamed && (heard[robot]?.number ?? NEVER) <= (lastServed[robot] ?? 0))
+        this.remove(robot);
     this.sorted = null;
   }
 
@@ -314,13 +322,14 @@ export class OverheardQueues {
     if (!isPadMessage(message)) return;
     const queue = this.queues[message.pad];
     if (!queue) return;
+    const { view } = this.member.pads[message.pad]!;
     if (message.kind === 'request') queue.noteRequest(from, message.urgency, NEVER, nowMs);
     else if (message.kind === 'admit') this.noteAdmit(from, message, nowMs);
     else if (message.kind === 'exit') queue.noteExit(from, message.fence, nowMs);
     else if (message.kind === 'enter' && message.attempt >= DOCKED_ATTEMPTS)
       this.noteServed(from, message.pad);
-    else if (compareFences(message.fence, this.member.pads[message.pad]!.view.fence) < 0) return;
-    else if (message.kind === 'token') queue.noteToken(message.to, message.queue, nowMs);
+    else if (compareFences(message.fence, view.fence) < 0) return;
+    else if (message.kind === 'token') queue.noteToken(message, view.heard, nowMs);
     else if (message.kind === 'hold') queue.noteHold(from, message, nowMs);
     else if (message.kind === 'enter') queue.noteEnter(from, message, nowMs);
   }

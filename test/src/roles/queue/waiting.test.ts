@@ -1,6 +1,6 @@
 /** The WAITING frame, and the one queue that a robot shows to its program and to operators. */
 import { describe, expect, test } from 'vitest';
-import { DOCKED_ATTEMPTS, type Urgency } from '../../../../src/protocol/index.ts';
+import { DOCKED_ATTEMPTS, requestNumber, type Urgency } from '../../../../src/protocol/index.ts';
 import { fence, LAN } from '../../protocol/stage.ts';
 import { RobotActor } from '../stage.ts';
 
@@ -58,6 +58,23 @@ describe('ahead, queue and position', () => {
     expect(shown(robot.wait(4 * INTERVAL_MS - 1).hear(1, hold(2, 0)))).toEqual(SECOND);
     expect(shown(robot.wait(1))).toEqual(FIRST);
     expect(shown(robot.wait(INTERVAL_MS).hear(2, waiting(0)))).toEqual(SECOND);
+  });
+
+  test.each([
+    ['drop a robot that had the token unnoticed', requestNumber(1, 1), ['r2']],
+    ['keep a robot whose request the token has yet to serve', 0, ['r2', 'r3']],
+  ])('%s', (_title, served, queue) => {
+    const robot = new RobotActor().hear(2, request(3)).hear(2, {
+      kind: 'token',
+      pad: 0,
+      to: 1,
+      toBoot: 1,
+      fence: ENTRY.fence,
+      released: null,
+      lastServed: [0, 0, served],
+      queue: [],
+    });
+    expect(robot.step({ type: 'tick' }).role.describe().pads[0]!.queue).toEqual(queue);
   });
 
   test('keep a robot of an older release, which sends no WAITING', () => {
