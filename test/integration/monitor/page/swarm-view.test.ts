@@ -78,7 +78,7 @@ describe('the view shows', () => {
     expect(all.match(/epoch|fence|beat|frames per|zone/i)).toBeNull();
     await page.locator('a[href="#protocol"]').click();
     await page.locator('.tokens tbody tr').waitFor();
-    expect(await dataOf(page.locator('.zones tbody tr'))).toBe('r6 1 00 7 7 7');
+    expect(await dataOf(page.locator('.zones tbody tr'))).toBe('r6 60 7 7 7');
     expect(await dataOf(page.locator('.tokens tbody tr'))).toBe('p1 7 12 r1 r1 r2 r3 r4 r5');
   });
 
@@ -213,7 +213,7 @@ describe('a large swarm', () => {
     await show(large());
     const ids = () => texts('.robots tbody th a');
     const found = (count: number) =>
-      page.locator('.robots caption', { hasText: new RegExp(`^${count}\\D+2000\\b`) }).waitFor();
+      page.locator('.robots caption', { hasText: new RegExp(`^${count}\\D+2,000\\b`) }).waitFor();
     expect((await ids()).length).toBe(50);
     expect((await ids())[1]).toBe('r2');
 
