@@ -65,6 +65,8 @@ const NON_MEMBER_KINDS: ReadonlySet<MessageKind> = new Set([
   // A removed robot still has a body.
   'exit',
   'present',
+  // A controller with a new card may not know the only robot that overheard its last grant.
+  'docking',
 ]);
 /** The meaning of an absent `roster` field. */
 const FIRST_ROSTER: RosterState = { version: 0, agreed: 0 };
