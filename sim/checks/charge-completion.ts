@@ -5,6 +5,7 @@
  */
 
 import {
+  DOCKED_ATTEMPTS,
   dockedLeaseOf,
   isCorridor,
   type Message,
@@ -52,7 +53,7 @@ export class ChargeCompletion implements Check {
   private readonly covered = new Set<Host>();
   /** Robots that must request a pad again within the current step. */
   private readonly resuming = new Set<Host>();
-  /** Robots whose last ENTER announced a top-up or standby, which need not be resumed. */
+  /** Robots that last requested or announced a top-up or standby, which need not be resumed. */
   private readonly toppingUp = new Set<Host>();
 
   /** `undisturbed`: the run has no faults, so all robots are watched. */
@@ -84,12 +85,15 @@ export class ChargeCompletion implements Check {
     if (message.kind === 'refuse' && FINAL_REFUSALS.includes(message.reason))
       this.renewals.delete(this.swarm.memberAt(message.robot)!);
     if (message.kind !== 'enter' || isCorridor(this.swarm.roster, message.pad)) return;
-    if (useOfAttempt(message.attempt) === 'charge') this.toppingUp.delete(host);
-    else this.toppingUp.add(host);
+    // An ENTER states the use only once the robot has docked.
+    if (message.attempt >= DOCKED_ATTEMPTS)
+      this.toppingUp[useOfAttempt(message.attempt) === 'charge' ? 'delete' : 'add'](host);
   }
 
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'exit') this.forget(host);
+    if (event.event === 'body' && event.requestReason)
+      this.toppingUp[event.requestReason === 'top-up' ? 'add' : 'delete'](host);
     if (event.event === 'roster') this.renewals.clear();
     if (event.event === 'body' && event.phase === 'leaving') this.noteDeparture(host);
     if (event.event === 'stop' || (event.event === 'body' && event.phase === 'requesting'))
