@@ -3,6 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isRobot, memberOf } from '../../../src/protocol/index.ts';
+import { plural } from '../../../src/runtime/format.ts';
 import { plainLines } from '../../../src/runtime/plain-text.ts';
 import { between, fields, list, oneOf, orNull, TEXT, WHOLE } from '../../../src/runtime/shape.ts';
 import {
@@ -188,7 +189,7 @@ function linesOf({ lines }: OutputPage, after: number): OutputLine[] {
   return lines.flatMap(({ number, ageMs, kind, text }, index): OutputLine[] => {
     const line = { atMs: nowMs - ageMs, kind, text: plainLines(text).replaceAll('\n', ' ') };
     const missed = number - (lines[index - 1]?.number ?? after) - 1;
-    const gap = `${missed} ${missed === 1 ? 'line is' : 'lines are'} no longer kept`;
+    const gap = `${plural(missed, 'line is', 'lines are')} no longer kept`;
     return missed > 0 ? [{ ...line, kind: 'gap', text: gap }, line] : [line];
   });
 }

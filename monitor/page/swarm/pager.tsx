@@ -1,4 +1,5 @@
 /** Pagination controls for a long list. */
+import { formatCount } from '../../view/format.ts';
 import type { PageOf } from './robot-order.ts';
 
 interface Props {
@@ -18,7 +19,7 @@ export function Pager({ what, at, page, turn }: Props) {
         Previous
       </button>
       <span class="number">
-        {page.first + 1} to {last} of {page.count}
+        {formatCount(page.first + 1)} to {formatCount(last)} of {formatCount(page.count)}
       </span>
       <button
         type="button"

@@ -36,7 +36,7 @@ test('the key or the token shows a whole traceback after a flood, as text', asyn
 
     const { stdout } = await type('logs r1 --output');
     expect(stdout).toMatch(TRACEBACK);
-    expect(stdout).toMatch(/\d{5} lines/);
+    expect(stdout).toMatch(/\d{2},\d{3} lines/);
     expect(stdout).not.toContain('\x1b');
     expect(swarm.process('r1').log().length).toBeLessThan(200_000);
 

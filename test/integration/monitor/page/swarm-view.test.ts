@@ -219,13 +219,13 @@ describe('a large swarm', () => {
 
     const pages = page.locator('[aria-labelledby="robots-title"] .pager').first();
     await pages.getByRole('button').last().click();
-    await pages.getByText(/^51\D+100\D+2000/).waitFor();
+    await pages.getByText(/^51\D+100\D+2,000/).waitFor();
     expect((await ids())[0]).toBe('r51');
 
     const battery = page.locator('.robots thead th').nth(3);
     await battery.getByRole('button').click();
     expect(await battery.getAttribute('aria-sort')).toBe('ascending');
-    await pages.getByText(/^1\D+50\D+2000/).waitFor();
+    await pages.getByText(/^1\D+50\D+2,000/).waitFor();
     const levels = async () =>
       (await texts('.robots tbody .battery')).map((text) => Number.parseInt(text, 10));
     expect(await levels()).toEqual([...(await levels())].sort((a, b) => a - b));
