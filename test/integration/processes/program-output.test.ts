@@ -54,6 +54,8 @@ test('the key or the token shows a whole traceback after a flood, as text', asyn
     expect(await shown.textContent()).toMatch(TRACEBACK);
     expect(await shown.textContent()).toContain('<b>tick</b>');
     await picture(page, 'program-output', false);
+    // The sticky header may cover half of a link, which axe would report as too small.
+    await page.locator('.panel').evaluate((panel) => panel.scrollTo(0, 0));
     expect(await axeFindings(page)).toEqual([]);
 
     writeFileSync(swarm.keyFile, newKeyText());
