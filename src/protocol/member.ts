@@ -297,6 +297,11 @@ export class Member {
     return this.layers.pads[pad]?.turn.entry?.isRenewalOverdue ?? false;
   }
 
+  /** The token was replaced while renewals failed, so an operator may have released the pad. */
+  isLeaseInDoubt(pad: PadIndex): boolean {
+    return this.isRenewalOverdue(pad) && this.layers.pads[pad]!.turn.entry!.orphaned;
+  }
+
   /** This robot's lease has ended, and the pad is not released until the input `vacated`. */
   isUnreleased(pad: PadIndex): boolean {
     return !!this.layers.pads[pad]?.turn.unreleased;

@@ -119,6 +119,30 @@ sampled(describe, 2).each(PADS)('on a pad with %s,', (_, options) => {
     },
   );
 
+  sampled(test).each(['every member', 'only the next robot'])(
+    'a docked robot that was released during an outage keeps the next away once it reaches %s',
+    (reached) => {
+      const floor = makeFloor(options);
+      const { r1, r2, run } = floor;
+      floor.dock(r1);
+      const restore = floor.cutOff(r1);
+      run(40_000);
+      floor.release();
+      run(20_000);
+      if (reached === 'only the next robot')
+        floor.cuts.cut((...link) => link.includes(r1.station) && !link.includes(r2.station));
+      restore();
+      run(20_000);
+      expect([floor.isNextSent(), floor.body.dockState]).toEqual([false, 'docked']);
+      r1.command('release');
+      if (reached === 'every member') expect(floor.isNextSent(15_000)).toBe(true);
+      const isReadmittedOnSensor = reached === 'every member' && 'hasSensor' in options;
+      expect(floor.swarm.exceptions).toEqual(
+        isReadmittedOnSensor ? { 'admitted-in-place': 1 } : {},
+      );
+    },
+  );
+
   test('a robot that reboots on its way leaves, and frees the pad without a person', () => {
     const floor = makeFloor(options);
     floor.setOut();

@@ -13,6 +13,8 @@ import type { View } from '../member/step.ts';
 import type { Turn } from './robot-state.ts';
 import type { Sensors } from './sensors.ts';
 
+type MemberView = View<Member, 'facts' | 'pads' | 'isLeaseInDoubt'>;
+
 const NONE: readonly PadIndex[] = [];
 
 export class Occupancy {
@@ -34,10 +36,10 @@ export class Occupancy {
   private announced = NONE;
   /** The body was at a pad before the start. Its program reports `away`, but may have forgotten. */
   isUnsure = false;
-  private readonly member: View<Member, 'facts' | 'pads'>;
+  private readonly member: MemberView;
 
   /** `keptPad` is the pad on which the previous incarnation left the body, if known. */
-  constructor(member: View<Member, 'facts' | 'pads'>, keptPad: PadIndex | null) {
+  constructor(member: MemberView, keptPad: PadIndex | null) {
     this.arrivedAt = keptPad;
     this.reportedDocked = keptPad !== null;
     this.member = member;
@@ -120,8 +122,9 @@ export class Occupancy {
     const { roster } = this.member.facts;
     if (this.isUnsure && !this.isOnPad) return asGuess(roster, this.pads);
     const hasLane = (pad: PadIndex): boolean => !!roster.pads[pad]?.waitUntilClear;
-    // Without renewals, a pad with a lane would take the next `release` for this robot's removal.
-    const isLeased = turn?.lease === 'live' || (turn?.lease === 'ending' && !hasLane(turn.pad));
+    // Without renewals, a pad with a lane takes a `release` for this robot's removal.
+    const isRenewed = turn?.lease === 'live' && !this.member.isLeaseInDoubt(turn.pad);
+    const isLeased = turn !== null && (hasLane(turn.pad) ? isRenewed : turn.lease !== 'over');
     if (this.isOnPad) {
       // A stranded robot announces itself anyway, so that the others choose another pad.
       if (isLeased && this.pad === turn.pad && !this.isStranded) return NONE;
