@@ -25,8 +25,10 @@ export class CableSession {
   private peak = 0;
   private percent = 0;
   private fellAtMs = Number.NEGATIVE_INFINITY;
+  /** The level before the last fall began, and until when that fall may still turn out to be quick. */
+  private drop = { from: 0, untilMs: Number.NEGATIVE_INFINITY };
   private offSinceMs = NEVER;
-  /** The level has risen, or has no room to. */
+  /** The level has risen, has no room to, or has followed a charger's voltage. */
   private isConfirmed = false;
   private readonly estimator: Estimator;
   private readonly settleMs: number;
@@ -35,6 +37,10 @@ export class CableSession {
     this.estimator = estimator;
     this.settleMs = settleMs;
     this.sinceMs = nowMs;
+  }
+
+  private get loadMs(): number {
+    return LOAD_SETTLES * this.settleMs;
   }
 
   private get isFull(): boolean {
@@ -47,22 +53,34 @@ export class CableSession {
       charging === false && this.offSinceMs < this.sinceMs + BRIEF_SETTLES * this.settleMs;
     if (percent === null) return;
     const { gauge, uncertainty } = this.estimator;
-    const loadMs = LOAD_SETTLES * this.settleMs;
     const fall = this.percent - percent;
     this.percent = percent;
-    if (!this.from || nowMs <= this.sinceMs + loadMs) {
+    if (!this.from || nowMs <= this.sinceMs + this.loadMs) {
       // Only a real charger lifts a voltage this far, and the reading may sink from there.
       this.isConfirmed ||= this.from !== null && -fall >= 2 * JUMP && -fall > gauge.step;
       this.from = { percent, atMs: nowMs };
       this.peak = percent;
-    } else if (fall > 0) {
-      // A gauge that follows the voltage falls quickly when the charger slows down, which is no loss.
-      const isQuick = nowMs < this.fellAtMs + loadMs || fall > Math.max(SUDDEN, gauge.maxStep);
-      if (isQuick && this.isConfirmed && this.offSinceMs === NEVER) this.peak -= fall;
-      this.fellAtMs = nowMs;
-    }
+    } else if (fall > 0) this.noteFall(fall, nowMs);
     this.peak = Math.max(this.peak, percent);
     this.isConfirmed ||= this.isFull || this.peak - this.from.percent >= RISE.points + uncertainty;
+  }
+
+  /** A gauge that follows the voltage falls quickly when the charger slows down, which is no loss. */
+  private noteFall(fall: number, nowMs: number): void {
+    const { gauge } = this.estimator;
+    const suddenPoints = Math.max(SUDDEN, gauge.maxStep);
+    const isQuick = nowMs < this.fellAtMs + this.loadMs || fall > suddenPoints;
+    this.fellAtMs = nowMs;
+    if (this.offSinceMs !== NEVER) return;
+    if (this.isConfirmed) {
+      if (isQuick) this.peak -= fall;
+      return;
+    }
+    if (nowMs >= this.drop.untilMs)
+      this.drop = { from: this.percent + fall, untilMs: nowMs + this.loadMs };
+    const dropped = this.drop.from - this.percent;
+    this.isConfirmed = dropped > suddenPoints + 2 * gauge.noise;
+    if (this.isConfirmed) this.peak -= dropped;
   }
 
   /** When the robot counts as unplugged, unless its report changes. */
@@ -77,7 +95,8 @@ export class CableSession {
     }
     if (lost >= LOSS.confirmed) return sinceMs;
     if (this.isConfirmed || !from) return NEVER;
-    if (lost >= LOSS.unconfirmed) return sinceMs + NOISE_SETTLES * settleMs;
+    if (lost >= LOSS.unconfirmed)
+      return Math.max(sinceMs + NOISE_SETTLES * settleMs, this.drop.untilMs);
     return paused ? NEVER : from.atMs + (RISE.points + 2 * uncertainty - 1) * RISE.pointMs;
   }
 }

@@ -83,6 +83,16 @@ describe('a robot on a cable', () => {
     expect(commands(robot.body({ batteryPercent: 62 }).wait(MINUTE_MS))).toEqual(['stop']);
   });
 
+  test.each([
+    ['point by point', (robot: RobotActor) => drift(robot, 52, 1000)],
+    ['at once', (robot: RobotActor) => robot.body({ batteryPercent: 52 })],
+  ])('stays when a slower charger lowers the reading %s, before a clear rise', (_, lower) => {
+    const robot = drift(start({ batteryPercent: 70 }), 62, MINUTE_MS).body({ charging: true });
+    lower(drift(robot, 64, 3 * MINUTE_MS).wait(MINUTE_MS)).wait(30 * MINUTE_MS);
+    expect(commands(robot)).toEqual(['stop']);
+    expect(commands(drift(robot, 42, MINUTE_MS))).toEqual(['stop', 'work']);
+  });
+
   test('stays on a charger that takes ten hours', () => {
     expect(commands(drift(plugged(61), 68, 6 * MINUTE_MS))).toEqual(['stop']);
   });
@@ -146,7 +156,10 @@ describe('a robot that reports a charge without a cable', () => {
   });
 
   test.each<[string, (robot: RobotActor) => RobotActor]>([
-    ['it has lost two points in five minutes', (robot) => drift(robot, 59, 2.5 * MINUTE_MS)],
+    [
+      'it has lost two points in five minutes',
+      (robot) => drift(robot, 59, 2.5 * MINUTE_MS).wait(15_000),
+    ],
     ['a slow rise for 21 minutes', (robot) => drift(robot, 63, 10.5 * MINUTE_MS)],
     ['a rise and a loss of ten points', (robot) => drift(drift(robot, 80), 70, MINUTE_MS)],
     ['an operator has released it', (robot) => robot.command('release')],
