@@ -29,6 +29,8 @@ async function restInTheLane(swarm: FloorSwarm): Promise<void> {
     rovers.find(({ id }) => floor.intentions.wants.get(id)?.isSent),
   );
   rovers.find((rover) => rover !== first)!.place([2.4, 0.6], 0);
+  // After a slow start, its work may have led it past the blocker, which would then lock it in.
+  first!.place(floor.room.layout.homes.get(first!.id)!, -Math.PI / 2);
 }
 
 async function losePowerInTheLane(swarm: FloorSwarm): Promise<void> {
