@@ -3,6 +3,7 @@
 import type { Estimator, Mark } from '../battery/estimator.ts';
 import { JUMP, LOAD_SETTLES, SUDDEN } from '../battery/gauge.ts';
 import type { BodyReport } from '../body.ts';
+import { type ChargingSettings, SETTLE_MS } from '../charging/levels.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 /** A cable adds this many points beyond the gauge's uncertainty, at a rate that fills a battery in 12 hours. */
@@ -24,7 +25,6 @@ export class CableSession {
   private from: Mark | null = null;
   private peak = 0;
   private percent = 0;
-  private fellAtMs = Number.NEGATIVE_INFINITY;
   /** The level before the last fall began, and until when that fall may still turn out to be quick. */
   private drop = { from: 0, untilMs: Number.NEGATIVE_INFINITY };
   private offSinceMs = NEVER;
@@ -32,10 +32,13 @@ export class CableSession {
   private isConfirmed = false;
   private readonly estimator: Estimator;
   private readonly settleMs: number;
+  /** The owner has ruled out a solar panel, whose reading also drops under a cloud. */
+  private readonly isStated: boolean;
 
-  constructor(estimator: Estimator, settleMs: number, nowMs: number) {
+  constructor(estimator: Estimator, settings: ChargingSettings, nowMs: number) {
     this.estimator = estimator;
-    this.settleMs = settleMs;
+    this.settleMs = settings.settleMs ?? SETTLE_MS;
+    this.isStated = settings.offDock === 'cable';
     this.sinceMs = nowMs;
   }
 
@@ -69,18 +72,17 @@ export class CableSession {
   private noteFall(fall: number, nowMs: number): void {
     const { gauge } = this.estimator;
     const suddenPoints = Math.max(SUDDEN, gauge.maxStep);
-    const isQuick = nowMs < this.fellAtMs + this.loadMs || fall > suddenPoints;
-    this.fellAtMs = nowMs;
-    if (this.offSinceMs !== NEVER) return;
-    if (this.isConfirmed) {
-      if (isQuick) this.peak -= fall;
-      return;
-    }
-    if (nowMs >= this.drop.untilMs)
+    const continues = nowMs < this.drop.untilMs;
+    if (!continues || this.isConfirmed)
       this.drop = { from: this.percent + fall, untilMs: nowMs + this.loadMs };
     const dropped = this.drop.from - this.percent;
-    this.isConfirmed = dropped > suddenPoints + 2 * gauge.noise;
-    if (this.isConfirmed) this.peak -= dropped;
+    const isQuick = this.isConfirmed
+      ? continues || dropped > suddenPoints
+      : this.isStated && dropped > suddenPoints + 2 * gauge.noise;
+    if (!isQuick || this.offSinceMs !== NEVER) return;
+    this.isConfirmed = true;
+    this.peak -= dropped;
+    this.drop = { from: this.percent, untilMs: nowMs + this.loadMs };
   }
 
   /** When the robot counts as unplugged, unless its report changes. */
@@ -96,7 +98,10 @@ export class CableSession {
     if (lost >= LOSS.confirmed) return sinceMs;
     if (this.isConfirmed || !from) return NEVER;
     if (lost >= LOSS.unconfirmed)
-      return Math.max(sinceMs + NOISE_SETTLES * settleMs, this.drop.untilMs);
+      return Math.max(
+        sinceMs + NOISE_SETTLES * settleMs,
+        this.isStated ? this.drop.untilMs : sinceMs,
+      );
     return paused ? NEVER : from.atMs + (RISE.points + 2 * uncertainty - 1) * RISE.pointMs;
   }
 }

@@ -107,8 +107,7 @@ export class Cable {
       return;
     }
     this.charge = charge;
-    if (charge === 'steady')
-      this.session ??= new CableSession(this.estimator, this.settleMs, nowMs);
+    if (charge === 'steady') this.session ??= new CableSession(this.estimator, settings, nowMs);
     if (this.session) this.follow(this.session, report, nowMs);
   }
 

@@ -16,7 +16,7 @@ zones: 1
 for: 38.29101900083255s
 speed: 600
 drift: 0.001
-charging: { requestBelow: 35, chargeTo: 90, criticalBelow: 10 }
+charging: { requestBelow: 35, chargeTo: 90, criticalBelow: 10, offDock: cable }
 battery: { gauge: voltage }
 padRates: [1]
 fleet:

@@ -6,8 +6,16 @@ import { RobotActor } from './stage.ts';
 
 const MINUTE_MS = 60_000;
 
-function start(report: Partial<BodyReport>, learned?: Learned): RobotActor {
-  return new RobotActor({ charging: false, ...report }, 1, undefined, 3000, undefined, learned);
+function start(report: Partial<BodyReport>, learned?: Learned, offDock?: 'cable'): RobotActor {
+  return new RobotActor(
+    { charging: false, ...report },
+    1,
+    undefined,
+    3000,
+    undefined,
+    learned,
+    offDock,
+  );
 }
 
 const plugged = (batteryPercent: number) =>
@@ -87,7 +95,8 @@ describe('a robot on a cable', () => {
     ['point by point', (robot: RobotActor) => drift(robot, 52, 1000)],
     ['at once', (robot: RobotActor) => robot.body({ batteryPercent: 52 })],
   ])('stays when a slower charger lowers the reading %s, before a clear rise', (_, lower) => {
-    const robot = drift(start({ batteryPercent: 70 }), 62, MINUTE_MS).body({ charging: true });
+    const robot = start({ batteryPercent: 70 }, undefined, 'cable');
+    drift(robot, 62, MINUTE_MS).body({ charging: true });
     lower(drift(robot, 64, 3 * MINUTE_MS).wait(MINUTE_MS)).wait(30 * MINUTE_MS);
     expect(commands(robot)).toEqual(['stop']);
     expect(commands(drift(robot, 42, MINUTE_MS))).toEqual(['stop', 'work']);
@@ -156,10 +165,9 @@ describe('a robot that reports a charge without a cable', () => {
   });
 
   test.each<[string, (robot: RobotActor) => RobotActor]>([
-    [
-      'it has lost two points in five minutes',
-      (robot) => drift(robot, 59, 2.5 * MINUTE_MS).wait(15_000),
-    ],
+    ['it has lost two points in five minutes', (robot) => drift(robot, 59, 2.5 * MINUTE_MS)],
+    ['a cloud has lowered its reading', (robot) => drift(robot.wait(5 * MINUTE_MS), 54, 1000)],
+    ['a quick loss of ten points', (robot) => drift(robot, 51, 1000)],
     ['a slow rise for 21 minutes', (robot) => drift(robot, 63, 10.5 * MINUTE_MS)],
     ['a rise and a loss of ten points', (robot) => drift(drift(robot, 80), 70, MINUTE_MS)],
     ['an operator has released it', (robot) => robot.command('release')],

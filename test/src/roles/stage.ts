@@ -100,6 +100,7 @@ export class RobotActor extends RoleActor<Robot> {
     settleMs = 0,
     notes?: ReturnType<typeof notesOf>,
     learned?: ConstructorParameters<typeof Robot>[5],
+    offDock?: 'cable',
   ) {
     const full = { ...AWAY, ...report };
     const durable = settled(rosterOf({ pads }));
@@ -107,7 +108,7 @@ export class RobotActor extends RoleActor<Robot> {
       config(0, pads),
       { ...durable, ...(notes && { notes: { ...notes, savedInBoot: durable.boot } }) },
       42,
-      { ...CHARGING, policy, settleMs },
+      { ...CHARGING, policy, settleMs, ...(offDock && { offDock }) },
       full,
       learned,
     );
