@@ -17,13 +17,15 @@ interface Knowledge {
   pluggedAtMs: number;
   /** Since when the robot has been away with a working current sensor, which has read "off". */
   awaySinceMs: number;
-  /** A sensor has misread, or an operator or `offDock` has denied the cable, so the robot may doubt it. */
+  /** A sensor or a charger has misled the robot, or an operator or `offDock` has denied the cable. */
   mayDoubt: boolean;
 }
 
 const NEVER = Number.POSITIVE_INFINITY;
 /** A reading counts after the settle time by the robot's clock, which may be slow. */
 const SETTLE_MARGIN = 2;
+/** A level has 21 minutes to rise, by the robot's clock, which may be fast. */
+const RISE_WITHIN_MS = 20 * 60_000;
 
 export class StandsStill implements Check {
   readonly guarantee = 'S9';
@@ -41,8 +43,10 @@ export class StandsStill implements Check {
   onStart(host: Host): void {
     if (!robotBodyOf(host)) return;
     const parkedAtMs = host.hasStoredPark ? Number.NEGATIVE_INFINITY : NEVER;
-    const mayDoubt = host.charging.offDock === 'onboard';
-    const cable = { pluggedAtMs: NEVER, awaySinceMs: NEVER, mayDoubt };
+    const { offDock } = host.charging;
+    // With the setting, a robot must also recognize the cable on which it starts.
+    const awaySinceMs = offDock === 'cable' ? Number.NEGATIVE_INFINITY : NEVER;
+    const cable = { pluggedAtMs: NEVER, awaySinceMs, mayDoubt: offDock === 'onboard' };
     this.known.set(host, { ...cable, command: null, parkedAtMs });
   }
 
@@ -95,7 +99,15 @@ export class StandsStill implements Check {
         `${host.name} was commanded to ${command ?? 'work'}, although ${cause}`,
       );
     if ((command ?? 'work') === 'work' && hasLasted(parkedAtMs)) fail('it was parked');
-    if (!mayDoubt && pluggedAtMs > awaySinceMs + settledMs && hasLasted(pluggedAtMs))
-      fail('it was on a cable');
+    if (mayDoubt || !hasLasted(pluggedAtMs)) return;
+    known.mayDoubt = this.isChargerTooSlow(host, pluggedAtMs);
+    if (known.mayDoubt) this.swarm.countException('slow-charger');
+    else if (pluggedAtMs > awaySinceMs + settledMs) fail('it was on a cable');
+  }
+
+  /** Without the setting, the drop of a reading can refute the cable before a rise is due. */
+  private isChargerTooSlow(host: Host, pluggedAtMs: number): boolean {
+    const mayRefute = !host.charging.offDock || host.nowMs >= pluggedAtMs + RISE_WITHIN_MS;
+    return mayRefute && !!robotBodyOf(host)!.battery?.hasSlowed(host.nowMs);
   }
 }

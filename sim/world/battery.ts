@@ -115,6 +115,12 @@ export class SimulatedBattery {
     this.dueMs = Math.min(this.dueMs, playback.dueMs);
   }
 
+  /** Whether the charger has slowed down during the present charge. */
+  hasSlowed(nowMs: number): boolean {
+    const { kind, disturbance } = this;
+    return kind.charger === 'slowing' && disturbance !== null && nowMs >= disturbance.fromMs;
+  }
+
   /** The share of its current that the charger delivers now. It is disturbed once per charge. */
   private chargerShare(nowMs: number): number {
     const { charger = 'steady' } = this.kind;
