@@ -376,11 +376,11 @@ export class Election {
 
   /**
    * Whether this robot's claim can still win. Late votes count until the robot votes for another
-   * candidate, claims again, or learns of a leader in the same or a later epoch.
+   * candidate, claims again, stops being a voter, or learns of a leader in the same or a later epoch.
    */
   private get mayWin(): boolean {
-    const { durable, self } = this.context;
-    return durable.votedFor === self && (this.leader?.epoch ?? 0) < durable.epoch;
+    const { durable, self, votes } = this.context;
+    return votes && durable.votedFor === self && (this.leader?.epoch ?? 0) < durable.epoch;
   }
 
   /**
