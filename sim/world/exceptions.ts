@@ -13,7 +13,7 @@ export const EXCEPTIONS = {
   'admitted-in-place': 'S1: a pad admitted the robot that was already on its contacts',
   'only-voter-restored': 'S2: the only voting robot repeated an epoch after a backup was restored',
   'hold-not-saved': 'S6: a restart lost a hold that was still waiting for the disk',
-  'slow-charger': 'S9: a robot drove on its cable, because the charger had slowed down',
+  'slow-charger': 'S9: a robot drove on its cable after the charger had slowed down',
   'stop-restored': 'L1: a backup brought back a hold or parking without an alarm',
   'docked-unaware': 'L1: a robot was owed no turn, because it was at a pad without knowing that',
   'already-charged': 'L3: no robot was admitted, because each was busy or already charged',

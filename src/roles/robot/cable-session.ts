@@ -32,7 +32,7 @@ export class CableSession {
   private isConfirmed = false;
   private readonly estimator: Estimator;
   private readonly settleMs: number;
-  /** The owner has ruled out a solar panel, whose reading also drops under a cloud. */
+  /** The owner has ruled out a solar panel, so a sinking reading suggests a charger that slows down. */
   private readonly isStated: boolean;
 
   constructor(estimator: Estimator, settings: ChargingSettings, nowMs: number) {
@@ -97,11 +97,7 @@ export class CableSession {
     }
     if (lost >= LOSS.confirmed) return sinceMs;
     if (this.isConfirmed || !from) return NEVER;
-    if (lost >= LOSS.unconfirmed)
-      return Math.max(
-        sinceMs + NOISE_SETTLES * settleMs,
-        this.isStated ? this.drop.untilMs : sinceMs,
-      );
+    if (lost >= LOSS.unconfirmed && !this.isStated) return sinceMs + NOISE_SETTLES * settleMs;
     return paused ? NEVER : from.atMs + (RISE.points + 2 * uncertainty - 1) * RISE.pointMs;
   }
 }

@@ -324,11 +324,13 @@ describe('a current that outlasts the undocking', () => {
       expect(r1.command).toBe('stop');
     }));
 
-  test('is ignored once the level has fallen instead of rising', () =>
+  test('is ignored once the level has not risen for 21 minutes', () =>
     afterUndocking({ fields: { charging: true } }, async ({ swarm, r1, ...floor }) => {
       await floor.expectBlocked();
       for (const battery of [59, 58]) await floor.change({ battery });
       await swarm.run(5 * MINUTE_MS);
+      await floor.expectBlocked();
+      await swarm.run(16 * MINUTE_MS);
       await floor.expectFree();
       expect(r1).toMatchObject({ command: 'work', undockings: 2 });
     }));

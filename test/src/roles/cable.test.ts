@@ -102,6 +102,12 @@ describe('a robot on a cable', () => {
     expect(commands(drift(robot, 42, MINUTE_MS))).toEqual(['stop', 'work']);
   });
 
+  test('waits 21 minutes for a rise if it starts on a stated cable, although its reading sinks', () => {
+    const robot = start({ batteryPercent: 80, charging: true }, undefined, 'cable');
+    expect(commands(drift(robot, 76, 5 * MINUTE_MS))).toEqual(['stop']);
+    expect(commands(robot.wait(2 * MINUTE_MS))).toEqual(['stop', 'work']);
+  });
+
   test('stays on a charger that takes ten hours', () => {
     expect(commands(drift(plugged(61), 68, 6 * MINUTE_MS))).toEqual(['stop']);
   });
