@@ -84,6 +84,20 @@ describe.concurrent('while r2 charges', () => {
     expect(yard.read('r1.visited')).toBe('');
   });
 
+  test('a controller that briefly seems unreachable does not end a long wait', async (context) => {
+    const yard = await withoutR1(context);
+    await yard.dockR2();
+    const bench = yard.bench('--check');
+    await bench.shows(WAITS);
+    await awaitRenewals(yard);
+    yard.signal('p1', 'SIGSTOP');
+    await yard.command('hold', 'r2');
+    await bench.shows('p1 unreachable');
+    yard.signal('p1', 'SIGCONT');
+    expect(await bench.code, bench.output()).toBe(0);
+    expect(bench.output()).not.toContain(NO_TURN);
+  });
+
   test('stop cancels a wait, and the robot can use another pad', async (context) => {
     const yard = await withoutR1(context, {
       init: ['--pads', '2'],
@@ -167,6 +181,8 @@ describe.concurrent('r2 stays away until r1 is clear', () => {
     bench.child.kill('SIGINT');
     expect(await bench.code).toBe(0);
     await yard.keepsR2Out();
+    // Either robot may get the next turn, so this check must be able to finish.
+    rmSync(join(yard.folder, 'r1.slow'));
     yard.bench('--check');
     await yard.reaches('r2', 'p1');
   });

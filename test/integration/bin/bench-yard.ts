@@ -167,6 +167,10 @@ export class Yard {
     await code;
   }
 
+  signal(id: string, signal: NodeJS.Signals): void {
+    this.members.get(id)!.child.kill(signal);
+  }
+
   bench(...args: string[]): Started {
     return this.spawn([ROOST, 'bench', 'r1', ...args]);
   }

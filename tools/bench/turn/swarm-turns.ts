@@ -38,14 +38,14 @@ const POLL_MS = 50;
 const LISTEN = { beats: 8, extraMs: 8000 } as const;
 /** An unreachable broker is tried again for this long. */
 const RECONNECT_MS = 1500;
+const SILENT: readonly WaitReason[] = ['pad-unreachable', 'no-majority'];
 /** Waiting does not end these, and the pad may well be free. */
 const NO_TURN_COMES: ReadonlySet<WaitReason> = new Set([
   'not-a-member',
   'members-disagree',
   'pad-fault',
   'pad-out-of-service',
-  'pad-unreachable',
-  'no-majority',
+  ...SILENT,
 ]);
 /** The member must not start with the claim that the robot is clear. */
 const UNKNOWN: BodyReport = {
@@ -144,6 +144,7 @@ export class SwarmTurns implements Turns {
   private async awaitTurn(pads: readonly PadIndex[], waiting: Waiting): Promise<void> {
     const { role, id, waived } = this;
     let shown = '';
+    let answeredAtMs = performance.now();
     for (; ; await sleep(POLL_MS)) {
       if (this.state === 'ending' || waiting.isCanceled())
         throw new TurnCanceled(`canceled while ${id} was waiting for its turn`);
@@ -152,7 +153,11 @@ export class SwarmTurns implements Turns {
       if (role.hasTurn && this.state === 'running') break;
       const obstacle = this.obstacleAt(pads);
       if (obstacle !== null && pads.every((pad) => waived.has(pad))) return;
-      if (obstacle !== null) await this.waiveTurn(pads, obstacle, waiting);
+      // A pad that had nothing to say may seem unreachable just before it admits another robot.
+      const isSilent = role.hearsSwarm && !!role.wait && SILENT.includes(role.wait.reason);
+      if (!isSilent) answeredAtMs = performance.now();
+      const mayAnswer = isSilent && performance.now() - answeredAtMs < this.answerMs;
+      if (obstacle !== null && !mayAnswer) await this.waiveTurn(pads, obstacle, waiting);
       else shown = this.showWait(pads, shown, waiting);
     }
     if (shown !== '') waiting.say(`${id} has its turn`);
@@ -186,10 +191,14 @@ export class SwarmTurns implements Turns {
     return `${pad} does not admit it (${waitText({ ...wait, pad }).label})`;
   }
 
+  private get answerMs(): number {
+    return LISTEN.beats * this.options.config.timing.beatMs + LISTEN.extraMs;
+  }
+
   /** How long silence must last before it means that the pad is free, or that no swarm runs. */
   private listenMs(pad: PadIndex): number {
-    const { links, timing } = this.options.config;
-    const answerMs = LISTEN.beats * timing.beatMs + LISTEN.extraMs;
+    const { links } = this.options.config;
+    const { answerMs } = this;
     if (this.role.hearsSwarm) return answerMs + 2 * this.role.occupantSilenceMs(pad);
     return links.length === 1 && this.linkFailure !== null ? RECONNECT_MS : answerMs;
   }
