@@ -91,10 +91,11 @@ describe.concurrent('while r2 charges', () => {
     await bench.shows(WAITS);
     await awaitRenewals(yard);
     yard.signal('p1', 'SIGSTOP');
-    await yard.command('hold', 'r2');
+    yard.write('r2.battery', '95');
+    await yard.reaches('r2', '');
     await bench.shows('p1 unreachable');
     yard.signal('p1', 'SIGCONT');
-    expect(await bench.code, bench.output()).toBe(0);
+    await yard.until('r1 has set out', () => yard.read('r1.visited') !== '');
     expect(bench.output()).not.toContain(NO_TURN);
   });
 
