@@ -186,7 +186,8 @@ describe('state', () => {
     seen = [];
     await broker.restart();
     await until('it is shown', () => textsOn('state').length > 0);
-    expect(textsOn('state')).toEqual(['{"phase":"charging"}']);
+    // A change that falls due between the CONNACK and the SUBACK is published twice.
+    expect(new Set(textsOn('state'))).toEqual(new Set(['{"phase":"charging"}']));
     // Without a change, too: the new broker has lost what was retained.
     await broker.kill();
     seen = [];
