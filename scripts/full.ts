@@ -37,9 +37,8 @@ try {
 const lanes = planLanes(areas);
 
 // Lanes would compete for apt's lock. If this fails, the areas that lack a package report it.
-const needed = PROVISIONED_TIERS.filter((tier) =>
-  lanes.flat().some(({ tiers }) => tiers.includes(tier)),
-);
+const jobs = Object.values(lanes).flat();
+const needed = PROVISIONED_TIERS.filter((tier) => jobs.some(({ tiers }) => tiers.includes(tier)));
 if (needed.length > 0) spawnSync(join(ROOT, 'scripts/provision'), needed, { stdio: 'inherit' });
 
 const { text, failed } = summarize(areas, await runLanes(lanes, runJob), performance.now());

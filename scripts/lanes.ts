@@ -20,35 +20,37 @@ export interface Ended {
 /** A fifth of a normal process's share. With much less, vitest's workers could fail to start in time. */
 const CAMPAIGN_NICENESS = 7;
 
-/**
- * Tests in real time mostly wait, and campaigns use the CPU time that they leave. Integration tests
- * start many processes at once, so their areas share one lane. Containers and QEMU have the other.
- */
-export function planLanes(areas: readonly string[]): Job[][] {
-  const campaigns: Job[] = [];
-  const processes: Job[] = [];
-  const machines: Job[] = [];
-  for (const area of areas) {
-    const patterns = AREAS[area]!;
-    if (patterns.campaigns)
-      campaigns.push({ area, tiers: ['campaigns'], niceness: CAMPAIGN_NICENESS });
-    const tiers = TIERS.filter((tier) => tier !== 'campaigns' && patterns[tier]);
-    if (tiers.length > 0)
-      (patterns.integration ? processes : machines).push({ area, tiers, niceness: 0 });
-  }
-  return [campaigns, processes, machines];
+/** The system tiers of these areas emulate Arduinos, which need a whole core to keep up with real time. */
+const EMULATING_AREAS = ['bench', 'hardware'];
+
+type Lanes = Record<'campaigns' | 'emulators' | 'processes' | 'machines', Job[]>;
+
+function laneOf(area: string, tier: Tier): keyof Lanes {
+  if (tier === 'campaigns') return 'campaigns';
+  if (tier === 'system' && EMULATING_AREAS.includes(area)) return 'emulators';
+  // Integration tests start many processes at once, so their areas share one lane.
+  return AREAS[area]!.integration ? 'processes' : 'machines';
 }
 
-export async function runLanes(
-  lanes: readonly (readonly Job[])[],
-  run: (job: Job) => Promise<Ended>,
-): Promise<Ended[]> {
+export function planLanes(areas: readonly string[]): Lanes {
+  const lanes: Lanes = { campaigns: [], emulators: [], processes: [], machines: [] };
+  for (const area of areas) {
+    const used = TIERS.filter((tier) => AREAS[area]![tier]);
+    for (const [lane, tiers] of Map.groupBy(used, (tier) => laneOf(area, tier)))
+      lanes[lane].push({ area, tiers, niceness: lane === 'campaigns' ? CAMPAIGN_NICENESS : 0 });
+  }
+  return lanes;
+}
+
+/** Tests in real time mostly wait, and campaigns use the CPU time that they leave. */
+export async function runLanes(lanes: Lanes, run: (job: Job) => Promise<Ended>): Promise<Ended[]> {
   const ended: Ended[] = [];
-  await Promise.all(
-    lanes.map(async (jobs) => {
-      for (const job of jobs) ended.push(await run(job));
-    }),
-  );
+  const runLane = async (jobs: readonly Job[]): Promise<void> => {
+    for (const job of jobs) ended.push(await run(job));
+  };
+  const campaigns = runLane(lanes.campaigns);
+  await runLane(lanes.emulators);
+  await Promise.all([campaigns, runLane(lanes.processes), runLane(lanes.machines)]);
   return ended;
 }
 

@@ -1,9 +1,10 @@
+import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { AREAS, areasNamed, FULL_AREAS } from '../../scripts/areas.ts';
-import { planLanes, runLanes, summarize } from '../../scripts/lanes.ts';
+import { type Job, planLanes, runLanes, summarize } from '../../scripts/lanes.ts';
 
 test('every tier of every area runs once, even if the area is named twice', () => {
-  const jobs = planLanes(areasNamed(['hub', 'full'])).flat();
+  const jobs = Object.values(planLanes(areasNamed(['hub', 'full']))).flat();
   const planned = jobs.flatMap(({ area, tiers }) => tiers.map((tier) => `${area} ${tier}`));
   const all = FULL_AREAS.flatMap((area) =>
     Object.keys(AREAS[area]!).map((tier) => `${area} ${tier}`),
@@ -12,12 +13,27 @@ test('every tier of every area runs once, even if the area is named twice', () =
 });
 
 test('only campaigns have a low priority, and all integration tests share a lane', () => {
-  const lanes = planLanes(FULL_AREAS);
+  const lanes = Object.values(planLanes(FULL_AREAS));
   for (const { tiers, niceness } of lanes.flat())
     for (const tier of tiers) expect(niceness > 0).toBe(tier === 'campaigns');
   expect(
     lanes.filter((jobs) => jobs.some(({ tiers }) => tiers.includes('integration'))),
   ).toHaveLength(1);
+});
+
+test('only campaigns run while Arduinos are emulated in real time', async () => {
+  const running = new Set<Job>();
+  const overlaps: string[][] = [];
+  await runLanes(planLanes(FULL_AREAS), async (job) => {
+    if (job.niceness === 0) running.add(job);
+    overlaps.push([...running].map(({ area, tiers }) => `${area} ${tiers}`));
+    await setImmediate();
+    running.delete(job);
+    return { area: job.area, exitCode: 0, output: '', elapsedMs: 0 };
+  });
+  const shared = overlaps.filter((jobs) => jobs.length > 1).flat();
+  expect(shared).toContain('hub system');
+  expect(shared.filter((job) => /^(bench|hardware) .*system/.test(job))).toEqual([]);
 });
 
 test('a lane continues after a failure, and a crash or an empty area counts as one', async () => {
