@@ -34,3 +34,107 @@
     take-over token-repeated token-stuck waiting>approaching waiting>fault waiting>parked
     waiting>stray waiting>working working>fault working>parked working>requesting working>stray
     wrong-suspicion
+--mix owners --faults everything:
+  seeds: 26 27 36 45 47 48 50 54 55 57 58 60 66 78 80 87 89 90 93 96 102 107 108 109 120 125 132 134
+  states: alarm:battery-critical alarm:battery-sensor-failed alarm:blocking-pad alarm:cannot-make-way
+    alarm:charging-off-dock alarm:disk-failed alarm:disk-slow alarm:dock-signal-erratic
+    alarm:docked-out-of-turn alarm:gauge-biased alarm:gauge-silent alarm:held-on-pad
+    alarm:members-disagree alarm:no-majority alarm:not-a-member alarm:other-fault
+    alarm:program-alarm alarm:program-fault alarm:robot-left-on-pad alarm:state-lost
+    alarm:state-restored approaching>charging approaching>leaving charge-resumed
+    charging>approaching charging>leaving contact-refused controller-token died-on-pad
+    docked-lease-resumed docked-unaware fault:back-up fault:blank-gauge fault:break-pad fault:carry
+    fault:change-members fault:charge-robot fault:crash fault:deafen fault:die-on-pad
+    fault:drain-pad fault:drift fault:drive-fault fault:drive-off fault:exhaust
+    fault:flicker-charging fault:flicker-dock fault:freeze fault:freeze-gauge fault:full-disk
+    fault:heal fault:hold-pad fault:hold-robot fault:ignore-alarms fault:ignore-leave
+    fault:ignore-stop fault:jump-gauge fault:lead fault:link-down fault:link-freeze
+    fault:loosen-contacts fault:lose-disk fault:lose-gauge fault:misalign fault:miss-dock fault:mute
+    fault:offset-gauge fault:pad-coverage fault:park-robot fault:partition fault:pause-charge
+    fault:plug-in fault:put-on-pad fault:read-only-disk fault:reconcile fault:release-pad
+    fault:release-robot fault:remove-sensor fault:repair fault:replay fault:restore
+    fault:router-restart fault:self-dock fault:settle fault:shut-down fault:slip-off fault:slow
+    fault:slow-air fault:slow-disk fault:slow-disks fault:step-wall-clock fault:stick
+    fault:switch-off fault:travel fault:update fault:weather fault>leaving fault>working
+    forged-dropped gauge-lost-parked lease-outlived leaving>parked leaving>requesting
+    leaving>working lost-disk-entered lost-disk-refused lost-disk-stays-out mint-again
+    mint-beside-holder no-dock-signal occupied-refused old-boot-dropped parked>requesting
+    parked>working placed-or-released quarantine-refused released-minted released-refused
+    renewed-after-mint replay-dropped requesting>approaching requesting>fault requesting>parked
+    requesting>stray requesting>waiting requesting>working restart-frees-pad robot-empty split-vote
+    stale-refused staying>charging staying>leaving stray>leaving take-over token-repeated
+    token-stuck waiting>approaching waiting>parked waiting>stray waiting>working working>fault
+    working>leaving working>parked working>requesting working>staying working>stray wrong-suspicion
+--mix large --faults everything:
+  seeds: 3 4 5 6 7 8 9 11 12 13 14 15 16 17 18
+  states: alarm:battery-critical alarm:blocking-pad alarm:disk-failed alarm:docked-out-of-turn
+    alarm:held-on-pad alarm:no-majority alarm:program-alarm alarm:program-fault
+    alarm:robot-left-on-pad approaching>charging approaching>leaving charging>leaving
+    contact-refused controller-token fault:blank-gauge fault:carry fault:change-members
+    fault:charge-robot fault:crash fault:drive-fault fault:drive-off fault:flicker-charging
+    fault:flicker-dock fault:freeze-gauge fault:full-disk fault:heal fault:hold-pad fault:hold-robot
+    fault:ignore-alarms fault:ignore-leave fault:ignore-stop fault:jump-gauge fault:loosen-contacts
+    fault:lose-gauge fault:misalign fault:offset-gauge fault:park-robot fault:partition
+    fault:pause-charge fault:plug-in fault:put-on-pad fault:read-only-disk fault:release-robot
+    fault:self-dock fault:settle fault:slip-off fault:slow-disks fault:stick fault:switch-off
+    fault:travel fault:update gauge-lost-parked lease-outlived leaving>parked leaving>working
+    lost-disk-refused mint-again mint-beside-holder occupied-refused parked>requesting
+    parked>working quarantine-refused released-minted renewed-after-mint requesting>approaching
+    requesting>parked requesting>stray requesting>waiting requesting>working restart-frees-pad
+    robot-empty split-vote stale-refused staying>leaving stray>leaving take-over token-repeated
+    token-stuck waiting>approaching waiting>parked waiting>stray waiting>working working>leaving
+    working>parked working>requesting working>staying working>stray wrong-suspicion
+--mix large --faults all,bodies:
+  seeds: 1 4 5 8 10 12 13 14 19
+  states: admitted-in-place alarm:approach-timeout alarm:battery-critical alarm:battery-sensor-failed
+    alarm:blocking-pad alarm:dock-signal-erratic alarm:docked-out-of-turn alarm:gauge-silent
+    alarm:navigation-unavailable alarm:no-charge alarm:other-alarm alarm:other-fault
+    alarm:pad-blocked alarm:robot-left-on-pad alarm:state-lost approaching>charging
+    approaching>fault approaching>leaving charge-resumed charging>approaching charging>fault
+    charging>leaving contact-refused died-on-pad docked-lease-resumed fault-refused
+    fault:blank-gauge fault:break-pad fault:crash fault:deafen fault:die-on-pad fault:drift
+    fault:drive-fault fault:drive-off fault:exhaust fault:flicker-charging fault:flicker-dock
+    fault:freeze fault:freeze-gauge fault:heal fault:ignore-leave fault:ignore-stop fault:jump-gauge
+    fault:loosen-contacts fault:lose-disk fault:lose-gauge fault:lose-navigation fault:misalign
+    fault:miss-dock fault:mute fault:offset-gauge fault:partition fault:pause-charge
+    fault:put-on-pad fault:release-pad fault:remove-sensor fault:replay fault:self-dock
+    fault:slip-off fault:slow fault:step fault:stick fault:weather fault>charging fault>leaving
+    fault>parked fault>working forged-dropped gauge-lost-parked lease-outlived leaving>fault
+    leaving>parked leaving>requesting leaving>stranded leaving>working lost-disk-entered
+    lost-disk-refused lost-disk-stays-out mint-again mint-beside-holder no-charge-left
+    occupied-refused old-boot-dropped parked>requesting parked>working quarantine-refused
+    released-minted released-refused renewed-after-mint replay-dropped requesting>approaching
+    requesting>fault requesting>parked requesting>stray requesting>waiting requesting>working
+    restart-frees-pad robot-empty split-vote stale-refused stranded>leaving stray>charging
+    stray>fault stray>leaving stray>working take-over token-repeated token-stuck torn-state
+    unprotected-pad waiting>approaching waiting>fault waiting>parked waiting>stray waiting>working
+    working>fault working>leaving working>parked working>requesting working>stray wrong-suspicion
+--mix large --faults all,charging-rules:
+  seeds: 3 9 10 12 14 16 17
+  states: alarm:battery-critical alarm:battery-sensor-failed alarm:gauge-frozen alarm:other-fault
+    alarm:robot-left-on-pad alarm:state-lost approaching>charging approaching>leaving charge-resumed
+    charging>leaving died-on-pad docked-lease-resumed fault-refused fault:break-pad fault:crash
+    fault:deafen fault:die-on-pad fault:drift fault:exhaust fault:freeze fault:heal fault:lose-disk
+    fault:lose-gauge fault:miss-dock fault:mute fault:partition fault:release-pad fault:replay
+    fault:slow fault:step fault:step-wall-clock fault:weather forged-dropped gauge-lost-parked
+    leaving>parked leaving>working lost-disk-entered lost-disk-refused lost-disk-stays-out
+    mint-again mint-beside-holder occupied-refused old-boot-dropped parked>requesting parked>working
+    quarantine-refused released-minted released-refused renewed-after-mint replay-dropped
+    requesting>approaching requesting>parked requesting>waiting requesting>working restart-frees-pad
+    robot-empty split-vote stale-refused take-over thawed-holder-out token-repeated token-stuck
+    torn-state waiting>approaching waiting>parked waiting>working working>leaving working>parked
+    working>requesting wrong-suspicion
+--mix large --faults all,disks:
+  seeds: 1 2 3 5 6 9 15 16
+  states: alarm:battery-critical alarm:battery-sensor-failed alarm:disk-failed alarm:disk-slow
+    alarm:no-majority alarm:other-fault alarm:pad-blocked alarm:robot-left-on-pad alarm:state-lost
+    approaching>charging charge-resumed charging>leaving controller-token died-on-pad fault-refused
+    fault:break-pad fault:crash fault:deafen fault:die-on-pad fault:drift fault:exhaust fault:freeze
+    fault:full-disk fault:heal fault:lose-disk fault:lose-gauge fault:miss-dock fault:mute
+    fault:partition fault:read-only-disk fault:release-pad fault:replay fault:slow fault:slow-disks
+    fault:step fault:weather forged-dropped gauge-lost-parked leaving>parked leaving>working
+    lost-disk-entered lost-disk-refused lost-disk-stays-out mint-again mint-beside-holder
+    occupied-refused old-boot-dropped parked>requesting parked>working quarantine-refused
+    released-minted released-refused replay-dropped requesting>approaching requesting>waiting
+    restart-frees-pad robot-empty split-vote stale-refused take-over token-repeated token-stuck
+    torn-state waiting>approaching working>leaving working>parked working>requesting wrong-suspicion
