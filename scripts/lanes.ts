@@ -20,7 +20,7 @@ export interface Ended {
 /** A fifth of a normal process's share. With much less, vitest's workers could fail to start in time. */
 const CAMPAIGN_NICENESS = 7;
 
-/** The system tiers of these areas emulate Arduinos, which need a whole core to keep up with real time. */
+/** The system tiers of these areas emulate chips, which need a whole core to keep up with real time. */
 const EMULATING_AREAS = ['bench', 'hardware'];
 
 type Lanes = Record<'campaigns' | 'emulators' | 'processes' | 'machines', Job[]>;

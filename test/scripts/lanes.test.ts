@@ -21,7 +21,7 @@ test('only campaigns have a low priority, and all integration tests share a lane
   ).toHaveLength(1);
 });
 
-test('only campaigns run while Arduinos are emulated in real time', async () => {
+test('only campaigns run while chips are emulated in real time', async () => {
   const running = new Set<Job>();
   const overlaps: string[][] = [];
   await runLanes(planLanes(FULL_AREAS), async (job) => {
