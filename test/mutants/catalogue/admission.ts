@@ -50,7 +50,7 @@ export const ADMISSION: readonly Mutant[] = [
       ...only('freeze', 'delay', 'ambush', 'slow-member'),
       speed: 300,
     }),
-    knownSeed: 8,
+    knownSeed: 10,
   },
   {
     name: 'drift-ignored',
@@ -164,6 +164,7 @@ export const ADMISSION: readonly Mutant[] = [
     find: '    this.retryIn(Math.min(Math.max(waitMs, 1), timing.leaseMs));',
     replace: "    for (const timer of ['enter', 'retry'] as const) context.clearTimer(timer, pad);",
     hunt: within(20, { ...only('crash', 'restart-storm', 'ambush'), ...HARDY }),
+    knownSeed: 2,
   },
   {
     name: 'release-ends-the-lease',
@@ -178,7 +179,7 @@ export const ADMISSION: readonly Mutant[] = [
       speed: 300,
       robots: 8,
     }),
-    knownSeed: 22,
+    knownSeed: 38,
   },
   {
     name: 'released-is-renewed',

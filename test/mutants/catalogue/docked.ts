@@ -133,6 +133,7 @@ export const DOCKED: readonly Mutant[] = [
     find: 'this.lease?.revoked || this.lease?.unconfirmed ||',
     replace: 'this.lease?.revoked ||',
     hunt: within(10, { ...SLOW, ...only('crash') }),
+    knownSeed: 2,
   },
   {
     name: 'docked-robot-cannot-be-released',

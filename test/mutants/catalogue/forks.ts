@@ -14,6 +14,7 @@ export const FORK_MUTANTS: readonly Mutant[] = [
     find: 'name !== historyName(history, version)',
     replace: 'name < 0',
     hunt: within(20, { ...REPAIRED, ...only('everything') }),
+    knownSeed: 17,
   },
   {
     name: 'fork-closes-no-pad',
@@ -23,6 +24,7 @@ export const FORK_MUTANTS: readonly Mutant[] = [
     find: "pad.awaitForeignLeases(this.copy ? 'any' : 'approaching', agoMs)",
     replace: 'void pad',
     hunt: within(20, { ...REPAIRED, ...only('repairs') }),
+    knownSeed: 2,
   },
   {
     name: 'non-member-not-verified',

@@ -46,7 +46,6 @@ export const LASTING: readonly Mutant[] = [
       forMs: 600_000,
       charging: { requestBelow: 35, chargeTo: 90, criticalBelow: 10 },
     }),
-    knownSeed: 3,
   },
   {
     name: 'silent-pad-preferred',
@@ -94,6 +93,7 @@ export const LASTING: readonly Mutant[] = [
     find: '        if (message.to !== context.self) token.overhear(from, message);\n',
     replace: '',
     hunt: within(10, lasting(...deaf('r4 p1', 'p1 r2', 'r5 r3', 'r3 r5', 'r5 p1'))),
+    knownSeed: 2,
   },
   {
     name: 'turns-cut-short-forgotten',

@@ -27,6 +27,7 @@ export const LEAD: readonly Mutant[] = [
     find: 'epoch === durable.epoch && durable.votedFor === from;',
     replace: 'epoch === durable.epoch;',
     hunt: within(10, only('partition', 'crash')),
+    knownSeed: 4,
   },
   {
     name: 'leads-without-a-majority',
@@ -36,6 +37,7 @@ export const LEAD: readonly Mutant[] = [
     find: 'heard.length >= majority(robotCount(roster))',
     replace: 'heard.length >= 1',
     hunt: within(10),
+    knownSeed: 2,
   },
   {
     name: 'leader-never-suspected',
@@ -54,6 +56,7 @@ export const LEAD: readonly Mutant[] = [
         { do: 'heal', atMs: 6000 },
       ],
     }),
+    knownSeed: 2,
   },
   {
     name: 'double-mint',
@@ -63,6 +66,7 @@ export const LEAD: readonly Mutant[] = [
     find: 'this.mintedEpoch.get(pad.index) === election.leader!.epoch;',
     replace: 'this.mintedEpoch.get(pad.index) === 0;',
     hunt: within(10),
+    knownSeed: 2,
   },
   {
     name: 'mints-without-leading',
@@ -82,6 +86,7 @@ export const LEAD: readonly Mutant[] = [
     find: "    this.replaceToken(pad, 'holder-silent');\n",
     replace: '',
     hunt: within(10, { ...PASSIVE, ...only('crash', 'dead-on-pad', 'partition'), ...HARDY }),
+    knownSeed: 3,
   },
   {
     name: 'late-vote-ignored',

@@ -52,7 +52,7 @@ export const MEMBERS: readonly Mutant[] = [
     find: 'from !== context.self && !membership.isUpToDate(message.roster)',
     replace: 'from < 0',
     hunt: within(150, CHANGING),
-    knownSeed: 4,
+    knownSeed: 29,
   },
   {
     name: 'stale-majority-admits',
@@ -62,7 +62,7 @@ export const MEMBERS: readonly Mutant[] = [
     find: '(enter.roster ?? 0) !== version',
     replace: '(enter.roster ?? 0) < 0',
     hunt: within(100, TWO_LEAVE),
-    knownSeed: 40,
+    knownSeed: 20,
     test: ['test/src/protocol/membership.test.ts', 'admits nobody who counts other robots'],
   },
   {

@@ -29,6 +29,7 @@ export const MEMORY: readonly Mutant[] = [
     find: '    context.persist({ epoch, votedFor: context.self });\n',
     replace: '    context.durable = { ...context.durable, epoch, votedFor: context.self };\n',
     hunt: within(20, only('crash', 'restart-storm', 'partition')),
+    knownSeed: 2,
   },
   {
     name: 'frames-before-the-disk',
@@ -67,6 +68,7 @@ export const MEMORY: readonly Mutant[] = [
     find: "this.durable.standing === 'member' &&",
     replace: "this.durable.standing !== 'joining' &&",
     hunt: within(10),
+    knownSeed: 2,
   },
   {
     name: 'lost-disk-is-a-member',
@@ -77,6 +79,7 @@ export const MEMORY: readonly Mutant[] = [
     replace:
       'if (isWitness(context, from)) this.witnesses.add(from);\nif (true) return this.becomeMember();\nelse {',
     hunt: within(10),
+    knownSeed: 2,
   },
   {
     name: 'replay-window-off',

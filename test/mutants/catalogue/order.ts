@@ -38,7 +38,7 @@ export const ORDER: readonly Mutant[] = [
     find: '    if (this.held && this.held.fence.epoch < epoch) this.held = null;\n',
     replace: '',
     hunt: within(40, only('partition', 'freeze')),
-    knownSeed: 9,
+    knownSeed: 19,
   },
   {
     name: 'request-never-repeated',

@@ -19,6 +19,7 @@ export const POWER: readonly Mutant[] = [
     find: 'if (!this.stopped) this.lease = output.lease;',
     replace: 'if (!this.stopped) this.lease = output.lease ?? this.lease;',
     hunt: within(10, only('crash', 'dead-on-pad')),
+    knownSeed: 2,
   },
   {
     name: 'power-without-a-lease',
@@ -29,6 +30,7 @@ export const POWER: readonly Mutant[] = [
     replace:
       'this.lease ??= contact ? { robot: 0, untilMs: 1e9, revoked: false } : null;\n    const { lease } = this;',
     hunt: within(10, only('crash', 'dead-on-pad')),
+    knownSeed: 2,
   },
   {
     name: 'power-while-faulty',

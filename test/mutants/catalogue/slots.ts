@@ -13,6 +13,7 @@ export const SLOTS: readonly Mutant[] = [
     find: 'if (this.robots.size < majority(robots.length)) return false;',
     replace: 'if (this.robots.size < 2) return false;',
     hunt: within(20, ALIKE),
+    knownSeed: 2,
   },
   {
     name: 'place-given-twice',

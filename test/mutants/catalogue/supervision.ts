@@ -71,6 +71,7 @@ export const SUPERVISION: readonly Mutant[] = [
     find: 'isLeased && this.pad === turn.pad && !this.isStranded',
     replace: 'true',
     hunt: within(10, SLOW),
+    knownSeed: 6,
   },
   {
     name: 'approach-not-called-off',
@@ -80,6 +81,7 @@ export const SUPERVISION: readonly Mutant[] = [
     find: "if (member.isOccupied(turn.pad)) this.leave('pad-occupied');",
     replace: "if (false) this.leave('pad-occupied');",
     hunt: within(10, SLOW),
+    knownSeed: 6,
   },
   {
     name: 'works-without-a-gauge',
@@ -89,6 +91,7 @@ export const SUPERVISION: readonly Mutant[] = [
     find: 'restReason || this.mustStandStill',
     replace: 'situation.isCritical',
     hunt: within(10, BODIES),
+    knownSeed: 8,
   },
   {
     name: 'works-on-a-critical-battery',
@@ -164,6 +167,7 @@ export const SUPERVISION: readonly Mutant[] = [
     find: "alarms.set('pad', 'blocking-pad', occupancy.pad ?? motion.boundFor);",
     replace: '',
     hunt: within(10, BODIES),
+    knownSeed: 2,
   },
   {
     name: 'stray-stays-on-the-pad',
@@ -173,6 +177,7 @@ export const SUPERVISION: readonly Mutant[] = [
     find: 'state.untilMs : this.nowMs + graceMs',
     replace: 'state.untilMs : this.nowMs + 1e9',
     hunt: within(10, { ...BODIES, pads: 2 }),
+    knownSeed: 6,
   },
   {
     name: 'pause-completes-the-charge',
