@@ -1,6 +1,7 @@
 /** Real members and the example rover on the floor. `npm run bench -- --only floor` runs longer shifts. */
 
 import { describe, expect, test } from 'vitest';
+import type { Rover } from '../../../sim/floor/rover.ts';
 import { SEED } from '../../support/seed.ts';
 import { runShift } from './mishaps.ts';
 import { type FloorOptions, type FloorSwarm, onFloor } from './swarm.ts';
@@ -23,11 +24,16 @@ async function queueAll({ rovers, watch, order, view }: FloorSwarm): Promise<voi
 }
 
 async function restInTheLane(swarm: FloorSwarm): Promise<void> {
-  const { rovers, watch, floor } = swarm;
+  const { rovers, watch, floor, order, view } = swarm;
+  const wantOf = (id: string) => floor.intentions.wants.get(id);
+  // A robot that has not yet obeyed `park` would drive on, so the pad waits until both queue.
+  await watch(120, () => view().pads.p1?.online);
+  order('p1', 'hold');
   await queueAll(swarm);
-  const first = await watch(120, () =>
-    rovers.find(({ id }) => floor.intentions.wants.get(id)?.isSent),
-  );
+  const isAtRest = ({ id, isStill }: Rover) => view().robots[id]?.parkedBy && wantOf(id) && isStill;
+  expect(await watch(120, () => rovers.every(isAtRest))).toBe(true);
+  order('p1', 'resume');
+  const first = await watch(120, () => rovers.find(({ id }) => wantOf(id)?.isSent));
   rovers.find((rover) => rover !== first)!.place([2.4, 0.6], 0);
   // After a slow start, its work may have led it past the blocker, which would then lock it in.
   first!.place(floor.room.layout.homes.get(first!.id)!, -Math.PI / 2);
