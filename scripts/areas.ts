@@ -53,7 +53,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
       '{hardware,emulators,firmware/radio}/**/*',
       'processes/{serial,gateway,doctor-radio,nav2-and-plugs}',
     ],
-    system: ['{boards,bin,hardware,emulators}/**/*', 'machines/gpio-arm64'],
+    system: ['{boards,bin,hardware,emulators}/**/*'],
   },
   simulations: { campaigns: REST },
   package: { integration: ['docs/*', 'processes/build'], system: ['scripts/*'] },

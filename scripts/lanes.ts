@@ -1,7 +1,8 @@
 /** Which parts of `.ci/full` run side by side, and the summary of their results. */
 
-import { AREAS } from './areas.ts';
-import { TIERS, type Tier } from './tiers.ts';
+import { globSync } from 'node:fs';
+import { AREAS, areaOf } from './areas.ts';
+import { BOARDS, ROOT, TIERS, type Tier } from './tiers.ts';
 
 /** Some tiers of an area, which one `npm test` runs. */
 export interface Job {
@@ -20,8 +21,7 @@ export interface Ended {
 /** A fifth of a normal process's share. With much less, vitest's workers could fail to start in time. */
 const CAMPAIGN_NICENESS = 7;
 
-/** The system tiers of these areas emulate chips, which need a whole core to keep up with real time. */
-const EMULATING_AREAS = ['bench', 'hardware'];
+const EMULATING_AREAS = globSync(BOARDS, { cwd: ROOT }).map((file) => areaOf(file, 'system'));
 
 type Lanes = Record<'campaigns' | 'emulators' | 'processes' | 'machines', Job[]>;
 

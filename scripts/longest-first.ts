@@ -24,7 +24,6 @@ const LONGEST = [
   'processes/monitor',
   'bin/bench-library',
   'machines/maintenance',
-  'machines/gpio-arm64',
   'machines/sd-card',
   'machines/deploy-program',
   'machines/first-charge',

@@ -61,8 +61,11 @@ const SAMPLED = testsUsing(
   (path) => (path.startsWith('test/') ? readSource(path) : ''),
 );
 const PROCESSES = ['test/integration/{processes,peers,hardware/program}/**/*.test.ts'];
-/** Emulated boards that must keep up with real time. */
-const BOARDS = ['test/system/boards/**/*.test.ts', 'test/system/bin/bench.test.ts'];
+/** Emulated chips, which need a whole core to keep up with real time. */
+export const BOARDS: string[] = [
+  'test/system/boards/**/*.test.ts',
+  'test/system/bin/bench.test.ts',
+];
 const MACHINES = ['test/system/machines/**/*.test.ts'];
 
 const UNIT_OPTIONS = {
