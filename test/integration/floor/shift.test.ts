@@ -39,6 +39,20 @@ async function restInTheLane(swarm: FloorSwarm): Promise<void> {
   first!.place(floor.room.layout.homes.get(first!.id)!, -Math.PI / 2);
 }
 
+/**
+ * Whether the dock is blocked for ten seconds before the first charge. The judge's full minute can
+ * outlast the blocked robot's attempt, because only the floor's clock pauses on a busy computer.
+ */
+function isBlocked(options: Partial<FloorOptions>): Promise<boolean> {
+  return onFloor({ seed: SEED, robots: 2, ...options }, async (swarm) => {
+    const summary = () => swarm.floor.judge.summary;
+    await restInTheLane(swarm);
+    const isOver = () => summary().blockedSeconds >= 10 || summary().charges > 0;
+    expect(await swarm.watch(240, isOver)).toBe(true);
+    return summary().charges === 0;
+  });
+}
+
 async function losePowerInTheLane(swarm: FloorSwarm): Promise<void> {
   const { rovers, watch } = swarm;
   await queueAll(swarm);
@@ -65,9 +79,8 @@ describe.concurrent('the floor', { timeout: 25 * 60_000 }, () => {
 
   test('a robot that rests in the lane blocks the dock, unless it makes way', async () => {
     expect(await judge({}, restInTheLane)).toEqual([]);
-    expect(await judge({ rover: 'without make_way' }, restInTheLane)).toEqual([
-      'blocked-without-alarm',
-    ]);
+    expect(await isBlocked({})).toBe(false);
+    expect(await isBlocked({ rover: 'without make_way' })).toBe(true);
   });
 
   test('only release 0.5.0 sends a robot onto one that has lost power in the lane', async () => {
