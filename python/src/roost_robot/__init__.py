@@ -23,7 +23,7 @@ _skips_bytecode, sys.dont_write_bytecode = sys.dont_write_bytecode, True
 try:
     from ._api import cancelled, held, is_next, may_drive, ready, run, sleep, start
     from ._link import claim_stdio as _claim_stdio
-    from ._runner import Cancelled
+    from ._shared import Cancelled
     from ._voltage import percent_of_volts
 finally:
     sys.dont_write_bytecode = _skips_bytecode

@@ -10,10 +10,10 @@ import time
 import traceback
 from typing import Any, NoReturn
 
+from ._call import current_call
 from ._errors import exit_code
 from ._position import is_awaiting
 from ._robot import Robot
-from ._runner import current_call
 from ._shared import load_asyncio, spawn
 from ._supervisor import Supervisor
 from ._waits import wrap_waits

@@ -6,10 +6,10 @@ import math
 from abc import ABC, abstractmethod
 from collections.abc import Mapping
 
+from ._call import Call
 from ._errors import Failure, warn
 from ._memory import Memory
 from ._restarts import Restarts
-from ._runner import Call
 from ._sensors import Sensor
 from ._shared import GLITCH_S, now
 

@@ -9,13 +9,14 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from ._call import Call
 from ._docking import Docking, ReportedDocking, Setbacks, TrackedDocking
 from ._errors import Failure, describe_error, exit_code, truncate
 from ._functions import find_functions, parameters
 from ._gauge import GaugeDetector
 from ._memory import Memory
 from ._restarts import Restarts
-from ._runner import Call, Runner
+from ._runner import Runner
 from ._sensors import CONVERSIONS, STATUS_KEYS, Sensor
 from ._shared import (
     FIRST_RETRY_S,

@@ -8,9 +8,10 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from typing import Any
 
+from ._call import Call
 from ._errors import describe_error, warn
 from ._ports import serial_ports
-from ._runner import Call, Runner
+from ._runner import Runner
 from ._shared import (
     GLITCH_S,
     LAST_RESORT_S,

@@ -5,6 +5,7 @@ from __future__ import annotations
 import importlib
 import os
 import queue
+import sys
 import threading
 import time
 from collections.abc import Callable
@@ -38,6 +39,10 @@ now = time.monotonic
 events: queue.SimpleQueue[Callable[[], object]] = queue.SimpleQueue()
 
 
+class Cancelled(BaseException):
+    """Ends dock(), undock() or work(). `except Exception` does not catch it."""
+
+
 def spawn(name: str, function: Callable[[], object]) -> None:
     threading.Thread(target=function, name=name, daemon=True).start()
 
@@ -45,3 +50,7 @@ def spawn(name: str, function: Callable[[], object]) -> None:
 def load_asyncio() -> Any:
     """Imported on demand, because that is slow on a small board."""
     return importlib.import_module("asyncio")
+
+
+def running_loop() -> Any:
+    return load_asyncio()._get_running_loop() if "asyncio" in sys.modules else None

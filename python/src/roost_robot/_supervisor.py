@@ -15,11 +15,12 @@ from contextlib import suppress
 from functools import partial
 from types import FrameType
 
+from ._call import calling
 from ._errors import describe_error
 from ._link import Link
 from ._memory import data_folder
 from ._robot import Robot
-from ._runner import INTERRUPT, Runner, calling
+from ._runner import INTERRUPT, Runner
 from ._shared import POLL_S, TICK_S, events, spawn
 
 # The time for the program's own threads to end.

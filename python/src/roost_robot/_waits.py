@@ -10,7 +10,8 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from ._runner import Runner, current_call
+from ._call import current_call
+from ._runner import Runner
 from ._shared import TICK_S, now
 
 

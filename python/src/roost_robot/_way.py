@@ -6,9 +6,9 @@ import math
 from contextlib import suppress
 from typing import Any
 
+from ._call import Call
 from ._docking import find_failure
 from ._errors import Failure, describe_error, log
-from ._runner import Call
 from ._shared import now
 
 # A robot that queues for a free pad is called within this time, and need not move aside first.

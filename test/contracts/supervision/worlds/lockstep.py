@@ -11,9 +11,10 @@ from typing import Any
 
 import roost_robot as roost
 from roost_robot import _api
+from roost_robot._call import current_call
 from roost_robot._link import claim_stdio
 from roost_robot._robot import Robot
-from roost_robot._runner import Runner, current_call
+from roost_robot._runner import Runner
 from roost_robot._shared import events
 
 world: dict[str, Any] = {"nowMs": 0}
