@@ -21,7 +21,7 @@ with suppress(OSError):
     os.remove(importlib.util.cache_from_source(__file__))
 _skips_bytecode, sys.dont_write_bytecode = sys.dont_write_bytecode, True
 try:
-    from ._api import cancelled, held, is_next, may_drive, ready, run, sleep, start
+    from ._api import cancelled, held, is_next, may_drive, ready, run, sleep, start, uninterrupted
     from ._link import claim_stdio as _claim_stdio
     from ._shared import Cancelled
     from ._voltage import percent_of_volts
@@ -39,6 +39,7 @@ __all__ = [
     "run",
     "sleep",
     "start",
+    "uninterrupted",
 ]
 
 

@@ -8,15 +8,17 @@ import sys
 import threading
 import time
 import traceback
-from typing import Any, NoReturn
+from typing import Any, NoReturn, overload
 
 from ._call import current_call
 from ._errors import exit_code
+from ._observers import observe_library
 from ._position import is_awaiting
 from ._robot import Robot
 from ._shared import load_asyncio, spawn
 from ._supervisor import Supervisor
-from ._waits import wrap_waits
+from ._uninterrupted import Function, Uninterrupted
+from ._waits import sleep_in_thread, wrap_waits
 
 _robot: Robot | None = None
 
@@ -28,16 +30,32 @@ def sleep(seconds: float) -> Any:
     """
     caller, call = sys._getframe(1), current_call()
     if is_awaiting(caller):
-        return load_asyncio().sleep(seconds)
-    if call is None:
-        return time.sleep(seconds)
-    return call.sleep(seconds, caller)
+        return _sleep_async(seconds)
+    if call:
+        return call.sleep(seconds, caller)
+    return sleep_in_thread(_robot.runner, seconds, caller) if _robot else time.sleep(seconds)
+
+
+async def _sleep_async(seconds: float) -> None:
+    """This frame shows that the coroutine expects a cancellation here."""
+    await load_asyncio().sleep(seconds)
 
 
 def cancelled() -> bool:
-    """Whether the calling function must return."""
-    call = current_call()
-    return call is not None and call.check_cancellation()
+    """Whether the calling function must return, or a canceled function waits for this thread."""
+    if call := current_call():
+        return call.check_cancellation()
+    return _robot is not None and _robot.runner.canceled_motion_of_thread() is not None
+
+
+@overload
+def uninterrupted() -> Uninterrupted: ...
+@overload
+def uninterrupted(function: Function, /) -> Function: ...
+def uninterrupted(function: Any = None, /) -> Any:
+    """A block or decorator that no cancellation or sensor enters for 3 s. stop() still runs."""
+    block = Uninterrupted(lambda: _robot.runner if _robot else None)
+    return block if function is None else block(function)
 
 
 def may_drive() -> bool:
@@ -103,6 +121,7 @@ def _launch(
     supervisor = Supervisor(functions, socket, is_background=is_background)
     _robot = supervisor.robot
     wrap_waits(supervisor.runner, is_background=is_background)
+    observe_library()
     spawn("roost-supervisor", supervisor.supervise)
     return supervisor
 

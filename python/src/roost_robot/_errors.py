@@ -96,6 +96,10 @@ class Failure:
         self.text = text
         self.retry_at = now() + self.pause_s
 
+    @property
+    def is_repeated(self) -> bool:
+        return self.pause_s > FIRST_RETRY_S
+
     def current(self, linger_s: float = 0) -> str | None:
         return self.text if now() < self.retry_at + linger_s else None
 

@@ -6,10 +6,10 @@ import glob
 import os
 import select
 import termios
-import time
+from collections.abc import Callable
 from contextlib import suppress
 
-from ._shared import TICK_S
+from ._shared import TICK_S, plain_sleep
 
 
 def serial_ports() -> list[int]:
@@ -27,9 +27,24 @@ def discard_unread_replies() -> None:
         ports = serial_ports()
         for _ in range(3):
             ports = select.select(ports, [], [], 0)[0]
-            time.sleep(TICK_S / 2 if ports else 0)
+            plain_sleep(TICK_S / 2 if ports else 0)
         for port in ports:
             termios.tcflush(port, termios.TCIFLUSH)
+
+
+def await_input(channels: list[int], is_over: Callable[[], bool]) -> bool:
+    with suppress(OSError, ValueError):
+        while channels and not is_over():
+            if select.select(channels, [], [], TICK_S)[0]:
+                return True
+    return False
+
+
+def count_writes() -> int | None:
+    """The calling thread's writes to any file or port so far. Only Linux counts them."""
+    with suppress(OSError, ValueError, IndexError), open("/proc/thread-self/io", "rb") as file:
+        return int(file.read().partition(b"syscw:")[2].split()[0])
+    return None
 
 
 def count_usb_ports() -> int:

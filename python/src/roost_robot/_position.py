@@ -4,14 +4,16 @@ from __future__ import annotations
 
 import dis
 import inspect
+import math
 import re
+import socket
 import sys
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from functools import lru_cache
 from types import CodeType, FrameType, FunctionType
-from typing import TYPE_CHECKING, Any, Literal
+from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 from ._shared import OWN_FOLDER, STANDARD_LIBRARY, load_asyncio, now
 
@@ -29,6 +31,15 @@ _EXCHANGE = re.compile(r"[wr]\||w[;s]*g\||w[;s]*\|[;s]*r")
 _VARIABLE_USES = ("LOAD_GLOBAL", "LOAD_FAST", "LOAD_DEREF", "STORE_")
 _SHARED_STORES = ("STORE_GLOBAL", "STORE_ATTR", "STORE_DEREF")
 _LOCK, _REENTRANT_LOCK = type(threading.Lock()), type(threading.RLock())
+_WAITING_MODULES = ("threading", "subprocess", "selectors", "multiprocessing.popen_fork")
+_Function = TypeVar("_Function", bound="Callable[..., Any]")
+_transparent: set[CodeType] = set()
+
+
+def transparent(function: _Function) -> _Function:
+    """Marks a wrapper that the program calls. No other code of this module is interrupted."""
+    _transparent.add(function.__code__)
+    return function
 
 
 @lru_cache(maxsize=1024)
@@ -45,6 +56,10 @@ def _outline(code: CodeType, offset: int) -> str:
     return "".join([*before, "|", *after])
 
 
+def _shows_exchange(frame: FrameType) -> bool:
+    return bool(_EXCHANGE.search(_outline(frame.f_code, frame.f_lasti)))
+
+
 @lru_cache(maxsize=1024)
 def _sequel(code: CodeType, offset: int) -> Literal["statement", "loop", "return"]:
     """What a function does after the call at `offset`."""
@@ -56,6 +71,8 @@ def _sequel(code: CodeType, offset: int) -> Literal["statement", "loop", "return
             call_line = line
         elif step.opname.startswith("RETURN_"):
             break
+        elif step.opname == "JUMP_BACKWARD_NO_INTERRUPT":  # a part of `await`
+            continue
         elif "JUMP" in step.opname and step.argval < offset:
             return "loop"
         # Some versions repeat a loop's condition at its end, with the earlier line's number.
@@ -98,9 +115,25 @@ def _is_own(frame: FrameType) -> bool:
     return frame.f_code.co_filename.startswith(OWN_FOLDER)
 
 
-def _is_standard(frame: FrameType) -> bool:
+def is_standard(frame: FrameType) -> bool:
     path = frame.f_code.co_filename
     return path.startswith((STANDARD_LIBRARY, "<frozen")) and "-packages/" not in path
+
+
+def outward(frame: FrameType | None) -> Iterator[FrameType]:
+    while frame:
+        yield frame
+        frame = frame.f_back
+
+
+def program_frames(frames: Iterable[FrameType]) -> list[FrameType]:
+    return [each for each in frames if not (_is_own(each) or is_standard(each))]
+
+
+def has_next_statement(frames: list[FrameType]) -> bool:
+    """Whether more follows a wait than a return, or a loop's next iteration."""
+    sequels = (_sequel(each.f_code, each.f_lasti) for each in frames)
+    return next((each for each in sequels if each != "return"), None) == "statement"
 
 
 def _is_held(value: Any) -> bool:
@@ -111,7 +144,7 @@ def _is_held(value: Any) -> bool:
     )
 
 
-def _reachable(frame: FrameType) -> Iterator[object]:
+def reachable(frame: FrameType) -> Iterator[object]:
     """The variables that a function uses, and their attributes that it names."""
     names = (*frame.f_code.co_names, "_lock")  # which a Condition has
     for value in map(frame.f_globals.get, names):
@@ -132,16 +165,26 @@ def _reachable(frame: FrameType) -> Iterator[object]:
 class Position:
     """Where a call is: its frames and those that its task awaits, the innermost first."""
 
-    def __init__(self, frame: FrameType | None, task: asyncio.Future[Any] | None = None) -> None:
-        self.task = task
+    def __init__(
+        self,
+        frame: FrameType | None,
+        task: asyncio.Future[Any] | None = None,
+        *,
+        is_between_rounds: bool = False,
+    ) -> None:
+        self.task, self.is_between_rounds = task, is_between_rounds
         self.live: list[FrameType] = []
-        # When the time.sleep() that the call is in will end.
-        self.wakes_at: float | None = None
-        if frame and _is_own(frame) and "wakes_at" in frame.f_code.co_varnames:
-            self.wakes_at, frame = frame.f_locals.get("wakes_at"), frame.f_back
-        while frame and not _is_own(frame):
-            self.live.append(frame)
-            if frame.f_code.co_name == "run_until_complete" and _is_standard(frame):
+        # The names of this module's wrappers that the call is in.
+        self.wrappers: set[str] = set()
+        # When the time.sleep() or Event.wait() that the call is in will end at the latest.
+        self.ends_at = math.inf
+        while frame and (not _is_own(frame) or frame.f_code in _transparent):
+            if _is_own(frame):
+                self.wrappers.add(frame.f_code.co_name)
+                self.ends_at = frame.f_locals.get("ends_at", self.ends_at)
+            else:
+                self.live.append(frame)
+            if frame.f_code.co_name == "run_until_complete" and is_standard(frame):
                 future = frame.f_locals.get("future")
                 self.task = future if load_asyncio().isfuture(future) else task
             frame = frame.f_back
@@ -150,34 +193,84 @@ class Position:
         if not self.is_running:
             self.live = []
         self.awaited = awaited_frames(self.task)
-        self.frames = [each for each in self.awaited + self.live if not _is_standard(each)]
+        self.frames = program_frames(self.awaited + self.live)
+
+    @property
+    def is_sleeping(self) -> bool:
+        return "sleep" in self.wrappers and self.ends_at < math.inf
+
+    @property
+    def is_blocked(self) -> bool:
+        """Whether it is known to be waiting, rather than computing or in a library's C code."""
+        module = self.live[0].f_globals.get("__name__") if self.live else None
+        return self.is_sleeping or bool(self.awaited) or module in _WAITING_MODULES
 
     @property
     def is_in_exchange(self) -> bool:
-        return any(_EXCHANGE.search(_outline(each.f_code, each.f_lasti)) for each in self.frames)
+        return any(map(_shows_exchange, self.frames))
+
+    @property
+    def is_directly_in_exchange(self) -> bool:
+        """Unlike a caller's names, those of the innermost function rarely mislead."""
+        return any(map(_shows_exchange, self.frames[:1]))
 
     @property
     def is_joining(self) -> bool:
-        return any("j|" in _outline(each.f_code, each.f_lasti) for each in self.frames)
+        """Whether it waits for a worker in a way that an exception would not end."""
+        names = (each.f_code.co_name for each in self.live if is_standard(each))
+        is_join = self.is_blocked and any(name in ("join", "result") for name in names)
+        return is_join or "system" in self.wrappers
+
+    @property
+    def has_busy_names(self) -> bool:
+        """Whether its names suggest an exchange, or a wait for a library's result."""
+        outlines = (_outline(each.f_code, each.f_lasti) for each in self.frames)
+        return self.is_in_exchange or any("j|" in each for each in outlines)
+
+    @property
+    def checks_cancellation(self) -> bool:
+        check = sys.modules[__package__].cancelled
+        frames = (each for each in self.frames if "cancelled" in each.f_code.co_names)
+        return any(value is check for frame in frames for value in reachable(frame))
+
+    @property
+    def sockets(self) -> list[int]:
+        values: Iterator[Any] = (value for frame in self.frames for value in reachable(frame))
+        return [value.fileno() for value in values if issubclass(type(value), socket.socket)]
 
     @property
     def holds_lock(self) -> bool:
-        return any(_is_held(value) for frame in self.frames for value in _reachable(frame))
+        return any(_is_held(value) for frame in self.frames for value in reachable(frame))
 
     @property
     def has_next_statement(self) -> bool:
-        """Whether more follows the wait than a return, or a loop's next iteration."""
-        sequels = (_sequel(each.f_code, each.f_lasti) for each in self.frames)
-        return next((each for each in sequels if each != "return"), None) == "statement"
+        return has_next_statement(self.frames)
 
     @property
     def is_in_async_sleep(self) -> bool:
         return bool(self.awaited) and self.awaited[0].f_code is load_asyncio().sleep.__code__
 
     @property
+    def async_sleep(self) -> tuple[float, float]:
+        """When the asyncio.sleep() that the call is in has begun, and when it will end."""
+        with suppress(KeyError, AttributeError):  # sleep(0) has no timer
+            variables = self.awaited[0].f_locals
+            return variables["h"].when() - variables["delay"], variables["h"].when()
+        return now(), now()
+
+    @property
+    def is_in_own_sleep(self) -> bool:
+        """Whether it awaits roost_robot.sleep()."""
+        return self.is_in_async_sleep and any(map(_is_own, self.awaited[1:2]))
+
+    @property
     def survives_signal(self) -> bool:
         """Python resumes its own waits after a signal, but a library in C may fail."""
-        return self.wakes_at is not None or any(map(_is_standard, self.live[:1]))
+        return self.is_sleeping or self.is_in_standard_library
+
+    @property
+    def is_in_standard_library(self) -> bool:
+        return any(map(is_standard, self.live[:1]))
 
     def reads_flag_of(self, function: Callable[[], object]) -> bool:
         code = getattr(getattr(function, "__wrapped__", function), "__code__", None)
@@ -193,12 +286,21 @@ def awaited_frames(task: Any) -> list[FrameType]:
     frames: list[FrameType] = []
     step: Any = task.get_coro() if hasattr(task, "get_coro") else None
     while (frame := getattr(step, "cr_frame", None)) and not step.cr_running:
-        if _is_own(frame):
+        if _is_own(frame) and "routine" in frame.f_locals:
             step = frame.f_locals["routine"]
         else:
             frames.insert(0, frame)
             step = step.cr_await
     return frames
+
+
+def subtask_frames(task: Any) -> list[FrameType]:
+    """The frames of the tasks that a task awaits: directly, or through gather() or wait_for()."""
+    inner = [getattr(task, "_fut_waiter", None), *getattr(task, "_children", ())]
+    waits = filter(is_standard, awaited_frames(task))
+    inner += [each.f_locals.get("fut") for each in waits if each.f_code.co_name == "wait_for"]
+    futures = (each for each in inner if each is not None)
+    return [frame for each in futures for frame in awaited_frames(each) + subtask_frames(each)]
 
 
 class Watch:
@@ -221,6 +323,9 @@ class Watch:
         for frame in frames:
             frame.f_trace = self.trace
         return now() - self.lines[frames[0]][1]
+
+    def backdate(self, since: float) -> None:
+        self.found_at = {frame: min(at, since) for frame, at in self.found_at.items()}
 
     def trace(self, frame: FrameType, event: str, _argument: object) -> None:
         line, found_at = self.lines.get(frame), self.found_at.get(frame)

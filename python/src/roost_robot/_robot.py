@@ -20,6 +20,7 @@ from ._runner import Runner
 from ._sensors import CONVERSIONS, STATUS_KEYS, Sensor
 from ._shared import (
     FIRST_RETRY_S,
+    GLITCH_S,
     OVERDUE_S,
     POLL_S,
     RESTART_S,
@@ -240,12 +241,12 @@ class Robot:
 
     def collect_motion(self) -> None:
         call = self.motion
-        if call is None or not call.is_done:
+        if call is None or not call.has_ended:
             return
         self.motion = None
         # An exchange that stop() has overtaken may fail through no fault of the function.
         error = None if call.has_overlapped and call.is_cancelled else call.error
-        if self.stopping is None or self.stopping.started_at <= call.ended_at:
+        if self.stopping is None or not call.has_ended_before(self.stopping.started_at):
             self.must_stop |= (
                 call.is_cancelled
                 or error is not None
@@ -282,7 +283,6 @@ class Robot:
         if call is None:
             return
         if call.has_overlapped and self.motion and (call.error or call.age_s >= _REPEAT_STOP_S):
-            # stop() seems to need the motion's thread, port or lock.
             self.motion.hurry()
         if not call.is_done:
             self.escalate(call, call.age_s, self.stop_failure)
@@ -309,7 +309,7 @@ class Robot:
         is_cancelled = call is not None and call.is_cancelled
         if call and is_cancelled:
             self.must_stop |= self.stopped_at < max(call.cancelled_at, call.stepped_at)
-            self.escalate(call, now() - call.cancelled_at, self.move_failure)
+            self.escalate(call, call.overdue_s, self.move_failure)
         if (is_cancelled or self.fault()) and now() - self.stopped_at >= _REPEAT_STOP_S:
             self.must_stop = True
 
@@ -406,22 +406,23 @@ class Robot:
         # Also sent when false: Roost recognizes a program for 0.5.0 or later by a roost* key.
         report["roostSimulated"] = self.is_simulated
         alarms = [self.docking.alarm, *(sensor.problem for sensor in self.sensors.values())]
-        # The alarm outlasts the pause, so that an error that recurs is one alarm.
-        alarms += [
-            self.work_failure.current(linger_s=2 * FIRST_RETRY_S),
-            self.memory.suspending_hang,
-        ]
+        # The alarm outlasts the pause, so that an error that recurs is one alarm. After a single
+        # error, it ends before a notification is due.
+        linger_s = 2 * FIRST_RETRY_S if self.work_failure.is_repeated else GLITCH_S
+        alarms += [self.work_failure.current(linger_s), self.memory.suspending_hang]
         return {**report, "fault": self.fault(), "alarm": _join([*alarms, report.get("alarm")])}
 
-    def shut_down(self) -> None:
-        end_at = now() + _SHUTDOWN_S
+    def shut_down(self, within_s: float) -> None:
+        latest_at = now() + within_s - TURN_S / 2
         self.halt()
         self.permission.update(is_granted=False)
         for sensor in self.sensors.values():
             if sensor.call:
                 sensor.call.cancel(UNWIND_S)
         if self.motion:
+            self.let_finish(self.motion, latest_at - TURN_S)
             self.motion.cancel(POLL_S)
+        end_at = min(now() + _SHUTDOWN_S, latest_at)
         self.wait_for(self.stopping, UNWIND_S)
         self.stop_for_good(end_at)
         while not self.memory.save() and now() < end_at:
@@ -429,24 +430,36 @@ class Robot:
         if self.exit_cause:
             self.announce_restart(*self.exit_cause)
 
+    def let_finish(self, motion: Call, end_at: float) -> None:
+        """An uninterrupted block or a save gets the time that the exit can spare."""
+        while not motion.has_ended and now() < end_at:
+            if not (motion.is_protected or motion.activity.saves_at(motion.cancelled_at)):
+                return
+            is_due = self.stopped_at < max(motion.cancelled_at, motion.stepped_at)
+            if is_due and (self.stopping is None or self.stopping.is_done):
+                self.stopping = self.call_stop()
+            self.wait_for(motion, TICK_S)
+
     def stop_for_good(self, end_at: float) -> None:
         """Stop the motors, and again if the program may have restarted them."""
         for _ in range(2):
             self.may_be_moving = True
             stop = self.call_stop()
             self.wait_for(stop, end_at - now())
-            is_last = self.motion is None or self.motion.ended_at <= stop.started_at
+            is_last = self.motion is None or self.motion.has_ended_before(stop.started_at)
             may_be_driven = self.permission.may_be_used_after(self.stopped_at)
             if not stop.is_done or (is_last and stop.error is None and not may_be_driven):
                 break
             time.sleep(_PERMISSION_S if may_be_driven else 0)
-            self.wait_for(self.motion, UNWIND_S)
+            has_workers = self.motion is not None and bool(self.motion.workers.found)
+            self.wait_for(self.motion, TURN_S if has_workers else UNWIND_S)
         if stop.error is not None:
             describe_error("stop()", stop.error)
 
     def wait_for(self, call: Call | None, seconds: float) -> None:
         end_at = time.monotonic() + seconds
-        while call and not call.completion.wait(TICK_S) and time.monotonic() < end_at:
+        while call and not call.has_ended and time.monotonic() < end_at:
+            time.sleep(TICK_S / 2)
             self.runner.supervise()
 
     def announce_restart(self, name: str, error: BaseException) -> None:

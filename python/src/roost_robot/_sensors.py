@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+import inspect
 import json
 import math
 from collections.abc import Callable, Mapping
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
-from ._call import Call
+from ._call import Call, Needs
 from ._errors import describe_error, warn
-from ._ports import serial_ports
+from ._ports import count_writes, serial_ports
+from ._position import transparent
 from ._runner import Runner
 from ._shared import (
     GLITCH_S,
@@ -19,6 +22,7 @@ from ._shared import (
     POLL_S,
     SENSOR_TIMEOUT_S,
     SLOW_SENSOR_S,
+    TICK_S,
     TURN_S,
     now,
 )
@@ -33,7 +37,10 @@ class _Habits:
     """What the readings of a sensor have shown about where and how often it can be called."""
 
     def __init__(self) -> None:
-        self.uses_port = self.is_in_exchange = False
+        self.uses_port = self.is_in_exchange = self.has_exchanged = False
+        # A sensor that has never written anything sends no requests to a serial port.
+        self.may_write = False
+        self.durations_s: list[float] = []
         # None until a reading on another thread has shown whether its library allows that.
         self.needs_runner: bool | None = None
         self.was_overtaking = False
@@ -50,16 +57,21 @@ class _Habits:
         position = call.position
         if position.frames:
             self.is_in_exchange = position.is_in_exchange
+            self.has_exchanged |= self.is_in_exchange
             self.uses_port = self.uses_port or (self.is_in_exchange and bool(serial_ports()))
 
     def learn(self, call: Call, *, was_failing: bool) -> bool:
         """Return whether the outcome of the finished call counts."""
-        self.was_overtaking = call.thread != call.runner.thread
-        if self.was_overtaking and self.needs_runner is None and not was_failing:
+        has_moved = call.thread != call.runner.thread
+        self.was_overtaking = has_moved and not call.is_beside_lock
+        if has_moved and self.needs_runner is None and not was_failing:
             self.needs_runner = call.error is not None
             if self.needs_runner:
                 self.has_blocked, self.timeouts = False, 0
                 return False
+        if call.is_beside_lock:
+            return not call.was_interrupted  # its duration may be that of the lock
+        self.durations_s = [*self.durations_s[-2:], call.age_s]
         self.slow_readings += 1
         if call.was_interrupted:
             self.has_blocked |= not self.is_in_exchange
@@ -77,6 +89,31 @@ class _Habits:
         if is_moving and (self.has_blocked or (self.is_slow and not self.uses_port)):
             return 0
         return TURN_S if self.was_overtaking else OVERDUE_S
+
+    def may_share_bus(self) -> bool:
+        return self.has_exchanged or (self.may_write and bool(serial_ports()))
+
+    @transparent
+    def read(self, function: Callable[[], object]) -> object:
+        before, result = None if self.may_write else count_writes(), None
+        try:
+            return (result := function())
+        finally:
+            is_unknown = before is None or inspect.iscoroutine(result)
+            self.may_write = is_unknown or count_writes() != before
+
+    def choose_needs(self, name: str, *, is_moving: bool) -> Needs:
+        # A busy processor only makes readings longer.
+        duration_s, is_movable = min(self.durations_s, default=0), not self.needs_runner
+        if not is_moving or duration_s <= TICK_S:
+            picky_s = 0.0
+        elif is_movable and not self.may_share_bus():
+            picky_s = math.inf  # it runs on another thread instead
+        else:
+            # A level changes slowly. Any other sensor waits only for the current sleep to end.
+            picky_s = OVERDUE_S - TURN_S if name == "battery" else min(duration_s, SLOW_SENSOR_S)
+        is_urgent = name == "status" and is_moving and is_movable and not self.may_share_bus()
+        return Needs(duration_s, picky_s, self.uses_port, is_movable, is_urgent)
 
 
 class Sensor:
@@ -124,9 +161,11 @@ class Sensor:
             warn(f"{self.name}() is slow, so it runs on another thread")
         elif habits.is_slow and steered_s < _SLOW_POLL_S and not self.is_pending:
             return
-        self.call = Call(
-            self.name, self.function, self.runner, patience_s=patience_s, uses_port=habits.uses_port
-        )
+        needs = habits.choose_needs(self.name, is_moving=moving_since is not None)
+        if patience_s > 0 and needs.picky_s < math.inf:
+            patience_s += needs.picky_s
+        read = partial(habits.read, self.function)
+        self.call = Call(self.name, read, self.runner, patience_s=patience_s, needs=needs)
 
     def collect(self, on_outcome: Callable[[str, BaseException | None], None]) -> None:
         call = self.call
@@ -134,7 +173,7 @@ class Sensor:
             return
         if not call.is_done:
             self.supervise(call)
-            if call.age_s >= SENSOR_TIMEOUT_S:
+            if _is_hanging(call):
                 on_outcome(self.name, TimeoutError(self.error))
             return
         self.call, self.read_at = None, now()
@@ -144,7 +183,7 @@ class Sensor:
 
     def supervise(self, call: Call) -> None:
         self.habits.observe(call)
-        if call.age_s >= SENSOR_TIMEOUT_S and not call.is_stuck:
+        if _is_hanging(call) and not call.is_stuck:
             if self.error is None:
                 self.error, self.failed_at = call.describe_hang(), call.started_at
             if call.thread == self.runner.thread:
@@ -166,6 +205,11 @@ class Sensor:
         self.error, self.is_fresh = None, call is not self.outdated_call
         self.abandon_after_s = 2 * SENSOR_TIMEOUT_S
         return None
+
+
+def _is_hanging(call: Call) -> bool:
+    """A reading beside a lock does its waiting for a turn inside the function."""
+    return call.age_s >= SENSOR_TIMEOUT_S + (OVERDUE_S if call.is_beside_lock else 0)
 
 
 def _to_percent(value: Any) -> float | None:

@@ -18,6 +18,9 @@ TICK_S = 0.01
 LOOP_S, WAIT_S, UNWIND_S = 0.02, 0.06, 0.14
 # Later, it ends the function anywhere, it is a fault, and the program exits.
 FORCE_S, STUCK_S, RESTART_S = 3.0, 3.5, 20.0
+REPEAT_FORCE_S = 0.25
+# How long a name may spare a loop. With UNWIND_S, the motors are off within half a second.
+GUESS_S = 0.3
 # A longer wait is not part of an exchange with a device, so other calls may use its bus.
 TURN_S = 0.5
 # A call that gets no turn runs on another thread: usually, and if that is likely to fail.
@@ -34,7 +37,7 @@ MANUAL = "see docs/reference/python.md"
 OWN_FOLDER = os.path.dirname(__file__) + os.sep
 STANDARD_LIBRARY = os.path.dirname(threading.__file__)
 
-now = time.monotonic
+now, plain_sleep = time.monotonic, time.sleep
 # What the supervisor does next. Unlike a lock, this queue is safe in a signal handler.
 events: queue.SimpleQueue[Callable[[], object]] = queue.SimpleQueue()
 

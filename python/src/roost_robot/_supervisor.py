@@ -21,7 +21,7 @@ from ._link import Link
 from ._memory import data_folder
 from ._robot import Robot
 from ._runner import INTERRUPT, Runner
-from ._shared import POLL_S, TICK_S, events, spawn
+from ._shared import POLL_S, TICK_S, Cancelled, events, spawn
 
 # The time for the program's own threads to end.
 _THREADS_S = 0.4
@@ -44,7 +44,10 @@ class Supervisor:
         self.link = Link(self.robot, path)
         self.stopped = threading.Event()
         self.is_exiting = False
+        # The program's own handlers for the signals that have arrived.
+        self.due_handlers: dict[int, Callable[[], object]] = {}
         self.handle_signals()
+        atexit.register(self.run_signal_handlers)
         os.register_at_fork(after_in_child=self.detach)
         threading.excepthook = partial(_on_thread_error, self.robot, threading.excepthook)
 
@@ -54,10 +57,24 @@ class Supervisor:
             previous = signal.getsignal(number)
             if number == signal.SIGHUP and previous == signal.SIG_IGN:
                 continue  # nohup
-            signal.signal(number, lambda *_: self.request_exit(0))
+            signal.signal(number, partial(self.on_exit_signal, previous))
             # A child of multiprocessing must still exit on terminate().
             restore = partial(signal.signal, number, previous or signal.SIG_DFL)
             os.register_at_fork(after_in_child=restore)
+
+    def on_exit_signal(self, previous: object, number: int, frame: FrameType | None) -> None:
+        if callable(previous) and previous is not signal.default_int_handler:
+            self.due_handlers[number] = partial(previous, number, frame)
+        self.request_exit(0)
+
+    def run_signal_handlers(self) -> None:
+        """They run after stop(), because they may release the pins or the port that it needs."""
+        while self.due_handlers:
+            try:
+                with suppress(SystemExit, KeyboardInterrupt):
+                    self.due_handlers.popitem()[1]()
+            except Exception as error:
+                describe_error("a signal handler", error)
 
     def on_interrupt(self, _number: int, frame: FrameType | None) -> None:
         if not self.is_background:
@@ -94,7 +111,7 @@ class Supervisor:
             self.robot.exit(1)
         end_at = time.monotonic() + (_EXIT_AFTER_EOF_S if self.link.has_ended else _EXIT_S)
         try:
-            self.robot.shut_down()
+            self.robot.shut_down(end_at - time.monotonic())
         finally:
             self.end_process(end_at)
 
@@ -142,4 +159,5 @@ def _on_thread_error(
 
     if isinstance(arguments.exc_value, Exception):
         events.put(partial(handle, arguments.exc_value))
-    previous(arguments)
+    if not isinstance(arguments.exc_value, Cancelled):
+        previous(arguments)

@@ -184,7 +184,13 @@ def work():
   });
 
   test.for([
-    ['blocks in C code', loop('os.system("while kill -0 $PPID; do sleep 0.1; done")', 'Exception')],
+    [
+      'blocks in C code',
+      loop(
+        '__import__("ctypes").CDLL(None).system(b"while kill -0 $PPID; do sleep 0.1; done")',
+        'Exception',
+      ),
+    ],
     [
       'swallows every exception',
       'def work():\n    note("on")\n    while True:\n        try: roost.sleep(1)\n        except BaseException: pass',

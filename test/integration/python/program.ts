@@ -34,6 +34,20 @@ def undock(): move("undock")
 def work(): move("work")
 `;
 
+/** A board that answers each request with its text. A request for 3 takes `delayS`. */
+export const serialPort = (delayS: number) => `
+import asyncio, pty, tty
+far, near = pty.openpty(); tty.setraw(near)
+subprocess.Popen('while read a; do [ $a != 3 ] || sleep ${delayS}; echo $a; done', shell=True, stdin=far, stdout=far)
+os.close(far)
+port = open(near, "r+b", buffering=0)
+`;
+
+export const problems = ({ reports }: PythonProgram) =>
+  reports.filter(({ fault, alarm }) => fault || alarm);
+
+export const LAUNCHES = ['roost.run()', 'roost.start(); threading.Event().wait()'];
+
 type Report = Record<string, unknown>;
 
 export class PythonProgram {
@@ -54,7 +68,13 @@ export class PythonProgram {
   }
 
   async dispose(): Promise<void> {
-    if (this.child) await this.kill();
+    try {
+      // The program's background processes would hold its output open.
+      process.kill(-this.child.pid!, 'SIGKILL');
+    } catch {
+      // It has not started, or has left no process.
+    }
+    await this.exited;
     rmSync(this.folder, { recursive: true, force: true });
   }
 
@@ -137,6 +157,24 @@ export class PythonProgram {
       );
     });
   }
+}
+
+/** Starts a main script, whose work() runs `body`. In it, cancel() gives the robot its turn. */
+export function startWork(
+  context: TestContext,
+  head: string,
+  body: string,
+  launch = LAUNCHES[0],
+): PythonProgram {
+  const code = `import asyncio, queue
+def cancel(): roost._shared.events.put(lambda: roost._api._robot.hear({"do": "approach"}))
+${head}
+${body.includes('await ') ? 'async ' : ''}def work():
+${body.replace(/^/gm, '  ')}
+if __name__ == "__main__": ${launch}`;
+  const robot = new PythonProgram(context, BLOCKING + code).start(['python3', 'motors.py']);
+  robot.send('work');
+  return robot;
 }
 
 /** Starts a program, and waits for its first report. */

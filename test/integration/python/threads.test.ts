@@ -1,10 +1,7 @@
 /** On which thread the module calls a program's functions, and how it interrupts them. */
 
 import { describe, expect, type TestContext, test } from 'vitest';
-import { BLOCKING, PythonProgram, start } from './program.ts';
-
-const problems = ({ reports }: PythonProgram) =>
-  reports.filter(({ fault, alarm }) => fault || alarm);
+import { BLOCKING, LAUNCHES, PythonProgram, problems, serialPort, start } from './program.ts';
 
 /** Counts its readings, and fails on any other thread. */
 const COUNTING_GAUGE = `
@@ -13,15 +10,6 @@ database, readings = sqlite3.connect(":memory:"), []
 def battery():
     database.execute("select 1"); readings.append(1)
     return min(100, len(readings))
-`;
-
-/** A board that answers each request with its text. A request for 3 takes `delayS`. */
-const serialPort = (delayS: number) => `
-import asyncio, pty, tty
-far, near = pty.openpty(); tty.setraw(near)
-subprocess.Popen('while read a; do [ $a != 3 ] || sleep ${delayS}; echo $a; done', shell=True, stdin=far, stdout=far)
-os.close(far)
-port = open(near, "r+b", buffering=0)
 `;
 
 describe.concurrent('one thread', () => {
@@ -194,7 +182,8 @@ def dock(pad):
 
   test.for([
     ['an event', 'seen.wait()'],
-    ['C code', 'os.system("until [ -e seen ]; do sleep 0.1; done")'],
+    ['a shell', 'os.system("until [ -e seen ]; do sleep 0.1; done")'],
+    ['C code', '__import__("ctypes").CDLL(None).system(b"until [ -e seen ]; do sleep 0.1; done")'],
     ['its thread', 'thread = threading.Thread(target=seen.wait); thread.start(); thread.join()'],
     ['asyncio.run()', 'asyncio.run(poll())'],
   ])('has docked() read while dock() waits in %s', async ([, wait], context) => {
@@ -257,12 +246,10 @@ def work():
   });
 });
 
-describe.concurrent.for(['roost.run()', 'roost.start(); threading.Event().wait()'])(
-  'under %s, a canceled function',
-  (launch) => {
-    async function cancel(context: TestContext, code: string): Promise<PythonProgram> {
-      // The function sends the command itself, so that it always arrives before the wait ends.
-      const program = `${BLOCKING}
+describe.concurrent.for(LAUNCHES)('under %s, a canceled function', (launch) => {
+  async function cancel(context: TestContext, code: string): Promise<PythonProgram> {
+    // The function sends the command itself, so that it always arrives before the wait ends.
+    const program = `${BLOCKING}
 from time import sleep as nap
 def pause(): nap(0.6)
 def begin():
@@ -272,47 +259,47 @@ def work():
     begin()
     ${code}
 ${launch}`;
-      const robot = new PythonProgram(context, program).start(['python3', 'motors.py']);
-      robot.send('work');
-      await robot.called(/dock/);
-      expect(problems(robot)).toEqual([]);
-      return robot;
-    }
+    const robot = new PythonProgram(context, program).start(['python3', 'motors.py']);
+    robot.send('work');
+    await robot.called(/dock/);
+    expect(problems(robot)).toEqual([]);
+    return robot;
+  }
 
-    test.for([
-      'time.sleep(0.6); note("close")',
-      'pause(); note("close"); roost.sleep(1000)',
-      'while True:\n        time.sleep(0.6)\n        note("close")\n        time.sleep(1000)',
-    ])('finishes the pulse in %j while the motors are off', async (code, context) => {
-      expect((await cancel(context, code)).calls).toMatch(/open( stop)+ close( stop)+ dock/);
-    });
+  test.for([
+    'time.sleep(0.6); note("close")',
+    'threading.Event().wait(0.6); note("close")',
+    'pause(); note("close"); roost.sleep(1000)',
+    'while True:\n        time.sleep(0.6)\n        note("close")\n        time.sleep(1000)',
+  ])('finishes the pulse in %j while the motors are off', async (code, context) => {
+    expect((await cancel(context, code)).calls).toMatch(/open( stop)+ close( stop)+ dock/);
+  });
 
-    test.for([
-      ['while running:\n        time.sleep(0.3)', 'global running; running = False'],
-      ['while state["on"]:\n        time.sleep(0.3)', 'state["on"] = False'],
-      ['halted.wait()', 'halted.set()'],
-    ])('leaves %j when stop() runs %j', async ([wait, signal], context) => {
-      const code = `${wait}
+  test.for([
+    ['while running:\n        time.sleep(0.3)', 'global running; running = False'],
+    ['while state["on"]:\n        time.sleep(0.3)', 'state["on"] = False'],
+    ['halted.wait()', 'halted.set()'],
+  ])('leaves %j when stop() runs %j', async ([wait, signal], context) => {
+    const code = `${wait}
     note("close")
 running, state, halted = True, {"on": True}, threading.Event()
 def stop():
     if os.path.getsize("calls"): ${signal}`;
-      expect((await cancel(context, code)).motions).toBe('open close dock');
-    });
+    expect((await cancel(context, code)).motions).toBe('open close dock');
+  });
 
-    test('has its motors stopped again after each step', async (context) => {
-      const robot = await cancel(context, 'time.sleep(0.4); note("turn"); '.repeat(3));
-      expect(robot.calls).toMatch(/open(( stop)+ turn){3}( stop)+ dock/);
-    });
+  test('has its motors stopped again after each step', async (context) => {
+    const robot = await cancel(context, 'time.sleep(0.4); note("turn"); '.repeat(3));
+    expect(robot.calls).toMatch(/open(( stop)+ turn){3}( stop)+ dock/);
+  });
 
-    test.for([
-      'time.sleep(4); note("late")',
-      'while not note("poll"):\n        time.sleep(2)\n    note("late")',
-    ])('ends in %j', async (code, context) => {
-      expect((await cancel(context, code)).motions).toMatch(/^open (poll )?dock$/);
-    });
-  },
-);
+  test.for([
+    'time.sleep(4); note("late")',
+    'while not note("poll"):\n        time.sleep(2)\n    note("late")',
+  ])('ends in %j', async (code, context) => {
+    expect((await cancel(context, code)).motions).toMatch(/^open (poll )?dock$/);
+  });
+});
 
 describe.concurrent('an exit', () => {
   const HANDLER = '__import__("atexit").register(lambda: (time.sleep(0.7), note("handler")))\n';
@@ -325,6 +312,20 @@ describe.concurrent('an exit', () => {
       robot.send('work');
       expect(await robot.exits()).toBe(3);
       expect(robot.calls).toMatch(/on stop handler$/);
+    },
+  );
+
+  test.for(LAUNCHES)(
+    "under %s, the program's SIGTERM handler runs once, after stop()",
+    async (launch, context) => {
+      const code = `import signal
+signal.signal(signal.SIGTERM, lambda number, _: (note(f"signal-{number}"), sys.exit(7)))
+${THREAD}${launch}`;
+      const robot = new PythonProgram(context, BLOCKING + code).start(['python3', 'motors.py']);
+      robot.send('work');
+      await robot.called(/work/);
+      expect(await robot.kill('SIGTERM')).toEqual([0, null]);
+      expect(robot.calls).toMatch(/\/work( stop)+ signal-15$/);
     },
   );
 
