@@ -8,9 +8,9 @@ import type { RobotFields } from '../../hardware/program/messages.ts';
 import type { Timer } from '../../src/runtime/ports.ts';
 import { Contacts, GLITCH_MS } from './contacts.ts';
 import type { Turn } from './robot.ts';
-import type { WatchPorts } from './silence-watch.ts';
+import { type SetbackPorts, Setbacks } from './setbacks.ts';
 
-interface DockingPorts extends WatchPorts {
+interface DockingPorts extends SetbackPorts {
   /** Each resolves to whether the move ran to its end, and rejects with the function's error. */
   driveTo(pad: string): Promise<boolean>;
   backOff(): Promise<boolean>;
@@ -18,7 +18,6 @@ interface DockingPorts extends WatchPorts {
   readContacts(when: 'now' | 'next'): Promise<void>;
   report(values: RobotFields): void;
   setAlarm(text: string | null): void;
-  setFault(text: string | null): void;
   warn(text: string): void;
 }
 
@@ -26,8 +25,6 @@ const RETRY_MS = { first: 5000, max: 60_000 };
 /** In less time, `driveTo` cannot have reached the pad's lane, and `backOff` has not driven at all. */
 const NO_APPROACH_MS = 500;
 const NO_MOVE_MS = 100;
-/** After this many futile undockings, the next one waits. The wait doubles each time. */
-const SETBACKS = { free: 3, firstPauseMs: 30_000, maxPauseMs: 30 * 60_000 };
 /** A sensor of the dock's current opens when the battery is nearly full. */
 const NEARLY_FULL_PERCENT = 90;
 
@@ -36,6 +33,8 @@ const STILL_DOCKED = 'isDocked() is still true after backOff()';
 
 type State =
   | { readonly is: 'away' | 'moving' }
+  /** `driveTo` has failed before the robot could reach the pad's lane. */
+  | { readonly is: 'unmoved' }
   /** The contacts have closed without a turn. They count for good once that has lasted. */
   | { readonly is: 'touching' | 'placed' }
   | { readonly is: 'docked'; onSlip(): void };
@@ -52,8 +51,6 @@ export class Docking {
   /** The time in `driveTo` since the last undocking, and why that call failed. */
   private driveMs = 0;
   private miss: string | null = null;
-  /** `backOff` has succeeded after a miss, and the robot has not docked since. */
-  private hasBackedOff = false;
   private isCharging = false;
   private isNearlyFull = false;
   private hasCurrentOutlastedUndock = false;
@@ -109,7 +106,7 @@ export class Docking {
       ports.report({ place: 'away' });
     } else if (state.is === 'touching' && contacts.isSteady(nowMs)) {
       this.state = { is: 'placed' };
-      this.hasBackedOff = false;
+      this.setbacks.clear();
     } else if (this.isNearlyFull || reading === null) return;
     else if (state.is === 'placed' && hasChanged && contacts.isProven)
       ports.report({ place: reading ? 'docked' : 'leaving' });
@@ -123,7 +120,11 @@ export class Docking {
     this.retry.set(null);
   }
 
-  /** An operator has checked the robot, or the program is exiting. */
+  close(): void {
+    this.setbacks.endPause();
+  }
+
+  /** An operator has checked the robot. */
   forgetFailures(): void {
     this.setbacks.clear();
   }
@@ -131,7 +132,11 @@ export class Docking {
   /** Rejects unless the robot ends up clear of the pad. The library then calls `leave`. */
   async takeTurn(turn: Turn): Promise<void> {
     this.halt();
-    await this.arrive(turn.pad);
+    const wasAway = this.state.is === 'away';
+    await this.arrive(turn.pad).catch((error: unknown) => {
+      if (wasAway && this.miss && this.driveMs < NO_APPROACH_MS) this.state = { is: 'unmoved' };
+      throw error;
+    });
     const slip = Promise.withResolvers<'slipped'>();
     this.state = { is: 'docked', onSlip: () => slip.resolve('slipped') };
     turn.signal.throwIfAborted();
@@ -169,22 +174,19 @@ export class Docking {
     }
     contacts.noteArrival();
     this.setbacks.clear();
-    this.hasBackedOff = false;
   }
 
   private async depart(): Promise<void> {
     const { contacts, miss } = this;
-    const isStillClear = miss && this.hasBackedOff && this.driveMs < NO_APPROACH_MS;
+    const isStillClear = this.state.is === 'unmoved' && !contacts.isClosed;
     this.state = { is: 'moving' };
     this.retry.set(null);
     // The role's pauses follow the duration of the attempts, so these must take some time.
-    if (isStillClear && !contacts.isClosed) await this.wait(GLITCH_MS);
+    if (isStillClear && !this.setbacks.allow()) await this.wait(GLITCH_MS);
     else {
       if (this.setbacks.isPausing) throw new Error('the robot pauses between attempts');
-      this.hasBackedOff = false;
       const tookMs = await this.backOff();
-      if (miss && this.driveMs < tookMs / 2) this.setbacks.note(miss);
-      this.hasBackedOff = miss !== null;
+      if (miss && !isStillClear && this.driveMs < tookMs / 2) this.setbacks.note(miss);
       this.driveMs = 0;
     }
     this.hasCurrentOutlastedUndock = this.isCharging;
@@ -246,40 +248,5 @@ export class Docking {
     const roostDockSensor = this.contacts.isProven && !this.hasCurrentOutlastedUndock;
     if (roostDockSensor !== this.wasSensed) this.ports.report({ roostDockSensor });
     this.wasSensed = roostDockSensor;
-  }
-}
-
-/** Counts undockings that gained nothing, because each may take the robot farther backward. */
-class Setbacks {
-  isPausing = false;
-  private count = 0;
-  private readonly ports: DockingPorts;
-  private readonly timer: Timer;
-
-  constructor(ports: DockingPorts) {
-    this.ports = ports;
-    this.timer = ports.makeTimer(() => this.endPause());
-  }
-
-  note(cause: string): void {
-    const doublings = ++this.count - SETBACKS.free;
-    if (doublings < 0) return;
-    this.isPausing = true;
-    const pauseMs = Math.min(SETBACKS.firstPauseMs * 2 ** doublings, SETBACKS.maxPauseMs);
-    this.timer.set(this.ports.clock.nowMs() + pauseMs);
-    this.ports.setFault(
-      `${cause}, so the robot pauses between attempts; check it, and run roost resume`,
-    );
-  }
-
-  endPause(): void {
-    this.isPausing = false;
-    this.timer.set(null);
-    this.ports.setFault(null);
-  }
-
-  clear(): void {
-    this.count = 0;
-    this.endPause();
   }
 }

@@ -5,7 +5,7 @@ import { ownRobotPorts } from '../body/context.ts';
 import type { MakeBody } from '../body/open-body.ts';
 import { createLog } from '../platform/log.ts';
 import { joinBench } from './bench.ts';
-import { type JoinOptions, joinAs, loadIdentity } from './member.ts';
+import { type Identity, type JoinOptions, joinAs, loadIdentity } from './member.ts';
 import { Robot, type SwarmRobot } from './robot.ts';
 import type { SilenceWatch } from './silence-watch.ts';
 
@@ -20,7 +20,13 @@ export interface JoinRobotOptions extends JoinOptions {
 
 /** Runs the robot `id` of the swarm file in this process, like `roost robot ID`. */
 export async function joinSwarm(options: JoinRobotOptions = {}): Promise<SwarmRobot> {
-  const { config, id } = await loadIdentity(options);
+  return await joinAsRobot(await loadIdentity(options), options);
+}
+
+export async function joinAsRobot(
+  { config, id }: Identity,
+  options: JoinRobotOptions,
+): Promise<SwarmRobot> {
   const log = createLog({ member: id, level: options.logLevel ?? 'info' });
   const robot = new Robot(options.getClear, (text) => log.warn(text));
   const onBench = await joinBench(robot, config, id);

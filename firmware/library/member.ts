@@ -36,7 +36,7 @@ export interface JoinedMember {
   close(): Promise<void>;
 }
 
-interface Identity {
+export interface Identity {
   readonly config: SwarmConfig;
   readonly id: string;
 }

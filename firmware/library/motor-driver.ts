@@ -11,6 +11,7 @@ import { readReport } from './member.ts';
 import { Motions } from './motions.ts';
 import type { RobotTask, SwarmRobot, Turn } from './robot.ts';
 import { type Sensor, Sensors } from './sensors.ts';
+import type { SetbackMemory } from './setbacks.ts';
 import type { WatchPorts } from './silence-watch.ts';
 import { CALLED_WITHIN_MS, Way } from './way.ts';
 
@@ -50,6 +51,7 @@ export interface Motors {
 }
 
 interface DriverPorts extends WatchPorts {
+  readonly setbacks: SetbackMemory;
   warn(text: string): void;
 }
 
@@ -149,7 +151,7 @@ export class MotorDriver {
     this.state = 'closed';
     this.workTimer.set(null);
     this.sensors.close();
-    this.docking.forgetFailures();
+    this.docking.close();
     return this.rest();
   }
 

@@ -1,13 +1,15 @@
 /** `runRobot`: makes this process a robot, and stops its motors however the process ends. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { dataFolder } from '../body/data-folder.ts';
 import { monotonicClock } from '../platform/clock.ts';
 import { createLog } from '../platform/log.ts';
 import { clockTimer } from '../platform/timer.ts';
-import { joinSwarm } from './join-swarm.ts';
-import type { JoinOptions } from './member.ts';
+import { joinAsRobot } from './join-swarm.ts';
+import { type JoinOptions, loadIdentity } from './member.ts';
 import { MotorDriver, type Motors } from './motor-driver.ts';
 import type { SwarmRobot } from './robot.ts';
+import { openSetbackMemory } from './setbacks.ts';
 
 export type RunningRobot = Pick<SwarmRobot, 'report' | 'ended' | 'close'>;
 
@@ -25,17 +27,20 @@ export async function runRobot(motors: Motors, options: JoinOptions = {}): Promi
   // A program that was killed may have left the motors on.
   await motors.stop();
   const isDocked = motors.isDocked ? Boolean(await motors.isDocked()) : null;
+  const { config, id } = await loadIdentity(options);
+  const log = createLog({ member: id, level: options.logLevel ?? 'info' });
+  const warn = (text: string) => log.warn(text);
+  const setbacks = await openSetbackMemory(dataFolder(config, id), warn);
   const started = Promise.withResolvers<MotorDriver>();
   // The `await` also lets the handler of an earlier `stop` run first.
   const getClear = async () => (await started.promise).backOff();
-  const robot = await joinSwarm({ ...options, getClear });
+  const robot = await joinAsRobot({ config, id }, { ...options, getClear });
   const clock = monotonicClock();
-  const member = options.id ?? process.env.ROOST_ID!;
-  const log = createLog({ member, level: options.logLevel ?? 'info' });
   const driver = new MotorDriver(motors, robot, {
     clock,
     makeTimer: (fire) => clockTimer(clock, fire),
-    warn: (text) => log.warn(text),
+    setbacks,
+    warn,
   });
   driver.start(isDocked);
   started.resolve(driver);

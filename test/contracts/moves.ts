@@ -33,6 +33,7 @@ type Rule = (swarm: Swarm, program: Sloppiness) => Promise<void>;
 
 const TIMED: FutileMove = { forMs: 3 * SECOND_MS, succeeds: true };
 const FAILING: FutileMove = { ...TIMED, succeeds: false };
+const REFUSED: FutileMove = { forMs: 0, succeeds: false };
 
 const undockings = ({ calls }: Sloppiness): number =>
   calls.filter((name) => name === 'undock').length;
@@ -75,6 +76,16 @@ const limitsReversing =
     expect(undockings(program)).toBeLessThanOrEqual(most);
     program.dock = undefined;
     await charges(swarm, swarm.r1, 10 * MINUTE_MS);
+  };
+
+const docksAfter =
+  (needed: number): Rule =>
+  async (swarm, program) => {
+    Object.assign(program, { dock: REFUSED, undock: TIMED });
+    swarm.r1.inject({ gaugeShows: 30 });
+    await swarm.until('r1 has backed off', 4 * MINUTE_MS, () => undockings(program) === needed);
+    program.dock = undefined;
+    await charges(swarm, swarm.r1);
   };
 
 const RULES: Readonly<Record<string, Rule>> = {
@@ -123,7 +134,33 @@ const RULES: Readonly<Record<string, Rule>> = {
     Object.assign(program, { dock: undefined, undock: undefined });
     await charges(swarm, swarm.r1);
   },
-  'a docking that always fails immediately is followed by one undocking': limitsReversing(0, 1),
+  'a robot that must back off twice docks': docksAfter(2),
+  'a robot that must back off three times docks': docksAfter(3),
+  'a docking that always fails immediately is followed by three undockings': limitsReversing(0, 3),
+  async 'a robot that has stopped reversing leaves the pad to others, until it is put there'(
+    swarm,
+    program,
+  ) {
+    const { r1, r2 } = swarm;
+    Object.assign(program, { dock: REFUSED, undock: TIMED });
+    r1.inject({ gaugeShows: 30 });
+    await swarm.pass(MINUTE_MS);
+    expect([undockings(program), swarm.status(r1).fault]).toEqual([3, null]);
+    swarm.order(r2, 'charge');
+    await charges(swarm, r2, MINUTE_MS);
+    swarm.order(r1, 'hold');
+    swarm.order(r2, 'release');
+    await swarm.pass(20 * SECOND_MS);
+    program.undock = undefined;
+    r1.world.carry(0);
+    await swarm.pass(10 * SECOND_MS);
+    swarm.order(r1, 'release');
+    await swarm.pass(20 * SECOND_MS);
+    program.calls.length = 0;
+    swarm.order(r1, 'resume');
+    swarm.order(r1, 'charge');
+    await swarm.until('r1 backs off again', MINUTE_MS, () => undockings(program) > 0);
+  },
   'a docking that always fails early is repeated less and less often': limitsReversing(600, 6),
   async 'the pause between undockings is capped at 30 minutes'(swarm, program) {
     await dock(swarm);

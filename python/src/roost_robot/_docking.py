@@ -3,37 +3,64 @@
 from __future__ import annotations
 
 import math
+import threading
 from abc import ABC, abstractmethod
 from collections.abc import Mapping
+from contextlib import suppress
+from pathlib import Path
 
 from ._call import Call
 from ._errors import Failure, warn
 from ._memory import Memory
-from ._restarts import Restarts
 from ._sensors import Sensor
-from ._shared import GLITCH_S, now
+from ._shared import GLITCH_S, now, spawn
 
 # dock() may latch or align on the contacts, but must not push against them for long.
 _ON_CONTACTS_S = 10.0
 # In less time, dock() cannot have reached the pad's lane, and undock() has not driven at all.
 _NO_APPROACH_S, _NO_MOVE_S = 0.5, 0.1
-# After this many futile undockings, the next one waits. The wait doubles each time.
+# After this many futile undockings, the robot undocks only if it may be in the way, and only after
+# a pause, which doubles each time.
 _FREE_SETBACKS, _FIRST_SETBACK_PAUSE_S, _MAX_SETBACK_PAUSE_S = 3, 30, 1800
 
 
 class Setbacks:
     """Counts undockings that gained nothing, because each may take the robot farther backward."""
 
-    def __init__(self, restarts: Restarts) -> None:
-        # A restart must not shorten the pauses much.
-        self.count = restarts.count + 1 if restarts.cause == "undock" else 0
-        self.cause, self.retry_at = "", -math.inf
+    def __init__(self, path: Path) -> None:
+        self.path, self.saving = path, threading.Lock()
+        self.count, self.cause, self.retry_at = 0, "", -math.inf
+        with suppress(OSError, ValueError):
+            self.count = min(max(0, int(path.read_text())), 100)
+
+    def set_count(self, count: int) -> None:
+        """The count outlasts a restart. A thread saves it, because an SD card may stall."""
+        if count != self.count:
+            self.count = count
+            spawn("roost-setbacks", self.save)
+
+    def save(self) -> None:
+        draft = self.path.with_suffix(".new")
+        # Memory logs that this folder cannot be written.
+        with self.saving, suppress(OSError):
+            draft.write_text(str(self.count))
+            draft.replace(self.path)
 
     def clear(self) -> None:
-        self.count, self.retry_at = 0, -math.inf
+        self.set_count(0)
+        self.end_pause()
+
+    def allow(self) -> bool:
+        """Count an undocking that the robot could omit. Return False at the limit."""
+        if self.count >= _FREE_SETBACKS:
+            return False
+        self.set_count(self.count + 1)
+        return True
 
     def note(self, cause: str) -> None:
-        self.count, self.cause = self.count + 1, cause
+        """Count an undocking that the robot could not omit."""
+        self.set_count(self.count + 1)
+        self.cause = cause
         if self.count >= _FREE_SETBACKS:
             pause_s = _FIRST_SETBACK_PAUSE_S * 2 ** (self.count - _FREE_SETBACKS)
             self.retry_at = now() + min(pause_s, _MAX_SETBACK_PAUSE_S)
@@ -79,13 +106,7 @@ class Docking(ABC):
 class TrackedDocking(Docking):
     """Derives the place from the calls of dock() and undock(), and from the contacts."""
 
-    def __init__(
-        self,
-        memory: Memory,
-        sensors: Mapping[str, Sensor],
-        setbacks: Setbacks,
-        restarts: Restarts,
-    ) -> None:
+    def __init__(self, memory: Memory, sensors: Mapping[str, Sensor], setbacks: Setbacks) -> None:
         self.memory, self.setbacks = memory, setbacks
         self.contacts, self.current = sensors.get("docked"), sensors.get("charging")
         # After a start, Roost may know better than the memory that the robot is on a pad.
@@ -96,8 +117,8 @@ class TrackedDocking(Docking):
         # The time in dock() since the last undocking, and why that call failed.
         self.dock_s = 0.0
         self.miss: str | None = None
-        # undock() has succeeded after a miss, and the robot has not docked since.
-        self.has_backed_off = restarts.cause == "dock" and memory.place == "away"
+        # The current docking began clear of the pads, and has not reached the contacts.
+        self.was_away = False
         self.dock_from = -math.inf
         # An undock() whose success the contacts have yet to confirm.
         self.departure: Call | None = None
@@ -134,7 +155,7 @@ class TrackedDocking(Docking):
         elif do != "approach":
             self.move = None
         elif not (is_repeated and self.move) and self.place() != "docked":
-            self.move = "dock"
+            self.move, self.was_away = "dock", self.memory.place == "away"
         self.is_guess &= self.move is None
 
     def update(self, *, has_fault: bool) -> None:
@@ -154,6 +175,9 @@ class TrackedDocking(Docking):
         elif now() - self.agreed_at < (_ON_CONTACTS_S if self.move else GLITCH_S):
             return
         elif self.has_contact:
+            if self.memory.place == "away" and self.departure is None:
+                # The robot has been put on the pad.
+                self.setbacks.clear()
             self.move, self.memory.place = None, "docked"
             self.refute_departure()
         elif self.do == "approach":
@@ -167,7 +191,7 @@ class TrackedDocking(Docking):
         self.had_contact = self.has_contact
         if self.has_contact and self.do == "approach":
             self.setbacks.clear()
-            self.miss, self.alarm, self.has_backed_off = None, None, False
+            self.miss, self.alarm, self.was_away = None, None, False
         elif self.place() == "away":
             self.confirm_departure()
         elif (
@@ -184,16 +208,15 @@ class TrackedDocking(Docking):
         if self.miss and self.dock_s < call.age_s / 2:
             self.setbacks.note(self.miss)
         self.has_current_outlasted_undock = self.is_charging
-        self.has_backed_off, self.miss, self.dock_s = self.miss is not None, None, 0.0
+        self.miss, self.dock_s = None, 0.0
 
     def refute_departure(self) -> None:
-        call, self.departure, self.has_backed_off = self.departure, None, False
+        call, self.departure, self.was_away = self.departure, None, False
         if call:
             # Only a current shows that the robot is stuck, and not the switch.
             self.fail_to_leave(call, "docked() is still true after undock()", is_on_pad=False)
 
     def fail_to_leave(self, call: Call, cause: str, *, is_on_pad: bool) -> None:
-        self.has_backed_off = False
         if call.error is None:
             self.alarm = f"{cause}; check the contacts and the way behind the robot"
             self.undock_failure.note(cause)
@@ -202,8 +225,9 @@ class TrackedDocking(Docking):
 
     def give_up(self, cause: str) -> None:
         """Roost starts the next attempt when it sees `away`, which must be true by then."""
-        self.miss = cause
-        if self.has_backed_off and self.dock_s < _NO_APPROACH_S:
+        is_still_clear = self.was_away and self.dock_s < _NO_APPROACH_S
+        self.miss = None if is_still_clear else cause
+        if is_still_clear and not self.setbacks.allow():
             # Roost's pauses follow the duration of the attempts, so these must take some time.
             self.move, self.memory.place, self.dock_from = None, "away", now() + GLITCH_S
         else:

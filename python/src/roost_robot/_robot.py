@@ -78,10 +78,10 @@ class Robot:
         self.blank_status = dict.fromkeys(STATUS_KEYS)
         self.memory = Memory(folder / f"roost{'-simulated' if self.is_simulated else ''}-place")
         self.restarts = Restarts(folder / "roost-restarts")
-        self.permission, self.setbacks = _Permission(), Setbacks(self.restarts)
+        self.permission, self.setbacks = _Permission(), Setbacks(folder / "roost-setbacks")
         self.is_blocking = "dock" in self.functions
         self.docking: Docking = (
-            TrackedDocking(self.memory, self.sensors, self.setbacks, self.restarts)
+            TrackedDocking(self.memory, self.sensors, self.setbacks)
             if self.is_blocking
             else ReportedDocking(self.sensors["place"])
         )

@@ -23,7 +23,12 @@ function fail(): never {
 /** A drive takes 1 s. An interrupted motion switches its motor on again, and returns after 50 ms. */
 async function start(
   changes: Partial<Motors> = {},
-  { wasAtPad = false, makesWay = false, isDocked = null as boolean | null } = {},
+  {
+    wasAtPad = false,
+    makesWay = false,
+    isDocked = null as boolean | null,
+    disk = { count: 0 },
+  } = {},
 ) {
   const time = HandTime.withoutIo();
   const truth = { motor: 'off', running: 0, overlaps: 0, calls: [] as string[] };
@@ -50,6 +55,7 @@ async function start(
   };
   const warnings: string[] = [];
   const ports = {
+    setbacks: { count: disk.count, save: (count: number) => Object.assign(disk, { count }) },
     clock: time,
     makeTimer: time.makeTimer,
     pads: ['p1'],
@@ -240,6 +246,19 @@ test('a drive that returns false counts as success, with a warning', async () =>
     'docked',
     [expect.stringContaining('driveTo()')],
   ]);
+});
+
+test('a restart does not renew the futile undockings', async () => {
+  const disk = { count: 0 };
+  const undockings = [];
+  for (let run = 0; run < 3; run += 1) {
+    const { truth, driver, command } = await start({ driveTo: fail }, { disk });
+    await command(APPROACH, 3000);
+    await command(APPROACH, 3000);
+    void driver.close();
+    undockings.push(truth.calls.filter((name) => name === 'backOff').length);
+  }
+  expect(undockings).toEqual([2, 1, 0]);
 });
 
 test('a robot that is closing leaves its pad, but does not work again', async () => {

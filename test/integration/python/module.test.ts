@@ -327,7 +327,7 @@ def docked(): return True
     },
   );
 
-  test('a dock() that keeps raising restarts the program, and the robot reverses only once', async (context) => {
+  test('a dock() that keeps raising restarts the program, and the robot reverses only three times', async (context) => {
     const code = `def undock(): note("undock")
 def dock(pad): raise OSError(5, "gone")
 roost._runner.Call.age_s = roost._runner.LOOP_S = 0 # calls take no time
@@ -335,13 +335,15 @@ def step_with_commands(robot):
     timed_step(robot)
     if robot.motion: robot.motion.completion.wait()
     while robot.memory.saving_since is not None: time.sleep(0.001)
+    for thread in threading.enumerate():
+        if thread.name == "roost-setbacks": thread.join()
     if not (robot.fault() or robot.docking.move):
         robot.hear({"do": "approach" if robot.docking.place() == "away" else "leave"})
 Robot.step = step_with_commands`;
     const robot = new PythonProgram(context, BLOCKING + CLOCK + code);
-    expect([await robot.start().exits(), await robot.start().exits()]).toEqual([1, 1]);
+    for (let run = 0; run < 3; run += 1) expect(await robot.start().exits()).toBe(1);
     expect(robot.reports.find(({ fault }) => fault)).toMatchObject({ place: 'away' });
-    expect(robot.calls.match(/undock/g)).toHaveLength(1);
+    expect(robot.calls.match(/undock/g)).toHaveLength(3);
   });
 
   test.for([

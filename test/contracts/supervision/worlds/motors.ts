@@ -20,6 +20,7 @@ export function motorsWorld(program: Sloppiness): OpenWorld {
       leaveMs: LEAVE_MS,
       maxLeaveMs: 2 * LEAVE_MS,
       crossingMs: 0,
+      setbacks: { count: 0, save() {} },
       warn() {},
     };
     const robot = new Robot(async () => (await driver).backOff());

@@ -1,0 +1,91 @@
+/** Counts undockings that gained nothing, because each may take the robot farther backward. */
+
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { errorMessage } from '../../src/runtime/format.ts';
+import type { Timer } from '../../src/runtime/ports.ts';
+import { systemDisk } from '../store/disk.ts';
+import { replaceFile } from '../store/replace-file.ts';
+import type { WatchPorts } from './silence-watch.ts';
+
+/** After this many, the robot undocks only if it may be in the way, and only after a pause. */
+const LIMIT = 3;
+const PAUSE_MS = { first: 30_000, max: 30 * 60_000 };
+const FILE = 'roost-setbacks';
+
+/** Keeps the count across restarts of the program. */
+export interface SetbackMemory {
+  readonly count: number;
+  save(count: number): void;
+}
+
+export interface SetbackPorts extends WatchPorts {
+  readonly setbacks: SetbackMemory;
+  setFault(text: string | null): void;
+}
+
+export class Setbacks {
+  isPausing = false;
+  private count: number;
+  private readonly ports: SetbackPorts;
+  private readonly timer: Timer;
+
+  constructor(ports: SetbackPorts) {
+    this.ports = ports;
+    this.count = ports.setbacks.count;
+    this.timer = ports.makeTimer(() => this.endPause());
+  }
+
+  /** Counts an undocking that the robot could omit. Returns false at the limit. */
+  allow(): boolean {
+    if (this.count >= LIMIT) return false;
+    this.setCount(this.count + 1);
+    return true;
+  }
+
+  /** Counts an undocking that the robot could not omit. */
+  note(cause: string): void {
+    this.setCount(this.count + 1);
+    if (this.count < LIMIT) return;
+    this.isPausing = true;
+    const pauseMs = Math.min(PAUSE_MS.first * 2 ** (this.count - LIMIT), PAUSE_MS.max);
+    this.timer.set(this.ports.clock.nowMs() + pauseMs);
+    this.ports.setFault(
+      `${cause}, so the robot pauses between attempts; check it, and run roost resume`,
+    );
+  }
+
+  endPause(): void {
+    this.isPausing = false;
+    this.timer.set(null);
+    this.ports.setFault(null);
+  }
+
+  clear(): void {
+    this.setCount(0);
+    this.endPause();
+  }
+
+  private setCount(count: number): void {
+    if (count !== this.count) this.ports.setbacks.save(count);
+    this.count = count;
+  }
+}
+
+/** A failed disk or a damaged file must not keep a robot from charging. */
+export async function openSetbackMemory(
+  folder: string,
+  warn: (text: string) => void,
+): Promise<SetbackMemory> {
+  const path = join(folder, FILE);
+  const text = await readFile(path, 'utf8').catch(() => '');
+  let saved = Promise.resolve();
+  return {
+    count: /^\d{1,6}$/.test(text) ? Number(text) : 0,
+    save(count) {
+      saved = saved
+        .then(() => replaceFile(folder, FILE, Buffer.from(`${count}`), systemDisk))
+        .catch((error) => warn(`cannot save ${path}: ${errorMessage(error)}; check ROOST_DATA`));
+    },
+  };
+}
