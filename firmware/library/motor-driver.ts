@@ -177,7 +177,7 @@ export class MotorDriver {
     return new Way({
       ...this.ports,
       move: (pad, isNext) =>
-        this.motions.run('makeWay', async (signal) => {
+        this.move('makeWay', async (signal) => {
           const motion = {
             signal,
             get isNext() {
@@ -243,7 +243,6 @@ export class MotorDriver {
 
   /** Resolves to whether the move ran to its end, so that one that was cut short never counts. */
   private async drive(name: string, move: (signal: AbortSignal) => unknown): Promise<boolean> {
-    this.task = null;
     if (this.state === 'closed') return false;
     this.way?.noteDrive();
     const checked = async (signal: AbortSignal): Promise<void> => {
@@ -254,12 +253,20 @@ export class MotorDriver {
         `${name}() returned ${value}, which counts as success; throw if the move fails`,
       );
     };
-    const hasEnded = await this.motions.run(name, checked).catch((error: unknown) => {
+    const moved = this.move(name, checked);
+    this.task = null;
+    const hasEnded = await moved.catch((error: unknown) => {
       this.setError(name, this.logError(name, error));
       throw error;
     });
     if (hasEnded) this.setError(name, null);
     return hasEnded;
+  }
+
+  /** Runs a motion other than work, which may leave the motors on between its calls. */
+  private move(name: string, move: (signal: AbortSignal) => unknown): Promise<boolean> {
+    if (this.task !== null) void this.motions.halt();
+    return this.motions.run(name, move);
   }
 
   private gauge(): Sensor {

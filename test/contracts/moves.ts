@@ -23,6 +23,8 @@ export interface Sloppiness {
   undock?: FutileMove | undefined;
   /** The program has this function if the key is set at its start. It logs `aside` and the pad, then `arrived`. */
   makeWay?: FutileMove & { readonly linesUp?: boolean };
+  /** The program's work switches this on, and only its `stop` switches it off. */
+  readonly brush?: { isOn: boolean };
   at?: readonly [number, number];
   /** What the contacts show, wherever the robot is. With null, they cannot be read. */
   contacts?: boolean | null | undefined;

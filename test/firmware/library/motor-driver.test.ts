@@ -90,6 +90,31 @@ test.each([WAIT, STOP])('$do stops the work immediately, and work resumes it', a
   expect(truth.motor).toBe('work');
 });
 
+test.each([
+  ['driveTo', APPROACH],
+  ['backOff', { ...LEAVE, undock: true }],
+  ['makeWay', { ...WAIT, makeWay: 0 }],
+] as const)('stop runs between work that has returned and %s', async (name, next) => {
+  const { truth, motors, command } = await start({ work() {} }, { makesWay: true });
+  motors.stop = () => truth.calls.push('stop');
+  await command(next, 600);
+  expect(truth.calls).toEqual(['stop', name]);
+});
+
+test('stop runs between work that has returned and another attempt to make way', async () => {
+  const calls: string[] = [];
+  const { driver, command } = await start({
+    work: () => calls.push('work'),
+    stop: () => calls.push('stop'),
+    makeWay: () => calls.push('makeWay') && fail(),
+  });
+  driver.report({ activity: 'idle' });
+  await command(STOP);
+  calls.length = 0;
+  await command({ ...WORK, makeWay: 0 }, 6000);
+  expect(calls.join(' ')).toContain('work stop makeWay');
+});
+
 test('running work sees a hold and a met need without being restarted', async () => {
   const seen: Work[] = [];
   const { command } = await start({ work: (work) => new Promise(() => seen.push(work)) });

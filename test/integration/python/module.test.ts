@@ -19,6 +19,17 @@ const MOTIONS = [
 const QUIET_MS = 500;
 
 describe.concurrent('commands', () => {
+  test.for(MOTIONS.slice(1))(
+    'stop() runs between a work() that has returned and %s()',
+    async ([name, command], context) => {
+      const robot = await start(context, 'def work(): note("work")');
+      robot.send('work');
+      await robot.called(/work work/);
+      robot.send(command);
+      await robot.called(new RegExp(`work (stop )+${name}$`));
+    },
+  );
+
   test('wait interrupts work, work resumes it, and a repeated command restarts nothing', async (context) => {
     const robot = await start(context);
     const steps = [

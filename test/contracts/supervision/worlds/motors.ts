@@ -35,6 +35,7 @@ export function motorsWorld(program: Sloppiness): OpenWorld {
     chassis.onChange = () => {
       const { charging = null, fault = null } = chassis.values();
       driver.report({ charging, ...(program.makeWay && { fault, at: program.at ?? null }) });
+      if (program.brush) driver.report({ fault });
       onChange();
       time.requestFlush();
     };
@@ -72,11 +73,16 @@ function motorsOf(chassis: Chassis, program: Sloppiness, { time, pads }: WorldOp
     if (succeeds && !motion.signal.aborted) program.calls.push('arrived');
     return succeeds;
   };
+  const { brush } = program;
   const motors: Motors = {
     driveTo: (pad) => move('dock', () => chassis.approach(pads.indexOf(pad))),
     backOff: () => move('undock', () => chassis.leave()),
     ...(program.makeWay && { makeWay }),
-    stop: () => chassis.stop(),
+    ...(brush && { work: () => (brush.isOn = true) }),
+    stop() {
+      if (brush) brush.isOn = false;
+      chassis.stop();
+    },
     battery: () => chassis.values().battery ?? null,
     isDocked() {
       const { contacts = chassis.truth().pad !== null } = program;

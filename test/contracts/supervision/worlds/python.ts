@@ -90,7 +90,9 @@ class PythonProgram {
     this.lastState = JSON.stringify(state);
     const { report, actions, ready } = await this.exchange({ ...state, nowMs: time.nowMs() });
     this.ready = ready ?? undefined;
+    const { brush } = this.sloppiness;
     for (const [name, argument] of actions) {
+      if (brush && (name === 'work' || name === 'stop')) brush.isOn = name === 'work';
       if (name.endsWith('dock')) this.sloppiness.calls.push(name);
       if (name === 'futile') this.sloppiness.calls.push(argument);
       else if (name === 'dock') chassis.approach(pads.indexOf(argument));
