@@ -56,6 +56,8 @@ interface DriverPorts extends WatchPorts {
 }
 
 const WORK_AGAIN_MS = { afterReturn: 100, afterError: 5000 };
+/** Outlasts the retry, so that a lasting error is one alarm, but ends before a notification. */
+const FIRST_WORK_ALARM_MS = 7000;
 
 export class MotorDriver {
   private readonly motors: Motors;
@@ -67,6 +69,8 @@ export class MotorDriver {
   private readonly way: Way | null;
   private isIdle = false;
   private readonly workTimer: Timer;
+  private readonly workAlarmTimer: Timer;
+  private hasWorkFailed = false;
   /** The current problem from each source, such as a function's last error until it succeeds. */
   private readonly problems = {
     alarm: new Map<string, string>(),
@@ -102,6 +106,7 @@ export class MotorDriver {
     );
     this.way = typeof motors.makeWay === 'function' ? this.createWay() : null;
     this.workTimer = ports.makeTimer(() => void this.work());
+    this.workAlarmTimer = ports.makeTimer(() => this.setError('work', null));
   }
 
   /** `isDocked` is null if the motors cannot tell. */
@@ -150,6 +155,7 @@ export class MotorDriver {
   close(): Promise<void> {
     this.state = 'closed';
     this.workTimer.set(null);
+    this.workAlarmTimer.set(null);
     this.sensors.close();
     this.docking.close();
     return this.rest();
@@ -228,11 +234,19 @@ export class MotorDriver {
     try {
       const hasReturned = await this.motions.run('work', move);
       if (hasReturned || this.way?.isMoving) this.planWork(WORK_AGAIN_MS.afterReturn);
-      this.setError('work', null);
+      this.noteWorkOutcome(null);
     } catch (error) {
-      this.setError('work', this.logError('work', error));
+      this.noteWorkOutcome(this.logError('work', error));
       this.planWork(WORK_AGAIN_MS.afterError);
     }
+  }
+
+  /** A healthy call may run for hours, so only a repeated error waits for one to end. */
+  private noteWorkOutcome(error: string | null): void {
+    const isFirstError = error !== null && !this.hasWorkFailed;
+    this.hasWorkFailed = error !== null;
+    this.workAlarmTimer.set(isFirstError ? this.ports.clock.nowMs() + FIRST_WORK_ALARM_MS : null);
+    this.setError('work', error);
   }
 
   private async takeTurn(turn: Turn): Promise<void> {

@@ -5,6 +5,7 @@ import { runRobot } from '../../../bin/index.ts';
 import { MotorDriver, type Motors, type Work } from '../../../firmware/library/motor-driver.ts';
 import { Robot } from '../../../firmware/library/robot.ts';
 import { OwnRobot } from '../../../hardware/program/own-robot.ts';
+import { GROUP_WAIT_MS } from '../../../monitor/notify/alarm-tracker.ts';
 import { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { BodyCommand } from '../../../src/roles/body.ts';
 import { HandTime } from '../../hardware/hand-time.ts';
@@ -183,6 +184,28 @@ test.each(['work', 'driveTo', 'backOff'] as const)(
     expect(body.report()).toMatchObject({ place: 'away', alarm: null, fault: null });
   },
 );
+
+test('the alarm of a single error in work ends before it causes a notification', async () => {
+  const { time, motors, body } = await start({ work: fail });
+  motors.work = () => new Promise(() => {});
+  expect(body.report().alarm).toContain('work()');
+  await time.pass(GROUP_WAIT_MS - 2000);
+  expect(body.report().alarm).toBeNull();
+});
+
+test.each([
+  { afterMs: 0, fromMs: 0 },
+  { afterMs: 20_000, fromMs: 26_000 },
+])('work that always fails after $afterMs ms has a lasting alarm', async ({ afterMs, fromMs }) => {
+  const { time, motors, body } = await start({ work: fail });
+  motors.work = () =>
+    new Promise<void>((resolve) => time.makeTimer(resolve).set(time.nowMs() + afterMs)).then(fail);
+  await time.pass(fromMs);
+  for (let second = 0; second < 40; second += 1) {
+    expect(body.report().alarm).toContain('work()');
+    await time.pass(1000);
+  }
+});
 
 test('work that ignores its signal is a fault, and no drive starts until it returns', async () => {
   const hang = Promise.withResolvers<void>();
