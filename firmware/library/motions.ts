@@ -7,6 +7,17 @@ import type { WatchPorts } from './silence-watch.ts';
 const RETURN_WITHIN_MS = 3000;
 /** A function that ignores its signal may keep switching the motors on. */
 const REPEAT_STOP_MS = 1000;
+/** A hung function must not keep the process from exiting. */
+const LAST_STOP_MS = 1000;
+/** A serial port or socket sends what `stop` has written only while the event loop runs. */
+export const FLUSH_MS = 300;
+/**
+ * The program's timers also run during the flush, and may restart the motors. So `stop` follows
+ * each of these pauses, which add up to `FLUSH_MS`, and leave a timer ever less time to undo it.
+ */
+const FLUSH_PAUSES_MS = [150, 75, 40, 20, 10, 5];
+/** The calls of `stop` prolong the flush, and the bench allows 1.8 s for the whole exit. */
+const MAX_FLUSH_MS = 400;
 
 interface MotionPorts extends WatchPorts {
   stopMotors(): unknown;
@@ -26,6 +37,8 @@ export class Motions {
   /** Resolves when all motions and stops so far have ended. */
   private idle: Promise<unknown> = Promise.resolve();
   private pendingHalts = 0;
+  /** The last call of `stop` has ended within `FLUSH_MS`, so an exit need not cut another short. */
+  private isStopQuick = false;
   private stopFailure: string | null = null;
   private fault: string | null = null;
 
@@ -66,6 +79,36 @@ export class Motions {
     this.setFault(this.stopFailure);
   }
 
+  /** Resolves when the process may exit after this halt. */
+  async flush(halted: Promise<void>): Promise<void> {
+    const { clock } = this.ports;
+    await this.wait(LAST_STOP_MS, halted);
+    const endMs = clock.nowMs() + MAX_FLUSH_MS;
+    for (const pauseMs of FLUSH_PAUSES_MS) {
+      await this.wait(pauseMs);
+      if (this.isStopQuick) await this.wait(FLUSH_MS, this.repeatStop());
+      if (clock.nowMs() >= endMs) return;
+    }
+  }
+
+  private async repeatStop(): Promise<void> {
+    try {
+      await this.ports.stopMotors();
+    } catch {
+      // The program may have closed its port by now.
+    }
+  }
+
+  /** Waits for `ms`, or until `done` resolves. */
+  private async wait(ms: number, done?: Promise<void>): Promise<void> {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const timer = this.ports.makeTimer(resolve);
+    timer.set(this.ports.clock.nowMs() + ms);
+    void done?.then(resolve);
+    await promise;
+    timer.set(null);
+  }
+
   private async execute(
     name: string,
     move: (signal: AbortSignal) => unknown,
@@ -89,6 +132,8 @@ export class Motions {
   }
 
   private async stop(): Promise<void> {
+    const startMs = this.ports.clock.nowMs();
+    this.isStopQuick = false;
     try {
       await this.ports.stopMotors();
       this.stopFailure = null;
@@ -96,6 +141,7 @@ export class Motions {
       this.stopFailure = this.ports.logError('stop', error);
       this.setFault(this.fault ?? this.stopFailure);
     }
+    this.isStopQuick = this.ports.clock.nowMs() - startMs < FLUSH_MS;
   }
 
   private setFault(fault: string | null): void {

@@ -151,14 +151,14 @@ export class MotorDriver {
     void this.rest();
   }
 
-  /** Stops the motors for good. */
+  /** Stops the motors for good. Resolves when the process may exit. */
   close(): Promise<void> {
     this.state = 'closed';
     this.workTimer.set(null);
     this.workAlarmTimer.set(null);
     this.sensors.close();
     this.docking.close();
-    return this.rest();
+    return this.motions.flush(this.rest());
   }
 
   private rest(): Promise<void> {

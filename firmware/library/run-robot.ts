@@ -7,6 +7,7 @@ import { createLog } from '../platform/log.ts';
 import { clockTimer } from '../platform/timer.ts';
 import { joinAsRobot } from './join-swarm.ts';
 import { type JoinOptions, loadIdentity } from './member.ts';
+import { FLUSH_MS } from './motions.ts';
 import { MotorDriver, type Motors } from './motor-driver.ts';
 import type { SwarmRobot } from './robot.ts';
 import { openSetbackMemory } from './setbacks.ts';
@@ -15,8 +16,6 @@ export type RunningRobot = Pick<SwarmRobot, 'report' | 'ended' | 'close'>;
 
 const REQUIRED = ['driveTo', 'backOff', 'stop', 'battery'] as const;
 const SIGNALS = ['SIGTERM', 'SIGINT', 'SIGHUP'] as const;
-/** A hung function must not keep the process from exiting. */
-const LAST_STOP_MS = 1000;
 
 export async function runRobot(motors: Motors, options: JoinOptions = {}): Promise<RunningRobot> {
   const missing = REQUIRED.filter((name) => typeof motors?.[name] !== 'function');
@@ -24,8 +23,18 @@ export async function runRobot(motors: Motors, options: JoinOptions = {}): Promi
     throw new TypeError(
       `runRobot: the motors lack ${missing.join(', ')}; provide the functions ${REQUIRED.join(', ')}`,
     );
-  // A program that was killed may have left the motors on.
-  await motors.stop();
+  try {
+    // A program that was killed may have left the motors on.
+    await motors.stop();
+    return await start(motors, options);
+  } catch (error) {
+    // The error usually ends the process, and the port must first send that `stop`.
+    await sleep(FLUSH_MS);
+    throw error;
+  }
+}
+
+async function start(motors: Motors, options: JoinOptions): Promise<RunningRobot> {
   const isDocked = motors.isDocked ? Boolean(await motors.isDocked()) : null;
   const { config, id } = await loadIdentity(options);
   const log = createLog({ member: id, level: options.logLevel ?? 'info' });
@@ -44,37 +53,45 @@ export async function runRobot(motors: Motors, options: JoinOptions = {}): Promi
   });
   driver.start(isDocked);
   started.resolve(driver);
+  return { report: (values) => driver.report(values), ...watchProcess(driver, robot) };
+}
 
-  const stop = () => Promise.race([driver.close(), sleep(LAST_STOP_MS, null, { ref: false })]);
+/** Stops the motors before each way in which the process may end. */
+function watchProcess(driver: MotorDriver, robot: SwarmRobot): Omit<RunningRobot, 'report'> {
+  let interrupts = 0;
+  let stopped: Promise<void> | undefined;
+  let isExiting = false;
+  const stop = () => (stopped ??= driver.close());
+  const exit = (end: () => void): void => {
+    isExiting = true;
+    void stop().then(end);
+  };
   const close = async (): Promise<void> => {
     driver.beginClosing();
     await robot.close();
     await ended;
   };
-  const unwatch = watchProcess(close, stop);
-  const ended = robot.ended.finally(stop).finally(unwatch);
-  return { report: (values) => driver.report(values), ended, close };
-}
-
-/** `close` leaves the pad, and `stop` only stops the motors. Returns a function that undoes this. */
-function watchProcess(close: () => Promise<void>, stop: () => Promise<unknown>): () => void {
-  let interrupts = 0;
   const onSignal = (signal: NodeJS.Signals): void => {
-    if (signal === 'SIGINT' && ++interrupts > 1) void stop().then(() => process.exit(130));
+    if (signal === 'SIGINT' && ++interrupts > 1) exit(() => process.exit(130));
     else void close();
   };
-  const onCrash = async (error: unknown): Promise<void> => {
-    await stop();
-    // The motors are off for good, so no other handler may keep the process alive.
-    process.removeAllListeners('uncaughtException');
-    process.nextTick(() => {
-      throw error;
-    });
-  };
+  const onCrash = (error: unknown): void => exit(() => rethrow(error));
+  const onExit = (): void => void driver.close();
   for (const signal of SIGNALS) process.on(signal, onSignal);
-  process.prependListener('uncaughtException', onCrash).on('exit', stop);
-  return () => {
+  process.prependListener('uncaughtException', onCrash).on('exit', onExit);
+  const ended = robot.ended.finally(async () => {
+    // Programs exit with 0 after `ended`, which would hide the cause of an exit that is under way.
+    await (isExiting ? new Promise(() => {}) : stop());
     for (const signal of SIGNALS) process.off(signal, onSignal);
-    process.off('uncaughtException', onCrash).off('exit', stop);
-  };
+    process.off('uncaughtException', onCrash).off('exit', onExit);
+  });
+  return { ended, close };
+}
+
+function rethrow(error: unknown): void {
+  // The motors are off for good, so no other handler may keep the process alive.
+  process.removeAllListeners('uncaughtException');
+  process.nextTick(() => {
+    throw error;
+  });
 }
