@@ -1,6 +1,7 @@
 /** Runs a program's motion functions one at a time, and stops the motors if one is cut short. */
 
 import type { Timer } from '../../src/runtime/ports.ts';
+import { ChildProcesses } from './child-processes.ts';
 import type { WatchPorts } from './silence-watch.ts';
 
 /** An interrupted function, and `stop` itself, must return within this time. */
@@ -32,10 +33,11 @@ export class Motions {
   private readonly overdue: Timer;
   /** Cancels the newest motion, which may still be waiting for the one before it. */
   private newest: AbortController | null = null;
-  /** The name of the motion function that has been called and has not returned. */
-  private running: string | null = null;
+  /** The fault to report if the current motion does not end; null between motions. */
+  private hangFault: string | null = null;
   /** Resolves when all motions and stops so far have ended. */
   private idle: Promise<unknown> = Promise.resolve();
+  private children: ChildProcesses | null = null;
   private pendingHalts = 0;
   /** The last call of `stop` has ended within `FLUSH_MS`, so an exit need not cut another short. */
   private isStopQuick = false;
@@ -45,10 +47,8 @@ export class Motions {
   constructor(ports: MotionPorts) {
     this.ports = ports;
     this.overdue = ports.makeTimer(() => {
-      const { running } = this;
-      const fix = running === null ? 'check the motor controller' : 'it must honor its signal';
-      this.setFault(`${running ?? 'stop'}() does not return; ${fix}`);
-      if (running !== null) void this.stop();
+      this.setFault(this.hangFault ?? 'stop() does not return; check the motor controller');
+      if (this.hangFault !== null) void this.stop();
       this.overdue.set(ports.clock.nowMs() + REPEAT_STOP_MS);
     });
   }
@@ -69,6 +69,7 @@ export class Motions {
 
   /** Stops the motors immediately, and cancels the motion. Resolves when both have ended. */
   async halt(): Promise<void> {
+    this.children?.noteInterruption();
     this.idle = Promise.all([this.idle, this.stop()]);
     this.newest?.abort();
     this.newest = null;
@@ -115,7 +116,9 @@ export class Motions {
     signal: AbortSignal,
   ): Promise<boolean> {
     if (signal.aborted || this.stopFailure !== null) return false;
-    this.running = name;
+    this.hangFault = `${name}() does not return; it must honor its signal`;
+    const children = new ChildProcesses(signal);
+    this.children = children;
     try {
       await move(signal);
     } catch (error) {
@@ -124,11 +127,18 @@ export class Motions {
         throw error;
       }
     } finally {
-      this.running = null;
+      this.hangFault = null;
+      this.children = null;
+      children.close();
     }
-    // The function may have switched a motor on after the interruption.
-    if (signal.aborted) await this.stop();
-    return !signal.aborted;
+    if (!signal.aborted) return true;
+    // The function may have switched a motor on after the interruption, and so may its processes.
+    await this.stop();
+    this.hangFault = `a process that ${name}() started does not end; it must exit on SIGTERM`;
+    const hadProcesses = await children.end((ms) => this.wait(ms));
+    this.hangFault = null;
+    if (hadProcesses) await this.stop();
+    return false;
   }
 
   private async stop(): Promise<void> {
