@@ -14,7 +14,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
     unit: SLOW_UNIT_PATTERNS,
     campaigns: [
       'mutants/apply',
-      'released/days.campaign',
+      'released/{days,motors}.campaign',
       'sim/regressions',
       'sim/campaign/gate.campaign',
       'sim/explore/repairs',

@@ -10,6 +10,9 @@ import { until } from '../support/until.ts';
 import { runDay } from './days/day.ts';
 import type { Outcome } from './days/outcome.ts';
 import { PROGRAMS } from './days/programs.ts';
+import type { Result } from './motors/result.ts';
+import { runStyle } from './motors/run.ts';
+import { STYLES } from './motors/styles.ts';
 import { packed } from './packed.ts';
 import { HABITS, type HabitName } from './programs/sloppy.ts';
 import { chargeOnce } from './sloppy-swarms.ts';
@@ -62,6 +65,14 @@ export async function recordDays({ checkout, out }: Recording): Promise<void> {
   for (const [name, program] of Object.entries(PROGRAMS))
     if (semver.gte(version, program.since)) days[name] = await runDay(checkout, program);
   writeFileSync(join(out, 'days.json'), `${JSON.stringify(days, null, 2)}\n`);
+}
+
+/** What each style of program gets from the release's `runRobot`. */
+export async function recordMotors({ checkout, out }: Recording): Promise<void> {
+  const results: Record<string, Result> = {};
+  for (const [name, style] of Object.entries(STYLES))
+    results[name] = await runStyle(checkout, style);
+  writeFileSync(join(out, 'motors.json'), `${JSON.stringify(results, null, 2)}\n`);
 }
 
 /** What disturbs the charge of each sloppy program. */

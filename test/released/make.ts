@@ -30,6 +30,7 @@ import { bundleMember } from './bundle-member.ts';
 import { framesOf } from './frames.ts';
 import {
   recordDays,
+  recordMotors,
   recordNames,
   recordSloppyPrograms,
   recordTypes,
@@ -287,6 +288,7 @@ const PARTS: Readonly<Record<string, () => unknown>> = {
   'user-swarms': () => recordUserSwarms(recording),
   'sloppy-programs': () => recordSloppyPrograms(recording),
   days: () => recordDays(recording),
+  motors: () => recordMotors(recording),
   setups: () =>
     execFileSync(process.execPath, [join(import.meta.dirname, 'setups-record.ts'), release, name]),
 };
