@@ -145,19 +145,26 @@ describe.each(RELEASES)('with release $name', (release) => {
     },
   );
 
-  test('a guard records only dockings again after another guard was rolled back', () => {
+  /** Guards record a robot on its way only if all of them can, which they do from 0.6.0 on. */
+  function expectApproachRecord(site: Site): void {
+    const { dockings } = notesOf(site.mainGuard.stored);
+    if (isBefore('0.6.0')) expect(dockings).toBeUndefined();
+    else expect(dockings).toMatchObject({ 0: { robot: 0, hasLeft: false } });
+  }
+
+  test('a guard records only what another guard can after that one was rolled back', () => {
     const site = new Site(coresOf('new new new'));
     site.install(site.r2, old);
     die(site, 'approaching');
-    expect(notesOf(site.mainGuard.stored).dockings).toBeUndefined();
+    expectApproachRecord(site);
   });
 
-  test('an updated guard records only dockings while an older guard is switched off', () => {
+  test('an updated guard records only what an older guard can while that one is off', () => {
     const site = new Site(coresOf('old old old'));
     site.r2.crash();
     for (const machine of [site.r1, site.mainGuard]) site.install(machine, current);
     die(site, 'approaching');
-    expect(notesOf(site.mainGuard.stored).dockings).toBeUndefined();
+    expectApproachRecord(site);
   });
 
   describe.each(Object.keys(LAYOUTS))('the state files of members that are %s', (allOld) => {
