@@ -50,7 +50,7 @@ interface DriverListener {
   onFinished(again: boolean): void;
   /** A service frame arrived from `from`, sent in that member's `boot`. */
   onServiceFrame(from: MemberIndex, serviceFrame: ServiceFrame, boot: number): void;
-  /** A protocol frame arrived from a verified peer. */
+  /** A peer has proved that it is alive, or a verified peer has sent a protocol frame. */
   onHeard?(from: MemberIndex): void;
   /** Another process uses this member's identity, so this one must stop. */
   onDuplicateIdentity(reason: string): void;
@@ -365,6 +365,8 @@ export class Driver {
         break;
       case 'prove':
         this.ports.link.prove(output.peer, output.boot, output.sequence);
+        // The proof arrived while its sender was unverified, and an idle peer sends nothing more.
+        this.listener.onHeard?.(output.peer);
         break;
       case 'reboot':
         this.startBoot(output.boot);

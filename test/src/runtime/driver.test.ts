@@ -368,6 +368,14 @@ describe('outputs', () => {
     rig.driver.hear(said(2));
     expect(rig.heardFrom).toEqual([1]);
   });
+
+  it('report a peer as heard as soon as it has proved that it is alive', () => {
+    const rig = new DriverRig();
+    rig.role.next(persist(1));
+    rig.driver.feed({ type: 'start', offPad: false, reason: 'test' });
+    rig.tick({ do: 'prove', peer: 1, boot: 3, sequence: 1 });
+    expect(rig.heardFrom).toEqual([1]);
+  });
 });
 
 describe('the limit on steps', () => {
