@@ -203,6 +203,7 @@ const input = z.discriminatedUnion('type', [
       error: z.string().nullable(),
     }),
   }),
+  z.object({ type: z.literal('call') }),
   z.object({ type: z.literal('rest') }),
   z.object({ type: z.literal('new-program') }),
 ]) satisfies z.ZodType<RoleInput>;

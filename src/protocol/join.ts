@@ -270,9 +270,10 @@ export class Join {
   }
 
   /** Announces this member's disk number, and requests answers only from `asks`. */
-  introduce(asks: readonly MemberIndex[] = []): void {
+  introduce(asks: readonly MemberIndex[] | 'all' = []): void {
     const { disk } = this.context.durable;
-    this.send({ kind: 'hello', nonce: this.nonce, disk, offPad: false, asks });
+    const asked = asks !== 'all' && { asks };
+    this.send({ kind: 'hello', nonce: this.nonce, disk, offPad: false, ...asked });
   }
 
   /** Sends the queued answers. `leased` lists the pads that this robot leases or is on. */

@@ -403,6 +403,9 @@ export class Member {
         membership.askForChanges();
         this.layers.forks.announce();
         break;
+      case 'call':
+        join.introduce('all');
+        break;
       case 'repair':
         rollCall.begin(input.change);
         break;

@@ -90,6 +90,8 @@ export type MemberInput =
   | { readonly type: 'join' }
   /** Announces this member's disk and roster version, so that its peers are ready for a change. */
   | { readonly type: 'introduce' }
+  /** Asks all peers to answer, which shows whether any is reachable. */
+  | { readonly type: 'call' }
   /** An operator takes the pad out of service or returns it to service. */
   | { readonly type: 'service'; readonly pad: PadIndex; readonly service: Service }
   /** An operator appoints this robot as leader. */

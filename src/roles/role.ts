@@ -34,7 +34,7 @@ export type RoleInput =
   // The role itself makes the protocol's other inputs.
   | Extract<
       MemberInput,
-      { type: 'message' | 'stranger' | `own-${string}` | 'disk' | 'rest' | 'tick' }
+      { type: 'message' | 'stranger' | `own-${string}` | 'call' | 'disk' | 'rest' | 'tick' }
     >
   /** The schedule applies from the start, so that a parked robot is never told to work. */
   | (Extract<MemberInput, { type: 'start' }> & { readonly levels?: LevelOverrides | undefined })
