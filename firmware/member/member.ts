@@ -3,7 +3,7 @@
  * (resources.ts), the radio, telemetry and commands to the driver loop.
  */
 
-import { type MemberIndex, memberCount, memberId } from '../../src/protocol/index.ts';
+import { type MemberIndex, memberCount, memberId, rollCallMs } from '../../src/protocol/index.ts';
 import type { ChargingSettings } from '../../src/roles/charging/index.ts';
 import type { MemberStatus, Role, RoleInput } from '../../src/roles/index.ts';
 import { Driver } from '../../src/runtime/driver.ts';
@@ -323,6 +323,12 @@ class MemberProcess implements RunningMember, ResourceListener {
     this.feed({ type: 'start', offPad, reason, ...(levels && { levels }) });
     this.feed(this.resources.report());
     this.resources.noteRoleStarted();
+    const { roster, timing } = this.options.config;
+    service.watchPeers({
+      timers: this.timers,
+      rollCallMs: rollCallMs(roster, timing),
+      call: () => this.feed({ type: 'call' }),
+    });
     service.running();
   }
 

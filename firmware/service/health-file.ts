@@ -16,7 +16,7 @@ export interface ServiceHealth {
   readonly id: string;
   /** When the member started, in seconds since 1970. */
   readonly since: number;
-  /** `down`: no link. `up`: a link, but no other member heard. `joined`: a member was heard. */
+  /** `down`: no link. `joined`: a peer was heard since the link came up or was last checked. */
   readonly radio: 'down' | 'up' | 'joined';
   /** `trouble`: nothing has been saved yet, or the last save failed. */
   readonly store: 'ok' | 'trouble';

@@ -15,6 +15,7 @@ import { appendEvidence } from './evidence-file.ts';
 import { EvidenceRecorder, SAMPLE_EVERY_MS } from './evidence-recorder.ts';
 import { type HealthFile, openHealthFile, type ServiceHealth } from './health-file.ts';
 import { type Environment, type Notifier, openNotifier } from './notify.ts';
+import { type PeerCaller, PeerCheck } from './peer-check.ts';
 import { type ServiceStatus, statusLine } from './status.ts';
 import { feedWatchdog, watchdogMs } from './watchdog.ts';
 
@@ -43,6 +44,7 @@ export class MemberService {
   private sampler: NodeJS.Timeout | undefined;
   private health: ServiceHealth;
   private loop: WatchedTimer | null = null;
+  private peers: PeerCheck | null = null;
   private isRunning = false;
   private stopFeeding: (() => void) | null = null;
   private statusTimer: NodeJS.Timeout | null = null;
@@ -96,6 +98,19 @@ export class MemberService {
     };
   }
 
+  /** Keeps `radio` in the health file accurate while the peers have nothing to send. */
+  watchPeers(caller: PeerCaller): void {
+    const path = (this.options.env ?? process.env).ROOST_HEALTH;
+    if (!path) return;
+    const call = (): void => {
+      if (this.health.radio !== 'down') caller.call();
+    };
+    this.peers = new PeerCheck(`${path}.checked`, { ...caller, call }, () => {
+      if (this.health.radio === 'joined') this.note({ radio: 'up' });
+    });
+    if (this.health.radio === 'up') this.peers.noteConnected();
+  }
+
   /** Marks the store as failing until the next successful save. */
   storeFails(): void {
     this.failedSaves += 1;
@@ -105,6 +120,7 @@ export class MemberService {
   /** The radio's first link came up, or its last link went down. */
   setLink(up: boolean): void {
     this.note({ radio: up ? 'up' : 'down' });
+    if (up) this.peers?.noteConnected();
     this.recordLinks();
   }
 
@@ -127,9 +143,11 @@ export class MemberService {
 
   /** Another member was heard. */
   heard(): void {
-    if (this.health.radio === 'joined') return;
-    this.note({ radio: 'joined' });
-    this.recordLinks();
+    if (this.health.radio !== 'joined') {
+      this.note({ radio: 'joined' });
+      this.recordLinks();
+    }
+    this.peers?.noteHeard();
   }
 
   /** Records whether the board responds. */
@@ -179,12 +197,14 @@ export class MemberService {
 
   /** Reports a graceful stop that takes at most `withinMs`. */
   stopping(withinMs: number): void {
+    this.unwatchPeers();
     this.notifier?.stopping(withinMs);
   }
 
   async close(): Promise<void> {
     const wasRunning = this.isRunning;
     this.isRunning = false;
+    this.unwatchPeers();
     this.stopFeeding?.();
     if (this.statusTimer) clearTimeout(this.statusTimer);
     this.file?.close();
@@ -192,6 +212,12 @@ export class MemberService {
     if (!this.evidence || !wasRunning) return;
     const overdue = new Promise((resolve) => setTimeout(resolve, LAST_EVIDENCE_MS).unref());
     await Promise.race([this.evidence.close(), overdue]);
+  }
+
+  /** Peers would take a call from a stopping member for its return. */
+  private unwatchPeers(): void {
+    this.peers?.close();
+    this.peers = null;
   }
 
   private recordLinks(): void {
