@@ -30,6 +30,7 @@ const WAIT_MS = 60_000;
 /**
  * `refuses`: its check says no to every configuration. `silent`: it runs and says nothing of its health. `compiles`: it is
  * well, and knows compiled configurations. `follows`: it replaces its program `drive`, which may say `bad`.
+ * `calls`: it has joined, and reports the content of `lib/checked-radio` once the guard requests a peer check.
  */
 type Behaviour =
   | 'well'
@@ -39,6 +40,7 @@ type Behaviour =
   | 'silent'
   | 'refuses'
   | 'compiles'
+  | 'calls'
   | 'follows';
 
 const PROGRAM = `#!/bin/sh
@@ -65,6 +67,14 @@ while [ "$does" = follows ]; do
   while [ "$ROOST_ROOT/opt/roost/current" -ef "$ROOST_ROOT/opt/roost/$link" ]; do sleep 0.05; done
 done
 radio=joined
+while [ "$does" = calls ]; do
+  mkdir -p "$ROOST_ROOT/run/roost" && cd "$ROOST_ROOT/run/roost"
+  printf '%s\\n' pid=$$ radio=$radio store=ok body=ok >health.new
+  mv health.new health
+  echo pid=$$ >health.checked
+  while [ -e health.checked ]; do sleep 0.05; done
+  radio=$(cat "$folder/lib/checked-radio")
+done
 [ "$does" != offline ] || radio=down
 [ "$does" != alone ] || radio=up
 if [ "$does" != silent ] && [ "$1" != monitor ]; then

@@ -16,6 +16,8 @@ STAY_S=${ROOST_STAY_S:-5}
 PROGRAM_STAY_S=${ROOST_STAY_S:-8}
 # A robot finishes its move at a pad before it replaces its program (hardware/program/program-robot.ts).
 FOLLOW_WITHIN_S=${ROOST_FOLLOW_S:-45}
+# A member checks its peers within 10 s, unless its radio is slow (firmware/service/peer-check.ts).
+CHECK_WITHIN_S=30
 # So many starts of the member, or of the board, in one trial are too many.
 MOST_RESTARTS=2
 MOST_BOOTS=4
@@ -44,14 +46,15 @@ run_try() {
   lock
   no_trial
   [ -x "$DEPLOYMENTS/$number/release/bin/roost" ] || die "the release of deployment $number is missing; flash the board again"
-  need=$(need_for "$number" "$need")
+  given=$need
+  need=$(need_for "$number" "$given")
   from=$(number_of "$CURRENT")
   [ "$from" != "$number" ] || from=$(number_of "$PREVIOUS")
   mkdir -p "$(dirname "$PROGRESS")"
   : >"$PROGRESS"
   # Whoever asked may go away from here on.
   trap '' HUP INT TERM PIPE
-  printf '%s\n' "deployment=$number" "from=$from" "wait=$wait_s" "need=$need" boots=0 state=switch | replace "$TRIAL"
+  printf '%s\n' "deployment=$number" "from=$from" "wait=$wait_s" "need=$need" "given=$given" boots=0 state=switch | replace "$TRIAL"
   start_units_at_boot
   if ! has_systemd; then
     note "systemd is not running; deployment $number will start at the next boot"
@@ -168,6 +171,7 @@ switch_to_trial() {
   # After a boot in between it has been switched already.
   if [ "$(get state "$TRIAL")" = switch ]; then
     if ! switch_program "$number"; then
+      review_need
       stop_for "$number"
       point "$CURRENT" "deployments/$number"
       started_at=$(journal_end)
@@ -192,6 +196,27 @@ switch_program() {
     [ "$(uptime_s)" -lt "$follow_end" ] || return 1
     sleep 0.2
   done
+}
+
+# Peers that the running member can no longer reach are not required of its successor, except with --need.
+review_need() {
+  if [ -z "$(get given "$TRIAL")" ] && has_lost_peers; then
+    tell 'No other member is answering before the update, so the health check does not require one'
+    keep_in_trial need "$(get need "$TRIAL" | sed s/radio=joined/radio=up/)"
+  fi
+}
+
+# Makes a member that has joined call its peers. Succeeds only if it reports that none has answered.
+has_lost_peers() {
+  marker=$HEALTH.checked
+  has_health radio=joined && pid=$(member_pid) && [ "$(get pid "$marker")" = "$pid" ] || return 1
+  rm -f "$marker"
+  check_end=$(($(uptime_s) + CHECK_WITHIN_S))
+  until [ "$(get pid "$marker")" = "$pid" ]; do
+    [ "$(uptime_s)" -lt "$check_end" ] || return 1
+    sleep 0.1
+  done
+  ! has_health radio=joined
 }
 
 # A docked robot keeps charging if deployment $1 runs the same member and must rejoin its peers. With a new link or key, it

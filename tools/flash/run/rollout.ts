@@ -56,7 +56,7 @@ export async function rollOut(
   }
 }
 
-/** A member still reports `joined` after its last peer has stopped, but cannot join again. */
+/** A member still reports `joined` after its last peer has stopped. Guards before 0.7.0 trust that. */
 function hasLostPeers(
   { hasOthers }: RolloutRequest,
   board: ConnectedBoard,

@@ -45,6 +45,7 @@ cd "$ROOST_ROOT"
 until [ -s run/fake/roost-robot.service.state ]; do sleep 0.02; done
 case $(cat opt/roost/current/release/lib/behaviour) in
   silent) ;;
+  calls) until [ -s run/roost/health.checked ]; do sleep 0.02; done ;;
   exits) until [ -s run/fake/roost-robot.service.code ]; do sleep 0.02; done ;;
   *) until [ -s run/roost/health ]; do sleep 0.02; done ;;
 esac
@@ -371,6 +372,27 @@ describe('a trial', () => {
       'roost-trial.service',
       'roost-update.path',
     ]);
+  });
+
+  test.each([
+    ['accepts', 'no peer answered before', 'up', [], /^good 2/],
+    ['rolls back', 'a peer answered before', 'joined', [], /^rolled-back 2/],
+    ['rolls back', '--need requires one', 'up', ['--need', 'radio=joined'], /^rolled-back 2/],
+  ])('%s a release that reaches no peer if %s', (_verb, _when, radio, options, verdict) => {
+    const board = newBoard();
+    board.env.ROOST_SYSTEMCTL = WAITING_SYSTEMCTL;
+    board.flash(release({ behaviour: 'calls', files: { 'lib/checked-radio': radio } }));
+    const { id, folder } = release({ version: '3.0.0', behaviour: 'alone' });
+    board.must(['receive', id], tarOf(folder));
+    board.slots(['try', board.must(['deploy', id, '--keep-etc']), '--wait', '1', ...options]);
+    expect(board.must(['result'])).toMatch(verdict);
+  });
+
+  test('still requires peers if the member does not finish its check', () => {
+    const board = flashed();
+    const { stdout } = board.call(`cp "$HEALTH" "$HEALTH.checked"; CHECK_WITHIN_S=0
+      has_lost_peers || [ -e "$HEALTH.checked" ] || echo required`);
+    expect(stdout).toBe('required\n');
   });
 
   // A member that exits ends the trial by itself, so the wait need not run out.
