@@ -240,7 +240,7 @@ export class Acceptor {
   }
 
   /**
-   * The disk turned out to be a restored backup, so fences and leases may be missing from it (S5).
+   * The disk turned out to be a backup or a replacement, so it may lack fences and leases (S5).
    */
   distrustDisk(): void {
     this.quarantine.assumeDockedLease();

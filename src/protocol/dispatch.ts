@@ -219,7 +219,7 @@ function handleWelcome(layers: Layers, heard: Heard, welcome: Welcome): void {
   const { context, join, pads, election } = layers;
   const { from } = heard;
   const answer = from === context.self ? undefined : join.answerIn(welcome);
-  if (answer && join.discardsBackup(answer)) {
+  if (answer && join.distrustsDisk(from, answer)) {
     election.stepDown();
     for (const { acceptor } of pads) acceptor?.distrustDisk();
   }

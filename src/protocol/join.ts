@@ -20,6 +20,7 @@ import {
   type MemberIndex,
   memberCount,
   type PadIndex,
+  robotAt,
 } from './roster.ts';
 import { Rounds } from './rounds.ts';
 import type { Heard } from './step.ts';
@@ -83,6 +84,9 @@ export class Join {
   hasBeenClear = false;
   /** The disk existed before this process started, and has not yet been exposed as a backup. */
   private mayBeBackup: boolean;
+  /** Peers that cannot revoke the join: they confirmed this disk, or an earlier process knew them. */
+  private readonly settledPeers: Set<MemberIndex>;
+  private isJoinRevoked = false;
   /** The peer records at start. A peer still in the same boot kept running through our restart. */
   private before: Durable['peers'] = {};
   private startedAtMs = 0;
@@ -92,7 +96,9 @@ export class Join {
   constructor(context: Context) {
     this.context = context;
     this.rounds = new Rounds(context);
-    this.mayBeBackup = context.durable.boot > 0;
+    const { boot, standing, peers } = context.durable;
+    this.mayBeBackup = boot > 0;
+    this.settledPeers = new Set(standing === 'member' ? Object.keys(peers).map(Number) : []);
   }
 
   /** Starts an incarnation under the boot number in the durable state. */
@@ -374,12 +380,39 @@ export class Join {
     return answers.find(({ to, nonce }) => to === this.context.self && nonce === this.nonce);
   }
 
+  /** Checks this disk against a peer's answer. Returns true if the member stops making promises. */
+  distrustsDisk(from: MemberIndex, answer: WelcomeAnswer): boolean {
+    if (!answer.otherDisk) this.settledPeers.add(from);
+    return this.discardsBackup(answer) || this.revokesJoin(from);
+  }
+
+  /**
+   * Witnesses with new disks may answer before a peer that remembers the lost one, and the order of
+   * the answers must not decide who votes (S5). Returns true if the robot becomes an outsider.
+   */
+  private revokesJoin(from: MemberIndex): boolean {
+    const { durable, roster, self } = this.context;
+    if (durable.standing !== 'member' || !isRobot(roster, self)) return false;
+    // A peer that changes its answer has heard a duplicate process or a replay since.
+    if (this.settledPeers.has(from)) return false;
+    // Peers keep reporting the first disk after a roster change has accepted another.
+    if (robotAt(roster, self)?.disk === durable.disk) return false;
+    this.isJoinRevoked = true;
+    this.acceptLoss();
+    return true;
+  }
+
+  private acceptLoss(): void {
+    this.context.persist({ standing: 'outsider' });
+    this.context.event({ event: 'alarm', code: 'state-lost', reason: LOST_STATE });
+  }
+
   /**
    * Detects a restored backup: a peer reports a later boot than this disk knows, so the disk lacks
    * promises (S5). The member then draws a new disk number and continues as if its disk were lost.
    * Returns true if it was making promises.
    */
-  discardsBackup({ otherDisk, boot }: WelcomeAnswer): boolean {
+  private discardsBackup({ otherDisk, boot }: WelcomeAnswer): boolean {
     const { context } = this;
     const { durable, roster, self } = context;
     const makesPromises = durable.standing === 'member' || !isRobot(roster, self);
@@ -424,7 +457,7 @@ export class Join {
       this.noteLostDiskBoot(answer.boot);
       return false;
     }
-    // Other new disks have vouched for this one. Its requests would count as served for good.
+    // Below the boot of its lost disk, a full member's requests would count as served for good.
     if (answer.otherDisk && answer.boot > context.durable.boot) this.noteLostDiskBoot(answer.boot);
     if (isWitness(context, from)) this.witnesses.add(from);
     return this.becomeMember();
@@ -451,14 +484,12 @@ export class Join {
     const { durable } = context;
     const known = this.lostDiskBoot;
     if (known === null) return false;
-    if (durable.standing === 'joining') {
-      context.persist({ standing: 'outsider' });
-      context.event({ event: 'alarm', code: 'state-lost', reason: LOST_STATE });
-    }
+    if (durable.standing === 'joining') this.acceptLoss();
     this.lostDiskBoot = null;
     if (durable.boot > known) return false;
-    // A full member may be on a pad by now.
-    this.advanceBoot(known, this.offPad && durable.standing !== 'member');
+    // A robot that has been a full member may be on a pad by now.
+    const mayHaveEntered = this.isJoinRevoked || durable.standing === 'member';
+    this.advanceBoot(known, this.offPad && !mayHaveEntered);
     return true;
   }
 }

@@ -79,7 +79,17 @@ export const MEMORY: readonly Mutant[] = [
     replace:
       'if (isWitness(context, from)) this.witnesses.add(from);\nif (true) return this.becomeMember();\nelse {',
     hunt: within(10),
-    knownSeed: 2,
+    knownSeed: 6,
+  },
+  {
+    name: 'late-witness-ignored',
+    rule: 'a robot gives up its vote when a late answer reports its lost disk',
+    endangers: 'S5',
+    file: 'src/protocol/join.ts',
+    find: ' || this.revokesJoin(from)',
+    replace: '',
+    hunt: null,
+    test: ['test/sim/regressions.test.ts', 'new-disks-answer-first'],
   },
   {
     name: 'replay-window-off',

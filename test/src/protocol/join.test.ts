@@ -28,7 +28,7 @@ describe('a new disk', () => {
     const robot = new Actor(0, NEW);
     robot.hear(1, welcome(robot)).hear(3, welcome(robot)).take();
     robot.hear(2, welcome(robot, { otherDisk: true, boot: 2 })).wait(LAN.leaseMs);
-    expect([standing(robot), robot.disk.boot]).toEqual(['member', 3]);
+    expect([standing(robot), robot.disk.boot]).toEqual(['outsider', 3]);
     expect(robot.messages('hello').filter(({ offPad }) => offPad)).toEqual([]);
   });
 
@@ -136,6 +136,43 @@ describe('a new disk', () => {
     one.hear(1, welcome(one));
     expect(standing(one)).toBe('member');
     expect(standing(new Actor(0, { ...NEW, robots: 1, guard: 'robots' }))).toBe('member');
+  });
+});
+
+describe('a new disk that other new disks have vouched for', () => {
+  const LOST = { otherDisk: true, boot: 1 };
+
+  function vouched(): Actor {
+    const robot = new Actor(0, NEW);
+    return robot.hear(1, welcome(robot)).hear(3, welcome(robot));
+  }
+
+  it('stops voting immediately when another peer reports its lost disk (S5)', () => {
+    const robot = vouched();
+    robot.hear(2, welcome(robot, LOST));
+    expect(standing(robot)).toBe('outsider');
+    expect(robot.take(/alarm/)).toEqual([expect.stringContaining('code=state-lost')]);
+    robot.hear(1, { kind: 'claim', epoch: 9 }).wait(10 * LAN.leaseMs);
+    expect(robot.take(/^> (vote|claim)/)).toEqual([]);
+  });
+
+  it('keeps its vote if a peer changes its answer, as after hearing a duplicate', () => {
+    const robot = vouched();
+    expect(standing(robot.hear(1, welcome(robot, LOST)))).toBe('member');
+  });
+
+  it.each([
+    ['outsider', 'has never heard', 2],
+    ['member', 'already knew', 1],
+  ])('is %s after a restart and a report from a peer that it %s', (expected, _, peer) => {
+    const robot = new Actor(0, { durable: vouched().disk });
+    expect(standing(robot.hear(peer, welcome(robot, LOST)))).toBe(expected);
+  });
+
+  it('keeps its vote once a roster change has accepted the disk', () => {
+    const changes = [{ epoch: 1, change: { do: 'replace', place: 0, disk: 55 } }] as const;
+    const robot = new Actor(0, { durable: { ...vouched().disk, changes } });
+    expect(standing(robot.hear(2, welcome(robot, LOST)))).toBe('member');
   });
 });
 
