@@ -6,11 +6,12 @@
  * radio, and a member that loses its disk meanwhile is a new member afterwards (docs/protocol.md,
  * "Restarts").
  */
-import { type Message, type MessageKind, majority } from '../../src/protocol/index.ts';
+import type { Message, MessageKind } from '../../src/protocol/index.ts';
 import type { Frame } from '../../src/wire/frame.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
+import { DiskWitnesses } from './disk-witnesses.ts';
 import { RecentMap } from './recent.ts';
 
 /** Messages that commit a robot to what is on its disk. */
@@ -22,13 +23,7 @@ const MAX_DISKS = 64;
 export class DurableVotes implements Check {
   readonly guarantee = 'S5';
   private readonly swarm: Swarm;
-  /** By member: when it last sent a frame with a disk that it may vote with. */
-  private readonly intactAtMs: number[] = [];
-  /** When each member last started with a new or restored disk, and its `lostDisks` then. */
-  private readonly replacements = new Map<
-    Host,
-    { readonly atMs: number; readonly count: number }
-  >();
+  private readonly witnesses: DiskWitnesses;
   /** Members that have voted or admitted with their original disk. */
   private readonly bound = new Set<number>();
   /** By member: `lostDisks` when it last raised its boot number, and so learned of a restore. */
@@ -45,16 +40,20 @@ export class DurableVotes implements Check {
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
+    this.witnesses = new DiskWitnesses(swarm);
   }
 
   onStart(host: Host): void {
-    if (host.disk.lost && this.replacements.get(host)?.count !== host.lostDisks)
-      this.replacements.set(host, { atMs: this.swarm.schedule.nowMs, count: host.lostDisks });
+    this.witnesses.noteStart(host);
+  }
+
+  onTake(host: Host, frame: Frame): void {
+    this.witnesses.noteReceived(host, frame);
   }
 
   onSay(host: Host, message: Message, { boot }: Frame): void {
     this.noteBoot(host, boot);
-    if (!host.disk.lost) this.intactAtMs[host.index] = this.swarm.schedule.nowMs;
+    if (message.kind === 'hello') this.witnesses.noteHello(host, message.nonce);
     if (!BINDING_KINDS.has(message.kind) || !host.isRobot) return;
     if (this.swarm.members.visitors.includes(host))
       this.swarm.fail(
@@ -63,11 +62,7 @@ export class DurableVotes implements Check {
       );
     if (host.disk.restored && this.knownDiskLosses.get(host) !== host.lostDisks) return;
     if (!host.disk.lost) this.bound.add(host.index);
-    else if (this.bound.has(host.index) && !this.isTakenIn(host) && !this.isForgotten(host))
-      this.swarm.fail(
-        'S5',
-        `${host.name} sent ${message.kind.toUpperCase()} after losing its disk`,
-      );
+    else if (this.bound.has(host.index) && !this.isTakenIn(host)) this.judgeLostDisk(host, message);
     if (message.kind !== 'vote' && message.kind !== 'claim') return;
     const choice = message.kind === 'vote' ? message.candidate : host.index;
     const key =
@@ -83,22 +78,9 @@ export class DurableVotes implements Check {
     this.ballots.set(key, choice);
   }
 
-  /**
-   * Whether a majority of the witnesses have had no chance to record the host's lost disk, because
-   * their own disks are newer (docs/protocol.md, "Limitations").
-   */
-  private isForgotten(host: Host): boolean {
-    const { processes, roster, crypto } = this.swarm;
-    const witnesses = processes.filter(
-      (other) => other !== host && other.index < roster.robots.length + roster.pads.length,
-    );
-    const disk = host.disk.stored(crypto)?.disk;
-    const unaware = witnesses.filter(
-      (witness) =>
-        (this.replacements.get(witness)?.atMs ?? 0) > this.intactAtMs[host.index]! &&
-        (witness.disk.stored(crypto)?.peers[host.index]?.disk || disk) === disk,
-    );
-    return unaware.length >= majority(witnesses.length);
+  private judgeLostDisk(host: Host, { kind }: Message): void {
+    if (this.witnesses.mayPassAsNew(host)) this.swarm.countException('disk-forgotten');
+    else this.swarm.fail('S5', `${host.name} sent ${kind.toUpperCase()} after losing its disk`);
   }
 
   /** Whether the host has agreed to a roster change that accepts its current disk. */

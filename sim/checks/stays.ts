@@ -25,7 +25,7 @@ import type { Swarm } from '../world/swarm.ts';
 import type { Deliveries, Delivery } from './deliveries.ts';
 
 /** When a member was told, and what it needs in order to remember that. */
-interface Notice {
+export interface Notice {
   readonly atMs: number;
   readonly lostDisks: number;
   /** The number of the member's save that has to complete. An ADMIT needs none, as it is a promise. */
@@ -342,7 +342,7 @@ function keyOf({ name }: Host, pad: number): string {
   return `${name}/${pad}`;
 }
 
-function noticeAt({ nowMs, lostDisks }: Host, save: number | null): Notice {
+export function noticeAt({ nowMs, lostDisks }: Host, save: number | null): Notice {
   return { atMs: nowMs, lostDisks, save };
 }
 

@@ -12,6 +12,7 @@ export const EXCEPTIONS = {
   'split-swarm': 'S1: separately repaired robots each admitted one to a pad without a controller',
   'admitted-in-place': 'S1: a pad admitted the robot that was already on its contacts',
   'only-voter-restored': 'S2: the only voting robot repeated an epoch after a backup was restored',
+  'disk-forgotten': 'S5: a lost disk passed as new, because most witnesses had no record of it',
   'hold-not-saved': 'S6: a restart lost a hold that was still waiting for the disk',
   'slow-charger': 'S9: a robot drove on its cable after the charger had slowed down',
   'stop-restored': 'L1: a backup brought back a hold or parking without an alarm',

@@ -68,6 +68,14 @@ test('S2 counts an epoch that the only voter repeats from a backup, while the pa
   expect(outcomes).toMatchObject({ dockings: 1, sentToOccupiedPad: 0 });
 });
 
+test('S5 counts the promises of a new disk that hears only witnesses with new disks', () => {
+  const file = new URL('../regressions/a-witness-answers-after-a-restart.yaml', import.meta.url);
+  const result = run(parseScenario(readFileSync(file, 'utf8'), 'disks.yaml'), {
+    crypto: nodeCrypto,
+  });
+  expect(result.exceptions['disk-forgotten']).toBeGreaterThan(0);
+});
+
 test('L3 counts a wait in which one robot is full and the other busy', () => {
   const file = new URL('../regressions/one-full-and-one-busy.yaml', import.meta.url);
   const result = run(parseScenario(readFileSync(file, 'utf8'), 'busy.yaml'), {

@@ -237,26 +237,37 @@ describe('S5', () => {
     expect(scene.what).toMatchSnapshot();
   });
 
-  test.each([
-    [3, 'after', null],
-    [2, 'after', 'S5'],
-    [3, 'before', 'S5'],
-  ])(
-    'judges a lost disk if %i of 4 witnesses lost theirs %s its last frame: %s',
-    (count, when, broken) => {
+  describe('after witnesses have lost their disks', () => {
+    const HELLO = { kind: 'hello', nonce: 7, disk: 100, offPad: false } as const;
+
+    function forgottenBy(count: number): Scene {
       const scene = new Scene();
-      scene.vote(1, 3, 48);
-      scene.stage.swarm.schedule.nowMs += 1;
+      for (const witness of [...scene.robots.slice(1), scene.pad])
+        scene.receive(witness, scene.robot(1), HELLO);
       for (const witness of scene.robots.slice(1, 1 + count)) {
         witness.loseDisk();
         witness.start();
       }
-      if (when === 'before') scene.vote(1, 3, 49);
-      scene.robot(1).disk.wipe();
-      scene.vote(1, 2, 50);
-      expect(scene.broken).toBe(broken);
-    },
-  );
+      scene.vote(1, 3, 49);
+      return scene;
+    }
+
+    test.each([
+      [3, 0, null],
+      [2, 0, 'S5'],
+      [3, 1, 'S5'],
+    ])(
+      'judges a vote if %i of 4 did, and %i then received its HELLO: %s',
+      (count, told, broken) => {
+        const scene = forgottenBy(count);
+        if (told) scene.receive(scene.robot(2), scene.robot(1), HELLO);
+        scene.robot(1).disk.wipe();
+        scene.vote(1, 2, 50);
+        expect(scene.broken).toBe(broken);
+        expect(scene.stage.swarm.exceptions['disk-forgotten']).toBe(broken ? undefined : 1);
+      },
+    );
+  });
 
   test('holds if a robot lost its disk before it became a member', () => {
     const scene = new Scene();

@@ -59,6 +59,11 @@ export class Scene {
       observer.onSay?.(host, message, { boot } as Frame, new Uint8Array());
   }
 
+  receive(host: Host, from: Host, message: Message): void {
+    for (const observer of this.stage.swarm.observers)
+      observer.onTake?.(host, { source: from.index, boot: 1, sequence: 1, message } as Frame);
+  }
+
   /** May be on the pad for so long by its own clock. */
   enter(number: number, fence: Fence, forMs: number = 1000): void {
     const host = this.robot(number);
