@@ -8,7 +8,7 @@ import { systemDisk } from '../store/disk.ts';
 import { replaceFile } from '../store/replace-file.ts';
 import type { WatchPorts } from './silence-watch.ts';
 
-/** After this many, the robot undocks only if it may be in the way, and only after a pause. */
+/** After this many, the next undocking waits. The wait doubles each time. */
 const LIMIT = 3;
 const PAUSE_MS = { first: 30_000, max: 30 * 60_000 };
 const FILE = 'roost-setbacks';
@@ -27,18 +27,20 @@ export interface SetbackPorts extends WatchPorts {
 export class Setbacks {
   isPausing = false;
   private count: number;
+  private countedAtMs: number;
   private readonly ports: SetbackPorts;
   private readonly timer: Timer;
 
   constructor(ports: SetbackPorts) {
     this.ports = ports;
     this.count = ports.setbacks.count;
+    this.countedAtMs = ports.clock.nowMs();
     this.timer = ports.makeTimer(() => this.endPause());
   }
 
-  /** Counts an undocking that the robot could omit. Returns false at the limit. */
+  /** Counts an undocking that the robot could omit. Returns false during the pause. */
   allow(): boolean {
-    if (this.count >= LIMIT) return false;
+    if (this.ports.clock.nowMs() < this.pauseEndMs) return false;
     this.setCount(this.count + 1);
     return true;
   }
@@ -48,8 +50,7 @@ export class Setbacks {
     this.setCount(this.count + 1);
     if (this.count < LIMIT) return;
     this.isPausing = true;
-    const pauseMs = Math.min(PAUSE_MS.first * 2 ** (this.count - LIMIT), PAUSE_MS.max);
-    this.timer.set(this.ports.clock.nowMs() + pauseMs);
+    this.timer.set(this.pauseEndMs);
     this.ports.setFault(
       `${cause}, so the robot pauses between attempts; check it, and run roost resume`,
     );
@@ -66,9 +67,15 @@ export class Setbacks {
     this.endPause();
   }
 
+  private get pauseEndMs(): number {
+    if (this.count < LIMIT) return this.countedAtMs;
+    return this.countedAtMs + Math.min(PAUSE_MS.first * 2 ** (this.count - LIMIT), PAUSE_MS.max);
+  }
+
   private setCount(count: number): void {
     if (count !== this.count) this.ports.setbacks.save(count);
     this.count = count;
+    this.countedAtMs = this.ports.clock.nowMs();
   }
 }
 

@@ -137,9 +137,12 @@ const RULES: Readonly<Record<string, Rule>> = {
     await charges(swarm, swarm.r1);
   },
   'a robot that must back off twice docks': docksAfter(2),
-  'a robot that must back off three times docks': docksAfter(3),
-  'a docking that always fails immediately is followed by three undockings': limitsReversing(0, 3),
-  async 'a robot that has stopped reversing leaves the pad to others, until it is put there'(
+  'a robot that must back off five times docks': docksAfter(5),
+  'a docking that always fails immediately is followed by ever fewer undockings': limitsReversing(
+    0,
+    6,
+  ),
+  async 'a robot that pauses its reversing leaves the pad to others, until it is put there'(
     swarm,
     program,
   ) {
@@ -147,7 +150,8 @@ const RULES: Readonly<Record<string, Rule>> = {
     Object.assign(program, { dock: REFUSED, undock: TIMED });
     r1.inject({ gaugeShows: 30 });
     await swarm.pass(MINUTE_MS);
-    expect([undockings(program), swarm.status(r1).fault]).toEqual([3, null]);
+    // Three undockings are free, and the fourth waits for 30 s.
+    expect([undockings(program), swarm.status(r1).fault]).toEqual([4, null]);
     swarm.order(r2, 'charge');
     await charges(swarm, r2, MINUTE_MS);
     swarm.order(r1, 'hold');
@@ -161,7 +165,7 @@ const RULES: Readonly<Record<string, Rule>> = {
     program.calls.length = 0;
     swarm.order(r1, 'resume');
     swarm.order(r1, 'charge');
-    await swarm.until('r1 backs off again', MINUTE_MS, () => undockings(program) > 0);
+    await swarm.until('r1 backs off again', MINUTE_MS, () => undockings(program) === 3);
   },
   'a docking that always fails early is repeated less and less often': limitsReversing(600, 6),
   async 'the pause between undockings is capped at 30 minutes'(swarm, program) {

@@ -22,8 +22,7 @@ const CONFLICTS: Readonly<Record<string, Partial<Result>>> = {
   'ignores its signal, exception': { driveMs: 1065 },
   'steering timer, exception': { driveMs: 170 },
   // A robot that will never dock looks like one that must back off once more.
-  'needs four back-offs': { dockings: 0, reversals: 3, blockedSeconds: 45 },
-  'never docks': { reversals: 3 },
+  'never docks': { reversals: 8 },
   // These readings look like a robot that is stuck on its pad, or has slipped off it.
   'isDocked lags by 45 s': { reversals: 3, blockedSeconds: 53, hasFault: true, hasAlarm: true },
   'isDocked turns false at 80 %': { dockings: 3, blockedSeconds: 25 },
@@ -63,5 +62,6 @@ test('the comparison finds exactly the known faults in 0.6.0', () => {
     'one error in work',
     'needs two back-offs',
     'needs three back-offs',
+    'needs four back-offs',
   ]);
 });

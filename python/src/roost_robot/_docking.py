@@ -19,8 +19,7 @@ from ._shared import GLITCH_S, now, spawn
 _ON_CONTACTS_S = 10.0
 # In less time, dock() cannot have reached the pad's lane, and undock() has not driven at all.
 _NO_APPROACH_S, _NO_MOVE_S = 0.5, 0.1
-# After this many futile undockings, the robot undocks only if it may be in the way, and only after
-# a pause, which doubles each time.
+# After this many futile undockings, the next one waits. The wait doubles each time.
 _FREE_SETBACKS, _FIRST_SETBACK_PAUSE_S, _MAX_SETBACK_PAUSE_S = 3, 30, 1800
 
 
@@ -30,13 +29,14 @@ class Setbacks:
     def __init__(self, path: Path) -> None:
         self.path, self.saving = path, threading.Lock()
         self.count, self.cause, self.retry_at = 0, "", -math.inf
+        self.counted_at = now()
         with suppress(OSError, ValueError):
-            self.count = min(max(0, int(path.read_text())), 100)
+            self.count = max(0, int(path.read_text()))
 
     def set_count(self, count: int) -> None:
         """The count outlasts a restart. A thread saves it, because an SD card may stall."""
         if count != self.count:
-            self.count = count
+            self.count, self.counted_at = count, now()
             spawn("roost-setbacks", self.save)
 
     def save(self) -> None:
@@ -50,9 +50,15 @@ class Setbacks:
         self.set_count(0)
         self.end_pause()
 
+    @property
+    def pause_s(self) -> float:
+        doublings = min(self.count - _FREE_SETBACKS, 10)
+        pause_s = min(_FIRST_SETBACK_PAUSE_S * 2.0**doublings, _MAX_SETBACK_PAUSE_S)
+        return 0 if doublings < 0 else pause_s
+
     def allow(self) -> bool:
-        """Count an undocking that the robot could omit. Return False at the limit."""
-        if self.count >= _FREE_SETBACKS:
+        """Count an undocking that the robot could omit. Return False during the pause."""
+        if now() < self.counted_at + self.pause_s:
             return False
         self.set_count(self.count + 1)
         return True
@@ -60,10 +66,7 @@ class Setbacks:
     def note(self, cause: str) -> None:
         """Count an undocking that the robot could not omit."""
         self.set_count(self.count + 1)
-        self.cause = cause
-        if self.count >= _FREE_SETBACKS:
-            pause_s = _FIRST_SETBACK_PAUSE_S * 2 ** (self.count - _FREE_SETBACKS)
-            self.retry_at = now() + min(pause_s, _MAX_SETBACK_PAUSE_S)
+        self.cause, self.retry_at = cause, now() + self.pause_s
 
     def end_pause(self) -> None:
         self.retry_at = -math.inf

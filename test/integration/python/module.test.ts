@@ -338,7 +338,7 @@ def docked(): return True
     },
   );
 
-  test('a dock() that keeps raising restarts the program, and the robot reverses only three times', async (context) => {
+  test('a dock() that keeps raising restarts the program, which does not renew its free undockings', async (context) => {
     const code = `def undock(): note("undock")
 def dock(pad): raise OSError(5, "gone")
 roost._runner.Call.age_s = roost._runner.LOOP_S = 0 # calls take no time
@@ -354,7 +354,8 @@ Robot.step = step_with_commands`;
     const robot = new PythonProgram(context, BLOCKING + CLOCK + code);
     for (let run = 0; run < 3; run += 1) expect(await robot.start().exits()).toBe(1);
     expect(robot.reports.find(({ fault }) => fault)).toMatchObject({ place: 'away' });
-    expect(robot.calls.match(/undock/g)).toHaveLength(3);
+    // Three are free, and the later runs are long enough for pauses of 30 s and 60 s.
+    expect(robot.calls.match(/undock/g)!.length).toBeOneOf([4, 5]);
   });
 
   test.for([

@@ -157,7 +157,7 @@ export const STYLES: Readonly<Record<string, Style>> = {
   'needs one back-off': { event: 'low battery', motors: docksAfter(1) },
   'needs two back-offs': { event: 'low battery', motors: docksAfter(2) },
   'needs three back-offs': { event: 'low battery', motors: docksAfter(3) },
-  'needs four back-offs': { event: 'low battery', motors: docksAfter(4) },
+  'needs four back-offs': { event: 'low battery', seconds: 600, motors: docksAfter(4) },
   'never docks': {
     event: 'low battery',
     seconds: 1800,
