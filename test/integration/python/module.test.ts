@@ -305,6 +305,28 @@ for name, module in sys.modules.items():
     },
   );
 
+  test.for([
+    [
+      'a single error in work() ends before a notification is due',
+      'len(errors) < 1',
+      /^raised-\d cleared-\d /,
+    ],
+    ['a recurring error in work() lasts', 'True', /^raised-\d minute/],
+  ] as const)('the alarm of %s', async ([, condition, changes], context) => {
+    const code = `errors, alarms, roost._runner.LOOP_S = [], [False], 0
+def work():
+    if ${condition}: errors.append(seconds); raise OSError(121)
+def step_with_work(robot):
+    robot.hear({"do": "work"}); timed_step(robot)
+    if robot.motion: robot.motion.completion.wait()
+    alarms.append(bool(robot.report()["alarm"]))
+    if alarms[-1] != alarms[-2]: note(f"{'raised' if alarms[-1] else 'cleared'}-{int(seconds - errors[0])}")
+Robot.step = step_with_work`;
+    const robot = new PythonProgram(context, BLOCKING + CLOCK + code).start();
+    await robot.called(/minute/);
+    expect(robot.motions).toMatch(changes);
+  });
+
   const LOST_GAUGE = `${BLOCKING}${CLOCK}
 def battery(): return 50 if seconds < 5 else 1 / 0
 def docked(): return True
