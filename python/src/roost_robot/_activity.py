@@ -21,7 +21,9 @@ _SAVED_BYTES_PER_S = 10_000
 class Start:
     """Where a thread, job or process was started, and when its starter asked for its end."""
 
-    def __init__(self, frame: FrameType) -> None:
+    def __init__(self, frame: FrameType, *, is_direct: bool) -> None:
+        # The program has made the object itself, rather than through an executor.
+        self.is_direct = is_direct
         self.line = frame.f_code, frame.f_lineno
         self.polled_at: float | None = None
         self.longest_gap_s = 0.0
@@ -112,7 +114,8 @@ def thread_activity() -> Activity:
     """The activity of the calling thread, which lasts as long as that thread."""
     if not hasattr(_local, "activity"):
         _local.activity = thread_activities[threading.get_ident()] = Activity()
-    return thread_activities[threading.get_ident()]
+    activity: Activity = _local.activity
+    return activity
 
 
 def is_in_block() -> bool:

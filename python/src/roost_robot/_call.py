@@ -302,8 +302,8 @@ class Call:
         if not is_done:
             self.find_workers(self.position)
         is_overdue = now() >= self.force_at and not is_protected
-        is_busy = self.workers.supervise(is_overdue=is_overdue, is_abandoned=is_done)
-        if is_done and not is_busy:
+        self.workers.supervise(is_overdue=is_overdue, is_abandoned=is_done)
+        if is_done and not self.workers.are_running:
             self.workers_ended_at = now()
 
     def may_end_at(self, position: Position) -> bool:

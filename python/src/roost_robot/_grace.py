@@ -55,7 +55,7 @@ class Grace:
         if position.is_joining or self.is_saving(position, cancelled_at):
             return True
         # A worker may drive during this wait.
-        is_distrusted = self.workers.found and now() - cancelled_at >= GUESS_S
+        is_distrusted = self.workers.are_running and now() - cancelled_at >= GUESS_S
         return position.has_busy_names and not is_distrusted
 
     def is_saving(self, position: Position, cancelled_at: float) -> bool:

@@ -14,7 +14,7 @@ from typing import Any, Callable
 from ._activity import Start
 from ._builtins import replace_builtin
 from ._call import calling, current_activity, current_call
-from ._position import is_standard, outward, program_frames, transparent
+from ._position import is_program, outward, program_frames, transparent
 
 Method = Callable[..., Any]
 
@@ -24,7 +24,7 @@ def _noting_start(plain: Method) -> Method:
         result = plain(self, *arguments, **keys)
         for frame in program_frames(outward(sys._getframe()))[:1]:
             with suppress(TypeError):  # unhashable
-                current_activity().starts[self] = Start(frame)
+                current_activity().starts[self] = Start(frame, is_direct=frame is sys._getframe(1))
         return result
 
     return start
@@ -32,9 +32,8 @@ def _noting_start(plain: Method) -> Method:
 
 def _noting_poll(plain: Method) -> Method:
     def poll(self: object) -> Any:
-        caller = sys._getframe().f_back
         with suppress(KeyError, TypeError):
-            if caller and not is_standard(caller):
+            if is_program(sys._getframe().f_back):
                 current_activity().starts[self].note_poll()
         return plain(self)
 
@@ -46,7 +45,7 @@ def _noting_cancel(plain: Method) -> Method:
         """asyncio calls this for the job that a canceled task was awaiting."""
         call = calling.get()
         if call and call.is_motion and call.is_cancelled and not call.has_ended:
-            call.workers.add(self)
+            call.workers.add(self, call.activity)
         return plain(self)
 
     return cancel

@@ -126,8 +126,12 @@ def outward(frame: FrameType | None) -> Iterator[FrameType]:
         frame = frame.f_back
 
 
+def is_program(frame: FrameType | None) -> bool:
+    return frame is not None and not (_is_own(frame) or is_standard(frame))
+
+
 def program_frames(frames: Iterable[FrameType]) -> list[FrameType]:
-    return [each for each in frames if not (_is_own(each) or is_standard(each))]
+    return list(filter(is_program, frames))
 
 
 def has_next_statement(frames: list[FrameType]) -> bool:
@@ -231,7 +235,8 @@ class Position:
     def checks_cancellation(self) -> bool:
         check = sys.modules[__package__].cancelled
         frames = (each for each in self.frames if "cancelled" in each.f_code.co_names)
-        return any(value is check for frame in frames for value in reachable(frame))
+        functions = (v for frame in frames for v in reachable(frame) if type(v) is FunctionType)
+        return any(each is check or "cancelled" in each.__code__.co_names for each in functions)
 
     @property
     def sockets(self) -> list[int]:

@@ -451,7 +451,7 @@ class Robot:
             if not stop.is_done or (is_last and stop.error is None and not may_be_driven):
                 break
             time.sleep(_PERMISSION_S if may_be_driven else 0)
-            has_workers = self.motion is not None and bool(self.motion.workers.found)
+            has_workers = self.motion is not None and self.motion.workers.are_running
             self.wait_for(self.motion, TURN_S if has_workers else UNWIND_S)
         if stop.error is not None:
             describe_error("stop()", stop.error)

@@ -14,14 +14,9 @@ from typing import Any
 from ._activity import is_in_block
 from ._builtins import replace_builtin
 from ._call import current_activity
-from ._position import has_next_statement, outward, program_frames, transparent
+from ._position import has_next_statement, is_program, outward, program_frames, transparent
 from ._runner import Runner
 from ._shared import POLL_S, TICK_S, Cancelled, now, plain_sleep
-
-
-def _is_program(caller: FrameType | None) -> bool:
-    """The standard library also waits, for example while it starts a thread."""
-    return caller is not None and bool(program_frames([caller]))
 
 
 def wrap_waits(runner: Runner, *, is_background: bool) -> None:
@@ -29,6 +24,7 @@ def wrap_waits(runner: Runner, *, is_background: bool) -> None:
 
     @transparent
     def timed(wait: Callable[[Any], Any], seconds: float | None, *, is_step: bool) -> Any:
+        """The standard library's own waits, as in the start of a thread, are no steps."""
         # Position reads this variable.
         ends_at = math.inf if seconds is None else now() + seconds
         activity = current_activity()
@@ -63,11 +59,11 @@ def wrap_waits(runner: Runner, *, is_background: bool) -> None:
 
     @transparent
     def sleep(seconds: float) -> None:
-        timed(sleep_in_steps, seconds, is_step=_is_program(sys._getframe(1).f_back))
+        timed(sleep_in_steps, seconds, is_step=is_program(sys._getframe(1).f_back))
 
     @transparent
     def wait(self: threading.Event, timeout: float | None = None) -> bool:
-        is_step = _is_program(sys._getframe().f_back)
+        is_step = is_program(sys._getframe().f_back)
         return bool(timed(partial(plain_wait, self), timeout, is_step=is_step))
 
     @transparent

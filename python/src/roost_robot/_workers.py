@@ -91,14 +91,17 @@ def _is_running(thread: threading.Thread) -> bool:
     return thread in threading.enumerate()
 
 
-def _worker_for(handle: Any) -> _Worker | None:
+def _worker_for(handle: Any, activity: Activity) -> _Worker | None:
     if isinstance(handle, threading.Thread) and handle is not threading.main_thread():
         return _Worker(lambda: _is_running(handle), lambda: handle.ident)
     if _is_instance(handle, "concurrent.futures.Future"):
-        return _Job(handle)
-    if _is_instance(handle, *_PROCESSES) and getattr(handle, "returncode", None) is None:
-        with suppress(ValueError):  # closed
-            return _Process(handle.pid)
+        # Code that completes its own future may not expect a cancellation.
+        start = activity.starts.get(handle)
+        return None if start and start.is_direct else _Job(handle)
+    if _is_instance(handle, *_PROCESSES):
+        # Once a process has a return code, another one may have its ID.
+        process = getattr(handle, "_popen", handle)
+        return _Process(process.pid) if process and process.returncode is None else None
     if _is_instance(handle, "multiprocessing.pool.ApplyResult"):
         return _Worker(lambda: not handle.ready())
     if isinstance(handle, queue.Queue):
@@ -194,9 +197,13 @@ class Workers:
         self.found: dict[object, _Worker] = {}
         self.threads: frozenset[int] = frozenset()
 
-    def add(self, handle: object) -> None:
+    @property
+    def are_running(self) -> bool:
+        return any(each.is_alive() for each in self.found.copy().values())
+
+    def add(self, handle: object, activity: Activity) -> None:
         with suppress(TypeError):  # unhashable
-            if handle not in self.found and (worker := _worker_for(handle)):
+            if handle not in self.found and (worker := _worker_for(handle, activity)):
                 self.found.setdefault(handle, worker)
 
     def search(self, frames: list[FrameType], activity: Activity, *, counts_polls: bool) -> None:
@@ -204,12 +211,12 @@ class Workers:
         polled = _find_polled(frames, activity) if counts_polls else ()
         for handle in (*_find_awaited(frames), *polled):
             for each in (handle, *_find_siblings(handle, frames, activity)):
-                self.add(each)
+                self.add(each, activity)
         for key, worker in _find_senders(frames, activity):
             self.found.setdefault(key, worker)
 
-    def supervise(self, *, is_overdue: bool, is_abandoned: bool) -> bool:
-        """Return whether any worker remains. `is_abandoned` means that the function has ended."""
+    def supervise(self, *, is_overdue: bool, is_abandoned: bool) -> None:
+        """`is_abandoned` means that the function has ended."""
         alive = [each for each in self.found.copy().values() if each.is_alive()]
         threads = frozenset(filter(None, (each.find_thread() for each in alive)))
         # A thread may wait for a further worker, which must be found before that thread ends.
@@ -217,7 +224,5 @@ class Workers:
             activity = thread_activities.get(thread) or Activity()
             self.search(frames_of(thread), activity, counts_polls=True)
         self.threads = threads
-        workers = self.found.copy().values()
-        for worker in workers:
+        for worker in self.found.copy().values():
             worker.supervise(is_overdue=is_overdue, is_abandoned=is_abandoned)
-        return any(each.is_alive() for each in workers)
