@@ -39,6 +39,7 @@ import {
 } from './make-parts.ts';
 import { bundleCore } from './mixed/core.ts';
 import { packed } from './packed.ts';
+import { recordPython } from './python/recorded.ts';
 
 const TIMEOUT_MS = 60_000;
 /** Of the one who asks for something through the monitor. */
@@ -289,6 +290,7 @@ const PARTS: Readonly<Record<string, () => unknown>> = {
   'sloppy-programs': () => recordSloppyPrograms(recording),
   days: () => recordDays(recording),
   motors: () => recordMotors(recording),
+  python: () => recordPython(release, out),
   setups: () =>
     execFileSync(process.execPath, [join(import.meta.dirname, 'setups-record.ts'), release, name]),
 };
