@@ -75,6 +75,7 @@ class Needs(NamedTuple):
     is_movable: bool = False
     # It can report a fault that must stop the motion.
     is_urgent: bool = False
+    may_share_bus: bool = False
 
 
 class Call:
@@ -114,6 +115,8 @@ class Call:
         self.admits_stop = False
         # This reading runs on another thread, because it may need a lock that the motion holds.
         self.is_beside_lock = False
+        # Since when this reading has waited for each assumed exchange.
+        self.held_since: dict[object, float] = {}
         self.result: object = None
         self.error: BaseException | None = None
         self.was_interrupted = False

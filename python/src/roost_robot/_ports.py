@@ -32,6 +32,12 @@ def discard_unread_replies() -> None:
             termios.tcflush(port, termios.TCIFLUSH)
 
 
+def has_input(channels: list[int]) -> bool:
+    with suppress(OSError, ValueError):
+        return bool(select.select(channels, [], [], 0)[0])
+    return False
+
+
 def await_input(channels: list[int], is_over: Callable[[], bool]) -> bool:
     with suppress(OSError, ValueError):
         while channels and not is_over():

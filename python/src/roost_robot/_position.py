@@ -214,6 +214,11 @@ class Position:
         return any(map(_shows_exchange, self.frames))
 
     @property
+    def exchanges(self) -> list[tuple[FrameType, int]]:
+        """The calls whose names suggest an exchange."""
+        return [(each, each.f_lasti) for each in self.frames if _shows_exchange(each)]
+
+    @property
     def is_directly_in_exchange(self) -> bool:
         """Unlike a caller's names, those of the innermost function rarely mislead."""
         return any(map(_shows_exchange, self.frames[:1]))

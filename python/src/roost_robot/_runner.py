@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 
 from ._activity import are_sensors_excluded
 from ._call import Call, current_call
-from ._ports import await_input, discard_unread_replies, serial_ports
+from ._ports import await_input, discard_unread_replies, has_input, serial_ports
 from ._position import Position, Watch
 from ._shared import (
     FORCE_S,
@@ -44,6 +44,8 @@ if TYPE_CHECKING:
 _FORCE_SENSOR_S = 1.0
 # The reply to an interrupted request may arrive this late.
 _LATE_REPLY_S = 5.0
+# How long status() waits for one assumed exchange.
+_URGENT_PATIENCE_S = 0.4
 # So many calls of stop() wait for a canceled motion before they overtake it.
 _PATIENT_STOPS = 2
 # Programs rarely use this signal, and a process without a handler ignores it.
@@ -72,6 +74,16 @@ def _uses_no_bus(call: Call) -> bool:
     if not (call.is_motion and position.frames):
         return False
     return not (position.is_directly_in_exchange or position.sockets)
+
+
+def _outlasts_names(reading: Call, motion: Call, position: Position) -> bool:
+    """Names must not hide a cliff for long, unless a reply has arrived or a read is under way."""
+    is_resting = motion.pausing_at or position.is_sleeping or position.is_in_async_sleep
+    if not (reading.needs.is_urgent and (is_resting or position.is_between_rounds)):
+        return False
+    reading.held_since = {each: reading.held_since.get(each, now()) for each in position.exchanges}
+    is_due = now() - max(reading.held_since.values()) >= _URGENT_PATIENCE_S
+    return is_due and not has_input(serial_ports() + position.sockets)
 
 
 class Runner:
@@ -266,23 +278,25 @@ class Runner:
         return True
 
     def may_share(self, call: Call, position: Position) -> bool:
-        """Whether another function can run here without swapped replies."""
+        """Whether another function can run here, unless the call is in an exchange."""
         if not call.is_motion or running_loop():
             return False
         if call.is_cancelled and call.is_protected:
             return call.admits_stop
         is_unwinding = call.is_cancelled and now() - call.cancelled_at < POLL_S
-        if is_unwinding and not (
-            self.last_stop and position.reads_flag_of(self.last_stop.function)
-        ):
-            return False  # stop() should come after the function's last motor command
-        return not position.is_in_exchange
+        # stop() should come after the function's last motor command.
+        stop = self.last_stop
+        return not is_unwinding or bool(stop and position.reads_flag_of(stop.function))
 
     def lend(self, call: Call, position: Position, room_s: float) -> bool:
         """Give one waiting call its turn, and return whether there was one."""
         ready = self.ready_calls(room_s)
         if not (ready and self.may_share(call, position)):
             return False
+        if position.is_in_exchange and not (call.is_cancelled and call.is_protected):
+            ready = [each for each in ready if _outlasts_names(each, call, position)]
+            if not ready:
+                return False
         if not position.holds_lock:
             return self.run(ready[0])
         movable = [each for each in ready if each.needs.is_movable and each.waited_s >= WAIT_S]
@@ -437,7 +451,9 @@ class Runner:
             return call.waited_s >= call.patience_s or (current.is_motion and is_distrusted)
         waited_s = min(call.waited_s, current.age_s)
         if waited_s < call.patience_s:
-            return call.needs.is_urgent and waited_s >= UNWIND_S and _uses_no_bus(current)
+            may_move = call.needs.is_urgent and call.needs.is_movable
+            is_due = may_move and not call.needs.may_share_bus and waited_s >= UNWIND_S
+            return is_due and _uses_no_bus(current)
         is_port_busy = call.needs.uses_port and current.position.is_in_exchange
         return waited_s >= LAST_RESORT_S or not is_port_busy
 

@@ -112,8 +112,8 @@ class _Habits:
         else:
             # A level changes slowly. Any other sensor waits only for the current sleep to end.
             picky_s = OVERDUE_S - TURN_S if name == "battery" else min(duration_s, SLOW_SENSOR_S)
-        is_urgent = name == "status" and is_moving and is_movable and not self.may_share_bus()
-        return Needs(duration_s, picky_s, self.uses_port, is_movable, is_urgent)
+        is_urgent, may_share_bus = name == "status" and is_moving, self.may_share_bus()
+        return Needs(duration_s, picky_s, self.uses_port, is_movable, is_urgent, may_share_bus)
 
 
 class Sensor:
