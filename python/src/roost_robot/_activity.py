@@ -76,10 +76,20 @@ class Activity:
         self.starts: weakref.WeakKeyDictionary[Any, Start] = weakref.WeakKeyDictionary()
         self.saves: list[Save] = []
         self.waiting_since = math.inf
+        # What existed before a motion began: the idle threads with their inboxes, and the tasks.
+        self.idle_threads: dict[threading.Thread, object] = {}
+        self.earlier_tasks: set[Any] = set()
 
     def started(self) -> list[tuple[Any, Start]]:
         handles = [reference() for reference in self.starts.keyrefs()]
         return [(each, self.starts[each]) for each in handles if each is not None]
+
+    def has_created(self, task: Any) -> bool:
+        """A task of another event loop, as in asyncio.run(), ends with that loop."""
+        earlier = self.earlier_tasks
+        if not earlier or task in earlier:
+            return False
+        return task.get_loop() is next(iter(earlier)).get_loop()
 
     def begin_save(self) -> Save:
         save = Save()

@@ -29,7 +29,7 @@ from ._shared import (
     now,
     plain_sleep,
 )
-from ._threads import frames_of, raise_cancelled
+from ._threads import find_idle_threads, frames_of, raise_cancelled
 from ._workers import Workers
 
 if TYPE_CHECKING:
@@ -192,6 +192,8 @@ class Call:
 
     def run(self) -> None:
         self.thread, self.started_at = threading.get_ident(), now()
+        if self.is_motion:
+            self.activity.idle_threads = find_idle_threads()
         token = calling.set(self)
         try:
             result = None if self.is_cancelled else self.invoke()
@@ -224,6 +226,8 @@ class Call:
 
     async def as_task(self, routine: Coroutine[Any, Any, object]) -> tuple[object, object]:
         self.task = load_asyncio().current_task()
+        if self.is_motion:
+            self.activity.earlier_tasks = load_asyncio().all_tasks()
         try:
             return await self.step_through(routine), None  # type: ignore[misc]
         except BaseException as error:
@@ -295,7 +299,9 @@ class Call:
     def find_workers(self, position: Position, *, is_ending: bool = False) -> None:
         """A single poll looks like a wait for a moment, so polls count only where one is cut."""
         if self.is_motion and not self.is_protected:
-            frames = [*subtask_frames(position.task), *position.awaited, *position.live]
+            # In the background, Event.wait() runs in steps, so only its wrapper has the timeout.
+            frames = [*position.wrappers.values(), *position.live]
+            frames = [*subtask_frames(position.task), *position.awaited, *frames]
             self.workers.search(frames, self.activity, counts_polls=is_ending)
 
     def supervise_workers(self) -> None:

@@ -178,13 +178,13 @@ class Position:
     ) -> None:
         self.task, self.is_between_rounds = task, is_between_rounds
         self.live: list[FrameType] = []
-        # The names of this module's wrappers that the call is in.
-        self.wrappers: set[str] = set()
+        # This module's wrappers that the call is in, by name.
+        self.wrappers: dict[str, FrameType] = {}
         # When the time.sleep() or Event.wait() that the call is in will end at the latest.
         self.ends_at = math.inf
         while frame and (not _is_own(frame) or frame.f_code in _transparent):
             if _is_own(frame):
-                self.wrappers.add(frame.f_code.co_name)
+                self.wrappers[frame.f_code.co_name] = frame
                 self.ends_at = frame.f_locals.get("ends_at", self.ends_at)
             else:
                 self.live.append(frame)

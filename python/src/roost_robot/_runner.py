@@ -141,6 +141,12 @@ class Runner:
         is_own = motion is current_call() or threading.get_ident() in motion.workers.threads
         return motion if is_own else None
 
+    def interrupting_motion_of_thread(self) -> Call | None:
+        """The same, unless the calling thread must outlive that motion."""
+        motion = self.canceled_motion_of_thread()
+        is_worker = motion is not None and threading.get_ident() in motion.workers.interruptible
+        return motion if is_worker or motion is current_call() else None
+
     def offer_turn(self, caller: FrameType | None) -> Iterator[None]:
         """Blocks that follow each other would starve the sensors. Yields in order to pause."""
         call = current_call()

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import queue
 import sys
 import threading
 from collections.abc import Callable
 from contextlib import suppress
 from types import FrameType
 
-from ._position import outward
+from ._position import is_standard, outward
 from ._shared import Cancelled
 
 
@@ -24,6 +25,20 @@ def find_thread_of(job: object) -> int | None:
             if is_pool and getattr(frame.f_locals.get("self"), "future", None) is job:
                 return thread
     return None
+
+
+def find_inbox(thread: threading.Thread) -> object:
+    """The event or queue on which the thread is waiting, if any."""
+    waits = (each for each in frames_of(thread.ident) if each.f_code.co_name in ("wait", "get"))
+    owners = (each.f_locals.get("self") for each in waits if is_standard(each))
+    return next((each for each in owners if isinstance(each, (threading.Event, queue.Queue))), None)
+
+
+def find_idle_threads() -> dict[threading.Thread, object]:
+    """The threads that are waiting on an event or a queue, each with that inbox."""
+    threads = set(threading.enumerate()) - {threading.main_thread()}
+    inboxes = {thread: find_inbox(thread) for thread in threads}
+    return {thread: inbox for thread, inbox in inboxes.items() if inbox is not None}
 
 
 def raise_cancelled(thread: int, is_still_due: Callable[[], bool]) -> None:

@@ -85,7 +85,7 @@ class Uninterrupted:
 
     def exit(self, caller: FrameType, *, has_raised: bool) -> None:
         block, runner = self.leave(), self.find_runner()
-        motion = runner and runner.canceled_motion_of_thread()
+        motion = runner and runner.interrupting_motion_of_thread()
         if not (runner and motion) or has_raised or is_in_block():
             return
         # The next block would get no time, so the function ends between the two.

@@ -50,7 +50,7 @@ def wrap_waits(runner: Runner, *, is_background: bool) -> None:
         """An exception from another thread arrives only between two steps."""
         end_at = now() + seconds
         while seconds > POLL_S and threading.get_ident() != runner.thread:
-            motion = runner.canceled_motion_of_thread()
+            motion = runner.interrupting_motion_of_thread()
             if motion and end_at >= motion.force_at and not is_in_block():
                 raise Cancelled
             program_sleep(POLL_S)
@@ -79,12 +79,14 @@ def wrap_waits(runner: Runner, *, is_background: bool) -> None:
 
 def sleep_in_thread(runner: Runner, seconds: float, caller: FrameType) -> None:
     """roost_robot.sleep() in one of the program's threads."""
-    end_at, was_cancelled = now() + seconds, runner.canceled_motion_of_thread() is not None
+    end_at, was_cancelled = now() + seconds, runner.interrupting_motion_of_thread() is not None
     activity = current_activity()
     activity.begin_wait()
+    if motion := runner.canceled_motion_of_thread():
+        motion.note_step()
     try:
         while True:
-            if (motion := runner.canceled_motion_of_thread()) and not is_in_block():
+            if (motion := runner.interrupting_motion_of_thread()) and not is_in_block():
                 # The sleep that the cancellation meets may time a valve.
                 may_finish = not was_cancelled and end_at < motion.force_at
                 if not (may_finish and has_next_statement(program_frames(outward(caller)))):

@@ -1,112 +1,29 @@
-"""The threads, jobs and processes that a canceled motion waits for. Each of them may be driving."""
+"""Finds the threads, jobs, tasks and processes that a canceled motion waits for. Each may drive."""
 
 from __future__ import annotations
 
-import math
-import os
-import queue
-import signal
-import sys
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import suppress
 from types import FrameType
 from typing import Any
 
 from ._activity import Activity, thread_activities
-from ._position import is_standard, program_frames, reachable
-from ._processes import find_family
-from ._shared import POLL_S, REPEAT_FORCE_S, TURN_S, now
-from ._threads import find_thread_of, frames_of, raise_cancelled
+from ._position import (
+    awaited_frames,
+    is_program,
+    is_standard,
+    program_frames,
+    reachable,
+    subtask_frames,
+)
+from ._shared import now
+from ._threads import frames_of
+from ._worker_kinds import TaskWorker, Worker, is_instance, is_running, sender_worker, worker_for
 
 # The standard library's functions that wait for `self`, or for the futures in `fs`.
 _WAITS = ("join", "wait", "communicate", "result", "exception", "as_completed", "result_iterator")
-_PROCESSES = (
-    "subprocess.Popen",
-    "multiprocessing.process.BaseProcess",
-    "asyncio.subprocess.Process",
-)
-
-
-def _is_instance(value: object, *names: str) -> bool:
-    """This imports nothing, and runs none of the program's code."""
-    parts = (name.rpartition(".") for name in names)
-    kinds = (getattr(sys.modules.get(module), kind, ()) for module, _, kind in parts)
-    return issubclass(type(value), tuple(kinds))
-
-
-class _Worker:
-    """Work that can be interrupted only if its thread is known."""
-
-    def __init__(
-        self, is_alive: Callable[[], bool], find_thread: Callable[[], int | None] = lambda: None
-    ) -> None:
-        self.is_alive, self.find_thread = is_alive, find_thread
-        self.interrupted_at = -math.inf
-
-    def supervise(self, *, is_overdue: bool, is_abandoned: bool) -> None:
-        is_due = is_overdue and now() - self.interrupted_at >= REPEAT_FORCE_S
-        if is_due and (thread := self.find_thread()):
-            self.interrupted_at = now()
-            raise_cancelled(thread, self.is_alive)
-
-
-class _Job(_Worker):
-    def __init__(self, future: Any) -> None:
-        super().__init__(future.running, lambda: find_thread_of(future))
-        self.future = future
-
-    def supervise(self, *, is_overdue: bool, is_abandoned: bool) -> None:
-        # A queued job must not start later. This also ends run_coroutine_threadsafe().
-        if is_abandoned and not self.future.done():
-            self.future.cancel()
-        super().supervise(is_overdue=is_overdue, is_abandoned=is_abandoned)
-
-
-class _Process(_Worker):
-    """Ends like after Ctrl-C, or else is killed. Its descendants never outlive it."""
-
-    def __init__(self, pid: int) -> None:
-        super().__init__(lambda: bool(self.family))
-        self.pid, self.family, self.found_at = pid, find_family({pid}), -math.inf
-
-    def supervise(self, *, is_overdue: bool, is_abandoned: bool) -> None:
-        if self.family and now() - self.found_at >= POLL_S / 2:
-            self.family, self.found_at = find_family(self.family), now()
-        if self.interrupted_at == -math.inf:
-            if is_overdue or self.pid not in self.family:
-                self.interrupted_at = now()
-                self.send(signal.SIGINT)
-        elif now() - self.interrupted_at >= REPEAT_FORCE_S:
-            self.send(signal.SIGKILL)
-
-    def send(self, number: int) -> None:
-        for pid in self.family:
-            with suppress(OSError):
-                os.kill(pid, number)
-
-
-def _is_running(thread: threading.Thread) -> bool:
-    """Before Python 3.13, is_alive() is false after an interrupted join()."""
-    return thread in threading.enumerate()
-
-
-def _worker_for(handle: Any, activity: Activity) -> _Worker | None:
-    if isinstance(handle, threading.Thread) and handle is not threading.main_thread():
-        return _Worker(lambda: _is_running(handle), lambda: handle.ident)
-    if _is_instance(handle, "concurrent.futures.Future"):
-        # Code that completes its own future may not expect a cancellation.
-        start = activity.starts.get(handle)
-        return None if start and start.is_direct else _Job(handle)
-    if _is_instance(handle, *_PROCESSES):
-        # Once a process has a return code, another one may have its ID.
-        process = getattr(handle, "_popen", handle)
-        return _Process(process.pid) if process and process.returncode is None else None
-    if _is_instance(handle, "multiprocessing.pool.ApplyResult"):
-        return _Worker(lambda: not handle.ready())
-    if isinstance(handle, queue.Queue):
-        return _Worker(lambda: handle.unfinished_tasks > 0)
-    return None
+_CHANNELS = ("threading.Event", "queue.Queue", "concurrent.futures.Future")
 
 
 def _find_awaited(frames: list[FrameType]) -> Iterator[object]:
@@ -141,61 +58,57 @@ def _find_polled(frames: list[FrameType], activity: Activity) -> Iterator[object
     lines = [(frame.f_code, frame.f_lineno) for frame in own]
     held = [value for frame in own for value in list(frame.f_locals.values())]
     for handle, start in activity.started():
-        is_piped = _is_instance(handle, "subprocess.Popen") and handle.stdout is not None
+        is_piped = is_instance(handle, "subprocess.Popen") and handle.stdout is not None
         is_read = is_piped and (start.line in lines or any(_leads_to(v, handle) for v in held))
         if is_read or start.is_polled_at(min(now(), activity.waiting_since)):
             yield handle
 
 
 def _leads_to(value: Any, process: Any) -> bool:
-    if _is_instance(value, "os._wrap_close"):  # from os.popen()
+    if is_instance(value, "os._wrap_close"):  # from os.popen()
         return value._proc is process
-    if _is_instance(value, "asyncio.subprocess.Process"):
+    if is_instance(value, "asyncio.subprocess.Process"):
         return bool(value.pid == process.pid)
     return value is process or value is process.stdout
 
 
-def _find_senders(frames: list[FrameType], activity: Activity) -> Iterator[tuple[object, _Worker]]:
-    """The threads that the code has started, and whose event or queue it is waiting on."""
-    for frame in filter(is_standard, frames):
-        channel = frame.f_locals.get("self") if frame.f_code.co_name in ("wait", "get") else None
-        if not isinstance(channel, (threading.Event, queue.Queue)):
+def _find_senders(frames: list[FrameType], activity: Activity) -> Iterator[tuple[object, Worker]]:
+    """The threads that the code has started or woken, and whose answer it is waiting for."""
+    for frame in frames:
+        is_wait = frame.f_code.co_name in ("wait", "get", "result") and not is_program(frame)
+        channel = frame.f_locals.get("self") if is_wait else None
+        if not is_instance(channel, *_CHANNELS):
             continue
-        is_event = isinstance(channel, threading.Event)
         is_private = any(
             value is channel
             for each in program_frames(frames)
             for value in list(each.f_locals.values())
         )
-        # A lasting queue is a stream, and a lasting event with a timeout paces a loop.
-        if not (is_private or (is_event and frame.f_locals.get("timeout") is None)):
+        # A lasting channel with a timeout paces a loop.
+        if not is_private and frame.f_locals.get("timeout") is not None:
             continue
-        for thread, _ in activity.started():
-            if isinstance(thread, threading.Thread) and _refers_to(thread, channel):
-                yield (thread, id(channel)), _sender(thread, channel, is_private=is_private)
+        started = [each for each, _ in activity.started() if isinstance(each, threading.Thread)]
+        for thread in (*started, *activity.idle_threads):
+            if _refers_to(thread, channel):
+                inbox = activity.idle_threads.get(thread)
+                is_lasting = inbox is not None or not is_private
+                worker = sender_worker(thread, channel, inbox, is_lasting=is_lasting)
+                yield (thread, id(channel)), worker
 
 
 def _refers_to(thread: threading.Thread, channel: object) -> bool:
-    frames = program_frames(frames_of(thread.ident)) if _is_running(thread) else []
+    frames = program_frames(frames_of(thread.ident)) if is_running(thread) else []
     return any(value is channel for frame in frames for value in reachable(frame))
-
-
-def _sender(thread: threading.Thread, channel: Any, *, is_private: bool) -> _Worker:
-    """A thread that sends soon is left alone. So is one that later calls may need."""
-    has_sent = channel.is_set if isinstance(channel, threading.Event) else lambda: channel.queue
-    cancel_at = now() + TURN_S if is_private else math.inf
-    return _Worker(
-        lambda: _is_running(thread) and not has_sent(),
-        lambda: thread.ident if now() >= cancel_at else None,
-    )
 
 
 class Workers:
     """Any thread may add workers, even in a signal handler. Only the supervisor ends them."""
 
     def __init__(self) -> None:
-        self.found: dict[object, _Worker] = {}
+        self.found: dict[object, Worker] = {}
         self.threads: frozenset[int] = frozenset()
+        # Those of them that may get an exception.
+        self.interruptible: frozenset[int] = frozenset()
 
     @property
     def are_running(self) -> bool:
@@ -203,8 +116,11 @@ class Workers:
 
     def add(self, handle: object, activity: Activity) -> None:
         with suppress(TypeError):  # unhashable
-            if handle not in self.found and (worker := _worker_for(handle, activity)):
+            if handle not in self.found and (worker := worker_for(handle, activity)):
                 self.found.setdefault(handle, worker)
+                if isinstance(worker, TaskWorker):
+                    frames = [*subtask_frames(handle), *awaited_frames(handle)]
+                    self.search(frames, activity, counts_polls=False)
 
     def search(self, frames: list[FrameType], activity: Activity, *, counts_polls: bool) -> None:
         """Add what the code in these frames is waiting for."""
@@ -218,11 +134,13 @@ class Workers:
     def supervise(self, *, is_overdue: bool, is_abandoned: bool) -> None:
         """`is_abandoned` means that the function has ended."""
         alive = [each for each in self.found.copy().values() if each.is_alive()]
-        threads = frozenset(filter(None, (each.find_thread() for each in alive)))
+        known = [(thread, each) for each in alive if (thread := each.find_thread())]
+        threads = frozenset(thread for thread, _ in known)
+        interruptible = frozenset(thread for thread, each in known if not each.is_lasting)
         # A thread may wait for a further worker, which must be found before that thread ends.
-        for thread in threads:
+        for thread in interruptible:
             activity = thread_activities.get(thread) or Activity()
             self.search(frames_of(thread), activity, counts_polls=True)
-        self.threads = threads
+        self.threads, self.interruptible = threads, interruptible
         for worker in self.found.copy().values():
             worker.supervise(is_overdue=is_overdue, is_abandoned=is_abandoned)

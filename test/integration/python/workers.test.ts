@@ -17,6 +17,14 @@ def patrol(wait=lambda seconds: time.sleep(seconds)):
 def spawn(target, *args):
     thread = threading.Thread(target=target, args=args); thread.start()
     return thread
+async def creep():
+    while os.path.exists("calls"): note("on"); await asyncio.sleep(0.1)
+def obey():
+    while os.path.exists("calls") and not roost.cancelled(): note("on"); time.sleep(0.1)
+orders, bell = queue.Queue(), threading.Event()
+def serve():
+    while True: job, done = orders.get(); job(); (done or bell).set()
+threading.Thread(target=serve, daemon=True).start()
 def in_pool(*args): return asyncio.get_running_loop().run_in_executor(None, *args)`;
 
 describe.concurrent.for(LAUNCHES)('under %s', (launch) => {
@@ -37,6 +45,11 @@ describe.concurrent.for(LAUNCHES)('under %s', (launch) => {
     'with futures.ThreadPoolExecutor() as own: own.submit(patrol)',
     'await asyncio.gather(in_pool(patrol), in_pool(os.system, NESTED))',
     'p = await asyncio.create_subprocess_shell(NESTED)\nawait asyncio.wait_for(p.wait(), 1000)',
+    'await asyncio.wait([in_pool(patrol), asyncio.ensure_future(creep())])',
+    'p = await asyncio.create_subprocess_shell(NESTED)\nawait asyncio.wait([asyncio.ensure_future(p.wait())])',
+    'f = futures.Future(); spawn(lambda: f.set_result(patrol())); f.result()',
+    'done = threading.Event(); orders.put((obey, done)); done.wait()',
+    'bell.clear(); orders.put((obey, None)); bell.wait()',
     'subprocess.run(NESTED, shell=True, capture_output=True)',
     'subprocess.Popen("trap \'\' INT; " + NESTED, shell=True, start_new_session=True).wait()',
     'p = subprocess.Popen(NESTED, shell=True)\nwhile p.poll() is None: roost.sleep(1000)',
@@ -69,6 +82,8 @@ describe.concurrent('a canceled move', () => {
     'spawn(patrol, roost.sleep); spawn(time.sleep, 1000).join()',
     'global t; t = spawn(patrol, roost.sleep); spawn(time.sleep, 1000).join()',
     'job = pool.submit(patrol); threading.Event().wait()',
+    'orders.put((patrol, None)); threading.Event().wait()',
+    'global t; t = asyncio.ensure_future(creep()); await asyncio.wait([asyncio.Future()])',
     'subprocess.Popen(LOOP, shell=True); os.system("sleep 1000")',
     'p = subprocess.Popen(LOOP, shell=True); subprocess.run(["sleep", "1000"])',
     'p = subprocess.Popen(LOOP, shell=True); p.poll()\nwhile True: roost.sleep(0.05)',
@@ -85,6 +100,7 @@ describe.concurrent('a canceled move', () => {
   test.for([
     'await in_pool(os.read, os.pipe()[0], note("on") or 1)',
     'jobs = queue.Queue(); jobs.put(1); note("on"); jobs.join()',
+    'orders.put((lambda: time.sleep(note("on") or 1000), None)); bell.wait()',
   ])('has a fault and restarts if the worker of %j does not end', async (body, context) => {
     const robot = startWork(context, WORKERS, body);
     await robot.called(/on/);
