@@ -53,6 +53,16 @@ test.concurrent.for<[code: string, exitCode: number, finding: string]>([
   expect([code, stdout]).toEqual([exitCode, expect.stringContaining(finding)]);
 });
 
+test('the bench names the line at which a cancellation cuts work()', async () => {
+  const cwd = join(scratch, 'cut');
+  await roost(['init', cwd, '--swarm', 'yard', '--board', 'program'], { cwd: scratch });
+  const line = read('examples/motors.py').split('\n').length;
+  appendFileSync(join(cwd, 'motors.py'), 'def work(): time.sleep(1000)');
+  const { code, stderr } = await roost(['bench', 'r1', '--check'], { cwd });
+  const advice = new RegExp(`motors\\.py:${line}\\b.*finally.*uninterrupted`);
+  expect([code, stderr]).toEqual([0, expect.stringMatching(advice)]);
+});
+
 test('the sample robot continues to charge after its program restarts on the pad', async (context) => {
   const robot = new PythonProgram(context, read('examples/motors.py')).start();
   await robot.dock();
