@@ -30,10 +30,11 @@ const CONFLICTS: Readonly<Record<string, readonly Loss[]>> = {
   'thread-blocked': ['ends-later'],
   // For 3 s after it has opened its file, it looks like a save.
   'camera-encoding': ['drives-longer', 'ends-later'],
-  // It looks like any wait for a button, which would otherwise end in a fault.
-  'thread-from-import': ['drives-on'],
-  // On another thread, these sensors would swap the replies of the port.
-  'cliff-named-on-the-port': ['drives-longer', 'ends-later'],
+  // Its thread looks like background work, which must be left alone.
+  'thread-variable': ['drives-on'],
+  // It looks like a steering loop with a misleading name, which must not hide a cliff.
+  'serial-status-slow-poll': ['swap'],
+  // On another thread, this sensor would swap the replies of the port.
   'gauge-on-the-port': ['pauses'],
 };
 
@@ -49,5 +50,7 @@ test.concurrent.for(Object.keys(STYLES))('a style is served no worse: %s', async
 
 test('the comparison finds exactly the known faults in 0.6.0', () => {
   const fails = (name: string) => regressions(name, RECORDED['0.6.0']![name]!).length > 0;
-  expect(Object.keys(STYLES).filter(fails).join(' ')).toMatchInlineSnapshot(`"pump-event pump-asyncio-run save-json save-loop save-long-loop save-rows save-rename script-shell script-popen script-named script-pipe thread thread-roost thread-pool thread-event thread-global-event cliff-lock cliff-lock-plain cliff-lock-shared-with-gauge cliff-lock-serial cliff-named cliff-named-serial cliff-sequence gauge gauge-plain gauge-serial"`);
+  expect(Object.keys(STYLES).filter(fails).join(' ')).toMatchInlineSnapshot(
+    `"pump-event pump-asyncio-run save-json save-loop save-long-loop save-rows save-rename script-shell script-popen script-named script-pipe thread thread-roost thread-pool thread-event thread-global-event thread-from-import thread-orders thread-results cliff-lock cliff-lock-plain cliff-lock-shared-with-gauge cliff-lock-serial cliff-named cliff-named-serial cliff-named-on-the-port cliff-named-loop-on-the-port cliff-sequence gauge gauge-plain gauge-serial"`,
+  );
 });

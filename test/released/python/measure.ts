@@ -119,7 +119,7 @@ export async function measure(checkout: string, name: string): Promise<Outcome |
     const sentS = nowS();
     if (name.startsWith('cliff')) writeFileSync(join(folder, 'cliff'), '');
     else child.stdin.write('{"do":"stop"}\n');
-    const lingerS = /^(script|thread)/.test(name) ? WINDOW_S : hasExchanges ? 1.5 : 0.4;
+    const lingerS = /^(script|thread|task)/.test(name) ? WINDOW_S : hasExchanges ? 1.5 : 0.4;
     await until(
       'the end',
       () => since(sentS) >= WINDOW_S || since(endOf(reports, sentS)) >= lingerS,

@@ -26,8 +26,13 @@ export function losses(now: Outcome, earlier: readonly (Outcome | null)[]): Loss
   return [...new Set(found)].sort();
 }
 
+function isUnnoticed({ flaws }: Outcome): boolean {
+  return flaws.includes('drives-on') && !flaws.includes('fault');
+}
+
 function lossesAgainst(now: Outcome, before: Outcome): Loss[] {
   const found: Loss[] = now.flaws.filter((flaw) => !before.flaws.includes(flaw));
+  if (isUnnoticed(now) && before.flaws.includes('fault')) found.push('drives-on');
   if (now.droveS > before.droveS + TOLERANCE_S) found.push('drives-longer');
   // A quick, quiet end is worth nothing if the robot drove on, or lost its cleanup.
   if (before.flaws.includes('drives-on')) return found.filter((loss) => loss !== 'fault');

@@ -9,6 +9,7 @@ const LOCKED = 'def stop():\n with lock: note("off")\n';
 const LOOP = 'while True:\n on()\n ';
 const DRIVE = 'def drive(done): patrol(); done.set()\n';
 const GAUGE = 'def level(): note_later("slow"); time.sleep(.12); note_later("/slow"); return 80\n';
+const STATUS = 'def status(): level() == 80 or note("swap")\n';
 const polling = (name: string) =>
   `${SERIAL}def ${name}():\n while not port.in_waiting:\n  time.sleep(.01)\n return int(port.readline())\n`;
 
@@ -126,6 +127,24 @@ export const STYLES: Readonly<Record<string, string | readonly [string, string]>
     'order, done = threading.Event(), threading.Event()\nspawn(lambda: (order.wait(), patrol(), done.set()))\n',
     'order.set(); done.wait()',
   ],
+  'thread-orders': [
+    'orders = queue.Queue()\ndef serve():\n while True:\n  job, done = orders.get(); job(); done.set()\nspawn(serve)\n',
+    'done = threading.Event(); orders.put((patrol, done)); done.wait()',
+  ],
+  'thread-results': [
+    'orders, results = queue.Queue(), queue.Queue()\ndef serve():\n while True: results.put(orders.get()())\nspawn(serve)\n',
+    'orders.put(patrol); results.get()',
+  ],
+  'thread-bumper': [
+    'orders, bump = queue.Queue(), threading.Event()\ndef serve():\n while True:\n  if orders.get()(): bump.set()\nspawn(serve)\n',
+    'orders.put(on); bump.wait()',
+  ],
+  'thread-variable':
+    'done = []; spawn(lambda: done.append(patrol()))\nwhile not done: time.sleep(.05)',
+  'thread-listener-from-import': [
+    'bell = threading.Event()\ndef listen(): time.sleep(60); bell.set()\nspawn(listen)\n',
+    'bell.wait()',
+  ],
   'thread-listener': [
     'bell = threading.Event()\ndef listen(): time.sleep(60); bell.set()\n',
     'spawn(listen); bell.wait()',
@@ -143,6 +162,10 @@ export const STYLES: Readonly<Record<string, string | readonly [string, string]>
   'thread-long': 'spawn(chore).join()',
   'thread-background': 'spawn(chore); patrol()',
   'thread-watched': 't = spawn(chore)\nwhile t.is_alive(): on(); roost.sleep(.05)',
+  'task-wait': [
+    'async def creep():\n while True: on(); await asyncio.sleep(.05)\n',
+    'await asyncio.wait([asyncio.ensure_future(creep())])',
+  ],
   'serial-ask': [SERIAL, `${LOOP}port.write(b"0.02\\n"); check(int(port.readline()))`],
   'serial-one-way': [SERIAL, `${LOOP}level(); port.write(b"M\\n"); time.sleep(.05)`],
   'serial-one-way-async': [SERIAL, `${LOOP}port.write(b"M\\n"); await asyncio.sleep(.05)`],
@@ -160,6 +183,14 @@ export const STYLES: Readonly<Record<string, string | readonly [string, string]>
   ],
   'serial-poll': [polling('wait_reply'), `${LOOP}port.write(b"0.3\\n"); check(wait_reply())`],
   'serial-slow-poll': [polling('read_reply'), `${LOOP}port.write(b"1.8\\n"); check(read_reply())`],
+  'serial-status-long-pause': [
+    `${SERIAL}${STATUS}`,
+    `${LOOP}port.write(b"0.01\\n"); time.sleep(1); check(int(port.readline()))`,
+  ],
+  'serial-status-slow-poll': [
+    `${polling('read_reply')}${STATUS}`,
+    `${LOOP}port.write(b"1.8\\n"); check(read_reply())`,
+  ],
   'serial-named-loop': [`${SERIAL}def put_box(): patrol()\n`, 'put_box()'],
   'socket-pause': [
     SOCKET,
@@ -184,6 +215,10 @@ export const STYLES: Readonly<Record<string, string | readonly [string, string]>
   'cliff-named-serial': [`${SERIAL}def put_box(): on(); go(); roost.sleep(60)\n`, 'put_box()'],
   'cliff-named-on-the-port': [
     `${SERIAL}sense = status\ndef status(): port.write(b"M\\n"); return sense()\ndef put_box(): on(); go(); roost.sleep(60)\n`,
+    'put_box()',
+  ],
+  'cliff-named-loop-on-the-port': [
+    `${SERIAL}sense = status\ndef status(): level(); return sense()\ndef put_box(): go(); patrol()\n`,
     'put_box()',
   ],
   'cliff-sequence': `on(); go()\n${'time.sleep(.4)\n'.repeat(6)}`,
