@@ -1,20 +1,25 @@
 /** Real members and the example rover on the floor. `npm run bench -- --only floor` runs longer shifts. */
 
 import { describe, expect, test } from 'vitest';
+import type { FloorSummary } from '../../../sim/floor/judge.ts';
 import type { Rover } from '../../../sim/floor/rover.ts';
 import { SEED } from '../../support/seed.ts';
 import { runShift } from './mishaps.ts';
 import { type FloorOptions, type FloorSwarm, onFloor } from './swarm.ts';
 
-const codesOf = ({ floor }: FloorSwarm) => floor.judge.summary.failures.map(({ code }) => code);
-
-/** Runs the scene, and returns the failures until both robots have charged. */
-function judge(options: Partial<FloorOptions>, scene: (swarm: FloorSwarm) => Promise<void>) {
+/** Runs the scene until both robots have charged, the judge finds a failure, or `endsEarly` holds. */
+function judge(
+  options: Partial<FloorOptions>,
+  scene: (swarm: FloorSwarm) => Promise<void>,
+  endsEarly: (summary: FloorSummary) => boolean = () => false,
+): Promise<FloorSummary> {
   return onFloor({ seed: SEED, robots: 2, ...options }, async (swarm) => {
+    const summary = () => swarm.floor.judge.summary;
     await scene(swarm);
-    const isOver = () => codesOf(swarm).length > 0 || swarm.floor.judge.summary.charges >= 2;
+    const isOver = () =>
+      summary().failures.length > 0 || summary().charges >= 2 || endsEarly(summary());
     expect(await swarm.watch(240, isOver)).toBe(true);
-    return codesOf(swarm);
+    return summary();
   });
 }
 
@@ -43,14 +48,8 @@ async function restInTheLane(swarm: FloorSwarm): Promise<void> {
  * Whether the dock is blocked for ten seconds before the first charge. The judge's full minute can
  * outlast the blocked robot's attempt, because only the floor's clock pauses on a busy computer.
  */
-function isBlocked(options: Partial<FloorOptions>): Promise<boolean> {
-  return onFloor({ seed: SEED, robots: 2, ...options }, async (swarm) => {
-    const summary = () => swarm.floor.judge.summary;
-    await restInTheLane(swarm);
-    const isOver = () => summary().blockedSeconds >= 10 || summary().charges > 0;
-    expect(await swarm.watch(240, isOver)).toBe(true);
-    return summary().charges === 0;
-  });
+function isBlocked({ blockedSeconds, charges }: FloorSummary): boolean {
+  return blockedSeconds >= 10 && charges === 0;
 }
 
 async function losePowerInTheLane(swarm: FloorSwarm): Promise<void> {
@@ -78,13 +77,14 @@ describe.concurrent('the floor', { timeout: 25 * 60_000 }, () => {
   });
 
   test('a robot that rests in the lane blocks the dock, unless it makes way', async () => {
-    expect(await judge({}, restInTheLane)).toEqual([]);
-    expect(await isBlocked({})).toBe(false);
-    expect(await isBlocked({ rover: 'without make_way' })).toBe(true);
+    expect(await judge({}, restInTheLane, isBlocked)).toMatchObject({ failures: [], charges: 2 });
+    const rover = 'without make_way';
+    expect(await judge({ rover }, restInTheLane, isBlocked)).toSatisfy(isBlocked);
   });
 
   test('only release 0.5.0 sends a robot onto one that has lost power in the lane', async () => {
-    expect(await judge({}, losePowerInTheLane)).toEqual([]);
-    expect(await judge({ release: '0.5.0' }, losePowerInTheLane)).toContain('sent-onto-robot');
+    expect((await judge({}, losePowerInTheLane)).failures).toEqual([]);
+    const { failures } = await judge({ release: '0.5.0' }, losePowerInTheLane);
+    expect(failures.map(({ code }) => code)).toContain('sent-onto-robot');
   });
 });
