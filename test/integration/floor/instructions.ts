@@ -39,9 +39,17 @@ export function untilOnline(site: Site): Promise<void> {
   return within(site, PATIENCE_MINUTES, () => areAllOnline(site));
 }
 
+/** The docked lease follows the first contact by several saves, which take seconds on a busy disk. */
+async function untilLevelRises(site: Site): Promise<void> {
+  const { pack } = site.r1;
+  await within(site, PATIENCE_MINUTES, () => pack.isCharging);
+  const { percent } = pack;
+  await within(site, PATIENCE_MINUTES, () => pack.percent >= percent + 1);
+}
+
 const ACTIONS: readonly Phrase[] = [
   [/^(?:run )?`roost (.+?)`/i, (site, args) => site.roost(args)],
-  [/^Once r1 charges/, (site) => within(site, PATIENCE_MINUTES, () => site.r1.pack.isCharging)],
+  [/^Once r1 charges/, untilLevelRises],
   [/^If that is r1, run `roost (.+?)`/, (site, args) => site.r1.pad && site.roost(args)],
   [/^Once r1 stands still/, (site) => within(site, PATIENCE_MINUTES, () => site.r1.isStill)],
   [/^Disconnect r1 with the command below/, (site) => site.setLink('r1', 'down')],
