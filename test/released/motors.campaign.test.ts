@@ -23,6 +23,8 @@ const CONFLICTS: Readonly<Record<string, Partial<Result>>> = {
   'steering timer, exception': { driveMs: 170 },
   // A robot that will never dock looks like one that must back off once more.
   'never docks': { reversals: 8 },
+  // The fourth back-off waits for 30 s, and each attempt meanwhile claims the pad for 2 s.
+  'needs four back-offs': { blockedSeconds: 26 },
   // These readings look like a robot that is stuck on its pad, or has slipped off it.
   'isDocked lags by 45 s': { reversals: 3, blockedSeconds: 53, hasFault: true, hasAlarm: true },
   'isDocked turns false at 80 %': { dockings: 3, blockedSeconds: 25 },
