@@ -25,8 +25,11 @@ export type RobotOrder =
   | { readonly do: 'approach'; readonly pad: string }
   /** `undock`: the robot may be on a pad, although the program reports `away`. */
   | { readonly do: 'leave'; readonly undock?: true }
-  /** `resume`: an operator has checked the robot, so the program may clear a latched fault. */
-  | ({ readonly do: 'stop'; readonly resume?: true } & WayPermit<string>)
+  /**
+   * `resume`: an operator has checked the robot, so the program may clear a latched fault. `moved`:
+   * the robot is clear of the pads, whatever the program remembers.
+   */
+  | ({ readonly do: 'stop'; readonly resume?: true; readonly moved?: true } & WayPermit<string>)
   /** Requests a full report. */
   | { readonly do: 'report' };
 
@@ -88,6 +91,8 @@ export interface RobotFields {
   readonly roostCable?: boolean | null;
   /** `place` comes from a contact switch or a pose, so a current while `away` is not from a pad. */
   readonly roostDockSensor?: boolean | null;
+  /** Whether a sensor shows the robot on a pad or in its lane. With null, it cannot tell. */
+  readonly roostInLane?: boolean | null;
   /** The program's work is running. Only `roost bench --check` reads this. */
   readonly roostWorking?: boolean | null;
   /** The readings come from simulated motors, so what Roost learns from them is temporary. */

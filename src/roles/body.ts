@@ -126,9 +126,10 @@ export type BodyCommand =
   | { readonly do: 'leave'; readonly mayBeDocked?: true; readonly undock?: true }
   /**
    * Motors off until the next command, except to make way. `resume` means that an operator has
-   * checked the robot, which may clear a latched fault.
+   * checked the robot, which may clear a latched fault. `moved` means that a person has carried it
+   * clear of the pads, which outranks what the body remembers (whereabouts.ts). Both are sent once.
    */
-  | ({ readonly do: 'stop'; readonly resume?: true } & WayPermit);
+  | ({ readonly do: 'stop'; readonly resume?: true; readonly moved?: true } & WayPermit);
 
 /** The state of a pad's sensors. */
 export interface PadReport extends ProblemCodes {

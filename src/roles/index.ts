@@ -23,3 +23,4 @@ export { Robot } from './robot/robot.ts';
 export { type Phase, TRANSITIONS } from './robot/robot-state.ts';
 export type * from './role.ts';
 export * from './virtual-body.ts';
+export { placeFrom } from './whereabouts.ts';
