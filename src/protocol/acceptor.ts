@@ -77,6 +77,10 @@ export class Acceptor {
   lease: Lease | null = null;
   readonly quarantine: Quarantine;
   readonly record: OccupancyRecord;
+  /** An operator's hold reached this acceptor itself, which has to send the occupant away. */
+  enforcesHold = false;
+  /** A docked lease that only other acceptors renew, because it began before this one could admit. */
+  private overheardLease: (Occupant & { readonly overdueAtMs: number }) | null = null;
   private readonly block: Block;
   /** The pad is not safe to use. */
   private faulty = false;
@@ -408,6 +412,16 @@ export class Acceptor {
   overhear(from: MemberIndex, answer: Admit | Refuse): void {
     if (answer.kind === 'admit') this.answers.overhear(from, answer);
     else if (answer.attempt === 0) this.answers.overhearAnnouncement(from);
+    if (answer.kind === 'admit' && answer.attempt >= DOCKED_ATTEMPTS) this.overhearRenewal(answer);
+  }
+
+  private overhearRenewal({ robot, fence, leaseMs }: Admit): void {
+    const { context, pad, lease, overheardLease: before } = this;
+    if (lease && isSame(lease.fence, fence)) return;
+    const overdueAtMs = context.now + OVERDUE_AFTER * context.renewAfterMs(leaseMs, pad);
+    this.overheardLease = { robot, fence, overdueAtMs };
+    const isNews = !before || !isSame(before.fence, fence);
+    if (isNews && this.enforcesHold && this.services.of(pad) === 'held') this.revoke();
   }
 
   /**
@@ -459,6 +473,7 @@ export class Acceptor {
       if (lease && (isSame(lease.fence, fence) || isSuperseded)) this.endLease('released');
       this.highest = newest(this.highest, fence);
     }
+    if (this.overheardLease && isSame(this.overheardLease.fence, fence)) this.overheardLease = null;
     this.record.clear((each) => isSame(each.fence, fence) && mayRelease(each));
   }
 
@@ -475,6 +490,7 @@ export class Acceptor {
   /** Ends the lease of a robot that has restarted and reports that it is off the pad. */
   releaseOldIncarnation(robot: MemberIndex, boot: number): void {
     if (this.lease?.robot === robot && this.lease.boot < boot) this.endLease('restarted');
+    if (this.overheardLease?.robot === robot) this.overheardLease = null;
   }
 
   /** This robot no longer guards the pad, which says nothing about the robot on it. */
@@ -538,7 +554,10 @@ export class Acceptor {
    * ENTER, so it also uses what it has overheard.
    */
   get occupant(): Occupant | null {
-    const { lease, view } = this;
+    const { lease, view, overheardLease, context } = this;
+    // A docked robot outlasts its token, so the newest entry may be one that waits for it.
+    if (!lease?.docked && overheardLease && context.now <= overheardLease.overdueAtMs)
+      return overheardLease;
     const { inside, holder } = view;
     if (!this.isRobot || lease?.docked || inside === null || holder === null) return lease;
     if (lease && compareFences(lease.fence, inside) >= 0) return lease;

@@ -88,7 +88,8 @@ const ON_ZONE_TIMER: Readonly<Record<ZoneTimer, (layers: Layers) => void>> = {
   takeover: ({ election }) => election.onTakeoverTimer(),
   beat: ({ leader, election, services, pads }) => {
     leader.onBeatTimer();
-    if (election.isLeading) services.finishDraining((pad) => pads[pad]!.isQuiet);
+    if (election.isLeading)
+      services.finishDraining((pad) => pads[pad]!.isQuiet && !pads[pad]!.acceptor?.occupant);
   },
   closed: ({ services, election }) => services.sendClosed(election.isLeading),
   present: ({ presence }) => presence.onTimer(),

@@ -490,6 +490,7 @@ export class Pad implements PadFacts {
   setService(service: Service): void {
     const { services, acceptor, view, index } = this;
     if (!acceptor) return;
+    acceptor.enforcesHold = service === 'held';
     const waiting = view.waiting().map(({ robot }) => robot);
     if (service === 'open') services.setGuests(index, null);
     else if (service === 'draining') {
