@@ -1,5 +1,6 @@
 /** Installs all checks on a swarm. */
 
+import { hasPrograms } from '../world/fleet.ts';
 import type { Swarm } from '../world/swarm.ts';
 import { BlockedPads } from './blocked-pads.ts';
 import { BoundedOvertaking } from './bounded-overtaking.ts';
@@ -100,7 +101,7 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
 
 /** Otherwise the end of a lease frees a pad, which L3 checks. */
 function mayStayBlocked({ options, roster }: Swarm): boolean {
-  return !!options.minimalPrograms || roster.pads.some((pad) => pad.waitUntilClear);
+  return hasPrograms(options) || roster.pads.some((pad) => pad.waitUntilClear);
 }
 
 /** Classifies a failure by the code of its guarantee. */

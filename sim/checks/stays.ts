@@ -42,7 +42,8 @@ export interface Grant {
   /** The robots that have overheard it, each with its incarnation. */
   readonly witnesses: Map<Host, number>;
   isLive: boolean;
-  isReleased?: true;
+  /** Set by a release. Tells whether that may have ended the lease without the robot's consent. */
+  isReleased?: () => boolean;
 }
 
 export interface Stay {
@@ -67,17 +68,24 @@ interface Erasure {
   readonly atMs: number;
 }
 
+/** A person's statement that a robot was moved. It erases nothing if the robot can contradict it. */
+interface Statement extends Erasure {
+  readonly isRefuted: () => boolean;
+}
+
 /** Late frames may still concern this many earlier entries, and precede this many reports. */
 const KEPT_OFFERS = 8;
 const KEPT_NOTICES = 32;
 
 export class Stays implements Observer {
   private readonly swarm: Swarm;
+  private readonly deliveries: Deliveries;
   private readonly stays = new Map<Host, Stay>();
   /** By robot and pad. An offer is a grant that has no quorum yet. */
   private readonly offers = new Map<string, Grant[]>();
   private readonly grants = new Map<string, Grant>();
   private readonly erasures = new Map<string, Erasure>();
+  private readonly statements = new Map<string, Statement>();
   /** By acceptor, robot and pad. */
   private readonly renewedAtMs = new Map<string, number>();
   /** By robot: the pad of its last command, if that was `approach`. */
@@ -86,6 +94,7 @@ export class Stays implements Observer {
 
   constructor(swarm: Swarm, deliveries: Deliveries) {
     this.swarm = swarm;
+    this.deliveries = deliveries;
     deliveries.listen(['present', 'docking', 'admit', 'stuck', 'welcome'], (one) =>
       this.noteDelivery(one),
     );
@@ -106,12 +115,17 @@ export class Stays implements Observer {
 
   /** A person has declared the robot gone during its last lease, on a pad that waits until it is clear. */
   wasReleased(robot: Host, pad: number): boolean {
-    return !!this.swarm.roster.pads[pad]!.waitUntilClear && !!this.grantOf(robot, pad)?.isReleased;
+    return (
+      !!this.swarm.roster.pads[pad]!.waitUntilClear && !!this.grantOf(robot, pad)?.isReleased?.()
+    );
   }
 
   /** The last erasure that concerns this stay. */
   erasureOf({ robot, pad, sinceMs, grant }: Stay): Erasure | undefined {
-    const erasure = this.erasures.get(keyOf(robot, pad));
+    const statement = this.statements.get(keyOf(robot, pad));
+    const other = this.erasures.get(keyOf(robot, pad));
+    const isStated = statement && statement.atMs >= (other?.atMs ?? 0) && !statement.isRefuted();
+    const erasure = isStated ? statement : other;
     const grantedAtMs = [...(grant?.acceptors.values() ?? [])].map(({ atMs }) => atMs);
     return erasure && erasure.atMs >= Math.min(sinceMs, ...grantedAtMs) ? erasure : undefined;
   }
@@ -309,10 +323,15 @@ export class Stays implements Observer {
   }
 
   /** A person who releases a pad states that the robots which it no longer hears are gone. */
-  onCommand(host: Host, verb: Verb, given?: number): void {
+  onCommand(host: Host, verb: Verb, given?: number, moved?: string): void {
     const { roster, options, robots } = this.swarm;
     const pad = padOf(roster, host.index) ?? given;
     if (verb !== 'release' || pad === undefined) return;
+    if (moved !== undefined) {
+      const robot = this.swarm.hostOf(moved);
+      if (robot) this.noteStatement(host, robot, pad);
+      return;
+    }
     if (host.isRobot && host.role?.describe().leader !== host.name) return;
     const intervalMs = renewAfterMs(options.timing.leaseMs, options.timing);
     for (const robot of robots) {
@@ -324,14 +343,47 @@ export class Stays implements Observer {
       const heardAtMs = grant?.isLive ? renewedAtMs : announcedAtMs;
       if (heardAtMs > Math.max(host.nowMs - intervalMs, host.awakeSinceMs, robot.awakeSinceMs))
         continue;
-      if (grant) grant.isReleased = true;
+      if (grant) grant.isReleased = () => true;
       this.erase(robot, pad, 'placed-or-released');
     }
+  }
+
+  /** The statement concerns only this robot, whose sensors outrank it if its answer gets through. */
+  private noteStatement(host: Host, robot: Host, pad: number): void {
+    const { deliveries, swarm } = this;
+    const atMs = host.nowMs;
+    let wasHeard: boolean | undefined;
+    const isHeard = (): boolean =>
+      wasHeard ??
+      deliveries.contactMs([host, robot], 'lossless') > deliveries.newsMs + host.nowMs - atMs;
+    swarm.schedule.after(deliveries.newsMs, () => {
+      wasHeard = isHeard();
+    });
+    const isSensed = sensesPad(robot);
+    const isRefuted = (): boolean => isSensed && isHeard();
+    const grant = this.grantOf(robot, pad);
+    const wasReleased = grant?.isReleased;
+    if (grant) grant.isReleased = () => !isHeard() || !!wasReleased?.();
+    const before = this.statements.get(keyOf(robot, pad));
+    if (
+      before &&
+      !before.isRefuted() &&
+      before.atMs > (this.erasures.get(keyOf(robot, pad))?.atMs ?? 0)
+    )
+      this.erasures.set(keyOf(robot, pad), before);
+    this.statements.set(keyOf(robot, pad), { exception: 'placed-or-released', atMs, isRefuted });
   }
 
   private erase(robot: Host, pad: number, exception: ExceptionName): void {
     this.erasures.set(keyOf(robot, pad), { exception, atMs: robot.nowMs });
   }
+}
+
+/** A sensor shows the robot on the contacts or in a lane. A body without a program senses its contacts. */
+export function sensesPad(robot: Host): boolean {
+  const body = robotBodyOf(robot)!;
+  if (!robot.alive || body.defects.dockInverted) return false;
+  return robot.program ? !!robot.program.sensesPad : body.dockState === 'docked';
 }
 
 export function isKept(member: Host, { lostDisks, save }: Notice): boolean {

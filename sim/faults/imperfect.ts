@@ -16,6 +16,7 @@ import {
 } from '../scenario/fields.ts';
 import type { RobotBody } from '../world/body.ts';
 import { type Defects, NO_DEFECTS, PAUSE_SIGNALS } from '../world/defects.ts';
+import { hasPrograms } from '../world/fleet.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
 import { RandomStream } from '../world/random-stream.ts';
@@ -72,6 +73,13 @@ export const IMPERFECT_EVENTS = {
       `${it.member} gets stuck ${it.both ? 'in both directions' : 'on its way to a pad'}`,
     validate: (it, scriptState) => scriptState.begin(it, 'stuck'),
     apply: (it, effects) => impair(effects, it, { stuck: it.both ? 'both' : 'in' }),
+  }),
+  jam: event({
+    target: target('This robot cannot move at all, wherever it is, and reports no fault.'),
+    fields: { for: lasting },
+    describe: (it) => `${it.member} is jammed`,
+    validate: (it, scriptState) => scriptState.begin(it, 'jammed'),
+    apply: (it, effects) => impair(effects, it, { isJammed: true }),
   }),
   'ignore-leave': event({
     target: target('This robot ignores its next leave commands.'),
@@ -234,7 +242,7 @@ export const IMPERFECT_EVENTS = {
     apply: (it, effects) => impair(effects, it, { driveFault: true }),
   }),
   'lose-navigation': event({
-    target: target('This robot loses its navigation, unless it runs a minimal program.'),
+    target: target('This robot loses its navigation, unless programs drive the robots.'),
     fields: {
       near: flag('near', 'Whether a current approach ends in front of the pad. Default: false.'),
       docks: flag(
@@ -246,10 +254,10 @@ export const IMPERFECT_EVENTS = {
     describe: (it) => `${it.member} loses its navigation`,
     validate: (it, scriptState) => scriptState.begin(it, 'without navigation'),
     apply(it, effects) {
-      const { minimalPrograms, corridors } = effects.swarm.options;
-      const navigationLoss = { near: it.near, docks: it.docks && !corridors };
+      const { options } = effects.swarm;
+      const navigationLoss = { near: it.near, docks: it.docks && !options.corridors };
       // Only the ROS 2 driver can report this.
-      if (!minimalPrograms) impair(effects, it, { navigationLoss });
+      if (!hasPrograms(options)) impair(effects, it, { navigationLoss });
     },
   }),
 };
@@ -329,7 +337,7 @@ const NAVIGATION_SHARES = { seeds: 0.5, defects: 0.2 } as const;
 /** A separate stream leaves the other seeds unchanged. */
 function losesNavigation({ effects: { swarm }, random }: FaultContext): boolean {
   const navigates = new RandomStream(swarm.seed, 'navigation').happens(NAVIGATION_SHARES.seeds);
-  return navigates && !swarm.options.minimalPrograms && random.happens(NAVIGATION_SHARES.defects);
+  return navigates && !hasPrograms(swarm.options) && random.happens(NAVIGATION_SHARES.defects);
 }
 
 function loseNavigation(context: FaultContext<Injected>, member: string): void {

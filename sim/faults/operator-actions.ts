@@ -1,15 +1,24 @@
 /** Operator actions: releasing, holding and draining pads, choosing a leader, shutting down. */
 
-import { everybody, lasting, pad, robot } from '../scenario/fields.ts';
+import { everybody, lasting, optional, pad, robot } from '../scenario/fields.ts';
 import { inject, randomBeats, randomPad } from './context.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 
 export const OPERATOR_EVENTS = {
   'release-pad': event({
     target: pad('An operator releases this pad, which sends its robot away.'),
-    fields: {},
-    describe: (it) => `an operator releases ${it.pad}`,
-    apply: (it, { operator }) => operator.order(it.pad, 'release'),
+    fields: {
+      moved: optional(
+        {
+          ...robot('The operator states that they have moved this robot away, true or not.'),
+          property: 'moved' as const,
+        },
+        undefined,
+      ),
+    },
+    describe: (it) =>
+      `an operator releases ${it.pad}${it.moved ? `, and states that ${it.moved} was moved` : ''}`,
+    apply: (it, { operator }) => operator.order(it.pad, 'release', undefined, it.moved),
   }),
   'hold-pad': event({
     target: pad('An operator puts this pad on hold, so that it admits no robots.'),

@@ -103,11 +103,13 @@ export class Operator {
     pad: string,
     verb: 'release' | 'hold' | 'drain' | 'resume',
     onConfirmed?: () => void,
+    moved?: string,
   ): void {
     const index = this.swarm.padIndexOf(pad);
     const controller = this.controllerOf(index);
-    if (controller) controller.command(verb, undefined, undefined, onConfirmed);
-    else for (const robot of this.swarm.robots) robot.command(verb, index, undefined, onConfirmed);
+    const argument = moved === undefined ? undefined : { moved };
+    if (controller) controller.command(verb, undefined, argument, onConfirmed);
+    else for (const robot of this.swarm.robots) robot.command(verb, index, argument, onConfirmed);
   }
 
   private controllerOf(pad: number): Host | undefined {

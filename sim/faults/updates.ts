@@ -12,6 +12,12 @@ export const UPDATE_EVENTS = {
     apply: ({ robot: member, forMs }, effects) =>
       effects.applyToMember({ member, forMs }, (host) => effects.operator.update(host)),
   }),
+  'new-program': event({
+    target: robot('This robot gets a new program, unless it is docking or undocking.'),
+    fields: {},
+    describe: (it) => `${it.robot} gets a new program`,
+    apply: (it, effects) => effects.host(it.robot)?.replaceProgram(),
+  }),
 };
 
 export const UPDATE_FAULTS = {

@@ -1,4 +1,4 @@
-/** The settings of a scenario file that describe its robots: `starts`, `leave`, `jobs`, `fleet`. */
+/** The settings of a scenario file that describe its robots: `starts`, `leave`, `jobs`, `program`, `fleet`. */
 
 import * as z from 'zod';
 import { robotChargingSchema, swarmSchema } from '../../firmware/config/index.ts';
@@ -7,7 +7,7 @@ import { parseTime } from '../../src/runtime/duration.ts';
 import * as fields from '../scenario/fields.ts';
 import type { MemberCounts } from '../scenario/scenario.ts';
 import { type ValidationIssue, validateMention } from '../scenario/validation.ts';
-import type { FleetOptions, RobotOverrides } from '../world/fleet.ts';
+import { type FleetOptions, PROGRAM_SENSORS, type RobotOverrides } from '../world/fleet.ts';
 import type { Jobs } from '../world/jobs.ts';
 import { chargerSettings, withStatedBattery } from './battery.ts';
 import { loggedBatteryIn, loggedBatterySchema } from './battery-log.ts';
@@ -64,6 +64,39 @@ const jobs = z
     examples: [{ work: '20m', idle: '10m' }],
   });
 
+const program = z
+  .strictObject({
+    sensors: z
+      .array(z.enum(PROGRAM_SENSORS).meta({ examples: ['contacts'] }))
+      .optional()
+      .meta({
+        description:
+          'Whether the program senses closed contacts, the name of its pad, and the lane. Default: none of them.',
+        examples: [['contacts', 'lane']],
+      }),
+    ignoresMoved: z
+      .boolean()
+      .optional()
+      .meta({
+        description:
+          'Whether the program keeps its remembered place when it is told that the robot was moved, as older ones do. Default: false.',
+        examples: [true],
+      }),
+  })
+  .optional()
+  .meta({
+    description:
+      'Drives robots with a program that knows its place only through its moves and sensors, like the Python module. It takes precedence over minimalPrograms.',
+    examples: [{ sensors: ['contacts'] }],
+  });
+
+const help = text(
+  fields.span(
+    'The longest time until the operator comes to an alarm, does what it says and presses its button, before speed is applied. By default, the operator releases an empty pad within a heartbeat.',
+    '3h',
+  ),
+).optional();
+
 const EXAMPLE_ROBOT = { robot: 'r2', charging: { chargeTo: 80 }, pads: ['p1'] };
 
 const robotEntry = z
@@ -81,6 +114,7 @@ const robotEntry = z
     leave,
     jobs,
     battery: loggedBatterySchema,
+    program,
   })
   .meta({ examples: [EXAMPLE_ROBOT] });
 
@@ -100,6 +134,8 @@ export const fleetSettings = {
   jobs,
   battery: loggedBatterySchema,
   ...chargerSettings,
+  program,
+  help,
   fleet: z
     .array(robotEntry)
     .optional()
@@ -110,7 +146,7 @@ type FleetFile = z.output<z.ZodObject<typeof fleetSettings>>;
 type RobotEntry = z.output<typeof robotEntry>;
 
 export function fleetIn(file: FleetFile, folder: string): FleetOptions {
-  const { starts, leave, jobs, battery, padRates, rescue, fleet } = file;
+  const { starts, leave, jobs, battery, padRates, rescue, program, help, fleet } = file;
   const overrides = fleet?.map((entry) => [entry.robot, overridesIn(entry, folder)]);
   return {
     ...(starts !== undefined && { startMinute: minuteIn(starts) }),
@@ -119,18 +155,20 @@ export function fleetIn(file: FleetFile, folder: string): FleetOptions {
     ...(battery && { battery: loggedBatteryIn(battery, folder) }),
     ...(padRates && { padRates }),
     ...(rescue !== undefined && { rescueMs: parseTime(rescue)! }),
+    ...(program && { program: { ...program, sensors: program.sensors ?? [] } }),
+    ...(help !== undefined && { helpMs: parseTime(help)! }),
     ...(overrides && { fleet: Object.fromEntries(overrides) }),
   };
 }
 
 function overridesIn(
-  { charging, pads, leave, jobs, battery }: RobotEntry,
+  { charging, pads, leave, jobs, battery, program }: RobotEntry,
   folder: string,
 ): RobotOverrides {
   return {
     ...(charging && { charging }),
     ...(pads && { pads: pads.map((id) => Number(id.slice(1)) - 1) }),
-    ...fleetIn({ leave, jobs, battery }, folder),
+    ...fleetIn({ leave, jobs, battery, program }, folder),
   };
 }
 

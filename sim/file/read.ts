@@ -106,7 +106,7 @@ function applyOption(file: Record<string, unknown>, { path, value }: OptionSetti
 }
 
 function complete(file: ScenarioFile, script: readonly ScenarioEvent[], folder: string): Scenario {
-  const { starts, leave, jobs, battery, padRates, rescue, fleet, ...others } = file;
+  const { starts, leave, jobs, battery, padRates, rescue, program, help, fleet, ...others } = file;
   const { timing, charging, queue, faults, bodies, stalls, for: forText, ...plain } = others;
   // The simulated wall clock shows local time, whatever the time zone.
   const { schedule, timeZone: _, ...levels } = chargingOf(charging);
@@ -124,7 +124,7 @@ function complete(file: ScenarioFile, script: readonly ScenarioEvent[], folder: 
     ...(bodies === undefined ? {} : { bodies: bodiesOf(bodies) }),
     charging: levels,
     ...(schedule && { schedule }),
-    ...fleetIn({ starts, leave, jobs, battery, padRates, rescue, fleet }, folder),
+    ...fleetIn({ starts, leave, jobs, battery, padRates, rescue, program, help, fleet }, folder),
     ...(queue?.maxOvertakes === undefined ? {} : { maxOvertakes: queue.maxOvertakes }),
     faults: faultsOf(names),
     script,

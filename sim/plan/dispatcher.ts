@@ -12,7 +12,7 @@ import { type EventName, isFrameFault, noteOf, type TimedEvent } from '../faults
 import type { Run } from '../run/run.ts';
 import { type Scenario, timingNumbers } from '../scenario/scenario.ts';
 import { type BodyOwner, RobotBody } from '../world/body.ts';
-import { profileOf } from '../world/fleet.ts';
+import { hasPrograms, profileOf } from '../world/fleet.ts';
 import { bodyOptionsOf } from '../world/pace.ts';
 import { Schedule } from '../world/schedule.ts';
 import { RESCUE_MS } from '../world/swarm.ts';
@@ -227,8 +227,8 @@ class Dispatcher {
   }
 
   private apply(event: TimedEvent): void {
-    // As in a swarm, a minimal program has no navigation to lose.
-    if (event.do === 'lose-navigation' && this.scenario.minimalPrograms) return;
+    // As in a swarm, a program has no navigation to lose.
+    if (event.do === 'lose-navigation' && hasPrograms(this.scenario)) return;
     const { members: names, forMs } = noteOf(event);
     const members = [...this.robots, ...this.pads];
     const outage = (['down', 'dry'] as const).find((one) => OUTAGES[one].includes(event.do));

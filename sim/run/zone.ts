@@ -86,6 +86,8 @@ export function makeZone(
     minimalPrograms: scenario.minimalPrograms,
     makesWay: scenario.makesWay,
     remembersPlace: scenario.remembersPlace,
+    program: scenario.program,
+    helpMs: scenario.helpMs,
     anonymous: scenario.anonymous,
     radio: linkOf(scenario.radio, scenario),
     links: scenario.links?.map((radio) => linkOf(radio, scenario)) ?? [],

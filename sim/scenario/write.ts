@@ -79,10 +79,18 @@ function settings(scenario: Scenario): string[] {
   ];
 }
 
-function fleetLines({ startMinute, fleet, padRates, rescueMs, ...common }: Scenario): string[] {
+function fleetLines({
+  startMinute,
+  fleet,
+  padRates,
+  rescueMs,
+  helpMs,
+  ...common
+}: Scenario): string[] {
   const starts = startMinute === undefined ? undefined : timeOfWeekText(startMinute);
   const rescue = optionalDuration(rescueMs);
-  const shared = Object.entries({ starts, ...bodySettings(common), padRates, rescue });
+  const help = optionalDuration(helpMs);
+  const shared = Object.entries({ starts, ...bodySettings(common), padRates, rescue, help });
   const robots = Object.entries(fleet ?? {}).map(([robot, own]) => {
     const pads = own.pads?.map((pad) => `p${pad + 1}`);
     return flowText({ robot, charging: own.charging, pads, ...bodySettings(own) });
@@ -101,6 +109,7 @@ function bodySettings({
   leaveMs,
   jobs,
   battery,
+  program,
 }: Omit<RobotOverrides, 'charging' | 'pads'>): object {
   const { workMs, chargeMs, ...kind } = battery ?? {};
   return {
@@ -117,6 +126,7 @@ function bodySettings({
       need: jobs.needPercent,
       report: jobs.reports,
     },
+    program,
   };
 }
 

@@ -78,6 +78,8 @@ export class RobotBody implements SimulatedBody {
   defects: Defects = NO_DEFECTS;
   /** A defect or a person, not the role, has moved the body. Reset once the body is away. */
   isOutOfControl = false;
+  /** The body came to its pad without being sent there. Reset by an approach, or once it is away. */
+  isUnbidden = false;
   /** A cable charges the body. It comes off when the body sets out for a pad or is carried. */
   isPlugged = false;
   onPad: number | null = null;
@@ -171,7 +173,7 @@ export class RobotBody implements SimulatedBody {
 
   private get way(): WayState {
     if (this.goal.do === 'work' || !('makeWay' in this.goal)) return 'unmade';
-    return this.defects.stuck === 'both' ? 'failed' : 'made';
+    return this.defects.stuck === 'both' || this.defects.isJammed ? 'failed' : 'made';
   }
 
   private get takesCharge(): boolean {
@@ -223,12 +225,19 @@ export class RobotBody implements SimulatedBody {
   setDefects(change: Partial<Defects>): void {
     this.defects = { ...this.defects, ...change };
     if ('pause' in change) this.model.setPower(this.takesCharge, this.owner.nowMs);
+    if (change.isJammed && this.currentDockState() === 'approaching') this.stopShortOfLane();
     const { navigationLoss: loss } = this.defects;
     this.lostNavigation = loss && (this.lostNavigation ?? new LostNavigation(loss));
     if ((this.isHeld || change.navigationLoss) && !this.isHalted) this.steer();
     else this.holdIfBlocked();
     if (this.defects.dockInverted && this.dockState !== 'away') this.isOutOfControl = true;
     this.update();
+  }
+
+  /** A body that stops before the lane is in no robot's way, so its true state is `away`. */
+  private stopShortOfLane(): void {
+    const { nowMs } = this.owner;
+    if (!this.model.hasReachedLane(nowMs)) this.model.command({ do: 'leave' }, nowMs);
   }
 
   /** Switches the power of the contacts under the body. By default, only its charger has changed. */
@@ -285,7 +294,16 @@ export class RobotBody implements SimulatedBody {
   }
 
   command(command: BodyCommand): void {
+    this.announce(command);
+    this.drive(command);
+  }
+
+  /** Tells the observers of a command that a program carries out with its own moves. */
+  announce(command: BodyCommand): void {
     this.listener?.onDrive(command);
+  }
+
+  drive(command: BodyCommand): void {
     if (this.ignores(command)) this.isOutOfControl ||= this.currentDockState() !== 'away';
     else this.obey(command.do === 'approach' ? this.misdirect(command) : command);
   }
@@ -312,6 +330,7 @@ export class RobotBody implements SimulatedBody {
     if (command.do === 'approach' && this.onPad === null && !isInFront) this.headFor(command.pad);
     if (command.do === 'approach') this.setPlugged(false);
     this.isSelfDocking &&= command.do !== 'approach';
+    this.isUnbidden &&= command.do !== 'approach';
     if (command.do !== 'work' && command.do !== 'leave') this.jobs?.interrupt(this.workedMs);
     this.goal = command;
     this.isHalted = false;
@@ -327,7 +346,7 @@ export class RobotBody implements SimulatedBody {
   }
 
   private steer(): void {
-    const { model, goal, defects } = this;
+    const { model, goal } = this;
     const { nowMs } = this.owner;
     const dockState = this.currentDockState();
     this.isHeld = false;
@@ -335,7 +354,7 @@ export class RobotBody implements SimulatedBody {
       this.lostNavigation.steer(model, goal, this.pad, nowMs);
       this.isHeld = true;
       this.isOutOfControl ||= dockState !== 'away';
-    } else if (!defects.driveFault && (defects.stuck !== 'both' || dockState === 'away')) {
+    } else if (!this.isImmobileAt(dockState)) {
       // Work and waiting happen away from the pads, so both cancel a self-docking trip.
       const isCalledAway = goal.do === 'work' || goal.do === 'wait';
       if (this.isSelfDocking && isCalledAway && dockState === 'approaching')
@@ -345,10 +364,15 @@ export class RobotBody implements SimulatedBody {
     this.holdIfBlocked();
   }
 
+  private isImmobileAt(dockState: DockState): boolean {
+    const { driveFault, isJammed, stuck } = this.defects;
+    return driveFault || isJammed || (stuck === 'both' && dockState !== 'away');
+  }
+
   private holdIfBlocked(): void {
-    const { driveFault, stuck } = this.defects;
+    const { stuck } = this.defects;
     const dockState = this.currentDockState();
-    const isImmobile = driveFault || (stuck === 'both' && dockState !== 'away');
+    const isImmobile = this.isImmobileAt(dockState);
     const isBlocked = stuck !== null || this.owner.isBlocked?.(this.pad);
     if (!isImmobile && (!isBlocked || dockState !== 'approaching')) return;
     this.model.command(STOP, this.owner.nowMs);
@@ -378,12 +402,12 @@ export class RobotBody implements SimulatedBody {
 
   /** Drives to a pad without a command, as real robots do for rain or a button press. */
   selfDock(pad: number, namesPad: boolean): void {
-    if (this.currentDockState() !== 'away' || this.defects.driveFault || this.lostNavigation)
+    if (this.currentDockState() !== 'away' || this.isImmobileAt('away') || this.lostNavigation)
       return;
     this.obey({ do: 'approach', pad });
     this.namesPad = namesPad;
     this.isSelfDocking = true;
-    this.isOutOfControl = true;
+    this.isOutOfControl = this.isUnbidden = true;
   }
 
   /** A person puts the body on a free pad. */
@@ -391,7 +415,7 @@ export class RobotBody implements SimulatedBody {
     if (this.onPad !== null || this.owner.isTaken(pad)) return;
     this.pad = pad;
     this.namesPad = namesPad;
-    this.isOutOfControl = true;
+    this.isOutOfControl = this.isUnbidden = true;
     this.setPlugged(false);
     this.model.putOnPad(this.owner.nowMs);
     this.truth = { ...this.truth, place: 'away' };
@@ -478,7 +502,8 @@ export class RobotBody implements SimulatedBody {
     const moved = truth.place !== before.place;
     if (moved || this.hasLane || this.lostNavigation) this.updateContact();
     if (moved && this.options.corridors) this.owner.onPlace(truth.place, this.pad);
-    if (moved && truth.place === 'away') this.isOutOfControl = this.isSelfDocking = false;
+    if (moved && truth.place === 'away')
+      this.isOutOfControl = this.isUnbidden = this.isSelfDocking = false;
     if (moved) this.updateBattery();
     this.truth = truth;
     if (moved) this.listener?.onMove();

@@ -23,6 +23,8 @@ interface SensorDefects {
 interface DriveDefects {
   /** The robot gets no closer to a pad (`in`), or can neither approach nor leave one (`both`). */
   readonly stuck: 'in' | 'both' | null;
+  /** The robot cannot move at all, wherever it is, and reports no fault. */
+  readonly isJammed: boolean;
   readonly leavesToIgnore: number;
   readonly ignoresStop: boolean;
   readonly missesDocks: boolean;
@@ -48,6 +50,7 @@ export const NO_DEFECTS: Defects = {
   dockInverted: false,
   chargingInverted: false,
   stuck: null,
+  isJammed: false,
   leavesToIgnore: 0,
   ignoresStop: false,
   missesDocks: false,

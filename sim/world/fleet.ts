@@ -8,6 +8,16 @@ import type {
 import { type Battery, taperFactor } from './battery-kinds.ts';
 import type { Jobs } from './jobs.ts';
 
+export const PROGRAM_SENSORS = ['contacts', 'pad', 'lane'] as const;
+
+/** A program that knows its place only through its moves and these sensors. */
+export interface ProgramKind {
+  /** Python's `docked()`, `docked_at()` and `in_lane()`. */
+  readonly sensors: readonly (typeof PROGRAM_SENSORS)[number][];
+  /** An older program, which keeps its remembered place despite `moved` or a lane sensor. */
+  readonly ignoresMoved?: boolean | undefined;
+}
+
 /** The optional settings that a scenario and a swarm share. */
 export interface FleetOptions {
   /** Levels by time of day. */
@@ -27,12 +37,16 @@ export interface FleetOptions {
   readonly padRelays?: boolean | undefined;
   /** A `MinimalProgram` drives each robot. */
   readonly minimalPrograms?: boolean | undefined;
-  /** Those programs save their place, as the Python module does. */
+  /** Those programs save their place. */
   readonly remembersPlace?: boolean | undefined;
+  /** A `TrackedProgram` drives each robot instead. */
+  readonly program?: ProgramKind | undefined;
   /** The bodies report `way`, so that their roles tell them when to move aside. */
   readonly makesWay?: boolean | undefined;
   /** Body time until a person finds a robot with an empty battery. Default: `RESCUE_MS`. */
   readonly rescueMs?: number | undefined;
+  /** The longest body time until the operator follows an alarm. Default: one heartbeat. */
+  readonly helpMs?: number | undefined;
   /** Robots that differ from the others. `r2` is the second robot, whatever the roster calls it. */
   readonly fleet?: Readonly<Record<string, RobotOverrides>> | undefined;
 }
@@ -47,9 +61,11 @@ export interface RobotOverrides {
   readonly leaveMs?: number | undefined;
   readonly jobs?: Jobs | undefined;
   readonly battery?: Battery | undefined;
+  readonly program?: ProgramKind | undefined;
 }
 
 export interface RobotProfile {
+  readonly program: ProgramKind | undefined;
   readonly battery: Battery | undefined;
   readonly charging: ChargingSettings;
   readonly leaveMs: number | undefined;
@@ -74,7 +90,13 @@ export function profileOf(
     },
     leaveMs: own.leaveMs ?? options.leaveMs,
     jobs: own.jobs ?? options.jobs,
+    program: own.program ?? options.program,
   };
+}
+
+/** Whether an owner's program drives any robot. */
+export function hasPrograms({ minimalPrograms, program, fleet = {} }: FleetOptions): boolean {
+  return !!minimalPrograms || !!program || Object.values(fleet).some((own) => own.program);
 }
 
 /** A taper, a disturbed charger and a gauge that hides the end prolong a charge by this factor. */

@@ -20,6 +20,7 @@ import type { TransmitQueue } from '../../src/radio/transmit.ts';
 import type { ChargingSettings, LevelOverrides } from '../../src/roles/charging/index.ts';
 import type {
   BodyReport,
+  CommandInput,
   DockState,
   Learned,
   MemberOrder,
@@ -40,11 +41,13 @@ import { type BodyOwner, robotBodyOf, type SimulatedBody } from './body.ts';
 import { DriftingClock } from './clock.ts';
 import { Disk, SavedState } from './disk.ts';
 import type { DownReason } from './failure.ts';
+import type { ProgramKind } from './fleet.ts';
 import { LocalTimer } from './local-timer.ts';
-import { MinimalProgram } from './program.ts';
+import { MinimalProgram, type Program, type ProgramPorts } from './program.ts';
 import { RandomStream } from './random-stream.ts';
 import type { Schedule } from './schedule.ts';
 import { HostSlots, type SlotHost } from './slots.ts';
+import { TrackedProgram } from './tracked-program.ts';
 
 /** Capacity of the receive buffer of a slow or frozen process. */
 const MAX_INBOX = 1000;
@@ -73,6 +76,7 @@ export interface HostEnvironment {
   readonly mtuBytes: number;
   readonly options: {
     readonly version: string;
+    readonly speed: number;
     readonly diskMs: number;
     readonly traceFrames: boolean;
     /** Robots are identical and get their slots at run time. */
@@ -82,6 +86,7 @@ export interface HostEnvironment {
   };
   readonly scheduleFeed?: { levelsOf(host: Host): LevelOverrides | null };
   chargingOf(host: Host): ChargingSettings;
+  programOf(host: Host): ProgramKind | undefined;
   makeBody(host: Host): SimulatedBody;
   /** The queue that paces the member's frames on a shared radio; null if none is needed. */
   makeTransmitQueue(host: Host): TransmitPort | null;
@@ -105,7 +110,7 @@ export interface HostEnvironment {
   onThaw(host: Host): void;
   onEmpty(host: Host): void;
   onContacts(host: Host): void;
-  onCommand(host: Host, verb: Verb, pad?: number): void;
+  onCommand(host: Host, verb: Verb, pad?: number, moved?: string): void;
   onTransition(transition: string): void;
   fail(guarantee: string, what: string): void;
 }
@@ -125,7 +130,7 @@ export class Host implements BodyOwner, SlotHost {
   readonly isRobot: boolean;
   body: SimulatedBody | null = null;
   /** Null if the role drives the body directly. */
-  program: MinimalProgram | null = null;
+  program: Program | null = null;
   role: Role | null = null;
   driver: Driver | null = null;
   alive = false;
@@ -304,20 +309,32 @@ export class Host implements BodyOwner, SlotHost {
     this.driver.feed({ type: 'start', offPad, reason: 'start', ...(levels && { levels }) });
   }
 
-  private startProgram(durable: Durable): MinimalProgram | null {
-    const { schedule, clock, disk, incarnation } = this;
+  private startProgram(durable: Durable): Program | null {
+    const { schedule, clock, disk, incarnation, environment } = this;
+    const { minimalPrograms, remembersPlace = false, speed } = environment.options;
+    const kind = environment.programOf(this);
     const body = robotBodyOf(this);
-    if (!body || !this.environment.options.minimalPrograms) return null;
-    return new MinimalProgram({
+    if (!body || !(kind || minimalPrograms)) return null;
+    const ports: ProgramPorts = {
       schedule,
       clock,
       disk,
       body,
       pads: this.config.roster.pads.map(({ id }) => id),
       startsDocked: notesOf(durable).charge !== undefined,
-      remembersPlace: this.environment.options.remembersPlace ?? false,
+      speed,
       act: (what) => this.act(incarnation, what),
       onReport: (report) => this.driver?.feed({ type: 'body', report }),
+    };
+    return kind ? new TrackedProgram(ports, kind) : new MinimalProgram(ports, remembersPlace);
+  }
+
+  /** Deploys a program to a robot that is at rest, as firmware/member/resources.ts does. */
+  replaceProgram(): void {
+    this.act(this.incarnation, () => {
+      if (this.program?.adapter.isMoving) return;
+      this.program?.replace?.();
+      this.driver?.feed({ type: 'new-program' });
     });
   }
 
@@ -455,11 +472,11 @@ export class Host implements BodyOwner, SlotHost {
     return this.environment.isTaken(pad, this);
   }
 
-  /** Delivers an operator's command. */
+  /** Delivers an operator's command. Its reply may come later, or never if the process exits. */
   command(
     verb: Verb,
     pad?: number,
-    member?: MemberOrder,
+    argument?: MemberOrder | { readonly moved: string },
     onConfirmed?: () => void,
     onRefused?: (error: string) => void,
   ): void {
@@ -468,9 +485,10 @@ export class Host implements BodyOwner, SlotHost {
       this.confirmations.set(ticket, (error) =>
         error === null ? onConfirmed!() : onRefused?.(error),
       );
-    const input = { type: 'command', verb, ticket, pad, member } as const;
+    const given = argument && 'moved' in argument ? argument : { member: argument };
+    const input: CommandInput = { type: 'command', verb, ticket, pad, ...given };
     this.act(this.incarnation, () => {
-      this.environment.onCommand(this, verb, pad);
+      this.environment.onCommand(this, verb, pad, input.moved);
       this.driver?.feed(input);
     });
   }

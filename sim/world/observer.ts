@@ -43,8 +43,8 @@ export interface Observer {
   onUndock?(host: Host): void;
   /** A charge has ended. `cause` is null if it was completed. */
   onChargeEnd?(host: Host, cause: Interruption | null): void;
-  /** An operator's command has reached a member. */
-  onCommand?(host: Host, verb: Verb, pad?: number): void;
+  /** An operator's command has reached a member. `moved` names the robot that a release concerns. */
+  onCommand?(host: Host, verb: Verb, pad?: number, moved?: string): void;
   onStart?(host: Host): void;
   onDown?(host: Host, reason: DownReason): void;
   onFreeze?(host: Host): void;

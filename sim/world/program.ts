@@ -2,7 +2,7 @@
  * A program like the one that `roost init` writes, behind the firmware's real adapter. It reports no
  * pad and no current, and after a restart it reports `away`, or what it remembers, until the robot moves.
  */
-import { commandOf, type RobotOrder } from '../../hardware/program/messages.ts';
+import { commandOf, type RobotFields, type RobotOrder } from '../../hardware/program/messages.ts';
 import { OwnRobot } from '../../hardware/program/own-robot.ts';
 import type { BodyReport, DockState } from '../../src/roles/index.ts';
 import type { RobotBody } from './body.ts';
@@ -11,22 +11,69 @@ import type { Disk } from './disk.ts';
 import { LocalTimer } from './local-timer.ts';
 import type { Schedule } from './schedule.ts';
 
-interface ProgramPorts {
+export interface ProgramPorts {
   readonly schedule: Schedule;
   readonly clock: DriftingClock;
   readonly disk: Disk;
   readonly body: RobotBody;
   readonly pads: readonly string[];
   readonly startsDocked: boolean;
-  readonly remembersPlace: boolean;
+  readonly speed: number;
   /** Runs a function in the member's process. */
   act(what: () => void): void;
   onReport(report: BodyReport): void;
 }
 
-export class MinimalProgram {
+/** An owner's program. The flags compare it with the truth, and only checks and people read them. */
+export interface Program {
   readonly adapter: OwnRobot;
   /** The program has neither moved the robot nor seen a pad since the start, so its `away` proves nothing. */
+  readonly isUnsure: boolean;
+  /** The robot is at a pad, and the program cannot know that. */
+  readonly isLost: boolean;
+  /** The robot is clear of the pads, and the adapter or the program cannot know that. */
+  readonly seemsDocked: boolean;
+  /** A sensor shows the robot on the contacts or in a lane. */
+  readonly sensesPad?: boolean;
+  /** The program has a fault of its own, which `resume` ends. */
+  readonly isPaused?: boolean;
+  hear(report: BodyReport): void;
+  replace?(): void;
+}
+
+export function makeAdapter(ports: ProgramPorts, obey: (order: RobotOrder) => void): OwnRobot {
+  const { schedule, clock, disk, body, act } = ports;
+  const save = (bytes: Uint8Array): PromiseLike<void> => disk.savePadFile(bytes, act);
+  return new OwnRobot(
+    {
+      ...ports,
+      makeTimer: (fire) => new LocalTimer(schedule, clock, () => act(fire)),
+      memory: { remembered: disk.padFile, store: { save } },
+      leaveMs: body.undockMs,
+      maxLeaveMs: body.undockMs,
+      crossingMs: 0,
+    },
+    obey,
+    'the program is starting',
+  );
+}
+
+/** What every program passes on from its body. */
+export function fieldsOf(report: BodyReport): RobotFields {
+  const { batteryPercent, fault, alarm, paused, activity, needPercent, way } = report;
+  return {
+    battery: batteryPercent,
+    fault,
+    alarm,
+    paused: paused ?? null,
+    activity: activity ?? null,
+    need: needPercent ?? null,
+    ...(way && { roostWay: way }),
+  };
+}
+
+export class MinimalProgram implements Program {
+  readonly adapter: OwnRobot;
   isUnsure = true;
   /** Where the body stood at the start; null once it has moved. */
   private forgotten: DockState | null;
@@ -34,65 +81,33 @@ export class MinimalProgram {
   private readonly assumed: DockState;
   private readonly ports: ProgramPorts;
 
-  constructor(ports: ProgramPorts) {
-    const { schedule, clock, disk, body, act } = ports;
+  constructor(ports: ProgramPorts, remembersPlace: boolean) {
+    const { disk, body } = ports;
     this.ports = ports;
     this.forgotten = body.dockState;
-    this.assumed = ports.remembersPlace ? disk.programPlace : 'away';
-    const save = (bytes: Uint8Array): PromiseLike<void> => disk.savePadFile(bytes, act);
-    this.adapter = new OwnRobot(
-      {
-        ...ports,
-        makeTimer: (fire) => new LocalTimer(schedule, clock, () => act(fire)),
-        memory: { remembered: disk.padFile, store: { save } },
-        leaveMs: body.undockMs,
-        maxLeaveMs: body.undockMs,
-        crossingMs: 0,
-      },
-      (order) => this.obey(order),
-      'the program is starting',
-    );
+    this.assumed = remembersPlace ? disk.programPlace : 'away';
+    this.adapter = makeAdapter(ports, (order) => this.obey(order));
     this.hear(body.report());
     body.isOutOfControl ||= this.isLost;
   }
 
-  /** The robot is at a pad, but the program reports `away`. */
   get isLost(): boolean {
     return this.forgotten !== null && this.forgotten !== 'away' && this.assumed === 'away';
   }
 
-  /** The robot was carried off its pad while it was off, and the adapter or the program does not know. */
   get seemsDocked(): boolean {
     if (this.forgotten === 'away' && this.assumed !== 'away') return true;
     return this.ports.startsDocked && this.isUnsure && !this.isLost;
   }
 
-  hear({
-    place,
-    batteryPercent,
-    fault,
-    alarm,
-    paused,
-    activity,
-    needPercent,
-    way,
-  }: BodyReport): void {
+  hear(report: BodyReport): void {
     if (this.ports.body.dockState !== this.forgotten) this.forgotten = null;
     const isAssumed = this.isLost || (this.forgotten !== null && this.assumed !== 'away');
-    const reported = isAssumed ? this.assumed : place;
+    const reported = isAssumed ? this.assumed : report.place;
     const { disk } = this.ports;
     if (!disk.hasFailed) disk.programPlace = reported === 'approaching' ? 'leaving' : reported;
     this.isUnsure &&= reported === 'away';
-    this.adapter.hear({
-      place: reported,
-      battery: batteryPercent,
-      fault,
-      alarm,
-      paused: paused ?? null,
-      activity: activity ?? null,
-      need: needPercent ?? null,
-      ...(way && { roostWay: way }),
-    });
+    this.adapter.hear({ place: reported, ...fieldsOf(report) });
   }
 
   private obey(order: RobotOrder): void {

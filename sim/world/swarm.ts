@@ -29,7 +29,7 @@ import { RobotBody, robotBodyOf, type SimulatedBody } from './body.ts';
 import type { ExceptionName } from './exceptions.ts';
 import type { DownReason, Failure } from './failure.ts';
 import { FalseSignals } from './false-signals.ts';
-import { profileOf, type RobotProfile } from './fleet.ts';
+import { type ProgramKind, profileOf, type RobotProfile } from './fleet.ts';
 import { FrameCache } from './frames.ts';
 import { Host, type HostEnvironment, type TransmitPort } from './host.ts';
 import { Membership } from './membership.ts';
@@ -274,6 +274,10 @@ export class Swarm implements HostEnvironment {
     return this.profiles.get(host.station)?.charging ?? this.options.charging;
   }
 
+  programOf(host: Host): ProgramKind | undefined {
+    return this.profiles.get(host.station)?.program;
+  }
+
   makeBody(host: Host): SimulatedBody {
     const { options, wallClock } = this;
     if (options.makeBody) return options.makeBody(host);
@@ -448,8 +452,9 @@ export class Swarm implements HostEnvironment {
     this.transitions[transition] = (this.transitions[transition] ?? 0) + 1;
   }
 
-  onCommand(host: Host, verb: Verb, pad?: number): void {
-    for (const observer of this.observerIndex.of('onCommand')) observer.onCommand(host, verb, pad);
+  onCommand(host: Host, verb: Verb, pad?: number, moved?: string): void {
+    for (const observer of this.observerIndex.of('onCommand'))
+      observer.onCommand(host, verb, pad, moved);
   }
 
   onTake(host: Host, frame: Frame): void {
