@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-import threading
 from abc import ABC, abstractmethod
 from collections.abc import Mapping
 from contextlib import suppress
@@ -11,14 +10,17 @@ from pathlib import Path
 
 from ._call import Call
 from ._errors import Failure, warn
-from ._memory import Memory
+from ._lane import Lane
+from ._memory import Memory, SavedText
 from ._sensors import Sensor
-from ._shared import GLITCH_S, now, spawn
+from ._shared import GLITCH_S, now
 
 # dock() may latch or align on the contacts, but must not push against them for long.
 _ON_CONTACTS_S = 10.0
 # In less time, dock() cannot have reached the pad's lane, and undock() has not driven at all.
 _NO_APPROACH_S, _NO_MOVE_S = 0.5, 0.1
+# The last readings may predate a person's statement, so it waits this long for new ones.
+_STATEMENT_S = 1.0
 # After this many futile undockings, the next one waits. The wait doubles each time.
 _FREE_SETBACKS, _FIRST_SETBACK_PAUSE_S, _MAX_SETBACK_PAUSE_S = 3, 30, 1800
 
@@ -27,24 +29,16 @@ class Setbacks:
     """Counts undockings that gained nothing, because each may take the robot farther backward."""
 
     def __init__(self, path: Path) -> None:
-        self.path, self.saving = path, threading.Lock()
+        self.saved = SavedText(path)
         self.count, self.cause, self.retry_at = 0, "", -math.inf
         self.counted_at = now()
-        with suppress(OSError, ValueError):
-            self.count = max(0, int(path.read_text()))
+        with suppress(ValueError):
+            self.count = max(0, int(self.saved.text))
 
     def set_count(self, count: int) -> None:
-        """The count outlasts a restart. A thread saves it, because an SD card may stall."""
         if count != self.count:
             self.count, self.counted_at = count, now()
-            spawn("roost-setbacks", self.save)
-
-    def save(self) -> None:
-        draft = self.path.with_suffix(".new")
-        # Memory logs that this folder cannot be written.
-        with self.saving, suppress(OSError):
-            draft.write_text(str(self.count))
-            draft.replace(self.path)
+            self.saved.save(str(count))
 
     def clear(self) -> None:
         self.set_count(0)
@@ -81,18 +75,22 @@ class Setbacks:
 class Docking(ABC):
     """Decides which function takes the robot to a pad or off it, and where the robot is."""
 
-    do = "stop"
+    do: str | None = None
     # The function that is running or must run next.
     move: str | None = None
     alarm: str | None = None
     # Whether the place follows a sensor rather than a memory.
     is_sensed = False
+    # After a start, Roost may know better than the program that the robot is on a pad.
+    is_guess = True
+    # The answer of in_lane(), as far as Roost may rely on it.
+    in_lane: bool | None = None
 
     @abstractmethod
-    def hear(self, do: str) -> None: ...
+    def hear(self, command: Mapping[str, object]) -> None: ...
 
     @abstractmethod
-    def update(self, *, has_fault: bool) -> None: ...
+    def update(self, *, has_fault: bool, is_at_rest: bool) -> None: ...
 
     @abstractmethod
     def prepare(self) -> bool:
@@ -107,13 +105,16 @@ class Docking(ABC):
 
 
 class TrackedDocking(Docking):
-    """Derives the place from the calls of dock() and undock(), and from the contacts."""
+    """Derives the place from the calls of dock() and undock(), and from the sensors.
 
-    def __init__(self, memory: Memory, sensors: Mapping[str, Sensor], setbacks: Setbacks) -> None:
-        self.memory, self.setbacks = memory, setbacks
+    The sensors outrank a person's statement, which outranks the memory.
+    """
+
+    def __init__(
+        self, memory: Memory, sensors: Mapping[str, Sensor], lane: Lane, setbacks: Setbacks
+    ) -> None:
+        self.memory, self.lane, self.setbacks = memory, lane, setbacks
         self.contacts, self.current = sensors.get("docked"), sensors.get("charging")
-        # After a start, Roost may know better than the memory that the robot is on a pad.
-        self.is_guess = True
         self.agreed_at = now()
         self.moved_as: str | None = None
         self.had_contact = False
@@ -127,6 +128,15 @@ class TrackedDocking(Docking):
         self.departure: Call | None = None
         self.undock_failure = Failure()
         self.has_current_outlasted_undock = False
+        # The robot may be on a pad, so in_lane() cannot replace the next undock().
+        self.must_undock = False
+        # dock() has succeeded, and no other move has followed.
+        self.has_arrived = False
+        self.has_failed_to_leave = False
+        # The contacts were open when no move was last due.
+        self.were_open = False
+        # When a person said that the robot was moved, until that has been settled.
+        self.stated_at: float | None = None
 
     @property
     def is_charging(self) -> bool:
@@ -147,9 +157,29 @@ class TrackedDocking(Docking):
         reading = self.contacts.value if self.contacts else None
         return self.memory.place == "docked" if reading is None else bool(reading)
 
-    def hear(self, do: str) -> None:
+    @property
+    def reading(self) -> bool | None:
+        """What the contacts show. A glitch changes nothing."""
+        return None if not self.contacts or self.contacts.problem else self.contacts.last_value
+
+    @property
+    def may_trust_lane(self) -> bool:
+        """Until it has been right on a pad, in_lane() overrules no sign of being on one."""
+        return self.lane.is_proven or not (self.has_contact or self.is_charging)
+
+    def hear(self, command: Mapping[str, object]) -> None:
+        do = str(command["do"])
         is_repeated, self.do = do == self.do, do
+        if do == "stop" and command.get("moved"):
+            self.stated_at = now()
+        elif do == "approach":
+            self.stated_at = None
+        is_on_pad = self.reading or not (self.may_trust_lane or self.is_pending)
+        self.must_undock = do == "leave" and (self.must_undock or is_on_pad)
         if do == "leave":
+            if command.get("undock"):
+                # Roost has seen a current that contradicts the remembered place.
+                self.memory.place, self.must_undock = "leaving", True
             is_docked = self.has_contact and self.place() == "docked"
             if self.is_guess or is_docked or self.memory.place != "away":
                 self.move, self.memory.place = "undock", "leaving"
@@ -161,15 +191,80 @@ class TrackedDocking(Docking):
             self.move, self.was_away = "dock", self.memory.place == "away"
         self.is_guess &= self.move is None
 
-    def update(self, *, has_fault: bool) -> None:
+    def update(self, *, has_fault: bool, is_at_rest: bool) -> None:
+        self.follow_placement(has_fault=has_fault)
         self.follow_contacts(has_fault=has_fault)
+        self.follow_lane(is_at_rest=is_at_rest)
+        self.follow_statement()
         if self.move is None and not self.is_pending:
             self.settle()
         # With a current, open contacts prove nothing. Roost knows whether it can be from a pad.
         self.has_current_outlasted_undock &= self.is_charging and self.memory.place == "away"
-        contacts = self.contacts
-        is_readable = contacts and contacts.last_value is not None and not contacts.problem
-        self.is_sensed = bool(is_readable) and not self.has_current_outlasted_undock
+        self.is_sensed = self.reading is not None and not self.has_current_outlasted_undock
+
+    def follow_placement(self, *, has_fault: bool) -> None:
+        """A robot that is put on the contacts instead of leaving waits for the next command."""
+        is_held_up = self.has_failed_to_leave or (has_fault and self.move == "undock")
+        is_placed = is_held_up and self.were_open and self.reading and not self.is_pending
+        if is_placed and self.move != "dock":
+            self.forget_moves("docked")
+        if self.move is None and not self.is_pending:
+            self.were_open = self.reading is False
+
+    def follow_lane(self, *, is_at_rest: bool) -> None:
+        lane, contacts = self.lane, self.contacts
+        lane.is_checked &= self.has_contact
+        self.has_arrived &= self.memory.place == "docked"
+        may_check = is_at_rest and self.move is None and not self.is_pending
+        if self.is_surely_on_pad and may_check:
+            lane.check(on_pad_at=contacts.read_at if contacts and self.reading else now())
+        if not self.is_surely_on_pad:
+            is_needed = self.stated_at is not None or (is_at_rest and self.may_block_pad)
+            lane.ask(("at rest" if is_at_rest else "stopping") if is_needed else None)
+        elif not may_check:
+            lane.ask(None)
+        is_out = lane.situation == "at rest" and lane.answer is False and self.may_trust_lane
+        if is_out and not self.is_pending:
+            self.in_lane = False
+            self.forget_moves("away")
+        elif lane.answer or self.in_lane or not is_at_rest or self.place() != "away":
+            self.in_lane = lane.answer or None
+
+    @property
+    def is_surely_on_pad(self) -> bool:
+        """Without contacts, that is known only just after dock()."""
+        if self.reading is None:
+            return self.has_arrived and not self.lane.is_checked
+        return self.reading
+
+    @property
+    def may_block_pad(self) -> bool:
+        """Whether the robot counts as being at a pad, although it may be elsewhere."""
+        if self.move:
+            return self.move == "undock" and not self.must_undock
+        if self.memory.place == "docked" and self.do == "approach":
+            # Open contacts get their time to close.
+            return self.reading is None
+        return self.memory.place != "away" or (self.is_guess and self.do == "stop")
+
+    def follow_statement(self) -> None:
+        if self.stated_at is None or self.is_pending or self.lane.is_pending:
+            return
+        if not (self.reading or self.lane.answer):
+            self.forget_moves("away")
+        elif now() - self.stated_at >= _STATEMENT_S:
+            self.stated_at = None
+
+    def forget_moves(self, place: str) -> None:
+        """The robot is known to be in this place, however its moves have ended."""
+        if self.miss is None and self.move and self.do == "approach":
+            # Roost's pauses follow the duration of the attempts, so these must take some time.
+            self.dock_from = now() + GLITCH_S
+        self.memory.place = place
+        self.move = self.alarm = self.miss = self.departure = self.stated_at = None
+        self.is_guess = self.has_arrived = self.has_failed_to_leave = self.must_undock = False
+        self.dock_s, self.undock_failure = 0.0, Failure()
+        self.setbacks.clear()
 
     def follow_contacts(self, *, has_fault: bool) -> None:
         agrees = self.has_contact == (self.memory.place == "docked")
@@ -195,6 +290,7 @@ class TrackedDocking(Docking):
         if self.has_contact and self.do == "approach":
             self.setbacks.clear()
             self.miss, self.alarm, self.was_away = None, None, False
+            self.has_failed_to_leave = False
         elif self.place() == "away":
             self.confirm_departure()
         elif (
@@ -206,6 +302,7 @@ class TrackedDocking(Docking):
 
     def confirm_departure(self) -> None:
         call, self.departure, self.alarm = self.departure, None, None
+        self.has_failed_to_leave = False
         if call is None:
             return
         if self.miss and self.dock_s < call.age_s / 2:
@@ -220,6 +317,7 @@ class TrackedDocking(Docking):
             self.fail_to_leave(call, "docked() is still true after undock()", is_on_pad=False)
 
     def fail_to_leave(self, call: Call, cause: str, *, is_on_pad: bool) -> None:
+        self.has_failed_to_leave = True
         if call.error is None:
             self.alarm = f"{cause}; check the contacts and the way behind the robot"
             self.undock_failure.note(cause)
@@ -238,6 +336,9 @@ class TrackedDocking(Docking):
 
     def prepare(self) -> bool:
         if self.move == "undock":
+            is_out = self.lane.answer is False and self.is_pending
+            if is_out or self.lane.is_pending or self.stated_at is not None:
+                return False
             if self.has_contact:
                 self.refute_departure()
             return not self.setbacks.fault
@@ -249,13 +350,17 @@ class TrackedDocking(Docking):
 
     def finish(self, call: Call) -> None:
         self.dock_s += call.age_s if call.name == "dock" else 0
+        self.has_arrived = False
+        self.lane.is_checked &= call.name != "dock"
         if call.is_cancelled:
             return
+        self.must_undock = False
         self.moved_as, self.move = self.place(), None
         cause = find_failure(call)
         if cause is None:
             self.memory.place = "docked" if call.name == "dock" else "away"
             self.departure = None if call.name == "dock" else call
+            self.has_arrived = call.name == "dock"
         elif call.name == "dock":
             self.give_up(cause)
         else:
@@ -291,19 +396,37 @@ def find_failure(call: Call) -> str | None:
 class ReportedDocking(Docking):
     """For drive_to() and back_off(), which only start a move that place() then follows."""
 
-    def __init__(self, sensor: Sensor) -> None:
-        self.sensor = sensor
+    def __init__(self, sensors: Mapping[str, Sensor], lane: Lane) -> None:
+        self.sensor, self.status, self.lane = sensors["place"], sensors.get("status"), lane
         self.last_place: str | None = None
 
-    def hear(self, do: str) -> None:
-        self.do = do
+    def hear(self, command: Mapping[str, object]) -> None:
+        self.do = do = str(command["do"])
+        self.is_guess &= do == "stop"
         self.move = {"approach": "drive_to", "leave": "back_off"}.get(do)
         if self.move:
             self.last_place = "approaching" if do == "approach" else "leaving"
 
-    def update(self, *, has_fault: bool) -> None:
+    def update(self, *, has_fault: bool, is_at_rest: bool) -> None:
         if self.move is None and self.sensor.is_fresh:
             self.last_place = self.sensor.last_value
+        self.follow_lane()
+
+    def follow_lane(self) -> None:
+        """Roost draws the conclusions, because only it knows when such a move is overdue."""
+        lane, is_docked = self.lane, self.last_place == "docked"
+        status = (self.status and self.status.last_value) or {}
+        is_remembered = status.get("roostDockSensor") is False
+        has_arrived = self.do == "approach" and not lane.is_checked
+        lane.is_checked &= is_docked
+        if is_docked and (has_arrived or not is_remembered):
+            lane.check(on_pad_at=self.sensor.read_at)
+            self.in_lane = None
+            return
+        is_in_doubt = self.is_guess or (self.last_place != "away" and self.do != "approach")
+        is_relevant = lane.is_proven if is_docked else is_in_doubt
+        lane.ask(f"after {self.do}" if is_relevant else None)
+        self.in_lane = lane.answer
 
     def prepare(self) -> bool:
         return True

@@ -25,12 +25,16 @@ def locate(stack: Iterable[traceback.FrameSummary]) -> str:
     return f" at {os.path.basename(best[-1].filename)}:{best[-1].lineno}" if best else ""
 
 
+def locate_error(error: BaseException) -> str:
+    return locate(traceback.extract_tb(error.__traceback__))
+
+
 _logged_at: dict[str, float] = {}
 
 
 def describe_error(subject: str, error: BaseException, *, must_log: bool = False) -> str:
     """Return a line for an alarm, and log the traceback unless it is a recent repetition."""
-    what = f"{subject} failed{locate(traceback.extract_tb(error.__traceback__))}"
+    what = f"{subject} failed{locate_error(error)}"
     if must_log or now() - _logged_at.get(what, -math.inf) >= MAX_RETRY_S:
         _logged_at[what] = now()
         lines = traceback.format_exception(type(error), error, error.__traceback__)

@@ -7,6 +7,7 @@ import os
 import sys
 from collections.abc import Callable
 from contextlib import suppress
+from functools import cached_property
 
 from ._errors import log, warn
 from ._shared import MANUAL
@@ -14,12 +15,14 @@ from ._shared import MANUAL
 _REQUIRED = ("dock", "undock", "stop", "battery")
 _NONBLOCKING = ("drive_to", "back_off", "place", "stop", "battery")
 _OPTIONAL = ("work", "docked", "docked_at", "charging", "next_job", "status")
+# An earlier program may use these names for its own purposes, so a mismatch is only a warning.
+_LATER = ("make_way", "in_lane")
 
 
 def find_functions(source: object) -> dict[str, Callable[..., object]]:
     """Exit with a message if a function is missing or cannot be called."""
     label = os.path.basename(getattr(source, "__file__", None) or type(source).__name__)
-    known = (*_REQUIRED, *_NONBLOCKING, *_OPTIONAL, "make_way")
+    known = (*_REQUIRED, *_NONBLOCKING, *_OPTIONAL, *(n for n in _LATER if _is_plain(source, n)))
     found = {name: getattr(source, name) for name in known if callable(getattr(source, name, None))}
     # A catch-all __getattr__ offers every name, but has no sensors.
     declared = set(found) & set(dir(source))
@@ -34,13 +37,18 @@ def find_functions(source: object) -> dict[str, Callable[..., object]]:
     problems = [problem for name in names if (problem := _check_function(name, found.get(name)))]
     if problems:
         sys.exit(f"{label}: {'; '.join(problems)}; {MANUAL}")
-    if "make_way" in declared:
-        # A program for 0.5.0 may use this name for a function of its own.
-        if problem := _check_function("make_way", found["make_way"]):
-            warn(f"{label}: Roost does not call make_way: {problem}")
+    for name in sorted(declared & set(_LATER)):
+        if problem := _check_function(name, found[name]):
+            warn(f"{label}: Roost does not call {name}: {problem}")
         else:
-            names.append("make_way")
+            names.append(name)
     return {name: found[name] for name in names}
+
+
+def _is_plain(source: object, name: str) -> bool:
+    """Whether the attribute exists, and can be read without running the program's code."""
+    attribute = inspect.getattr_static(source, name, None)
+    return name in dir(source) and not isinstance(attribute, (property, cached_property))
 
 
 def _imports_this_module(source: object) -> bool:

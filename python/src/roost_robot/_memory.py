@@ -1,9 +1,10 @@
-"""Saves the robot's place for the next run."""
+"""Saves what the next run must know."""
 
 from __future__ import annotations
 
 import os
 import sys
+import threading
 import zlib
 from contextlib import suppress
 from pathlib import Path
@@ -65,6 +66,27 @@ class Memory:
             os.fsync(folder)
         finally:
             os.close(folder)
+
+
+class SavedText:
+    """A text that outlasts a restart, but may be lost. A thread saves it too."""
+
+    def __init__(self, path: Path) -> None:
+        self.path, self.saving, self.text = path, threading.Lock(), ""
+        with suppress(OSError, ValueError):
+            self.text = path.read_text()
+
+    def save(self, text: str) -> None:
+        if text != self.text:
+            self.text = text
+            spawn(self.path.name, self.write)
+
+    def write(self) -> None:
+        draft = self.path.with_suffix(".new")
+        # Memory logs that this folder cannot be written.
+        with self.saving, suppress(OSError):
+            draft.write_text(self.text)
+            draft.replace(self.path)
 
 
 def data_folder(socket: str | None) -> Path:

@@ -14,6 +14,7 @@ from ._docking import Docking, ReportedDocking, Setbacks, TrackedDocking
 from ._errors import Failure, describe_error, exit_code, truncate
 from ._functions import find_functions, parameters
 from ._gauge import GaugeDetector
+from ._lane import Lane
 from ._memory import Memory
 from ._restarts import Restarts
 from ._runner import Runner
@@ -76,14 +77,17 @@ class Robot:
         }
         # Roost keeps the value of an omitted key, so a key that status() drops is sent as null.
         self.blank_status = dict.fromkeys(STATUS_KEYS)
-        self.memory = Memory(folder / f"roost{'-simulated' if self.is_simulated else ''}-place")
+        prefix = "roost-simulated" if self.is_simulated else "roost"
+        self.memory = Memory(folder / f"{prefix}-place")
+        self.lane = Lane(self.functions.get("in_lane"), runner, folder / f"{prefix}-lane")
+        self.all_sensors = [*self.sensors.values(), self.lane]
         self.restarts = Restarts(folder / "roost-restarts")
         self.permission, self.setbacks = _Permission(), Setbacks(folder / "roost-setbacks")
         self.is_blocking = "dock" in self.functions
         self.docking: Docking = (
-            TrackedDocking(self.memory, self.sensors, self.setbacks)
+            TrackedDocking(self.memory, self.sensors, self.lane, self.setbacks)
             if self.is_blocking
-            else ReportedDocking(self.sensors["place"])
+            else ReportedDocking(self.sensors, self.lane)
         )
         self.way = Way()
         self.gauge = GaugeDetector()
@@ -96,6 +100,8 @@ class Robot:
         self.stopped_at = -math.inf
         # The motors may have been switched on since the last stop() began.
         self.may_be_moving = not self.is_blocking
+        # When the last motion ended, and when the last successful stop() began.
+        self.driven_until, self.halted_at = now(), -math.inf
         self.moving_since: float | None = None
         self.move_failure, self.stop_failure, self.work_failure = Failure(), Failure(), Failure()
         self.undock_timeout_s = _UNDOCK_TIMEOUT_S
@@ -120,10 +126,7 @@ class Robot:
         if command.get("resume"):
             self.move_failure.retry_at = -math.inf
             self.setbacks.clear()
-        if do == "leave" and command.get("undock") and self.is_blocking:
-            # Roost has seen a current that contradicts the remembered place.
-            self.memory.place = "leaving"
-        self.docking.hear(do)
+        self.docking.hear(command)
         if motion is None or motion.is_cancelled:
             return
         if is_redirected or motion.name != self.wanted():
@@ -181,15 +184,20 @@ class Robot:
     def may_work(self) -> bool:
         return self.command["do"] == "work" and self.docking.place() == "away" and not self.fault()
 
+    def is_at_rest(self) -> bool:
+        is_stopped = self.motion is None and self.driven_until <= self.halted_at
+        return is_stopped and not self.permission.may_be_used_after(self.halted_at)
+
     def step(self) -> None:
         for sensor in self.sensors.values():
             sensor.collect(self.note_outcome)
+        self.lane.collect(lambda _name, _error: None)
         self.blank_status.update(dict.fromkeys(self.reading("status") or ()))
         self.gauge.note(self.reading("battery"), self.sensors["battery"].read_at)
         self.way.note_position((self.reading("status") or {}).get("at"))
         self.collect_motion()
         self.collect_stop()
-        self.docking.update(has_fault=bool(self.fault()))
+        self.docking.update(has_fault=bool(self.fault()), is_at_rest=self.is_at_rest())
         if self.docking.place() == "docked" or now() - self.suspended_at >= _SUSPENSION_S:
             self.memory.suspending_hang = None
         self.supervise_motion()
@@ -206,7 +214,7 @@ class Robot:
             self.moving_since = None
         elif self.moving_since is None:
             self.moving_since = now()
-        for sensor in self.sensors.values():
+        for sensor in self.all_sensors:
             sensor.poll(self.moving_since)
 
     def supervise_permission(self) -> None:
@@ -243,7 +251,7 @@ class Robot:
         call = self.motion
         if call is None or not call.has_ended:
             return
-        self.motion = None
+        self.motion, self.driven_until = None, max(call.ended_at, call.workers_ended_at)
         # An exchange that stop() has overtaken may fail through no fault of the function.
         error = None if call.has_overlapped and call.is_cancelled else call.error
         if self.stopping is None or not call.has_ended_before(self.stopping.started_at):
@@ -288,6 +296,8 @@ class Robot:
             self.escalate(call, call.age_s, self.stop_failure)
             return
         self.stopping = None
+        if call.error is None and not call.is_stuck:
+            self.halted_at = call.started_at
         if call.has_overlapped and call.patience_s < OVERDUE_S:
             # Only a stop() that has had its own turn is conclusive.
             self.must_stop |= self.motion is None
@@ -376,7 +386,7 @@ class Robot:
         """None until the sensors have had time for their first readings."""
         place = self.docking.place()
         is_starting = self.command["do"] is None and now() - self.started_at < SENSOR_TIMEOUT_S
-        if is_starting and any(sensor.is_pending for sensor in self.sensors.values()):
+        if is_starting and any(sensor.is_pending for sensor in self.all_sensors):
             return None
         if place is None and not self.fault():
             return None
@@ -401,6 +411,8 @@ class Robot:
             report["roostWorking"] = self.permission.is_granted
         if "make_way" in self.functions:
             report["roostWay"] = self.way.state
+        if "in_lane" in self.functions:
+            report["roostInLane"] = self.docking.in_lane
         if self.gauge.readings and report.get("roostGauge") is None:
             report["roostGauge"] = self.gauge.kind
         # Also sent when false: Roost recognizes a program for 0.5.0 or later by a roost* key.
@@ -416,7 +428,7 @@ class Robot:
         latest_at = now() + within_s - TURN_S / 2
         self.halt()
         self.permission.update(is_granted=False)
-        for sensor in self.sensors.values():
+        for sensor in self.all_sensors:
             if sensor.call:
                 sensor.call.cancel(UNWIND_S)
         if self.motion:

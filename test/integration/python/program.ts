@@ -112,6 +112,10 @@ export class PythonProgram {
     writeFileSync(join(this.folder, name), text);
   }
 
+  remove(name: string): void {
+    rmSync(join(this.folder, name));
+  }
+
   send(command: string, keys: object = {}): void {
     this.input.write(`${JSON.stringify({ do: command, pad: 'p1', ...keys })}\n`);
   }

@@ -1,0 +1,114 @@
+"""Asks in_lane() when its answer matters, and decides whether to believe it."""
+
+from __future__ import annotations
+
+import inspect
+import math
+import zlib
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+
+from ._call import Call
+from ._errors import locate_error, warn
+from ._memory import SavedText
+from ._runner import Runner
+from ._sensors import Sensor
+from ._shared import GLITCH_S, now
+
+_PROVEN = "proven"
+_REFUTED = "it has returned False on a pad; it is tried again once its file has changed"
+
+
+class Lane(Sensor):
+    """A program for 0.6.0 may use the name for something else, so no failure raises an alarm."""
+
+    def __init__(self, function: Callable[[], object] | None, runner: Runner, path: Path) -> None:
+        super().__init__("in_lane", function or (lambda: None), runner)
+        self.is_used, self.has_warned = function is not None, False
+        # The situation that the answer must describe. Without one, the function is not called.
+        self.situation: str | None = None
+        self.asked_at = -math.inf
+        # The function has been checked during this stay on a pad.
+        self.is_checked = False
+        self.verdict = SavedText(path)
+        self.refutation = f"refuted {_checksum_file_of(function)}"
+        if self.is_used and self.verdict.text == self.refutation:
+            self.ignore(_REFUTED)
+
+    @property
+    def is_proven(self) -> bool:
+        """It has returned True on a pad, perhaps in an earlier run."""
+        return self.verdict.text == _PROVEN
+
+    @property
+    def is_asked(self) -> bool:
+        return self.is_used and self.situation is not None
+
+    @property
+    def is_pending(self) -> bool:
+        return self.is_asked and not self.is_fresh and now() - self.asked_at < GLITCH_S
+
+    @property
+    def answer(self) -> bool | None:
+        return self.value if self.is_asked and self.is_fresh else None
+
+    def ask(self, situation: str | None) -> None:
+        if situation != self.situation:
+            self.situation, self.asked_at = situation, now()
+            self.refresh()
+
+    def check(self, *, on_pad_at: float) -> None:
+        """Call it once on a pad, where the robot was last seen at `on_pad_at`."""
+        self.ask(None if self.is_checked else "on a pad")
+        if not self.is_fresh or on_pad_at < self.read_at:
+            return
+        self.is_checked = True
+        if self.answer is not None:
+            self.verdict.save(_PROVEN if self.answer else self.refutation)
+        if self.answer is False:
+            self.ignore(_REFUTED)
+        self.ask(None)
+
+    def poll(self, moving_since: float | None) -> None:
+        if self.is_asked and not (self.is_fresh and self.situation == "on a pad"):
+            super().poll(moving_since)
+
+    def supervise(self, call: Call) -> None:
+        if self.is_proven:
+            super().supervise(call)
+        elif call.age_s >= GLITCH_S and not call.is_stuck:
+            self.ignore(f"it has not returned within {GLITCH_S:.0f} s")
+            call.mark_stuck()
+        else:
+            self.habits.observe(call)
+
+    def accept(self, call: Call) -> None:
+        self.error, self.last_value = None, None
+        self.is_fresh = call is not self.outdated_call
+        if call.error is not None:
+            self.due_at = now() + GLITCH_S
+            kind = type(call.error).__name__
+            self.warn_once(f"in_lane() raised {kind}{locate_error(call.error)}, so it is unknown")
+        # A comparison of NumPy's numbers has a type of its own.
+        elif type(call.result).__name__ in ("bool", "bool_"):
+            self.last_value = bool(call.result)
+        elif call.result is not None:
+            kind = type(call.result).__name__
+            self.ignore(f"it has returned a value of type {kind}; return True, False or None")
+
+    def ignore(self, reason: str) -> None:
+        self.is_used = False
+        self.warn_once(f"Roost ignores in_lane(): {reason}")
+
+    def warn_once(self, text: str) -> None:
+        if not self.has_warned:
+            warn(text)
+        self.has_warned = True
+
+
+def _checksum_file_of(function: Callable[[], object] | None) -> int:
+    with suppress(OSError, TypeError, ValueError):
+        if function:
+            return zlib.crc32(Path(inspect.getfile(inspect.unwrap(function))).read_bytes())
+    return 0
