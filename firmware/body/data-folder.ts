@@ -7,8 +7,9 @@ import type { SwarmConfig } from '../config/swarm-config.ts';
 export function programFolders(
   config: Pick<SwarmConfig, 'state'>,
   id: string,
-): { readonly dataFolder: string; readonly mirrorFolder: string } {
-  return { dataFolder: dataFolder(config, id), mirrorFolder: resolve(config.state, 'work', id) };
+): { readonly id: string; readonly dataFolder: string; readonly mirrorFolder: string } {
+  const mirrorFolder = resolve(config.state, 'work', id);
+  return { id, dataFolder: dataFolder(config, id), mirrorFolder };
 }
 
 /** Creates the folder if possible. On a board, the member's unit has set `ROOST_DATA`. */

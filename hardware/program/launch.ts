@@ -46,7 +46,7 @@ function withOomScore<T>(score: string, start: () => T): T {
 
 /** Omits Roost's secrets and systemd variables, and sets up Python's output and module path. */
 function environment(command: Command): NodeJS.ProcessEnv {
-  const { folder, hiddenVariables = [], dataFolder, mirrorFolder } = command;
+  const { folder, hiddenVariables = [], id, dataFolder, mirrorFolder } = command;
   const own = /^(?:ROOST_|NOTIFY_SOCKET$|WATCHDOG_)/;
   const others = Object.entries(process.env).filter(
     ([name]) => !own.test(name) && !hiddenVariables.includes(name),
@@ -62,6 +62,7 @@ function environment(command: Command): NodeJS.ProcessEnv {
     ...Object.fromEntries(others),
     // Last, so that the user's own modules take precedence.
     PYTHONPATH: [process.env.PYTHONPATH, PYTHON_MODULE_FOLDER].filter(Boolean).join(delimiter),
+    ...(id && { ROOST_ID: id }),
     ...(dataFolder && { ROOST_DATA: dataFolder }),
   };
 }

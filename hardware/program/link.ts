@@ -13,7 +13,8 @@ export type ProgramConnection =
       readonly name?: string;
       /** Environment variables that the program must not inherit, in addition to Roost's own. */
       readonly hiddenVariables?: readonly string[];
-      /** The value of `ROOST_DATA`. */
+      /** The values of `ROOST_ID` and `ROOST_DATA`. */
+      readonly id?: string;
       readonly dataFolder?: string;
       /** Where to provide a writable mirror of `folder`, if that is read-only. */
       readonly mirrorFolder?: string;
