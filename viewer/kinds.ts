@@ -33,6 +33,8 @@ const GROUP_OF: Readonly<Record<MessageKind, KindGroup>> = {
   exit: 'admission',
   present: 'admission',
   docking: 'admission',
+  moved: 'admission',
+  whereabouts: 'admission',
   election: 'election',
   answer: 'election',
   claim: 'election',

@@ -3,7 +3,8 @@
  *
  * Reports are trusted, with two exceptions. A report that crossed a command in transit is stale.
  * And a program that restarted while the robot was on a pad may not know that, so the robot is
- * `away` only if the program reports it after a `leave`, or after it has reported `docked`.
+ * `away` only if the program reports it after a `leave`, or after it has reported `docked`. What
+ * follows from all that is the robot's memory, which other evidence outranks (lane-evidence.ts).
  */
 
 import type { DockState } from '../../src/roles/index.ts';
@@ -65,6 +66,13 @@ export class DockStateTracker {
   /** A docked robot stays docked, although its next program may not know that. */
   keepDocked(): void {
     this.isKnownDocked = this.place === 'docked';
+  }
+
+  /** Better evidence shows that the robot is clear of the pads. */
+  forget(): void {
+    this.place = 'away';
+    this.inDoubt = this.isKnownDocked = this.isGuess = false;
+    this.commanded = this.crossingUntilMs = this.ignored = null;
   }
 
   /** The program has exited, and its successor will start without its state. */

@@ -13,6 +13,7 @@ import { problemFields, withCode } from '../../src/roles/index.ts';
 import type { Body, Clock, Store, Timer } from '../../src/runtime/ports.ts';
 import { ReportQueue } from '../report-queue.ts';
 import { CROSSING_MS, DockStateTracker } from './dock-state-tracker.ts';
+import { hasContact, LaneEvidence } from './lane-evidence.ts';
 import type { ProgramLoss } from './link.ts';
 import {
   type BadField,
@@ -30,6 +31,9 @@ export interface PadMemory {
   readonly remembered: Uint8Array | null;
   readonly store: Store;
 }
+
+/** The values of that storage. `moved` is clear of the pads, with a program that does not know. */
+const SAVED = { clear: 0, atPad: 1, moved: 4 } as const;
 
 export interface OwnRobotPorts {
   readonly clock: Clock;
@@ -62,6 +66,9 @@ export class OwnRobot implements Body {
   private readonly ports: OwnRobotPorts;
   private readonly send: (order: RobotOrder) => void;
   private readonly tracker: DockStateTracker;
+  private readonly evidence: LaneEvidence;
+  /** The running program has been told that the robot was moved. */
+  private knowsMoved = false;
   private readonly namedPad: NamedPad;
   private readonly timer: Timer;
   private reported = new Reported<RobotFields>();
@@ -80,7 +87,7 @@ export class OwnRobot implements Body {
   private hasRoleStarted: boolean;
   /** An approach that is waiting for the disk write, and the dock state before it. */
   private pendingApproach: { readonly from: DockState } | null = null;
-  private remembersPad: boolean;
+  private saved: number;
   private readonly reports: ReportQueue;
   private isOpen = true;
 
@@ -91,12 +98,14 @@ export class OwnRobot implements Body {
     this.lostReason = why;
     this.mustUndock = ports.mustUndock ?? false;
     this.undockMs = ports.leaveMs ?? ports.maxLeaveMs;
-    this.remembersPad = Boolean(ports.memory.remembered?.[0]);
+    this.saved = ports.memory.remembered?.[0] ?? SAVED.clear;
+    this.evidence = new LaneEvidence(this.saved === SAVED.moved);
     this.tracker = new DockStateTracker(
-      this.remembersPad,
+      this.saved !== SAVED.clear && !this.evidence.isMoved,
       ports.crossingMs ?? CROSSING_MS,
       ports.startsDocked,
     );
+    if (this.evidence.isMoved) this.tracker.forget();
     this.namedPad = new NamedPad(ports.pads, (text) => ports.onNotice?.(text));
     this.timer = ports.makeTimer(() => this.update());
     this.reports = new ReportQueue(this.report());
@@ -110,11 +119,16 @@ export class OwnRobot implements Body {
     return this.isOpen && (place === 'approaching' || place === 'leaving') && this.fault() === null;
   }
 
+  /** The measurements and the job of a program that does not answer are not current. */
+  private get current(): RobotFields {
+    return this.lostReason === null ? this.reported.values : {};
+  }
+
   report(): BodyReport {
     const { leaveMs, reachMs } = this.reported.values;
     const { roostSimulated, roostGauge, roostWay, roostCable = null } = this.reported.values;
-    // The measurements and the job of a program that does not answer are not current.
-    const current = this.lostReason === null ? this.reported.values : {};
+    const { current } = this;
+    const isUnsensed = !this.reported.values.roostDockSensor;
     const { battery = null, charging = null, paused, activity, need } = current;
     const { place } = this.tracker;
     const { pad } = this.namedPad;
@@ -125,7 +139,8 @@ export class OwnRobot implements Body {
     return {
       place,
       ...(this.tracker.isGuess ? { isPlaceGuessed: true } : {}),
-      ...(!this.reported.values.roostDockSensor && { isPlaceRemembered: true }),
+      ...(isUnsensed && { isPlaceRemembered: true }),
+      ...(isUnsensed && place === 'docked' && hasContact(current) && { hasContact: true }),
       ...(pad !== null && place !== 'away' ? { pad } : {}),
       batteryPercent: battery === null ? null : Math.round(battery),
       charging,
@@ -151,8 +166,15 @@ export class OwnRobot implements Body {
     const isRepeated = isDeepStrictEqual(command, this.desired);
     if (isRepeated && command.do === 'approach' && this.tracker.place === 'approaching') return;
     this.cancelPendingApproach();
-    // `resume` is a one-time event, so it is not repeated to a restarted program.
-    this.desired = command.do === 'stop' && command.resume ? { do: 'stop' } : command;
+    // `resume` and `moved` are one-time events, so they are not repeated to a restarted program.
+    const isEvent = command.do === 'stop' && (command.resume || command.moved);
+    this.desired = isEvent ? { do: 'stop' } : command;
+    const nowMs = this.ports.clock.nowMs();
+    this.evidence.noteOrder(command.do, this.reported.values.leaveMs ?? this.undockMs, nowMs);
+    if (command.do === 'stop' && command.moved) {
+      this.evidence.noteStatement(nowMs);
+      this.knowsMoved = this.lostReason === null;
+    }
     if (!isRepeated || command.do === 'leave' || this.tracker.place !== 'away') this.isSent = false;
     if (command.do === 'stop') {
       // Sent to a hung program too: it may still read, or will read this first when it wakes up.
@@ -179,6 +201,7 @@ export class OwnRobot implements Body {
     const isEmpty = Object.keys(values).length === 0 && bad.length === 0 && !isAcknowledgement;
     const place = isEmpty ? this.tracker.ignored : values.place;
     if (place) this.handleDockState(place);
+    this.weighEvidence(place != null);
     const isAway = this.tracker.place === 'away';
     this.namedPad.hear(values.pad, isAway);
     if (place && isAway) this.namedPad.clear();
@@ -213,7 +236,9 @@ export class OwnRobot implements Body {
   private forgetProgram(): void {
     this.awaitsSuccessor = false;
     this.isSent = false;
+    this.knowsMoved = false;
     this.tracker.lost();
+    this.evidence.lost();
     this.reported = new Reported();
   }
 
@@ -226,10 +251,29 @@ export class OwnRobot implements Body {
   private handleDockState(reported: DockState): void {
     // The approach has not been sent yet, so this is not a missed docking.
     if (reported === 'away' && this.pendingApproach !== null) return;
-    this.tracker.hear(reported);
-    const isAway = this.tracker.place === 'away';
+    const { tracker, evidence } = this;
+    tracker.hear(reported);
+    evidence.hear(reported, tracker.place === 'away' && !tracker.isGuess);
+  }
+
+  /** Lets sensors and a person's statement overrule the tracker, and tells the program if they do. */
+  private weighEvidence(isHeard: boolean): void {
+    const { tracker, evidence, current } = this;
+    if (this.pendingApproach !== null) return;
+    const wasMoved = this.saved === SAVED.moved;
+    const isClear = evidence.weigh(current, this.ports.clock.nowMs());
+    if (isClear) tracker.forget();
+    const isOutdated = isClear && evidence.isMoved;
+    if (!evidence.isMoved) this.knowsMoved = false;
+    else if (isOutdated && !this.knowsMoved && (current.place ?? 'away') !== 'away') {
+      this.knowsMoved = true;
+      this.isSent = this.desired.do === 'stop';
+      this.send({ do: 'stop', moved: true });
+    }
+    if (!isHeard && !isClear && !wasMoved) return;
     // Also persist a docking that was not commanded.
-    if (this.remembersPad === isAway) this.remember(!isAway);
+    const value = isOutdated ? SAVED.moved : tracker.place === 'away' ? SAVED.clear : SAVED.atPad;
+    if (value !== this.saved) this.remember(value);
   }
 
   private approach(pad: number): void {
@@ -238,7 +282,7 @@ export class OwnRobot implements Body {
     this.namedPad.approach(pad);
     this.tracker.approach(this.ports.clock.nowMs());
     // The robot must not drive until the approach is on disk.
-    this.remember(true, () => {
+    this.remember(SAVED.atPad, () => {
       if (!this.isOpen || this.pendingApproach !== pending) return;
       this.pendingApproach = null;
       // The crossing window starts now, however long the write took.
@@ -251,7 +295,7 @@ export class OwnRobot implements Body {
     if (this.pendingApproach === null) return;
     this.tracker.cancelApproach(this.pendingApproach.from);
     this.pendingApproach = null;
-    if (this.tracker.place === 'away') this.remember(false);
+    if (this.tracker.place === 'away') this.remember(SAVED.clear);
   }
 
   private leave(order: RobotOrder = { do: 'leave' }): void {
@@ -275,10 +319,10 @@ export class OwnRobot implements Body {
     else if (!isAway || (desired.mayBeDocked && this.tracker.isGuess)) this.leave();
   }
 
-  private remember(isAtPad: boolean, then = () => {}): void {
-    this.remembersPad = isAtPad;
+  private remember(value: number, then = () => {}): void {
+    this.saved = value;
     // Saving fails only if the store is closed.
-    this.ports.memory.store.save(Uint8Array.of(isAtPad ? 1 : 0)).then(then, () => {});
+    this.ports.memory.store.save(Uint8Array.of(value)).then(then, () => {});
   }
 
   private fault(): Alarm | null {
@@ -324,9 +368,13 @@ export class OwnRobot implements Body {
     const { askAtMs } = this.tracker;
     this.tracker.tick(nowMs);
     if (askAtMs !== null && nowMs >= askAtMs) this.send({ do: 'report' });
-    const dues = [this.tracker.askAtMs, this.reported.nextProblemAtMs(nowMs)].filter(
-      (ms) => ms !== null,
-    );
+    this.weighEvidence(false);
+    this.sendDesired();
+    const dues = [
+      this.tracker.askAtMs,
+      this.evidence.dueMs(nowMs),
+      this.reported.nextProblemAtMs(nowMs),
+    ].filter((ms) => ms !== null);
     // Set before delivery: a command in reply to a report sets the timer again.
     if (this.isOpen) this.timer.set(dues.length === 0 ? null : Math.min(...dues));
     this.reports.add(this.report());

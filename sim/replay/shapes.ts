@@ -75,6 +75,7 @@ const bodyReport = z.object({
   isSimulated: z.boolean().optional(),
   isPlaceGuessed: z.boolean().optional(),
   isPlaceRemembered: z.boolean().optional(),
+  hasContact: z.boolean().optional(),
   isStranded: z.boolean().optional(),
   reachablePad: count.optional(),
   batteryPercent: z.number().nullable(),
@@ -184,6 +185,7 @@ const input = z.discriminatedUnion('type', [
     verb: z.enum(VERBS),
     ticket: z.number(),
     pad: count.optional(),
+    moved: z.string().optional(),
     member: memberOrder.optional(),
   }),
   z.object({

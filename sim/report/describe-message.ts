@@ -89,6 +89,10 @@ export function describeMessage(message: Message, participants: Participants): s
       return 'keeps failing at a pad, and asks which robots rest';
     case 'resting':
       return message.isResting ? 'rests without having made way' : 'has moved on';
+    case 'moved':
+      return `a person has moved ${names([message.robot], participants)} off ${participants.pads[message.left] ?? 'a new pad'}`;
+    case 'whereabouts':
+      return `answers that statement: ${message.answer}`;
     case 'waiting':
       return `waits for ${message.pads.map((one) => participants.pads[one] ?? 'a new pad').join(' or ') || 'no pad'}`;
     case 'docking':

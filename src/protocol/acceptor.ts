@@ -13,7 +13,7 @@ import { AcceptorStore } from './acceptor-store.ts';
 import { AdmissionAnswers } from './admission-answers.ts';
 import { Block, type PresentReport } from './block.ts';
 import type { Context } from './context.ts';
-import { type Docking, isStray } from './durable.ts';
+import { type Docking, isStray, type Removal } from './durable.ts';
 import {
   compareFences,
   type Fence,
@@ -566,16 +566,60 @@ export class Acceptor {
 
   /**
    * An operator releases the pad. A robot that still renews its lease is sent off. For one that does
-   * not, the command confirms that it has been removed. With `isRemoved`, that also holds for a robot
-   * that has only just fallen silent.
+   * not, the command confirms that it has been removed.
    */
-  releasePad(isRemoved = false): void {
+  releasePad(): void {
     const { lease, leftBehind } = this;
     if (!leftBehind || lease?.docked) this.revoke();
     const isOverdue = lease !== null && this.isOverdue(lease);
     if (leftBehind || isOverdue) this.block.clearByOperator(isOverdue ? undefined : lease?.robot);
     if (isOverdue) this.clearRemoved(lease);
-    else if (isRemoved && this.lease?.revoked) this.lease = { ...this.lease, isRemoved };
+  }
+
+  /** How this pad knows of a robot that a person says they have moved. */
+  sightingOf(robot: MemberIndex): 'felt' | 'reporting' | 'silent' | 'absent' {
+    const { lease, block, presence, record, occupant, context } = this;
+    if (block.feels(robot)) return 'felt';
+    const isRenewing = occupant?.robot === robot && !(lease && this.isOverdue(lease));
+    if (isRenewing || presence.mayBeOn(this.pad, robot)) return 'reporting';
+    const isKnown = [occupant, ...record.occupants].some((each) => each?.robot === robot);
+    if (!isKnown) return 'absent';
+    return robot === context.self ? 'reporting' : 'silent';
+  }
+
+  /** What identifies the robot's last stay at this pad. */
+  stayOf(robot: MemberIndex): Pick<Removal, 'boot' | 'fence' | 'sequence'> {
+    const { occupant, record } = this;
+    const entries = record.entriesOf(robot);
+    const own = occupant?.robot === robot ? occupant.fence : NO_FENCE;
+    const leased = entries.filter((each) => !isStray(each));
+    return {
+      boot: this.bootOf(robot),
+      fence: leased.reduce((last, { fence }) => newest(last, fence), own),
+      sequence: entries.find(isStray)?.fence.counter ?? null,
+    };
+  }
+
+  /** Clears the entries of that stay from the record. A live lease keeps its own. */
+  clearStay({ robot, boot, fence }: Removal): void {
+    const { lease } = this;
+    this.record.clear(
+      (each) =>
+        each.robot === robot &&
+        each.boot <= boot &&
+        (isStray(each) || !isNewer(each.fence, fence)) &&
+        !(lease && isSame(lease.fence, each.fence)),
+    );
+  }
+
+  /** Revokes the entry of that stay. With `isRemoved`, it ends as soon as its robot is overdue. */
+  revokeStay({ robot, fence }: Removal, isRemoved: boolean): void {
+    const { occupant } = this;
+    if (occupant?.robot !== robot || isNewer(occupant.fence, fence)) return;
+    this.revoke();
+    if (!isRemoved || !this.lease?.revoked) return;
+    this.lease = { ...this.lease, isRemoved };
+    if (this.isOverdue(this.lease)) this.clearRemoved(this.lease);
   }
 
   /** Nothing has contradicted an operator's statement that the robot was removed. */

@@ -143,6 +143,12 @@ export class Block {
     this.record.clear(({ robot }) => robot !== renewing && !this.isClaimedBy(robot));
   }
 
+  /** The closed sensor has felt this robot, and no other robot explains the contact. */
+  feels(robot: MemberIndex): boolean {
+    const felt = this.record.occupants.filter(({ isUnfelt }) => !isUnfelt);
+    return this.sensor.isClosed && felt.length > 0 && felt.every((each) => each.robot === robot);
+  }
+
   /** The robot is announcing that it still occupies the block. */
   isClaimedBy(robot: MemberIndex): boolean {
     return this.waitsUntilClear && this.presence.isOn(this.pad, robot);

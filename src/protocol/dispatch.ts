@@ -15,9 +15,11 @@ import {
   type Welcome,
   type ZoneMessage,
 } from './message.ts';
+import type { OwnStay } from './own-stay.ts';
 import type { Pad } from './pad.ts';
 import { recordPeer } from './peers.ts';
 import type { Presence } from './presence.ts';
+import type { Removals } from './removals.ts';
 import type { RollCall } from './roll-call.ts';
 import { isAcceptor, isMember, isRobot, type MemberIndex } from './roster.ts';
 import type { Services } from './service.ts';
@@ -36,6 +38,8 @@ export interface Layers {
   readonly forks: Forks;
   readonly membership: Membership;
   readonly rollCall: RollCall;
+  readonly stay: OwnStay;
+  readonly removals: Removals;
 }
 
 /** Zone messages that are also accepted from pad controllers, and from robots that the roster lacks. */
@@ -48,6 +52,8 @@ const ANY_SENDER_KINDS: ReadonlySet<MessageKind> = new Set([
   'history',
   'copy',
   'present',
+  'moved',
+  'whereabouts',
 ]);
 
 export function dispatchMessage(layers: Layers, heard: Heard): void {
@@ -78,6 +84,7 @@ export function dispatchMessage(layers: Layers, heard: Heard): void {
     if (pad?.maySend(from, message)) dispatchPadMessage(layers, pad, heard, message);
   } else if (isRobot(context.roster, from) || ANY_SENDER_KINDS.has(kind))
     dispatchZoneMessage(layers, heard, message);
+  if (!isOwn) layers.removals.noteHeard(from, kind);
 }
 
 /**
@@ -117,6 +124,7 @@ function dispatchPadMessage(
   if (isRound && context.isStaggered && context.roster.pads[pad.index]!.guard === 'robots')
     for (const other of layers.pads) if (other !== pad) other.turn.entry?.giveWay();
   if (kind === 'request') speedUpBeat(layers);
+  if (kind === 'enter') layers.removals.noteEnter(from, message);
   if (kind === 'token' && message.to === context.self) join.handleLaterBoot(message.toBoot);
   const loss = isOwn ? pad.handleOwnMessage(boot, message) : pad.handleMessage(from, boot, message);
   if (loss === 'pad-lost-disk' && kind === 'stuck') leader.handleEpochRequest(pad, message.disk);
@@ -200,6 +208,14 @@ function dispatchZoneMessage(layers: Layers, heard: Heard, message: ZoneMessage)
       break;
     case 'closed':
       services.handleClosed(message, election.isLeading);
+      break;
+    case 'moved':
+      if (!pads[message.left] || !isAcceptor(context.roster, from, message.left)) break;
+      layers.removals.overhear(message);
+      layers.stay.handleMoved(message);
+      break;
+    case 'whereabouts':
+      layers.removals.handleAnswer(from, message);
       break;
     case 'present': {
       const left = presence.handlePresent(heard, message.pads);

@@ -108,6 +108,25 @@ export function isStray({ fence }: Docking): boolean {
   return fence.epoch === 0;
 }
 
+/** A person's statement that they have moved a robot out of the way (removals.ts). */
+export interface Removal {
+  /** A random number, which tells two statements about one stay apart. */
+  readonly id: number;
+  readonly robot: MemberIndex;
+  /** The pad that the person has named. */
+  readonly left: PadIndex;
+  /** What that pad knew of the stay: the robot's boot, its last entry, and its recorded PRESENT. */
+  readonly boot: number;
+  readonly fence: Fence;
+  readonly sequence: number | null;
+}
+
+/** When a robot last came to a pad. It has no `turn` if it came without one. */
+export interface Stay {
+  readonly boot: number;
+  readonly turn?: { readonly pad: PadIndex; readonly fence: Fence } | undefined;
+}
+
 /** State that older releases preserve without updating it, so that it is void once one has run. */
 export interface Notes {
   /** An operator has put this robot on hold. */
@@ -126,6 +145,11 @@ export interface Notes {
   readonly otherDockings?: Readonly<Record<PadIndex, readonly Docking[]>> | undefined;
   /** Each robot's last entry without a lease. */
   readonly strays?: Readonly<Record<PadIndex, readonly Docking[]>> | undefined;
+  /** The statements that their robots have yet to answer. */
+  readonly removals?: readonly Removal[] | undefined;
+  readonly stay?: Stay | undefined;
+  /** The ids of the statements that this robot's sensors have contradicted during that stay. */
+  readonly refuted?: readonly number[] | undefined;
 }
 
 const NO_NOTES: Notes = {};

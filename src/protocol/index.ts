@@ -70,7 +70,10 @@ export {
   type TokenPass,
   useOfAttempt,
   type WelcomeAnswer,
+  WHEREABOUTS,
+  type Whereabouts,
 } from './message.ts';
+export { BODY_ANSWER_MS } from './own-stay.ts';
 export type { PadFacts } from './pad.ts';
 export { asGuess, asInFront, isGuess } from './presence.ts';
 export {
@@ -143,6 +146,7 @@ export type {
   MemberInput,
   Output,
   ReleaseReason,
+  RemovalEnded,
   Service,
 } from './step.ts';
 export {

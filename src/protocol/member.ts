@@ -28,9 +28,11 @@ import { Join } from './join.ts';
 import { Leader } from './leader.ts';
 import { maxBackOffMs } from './majority-tracker.ts';
 import { Membership } from './membership.ts';
+import { beginStay, OwnStay } from './own-stay.ts';
 import { Pad, type PadFacts } from './pad.ts';
 import { MAX_BOOT } from './peers.ts';
-import { Presence } from './presence.ts';
+import { isGuess, Presence } from './presence.ts';
+import { Removals } from './removals.ts';
 import { RollCall } from './roll-call.ts';
 import {
   isAcceptor,
@@ -93,6 +95,7 @@ const ON_ZONE_TIMER: Readonly<Record<ZoneTimer, (layers: Layers) => void>> = {
   },
   closed: ({ services, election }) => services.sendClosed(election.isLeading),
   present: ({ presence }) => presence.onTimer(),
+  removals: ({ removals }) => removals.onTimer(),
   roster: ({ membership }) => membership.advanceChange(),
   news: ({ membership }) => membership.onCatchUpTimer(),
   'roll-call': ({ rollCall, membership }) => {
@@ -152,6 +155,8 @@ export class Member {
     const membership = new Membership(context, election, leader, pads, forks);
     const join = new Join(context);
     const rollCall = new RollCall(context, join, election);
+    const stay = new OwnStay(context, presence);
+    const removals = new Removals({ context, join, presence, pads, stay });
     this.layers = {
       context,
       join,
@@ -163,6 +168,8 @@ export class Member {
       forks,
       membership,
       rollCall,
+      stay,
+      removals,
     };
   }
 
@@ -330,7 +337,8 @@ export class Member {
 
   /** Handles the rare inputs. */
   private handle(input: MemberInput): void {
-    const { context, join, services, pads, election, membership, rollCall } = this.layers;
+    const { context, join, services, pads, election, membership, rollCall, stay, removals } =
+      this.layers;
     switch (input.type) {
       case 'start':
         join.hasBeenClear = input.offPad && !input.isGuessed;
@@ -364,6 +372,9 @@ export class Member {
       case 'leave':
         pads[input.pad]?.turn.leave(input.reason ?? 'done', input.resumes);
         break;
+      case 'outstay':
+        pads[input.pad]?.turn.outstay();
+        break;
       case 'vacated':
         pads[input.pad]?.turn.noteVacated();
         break;
@@ -384,17 +395,19 @@ export class Member {
         for (const pad of pads) pad.reportDepartures(join);
         break;
       case 'present':
-        this.layers.presence.announce(input.pads);
-        for (const pad of pads) {
-          pad.noteOwnPresent(input.pads);
-          pad.reportDepartures(join);
-        }
+        this.announce(input.pads);
         break;
       case 'contact':
         pads[input.pad]?.acceptor?.noteSensors(input.contact, input.faulty, input.hasSensor);
         break;
       case 'release':
-        pads[input.pad]?.acceptor?.releasePad(input.isRemoved);
+        pads[input.pad]?.acceptor?.releasePad();
+        break;
+      case 'moved':
+        removals.begin(input.pad, input.robot, input.ticket);
+        break;
+      case 'whereabouts':
+        removals.handleAnswer(context.self, stay.answer(input.id, input.answer));
         break;
       case 'change':
         membership.propose(input.change);
@@ -426,6 +439,17 @@ export class Member {
       case 'rest':
         this.markCleanStop();
         break;
+    }
+  }
+
+  private announce(blocked: readonly PadIndex[]): void {
+    const { context, join, presence, pads } = this.layers;
+    const wasClear = join.hasBeenClear && !pads.some((pad) => pad.isInOwnUse);
+    if (wasClear && blocked.length > 0 && !isGuess(context.roster, blocked)) beginStay(context);
+    presence.announce(blocked);
+    for (const pad of pads) {
+      pad.noteOwnPresent(blocked);
+      pad.reportDepartures(join);
     }
   }
 

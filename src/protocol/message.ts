@@ -5,7 +5,7 @@
  * (docs/inside/wire.md).
  */
 import type { CommittedChange, RosterChange } from './changes.ts';
-import type { Docking } from './durable.ts';
+import type { Docking, Removal } from './durable.ts';
 import type { Fence } from './fence.ts';
 import type { Queue, RequestNumber, Urgency } from './queue.ts';
 import type { MemberIndex, PadIndex } from './roster.ts';
@@ -307,6 +307,21 @@ interface Present {
   readonly pads: readonly PadIndex[];
 }
 
+/** An acceptor passes on a person's statement. */
+interface Moved extends Removal {
+  readonly kind: 'moved';
+}
+
+/** A robot is `clear`, a sensor shows it on the `contacts` or in the `lane`, or it has come back. */
+export const WHEREABOUTS = ['clear', 'contacts', 'lane', 'later-stay'] as const;
+
+/** A robot's answer to MOVED. */
+export interface Whereabouts {
+  readonly kind: 'whereabouts';
+  readonly id: number;
+  readonly answer: (typeof WHEREABOUTS)[number];
+}
+
 /** A hint for the charging rules of other robots. The protocol ignores it. A time of 0 is unknown. */
 export interface Forecast {
   readonly kind: 'forecast';
@@ -362,6 +377,8 @@ export type ZoneMessage =
   | Copy
   | ClosedPads
   | Present
+  | Moved
+  | Whereabouts
   | Forecast
   | Waiting
   | Obstructed

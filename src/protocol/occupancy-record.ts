@@ -56,6 +56,11 @@ export class OccupancyRecord {
     return this.store.dockings.filter(({ hasLeft }) => !hasLeft);
   }
 
+  /** The robot's entries, including those that have ended. */
+  entriesOf(robot: MemberIndex): readonly Docking[] {
+    return this.store.dockings.filter((each) => each.robot === robot);
+  }
+
   /** The robots whose entries have all ended. A robot without any entry may still be anywhere. */
   get cleared(): readonly MemberIndex[] {
     const robots = new Set(this.store.dockings.map(({ robot }) => robot));

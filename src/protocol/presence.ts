@@ -74,9 +74,14 @@ export class Presence {
     this.send({ pads, sentAtMs: now, gapMs: timing.beatMs, rememberedUntilMs });
   }
 
+  /** This robot's announcement, which may be a guess. */
+  get announced(): readonly PadIndex[] {
+    return this.own?.pads ?? [];
+  }
+
   /** Sends this robot's announcement once more, even if it is on no pad, and returns it. */
   repeat(): readonly PadIndex[] {
-    const pads = this.own?.pads ?? [];
+    const pads = this.announced;
     this.context.send({ kind: 'present', pads });
     return pads;
   }
@@ -176,7 +181,7 @@ export class Presence {
   private on(pad: PadIndex, withinMs: number): readonly Claim[] {
     const { self, now } = this.context;
     const heard = this.sightings.filter(({ atMs }) => now - atMs < withinMs);
-    const own = { robot: self, pads: this.own?.pads ?? [] };
+    const own = { robot: self, pads: this.announced };
     return [...heard, own].filter(({ pads }) => pads.includes(pad));
   }
 }

@@ -9,7 +9,7 @@ import type { Alarm } from './alarm.ts';
 import type { RosterChange } from './changes.ts';
 import type { Durable, KeptCharge } from './durable.ts';
 import type { Fence } from './fence.ts';
-import type { Hello, Message, PadUse, RefuseReason } from './message.ts';
+import type { Hello, Message, PadUse, RefuseReason, Whereabouts } from './message.ts';
 import type { Urgency } from './queue.ts';
 import type { MemberIndex, PadIndex } from './roster.ts';
 import type { DiskReport } from './saves.ts';
@@ -82,8 +82,19 @@ export type MemberInput =
     }
   /** Saves the note `dockCrashes`. */
   | { readonly type: 'dock-crashes'; readonly count: number }
-  /** An operator revokes the pad's current entry, and may state that its robot has been removed. */
-  | { readonly type: 'release'; readonly pad: PadIndex; readonly isRemoved?: true }
+  /** An operator revokes the pad's current entry. */
+  | { readonly type: 'release'; readonly pad: PadIndex }
+  /** An operator states that they have moved the robot away. `removal-ended` repeats the ticket. */
+  | {
+      readonly type: 'moved';
+      readonly pad: PadIndex;
+      readonly robot: MemberIndex;
+      readonly ticket: number;
+    }
+  /** The body's answer to the notice `moved`. */
+  | ({ readonly type: 'whereabouts' } & Omit<Whereabouts, 'kind'>)
+  /** Ends the turn although the body stays. As after a lease's end, `vacated` releases the pad. */
+  | { readonly type: 'outstay'; readonly pad: PadIndex }
   /** An operator changes the roster. Only the leader acts on this (membership.ts). */
   | { readonly type: 'change' | 'repair'; readonly change: RosterChange }
   /** An operator makes this robot's history prevail over conflicting ones (forks.ts). */
@@ -213,8 +224,27 @@ export type MemberEvent =
   /** `pad` is set if a robot's alarm is about a particular pad. */
   | ({ readonly event: 'alarm'; readonly pad?: PadIndex } & Alarm);
 
+export type RemovalResult =
+  | Whereabouts['answer']
+  | 'silent' // the robot seems to be off, so the statement applies
+  | 'unanswered' // the robot is running and still blocks the pad, so it may run an older release
+  | 'felt' // the pad's own sensor still feels the robot
+  | 'absent'; // the robot was not keeping the pad closed
+
+/** The result of the input `moved`. */
+export interface RemovalEnded {
+  readonly do: 'removal-ended';
+  readonly ticket: number;
+  readonly pad: PadIndex;
+  readonly robot: MemberIndex;
+  readonly result: RemovalResult;
+}
+
 /** Notifications from the protocol to the role that drives it. */
 type Notice =
+  | RemovalEnded
+  /** A person has moved this robot during its present stay. The role answers with `whereabouts`. */
+  | { readonly do: 'moved'; readonly id: number }
   | { readonly do: 'named'; readonly pad: PadIndex }
   | { readonly do: 'entered'; readonly pad: PadIndex; readonly untilMs: number }
   /** The lease cannot be renewed in time. The body must be clear of the pad by `byMs`. */

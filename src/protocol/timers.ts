@@ -13,7 +13,8 @@ export type AnswerName =
   | 'have'
   | 'agree'
   | 'history'
-  | 'copy';
+  | 'copy'
+  | 'moved';
 
 export type ZoneTimer =
   // join.ts
@@ -40,6 +41,8 @@ export type ZoneTimer =
   | 'roll-call'
   // service.ts
   | 'closed'
+  // removals.ts
+  | 'removals'
   // presence.ts
   | 'present';
 

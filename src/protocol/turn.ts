@@ -11,6 +11,7 @@ import { type KeptCharge, withNotes } from './durable.ts';
 import { Entry, UNANSWERED_LEASES } from './entry.ts';
 import { type Fence, isNewer, isSame } from './fence.ts';
 import type { Admit, Refuse, TokenPass } from './message.ts';
+import { beginStay } from './own-stay.ts';
 import type { Presence } from './presence.ts';
 import type { Urgency } from './queue.ts';
 import { Requests, type Want } from './requests.ts';
@@ -156,6 +157,15 @@ export class Turn {
     // The acceptors of a corridor remember no occupant beyond its lease.
     if (entry && !isCorridor(context.roster, pad)) this.unreleased = entry.fence;
     this.leave('lease-over');
+  }
+
+  /** The body stays, but has no more use for its lease. The token goes on without the release. */
+  outstay(): void {
+    const { entry } = this;
+    if (!entry) return;
+    this.unreleased = entry.fence;
+    this.endEntry(entry, 'done');
+    this.proceed();
   }
 
   /** The body is clear of the pad, so the entry that it outstayed can be released. */
@@ -421,6 +431,7 @@ export class Turn {
     // The new lease covers the body, and its release will report the departure.
     this.unreleased = null;
     this.view.endSilence();
+    if (!isCorridor(context.roster, pad)) beginStay(context, { pad, fence: entry.fence });
     context.output({ do: 'entered', pad, untilMs: entry.untilMs! });
   }
 

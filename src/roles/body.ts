@@ -62,6 +62,8 @@ export interface BodyReport extends ProblemCodes {
   readonly isPlaceGuessed?: boolean | undefined;
   /** No sensor is known to back `place`, so it may only follow from the body's last move. */
   readonly isPlaceRemembered?: boolean | undefined;
+  /** Although `isPlaceRemembered` is set, this `docked` counts as closed contacts. */
+  readonly hasContact?: boolean | undefined;
   /**
    * The body cannot travel to the pads for now, for example because its navigation is down. It does
    * not leave a pad either, to which it could not return. A `leave` takes effect when this ends.

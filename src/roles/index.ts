@@ -15,6 +15,7 @@ export { ActiveAlarms } from './member/active-alarms.ts';
 export * from './member/describe.ts';
 export type { MemberOrder } from './member/member-orders.ts';
 export * from './member/orders.ts';
+export { removalReply } from './member/removal-order.ts';
 export { PadController, WAKE_MS } from './pad/pad.ts';
 export { MIN_REAL_VISIT_SETTLES } from './queue/outlook.ts';
 export { WaitStatus } from './queue/wait-status.ts';

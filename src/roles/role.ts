@@ -57,7 +57,10 @@ export type RoleInput =
     };
 
 export type RoleOutput =
-  | Exclude<Output, { do: 'named' | 'entered' | 'must-leave' | 'exited' | 'lease' }>
+  | Exclude<
+      Output,
+      { do: 'named' | 'entered' | 'must-leave' | 'exited' | 'lease' | 'moved' | 'removal-ended' }
+    >
   | { readonly do: 'body'; readonly command: BodyCommand }
   | { readonly do: 'pad-body'; readonly command: PadCommand }
   | { readonly do: 'role-event'; readonly event: RoleEvent }

@@ -1,5 +1,5 @@
 /** The order of evidence for a robot's place (docs/run/supervision.md, "Where a robot is"). */
-import type { DockState } from './body.ts';
+import type { BodyReport, DockState } from './body.ts';
 
 export interface PlaceEvidence {
   /** A sensor reports closed contacts now. */
@@ -17,4 +17,10 @@ export function placeFrom({ hasContact, isInLane, isMoved, remembered }: PlaceEv
   if (hasContact) return 'docked';
   if (isInLane !== null) return isInLane ? remembered : 'away';
   return isMoved ? 'away' : remembered;
+}
+
+/** Whether a report rests on closed contacts, and not on a memory or a guess. */
+export function feelsContacts(report: BodyReport): boolean {
+  const { place, isPlaceGuessed, isPlaceRemembered, hasContact } = report;
+  return place === 'docked' && !isPlaceGuessed && (!isPlaceRemembered || !!hasContact);
 }

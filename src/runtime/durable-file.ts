@@ -25,6 +25,14 @@ const DOCKING = fields({
   hasLeft: oneOf(true, false),
   isUnfelt: maybe(oneOf(true)),
 });
+const REMOVAL = fields({
+  id: WHOLE,
+  robot: WHOLE,
+  left: WHOLE,
+  boot: WHOLE,
+  fence: FENCE,
+  sequence: orNull(WHOLE),
+});
 
 /** The fields of each kind of roster change (src/protocol/changes.ts). */
 const CHANGES: Readonly<Record<string, Shape>> = {
@@ -77,6 +85,9 @@ export const DURABLE: Shape = fields({
       dockings: maybe(byIndex(DOCKING)),
       otherDockings: maybe(byIndex(list(DOCKING))),
       strays: maybe(byIndex(list(DOCKING))),
+      removals: maybe(list(REMOVAL)),
+      stay: maybe(fields({ boot: WHOLE, turn: maybe(fields({ pad: WHOLE, fence: FENCE })) })),
+      refuted: maybe(list(WHOLE)),
       charge: maybe(
         fields({
           pad: WHOLE,

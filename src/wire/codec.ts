@@ -15,6 +15,7 @@ import {
   type RefuseReason,
   type RosterState,
   type Urgency,
+  WHEREABOUTS,
 } from '../protocol/index.ts';
 import { packChange, unpackChange } from './change-fields.ts';
 import {
@@ -57,6 +58,9 @@ const REFUSE_REASONS: readonly RefuseReason[] = [
   'held',
   'draining',
 ];
+
+/** A frame's sequence number has three bytes. */
+const SEQUENCES = 2 ** 24;
 
 /** Trailing fields, omitted if the roster has never changed. */
 function rosterFields(roster: RosterState | undefined): Field[] {
@@ -387,6 +391,35 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
     number: 42,
     write: (m) => [m.isResting ? 1 : 0],
     read: (f) => ({ kind: 'resting', isResting: f.flag() }),
+  },
+  moved: {
+    number: 43,
+    write: (m) => [
+      m.id,
+      m.robot,
+      m.left,
+      m.boot,
+      ...fenceFields(m.fence),
+      indexOrNullField(m.sequence),
+    ],
+    read: (f, bounds) => ({
+      kind: 'moved',
+      id: f.uint(),
+      robot: f.index(bounds.robots),
+      left: f.index(MAX_PADS),
+      boot: f.uint(MAX_BOOT),
+      fence: f.fence(),
+      sequence: f.indexOrNull(SEQUENCES),
+    }),
+  },
+  whereabouts: {
+    number: 44,
+    write: (m) => [m.id, WHEREABOUTS.indexOf(m.answer)],
+    read: (f) => ({
+      kind: 'whereabouts',
+      id: f.uint(),
+      answer: WHEREABOUTS[f.index(WHEREABOUTS.length)]!,
+    }),
   },
 };
 

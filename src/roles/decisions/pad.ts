@@ -188,11 +188,14 @@ function isWorthSwap({ battery, targets, lastVisit }: Situation): boolean {
   return reached === null || reached - battery.percent! > battery.gauge.step;
 }
 
-/** Whether a robot that has docked without a turn may ask for one. An idle one may stand by there. */
-export function mayClaim(situation: Situation, index: PadIndex): boolean {
+/**
+ * Whether a robot that has docked without a turn may ask for one. An idle one may stand by there.
+ * A backoff limits the robot's own attempts, so it does not apply once the robot `isPlaced` there.
+ */
+export function mayClaim(situation: Situation, index: PadIndex, isPlaced = false): boolean {
   if (isFull(situation) && situation.report.activity !== 'idle') return false;
   return situation.pads.some(
-    ({ pad, health, backOff }) => pad === index && health !== 'closed' && !backOff,
+    ({ pad, health, backOff }) => pad === index && health !== 'closed' && (isPlaced || !backOff),
   );
 }
 

@@ -11,13 +11,13 @@ import {
   isRobot,
   isRobotMember,
   type Member,
-  type MemberIndex,
   type MemberInput,
   memberId,
   type PadIndex,
   type Service,
 } from '../../protocol/index.ts';
 import { changeInput, type MemberOrder } from './member-orders.ts';
+import { removalInput } from './removal-order.ts';
 
 interface Order {
   /** The key of the command's required argument. */
@@ -26,7 +26,7 @@ interface Order {
   readonly isStored?: true;
   /** Executes the command for a robot. Without it, firmware/telemetry/commands.ts executes it. */
   readonly robot?: (robot: OrderedRobot, change: MemberOrder | undefined) => Answer;
-  readonly pad?: (member: Member, pad: PadIndex, moved: string | undefined) => Answer;
+  readonly pad?: (member: Member, pad: PadIndex) => Answer;
   /** A command with this description is a top-level command of the command line. */
   readonly help?: string;
   /** What the accepted command means for each kind of member. With it, the HTTP API offers it. */
@@ -49,7 +49,7 @@ const TABLE = {
   release: {
     isStored: true,
     robot: ({ commands }) => commands.release(),
-    pad: takePad,
+    pad: (member, pad) => whyNotTakePad(member, pad) ?? { type: 'release', pad },
     help: 'end the current charging session of a robot or pad',
     result: { robot: 'is leaving its pad', pad: 'is being released' },
   },
@@ -160,23 +160,28 @@ export interface OrderedRobot extends OrderedPad {
   };
 }
 
-/** Executes a command on a robot. Returns the reason for a refusal, or null. */
-export function executeRobotCommand(robot: OrderedRobot, given: CommandInput): string | null {
+/** Why a command was refused, or null. Undefined if the notice `removal-ended` has the reply. */
+export type Outcome = string | null | undefined;
+
+export function executeRobotCommand(robot: OrderedRobot, given: CommandInput): Outcome {
   const { verb, pad } = given;
   return pad === undefined
     ? applyAnswer(robot, ORDERS[verb].robot!(robot, given.member))
-    : executePadCommand(robot, verb, pad, given.moved);
+    : executePadCommand(robot, given, pad);
 }
 
-/** Executes a command that targets a pad. Returns the reason for a refusal, or null. */
 export function executePadCommand(
   asked: OrderedPad,
-  verb: Verb,
+  { verb, moved, ticket }: CommandInput,
   pad: PadIndex,
-  moved?: string,
-): string | null {
+): Outcome {
+  const { member } = asked;
   const order = ORDERS[verb].pad;
-  return order ? applyAnswer(asked, order(asked.member, pad, moved)) : NOT_OF_PADS;
+  if (!order) return NOT_OF_PADS;
+  if (verb !== 'release' || moved === undefined) return applyAnswer(asked, order(member, pad));
+  // Any guard takes a statement, because a swarm whose robot is off may have no leader.
+  const reason = member.pads[pad]?.acceptor ? null : whyNotAsk(member, pad);
+  return applyAnswer(asked, reason ?? removalInput(member, pad, moved, ticket)) ?? undefined;
 }
 
 function applyAnswer({ submit }: OrderedPad, answer: Answer): string | null {
@@ -196,20 +201,6 @@ function lead({ member: { facts } }: OrderedRobot): Answer {
     : `${id} has lost its state, so it cannot vote or become the leader`;
 }
 
-function takePad(member: Member, pad: PadIndex, moved: string | undefined): Answer {
-  const reason = whyNotTakePad(member, pad);
-  if (reason !== null || moved === undefined) return reason ?? { type: 'release', pad };
-  const { occupant, lease, record } = member.pads[pad]!.acceptor!;
-  const idOf = ({ robot }: { readonly robot: MemberIndex }): string =>
-    memberId(member.facts.roster, robot);
-  // A robot that the record keeps out seems to be the occupant to those that overhear it.
-  const present = (
-    lease ? [lease] : record.occupants.length > 0 ? record.occupants : [occupant!]
-  ).map(idOf);
-  if (present.includes(moved)) return { type: 'release', pad, isRemoved: true };
-  return `${member.padId(pad)} is now taken by ${present[0]}, so it was not released`;
-}
-
 /** Why this member cannot revoke the pad's current lease; null if it can. */
 export function whyNotTakePad(member: Member, pad: PadIndex): string | null {
   const reason = whyNotAsk(member, pad);
@@ -220,7 +211,7 @@ export function whyNotTakePad(member: Member, pad: PadIndex): string | null {
   const [blocker] = acceptor?.record.occupants ?? [];
   if (!blocker) return `${id} is already free`;
   const robot = memberId(member.facts.roster, blocker.robot);
-  return `${robot} still reports that it blocks ${id}; if you have moved it away, switch it off, and try again after a minute`;
+  return `${robot} still reports that it blocks ${id}; if you have moved it away, run roost release ${id} --moved ${robot}`;
 }
 
 function setService(service: Service, member: Member, pad: PadIndex): Answer {

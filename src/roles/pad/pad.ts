@@ -27,7 +27,8 @@ import {
   type PadPhase,
   statusFields,
 } from '../member/describe.ts';
-import { type CommandInput, executePadCommand } from '../member/orders.ts';
+import { type CommandInput, executePadCommand, type Outcome } from '../member/orders.ts';
+import { removalReply } from '../member/removal-order.ts';
 import { Steps } from '../member/step.ts';
 import { OverheardQueues } from '../queue/overheard-queues.ts';
 import { MAX_DOUBLED_MS } from '../robot/move-deadline.ts';
@@ -174,10 +175,12 @@ export class PadController implements Role {
         this.submit({ type: 'stop', reason: input.reason });
         this.steps.emit({ do: 'finished' });
         break;
-      case 'command':
+      case 'command': {
         this.submit({ type: 'tick' });
-        this.steps.emit({ do: 'reply', ticket: input.ticket, error: this.execute(input) });
+        const error = this.execute(input);
+        if (error !== undefined) this.steps.emit({ do: 'reply', ticket: input.ticket, error });
         break;
+      }
       case 'levels':
       case 'new-program':
       case 'charging':
@@ -223,8 +226,9 @@ export class PadController implements Role {
     this.submitContact();
   }
 
-  /** Executes an operator command. Returns the reason for a refusal, or null. */
-  private execute({ verb, pad, moved }: CommandInput): string | null {
+  /** Executes an operator command. */
+  private execute(command: CommandInput): Outcome {
+    const { verb, pad, moved } = command;
     if (pad !== undefined && pad !== this.pad)
       return 'the command names a different pad; send it to that pad';
     if (this.stopped) return 'the pad is stopping';
@@ -236,7 +240,7 @@ export class PadController implements Role {
       if (verb === 'release') return null;
     }
     const submit = (input: MemberInput): void => this.submit(input);
-    return executePadCommand({ member: this.member, submit }, verb, this.pad, moved);
+    return executePadCommand({ member: this.member, submit }, command, this.pad);
   }
 
   /** Powers a flat robot that an operator has put on the pad. Returns why not, or null. */
@@ -296,6 +300,10 @@ export class PadController implements Role {
       case 'entered':
       case 'must-leave':
       case 'exited':
+      case 'moved':
+        break;
+      case 'removal-ended':
+        this.steps.emit(removalReply(this.member, output));
         break;
       default:
         if (output.do === 'send') this.queues.sent(output.message, this.nowMs);

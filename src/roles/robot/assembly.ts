@@ -34,6 +34,7 @@ import { DemandRecord } from './demand.ts';
 import { DockDoubt } from './dock-doubt.ts';
 import { DockingAlarms } from './docking-alarms.ts';
 import { Hold } from './hold.ts';
+import { Inquiry } from './inquiry.ts';
 import { LiveSituation } from './live-situation.ts';
 import { Occupancy } from './occupancy.ts';
 import { Overhearing } from './overhearing.ts';
@@ -75,7 +76,8 @@ export function assembleRobot(step: Step, start: Start): Assembly {
   const announcer = new Announcer(parts);
   const port = new ProtocolPort({ ...parts, overhearing });
   const stranding = new Stranding({ ...parts, graceMs });
-  const machine = new RobotStateMachine({ ...parts, port, stranding, announcer, graceMs });
+  const inquiry = new Inquiry({ ...parts, perception });
+  const machine = new RobotStateMachine({ ...parts, port, stranding, inquiry, announcer, graceMs });
   return { ...parts, perception, overhearing, announcer, machine };
 }
 

@@ -100,7 +100,11 @@ export class DockDoubt {
 
   /** The operator's answer that the robot is on no pad. It lasts for this charge and this hold. */
   deny(): void {
-    if (!this.needsAnswer) return;
+    if (this.needsAnswer) this.dismiss();
+  }
+
+  /** The same for a statement that the operator has volunteered. */
+  dismiss(): void {
     this.doubt = null;
     this.isDenied = true;
     this.dueMs = this.parts.situation.nowMs;

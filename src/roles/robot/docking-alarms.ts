@@ -26,6 +26,11 @@ export class DockingAlarms {
     this.crashes = crashes;
   }
 
+  /** The robot's last turn has ended before it reached the contacts. */
+  get hasFailedToDock(): boolean {
+    return this.missedTurns > 0 || this.crashes > 0 || this.alarms.has('dock');
+  }
+
   noteStart(): void {
     if (this.crashes >= MAX_CRASHES) this.alarms.set('crash', 'dock-crashed');
   }

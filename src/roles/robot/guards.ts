@@ -1,16 +1,19 @@
 /** The conditions of a robot's transitions that are no matter of battery or queue. They change nothing. */
 import type { LeaveReason, Member, PadIndex } from '../../protocol/index.ts';
+import { SAME_LEVEL } from '../battery/gauge.ts';
 import type { BodyReport } from '../body.ts';
 import { mayClaim } from '../decisions/pad.ts';
 import { isFull, type Situation } from '../decisions/situation.ts';
 import type { View } from '../member/step.ts';
+import { feelsContacts } from '../whereabouts.ts';
 import type { Cable } from './cable.ts';
 import type { ChargeSession } from './charge-session.ts';
 import type { StateView } from './current-state.ts';
 import type { DockDoubt } from './dock-doubt.ts';
+import type { DockingAlarms } from './docking-alarms.ts';
 import type { Hold } from './hold.ts';
 import type { Occupancy } from './occupancy.ts';
-import { isFree, isQueued, type Staying } from './robot-state.ts';
+import { type Departing, isFree, isQueued, type Staying, type Stray } from './robot-state.ts';
 import type { Sensors } from './sensors.ts';
 import type { TurnRecord } from './turn-record.ts';
 
@@ -22,16 +25,19 @@ export interface Facts {
   readonly sensors: View<Sensors, 'filtered' | 'hasNoLevel'>;
   readonly cable: View<Cable, 'isAttached' | 'mayBeAttached'>;
   readonly doubt: View<DockDoubt, 'isOpen'>;
-  readonly hold: View<Hold, 'isOn'>;
+  readonly hold: View<Hold, 'isOn' | 'lasts'>;
   readonly occupancy: View<Occupancy, 'pad'>;
   readonly record: View<TurnRecord, 'isOnStandby'>;
-  readonly session: View<ChargeSession, 'hasGained' | 'isStalling'>;
+  readonly session: View<ChargeSession, 'hasGained' | 'isStalling' | 'hasEnough'>;
+  readonly dockingAlarms: View<DockingAlarms, 'hasFailedToDock'>;
 }
 
 /** After leaving for these reasons, the robot keeps its turn. */
 const INTERRUPTED: readonly LeaveReason[] = ['not-renewed', 'pad-occupied', 'slipped'];
 /** After leaving for these reasons, the robot returns regardless of its battery level. */
 const RESUMED: readonly LeaveReason[] = [...INTERRUPTED, 'paused', 'fault'];
+/** For these reasons, a robot leaves a pad that it has failed to reach. */
+const MISSED: readonly LeaveReason[] = ['missed-dock', 'timed-out', 'fault'];
 /** After `gauge-lost`, the next reading decides whether the robot returns. */
 const PLANNED: readonly LeaveReason[] = ['done', 'released', 'shutdown', 'gauge-lost'];
 
@@ -68,10 +74,48 @@ function couldCharge({ sensors, current }: Facts): boolean {
 }
 
 /** The pad under a robot without a turn, if it may ask for one there. */
-export function claimablePad(facts: Facts): PadIndex | null {
+export function claimablePad(facts: Facts, isPlaced = false): PadIndex | null {
   const { pad } = facts.occupancy;
   const isAble = pad !== null && couldCharge(facts) && !facts.sensors.hasNoLevel;
-  return isAble && mayClaim(facts.situation, pad) ? pad : null;
+  return isAble && mayClaim(facts.situation, pad, isPlaced) ? pad : null;
+}
+
+function isLow({ battery, levels }: Situation): boolean {
+  return (battery.percent ?? 100) <= levels.requestBelow;
+}
+
+/** A robot that starts on a pad asks for it, if it needs the charge and is really there. */
+export function mayClaimAfterStart(facts: Facts): boolean {
+  const { situation, sensors } = facts;
+  const isNeeded = situation.isCritical || (isLow(situation) && feelsContacts(sensors.filtered));
+  return isNeeded && claimablePad(facts) !== null;
+}
+
+/** A body that has docked during this state was helped onto a pad that its robot wants. */
+export function isHelped(facts: Facts, { turn, reason }: Departing, isStuck: boolean): boolean {
+  if (!couldCharge(facts) || reason === 'released') return false;
+  const hasMissed = turn ? !turn.hasDocked && MISSED.includes(reason) : reason === 'fault';
+  return hasMissed || facts.hold.lasts || (isStuck && reason === 'done' && isLow(facts.situation));
+}
+
+/**
+ * A robot that cannot dock by itself would run empty after leaving. Without a turn, which needs the
+ * pad's name and its answer, it therefore stays for as long as it charges and is low.
+ */
+export function mayStayWithoutTurn(facts: Facts, { dockedPercent }: Stray): boolean {
+  const { sensors, occupancy, session, dockingAlarms } = facts;
+  const { batteryPercent, charging } = sensors.filtered;
+  if (!dockingAlarms.hasFailedToDock || session.hasEnough || !couldCharge(facts)) return false;
+  if (occupancy.pad !== null && claimablePad(facts, true) === null) return false;
+  if (batteryPercent === null || dockedPercent === null) return false;
+  return charging !== false && batteryPercent > dockedPercent - SAME_LEVEL;
+}
+
+/** A robot on hold never drives off a pad that it was put on, except on command. */
+export function mustStayPlaced(facts: Facts, reason?: LeaveReason): boolean {
+  const { hold, situation, sensors } = facts;
+  const isCommanded = situation.demand.command !== null || reason === 'released';
+  return hold.lasts && !isCommanded && sensors.filtered.place === 'docked';
 }
 
 /** A stranded body is not on its way to the pad, and cannot get there. */

@@ -10,6 +10,7 @@ import {
   padsInUse,
 } from '../../protocol/index.ts';
 import type { View } from '../member/step.ts';
+import { feelsContacts } from '../whereabouts.ts';
 import type { Turn } from './robot-state.ts';
 import type { Sensors } from './sensors.ts';
 
@@ -22,7 +23,7 @@ export class Occupancy {
   pad: PadIndex | null = null;
   private suspected = NONE;
   private isReportedOnPad = false;
-  /** A body that starts with a fault may not know its position, and must not block every pad. */
+  /** A body that starts with a fault and feels no contacts must not block every pad. */
   private hasKnownPosition = false;
   private reportedDocked = false;
   private isStranded = false;
@@ -59,7 +60,7 @@ export class Occupancy {
   /** `boundFor` is the pad that the body was sent to, if any. */
   update({ raw, filtered, mayBeDocked, wasDocked }: Sensors, boundFor: PadIndex | null): void {
     this.isUnsure = !!raw.isPlaceGuessed && raw.place === 'leaving';
-    this.hasKnownPosition ||= raw.fault === null || raw.place === 'away';
+    this.hasKnownPosition ||= raw.fault === null || raw.place === 'away' || feelsContacts(raw);
     this.isUnderWay = filtered.place !== 'away' && !raw.isPlaceGuessed && this.hasKnownPosition;
     this.isStranded = !!raw.isStranded;
     this.hasBeenAway ||= raw.place === 'away' && !raw.isPlaceGuessed;

@@ -7,6 +7,7 @@ import {
   type PadIndex,
 } from '../../protocol/index.ts';
 import type { MembershipAlarm } from '../member/membership-alarm.ts';
+import { removalReply } from '../member/removal-order.ts';
 import type { Step, View } from '../member/step.ts';
 import type { DockDoubt } from './dock-doubt.ts';
 import type { DockingAlarms } from './docking-alarms.ts';
@@ -16,9 +17,10 @@ import type { Overhearing } from './overhearing.ts';
 import type { Parking } from './parking.ts';
 
 /** News about the robot's own request or lease, for a pad or a corridor. */
-export type Notice =
+export type PadNotice =
   | Extract<Output, { do: 'named' | 'entered' | 'must-leave' | 'exited' }>
   | { readonly do: 'renewed'; readonly pad: PadIndex };
+export type Notice = PadNotice | Extract<Output, { do: 'moved' }>;
 
 const FLAGS = ['held', 'parked', 'mayBeDocked'] as const;
 
@@ -52,7 +54,11 @@ export class ProtocolPort {
       case 'entered':
       case 'must-leave':
       case 'exited':
+      case 'moved':
         return output;
+      case 'removal-ended':
+        step.emit(removalReply(this.parts.member, output));
+        return null;
       case 'lease':
         return null;
       case 'event': {

@@ -130,6 +130,12 @@ export class RobotMotion {
     this.drive({ do: 'stop', resume: true });
   }
 
+  /** A person has carried the body away, which ends any move. */
+  noteMoved(nowMs: number): void {
+    this.turnBack(nowMs);
+    this.drive({ do: 'stop', moved: true });
+  }
+
   /**
    * A robot that needs a pad right after a restart may have been approaching one. It must not wait
    * there, in the path of other robots.

@@ -33,6 +33,7 @@ import type { DockDoubt } from './dock-doubt.ts';
 import type { DockingAlarms } from './docking-alarms.ts';
 import type { Facts } from './guards.ts';
 import * as guards from './guards.ts';
+import type { Inquiry } from './inquiry.ts';
 import type { LiveSituation, SituationView } from './live-situation.ts';
 import type { Occupancy } from './occupancy.ts';
 import type { Notice, ProtocolPort } from './protocol-port.ts';
@@ -49,6 +50,7 @@ import {
   type RobotState,
   type Staying,
   type Stranded,
+  type Stray,
   shownOf,
   type Turn,
 } from './robot-state.ts';
@@ -69,6 +71,7 @@ interface Parts extends Facts {
   readonly port: ProtocolPort;
   readonly motion: RobotMotion;
   readonly stranding: Stranding;
+  readonly inquiry: Inquiry;
   readonly route: Pick<CorridorRoute, 'isInUse' | 'note' | 'settle' | 'end'>;
   readonly occupancy: Readonly<Omit<Occupancy, 'update' | 'suspect'>>;
   readonly demand: DemandRecord;
@@ -124,7 +127,8 @@ export class RobotStateMachine {
 
   private onNotice(notice: Notice): void {
     const { member, route } = this.parts;
-    if (isCorridor(member.facts.roster, notice.pad)) {
+    if (notice.do === 'moved') this.onMoved(notice.id);
+    else if (isCorridor(member.facts.roster, notice.pad)) {
       if (route.note(notice)) this.leave('not-renewed');
     } else if (notice.do === 'named') this.onQueued();
     else if (notice.do === 'entered') this.onLeaseGranted(notice.pad);
@@ -173,14 +177,14 @@ export class RobotStateMachine {
 
   /** When `decide` must run again without new input; null for never. */
   get dueMs(): number | null {
-    const { dueMs } = this.parts.stranding;
+    const dueMs = Math.min(this.parts.stranding.dueMs, this.parts.inquiry.dueMs);
     return this.current.isFinished ? null : Math.min(dueMs, this.stateDueMs ?? dueMs);
   }
 
   private get stateDueMs(): number | null {
     const { state, nowMs } = this;
     const { motion, session } = this.parts;
-    if (state.name === 'stray') return state.untilMs;
+    if (state.name === 'stray') return state.untilMs > nowMs ? state.untilMs : null;
     if (state.name === 'staying') return state.charge && state.untilMs;
     if (state.name === 'charging') return session.plan?.dueMs ?? null;
     if (isFree(state)) return this.plannedAtMs;
@@ -208,6 +212,7 @@ export class RobotStateMachine {
     this.superviseDoubt();
     if (current.isFinished) return;
     stranding.noteReport();
+    this.answerStatement();
     // Announce a cleared pad before the next request.
     this.releaseVacated();
     this.announce();
@@ -393,7 +398,7 @@ export class RobotStateMachine {
     const isDocked = this.report.place === 'docked';
     record.begin(this.report, motion.lastCommand.do === 'work' ? 'work' : 'rest', this.nowMs);
     if (!isDocked) this.approach(turn);
-    else if (occupancy.pad === pad) this.arrive(turn);
+    else if (occupancy.pad === pad) this.arrive({ ...turn, isPlaced: this.state.name === 'stray' });
     else this.sendOff(turn);
     this.cancel(pad === request.pad ? request.second : request.pad);
   }
@@ -452,13 +457,21 @@ export class RobotStateMachine {
 
   /** Leaves the pad, or aborts the approach. Does nothing in other states. */
   leave(reason: LeaveReason, reasons?: Reasons): undefined {
-    const { demand, motion } = this.parts;
     const { state } = this;
     if (!isAtPad(state)) return;
+    if (state.turn.isPlaced && guards.mustStayPlaced(this.parts, reason)) {
+      this.endVisit(reason);
+      this.stayPlaced(state.turn);
+    } else {
+      this.endTurn(state, reason, reasons);
+      this.parts.motion.leave(this.nowMs);
+    }
+  }
+
+  private endTurn({ turn }: AtPad, reason: LeaveReason, reasons?: Reasons): void {
     this.endVisit(reason);
-    demand.update({ command: null });
-    this.change({ name: 'leaving', turn: state.turn, reason }, reasons);
-    motion.leave(this.nowMs);
+    this.parts.demand.update({ command: null });
+    this.change({ name: 'leaving', turn, reason }, reasons);
   }
 
   private endVisit(reason: LeaveReason): void {
@@ -621,8 +634,7 @@ export class RobotStateMachine {
     }
     session.noteFailedApproach(turn.pad);
     const during = { name: 'requesting', pad, second: null, urgency: this.urgency } as const;
-    this.change({ name: 'stray', during, isDocked: true, untilMs: this.nowMs + graceMs });
-    motion.stop();
+    this.becomeStray(during, graceMs);
     motion.cleared();
     this.submit({ type: 'leave', pad: turn.pad, reason: 'missed-dock' });
     this.sendRequests({});
@@ -695,14 +707,78 @@ export class RobotStateMachine {
       return false;
     }
     const isKnown = state.name === 'stray' && state.isDocked === isDocked;
-    const untilMs = isKnown ? state.untilMs : this.nowMs + graceMs;
-    this.change({ name: 'stray', during, isDocked, untilMs });
-    const pad = guards.claimablePad(this.parts);
+    const stray = isKnown ? state : this.strayFor(during, graceMs);
+    this.change(stray);
+    const pad = guards.claimablePad(this.parts, true);
     if (isDocked) motion.stop();
     const mustPark = !isDocked && (this.mustStandStill || situation.isCritical);
-    if (mustPark || this.nowMs >= untilMs) this.sendOff(null);
+    const isOver = this.nowMs >= stray.untilMs;
+    if (isOver && guards.mustStayPlaced(this.parts)) this.stayPlaced(null);
+    else if (mustPark || (isOver && !guards.mayStayWithoutTurn(this.parts, stray)))
+      this.sendOff(null);
     else if (pad !== null) this.claim(pad);
     return true;
+  }
+
+  private strayFor(during: Free | Queued, graceMs: number): Stray {
+    const { place, batteryPercent: dockedPercent } = this.report;
+    const isDocked = place === 'docked';
+    return { name: 'stray', during, isDocked, dockedPercent, untilMs: this.nowMs + graceMs };
+  }
+
+  /** The docked body has this long to get a turn where it is. */
+  private becomeStray(during: Free | Queued, graceMs: number): void {
+    this.change(this.strayFor(during, graceMs));
+    this.parts.motion.stop();
+  }
+
+  /** Ends the turn or the request of a robot on hold, whose body stays on its pad. */
+  private stayPlaced(turn: Turn | null): void {
+    const { request } = this.current;
+    this.parts.record.end(this.report, this.nowMs);
+    this.change({ name: 'staying', charge: null, untilMs: this.nowMs, hasAsked: false });
+    this.parts.motion.stop();
+    if (turn) this.submit({ type: 'outstay', pad: turn.pad });
+    this.cancel(request?.second, request?.pad);
+  }
+
+  /** Lets a body stay that has been helped onto a pad while it was leaving, or had a fault. */
+  private acceptHelp({ turn }: Departing): void {
+    const { motion, occupancy, record, alarms, member, graceMs } = this.parts;
+    alarms.set('pad', null);
+    if (turn?.lease === 'live' && occupancy.pad === turn.pad) {
+      if (!record.start) record.begin(this.report, 'rest', this.nowMs);
+      motion.stop();
+      this.arrive({ ...turn, approaches: 0, isPlaced: true });
+      return;
+    }
+    const isLeased = turn !== null && turn.lease !== 'over';
+    record.end(this.report, this.nowMs);
+    // The pad admits the robot again only after its old lease.
+    this.becomeStray({ name: 'working' }, graceMs + (isLeased ? member.facts.timing.leaseMs : 0));
+    motion.cleared();
+    if (isLeased) this.submit({ type: 'outstay', pad: turn.pad });
+  }
+
+  /** A person states that they have carried the body away. Its sensors may still disagree. */
+  private onMoved(id: number): void {
+    const { inquiry, motion } = this.parts;
+    const { state } = this;
+    if (!inquiry.open(id)) return;
+    if (state.name === 'approaching') this.endTurn(state, 'released');
+    else if (inquiry.isBodyAway) return;
+    motion.noteMoved(this.nowMs);
+  }
+
+  private answerStatement(): void {
+    const { inquiry, motion } = this.parts;
+    const { answer } = inquiry;
+    if (answer === null) return;
+    this.submitAll(inquiry.close(answer));
+    if (answer === 'clear' && isAtPad(this.state)) this.endTurn(this.state, 'released');
+    // The statement has interrupted the departure.
+    const { name } = this.state;
+    if (name === 'leaving' || (name === 'stranded' && !this.report.isStranded)) motion.vacate();
   }
 
   /** Requests only the pad that the body is already on. */
@@ -748,7 +824,7 @@ export class RobotStateMachine {
     else this.stay(staying);
   }
 
-  /** Keeps the body where it started for as long as there is a reason. Returns whether there is. */
+  /** Keeps the body where it is for as long as there is a reason. Returns whether there is. */
   private stay(given: Staying): boolean {
     const { motion, occupancy, alarms } = this.parts;
     const staying = guards.mayContinue(this.parts, given) ? given : this.withoutCharge(given);
@@ -797,30 +873,37 @@ export class RobotStateMachine {
     this.arrive({ pad, lease: 'live', approaches: 0 });
   }
 
-  /** A body that is on a pad after a restart has no lease. It leaves, unless it would run empty. */
+  /** A body that is on a pad after a restart has no lease. It leaves, unless it needs the charge. */
   private leaveAfterStart(): void {
     const { place } = this.report;
-    const { member, situation, demand, motion, graceMs } = this.parts;
-    if (situation.isCritical && guards.claimablePad(this.parts) !== null) {
-      // The lease of the previous incarnation has to expire first.
-      const untilMs = this.nowMs + graceMs + 2 * dockedLeaseOf(member.facts.timing);
-      this.change({ name: 'stray', during: { name: 'working' }, isDocked: true, untilMs });
-    } else if (place !== 'away') {
+    const { demand, motion } = this.parts;
+    if (guards.mayClaimAfterStart(this.parts)) this.claimAfterStart();
+    else if (place !== 'away') {
       demand.update({ isUnfinished: place === 'docked' });
       this.change({ name: 'leaving', turn: null, reason: 'done' });
       motion.vacate();
     } else if (this.state.name === 'staying') this.change({ name: 'parked' });
   }
 
-  /** Follows the body into or out of a fault. */
-  followFault(isOnPadSinceStart: boolean): void {
-    const { state, report } = this;
-    if (report.fault && state.name !== 'fault') this.onFault();
-    if (report.fault || state.name !== 'fault') return;
-    // A robot that was carried to a pad charges once it can drive.
-    if (report.place === 'docked' && !isOnPadSinceStart && !leasedTurnOf(state))
-      this.parts.demand.update({ isUnfinished: true });
-    this.onRecovery(state);
+  /** The lease of the previous incarnation has to expire first. */
+  private claimAfterStart(): void {
+    const { member, graceMs } = this.parts;
+    this.becomeStray({ name: 'working' }, graceMs + 2 * dockedLeaseOf(member.facts.timing));
+  }
+
+  /** Follows the body into or out of a fault, and onto a pad that it should have left. */
+  followBody(before: BodyReport, isOnPadSinceStart: boolean): void {
+    const { report } = this;
+    if (report.fault && this.state.name !== 'fault') this.onFault();
+    const { state } = this;
+    if (state.name !== 'fault' && state.name !== 'leaving') return;
+    const hasDocked = report.place === 'docked' && before.place !== 'docked';
+    const isStuck = this.parts.motion.deadline.repeats > 0;
+    const isHelped = hasDocked && guards.isHelped(this.parts, state, isStuck);
+    if (state.name === 'leaving') {
+      if (isHelped) this.acceptHelp(state);
+    } else if (report.fault) this.change({ ...state, isHelped: state.isHelped || isHelped });
+    else this.onRecovery({ ...state, isHelped: state.isHelped || isHelped }, isOnPadSinceStart);
   }
 
   private onFault(staying = this.state.name === 'staying' ? this.state : undefined): void {
@@ -838,13 +921,15 @@ export class RobotStateMachine {
   }
 
   /** The fault has cleared. A charge that it interrupted continues without undocking. */
-  private onRecovery(state: Departing): void {
-    const { motion, occupancy, record } = this.parts;
-    const { turn, reason, resumes } = state;
-    const isOnItsPad = this.report.place === 'docked' && occupancy.pad === turn?.pad;
+  private onRecovery(state: Departing, isOnPadSinceStart: boolean): void {
+    const { motion, occupancy, record, demand } = this.parts;
+    const { turn, reason, resumes, isHelped } = state;
+    const isDocked = this.report.place === 'docked';
+    const isOnItsPad = isDocked && occupancy.pad === turn?.pad;
     const mayCharge =
       turn?.lease === 'live' && reason === 'fault' && this.current.stopping === null;
-    if (isOnItsPad && mayCharge) {
+    if (isHelped && isDocked && !resumes && this.current.stopping === null) this.acceptHelp(state);
+    else if (isOnItsPad && mayCharge) {
       // A lease that a stranded robot has taken for its power has begun no visit.
       if (!record.start) record.begin(this.report, 'rest', this.nowMs);
       this.arrive(turn);
@@ -852,13 +937,18 @@ export class RobotStateMachine {
     else if (resumes) {
       this.change({ name: 'working' });
       this.stay(resumes);
-    } else {
+    } else if (isOnPadSinceStart && !turn && guards.mayClaimAfterStart(this.parts))
+      this.claimAfterStart();
+    else {
+      // The fault has cost the robot its charge, so it comes back.
+      if (isDocked && !isOnPadSinceStart && !leasedTurnOf(state))
+        demand.update({ isUnfinished: true });
       this.change({ ...state, name: 'leaving' });
       motion.vacate();
     }
   }
 
-  /** Sends off a body that has stayed on a pad since the start. Returns whether there is one. */
+  /** Sends off a body that stays on a pad without a turn. Returns whether there is one. */
   endStay(): boolean {
     if (this.state.name !== 'staying') return false;
     this.withoutCharge(this.state);

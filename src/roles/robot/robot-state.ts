@@ -21,6 +21,8 @@ export interface Turn {
   readonly approaches: number;
   /** The body has been on the pad during this turn. */
   readonly hasDocked?: boolean;
+  /** The body was on the pad without a turn, where a person may have put it. */
+  readonly isPlaced?: boolean;
 }
 
 export type AtPad =
@@ -35,6 +37,8 @@ export interface Departing {
   readonly reason: LeaveReason;
   /** The state that a fault has interrupted. */
   readonly resumes?: Staying | undefined;
+  /** The body has been put on a pad during the fault. */
+  readonly isHelped?: boolean | undefined;
 }
 
 /** The body has been told to leave, but stays at the pad until it can travel again. */
@@ -43,14 +47,16 @@ export interface Stranded extends Pick<Departing, 'turn' | 'reason'> {
 }
 
 /** The body moves or is docked without a turn. It is told to leave unless it gets one in time. */
-interface Stray {
+export interface Stray {
   readonly name: 'stray';
   readonly during: Free | Queued;
   readonly isDocked: boolean;
+  /** The battery level when it was found. */
+  readonly dockedPercent: number | null;
   readonly untilMs: number;
 }
 
-/** After a start, the body stays where it is: to continue a charge, or because it is on hold. */
+/** The body stays where it is: to continue a charge after a start, or because it is on hold. */
 export interface Staying {
   readonly name: 'staying';
   /** Null once the charge cannot continue. */
@@ -73,11 +79,12 @@ export const TRANSITIONS: Readonly<Record<StateName, readonly StateName[]>> = {
   requesting: ['waiting', 'approaching', 'working', 'parked', 'stray', 'fault'],
   waiting: ['approaching', 'working', 'parked', 'stray', 'fault'],
   approaching: ['charging', 'leaving', 'stray', 'fault'],
-  charging: ['leaving', 'approaching', 'fault'],
-  leaving: ['working', 'parked', 'requesting', 'stranded', 'fault'],
+  charging: ['leaving', 'approaching', 'staying', 'fault'],
+  leaving: ['working', 'parked', 'requesting', 'charging', 'stray', 'stranded', 'fault'],
   stranded: ['leaving', 'approaching', 'fault'],
   stray: [
     'charging',
+    'staying',
     'leaving',
     'approaching',
     'working',
@@ -87,7 +94,7 @@ export const TRANSITIONS: Readonly<Record<StateName, readonly StateName[]>> = {
     'fault',
   ],
   staying: ['charging', 'leaving', 'parked', 'stray', 'fault'],
-  fault: ['working', 'parked', 'leaving', 'charging'],
+  fault: ['working', 'parked', 'leaving', 'charging', 'stray'],
 };
 
 /** The state that gives the robot its public phase. */

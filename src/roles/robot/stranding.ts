@@ -32,7 +32,7 @@ interface Parts extends Facts {
   readonly demand: View<DemandRecord, 'current' | 'update'>;
   readonly record: Facts['record'] & Pick<TurnRecord, 'begin'>;
   readonly session: Facts['session'] & Pick<ChargeSession, 'forgetFailures'>;
-  readonly dockingAlarms: Pick<DockingAlarms, 'forgetMisses'>;
+  readonly dockingAlarms: Facts['dockingAlarms'] & Pick<DockingAlarms, 'forgetMisses'>;
   readonly alarms: View<ActiveAlarms, 'id' | 'set'>;
   readonly graceMs: number;
 }

@@ -36,7 +36,7 @@ export class Way {
   send(command: BodyCommand): void {
     if ('pad' in command) this.pad = command.pad;
     else if (command.do !== 'work') this.pad ??= this.parts.occupancy.pad ?? this.anyPad;
-    // `resume` is a one-time event.
+    // `resume` and `moved` are one-time events.
     this.command = command.do === 'stop' ? { do: 'stop' } : command;
     this.permit = this.currentPermit();
     this.parts.step.emit({ do: 'body', command: { ...command, ...this.permit } });

@@ -187,6 +187,16 @@ describe('descriptions', () => {
     },
     waiting: { kind: 'waiting', pads: [0] },
     obstructed: { kind: 'obstructed' },
+    moved: {
+      kind: 'moved',
+      id: 7,
+      robot: 1,
+      left: 0,
+      boot: 2,
+      fence: { epoch: 3, counter: 4 },
+      sequence: 9,
+    },
+    whereabouts: { kind: 'whereabouts', id: 7, answer: 'contacts' },
     resting: { kind: 'resting', isResting: true },
     forecast: { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 },
     docking: {

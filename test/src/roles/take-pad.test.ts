@@ -40,7 +40,7 @@ describe('a pad that robots guard', () => {
 
   it('is not reported as free while a robot announces that it blocks it', () => {
     const blocked = Actor.ready(1, { guard: 'robots' }).hear(0, { kind: 'present', pads: [0] });
-    expect(whyNotTakePad(led(blocked.member, 1), 0)).toMatch(/^r1 .* switch it off/);
+    expect(whyNotTakePad(led(blocked.member, 1), 0)).toMatch(/^r1 .* --moved r1$/);
   });
 
   it('cannot be released while it is free', () => {

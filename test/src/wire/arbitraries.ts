@@ -11,6 +11,7 @@ import {
   type RosterChange,
   requestNumber,
   type Urgency,
+  WHEREABOUTS,
 } from '../../../src/protocol/index.ts';
 import type { Content } from '../../../src/wire/codec.ts';
 import type { Bounds } from '../../../src/wire/fields.ts';
@@ -194,6 +195,15 @@ export const MESSAGES: { readonly [K in MessageKind]: fc.Arbitrary<Of<K>> } = {
   }),
   closed: of('closed', { at: fence, held: somePads, draining: somePads }),
   obstructed: of('obstructed', {}),
+  moved: of('moved', {
+    id: uint(0xffff),
+    robot,
+    left: uint(11),
+    boot: uint(0xffff),
+    fence,
+    sequence: fc.option(uint(2 ** 24 - 1)),
+  }),
+  whereabouts: of('whereabouts', { id: uint(0xffff), answer: fc.constantFrom(...WHEREABOUTS) }),
   resting: of('resting', { isResting: fc.boolean() }),
   forecast: of('forecast', { charging: fc.boolean(), lastsMs: uint(), needsMs: uint() }),
   docking: of('docking', { pad, robot, boot: uint(0xffff), fence, hasLeft: fc.boolean() }),

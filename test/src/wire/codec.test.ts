@@ -103,6 +103,16 @@ const EXAMPLES: { readonly [K in MessageKind]: Extract<Message, { kind: K }> } =
   closed: { kind: 'closed', at: fence, held: [0], draining: [1] },
   waiting: { kind: 'waiting', pads: [0, 1] },
   obstructed: { kind: 'obstructed' },
+  moved: {
+    kind: 'moved',
+    id: 7,
+    robot: 1,
+    left: 0,
+    boot: 2,
+    fence: { epoch: 3, counter: 4 },
+    sequence: 9,
+  },
+  whereabouts: { kind: 'whereabouts', id: 7, answer: 'contacts' },
   resting: { kind: 'resting', isResting: true },
   forecast: { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 },
   docking: {
@@ -146,6 +156,8 @@ const LIMITS: { readonly [K in MessageKind]: readonly (number | null)[] } = {
   waiting: [null],
   obstructed: [],
   resting: [1],
+  moved: [U, 63, 11, 0xffff, U, U, 2 ** 24],
+  whereabouts: [U, 3],
   forecast: [1, 2 ** 32 - 1, 2 ** 32 - 1],
 };
 

@@ -30,6 +30,7 @@ import {
   type Role,
   type RoleInput,
   type RoleOutput,
+  removalReply,
   statusFields,
   type Wait,
   WaitStatus,
@@ -281,7 +282,7 @@ export class BenchRole implements Role {
     };
     const robot = { member: this.member, submit, commands, relearn: () => undefined };
     const error = command.verb === 'relearn' ? refuse() : executeRobotCommand(robot, command);
-    this.outputs.push({ do: 'reply', ticket: command.ticket, error });
+    if (error !== undefined) this.outputs.push({ do: 'reply', ticket: command.ticket, error });
   }
 
   private submit(input: MemberInput): void {
@@ -304,6 +305,11 @@ export class BenchRole implements Role {
         this.endTurnAt(output.pad);
         this.leases.delete(output.pad);
         break;
+      case 'removal-ended':
+        this.outputs.push(removalReply(this.member, output));
+        break;
+      // The bench's own question decides whether its robot is clear.
+      case 'moved':
       case 'named':
       case 'lease':
         break;

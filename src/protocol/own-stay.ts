@@ -1,0 +1,73 @@
+/**
+ * A robot's side of "I have moved it". The robot stores when its last stay began, so that a
+ * statement that arrives late cannot clear a later one. removals.ts is the acceptor's side.
+ */
+import type { Context } from './context.ts';
+import { notesOf, type Removal, type Stay, withNotes } from './durable.ts';
+import { isNewer } from './fence.ts';
+import type { Whereabouts } from './message.ts';
+import type { Presence } from './presence.ts';
+
+/** The time in which a body reports whether its sensors agree with a statement. */
+export const BODY_ANSWER_MS = 1000;
+
+/** Guards keep only the newest statement about a robot, so few older ones can still arrive. */
+const MAX_REFUTED = 8;
+
+/** The robot has been admitted, or finds itself on a pad without a turn. */
+export function beginStay(context: Context, turn?: Stay['turn']): void {
+  const stay = { boot: context.durable.boot, ...(turn && { turn }) };
+  context.persist(withNotes(context.durable, { stay, refuted: undefined }));
+}
+
+export class OwnStay {
+  private refutedBy: Whereabouts['answer'] = 'contacts';
+  private readonly context: Context;
+  private readonly presence: Presence;
+
+  constructor(context: Context, presence: Presence) {
+    this.context = context;
+    this.presence = presence;
+  }
+
+  /** Handles MOVED. Returns the answer that was sent, or null if the role has to ask the body. */
+  handleMoved(removal: Removal): Whereabouts | null {
+    const { context } = this;
+    const { id, robot } = removal;
+    if (robot !== context.self) return null;
+    // The contacts may have opened since, with the robot still in the lane.
+    if (notesOf(context.durable).refuted?.includes(id)) return this.answer(id, this.refutedBy);
+    if (!this.isAboutThisStay(removal)) return this.answer(id, 'later-stay');
+    context.output({ do: 'moved', id });
+    return null;
+  }
+
+  answer(id: number, answer: Whereabouts['answer']): Whereabouts {
+    const { context } = this;
+    const message = { kind: 'whereabouts', id, answer } as const;
+    if (answer === 'contacts' || answer === 'lane') this.refute(id, answer);
+    context.send(message);
+    return message;
+  }
+
+  private refute(id: number, answer: Whereabouts['answer']): void {
+    const { context, presence } = this;
+    const { refuted = [] } = notesOf(context.durable);
+    this.refutedBy = answer;
+    // An acceptor that has already cleared the robot records it again.
+    if (presence.announced.length > 0) presence.repeat();
+    if (refuted.includes(id)) return;
+    context.persist(withNotes(context.durable, { refuted: [...refuted, id].slice(-MAX_REFUTED) }));
+  }
+
+  private isAboutThisStay({ boot, left, fence, sequence }: Removal): boolean {
+    const { stay } = notesOf(this.context.durable);
+    if (!stay) return true;
+    const { turn } = stay;
+    if (stay.boot > boot) return false;
+    if (turn?.pad === left) return stay.boot < boot || !isNewer(turn.fence, fence);
+    // After a restart, a robot that cannot name its pad announces them all.
+    if (turn && !this.presence.announced.includes(left)) return false;
+    return stay.boot < boot || sequence !== null;
+  }
+}

@@ -1,0 +1,190 @@
+/**
+ * An acceptor's side of "I have moved it": it stores a person's statement until the robot has
+ * answered it (docs/protocol.md, "A person's statement"). own-stay.ts is the robot's side.
+ */
+import type { Context } from './context.ts';
+import { isStray, notesOf, type Removal, withNotes } from './durable.ts';
+import { isNewer } from './fence.ts';
+import type { Join } from './join.ts';
+import type { Enter, MessageKind, Whereabouts } from './message.ts';
+import { BODY_ANSWER_MS, type OwnStay } from './own-stay.ts';
+import type { Pad } from './pad.ts';
+import type { Presence } from './presence.ts';
+import { isCorridor, isRobot, type MemberIndex, type PadIndex, robotOrder } from './roster.ts';
+import type { RemovalResult } from './step.ts';
+
+/** How often a new statement is sent, and the shortest time between two copies. */
+const COPIES = 4;
+const MIN_GAP_MS = 400;
+const IDS = 2 ** 16;
+/** A robot sends one of these after its start, and for as long as it blocks a pad. */
+const SIGNS: ReadonlySet<MessageKind> = new Set(['hello', 'welcome', 'present']);
+const NONE: readonly Removal[] = [];
+
+/** A new statement, while this member repeats it. */
+interface Inquiry {
+  readonly removal: Removal;
+  /** The command that waits for the result; null once it has one. */
+  ticket: number | null;
+  copies: number;
+  dueMs: number;
+  /** The robot has sent a frame meanwhile, so it is running. */
+  isHeard: boolean;
+}
+
+interface Parts {
+  readonly context: Context;
+  readonly join: Join;
+  readonly presence: Presence;
+  readonly pads: readonly Pad[];
+  readonly stay: OwnStay;
+}
+
+export class Removals {
+  private inquiries: readonly Inquiry[] = [];
+  private readonly parts: Parts;
+
+  constructor(parts: Parts) {
+    this.parts = parts;
+  }
+
+  private get stored(): readonly Removal[] {
+    return notesOf(this.parts.context.durable).removals ?? NONE;
+  }
+
+  /** A person states that they have moved `robot` off `pad`. */
+  begin(pad: PadIndex, robot: MemberIndex, ticket: number): void {
+    const { context, join, pads } = this.parts;
+    const acceptor = pads[pad]!.acceptor!;
+    const sighting = acceptor.sightingOf(robot);
+    const removal = { id: context.uint32() % IDS, robot, left: pad, ...acceptor.stayOf(robot) };
+    const inquiry = { removal, ticket, copies: 0, dueMs: context.now, isHeard: false };
+    if (sighting === 'felt') {
+      this.conclude(inquiry, 'felt');
+      return;
+    }
+    this.store(removal);
+    this.inquiries = [...this.inquiries, inquiry];
+    if (sighting !== 'reporting') this.conclude(inquiry, sighting);
+    // Every release answers HELLO, which tells an older robot from one that is off.
+    else if (robot !== context.self) join.introduce([robot]);
+    this.onTimer();
+  }
+
+  onTimer(): void {
+    const { context, presence } = this.parts;
+    const { now, timing, answersMs } = context;
+    for (const inquiry of this.inquiries.filter(({ dueMs }) => dueMs <= now)) {
+      const { removal, isHeard } = inquiry;
+      inquiry.copies += 1;
+      inquiry.dueMs = now + MIN_GAP_MS + timing.retryMs + answersMs;
+      if (inquiry.copies === COPIES) inquiry.dueMs += BODY_ANSWER_MS;
+      if (inquiry.copies <= COPIES) this.send(removal);
+      else {
+        const stillBlocks = isHeard && presence.isOn(removal.left, removal.robot);
+        this.end(inquiry, stillBlocks ? 'unanswered' : 'silent');
+      }
+    }
+    const dueMs = Math.min(...this.inquiries.map((inquiry) => inquiry.dueMs));
+    if (Number.isFinite(dueMs)) context.setTimer('removals', dueMs);
+  }
+
+  /** Handles another acceptor's MOVED. */
+  overhear(removal: Removal): void {
+    const { context, pads } = this.parts;
+    context.cancelAnswer('moved', removal.left);
+    if (removal.robot === context.self) return;
+    // The member that took the command may be off when the robot returns.
+    if (pads[removal.left]!.acceptor) this.store(removal);
+    this.clearOtherPads(removal);
+  }
+
+  /** Repeats the statement for a robot that is back, or that has missed it. */
+  noteHeard(robot: MemberIndex, kind: MessageKind): void {
+    const { context } = this.parts;
+    const removal = this.stored.find((each) => each.robot === robot);
+    if (!removal) return;
+    const open = this.inquiries.filter((each) => each.removal.robot === robot);
+    for (const inquiry of open) inquiry.isHeard = true;
+    if (open.length > 0 || !SIGNS.has(kind)) return;
+    const { roster, self } = context;
+    const position = isRobot(roster, self) ? robotOrder(roster, self) : 0;
+    const options = { name: 'moved', pad: removal.left, position, durable: false } as const;
+    context.answer(options, { kind: 'moved', ...removal });
+  }
+
+  /** A robot before 0.7.0 never answers, but its next turn shows that the stay is over. */
+  noteEnter(robot: MemberIndex, { pad, fence }: Enter): void {
+    const { context } = this.parts;
+    const removal = this.stored.find((each) => each.robot === robot);
+    if (!removal || isCorridor(context.roster, pad)) return;
+    if (pad !== removal.left || isNewer(fence, removal.fence)) this.forget(removal);
+  }
+
+  handleAnswer(robot: MemberIndex, { id, answer }: Whereabouts): void {
+    const isAnswered = (removal: Removal): boolean => removal.robot === robot && removal.id === id;
+    for (const removal of this.stored.filter(isAnswered)) this.forget(removal);
+    for (const inquiry of this.inquiries)
+      if (isAnswered(inquiry.removal)) this.end(inquiry, answer);
+  }
+
+  private send(removal: Removal): void {
+    const { context, stay } = this.parts;
+    context.send({ kind: 'moved', ...removal });
+    const answer = stay.handleMoved(removal);
+    if (answer) this.handleAnswer(context.self, answer);
+  }
+
+  private end(inquiry: Inquiry, result: RemovalResult): void {
+    this.inquiries = this.inquiries.filter((each) => each !== inquiry);
+    this.conclude(inquiry, result);
+  }
+
+  private conclude(inquiry: Inquiry, result: RemovalResult): void {
+    const { context, pads } = this.parts;
+    const { removal, ticket } = inquiry;
+    const { robot, left: pad } = removal;
+    if (ticket === null) return;
+    inquiry.ticket = null;
+    if (result === 'silent' || result === 'clear') {
+      pads[pad]!.acceptor?.clearStay(removal);
+      this.clearOtherPads(removal);
+    }
+    // A robot that has answered releases its lease itself.
+    if (result === 'silent' || result === 'unanswered')
+      pads[pad]!.acceptor?.revokeStay(removal, result === 'silent');
+    context.output({ do: 'removal-ended', ticket, pad, robot, result });
+  }
+
+  /** A robot that cannot name its pad is recorded at all of them, for the same PRESENT. */
+  private clearOtherPads({ robot, boot, left, sequence }: Removal): void {
+    for (const { acceptor, index } of this.parts.pads)
+      if (index !== left)
+        acceptor?.record.clear(
+          (each) =>
+            each.robot === robot &&
+            each.boot <= boot &&
+            isStray(each) &&
+            each.fence.counter === sequence,
+        );
+  }
+
+  /** Keeps only the newest statement about each robot. */
+  private store(removal: Removal): void {
+    const { context } = this.parts;
+    const { id, robot, boot, left, fence, sequence } = removal;
+    if (this.stored.some((each) => each.robot === robot && each.id === id)) return;
+    const others = this.stored.filter((each) => each.robot !== robot);
+    const removals = [...others, { id, robot, boot, left, fence, sequence }];
+    context.persist(withNotes(context.durable, { removals }));
+  }
+
+  private forget(removal: Removal): void {
+    const { context } = this.parts;
+    const others = this.stored.filter((each) => each !== removal);
+    context.cancelAnswer('moved', removal.left);
+    context.persist(
+      withNotes(context.durable, { removals: others.length > 0 ? others : undefined }),
+    );
+  }
+}
