@@ -123,7 +123,7 @@ class RobotBody implements Body {
   }
 
   report(): BodyReport {
-    const { place, codedFault } = this.motion;
+    const { place, placeFlags, codedFault } = this.motion;
     // The battery state is unknown while the board is lost.
     const battery = this.gauge?.state() ?? { percent: null, charging: null, alarm: null };
     const alarm =
@@ -131,6 +131,7 @@ class RobotBody implements Body {
       withCode('current-sensor-failed', this.devices?.draw?.fault);
     return {
       place,
+      ...placeFlags,
       batteryPercent: battery.percent,
       charging: battery.charging,
       ...(battery.gauge && { gauge: battery.gauge }),

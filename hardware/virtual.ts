@@ -4,7 +4,7 @@
  */
 
 import type { BodyReport, PadReport } from '../src/roles/index.ts';
-import { VirtualBody, type VirtualBodyOptions } from '../src/roles/index.ts';
+import { placeFrom, VirtualBody, type VirtualBodyOptions } from '../src/roles/index.ts';
 import type { Body, Clock, PadBody, Timer } from '../src/runtime/ports.ts';
 
 /** In simulated time: long enough to finish any move, and too short for the battery to jump. */
@@ -86,7 +86,9 @@ export function runVirtualBody(
     undockMs: model.undockMs,
     report: () => lastReport,
     command(command) {
-      model.command(command, clock.nowMs());
+      const nowMs = clock.nowMs();
+      model.command(command, nowMs);
+      if (command.do === 'stop' && command.moved) carry(model, nowMs);
       // Deferred, so that the role receives the report as a separate input.
       timer.set(clock.nowMs());
     },
@@ -94,6 +96,15 @@ export function runVirtualBody(
       timer.set(null);
     },
   };
+}
+
+function carry(model: VirtualBody, nowMs: number): void {
+  const remembered = model.report(nowMs).place;
+  const hasContact = model.isOnContacts(nowMs);
+  const place = placeFrom({ hasContact, isInLane: null, isMoved: true, remembered });
+  if (place === 'docked') model.putOnPad(nowMs);
+  // A way out that began a whole undocking ago is over.
+  else if (place !== remembered) model.miss(nowMs - model.undockMs);
 }
 
 /** A virtual pad, with no real relay and no contact sensor. */

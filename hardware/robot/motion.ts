@@ -9,7 +9,12 @@
  */
 
 import type { Alarm, AlarmCode } from '../../src/protocol/index.ts';
-import type { BodyCommand, DockState } from '../../src/roles/index.ts';
+import {
+  type BodyCommand,
+  type BodyReport,
+  type DockState,
+  placeFrom,
+} from '../../src/roles/index.ts';
 import type { DriveBoard } from '../board/board.ts';
 
 export type Drive = 'off' | 'forward' | 'backward';
@@ -113,6 +118,12 @@ export class Motion {
     return this.where;
   }
 
+  /** Marks a `docked` that the contact does not back, because the board is down. */
+  get placeFlags(): Pick<BodyReport, 'isPlaceGuessed' | 'isPlaceRemembered'> {
+    if (this.where !== 'docked' || this.isClosed) return {};
+    return this.hasPosition ? { isPlaceRemembered: true } : { isPlaceGuessed: true };
+  }
+
   get fault(): string | null {
     return this.activeFault?.text ?? null;
   }
@@ -147,6 +158,7 @@ export class Motion {
 
   command(command: BodyCommand, nowMs: number): void {
     this.halted = command.do === 'stop';
+    if (command.do === 'stop' && command.moved) this.noteCarried();
     if (this.isClosed === null) return;
     if (command.do !== 'leave') this.mayBeHalfWay = false;
     switch (command.do) {
@@ -250,6 +262,14 @@ export class Motion {
       dues.push(move.openSinceMs + this.limits.clearMs);
     }
     return dues.length === 0 ? null : Math.min(...dues);
+  }
+
+  /** A robot that was lifted off a pad keeps that fault, because it may now stand on a table. */
+  private noteCarried(): void {
+    const hasContact = this.isClosed === true;
+    this.where = placeFrom({ hasContact, isInLane: null, isMoved: true, remembered: this.where });
+    this.hasPosition = true;
+    this.mayBeHalfWay = false;
   }
 
   private get isApproaching(): boolean {

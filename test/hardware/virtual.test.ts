@@ -19,6 +19,26 @@ it('reports an approach that is canceled at once', async () => {
   await body.close();
 });
 
+it.each([
+  ['on its way', 'away', 25_000, null],
+  ['in the corridor after a charge', 'away', 40_000, 2000],
+  ['on the contacts', 'docked', 40_000, null],
+  ['still on the contacts after leave', 'docked', 40_000, 100],
+] as const)('a robot that is declared moved %s is %s', async (_, place, approachMs, leaveMs) => {
+  const time = HandTime.withoutIo();
+  const options = { ...BODY_OPTIONS, corridors: true };
+  const body = openVirtualBody(options, time, time.makeTimer, () => {});
+  body.command({ do: 'approach', pad: 0 });
+  await time.pass(approachMs);
+  if (leaveMs !== null) body.command({ do: 'leave' });
+  await time.pass(leaveMs ?? 0);
+  body.command({ do: 'stop', moved: true });
+  await time.pass(0);
+  expect(body.report().place).toBe(place);
+  await time.pass(60_000);
+  expect(body.report().place).toBe(place);
+});
+
 it.each([1, 600, 100_000])(
   'a stall finishes a move, but hardly changes the battery, at speed %i',
   async (speed) => {

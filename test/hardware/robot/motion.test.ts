@@ -35,6 +35,11 @@ class Stage {
     return this.state;
   }
 
+  moved(): string {
+    this.motion.command({ do: 'stop', moved: true }, this.nowMs);
+    return this.state;
+  }
+
   contact(closed: boolean): string {
     this.motion.contact(closed, this.nowMs);
     return this.state;
@@ -563,6 +568,74 @@ describe('stop', () => {
     const stage = Stage.docked();
     stage.do('leave');
     expect(stage.do('stop')).toBe('docked, motors off');
+  });
+});
+
+describe('a robot that a person has declared moved', () => {
+  it.each<[string, (stage: Stage) => void]>([
+    ['at its start', () => {}],
+    ['during an approach', (stage) => stage.do('approach')],
+    [
+      'after it was stuck on the pad',
+      (stage) => {
+        stage.contact(true);
+        stage.do('leave');
+        stage.pass(LIMITS.leaveMs);
+        stage.contact(false);
+      },
+    ],
+  ])('is away %s, and has nothing to back out of', (_, prepare) => {
+    const stage = Stage.up();
+    prepare(stage);
+    expect(stage.moved()).toBe('away, motors off');
+    expect(stage.do('leave')).toBe('away, motors off');
+  });
+
+  it('keeps a motor fault', () => {
+    const stage = Stage.up();
+    stage.do('approach');
+    stage.amps(3);
+    stage.pass(300);
+    stage.amps(3);
+    expect(stage.moved()).toMatch(/^away, motors off, fault/);
+  });
+
+  it('stays docked on a closed contact', () => {
+    const stage = Stage.docked();
+    stage.do('leave');
+    expect(stage.moved()).toBe('docked, motors off');
+  });
+
+  it.each([
+    [false, 'away, motors off'],
+    [true, 'leaving, motors backward'],
+  ])('is away without its board, until that reports a closed contact: %s', (closed, state) => {
+    for (const stage of [new Stage(), Stage.docked()]) {
+      stage.motion.boardDown('no board');
+      expect(stage.moved()).toBe('away, motors off, fault: no board');
+      stage.motion.boardUp(closed);
+      expect(stage.do('leave')).toBe(state);
+    }
+  });
+});
+
+describe('docked', () => {
+  it('is marked as an assumption only while the contact cannot be read', () => {
+    const { motion } = new Stage();
+    expect(motion.placeFlags).toEqual({ isPlaceGuessed: true });
+    motion.boardUp(true);
+    expect(motion.placeFlags).toEqual({});
+    motion.boardDown('no board');
+    expect(motion.placeFlags).toEqual({ isPlaceRemembered: true });
+  });
+
+  it('is reported during a fault, and the end of the fault starts no drive', () => {
+    const stage = Stage.up();
+    stage.do('approach');
+    stage.motion.tripped(500, stage.nowMs);
+    expect(stage.contact(true)).toMatch(/^docked, motors off, fault/);
+    expect(stage.motion.placeFlags).toEqual({});
+    expect(stage.pass(FAULT_REST_MS)).toBe('docked, motors off');
   });
 });
 

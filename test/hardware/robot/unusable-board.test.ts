@@ -27,7 +27,11 @@ it('a silent board is a fault after the startup timeout, and later gets a hint',
   );
   await time.pass(4100);
   const body = await opening;
-  expect(body.report()).toMatchObject({ place: 'docked', batteryPercent: null });
+  expect(body.report()).toMatchObject({
+    place: 'docked',
+    isPlaceGuessed: true,
+    batteryPercent: null,
+  });
   expect(body.report().fault).toMatchInlineSnapshot(`"the board has not responded yet"`);
   await time.pass(5000);
   expect(reports).toHaveLength(1);
