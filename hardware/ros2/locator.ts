@@ -33,6 +33,8 @@ const OFF_DOCK_METERS = 1;
 const FAR_METERS = 2;
 /** A base at its staging pose is nearer than `staged`, and sees a dock no further than `beam`. */
 const IN_FRONT_METERS = { staged: 0.75, beam: 1 } as const;
+/** AMCL publishes a pose every 0.25 m. A smaller change is only noise. */
+const NEW_POSE_METERS = 0.2;
 /** The dock status arrives once per second, and a change needs a second message. */
 const CONFIRM_MS = 900;
 /** The dock status may lag this far behind the result of a goal. */
@@ -65,6 +67,8 @@ export class Locator {
   private ignoreStatusUntilMs = Number.NEGATIVE_INFINITY;
   /** A docking outweighs the pose until the pose has changed and the charge has stopped. */
   private sinceDocking = { hasMoved: true, hasStoppedCharging: true };
+  /** The pose from which a person has carried the robot, until the localization leaves it. */
+  private carriedFrom: Point | 'next-pose' | null = null;
 
   /** `pads` are the ids of the pads that the robot may use. */
   constructor(board: Ros2Board, pads: readonly string[], offDock: OffDockSource = 'cable') {
@@ -76,6 +80,12 @@ export class Locator {
   /** Null until this connection has delivered a pose. */
   get position(): Point | null {
     return this.isPositionCurrent ? this.lastPosition : null;
+  }
+
+  /** The pose still shows the robot near the dock from which it was carried away. */
+  get isPoseOutdated(): boolean {
+    if (this.carriedFrom === null) return false;
+    return this.distancesFrom(this.lastPosition).some(({ meters }) => meters <= FAR_METERS);
   }
 
   get evidence(): Evidence {
@@ -125,6 +135,10 @@ export class Locator {
     this.lastPosition = position;
     const hasMoved = before !== null && position !== null && metersBetween(before, position) > 0;
     this.sinceDocking.hasMoved ||= hasMoved;
+    if (position !== null && this.carriedFrom !== null) {
+      if (this.carriedFrom === 'next-pose') this.carriedFrom = position;
+      else if (metersBetween(this.carriedFrom, position) > NEW_POSE_METERS) this.carriedFrom = null;
+    }
     return hasMoved;
   }
 
@@ -158,14 +172,28 @@ export class Locator {
 
   /** A goal has taken the robot into a dock or out of it. */
   noteResult(isDocked: boolean, nowMs: number): void {
-    if (isDocked) this.noteEntering();
-    else this.forgetCharge();
+    if (isDocked) {
+      this.noteEntering();
+      this.carriedFrom = null;
+    } else this.forgetCharge();
     if (this.contact === null) return;
     this.status = null;
     this.seesDock = false;
     this.contact = isDocked;
     this.confirmed = isDocked ? 'docked' : null;
     this.ignoreStatusUntilMs = nowMs + STATUS_LAG_MS;
+  }
+
+  /** A person has carried the robot off the docks. Only new readings can show a dock again. */
+  noteCarried(): void {
+    this.carriedFrom = this.lastPosition ?? 'next-pose';
+    this.sinceDocking = { hasMoved: true, hasStoppedCharging: true };
+    this.contact &&= false;
+    this.seesDock = false;
+    this.status = null;
+    this.confirmed = null;
+    this.ignoreStatusUntilMs = Number.NEGATIVE_INFINITY;
+    this.charge = 'unread';
   }
 
   /** The robot may move while there is no connection. */
@@ -187,20 +215,24 @@ export class Locator {
     const { detectDocking, dockPoses } = this.board;
     if (detectDocking ?? this.pad !== null) return this.isChargeSteady ? 'docked' : 'charging';
     if (dockPoses === undefined) return 'charging';
-    if (meters === undefined) return this.awaitsPose ? 'unlocated' : 'charging';
-    return this.isOffDock(meters) ? 'cable' : 'charging';
+    if (this.isOffDock(meters)) return 'cable';
+    return meters === undefined && this.awaitsPose ? 'unlocated' : 'charging';
   }
 
   private isOffDock(meters = 0): boolean {
-    return meters > OFF_DOCK_METERS && this.knowsEveryDock;
+    return this.isPoseOutdated || (meters > OFF_DOCK_METERS && this.knowsEveryDock);
   }
 
   private get docks(): DockDistance[] {
     return this.docksFrom(this.position);
   }
 
-  /** The nearest first. Empty without a pose. */
   private docksFrom(position: Point | null): DockDistance[] {
+    return this.isPoseOutdated ? [] : this.distancesFrom(position);
+  }
+
+  /** The nearest first. Empty without a pose. */
+  private distancesFrom(position: Point | null): DockDistance[] {
     if (position === null) return [];
     return Object.entries(this.board.dockPoses ?? {})
       .map(([pad, pose]) => ({ pad, meters: metersBetween(position, pose) }))

@@ -11,7 +11,7 @@
  */
 
 import type { Alarm } from '../../src/protocol/index.ts';
-import { type BodyCommand, type DockState, withCode } from '../../src/roles/index.ts';
+import { type BodyCommand, type DockState, placeFrom, withCode } from '../../src/roles/index.ts';
 import { ActiveGoal } from './active-goal.ts';
 import { CLEARANCE_METERS, type Ros2Board } from './board.ts';
 import { DockSearch } from './dock-search.ts';
@@ -70,6 +70,9 @@ export interface RobotState {
   readonly mayBeBooting: boolean;
   /** The latest reading of the dock sensor; null without one. */
   readonly contact: boolean | null;
+  /** The topic that would show contacts, the dock status or else the battery, is still arriving. */
+  readonly isSensing: boolean;
+  readonly isPoseOutdated: boolean;
   /** A new goal can be sent: no cancellation that could hit it is in flight. */
   readonly isReady: boolean;
   /** Nav2 has confirmed that it is not running the cancelled goal. */
@@ -95,6 +98,8 @@ const FIRST_ZONES: Partial<Record<Evidence, Zone>> = {
   cable: 'clear',
 };
 
+const OPEN_CONTACTS: readonly Evidence[] = ['slipped', 'at-dock', 'outside', 'discharging'];
+
 export class Nav2Motion {
   private readonly board: Ros2Board;
   /** `clear` leaves a pad, and `aside` makes way from anywhere else. */
@@ -107,6 +112,10 @@ export class Nav2Motion {
   private search: DockSearch | null = null;
   /** No goal has moved the robot since it docked. */
   private isAtDockedPose: boolean;
+  /** This departure has got off the contacts, so they close again only with a person's help. */
+  private hasLeftContacts = false;
+  /** A person has carried the robot away, and it has neither set out nor docked since. */
+  private isCarried = false;
   private mustCheckNavigation = false;
   /** When to leave after a failed docking or departure. */
   private leaveAtMs: number | null = null;
@@ -166,6 +175,11 @@ export class Nav2Motion {
     return this.zone === 'unknown' && !this.mayBeOnCable;
   }
 
+  /** The robot counts as docked, but no sensor shows that now. */
+  get isPlaceRemembered(): boolean {
+    return this.place === 'docked' && !this.isPlaceGuessed && !this.hasContact;
+  }
+
   get alarm(): Alarm | null {
     const { evidence, isChargeSteady, servers } = this.robot();
     if (this.mayBeOnCable && isChargeSteady)
@@ -220,6 +234,22 @@ export class Nav2Motion {
     }
   }
 
+  /**
+   * Follows a `stop` whose operator has carried the robot away, also without a connection. The pose
+   * does not notice that, so it has no say. Returns false if the contacts contradict the operator.
+   */
+  carried(): boolean {
+    const { hasContact, where: remembered } = this;
+    if (placeFrom({ hasContact, isInLane: null, isMoved: true, remembered }) === 'docked')
+      this.arriveDocked();
+    else {
+      this.isCarried = true;
+      this.wasDrivenByRoost = false;
+      this.arriveAway();
+    }
+    return this.isCarried;
+  }
+
   /** A `remember` request is on the disk. */
   saved(): void {
     this.savesInFlight -= 1;
@@ -271,7 +301,9 @@ export class Nav2Motion {
 
   /** The next request, or null. The caller repeats this until it gets null. */
   next(nowMs: number): Request | null {
-    if (this.linkFault !== null) return null;
+    // The end of an earlier goal says nothing about a robot that was carried away.
+    if (this.isCarried) this.zone = 'clear';
+    if (this.linkFault !== null) return this.isCarried ? this.remember() : null;
     const scope = this.cancelScope;
     this.cancelScope = null;
     if (scope !== null) return { do: 'cancel-all', scope };
@@ -305,6 +337,15 @@ export class Nav2Motion {
     const isLooking = this.wish === 'dock' && isFree && this.mayApproach;
     const lookAtMs = isLooking ? (this.search?.dueAtMs ?? null) : null;
     return [this.goal?.answerByMs ?? null, this.goal?.probeAtMs ?? null, this.leaveAtMs, lookAtMs];
+  }
+
+  /** Without a dock sensor, a charge counts if the pose or the last docking puts it on a dock. */
+  private get hasContact(): boolean {
+    const { isSensing, contact, evidence } = this.robot();
+    if (!isSensing) return false;
+    return (
+      contact ?? (evidence === 'docked' || (evidence === 'charging' && this.zone === 'inside'))
+    );
   }
 
   /** The robot is on the contacts, and could not return to them. */
@@ -344,37 +385,45 @@ export class Nav2Motion {
   }
 
   /** Corrects the remembered position with what the robot reports. */
-  private locate({ evidence, isChargeSteady, contact, isReady }: RobotState): void {
+  private locate({ evidence, isChargeSteady, contact, seesDock, isReady }: RobotState): void {
     if (this.zone === 'unknown' && this.goal === null) {
       this.zone = FIRST_ZONES[evidence] ?? 'unknown';
       this.isAtDockedPose = this.zone === 'inside' || this.zone === 'perhaps';
     }
     const isOutside = this.zone === 'clear' || this.zone === 'staging';
     const isAtRest = this.goal === null && this.wish !== 'dock' && isReady;
+    // A robot that was carried to a dock still has the pose from before.
+    const isFar = evidence === 'far' && !contact && !seesDock;
+    if (this.where !== 'leaving') this.hasLeftContacts = false;
+    else if (!this.isAtDockedPose && !contact && OPEN_CONTACTS.includes(evidence))
+      this.hasLeftContacts = true;
     if (evidence === 'docked') {
       // A docking server reports its own result. A base would reject the goal.
       const isDocking =
         this.wish === 'dock' || (this.where === 'approaching' && this.leaveAtMs !== null);
       const awaitsResult = contact ? this.goal?.drive === 'dock' : isDocking;
-      if (!awaitsResult && (isOutside || this.where === 'approaching')) this.arriveDocked();
+      const isNews = isOutside || this.where === 'approaching' || this.hasLeftContacts;
+      if (!awaitsResult && isNews) this.arriveDocked();
     } else if (evidence === 'cable' && this.mayBeOnCable) {
       if (isChargeSteady) this.wish = 'stay';
       if (this.goal === null && this.wish !== 'dock' && isReady) this.arriveAway();
-    } else if (isAtRest && (evidence === 'far' || this.zone === 'clear')) {
-      // A stopped approach keeps its place, and a departure first cancels other dockings.
+    } else if (isAtRest && (isFar || this.zone === 'clear')) {
       this.zone = 'clear';
-      if (this.wish === 'stay' && (this.where === 'docked' || this.where === 'leaving'))
-        this.arriveAway();
+      // Only the pose ends a stopped approach, and a departure first cancels other dockings.
+      const isOver =
+        this.where === 'approaching' ? isFar && this.leaveAtMs === null : this.where !== 'away';
+      if (this.wish === 'stay' && isOver) this.arriveAway();
     } else if (evidence === 'slipped' && this.where === 'docked') {
       if (this.lastCommand === 'approach') this.leave();
       else this.where = 'leaving';
     }
   }
 
-  private planWay({ servers, evidence, contact }: RobotState): void {
+  private planWay({ servers, evidence, contact, isPoseOutdated }: RobotState): void {
     const isWanted = this.way?.wantsDrive && this.where === 'away' && !servers.outage;
     // Only an undocking may move a robot that has been put into a dock.
-    const mayStart = this.goal === null && !contact && evidence !== 'at-dock' && !this.mayBeOnCable;
+    const mayBeInDock = contact || evidence === 'at-dock';
+    const mayStart = this.goal === null && !mayBeInDock && !isPoseOutdated && !this.mayBeOnCable;
     if (this.wish === 'aside' && !isWanted) this.wish = 'stay';
     else if (this.wish === 'stay' && isWanted && mayStart) this.wish = 'aside';
   }
@@ -407,7 +456,7 @@ export class Nav2Motion {
 
   private remember(): Request | null {
     // Nav2 completes a docking even if this process dies.
-    const isDocking = this.wish === 'dock' || this.goal?.drive === 'dock';
+    const isDocking = this.wish === 'dock' || (this.goal?.drive === 'dock' && !this.isCarried);
     const zone = isDocking && this.zone !== 'inside' ? 'perhaps' : this.zone;
     if (zone === this.savedZone || zone === 'unknown') return null;
     this.savedZone = zone;
@@ -473,6 +522,7 @@ export class Nav2Motion {
     }
     this.where = 'approaching';
     this.wish = 'dock';
+    this.isCarried = false;
   }
 
   private beginSearch(): void {
@@ -491,6 +541,7 @@ export class Nav2Motion {
 
   private arriveDocked(): void {
     this.where = 'docked';
+    this.isCarried = false;
     this.leaveAtMs = null;
     this.zone = 'inside';
     this.isAtDockedPose = true;
@@ -514,7 +565,7 @@ export class Nav2Motion {
     switch (drive) {
       case 'dock':
         this.zone = 'inside';
-        if (this.where === 'approaching') this.arriveDocked();
+        if (this.where === 'approaching' || this.isCarried) this.arriveDocked();
         break;
       case 'to-staging-pose':
         this.beginSearch();

@@ -194,12 +194,13 @@ class Ros2Body implements Body {
   }
 
   report(): BodyReport {
-    const { place, fault, alarm, isPlaceGuessed, reachablePad } = this.motion;
+    const { place, fault, alarm, isPlaceGuessed, isPlaceRemembered, reachablePad } = this.motion;
     const { batteryPercent, charging, paused } = this.battery;
     const silent = this.isBatterySilent && fault === null ? this.silence() : null;
     const report = {
       place,
       ...(isPlaceGuessed && { isPlaceGuessed }),
+      ...(isPlaceRemembered && { isPlaceRemembered }),
       ...(this.servers.outage && { isStranded: true }),
       ...(reachablePad !== null && { reachablePad: this.ports.pads.indexOf(reachablePad) }),
       batteryPercent,
@@ -228,6 +229,7 @@ class Ros2Body implements Body {
     this.isHandingOver = freesProgram && (this.isHandingOver || endsMove);
     if (!this.isHandingOver) commands.flush();
     if (isNews || !('makeWay' in command)) motion.command(command.do);
+    if (command.do === 'stop' && command.moved && motion.carried()) this.locator.noteCarried();
     // The role must see an approach begin, even if it fails immediately.
     this.reports?.add(this.report());
     this.update();
@@ -419,6 +421,8 @@ class Ros2Body implements Body {
       evidence: isInformed ? locator.evidence : 'none',
       isChargeSteady: locator.isChargeSteady,
       contact: locator.contact,
+      isSensing: locator.contact === null ? this.battery !== UNREAD : servers.isBaseHeard,
+      isPoseOutdated: locator.isPoseOutdated,
       mayBeBooting: this.mayBeBooting,
       isReady: bridge.isReady && isInformed,
       isGoalGone: bridge.isGoalGone,

@@ -76,8 +76,11 @@ export class Servers {
   }
 
   get canDock(): boolean {
-    if (this.docking !== CREATE3) return this.dockingServer.isAvailable;
-    return this.clock.nowMs() < this.baseSilentAtMs!;
+    return this.docking === CREATE3 ? this.isBaseHeard : this.dockingServer.isAvailable;
+  }
+
+  get isBaseHeard(): boolean {
+    return this.baseSilentAtMs !== null && this.clock.nowMs() < this.baseSilentAtMs;
   }
 
   get canNavigate(): boolean {
@@ -105,8 +108,7 @@ export class Servers {
 
   /** When `advance` is due without new input. */
   get dueTimesMs(): (number | null)[] {
-    const { baseSilentAtMs, navigation, dockingServer } = this;
-    const isBaseHeard = baseSilentAtMs !== null && this.clock.nowMs() < baseSilentAtMs;
+    const { baseSilentAtMs, isBaseHeard, navigation, dockingServer } = this;
     return [navigation.dueAtMs, dockingServer.dueAtMs, isBaseHeard ? baseSilentAtMs : null];
   }
 

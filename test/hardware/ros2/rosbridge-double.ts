@@ -119,6 +119,8 @@ export class RosbridgeDouble {
   /** The action of each goal that was cancelled by a request from before it arrived. */
   readonly lateCancels: string[] = [];
   serviceDelayMs: number;
+  /** Otherwise, its port refuses connections. */
+  isRunning = true;
   private readonly timers = new Set<Timer>();
   private readonly discovered = new Set<string>();
   /** What clients have published, by topic. */
@@ -139,7 +141,10 @@ export class RosbridgeDouble {
   readonly openSocket: OpenSocket = (_url, listener) => {
     const connection: Connection = { listener, topics: new Set(), unread: [], isBlocked: false };
     this.connections.add(connection);
-    queueMicrotask(() => this.connections.has(connection) && listener.onOpen());
+    queueMicrotask(() => {
+      if (!this.isRunning) this.drop(connection, 'no rosbridge: connection refused');
+      else if (this.connections.has(connection)) listener.onOpen();
+    });
     return {
       send: (text) => queueMicrotask(() => this.receive(text, connection)),
       close: () => queueMicrotask(() => this.drop(connection, 'no rosbridge: closed')),
