@@ -193,6 +193,12 @@ export class Swarm {
     this.feed(this.robots.indexOf(robot), { type: 'command', verb, ticket: 0 });
   }
 
+  /** An operator tells the first pad's controller that they have moved the robot away. */
+  declareMoved({ id: moved }: RobotUnderTest): void {
+    this.note(moved, 'is declared moved');
+    this.feed(this.robots.length, { type: 'command', verb: 'release', pad: 0, moved, ticket: 0 });
+  }
+
   /** Like SIGTERM. */
   shutDown(robot: RobotUnderTest): void {
     this.feed(this.robots.indexOf(robot), { type: 'stop', reason: 'SIGTERM', now: false });

@@ -53,6 +53,21 @@ describe("supervision of the Arduino body: a person's hands and a loose contact"
     },
   );
 
+  test('a robot that has lost its board on the pad frees it once it is declared moved', () => {
+    const run = async (swarm: Swarm): Promise<void> => {
+      const { r1, r2 } = swarm;
+      await charges(swarm, r1);
+      r1.inject({ hasFault: true });
+      r1.world.carry(null);
+      swarm.order(r2, 'charge');
+      await swarm.pass(5 * MINUTE_MS);
+      expect(r2.timesOf('approach')).toEqual([]);
+      swarm.declareMoved(r1);
+      await charges(swarm, r2);
+    };
+    return play({ percent: LOW_PERCENT, waitUntilClear: true, run }, openArduinoWorld);
+  });
+
   test.each([
     ['during a charge', 0],
     ['after a brief fault', 2 * SECOND_MS],

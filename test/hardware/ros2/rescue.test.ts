@@ -1,6 +1,10 @@
 /** A person carries a ROS 2 robot off a dock or onto one (docs/reference/ros2.md, "Where the robot is"). */
 
 import { describe, expect, test } from 'vitest';
+import { charges } from '../../contracts/supervision/scenario.ts';
+import { MINUTE_MS } from '../../contracts/supervision/time.ts';
+import { sampled } from '../../support/campaign.ts';
+import { shareDock } from './shared-dock.ts';
 import { actions, DOCK_POSE, dock, MODELS, openStage, reach, type Stage } from './stage.ts';
 import { TurtleBot4 } from './turtlebot4.ts';
 
@@ -254,4 +258,46 @@ test.each([
   const prepare = (robot: Stage['robot']) => (robot.bridge.isRunning = false);
   const on = await openStage({ remembered, prepare });
   expect(on.body.report()).toMatchObject({ place: 'docked', [flag]: true });
+});
+
+sampled(describe, 0).each(SETUPS)('two robots like %s share a dock', (_, model) => {
+  test('one that is jammed far away leaves the dock to the other', () => {
+    const prepare = (robot: Stage['robot']) =>
+      Object.assign(robot, { position: { x: -3.5, y: 0 }, isStuck: true, isBlocked: true });
+    return shareDock(model, [{ percent: 30, prepare }, { percent: 80 }], async (swarm) => {
+      await swarm.until('r1 sets out', MINUTE_MS, () => swarm.r1.lastCommand === 'approach');
+      swarm.order(swarm.r2, 'charge');
+      await charges(swarm, swarm.r2, 15 * MINUTE_MS);
+    });
+  });
+
+  test('one that was stranded on the dock frees it with one statement', () => {
+    const prepare = (robot: Stage['robot']) => robot.breakNav2('crashed');
+    const starts = [{ percent: 95, isDocked: true, prepare }, { percent: 80 }] as const;
+    return shareDock(model, starts, async (swarm, robot) => {
+      swarm.order(swarm.r2, 'charge');
+      await swarm.pass(MINUTE_MS);
+      Object.assign(robot, { where: 'away', position: { x: -5, y: 0 } });
+      await swarm.pass(10_000);
+      expect(swarm.r2.timesOf('approach')).toEqual([]);
+      swarm.declareMoved(swarm.r1);
+      await charges(swarm, swarm.r2, 2 * MINUTE_MS);
+      expect(swarm.r1.activeAtMs).toBe(0);
+    });
+  });
+
+  test('one that is stuck halfway in stays once it is pushed onto the contacts', () =>
+    shareDock(model, [{ percent: 34 }, { percent: 80 }], async (swarm, robot) => {
+      robot.failure = 905;
+      await swarm.until('r1 enters', 5 * MINUTE_MS, () => robot.where === 'half');
+      robot.isStuck = true;
+      await swarm.pass(3 * MINUTE_MS);
+      Object.assign(robot, { isStuck: false, where: 'docked' });
+      robot.moveTo({ x: 0, y: 0 });
+      const { percent } = swarm.r1.truth;
+      await swarm.until('r1 charges', 10 * MINUTE_MS, () => {
+        expect(robot.where).toBe('docked');
+        return swarm.r1.truth.percent > percent + 3;
+      });
+    }));
 });
