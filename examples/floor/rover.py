@@ -16,11 +16,14 @@ import roost_robot as roost
 import roost_floor as base
 
 DOCKS = base.DOCKS  # the x coordinate of each dock, on the wall at y = 0
-RESTING_PLACE = base.HOME  # a different one for each robot
+# One for each member. On your robots: {"r1": (0.5, 3.3), "r2": (1.4, 3.3)}[os.environ["ROOST_ID"]]
+RESTING_PLACE = base.HOME
 STAGING_Y = 0.65  # where the straight drive onto the contacts begins
 LANE_X, LANE_Y = 0.36, 1.18  # a robot is out of a lane this far from its axis, or from the wall
 LINE_UP_X = 0.55  # the next robot waits this far beside the staging point
 AISLE_Y = 1.55  # robots pass the lanes along this line
+TURN_Y = 0.3  # from here on, a leaving robot has room to turn
+CLEARANCE = 0.42  # between the centers of a stopped robot and a passing one
 WORK_X, WORK_Y = (0.5, 4.3), (2.0, 2.8)
 SPEED, GAP = 0.4, 0.06  # in m/s, and the distance to keep from obstacles
 
@@ -41,14 +44,14 @@ def dock(pad: str) -> bool:
 
 
 def undock() -> bool:
-    """Reverse until the pose and the contacts both show that the lane is free."""
+    """Reverse until no other robot needs this spot, because the robot may be about to stop."""
     for now in control_loop(seconds=9):
         x, y, _ = now.pose
-        if not now.pad and (y > LANE_Y or all(abs(x - at) > LANE_X for at in DOCKS.values())):
+        if not now.pad and not is_in_the_way(x, y):
             return True
-        error = angle_to(now, -math.pi / 2)
-        base.drive(-safe_speed(now, math.pi) if abs(error) < 0.25 else 0, 3 * error)
-    return False
+        aside, ahead = exit_direction(x, y)
+        steer(now, x + aside, y + ahead, backward=True)
+    return not docked() and not in_lane()
 
 
 def make_way(pad: str) -> bool:
@@ -79,6 +82,15 @@ def docked() -> bool:
     return base.sense().pad is not None
 
 
+def docked_at() -> str | None:
+    return base.sense().pad
+
+
+def in_lane() -> bool:
+    x, y, _ = base.sense().pose
+    return y <= LANE_Y and any(abs(x - at) <= LANE_X for at in DOCKS.values())
+
+
 def status() -> dict[str, object]:
     return {"at": [round(meters, 2) for meters in base.sense().pose[:2]]}
 
@@ -92,27 +104,56 @@ def line_up_place(pad: str) -> tuple[float, float]:
     return DOCKS[pad] + side * LINE_UP_X, STAGING_Y
 
 
+def is_in_the_way(x: float, y: float) -> bool:
+    """Whether a robot here obstructs a route from the aisle to a dock or a line-up place."""
+    routes = [*DOCKS.values(), *(line_up_place(pad)[0] for pad in DOCKS)]
+    return y < AISLE_Y + CLEARANCE and min(routes) - CLEARANCE < x < max(routes) + CLEARANCE
+
+
+def exit_direction(x: float, y: float) -> tuple[float, float]:
+    """Outward, so that the robots that stop do not form a wall in front of the docks."""
+    side = -1 if x < min(DOCKS.values()) + (LANE_X if len(DOCKS) > 1 else -LANE_X) else 1
+    if len(DOCKS) == 1 and y > TURN_Y:  # The side without the line-up place is the nearest exit.
+        return side, 0.3
+    return 0.7 * side if y > LANE_Y else 0, 1
+
+
 def travel(x: float, y: float, within: float = 0.04) -> bool:
     """Drive to a place without crossing a lane."""
     from_x, from_y, _ = base.sense().pose
-    ends = [(from_x, from_y), (x, y)] if abs(x - from_x) > 0.15 else []
-    corners = [end_x for end_x, end_y in ends if end_y < LANE_Y]
-    return all(go_to(corner, AISLE_Y, 0.15) for corner in corners) and go_to(x, y, within)
+    crosses = abs(x - from_x) > 0.15
+    # This first target is wide, because a stopped robot may stand on it.
+    if crosses and from_y < LANE_Y and not go_to(from_x, AISLE_Y + 0.6, within=0.75):
+        return False
+    if crosses and y < LANE_Y and not go_to(x, AISLE_Y, within=0.15):
+        return False
+    return go_to(x, y, within)
 
 
 def go_to(x: float, y: float, within: float = 0.04) -> bool:
     for now in control_loop(seconds=25):
-        distance = math.dist(now.pose[:2], (x, y))
-        if distance < within:
+        if math.dist(now.pose[:2], (x, y)) < within:
             return True
-        direct = angle_to(now, math.atan2(y - now.pose[1], x - now.pose[0]))
-        angle = choose_direction(now, direct, min(distance, 0.45), min(now.pose[1], y, LANE_Y))
-        if angle is None:
-            stop()
-        else:
-            speed = min(safe_speed(now, 0), 0.05 + 1.5 * distance)
-            base.drive(speed if abs(angle) < 0.5 else 0, max(-2.5, min(2.5, 4 * angle)))
+        steer(now, x, y)
     return False
+
+
+def steer(now: base.Readings, x: float, y: float, backward: bool = False) -> None:
+    """Set the motors for the next step toward a place, around any obstacle."""
+    if backward:  # The robot is round, so its rear can serve as its front.
+        half, pose = len(now.ranges) // 2, (*now.pose[:2], now.pose[2] + math.pi)
+        now = now._replace(pose=pose, ranges=now.ranges[half:] + now.ranges[:half])
+    distance = math.dist(now.pose[:2], (x, y))
+    direct = angle_to(now, math.atan2(y - now.pose[1], x - now.pose[0]))
+    angle = choose_direction(now, direct, min(distance, 0.45), min(now.pose[1], y, LANE_Y))
+    if angle is None:
+        stop()
+    else:
+        speed = min(safe_speed(now, 0), 0.05 + 1.5 * distance)
+        # Turning on the spot is precise, but can dither in front of a row of robots.
+        if abs(angle) > (1.2 if backward else 0.5):
+            speed = 0
+        base.drive(-speed if backward else speed, max(-2.5, min(2.5, 4 * angle)))
 
 
 def choose_direction(
