@@ -21,12 +21,22 @@ const PACES = [
   { shortened: 10, speed: 10 },
   { shortened: 10, speed: 60 },
 ] as const;
-/** Robots that report their contacts, programs that forget their place, and ones that remember it. */
-const PROGRAMS = [
+/** Robots that know their true place, programs that forget theirs, and ones like the Python module. */
+const PROGRAMS: readonly Partial<Scenario>[] = [
+  { minimalPrograms: false },
   { minimalPrograms: false },
   { minimalPrograms: true },
   { minimalPrograms: true, remembersPlace: true },
-] as const;
+  { program: { sensors: [] } },
+  { program: { sensors: [], ignoresMoved: true } },
+  { program: { sensors: ['contacts'] } },
+  { program: { sensors: ['contacts'], ignoresMoved: true } },
+  { program: { sensors: ['contacts', 'pad'] } },
+  { program: { sensors: ['lane'] } },
+  { program: { sensors: ['contacts', 'pad', 'lane'] } },
+];
+/** The longest time until a person follows an alarm, in minutes. */
+const HELP_MINUTES = [10, 60, 180] as const;
 
 /** The scenario of a mixed campaign for one seed. Without `mix`, the seed also chooses that. */
 export function campaignScenario(
@@ -65,7 +75,8 @@ function mixOwnersSwarm(base: Scenario, seed: number, given: ReadonlySet<MixedPa
   };
   const swarm: Scenario = {
     ...FIRST_CHARGE,
-    ...random.pick(PROGRAMS),
+    ...(base.minimalPrograms === undefined && random.pick(PROGRAMS)),
+    helpMs: random.pick(HELP_MINUTES) * 60_000,
     ...base,
     ...Object.fromEntries(Object.entries(drawn).filter(([part]) => !given.has(part as MixedPart))),
     seed,

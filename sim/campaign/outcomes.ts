@@ -25,6 +25,8 @@ export const NO_OUTCOMES: OutcomeFigures = {
     falseAlarms: 0,
     sentToOccupiedPad: 0,
     personNeeded: 0,
+    closedPadMs: 0,
+    longestClosedPadMs: 0,
   },
   interruptions: {},
   runsWithOutcomes: 0,
@@ -78,7 +80,10 @@ export function describeCauses({
 }
 
 /** The outcomes, and how often a named exception excused a guarantee. */
-export type JudgedFigures = OutcomeFigures & { readonly exceptions?: ExceptionCounts };
+export type JudgedFigures = OutcomeFigures & {
+  readonly exceptions?: ExceptionCounts;
+  readonly situations?: ExceptionCounts;
+};
 
 /** The verdict on runs without a violation. */
 export function verdictText(figures: JudgedFigures): string {
@@ -90,10 +95,12 @@ export function verdictText(figures: JudgedFigures): string {
   return warning === null ? held : `${warning}; ${held}`;
 }
 
-export function describeExceptions({ exceptions }: JudgedFigures): [text: string, count: number][] {
-  return EXCEPTION_NAMES.flatMap((name) =>
-    exceptions?.[name] ? [[`${EXCEPTIONS[name]} (${name})`, exceptions[name]]] : [],
-  );
+export function describeExceptions(figures: JudgedFigures): [text: string, count: number][] {
+  return EXCEPTION_NAMES.flatMap((name) => {
+    const [count, situations] = [figures.exceptions?.[name], figures.situations?.[name]];
+    const within = situations ? `, in ${plural(situations, 'situation')}` : '';
+    return count ? [[`${EXCEPTIONS[name]} (${name}${within})`, count]] : [];
+  });
 }
 
 /** Why the runs are a poor result even if no guarantee was violated; null if they are not. */

@@ -33,6 +33,8 @@ export interface Summary extends OutcomeFigures, FleetFigures {
   readonly failures: readonly SeedFailure[];
   /** How often a check let a run continue, by the name of the exception. */
   readonly exceptions: ExceptionCounts;
+  /** The same counts without the retries within one situation. Older releases lack them. */
+  readonly situations?: ExceptionCounts;
   readonly entries: number;
   /** By kind. */
   readonly frames: Readonly<Record<string, number>>;
@@ -65,6 +67,7 @@ export function emptySummary(commit: string | null): Summary {
     workShare: null,
     failures: [],
     exceptions: sumCounts(EXCEPTIONS, []),
+    situations: sumCounts(EXCEPTIONS, []),
     entries: 0,
     frames: {},
     entryFrames: 0,
@@ -108,6 +111,7 @@ export function summaryOf(
       ? [{ seed, promise: failure.promise, at: failure.atMs, what: failure.what, command }]
       : [],
     exceptions: result.exceptions,
+    situations: result.situations,
     entries,
     frames,
     entryFrames,
@@ -141,6 +145,10 @@ export function mergeSummaries(one: Summary, other: Summary): Summary {
     workShare: fleetWorkShare(fleet),
     failures: [...one.failures, ...other.failures].sort((a, b) => a.seed - b.seed),
     exceptions: sumCounts(EXCEPTIONS, [one.exceptions, other.exceptions]),
+    situations: sumCounts(
+      EXCEPTIONS,
+      [one, other].map((part) => part.situations ?? part.exceptions),
+    ),
     entries,
     frames: sumByKey([one.frames, other.frames]),
     entryFrames,

@@ -13,7 +13,7 @@ import { isCharging } from '../world/outcomes.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 import { waitsForCorridor } from './corridors.ts';
-import { isCriticalOnPad, isResponsive } from './mutual-exclusion.ts';
+import { isResponsive, needsChargeOnPad } from './mutual-exclusion.ts';
 
 type Blockage = 'failed to arrive' | 'docked out of turn' | 'failed to leave';
 
@@ -38,7 +38,7 @@ interface Watch {
   blockage: { readonly kind: Blockage; readonly sinceMs: number } | null;
   /** An alarm has named the robot since it last charged or was clear of the pads. */
   isNamed: boolean;
-  /** The robot has started on a pad with a critical battery or after an update, and is still there. */
+  /** The robot has started on a pad in need of its charge or after an update, and is still there. */
   mayKeepPad: boolean;
 }
 
@@ -78,7 +78,7 @@ export class BlockedPads implements Check {
       command: null,
       blockage: null,
       isNamed: false,
-      mayKeepPad: isCriticalOnPad(host) || !!host.disk.stored(this.swarm.crypto)?.notes?.charge,
+      mayKeepPad: needsChargeOnPad(host) || !!host.disk.stored(this.swarm.crypto)?.notes?.charge,
     });
   }
 

@@ -66,7 +66,8 @@ export class ClearFloor implements Check {
     if (command.do !== 'approach') return;
     const { swarm, stays } = this;
     const { pad } = command;
-    const exceptions = swarm.robotsInTheWay(pad, host).map((other) => {
+    const others = swarm.robotsInTheWay(pad, host);
+    const exceptions = others.map((other) => {
       const exception = this.exceptionFor(host, stays.of(other)!);
       const where = other.body!.onPad === null ? 'in front of' : 'on';
       if (exception === null)
@@ -76,7 +77,7 @@ export class ClearFloor implements Check {
         );
       return exception;
     });
-    if (exceptions[0]) swarm.countException(exceptions[0]);
+    if (exceptions[0]) swarm.countException(exceptions[0], stays.of(others[0]!));
   }
 
   private exceptionFor(sent: Host, stay: Stay): ExceptionName | null {

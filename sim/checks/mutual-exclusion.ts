@@ -36,7 +36,7 @@ export class MutualExclusion implements Check {
   private readonly entered = new Map<number, Fence>();
   /** By robot: its history when it was last granted a lease. */
   private readonly grantedUnder = new Map<Host, History>();
-  /** Robots that have started on a pad with a critical battery, and have not left it since. */
+  /** Robots that have started on a pad in need of its charge, and have not left it since. */
   private readonly keepers = new Set<Host>();
   /** Robots that finish a charge without a lease, which S10 judges instead. */
   private readonly stayers = new Set<Host>();
@@ -91,7 +91,7 @@ export class MutualExclusion implements Check {
   }
 
   onStart(host: Host): void {
-    if (isCriticalOnPad(host)) this.keepers.add(host);
+    if (needsChargeOnPad(host)) this.keepers.add(host);
   }
 
   onPlace(host: Host): void {
@@ -163,7 +163,8 @@ export class MutualExclusion implements Check {
       this.keepers.has(other) ||
       this.stayers.has(other) ||
       isCharging(other);
-    if (other.index === robot && mayStay) this.swarm.countException('admitted-in-place');
+    if (other.index === robot && mayStay)
+      this.swarm.countException('admitted-in-place', this.stays.of(other));
     else
       this.swarm.fail(
         'S1',
@@ -194,10 +195,13 @@ export function isOutOfControl(host: Host): boolean {
 }
 
 /** A robot that starts in this condition may keep its pad. */
-export function isCriticalOnPad(host: Host): boolean {
+export function needsChargeOnPad(host: Host): boolean {
   const { place, battery } = host.role!.describe();
   if (place !== 'docked' || typeof battery !== 'number') return false;
-  return battery <= withReserve(host.charging).criticalBelow;
+  const { criticalBelow, requestBelow } = withReserve(host.charging);
+  const { program } = host;
+  const isSensed = !program || program.sensesPad || program.adapter.report().hasContact;
+  return battery <= (isSensed ? requestBelow : criticalBelow);
 }
 
 /** How long a body may stay on the pad after its process has started or thawed. */

@@ -89,7 +89,7 @@ export class Resumption implements Check {
           'L3',
           `no robot was admitted within ${formatDuration(boundMs)} after the faults ended`,
         );
-      if (idle.length > 0) this.swarm.countException('already-charged');
+      if (idle.length > 0) this.swarm.countException('already-charged', this.servable);
       this.await();
     });
   }

@@ -359,7 +359,7 @@ export class Stays implements Observer {
     swarm.schedule.after(deliveries.newsMs, () => {
       wasHeard = isHeard();
     });
-    const isSensed = sensesPad(robot);
+    const isSensed = robot.sensesPad;
     const isRefuted = (): boolean => isSensed && isHeard();
     const grant = this.grantOf(robot, pad);
     const wasReleased = grant?.isReleased;
@@ -377,13 +377,6 @@ export class Stays implements Observer {
   private erase(robot: Host, pad: number, exception: ExceptionName): void {
     this.erasures.set(keyOf(robot, pad), { exception, atMs: robot.nowMs });
   }
-}
-
-/** A sensor shows the robot on the contacts or in a lane. A body without a program senses its contacts. */
-export function sensesPad(robot: Host): boolean {
-  const body = robotBodyOf(robot)!;
-  if (!robot.alive || body.defects.dockInverted) return false;
-  return robot.program ? !!robot.program.sensesPad : body.dockState === 'docked';
 }
 
 export function isKept(member: Host, { lostDisks, save }: Notice): boolean {

@@ -146,6 +146,8 @@ export class FaultEffects {
       setBattery(swarm, host);
       host.start();
       this.operator.endRestoredStop(host);
+      // The program's fault asks for this.
+      if (host.program?.isPaused) host.command('resume');
     }
     // A split swarm needs an operator first.
     swarm.onHeal(swarm.members.isSplit ? [] : withoutLost(swarm, servableAfterHeal(swarm)));

@@ -2,18 +2,14 @@
  * A simulated operator, who takes pads out of service, chooses a leader and shuts the swarm down.
  * Commands can be lost, so the operator repeats essential ones until they take effect.
  */
-import type { AlarmCode } from '../../src/protocol/index.ts';
-import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { hearEachOther } from './servable.ts';
+import { Attendant } from './attendant.ts';
 
 /** Interval between two checks of a condition. */
 const POLL_BEATS = 1;
 /** A shutdown continues after this time even if robots are still on their pads. */
 const TIMEOUT_BEATS = 40;
-/** These alarms make a person look at the pads. */
-const OBSTRUCTIONS: readonly AlarmCode[] = ['pad-blocked', 'dock-missed', 'approach-timeout'];
 
 export class Operator {
   private readonly swarm: Swarm;
@@ -27,50 +23,15 @@ export class Operator {
     this.swarm = swarm;
     swarm.observers.push({
       onEvent: (host, event) => {
-        if (event.event !== 'alarm') return;
-        if (event.code === 'robot-left-on-pad') this.inspect(host, event.pad!);
-        if (event.code === 'state-restored') this.restored.add(host);
-        if (OBSTRUCTIONS.includes(event.code)) this.removeLostRobotsLater();
-      },
-      // The alarm may date from when the robot was still switched off.
-      onStart: ({ program }) => {
-        if (program?.isLost && swarm.padControllers.some(isObstructed))
-          this.removeLostRobotsLater();
+        if (event.event === 'alarm' && event.code === 'state-restored') this.restored.add(host);
       },
     });
+    new Attendant(swarm, this).begin();
   }
 
-  /** While the alarm lasts, releases the pad if its robot is gone and cannot report that. */
-  private inspect(reporter: Host, pad: number): void {
-    const { swarm } = this;
-    const mayReport = (robot: Host): boolean =>
-      hearEachOther(swarm, reporter, robot) && !robot.disk.hasFailed && !robot.program?.isUnsure;
-    this.later(() => {
-      const robot = swarm.leftRobotOf(reporter, pad);
-      if (!robot) return;
-      // The named robot hears the alarm's question, and must leave by itself.
-      if (!this.isAway) this.removeLostRobots(robot);
-      if (!this.isAway && !mayReport(robot) && swarm.robotsInTheWay(pad).every(mayReport)) {
-        swarm.outcomes.noteRelease(pad);
-        reporter.command('release', pad);
-      }
-      this.inspect(reporter, pad);
-    });
-  }
-
-  private removeLostRobotsLater(): void {
-    if (this.swarm.robots.some(({ program }) => program?.isLost))
-      this.later(() => (this.isAway ? this.removeLostRobotsLater() : this.removeLostRobots()));
-  }
-
-  /** Carries away the robots that stand at a pad without knowing it. */
-  private removeLostRobots(except?: Host): void {
-    for (const robot of this.swarm.robots) {
-      const body = robotBodyOf(robot);
-      if (robot === except || !robot.program?.isLost) continue;
-      this.swarm.outcomes.noteRemoval();
-      body?.carryAway(body.batteryPercent!);
-    }
+  /** Presses the button "I have moved it". */
+  reportMoved(pad: number, { name }: Host): void {
+    this.order(this.swarm.roster.pads[pad]!.id, 'release', undefined, name);
   }
 
   /** A backup may bring back a `park`, `hold` or `drain` that the operator had ended. */
@@ -229,10 +190,6 @@ export class Operator {
   private later(act: () => void): void {
     this.swarm.schedule.after(POLL_BEATS * this.swarm.options.timing.beatMs, act);
   }
-}
-
-function isObstructed({ role }: Host): boolean {
-  return !!role?.describe().alarms?.some(({ code }) => OBSTRUCTIONS.includes(code));
 }
 
 function isUp({ alive, disk }: Host): boolean {

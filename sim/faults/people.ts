@@ -105,7 +105,9 @@ export const PEOPLE_FAULTS = {
     description:
       'people carry robots on and off pads, plug them in, switch them off, hold, park, release, update and retire them, and follow alarms late',
     trigger(context) {
-      if (!context.effects.operator.isAway && context.random.happens(0.5))
+      const { operator, swarm } = context.effects;
+      const isPrompt = swarm.options.helpMs === undefined;
+      if (isPrompt && !operator.isAway && context.random.happens(0.5))
         inject(context, { do: 'ignore-alarms', forMs: randomBodyMinutes(context, 5, 180) });
       if (context.random.happens(VISIT_SHARE)) attendTo(context, pickRobot(context));
       else if (context.random.happens(MISHAP_SHARE)) interruptCharge(context);
@@ -127,9 +129,10 @@ function pickRobot({ effects, random }: Context): Host {
 function attendTo(context: Context, host: Host): void {
   const { effects, random } = context;
   const { heals, swarm } = effects;
+  const actions = swarm.options.helpMs === undefined ? ACTIONS : [...ACTIONS, ...RESCUES];
   let afterMs = 0;
   for (let left = 1 + random.below(MAX_ACTIONS); left > 0; left -= 1) {
-    const act = random.pick(ACTIONS);
+    const act = random.pick(actions);
     swarm.schedule.after(afterMs, () => heals === effects.heals && act(context, host.name));
     afterMs += randomBodyMinutes(context, 0.1, 2);
   }
@@ -202,6 +205,33 @@ const ACTIONS: readonly Action[] = [
   plugInLowest,
   ...MISHAPS,
 ];
+
+/** Only with `help`, so that other seeds keep their runs. */
+const RESCUES: readonly Action[] = [
+  (context, robot) => inject(context, { do: 'new-program', robot }),
+  jam,
+  jam,
+  (context, robot) => reportMoved(context, robot, true),
+  (context, robot) => reportMoved(context, robot, false),
+];
+
+/** The robot is jammed wherever it is, and then needs a pad. */
+function jam(context: Context, robot: string): void {
+  inject(context, { do: 'jam', member: robot, forMs: aWhile(context) });
+  inject(context, { do: 'charge-robot', robot });
+}
+
+/** Without `carries`, the statement may be false, but only if the robot's sensors can refute it. */
+function reportMoved(context: Context, robot: string, carries: boolean): void {
+  const { effects, random } = context;
+  const host = effects.host(robot)!;
+  const body = effects.bodyOf(host);
+  if (!body) return;
+  const pad = random.happens(0.8) ? effects.swarm.roster.pads[body.pad]!.id : randomPad(context);
+  if (carries) inject(context, { do: 'carry', robot, pad: null });
+  if (body.dockState === 'away' || host.sensesPad)
+    inject(context, { do: 'release-pad', pad, moved: robot });
+}
 
 /** Some owners also shut a robot down for the night. */
 function parkFleet(context: Context, robot: string): void {

@@ -68,7 +68,7 @@ type Outage = 'down' | 'dry';
 // biome-ignore format: one line for the robots' and one for the pads' events.
 const OUTAGES: Readonly<Record<Outage, readonly EventName[]>> = {
   down: ['crash', 'lose-disk', 'restore', 'freeze', 'switch-off', 'travel', 'drive-fault', 'lose-navigation',
-    'shut-down', 'hold-pad', 'drain-pad', 'block-approach'],
+    'jam', 'shut-down', 'hold-pad', 'drain-pad', 'block-approach'],
   dry: ['stick', 'misalign', 'loosen-contacts', 'pause-charge',
     'break-pad', 'dead-charger', 'weak-charger'],
 };

@@ -18,6 +18,7 @@ export interface RunResult {
   readonly failure: Failure | null;
   readonly outcomes: Outcomes;
   readonly exceptions: ExceptionCounts;
+  readonly situations: ExceptionCounts;
   readonly disk: Wear;
   readonly simulatedMs: number;
   readonly entries: number;
@@ -84,6 +85,7 @@ function resultOf({ swarm, tally, sometimes, checks, digest }: Zone): RunResult 
     failure: swarm.failure,
     outcomes: swarm.outcomes.total,
     exceptions: sumCounts(EXCEPTIONS, [swarm.exceptions]),
+    situations: sumCounts(EXCEPTIONS, [swarm.situations]),
     disk: wearOf(swarm.processes, swarm.schedule.nowMs),
     simulatedMs: swarm.schedule.nowMs,
     entries: tally.entries,
@@ -110,6 +112,10 @@ export function combineResults(zones: readonly RunResult[]): RunResult {
     exceptions: sumCounts(
       EXCEPTIONS,
       zones.map(({ exceptions }) => exceptions),
+    ),
+    situations: sumCounts(
+      EXCEPTIONS,
+      zones.map(({ situations }) => situations),
     ),
     disk: worstWear(zones.map(({ disk }) => disk)),
     simulatedMs: Math.min(...zones.map(({ simulatedMs }) => simulatedMs)),

@@ -219,6 +219,13 @@ export class Host implements BodyOwner, SlotHost {
     return this.durable !== null && notesOf(this.durable).parked === true;
   }
 
+  /** The running robot senses a pad's contacts or its lane. Without a program, it has contacts. */
+  get sensesPad(): boolean {
+    const body = robotBodyOf(this);
+    if (!this.alive || !body || body.defects.dockInverted) return false;
+    return this.program?.sensesPad ?? body.dockState === 'docked';
+  }
+
   fits(pad: number): boolean {
     return this.charging.pads?.includes(pad) ?? true;
   }

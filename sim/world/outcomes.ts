@@ -4,6 +4,7 @@ import { isCorridor, type Roster } from '../../src/protocol/index.ts';
 import type { BodyCommand, MemberStatus } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from './body.ts';
+import type { ClosedFigures, ClosedTime } from './closed-time.ts';
 import type { DownReason } from './failure.ts';
 import type { FalseSignals } from './false-signals.ts';
 import type { Host } from './host.ts';
@@ -15,7 +16,7 @@ const SEEKING = new Set<MemberStatus['phase'] | undefined>([
   'approaching',
 ]);
 
-export interface Outcomes {
+export interface Outcomes extends ClosedFigures {
   /** A body came onto the contacts of a pad. */
   readonly dockings: number;
   /** The robot left when it was full, or as planned to make room for another. */
@@ -53,6 +54,8 @@ export function sumOutcomes(all: readonly Outcomes[]): Outcomes {
     falseAlarms: sum((one) => one.falseAlarms),
     sentToOccupiedPad: sum((one) => one.sentToOccupiedPad ?? 0),
     personNeeded: sum((one) => one.personNeeded ?? 0),
+    closedPadMs: sum((one) => one.closedPadMs ?? 0),
+    longestClosedPadMs: Math.max(0, ...all.map((one) => one.longestClosedPadMs ?? 0)),
     interruptions: Object.fromEntries(
       [...causes].sort().map((cause) => [cause, sum((one) => one.interruptions[cause] ?? 0)]),
     ),
@@ -64,6 +67,7 @@ interface CountedSwarm {
   readonly roster: Roster;
   readonly robots: readonly Host[];
   readonly signals: FalseSignals;
+  readonly closedTime: ClosedTime;
   robotsInTheWay(pad: number, sent: Host): readonly Host[];
   onChargeEnd(host: Host, cause: Interruption | null): void;
 }
@@ -111,6 +115,7 @@ export class OutcomeCounter implements Observer {
       falseAlarms,
       sentToOccupiedPad,
       personNeeded: this.personNeeded,
+      ...this.swarm.closedTime.figures,
       interruptions: { ...interruptions },
     };
   }

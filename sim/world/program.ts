@@ -34,7 +34,7 @@ export interface Program {
   /** The robot is clear of the pads, and the adapter or the program cannot know that. */
   readonly seemsDocked: boolean;
   /** A sensor shows the robot on the contacts or in a lane. */
-  readonly sensesPad?: boolean;
+  readonly sensesPad: boolean;
   /** The program has a fault of its own, which `resume` ends. */
   readonly isPaused?: boolean;
   hear(report: BodyReport): void;
@@ -98,6 +98,10 @@ export class MinimalProgram implements Program {
   get seemsDocked(): boolean {
     if (this.forgotten === 'away' && this.assumed !== 'away') return true;
     return this.ports.startsDocked && this.isUnsure && !this.isLost;
+  }
+
+  get sensesPad(): boolean {
+    return this.ports.body.dockState === 'docked' && this.forgotten === null;
   }
 
   hear(report: BodyReport): void {

@@ -26,6 +26,7 @@ import type { DecisionSource } from '../air/decisions.ts';
 import type { Transmission } from '../air/transmission.ts';
 import type { Supply } from './battery.ts';
 import { RobotBody, robotBodyOf, type SimulatedBody } from './body.ts';
+import { ClosedTime } from './closed-time.ts';
 import type { ExceptionName } from './exceptions.ts';
 import type { DownReason, Failure } from './failure.ts';
 import { FalseSignals } from './false-signals.ts';
@@ -68,6 +69,7 @@ export class Swarm implements HostEnvironment {
   readonly wallClock: WallClock;
   readonly scheduleFeed: ScheduleFeed;
   readonly signals = new FalseSignals();
+  readonly closedTime = new ClosedTime(this);
   readonly outcomes = new OutcomeCounter(this);
   readonly observers: Observer[] = [];
   /** Frames delivered to a member, accepted or not. */
@@ -75,6 +77,8 @@ export class Swarm implements HostEnvironment {
   /** The first violation or crash; null if there is none. */
   failure: Failure | null = null;
   readonly exceptions: Partial<Record<ExceptionName, number>> = {};
+  /** The same counts without the retries within one situation. */
+  readonly situations: Partial<Record<ExceptionName, number>> = {};
   /** How often robots took each transition between their states. */
   readonly transitions: Record<string, number> = {};
   /** Controllers whose pads have no contact sensor at present. */
@@ -83,6 +87,8 @@ export class Swarm implements HostEnvironment {
   /** By number of pads: a member whose swarm file lacks an added pad decodes frames differently. */
   private readonly frameCaches: FrameCache[] = [];
   private readonly observerIndex = new ObserverIndex(this.observers);
+  /** By situation: the exceptions that it has needed. */
+  private readonly excused = new WeakMap<object, readonly ExceptionName[]>();
   private readonly contacts: boolean[];
   /** Only pads with a controller have a relay. */
   private readonly relays: readonly (PadRelay | null)[];
@@ -141,7 +147,13 @@ export class Swarm implements HostEnvironment {
     this.members = new Membership(first, this.hosts, crypto);
     this.wallClock = new WallClock(options.startMinute ?? 0, speed);
     this.scheduleFeed = new ScheduleFeed(options.schedule ?? [], this.wallClock);
-    this.observers.push(this.members, this.outcomes, this.signals, this.scheduleFeed);
+    this.observers.push(
+      this.members,
+      this.outcomes,
+      this.signals,
+      this.scheduleFeed,
+      this.closedTime,
+    );
     this.padFaults = this.roster.pads.map(() => null);
     this.relays = controllers.map((host, pad) =>
       host && options.padRelays !== false
@@ -490,8 +502,13 @@ export class Swarm implements HostEnvironment {
     for (const observer of this.observerIndex.of('onSettle')) observer.onSettle(servable);
   }
 
-  countException(name: ExceptionName): void {
+  /** Retries have the same `situation`, such as the stay of the robot that is in the way. */
+  countException(name: ExceptionName, situation: object = {}): void {
     this.exceptions[name] = (this.exceptions[name] ?? 0) + 1;
+    const names = this.excused.get(situation) ?? [];
+    if (names.includes(name)) return;
+    this.excused.set(situation, [...names, name]);
+    this.situations[name] = (this.situations[name] ?? 0) + 1;
   }
 
   fail(guarantee: string, what: string): void {

@@ -69,6 +69,10 @@ function parseSummary(text: string, path: string): Summary {
   if (!isMapping(whole.transitions)) return bad('transitions is not a mapping');
   if (!isMapping(whole.exceptions) || !Object.values(whole.exceptions).every(Number.isFinite))
     return bad('the exception counts are not numbers');
+  // Older releases could not tell a retry from a new situation.
+  whole.situations = summary.situations ?? whole.exceptions;
+  if (!isMapping(whole.situations) || !Object.values(whole.situations).every(Number.isFinite))
+    return bad('the situation counts are not numbers');
   if (!isMapping(whole.disk)) return bad('disk is not a mapping');
   if (!Array.isArray(whole.robots)) return bad('robots is not a list');
   if (!hasValidOutcomes(whole)) return bad('the outcome counts are not numbers');

@@ -26,6 +26,9 @@ import { adviceLines, assumptionLines, type Overview } from './overview.ts';
 /** From this many runs on, a campaign is expected to have visited the rare states. */
 const CAMPAIGN_RUNS = 100;
 
+/** An ordinary handover leaves a pad empty for less than this, which is not worth a line. */
+const HANDOVER_MS = 10_000;
+
 const LABEL_WIDTH = 20;
 const VALUE_WIDTH = 7;
 
@@ -107,6 +110,7 @@ function outcomeLines(summary: Summary, overview: Overview | undefined): string[
     ...(outcomes.personNeeded
       ? [`${row('a person was needed', outcomes.personNeeded)}  to free a pad`]
       : []),
+    ...closedPadLines(summary),
     ...atWork,
     ...(overview?.figures.map(([label, value]) => row(label, value)) ?? []),
     ...(runsWithOutcomes < seeds
@@ -114,6 +118,15 @@ function outcomeLines(summary: Summary, overview: Overview | undefined): string[
           `the counts cover ${formatCount(runsWithOutcomes)} of ${formatCount(seeds)} runs, because the others are from an older release`,
         ]
       : []),
+  ];
+}
+
+function closedPadLines({ outcomes }: Summary): string[] {
+  const { closedPadMs = 0, longestClosedPadMs = 0 } = outcomes;
+  if (longestClosedPadMs < HANDOVER_MS) return [];
+  const longest = formatDuration(longestClosedPadMs);
+  return [
+    `${row('empty pad closed', formatDuration(closedPadMs))}  while a robot was waiting, at most ${longest} at a time`,
   ];
 }
 

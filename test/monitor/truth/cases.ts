@@ -64,6 +64,7 @@ export const CASES: readonly Case[] = [
   row('update: r2', 'member-stopped r2', { ...SHORT, covers: ['updates'] }),
   row('update: r2', null, { ...SHORT, ...WORKING, note: 'away from the pads' }),
   row('update: r2', null, { minutes: 0.5, note: '30 s' }),
+  row('new-program: r2', null),
   row('router-restart: all', 'zone-offline', SHORT),
   row('link-freeze: 1', 'zone-offline', SHORT),
   nightly('deafen: r2', 'radio-silent r2', { ...RADIO, ...WORKING }),
@@ -133,6 +134,7 @@ export const CASES: readonly Case[] = [
 
   nightly('stick: r2', 'approach-timeout r2', { ...LONG, covers: ['bodies'] }),
   row('stick: r2, both: true', 'blocking-pad r2', { minutes: 15, note: 'on the pad' }),
+  nightly('jam: r2', 'blocking-pad r2', { minutes: 15, note: 'on the pad' }),
   row('lose-navigation: r2', 'navigation-unavailable r2', { minutes: 30 }),
   row('ignore-leave: r2, count: 8', 'blocking-pad r2'),
   row('flicker-dock: r2', 'blocking-pad r2', { ...SHORT, ...WORKING }),

@@ -31,7 +31,8 @@ test.each([
   expect(failure).toBeNull();
   const counts = { dockings: 2, chargesCompleted: 1, chargesInterrupted: 1, ranEmpty: 0 };
   const signals = { falseReady: 0, falseAlarms: 0, sentToOccupiedPad: 0, personNeeded: 0 };
-  expect(outcomes).toEqual({ ...counts, ...signals, interruptions: { [cause]: 1 } });
+  expect(outcomes).toMatchObject({ ...counts, ...signals });
+  expect(outcomes.interruptions).toEqual({ [cause]: 1 });
 });
 
 test('Wi-Fi without a docked lease fails, although no robot is ever in danger', () => {

@@ -64,7 +64,7 @@ function anyEvent(members: MemberCounts, atMs: number): fc.Arbitrary<ScenarioEve
       forMs,
     }),
     fc.record({
-      do: one('misalign', 'freeze-gauge', 'blank-gauge', 'drive-fault'),
+      do: one('misalign', 'freeze-gauge', 'blank-gauge', 'drive-fault', 'jam'),
       ...ofBody,
       forMs,
     }),
@@ -84,6 +84,7 @@ function anyEvent(members: MemberCounts, atMs: number): fc.Arbitrary<ScenarioEve
     }),
     fc.record({ do: one('pause-charge'), ...ofBody, how: one(...PAUSE_SIGNALS), forMs }),
     fc.record({ do: one('release-pad'), atMs: at, pad: fc.constant('p1') }),
+    fc.record({ do: one('release-pad'), atMs: at, pad: fc.constant('p1'), moved: robot }),
     fc.record({ do: one('hold-pad', 'drain-pad'), atMs: at, pad: fc.constant('p1'), forMs }),
     fc.record({ do: one('slow-charger'), atMs: at, pad, share: between(0.01, 1), forMs }),
     fc.record({
@@ -93,7 +94,7 @@ function anyEvent(members: MemberCounts, atMs: number): fc.Arbitrary<ScenarioEve
       size: between(0.01, 10),
       percent: fc.integer({ min: 1, max: 100 }),
     }),
-    fc.record({ do: one('lead'), atMs: at, robot }),
+    fc.record({ do: one('lead', 'new-program'), atMs: at, robot }),
     fc.record({ do: one('travel'), atMs: at, robot, forMs }),
     fc.record({ do: one('shut-down', 'router-restart', 'pad-coverage'), atMs: at, forMs }),
     fc.record({ do: one('break-pad', 'remove-sensor'), atMs: at, member: pad, forMs }),
