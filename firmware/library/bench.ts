@@ -19,7 +19,7 @@ import { findMember } from '../config/find-member.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import { monotonicClock } from '../platform/clock.ts';
 import { type JoinEnd, readReport } from './member.ts';
-import type { Robot, SwarmRobot, Turn } from './robot.ts';
+import type { DrivenRobot, Robot, Turn } from './robot.ts';
 
 /** Starts an `alarm` that describes a misuse of the library, which the bench cannot see itself. */
 export const BENCH_MISTAKE = 'mistake: ';
@@ -41,7 +41,7 @@ export async function joinBench(
   robot: Robot,
   config: SwarmConfig,
   id: string,
-): Promise<SwarmRobot | null> {
+): Promise<DrivenRobot | null> {
   const bench = await connectToBench(benchLink(config, id));
   if (bench === null) return null;
   const context = {
@@ -113,7 +113,7 @@ class BenchSession {
       .on('error', () => {});
   }
 
-  swarmRobot(): SwarmRobot {
+  swarmRobot(): DrivenRobot {
     const { socket, body } = this;
     const ended = new Promise<JoinEnd>((resolve) => {
       socket.once('close', () => {

@@ -12,6 +12,7 @@ export class Contacts {
   private changedAtMs = 0;
   private readonly seen = new Set<boolean | null>();
   private hasConfirmedDocking = false;
+  private hasOutlastedUndock = false;
   /** The program's own `roostDockSensor`. */
   private stated: boolean | null = null;
 
@@ -23,12 +24,17 @@ export class Contacts {
     return this.reading === true && this.isProven;
   }
 
+  /** Also counts a function that may still turn out to be a constant. */
+  get seemsClosed(): boolean {
+    return this.isClosed || (this.reading === true && (this.stated ?? !this.hasOutlastedUndock));
+  }
+
   /** A sensor of the dock's voltage may stay open until the robot has reported its arrival. */
   get isOpen(): boolean {
     return this.reading === false && this.isProven && (this.stated ?? this.hasConfirmedDocking);
   }
 
-  reads(value: boolean): boolean {
+  reads(value: boolean | null): boolean {
     return this.reading === value;
   }
 
@@ -47,6 +53,10 @@ export class Contacts {
 
   noteArrival(): void {
     this.hasConfirmedDocking ||= this.reading === true;
+  }
+
+  noteDeparture(): void {
+    this.hasOutlastedUndock ||= this.reading === true;
   }
 
   noteStatement(isSensor: boolean | null): void {

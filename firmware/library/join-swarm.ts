@@ -6,7 +6,7 @@ import type { MakeBody } from '../body/open-body.ts';
 import { createLog } from '../platform/log.ts';
 import { joinBench } from './bench.ts';
 import { type Identity, type JoinOptions, joinAs, loadIdentity } from './member.ts';
-import { Robot, type SwarmRobot } from './robot.ts';
+import { type DrivenRobot, Robot, type SwarmRobot } from './robot.ts';
 import type { SilenceWatch } from './silence-watch.ts';
 
 export interface JoinRobotOptions extends JoinOptions {
@@ -26,7 +26,7 @@ export async function joinSwarm(options: JoinRobotOptions = {}): Promise<SwarmRo
 export async function joinAsRobot(
   { config, id }: Identity,
   options: JoinRobotOptions,
-): Promise<SwarmRobot> {
+): Promise<DrivenRobot> {
   const log = createLog({ member: id, level: options.logLevel ?? 'info' });
   const robot = new Robot(options.getClear, (text) => log.warn(text));
   const onBench = await joinBench(robot, config, id);

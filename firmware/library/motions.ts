@@ -53,6 +53,11 @@ export class Motions {
     });
   }
 
+  /** No motion is running, and the motors have stopped after any that was cut short. */
+  get isAtRest(): boolean {
+    return this.newest === null && this.pendingHalts === 0 && this.stopFailure === null;
+  }
+
   /** Interrupts any other motion. Resolves to whether this one ran to its end without interruption. */
   run(name: string, move: (signal: AbortSignal) => unknown): Promise<boolean> {
     if (this.newest !== null) void this.halt();

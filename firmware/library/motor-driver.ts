@@ -7,12 +7,12 @@ import type { WayPermit } from '../../src/roles/index.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
 import type { Timer } from '../../src/runtime/ports.ts';
 import { Docking } from './docking.ts';
+import { Lane, type LanePorts } from './lane.ts';
 import { readReport } from './member.ts';
 import { Motions } from './motions.ts';
-import type { RobotTask, SwarmRobot, Turn } from './robot.ts';
+import type { DrivenRobot, RobotTask, Turn } from './robot.ts';
 import { type Sensor, Sensors } from './sensors.ts';
 import type { SetbackMemory } from './setbacks.ts';
-import type { WatchPorts } from './silence-watch.ts';
 import { CALLED_WITHIN_MS, Way } from './way.ts';
 
 export interface Motion {
@@ -46,13 +46,14 @@ export interface Motors {
   makeWay?(pad: string, motion: WayMotion): unknown;
   /** Whether the robot is on the contacts. */
   isDocked?(): boolean | Promise<boolean>;
+  /** Whether the robot is on a pad or in its lane, or null if it cannot know. */
+  isInLane?(): boolean | null | Promise<boolean | null>;
   /** Marks simulated motors, so that nothing learned from them is kept. */
   readonly SIMULATED?: boolean;
 }
 
-interface DriverPorts extends WatchPorts {
+interface DriverPorts extends LanePorts {
   readonly setbacks: SetbackMemory;
-  warn(text: string): void;
 }
 
 const WORK_AGAIN_MS = { afterReturn: 100, afterError: 5000 };
@@ -61,7 +62,7 @@ const FIRST_WORK_ALARM_MS = 7000;
 
 export class MotorDriver {
   private readonly motors: Motors;
-  private readonly robot: SwarmRobot;
+  private readonly robot: DrivenRobot;
   private readonly ports: DriverPorts;
   private readonly motions: Motions;
   private readonly docking: Docking;
@@ -80,7 +81,7 @@ export class MotorDriver {
   private task: (RobotTask & { do: 'work' }) | null = null;
   private state: 'running' | 'closing' | 'closed' = 'running';
 
-  constructor(motors: Motors, robot: SwarmRobot, ports: DriverPorts) {
+  constructor(motors: Motors, robot: DrivenRobot, ports: DriverPorts) {
     this.motors = motors;
     this.robot = robot;
     this.ports = ports;
@@ -90,8 +91,17 @@ export class MotorDriver {
       logError: (name, error) => this.logError(name, error),
       onFault: (fault) => this.setProblem('fault', 'motions', fault),
     });
+    const lane = new Lane(motors, ports);
     this.docking = new Docking({
       ...ports,
+      lane,
+      isAtRest: () => this.task === null && this.motions.isAtRest,
+      standStill: () => this.standStill(),
+      readSensors: () => this.sensors.read('now'),
+      forgetMoves: () => {
+        robot.forgetMoves();
+        this.setError('backOff', null);
+      },
       driveTo: (pad) => this.drive('driveTo', (signal) => motors.driveTo(pad, { signal })),
       backOff: () => this.drive('backOff', (signal) => motors.backOff({ signal })),
       readContacts: async (when) => motors.isDocked && (await this.sensors.read(when)),
@@ -101,7 +111,11 @@ export class MotorDriver {
       warn: (text) => this.warnOnce(text),
     });
     this.sensors = new Sensors(
-      [this.gauge(), ...(motors.isDocked ? [this.contacts()] : [])],
+      [
+        this.gauge(),
+        ...(motors.isDocked ? [this.contacts()] : []),
+        ...(lane.isUsed ? [this.lane()] : []),
+      ],
       ports,
     );
     this.way = typeof motors.makeWay === 'function' ? this.createWay() : null;
@@ -119,10 +133,12 @@ export class MotorDriver {
       ...(motors.SIMULATED === true && { roostSimulated: true }),
     });
     void this.sensors.read('now');
-    robot.onStop(({ resume, ...permit }) => {
+    robot.onStop(({ resume, moved: _, ...permit }) => {
+      docking.isStopped = true;
       this.restAside(permit, 0);
       if (resume) docking.forgetFailures();
     });
+    robot.onMoved(() => docking.hearMoved());
     robot.onTask((task) => this.beginTask(task));
     robot.onTurn((turn) => this.takeTurn(turn));
   }
@@ -162,9 +178,13 @@ export class MotorDriver {
   }
 
   private rest(): Promise<void> {
+    this.docking.halt();
+    return this.standStill();
+  }
+
+  private standStill(): Promise<void> {
     this.task = null;
     this.way?.follow({});
-    this.docking.halt();
     return this.motions.halt();
   }
 
@@ -200,8 +220,9 @@ export class MotorDriver {
   }
 
   private beginTask(task: RobotTask): void {
+    this.docking.isStopped = false;
     if (task.do === 'wait') this.restAside(task, this.task ? CALLED_WITHIN_MS : 0);
-    else if (this.state === 'running' && !this.docking.isPlacedOnPad) {
+    else if (this.state === 'running' && !this.docking.mustStay) {
       if (this.task === null) this.planWork(0);
       const hasBegunWork = this.task !== null && !this.way?.isBusy;
       this.way?.follow(this.motors.work && (hasBegunWork || !this.isIdle) ? {} : task);
@@ -216,6 +237,7 @@ export class MotorDriver {
     if (!this.isIdle) this.way?.noteDrive();
     const task = () => this.task;
     const move = async (signal: AbortSignal): Promise<void> => {
+      this.docking.noteMotion();
       robot.report({ roostWorking: true });
       try {
         await motors.work!({
@@ -280,6 +302,7 @@ export class MotorDriver {
   /** Runs a motion other than work, which may leave the motors on between its calls. */
   private move(name: string, move: (signal: AbortSignal) => unknown): Promise<boolean> {
     if (this.task !== null) void this.motions.halt();
+    this.docking.noteMotion();
     return this.motions.run(name, move);
   }
 
@@ -304,6 +327,15 @@ export class MotorDriver {
       read: async () => this.docking.sense(Boolean(await this.motors.isDocked!())),
       onFailure: (_text, isLasting) => isLasting && this.docking.sense(null),
       logError: (error) => this.logError('isDocked', error),
+    };
+  }
+
+  /** `Lane` handles the function's failures. */
+  private lane(): Sensor {
+    return {
+      read: () => this.docking.senseLane(),
+      onFailure() {},
+      logError: (error) => this.logError('isInLane', error),
     };
   }
 

@@ -12,7 +12,7 @@ import {
 import type { OwnRobot } from '../../hardware/program/own-robot.ts';
 import { parseRobotReport } from '../../hardware/program/read-report.ts';
 import { joinProblems, Reported } from '../../hardware/program/reported.ts';
-import { MAX_CRASHES } from '../../src/roles/index.ts';
+import { MAX_CRASHES, placeFrom } from '../../src/roles/index.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
 import { type JoinEnd, type JoinedMember, readReport, throwIfMistake } from './member.ts';
 import { SilenceWatch, type WatchPorts } from './silence-watch.ts';
@@ -39,6 +39,8 @@ export type RobotTask = RobotOrder & { readonly do: 'work' | 'wait' };
 export interface RobotStop {
   /** An operator has checked the robot, so the program may clear a latched fault. */
   readonly resume: boolean;
+  /** The robot is clear of the pads, wherever it last drove, unless its sensors show otherwise. */
+  readonly moved?: true;
   /** A robot that reports `roostWay` may first clear the lane of this pad. */
   readonly makeWay?: string;
 }
@@ -65,6 +67,14 @@ export interface SwarmRobot {
   close(): Promise<void>;
 }
 
+/** What `runRobot` needs in addition, because it reads the sensors itself. */
+export interface DrivenRobot extends SwarmRobot {
+  /** `weigh` replaces the library's own response to `moved`. */
+  onMoved(weigh: () => void): void;
+  /** The turn or departure in progress no longer matters, so its failure has no consequences. */
+  forgetMoves(): void;
+}
+
 interface RunningTurn {
   /** Aborts the approach. */
   stop(): void;
@@ -76,8 +86,12 @@ const CLEAR_BY_HAND = "move it off the pad, and call report({ place: 'away', fau
 const NO_GET_CLEAR =
   "the robot docked outside its turn and must leave; pass getClear to joinSwarm, or move it off the pad and call report({ place: 'away' })";
 
-function stopOf({ resume, makeWay }: RobotOrder & { do: 'stop' }): RobotStop {
-  return { resume: resume === true, ...(makeWay !== undefined && { makeWay }) };
+function stopOf({ resume, moved, makeWay }: RobotOrder & { do: 'stop' }): RobotStop {
+  return {
+    resume: resume === true,
+    ...(moved && { moved }),
+    ...(makeWay !== undefined && { makeWay }),
+  };
 }
 
 export class Robot {
@@ -102,6 +116,13 @@ export class Robot {
   private ownDockState: Pick<RobotFields, 'place' | 'pad'> | null = null;
   /** Why the last departure failed. It is an alarm, because a fault would prevent a retry. */
   private leaveError: string | null = null;
+  /** The fault of a robot that cannot get clear by itself. */
+  private blockingFault: string | null = null;
+  /** The robot has reported `docked`, and either has a sensor or has not been told to move since. */
+  private isDocked = false;
+  /** The robot has been carried since it was last told to move. */
+  private areMovesForgotten = false;
+  private weighMoved = (): void => this.acceptMoved();
   /** Since the last docking. `getClear` hides these errors from the member, which sees only a miss. */
   private crashes = { count: 0, text: '' };
 
@@ -130,7 +151,7 @@ export class Robot {
     return this.watch;
   }
 
-  joined({ ended, close }: JoinedMember): SwarmRobot {
+  joined({ ended, close }: JoinedMember): DrivenRobot {
     return {
       ended,
       close,
@@ -147,6 +168,10 @@ export class Robot {
         this.halt = halt;
         if (this.stop) halt({ ...this.stop, resume: false });
       },
+      onMoved: (weigh) => {
+        this.weighMoved = weigh;
+      },
+      forgetMoves: () => this.forgetMoves(),
     };
   }
 
@@ -157,7 +182,8 @@ export class Robot {
       this.ignoredKeys.add(key);
     }
     const { place, pad = this.ownDockState?.pad ?? null } = values;
-    if (this.running === null && place !== undefined) this.ownDockState = { place, pad };
+    const isInTurn = this.running !== null && !this.areMovesForgotten;
+    if (!isInTurn && place !== undefined) this.ownDockState = { place, pad };
     else if (this.ownDockState !== null) this.ownDockState = { ...this.ownDockState, pad };
     this.watch?.hear(values);
     // Turns keep the place current, so the TypeError is enough for a bad one.
@@ -171,6 +197,7 @@ export class Robot {
   private say(values: RobotFields, bad: readonly BadField[] = []): void {
     const { place, pad: _, ...lasting } = values;
     this.reported.update(lasting, bad);
+    if (place !== undefined) this.isDocked = place === 'docked';
     if (place === 'away') {
       this.ownDockState = null;
       this.leaveError = null;
@@ -194,9 +221,14 @@ export class Robot {
     switch (order.do) {
       case 'approach':
         this.called = order.pad;
+        this.isDocked = false;
+        // The handler of a forgotten turn may back off, so it has waited until the robot may drive.
+        if (this.areMovesForgotten) running?.end();
         this.driveIfCalled();
         break;
       case 'leave':
+        this.areMovesForgotten = false;
+        this.isDocked &&= this.reported.values.roostDockSensor === true;
         if (!isIdle) running?.end();
         else if (wasCalled) this.isClear();
         // Without getClear, the robot cannot try, so only its current can keep the pads blocked.
@@ -207,6 +239,7 @@ export class Robot {
         running?.stop();
         if (isIdle && wasCalled) this.isClear();
         queueMicrotask(() => this.halt(stopOf(order)));
+        if (order.moved) queueMicrotask(() => this.weighMoved());
         break;
       case 'work':
       case 'wait':
@@ -214,6 +247,24 @@ export class Robot {
         queueMicrotask(() => this.begin(order));
         break;
     }
+  }
+
+  private acceptMoved(): void {
+    const { roostDockSensor, roostInLane = null, fault } = this.reported.values;
+    const place = placeFrom({
+      hasContact: this.isDocked && roostDockSensor !== false,
+      isInLane: roostInLane,
+      isMoved: true,
+      remembered: 'leaving',
+    });
+    if (place !== 'away') return;
+    this.forgetMoves();
+    this.say({ place, ...(fault === this.blockingFault && { fault: null }) });
+  }
+
+  private forgetMoves(): void {
+    this.areMovesForgotten = true;
+    this.leaveError = null;
   }
 
   /** Returns whether a turn was started. */
@@ -226,6 +277,7 @@ export class Robot {
 
   private drive(pad: string): void {
     this.called = null;
+    this.areMovesForgotten = false;
     const abort = new AbortController();
     const over = Promise.withResolvers<void>();
     let isDocked = false;
@@ -267,15 +319,15 @@ export class Robot {
   /** Gets the robot clear when it may be at a pad and no turn is driving it. */
   private async clear(why: unknown): Promise<void> {
     this.running = null;
+    if (this.areMovesForgotten) return this.endForgottenMove();
     if (this.getClear === undefined) {
       this.called = null;
       if (this.ownDockState !== null) this.failToLeave(NO_GET_CLEAR);
-      else
-        this.say({
-          fault: truncateText(
-            `the robot may be blocking a pad: ${errorMessage(why)}; ${CLEAR_BY_HAND}`,
-          ),
-        });
+      else {
+        const fault = `the robot may be blocking a pad: ${errorMessage(why)}; ${CLEAR_BY_HAND}`;
+        this.blockingFault = truncateText(fault);
+        this.say({ fault: this.blockingFault });
+      }
       return;
     }
     // The next `leave` runs getClear.
@@ -286,9 +338,15 @@ export class Robot {
       this.isClear();
     } catch (error) {
       this.isClearing = false;
+      if (this.areMovesForgotten) return this.endForgottenMove();
       this.called = null;
       this.failToLeave(`getClear failed and will be retried: ${errorMessage(error)}`);
     }
+  }
+
+  private endForgottenMove(): void {
+    if (this.ownDockState === null) this.isClear();
+    else this.driveIfCalled();
   }
 
   private failToLeave(reason: string): void {

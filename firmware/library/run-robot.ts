@@ -10,6 +10,7 @@ import { type JoinOptions, loadIdentity } from './member.ts';
 import { FLUSH_MS } from './motions.ts';
 import { MotorDriver, type Motors } from './motor-driver.ts';
 import type { SwarmRobot } from './robot.ts';
+import { openSavedText } from './saved-text.ts';
 import { openSetbackMemory } from './setbacks.ts';
 
 export type RunningRobot = Pick<SwarmRobot, 'report' | 'ended' | 'close'>;
@@ -39,7 +40,10 @@ async function start(motors: Motors, options: JoinOptions): Promise<RunningRobot
   const { config, id } = await loadIdentity(options);
   const log = createLog({ member: id, level: options.logLevel ?? 'info' });
   const warn = (text: string) => log.warn(text);
-  const setbacks = await openSetbackMemory(dataFolder(config, id), warn);
+  const folder = dataFolder(config, id);
+  const setbacks = await openSetbackMemory(folder, warn);
+  const laneFile = motors.SIMULATED === true ? 'roost-simulated-lane' : 'roost-lane';
+  const laneVerdict = await openSavedText(folder, laneFile, warn);
   const started = Promise.withResolvers<MotorDriver>();
   // The `await` also lets the handler of an earlier `stop` run first.
   const getClear = async () => (await started.promise).backOff();
@@ -49,6 +53,7 @@ async function start(motors: Motors, options: JoinOptions): Promise<RunningRobot
     clock,
     makeTimer: (fire) => clockTimer(clock, fire),
     setbacks,
+    laneVerdict,
     warn,
   });
   driver.start(isDocked);

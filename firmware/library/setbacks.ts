@@ -1,11 +1,7 @@
 /** Counts undockings that gained nothing, because each may take the robot farther backward. */
 
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { errorMessage } from '../../src/runtime/format.ts';
 import type { Timer } from '../../src/runtime/ports.ts';
-import { systemDisk } from '../store/disk.ts';
-import { replaceFile } from '../store/replace-file.ts';
+import { openSavedText } from './saved-text.ts';
 import type { WatchPorts } from './silence-watch.ts';
 
 /** After this many, the next undocking waits. The wait doubles each time. */
@@ -79,20 +75,10 @@ export class Setbacks {
   }
 }
 
-/** A failed disk or a damaged file must not keep a robot from charging. */
 export async function openSetbackMemory(
   folder: string,
   warn: (text: string) => void,
 ): Promise<SetbackMemory> {
-  const path = join(folder, FILE);
-  const text = await readFile(path, 'utf8').catch(() => '');
-  let saved = Promise.resolve();
-  return {
-    count: /^\d{1,6}$/.test(text) ? Number(text) : 0,
-    save(count) {
-      saved = saved
-        .then(() => replaceFile(folder, FILE, Buffer.from(`${count}`), systemDisk))
-        .catch((error) => warn(`cannot save ${path}: ${errorMessage(error)}; check ROOST_DATA`));
-    },
-  };
+  const { text, save } = await openSavedText(folder, FILE, warn);
+  return { count: /^\d{1,6}$/.test(text) ? Number(text) : 0, save: (count) => save(`${count}`) };
 }

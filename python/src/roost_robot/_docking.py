@@ -224,10 +224,12 @@ class TrackedDocking(Docking):
         elif not may_check:
             lane.ask(None)
         is_out = lane.situation == "at rest" and lane.answer is False and self.may_trust_lane
+        # Roost may need the last False after a restart, so it outlasts the question.
+        may_have_moved = not is_at_rest or self.place() != "away" or self.is_charging
         if is_out and not self.is_pending:
             self.in_lane = False
             self.forget_moves("away")
-        elif lane.answer or self.in_lane or not is_at_rest or self.place() != "away":
+        elif self.in_lane is not False or lane.answer or may_have_moved:
             self.in_lane = lane.answer or None
 
     @property

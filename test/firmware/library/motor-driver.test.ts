@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { runRobot } from '../../../bin/index.ts';
+import { Lane, type LanePorts } from '../../../firmware/library/lane.ts';
 import { MotorDriver, type Motors, type Work } from '../../../firmware/library/motor-driver.ts';
 import { Robot } from '../../../firmware/library/robot.ts';
 import { OwnRobot } from '../../../hardware/program/own-robot.ts';
@@ -29,6 +30,7 @@ async function start(
     makesWay = false,
     isDocked = null as boolean | null,
     disk = { count: 0 },
+    verdict = { text: '' },
   } = {},
 ) {
   const time = HandTime.withoutIo();
@@ -57,6 +59,7 @@ async function start(
   const warnings: string[] = [];
   const ports = {
     setbacks: { count: disk.count, save: (count: number) => Object.assign(disk, { count }) },
+    laneVerdict: { text: verdict.text, save: (text: string) => Object.assign(verdict, { text }) },
     clock: time,
     makeTimer: time.makeTimer,
     pads: ['p1'],
@@ -320,4 +323,106 @@ test('a robot that is closing leaves its pad, but does not work again', async ()
 
 test('runRobot names the functions that the motors lack', async () => {
   await expect(runRobot({ stop() {} } as Motors)).rejects.toThrow('driveTo, backOff, battery;');
+});
+
+const MOVED = { do: 'stop', moved: true } as const;
+const backOffs = ({ calls }: { calls: string[] }) => calls.filter((name) => name === 'backOff');
+
+test.each([
+  ['open contacts', { isDocked: () => false }, ''],
+  ['a function that has been right on a pad', {}, 'proven'],
+])('after a restart, isInLane() with %s spares the undocking', async (_, sensors, text) => {
+  const { truth, body, command } = await start(
+    { ...sensors, isInLane: () => false },
+    { wasAtPad: true, isDocked: 'isDocked' in sensors ? false : null, verdict: { text } },
+  );
+  await command(LEAVE, 500);
+  expect([body.report().place, backOffs(truth)]).toEqual(['away', []]);
+});
+
+test('after a restart without contacts, an untried isInLane() spares no undocking', async () => {
+  const { truth, command } = await start({ isInLane: () => false }, { wasAtPad: true });
+  await command(LEAVE, 500);
+  expect(truth.calls).toEqual(['backOff']);
+});
+
+test('isInLane() frees the pad of a robot that restarts on hold', async () => {
+  const sensors = { isDocked: () => false, isInLane: () => false };
+  const { body, command } = await start(sensors, { wasAtPad: true, isDocked: false });
+  await command(STOP, 500);
+  expect(body.report().place).toBe('away');
+});
+
+test('isInLane() is called once in a turn that goes well', async () => {
+  let [calls, isOnPad] = [0, false];
+  const { command } = await start({ isDocked: () => isOnPad, isInLane: () => ++calls > 0 });
+  await command(APPROACH, 900);
+  isOnPad = true;
+  await command(APPROACH, 5000);
+  await command(LEAVE, 500);
+  isOnPad = false;
+  await command(WORK, 5000);
+  expect(calls).toBe(1);
+});
+
+test.each([
+  ['has a parameter', (_x: number) => false, 1],
+  ['is a variable', false, 0],
+  ['throws', fail, 1],
+  ['never returns', () => new Promise(() => {}), 1],
+  ['returns a number', () => 0, 1],
+])('a namesake of isInLane() changes nothing if it %s', async (_, isInLane, warned) => {
+  const { truth, body, command, warnings } = await start({ isInLane: isInLane as never });
+  await command(APPROACH, 600);
+  await command(LEAVE, 3500);
+  expect(body.report()).toMatchObject({ place: 'away', fault: null, alarm: null });
+  expect([backOffs(truth).length, warnings.length]).toEqual([1, warned]);
+});
+
+test('a getter named isInLane is not read', () => {
+  const motors = Object.create(Object.defineProperty({}, 'isInLane', { get: fail }));
+  const ports = { laneVerdict: { text: '' } } as LanePorts;
+  expect(new Lane(motors, ports).isUsed).toBe(false);
+});
+
+test('an isInLane() that was false on a pad is ignored after a restart, until it changes', async () => {
+  const [verdict, isInLane] = [{ text: '' }, () => false];
+  const first = await start({ isInLane }, { verdict });
+  await first.command(APPROACH, 3000);
+  expect([first.body.report().place, first.warnings.length]).toEqual(['docked', 1]);
+  const restart = async (isInLane: () => boolean) => {
+    const options = { verdict, wasAtPad: true, isDocked: false };
+    const { truth, command } = await start({ isInLane, isDocked: () => false }, options);
+    await command(LEAVE, 500);
+    return backOffs(truth).length;
+  };
+  expect([await restart(isInLane), await restart(() => Boolean(0))]).toEqual([1, 0]);
+});
+
+test('an isDocked() that is true from the start outranks moved, unless it outlasts backOff()', async () => {
+  const { body, command } = await start({ isDocked: () => true }, { isDocked: true });
+  await command(MOVED, 2000);
+  expect(body.report().place).toBe('docked');
+  await command(LEAVE, 2000);
+  await command(APPROACH, 2000);
+  await command(MOVED, 1000);
+  expect(body.report().place).toBe('away');
+});
+
+test('a robot that was moved off its pad works, although a slow gauge delays the statement', async () => {
+  let isOnPad = true;
+  const { time, truth, motors, driver, command } = await start(
+    { isDocked: () => isOnPad },
+    { isDocked: true },
+  );
+  await command(STOP);
+  driver.report({ battery: 95 });
+  motors.battery = () =>
+    new Promise((done) => time.makeTimer(() => done(95)).set(time.nowMs() + 450));
+  await time.pass(300);
+  isOnPad = false;
+  driver.report({ place: 'leaving' });
+  await command(MOVED, 510);
+  await command(WORK, 2000);
+  expect(truth.motor).toBe('work');
 });

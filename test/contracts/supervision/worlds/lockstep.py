@@ -124,6 +124,8 @@ def stop():
 
 battery, charging, status = sensor("battery"), sensor("charging"), sensor("status")
 docked, docked_at = sensor("docked"), sensor("docked_at")
+if "in-lane" in sys.argv:
+    in_lane = sensor("in_lane")
 
 for module in [each for name, each in sys.modules.items() if name.startswith("roost_robot.")]:
     vars(module).update(spawn=lambda _, function: function(), now=lambda: world["nowMs"] / 1000)
@@ -139,7 +141,7 @@ for line in open(ticks):
         thread.put(None)
         yielded.get()
     # The contract's deadlines count from the instant of a change.
-    for each in robot.sensors.values():
+    for each in robot.all_sensors:
         each.due_at = 0
     robot.step()
     while not events.empty():

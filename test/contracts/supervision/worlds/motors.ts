@@ -21,6 +21,7 @@ export function motorsWorld(program: Sloppiness): OpenWorld {
       maxLeaveMs: 2 * LEAVE_MS,
       crossingMs: 0,
       setbacks: { count: 0, save() {} },
+      laneVerdict: { text: '', save() {} },
       warn() {},
     };
     const robot = new Robot(async () => (await driver).backOff());
@@ -32,14 +33,20 @@ export function motorsWorld(program: Sloppiness): OpenWorld {
       robot.joined({ ended: new Promise(() => {}), close }),
       ports,
     );
+    let lastFault: string | null = null;
     chassis.onChange = () => {
-      const { charging = null, fault = null } = chassis.values();
-      driver.report({ charging, ...(program.makeWay && { fault, at: program.at ?? null }) });
-      if (program.brush) driver.report({ fault });
+      const { charging = null, fault = null, pad } = chassis.values();
+      driver.report({
+        charging,
+        ...(pad && { pad }),
+        ...(fault !== lastFault && { fault }),
+        ...(program.makeWay && { at: program.at ?? null }),
+      });
+      lastFault = fault;
       onChange();
       time.requestFlush();
     };
-    driver.start(false);
+    driver.start(program.contacts === null ? null : false);
     return { ...chassis.world, body, close };
   };
 }
@@ -83,6 +90,9 @@ function motorsOf(chassis: Chassis, program: Sloppiness, { time, pads }: WorldOp
       if (brush) brush.isOn = false;
       chassis.stop();
     },
+    ...('inLane' in program && {
+      isInLane: () => (program.inLane === undefined ? chassis.place !== 'away' : program.inLane),
+    }),
     battery: () => chassis.values().battery ?? null,
     isDocked() {
       const { contacts = chassis.truth().pad !== null } = program;

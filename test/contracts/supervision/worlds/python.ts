@@ -61,7 +61,10 @@ class PythonProgram {
     sloppiness: Sloppiness,
   ) {
     this.sloppiness = sloppiness;
-    this.exchange = startLockstep(sloppiness.makeWay ? ['make-way'] : []);
+    this.exchange = startLockstep([
+      ...(sloppiness.makeWay ? ['make-way'] : []),
+      ...('inLane' in sloppiness ? ['in-lane'] : []),
+    ]);
     this.chassis = chassis;
     this.socket = socket;
     this.options = options;
@@ -117,11 +120,13 @@ class PythonProgram {
     const { defects } = chassis;
     const { place, battery, charging, pad, ...status } = chassis.values();
     const { dock, undock, makeWay, at, contacts = place === 'docked' } = this.sloppiness;
+    const { inLane = chassis.place !== 'away' } = this.sloppiness;
     const readings = {
       battery,
       status: { ...status, ...(at && { at }) },
       docked: contacts,
       docked_at: pad,
+      in_lane: inLane,
       charging: defects.hasBadField ? 'perhaps' : charging,
     };
     const mishaps = {
