@@ -2,12 +2,10 @@
 
 import { commandFor } from '../../firmware/index.ts';
 import type { AlarmView } from '../../monitor/view/view.ts';
-import { type Fix, fixText } from '../../src/protocol/fix.ts';
+import { type Fix, fixText, optionsOf } from '../../src/protocol/fix.ts';
 
 export function adviceText(fix: Fix): string {
-  return fixText(fix, ({ command, member, all }) =>
-    commandFor(command, member, all ? '--all' : ''),
-  );
+  return fixText(fix, (part) => commandFor(part.command, part.member, optionsOf(part)));
 }
 
 export function withAdvice(alarm: AlarmView): AlarmView {

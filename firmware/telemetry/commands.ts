@@ -9,14 +9,20 @@ import { MEMBER_FORM, memberOrderOf } from './member-order.ts';
 /** The part of a command that the member needs to execute it. */
 export type BareCommand = Pick<Command, 'verb' | 'pad' | 'change' | 'zone' | 'moved'>;
 
-/** The form sent over the radio: `charge`, `release p1`, `member remove r3`, `travel hall-2`. */
-export function orderText({ verb, pad, change, zone }: BareCommand): string {
+/**
+ * The form sent over the radio: `charge`, `release p1`, `member remove r3`, `travel hall-2`. A
+ * release with `moved` is `moved r1` or `moved r1 p1`, which members up to 0.6.0 refuse.
+ */
+export function orderText({ verb, pad, change, zone, moved }: BareCommand): string {
+  const name = moved === undefined ? verb : `moved ${moved}`;
   const about = pad ?? change ?? zone ?? null;
-  return about === null ? verb : `${verb} ${about}`;
+  return about === null ? name : `${name} ${about}`;
 }
 
 /** Returns null if the text is not a valid order. */
 export function orderOf(text: string): BareCommand | null {
+  const [, moved, pad = null] = /^moved (\S+)(?: (.+))?$/.exec(text) ?? [];
+  if (moved !== undefined) return { verb: 'release', pad, moved };
   const verb = ORDER_NAMES.find((one) => text === one || text.startsWith(`${one} `));
   if (verb === undefined) return null;
   if (text === verb) return { verb, pad: null };

@@ -10,8 +10,10 @@ import {
   receivedReply,
 } from '../../src/runtime/command-sender.ts';
 import { parseObject } from '../../src/runtime/json.ts';
+import { formatList } from '../view/format.ts';
 import { memberOf } from '../view/members.ts';
-import type { MemberView, SwarmView } from '../view/view.ts';
+import { acceptsMoved, leaderOf, otherPadsAwaiting } from '../view/moved.ts';
+import type { SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import type { MonitorPorts } from './ports.ts';
 
@@ -71,7 +73,30 @@ export class Commander {
     return ['robots', 'pads'].map((kind) => `roost/${this.options.swarm}/${kind}/+/cmd/+/reply`);
   }
 
+  /** The statement that a robot was moved also goes to every other pad that waits for it. */
   async send(request: MemberCommand, by: string, view: SwarmView): Promise<CommandResult> {
+    const result = await this.sendToOne(request, by, view);
+    const { member, moved } = request;
+    const pad = memberOf(view, member);
+    if (!result.ok || moved === undefined || !pad || !('queue' in pad)) return result;
+    const others = otherPadsAwaiting(moved, pad, view).map(({ id }) => id);
+    const replies = await Promise.all(
+      others.map((id) => this.sendToOne({ ...request, member: id }, by, view)),
+    );
+    // A pad that has overheard the statement refuses it, because it is already free.
+    const silent = others.filter((_, at) => replies[at]!.outcome === 'no-answer');
+    if (silent.length === 0) return result;
+    return {
+      ...result,
+      warning: `${formatList(silent)} did not reply, and may still wait for ${moved}.`,
+    };
+  }
+
+  private async sendToOne(
+    request: MemberCommand,
+    by: string,
+    view: SwarmView,
+  ): Promise<CommandResult> {
     const target = targetOf(request, view);
     if ('error' in target) return failed('unknown', target.error);
     if (this.waiting.size >= (this.options.maxPending ?? MAX_PENDING)) {
@@ -88,7 +113,7 @@ export class Commander {
       by,
       ...(request.reason === null ? {} : { reason: request.reason }),
       ...(target.pad === null ? {} : { pad: target.pad }),
-      ...(request.moved && knowsMoved(recipient) && { moved: request.moved }),
+      ...(request.moved && acceptsMoved(recipient) && { moved: request.moved }),
     };
     // All attempts share one timeout.
     const failure = Promise.withResolvers<string>();
@@ -154,11 +179,6 @@ export class Commander {
   }
 }
 
-/** Releases up to 0.5.0 refuse the key. Those before it, and members behind a gateway, report no version. */
-function knowsMoved(member: MemberView | undefined): boolean {
-  return (member?.software?.version ?? '0.5.0') !== '0.5.0';
-}
-
 function outdatedText(id: string, { verb }: MemberCommand, view: SwarmView): string {
   const via = memberOf(view, id)?.via;
   const subject = via && via !== id ? `${id} or its gateway ${via}` : id;
@@ -175,7 +195,10 @@ interface Target {
   readonly pad: string | null;
 }
 
-function targetOf({ member }: MemberCommand, view: SwarmView): Target | { readonly error: string } {
+function targetOf(
+  { member, moved }: MemberCommand,
+  view: SwarmView,
+): Target | { readonly error: string } {
   if (Object.hasOwn(view.robots, member)) {
     return { path: `robots/${member}`, who: member, pad: null };
   }
@@ -183,8 +206,8 @@ function targetOf({ member }: MemberCommand, view: SwarmView): Target | { readon
   if (pad === undefined) return { error: `unknown member ${member}` };
   if (pad.guard !== 'robots') return { path: `pads/${member}`, who: member, pad: null };
   // The pad has no controller, so the zone's leader gets the command and mints the new epoch.
-  const leader = (pad.zone === null ? null : view.zones[pad.zone]?.leader) ?? pad.leader;
-  if (leader === null || leader === undefined) {
+  const leader = (moved === undefined ? null : pad.deputy) ?? leaderOf(pad, view);
+  if (leader === null) {
     return { error: `the zone of ${member} has no leader; try again when one has been elected` };
   }
   return { path: `robots/${leader}`, who: leader, pad: member };

@@ -5,7 +5,8 @@
 
 import { commandsIn, type FixCommand } from '../../src/protocol/fix.ts';
 import { alarmKey } from './alarm-groups.ts';
-import { isCurrent, memberOf } from './members.ts';
+import { memberOf } from './members.ts';
+import { isTakingTurn, whyPadInUse } from './moved.ts';
 import type { AlarmView, PadView, SwarmView } from './view.ts';
 import type { CommandRequest } from './wire.ts';
 
@@ -27,19 +28,11 @@ export function actionsOf(alarm: AlarmView, view: SwarmView): AlarmAction[] {
     const action = { verb, member: id, alarm: alarmKey(alarm), ...(named && { moved: named }) };
     if (verb !== 'release' || !('queue' in member)) return action;
     const moved = named ?? member.leftBehind ?? member.lost[0];
-    if (!mayClear(member, moved, view)) return [];
+    if (whyNotMoved(member, moved, view) !== null) return [];
     if (moved !== undefined) return { ...action, moved };
     // The pad's guard reports a robot without naming it.
     return member.leftBehind === null ? action : [];
   });
-}
-
-/** Whether a release would concern only the moved robot, and end no turn that is still in use. */
-function mayClear(pad: PadView, moved: string | undefined, view: SwarmView): boolean {
-  const { occupant, leftBehind, waking } = pad;
-  if (waking || (occupant?.robot ?? leftBehind ?? moved) !== moved) return false;
-  const robot = occupant && memberOf(view, occupant.robot);
-  return !robot || !isCurrent(robot);
 }
 
 /** Null unless the request rests on a situation that has ended. */
@@ -53,6 +46,11 @@ export function whyOutdated(request: CommandRequest, view: SwarmView): string | 
     return isOffered ? null : 'the alarm has ended or changed, so the command was not sent';
   }
   const pad = memberOf(view, member);
-  if (moved === undefined || !pad || !('queue' in pad) || mayClear(pad, moved, view)) return null;
-  return `${member} is in use again, so it was not released`;
+  return moved === undefined || !pad || !('queue' in pad) ? null : whyNotMoved(pad, moved, view);
+}
+
+function whyNotMoved(pad: PadView, moved: string | undefined, view: SwarmView): string | null {
+  return isTakingTurn(view, moved)
+    ? `${moved} is taking a turn and reports no problem, so ${pad.id} was not released`
+    : whyPadInUse(pad, moved, view);
 }

@@ -8,6 +8,7 @@ import {
   isStrandedAtPad,
   mayBeOnPad,
   memberOf,
+  ON_PAD_CODES,
 } from './members.ts';
 import type { SwarmView, WaitingView } from './view.ts';
 
@@ -16,13 +17,6 @@ export interface Blocker {
   /** False if the robot does not know which of several pads it is on. */
   readonly isCertain: boolean;
 }
-
-const ON_PAD_CODES: readonly string[] = [
-  'blocking-pad',
-  'docked-out-of-turn',
-  'held-on-pad',
-  'may-be-on-pad',
-];
 
 /** By pad. Robots that have stopped reporting are in the pad's `lost` instead. */
 export const blockers = cachedPerView((view: SwarmView): ReadonlyMap<string, Blocker> => {
@@ -47,11 +41,6 @@ export const blockers = cachedPerView((view: SwarmView): ReadonlyMap<string, Blo
   return found;
 });
 
-/** A robot with a fault is never told to leave, so it may not notice that it was carried away. */
-export function removalFix(robot: string, pad: string): Fix {
-  return advise`If ${robot} still blocks ${pad} after you have moved it away, switch it off, wait a minute, and run ${roost('release', pad)}.`;
-}
-
 /** A pad accepts a command that sends its robot off, even if that robot cannot obey. */
 export function whyStaysOn(view: SwarmView, id: string): Fix | null {
   const pad = memberOf(view, id);
@@ -59,7 +48,7 @@ export function whyStaysOn(view: SwarmView, id: string): Fix | null {
   const robot = memberOf(view, (pad.occupant ?? blockers(view).get(id))?.robot ?? null);
   if (!robot || !isCurrent(robot) || (robot.fault === null && !isStranded(robot))) return null;
   const cause = robot.fault === null ? 'cannot navigate' : 'has a fault';
-  return advise`${robot.id} ${cause}, so it cannot leave. ${removalFix(robot.id, id)}`;
+  return advise`${robot.id} ${cause}, so it cannot leave. Move it out of the way, and run ${roost('release', id, robot.id)}.`;
 }
 
 /** Why a robot waits. It cannot know that a starting pad will still be blocked after the countdown. */

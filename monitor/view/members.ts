@@ -72,6 +72,14 @@ export function mayBeOnPad({ alarms }: ChargingReport): boolean {
   return !!alarms?.some(({ code }) => code === 'may-be-on-pad');
 }
 
+/** With these alarms, a robot is on a pad or in its lane without a turn, or may be. */
+export const ON_PAD_CODES: readonly string[] = [
+  'blocking-pad',
+  'docked-out-of-turn',
+  'held-on-pad',
+  'may-be-on-pad',
+];
+
 /** With these alarms, a robot can neither drive to a pad nor leave one. */
 export const STRANDED_CODES = ['navigation-unavailable', 'docking-unavailable'] as const;
 

@@ -181,6 +181,8 @@ export interface PadView extends MemberView {
   readonly lost: readonly string[];
   /** Present while the pad's guard reports a robot that never left. Null if it names none. */
   readonly leftBehind?: string | null;
+  /** While no robot leads, the guarding robot that receives a `release` with `moved`. */
+  readonly deputy?: string;
   /** In the order of service. */
   readonly queue: readonly WaitView[];
   readonly entries: number;

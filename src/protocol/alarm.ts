@@ -6,7 +6,16 @@
  * them, `{id}` is the member, and `{pad}` is the pad that the alarm is about. Commands use
  * `{padId}`.
  */
-import { advise, type Fix, type FixPart, FLASH_ALL, partsOf, roost, UP } from './fix.ts';
+import {
+  advise,
+  commandLine,
+  type Fix,
+  type FixPart,
+  FLASH_ALL,
+  partsOf,
+  roost,
+  UP,
+} from './fix.ts';
 
 export interface AlarmRecord {
   /** A `fault` is critical, and takes its member out of service. */
@@ -37,6 +46,8 @@ const LOST_LINK = {
   see: 'run/redundancy.md#when-a-link-is-lost',
 } as const;
 const CHECK_LOG = 'Check {id} and its log.';
+const MOVED = roost('release', PAD, ID);
+const PUT_ON_PAD = 'To charge it now, put it on a free pad.';
 
 const SWARM = {
   'no-majority': {
@@ -199,14 +210,14 @@ const ROBOT = {
     ...WARNING,
     text: '{id} cannot dock at {pad}: it misses the contacts',
     details: 'It missed in three turns of three attempts each.',
-    fix: 'Check the docking aid and the dock contact of {id}. It retries automatically.',
+    fix: `Check the docking aid and the dock contact of {id}. It retries automatically. ${PUT_ON_PAD}`,
   },
   'dock-crashed': {
     ...DETAILED_WARNING,
     text: '{id} keeps failing on its way to a pad',
     details:
       'An exception, an exit of the program or another fault has ended three approaches. The alarm lasts until the robot docks, even across restarts.',
-    fix: advise`Correct the error, which ${roost('logs --output', ID)} shows. {id} retries after a pause, or immediately after a flash or ${roost('charge', ID)}.`,
+    fix: advise`Correct the error, which ${roost('logs --output', ID)} shows. {id} retries after a pause, or immediately after a flash or ${roost('charge', ID)}. ${PUT_ON_PAD}`,
   },
   'cannot-make-way': {
     ...WARNING,
@@ -225,32 +236,32 @@ const ROBOT = {
   'approach-timeout': {
     ...DETAILED_WARNING,
     text: '{id} did not reach {pad} in time',
-    fix: 'Clear its path. If the trip really takes that long, increase `charging.approachMs`.',
+    fix: `Clear its path. If the trip really takes that long, increase \`charging.approachMs\`. ${PUT_ON_PAD}`,
     see: 'run/supervision.md#approach-deadlines',
   },
   'blocking-pad': {
     severity: 'critical',
     text: '{id} is stuck and is blocking {pad}',
     details: 'No other robot gets the pad until it reports `away`.',
-    fix: '{id} was told to leave, but has not. Free it, or move it away from the pad.',
+    fix: advise`{id} was told to leave, but has not. Free it, or move it out of the way and run ${MOVED}.`,
   },
   'held-on-pad': {
     severity: 'critical',
-    text: '{id} started on hold at {pad}, and blocks it without charging',
-    details: 'A robot on hold never drives off by itself after a restart.',
-    fix: advise`Carry {id} off {pad}, and run ${roost('release', PAD, ID)}. If it is safe for {id} to drive, you can instead run ${roost('resume', ID)}, or ${roost('release', ID)} to keep the hold.`,
+    text: '{id} is on hold at {pad}, and blocks it',
+    details: 'It started there, or was put there. It never drives off without a command.',
+    fix: advise`Carry {id} out of the way, and run ${MOVED}. If it is safe for {id} to drive, you can instead run ${roost('resume', ID)}, or ${roost('release', ID)} to keep the hold.`,
   },
   'may-be-on-pad': {
     severity: 'critical',
     text: '{id} has charged without a turn, and may be on {pad} or on a cable',
     details: 'It has no dock sensor, so it stands still, and the other robots keep off.',
-    fix: advise`Is {id} on a cable, away from the pads? Then run ${roost('hold', ID)}, and resume it after you unplug it. Otherwise, clear its way and run ${roost('release', ID)}, which undocks it.`,
+    fix: advise`Is {id} on a cable, away from the pads? Then run ${roost('hold', ID)}, and resume it after you unplug it. Otherwise, clear its way and run ${roost('release', ID)}, which undocks it. Or carry it out of the way, and run ${MOVED}.`,
     see: 'run/supervision.md#robots-without-a-dock-sensor',
   },
   'docked-out-of-turn': {
     ...WARNING,
     text: '{id} docked at {pad} out of turn, and was told to leave',
-    fix: "If this happens again, disable the robot's own return-to-dock function.",
+    fix: "If this happens again, disable the robot's own return-to-dock function. With several pads, a robot can stay only if its program names the pad, as with `docked_at()`.",
   },
   'gauge-silent': {
     ...DETAILED_WARNING,
@@ -296,8 +307,8 @@ const CONTROLLER = {
     isSummary: true,
     text: 'A robot stopped responding during its turn, and may still be on {pad} or in front of it',
     details:
-      'With `waitUntilClear`, this includes a robot on its way to the pad, and the other robots wait without a time limit. A release from the terminal counts only once the robot has missed two renewals. For a pad without a controller, the leader reports this.',
-    fix: advise`Switch that robot on. Or move it out of the way, and run ${roost('release', PAD)}.`,
+      'With `waitUntilClear`, this includes a robot on its way to the pad, and the other robots wait without a time limit. For a pad without a controller, the leader reports this.',
+    fix: advise`Switch that robot on. Or move it out of the way, and run ${roost('release', PAD)} with \`--moved\` and its ID.`,
     see: 'run/supervision.md#a-robot-that-never-left',
   },
   'robot-not-docked': {
@@ -462,7 +473,11 @@ const DRIVER = {
     fix: advise`Unplug {id} when it has enough charge. If it has no cable, run ${roost('release', ID)}, or correct its ROS 2 localization. For a solar panel, set \`charging.offDock: onboard\`.`,
     see: 'run/supervision.md#charging-by-cable',
   },
-  'docking-failed': { ...DETAILED_WARNING, text: 'Nav2 could not dock the robot', fix: CHECK_LOG },
+  'docking-failed': {
+    ...DETAILED_WARNING,
+    text: 'Nav2 could not dock the robot',
+    fix: `${CHECK_LOG} ${PUT_ON_PAD}`,
+  },
   'undocking-failed': {
     ...DETAILED_WARNING,
     text: 'Nav2 could not leave the pad or reach the `waitingPose`',
@@ -520,8 +535,8 @@ export function alarmFix(code: string, id: string, pad?: string): Fix {
     if (typeof part === 'string') return plainText(part, id, pad);
     if (part.member === undefined) return part;
     const member = part.member === ID ? id : pad;
-    if (member === undefined) return `"roost ${part.command} PAD" with the ID of the pad`;
-    return roost(part.command, member, part.moved && id);
+    const command = roost(part.command, member ?? 'PAD', part.moved && id);
+    return member === undefined ? `"${commandLine(command)}" with the ID of the pad` : command;
   });
 }
 

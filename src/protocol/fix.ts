@@ -57,9 +57,17 @@ export function commandsIn(fix: Fix = []): FixCommand[] {
 }
 
 /** The command as it is typed in the directory of `swarm.yaml`. */
-export function commandLine({ command, member, all }: FixCommand): string {
-  const words = ['roost', command, all && '--all', member?.startsWith('-') && '--', member];
-  return words.filter(Boolean).join(' ');
+export function commandLine(part: FixCommand): string {
+  const { command, member } = part;
+  const options = optionsOf(part);
+  const words = member?.startsWith('-') ? [options, '--', member] : [member, options];
+  return ['roost', command, ...words].filter(Boolean).join(' ');
+}
+
+/** For `acknowledge`, `moved` only labels the button. */
+export function optionsOf({ command, all, moved }: FixCommand): string {
+  if (all) return '--all';
+  return moved && command === 'release' ? `--moved ${moved}` : '';
 }
 
 export function fixText(fix: Fix, lineOf = commandLine): string {

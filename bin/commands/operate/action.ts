@@ -2,11 +2,13 @@
 
 import { loadZones, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { commandFor } from '../../../firmware/index.ts';
+import { formatList } from '../../../monitor/view/format.ts';
 import { ORDERS } from '../../../src/roles/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { defaultReplyTimeout, openCommandConnection } from './connection.ts';
 import { deliver, EXIT_CODES, type OperatorCommand, type Reply, whyNotReady } from './deliver.ts';
+import { findMovedRobot, releasePad } from './release-pad.ts';
 import { findTarget, type Target, targetsOf } from './targets.ts';
 
 export async function run(typed: string, command: OperatorCommand): Promise<void> {
@@ -17,14 +19,16 @@ export async function run(typed: string, command: OperatorCommand): Promise<void
   const accepted = ORDERS[verb].result![kind === 'robot' ? 'robot' : 'pad'];
   if (accepted === undefined || (kind === 'bare pad' && verb === 'charge'))
     throw new ExitError(mismatchMessage(target, command), EXIT.usage);
+  const moved = findMovedRobot(zones, target, command);
   const timeoutMs = command.timeoutMs ?? defaultReplyTimeout(zones);
   const swarm = openCommandConnection(zones, verb, {
     replyWithinMs: timeoutMs,
     members: involvedMembers(zones, target),
   });
   try {
+    const send = verb === 'release' && kind !== 'robot' ? releasePad : deliver;
     const reply =
-      (await whyNotReady(swarm)) ?? (await deliver(swarm, target, { ...command, timeoutMs }));
+      (await whyNotReady(swarm)) ?? (await send(swarm, target, { ...command, moved, timeoutMs }));
     printReply(target, reply, { ...command, accepted });
   } finally {
     await swarm.close();
@@ -40,7 +44,7 @@ interface Output extends Pick<OperatorCommand, 'json'> {
 /** Throws ExitError unless the command was accepted. */
 export function printReply(
   { id, label }: Target,
-  { outcome, error, code, warning }: Reply,
+  { outcome, error, code, warning, moved }: Reply,
   { verb, json, accepted }: Output,
 ): void {
   const document = {
@@ -52,13 +56,15 @@ export function printReply(
     error,
     code,
     warning,
+    moved,
   };
   if (json) process.stdout.write(`${JSON.stringify(document)}\n`);
   if (error !== null) {
     const message = outcome === 'refused' ? `${verb} ${id} was refused: ${error}` : error;
     throw new ExitError(message, EXIT_CODES[outcome]);
   }
-  if (!json) process.stdout.write(`${label} ${warning ? 'has accepted the command' : accepted}\n`);
+  const result = moved ? `no longer waits for ${formatList(moved)}` : accepted;
+  if (!json) process.stdout.write(`${label} ${warning ? 'has accepted the command' : result}\n`);
   if (warning) say(`warning: ${warning}`);
 }
 

@@ -1,6 +1,6 @@
 /** Arguments, options and help of the operator commands, such as `roost hold`. */
 
-import { type Command, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import { OPERATOR_VERBS, type OperatorVerb, ORDERS } from '../../../src/roles/member/orders.ts';
 import { isPrintable } from '../../../src/runtime/plain-text.ts';
 import { commaSeparated, duration } from '../../arguments.ts';
@@ -17,6 +17,12 @@ Exit codes:
   3  the ID is unknown, or the member refused the command
   4  the broker is unreachable, or the member is offline
   5  the member did not reply in time`;
+
+const RELEASE_HELP = `
+After you have carried r1 away from p1, run: roost release p1 --moved r1
+The next robot may then start driving. Without --moved, a terminal asks first if a robot that is
+offline may be on the pad. Declining gives exit code 2.
+`;
 
 const ACKNOWLEDGE_HELP = `
 The alarm clears on the monitor's page, in roost top and in notifications. If a robot went offline
@@ -41,6 +47,7 @@ function addVerb(program: Command, verb: OperatorVerb): void {
     .description(help!)
     .argument(takesAll ? '[id]' : '<id>', `ID or name of a ${kinds.join(' or ')}`)
     .option('--reason <text>', 'reason to record in the logbook', reasonText);
+  if (verb === 'release') addReleaseOptions(command);
   if (takesAll)
     command
       .option('--all', `${verb} every ${kinds.join(' and ')}`)
@@ -50,7 +57,7 @@ function addVerb(program: Command, verb: OperatorVerb): void {
         (text, before: string[] = []) => [...before, ...commaSeparated(text)],
       );
   addReplyOptions(command)
-    .addHelpText('after', HELP)
+    .addHelpText('after', verb === 'release' ? RELEASE_HELP + HELP : HELP)
     .action(async (id, { patience: timeoutMs, all = false, without = [], ...options }) => {
       if (all === (id !== undefined))
         command.error(`error: specify either one ${kinds.join(' or ')}, or --all`);
@@ -59,6 +66,18 @@ function addVerb(program: Command, verb: OperatorVerb): void {
       if (all) await (await import('./all.ts')).run(without, order);
       else await (await import('./action.ts')).run(id, order);
     });
+}
+
+function addReleaseOptions(command: Command): void {
+  command
+    .option('--moved <robot>', 'state that you have moved this robot clear of the pad and its lane')
+    .option('--yes', 'confirm that the robot is out of the way, instead of being asked')
+    .addOption(new Option('--all').hideHelp())
+    .on('option:all', () =>
+      command.error(
+        'error: release has no --all; specify one pad, as in: roost release p1 --moved r1',
+      ),
+    );
 }
 
 function addReplyOptions(command: Command): Command {

@@ -25,6 +25,8 @@ interface RadioTelemetryOptions
     Omit<LocalMember, 'serial' | 'commands'> {
   readonly zone: string;
   readonly roster: Roster;
+  /** The version of Roost, if known. */
+  readonly version?: string | undefined;
   /** The gateway, which may be this member. */
   readonly gateway: MemberIndex;
   readonly profile: SharedProfile;
@@ -52,6 +54,7 @@ export function createExtension(context: ExtensionContext): TelemetryExtension |
     swarm,
     zone,
     roster,
+    version,
     log,
     gateway: memberIds(roster).indexOf(telemetry.gateway),
     hasRepeater: relays.length > 0,

@@ -56,6 +56,8 @@ interface ProxiedMember {
   readonly proxy: MemberProxy;
   state: PlainFields | null;
   frames: PlainFields;
+  /** Members report their version from 0.7.0 on. It holds until their next start. */
+  release: { readonly version: string; readonly boot: number } | null;
 }
 
 /** Published until a member has reported its frame counts. */
@@ -117,17 +119,21 @@ export class Gateway {
     const content = this.codec.decode(bytes);
     if (content === null) onDrop('report-malformed', bytes.length);
     else if (content.gateway !== self) onDrop('report-for-another', bytes.length);
-    else if (!this.show(from, content)) onDrop('report-malformed', bytes.length);
+    else if (!this.show(from, boot, content)) onDrop('report-malformed', bytes.length);
   }
 
   /** Returns false if any part of the report is malformed. */
-  private show(from: MemberIndex, { what, fields }: ReportContent): boolean {
+  private show(from: MemberIndex, boot: number, { what, fields }: ReportContent): boolean {
     const { roster } = this.options;
     switch (what) {
       case 'state': {
-        const state = unpackState(roster, from, fields[0]!);
-        if (state) this.showState(from, { state });
-        return state !== null;
+        const { ver: version, ...packed } = fields[0]!;
+        const state = unpackState(roster, from, packed);
+        if (state === null) return false;
+        const { release: known } = this.shownOf(from);
+        const release = typeof version === 'string' ? { version, boot } : known;
+        this.showState(from, { state, release: release?.boot === boot ? release : null });
+        return true;
       }
       case 'counts': {
         const frames = unpackCounts(fields[0]!);
@@ -145,14 +151,23 @@ export class Gateway {
 
   private showState(
     from: MemberIndex,
-    news: Partial<Pick<ProxiedMember, 'state' | 'frames'>>,
+    news: Partial<Pick<ProxiedMember, 'state' | 'frames' | 'release'>>,
   ): void {
     const { roster, zone } = this.options;
     const shown = Object.assign(this.shownOf(from), news);
-    const { state, frames, proxy } = shown;
+    const { state, frames, release, proxy } = shown;
     // Counts are published only as part of a state.
     if (state === null) return;
-    proxy.state({ v: 1, id: memberId(roster, from), zone, ...state, frames, via: this.id });
+    const software = release && { software: { version: release.version } };
+    proxy.state({
+      v: 1,
+      id: memberId(roster, from),
+      zone,
+      ...state,
+      frames,
+      ...software,
+      via: this.id,
+    });
   }
 
   private showEvent(from: MemberIndex, shown: ShownEvent): void {
@@ -176,7 +191,12 @@ export class Gateway {
   private shownOf(from: MemberIndex): ProxiedMember {
     const known = this.shown.get(from);
     if (known) return known;
-    const shown: ProxiedMember = { proxy: this.createProxy(from), state: null, frames: NO_FRAMES };
+    const shown: ProxiedMember = {
+      proxy: this.createProxy(from),
+      state: null,
+      frames: NO_FRAMES,
+      release: null,
+    };
     this.shown.set(from, shown);
     return shown;
   }
@@ -204,7 +224,10 @@ export class Gateway {
           // No `mono`: it would order a relayed state after events that are newer.
           moment: () => ({ t: clock.wallMs() }),
           onCommand: async (command) => {
-            const outcome = await this.pendingCommands.ask(from, id, command);
+            // A member of an earlier release gets a plain release instead of `moved`.
+            const { moved: _, ...plain } = command;
+            const order = this.shown.get(from)?.release ? command : plain;
+            const outcome = await this.pendingCommands.ask(from, id, order);
             const error = outcome.status === 'ok' ? null : outcome.error;
             // Sender and reason are too long for the radio, so the gateway logs them.
             log.warn(`gateway: ${id}: ${describeCommand(command, error)}`);

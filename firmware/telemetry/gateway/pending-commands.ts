@@ -22,6 +22,7 @@ interface PendingCommandsOptions {
 
 interface Waiting {
   readonly to: MemberIndex;
+  readonly tries: number;
   readonly resolve: (outcome: CommandOutcome) => void;
 }
 
@@ -40,11 +41,6 @@ export class PendingCommands {
     this.options = options;
   }
 
-  /** The total time that a member has to answer. */
-  get timeoutMs(): number {
-    return this.options.repeatMs * (2 ** TRIES - 1);
-  }
-
   /** Resolves with the outcome and never rejects. `id` names the member in error messages. */
   ask(to: MemberIndex, id: string, order: BareCommand): Promise<CommandOutcome> {
     if (this.closed) return Promise.resolve(STOPPING);
@@ -55,8 +51,10 @@ export class PendingCommands {
     this.ticket = (this.ticket + 1) % TICKETS;
     const { ticket } = this;
     return new Promise((resolve) => {
-      this.waiting.set(ticket, { to, resolve });
-      const seconds = Math.ceil(this.timeoutMs / 1000);
+      // A pad asks the moved robot before it replies.
+      const tries = order.moved === undefined ? TRIES : TRIES + 1;
+      this.waiting.set(ticket, { to, tries, resolve });
+      const seconds = Math.ceil((this.options.repeatMs * (2 ** tries - 1)) / 1000);
       const silence = `${id} did not reply over the radio within ${seconds} s; it may not have received the command`;
       this.say({ kind: 'command', to, ticket, verb: utf8(orderText(order)) }, 1, silence);
     });
@@ -82,7 +80,7 @@ export class PendingCommands {
   private say(command: Command, attempt: number, silence: string): void {
     const asked = this.waiting.get(command.ticket);
     if (!asked) return;
-    if (attempt > TRIES) {
+    if (attempt > asked.tries) {
       this.waiting.delete(command.ticket);
       asked.resolve(failed(silence));
       return;

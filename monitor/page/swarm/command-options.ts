@@ -13,6 +13,7 @@ import {
   namesOf,
   reportedStatusOf,
 } from '../../view/members.ts';
+import { guardOf, honorsMoved } from '../../view/moved.ts';
 import type { AlarmView, PadView, RobotView, SwarmView } from '../../view/view.ts';
 import type { CommandRequest } from '../../view/wire.ts';
 
@@ -50,15 +51,21 @@ export function answersTo(alarms: readonly AlarmView[], view: SwarmView): Comman
   const subject = alarms[0]!.member ?? alarms[0]!.pad;
   return alarms
     .flatMap((alarm) => actionsOf(alarm, view))
-    .filter(
-      (one, at, all) =>
-        all.findIndex(({ verb, member }) => verb === one.verb && member === one.member) === at,
-    )
+    .filter((one, at, all) => all.findIndex((other) => isSameAction(one, other)) === at)
     .flatMap((action): CommandOption[] => {
       const text = actionText(action, subject, view);
       const reason = action.moved ? `moved ${action.moved} away` : 'advised by an alarm';
       return text ? [[action.verb, { ...text, request: { ...action, reason } }]] : [];
     });
+}
+
+/** One statement about a robot frees every pad that it blocks. */
+function isSameAction(one: AlarmAction, other: AlarmAction): boolean {
+  return (
+    one.verb === other.verb &&
+    (one.moved ?? one.member) === (other.moved ?? other.member) &&
+    !one.moved === !other.moved
+  );
 }
 
 /** Undefined if the member cannot take the command now. */
@@ -71,18 +78,21 @@ function actionText(
   const member = memberOf(view, id)!;
   if (moved && (verb === 'looked' || member.online !== false)) {
     const place = 'corridor' in member && member.corridor ? 'out of the corridor' : 'off the pad';
-    return removalText(nameOf(moved), place);
+    const isFinal = verb === 'looked' || ('queue' in member && honorsMoved(guardOf(member, view)));
+    return removalText(nameOf(moved), place, isFinal);
   }
   const text = commandsTo(member, nameOf).find(([one]) => one === verb)?.[1];
   return text && id !== subject ? { ...text, title: `${nameOf(id)}: ${text.title}` } : text;
 }
 
-function removalText(robot: string, place: string): CommandText {
+function removalText(robot: string, place: string, isFinal: boolean): CommandText {
   return {
     title: `I have moved ${robot} ${place}`,
     button: 'Yes, the way is clear',
     does: `The next robot may drive there now. Are ${robot} and everything else out of its way?`,
-    done: 'Confirmed. If this button is still here in a minute, press it again.',
+    done: isFinal
+      ? 'Confirmed.'
+      : 'Confirmed. If this button is still here in a minute, press it again.',
     needsReason: true,
   };
 }
@@ -304,8 +314,7 @@ function powerCommands(pad: PadView, nameOf: NameOf): readonly CommandOption[] {
 function clearCommand(pad: PadView, nameOf: NameOf): CommandOption {
   const { id, name = id, occupant, leftBehind } = pad;
   const robot = occupant?.robot ?? leftBehind;
-  const repeat = occupant ? ' If it has only just gone offline, you may have to repeat this.' : '';
-  const does = `Confirms that ${name} is clear. First move ${robot ? nameOf(robot) : 'the robot'} out of the way, or the next robot could collide with it.${repeat}`;
+  const does = `Confirms that ${name} is clear. First move ${robot ? nameOf(robot) : 'the robot'} out of the way, or the next robot could collide with it.`;
   return [
     'release',
     {

@@ -126,7 +126,7 @@ export function CommandButtons({ member, store, access, choices }: ButtonsProps)
       <p class="buttons" ref={buttons}>
         {choices.map((choice) => (
           <button
-            key={choice[0] + (choice[1].request?.member ?? '')}
+            key={[choice[0], choice[1].request?.member, choice[1].request?.moved].join()}
             type="button"
             data-verb={choice[0]}
             aria-expanded={choice === chosen}

@@ -5,7 +5,6 @@
  * operators learn to ignore flapping alarms.
  */
 
-import { commandsIn } from '../../../src/protocol/fix.ts';
 import { hasLapsed } from '../alarm-end.ts';
 import { groupAlarms } from '../alarm-groups.ts';
 import { type AlarmId, fixFields } from '../alarm-records.ts';
@@ -171,7 +170,6 @@ function isSame(one: AlarmView, other: AlarmView): boolean {
     one.code === other.code &&
     one.text === other.text &&
     one.mend === other.mend &&
-    movedIn(one) === movedIn(other) &&
     one.severity === other.severity &&
     one.causedBy === other.causedBy &&
     one.deferred === other.deferred &&
@@ -179,9 +177,4 @@ function isSame(one: AlarmView, other: AlarmView): boolean {
     one.pad === other.pad &&
     one.effects?.join() === other.effects?.join()
   );
-}
-
-/** The only part of a fix that its text does not show. */
-function movedIn({ fix }: AlarmView): string | undefined {
-  return commandsIn(fix).find(({ moved }) => moved)?.moved;
 }

@@ -42,7 +42,7 @@ export function caveatOf(
   const member = robots.get(command.member) ?? pads.get(command.member);
   if (!member) return null;
   const zone = new ZoneAnalysis(zones.get(member.zone ?? '') ?? null, context);
-  const sendsOff = command.verb === 'release' || command.verb === 'hold';
+  const sendsOff = (command.verb === 'release' && !command.moved) || command.verb === 'hold';
   if (member.kind === 'pads')
     return padCaveat(command, member, zone) ?? (sendsOff ? whyStaysOn(view(), member.id) : null);
   switch (command.verb) {
@@ -115,7 +115,7 @@ function padCaveat({ verb, moved }: PlannedCommand, pad: PadFacts, zone: ZoneAna
   if (verb === 'hold') return `${robot.id} is offline, so it may stay on ${id}.`;
   if (verb !== 'release') return null;
   return zone.waitsUntilClear(pad)
-    ? advise`${robot.id} is offline. If you have moved it away, and ${id} is still blocked in a minute, run ${roost('release', id)} again.`
+    ? advise`${robot.id} is offline. If you have moved it away, and ${id} stays closed, run ${roost('release', id, robot.id)}.`
     : `${robot.id} is offline, so ${id} stays reserved until its lease expires.`;
 }
 

@@ -240,6 +240,7 @@ export interface PadFacts extends MemberFacts {
   lost: readonly string[];
   /** The guard's report of a robot that never left (left-behind.ts). */
   leftBehind: { readonly robot: string | null; readonly reporter: MemberFacts } | null;
+  deputy: string | null;
   /** Robots that have requested the pad. */
   readonly askers: Set<string>;
   occupant: OccupantView | null;
@@ -397,6 +398,7 @@ export function newPad(id: string, listed?: ExpectedMember): PadFacts {
     lastOn: new Set(),
     lost: [],
     leftBehind: null,
+    deputy: null,
     askers: new Set(),
     occupant: null,
     queue: [],

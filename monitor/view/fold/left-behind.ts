@@ -77,15 +77,33 @@ export function recordsOf(registry: Registry, pad: PadFacts): [guard: string, Pa
 export function forgetCleared(registry: Registry, pad: PadFacts): void {
   for (const id of pad.lastOn) {
     const robot = registry.robots.get(id);
-    if (!robot || !isDown(robot) || pad.leftBehind?.robot === id) continue;
-    const records = recordsOf(registry, pad);
-    // A state that lacks the robot's current lease is about its previous turn.
-    const agreeing = records.filter(
-      ([guard, { cleared, lease }]) =>
-        cleared!.includes(id) && (lease === id || pad.grants.get(guard) !== id),
-    );
-    if (agreeing.length * 2 > records.length) setLastPad(registry, robot, null);
+    if (robot && isDown(robot) && hasCleared(registry, pad, id)) setLastPad(registry, robot, null);
   }
+}
+
+/** Whether the guards contradict the last report of a robot that is down, that it blocks a pad. */
+export function isAccountedFor(
+  member: MemberFacts,
+  named: string | undefined,
+  { pads, context }: ZoneAnalysis,
+): boolean {
+  if (!isDown(member)) return false;
+  const blocked = pads.filter(({ id }) => id === (named ?? id));
+  return (
+    blocked.some((pad) => hasCleared(context.registry, pad, member.id)) &&
+    blocked.every(({ leftBehind }) => leftBehind?.robot !== member.id)
+  );
+}
+
+function hasCleared(registry: Registry, pad: PadFacts, id: string): boolean {
+  if (pad.leftBehind?.robot === id) return false;
+  const records = recordsOf(registry, pad);
+  // A state that lacks the robot's current lease is about its previous turn.
+  const agreeing = records.filter(
+    ([guard, { cleared, lease }]) =>
+      cleared!.includes(id) && (lease === id || pad.grants.get(guard) !== id),
+  );
+  return agreeing.length * 2 > records.length;
 }
 
 export function leftBehind(pad: PadFacts, zone: ZoneAnalysis): Condition | null {

@@ -1,10 +1,9 @@
 /** Alarm conditions that a member reports itself, and those of its clock. */
 import { advise, roost } from '../../../src/protocol/fix.ts';
-import { alarmRecord, withBystanders } from '../../../src/protocol/index.ts';
+import { alarmFix, alarmRecord, withBystanders } from '../../../src/protocol/index.ts';
 import { type AlarmId, alarmId, REPORTED, subjectFields } from '../alarm-records.ts';
-import { removalFix } from '../blockers.ts';
 import { formatList } from '../format.ts';
-import { STRANDED_CODES } from '../members.ts';
+import { ON_PAD_CODES, STRANDED_CODES } from '../members.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
 import {
   isAcknowledged,
@@ -16,6 +15,8 @@ import {
   type PadFacts,
   type RobotFacts,
 } from './facts.ts';
+import { isAccountedFor } from './left-behind.ts';
+import { earlierReleaseHint, padToTell, removalAdvice } from './removal-advice.ts';
 import { alarmOf, FAILED_TURN_CODES, faultOrAlarmIds } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
@@ -29,7 +30,9 @@ export function ownAlarms(member: RobotFacts | PadFacts, zone: ZoneAnalysis): Co
   if (isDown(member) && (member.stopped !== null || isAcknowledged(member))) return [];
   return member.alarms.flatMap((alarm): Condition | [] => {
     const { id, code, from, untilMs = Number.POSITIVE_INFINITY } = alarm;
-    const isOver = from === 'event' && isRefuted(code, member);
+    const isOver =
+      (from === 'event' && isRefuted(code, member)) ||
+      (ON_PAD_CODES.includes(code) && isAccountedFor(member, alarm.pad, zone));
     const isHarmless = code === 'no-majority' && !zone.needsLeader(member);
     if (id === null || isOver || isHarmless || zone.context.nowMs >= untilMs) return [];
     const isCritical = from === 'fault' || alarmRecord(code).severity === 'critical';
@@ -91,12 +94,12 @@ function robotFault(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): 
   const { id } = robot;
   const { reason } = alarm;
   const blocked = zone.blockedBy(robot);
-  const fix = advise`${alarm.fix} If the fault remains after you fix the cause, run ${roost('resume', id)}.`;
+  const fix = advise`${alarm.fix} If the fault remains after you fix the cause, run ${roost('resume', id)}.${removalAdvice(robot, zone)}`;
   if (blocked.length === 0) return { text: `${id} has a fault: ${reason}`, fix };
   return {
     pad: blocked[0]!.id,
     text: `${id} has a fault and is blocking ${formatList(blocked.map(nameOf))}: ${reason}`,
-    fix: advise`${fix} ${removalFix(id, blocked[0]!.id)}`,
+    fix,
     effects: zone.effectsOf(blocked, `while ${id} is in the way`, robot),
   };
 }
@@ -142,9 +145,12 @@ function robotAlarm(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): 
   const { pads } = zone.context.registry;
   const pad = pads.get(alarm.pad ?? '');
   const stranding = robot.alarms.find(({ code }) => STRANDED_CODES.includes(code as never));
-  if (stranding === alarm) return { ...plain, effects: effectsOfStranding(robot, zone) };
-  if (stranding && alarm.code === 'blocking-pad')
-    return { ...plain, causes: faultOrAlarmIds(robot, ...STRANDED_CODES) };
+  if (stranding && (stranding === alarm || alarm.code === 'blocking-pad')) {
+    const stranded = { ...plain, fix: advise`${alarm.fix}${removalAdvice(robot, zone)}` };
+    return stranding === alarm
+      ? { ...stranded, effects: effectsOfStranding(robot, zone) }
+      : { ...stranded, causes: faultOrAlarmIds(robot, ...STRANDED_CODES) };
+  }
   switch (alarm.code) {
     case 'blocking-pad':
     case 'held-on-pad':
@@ -152,8 +158,13 @@ function robotAlarm(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): 
     case 'docked-out-of-turn': {
       // A robot stays on its pad while it cannot get the corridor.
       const corridor = waiting && pads.get(waiting.pad);
+      const told =
+        alarm.code === 'docked-out-of-turn' ? undefined : (pad ?? padToTell(robot, zone));
       return {
         ...plain,
+        ...(told && {
+          fix: advise`${alarmFix(alarm.code, id, told.id)}${earlierReleaseHint(robot, told, zone)}`,
+        }),
         effects: zone.effectsOf(zone.blockedBy(robot), `while ${id} is in the way`, robot),
         causes: [
           ...faultOrAlarmIds(robot),

@@ -202,7 +202,7 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Finding {
   };
 }
 
-/** Earlier releases do not report a release, so only an acknowledgment tells the monitor. */
+/** A pad without a record does not report a release, so only an acknowledgment tells the monitor. */
 function afterRemoval(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): Fix {
   const release = roost('release', pad.id, robot.id);
   if (recordsGrants(pad, zone)) return advise` and run ${release}`;

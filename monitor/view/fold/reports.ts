@@ -191,7 +191,7 @@ export function takeSoftware(
     software === undefined && via === undefined ? EARLY_RELEASE : (software ?? null);
   // Earlier releases and gateways report an error only while it lasts.
   const text =
-    reported || software
+    reported || (software && via === undefined)
       ? reported?.text
       : member.alarms.find(
           ({ code, reason, from }) =>

@@ -1,4 +1,5 @@
 /** Recomputes the derived values of the pads and zones that are marked dirty. */
+import { honorsMoved } from '../moved.ts';
 import type { OccupantView } from '../view.ts';
 import {
   compareFences,
@@ -20,6 +21,7 @@ export function settle(registry: Registry, nowMs: number): void {
     settleMembership(registry, zone);
     if (settleZone(registry, zone, nowMs)) registry.touched.zones.add(zone.id);
     settleLeftBehind(registry, zone);
+    settleDeputies(registry, zone);
   }
   registry.dirtyZones.clear();
   // Ending a stay marks its pad dirty again. One pass over a copy of the set is enough.
@@ -42,6 +44,21 @@ function settlePad(registry: Registry, pad: PadFacts, nowMs: number): void {
     registry.touch(pad);
   }
   settleQueue(registry, pad, nowMs, { hasNewOccupant: !isSame });
+}
+
+/** Moving a robot may be what leaves a zone without a leader, so any guard takes that statement. */
+function settleDeputies(registry: Registry, { members, leader }: ZoneFacts): void {
+  for (const pad of members) {
+    if (pad.kind !== 'pads' || pad.guard !== 'robots') continue;
+    const guards = (robot: MemberFacts): boolean =>
+      robot.member &&
+      isUp(robot) &&
+      honorsMoved(robot) &&
+      robot.pads.some((one) => one.pad === pad.id && one.lease !== undefined);
+    const deputy = leader === null ? ([...members].find(guards)?.id ?? null) : null;
+    if (deputy !== pad.deputy) registry.touch(pad);
+    pad.deputy = deputy;
+  }
 }
 
 function isSameOccupant(one: OccupantView | null, other: OccupantView | null): boolean {

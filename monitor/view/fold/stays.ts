@@ -235,10 +235,17 @@ export function placeByRetainedState(registry: Registry, robot: RobotFacts): voi
   const held = padsByState(robot).map(({ pad }) => pad);
   robot.corridors.clear();
   for (const id of held) if (registry.pads.get(id)?.corridor) robot.corridors.add(id);
-  // A robot that is stuck on a pad has lost its turn there.
-  const stuckAt = alarmOf(robot, 'blocking-pad')?.pad;
-  const id = held[0] ?? stuckAt ?? null;
+  const id = held[0] ?? padWithoutTurn(robot);
   if (id !== robot.lastPad) setLastPad(registry, robot, id);
+}
+
+/** A robot that goes offline stays where its alarm has placed it. */
+export function placeByLastAlarm(registry: Registry, robot: RobotFacts): void {
+  if (robot.lastPad === null) setLastPad(registry, robot, padWithoutTurn(robot));
+}
+
+function padWithoutTurn(robot: RobotFacts): string | null {
+  return alarmOf(robot, 'blocking-pad', 'held-on-pad', 'docked-out-of-turn')?.pad ?? null;
 }
 
 /** The pad and the corridors that the robot holds according to its state. */

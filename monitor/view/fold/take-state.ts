@@ -16,7 +16,7 @@ import {
   takeSoftware,
 } from './reports.ts';
 import { dropOutdatedLengths } from './stay-lengths.ts';
-import { forgetStayClock, placeByRetainedState, stayByState } from './stays.ts';
+import { forgetStayClock, placeByLastAlarm, placeByRetainedState, stayByState } from './stays.ts';
 import { dropAlarms, takeAlarms } from './take-alarms.ts';
 import { applyPadReports, recomputeToken } from './token.ts';
 import { noteVisit } from './visits.ts';
@@ -30,6 +30,7 @@ export function takeAvailability(
 ): void {
   if (!setOnline(registry, member, availability, atMs) || availability.online) return;
   endClaims(member);
+  if (member.kind === 'robots') placeByLastAlarm(registry, member);
   for (const { pad: id } of member.pads) {
     const pad = registry.pads.get(id);
     if (pad?.token?.reporter === member.id) recomputeToken(registry, pad, atMs);

@@ -110,6 +110,7 @@ export function toPadView(pad: PadFacts, nameOf: NameOf): PadView {
     occupant,
     lost,
     ...(pad.leftBehind && { leftBehind: pad.leftBehind.robot }),
+    ...(pad.deputy !== null && { deputy: pad.deputy }),
     queue,
     entries,
   };

@@ -1,6 +1,7 @@
-/** `hold --all`, `resume --all`, `acknowledge` and display names, against scripted members. */
+/** `--all`, `--moved`, `acknowledge` and display names, against scripted members. */
 
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import * as terminal from '../../../bin/terminal/confirm.ts';
 import { QuirkyBroker } from '../../support/quirky-broker.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { absentBroker, linkSwarm } from '../../tools/link-swarm.ts';
@@ -14,8 +15,8 @@ async function openLab() {
   broker.onPublish = (topic, payload) => {
     const [, id] = /\/([\w-]+)\/cmd\/\w+$/.exec(topic) ?? [];
     if (id === undefined) return;
-    sent.push(id);
-    const { transaction } = JSON.parse(String(payload));
+    const { transaction, moved } = JSON.parse(String(payload));
+    sent.push(moved ? `${id} moved ${moved}` : id);
     if (answers[id] !== null)
       broker.publish(
         `${topic}/reply`,
@@ -56,12 +57,16 @@ test('a command accepts a display name, and suggests one for a typo', async () =
   expect(sent).toEqual(['r1']);
 });
 
-test.each(['hold', 'hold r1 --all', 'resume r1 --without r2', 'charge --all', 'acknowledge way'])(
-  '%s is a usage error',
-  async (line) => {
-    expect((await (await openLab()).roost(line)).code).toBe(2);
-  },
-);
+test.each([
+  'hold',
+  'hold r1 --all',
+  'resume r1 --without r2',
+  'charge --all',
+
+  'acknowledge way',
+])('%s is a usage error', async (line) => {
+  expect((await (await openLab()).roost(line)).code).toBe(2);
+});
 
 test.each(['hold --all', 'acknowledge r1'])('%s exits with 4 without a broker', async (line) => {
   const { roost } = await openLab();
@@ -75,7 +80,79 @@ test('releasing a pad warns that a robot with a fault keeps blocking it', async 
   report('r2', 'online', { phase: 'fault', fault: 'stuck', place: 'leaving' });
   expect(await roost('release p1')).toMatchObject({
     code: 0,
-    stderr: expect.stringContaining('switch it off'),
+    stderr: expect.stringContaining('roost release p1 --moved r2'),
+  });
+});
+
+describe('the release of a pad', () => {
+  const CURRENT = { software: { version: '0.7.0' } };
+  /** r1 has the lease, and r2 is left in the record. */
+  const CROWDED = {
+    ...CURRENT,
+    pads: [{ pad: 'p1', lease: 'r1', cleared: [] }],
+    alarm: 'left',
+    alarms: [{ code: 'robot-left-on-pad', robot: 'r2' }],
+  };
+
+  /** Returns the questions that the terminal is asked. */
+  function answerWith(consent: 'yes' | 'no'): string[] {
+    const asked: string[] = [];
+    const spy = vi.spyOn(terminal, 'confirmation').mockReturnValue(async (statement) => {
+      asked.push(statement);
+      return consent;
+    });
+    onTestFinished(() => spy.mockRestore());
+    return asked;
+  }
+
+  async function openCrowdedLab(pad: object = CROWDED) {
+    const lab = await openLab();
+    for (const id of ['r1', 'r2']) lab.report(id, 'offline');
+    lab.report('p1', 'online', pad);
+    return lab;
+  }
+
+  test('with --moved names only that robot', async () => {
+    const { roost, sent } = await openCrowdedLab();
+    const { code, stdout } = await roost('release p1 --moved Rosie --json');
+    expect([code, JSON.parse(stdout).moved, sent]).toEqual([0, ['r1'], ['p1 moved r1']]);
+  });
+
+  test('with --moved is refused if a pad of 0.6.0 would also clear another robot', async () => {
+    const { roost, sent } = await openCrowdedLab({ ...CROWDED, software: { version: '0.6.0' } });
+    expect([(await roost('release p1 --moved r2')).code, sent]).toEqual([3, []]);
+  });
+
+  test('with --moved needs --yes for a healthy robot in its turn', async () => {
+    const { roost, report, sent } = await openLab();
+    report('p1', 'online', CURRENT);
+    report('r1', 'online', { phase: 'approaching' });
+    expect([(await roost('release p1 --moved r1')).code, sent]).toEqual([3, []]);
+    expect([(await roost('release p1 --moved r1 --yes')).code, sent]).toEqual([0, ['p1 moved r1']]);
+  });
+
+  test.each([
+    ['yes', 0, ['p1 moved r1', 'p1 moved r2']],
+    ['no', 2, []],
+  ] as const)(
+    'asks about offline robots, and the answer %s exits with %i',
+    async (consent, code, expected) => {
+      const { roost, sent } = await openCrowdedLab();
+      const asked = answerWith(consent);
+      expect([(await roost('release p1')).code, sent]).toEqual([code, expected]);
+      expect(asked).toEqual([expect.stringContaining('r1 and r2 are offline')]);
+    },
+  );
+
+  test('stays plain without a terminal, and asks nothing about a running robot', async () => {
+    const { roost, report, sent } = await openCrowdedLab();
+    expect(await roost('release p1')).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(/^p1 (is|has) /),
+    });
+    for (const id of ['r1', 'r2']) report(id, 'online');
+    answerWith('no');
+    expect([(await roost('release p1')).code, sent]).toEqual([0, ['p1', 'p1']]);
   });
 });
 

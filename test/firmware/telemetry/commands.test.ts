@@ -78,9 +78,11 @@ test('a command round-trips through its text form for the radio', () => {
     { verb: 'charge', pad: null },
     { verb: 'release', pad: null },
     { verb: 'release', pad: 'p1' },
+    { verb: 'release', pad: null, moved: 'r1' },
+    { verb: 'release', pad: 'p1', moved: 'r1' },
     { verb: 'charge', pad: 'p1' },
   ] as const)
     expect(orderOf(orderText(order))).toEqual(order);
-  for (const text of ['', 'dance', 'lead p1', 'releasep1', 'constructor'])
+  for (const text of ['', 'dance', 'lead p1', 'releasep1', 'moved', 'constructor'])
     expect(orderOf(text), text).toBeNull();
 });

@@ -119,7 +119,8 @@ export class SimulatedBroker implements Observer {
       if (!host.role || !host.awake) return;
       const { zone } = this.swarm.options;
       const status = host.role.describe(host.localMs());
-      const state = { v: 1, id: host.name, zone, ...status, frames: host.driver?.counts };
+      const own = { frames: host.driver?.counts, software: { version: '0.7.0' } };
+      const state = { v: 1, id: host.name, zone, ...status, ...own };
       client.states.update(state, JSON.stringify(state));
     });
   }

@@ -38,7 +38,7 @@ test.each<[string, string, SentState, SentState?]>([
   ['contacts-failed', 'charge r1', alarm('contacts-failed')],
   ['dock-crashed', 'charge r1', alarm('dock-crashed')],
   ['charging-off-dock', 'release r1', CABLE],
-  ['may-be-on-pad', 'hold r1,release r1', alarm('may-be-on-pad')],
+  ['may-be-on-pad', 'hold r1,release r1,release p1', alarm('may-be-on-pad')],
   [
     'held-on-pad',
     'release p1,resume r1,release r1',

@@ -32,6 +32,8 @@ interface ReportSourceOptions {
   readonly roster: Roster;
   readonly self: MemberIndex;
   readonly gateway: MemberIndex;
+  /** The version of Roost, if known. */
+  readonly version?: string | undefined;
   readonly times: ReportTimes;
   readonly timeline: Timeline;
   /** Returns the current state (`Role.describe`). */
@@ -58,6 +60,7 @@ export class ReportSource {
   /** The state that was sent last, without its countdown. */
   private shown: Uint8Array | null = null;
   private shownAtMs = Number.NEGATIVE_INFINITY;
+  private versionAtMs = Number.NEGATIVE_INFINITY;
   private countedAtMs: number;
   private changedSince = true;
   private isUp = false;
@@ -97,6 +100,7 @@ export class ReportSource {
       // A partial report is useless after an outage, and the last state may have been lost.
       this.pieces = [];
       this.shown = null;
+      this.versionAtMs = Number.NEGATIVE_INFINITY;
       this.changedSince = true;
     }
     this.plan();
@@ -138,8 +142,16 @@ export class ReportSource {
     if (bytes && !isDue && this.shown && equalBytes(bytes, this.shown)) return false;
     this.shown = bytes;
     this.shownAtMs = nowMs;
-    this.cut(encode(state));
+    this.cut(encode({ ...state, ...this.takeVersion(nowMs) }));
     return true;
+  }
+
+  /** The gateway remembers the version, so most states save its bytes. */
+  private takeVersion(nowMs: number): { readonly ver?: string } {
+    const { version, times } = this.options;
+    if (version === undefined || nowMs < this.versionAtMs + times.stateEveryMs) return {};
+    this.versionAtMs = nowMs;
+    return { ver: version };
   }
 
   private beginCounts(nowMs: number): void {

@@ -22,9 +22,10 @@ class Zone {
   readonly obeyed: string[] = [];
   readonly members = new Map<number, TelemetryExtension>();
   state = stateOf();
+  boot = 1;
   private sequence = 0;
 
-  add(self: number, gateway = P1): TelemetryExtension {
+  add(self: number, gateway = P1, version?: string): TelemetryExtension {
     const { schedule } = this;
     const radio = new TransmitQueue({
       profile,
@@ -41,6 +42,7 @@ class Zone {
       roster: ROSTER,
       self,
       gateway,
+      version,
       profile,
       hasRepeater: false,
       timeline: schedule,
@@ -53,12 +55,15 @@ class Zone {
       radio,
       seal: (serviceFrame) => {
         this.sequence += 1;
-        return frames.seal({ source: self, boot: 1, sequence: this.sequence }, serviceFrame);
+        return frames.seal(
+          { source: self, boot: this.boot, sequence: this.sequence },
+          serviceFrame,
+        );
       },
       describe: () => this.state,
       counts: () => COUNTS,
-      obey: ({ verb }, done) => {
-        this.obeyed.push(`${self} ${verb}`);
+      obey: ({ verb, moved }, done) => {
+        this.obeyed.push([self, verb, moved ?? []].flat().join(' '));
         done(null);
       },
       onDrop: (reason) => void this.dropped.push(reason),
@@ -102,6 +107,37 @@ describe('a zone', () => {
     expect(zone.obeyed).toEqual([`${R3} hold`]);
     expect(link.states.at(-1)).toMatchObject({ phase: 'charging' });
     expect(zone.dropped).toEqual([]);
+  });
+
+  it('moved reaches only a member that has reported its version since its start', async () => {
+    const zone = new Zone();
+    const release = async () => {
+      const [link] = zone.links;
+      const outcome = link!.command('release', { pad: 'p1', moved: 'r1' });
+      zone.schedule.run(zone.schedule.nowMs + 5000);
+      expect(await outcome).toEqual({ status: 'ok' });
+      return [zone.obeyed.pop(), link!.states.at(-1)];
+    };
+    zone.add(P1);
+    const r3 = zone.add(R3, P1, '0.7.0');
+    zone.schedule.run(3000);
+    zone.state = stateOf({ phase: 'charging' });
+    r3.onChange!();
+    zone.schedule.run(10_000);
+    expect(await release()).toMatchObject([
+      `${R3} release r1`,
+      { phase: 'charging', software: { version: '0.7.0' } },
+    ]);
+
+    // The member is rolled back.
+    await r3.close!();
+    zone.boot += 1;
+    zone.add(R3);
+    zone.schedule.run(25_000);
+    expect(await release()).toEqual([
+      `${R3} release`,
+      expect.not.objectContaining({ software: expect.anything() }),
+    ]);
   });
 
   it('a second gateway drops reports that are addressed to the first', () => {

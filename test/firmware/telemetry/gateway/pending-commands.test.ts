@@ -86,6 +86,14 @@ describe('a command', () => {
     expect(stage.said).toHaveLength(4);
   });
 
+  it('with moved waits longer, because the pad first asks the robot', async () => {
+    const stage = new Stage();
+    const outcome = stage.asked.ask(2, 'p1', { verb: 'release', pad: null, moved: 'r1' });
+    await stage.run(15_000);
+    stage.answer(stage.said[0]!.command.ticket);
+    expect(await outcome).toEqual({ status: 'ok' });
+  });
+
   it('is matched to its reply by ticket, in any reply order', async () => {
     const stage = new Stage();
     const [first, second] = [stage.ask(2), stage.ask(2, 'hold')];
