@@ -122,6 +122,7 @@ describe.each(SETUPS)('%s, declared moved', (_, model) => {
     const on = await openStage(options);
     await charge(on);
     on.body.command(MOVED);
+    expect(placeOf(on)).toBe('docked');
     await on.pass(5000);
     expect([placeOf(on), on.saved.at(-1)]).toEqual(['docked', INSIDE]);
     expect(on.body.report().isPlaceRemembered).toBeUndefined();
