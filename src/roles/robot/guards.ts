@@ -91,9 +91,14 @@ export function mayClaimAfterStart(facts: Facts): boolean {
   return isNeeded && claimablePad(facts) !== null;
 }
 
+/** A stranded body stays anyway, and gets its lease through stranding.ts. */
+export function mayAcceptHelp(facts: Facts): boolean {
+  return couldCharge(facts) && !facts.sensors.filtered.isStranded;
+}
+
 /** A body that has docked during this state was helped onto a pad that its robot wants. */
 export function isHelped(facts: Facts, { turn, reason }: Departing, isStuck: boolean): boolean {
-  if (!couldCharge(facts) || reason === 'released') return false;
+  if (!mayAcceptHelp(facts) || reason === 'released') return false;
   const hasMissed = turn ? !turn.hasDocked && MISSED.includes(reason) : reason === 'fault';
   return hasMissed || facts.hold.lasts || (isStuck && reason === 'done' && isLow(facts.situation));
 }

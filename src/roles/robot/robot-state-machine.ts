@@ -928,7 +928,7 @@ export class RobotStateMachine {
     const isOnItsPad = isDocked && occupancy.pad === turn?.pad;
     const mayCharge =
       turn?.lease === 'live' && reason === 'fault' && this.current.stopping === null;
-    if (isHelped && isDocked && !resumes && this.current.stopping === null) this.acceptHelp(state);
+    if (isHelped && !resumes && guards.mayAcceptHelp(this.parts)) this.acceptHelp(state);
     else if (isOnItsPad && mayCharge) {
       // A lease that a stranded robot has taken for its power has begun no visit.
       if (!record.start) record.begin(this.report, 'rest', this.nowMs);

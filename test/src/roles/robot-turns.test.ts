@@ -311,7 +311,7 @@ describe('a fault', () => {
   });
 
   it('at startup blocks requests, and delays undocking until the robot can drive', () => {
-    const robot = new RobotActor({ place: 'docked', batteryPercent: 20, fault: 'no board' });
+    const robot = new RobotActor({ place: 'docked', isPlaceRemembered: true, batteryPercent: 20, fault: 'no board' });
     expect(robot.take()).toEqual([
       '* alarm reason=no board',
       'phase fault 20',

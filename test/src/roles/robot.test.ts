@@ -374,7 +374,7 @@ describe('a stop', () => {
 
 describe('a restart on the pad', () => {
   it('makes the robot leave without a lease, and then announce that it is off', () => {
-    const robot = new RobotActor({ place: 'docked', batteryPercent: 30 });
+    const robot = new RobotActor({ place: 'docked', batteryPercent: 30, isPlaceRemembered: true });
     expect(robot.take()).toEqual(['phase leaving 30', 'body {"do":"leave"}']);
     robot.wait(100);
     robot.take();
