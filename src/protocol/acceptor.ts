@@ -601,15 +601,22 @@ export class Acceptor {
   }
 
   /** Clears the entries of that stay from the record. A live lease keeps its own. */
-  clearStay({ robot, boot, fence }: Removal): void {
+  clearStay({ robot, boot, fence, sequence }: Removal): void {
     const { lease } = this;
+    const isOfStay = (each: Docking): boolean =>
+      isStray(each) ? each.fence.counter === sequence : !isNewer(each.fence, fence);
+    const isLeased = (each: Docking): boolean => !!lease && isSame(lease.fence, each.fence);
     this.record.clear(
-      (each) =>
-        each.robot === robot &&
-        each.boot <= boot &&
-        (isStray(each) || !isNewer(each.fence, fence)) &&
-        !(lease && isSame(lease.fence, each.fence)),
+      (each) => each.robot === robot && each.boot <= boot && isOfStay(each) && !isLeased(each),
     );
+  }
+
+  /** The robot has answered, so only a lease of an earlier incarnation can be left of that stay. */
+  endAnsweredStay(removal: Removal): void {
+    const { lease } = this;
+    const isOfStay = lease?.robot === removal.robot && !isNewer(lease.fence, removal.fence);
+    if (isOfStay && this.hasRestarted(lease)) this.endLease('restarted');
+    this.clearStay(removal);
   }
 
   /** Revokes the entry of that stay. With `isRemoved`, it ends as soon as its robot is overdue. */

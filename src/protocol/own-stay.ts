@@ -38,15 +38,15 @@ export class OwnStay {
     // The contacts may have opened since, with the robot still in the lane.
     if (notesOf(context.durable).refuted?.includes(id)) return this.answer(id, this.refutedBy);
     if (!this.isAboutThisStay(removal)) return this.answer(id, 'later-stay');
-    context.output({ do: 'moved', id });
+    context.output({ do: 'moved', id, pad: removal.left });
     return null;
   }
 
   answer(id: number, answer: Whereabouts['answer']): Whereabouts {
     const { context } = this;
     const message = { kind: 'whereabouts', id, answer } as const;
-    if (answer === 'contacts' || answer === 'lane') this.refute(id, answer);
     context.send(message);
+    if (answer === 'contacts' || answer === 'lane') this.refute(id, answer);
     return message;
   }
 
@@ -54,9 +54,9 @@ export class OwnStay {
     const { context, presence } = this;
     const { refuted = [] } = notesOf(context.durable);
     this.refutedBy = answer;
-    // An acceptor that has already cleared the robot records it again.
-    if (presence.announced.length > 0) presence.repeat();
     if (refuted.includes(id)) return;
+    // An acceptor that has cleared the robot records it again. Each PRESENT may provoke a MOVED.
+    if (presence.announced.length > 0) presence.repeat();
     context.persist(withNotes(context.durable, { refuted: [...refuted, id].slice(-MAX_REFUTED) }));
   }
 

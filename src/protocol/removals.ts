@@ -146,14 +146,17 @@ export class Removals {
     const { robot, left: pad } = removal;
     if (ticket === null) return;
     inquiry.ticket = null;
-    if (result === 'silent' || result === 'clear') {
-      pads[pad]!.acceptor?.clearStay(removal);
+    const { acceptor } = pads[pad]!;
+    if (result === 'silent') {
+      acceptor?.clearStay(removal);
       this.clearOtherPads(removal);
     }
-    // A robot that has answered releases its lease itself.
     if (result === 'silent' || result === 'unanswered')
-      pads[pad]!.acceptor?.revokeStay(removal, result === 'silent');
-    context.output({ do: 'removal-ended', ticket, pad, robot, result });
+      acceptor?.revokeStay(removal, result === 'silent');
+    if (result === 'clear' || result === 'later-stay') acceptor?.endAnsweredStay(removal);
+    const isElsewhere = result === 'later-stay' && acceptor?.sightingOf(robot) === 'absent';
+    const shown = isElsewhere ? 'clear' : result;
+    context.output({ do: 'removal-ended', ticket, pad, robot, result: shown });
   }
 
   /** A robot that cannot name its pad is recorded at all of them, for the same PRESENT. */

@@ -9,7 +9,7 @@
  */
 import { corridorsTo, type MemberInput, type PadIndex, type Roster } from '../../protocol/index.ts';
 import type { BodyCommand, DockState } from '../body.ts';
-import type { PadNotice } from './protocol-port.ts';
+import type { Notice } from './protocol-port.ts';
 
 interface DockSensor {
   readonly filtered: { readonly place: DockState };
@@ -65,7 +65,7 @@ export class CorridorRoute {
   }
 
   /** Takes a notice about a corridor. Returns whether the body must turn back. */
-  note({ do: news, pad }: PadNotice): boolean {
+  note({ do: news, pad }: Notice): boolean {
     if (news === 'entered') {
       this.held.add(pad);
       this.asked = null;

@@ -16,11 +16,10 @@ import type { LiveSituation } from './live-situation.ts';
 import type { Overhearing } from './overhearing.ts';
 import type { Parking } from './parking.ts';
 
-/** News about the robot's own request or lease, for a pad or a corridor. */
-export type PadNotice =
-  | Extract<Output, { do: 'named' | 'entered' | 'must-leave' | 'exited' }>
+/** News about the robot's own request, lease or stay, for a pad or a corridor. */
+export type Notice =
+  | Extract<Output, { do: 'named' | 'entered' | 'must-leave' | 'exited' | 'moved' }>
   | { readonly do: 'renewed'; readonly pad: PadIndex };
-export type Notice = PadNotice | Extract<Output, { do: 'moved' }>;
 
 const FLAGS = ['held', 'parked', 'mayBeDocked'] as const;
 

@@ -24,6 +24,7 @@ import type { ActiveAlarms } from '../member/active-alarms.ts';
 import type { Step, View } from '../member/step.ts';
 import { aheadAt, type PadOutlook, works } from '../queue/outlook.ts';
 import type { Reasons } from '../role.ts';
+import { feelsContacts } from '../whereabouts.ts';
 import type { Announcer } from './announcer.ts';
 import type { ChargeSession } from './charge-session.ts';
 import type { CorridorRoute } from './corridor-route.ts';
@@ -127,7 +128,7 @@ export class RobotStateMachine {
 
   private onNotice(notice: Notice): void {
     const { member, route } = this.parts;
-    if (notice.do === 'moved') this.onMoved(notice.id);
+    if (notice.do === 'moved') this.onMoved(notice.id, notice.pad);
     else if (isCorridor(member.facts.roster, notice.pad)) {
       if (route.note(notice)) this.leave('not-renewed');
     } else if (notice.do === 'named') this.onQueued();
@@ -761,9 +762,15 @@ export class RobotStateMachine {
   }
 
   /** A person states that they have carried the body away. Its sensors may still disagree. */
-  private onMoved(id: number): void {
-    const { inquiry, motion } = this.parts;
-    const { state } = this;
+  private onMoved(id: number, pad: PadIndex): void {
+    const { inquiry, motion, occupancy } = this.parts;
+    const { state, report } = this;
+    const namesItsPad = feelsContacts(report) && report.pad === occupancy.pad;
+    if (namesItsPad && report.pad !== pad) {
+      if (leasedTurnOf(state)?.pad === pad) this.submit({ type: 'leave', pad, reason: 'released' });
+      this.submit({ type: 'whereabouts', id, answer: 'clear' });
+      return;
+    }
     if (!inquiry.open(id)) return;
     if (state.name === 'approaching') this.endTurn(state, 'released');
     else if (inquiry.isBodyAway) return;
