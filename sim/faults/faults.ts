@@ -172,7 +172,7 @@ export function eventText(event: ScenarioEvent): string {
 export function membersNamedIn(event: ScenarioEvent) {
   return Object.entries(fieldsOf(event.do)).flatMap(([key, { property, shape, names, anyPad }]) => {
     const value = property === null ? null : event[property as keyof ScenarioEvent];
-    const ids = value === null || !names ? [] : names(value);
+    const ids = value == null || !names ? [] : names(value);
     return ids.map((id, index) => ({
       id,
       key,
