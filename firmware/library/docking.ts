@@ -223,7 +223,8 @@ export class Docking {
       throw error;
     });
     const stay = Promise.withResolvers<'slipped' | 'gone'>();
-    if (this.state.is === 'moving') this.state = { is: 'docked', end: stay.resolve };
+    const isForgotten = turn.signal.aborted && this.state.is !== 'moving';
+    if (!isForgotten) this.state = { is: 'docked', end: stay.resolve };
     turn.signal.throwIfAborted();
     turn.docked();
     const end = await Promise.race([turn.over, stay.promise]);
@@ -273,7 +274,7 @@ export class Docking {
   private weighStatement(): boolean {
     const { hasContact, state } = this;
     const isInLane = this.inLane ?? this.statedInLane;
-    const remembered = state.is === 'away' ? 'away' : 'leaving';
+    const remembered = state.is === 'away' && !this.isGuess ? 'away' : 'leaving';
     const place = placeFrom({ hasContact, isInLane, isMoved: true, remembered });
     this.statement = null;
     if (place === 'away') this.forgetMoves(place);
