@@ -6,7 +6,10 @@ import { OwnRobot } from '../../../hardware/program/own-robot.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import { HandTime } from '../hand-time.ts';
 
-function robot(options: { wasAtPad?: boolean; leaveMs?: number; saveMs?: number } = {}) {
+function robot(
+  options: { wasAtPad?: boolean; saved?: number; leaveMs?: number; saveMs?: number } = {},
+) {
+  const byte = options.wasAtPad === undefined ? options.saved : Number(options.wasAtPad);
   const time = new HandTime();
   const orders: string[] = [];
   const saved: number[] = [];
@@ -24,7 +27,7 @@ function robot(options: { wasAtPad?: boolean; leaveMs?: number; saveMs?: number 
       onReport: (report) => reports.push(report),
       onSpot: (spot) => spots.push(spot),
       memory: {
-        remembered: options.wasAtPad === undefined ? null : Uint8Array.of(options.wasAtPad ? 1 : 0),
+        remembered: byte === undefined ? null : Uint8Array.of(byte),
         store: { save },
       },
     },
@@ -250,4 +253,68 @@ test('travel times are reported by pad index, and unknown pads are omitted', asy
   const { body, hear } = robot();
   await hear({ place: 'away', reachMs: { p2: 20_000, p9: 1 } });
   expect(body.report().reachMs).toEqual({ 1: 20_000 });
+});
+
+describe('the order of evidence', () => {
+  const MOVED = 'do:stop,moved:true';
+
+  test.each<[string, RobotFields, string]>([
+    ['a remembered departure', { place: 'leaving', fault: 'jammed' }, 'away'],
+    ['a remembered docking', { place: 'docked', roostDockSensor: false }, 'away'],
+    ['closed contacts', { place: 'docked', roostDockSensor: true, fault: 'jammed' }, 'docked'],
+    ['a docking of unknown origin', { place: 'docked' }, 'docked'],
+    ['a lane sensor', { place: 'leaving', roostInLane: true }, 'leaving'],
+  ])('after a statement, a program that keeps reporting %s', async (_, report, expected) => {
+    const { body, time, hear, place, orders } = robot({ wasAtPad: true });
+    await hear(report);
+    body.command({ do: 'stop', moved: true });
+    await time.pass(900);
+    expect(place()).toBe(expected);
+    await hear(report);
+    expect([place(), orders]).toEqual([expected, [MOVED]]);
+  });
+
+  test('closed contacts end an accepted statement', async () => {
+    const { body, time, hear, place } = robot();
+    await hear({ place: 'leaving', roostDockSensor: true });
+    body.command({ do: 'stop', moved: true });
+    await time.pass(900);
+    await hear({ place: 'docked' });
+    await hear({ place: 'leaving' });
+    expect(place()).toBe('leaving');
+  });
+
+  test('a program that is down gets the statement later, even after a restart of Roost', async () => {
+    const first = robot({ wasAtPad: true });
+    first.body.command({ do: 'stop', moved: true });
+    await first.time.pass(900);
+    expect(first.place()).toBe('away');
+    const { hear, place, orders, saved } = robot({ saved: first.saved.at(-1)! });
+    await hear({ place: 'leaving' });
+    expect([place(), orders]).toEqual(['away', [MOVED, 'do:work']]);
+    await hear({ place: 'away' });
+    expect(saved).toEqual([0]);
+  });
+
+  test.each([
+    ['stop', 900, 200],
+    ['leave', 2900, 200],
+  ] as const)('a robot outside the lane is away once %s is over', async (order, before, after) => {
+    const { time, hear, tell, place, orders } = robot({ leaveMs: 3000 });
+    await hear({ place: 'away', roostInLane: false });
+    await tell('approach');
+    await hear({ place: 'approaching' });
+    await time.pass(60_000);
+    await tell(order);
+    await time.pass(before);
+    expect(place()).not.toBe('away');
+    await time.pass(after);
+    expect([place(), orders.at(-1)]).toEqual(['away', MOVED]);
+  });
+
+  test('a restarted program that is outside the lane need not move to prove it', async () => {
+    const { body, hear, orders } = robot({ wasAtPad: true });
+    await hear({ place: 'away', roostInLane: false });
+    expect([body.report().isPlaceGuessed, orders]).toEqual([undefined, ['do:work']]);
+  });
 });

@@ -2,6 +2,8 @@
 import { type Mutant, within } from '../mutant.ts';
 
 const FLOOR = 'test/sim/clear-floor.test.ts';
+const REMOVALS = 'test/src/protocol/removals.test.ts';
+const RESCUE = 'test/sim/rescue.campaign.test.ts';
 const BLOCK = 'test/sim/block-working.test.ts';
 
 const PEOPLE = within(60, {
@@ -131,5 +133,55 @@ export const OCCUPANCY: readonly Mutant[] = [
     replace: 'false',
     hunt: null,
     test: [BLOCK, 'a release leaves a robot'],
+  },
+  {
+    name: 'statement-clears-a-later-stay',
+    rule: "a person's statement concerns only the stay that the pad knew",
+    endangers: 'S10',
+    file: 'src/protocol/own-stay.ts',
+    find: '!isNewer(turn.fence, fence)',
+    replace: 'true',
+    hunt: null,
+    test: [REMOVALS, 'a later turn'],
+  },
+  {
+    name: 'statement-clears-every-robot',
+    rule: "a person's statement clears only the robot that it names",
+    endangers: 'S10',
+    file: 'src/protocol/acceptor.ts',
+    find: 'each.robot === robot && each.boot <= boot && isOfStay(each) && !isLeased(each)',
+    replace: '!isLeased(each)',
+    hunt: null,
+    test: [RESCUE, 'does not clear another robot'],
+  },
+  {
+    name: 'statement-outranks-contacts',
+    rule: "closed contacts outrank a person's statement",
+    endangers: 'S10',
+    file: 'src/roles/whereabouts.ts',
+    find: "if (hasContact) return 'docked';",
+    replace: '',
+    hunt: null,
+    test: [RESCUE, 'no robot is sent onto one that was faulty on the dock'],
+  },
+  {
+    name: 'fault-hides-contacts',
+    rule: 'a robot that starts with a fault announces its closed contacts',
+    endangers: 'S10',
+    file: 'src/roles/robot/occupancy.ts',
+    find: ' || feelsContacts(raw)',
+    replace: '',
+    hunt: null,
+    test: [RESCUE, 'starts on the dock with a fault'],
+  },
+  {
+    name: 'backoff-sends-helped-robot-off',
+    rule: 'a backoff does not apply to a robot that was put on the pad',
+    endangers: 'L5',
+    file: 'src/roles/decisions/pad.ts',
+    find: '(isPlaced || !backOff)',
+    replace: '!backOff',
+    hunt: null,
+    test: [RESCUE, 'with 1 docks and the sensors'],
   },
 ];
