@@ -95,7 +95,7 @@ export class Removals {
     context.cancelAnswer('moved', removal.left);
     if (removal.robot === context.self) return;
     // The member that took the command may be off when the robot returns.
-    if (pads[removal.left]!.acceptor) this.store(removal);
+    if (pads[removal.left]?.acceptor) this.store(removal);
     this.clearOtherPads(removal);
   }
 
@@ -123,7 +123,11 @@ export class Removals {
 
   handleAnswer(robot: MemberIndex, { id, answer }: Whereabouts): void {
     const isAnswered = (removal: Removal): boolean => removal.robot === robot && removal.id === id;
-    for (const removal of this.stored.filter(isAnswered)) this.forget(removal);
+    for (const removal of this.stored.filter(isAnswered)) {
+      this.forget(removal);
+      if (answer === 'clear' || answer === 'later-stay')
+        this.parts.pads[removal.left]?.acceptor?.endAnsweredStay(removal);
+    }
     for (const inquiry of this.inquiries)
       if (isAnswered(inquiry.removal)) this.end(inquiry, answer);
   }
@@ -153,7 +157,6 @@ export class Removals {
     }
     if (result === 'silent' || result === 'unanswered')
       acceptor?.revokeStay(removal, result === 'silent');
-    if (result === 'clear' || result === 'later-stay') acceptor?.endAnsweredStay(removal);
     const isElsewhere = result === 'later-stay' && acceptor?.sightingOf(robot) === 'absent';
     const shown = isElsewhere ? 'clear' : result;
     context.output({ do: 'removal-ended', ticket, pad, robot, result: shown });
