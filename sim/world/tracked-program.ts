@@ -43,7 +43,7 @@ export class TrackedProgram implements Program {
   }
 
   get isUnsure(): boolean {
-    return this.docking.isGuess && !this.has('lane');
+    return this.docking.isGuess && this.docking.place === 'away' && !this.has('lane');
   }
 
   get isLost(): boolean {
@@ -55,6 +55,7 @@ export class TrackedProgram implements Program {
   get seemsDocked(): boolean {
     const { body } = this.ports;
     if (body.dockState !== 'away') return false;
+    if (this.call?.move === 'undock' && !body.defects.isJammed) return false;
     // With a lane sensor, only the attempt to dock may keep the pad.
     if (this.has('lane')) return this.docking.move === 'dock' || body.defects.dockInverted;
     return this.docking.place !== 'away' && this.adapter.report().place !== 'away';

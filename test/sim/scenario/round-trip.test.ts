@@ -18,6 +18,6 @@ sampled(test).each([25, 700])(
       { numRuns },
     );
     // The scripts contained every kind of event.
-    if (numRuns === 700) expect(seen.size).toBe(64);
+    if (numRuns === 700) expect(seen.size).toBe(66);
   },
 );
