@@ -251,6 +251,21 @@ describe.each(GUARDS)('with guard: %s', (guard) => {
     expect([body.onPad, floor.used.size]).toEqual([null, pads]);
   });
 
+  test('a robot on hold that drives onto a dock by itself leaves it again', () => {
+    const floor = makeLab({ waitUntilClear: true, guard });
+    const { r1, run } = floor;
+    const body = robotBodyOf(r1)!;
+    floor.carryAway(r1, 88);
+    r1.command('hold');
+    body.setDefects({ leavesToIgnore: 100 });
+    body.selfDock(0, true);
+    run(DRIVE_MS);
+    expect(body.onPad).toBe(0);
+    body.setDefects({ leavesToIgnore: 0 });
+    run(5 * MINUTE_MS);
+    expect(body.onPad).toBeNull();
+  });
+
   test('a robot that starts on the dock with a fault closes it, and charges afterward', () => {
     const floor = makeFloor(guard, { sensors: ['contacts'] }, 1);
     const { r1, body, run, moves } = floor;

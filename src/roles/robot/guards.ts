@@ -22,7 +22,7 @@ export interface Facts {
   readonly current: StateView;
   readonly situation: Situation;
   readonly member: Readonly<Omit<Member, 'step' | 'layers'>>;
-  readonly sensors: View<Sensors, 'filtered' | 'hasNoLevel'>;
+  readonly sensors: View<Sensors, 'filtered' | 'hasNoLevel' | 'hasDockedUnbidden'>;
   readonly cable: View<Cable, 'isAttached' | 'mayBeAttached'>;
   readonly doubt: View<DockDoubt, 'isOpen'>;
   readonly hold: View<Hold, 'isOn' | 'lasts'>;
@@ -100,7 +100,7 @@ export function mayAcceptHelp(facts: Facts): boolean {
 export function isHelped(facts: Facts, { turn, reason }: Departing, isStuck: boolean): boolean {
   if (!mayAcceptHelp(facts) || reason === 'released') return false;
   const hasMissed = turn ? !turn.hasDocked && MISSED.includes(reason) : reason === 'fault';
-  return hasMissed || facts.hold.lasts || (isStuck && reason === 'done' && isLow(facts.situation));
+  return hasMissed || (isStuck && mustStayPlaced(facts)) || (isStuck && reason === 'done' && isLow(facts.situation));
 }
 
 /**
@@ -120,7 +120,8 @@ export function mayStayWithoutTurn(facts: Facts, { dockedPercent }: Stray): bool
 export function mustStayPlaced(facts: Facts, reason?: LeaveReason): boolean {
   const { hold, situation, sensors } = facts;
   const isCommanded = situation.demand.command !== null || reason === 'released';
-  return hold.lasts && !isCommanded && sensors.filtered.place === 'docked';
+  const isPlaced = sensors.filtered.place === 'docked' && !sensors.hasDockedUnbidden;
+  return hold.lasts && isPlaced && !isCommanded;
 }
 
 /** A stranded body is not on its way to the pad, and cannot get there. */

@@ -42,6 +42,8 @@ export class Sensors {
   dueMs = Number.POSITIVE_INFINITY;
   /** The body is on a pad or still leaving it. One that approaches again may dock anywhere. */
   wasDocked: boolean;
+  /** The body has reported driving onto its pad by itself, so no person has put it there. */
+  hasDockedUnbidden = false;
   private readonly place: Debounced<DockState>;
   private readonly charging: Debounced<boolean | null>;
   private falseDockings = 0;
@@ -101,6 +103,9 @@ export class Sensors {
     // A body that starts a new approach has been away, however briefly.
     if (this.raw.place === 'away' && report.place === 'approaching') this.wasDocked = false;
     const wasAwayByGuess = this.raw.place === 'away' && !!this.raw.isPlaceGuessed;
+    if (report.place === 'docked' && this.raw.place !== 'docked')
+      this.hasDockedUnbidden =
+        this.raw.place === 'approaching' && lastCommand !== 'approach' && lastCommand !== 'stop';
     this.raw = report;
     // A body that skips `leaving` has still left the contacts.
     if (lastCommand === 'leave' && place.value === 'docked' && report.place === 'away')
