@@ -43,12 +43,16 @@ function transitionsOf({ outputs }: RobotActor): string[] {
 function randomLife(seed: number): string[] {
   const random = new RandomStream(seed, 'life');
   const navigation = new RandomStream(seed, 'navigation');
+  const person = new RandomStream(seed, 'person');
   const notes = seed < 300 ? undefined : random.pick([{ held: true }, { charge: KEPT }] as const);
   const report = { ...(notes && { place: 'docked' as const }), ...random.pick(REPORTS) };
   const robot = new RobotActor(report, 1 + (seed % 2), undefined, 0, notes);
   for (let step = 1; step <= (notes ? 10 : 150); step += 1) {
     if (seed % 4 === 0 && navigation.happens(0.2)) robot.body(navigation.pick(NAVIGATION));
     const held = { pad: 0, fence: fence(5, 10 * step) };
+    const stay = { boot: 9, fence: fence(9, 0), sequence: 1 };
+    if (seed % 3 === 0 && person.happens(0.1))
+      robot.hear(3, { kind: 'moved', id: step, robot: 0, left: 0, ...stay });
     random.pick<() => unknown>([
       ...Array(4).fill(() => robot.body(random.pick(REPORTS))),
       () => robot.command(random.pick(['charge', 'cancel', 'release', 'hold', 'resume', 'resume'])),
