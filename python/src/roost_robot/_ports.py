@@ -21,12 +21,16 @@ def serial_ports() -> list[int]:
     return []
 
 
+def _readable(channels: list[int], wait_s: float = 0) -> list[int]:
+    return select.select(channels, [], [], wait_s)[0]
+
+
 def discard_unread_replies() -> None:
     """Spares a port whose input another thread is reading."""
     with suppress(OSError, ValueError, termios.error):
         ports = serial_ports()
         for _ in range(3):
-            ports = select.select(ports, [], [], 0)[0]
+            ports = _readable(ports)
             plain_sleep(TICK_S / 2 if ports else 0)
         for port in ports:
             termios.tcflush(port, termios.TCIFLUSH)
@@ -34,14 +38,14 @@ def discard_unread_replies() -> None:
 
 def has_input(channels: list[int]) -> bool:
     with suppress(OSError, ValueError):
-        return bool(select.select(channels, [], [], 0)[0])
+        return bool(_readable(channels))
     return False
 
 
 def await_input(channels: list[int], is_over: Callable[[], bool]) -> bool:
     with suppress(OSError, ValueError):
         while channels and not is_over():
-            if select.select(channels, [], [], TICK_S)[0]:
+            if _readable(channels, TICK_S):
                 return True
     return False
 
