@@ -47,8 +47,12 @@ class Worker:
         self.is_lasting = is_lasting
         self.interrupted_at = -math.inf
 
+    @property
+    def may_interrupt(self) -> bool:
+        return now() - self.interrupted_at >= REPEAT_FORCE_S
+
     def supervise(self, *, is_overdue: bool, is_abandoned: bool) -> None:
-        is_due = is_overdue and now() - self.interrupted_at >= REPEAT_FORCE_S
+        is_due = is_overdue and self.may_interrupt
         if is_due and not self.is_lasting and (thread := self.find_thread()):
             self.interrupted_at = now()
             raise_cancelled(thread, self.is_alive)
@@ -75,8 +79,7 @@ class TaskWorker(Worker):
 
     def supervise(self, *, is_overdue: bool, is_abandoned: bool) -> None:
         is_first = self.interrupted_at == -math.inf
-        is_repeated = is_overdue and now() - self.interrupted_at >= REPEAT_FORCE_S
-        if (is_abandoned and is_first) or is_repeated:
+        if (is_abandoned and is_first) or (is_overdue and self.may_interrupt):
             self.interrupted_at = now()
             with suppress(RuntimeError):  # the loop has been closed
                 self.task.get_loop().call_soon_threadsafe(self.task.cancel)
@@ -96,7 +99,7 @@ class ProcessWorker(Worker):
             if is_overdue or self.pid not in self.family:
                 self.interrupted_at = now()
                 self.send(signal.SIGINT)
-        elif now() - self.interrupted_at >= REPEAT_FORCE_S:
+        elif self.may_interrupt:
             self.send(signal.SIGKILL)
 
     def send(self, number: int) -> None:
