@@ -211,7 +211,7 @@ class Position:
 
     @property
     def is_in_exchange(self) -> bool:
-        return any(map(_shows_exchange, self.frames))
+        return bool(self.exchanges)
 
     @property
     def exchanges(self) -> list[tuple[FrameType, int]]:
