@@ -108,7 +108,7 @@ class Call:
         self.cancellation, self.completion = threading.Event(), threading.Event()
         # The function knows about cancellations, so it gets time to end in its own way.
         self.is_cooperative = False
-        self.is_stuck = False
+        self.is_stuck = self.has_slept = False
         # How often it has run beside another call, with which it may have swapped replies.
         self.overlaps = 0
         # stop() has failed on another thread, so it may run inside an uninterrupted block.
@@ -259,6 +259,7 @@ class Call:
         if self.is_stuck and self.is_motion:
             threading.Event().wait()
         position, end_at = Position(caller), now() + seconds
+        self.has_slept = True
         self.activity.begin_wait()
         if not self.must_wake:
             self.note_step()
@@ -334,7 +335,9 @@ class Call:
             return
         self.interrupted_at = now()
         self.find_workers(position, is_ending=True)
-        if self.is_motion and not position.is_in_own_sleep:
+        # A loop that steers with roost_robot.sleep() may just be computing its next step.
+        is_expected = position.is_in_own_sleep or (self.has_slept and not position.is_blocked)
+        if self.is_motion and not is_expected:
             warn(
                 f"a cancellation has cut {self.name}(){_locate(position.frames)}; if statements "
                 "after that line must run, put them in `finally`, or use roost.uninterrupted()"

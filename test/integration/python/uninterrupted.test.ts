@@ -108,23 +108,29 @@ except ZeroDivisionError: note("b")`;
   });
 });
 
-test.concurrent.for<[string, number]>([
+test.concurrent.for<[wait: string, count: number, before?: string]>([
+  ['while True: abs(0)', 1],
+  ['while True: abs(1)', 0, 'roost.sleep(0); '],
+  ['time.sleep(999)', 1, 'roost.sleep(0); '],
   ['time.sleep(1000)', 1],
   ['await asyncio.sleep(1000)', 1],
   ['roost.sleep(1000)', 0],
   ['await roost.sleep(1000)', 0],
-])('two cancellations in %s name its line %i times', async ([wait, count], context) => {
-  const robot = startWork(context, '', `note("on")\n${wait} # here`);
-  for (const calls of [/on/, /on.*on/]) {
-    robot.send('work');
-    await robot.called(calls);
-    await robot.shows({ roostWorking: true });
-    robot.send('wait');
-    await robot.shows({ roostWorking: false });
-  }
-  await robot.kill('SIGTERM');
-  const advice = new RegExp(`${robot.markedLine.source}.*finally.*uninterrupted`);
-  expect(robot.log.split('\n').slice(0, -1)).toEqual(
-    Array(count).fill(expect.stringMatching(advice)),
-  );
-});
+])(
+  'two cancellations in %s name its line %i times',
+  async ([wait, count, before = ''], context) => {
+    const robot = startWork(context, '', `${before}note("on")\n${wait} # here`);
+    for (const calls of [/on/, /on.*on/]) {
+      robot.send('work');
+      await robot.called(calls);
+      await robot.shows({ roostWorking: true });
+      robot.send('wait');
+      await robot.shows({ roostWorking: false });
+    }
+    await robot.kill('SIGTERM');
+    const advice = new RegExp(`${robot.markedLine.source}.*finally.*uninterrupted`);
+    expect(robot.log.split('\n').slice(0, -1)).toEqual(
+      Array(count).fill(expect.stringMatching(advice)),
+    );
+  },
+);
