@@ -174,7 +174,7 @@ describe.each(SETUPS)('%s, put on the contacts', (_, model) => {
   test.each([
     ['approach', 'a failed docking'],
     ['leave', 'a failed departure'],
-  ] as const)('stays there after %s, while it retries %s', async (last) => {
+  ] as const)('stays there after %s, while it retries %s', async (last, _) => {
     const on = await openStage(model);
     on.robot.failure = 905;
     on.body.command({ do: 'approach', pad: 0 });
