@@ -36,7 +36,7 @@ export function isTakingTurn(view: SwarmView, id: string | undefined): boolean {
   const robot = memberOf(view, id ?? null);
   if (!robot || 'queue' in robot || !isCurrent(robot) || !isAtPadPhase(robot.phase)) return false;
   const isBlocking = robot.alarms?.some(({ code }) => ON_PAD_CODES.includes(code));
-  return robot.fault === null && !isBlocking && !isStranded(robot);
+  return robot.fault === null && !robot.held && !isBlocking && !isStranded(robot);
 }
 
 /** Null if the pad's guard would clear only the `moved` robot. Otherwise the refusal. */

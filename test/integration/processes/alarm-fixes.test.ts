@@ -154,6 +154,59 @@ test("two taps on a phone lead from a dead robot's notification to a charging ro
   });
 });
 
+test.for(['controller', 'robots'] as const)(
+  'one statement frees the pad of a faulty or a dead robot, unless its contacts are closed (guard: %s)',
+  async (guard) => {
+    await withSwarm({ ...OPTIONS, robots: 3, guard, launch }, async (swarm) => {
+      await init(swarm, '--broker', swarm.broker.url, '--guard', guard);
+      const address = await startMonitor(swarm);
+      const api = apiOf(address);
+      const reaches = (id: string, phase: string) =>
+        swarm.until(
+          `${id} is ${phase}`,
+          async () => (await api.view()).robots[id]?.phase === phase,
+        );
+      const charge = async (member: string, phase: string) => {
+        await reaches(member, 'working');
+        await api.send({ verb: 'charge', member });
+        await reaches(member, phase);
+      };
+      swarm.startAll();
+      await charge('r1', 'charging');
+      await charge('r2', 'waiting');
+      writeFileSync(join(swarm.folder, 'r1.stopped'), '');
+
+      const browser = await launchChromium();
+      swarm.defer(() => browser.close());
+      const { page } = await openPage(browser, `${address}/#token=${TOKEN.secret}`, PHONE);
+      await page.getByRole('button', { name: 'I have moved r1 off the pad' }).click();
+      const confirm = page.getByRole('button', { name: 'Yes, the way is clear' });
+      await confirm.click();
+      await page.locator('.outcome[data-ok="no"]').waitFor();
+      expect(await textOf(page.locator('.outcome').first())).toContain('contacts');
+      await picture(page, `moved-refused-${guard}`, false);
+      expect(swarm.robots.filter((id) => isDocked(swarm, id))).toEqual(['r1']);
+
+      rmSync(join(swarm.folder, 'r1.docked'));
+      await swarm.until('r1 is off', async () => (await api.view()).robots.r1!.place !== 'docked');
+      await confirm.click();
+      await reaches('r2', 'charging');
+      expect(JSON.stringify((await api.view()).alarms)).not.toContain('--moved');
+      await picture(page, `moved-accepted-${guard}`, false);
+
+      await charge('r3', 'waiting');
+      await swarm.kill('r2');
+      rmSync(join(swarm.folder, 'r2.docked'));
+      await swarm.until('r2 is lost', async () => (await api.view()).pads.p1!.lost.length > 0);
+      const release = ['release', 'p1', '--yes', '--json', '--patience', '1min'];
+      const { stdout } = await roost(release, { cwd: swarm.folder });
+      expect(JSON.parse(stdout)).toMatchObject({ ok: true, moved: ['r2'] });
+      await reaches('r3', 'charging');
+      expect((await api.view()).pads.p1).toMatchObject({ lost: [], occupant: { robot: 'r3' } });
+    });
+  },
+);
+
 test.for(RELEASES)(
   'the buttons for a dead robot free the pad in a swarm of $name',
   async (release) => {

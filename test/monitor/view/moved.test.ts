@@ -111,7 +111,7 @@ test.each<[string, (stage: Stage) => Stage]>([
 });
 
 test.each(['approaching', 'charging', 'leaving'])(
-  'a late press does not stop a healthy robot that is %s',
+  'a late press does not stop a healthy robot that is %s, unless it is on hold',
   (phase) => {
     const stage = running()
       .state('p1', record('p1', [], 'r1'))
@@ -119,6 +119,8 @@ test.each(['approaching', 'charging', 'leaving'])(
     const [old] = presses(stage);
     stage.enter('r1', 'p1', [2, 5]).state('r1', { ...WORKING, phase, place: 'docked' });
     for (const request of [old!, PRESS]) expect(whyOutdated(request, stage.view)).not.toBeNull();
+    stage.state('r1', { ...WORKING, phase, place: 'docked', held: true });
+    expect(whyOutdated(PRESS, stage.view)).toBeNull();
   },
 );
 

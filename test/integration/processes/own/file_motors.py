@@ -7,6 +7,7 @@ import roost_robot as roost
 
 ROBOT = os.environ["TEST_ROBOT"]
 ON_PAD, BROKEN = Path(f"{ROBOT}.docked"), Path(f"{ROBOT}.broken")
+STOPPED = Path(f"{ROBOT}.stopped")
 
 
 def dock(pad: str) -> None:
@@ -27,6 +28,10 @@ def docked() -> bool:
 
 def stop() -> None:
     pass
+
+
+def status() -> dict[str, str | None]:
+    return {"fault": "the emergency stop is pressed" if STOPPED.exists() else None}
 
 
 def battery() -> float:
