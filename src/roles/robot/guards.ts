@@ -91,6 +91,12 @@ export function mayClaimAfterStart(facts: Facts): boolean {
   return isNeeded && claimablePad(facts) !== null;
 }
 
+/** A pad that is on hold or has a fault will grant no turn, however long the robot waits on it. */
+export function mayAwaitOldLease(facts: Facts): boolean {
+  const pad = claimablePad(facts, true);
+  return pad !== null && (facts.situation.isCritical || !facts.member.isOutOfOrder(pad));
+}
+
 /** A stranded body stays anyway, and gets its lease through stranding.ts. */
 export function mayAcceptHelp(facts: Facts): boolean {
   return couldCharge(facts) && !facts.sensors.filtered.isStranded;
@@ -100,7 +106,11 @@ export function mayAcceptHelp(facts: Facts): boolean {
 export function isHelped(facts: Facts, { turn, reason }: Departing, isStuck: boolean): boolean {
   if (!mayAcceptHelp(facts) || reason === 'released') return false;
   const hasMissed = turn ? !turn.hasDocked && MISSED.includes(reason) : reason === 'fault';
-  return hasMissed || (isStuck && mustStayPlaced(facts)) || (isStuck && reason === 'done' && isLow(facts.situation));
+  return (
+    hasMissed ||
+    (isStuck && mustStayPlaced(facts)) ||
+    (isStuck && reason === 'done' && isLow(facts.situation))
+  );
 }
 
 /**

@@ -708,9 +708,11 @@ export class RobotStateMachine {
       return false;
     }
     const isKnown = state.name === 'stray' && state.isDocked === isDocked;
-    const stray = isKnown ? state : this.strayFor(during, graceMs);
-    this.change(stray);
     const pad = guards.claimablePad(this.parts, true);
+    const found = isKnown ? state : this.strayFor(during, graceMs);
+    const latestMs = guards.mayAwaitOldLease(this.parts) ? found.untilMs : this.nowMs + graceMs;
+    const stray = { ...found, untilMs: Math.min(found.untilMs, latestMs) };
+    this.change(stray);
     if (isDocked) motion.stop();
     const mustPark = !isDocked && (this.mustStandStill || situation.isCritical);
     const isOver = this.nowMs >= stray.untilMs;

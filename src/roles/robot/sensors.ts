@@ -106,13 +106,15 @@ export class Sensors {
     if (report.place === 'docked' && this.raw.place !== 'docked')
       this.hasDockedUnbidden =
         this.raw.place === 'approaching' && lastCommand !== 'approach' && lastCommand !== 'stop';
+    // Putting a robot on its contacts may end its fault, and the next command depends on them.
+    const isRecoveredOnPad = report.place === 'docked' && !!this.raw.fault && !report.fault;
     this.raw = report;
     // A body that skips `leaving` has still left the contacts.
     if (lastCommand === 'leave' && place.value === 'docked' && report.place === 'away')
       place.update('leaving', 0, nowMs);
     place.update(
       report.place,
-      this.shareFor(report.place, lastCommand, isLeaseEnding) * settleMs,
+      isRecoveredOnPad ? 0 : this.shareFor(report.place, lastCommand, isLeaseEnding) * settleMs,
       nowMs,
     );
     const isDocked = place.value === 'docked';

@@ -311,7 +311,12 @@ describe('a fault', () => {
   });
 
   it('at startup blocks requests, and delays undocking until the robot can drive', () => {
-    const robot = new RobotActor({ place: 'docked', isPlaceRemembered: true, batteryPercent: 20, fault: 'no board' });
+    const robot = new RobotActor({
+      place: 'docked',
+      isPlaceRemembered: true,
+      batteryPercent: 20,
+      fault: 'no board',
+    });
     expect(robot.take()).toEqual([
       '* alarm reason=no board',
       'phase fault 20',
@@ -348,5 +353,23 @@ it("the state shows the hardware's charging flag and alarm", () => {
     charging: true,
     fault: null,
     alarm: 'the left motor is hot',
+  });
+});
+
+describe('a robot that a person has put on its pad', () => {
+  it('stays if that also ends its fault', () => {
+    const robot = new RobotActor({ batteryPercent: 25 }, 1, undefined, 3000).wait(4000).admit();
+    robot.body({ place: 'approaching' }).body({ place: 'leaving', fault: 'it pauses' }).take();
+    robot.body({ place: 'docked', fault: null });
+    expect(robot.take(/phase|leave/)).toEqual(['phase charging 25']);
+  });
+
+  it('does not wait for a turn after its start if the pad is on hold', () => {
+    const robot = new RobotActor({ place: 'docked', batteryPercent: 25 });
+    expect(robot.wait(3000).take(/leave/)).toEqual([]);
+    const none = fence(0, 0);
+    const refusal = { pad: 0, robot: 0, fence: none, attempt: 0, highest: none, waitMs: 9000 };
+    robot.hear(3, { kind: 'refuse', reason: 'held', ...refusal });
+    expect(robot.wait(2500).take(/leave/)).toEqual(['body {"do":"leave"}']);
   });
 });
