@@ -205,6 +205,8 @@ function expectNoProblem({ r1 }: Swarm): void {
   expect(r1.world.body.report()).toMatchObject({ alarm: null, fault: null });
 }
 
+/** Soon afterward, Roost would override the place of a program that ignores `moved`. */
+const BEFORE_OVERRIDE_MS = 400;
 const sayMoved = ({ r1 }: Swarm): void => r1.command({ do: 'stop', moved: true });
 
 /** Ends when r1 is just off the contacts, and this many undockings have begun. */
@@ -272,13 +274,13 @@ const RESCUES: Readonly<Record<string, Rule>> = {
   async 'moved ends a failed undocking, its alarm and the pause'(swarm, program) {
     await pauseAfterSetbacks(swarm, program);
     sayMoved(swarm);
-    await isClear(swarm);
+    await isClear(swarm, BEFORE_OVERRIDE_MS);
     await takesAnotherTurn(swarm, program);
   },
   async 'moved ends an approach during a fault'(swarm, program) {
     await faultOnTheWay(swarm, program);
     sayMoved(swarm);
-    await isClear(swarm);
+    await isClear(swarm, BEFORE_OVERRIDE_MS);
     await takesAnotherTurn(swarm, program);
   },
   async 'closed contacts outrank moved'(swarm, program) {
