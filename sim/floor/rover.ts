@@ -76,6 +76,11 @@ export class Rover {
     );
   }
 
+  /** Whether the wheels turn, which they also do while the robot is stuck. */
+  get isDriven(): boolean {
+    return this.wheels.some(({ speed }) => speed !== 0);
+  }
+
   /** The dock whose contacts the robot closes. */
   get pad(): string | null {
     return touching(this.nose, 'plate')[0] ?? null;
@@ -121,11 +126,7 @@ export class Rover {
   /** Applies the wheels' traction for the next step of the engine. */
   step(seconds: number, nowMs: number, areDocksPowered: boolean): void {
     const { body, wheels, pack, random } = this;
-    pack.update(
-      areDocksPowered && this.pad !== null,
-      wheels.some(({ speed }) => speed !== 0),
-      nowMs,
-    );
+    pack.update(areDocksPowered && this.pad !== null, this.isDriven, nowMs);
     const isPowered = !this.isStuck && pack.percent > 0;
     const pushes = wheels.map(({ y, speed, creep }) => {
       const at = body.getWorldPoint({ x: 0, y });

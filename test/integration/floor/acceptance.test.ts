@@ -3,13 +3,22 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
+import { plural } from '../../../src/runtime/format.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { FIRST_PERCENT, type Instruction, STEPS, untilOnline } from './instructions.ts';
+import { FIRST_PERCENT, type Instruction, stepsWith, untilOnline } from './instructions.ts';
 import { Site } from './site.ts';
 
+const RUNS = [
+  // Only this rover depends on the person's statement, because the example senses where it is.
+  { ...stepsWith(1).at(-1)!, pads: 1, rover: 'without in_lane' as const },
+  ...[1, 2].flatMap((pads) =>
+    stepsWith(pads).map((step) => ({ ...step, pads, rover: 'example' as const })),
+  ),
+];
+
 const scratch = scratchFolder();
-// The steps mostly wait.
-vi.setConfig({ maxConcurrency: STEPS.length, testTimeout: 20 * 60_000 });
+// The steps mostly wait, but two cores cannot run more sites in real time.
+vi.setConfig({ maxConcurrency: 8, testTimeout: 20 * 60_000 });
 
 let lastBoot = Promise.resolve();
 
@@ -41,13 +50,16 @@ async function follow(site: Site, instructions: readonly Instruction[]): Promise
   await Promise.all(checks);
 }
 
-for (const { title, instructions } of STEPS)
-  test.concurrent(`the example rover passes step ${title}`, async ({ onTestFinished }) => {
-    const site = await Site.open(mkdtempSync(join(scratch, 'site')), FIRST_PERCENT, onTestFinished);
+for (const { title, instructions, pads, rover } of RUNS)
+  test.concurrent(`with ${plural(pads, 'dock')}, the rover (${rover}) passes step ${title}`, async ({
+    onTestFinished,
+  }) => {
+    const options = { pads, rover, firstPercent: FIRST_PERCENT };
+    const site = await Site.open(mkdtempSync(join(scratch, 'site')), options, onTestFinished);
     const { r1, r2, floor } = site;
     let hasSharedLane = false;
     const timer = setInterval(() => {
-      hasSharedLane ||= r1.lanes.length > 0 && r2.lanes.length > 0;
+      hasSharedLane ||= r1.lanes.some((lane) => r2.lanes.includes(lane));
     }, 50);
     onTestFinished(() => clearInterval(timer));
     await bootInTurn(site);

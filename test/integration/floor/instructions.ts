@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { DOCK, ROBOT_RADIUS } from '../../../sim/floor/index.ts';
-import { BOARDS, type Site } from './site.ts';
+import type { Site } from './site.ts';
 
 type Phrase = readonly [RegExp, (site: Site, ...groups: string[]) => unknown];
 
@@ -16,6 +16,7 @@ export interface Instruction {
 
 const PAGE = readFileSync(join(import.meta.dirname, '../../../docs/start/acceptance.md'), 'utf8');
 const SECTIONS = PAGE.split(/^## /m);
+const TWO_DOCKS = /^With two docks, /;
 const FACING_DOCK = -Math.PI / 2;
 /** For a wait to which the page sets no limit. */
 const PATIENCE_MINUTES = 5;
@@ -31,8 +32,8 @@ async function within(site: Site, minutes: number | string, isMet: () => unknown
   ).toBeTruthy();
 }
 
-function areAllOnline({ view }: Site): boolean {
-  return BOARDS.every((id) => (view?.robots[id] ?? view?.pads[id])?.online);
+function areAllOnline({ view, boards }: Site): boolean {
+  return boards.every((id) => (view?.robots[id] ?? view?.pads[id])?.online);
 }
 
 export function untilOnline(site: Site): Promise<void> {
@@ -47,19 +48,29 @@ async function untilLevelRises(site: Site): Promise<void> {
   await within(site, PATIENCE_MINUTES, () => pack.percent >= percent + 1);
 }
 
+/** The hub may not yet have noticed that r1 was off, so `online` does not show the start. */
+async function restart(site: Site): Promise<void> {
+  const bootOf = () => site.view?.robots.r1?.boot;
+  const before = bootOf();
+  await site.switchOn('r1');
+  await within(site, PATIENCE_MINUTES, () => (bootOf() ?? before) !== before);
+}
+
 const ACTIONS: readonly Phrase[] = [
   [/^(?:run )?`roost (.+?)`/i, (site, args) => site.roost(args)],
   [/^Once r1 charges/, untilLevelRises],
   [/^If that is r1, run `roost (.+?)`/, (site, args) => site.r1.pad && site.roost(args)],
   [/^Once r1 stands still/, (site) => within(site, PATIENCE_MINUTES, () => site.r1.isStill)],
+  [/^Once its wheels stop/, (site) => within(site, PATIENCE_MINUTES, () => !site.r1.isDriven)],
   [/^Disconnect r1 with the command below/, (site) => site.setLink('r1', 'down')],
   [/^Let r1 reconnect/, (site) => site.setLink('r1', 'up')],
   [/^Switch r1 off/, (site) => site.switchOff('r1')],
+  [/^Switch r1 on, and let it start/, restart],
   [/^Switch r1 on/, (site) => site.switchOn('r1')],
   [
     /^Switch the router (on|off)(?:, and let it start)?/,
     (site, state) =>
-      Promise.all(BOARDS.map((id) => site.setLink(id, state === 'on' ? 'up' : 'down'))),
+      Promise.all(site.boards.map((id) => site.setLink(id, state === 'on' ? 'up' : 'down'))),
   ],
   [
     /^Switch the hub and the dock (on|off)/,
@@ -84,14 +95,17 @@ const ACTIONS: readonly Phrase[] = [
   [/^Carry r1 away/, ({ r1, floor }) => r1.place(floor.room.layout.homes.get('r1')!, FACING_DOCK)],
   [
     /^set it on the contacts, and let go/,
-    ({ r1, floor }) =>
-      r1.place([floor.room.layout.docks.get('p1')!, DOCK.depth + ROBOT_RADIUS + 0.01], FACING_DOCK),
+    async ({ r1, floor, watch }) => {
+      r1.isStuck = false;
+      r1.place([floor.room.layout.docks.get('p1')!, DOCK.depth + ROBOT_RADIUS + 0.01], FACING_DOCK);
+      await watch(5, () => r1.pack.isCharging);
+    },
   ],
 ];
 
 const CHECKS: readonly Phrase[] = [
   [
-    /^For (\d+) minutes, (r1 must keep charging, and )?r2 must wait/,
+    /^For (\d+) minutes?, (?=r)(r1 must keep charging)?(?:(?:, and )?r2 must wait)?/,
     async ({ r1, r2, floor, watch }, minutes, mustCharge) => {
       const findProblem = () =>
         (r2.lanes.length > 0 && 'r2 entered the lane') ||
@@ -142,21 +156,26 @@ function parse(text: string): Instruction[] {
   return [{ text: match, isCheck: CHECKS.includes(phrase), perform }, ...parse(rest)];
 }
 
-function instructionsIn(section: string): Instruction[] {
-  return section.match(/(?<=^- ).*/gm)!.flatMap(parse);
+function instructionsIn(section: string, pads: number): Instruction[] {
+  return section
+    .match(/(?<=^- ).*/gm)!
+    .filter((item) => pads === 2 || !TWO_DOCKS.test(item))
+    .flatMap((item) => parse(item.replace(TWO_DOCKS, '')));
 }
 
 const [, MIN_PERCENT, MAX_PERCENT] = /batteries between (\d+) and (\d+) %/.exec(PAGE)!;
 export const FIRST_PERCENT = [Number(MIN_PERCENT), Number(MAX_PERCENT)] as const;
 
-const listUnder = (title: string) =>
-  instructionsIn(SECTIONS.find((section) => section.startsWith(`${title}\n`))!);
-
-export const STEPS = SECTIONS.filter((section) => /^\d/.test(section)).map((section, at) => ({
-  title: section.split('\n')[0]!,
-  instructions: [
-    ...(at < 4 ? listUnder('Before steps 1 to 4') : []),
-    ...instructionsIn(section),
-    ...listUnder('After each step'),
-  ],
-}));
+export function stepsWith(pads: number): { title: string; instructions: Instruction[] }[] {
+  const listUnder = (title: string) =>
+    instructionsIn(SECTIONS.find((section) => section.startsWith(`${title}\n`))!, pads);
+  return SECTIONS.filter((section) => /^\d/.test(section)).map((section, at) => ({
+    title: section.split('\n')[0]!,
+    instructions: [
+      ...(pads === 2 ? listUnder('With two docks') : []),
+      ...(at < 4 ? listUnder('Before steps 1 to 4') : []),
+      ...instructionsIn(section, pads),
+      ...listUnder('After each step'),
+    ],
+  }));
+}

@@ -23,9 +23,12 @@ function judge(
   });
 }
 
-async function queueAll({ rovers, watch, order, view }: FloorSwarm): Promise<void> {
+async function queueAll(
+  { rovers, watch, order, view }: FloorSwarm,
+  verbs = ['park', 'charge'],
+): Promise<void> {
   await watch(120, () => rovers.every(({ id }) => view().robots[id]?.phase));
-  for (const { id } of rovers) for (const verb of ['park', 'charge']) order(id, verb);
+  for (const { id } of rovers) for (const verb of verbs) order(id, verb);
 }
 
 async function restInTheLane(swarm: FloorSwarm): Promise<void> {
@@ -63,6 +66,22 @@ async function losePowerInTheLane(swarm: FloorSwarm): Promise<void> {
   swarm.switchOn(first!.id);
 }
 
+/** Shuts each robot down on a dock, and returns the lanes that it then stands in. */
+async function stopInTurn(swarm: FloorSwarm): Promise<string[][]> {
+  const { rovers, watch, view, shutDown } = swarm;
+  const lanes: string[][] = [];
+  // A parked robot would stay on its dock.
+  await queueAll(swarm, ['charge']);
+  const isCharging = ({ id, pad }: Rover) => pad && view().robots[id]?.phase === 'charging';
+  while (lanes.length < rovers.length && lanes.flat().length === 0) {
+    const rover = await watch(120, () => rovers.find(isCharging));
+    if (!rover) break;
+    await shutDown(rover.id);
+    lanes.push(rover.lanes);
+  }
+  return lanes;
+}
+
 describe.concurrent('the floor', { timeout: 25 * 60_000 }, () => {
   test('five rovers share two docks through each kind of mishap, and end parked', async () => {
     const shift = await onFloor({ seed: SEED, pads: 2 }, (swarm) =>
@@ -81,6 +100,13 @@ describe.concurrent('the floor', { timeout: 25 * 60_000 }, () => {
     const rover = 'without make_way';
     expect(await judge({ rover }, restInTheLane, isBlocked)).toSatisfy(isBlocked);
   });
+
+  test.each([1, 2])('stopped rovers let the next one in and out (docks: %d)', (pads) =>
+    onFloor({ seed: SEED, robots: 4, pads }, async (swarm) => {
+      expect(await stopInTurn(swarm)).toEqual([[], [], [], []]);
+      expect(swarm.floor.judge.summary.failures).toEqual([]);
+    }),
+  );
 
   test('only release 0.5.0 sends a robot onto one that has lost power in the lane', async () => {
     expect((await judge({}, losePowerInTheLane)).failures).toEqual([]);

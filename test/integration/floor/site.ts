@@ -13,21 +13,32 @@ import { HUB_BROKER_FOLDER } from '../../../firmware/mqtt/index.ts';
 import type { Notification } from '../../../monitor/notify/notification.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { Floor, layOut } from '../../../sim/floor/index.ts';
+import type { Layout } from '../../../sim/floor/layout.ts';
 import type { Rover } from '../../../sim/floor/rover.ts';
 import { brokerFiles, CONFINED_DATA } from '../../../tools/hub/broker-files.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { SEED } from '../../support/seed.ts';
 import { Namespaces } from '../processes/namespaces.ts';
 import { killAll, type RunningProcess, run } from '../processes/run.ts';
+import { type RoverVariant, roverSource } from './rovers.ts';
 import { type Watch, watcherOf } from './watch.ts';
 
-export const BOARDS = ['r1', 'r2', 'p1'];
-const HOSTS = [...BOARDS, 'owner'];
 const INIT = 'init --robots 2 --board program --hub p1 --ssh pi@%id.test';
 /** A whole charge takes 80 minutes, as a real one might. */
 const SPEED = 3;
 
+export interface SiteOptions {
+  readonly pads: number;
+  readonly rover: RoverVariant;
+  readonly firstPercent: readonly [number, number];
+}
+
+function boardsOf({ homes, docks }: Layout): string[] {
+  return [...homes.keys(), ...docks.keys()];
+}
+
 export class Site {
+  readonly boards: readonly string[];
   readonly floor: Floor;
   readonly watch: Watch;
   readonly r1: Rover;
@@ -36,28 +47,33 @@ export class Site {
   /** Null while the owner cannot reach the hub. */
   view: SwarmView | null = null;
   private readonly folder: string;
+  private readonly rover: RoverVariant;
   private readonly network: Namespaces;
   private readonly processes: RunningProcess[] = [];
   private timer: NodeJS.Timeout | undefined;
 
   static async open(
     folder: string,
-    firstPercent: readonly [number, number],
+    { pads, rover, firstPercent }: SiteOptions,
     onEnd: (dispose: () => Promise<void>) => void,
   ): Promise<Site> {
-    const network = await Namespaces.create(HOSTS, onEnd);
-    const names = HOSTS.map((host, at) => `10.77.0.${at + 1} ${host}.test`);
-    for (const [at, host] of HOSTS.entries()) {
+    const layout = layOut(2, pads);
+    const hosts = [...boardsOf(layout), 'owner'];
+    const network = await Namespaces.create(hosts, onEnd);
+    const names = hosts.map((host, at) => `10.77.0.${at + 1} ${host}.test`);
+    for (const [at, host] of hosts.entries()) {
       network.setHostsFile(host, ['127.0.0.1 localhost', ...names]);
       network.sh(host, `ip address add 10.77.0.${at + 1}/24 dev eth0`);
     }
-    const room = { layout: layOut(2, 1), seed: SEED, speed: SPEED, firstPercent };
-    const site = new Site(folder, network, await Floor.open(room, folder));
+    const room = { layout, seed: SEED, speed: SPEED, firstPercent };
+    const site = new Site(folder, network, await Floor.open(room, folder), rover);
     onEnd(() => site.close());
     return site;
   }
 
-  private constructor(folder: string, network: Namespaces, floor: Floor) {
+  private constructor(folder: string, network: Namespaces, floor: Floor, rover: RoverVariant) {
+    this.boards = boardsOf(floor.room.layout);
+    this.rover = rover;
     this.folder = folder;
     this.network = network;
     this.floor = floor;
@@ -70,7 +86,7 @@ export class Site {
     await this.install();
     this.startPhone();
     this.floor.start();
-    await Promise.all(BOARDS.map((id) => this.switchOn(id)));
+    await Promise.all(this.boards.map((id) => this.switchOn(id)));
   }
 
   /** Runs a command on the owner's computer. */
@@ -88,8 +104,9 @@ export class Site {
     if (id === 'p1') {
       start('/usr/sbin/mosquitto', '-c', 'hub/mosquitto.conf');
       start(ROOST, 'monitor', '--host', '0.0.0.0', '--name', 'p1.test');
-      start(ROOST, 'pad', id);
-    } else start(`FLOOR_SOCKET=${this.floor.socketOf(id)}`, ROOST, 'robot', id);
+    }
+    if (this.floor.room.layout.docks.has(id)) start(ROOST, 'pad', id);
+    else start(`FLOOR_SOCKET=${this.floor.socketOf(id)}`, ROOST, 'robot', id);
   }
 
   /** The link goes first, because a board without power cannot close its connections. */
@@ -117,8 +134,8 @@ export class Site {
   private async install(): Promise<void> {
     const path = (name: string) => join(this.folder, name);
     const [config, hub] = [path('swarm.yaml'), path('hub')];
-    await this.roost(INIT);
-    copyFileSync(exampleFile('floor/rover.py'), path('motors.py'));
+    await this.roost(`${INIT} --pads ${this.floor.room.layout.docks.size}`);
+    writeFileSync(path('motors.py'), roverSource(this.rover));
     copyFileSync(exampleFile('floor/roost_floor.py'), path('roost_floor.py'));
     writeFileSync(path('notify.url'), 'http://owner.test/\n');
     writeFileSync(config, readFileSync(config, 'utf8').replace('#notify:', 'notify:'));

@@ -1,12 +1,11 @@
 /** The swarm of `roost demo --floor`, with members that a test can switch off and disconnect. */
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connectAsync } from 'mqtt';
 import { parse, stringify } from 'yaml';
 import { floorSwarmFile, intentionsOf } from '../../../bin/commands/demo/floor-swarm.ts';
-import { exampleFile } from '../../../bin/commands/init/example-file.ts';
 import { PROGRAM_LEAVE_MS } from '../../../bin/commands/init/new-swarm.ts';
 import { LIBRARY_URL } from '../../../bin/library-location.ts';
 import { quoted } from '../../../bin/terminal/shell.ts';
@@ -19,21 +18,15 @@ import type { MemberProcess } from '../../../tools/up/supervisor.ts';
 import { installMember } from '../../released/install-member.ts';
 import { RELEASES } from '../../released/releases.ts';
 import { startTcpProxy, type TcpProxy } from '../../support/tcp-proxy.ts';
+import { type RoverVariant, roverSource } from './rovers.ts';
 import { watcherOf } from './watch.ts';
-
-/** Changes to the example's source. */
-const ROVERS = {
-  example: ['', ''],
-  'without lining up': ['roost.is_next()', 'False'],
-  'without make_way': ['def make_way', 'def unused'],
-} as const;
 
 export interface FloorOptions {
   readonly seed: number;
   readonly robots?: number;
   readonly pads?: number;
   readonly guard?: 'controller' | 'robots';
-  readonly rover?: keyof typeof ROVERS;
+  readonly rover?: RoverVariant;
   /** The release that runs every member, instead of this checkout. */
   readonly release?: string;
 }
@@ -59,8 +52,7 @@ export async function onFloor<Result>(
 function writeFiles(options: FloorOptions, floor: Floor, url: string, folder: string): string {
   const { guard = 'controller', rover = 'example', release } = options;
   const [program, config] = [join(folder, 'rover.py'), join(folder, 'swarm.yaml')];
-  const [from, to] = ROVERS[rover];
-  writeFileSync(program, readFileSync(exampleFile('floor/rover.py'), 'utf8').replace(from, to));
+  writeFileSync(program, roverSource(rover));
   // The bundle of a release has no Python module.
   const path = release ? `env PYTHONPATH=${quoted(join(ROOT, 'python/src'))}:"$PYTHONPATH" ` : '';
   const command = `${path}python3 ${quoted(program)}`;
@@ -94,6 +86,10 @@ async function startSwarm(options: FloorOptions, folder: string) {
   const watching = setInterval(() => {
     floor.intentions = intentionsOf(view());
   }, 200);
+  async function end(id: string, signal: NodeJS.Signals): Promise<void> {
+    running.get(id)!.kill(signal);
+    await running.get(id)!.gone;
+  }
   const swarm = {
     ...{ floor, view, links, folder },
     rovers: [...floor.room.rovers.values()],
@@ -110,10 +106,8 @@ async function startSwarm(options: FloorOptions, folder: string) {
       ];
       running.set(id, launch({ id, role: layout.homes.has(id) ? 'robot' : 'pad', args }));
     },
-    async switchOff(id: string) {
-      running.get(id)!.kill('SIGKILL');
-      await running.get(id)!.gone;
-    },
+    switchOff: (id: string) => end(id, 'SIGKILL'),
+    shutDown: (id: string) => end(id, 'SIGTERM'),
     order: (id: string, verb: string) =>
       operator.publish(
         `roost/demo/${layout.homes.has(id) ? 'robots' : 'pads'}/${id}/cmd/${verb}`,
