@@ -33,6 +33,7 @@ async function loadRunRobot(
     '../platform/timer.ts': { clockTimer: (_: unknown, fire: () => void) => rig.makeTimer(fire) },
     './join-swarm.ts': { joinSwarm, joinAsRobot: (_: unknown, given: object) => joinSwarm(given) },
     './member.ts': { loadIdentity: () => ({}) },
+    './saved-text.ts': { openSavedText: () => ({ text: '', save() {} }) },
     './setbacks.ts': { openSetbackMemory: () => ({ count: 0, save() {} }) },
   };
   const path = join(checkout, 'firmware/library/run-robot.ts');
