@@ -59,7 +59,7 @@ export class Operator {
     return () => this.insist((confirm) => robot.command('resume', undefined, undefined, confirm));
   }
 
-  /** Commands the pad's controller or, for a passive pad, all robots. Only the leader obeys. */
+  /** Commands the pad's controller or, for a passive pad, the robots. Only the leader obeys. */
   order(
     pad: string,
     verb: 'release' | 'hold' | 'drain' | 'resume',
@@ -70,7 +70,16 @@ export class Operator {
     const controller = this.controllerOf(index);
     const argument = moved === undefined ? undefined : { moved };
     if (controller) controller.command(verb, undefined, argument, onConfirmed);
-    else for (const robot of this.swarm.robots) robot.command(verb, index, argument, onConfirmed);
+    else
+      for (const robot of argument ? this.leadersOrAnyGuard() : this.swarm.robots)
+        robot.command(verb, index, argument, onConfirmed);
+  }
+
+  /** Every guard would act on `moved`, and one press reaches only one of them. */
+  private leadersOrAnyGuard(): Host[] {
+    const guards = this.swarm.members.robots.filter(({ awake }) => awake);
+    const leaders = guards.filter(leads);
+    return leaders.length > 0 ? leaders : guards.slice(0, 1);
   }
 
   private controllerOf(pad: number): Host | undefined {
@@ -197,7 +206,11 @@ function isUp({ alive, disk }: Host): boolean {
 }
 
 function leaderOf(robots: readonly Host[]): Host | null {
-  return robots.find(({ role, name }) => role?.describe().leader === name) ?? null;
+  return robots.find(leads) ?? null;
+}
+
+function leads({ role, name }: Host): boolean {
+  return role?.describe().leader === name;
 }
 
 function isSuspended({ role, isRobot }: Host): boolean {
