@@ -370,6 +370,6 @@ describe('a robot that a person has put on its pad', () => {
     const none = fence(0, 0);
     const refusal = { pad: 0, robot: 0, fence: none, attempt: 0, highest: none, waitMs: 9000 };
     robot.hear(3, { kind: 'refuse', reason: 'held', ...refusal });
-    expect(robot.wait(2500).take(/leave/)).toEqual(['body {"do":"leave"}']);
+    expect(robot.wait(2500).take(/"leave"/)).toEqual(['body {"do":"leave"}']);
   });
 });
