@@ -12,12 +12,12 @@ import { seedBlock } from '../support/seed.ts';
 const scratch = scratchFolder();
 
 /** r1 hardly drains at rest, so it runs and needs the dock for the whole time. */
-async function playJam(guard: string, sensors: readonly string[], seed: number) {
+async function playJam(guard: string, sensors: readonly string[], seed: number, hours: number) {
   const folder = join(scratch, [guard, seed, ...sensors].join('-'));
   await roost(['init', folder, '--board', 'program', '--guard', guard]);
   const file = {
     seed,
-    for: '24h',
+    for: `${hours}h`,
     bodies: { rest: 0.25, differ: 0.2 },
     padSensors: false,
     padRelays: false,
@@ -46,13 +46,13 @@ describe.each(['controller', 'robots'])('with the guard %s', (guard) => {
   test.each(seedBlock(10))(
     'a lane sensor keeps the others charged for a day: %i',
     async (seed) => {
-      const outcomes = await playJam(guard, ['contacts', 'lane'], seed);
+      const outcomes = await playJam(guard, ['contacts', 'lane'], seed, 24);
       expect(outcomes).toMatchObject({ empty: [], sentToOccupiedPad: 0, personNeeded: 0 });
     },
   );
 
-  test.each(seedBlock(2))('without it, both others run empty within a day: %i', async (seed) => {
-    const { empty } = await playJam(guard, ['contacts'], seed);
+  test.each(seedBlock(2))('without it, both others run empty within eight hours: %i', async (seed) => {
+    const { empty } = await playJam(guard, ['contacts'], seed, 8);
     expect(empty).toEqual(['r2', 'r3']);
   });
 });

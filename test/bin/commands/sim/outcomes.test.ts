@@ -77,6 +77,15 @@ describe('the text', () => {
     expect(verdictOf({ ...summaryWith({}), exceptions })).toContain('2,044 exceptions');
   });
 
+  test('adds up situations and closed time, and keeps the longest closure', () => {
+    const one = summaryWith({ closedPadMs: 180_000, longestClosedPadMs: 120_000 });
+    const exceptions = { ...one.exceptions, 'false-place': 83 };
+    const part = { ...one, exceptions, situations: { ...exceptions, 'false-place': 2 } };
+    const text = textOf(mergeSummaries(part, part));
+    expect(text).toMatch(/exceptions +166 .*false-place, in 4 situations/);
+    expect(text).toMatch(/empty pad closed +6 min .* 2 min/);
+  });
+
   test('does not let other runs hide one without a charge', () => {
     const both = mergeSummaries(summaryWith({}), summaryWith({ chargesCompleted: 0 }));
     expect(verdictOf(both)).toMatchInlineSnapshot(
