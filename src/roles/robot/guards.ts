@@ -5,7 +5,6 @@ import type { BodyReport } from '../body.ts';
 import { mayClaim } from '../decisions/pad.ts';
 import { isFull, type Situation } from '../decisions/situation.ts';
 import type { View } from '../member/step.ts';
-import { feelsContacts } from '../whereabouts.ts';
 import type { Cable } from './cable.ts';
 import type { ChargeSession } from './charge-session.ts';
 import type { StateView } from './current-state.ts';
@@ -87,12 +86,16 @@ function isLow({ battery, levels }: Situation): boolean {
 /** A robot that starts on a pad asks for it, if it needs the charge and is really there. */
 export function mayClaimAfterStart(facts: Facts): boolean {
   const { situation, sensors } = facts;
-  const isNeeded = situation.isCritical || (isLow(situation) && feelsContacts(sensors.filtered));
+  const { isPlaceRemembered, isPlaceGuessed, charging } = sensors.filtered;
+  const isThere = !isPlaceGuessed && (!isPlaceRemembered || !!charging);
+  const isNeeded = situation.isCritical || (isLow(situation) && isThere);
   return isNeeded && claimablePad(facts) !== null;
 }
 
 /** A pad that is on hold or has a fault will grant no turn, however long the robot waits on it. */
 export function mayAwaitOldLease(facts: Facts): boolean {
+  // A program may name its pad a moment after it has reported the contacts.
+  if (facts.occupancy.pad === null) return true;
   const pad = claimablePad(facts, true);
   return pad !== null && (facts.situation.isCritical || !facts.member.isOutOfOrder(pad));
 }

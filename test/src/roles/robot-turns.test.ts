@@ -364,6 +364,14 @@ describe('a robot that a person has put on its pad', () => {
     expect(robot.take(/phase|leave/)).toEqual(['phase charging 25']);
   });
 
+  it('waits out its old lease if it names that pad a moment later', () => {
+    const robot = new RobotActor({ batteryPercent: 70 }, 2).command('charge').admit();
+    robot.body({ place: 'approaching' }).body({ place: 'leaving', fault: 'it pauses' });
+    expect(robot.take(/approach"/)).toHaveLength(1);
+    robot.body({ place: 'docked', fault: null }).wait(200).body({ pad: 0 });
+    expect(robot.wait(LAN.leaseMs + 1000).take(/"leave"/)).toEqual([]);
+  });
+
   it('does not wait for a turn after its start if the pad is on hold', () => {
     const robot = new RobotActor({ place: 'docked', batteryPercent: 25 });
     expect(robot.wait(3000).take(/leave/)).toEqual([]);
