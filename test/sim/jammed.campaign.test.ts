@@ -43,16 +43,16 @@ async function playJam(guard: string, sensors: readonly string[], seed: number, 
 }
 
 describe.each(['controller', 'robots'])('with the guard %s', (guard) => {
-  test.each(seedBlock(10))(
-    'a lane sensor keeps the others charged for a day: %i',
+  test.each(seedBlock(10))('a lane sensor keeps the others charged for a day: %i', async (seed) => {
+    const outcomes = await playJam(guard, ['contacts', 'lane'], seed, 24);
+    expect(outcomes).toMatchObject({ empty: [], sentToOccupiedPad: 0, personNeeded: 0 });
+  });
+
+  test.each(seedBlock(2))(
+    'without it, both others run empty within eight hours: %i',
     async (seed) => {
-      const outcomes = await playJam(guard, ['contacts', 'lane'], seed, 24);
-      expect(outcomes).toMatchObject({ empty: [], sentToOccupiedPad: 0, personNeeded: 0 });
+      const { empty } = await playJam(guard, ['contacts'], seed, 8);
+      expect(empty).toEqual(['r2', 'r3']);
     },
   );
-
-  test.each(seedBlock(2))('without it, both others run empty within eight hours: %i', async (seed) => {
-    const { empty } = await playJam(guard, ['contacts'], seed, 8);
-    expect(empty).toEqual(['r2', 'r3']);
-  });
 });
