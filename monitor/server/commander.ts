@@ -10,9 +10,8 @@ import {
   receivedReply,
 } from '../../src/runtime/command-sender.ts';
 import { parseObject } from '../../src/runtime/json.ts';
-import { formatList } from '../view/format.ts';
 import { memberOf } from '../view/members.ts';
-import { acceptsMoved, leaderOf, otherPadsAwaiting } from '../view/moved.ts';
+import { acceptsMoved, leaderOf } from '../view/moved.ts';
 import type { SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import type { MonitorPorts } from './ports.ts';
@@ -73,30 +72,7 @@ export class Commander {
     return ['robots', 'pads'].map((kind) => `roost/${this.options.swarm}/${kind}/+/cmd/+/reply`);
   }
 
-  /** The statement that a robot was moved also goes to every other pad that waits for it. */
   async send(request: MemberCommand, by: string, view: SwarmView): Promise<CommandResult> {
-    const result = await this.sendToOne(request, by, view);
-    const { member, moved } = request;
-    const pad = memberOf(view, member);
-    if (!result.ok || moved === undefined || !pad || !('queue' in pad)) return result;
-    const others = otherPadsAwaiting(moved, pad, view).map(({ id }) => id);
-    const replies = await Promise.all(
-      others.map((id) => this.sendToOne({ ...request, member: id }, by, view)),
-    );
-    // A pad that has overheard the statement refuses it, because it is already free.
-    const silent = others.filter((_, at) => replies[at]!.outcome === 'no-answer');
-    if (silent.length === 0) return result;
-    return {
-      ...result,
-      warning: `${formatList(silent)} did not reply, and may still wait for ${moved}.`,
-    };
-  }
-
-  private async sendToOne(
-    request: MemberCommand,
-    by: string,
-    view: SwarmView,
-  ): Promise<CommandResult> {
     const target = targetOf(request, view);
     if ('error' in target) return failed('unknown', target.error);
     if (this.waiting.size >= (this.options.maxPending ?? MAX_PENDING)) {

@@ -6,6 +6,9 @@
 import { isAtPadPhase, isCurrent, isStranded, memberOf, ON_PAD_CODES } from './members.ts';
 import type { MemberView, PadView, SwarmView } from './view.ts';
 
+/** A program reports a failed move as an alarm of its own, while its turn goes on. */
+const STUCK_CODES = [...ON_PAD_CODES, 'program-alarm', 'dock-missed', 'approach-timeout'];
+
 type Versioned = { readonly software?: { readonly version: string | null } | null } | undefined;
 
 /** Releases up to 0.5.0 refuse the key `moved`. A member without a version may be one of them. */
@@ -35,7 +38,7 @@ export function guardOf(pad: PadView, view: SwarmView): MemberView | undefined {
 export function isTakingTurn(view: SwarmView, id: string | undefined): boolean {
   const robot = memberOf(view, id ?? null);
   if (!robot || 'queue' in robot || !isCurrent(robot) || !isAtPadPhase(robot.phase)) return false;
-  const isBlocking = robot.alarms?.some(({ code }) => ON_PAD_CODES.includes(code));
+  const isBlocking = robot.alarms?.some(({ code }) => STUCK_CODES.includes(code));
   return robot.fault === null && !robot.held && !isBlocking && !isStranded(robot);
 }
 
@@ -66,16 +69,4 @@ export function offlineOccupants(pad: PadView, view: SwarmView): string[] {
   const isInUse = occupant !== null && !isOffline(occupant.robot);
   const listed = [occupant?.robot ?? [], leftBehind ?? [], isInUse ? [] : lost].flat();
   return [...new Set(listed)].filter(isOffline);
-}
-
-/**
- * The pads and corridors of other guards that wait for this offline robot too. Those guards may not
- * overhear the statement. One guard keeps only one statement about a robot, so it gets no second.
- */
-export function otherPadsAwaiting(robot: string, pad: PadView, view: SwarmView): PadView[] {
-  return Object.values(view.pads).filter((one) => {
-    const guard = guardOf(one, view);
-    const isOther = one.zone === pad.zone && one.online !== false && guard !== guardOf(pad, view);
-    return isOther && honorsMoved(guard) && offlineOccupants(one, view).includes(robot);
-  });
 }

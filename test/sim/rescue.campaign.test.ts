@@ -186,6 +186,20 @@ describe.each(GUARDS)('with guard: %s', (guard) => {
     expect([...floor.used]).toEqual([0]);
   });
 
+  test('one press frees both docks from a robot that could not name its own, and is off', () => {
+    const floor = makeFloor(guard, { sensors: ['contacts'] });
+    const { r1, body, run } = floor;
+    r1.command('hold');
+    body.putOnPad(1);
+    run(MINUTE_MS);
+    switchOff(floor);
+    floor.carryAway(r1);
+    run(MINUTE_MS);
+    expect(floor.press(0)).toBe('ok');
+    floor.callOthers();
+    expect([...floor.used].sort()).toEqual([0, 1]);
+  });
+
   test('the statement does not clear another robot', () => {
     const floor = makeFloor(guard, { sensors: ['contacts'] }, 1);
     const { r1, r2, r3, run, moves } = floor;

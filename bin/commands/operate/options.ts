@@ -1,6 +1,6 @@
 /** Arguments, options and help of the operator commands, such as `roost hold`. */
 
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import { type Command, InvalidArgumentError } from 'commander';
 import { OPERATOR_VERBS, type OperatorVerb, ORDERS } from '../../../src/roles/member/orders.ts';
 import { isPrintable } from '../../../src/runtime/plain-text.ts';
 import { commaSeparated, duration } from '../../arguments.ts';
@@ -71,13 +71,7 @@ function addVerb(program: Command, verb: OperatorVerb): void {
 function addReleaseOptions(command: Command): void {
   command
     .option('--moved <robot>', 'state that you have moved this robot clear of the pad and its lane')
-    .option('--yes', 'confirm that the robot is out of the way, instead of being asked')
-    .addOption(new Option('--all').hideHelp())
-    .on('option:all', () =>
-      command.error(
-        'error: release has no --all; specify one pad, as in: roost release p1 --moved r1',
-      ),
-    );
+    .option('--yes', 'confirm that the robot is out of the way, instead of being asked');
 }
 
 function addReplyOptions(command: Command): Command {

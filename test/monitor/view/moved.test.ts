@@ -155,7 +155,7 @@ test('two offline robots in one record have a button each, until the pad has cle
   ]);
 });
 
-test('one press reaches every pad that waits for an offline robot', async () => {
+test('a press concerns one pad, and another that still waits gets its own button', async () => {
   const stage = running(TWO_PADS)
     .offline('r1')
     .state('p1', record('p1', [], 'r1'))
@@ -163,9 +163,9 @@ test('one press reaches every pad that waits for an offline robot', async () => 
   expect(await sentFor(stage)).toEqual(['p1 - r1']);
   stage.state('p2', record('p2', [], 'r1')).at(65);
   expect(presses(stage)).toHaveLength(1);
-  expect(await sentFor(stage)).toEqual(['p1 - r1', 'p2 - r1']);
-  stage.state('p2', { ...record('p2', [], 'r1'), ...EARLIER });
   expect(await sentFor(stage)).toEqual(['p1 - r1']);
+  stage.state('p1', record('p1', ['r1'])).at(75);
+  expect(presses(stage)).toMatchObject([{ member: 'p2', moved: 'r1' }]);
 });
 
 test('without a leader, only the statement goes to a guarding robot of 0.7.0', async () => {
