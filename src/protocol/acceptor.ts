@@ -624,7 +624,7 @@ export class Acceptor {
     const { occupant } = this;
     if (occupant?.robot !== robot || isNewer(occupant.fence, fence)) return;
     this.revoke();
-    if (!isRemoved || !this.lease?.revoked) return;
+    if (!isRemoved || this.lease?.robot !== robot) return;
     this.lease = { ...this.lease, isRemoved };
     if (this.isOverdue(this.lease)) this.clearRemoved(this.lease);
   }
