@@ -103,8 +103,7 @@ function carry(model: VirtualBody, nowMs: number): void {
   const hasContact = model.isOnContacts(nowMs);
   const place = placeFrom({ hasContact, isInLane: null, isMoved: true, remembered });
   if (place === 'docked') model.putOnPad(nowMs);
-  // A way out that began a whole undocking ago is over.
-  else if (place !== remembered) model.miss(nowMs - model.undockMs);
+  else if (place !== remembered) model.carryAway(nowMs);
 }
 
 /** A virtual pad, with no real relay and no contact sensor. */

@@ -202,6 +202,13 @@ export class VirtualBody {
     this.arrivesAtMs = null;
   }
 
+  /** Simulates an operator carrying the robot clear of the pads. */
+  carryAway(nowMs: number): void {
+    this.advance(nowMs);
+    this.dockState = 'away';
+    this.arrivesAtMs = null;
+  }
+
   command(command: BodyCommand, nowMs: number): void {
     this.advance(nowMs);
     this.task = command.do === 'wait' || command.do === 'stop' ? command.do : 'work';
