@@ -81,6 +81,15 @@ export class DockingAlarms {
     }
   }
 
+  /** `pad` is null if the body cannot name it. */
+  noteStayWithoutTurn(pad: PadIndex | null): void {
+    const { alarms, situation } = this;
+    const blocked =
+      pad === null ? 'every pad, because it cannot name its own' : situation.padId(pad);
+    const reason = `${alarms.id} is charging without a turn, and blocks ${blocked}`;
+    if (!alarms.has('pad')) alarms.set('pad', 'docked-out-of-turn', pad, reason);
+  }
+
   noteCritical(awaited: PadIndex | null, isHeld: boolean): void {
     const { id, battery, pads } = this.situation;
     const retries = !isHeld && pads.some(({ backOff }) => backOff);

@@ -693,7 +693,7 @@ export class RobotStateMachine {
 
   /** Handles a body that docks or leaves its work without a turn. Returns whether it does. */
   private handleStray(): boolean {
-    const { situation, motion, occupancy, graceMs } = this.parts;
+    const { situation, motion, occupancy, dockingAlarms, graceMs } = this.parts;
     const { state, report } = this;
     const during = shownOf(state);
     if (!isFree(during) && !isQueued(during)) return false;
@@ -719,7 +719,10 @@ export class RobotStateMachine {
     if (isOver && guards.mustStayPlaced(this.parts)) this.stayPlaced(null);
     else if (mustPark || (isOver && !guards.mayStayWithoutTurn(this.parts, stray)))
       this.sendOff(null);
-    else if (pad !== null) this.claim(pad);
+    else {
+      if (isOver) dockingAlarms.noteStayWithoutTurn(occupancy.pad);
+      if (pad !== null) this.claim(pad);
+    }
     return true;
   }
 
