@@ -86,7 +86,7 @@ async function startSwarm(options: FloorOptions, folder: string) {
   const watching = setInterval(() => {
     floor.intentions = intentionsOf(view());
   }, 200);
-  async function end(id: string, signal: NodeJS.Signals): Promise<void> {
+  async function end(id: string, signal: 'SIGKILL' | 'SIGTERM'): Promise<void> {
     running.get(id)!.kill(signal);
     await running.get(id)!.gone;
   }

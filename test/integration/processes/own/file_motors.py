@@ -1,5 +1,7 @@
 """Motors whose true state is in files, through which a test watches and moves the robot."""
 
+from __future__ import annotations
+
 import os
 from pathlib import Path
 
