@@ -42,7 +42,7 @@ function whyNotRemoved(member: Member, ended: RemovalEnded): string | null {
     case 'felt':
       return `the contacts of ${pad} are still closed, so it was not released; if it is empty, check its sensor`;
     case 'lane':
-      return `a sensor of ${robot} reports that it is in the lane, so ${pad} was not released; move it farther away`;
+      return `a sensor of ${robot} still detects the lane, so ${pad} was not released; move it farther away`;
     case 'later-stay':
       return `${robot} has begun another stay, so ${pad} was not released`;
     case 'unanswered':

@@ -180,7 +180,7 @@ test.for(['controller', 'robots'] as const)(
       swarm.defer(() => browser.close());
       const { page } = await openPage(browser, `${address}/#token=${TOKEN.secret}`, PHONE);
       await page.getByRole('button', { name: 'I have moved r1 off the pad' }).click();
-      const confirm = page.getByRole('button', { name: 'Yes, the way is clear' });
+      const confirm = page.getByRole('button', { name: /^Yes/ });
       await confirm.click();
       await page.locator('.outcome[data-ok="no"]').waitFor();
       expect(await textOf(page.locator('.outcome').first())).toContain('contacts');

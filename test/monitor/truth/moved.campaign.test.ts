@@ -14,7 +14,7 @@ const MISHAPS: Record<string, readonly string[]> = {
   'is jammed on its way': [CHARGE, 'at: 24s, jam: r1', 'at: 30s, release-robot: r1'],
   'dies on the pad': [CHARGE, 'at: 120s, switch-off: r1'],
   'dies on the pad, and returns': [CHARGE, 'at: 120s, switch-off: r1, for: 300s'],
-  'is put on the pad on hold, switched off, and returns': [
+  'is held, docked by hand, switched off, and returns': [
     'at: 10s, hold-robot: r1',
     'at: 100s, carry: r1, pad: p1',
     'at: 120s, switch-off: r1, for: 300s',
