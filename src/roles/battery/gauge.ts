@@ -171,7 +171,8 @@ export class Gauge {
     if (this.isLost && reading !== null)
       this.traits = { ...this.traits, isIntermittent: !this.isSilent };
     this.hasWorked ||= reading !== null;
-    const isMissing = reading === null && this.hasWorked && !hasFault;
+    // A fault explains a missing reading only if it came first.
+    const isMissing = reading === null && this.hasWorked && (!hasFault || this.isLost);
     this.missingSinceMs = isMissing ? Math.min(this.missingSinceMs, nowMs) : NEVER;
     const lostAtMs = this.reading === null ? this.missingSinceMs + settleMs : NEVER;
     this.isLost = nowMs >= lostAtMs;
