@@ -273,6 +273,9 @@ export class Stays implements Observer {
     // The robot has corrected its false report.
     if (kind === 'present' && named.includes(stay.pad) && stay.reportsDocked)
       stay.hasReportedAway = false;
+    // A program that knows only its own moves may withdraw the announcement of a false signal.
+    const told = stay.notices.size > 0 && !stay.grant ? host.program?.adapter.report() : undefined;
+    stay.hasReportedAway ||= told?.place === 'away' && !told.isPlaceGuessed;
     if ((stay.hasReportedAway || stay.isMistaken) && mayReportDeparture(message, stay.pad))
       this.erase(host, stay.pad, 'false-place');
   }
