@@ -81,7 +81,17 @@ export class Membership implements Observer {
   }
 
   onStart(host: Host): void {
+    if (this.isRepairUndone(host)) this.follow(host.history);
     this.review(host);
+  }
+
+  /** The robot has crashed before it saved its repair, and no other member has heard of that. */
+  private isRepairUndone({ history, lostDisks }: Host): boolean {
+    const { version } = this;
+    if (lostDisks > 0 || !this.history.at(-1)?.forced || history.length !== version - 1)
+      return false;
+    const isBehind = (other: Host): boolean => other.history.length < version;
+    return beginsWith(this.history, history) && this.hosts.every(isBehind);
   }
 
   onEvent(host: Host, { event }: TraceEvent): void {
