@@ -38,7 +38,8 @@ export class OwnStay {
     // The contacts may have opened since, with the robot still in the lane.
     if (notesOf(context.durable).refuted?.includes(id)) return this.answer(id, this.refutedBy);
     if (!this.isAboutThisStay(removal)) return this.answer(id, 'later-stay');
-    context.output({ do: 'moved', id, pad: removal.left });
+    const isBeforeStart = removal.boot < context.durable.boot;
+    context.output({ do: 'moved', id, pad: removal.left, isBeforeStart });
     return null;
   }
 

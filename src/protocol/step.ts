@@ -244,7 +244,13 @@ export interface RemovalEnded {
 type Notice =
   | RemovalEnded
   /** A person has moved this robot during its present stay. The role answers with `whereabouts`. */
-  | { readonly do: 'moved'; readonly id: number; readonly pad: PadIndex }
+  | {
+      readonly do: 'moved';
+      readonly id: number;
+      readonly pad: PadIndex;
+      /** The pad had not heard this process when it took the statement. */
+      readonly isBeforeStart: boolean;
+    }
   | { readonly do: 'named'; readonly pad: PadIndex }
   | { readonly do: 'entered'; readonly pad: PadIndex; readonly untilMs: number }
   /** The lease cannot be renewed in time. The body must be clear of the pad by `byMs`. */

@@ -37,6 +37,8 @@ export class Occupancy {
   private announced = NONE;
   /** The body was at a pad before the start. Its program reports `away`, but may have forgotten. */
   isUnsure = false;
+  /** A sensor has reported closed contacts since the start. */
+  hasFeltContacts = false;
   private readonly member: MemberView;
 
   /** `keptPad` is the pad on which the previous incarnation left the body, if known. */
@@ -60,6 +62,7 @@ export class Occupancy {
   /** `boundFor` is the pad that the body was sent to, if any. */
   update({ raw, filtered, mayBeDocked, wasDocked }: Sensors, boundFor: PadIndex | null): void {
     this.isUnsure = !!raw.isPlaceGuessed && raw.place === 'leaving';
+    this.hasFeltContacts ||= feelsContacts(raw);
     this.hasKnownPosition ||= raw.fault === null || raw.place === 'away' || feelsContacts(raw);
     this.isUnderWay = filtered.place !== 'away' && !raw.isPlaceGuessed && this.hasKnownPosition;
     this.isStranded = !!raw.isStranded;

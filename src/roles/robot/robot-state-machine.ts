@@ -128,7 +128,7 @@ export class RobotStateMachine {
 
   private onNotice(notice: Notice): void {
     const { member, route } = this.parts;
-    if (notice.do === 'moved') this.onMoved(notice.id, notice.pad);
+    if (notice.do === 'moved') this.onMoved(notice);
     else if (isCorridor(member.facts.roster, notice.pad)) {
       if (route.note(notice)) this.leave('not-renewed');
     } else if (notice.do === 'named') this.onQueued();
@@ -767,13 +767,18 @@ export class RobotStateMachine {
   }
 
   /** A person states that they have carried the body away. Its sensors may still disagree. */
-  private onMoved(id: number, pad: PadIndex): void {
+  private onMoved({ id, pad, isBeforeStart }: Notice & { do: 'moved' }): void {
     const { inquiry, motion, occupancy } = this.parts;
     const { state, report } = this;
     const namesItsPad = feelsContacts(report) && report.pad === occupancy.pad;
     if (namesItsPad && report.pad !== pad) {
       if (leasedTurnOf(state)?.pad === pad) this.submit({ type: 'leave', pad, reason: 'released' });
       this.submit({ type: 'whereabouts', id, answer: 'clear' });
+      return;
+    }
+    // The contacts have closed after the statement, although the body may have left them since.
+    if (isBeforeStart && occupancy.hasFeltContacts && !inquiry.isBodyAway) {
+      this.submit({ type: 'whereabouts', id, answer: 'contacts' });
       return;
     }
     if (!inquiry.open(id)) return;

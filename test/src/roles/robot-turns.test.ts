@@ -372,6 +372,22 @@ describe('a robot that a person has put on its pad', () => {
     expect(robot.wait(LAN.leaseMs + 1000).take(/"leave"/)).toEqual([]);
   });
 
+  // Reduced from seed 564 of `--mix owners --faults everything`.
+  it('refutes a statement from before its start, even after it has left the contacts', () => {
+    const robot = new RobotActor({ place: 'docked' }).body({ place: 'leaving' });
+    robot.take();
+    robot.hear(3, {
+      kind: 'moved',
+      id: 7,
+      robot: 0,
+      left: 0,
+      boot: 0,
+      fence: fence(5, 1),
+      sequence: null,
+    });
+    expect(robot.take(/whereabouts|moved/)).toEqual([expect.stringContaining('answer=contacts')]);
+  });
+
   it('does not wait for a turn after its start if the pad is on hold', () => {
     const robot = new RobotActor({ place: 'docked', batteryPercent: 25 });
     expect(robot.wait(3000).take(/leave/)).toEqual([]);
