@@ -47,7 +47,7 @@
     fault:change-members fault:charge-robot fault:crash fault:deafen fault:die-on-pad
     fault:drain-pad fault:drift fault:drive-fault fault:drive-off fault:exhaust
     fault:flicker-charging fault:flicker-dock fault:freeze fault:freeze-gauge fault:full-disk
-    fault:heal fault:hold-pad fault:hold-robot fault:ignore-alarms fault:ignore-leave
+    fault:heal fault:hold-pad fault:hold-robot fault:ignore-leave
     fault:ignore-stop fault:jump-gauge fault:lead fault:link-down fault:link-freeze
     fault:loosen-contacts fault:lose-disk fault:lose-gauge fault:misalign fault:miss-dock fault:mute
     fault:offset-gauge fault:pad-coverage fault:park-robot fault:partition fault:pause-charge
