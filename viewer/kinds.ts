@@ -35,6 +35,8 @@ const GROUP_OF: Readonly<Record<MessageKind, KindGroup>> = {
   docking: 'admission',
   moved: 'admission',
   whereabouts: 'admission',
+  mandate: 'admission',
+  recall: 'admission',
   election: 'election',
   answer: 'election',
   claim: 'election',

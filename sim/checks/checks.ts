@@ -7,6 +7,7 @@ import { BoundedOvertaking } from './bounded-overtaking.ts';
 import { ChargeCompletion } from './charge-completion.ts';
 import { ClearFloor } from './clear-floor.ts';
 import { ClosedPads } from './closed-pads.ts';
+import { ConfirmedHolds } from './confirmed-holds.ts';
 import { FreeCorridors } from './corridors.ts';
 import { Deliveries } from './deliveries.ts';
 import { DurableVotes } from './durable-votes.ts';
@@ -67,7 +68,6 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
   swarm.observers.push(
     new EpochUniqueness(swarm),
     new MonotonicFences(swarm),
-    new SettledEpochs(swarm),
     new DurableVotes(swarm),
     new PowerUnderLease(swarm),
     new RosterAgreement(swarm),
@@ -79,7 +79,12 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
     new ChargeCompletion(swarm, deliveries, options.undisturbed),
     checks.utilization,
   );
-  swarm.observers.push(deliveries, stays);
+  swarm.observers.push(
+    deliveries,
+    stays,
+    new SettledEpochs(swarm, stays),
+    new ConfirmedHolds(swarm, stays),
+  );
   if (options.clocksWithinBound) swarm.observers.push(new ClearFloor(swarm, deliveries, stays));
   if (options.clocksWithinBound && options.faultsAreNoted) {
     swarm.observers.push(new NoticedForks(swarm, deliveries));

@@ -6,12 +6,13 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import {
-  admissionQuorum,
+  canAdmit,
   dockedLeaseOf,
   type History,
   type Message,
   renewAfterMs,
   robotMembers,
+  robotsAccept,
   rosterAfter,
 } from '../../src/protocol/index.ts';
 import type { BodyCommand, PadReport } from '../../src/roles/index.ts';
@@ -19,6 +20,7 @@ import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { ExceptionName } from '../world/exceptions.ts';
 import type { Host } from '../world/host.ts';
+import { withOldGuard } from '../world/rosters.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 import type { Deliveries } from './deliveries.ts';
@@ -102,8 +104,12 @@ export class ClearFloor implements Check {
     const unaware = [...acceptors].filter(
       ([acceptor, { atMs }]) => !this.stays.isKnownTo(stay, acceptor, atMs),
     );
-    const quorum = admissionQuorum(rosterAfter(sent.config.roster, history), stay.pad);
-    return unaware.length < Math.min(quorum, acceptors.size);
+    const roster = rosterAfter(sent.config.roster, history);
+    const group = new Set(unaware.map(([{ index }]) => index));
+    return (
+      unaware.length < acceptors.size &&
+      !canAdmit(sent.hasOldGuard ? withOldGuard(roster) : roster, stay.pad, group)
+    );
   }
 
   /** The robot runs, and knows that it blocks the pad without a lease, but has not announced that. */
@@ -125,8 +131,10 @@ export class ClearFloor implements Check {
     if (stay.silentWitnesses.size > 0) return false;
     const guardsOf = (one: History): readonly number[] =>
       robotMembers(rosterAfter(stay.robot.config.roster, one));
-    const isPassive = this.swarm.roster.pads[stay.pad]!.guard === 'robots';
-    if (isPassive && !isDeepStrictEqual(guardsOf(history), guardsOf(admission.history)))
+    if (
+      robotsAccept(this.swarm.roster.pads[stay.pad]!) &&
+      !isDeepStrictEqual(guardsOf(history), guardsOf(admission.history))
+    )
       return true;
     return [...acceptors].some(
       ([acceptor, { lostDisks }]) =>

@@ -1,6 +1,7 @@
 /**
  * S5, durable votes: a restarted member remembers its votes and admissions. It votes once per epoch
- * and never reuses a boot number. A member that has lost its disk neither votes nor admits.
+ * and never reuses a boot number. A member that has lost its disk neither votes nor admits, except
+ * together with the hub.
  *
  * A disk that is lost before its member has joined held no votes. Joining takes seconds on a slow
  * radio, and a member that loses its disk meanwhile is a new member afterwards (docs/protocol.md,
@@ -60,6 +61,7 @@ export class DurableVotes implements Check {
         'S5',
         `${host.name} sent ${message.kind.toUpperCase()}, although it is only a visitor in this zone`,
       );
+    if (message.kind === 'admit' && message.needsController) return;
     if (host.disk.restored && this.knownDiskLosses.get(host) !== host.lostDisks) return;
     if (!host.disk.lost) this.bound.add(host.index);
     else if (this.bound.has(host.index) && !this.isTakenIn(host)) this.judgeLostDisk(host, message);

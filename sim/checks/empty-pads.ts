@@ -4,7 +4,7 @@
  * operator has followed it.
  */
 
-import type { History } from '../../src/protocol/index.ts';
+import { type History, hasController } from '../../src/protocol/index.ts';
 import type { Verb } from '../../src/roles/index.ts';
 import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -140,7 +140,7 @@ export class EmptyPads implements Check {
     return (
       !swarm.robots.some(isAtPad) &&
       serves(swarm, pad, host) &&
-      (swarm.roster.pads[pad]!.guard === 'controller' || ledRobots(swarm).includes(host)) &&
+      (hasController(swarm.roster.pads[pad]!) || ledRobots(swarm).includes(host)) &&
       swarm.acceptorsOf(pad).every(isOpen)
     );
   }

@@ -1,8 +1,10 @@
 /**
  * Detects where the order of a pad's fences may restart. A controller's epochs exist only on its
  * own disk, so once it has issued a token, S3 holds per disk and not across a disk loss. A restored
- * backup may admit an old token before it learns that it was restored.
+ * backup may admit an old token before it learns that it was restored. With the guard `hub`, a robot
+ * admits with a new disk too.
  */
+import { isJoint } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
 
@@ -17,6 +19,7 @@ export class FenceOrder {
     if (event.event !== 'admit') return false;
     const isNewDisk = host.lostDisks !== (this.lostDisks.get(host) ?? 0);
     this.lostDisks.set(host, host.lostDisks);
-    return isNewDisk && (this.issuers.has(host) || host.disk.restored);
+    const isCompanion = host.isRobot && isJoint(host.config.roster.pads[event.pad]!);
+    return isNewDisk && (isCompanion || this.issuers.has(host) || host.disk.restored);
   }
 }

@@ -5,6 +5,7 @@
 import {
   dockedLeaseOf,
   type History,
+  isPassive,
   joinEpochOf,
   majority,
   robotMembers,
@@ -54,7 +55,7 @@ export class NoticedForks implements Check {
     if (!this.isPolling) this.poll();
     if (event.event !== 'enter' || event.resumed) return;
     const { guard, id } = swarm.roster.pads[event.pad]!;
-    if (guard !== 'robots') return;
+    if (!isPassive({ guard })) return;
     const voters = robotMembers(rosterAfter(host.config.roster, host.history));
     // An ADMIT may be a lease older than the entry.
     const forMs = this.noticeMs + swarm.options.timing.leaseMs;

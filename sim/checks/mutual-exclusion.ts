@@ -3,10 +3,10 @@
  *
  * In addition, no robot is admitted while another body is on the pad, provided that the other
  * robot's process is in control or the pad's sensor detects it. A restart does not free a pad that
- * its robot is still on. Two sides of a split swarm know nothing of each other's leases on a passive
- * pad, so forks.ts judges those.
+ * its robot is still on. Two sides of a split swarm know nothing of each other's leases where
+ * robots accept, so forks.ts judges those.
  */
-import { type Fence, type History, isSame } from '../../src/protocol/index.ts';
+import { type Fence, type History, isSame, robotsAccept } from '../../src/protocol/index.ts';
 import { withReserve } from '../../src/roles/charging/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
@@ -136,8 +136,7 @@ export class MutualExclusion implements Check {
     const { roster, members } = this.swarm;
     const historyOf = (host: Host): History => this.grantedUnder.get(host) ?? host.history;
     return (
-      roster.pads[pad]!.guard === 'robots' &&
-      members.sides.areApart(historyOf(one), historyOf(other))
+      robotsAccept(roster.pads[pad]!) && members.sides.areApart(historyOf(one), historyOf(other))
     );
   }
 

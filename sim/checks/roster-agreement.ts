@@ -6,6 +6,7 @@
  */
 import {
   type History,
+  isPassive,
   type MemberIndex,
   type Message,
   majority,
@@ -59,7 +60,7 @@ export class RosterAgreement implements Check {
       return;
     if (event.event === 'leader' && event.leader === host.index)
       this.checkLeader(host, event.epoch);
-    if (event.event !== 'enter' || this.swarm.roster.pads[event.pad]?.guard !== 'robots') return;
+    if (event.event !== 'enter' || !isPassive(this.swarm.roster.pads[event.pad]!)) return;
     const version = host.history.length;
     const newest = this.swarm.members.version;
     if (version < newest - 1)

@@ -9,6 +9,9 @@ import {
   DOCKED_ATTEMPTS,
   type Fence,
   type History,
+  historyName,
+  isJoint,
+  isPassive,
   type Message,
 } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -16,6 +19,7 @@ import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import { type Check, formatFence } from './check.ts';
 import { FenceOrder } from './fence-order.ts';
+import { type Grant, isKept, type Stays } from './stays.ts';
 
 /** The newest token epochs that an incarnation has mentioned, as a robot and as an acceptor. */
 interface Spoken {
@@ -23,35 +27,75 @@ interface Spoken {
   admission: number;
 }
 
+interface Entered {
+  readonly fence: Fence;
+  readonly history: History;
+  readonly grant: Grant;
+}
+
 export class SettledEpochs implements Check {
   readonly guarantee = 'S4';
   private readonly swarm: Swarm;
-  private readonly entered: ({ readonly fence: Fence; readonly history: History } | null)[];
+  private readonly entered: (Entered | null)[];
+  private readonly stays: Stays;
+  private hasMixedGuards = false;
   /** By member and pad. */
   private readonly spoken = new Map<number, Spoken>();
   private readonly order = new FenceOrder();
 
-  constructor(swarm: Swarm) {
+  constructor(swarm: Swarm, stays: Stays) {
+    this.stays = stays;
     this.swarm = swarm;
     this.entered = swarm.roster.pads.map(() => null);
   }
 
+  onStart(host: Host): void {
+    this.hasMixedGuards ||= host.hasOldGuard;
+  }
+
   onEvent(host: Host, event: TraceEvent): void {
-    if (this.order.restartsOrder(host, event) && 'pad' in event) this.entered[event.pad] = null;
-    if (event.event !== 'enter') return;
     const { roster, members } = this.swarm;
+    if (
+      this.order.restartsOrder(host, event) &&
+      'pad' in event &&
+      !isJoint(roster.pads[event.pad]!)
+    )
+      this.entered[event.pad] = null;
+    if (event.event !== 'enter') return;
+    const entry = roster.pads[event.pad]!;
     const before = this.entered[event.pad];
+    const entered = {
+      fence: event.fence,
+      history: host.history,
+      grant: this.stays.grantOf(host, event.pad)!,
+    };
     // Each side of a split swarm has its own acceptors for a passive pad.
-    const isPassive = roster.pads[event.pad]!.guard === 'robots';
-    const isApart = before && isPassive && members.sides.areApart(host.history, before.history);
-    const last = isApart ? null : before?.fence;
+    const isApart =
+      before && isPassive(entry) && members.sides.areApart(host.history, before.history);
+    const isUnrelated = before && isJoint(entry) && this.sharesNoDisk(before, entered);
+    const last = isApart || isUnrelated ? null : before?.fence;
     // After an update, a robot continues the newest entry.
     if (last && compareFences(event.fence, last) < (event.resumed ? 0 : 1))
       this.swarm.fail(
         'S4',
         `${host.name} was admitted with fencing token ${formatFence(event.fence)} after ${formatFence(last)} had already been used`,
       );
-    this.entered[event.pad] = { fence: event.fence, history: host.history };
+    this.entered[event.pad] = entered;
+  }
+
+  /** With the guard `hub`, a lost disk, a roster change or another guard may leave two quorums apart. */
+  private sharesNoDisk(before: Entered, after: Entered): boolean {
+    const earlier = [...before.grant.acceptors];
+    const kept = earlier.filter(([acceptor, notice]) => isKept(acceptor, notice));
+    if (kept.some(([acceptor]) => after.grant.acceptors.has(acceptor))) return false;
+    const hasLostDisk = earlier.some(
+      ([acceptor, { lostDisks }]) => acceptor.lostDisks !== lostDisks,
+    );
+    return (
+      hasLostDisk ||
+      this.hasMixedGuards ||
+      historyName(before.history) !== historyName(after.history)
+    );
   }
 
   onSay(host: Host, message: Message): void {

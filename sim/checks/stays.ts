@@ -13,6 +13,7 @@ import {
   type Message,
   padOf,
   renewAfterMs,
+  robotsAccept,
   rosterAfter,
 } from '../../src/protocol/index.ts';
 import type { BodyCommand, BodyReport, Verb } from '../../src/roles/index.ts';
@@ -298,8 +299,9 @@ export class Stays implements Observer {
       const isCurrent = sentAtMs >= stay.sinceMs && sentAtMs > (this.erasureOf(stay)?.atMs ?? 0);
       if (isCurrent && !stay.grant?.isLive) this.tell(stay, to);
     } else if (message.kind === 'admit') {
-      // Only a controller ever asks for witnesses.
-      if (to.isRobot && !from.isRobot) this.offerOf(message)?.witnesses.set(to, to.incarnation);
+      // Only a sole acceptor needs witnesses.
+      if (to.isRobot && !robotsAccept(swarm.roster.pads[message.pad]!))
+        this.offerOf(message)?.witnesses.set(to, to.incarnation);
     } else if (message.kind === 'docking') {
       const stay = this.stays.get(swarm.memberAt(message.robot)!);
       if (!stay?.grant || stay.pad !== message.pad || this.erasureOf(stay)) return;

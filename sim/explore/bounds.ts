@@ -2,11 +2,12 @@
  * The bounds of a search: a budget for each kind of fault or input. The search covers every order
  * and timing within the budgets.
  */
+import type { GuardName } from '../../src/protocol/index.ts';
 
 export interface Bounds {
   /** 1 to 6. */
   readonly robots: number;
-  readonly guard: 'controller' | 'robots';
+  readonly guard: GuardName;
   /** Requests for the pad by all robots together, 0 to 127. */
   readonly requests: number;
   /** Copies that one member misses, 0 to 127. A missed copy arrives later or never. */

@@ -1,5 +1,6 @@
 /** Hardware faults of pads and of robots at a pad. */
 
+import { padOf, robotsAccept } from '../../src/protocol/index.ts';
 import { controller, lasting, robot } from '../scenario/fields.ts';
 import type { AIR_EVENTS } from './air.ts';
 import { type FaultContext, inject, randomBeats } from './context.ts';
@@ -77,8 +78,11 @@ export const BODY_FAULTS = {
   'pad-fault': {
     description: 'a pad reports a fault and supplies no power',
     trigger(context) {
-      const pads = context.effects.swarm.processes.filter((host) => !host.isRobot);
-      // Passive pads are bare contacts and cannot break.
+      const { swarm } = context.effects;
+      const pads = swarm.processes.filter(
+        ({ isRobot, index }) => !isRobot && swarm.mayBeWired(padOf(swarm.roster, index)!),
+      );
+      // Bare contacts cannot break.
       if (pads.length === 0) return;
       const { name } = context.random.pick(pads);
       inject(context, { do: 'break-pad', member: name, forMs: randomBeats(context, 1, 60) });
@@ -111,7 +115,7 @@ function ambush(context: FaultContext<Injected>): void {
   // Without the restart, only the lease keeps the next robot out.
   if (context.random.happens(0.5)) return;
   for (const host of swarm.processes)
-    if (host !== inside && host.alive && (!host.isRobot || swarm.options.guard === 'robots'))
+    if (host !== inside && host.alive && (!host.isRobot || robotsAccept(swarm.options)))
       inject(context, {
         do: 'crash',
         member: host.name,

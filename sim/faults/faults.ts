@@ -25,6 +25,7 @@ import { BODY_EVENTS, BODY_FAULTS } from './bodies.ts';
 import { CHARGING_RULE_EVENTS, CHARGING_RULE_FAULTS } from './charging-rules.ts';
 import { DISK_EVENTS, DISK_FAULTS } from './disks.ts';
 import { FRAME_FAULTS, type FrameFaultEvent } from './frames.ts';
+import { HUB_EVENTS, HUB_FAULTS } from './hub.ts';
 import { IMPERFECT_EVENTS, IMPERFECT_FAULTS } from './imperfect.ts';
 import type { EventKind, EventOf, FaultKind } from './kind.ts';
 import { LASTING_EVENTS, LASTING_FAULTS } from './lasting.ts';
@@ -58,6 +59,7 @@ const ALL = {
   ...UPDATE_FAULTS,
   ...PEOPLE_FAULTS,
   ...REPAIR_FAULTS,
+  ...HUB_FAULTS,
   everything: {
     description: 'each seed draws its own mix of all tolerated faults, and its own hardware',
     // `withDrawnFaults` replaces this fault before the run starts.
@@ -108,6 +110,7 @@ const EVENTS = {
   ...BATTERY_EVENTS,
   ...PEOPLE_EVENTS,
   ...REPAIR_EVENTS,
+  ...HUB_EVENTS,
 };
 
 /**

@@ -78,6 +78,8 @@ export interface FaultKind<Injected> {
   readonly inBodyTime?: true;
   /** The fault needs robots that are not members yet, or visitors. */
   readonly needs?: 'late' | 'visitors';
+  /** The fault concerns only the guard `hub`. */
+  readonly isForHub?: true;
   readonly breaksClocks?: true;
   readonly repeats?: true;
   readonly needsRecorder?: true;

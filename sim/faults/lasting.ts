@@ -139,11 +139,13 @@ function losePad(context: FaultContext<Injected>): void {
   const pads = effects.swarm.padControllers.filter((host) => isFit(effects.swarm, host));
   if (pads.length < 2) return;
   const { name, index, role } = random.pick(pads);
-  const { lease } = role!.describe().pads[padOf(effects.swarm.roster, index)!]!;
+  const pad = padOf(effects.swarm.roster, index)!;
+  const { lease } = role!.describe().pads[pad]!;
   const how = random.below(3);
   if (how === 0) inject(context, { do: 'crash', member: name, forMs: null, torn: false });
   // Only a free pad breaks. A robot that does not know a pad's charge rate yet would wait there for
   // ten minutes, which is days for these fast bodies.
-  else if (how === 1 && !lease) inject(context, { do: 'break-pad', member: name, forMs: null });
+  else if (how === 1 && !lease && effects.swarm.mayBeWired(pad))
+    inject(context, { do: 'break-pad', member: name, forMs: null });
   else inject(context, { do: 'hold-pad', pad: name, forMs: null });
 }

@@ -1,5 +1,6 @@
 /** Machine faults: clock errors, exhausted duty cycles and slow processes. */
 
+import { robotsAccept } from '../../src/protocol/index.ts';
 import { formatDuration } from '../../src/runtime/format.ts';
 import { lasting, late, MAX_DRIFT, member, rate, shift } from '../scenario/fields.ts';
 import {
@@ -45,7 +46,7 @@ export const MACHINE_EVENTS = {
     fields: { by: shift('The size of the jump. A negative value sets the clock back.') },
     describe: (it) => `the clock of ${it.member} jumps by ${formatDuration(it.byMs)}`,
     apply: (it, effects) => effects.host(it.member)?.changeClock((clock) => clock.step(it.byMs)),
-    breaksClocks: (it, { guard }) => guard === 'robots' || it.byMs < 0,
+    breaksClocks: (it, swarm) => robotsAccept(swarm) || it.byMs < 0,
   }),
   exhaust: event({
     target: member('The radio of this member reaches its duty-cycle limit.'),
@@ -77,8 +78,7 @@ export const MACHINE_FAULTS = {
     trigger(context) {
       const { effects, random } = context;
       const { options, sensorless } = effects.swarm;
-      if (options.guard !== 'controller' || options.padSensors === false || sensorless.size > 0)
-        return;
+      if (robotsAccept(options) || options.padSensors === false || sensorless.size > 0) return;
       const { name } = random.pick(effects.swarm.robots);
       inject(context, { do: 'step', member: name, byMs: randomBeats(context, 0.1, 30) });
     },

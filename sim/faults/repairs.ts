@@ -3,6 +3,7 @@
 import {
   dockedLeaseOf,
   isMember,
+  isPassive,
   joinEpochOf,
   majority,
   rollCallMs,
@@ -105,7 +106,7 @@ function closedPads({ roster, robots }: Swarm): string[] {
   return roster.pads
     .filter(
       ({ id, guard }) =>
-        guard === 'robots' &&
+        isPassive({ guard }) &&
         shown.some(({ pad, service = 'open' }) => pad === id && service !== 'open'),
     )
     .map(({ id }) => id);

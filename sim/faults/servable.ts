@@ -1,8 +1,13 @@
 /** Computes from global state which robots must be served, after a heal or despite faults. */
 import {
+  canAdmit,
   controllerOf,
+  hasController,
+  historyName,
   isCorridor,
+  isJoint,
   isMember,
+  isPassive,
   isQuorum,
   majority,
   type PadIndex,
@@ -15,7 +20,7 @@ import type { Swarm } from '../world/swarm.ts';
 
 /** Whether every pad and corridor has a controller, so that robots need no majority. */
 function hasControllers({ roster }: Swarm): boolean {
-  return roster.pads.every(({ guard }) => guard === 'controller');
+  return roster.pads.every(hasController);
 }
 
 /** Whether some of these robots can get a token only from a controller, which takes longer. */
@@ -36,7 +41,9 @@ export function servableAfterHeal(swarm: Swarm): Host[] {
   const pads = [...roster.pads.keys()].filter(
     (pad) =>
       !isCorridor(roster, pad) &&
-      (roster.pads[pad]!.guard === 'robots' || swarm.hosts[controllerOf(roster, pad)]!.alive),
+      (isPassive(roster.pads[pad]!) ||
+        swarm.hosts[controllerOf(roster, pad)]!.alive ||
+        hasMandate(swarm, pad)),
   );
   // One working pad that the robot fits is enough.
   return [...running, ...visitors].filter((robot) => pads.some((pad) => robot.fits(pad)));
@@ -95,7 +102,10 @@ export function servableDespiteFaults(swarm: Swarm, mayElect = true): Host[] {
 export function serves(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
   // A dead robot blocks the pad until a person carries it away.
   if (swarm.robotsInTheWay(pad).some(({ alive }) => !alive)) return false;
-  const works = swarm.acceptorsOf(pad).every((host) => host.isRobot || isFit(swarm, host));
+  const isSpared = ({ alive }: Host): boolean => !alive && hasMandate(swarm, pad);
+  const works = swarm
+    .acceptorsOf(pad)
+    .every((host) => host.isRobot || isFit(swarm, host) || isSpared(host));
   return works && reachesAcceptors(swarm, pad, robot) && isRemembered(swarm, robot);
 }
 
@@ -108,14 +118,28 @@ function isRemembered(swarm: Swarm, robot: Host): boolean {
 }
 
 export function reachesAcceptors(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
-  const { roster, members } = swarm;
-  if (roster.pads[pad]!.guard === 'robots') {
-    const heard = members.robots.filter(
-      (other) => hearEachOther(swarm, robot, other) && isAnswered(swarm, other),
-    );
-    return heard.length >= majority(members.robots.length);
-  }
-  return hearEachOther(swarm, robot, swarm.memberAt(controllerOf(roster, pad))!);
+  const entry = swarm.roster.pads[pad]!;
+  const mayAdmit = (other: Host): boolean =>
+    isJoint(entry)
+      ? !other.disk.hasFailed && !(other.isRobot && other.hasOldGuard)
+      : !other.isRobot || isAnswered(swarm, other);
+  const heard = swarm
+    .acceptorsOf(pad)
+    .filter((other) => hearEachOther(swarm, robot, other) && mayAdmit(other));
+  const group = new Set(heard.map(({ index }) => index));
+  return canAdmit(swarm.members.roster, pad, group, isJoint(entry) && !hasMandate(swarm, pad));
+}
+
+/** All robots run, vote, and have stored the hub's mandate for the current roster. */
+function hasMandate({ roster, members, crypto }: Swarm, pad: PadIndex): boolean {
+  const name = historyName(members.history);
+  const holdsIt = ({ alive, standing, hasOldGuard, disk }: Host): boolean =>
+    alive &&
+    standing === 'member' &&
+    !hasOldGuard &&
+    !disk.hasFailed &&
+    disk.stored(crypto)?.notes?.mandates?.[pad] === name;
+  return isJoint(roster.pads[pad]!) && members.robots.every(holdsIt);
 }
 
 /**

@@ -5,6 +5,7 @@
 
 import * as z from 'zod';
 import { jsonSchemaText, swarmSchema } from '../../firmware/config/index.ts';
+import { GUARD_NAMES } from '../../src/protocol/index.ts';
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { ALL_FAULTS, FAULT_NAMES, FAULTS } from '../faults/faults.ts';
 import * as fields from '../scenario/fields.ts';
@@ -101,11 +102,11 @@ const settings = {
     1,
   ),
   guard: z
-    .enum(['controller', 'robots'])
+    .enum(GUARD_NAMES)
     .optional()
     .meta({
       description:
-        'Whether a pad controller or the robots grant access to each pad. With corridors, this applies to the corridors, and every pad has a controller. Default: controller.',
+        'What admits robots to each pad: its controller, a majority of the robots, or the hub with the robots. With corridors, this applies to the corridors, and every pad has a controller. Default: controller.',
       examples: ['controller'],
     }),
   waitUntilClear: z

@@ -11,7 +11,7 @@ import {
   validateTimes,
   valueAt,
 } from '../../firmware/config/index.ts';
-import { MAX_PADS, type Timing } from '../../src/protocol/index.ts';
+import { MAX_PADS, robotsAccept, type Timing } from '../../src/protocol/index.ts';
 import { parseTime } from '../../src/runtime/duration.ts';
 import { plural } from '../../src/runtime/format.ts';
 import { FAULT_NAMES, FAULTS, type ScenarioEvent } from '../faults/faults.ts';
@@ -80,7 +80,7 @@ export function timingIn(
   }: TimingContext,
 ): Timing {
   const numbers = typeof timing === 'string' ? { profile: timing } : (timing ?? {});
-  const sharers = { robots, passive: guard === 'robots', relayed: false };
+  const sharers = { robots, passive: robotsAccept({ guard }), relayed: false };
   return timingWith({ ...numbers, profile: numbers.profile ?? slowestRadio(radio, links) }, sharers)
     .timing;
 }

@@ -4,6 +4,7 @@ import * as z from 'zod';
 import {
   type AlarmCode,
   type Durable,
+  GUARD_NAMES,
   isRobot,
   memberCount,
   type Roster,
@@ -45,7 +46,7 @@ const roster = z.object({
   pads: z.array(
     z.object({
       id: z.string(),
-      guard: z.enum(['controller', 'robots']),
+      guard: z.enum(GUARD_NAMES),
       corridor: z.literal(true).optional(),
       through: z.array(z.string()).optional(),
       waitUntilClear: z.literal(true).optional(),

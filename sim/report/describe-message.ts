@@ -45,7 +45,7 @@ export function describeMessage(message: Message, participants: Participants): s
     case 'enter':
       return `${pad}, fencing token ${fence}, ${describeAttempt(message.attempt)}${released(message.released)}`;
     case 'admit':
-      return `${participants.nameOf(message.robot)} to ${pad}, fencing token ${fence}, ${describeAttempt(message.attempt)}, for ${formatDuration(message.leaseMs)}`;
+      return `${participants.nameOf(message.robot)} to ${pad}, fencing token ${fence}, ${describeAttempt(message.attempt)}, for ${formatDuration(message.leaseMs)}${message.needsController ? ', only with the hub' : ''}`;
     case 'refuse':
       return `${participants.nameOf(message.robot)} at ${pad}: ${message.reason}, fencing token ${fence}, highest ${show(message.highest)}, retry in ${formatDuration(message.waitMs)}`;
     case 'exit':
@@ -93,6 +93,10 @@ export function describeMessage(message: Message, participants: Participants): s
       return `a person has moved ${names([message.robot], participants)} off ${participants.pads[message.left] ?? 'a new pad'}`;
     case 'whereabouts':
       return `answers that statement: ${message.answer}`;
+    case 'mandate':
+      return `all robots together may admit to ${pad}`;
+    case 'recall':
+      return `only the hub and a robot may admit to ${pad}`;
     case 'waiting':
       return `waits for ${message.pads.map((one) => participants.pads[one] ?? 'a new pad').join(' or ') || 'no pad'}`;
     case 'docking':

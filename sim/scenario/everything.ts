@@ -54,11 +54,12 @@ export function withDrawnFaults(scenario: Scenario, seed = scenario.seed): Scena
 /** The faults of `all` are one large group, whereas each other name is a whole group. */
 function probabilityOf(name: FaultName, share: number): number {
   if (name === 'people') return 1;
-  if (name === 'bodies' || name === 'repairs') return 0.4;
+  if (name === 'hub-outage') return 0.8;
+  if (name === 'bodies' || name === 'repairs' || name === 'guard-changes') return 0.4;
   return share === 0 || ALL_FAULTS.includes(name) ? share : Math.max(share, 0.2);
 }
 
-function fits({ anonymous }: Scenario, name: FaultName): boolean {
-  const { breaksClocks, needs } = FAULTS[name];
-  return !breaksClocks && !(needs && anonymous);
+function fits({ anonymous, guard }: Scenario, name: FaultName): boolean {
+  const { breaksClocks, needs, isForHub } = FAULTS[name];
+  return !breaksClocks && !(needs && anonymous) && !(isForHub && guard !== 'hub');
 }

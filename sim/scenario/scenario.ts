@@ -4,10 +4,13 @@
  */
 
 import {
+  type GuardName,
+  hasController,
   MAX_OVERTAKES,
   MAX_PADS,
   MAX_ROBOTS,
   type Roster,
+  robotsAccept,
   type Timing,
 } from '../../src/protocol/index.ts';
 import type { StallPattern } from '../../src/radio/profile.ts';
@@ -48,7 +51,7 @@ export interface Scenario extends FleetOptions {
    * Who admits robots to the pads. With `robots` the pads are passive and not members. If there are
    * corridors, pads always have controllers and this applies to the corridors.
    */
-  readonly guard: 'controller' | 'robots';
+  readonly guard: GuardName;
   /** The members of a swarm file, which must agree with the counts. A file cannot express it. */
   readonly roster?: Roster | undefined;
   /** The name of the only zone. A file cannot express it. */
@@ -125,7 +128,7 @@ export function timingNumbers({
   guard,
 }: Pick<Scenario, 'timing' | 'robots' | 'guard'>): Timing {
   if (typeof timing !== 'string') return timing;
-  return timingOf(timing, { robots, passive: guard === 'robots', relayed: false });
+  return timingOf(timing, { robots, passive: robotsAccept({ guard }), relayed: false });
 }
 
 /** Ids by roster index: visitors and late robots come after the pads. */
@@ -149,7 +152,7 @@ export type MemberCounts = Pick<Scenario, 'robots' | 'pads' | 'guard'> &
 
 /** Ids of all members of a zone: the robots and the controllers of pads and corridors. */
 export function memberIds({ robots, pads, guard, corridors = 0 }: MemberCounts): string[] {
-  const isGuarded = guard === 'controller';
+  const isGuarded = hasController({ guard });
   return [
     ...numbered('r', robots),
     ...(isGuarded || corridors > 0 ? numbered('p', pads) : []),

@@ -45,6 +45,7 @@ import type { ProgramKind } from './fleet.ts';
 import { LocalTimer } from './local-timer.ts';
 import { MinimalProgram, type Program, type ProgramPorts } from './program.ts';
 import { RandomStream } from './random-stream.ts';
+import { withOldGuard } from './rosters.ts';
 import type { Schedule } from './schedule.ts';
 import { HostSlots, type SlotHost } from './slots.ts';
 import { TrackedProgram } from './tracked-program.ts';
@@ -111,6 +112,7 @@ export interface HostEnvironment {
   onEmpty(host: Host): void;
   onContacts(host: Host): void;
   onCommand(host: Host, verb: Verb, pad?: number, moved?: string): void;
+  onConfirmed(host: Host, verb: Verb): void;
   onTransition(transition: string): void;
   fail(guarantee: string, what: string): void;
 }
@@ -123,6 +125,8 @@ export class Host implements BodyOwner, SlotHost {
   readonly name: string;
   private readonly environment: HostEnvironment;
   config: MemberConfig;
+  /** From the next start on, the swarm file has the guard `controller` in place of `hub`. */
+  hasOldGuard = false;
   /** Null if the configuration assigns the slots. */
   readonly slots: HostSlots | null;
   readonly clock: DriftingClock;
@@ -276,7 +280,10 @@ export class Host implements BodyOwner, SlotHost {
 
   /** Creates the role, link and driver from the state on disk. */
   private startMember(isNew = false): void {
-    const { environment, config, index, name } = this;
+    const { environment, index, name } = this;
+    const config = this.hasOldGuard
+      ? { ...this.config, roster: withOldGuard(this.config.roster) }
+      : this.config;
     const random = new RandomStream(environment.seed, `life ${name} ${this.incarnation}`);
     const { durable: loaded, torn } = this.disk.load(
       environment.crypto,
@@ -487,11 +494,13 @@ export class Host implements BodyOwner, SlotHost {
     onConfirmed?: () => void,
     onRefused?: (error: string) => void,
   ): void {
-    const ticket = onConfirmed && this.alive ? ++this.lastTicket : 0;
+    const ticket = (onConfirmed || verb === 'hold') && this.alive ? ++this.lastTicket : 0;
     if (ticket > 0)
-      this.confirmations.set(ticket, (error) =>
-        error === null ? onConfirmed!() : onRefused?.(error),
-      );
+      this.confirmations.set(ticket, (error) => {
+        if (error !== null) return onRefused?.(error);
+        this.environment.onConfirmed(this, verb);
+        onConfirmed?.();
+      });
     const given = argument && 'moved' in argument ? argument : { member: argument };
     const input: CommandInput = { type: 'command', verb, ticket, pad, ...given };
     this.act(this.incarnation, () => {

@@ -55,6 +55,10 @@ export class Membership implements Observer {
     return this.versions.length - 1;
   }
 
+  get roster(): Roster {
+    return this.versions.at(-1)!.roster;
+  }
+
   /** The robots that are members now. */
   get robots(): readonly Host[] {
     return this.present;

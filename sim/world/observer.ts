@@ -45,6 +45,8 @@ export interface Observer {
   onChargeEnd?(host: Host, cause: Interruption | null): void;
   /** An operator's command has reached a member. `moved` names the robot that a release concerns. */
   onCommand?(host: Host, verb: Verb, pad?: number, moved?: string): void;
+  /** The member has replied that it has executed a command. */
+  onConfirmed?(host: Host, verb: Verb): void;
   onStart?(host: Host): void;
   onDown?(host: Host, reason: DownReason): void;
   onFreeze?(host: Host): void;

@@ -1,5 +1,11 @@
 /** Builds the roster of a simulated swarm: robots r1 ..., pads p1 ..., corridors w1 ... */
-import { majority, type RobotEntry, type Roster } from '../../src/protocol/index.ts';
+import {
+  type GuardName,
+  isJoint,
+  majority,
+  type RobotEntry,
+  type Roster,
+} from '../../src/protocol/index.ts';
 
 /**
  * How many slots stay unused at the start in a swarm of identical robots. Each lost disk uses up
@@ -9,12 +15,7 @@ export function spareSlots(slots: number): number {
   return Math.ceil((slots - majority(slots)) / 2);
 }
 
-export function makeRoster(
-  robots: number,
-  pads: number,
-  guard: 'controller' | 'robots',
-  corridors = 0,
-): Roster {
+export function makeRoster(robots: number, pads: number, guard: GuardName, corridors = 0): Roster {
   const numbered = (length: number, letter: string): string[] =>
     Array.from({ length }, (_, index) => `${letter}${index + 1}`);
   return {
@@ -35,6 +36,13 @@ export function makeRoster(
 
 export function withWaitingPads(roster: Roster): Roster {
   return { ...roster, pads: roster.pads.map((pad) => ({ ...pad, waitUntilClear: true })) };
+}
+
+export function withOldGuard(roster: Roster): Roster {
+  const pads = roster.pads.map((pad) =>
+    isJoint(pad) ? { ...pad, guard: 'controller' as const } : pad,
+  );
+  return { ...roster, pads };
 }
 
 /** The pads form a ring: each is reached through its own corridor and the next one. */

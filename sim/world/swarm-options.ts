@@ -1,6 +1,6 @@
 /** The configuration of a simulated swarm. */
 
-import type { Roster, Timing } from '../../src/protocol/index.ts';
+import type { GuardName, Roster, Timing } from '../../src/protocol/index.ts';
 import type { RadioProfile } from '../../src/radio/profile.ts';
 import type { ChargingSettings } from '../../src/roles/charging/index.ts';
 import type { BodyPace } from '../../src/roles/index.ts';
@@ -22,7 +22,7 @@ export interface SwarmOptions extends FleetOptions {
   /** Number of corridors that lead to the pads. Default: 0. */
   readonly corridors?: number;
   /** Who admits robots to the pads or, if there are corridors, to the corridors. */
-  readonly guard: 'controller' | 'robots';
+  readonly guard: GuardName;
   /** Sets `waitUntilClear` on every pad. A `roster` has its own settings. */
   readonly waitUntilClear?: boolean | undefined;
   /** Robots are identical and get their slots at run time. Some slots are spare (`spareSlots`). */

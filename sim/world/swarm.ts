@@ -5,7 +5,9 @@
 
 import {
   controllerOf,
+  hasController,
   isCorridor,
+  isJoint,
   isRobot,
   type MemberIndex,
   memberCount,
@@ -13,6 +15,7 @@ import {
   memberOf,
   padOf,
   type Roster,
+  robotsAccept,
 } from '../../src/protocol/index.ts';
 import { withDockedLease } from '../../src/radio/timing.ts';
 import type { ChargingSettings } from '../../src/roles/charging/index.ts';
@@ -115,7 +118,7 @@ export class Swarm implements HostEnvironment {
     this.frames = this.framesFor(this.roster);
     this.codec = this.frames.codec;
     this.contacts = this.roster.pads.map(() => false);
-    const guarded = this.roster.pads.filter((pad) => pad.guard === 'controller').length;
+    const guarded = this.roster.pads.filter(hasController).length;
     const hasGaps = late + visitors > 0 || (options.roster && (guarded > 0 || this.roster.later));
     const members = hasGaps ? memberCount(this.roster) : robots + guarded;
     const stations = [...Array(members).keys()].filter((index) => isRobot(this.roster, index));
@@ -137,8 +140,8 @@ export class Swarm implements HostEnvironment {
     this.robots = this.hosts.filter((host) => host.isRobot);
     if (options.anonymous && !options.roster)
       for (const host of this.robots.slice(robots - spareSlots(robots))) host.dead = true;
-    const controllers = this.roster.pads.map(({ guard }, pad) =>
-      guard === 'controller' ? this.hosts[controllerOf(this.roster, pad)]! : null,
+    const controllers = this.roster.pads.map((entry, pad) =>
+      hasController(entry) ? this.hosts[controllerOf(this.roster, pad)]! : null,
     );
     this.padControllers = controllers.flatMap((host, pad) =>
       host && !isCorridor(this.roster, pad) ? [host] : [],
@@ -156,7 +159,7 @@ export class Swarm implements HostEnvironment {
     );
     this.padFaults = this.roster.pads.map(() => null);
     this.relays = controllers.map((host, pad) =>
-      host && options.padRelays !== false
+      host && options.padRelays !== false && this.mayBeWired(pad)
         ? new PadRelay(schedule, host.clock, (closed) => this.onPower(pad, closed))
         : null,
     );
@@ -313,16 +316,22 @@ export class Swarm implements HostEnvironment {
     });
   }
 
+  /** A pad that may admit without its controller cannot depend on it for power or sensing. */
+  mayBeWired(pad: number): boolean {
+    return !isJoint(this.roster.pads[pad]!);
+  }
+
   /** Whether the member is the controller of a pad with a working contact sensor. */
   hasSensor(member: MemberIndex): boolean {
     const pad = padOf(this.roster, member);
-    if (pad === null || isCorridor(this.roster, pad)) return false;
+    if (pad === null || isCorridor(this.roster, pad) || !this.mayBeWired(pad)) return false;
     return this.options.padSensors !== false && !this.sensorless.has(member);
   }
 
   acceptorsOf(pad: number): readonly Host[] {
-    const isPassive = this.roster.pads[pad]!.guard === 'robots';
-    return isPassive ? this.members.robots : [this.hosts[controllerOf(this.roster, pad)]!];
+    const entry = this.roster.pads[pad]!;
+    const robots = robotsAccept(entry) ? this.members.robots : [];
+    return hasController(entry) ? [this.hosts[controllerOf(this.roster, pad)]!, ...robots] : robots;
   }
 
   /** The robot that an alarm of `reporter` names as left on the pad. */
@@ -467,6 +476,10 @@ export class Swarm implements HostEnvironment {
   onCommand(host: Host, verb: Verb, pad?: number, moved?: string): void {
     for (const observer of this.observerIndex.of('onCommand'))
       observer.onCommand(host, verb, pad, moved);
+  }
+
+  onConfirmed(host: Host, verb: Verb): void {
+    for (const observer of this.observerIndex.of('onConfirmed')) observer.onConfirmed(host, verb);
   }
 
   onTake(host: Host, frame: Frame): void {

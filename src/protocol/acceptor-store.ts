@@ -7,8 +7,8 @@ import {
   type AcceptorRecord,
   type DockedRecord,
   type Docking,
-  type Durable,
   isStray,
+  type Notes,
   notesOf,
   withNotes,
 } from './durable.ts';
@@ -18,8 +18,11 @@ import type { PadIndex } from './roster.ts';
 /** The ceiling is saved this many counters ahead, so that most ADMITs need no disk write. */
 const CEILING_STEP = 64;
 
-/** Departures refute outdated reports. For an older one, the robot itself has to answer. */
-const DEPARTURES_PER_ROBOT = 2;
+/**
+ * Departures refute outdated reports until their robot has docked again. Beyond this many, the robot
+ * itself has to answer.
+ */
+const DEPARTURES_PER_ROBOT = 8;
 
 const NO_RECORD: AcceptorRecord = { ceiling: NO_FENCE, leaseMs: 0, floorEpoch: 0 };
 
@@ -65,6 +68,14 @@ export class AcceptorStore {
     return [...(last ? [last] : []), ...(otherDockings?.[pad] ?? []), ...(strays?.[pad] ?? [])];
   }
 
+  /** The robot has docked here since, so its body is no longer where that entry left it. */
+  isCovered(docking: Docking): boolean {
+    const last = notesOf(this.context.durable).lastDocked?.[this.pad]?.[docking.robot];
+    if (!last) return false;
+    if (isStray(docking)) return docking.boot < last.boot;
+    return docking.boot <= last.boot && isNewer(last.fence, docking.fence);
+  }
+
   /** The stored docking that `docking` would replace. */
   counterpartOf(docking: Docking): Docking | undefined {
     return this.dockings.find((each) => this.replaces(docking, each));
@@ -83,12 +94,12 @@ export class AcceptorStore {
   }
 
   setDocking(docking: Docking): void {
-    const change = this.changeFor(docking);
-    if (change) this.context.persist(change);
+    const notes = this.changeFor(docking);
+    if (notes) this.context.persist(withNotes(this.context.durable, notes));
   }
 
   /** Null if the stored docking already says the same. */
-  private changeFor(docking: Docking | null): Pick<Durable, 'notes'> | null {
+  private changeFor(docking: Docking | null): Notes | null {
     if (!docking) return null;
     const { context, pad } = this;
     const before = this.counterpartOf(docking);
@@ -96,22 +107,22 @@ export class AcceptorStore {
     const { dockings, otherDockings, strays } = notesOf(context.durable);
     const kept = this.dockings.filter((each) => !this.replaces(docking, each));
     if (isStray(docking))
-      return withNotes(context.durable, {
-        strays: { ...strays, [pad]: [...kept.filter(isStray), docking] },
-      });
+      return { strays: { ...strays, [pad]: [...kept.filter(isStray), docking] } };
     const leased = [docking, ...kept.filter((each) => !isStray(each))];
-    const departures = leased.filter(({ hasLeft }) => hasLeft);
+    const departures = leased.filter(
+      (each) => each.hasLeft && (each === docking || !this.isCovered(each)),
+    );
     const isRecent = (one: Docking): boolean =>
       departures.filter(({ robot }) => robot === one.robot).indexOf(one) < DEPARTURES_PER_ROBOT;
     const [first, ...others] = [
       ...leased.filter(({ hasLeft }) => !hasLeft),
       ...departures.filter(isRecent),
     ];
-    return withNotes(context.durable, {
+    return {
       dockings: { ...dockings, [pad]: first! },
       otherDockings:
         others.length > 0 || otherDockings ? { ...otherDockings, [pad]: others } : undefined,
-    });
+    };
   }
 
   /** Saves only if the stored record does not already cover these commitments. */
@@ -137,8 +148,14 @@ export class AcceptorStore {
         ...(foreign && { foreign }),
         ...(lease && { docked: { ...lease, savedInBoot } }),
       },
-      notes,
+      lease ? { ...notes, ...this.withLastDocked(lease) } : notes,
     );
+  }
+
+  private withLastDocked({ robot, boot, fence }: Omit<DockedRecord, 'savedInBoot'>): Notes {
+    const { lastDocked } = notesOf(this.context.durable);
+    const visits = { ...lastDocked?.[this.pad], [robot]: { boot, fence } };
+    return { lastDocked: { ...lastDocked, [this.pad]: visits } };
   }
 
   /** Admits only epochs from `floorEpoch` on. 0 admits none until a new floor is set. */
@@ -146,9 +163,10 @@ export class AcceptorStore {
     this.save({ ...this.record, floorEpoch });
   }
 
-  private save(record: AcceptorRecord, notes: Pick<Durable, 'notes'> | null = null): void {
+  private save(record: AcceptorRecord, notes: Notes | null = null): void {
     const { context } = this;
-    context.persist({ acceptors: { ...context.durable.acceptors, [this.pad]: record }, ...notes });
+    const acceptors = { ...context.durable.acceptors, [this.pad]: record };
+    context.persist({ acceptors, ...(notes && withNotes(context.durable, notes)) });
   }
 }
 

@@ -6,9 +6,9 @@
  * admitted or released. A stale, duplicated or newly minted token is therefore harmless. Answers
  * are sent only after the state that they depend on is on disk.
  *
- * A pad's controller is its only acceptor. On a passive pad every voting robot is an acceptor, and
- * runs the same code.
+ * Controllers and robots run the same code. The pad's guard says which of them accept (pad-guards.ts).
  */
+
 import { AcceptorStore } from './acceptor-store.ts';
 import { AdmissionAnswers } from './admission-answers.ts';
 import { Block, type PresentReport } from './block.ts';
@@ -24,6 +24,7 @@ import {
   newest,
 } from './fence.ts';
 import { isRepaired } from './history.ts';
+import type { Mandate } from './mandate.ts';
 import {
   type Admit,
   DOCKED_ATTEMPTS,
@@ -32,11 +33,18 @@ import {
   type Refuse,
 } from './message.ts';
 import { OccupancyRecord } from './occupancy-record.ts';
+import { isJoint, isPassive, robotsAccept, rosterMark } from './pad-guards.ts';
 import { isGuess, type Presence } from './presence.ts';
 import { Quarantine } from './quarantine.ts';
 import { releaseOf } from './releases.ts';
 import { type Occupant, Revocation } from './revocation.ts';
-import { isRobot, type MemberIndex, type PadIndex } from './roster.ts';
+import {
+  isRobot,
+  isRobotMember,
+  type MemberIndex,
+  type PadEntry,
+  type PadIndex,
+} from './roster.ts';
 import type { Services } from './service.ts';
 import type { ReleaseReason } from './step.ts';
 import { dockedLeaseOf, quarantineMs, reservedLeaseOf } from './timing.ts';
@@ -66,11 +74,11 @@ const RESUMED = { docked: true, revoked: false, unconfirmed: true } as const;
 
 type Refusal = Pick<Refuse, 'reason' | 'waitMs'>;
 
-/** The layers that all pads of a member share. */
-interface SharedLayers {
+interface Parts {
   readonly context: Context;
   readonly services: Services;
   readonly presence: Presence;
+  readonly mandate: Mandate;
 }
 
 export class Acceptor {
@@ -97,12 +105,13 @@ export class Acceptor {
   private readonly context: Context;
   private readonly services: Services;
   private readonly presence: Presence;
+  private readonly mandate: Mandate;
   private readonly pad: PadIndex;
   private readonly view: View;
 
   /** `stoppedCleanly`: the previous incarnation recorded that it left no live lease. */
   constructor(
-    { context, services, presence }: SharedLayers,
+    { context, services, presence, mandate }: Parts,
     pad: PadIndex,
     view: View,
     stoppedCleanly: boolean,
@@ -110,6 +119,7 @@ export class Acceptor {
     this.context = context;
     this.services = services;
     this.presence = presence;
+    this.mandate = mandate;
     this.pad = pad;
     this.view = view;
     this.answers = new AdmissionAnswers(context, pad);
@@ -129,21 +139,30 @@ export class Acceptor {
       context.setTimer('lease', untilMs, pad);
     }
     const unknownMs = Math.max(timing.leaseMs, restoredDocked ? 0 : record.leaseMs);
-    this.quarantine = new Quarantine(context, pad, stoppedCleanly ? 0 : unknownMs);
+    // A robot whose pad has just got the guard `hub` has granted nothing.
+    const hasJustBegun = isEmpty && this.isCompanion && context.votes;
+    this.quarantine = new Quarantine(context, pad, stoppedCleanly || hasJustBegun ? 0 : unknownMs);
     if (record.foreign) this.quarantine.restart();
-    // A controller with an empty disk will admit again, so it must outwait any forgotten lease. A
-    // robot that lost its disk does not admit.
-    if (isEmpty && !this.isRobot) this.quarantine.assumeDockedLease();
+    // An empty disk that will admit again must outwait any forgotten lease.
+    if (isEmpty && !hasJustBegun && !isPassive(this.entry)) this.quarantine.assumeDockedLease();
+  }
+
+  private get entry(): PadEntry {
+    return this.context.roster.pads[this.pad]!;
+  }
+
+  /** This is a robot that accepts together with the pad's controller. */
+  private get isCompanion(): boolean {
+    return this.isRobot && isJoint(this.entry);
   }
 
   /**
-   * The lowest valid token epoch under the current roster. On a passive pad, a roster change voids
+   * The lowest valid token epoch under the current roster. Where robots accept, a roster change voids
    * all earlier tokens (membership.ts).
    */
   private rosterEpoch(): number {
-    const { durable, roster } = this.context;
-    const last = durable.changes?.at(-1);
-    return last && roster.pads[this.pad]?.guard === 'robots' ? last.epoch + 1 : 0;
+    const last = this.context.history.at(-1);
+    return last && robotsAccept(this.entry) ? last.epoch + 1 : 0;
   }
 
   private get isRobot(): boolean {
@@ -152,10 +171,11 @@ export class Acceptor {
 
   /**
    * Whether the durable state allows this acceptor to admit (S5). A controller with a new disk
-   * needs an epoch that began after the disk was created. A robot must be a voting member.
+   * needs an epoch that began after the disk was created. On a passive pad, a robot must vote.
    */
   get mayAdmit(): boolean {
-    return this.isRobot ? this.context.votes : this.store.record.floorEpoch !== 0;
+    if (!this.isRobot) return this.store.record.floorEpoch !== 0;
+    return this.isCompanion ? !this.context.mayReuseBoot : this.context.votes;
   }
 
   /**
@@ -233,6 +253,7 @@ export class Acceptor {
     if (service !== 'open') context.event({ event: 'service', pad, service });
     if (!this.isRobot && !this.mayAdmit)
       context.setTimer('epoch', context.now + context.timing.beatMs, pad);
+    if (this.store.isEmpty) this.assumeMandate();
     if (this.lease) this.outputLease();
     this.askForMissing();
     this.trackQuarantine();
@@ -251,7 +272,12 @@ export class Acceptor {
     this.store.setFloor(0);
     if (this.lease) this.refuseRenewal(this.lease);
     this.trackQuarantine();
+    this.assumeMandate();
     if (!this.isRobot) this.requestEpoch();
+  }
+
+  private assumeMandate(): void {
+    if (!this.isRobot && isJoint(this.entry)) this.mandate.assumeGranted();
   }
 
   /** Records a robot's answer to this boot's HELLO, which may end the quarantine early. */
@@ -316,9 +342,9 @@ export class Acceptor {
     const refusal = this.refusalOf(from, boot, enter);
     const answer = { pad, robot: from, fence, attempt };
     if (saves.haveFailed && (refusal || !this.lease || !saves.mayOvertake(this.grantSave))) {
-      // One robot's disk is no fault of a passive pad, which the other robots still guard.
+      // One member's disk is no fault of a pad that others still guard.
       const fault = { reason: 'fault', waitMs: timing.beatMs * timing.idleFactor } as const;
-      if (!this.isRobot)
+      if (!robotsAccept(this.entry))
         this.answers.send({ kind: 'refuse', ...answer, ...fault, highest: NO_FENCE }, false);
       return;
     }
@@ -357,6 +383,7 @@ export class Acceptor {
       kind: 'admit',
       ...answer,
       leaseMs: reserves ? reservedLeaseOf(timing) : leaseMs,
+      ...(this.isCompanion && !this.mandate.isHeld && { needsController: true }),
     });
     if (hasDocked) this.block.noteDocked(this.lease);
   }
@@ -371,7 +398,7 @@ export class Acceptor {
   }
 
   private refusalOf(from: MemberIndex, boot: number, enter: Enter): Refusal | null {
-    const { now, timing, version } = this.context;
+    const { now, timing } = this.context;
     const { lease, highest, quarantine } = this;
     const { fence } = enter;
     // A later incarnation knows the fence only if its predecessor has left the entry to it.
@@ -381,8 +408,7 @@ export class Acceptor {
     if (!quarantine.isOver && !renews)
       return { reason: 'quarantine', waitMs: quarantine.untilMs - now };
     if (!this.mayAdmit) return { reason: 'lost-disk', waitMs: timing.beatMs };
-    if (this.isRobot && (enter.roster ?? 0) !== version)
-      return { reason: 'roster', waitMs: timing.slotMs };
+    if (!this.sharesRoster(from, enter)) return { reason: 'roster', waitMs: timing.slotMs };
     const stale = { reason: 'stale', waitMs: 0 } as const;
     if (lease?.revoked && isSame(lease.fence, fence)) return { reason: 'released', waitMs: 0 };
     // A newer token decides who is next. It does not evict a docked robot.
@@ -397,6 +423,16 @@ export class Acceptor {
     // A fault needs an operator, so the robot can retry slowly.
     if (this.faulty) return { reason: 'fault', waitMs: timing.beatMs * timing.idleFactor };
     return this.block.keepsOut(from) ? { reason: 'contact', waitMs: timing.beatMs } : null;
+  }
+
+  /** Whether the robot counts its quorum as this acceptor does. */
+  private sharesRoster(from: MemberIndex, enter: Enter): boolean {
+    const { context, entry } = this;
+    if (!robotsAccept(entry)) return true;
+    // Its swarm file still says `controller`. That is safe if the other robots cannot admit without it.
+    if (isJoint(entry) && enter.roster === undefined)
+      return isRobotMember(context.roster, from) || !this.mandate.mayBeInUse;
+    return (enter.roster ?? 0) === rosterMark(entry, context.version);
   }
 
   /**
@@ -550,8 +586,8 @@ export class Acceptor {
   }
 
   /**
-   * The entry that occupies the pad. A controller uses its own lease. A robot may have missed the
-   * ENTER, so it also uses what it has overheard.
+   * The entry that occupies the pad. A sole acceptor uses its own lease. One of several may have
+   * missed the ENTER, so it also uses what it has overheard.
    */
   get occupant(): Occupant | null {
     const { lease, view, overheardLease, context } = this;
@@ -559,7 +595,8 @@ export class Acceptor {
     if (!lease?.docked && overheardLease && context.now <= overheardLease.overdueAtMs)
       return overheardLease;
     const { inside, holder } = view;
-    if (!this.isRobot || lease?.docked || inside === null || holder === null) return lease;
+    if (!robotsAccept(this.entry) || lease?.docked || inside === null || holder === null)
+      return lease;
     if (lease && compareFences(lease.fence, inside) >= 0) return lease;
     return { robot: holder, fence: inside };
   }

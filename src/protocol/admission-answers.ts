@@ -1,18 +1,13 @@
 /**
- * Schedules an acceptor's ADMIT and REFUSE messages. On a passive pad every robot answers the same
+ * Schedules an acceptor's ADMIT and REFUSE messages. Where robots accept, all of them answer the same
  * ENTER, so the answers are staggered (docs/protocol.md, "Staggered answers").
  */
+
 import { AnswerCounter, type Context, WAVE } from './context.ts';
 import { NO_FENCE } from './fence.ts';
 import type { Admit, Refuse } from './message.ts';
-import {
-  admissionQuorum,
-  isRobot,
-  type MemberIndex,
-  memberCount,
-  type PadIndex,
-  robotOrder,
-} from './roster.ts';
+import { canAdmit, hasController, smallestQuorum } from './pad-guards.ts';
+import { isRobot, type MemberIndex, memberCount, type PadIndex, robotOrder } from './roster.ts';
 
 const ANNOUNCEMENT = 'announcement';
 
@@ -29,7 +24,7 @@ export class AdmissionAnswers {
   }
 
   /**
-   * Acceptors answer in roster order, starting after the requesting robot. The order rotates with
+   * A controller answers first, and robots in roster order, starting after the requesting one. The order rotates with
    * each attempt, so that acceptors which the requester cannot hear do not always suppress the
    * rest.
    */
@@ -44,11 +39,16 @@ export class AdmissionAnswers {
     }
     const robots = memberCount(roster) - roster.pads.length;
     const after = (robotOrder(roster, self) - robotOrder(roster, to) + robots) % robots;
-    const position = isRobot(roster, self) ? (after + message.attempt - 2) % (robots - 1) : 0;
-    const needed = admissionQuorum(roster, pad);
+    const position = this.positionOf((after + message.attempt - 2) % (robots - 1));
+    const needed = smallestQuorum(roster, pad);
     // Only the answers of a crowd are worth omitting, because each ADMIT extends the lease.
     const subject = needed > 1 ? this.subjectOf(message) : undefined;
     context.answer({ name: 'admit', position, needed, subject, pad, durable }, message);
+  }
+
+  private positionOf(amongRobots: number): number {
+    const { roster, self } = this.context;
+    return isRobot(roster, self) ? amongRobots + Number(hasController(roster.pads[this.pad]!)) : 0;
   }
 
   /** Equal for repeated answers within a fifth of a lease, so that renewals are always answered. */
@@ -64,7 +64,7 @@ export class AdmissionAnswers {
     const { context, pad } = this;
     const { roster, self } = context;
     const entry = { robot, fence: NO_FENCE, attempt: 0, highest: NO_FENCE };
-    const position = isRobot(roster, self) ? robotOrder(roster, self) : 0;
+    const position = this.positionOf(robotOrder(roster, self));
     this.overheard.begin(ANNOUNCEMENT);
     context.answer(
       { name: 'admit', position, pad, durable: false },
@@ -80,9 +80,9 @@ export class AdmissionAnswers {
 
   /** Cancels our pending answer once a quorum of other acceptors has admitted the attempt. */
   overhear(from: MemberIndex, admit: Admit): void {
-    const { context, pad } = this;
-    const admits = this.overheard.count(attemptKey(admit), from);
-    if (admits >= admissionQuorum(context.roster, pad)) context.cancelAnswer('admit', pad);
+    const { context, pad, overheard } = this;
+    if (overheard.count(attemptKey(admit), from) > 0 && canAdmit(context.roster, pad, overheard))
+      context.cancelAnswer('admit', pad);
   }
 }
 

@@ -3,14 +3,16 @@
  * `waitUntilClear`, the pad and its lane form a block, as on a railway, which is occupied from the
  * grant (docs/protocol.md, "The occupancy record").
  */
+
 import type { Context } from './context.ts';
 import { type Docking, isStray } from './durable.ts';
 import { isSame } from './fence.ts';
 import type { OccupancyRecord } from './occupancy-record.ts';
+import { isPassive } from './pad-guards.ts';
 import { PadSensor } from './pad-sensor.ts';
 import { isGuess, isInFront, type Presence } from './presence.ts';
 import { releaseOf } from './releases.ts';
-import { isAcceptor, type MemberIndex, type PadIndex, robotMembers } from './roster.ts';
+import { type MemberIndex, type PadIndex, robotMembers } from './roster.ts';
 
 /** The entry that has the acceptor's lease. */
 interface Leased extends Pick<Docking, 'robot' | 'boot' | 'fence'> {
@@ -47,9 +49,10 @@ export class Block {
   /** An older guard keeps only the newest entry, so a minority's grant would replace its occupant. */
   private get recordsGrants(): boolean {
     const { context, pad } = this;
-    const isOlderGuard = (robot: MemberIndex): boolean =>
-      isAcceptor(context.roster, robot, pad) && releaseOf(context, robot) === 'older';
-    return this.waitsUntilClear && !robotMembers(context.roster).some(isOlderGuard);
+    const isOlder = (robot: MemberIndex): boolean => releaseOf(context, robot) === 'older';
+    const hasOlderGuard =
+      isPassive(context.roster.pads[pad]!) && robotMembers(context.roster).some(isOlder);
+    return this.waitsUntilClear && !hasOlderGuard;
   }
 
   /** Without `waitUntilClear`, a recorded occupant counts only for a while after it was last heard. */

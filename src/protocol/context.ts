@@ -5,16 +5,17 @@
 
 import { type RosterChange, rosterAfter } from './changes.ts';
 import { Congestion, type PeerFrame } from './congestion.ts';
-import type { Durable } from './durable.ts';
+import { type Durable, notesOf } from './durable.ts';
 import type { History } from './history.ts';
 import { isPadMessage, type Message, type MessageKind, type RosterState } from './message.ts';
+import { hasController, isAcceptor, robotsAccept } from './pad-guards.ts';
 import { nextFraction, nextUint32, type RandomState } from './random.ts';
 import {
-  isAcceptor,
   isRobotMember,
   type MemberIndex,
   mayEnter,
   memberCount,
+  type PadEntry,
   type PadIndex,
   type Roster,
   robotMembers,
@@ -125,7 +126,7 @@ export class Context {
   news = 0;
   /** The outputs of the current step; null if there are none. */
   private outputs: Output[] | null = null;
-  /** The roster after all committed changes; null if there are none. */
+  /** The roster after all committed changes; null while it is the configured one. */
   private laterRoster: Roster | null = null;
   /** Staggered answers that have not been sent yet, keyed by the timer that sends them. */
   private pendingAnswers: Map<TimerKey, Send> | null = null;
@@ -140,7 +141,8 @@ export class Context {
     for (const [peer, { boot }] of Object.entries(durable.peers)) this.boots[Number(peer)] = boot;
     this.epochSeen = durable.epoch;
     this.random = { word: seed >>> 0 };
-    if (durable.changes) this.laterRoster = rosterAfter(roster, durable.changes);
+    if (durable.changes || notesOf(durable).mandates)
+      this.setRoster(rosterAfter(roster, this.history));
   }
 
   get self(): MemberIndex {
@@ -161,9 +163,18 @@ export class Context {
     return this.history.length;
   }
 
-  /** Switches to `roster`. The change that produced it must already be in the durable state. */
+  /**
+   * Switches to `roster`. The change that produced it must already be in the durable state. A pad
+   * returns from the guard `hub` to `controller` only once its mandate has ended (mandate.ts).
+   */
   setRoster(roster: Roster): void {
-    this.laterRoster = roster;
+    const { mandates } = notesOf(this.durable);
+    const pads = roster.pads.map((pad, index): PadEntry => {
+      const { guard } = this.config.roster.pads[index]!;
+      const isKept = guard === 'controller' && mandates?.[index] !== undefined;
+      return { ...pad, guard: isKept ? 'hub' : guard };
+    });
+    this.laterRoster = { ...roster, pads };
   }
 
   /** The `roster` field of CLAIM and BEAT. Omitted at version 0 with no change pending. */
@@ -195,7 +206,7 @@ export class Context {
   mayRequest(pad: PadIndex): boolean {
     const { roster, self, durable, mayReuseBoot } = this;
     // On a passive pad, too few answers to join also means too few to be admitted.
-    const isHeard = durable.standing !== 'joining' || roster.pads[pad]!.guard === 'controller';
+    const isHeard = durable.standing !== 'joining' || hasController(roster.pads[pad]!);
     return isHeard && !mayReuseBoot && mayEnter(roster, self, pad);
   }
 
@@ -351,12 +362,11 @@ export class Context {
     return this.timing.beatMs + 2 * this.answersMs;
   }
 
-  /** When a lease is renewed. On passive pads, renewals must leave most of the medium free. */
+  /** When a lease is renewed. Where robots accept, renewals must leave most of the medium free. */
   renewAfterMs(grantedMs: number, pad: PadIndex): number {
     const { pads } = this.roster;
-    const passive =
-      pads[pad]!.guard === 'robots' ? pads.filter(({ guard }) => guard === 'robots').length : 0;
-    return renewAfterMs(grantedMs, this.timing, 2 * passive * this.answersMs);
+    const crowded = robotsAccept(pads[pad]!) ? pads.filter(robotsAccept).length : 0;
+    return renewAfterMs(grantedMs, this.timing, 2 * crowded * this.answersMs);
   }
 
   /**
@@ -486,5 +496,10 @@ export class AnswerCounter {
     if (!this.context.answersInTurn || this.to !== to) return 0;
     this.by.add(from);
     return this.by.size;
+  }
+
+  /** Whether `member` was counted for the current request. */
+  has(member: MemberIndex): boolean {
+    return this.by.has(member);
   }
 }

@@ -2,6 +2,7 @@
  * Dispatches received messages to the layers of a member. A layer returns what other layers need to
  * know, and this file passes it on. Messages about one pad are dispatched further in pad.ts.
  */
+
 import type { Context } from './context.ts';
 import type { Election } from './election.ts';
 import type { Forks } from './forks.ts';
@@ -17,11 +18,12 @@ import {
 } from './message.ts';
 import type { OwnStay } from './own-stay.ts';
 import type { Pad } from './pad.ts';
+import { isAcceptor, isJoint, robotsAccept } from './pad-guards.ts';
 import { recordPeer } from './peers.ts';
 import type { Presence } from './presence.ts';
 import type { Removals } from './removals.ts';
 import type { RollCall } from './roll-call.ts';
-import { isAcceptor, isMember, isRobot, type MemberIndex } from './roster.ts';
+import { isMember, isRobot, type MemberIndex } from './roster.ts';
 import type { Services } from './service.ts';
 import type { Heard } from './step.ts';
 import { voteSummary } from './token-summary.ts';
@@ -110,21 +112,25 @@ function handleNewIncarnation(
   }
 }
 
-function dispatchPadMessage(
-  layers: Layers,
-  pad: Pad,
-  { from, boot }: Heard,
-  message: PadMessage,
-): void {
+function dispatchPadMessage(layers: Layers, pad: Pad, heard: Heard, message: PadMessage): void {
   const { context, join, leader, election } = layers;
+  const { from, boot } = heard;
   const { kind } = message;
+  if (kind === 'mandate' || kind === 'recall') {
+    pad.handleMandate(heard, message);
+    return;
+  }
   const isOwn = from === context.self;
+  const entry = context.roster.pads[pad.index]!;
   if (!isOwn) layers.presence.overhear(message);
   const isRound = kind === 'enter' || kind === 'admit';
-  if (isRound && context.isStaggered && context.roster.pads[pad.index]!.guard === 'robots')
+  if (isRound && context.isStaggered && robotsAccept(entry))
     for (const other of layers.pads) if (other !== pad) other.turn.entry?.giveWay();
   if (kind === 'request') speedUpBeat(layers);
   if (kind === 'enter') layers.removals.noteEnter(from, message);
+  // A hub and one robot have no leader, whose BEAT would show that one of them is behind.
+  if (kind === 'enter' && message.roster && isJoint(entry))
+    layers.membership.noteVersion(message.roster - 1);
   if (kind === 'token' && message.to === context.self) join.handleLaterBoot(message.toBoot);
   const loss = isOwn ? pad.handleOwnMessage(boot, message) : pad.handleMessage(from, boot, message);
   if (loss === 'pad-lost-disk' && kind === 'stuck') leader.handleEpochRequest(pad, message.disk);
@@ -151,6 +157,8 @@ function dispatchZoneMessage(layers: Layers, heard: Heard, message: ZoneMessage)
   const { kind } = message;
   if (kind === 'election' || kind === 'answer' || kind === 'claim' || kind === 'vote')
     election.noteVoter(from);
+  if (kind === 'hello' || kind === 'welcome' || kind === 'have')
+    for (const pad of pads) pad.reviewMandate(context.roundMs);
   switch (kind) {
     case 'hello':
       for (const { acceptor } of pads)

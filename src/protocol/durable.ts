@@ -103,6 +103,8 @@ export interface Docking {
   readonly isUnfelt?: true | undefined;
 }
 
+export type Visit = Pick<Docking, 'boot' | 'fence'>;
+
 /** The robot came without a lease. In place of a fence, it has the sequence number of its PRESENT. */
 export function isStray({ fence }: Docking): boolean {
   return fence.epoch === 0;
@@ -145,6 +147,12 @@ export interface Notes {
   readonly otherDockings?: Readonly<Record<PadIndex, readonly Docking[]>> | undefined;
   /** Each robot's last entry without a lease. */
   readonly strays?: Readonly<Record<PadIndex, readonly Docking[]>> | undefined;
+  /** By robot: the last entry in which it docked, which covers its earlier ones. */
+  readonly lastDocked?:
+    | Readonly<Record<PadIndex, Readonly<Record<MemberIndex, Visit>>>>
+    | undefined;
+  /** The history for which a controller has given its mandate, or null if it is void (mandate.ts). */
+  readonly mandates?: Readonly<Record<PadIndex, number | null>> | undefined;
   /** The statements that their robots have yet to answer. */
   readonly removals?: readonly Removal[] | undefined;
   readonly stay?: Stay | undefined;

@@ -14,7 +14,8 @@ import {
   type PadUse,
   type Refuse,
 } from './message.ts';
-import { acceptorCount, admissionQuorum, type MemberIndex, type PadIndex } from './roster.ts';
+import { acceptorCount, canAdmit, rosterMark } from './pad-guards.ts';
+import type { Group, MemberIndex, PadIndex } from './roster.ts';
 import type { ExitReason } from './step.ts';
 import { timerKey } from './timers.ts';
 import { beliefMs, dockedLeaseOf, reservedLeaseOf } from './timing.ts';
@@ -22,13 +23,14 @@ import { beliefMs, dockedLeaseOf, reservedLeaseOf } from './timing.ts';
 interface Attempt {
   readonly number: number;
   readonly sentAtMs: number;
-  readonly admittedBy: MemberIndex[];
   /** For each acceptor that refused, how long to wait before asking again. */
   readonly refusals: Map<MemberIndex, number>;
   /** The acceptors that answered, except those that lost their disk and so will never admit. */
   readonly answeredBy: Set<MemberIndex>;
   /** The granted lease lengths. Acceptors of older releases grant no docked lease. */
-  readonly grantsMs: number[];
+  readonly grantsMs: Map<MemberIndex, number>;
+  /** A robot without a mandate has granted it. */
+  needsController: boolean;
 }
 
 /** More attempts than can be in flight when a round trip takes most of a lease. */
@@ -143,12 +145,12 @@ export class Entry {
 
   /** Counts a refusal of an inherited entry. Returns true if no quorum can renew its lease. */
   noteEnded(from: MemberIndex): boolean {
-    const { context, pad } = this;
     if (!this.endedAt.includes(from)) this.endedAt = [...this.endedAt, from];
-    return (
-      acceptorCount(context.roster, pad) - this.endedAt.length <
-      admissionQuorum(context.roster, pad)
-    );
+    return !this.isQuorum({ has: (one) => !this.endedAt.includes(one) }, this.attempts.at(-1));
+  }
+
+  private isQuorum(group: Group, attempt: Attempt | undefined): boolean {
+    return canAdmit(this.context.roster, this.pad, group, attempt?.needsController);
   }
 
   /** Brings a scheduled ENTER forward to `atMs`. */
@@ -178,10 +180,10 @@ export class Entry {
     this.attempts.push({
       number: attempt,
       sentAtMs: now,
-      admittedBy: [],
       refusals: new Map(),
       answeredBy: new Set(),
-      grantsMs: [],
+      grantsMs: new Map(),
+      needsController: false,
     });
     if (this.attempts.length > ATTEMPTS_KEPT) this.attempts.shift();
     context.send({
@@ -209,17 +211,20 @@ export class Entry {
   /** A quorum is granting the renewals, but never the same one, so only more attempts can help. */
   private get isLosingFrames(): boolean {
     if (!this.docked || this.unanswered < BACKED_OFF_ATTEMPTS) return false;
-    const quorum = admissionQuorum(this.context.roster, this.pad);
-    const grants = this.attempts.slice(-1 - OVERDUE_ATTEMPTS).map(({ admittedBy }) => admittedBy);
-    return grants.every(({ length }) => length < quorum) && new Set(grants.flat()).size >= quorum;
+    const recent = this.attempts.slice(-1 - OVERDUE_ATTEMPTS);
+    if (recent.some((each) => this.isQuorum(each.grantsMs, each))) return false;
+    const has = (one: MemberIndex): boolean => recent.some(({ grantsMs }) => grantsMs.has(one));
+    return this.isQuorum(
+      { has },
+      recent.find(({ needsController }) => needsController),
+    );
   }
 
-  /**
-   * On a passive pad, the robot and its acceptors must count quorums by the same roster version.
-   */
+  /** Where robots accept, all must count quorums by the same roster version. */
   private rosterField(): { roster?: number } {
     const { roster, version } = this.context;
-    return version > 0 && roster.pads[this.pad]!.guard === 'robots' ? { roster: version } : {};
+    const mark = rosterMark(roster.pads[this.pad]!, version);
+    return mark > 0 ? { roster: mark } : {};
   }
 
   /** How long all acceptors need to answer an ENTER. */
@@ -229,30 +234,29 @@ export class Entry {
     return timing.retryMs + (acceptorCount(roster, this.pad) + (isStaggered ? -1 : 3)) * frameMs;
   }
 
-  private noteAnswer({ answeredBy }: Attempt, from: MemberIndex): void {
-    const { quietMs, roster } = this.context;
-    answeredBy.add(from);
-    if (answeredBy.size >= admissionQuorum(roster, this.pad)) this.answeredAtMs = quietMs;
+  private noteAnswer(attempt: Attempt, from: MemberIndex): void {
+    if (this.isQuorum(attempt.answeredBy.add(from), attempt))
+      this.answeredAtMs = this.context.quietMs;
   }
 
   /** Counts an ADMIT. Returns true if it completes the first quorum of this entry. */
   noteAdmit(from: MemberIndex, admit: Admit): boolean {
     const { context, pad } = this;
-    const { timing, now, roster } = context;
+    const { timing, now } = context;
     const attempt = this.attempts.findLast((candidate) => candidate.number === admit.attempt);
-    if (!isSame(admit.fence, this.fence) || !attempt || attempt.admittedBy.includes(from))
-      return false;
-    attempt.admittedBy.push(from);
-    attempt.grantsMs.push(admit.leaseMs);
+    if (!isSame(admit.fence, this.fence) || !attempt || attempt.grantsMs.has(from)) return false;
+    const grants = attempt.grantsMs.set(from, admit.leaseMs);
+    if (admit.needsController) attempt.needsController = true;
     this.noteAnswer(attempt, from);
-    if (attempt.admittedBy.length < admissionQuorum(roster, pad)) return false;
-    const promises = attempt.grantsMs.filter((ms) => ms === reservedLeaseOf(timing)).length;
-    this.isReserved = this.docked && !this.dismissed && promises >= admissionQuorum(roster, pad);
+    if (!this.isQuorum(grants, attempt)) return false;
+    const isGranted = (test: (ms: number) => boolean): boolean =>
+      this.isQuorum({ has: (one) => test(grants.get(one) ?? -1) }, attempt);
+    this.isReserved =
+      this.docked && !this.dismissed && isGranted((ms) => ms === reservedLeaseOf(timing));
     // The longest lease that a whole quorum has granted.
-    const leaseMs = attempt.grantsMs
+    const leaseMs = [...new Set(grants.values())]
       .sort((a, b) => b - a)
-      .slice(0, admissionQuorum(roster, pad))
-      .at(-1)!;
+      .find((leastMs) => isGranted((ms) => ms >= leastMs))!;
     const untilMs = attempt.sentAtMs + beliefMs(leaseMs, timing.drift);
     if (untilMs <= now || (this.untilMs !== null && untilMs <= this.untilMs)) return false;
     const first = this.untilMs === null;
@@ -293,8 +297,7 @@ export class Entry {
    * enough acceptors expect to admit. Until then the normal retry timer applies.
    */
   noteRefusal(from: MemberIndex, refuse: Refuse): void {
-    const { context, pad } = this;
-    const { timing, roster } = context;
+    const { timing } = this.context;
     const attempt = this.attempts.findLast((candidate) => candidate.number === refuse.attempt);
     if (this.untilMs !== null || !attempt || attempt.number !== this.lastAttempt) return;
     // A quarantine may end early.
@@ -302,9 +305,10 @@ export class Entry {
       refuse.reason === 'quarantine' ? timing.beatMs * timing.idleFactor : refuse.waitMs;
     attempt.refusals.set(from, Math.min(refuse.waitMs, maxMs));
     if (refuse.reason !== 'lost-disk') this.noteAnswer(attempt, from);
-    const spare = acceptorCount(roster, pad) - admissionQuorum(roster, pad);
-    const waits = [...attempt.refusals.values()].sort((a, b) => a - b);
-    const waitMs = waits[waits.length - spare - 1];
+    const admitsIn = (ms: number): boolean =>
+      this.isQuorum({ has: (one) => (attempt.refusals.get(one) ?? -1) <= ms }, attempt);
+    if (admitsIn(-1)) return;
+    const waitMs = [...attempt.refusals.values()].sort((a, b) => a - b).find(admitsIn);
     if (waitMs === undefined) return;
     this.retryIn(Math.min(Math.max(waitMs, 1), timing.leaseMs));
   }

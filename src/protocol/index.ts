@@ -75,6 +75,17 @@ export {
 } from './message.ts';
 export { BODY_ANSWER_MS } from './own-stay.ts';
 export type { PadFacts } from './pad.ts';
+export {
+  canAdmit,
+  GUARD_NAMES,
+  GUARDS,
+  hasController,
+  isAcceptor,
+  isJoint,
+  isPassive,
+  robotsAccept,
+  smallestQuorum,
+} from './pad-guards.ts';
 export { asGuess, asInFront, isGuess } from './presence.ts';
 export {
   bootOf,
@@ -92,11 +103,11 @@ export {
 export { nextFraction, nextUint32, type RandomState } from './random.ts';
 export { rollCallMs } from './roll-call.ts';
 export {
-  admissionQuorum,
   allRobots,
   controllerOf,
   corridorsTo,
-  isAcceptor,
+  type Group,
+  type GuardName,
   isCorridor,
   isMajority,
   isMember,
@@ -145,6 +156,7 @@ export type {
   MemberEvent,
   MemberInput,
   Output,
+  RecallEnded,
   ReleaseReason,
   RemovalEnded,
   Service,

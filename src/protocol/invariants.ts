@@ -3,7 +3,8 @@ import type { Context } from './context.ts';
 import type { Layers } from './dispatch.ts';
 import { isNewer, isSame } from './fence.ts';
 import type { Pad } from './pad.ts';
-import { isAcceptor, isRobot } from './roster.ts';
+import { isAcceptor } from './pad-guards.ts';
+import { isRobot } from './roster.ts';
 import { timerKey } from './timers.ts';
 
 export function assertInvariants(layers: Layers): void {

@@ -6,14 +6,15 @@
  * another disk, which is how a member learns that it has lost its promises (S5). The same exchange
  * detects restored backups and duplicate identities.
  */
+
 import type { Context } from './context.ts';
 import { type Durable, withBoot } from './durable.ts';
 import type { Hello, Welcome, WelcomeAnswer } from './message.ts';
+import { isAcceptor, robotsAccept } from './pad-guards.ts';
 import { answerTo, hasWitnesses, isWitness, MAX_BOOT, recordPeer, witnessQuorum } from './peers.ts';
 import { asGuess } from './presence.ts';
 import { markedNonce } from './releases.ts';
 import {
-  isAcceptor,
   isMember,
   isRobot,
   isRobotMember,
@@ -287,9 +288,9 @@ export class Join {
     const { context, pendingAnswers } = this;
     const { roster, self, version } = context;
     const all = roster.pads.map((_, pad) => pad);
-    // Any robot may guard a passive pad by now, and could take a missing report for a departure.
+    // Where robots accept, any robot may do so by now, and could take a missing report for a departure.
     const guards = (member: MemberIndex): boolean =>
-      all.some((pad) => roster.pads[pad]!.guard === 'robots' || isAcceptor(roster, member, pad));
+      all.some((pad) => robotsAccept(roster.pads[pad]!) || isAcceptor(roster, member, pad));
     const reports = isRobot(roster, self) && [...pendingAnswers.keys()].some(guards);
     // The lease report takes the space of one answer.
     const answers = [...pendingAnswers.values()].slice(0, reports ? MAX_ANSWERS - 1 : MAX_ANSWERS);

@@ -2,8 +2,7 @@
  * A pad's controller issues a token itself when robots keep requesting its free pad and neither a
  * holder nor a leader serves them (docs/protocol.md, "The controller's token").
  *
- * The controller is the pad's only acceptor, so this cannot violate S1. The token is then passed
- * like any other.
+ * S1 rests on admission, so no token can violate it. The token is then passed like any other.
  */
 import type { Acceptor } from './acceptor.ts';
 import type { Context } from './context.ts';

@@ -4,8 +4,10 @@
  * Each claim costs every voter a disk write. A robot that hears no majority therefore sends only
  * ELECTION until enough voters are back (docs/protocol.md, "Leader election").
  */
+
 import { isQuorum } from './changes.ts';
 import type { Context } from './context.ts';
+import { isPassive } from './pad-guards.ts';
 import { isMajority, type MemberIndex } from './roster.ts';
 
 /** Without a majority, still claim once per this many beats: some voters only answer claims. */
@@ -85,7 +87,7 @@ export class MajorityTracker {
     this.sinceMs ??= now;
     const lacksMajority = now - this.sinceMs > this.windowMs && !this.hearsMajority;
     if (lacksMajority && !this.lacksMajority) {
-      const isGuarded = roster.pads.some(({ guard }) => guard === 'robots');
+      const isGuarded = roster.pads.some(isPassive);
       const reason = `${NO_MAJORITY}; ${isGuarded ? NEEDS_MAJORITY : NEEDS_NONE}`;
       context.event({ event: 'alarm', code: 'no-majority', reason });
     }

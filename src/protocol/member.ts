@@ -30,18 +30,12 @@ import { maxBackOffMs } from './majority-tracker.ts';
 import { Membership } from './membership.ts';
 import { beginStay, OwnStay } from './own-stay.ts';
 import { Pad, type PadFacts } from './pad.ts';
+import { hasController, isAcceptor, isJoint, isPassive, robotsAccept } from './pad-guards.ts';
 import { MAX_BOOT } from './peers.ts';
 import { isGuess, Presence } from './presence.ts';
 import { Removals } from './removals.ts';
 import { RollCall } from './roll-call.ts';
-import {
-  isAcceptor,
-  isRobot,
-  type MemberIndex,
-  outranks,
-  type PadIndex,
-  robotCount,
-} from './roster.ts';
+import { isRobot, type MemberIndex, outranks, type PadIndex, robotCount } from './roster.ts';
 import { Services } from './service.ts';
 import type { MemberInput, Output } from './step.ts';
 import { parseTimerKey, type ZoneTimer } from './timers.ts';
@@ -71,7 +65,7 @@ const ON_ZONE_TIMER: Readonly<Record<ZoneTimer, (layers: Layers) => void>> = {
     const { pads } = layers.context.roster;
     const waits = layers.pads.some(
       ({ turn, view, index }) =>
-        turn.want !== null && (view.fence.epoch > 0 || pads[index]!.guard === 'controller'),
+        turn.want !== null && (view.fence.epoch > 0 || hasController(pads[index]!)),
     );
     if (layers.join.onHelloTimer(waits)) renewRequests(layers);
   },
@@ -265,7 +259,9 @@ export class Member {
   robotToReport(pad: PadIndex): MemberIndex | null {
     const { context, pads, election, join } = this.layers;
     const { acceptor, view } = pads[pad]!;
-    if (!acceptor || view.docked) return null;
+    const isController = !isRobot(context.roster, context.self);
+    if (!acceptor || view.docked || !(isController || isPassive(context.roster.pads[pad]!)))
+      return null;
     const { unaccounted } = acceptor;
     // A leader that claims a new epoch keeps reporting.
     const leads = election.leader?.member === context.self;
@@ -275,7 +271,6 @@ export class Member {
     if (robot === undefined) return null;
     // The lease may still be live, although it was not restored.
     if (acceptor.quarantine.pendingLeaseMs >= dockedLeaseOf(context.timing)) return null;
-    const isController = !isRobot(context.roster, context.self);
     return isController || leads || election.lacksMajority ? robot : null;
   }
 
@@ -323,6 +318,12 @@ export class Member {
   /** The pad may still renew the lease that the previous incarnation kept. */
   isContinuing(pad: PadIndex): boolean {
     return this.layers.pads[pad]?.turn.entry?.isInherited ?? false;
+  }
+
+  /** The pad's robots cannot admit without its controller, as far as this robot knows. */
+  needsController(pad: PadIndex): boolean {
+    const { context, pads } = this.layers;
+    return isJoint(context.roster.pads[pad]!) && !pads[pad]!.mandate.isHeld;
   }
 
   /** The member has a new disk, and may not request the pad until more peers have answered. */
@@ -427,7 +428,7 @@ export class Member {
         membership.join();
         break;
       case 'service':
-        pads[input.pad]?.setService(input.service);
+        pads[input.pad]?.setService(input.service, input.ticket);
         services.sendClosed(election.isLeading);
         break;
       case 'lead':
@@ -474,6 +475,7 @@ export class Member {
       if (!isAcceptor(roster, self, pad.index)) continue;
       const acceptor = pad.becomeAcceptor(cleanPads.has(pad.index));
       acceptor.begin();
+      pad.reviewMandate(context.roundMs);
       if (offPad && isRobot(roster, self))
         acceptor.noteReport(self, { version: context.version, pads: [] });
     }
@@ -589,9 +591,8 @@ export class Member {
   private checkReception(): void {
     const { context, join, election, pads } = this.layers;
     const { roster, votes } = context;
-    // The only robot guards a passive pad by itself, and may have no member to hear.
-    const isAlone =
-      votes && robotCount(roster) === 1 && roster.pads.some(({ guard }) => guard === 'robots');
+    // Where robots accept, the only robot admits by itself, and may have no member to hear.
+    const isAlone = votes && robotCount(roster) === 1 && roster.pads.some(robotsAccept);
     if (isAlone) context.isDeaf = false;
     const askedMs = context.now - join.helloAtMs;
     if (

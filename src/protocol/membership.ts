@@ -14,6 +14,7 @@
  * Every member stores all changes, so any member can update one that is behind. The leader does so
  * immediately, and the others only if the leader does not.
  */
+
 import {
   applyChange,
   type CommittedChange,
@@ -38,6 +39,7 @@ import {
   type RosterState,
 } from './message.ts';
 import type { Pad } from './pad.ts';
+import { isJoint, isPassive, robotsAccept } from './pad-guards.ts';
 import { releaseOf } from './releases.ts';
 import {
   isMajority,
@@ -243,7 +245,7 @@ export class Membership {
     const { version, timing, roster, now } = this.context;
     if (version === 0) return 0;
     if (this.settledAtMs === null) return null;
-    const isGuarded = roster.pads.some(({ guard }) => guard === 'robots');
+    const isGuarded = roster.pads.some(isPassive);
     const overAtMs = this.settledAtMs + quarantineMs(timing.leaseMs, timing.drift);
     return isGuarded ? Math.max(0, overAtMs - now) : 0;
   }
@@ -257,9 +259,9 @@ export class Membership {
     if (!agreeing.has(context.self) || !isQuorum(context.roster, agreed, agreeing)) return;
     this.install(agreed);
     this.sendCommitted(context.version);
-    // The change has voided the tokens of passive pads.
+    // The change has voided the tokens of the pads where robots accept.
     const { roster } = context;
-    const guarded = this.pads.filter(({ index }) => roster.pads[index]!.guard === 'robots');
+    const guarded = this.pads.filter(({ index }) => robotsAccept(roster.pads[index]!));
     this.leader.replaceInNewEpoch(guarded, 'roster');
   }
 
@@ -313,7 +315,7 @@ export class Membership {
       }
       // Void older tokens. The new acceptors may include none of those that admitted the highest
       // fence, and must not admit an older one after it (S4).
-      if (roster.pads[pad.index]!.guard === 'robots') pad.changeAcceptors(epoch + 1);
+      if (robotsAccept(roster.pads[pad.index]!)) pad.changeAcceptors(epoch + 1);
       // Both sides of a fork may have made a token in the same epoch (S2).
       else if (isJoin(last)) pad.noteEpoch(epoch + 1);
     }
@@ -342,7 +344,7 @@ export class Membership {
   /**
    * Reacts to a peer's roster version: asks for changes that we lack, or sends those that it lacks.
    */
-  private noteVersion(version: number): void {
+  noteVersion(version: number): void {
     const own = this.context.version;
     if (version !== own) this.forks.noteSuspect();
     if (version > own) this.requestChanges();
@@ -384,8 +386,9 @@ export class Membership {
     if (!committed) return;
     this.forks.vouch(version - 1);
     const message: Change = { kind: 'change', version, made: true, ...committed };
-    // No majority has stored a forced change, so a crash must not make its sender forget it.
-    if (committed.forced) context.sendDurable(message);
+    // No majority has stored a forced change, so a crash must not make its sender forget it. On a
+    // joint pad, the earlier robots could then still admit without the hub.
+    if (committed.forced || context.roster.pads.some(isJoint)) context.sendDurable(message);
     else context.send(message);
   }
 

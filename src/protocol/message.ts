@@ -135,7 +135,7 @@ export interface Enter {
   readonly fence: Fence;
   readonly attempt: number;
   readonly released: Fence | null;
-  /** On a passive pad, the roster version by which the sender counts its quorum; absent for 0. */
+  /** Where robots accept, the roster by which the sender counts its quorum (`rosterMark`). */
   readonly roster?: number;
 }
 
@@ -146,6 +146,8 @@ export interface Admit {
   readonly fence: Fence;
   readonly attempt: number;
   readonly leaseMs: number;
+  /** The sender has no mandate, so its grant counts only together with the controller's. */
+  readonly needsController?: true;
 }
 
 export type RefuseReason =
@@ -182,6 +184,21 @@ interface Exit {
 interface DockingNotice extends Docking {
   readonly kind: 'docking';
   readonly pad: PadIndex;
+}
+
+/** A joint pad's controller lets all robots together admit without it (mandate.ts). */
+export interface MandateNotice {
+  readonly kind: 'mandate';
+  readonly pad: PadIndex;
+  /** The name of the history whose roster may do so. */
+  readonly history: number;
+}
+
+/** The controller recalls its mandate. A robot repeats the message once it has stored that. */
+export interface Recall {
+  readonly kind: 'recall';
+  readonly pad: PadIndex;
+  readonly id: number;
 }
 
 export interface Election {
@@ -360,7 +377,9 @@ export type PadMessage =
   | Admit
   | Refuse
   | Exit
-  | DockingNotice;
+  | DockingNotice
+  | MandateNotice
+  | Recall;
 
 export type ZoneMessage =
   | Hello

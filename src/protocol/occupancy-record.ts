@@ -2,13 +2,15 @@
  * An acceptor's durable record of the robots that may be on its pad or in its lane. Time moves no
  * robot, so an entry never expires (docs/protocol.md, "The occupancy record").
  *
- * The acceptors of a passive pad share the record. It only adds refusals, so S1 does not depend on it.
+ * Several acceptors of one pad share the record. It only adds refusals, so S1 does not depend on it.
  */
+
 import type { AcceptorStore } from './acceptor-store.ts';
 import type { Context } from './context.ts';
 import { type Docking, isStray } from './durable.ts';
 import { compareFences } from './fence.ts';
-import { acceptorCount, type MemberIndex, type PadIndex } from './roster.ts';
+import { acceptorCount, robotsAccept } from './pad-guards.ts';
+import type { MemberIndex, PadIndex } from './roster.ts';
 import { timerKey } from './timers.ts';
 import { dockedLeaseOf, RECONNECT_BEATS } from './timing.ts';
 
@@ -135,15 +137,16 @@ export class OccupancyRecord {
   /** Merges another member's DOCKING, and corrects it if it is outdated. */
   merge(report: Docking): void {
     const { context, pad } = this;
-    const known = this.store.counterpartOf(report);
+    const known = this.latestFor(report);
     const order = compare(report, known);
     if (order > 0) this.store.setDocking(report);
     const isOutdated = order < 0 && !report.hasLeft;
-    if (order >= 0 || isOutdated) this.news = this.news.filter((each) => each !== known);
+    if (order >= 0 || isOutdated)
+      this.news = this.news.filter((each) => !known || !isSameEntry(each, known));
     if (isOutdated && known!.hasLeft) this.news = [...this.news, known!];
     if (isOutdated || this.news.length > 0) this.schedule(0);
     // Robots ignore a witness's report, so it cannot replace the controller's own announcement.
-    else if (context.roster.pads[pad]!.guard === 'controller') this.hurry(true);
+    else if (!robotsAccept(context.roster.pads[pad]!)) this.hurry(true);
     // The robot may be out of the sender's range, so this guard asks it too.
     else if (order > 0 && !report.hasLeft) this.schedule(0);
     else {
@@ -151,6 +154,15 @@ export class OccupancyRecord {
       const awaitsAnswer = !report.hasLeft && this.noteQuestion(report);
       this.schedule(awaitsAnswer ? minGapMs(context) : dockingIntervalMs(context, pad));
     }
+  }
+
+  /** What this acceptor knows of the entry. A member that was off may report one that is long over. */
+  private latestFor(report: Docking): Docking | undefined {
+    const { robot, boot, fence } = report;
+    const known = this.store.counterpartOf(report);
+    const isOver =
+      compare(report, known) > 0 && (known?.hasLeft ?? true) && this.store.isCovered(report);
+    return isOver ? { robot, boot, fence, hasLeft: true } : known;
   }
 
   /** A new acceptor needs the last departures, or it would believe any outdated report. */

@@ -11,19 +11,39 @@ import { type Docking, isStray } from './durable.ts';
 import { compareFences, type Fence, isControllerFence, isSame } from './fence.ts';
 import type { Join } from './join.ts';
 import { LastResort } from './last-resort.ts';
-import type { Hold, PadMessage, Refuse, Stuck, TokenPass } from './message.ts';
+import { Mandate, type Stance } from './mandate.ts';
+import type {
+  Hold,
+  MandateNotice,
+  PadMessage,
+  Recall,
+  Refuse,
+  Stuck,
+  TokenPass,
+} from './message.ts';
 import { OverheardDockings } from './overheard-dockings.ts';
+import { isAcceptor, isJoint, isPassive, robotsAccept } from './pad-guards.ts';
 import type { Presence } from './presence.ts';
 import { requestNumber } from './queue.ts';
-import { controllerOf, isAcceptor, isRobot, type MemberIndex, type PadIndex } from './roster.ts';
+import {
+  controllerOf,
+  isRobot,
+  isRobotMember,
+  type MemberIndex,
+  type PadEntry,
+  type PadIndex,
+} from './roster.ts';
 import type { Services } from './service.ts';
-import type { Service } from './step.ts';
+import type { Heard, Service } from './step.ts';
 import type { PadTimer } from './timers.ts';
 import { Turn } from './turn.ts';
 import { View } from './view.ts';
 
 /** A holder that leaves this many REQUESTs of a robot unanswered may not hear that robot. */
 const UNHEARD_REQUESTS = 3;
+
+/** The messages about a pad's token and its admissions. */
+export type TurnMessage = Exclude<PadMessage, MandateNotice | Recall>;
 
 /** Why the pad needs a new token. */
 type TokenLoss = 'token-stuck' | 'pad-lost-disk' | 'released';
@@ -62,6 +82,7 @@ export class Pad implements PadFacts {
   readonly index: PadIndex;
   readonly view: View;
   readonly turn: Turn;
+  readonly mandate: Mandate;
   /** Null unless this member is one of the pad's acceptors. */
   acceptor: Acceptor | null = null;
   /** The end of the lease that this member granted before the last roster change. */
@@ -81,8 +102,13 @@ export class Pad implements PadFacts {
     this.view = new View(context);
     this.overheard = new OverheardDockings(context, index);
     this.turn = new Turn(context, index, this.view, presence);
+    this.mandate = new Mandate(context, index);
     const isController = context.self === controllerOf(context.roster, index);
     this.lastResort = isController ? new LastResort(context, index, this.view) : null;
+  }
+
+  private get entry(): PadEntry {
+    return this.context.roster.pads[this.index]!;
   }
 
   /**
@@ -94,7 +120,9 @@ export class Pad implements PadFacts {
       return isAcceptor(roster, from, this.index);
     if (message.kind === 'docking')
       return isAcceptor(roster, from, this.index) || (!!this.lastResort && !message.hasLeft);
-    if (message.kind === 'stuck' && message.disk !== 0)
+    if (message.kind === 'recall' && this.lastResort) return isRobotMember(roster, from);
+    const isOrder = message.kind === 'mandate' || message.kind === 'recall';
+    if (isOrder || (message.kind === 'stuck' && message.disk !== 0))
       return from === controllerOf(roster, this.index);
     if (message.kind === 'token' && from === controllerOf(roster, this.index))
       return isControllerFence(message.fence);
@@ -123,7 +151,7 @@ export class Pad implements PadFacts {
   /**
    * Handles a message from another member. The caller passes a REFUSE to `handleRefuse` as well.
    */
-  handleMessage(from: MemberIndex, boot: number, message: PadMessage): TokenLoss | null {
+  handleMessage(from: MemberIndex, boot: number, message: TurnMessage): TokenLoss | null {
     const { view, turn, acceptor, context } = this;
     const { token } = turn;
     this.noteEpoch(epochOf(message));
@@ -212,6 +240,41 @@ export class Pad implements PadFacts {
     if (message.kind !== 'refuse') return null;
     if (message.reason === 'released') this.noteEpoch(message.highest.epoch);
     return this.noteReleased(message);
+  }
+
+  handleMandate(heard: Heard, message: MandateNotice | Recall): void {
+    if (!this.lastResort) this.mandate.handleOrder(heard, message);
+    else if (message.kind === 'recall') this.mandate.handleConfirmation(message);
+  }
+
+  /** The controller announces its mandate again, and a robot checks whether an ending one is over. */
+  reviewMandate(inMs: number): void {
+    if (isJoint(this.entry) && (this.lastResort || this.mandate.isEnding)) this.mandate.hurry(inMs);
+  }
+
+  private onMandateTimer(): void {
+    const { acceptor, mandate, context, index } = this;
+    if (!isJoint(this.entry)) return;
+    if (this.lastResort) {
+      if (acceptor) mandate.announce(this.stanceOf(acceptor));
+      return;
+    }
+    // The robots may have admitted an occupant that the controller does not know of.
+    const isFree = acceptor?.hasNoLiveLease && acceptor.record.occupants.length === 0;
+    if (isFree || !isAcceptor(context.roster, context.self, index)) {
+      this.acceptor = null;
+      mandate.end();
+    } else this.reviewMandate(context.roundMs);
+  }
+
+  /** Robots may be unaware of a missing occupant, and of a lease from an earlier roster or guard. */
+  private stanceOf(acceptor: Acceptor): Stance {
+    const { context, formerRosterUntilMs } = this;
+    if (this.service !== 'open' || this.mandate.isEnding) return 'recall';
+    const hasFormerLease = acceptor.lease !== null && context.now < formerRosterUntilMs;
+    const isSettled =
+      acceptor.quarantine.isOver && !hasFormerLease && acceptor.missing.length === 0;
+    return isSettled && !context.saves.haveFailed ? 'grant' : 'wait';
   }
 
   /**
@@ -418,6 +481,9 @@ export class Pad implements PadFacts {
       case 'epoch':
         acceptor?.requestEpoch();
         return null;
+      case 'mandate':
+        this.onMandateTimer();
+        return null;
     }
   }
 
@@ -425,33 +491,43 @@ export class Pad implements PadFacts {
    * Makes this member an acceptor. `stoppedCleanly`: the previous incarnation left no live lease.
    */
   becomeAcceptor(stoppedCleanly: boolean): Acceptor {
-    const { context, services, presence, index, view } = this;
-    this.acceptor = new Acceptor({ context, services, presence }, index, view, stoppedCleanly);
+    const { context, services, presence, mandate, index, view } = this;
+    this.acceptor = new Acceptor(
+      { context, services, presence, mandate },
+      index,
+      view,
+      stoppedCleanly,
+    );
     this.formerRosterUntilMs = this.acceptor.lease?.untilMs ?? 0;
     return this.acceptor;
   }
 
-  /** Waits out the leases on a passive pad that no robot of the next majority may know of (S1). */
+  /** Waits out the leases that no acceptor of a quorum under the next roster may know of (S1). */
   prepareForChange(change: RosterChange, isForced: boolean): void {
-    const { roster, self } = this.context;
-    if (roster.pads[this.index]!.guard !== 'robots') return;
-    if (isForced && change.do === 'add' && change.place === self) this.becomeAcceptor(false);
+    const { entry, context } = this;
+    if (!robotsAccept(entry)) return;
+    const isOwn = change.place === context.self;
+    // With the hub, an added robot is a quorum without any of the earlier ones.
+    const isUnaware = isJoint(entry)
+      ? change.do === 'add' && isOwn
+      : isForced && change.do !== 'replace';
+    if (isUnaware && change.do === 'add' && isOwn) this.becomeAcceptor(false);
     const { acceptor } = this;
     if (!acceptor) return;
-    if (isForced && change.do !== 'replace') acceptor.quarantine.restart();
-    else if (change.do === 'replace' && change.place === self)
+    if (isUnaware) acceptor.quarantine.restart();
+    else if (change.do === 'replace' && isOwn && !this.lastResort)
       acceptor.quarantine.assumeDockedLease();
     else return;
     acceptor.trackQuarantine();
   }
 
   /**
-   * Another majority may have granted leases on this passive pad until `agoMs` ago (forks.ts). Waits
+   * Other robots may have granted leases on this pad until `agoMs` ago (forks.ts). Waits
    * them out, and sends away a robot that has not docked yet, or any robot.
    */
   awaitForeignLeases(revokes: 'approaching' | 'any', agoMs = 0): void {
-    const { acceptor, context, index } = this;
-    if (!acceptor || context.roster.pads[index]!.guard !== 'robots') return;
+    const { acceptor } = this;
+    if (!acceptor || this.lastResort) return;
     const { lease, quarantine } = acceptor;
     quarantine.restart(agoMs);
     acceptor.trackQuarantine();
@@ -459,7 +535,7 @@ export class Pad implements PadFacts {
   }
 
   /**
-   * Applies a roster change to a passive pad: updates the acceptor and voids epochs below `epoch`.
+   * Applies a roster change where robots accept: updates the acceptor and voids epochs below `epoch`.
    */
   changeAcceptors(epoch: number): void {
     const { roster, self } = this.context;
@@ -474,22 +550,25 @@ export class Pad implements PadFacts {
     this.formerRosterUntilMs = this.acceptor?.lease?.untilMs ?? 0;
     this.noteEpoch(epoch);
     this.turn.entry?.forgetAnswers();
+    this.reviewMandate(0);
   }
 
   /** A robot may still rely on a docked lease that this robot granted under an earlier roster (S1). */
   get hasFormerLease(): boolean {
     const { acceptor, context, formerRosterUntilMs } = this;
     const { now, timing, version } = context;
-    if (!acceptor || version === 0) return false;
+    if (!acceptor || version === 0 || !isPassive(this.entry)) return false;
     const { lease, quarantine } = acceptor;
     if (quarantine.pendingLeaseMs > timing.leaseMs) return true;
     return lease !== null && lease.lengthMs > timing.leaseMs && now < formerRosterUntilMs;
   }
 
   /** Applies an operator's command to hold, drain or reopen the pad. */
-  setService(service: Service): void {
+  setService(service: Service, ticket?: number): void {
     const { services, acceptor, view, index } = this;
     if (!acceptor) return;
+    if (ticket !== undefined) this.mandate.awaitRecall(ticket);
+    this.reviewMandate(0);
     acceptor.enforcesHold = service === 'held';
     const waiting = view.waiting().map(({ robot }) => robot);
     if (service === 'open') services.setGuests(index, null);
@@ -548,7 +627,7 @@ export class Pad implements PadFacts {
 }
 
 /** The token epoch that the message's sender knows. */
-function epochOf(message: PadMessage): number {
+function epochOf(message: TurnMessage): number {
   switch (message.kind) {
     case 'request':
       return message.epoch;

@@ -6,9 +6,11 @@
  * record. Every voter was recorded by such a majority, and any two majorities intersect. A lost
  * disk is therefore detected unless its witnesses lost their disks too.
  */
+
 import type { Context } from './context.ts';
 import type { PeerRecord } from './durable.ts';
 import type { Hello, WelcomeAnswer } from './message.ts';
+import { hasController } from './pad-guards.ts';
 import { isMember, type MemberIndex, majority, padOf, type Roster } from './roster.ts';
 
 /** The highest boot number that fits in a frame. */
@@ -80,8 +82,7 @@ export function isWitness({ config }: Context, member: MemberIndex): boolean {
 }
 
 function witnessingPads({ pads }: Roster): number {
-  return pads.filter(({ guard, addedAt }) => guard === 'controller' && addedAt === undefined)
-    .length;
+  return pads.filter((pad) => hasController(pad) && pad.addedAt === undefined).length;
 }
 
 /** How many witnesses must have no other disk on record before a new disk becomes a full member. */

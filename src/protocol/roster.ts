@@ -27,13 +27,13 @@ export interface RobotEntry {
   readonly disk?: number | undefined;
 }
 
-/**
- * A resource for one robot at a time: a charging pad, or a corridor that leads to pads. `guard`
- * says what grants admission: its controller, or a majority of the robots.
- */
+/** What grants admission to a pad (pad-guards.ts). */
+export type GuardName = 'controller' | 'robots' | 'hub';
+
+/** A resource for one robot at a time: a charging pad, or a corridor that leads to pads. */
 export interface PadEntry {
   readonly id: string;
-  readonly guard: 'controller' | 'robots';
+  readonly guard: GuardName;
   /** A roster change has retired the pad. */
   readonly out?: true | undefined;
   /** The swarm file no longer lists the pad. It keeps its index. */
@@ -261,21 +261,4 @@ export function ranksAbove(
   }
   known[robot] ??= robotMembers(roster).filter((other) => outranks(roster, other, robot)).length;
   return except !== null && outranks(roster, except, robot) ? known[robot] - 1 : known[robot];
-}
-
-/** How many members guard a pad. */
-export function acceptorCount(roster: Roster, pad: PadIndex): number {
-  return roster.pads[pad]?.guard === 'robots' ? robotCount(roster) : 1;
-}
-
-/** How many ADMITs of one attempt a robot needs (docs/protocol.md, "Admission"). */
-export function admissionQuorum(roster: Roster, pad: PadIndex): number {
-  return roster.pads[pad]?.guard === 'robots' ? majority(robotCount(roster)) : 1;
-}
-
-/** Whether a member is one of the acceptors of a pad. */
-export function isAcceptor(roster: Roster, member: MemberIndex, pad: PadIndex): boolean {
-  const guard = roster.pads[pad]?.guard;
-  if (guard === undefined) return false;
-  return guard === 'robots' ? isRobotMember(roster, member) : member === controllerOf(roster, pad);
 }

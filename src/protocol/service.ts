@@ -16,6 +16,7 @@ import type { Context } from './context.ts';
 import type { Closures, Durable, Guests } from './durable.ts';
 import { compareFences, NO_FENCE, next } from './fence.ts';
 import type { ClosedPads, Refuse } from './message.ts';
+import { hasController } from './pad-guards.ts';
 import { isRetired, isRobot, type MemberIndex, type PadIndex } from './roster.ts';
 import type { Service } from './step.ts';
 
@@ -182,7 +183,7 @@ export class Services {
   /** An acceptor that cannot hear the leader misses the end of a hold, but it hears this robot. */
   noteRefusal({ pad, robot, reason }: Refuse, leads: boolean): void {
     const { roster, self } = this.context;
-    if (reason !== 'held' || robot !== self || roster.pads[pad]!.guard !== 'robots') return;
+    if (reason !== 'held' || robot !== self || hasController(roster.pads[pad]!)) return;
     if (this.of(pad) === 'open') this.sendClosed(leads);
   }
 

@@ -103,8 +103,13 @@ export type MemberInput =
   | { readonly type: 'introduce' }
   /** Asks all peers to answer, which shows whether any is reachable. */
   | { readonly type: 'call' }
-  /** An operator takes the pad out of service or returns it to service. */
-  | { readonly type: 'service'; readonly pad: PadIndex; readonly service: Service }
+  /** An operator takes the pad out of service or returns it. `recall-ended` repeats a ticket. */
+  | {
+      readonly type: 'service';
+      readonly pad: PadIndex;
+      readonly service: Service;
+      readonly ticket?: number;
+    }
   /** An operator appoints this robot as leader. */
   | { readonly type: 'lead' }
   | { readonly type: 'stop'; readonly reason: string }
@@ -143,7 +148,7 @@ export type MintReason =
   | 'token-stuck'
   | 'pad-lost-disk'
   | 'last-resort' // the pad's controller issued it, because no holder or leader served a request
-  | 'roster' // the roster changed, and with it the acceptors of a passive pad
+  | 'roster' // the roster changed, and with it the robots that accept
   | 'released'; // an operator revoked the current entry
 
 /** Why an acceptor's lease ended. */
@@ -240,8 +245,18 @@ export interface RemovalEnded {
   readonly result: RemovalResult;
 }
 
+/** The result of taking a joint pad out of service. */
+export interface RecallEnded {
+  readonly do: 'recall-ended';
+  readonly ticket: number;
+  readonly pad: PadIndex;
+  /** The pad would stay out of service without its controller. */
+  readonly isConfirmed: boolean;
+}
+
 /** Notifications from the protocol to the role that drives it. */
 type Notice =
+  | RecallEnded
   | RemovalEnded
   /** A person has moved this robot during its present stay. The role answers with `whereabouts`. */
   | {

@@ -14,7 +14,8 @@ export type AnswerName =
   | 'agree'
   | 'history'
   | 'copy'
-  | 'moved';
+  | 'moved'
+  | 'recall';
 
 export type ZoneTimer =
   // join.ts
@@ -66,6 +67,8 @@ export type PadTimer =
   | 'docking'
   | 'sensor'
   | 'epoch'
+  // mandate.ts
+  | 'mandate'
   // leader.ts
   | 'holder';
 

@@ -6,16 +6,18 @@
  * After each method the robot is idle, waiting, asking for admission or admitted, in each case with
  * or without the token.
  */
+
 import type { Context } from './context.ts';
 import { type KeptCharge, withNotes } from './durable.ts';
 import { Entry, UNANSWERED_LEASES } from './entry.ts';
 import { type Fence, isNewer, isSame } from './fence.ts';
 import type { Admit, Refuse, TokenPass } from './message.ts';
 import { beginStay } from './own-stay.ts';
+import { robotsAccept } from './pad-guards.ts';
 import type { Presence } from './presence.ts';
 import type { Urgency } from './queue.ts';
 import { Requests, type Want } from './requests.ts';
-import { isCorridor, isRobot, type MemberIndex, type PadIndex } from './roster.ts';
+import { isCorridor, type MemberIndex, type PadIndex } from './roster.ts';
 import type { ExitReason } from './step.ts';
 import { dockedLeaseOf, renewAfterMs } from './timing.ts';
 import { PadToken } from './token.ts';
@@ -418,8 +420,8 @@ export class Turn {
 
   handleAdmit(from: MemberIndex, admit: Admit): void {
     const { entry, pad, context, exited } = this;
-    // A controller admits a newer fence only after the previous lease has ended.
-    if (exited && isNewer(admit.fence, exited.fence) && !isRobot(context.roster, from))
+    // A sole acceptor admits a newer fence only after the previous lease has ended.
+    if (exited && isNewer(admit.fence, exited.fence) && !robotsAccept(context.roster.pads[pad]!))
       this.exited = null;
     if (!entry || admit.robot !== context.self) return;
     // The acceptor has missed the PRESENT, or runs an older release.

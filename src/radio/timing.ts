@@ -2,14 +2,16 @@
  * Timing profiles: the protocol's timeouts, derived from a medium's frame time and the number of
  * members that share it. src/protocol/timing.ts describes each field.
  */
+
 import type { Roster, Timing } from '../protocol/index.ts';
+import { robotsAccept } from '../protocol/index.ts';
 import { endToEndMs, type RadioProfile } from './profile.ts';
 import { RADIO_PROFILES } from './profiles.ts';
 
 /** The properties of a swarm that affect its timing profile. */
 export interface Sharers {
   readonly robots: number;
-  /** The swarm has a passive pad, so a majority of the robots answers each ENTER. */
+  /** Robots accept for a pad, so several of them answer each ENTER. */
   readonly passive: boolean;
   /** A repeater resends each frame, and all members stay silent meanwhile. */
   readonly relayed: boolean;
@@ -19,7 +21,7 @@ export interface Sharers {
 
 /** The properties that follow from the roster. */
 export function sharersOf({ robots, pads }: Roster): Pick<Sharers, 'robots' | 'passive'> {
-  return { robots: robots.length, passive: pads.some(({ guard }) => guard === 'robots') };
+  return { robots: robots.length, passive: pads.some(robotsAccept) };
 }
 
 /** Measured over Mosquitto on one host; a hop takes well under a millisecond. */

@@ -59,7 +59,17 @@ export type RoleInput =
 export type RoleOutput =
   | Exclude<
       Output,
-      { do: 'named' | 'entered' | 'must-leave' | 'exited' | 'lease' | 'moved' | 'removal-ended' }
+      {
+        do:
+          | 'named'
+          | 'entered'
+          | 'must-leave'
+          | 'exited'
+          | 'lease'
+          | 'moved'
+          | 'removal-ended'
+          | 'recall-ended';
+      }
     >
   | { readonly do: 'body'; readonly command: BodyCommand }
   | { readonly do: 'pad-body'; readonly command: PadCommand }

@@ -85,6 +85,8 @@ export const DURABLE: Shape = fields({
       dockings: maybe(byIndex(DOCKING)),
       otherDockings: maybe(byIndex(list(DOCKING))),
       strays: maybe(byIndex(list(DOCKING))),
+      lastDocked: maybe(byIndex(byIndex(fields({ boot: WHOLE, fence: FENCE })))),
+      mandates: maybe(byIndex(orNull(WHOLE))),
       removals: maybe(list(REMOVAL)),
       stay: maybe(fields({ boot: WHOLE, turn: maybe(fields({ pad: WHOLE, fence: FENCE })) })),
       refuted: maybe(list(WHOLE)),

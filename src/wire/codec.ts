@@ -177,7 +177,13 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
   },
   admit: {
     number: 9,
-    write: (m) => [m.robot, ...fenceFields(m.fence), m.attempt, m.leaseMs],
+    write: (m) => [
+      m.robot,
+      ...fenceFields(m.fence),
+      m.attempt,
+      m.leaseMs,
+      ...(m.needsController ? [1] : []),
+    ],
     read: (f, bounds, pad) => ({
       kind: 'admit',
       pad,
@@ -185,6 +191,7 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
       fence: f.fence(),
       attempt: f.uint(),
       leaseMs: f.uint(),
+      ...(f.left > 0 && f.flag() && { needsController: true }),
     }),
   },
   refuse: {
@@ -420,6 +427,16 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
       id: f.uint(),
       answer: WHEREABOUTS[f.index(WHEREABOUTS.length)]!,
     }),
+  },
+  mandate: {
+    number: 45,
+    write: (m) => [m.history],
+    read: (f, _, pad) => ({ kind: 'mandate', pad, history: f.uint() }),
+  },
+  recall: {
+    number: 46,
+    write: (m) => [m.id],
+    read: (f, _, pad) => ({ kind: 'recall', pad, id: f.uint() }),
   },
 };
 

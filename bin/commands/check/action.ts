@@ -20,13 +20,13 @@ import {
 import { shownUrl } from '../../../firmware/mqtt/index.ts';
 import { transportOf } from '../../../firmware/radio/index.ts';
 import {
-  admissionQuorum,
   dockedLeaseOf,
   majority,
   memberCount,
   RECONNECT_BEATS,
   type RobotEntry,
   type Roster,
+  smallestQuorum,
   type Timing,
 } from '../../../src/protocol/index.ts';
 import { timingOf, withDockedLease } from '../../../src/radio/timing.ts';
@@ -138,7 +138,7 @@ function document(config: SwarmConfig): object {
     zone: config.zone,
     robots: roster.robots.map(({ id, rank }) => ({ id, rank, board: boards.get(id) })),
     pads: roster.pads.map(({ id, ...entry }, pad) => {
-      return { id, ...entry, quorum: admissionQuorum(roster, pad), board: boards.get(id) };
+      return { id, ...entry, quorum: smallestQuorum(roster, pad), board: boards.get(id) };
     }),
     ...(config.names && { names: Object.fromEntries(config.names) }),
     ...membersDocument(config),
@@ -175,7 +175,7 @@ function summary(config: SwarmConfig): string {
         const who =
           guard === 'controller'
             ? 'guarded by its controller'
-            : `guarded by the robots (${admissionQuorum(roster, pad)} of ${robots} must agree)`;
+            : `guarded by the robots (${smallestQuorum(roster, pad)} of ${robots} must agree)`;
         const way = through ? `, reached through ${through.join(' and ')}` : '';
         const wait = waitUntilClear ? ', waits until clear after a robot fails on it' : '';
         return [`${corridor ? 'corridor' : 'pad'} ${id}`, `${who}${way}${wait}`];

@@ -4,7 +4,7 @@
  */
 import type { Scenario } from '../../../sim/index.ts';
 import { timingNumbers } from '../../../sim/scenario/index.ts';
-import { renewAfterMs } from '../../../src/protocol/index.ts';
+import { renewAfterMs, robotsAccept } from '../../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { withDockedLease } from '../../../src/radio/timing.ts';
 import { formatDuration } from '../../../src/runtime/format.ts';
@@ -50,7 +50,7 @@ function costOf(scenario: Scenario): number {
   const { workMs, chargeMs } = scenario.bodies!;
   const timing = withDockedLease(timingNumbers(scenario));
   const holders = Math.min(pads, (robots * chargeMs) / (workMs + chargeMs));
-  const renewalFrames = scenario.guard === 'robots' ? robots : 2;
+  const renewalFrames = robotsAccept(scenario) ? robots : 2;
   const framesPerMs =
     (1 + holders) / timing.beatMs +
     (holders * renewalFrames) / renewAfterMs(timing.dockedLeaseMs, timing);

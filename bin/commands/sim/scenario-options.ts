@@ -13,6 +13,7 @@ import {
   type RadioName,
   type Scenario,
 } from '../../../sim/index.ts';
+import { GUARD_NAMES } from '../../../src/protocol/index.ts';
 import { TIMING_PROFILES, type TimingProfile } from '../../../src/radio/timing.ts';
 import { durationAmbiguity, parseDuration } from '../../../src/runtime/duration.ts';
 import { collect, duration, positiveNumber, wholeNumber } from '../../arguments.ts';
@@ -79,8 +80,8 @@ export function addScenarioOptions(command: Command): Command {
     .addOption(
       new Option(
         '--guard <guard>',
-        'what admits robots to a pad: its controller, or a majority of the robots',
-      ).choices(['controller', 'robots']),
+        'what admits robots to a pad: its controller, a majority of the robots, or the hub with the robots',
+      ).choices(GUARD_NAMES),
     )
     .option('--anonymous', 'simulate identical robots, which have no preassigned IDs')
     .addOption(

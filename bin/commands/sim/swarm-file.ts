@@ -16,12 +16,13 @@ import { radioWarnings } from '../../../firmware/radio/index.ts';
 import type { Battery, RadioName, Scenario } from '../../../sim/index.ts';
 import {
   allRobots,
+  isJoint,
+  isPassive,
   MAX_PADS,
   type PadEntry,
   type Roster,
   type Timing,
 } from '../../../src/protocol/index.ts';
-import { sharersOf } from '../../../src/radio/timing.ts';
 import { formatDuration } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { batteryWarnings, fleetBatteries } from '../plan/battery.ts';
@@ -167,7 +168,7 @@ function membersOf({ anonymous }: SwarmConfig, roster: Roster): Partial<Scenario
     visitors: roster.later?.length ?? 0,
     pads: roster.pads.length - corridors,
     corridors,
-    guard: sharersOf(roster).passive ? 'robots' : 'controller',
+    guard: (roster.pads.find(isPassive) ?? roster.pads.find(isJoint))?.guard ?? 'controller',
   };
 }
 

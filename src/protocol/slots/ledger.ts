@@ -10,6 +10,7 @@
  *
  * Stored and wire fields call a slot `place`.
  */
+import { hasController } from '../pad-guards.ts';
 import { type MemberIndex, majority, type PadIndex, type Roster } from '../roster.ts';
 
 /** One disk's claim to a slot. */
@@ -140,7 +141,7 @@ export class SlotVotes {
    * controllers have kept their disks.
    */
   isQuorum({ robots, pads }: Roster): boolean {
-    const controllers = pads.filter(({ guard }) => guard === 'controller').length;
+    const controllers = pads.filter(hasController).length;
     if (this.robots.size < majority(robots.length)) return false;
     return controllers === 0 || this.guards.size >= majority(controllers);
   }

@@ -7,6 +7,8 @@
  */
 
 import {
+  hasController,
+  isJoint,
   isRetired,
   isRobot,
   isRobotMember,
@@ -14,6 +16,7 @@ import {
   type MemberInput,
   memberId,
   type PadIndex,
+  type RecallEnded,
   type Service,
 } from '../../protocol/index.ts';
 import { changeInput, type MemberOrder } from './member-orders.ts';
@@ -160,7 +163,7 @@ export interface OrderedRobot extends OrderedPad {
   };
 }
 
-/** Why a command was refused, or null. Undefined if the notice `removal-ended` has the reply. */
+/** Why a command was refused, or null. Undefined if a later notice has the reply. */
 export type Outcome = string | null | undefined;
 
 export function executeRobotCommand(robot: OrderedRobot, given: CommandInput): Outcome {
@@ -178,10 +181,31 @@ export function executePadCommand(
   const { member } = asked;
   const order = ORDERS[verb].pad;
   if (!order) return NOT_OF_PADS;
-  if (verb !== 'release' || moved === undefined) return applyAnswer(asked, order(member, pad));
+  if (verb !== 'release' || moved === undefined) {
+    const answer = order(member, pad);
+    if (!closesJointPad(member, answer)) return applyAnswer(asked, answer);
+    asked.submit({ ...answer, ticket });
+    return undefined;
+  }
   // Any guard takes a statement, because a swarm whose robot is off may have no leader.
   const reason = member.pads[pad]?.acceptor ? null : whyNotAsk(member, pad);
   return applyAnswer(asked, reason ?? removalInput(member, pad, moved, ticket)) ?? undefined;
+}
+
+function closesJointPad(
+  { facts }: Member,
+  answer: Answer,
+): answer is MemberInput & { type: 'service' } {
+  if (!answer || typeof answer === 'string' || answer.type !== 'service') return false;
+  return answer.service !== 'open' && isJoint(facts.roster.pads[answer.pad]!);
+}
+
+export function recallReply(
+  member: Member,
+  { ticket, pad, isConfirmed }: RecallEnded,
+): { readonly do: 'reply'; readonly ticket: number; readonly error: string | null } {
+  const error = `no robot has confirmed that ${member.padId(pad)} is out of service, so robots may use it if the hub goes off; the hub keeps asking them`;
+  return { do: 'reply', ticket, error: isConfirmed ? null : error };
 }
 
 function applyAnswer({ submit }: OrderedPad, answer: Answer): string | null {
@@ -238,7 +262,7 @@ function whyNotAsk(member: Member, pad: PadIndex): string | null {
   if (isRetired(roster, pad))
     return `${entry.id} is retired; roost member replace ${entry.id} brings it back`;
   if (!isRobot(roster, self)) return null;
-  if (entry.guard === 'controller')
+  if (hasController(entry))
     return `${entry.id} has a pad controller; send the command to ${entry.id}`;
   return whyNotLeading(member);
 }

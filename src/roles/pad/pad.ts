@@ -27,7 +27,12 @@ import {
   type PadPhase,
   statusFields,
 } from '../member/describe.ts';
-import { type CommandInput, executePadCommand, type Outcome } from '../member/orders.ts';
+import {
+  type CommandInput,
+  executePadCommand,
+  type Outcome,
+  recallReply,
+} from '../member/orders.ts';
 import { removalReply } from '../member/removal-order.ts';
 import { Steps } from '../member/step.ts';
 import { OverheardQueues } from '../queue/overheard-queues.ts';
@@ -304,6 +309,9 @@ export class PadController implements Role {
         break;
       case 'removal-ended':
         this.steps.emit(removalReply(this.member, output));
+        break;
+      case 'recall-ended':
+        this.steps.emit(recallReply(this.member, output));
         break;
       default:
         if (output.do === 'send') this.queues.sent(output.message, this.nowMs);

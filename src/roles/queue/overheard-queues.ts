@@ -8,12 +8,13 @@
  */
 import {
   type Admit,
-  admissionQuorum,
+  canAdmit,
   compareFences,
   DOCKED_ATTEMPTS,
   type Enter,
   enqueue,
   type Fence,
+  type Group,
   type Hold,
   isCorridor,
   isPadMessage,
@@ -175,11 +176,11 @@ class PadQueue {
     this.sorted = null;
   }
 
-  /** Returns how many members are known to agree to the entry, the robot itself included. */
-  countAdmit(from: MemberIndex, { robot, fence }: Admit): number {
+  /** Returns the members that are known to agree to the entry, the robot itself included. */
+  noteAdmit(from: MemberIndex, { robot, fence }: Admit): Group {
     if (!this.turn || compareFences(fence, this.turn.fence) > 0)
       this.turn = { fence, admitters: new Set() };
-    return isSame(fence, this.turn.fence) ? this.turn.admitters.add(robot).add(from).size : 0;
+    return isSame(fence, this.turn.fence) ? this.turn.admitters.add(robot).add(from) : new Set();
   }
 
   noteDockedLease(leaseMs: number, nowMs: number): void {
@@ -328,7 +329,7 @@ export class OverheardQueues {
     else if (message.kind === 'exit') queue.noteExit(from, message.fence, nowMs);
     else if (message.kind === 'enter' && message.attempt >= DOCKED_ATTEMPTS)
       this.noteServed(from, message.pad);
-    else if (compareFences(message.fence, view.fence) < 0) return;
+    else if (!('fence' in message) || compareFences(message.fence, view.fence) < 0) return;
     else if (message.kind === 'token') queue.noteToken(message, view.heard, nowMs);
     else if (message.kind === 'hold') queue.noteHold(from, message, nowMs);
     else if (message.kind === 'enter') queue.noteEnter(from, message, nowMs);
@@ -348,7 +349,7 @@ export class OverheardQueues {
     const { pad, robot, leaseMs } = admit;
     const queue = this.queues[pad]!;
     if (leaseMs > timing.leaseMs) queue.noteDockedLease(leaseMs, nowMs);
-    if (queue.countAdmit(from, admit) >= admissionQuorum(roster, pad)) this.noteServed(robot, pad);
+    if (canAdmit(roster, pad, queue.noteAdmit(from, admit))) this.noteServed(robot, pad);
   }
 
   /** A robot that gets one pad withdraws from the others. Corridors are requested separately. */

@@ -3,9 +3,10 @@
  * operators only: no decision of the robot depends on it.
  */
 import {
+  canAdmit,
   controllerOf,
   dockedLeaseOf,
-  isMajority,
+  hasController,
   isMember,
   type Member,
   type MemberIndex,
@@ -15,6 +16,7 @@ import {
   padOf,
   type Refuse,
   type RefuseReason,
+  robotsAccept,
   type Timing,
 } from '../../protocol/index.ts';
 import type { Wait, WaitReason } from '../member/describe.ts';
@@ -144,10 +146,10 @@ export class WaitStatus {
   private reasonAt(pad: PadIndex, nowMs: number): WaitReason {
     const { member } = this;
     const { roster } = member.facts;
-    const isPassive = roster.pads[pad]!.guard === 'robots';
-    if (isPassive && member.isForked) return 'members-disagree';
+    const entry = roster.pads[pad]!;
+    if (robotsAccept(entry) && member.isForked) return 'members-disagree';
     if (!isMember(roster, member.facts.self)) return 'not-a-member';
-    if (this.isSilent(pad, nowMs)) return isPassive ? 'no-majority' : 'pad-unreachable';
+    if (this.isSilent(pad, nowMs)) return hasController(entry) ? 'pad-unreachable' : 'no-majority';
     if (this.waitsForOccupant(pad)) return 'pad-blocked';
     const refusal = this.refusals[pad];
     if (refusal && refusal.reason !== 'queue' && nowMs < refusal.untilMs) return refusal.reason;
@@ -169,7 +171,7 @@ export class WaitStatus {
     const { member, timing } = this;
     const { roster, self, votes } = member.facts;
     const usualMs = SILENT_BEATS * timing.beatMs + 12 * member.facts.answersMs;
-    const isControlled = roster.pads[pad]!.guard === 'controller';
+    const isControlled = !robotsAccept(roster.pads[pad]!);
     // While the pad is occupied, acceptors send only at renewals, or after two missed ones.
     const { docked, inside } = member.pads[pad]!.view;
     const isDocked =
@@ -189,8 +191,10 @@ export class WaitStatus {
       usualMs + (isDocked || inside ? 2 * member.facts.renewAfterMs(leaseMs, pad) : 0);
     if (silentMs < timeoutMs || isControlled) return silentMs >= timeoutMs;
     const has = (other: MemberIndex): boolean =>
-      other === self ? votes : nowMs - (this.heardAtMs[other] ?? this.sinceMs) < timeoutMs;
-    return !isMajority(roster, { has });
+      other === self
+        ? votes || hasController(roster.pads[pad]!)
+        : nowMs - (this.heardAtMs[other] ?? this.sinceMs) < timeoutMs;
+    return !canAdmit(roster, pad, { has }, member.needsController(pad));
   }
 
   private isController(member: MemberIndex): boolean {

@@ -59,6 +59,7 @@ export class ProtocolPort {
         step.emit(removalReply(this.parts.member, output));
         return null;
       case 'lease':
+      case 'recall-ended':
         return null;
       case 'event': {
         const { event } = output;

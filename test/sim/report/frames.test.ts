@@ -196,6 +196,8 @@ describe('descriptions', () => {
       fence: { epoch: 3, counter: 4 },
       sequence: 9,
     },
+    mandate: { kind: 'mandate', pad: 0, history: 7 },
+    recall: { kind: 'recall', pad: 0, id: 7 },
     whereabouts: { kind: 'whereabouts', id: 7, answer: 'contacts' },
     resting: { kind: 'resting', isResting: true },
     forecast: { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 },

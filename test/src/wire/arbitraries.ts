@@ -141,7 +141,17 @@ export const MESSAGES: { readonly [K in MessageKind]: fc.Arbitrary<Of<K>> } = {
       const enter = { kind: 'enter' as const, pad: p, attempt, ...fences };
       return !version ? enter : { ...enter, roster: version };
     }),
-  admit: of('admit', { pad, robot, fence, attempt: uint(), leaseMs: uint() }),
+  admit: fc.oneof(
+    of('admit', { pad, robot, fence, attempt: uint(), leaseMs: uint() }),
+    of('admit', {
+      pad,
+      robot,
+      fence,
+      attempt: uint(),
+      leaseMs: uint(),
+      needsController: fc.constant(true as const),
+    }),
+  ),
   refuse: of('refuse', {
     pad,
     robot,
@@ -203,6 +213,8 @@ export const MESSAGES: { readonly [K in MessageKind]: fc.Arbitrary<Of<K>> } = {
     fence,
     sequence: fc.option(uint(2 ** 24 - 1)),
   }),
+  mandate: of('mandate', { pad, history: uint() }),
+  recall: of('recall', { pad, id: uint() }),
   whereabouts: of('whereabouts', { id: uint(0xffff), answer: fc.constantFrom(...WHEREABOUTS) }),
   resting: of('resting', { isResting: fc.boolean() }),
   forecast: of('forecast', { charging: fc.boolean(), lastsMs: uint(), needsMs: uint() }),

@@ -112,6 +112,8 @@ const EXAMPLES: { readonly [K in MessageKind]: Extract<Message, { kind: K }> } =
     fence: { epoch: 3, counter: 4 },
     sequence: 9,
   },
+  mandate: { kind: 'mandate', pad: 0, history: 7 },
+  recall: { kind: 'recall', pad: 0, id: 7 },
   whereabouts: { kind: 'whereabouts', id: 7, answer: 'contacts' },
   resting: { kind: 'resting', isResting: true },
   forecast: { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 },
@@ -157,6 +159,8 @@ const LIMITS: { readonly [K in MessageKind]: readonly (number | null)[] } = {
   obstructed: [],
   resting: [1],
   moved: [U, 63, 11, 0xffff, U, U, 2 ** 24],
+  mandate: [U],
+  recall: [U],
   whereabouts: [U, 3],
   forecast: [1, 2 ** 32 - 1, 2 ** 32 - 1],
 };

@@ -312,6 +312,7 @@ export class BenchRole implements Role {
       case 'moved':
       case 'named':
       case 'lease':
+      case 'recall-ended':
         break;
       default:
         this.outputs.push(output);
