@@ -11,6 +11,7 @@ import type { Finding } from './finding.ts';
 import { isMapping, membersAt, type Path, valueAt } from './path.ts';
 import type { Source } from './source.ts';
 import { parseSshAddress } from './ssh-entry.ts';
+import type { HostedPads } from './swarm-config.ts';
 
 export interface ZoneSource extends Source {
   /** The settings of the hub's zone, in a file with several. */
@@ -33,6 +34,7 @@ export function isDerivedAddress(written: unknown): boolean {
 export function deriveSettings(
   { value, hubZone = value }: ZoneSource,
   set: readonly string[],
+  hostedPads: HostedPads = [],
 ): Derived[] {
   const derived: Derived[] = [];
   const { hub, ssh } = value;
@@ -43,7 +45,7 @@ export function deriveSettings(
       derived.push({ path, to: String(valueAt(value, path)).replace(HUB, bracketed(host)) });
   }
   for (const { transport, path, written } of linksIn(value)) {
-    const to = transport.derive?.(written, value, sshHosts(value));
+    const to = transport.derive?.(written, value, { sshHosts: sshHosts(value), hostedPads });
     if (to !== undefined) derived.push({ path, to });
   }
   for (const { path, to } of derived)

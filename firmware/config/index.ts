@@ -12,6 +12,7 @@ export {
   isWholeBattery,
 } from './battery-list.ts';
 export { parseBoard, readBoardFile } from './board-file.ts';
+export { boardOf, membersOnBoard, padsHostedBy } from './board-of.ts';
 export type { ChargingConfig } from './charging-config.ts';
 export { robotChargingSchema } from './charging-entry.ts';
 export { compileSwarm } from './compile.ts';

@@ -29,6 +29,7 @@ import {
   withoutReported,
 } from './finding.ts';
 import { frozen } from './frozen.ts';
+import { findHostedPads, sharedAddressWarnings } from './hosted-pads.ts';
 import { asWritten, withListedRobots } from './identical-robots.ts';
 import { type Locations, locationsIn, locationsOf } from './locations.ts';
 import { resolveNotify } from './notify-entry.ts';
@@ -47,7 +48,7 @@ import { slowestUndock } from './validate-boards.ts';
 import { chargingWarnings } from './validate-charging.ts';
 import { validateIdenticalRobotLinks } from './validate-radio.ts';
 import { misleadingValues, numberedZone, pastedSecrets, warningsIn } from './warnings.ts';
-import { type NumberOptions, zoneNumbers } from './zone-numbers.ts';
+import { deployedIds, type NumberOptions, zoneNumbers } from './zone-numbers.ts';
 import { readZone, readZones } from './zones.ts';
 
 export interface LoadOptions extends NumberOptions {
@@ -111,12 +112,13 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
   const { member, env = process.env } = options;
   const { value: written } = source;
   const settings = applySettings(written, options.set ?? []);
-  deriveSettings(source, options.set ?? []);
+  const now = locationsOf(path, written, { member, env });
+  const hostedPads = findHostedPads(written, () => deployedIds(written, now, options));
+  deriveSettings(source, options.set ?? [], hostedPads);
   const shape = checkShape(written);
   const { value, anonymous } = withListedRobots(written);
   const located = (findings: readonly Finding[]): Problem[] =>
     deduplicate(locate(anonymous ? asWritten(findings, written) : findings, source, settings));
-  const now = locationsOf(path, value, { member, env });
   const locations = options.at === undefined ? now : locationsIn(options.at, value, env);
   const boards = readBoards(value, now, locations);
   const violations = Array.isArray(shape) ? shape : [];
@@ -163,6 +165,7 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
       ...misleadingValues(source, settings),
       ...warningsIn(value, config, now),
       ...chargingWarnings(value),
+      ...sharedAddressWarnings(written),
       ...numberedZone(source),
     ]),
   ];
@@ -173,6 +176,7 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
   warnings.push(...mistakes);
   return frozen({
     ...config,
+    ...(hostedPads.length > 0 && { hostedPads }),
     ...(batteries.length > 0 && { batteries }),
     ...(stated.length > 0 && { statedBatteries: stated }),
     ...(!isDeepStrictEqual(roster, fileRoster) && { fileRoster }),

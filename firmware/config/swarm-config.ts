@@ -217,6 +217,9 @@ export type NotifyTarget =
   | { readonly urlFile: string; readonly format?: NotifyFormat }
   | { readonly command: string; readonly folder: string };
 
+/** Each unwired pad that has no board of its own, with the member whose board runs it. */
+export type HostedPads = readonly (readonly [pad: string, host: string])[];
+
 export interface SwarmConfig {
   /** The absolute path of the swarm file. */
   readonly file: string;
@@ -225,6 +228,8 @@ export interface SwarmConfig {
   readonly key: KeyConfig;
   /** The SSH addresses of the members that have one. Absent if none has. */
   readonly ssh?: readonly (readonly [id: string, address: string])[];
+  /** Absent if each member has its own board. Ask `boardOf` (board-of.ts). */
+  readonly hostedPads?: HostedPads;
   /** The member whose board runs the broker and the monitor. It may be in another zone. */
   readonly hub?: string;
   /** An existing broker that the hub connects to. No board's swarm file has it. */

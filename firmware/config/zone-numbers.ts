@@ -45,6 +45,25 @@ interface ZoneNumbers {
   readonly warnings: readonly string[];
 }
 
+/** The members of the boards, oldest first. `zone` is as written, and may be invalid. */
+export function deployedIds(
+  zone: Readonly<Record<string, unknown>>,
+  places: Locations,
+  { plannedLock }: NumberOptions,
+): string[] {
+  const key = lockKey({ swarm: String(zone.swarm), zone: String(zone.zone) });
+  const [lock] = zoneLocks(locksOf(key, places, plannedLock), key);
+  return (lock?.boards ?? lock?.members ?? []).map(({ id }) => id);
+}
+
+function locksOf(
+  key: string,
+  places: Locations,
+  planned: MembersLock | undefined,
+): ReturnType<typeof readLocks> {
+  return planned?.[key] ? { intact: [planned], damaged: [] } : readLocks(places);
+}
+
 /** `file` has the right shape. Null if it has a problem that the validation will report. */
 export function zoneNumbers(
   file: SwarmFile,
@@ -53,9 +72,7 @@ export function zoneNumbers(
 ): ZoneNumbers | null {
   const ids = [...file.robots, ...file.pads, ...(file.corridors ?? [])].map(({ id }) => id);
   if (new Set(ids).size < ids.length) return null;
-  const found = plannedLock?.[lockKey(file)]
-    ? { intact: [plannedLock], damaged: [] }
-    : readLocks(places);
+  const found = locksOf(lockKey(file), places, plannedLock);
   const locks = zoneLocks(found, lockKey(file));
   const swarm = reported?.get(file.zone);
   // A mark may name a deleted line. Only a known numbering makes such a file valid.

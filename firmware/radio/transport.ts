@@ -17,7 +17,7 @@ import type { FrameHeader } from '../../src/wire/frame.ts';
 import type { Finding } from '../config/finding.ts';
 import type { Path } from '../config/path.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
-import type { LinkConfigs, SwarmConfig } from '../config/swarm-config.ts';
+import type { HostedPads, LinkConfigs, SwarmConfig } from '../config/swarm-config.ts';
 import type { Platform } from '../member/platform.ts';
 import type { BrokerCredentials } from '../mqtt/broker-url.ts';
 import type { LinkMemory, LinkWatch } from './link-watch.ts';
@@ -48,8 +48,8 @@ export interface Transport<Config = LinkConfigs[keyof LinkConfigs]> {
   readonly isUnicast?: boolean;
   /** Whether `radio` may list several links of this transport. */
   readonly isRepeatable?: boolean;
-  /** The value to use if `written` refers to the members' `ssh` hosts. The zone may be invalid. */
-  derive?(written: unknown, zone: unknown, sshHosts: ReadonlyMap<unknown, string>): unknown;
+  /** The value to use if `written` depends on the members' boards. The zone may be invalid. */
+  derive?(written: unknown, zone: unknown, boards: ZoneBoards): unknown;
   /** Removes from a zone's copy of `written` what concerns only the file's other zones. */
   narrowToZone?(written: unknown, zone: unknown, zones: readonly unknown[]): void;
   settings(kit: TransportKit): TransportSettings<Config>;
@@ -65,6 +65,12 @@ export interface Transport<Config = LinkConfigs[keyof LinkConfigs]> {
   device?(radio: Config): RadioDevice;
   /** Imports the implementation, which then opens synchronously. */
   load(radio: Config): Promise<RadioOpener>;
+}
+
+export interface ZoneBoards {
+  /** By ID, for the members that have an `ssh` address. */
+  readonly sshHosts: ReadonlyMap<unknown, string>;
+  readonly hostedPads: HostedPads;
 }
 
 interface TransportKit extends SchemaKit {

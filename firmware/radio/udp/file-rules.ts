@@ -1,9 +1,10 @@
 /** Completes the addresses of a UDP link from the rest of the swarm file. */
 
 import { bracketed } from '../../../src/runtime/format.ts';
+import { boardOf } from '../../config/board-of.ts';
 import { isMapping } from '../../config/path.ts';
-import { SSH_HOST } from '../transport.ts';
-import { isLoopbackHost, parseUdpAddress } from './address.ts';
+import { SSH_HOST, type ZoneBoards } from '../transport.ts';
+import { formatUdpAddress, isLoopbackHost, parseUdpAddress } from './address.ts';
 import { membersIn } from './validation.ts';
 
 /** Zones may share one list of addresses. Members of other zones must not be reported as unknown. */
@@ -14,13 +15,49 @@ export function keepOwnAddresses(written: unknown, zone: unknown, zones: readonl
   for (const id of zones.flatMap(idsOf)) if (!own.has(id)) delete written[id];
 }
 
-export function deriveAddresses(
+export function deriveAddresses(written: unknown, zone: unknown, boards: ZoneBoards): unknown {
+  const owners = membersIn(zone).running.filter((id) => boardOf(boards, id) === id);
+  const derived =
+    typeof written === 'string' && SSH_HOST.test(written)
+      ? udpAddressesOf(udpHosts(owners, boards.sshHosts), written.replace(SSH_HOST, ''))
+      : undefined;
+  return withHostedPads(derived ?? written, owners, boards) ?? derived;
+}
+
+/**
+ * Gives each hosted pad without an address the next free port of its board. Members of every release
+ * expect one member at each address, so the pads cannot share a port. Undefined if none is missing.
+ */
+function withHostedPads(
   written: unknown,
-  zone: unknown,
-  sshHosts: ReadonlyMap<unknown, string>,
-): ReturnType<typeof udpAddressesOf> | undefined {
-  if (typeof written !== 'string' || !SSH_HOST.test(written)) return undefined;
-  return udpAddressesOf(udpHosts(zone, sshHosts), written.replace(SSH_HOST, ''));
+  owners: readonly string[],
+  { hostedPads }: ZoneBoards,
+): Record<string, unknown> | undefined {
+  const isTemplate = typeof written === 'string';
+  if (isTemplate ? suitsOneComputer(written) : !isMapping(written)) return undefined;
+  const addresses: Record<string, unknown> = isTemplate
+    ? Object.fromEntries(owners.map((id) => [id, written.replaceAll('%id', id)]))
+    : { ...(written as object) };
+  const missing = hostedPads.filter(([pad]) => !Object.hasOwn(addresses, pad));
+  const parsed = (text: unknown) => parseUdpAddress(String(text));
+  for (const [pad, host] of missing) {
+    const board = parsed(addresses[host]);
+    // The validation reports the address as it is written.
+    if (!('host' in board)) return undefined;
+    const taken = Object.values(addresses).map(parsed);
+    let { port } = board;
+    while (taken.some((one) => 'host' in one && one.host === board.host && one.port === port))
+      port += 1;
+    addresses[pad] = formatUdpAddress({ host: board.host, port });
+  }
+  return missing.length > 0 ? addresses : undefined;
+}
+
+/** Whether a template already gives the members of one computer separate addresses. */
+function suitsOneComputer(template: string): boolean {
+  const [one, other] = ['1', '2'].map((id) => parseUdpAddress(template.replaceAll('%id', id)));
+  if (!(one && 'host' in one && other && 'host' in other)) return false;
+  return one.host === other.host || isLoopbackHost(one.host);
 }
 
 /**
@@ -40,15 +77,14 @@ export function udpAddressesOf(
 }
 
 /** A loopback or shared host is a tunnel, and an invalid one an alias. Neither is a board's address. */
-function udpHosts(zone: unknown, ssh: ReadonlyMap<unknown, string>): Map<string, string> {
-  const { running } = membersIn(zone);
-  const users = Map.groupBy(running, (id) => ssh.get(id));
+function udpHosts(ids: readonly string[], ssh: ReadonlyMap<unknown, string>): Map<string, string> {
+  const users = Map.groupBy(ids, (id) => ssh.get(id));
   const isOwn = (host: string): boolean =>
     users.get(host)!.length === 1 &&
     !isLoopbackHost(host) &&
     'host' in parseUdpAddress(`${bracketed(host)}:1`);
   return new Map(
-    running.map((id) => {
+    ids.map((id) => {
       const host = ssh.get(id);
       return [id, host !== undefined && isOwn(host) ? host : `${id}.local`];
     }),

@@ -70,7 +70,7 @@ export function namedFiles(
   { id, monitor, env = process.env, ...file }: NamedFilesRequest,
   { zone, config, keyText, into }: ZoneTarget,
 ): NamedFiles {
-  const derived = deriveSettings(zone, file.set);
+  const derived = deriveSettings(zone, file.set, config.hostedPads);
   const value = withoutBatteries(zone.value);
   const paths = new BoardPaths(dirname(config.file));
   const files: EtcFile[] = [];
