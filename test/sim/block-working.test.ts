@@ -42,6 +42,7 @@ const PADS = [
   ['no controller', { guard: 'robots' }],
   ['a controller and a sensor', { hasSensor: true, minimalPrograms: false }],
   ['no controller, and programs with a memory', { guard: 'robots', remembersPlace: true }],
+  ['a hub', { guard: 'hub' }],
 ] as const;
 
 const STOPS: Record<string, (floor: Floor) => void> = {
@@ -158,7 +159,8 @@ sampled(describe, 2).each(PADS)('on a pad with %s,', (_, options) => {
     let restore: (() => void) | undefined;
     swarm.observers.push({
       onEvent(host, { event }) {
-        if (event === 'admit' && host !== r1) restore ??= floor.cutOff(r1);
+        const isNeeded = swarm.padControllers.every((controller) => controller === host);
+        if (event === 'admit' && host !== r1 && isNeeded) restore ??= floor.cutOff(r1);
       },
     });
     r1.command('charge');

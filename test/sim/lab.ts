@@ -4,7 +4,7 @@ import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
 import { makeStage, type StageOptions } from './stage.ts';
 
-export const GUARDS = ['controller', 'robots'] as const;
+export const GUARDS = ['controller', 'robots', 'hub'] as const;
 /** The docked lease, and some time to act on its end. */
 export const EXPIRY_MS = 190_000;
 /** Longer than the drive to a pad. */

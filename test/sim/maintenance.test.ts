@@ -15,7 +15,7 @@ sampled(describe).each(GUARDS)('an update of a docked robot, with guard %s', (gu
   }
 
   test.each(['r1', 'r3'] as const)('%s keeps charging, and the waiting robot follows', (id) => {
-    const lab = makeLab({ guard, hasSensor: true, waitUntilClear: guard === 'robots' });
+    const lab = makeLab({ guard, hasSensor: true, waitUntilClear: guard !== 'controller' });
     lab.dock(lab[id]);
     lab.r2.command('charge');
     lab.swarm.observers.push({ onPadCommand: (_, { on }) => on || lab.moves.push('power off') });
@@ -63,7 +63,7 @@ sampled(describe).each(GUARDS)('an update of a docked robot, with guard %s', (gu
 
   // Reduced from seed 55135 of `--faults all,updates`.
   test('a robot that restarts out of range leaves before its previous lease ends', () => {
-    const lab = makeLab({ guard, hasSensor: true, waitUntilClear: guard === 'robots' });
+    const lab = makeLab({ guard, hasSensor: true, waitUntilClear: guard !== 'controller' });
     lab.dock(lab.r1);
     lab.r2.command('charge');
     for (const { index } of lab.swarm.processes.slice(1)) lab.swarm.air.setLink(0, index, false);
