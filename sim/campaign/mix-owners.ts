@@ -1,4 +1,5 @@
 /** Varies a campaign's scenario among the swarms that owners have: those that `roost init` sets up. */
+import { GUARD_NAMES } from '../../src/protocol/index.ts';
 import { WIFI_TIMING, withDockedLease } from '../../src/radio/timing.ts';
 import { RECOMMENDED_CHARGING } from '../../src/roles/charging/index.ts';
 import { neededRobots } from '../scenario/defaults.ts';
@@ -69,7 +70,7 @@ function mixOwnersSwarm(base: Scenario, seed: number, given: ReadonlySet<MixedPa
   const drawn = {
     robots: random.pick(ROBOTS),
     pads: random.pick(PADS),
-    guard: random.pick(['controller', 'robots'] as const),
+    guard: random.pick(GUARD_NAMES),
     speed,
     timing: hasOwnersTiming(base) ? { ...WIFI_TIMING, ...leases } : base.timing,
   };

@@ -1,4 +1,5 @@
 /** Ordinary sites at real speed, and the single failures that make their pads scarce. */
+import { robotsAccept } from '../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../src/radio/timing.ts';
 import { RECOMMENDED_CHARGING } from '../../src/roles/charging/index.ts';
 import type { TimedEvent } from '../faults/faults.ts';
@@ -24,11 +25,11 @@ function during({ pads }: Site): { atMs: number; forMs: number | null } {
 
 export const SITE_FAILURES = {
   none: () => [],
-  // A pad without a controller cannot report a fault, so its owner takes it out of service.
+  // A pad without wiring cannot report a fault, so its owner takes it out of service.
   'dead pad': (site) => [
-    site.guard === 'controller'
-      ? { do: 'break-pad', member: 'p1', ...during(site) }
-      : { do: 'hold-pad', pad: 'p1', ...during(site) },
+    robotsAccept(site)
+      ? { do: 'hold-pad', pad: 'p1', ...during(site) }
+      : { do: 'break-pad', member: 'p1', ...during(site) },
   ],
   'dead charger': (site) => [{ do: 'dead-charger', pad: 'p1', ...during(site) }],
   'blocked approach': (site) => [{ do: 'block-approach', pad: 'p1', ...during(site) }],
