@@ -81,8 +81,8 @@ export const FORK_MUTANTS: readonly Mutant[] = [
     rule: 'a forced addition or removal restarts the quarantine of a passive pad',
     endangers: 'S1',
     file: 'src/protocol/pad.ts',
-    find: "if (isForced && change.do !== 'replace') acceptor.quarantine.restart();",
-    replace: "if (isForced && change.do !== 'replace') return;",
+    find: 'if (isUnaware) acceptor.quarantine.restart();',
+    replace: 'if (isUnaware) return;',
     hunt: null,
   },
   {
