@@ -88,7 +88,9 @@ export class StateChanges {
       hasBattery: percent !== null,
       battery: this.stepOf(percent),
       waiting: wait,
-      pads: listOf(pads).map((pad) => (this.isInvolved(pad, wait) ? pad : pad.service)),
+      pads: listOf(pads).map((pad) =>
+        this.isInvolved(pad, wait) ? pad : [pad.service, pad.needsController],
+      ),
       links: listOf(links).map(({ up }) => up),
     };
     const urgent = new Map(Object.entries(fields).map(([key, it]) => [key, JSON.stringify(it)]));

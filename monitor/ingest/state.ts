@@ -29,6 +29,7 @@ const pad = read.fields<PadReport>(
     queue: read.list(read.id, MAX_ROBOTS),
     occupied: read.flag,
     lease: read.orNull(read.id),
+    needsController: read.flag,
     cleared: read.list(read.id, MAX_ROBOTS),
     service: read.word,
   },

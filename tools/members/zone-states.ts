@@ -13,7 +13,7 @@ export interface ShownState
     Received<
       Pick<
         MemberStatus,
-        'phase' | 'place' | 'parkedBy' | 'standing' | 'member' | 'pendingChange' | 'forked'
+        'phase' | 'place' | 'parkedBy' | 'standing' | 'member' | 'pendingChange' | 'forked' | 'pads'
       >
     > {
   /** Absent while the roster has never changed. */
@@ -24,6 +24,11 @@ export interface ShownState
 export function shownStateOf(published: object): ShownState {
   const { history, ...state } = published as ShownState & Pick<NamedRoster, 'history'>;
   return state.roster && history ? { ...state, roster: { ...state.roster, history } } : state;
+}
+
+/** Whether the robot lacks the hub's mandate. Undefined unless it knows that the pad has `guard: hub`. */
+export function needsController({ pads }: ShownState, pad: string): boolean | undefined {
+  return Array.isArray(pads) ? pads.find((one) => one?.pad === pad)?.needsController : undefined;
 }
 
 /** By id, for the robots that are not known to be offline. */

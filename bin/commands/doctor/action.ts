@@ -28,6 +28,7 @@ import {
   readClocks,
   thisMachine,
 } from '../../../tools/doctor/machine.ts';
+import { mandateRows } from '../../../tools/doctor/mandate.ts';
 import { portsRow } from '../../../tools/doctor/ports.ts';
 import { longestListeningMs } from '../../../tools/doctor/radio-echo.ts';
 import { failed, ok, type Row, rowsText, warn } from '../../../tools/doctor/row.ts';
@@ -159,7 +160,9 @@ async function swarmRows(
   try {
     const test = { as, service: runningMember(installed.root) };
     announceListening(config, test);
-    const { rows: links, isDegraded } = await linkRows(config, test);
+    const { rows: linked, isDegraded } = await linkRows(config, test);
+    const hasFailed = linked.some(({ status }) => status === 'fail');
+    const links = [...linked, ...(hasFailed ? [] : await mandateRows(config))];
     return { settings: config, config: rows, links, isDegraded };
   } catch (error) {
     return { settings: config, config: [...rows, ...problemRows('broker', error)], links: [] };

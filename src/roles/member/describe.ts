@@ -4,7 +4,9 @@ import {
   type History,
   historyName,
   isJoin,
+  isJoint,
   isMember,
+  isRobot,
   type Member,
   type MemberIndex,
   memberId,
@@ -32,8 +34,10 @@ export interface PadStatus {
    * Whether the pad admits robots. Present only once an operator has taken a pad out of service.
    */
   readonly service?: Service;
-  /** Present only if this member is an acceptor of the pad. */
+  /** Present only on the pad's controller, or on the acceptors of a pad without one. */
   readonly lease?: string | null;
+  /** On a robot, with `guard: hub`: whether it lacks the mandate to admit while the hub is off. */
+  readonly needsController?: boolean;
   /** With `waitUntilClear`, the robots that this acceptor knows to have left or been removed. */
   readonly cleared?: readonly string[];
 }
@@ -148,12 +152,15 @@ export function statusFields<Given extends Partial<MemberStatus>>(
 }
 
 export function describeMember(
-  { facts, leader, pads, isForked }: Member,
+  member: Member,
   queueOf: (pad: PadIndex) => readonly MemberIndex[],
 ): ProtocolStatus {
+  const { facts, leader, pads, isForked } = member;
   const { roster, durable, version, self } = facts;
-  const name = (member: MemberIndex | null | undefined) =>
-    member === null || member === undefined ? null : memberId(roster, member);
+  const name = (one: MemberIndex | null | undefined) =>
+    one === null || one === undefined ? null : memberId(roster, one);
+  // Earlier monitors conclude from a robot's `lease` that the pad has no controller.
+  const isCompanion = (pad: PadIndex) => isRobot(roster, self) && isJoint(roster.pads[pad]!);
   return statusFields({
     boot: durable.boot,
     standing: durable.standing,
@@ -174,8 +181,10 @@ export function describeMember(
       queue: queueOf(index).map((robot) => memberId(roster, robot)),
       occupied: view.inside !== null || view.docked !== null,
       ...(durable.closures ? { service } : {}),
-      ...(acceptor ? { lease: name(acceptor.lease?.robot) } : {}),
+      ...(isCompanion(index) && { needsController: member.needsController(index) }),
+      ...(acceptor && !isCompanion(index) && { lease: name(acceptor.lease?.robot) }),
       ...(acceptor &&
+        !isCompanion(index) &&
         roster.pads[index]!.waitUntilClear && {
           cleared: acceptor.record.cleared.flatMap((robot) => robotAt(roster, robot)?.id ?? []),
         }),
