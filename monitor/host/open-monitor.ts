@@ -37,6 +37,7 @@ import { newFold } from './new-fold.ts';
 import type { OpenedTarget } from './notify-targets.ts';
 import { openNotifier } from './open-notifier.ts';
 import { pageUrl } from './page-url.ts';
+import { defaultReplyTimeout, REPLY_WITHIN_MS } from './reply-timeout.ts';
 import { retainedTopicsOf } from './subscriptions.ts';
 
 interface OpenMonitorOptions {
@@ -73,9 +74,6 @@ interface OpenedMonitor {
 
 /** The limit for unsent messages. The state of a large swarm is a quarter of this. */
 const BACKLOG_BYTES = 1024 * 1024;
-const REPLY_WITHIN_MS = 5000;
-/** Over a slow radio, a command and its reply take many turns. */
-const SERIAL_REPLY_WITHIN_MS = 30_000;
 
 export function defaultHistory({ state }: SwarmConfig): string {
   return join(state, 'monitor-history.sqlite');
@@ -123,9 +121,7 @@ export async function openMonitor(options: OpenMonitorOptions): Promise<OpenedMo
     radios,
     zones: new Map(members),
     commands: options.tokens !== null,
-    replyWithinMs: zones.some(({ telemetry }) => telemetry?.gateway)
-      ? SERIAL_REPLY_WITHIN_MS
-      : REPLY_WITHIN_MS,
+    replyWithinMs: defaultReplyTimeout(zones),
     parseCommand,
     signer: commandSigner(zones, (text) => log.warn(text)),
     watcher: metrics,

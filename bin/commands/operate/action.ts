@@ -2,11 +2,12 @@
 
 import { loadZones, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { commandFor } from '../../../firmware/index.ts';
+import { defaultReplyTimeout } from '../../../monitor/host/reply-timeout.ts';
 import { formatList } from '../../../monitor/view/format.ts';
 import { ORDERS } from '../../../src/roles/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
-import { defaultReplyTimeout, openCommandConnection } from './connection.ts';
+import { openCommandConnection } from './connection.ts';
 import { deliver, EXIT_CODES, type OperatorCommand, type Reply, whyNotReady } from './deliver.ts';
 import { findMovedRobot, releasePad } from './release-pad.ts';
 import { findTarget, type Target, targetsOf } from './targets.ts';

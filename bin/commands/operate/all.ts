@@ -2,17 +2,14 @@
 
 import { loadZones, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { onFile } from '../../../firmware/index.ts';
+import { defaultReplyTimeout } from '../../../monitor/host/reply-timeout.ts';
 import { hasNoTrace } from '../../../monitor/server/shut-down.ts';
 import { isRemoved, memberOf } from '../../../monitor/view/members.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { type OperatorVerb, PAD_ORDERS } from '../../../src/roles/index.ts';
 import { ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
-import {
-  type CommandConnection,
-  defaultReplyTimeout,
-  openCommandConnection,
-} from './connection.ts';
+import { type CommandConnection, openCommandConnection } from './connection.ts';
 import { deliver, EXIT_CODES, type OperatorCommand, type Reply, whyNotReady } from './deliver.ts';
 import { findTarget, type Target, targetsOf } from './targets.ts';
 

@@ -5,6 +5,7 @@ import { userInfo } from 'node:os';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
 import { commandSigner } from '../../../firmware/telemetry/index.ts';
+import { defaultReplyTimeout } from '../../../monitor/host/reply-timeout.ts';
 import { type SwarmWatch, watchSwarm } from '../../../monitor/host/watch-swarm.ts';
 import {
   Commander,
@@ -23,14 +24,6 @@ export interface CommandConnection extends Pick<SwarmWatch, 'view' | 'ready' | '
 
 /** Building the view takes time for every member, and `shutdown` reads it for every member. */
 const VIEW_CACHE_MS = 50;
-const REPLY_WITHIN_MS = 5000;
-/** Over a slow radio, a command and its reply take many turns. */
-const SERIAL_REPLY_WITHIN_MS = 30_000;
-
-export function defaultReplyTimeout(zones: readonly SwarmConfig[]): number {
-  const isSlow = zones.some(({ telemetry }) => telemetry?.gateway);
-  return isSlow ? SERIAL_REPLY_WITHIN_MS : REPLY_WITHIN_MS;
-}
 
 interface ConnectionOptions {
   readonly replyWithinMs?: number;
