@@ -13,6 +13,7 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { loadSwarm } from '../firmware/config/load.ts';
+import { hasController } from '../src/protocol/index.ts';
 import { Swarm } from '../test/integration/processes/swarm.ts';
 import { startMosquitto } from '../test/support/mosquitto.ts';
 import { progress } from './contenders.ts';
@@ -68,7 +69,7 @@ async function measure(pads: number, guard: 'controller' | 'robots'): Promise<Fi
     // Fails now if the file is invalid, instead of after a timeout.
     loadSwarm(swarm.file, { env: {} });
 
-    if (guard === 'controller') swarm.startAll(padIds);
+    if (hasController({ guard })) swarm.startAll(padIds);
     const traffic = robots.map((): Chunk[] => []);
     for (const [at, id] of swarm.robots.entries()) {
       const nodes = Array.from({ length: robots[at]!.nodes }, () => openMeter(swarm, traffic[at]!));

@@ -1,9 +1,10 @@
 /** Options that several commands declare in the same way. */
 
 import { type Command, Option } from 'commander';
+import { GUARD_NAMES } from '../src/protocol/pad-guards.ts';
 import { collect } from './arguments.ts';
 
-export const GUARDS = ['controller', 'robots'] as const;
+export const GUARDS = GUARD_NAMES;
 
 export function guardOption(description: string): Option {
   return new Option('--guard <guard>', description).choices(GUARDS).default('controller');

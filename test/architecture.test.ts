@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { LAYERS, sharedWrites, violationsOf } from './support/architecture.ts';
+import { guardComparisons, LAYERS, sharedWrites, violationsOf } from './support/architecture.ts';
 import { blankNonCode, importsOf } from './support/source-text.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -61,6 +61,32 @@ describe("each field of the monitor's fold", () => {
         ['b.ts', text],
       ]),
     ).toEqual(["'lost' is written in a.ts and b.ts; call a function of its owner"]);
+  });
+});
+
+describe('a guard', () => {
+  /** These convert one guard into another, or choose a simulation for one of them. */
+  const EXEMPT =
+    /^(?:src\/protocol\/context|sim\/(?:scenario\/everything|plan\/sites|explore\/.*))\.ts$/;
+
+  test('is never compared with a name, which would overlook the other guards', () => {
+    const folders = new Set(Object.keys(LAYERS).map((name) => name.split('/')[0]!));
+    const found = [...folders]
+      .filter((folder) => folder !== 'test')
+      .flatMap(sourcesOf)
+      .filter((path) => !EXEMPT.test(path))
+      .flatMap((path) => guardComparisons(path, readFileSync(join(root, path), 'utf8')));
+    expect(found.join('\n')).toBe('');
+  });
+
+  test.each([
+    "pad.guard === 'robots'",
+    "guard !== 'controller'",
+    "valueAt(entry, ['guard']) === 'hub'",
+    "'robots' === pads[0]!.guard",
+    'switch (pad.guard) {',
+  ])('is reported in %j', (text) => {
+    expect(guardComparisons('a.ts', text)).toHaveLength(1);
   });
 });
 

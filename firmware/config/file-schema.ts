@@ -20,9 +20,16 @@ const ids = z
 
 const { robots, pads, ...others } = swarmSchema.shape;
 const { id } = robotSchema.shape;
+const { board: padBoard } = pads.element.shape;
 
 /** Rules that the zod shapes cannot express, written as JSON Schema. */
 const NAMED = { anyOf: [{ required: ['id'] }, { required: ['ids'] }] };
+const HAS_BOARD = {
+  anyOf: [
+    { required: ['board'] },
+    { required: ['guard'], properties: { guard: { const: 'hub' } } },
+  ],
+};
 const WHOLE = { anyOf: [{ required: ['zones'] }, { required: ['zone', 'robots', 'pads'] }] };
 
 const lists = {
@@ -37,8 +44,12 @@ const lists = {
   pads: z
     .array(
       pads.element
-        .extend({ id: id.optional().meta({ ...id.meta() }), ids: ids.optional() })
-        .meta(NAMED),
+        .extend({
+          id: id.optional().meta({ ...id.meta() }),
+          ids: ids.optional(),
+          board: padBoard.optional().meta({ ...padBoard.meta() }),
+        })
+        .meta({ ...NAMED, allOf: [HAS_BOARD] }),
     )
     .min(1)
     .optional()

@@ -3,10 +3,12 @@
  * a zone as written, which may be invalid, because the UDP addresses depend on the result.
  */
 
+import { isPassive } from '../../src/protocol/index.ts';
 import type { Finding } from './finding.ts';
 import { membersAt, type Path, valueAt } from './path.ts';
 import { sshDestination } from './ssh-entry.ts';
 import type { HostedPads } from './swarm-config.ts';
+import { writtenGuard } from './written-guard.ts';
 
 /** A member that needs a computer. */
 interface Entry {
@@ -49,7 +51,7 @@ function sharers(zone: unknown): Entry[][] {
       const at = (key: string): unknown => valueAt(member, [key]);
       const [id, ssh] = [at('id'), at('ssh') ?? valueAt(zone, ['ssh'])];
       if (typeof id !== 'string' || typeof ssh !== 'string') return [];
-      if (at('guard') === 'robots' || at('visitor') === true) return [];
+      if (isPassive(writtenGuard(member)) || at('visitor') === true) return [];
       const address = sshDestination(ssh.replaceAll('%id', id));
       return [{ id, path, address, isPad: kind === 'pads', board: at('board') }];
     }),
@@ -66,6 +68,10 @@ function hostOf(group: readonly Entry[], hub: unknown, deployed: () => readonly 
 }
 
 function isWired({ board }: Entry): boolean {
+  return isWiredBoard(board);
+}
+
+export function isWiredBoard(board: unknown): boolean {
   return board !== 'virtual' && valueAt(board, ['virtual']) === undefined;
 }
 

@@ -30,6 +30,7 @@ export { deriveSettings, isDerivedAddress } from './derived-settings.ts';
 export { schemaJson } from './file-schema.ts';
 export { findMember } from './find-member.ts';
 export { type Finding, locate, type Setting, withCause, withoutReported } from './finding.ts';
+export { completeHubPads } from './hub-guard.ts';
 export { expandIds } from './id-range.ts';
 export { numberingInText } from './installed-numbering.ts';
 export {
@@ -64,6 +65,7 @@ export {
   extended,
   isCompatible,
   isDriven,
+  isPassiveMember,
   type KnownNumbering,
   type NumberedMember,
   type Numbering,
@@ -140,5 +142,6 @@ export { validateTimes } from './validate.ts';
 export { chargingFractions, validateCharging } from './validate-charging.ts';
 export { misleadingValues, simulatedAmongReal } from './warnings.ts';
 export { type NotifyFormat, parseWebhookUrl } from './webhook-url.ts';
+export { writtenGuard } from './written-guard.ts';
 export { withoutZone } from './zone-setting.ts';
 export { NOT_OF_ZONES, readZones } from './zones.ts';

@@ -10,6 +10,7 @@ import {
   extended,
   isCompatible,
   isDriven,
+  isPassiveMember,
   type KnownNumbering,
   type Numbering,
   numberingOf,
@@ -80,7 +81,7 @@ function isRenumberedBy(
  */
 export function needsFileOrder(listed: Numbering, known: Numbering): boolean {
   return (
-    listed.some(({ guard }) => guard === 'robots') &&
+    listed.some(isPassiveMember) &&
     losesMajority(listed, known) &&
     isCompatible(listed.filter(isDriven), known)
   );

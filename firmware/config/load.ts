@@ -30,6 +30,7 @@ import {
 } from './finding.ts';
 import { frozen } from './frozen.ts';
 import { findHostedPads, sharedAddressWarnings } from './hosted-pads.ts';
+import { completeHubPads, validateHubGuard } from './hub-guard.ts';
 import { asWritten, withListedRobots } from './identical-robots.ts';
 import { type Locations, locationsIn, locationsOf } from './locations.ts';
 import { resolveNotify } from './notify-entry.ts';
@@ -112,6 +113,7 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
   const { member, env = process.env } = options;
   const { value: written } = source;
   const settings = applySettings(written, options.set ?? []);
+  completeHubPads(written);
   const now = locationsOf(path, written, { member, env });
   const hostedPads = findHostedPads(written, () => deployedIds(written, now, options));
   deriveSettings(source, options.set ?? [], hostedPads);
@@ -131,6 +133,7 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
     ...validateDerived(value),
     ...validateBridge(value),
     ...addedPads(unmarked, { anonymous }),
+    ...validateHubGuard(unmarked, { anonymous }),
     ...(anonymous ? validateIdenticalRobotLinks(value) : []),
     ...boards.findings,
     ...pastedSecrets(value, now),

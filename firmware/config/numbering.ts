@@ -4,6 +4,7 @@
  */
 
 import {
+  isPassive,
   MAX_PADS,
   MAX_ROBOTS,
   memberIds,
@@ -28,7 +29,8 @@ export interface NumberedMember {
   readonly unlisted?: true | undefined;
   /** The last rank or guard in the file, which applies once the line is deleted. */
   readonly rank?: number | undefined;
-  readonly guard?: PadEntry['guard'] | undefined;
+  /** Earlier releases read only these two, so `hub` is stored as `controller`. */
+  readonly guard?: 'controller' | 'robots' | undefined;
 }
 
 export type Numbering = readonly NumberedMember[];
@@ -49,7 +51,10 @@ export function numberingOf(roster: Roster): Numbering {
       id,
       ...(robot
         ? { kind: robot.visitor ? 'visitor' : 'robot', rank: robot.rank }
-        : { kind: pad!.corridor ? 'corridor' : 'pad', guard: pad!.guard }),
+        : {
+            kind: pad!.corridor ? 'corridor' : 'pad',
+            guard: isPassive(pad!) ? 'robots' : 'controller',
+          }),
       ...(isAdded && { added: true }),
       ...((robot ?? pad!).unlisted && { unlisted: true }),
     };
@@ -58,6 +63,10 @@ export function numberingOf(roster: Roster): Numbering {
 
 export function isDriven({ kind }: NumberedMember): boolean {
   return kind === 'robot' || kind === 'visitor';
+}
+
+export function isPassiveMember({ guard }: Pick<NumberedMember, 'guard'>): boolean {
+  return guard !== undefined && isPassive({ guard });
 }
 
 /** Whether the ids are unique, and the initial robots and pads precede all added members. */
@@ -162,8 +171,8 @@ function obstacleTo(listed: Numbering, known: Numbering, newcomers: Numbering): 
   const corridor = newcomers.find(({ kind }) => kind === 'corridor');
   if (corridor) return `the corridor ${corridor.id} is new`;
   // A leader with the earlier file would not wait for this pad's leases between roster changes (S1).
-  const passive = newcomers.find(({ guard }) => guard === 'robots');
-  if (passive && !known.some(({ guard }) => guard === 'robots'))
+  const passive = newcomers.find(isPassiveMember);
+  if (passive && !known.some(isPassiveMember))
     return `${passive.id} is the zone's first pad with guard: robots`;
   const all = [...known, ...newcomers];
   return all.length > MAX_ROBOTS || all.filter((one) => !isDriven(one)).length > MAX_PADS

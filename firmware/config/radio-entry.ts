@@ -1,7 +1,7 @@
 /** The key `radio` of the swarm file, assembled from the records of all transports. */
 
 import * as z from 'zod';
-import { allRobots } from '../../src/protocol/index.ts';
+import { allRobots, hasController } from '../../src/protocol/index.ts';
 import { MAX_LINKS } from '../../src/radio/duplicate-filter.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
 import { type Sharers, sharersOf } from '../../src/radio/timing.ts';
@@ -89,7 +89,7 @@ export function zoneSharers({
   relays,
   links,
 }: Pick<SwarmConfig, 'roster' | 'relays' | 'links'>): Sharers {
-  const controllers = roster.pads.filter(({ guard }) => guard === 'controller').length;
+  const controllers = roster.pads.filter(hasController).length;
   const unicastPeers = allRobots(roster).length + controllers - 1;
   return {
     ...sharersOf(roster),

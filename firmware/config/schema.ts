@@ -4,7 +4,7 @@
  */
 
 import * as z from 'zod';
-import { MAX_OVERTAKES, type Timing } from '../../src/protocol/index.ts';
+import { GUARD_NAMES, MAX_OVERTAKES, type Timing } from '../../src/protocol/index.ts';
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { SIGNED_NAMES } from '../telemetry/signed-commands.ts';
 import { batteryEntry } from './battery-entry.ts';
@@ -84,13 +84,13 @@ const pad = z
     board: boardEntry('pad'),
     ssh: memberSshSchema,
     guard: z
-      .enum(['controller', 'robots'])
+      .enum(GUARD_NAMES)
       .optional()
       .meta({
         description:
-          'What admits robots to the pad: its controller, or a majority of the robots if the pad has ' +
-          'no controller. Defaults to controller.',
-        examples: ['controller'],
+          'What admits robots to the pad. With hub, for an unwired pad: the hub and one robot, or all robots. ' +
+          "With controller: the pad's controller. With robots: a majority of the robots. Defaults to controller.",
+        examples: ['hub'],
       }),
     waitUntilClear: z
       .boolean()

@@ -8,6 +8,7 @@ import {
   agreed,
   isCompatible,
   isDriven,
+  isPassiveMember,
   isWellFormed,
   type KnownNumbering,
   type NumberedMember,
@@ -64,7 +65,7 @@ export function isListDoubtful(owner: string, { listed = [], standing, peers }: 
   const heard = Object.entries(peers);
   const disks = heard.flatMap(([, { disk, bootDisk }]) => [...new Set([disk, bootDisk])]);
   const isSilent = (one: ListedMember | undefined): boolean =>
-    one?.id === owner || one?.guard === 'robots';
+    one !== undefined && (one.id === owner || isPassiveMember(one));
   return (
     heard.some(([member]) => isSilent(listed[Number(member)])) ||
     disks.some((disk, at) => disk !== 0 && disks.indexOf(disk) !== at)

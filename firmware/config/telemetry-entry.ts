@@ -1,6 +1,7 @@
 /** The key `telemetry` of the swarm file. */
 
 import * as z from 'zod';
+import { hasController } from '../../src/protocol/index.ts';
 import { shownUrl } from '../mqtt/broker-url.ts';
 import { linksIn } from '../radio/transports.ts';
 import { brokerUrl } from './broker-entry.ts';
@@ -8,6 +9,7 @@ import { name } from './name-entry.ts';
 import { hasNetworkLink } from './radio-entry.ts';
 import { serialNumber } from './serial-number.ts';
 import { type TelemetryConfig, VDA_VERSIONS } from './swarm-config.ts';
+import { writtenGuard } from './written-guard.ts';
 
 const nodeUrls = z
   .array(brokerUrl('The URL of one node of the broker cluster.'))
@@ -93,7 +95,7 @@ export function resolveTelemetry(file: TelemetryFile): TelemetryConfig | null {
   const { telemetry, pads } = file;
   if (!telemetry) return null;
   const { mqtt, homeAssistant = false, vda5050 = null, vda5050SerialNumber } = telemetry;
-  const pad = pads.find(({ guard }) => guard !== 'robots');
+  const pad = pads.find((one) => hasController(writtenGuard(one)));
   const hasSerialLink = linksIn(file).some(({ transport }) => transport.isSharedChannel);
   const named = hasSerialLink ? telemetry.gateway : undefined;
   const gateway = named ?? (hasNetworkLink(file) ? null : pad!.id);

@@ -1,6 +1,7 @@
 /** Validates the boards of a swarm against the rest of its file. */
 
 import { resolve } from 'node:path';
+import { hasController } from '../../src/protocol/index.ts';
 import { virtualUndockMs } from '../../src/roles/index.ts';
 import { BODIES, boardMapping } from '../body/bodies.ts';
 import type { BodyKind } from '../body/kind.ts';
@@ -8,6 +9,7 @@ import { linksIn } from '../radio/transports.ts';
 import type { SwarmBoards } from './boards.ts';
 import type { Finding } from './finding.ts';
 import { isMapping, type Path, valueAt } from './path.ts';
+import { writtenGuard } from './written-guard.ts';
 
 /** How long the slowest body takes to clear a pad, and which setting determines that. */
 export interface Undock {
@@ -92,7 +94,8 @@ export function idleBoards(value: unknown, { boards }: SwarmBoards): Finding[] {
   });
   return [...boards.values(), ...own].flatMap(({ path, id }) => {
     const guard = [...path.slice(0, -1), 'guard'];
-    if (path[0] !== 'pads' || valueAt(value, guard) !== 'robots') return [];
+    if (path[0] !== 'pads' || hasController(writtenGuard(valueAt(value, path.slice(0, -1)))))
+      return [];
     const what = `pad ${id} has guard: robots, so it has no controller to operate its hardware`;
     return [{ path, also: [guard], what, fix: 'set board: virtual or guard: controller' }];
   });

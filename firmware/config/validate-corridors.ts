@@ -4,10 +4,11 @@
  * behind it could therefore cause a deadlock.
  */
 
-import { MAX_PADS } from '../../src/protocol/index.ts';
+import { MAX_PADS, robotsAccept } from '../../src/protocol/index.ts';
 import type { Finding } from './finding.ts';
 import { suggestion } from './nearest.ts';
 import { isMapping, type Path, valueAt } from './path.ts';
+import { writtenGuard } from './written-guard.ts';
 
 interface Named {
   readonly id: string;
@@ -87,8 +88,8 @@ function deadlock({ id, path }: Named, passages: readonly Passage[]): Finding[] 
  */
 function barePad(value: unknown, { id, path }: Named): Finding[] {
   const guard = [...path, 'guard'];
-  if (valueAt(value, guard) !== 'robots') return [];
-  const what = `pad ${id} needs a controller because the zone has corridors: otherwise a second robot could be admitted while the first is still waiting to leave`;
+  if (!robotsAccept(writtenGuard(valueAt(value, path)))) return [];
+  const what = `pad ${id} needs guard: controller because the zone has corridors: otherwise a second robot could be admitted while the first is still waiting to leave`;
   return [{ path: guard, also: [['corridors']], what, fix: 'set guard: controller' }];
 }
 

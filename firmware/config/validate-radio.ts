@@ -3,12 +3,14 @@
  * channel: timing, gateway and repeaters.
  */
 
+import { hasController, isPassive } from '../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { parseBrokerUrl } from '../mqtt/broker-url.ts';
 import { mqttTransport } from '../radio/mqtt-transport.ts';
 import { linksIn, type WrittenLink } from '../radio/transports.ts';
 import type { Finding } from './finding.ts';
 import { isMapping, type Path, pathText, valueAt } from './path.ts';
+import { writtenGuard } from './written-guard.ts';
 
 /** `value` may be invalid: values of the wrong type are skipped. */
 export function validateRadio(value: unknown): Finding[] {
@@ -99,13 +101,13 @@ function validateGateway(value: unknown): Finding[] {
   const gateway = valueAt(value, ['telemetry', 'gateway']);
   const pads = padsOf(value);
   if (gateway === undefined) {
-    if (pads.length === 0 || pads.some(({ pad }) => pad.guard !== 'robots')) return [];
+    if (pads.length === 0 || pads.some(({ pad }) => hasController(writtenGuard(pad)))) return [];
     const what =
       'telemetry over a serial radio needs a gateway, but no pad has a controller to act as one';
     const fix = 'set telemetry.gateway to a member with a network connection, or remove telemetry';
     return [{ path: ['telemetry'], what, fix }];
   }
-  const passive = pads.some(({ pad }) => pad.id === gateway && pad.guard === 'robots');
+  const passive = pads.some(({ pad }) => pad.id === gateway && isPassive(writtenGuard(pad)));
   const path = ['telemetry', 'gateway'];
   if (passive) {
     const what = `pad ${gateway} cannot be the gateway, because it has no controller`;
@@ -121,7 +123,7 @@ function validateGateway(value: unknown): Finding[] {
 
 function passiveRepeaters(value: unknown): Finding[] {
   return padsOf(value).flatMap(({ path, pad }) => {
-    if (pad.relay !== true || pad.guard !== 'robots') return [];
+    if (pad.relay !== true || hasController(writtenGuard(pad))) return [];
     const what = `pad ${pad.id} cannot be a repeater, because it has no controller`;
     return [{ path: [...path, 'relay'], what, fix: 'remove relay, or set guard: controller' }];
   });

@@ -5,7 +5,15 @@
  * reported together with those of the schema.
  */
 
-import { MAX_PADS, MAX_ROBOTS, type Timing } from '../../src/protocol/index.ts';
+import {
+  hasController,
+  isPassive,
+  MAX_PADS,
+  MAX_ROBOTS,
+  type PadEntry,
+  robotsAccept,
+  type Timing,
+} from '../../src/protocol/index.ts';
 import { type Sharers, TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { BODIES } from '../body/bodies.ts';
 import { linksIn } from '../radio/transports.ts';
@@ -21,6 +29,7 @@ import { idleBoards, sharedPorts, slowestUndock, type Undock } from './validate-
 import { validateCharging, validateRobotPads } from './validate-charging.ts';
 import { validateCorridors } from './validate-corridors.ts';
 import { validateRadio } from './validate-radio.ts';
+import { writtenGuard } from './written-guard.ts';
 
 export function validateSwarm(value: unknown, boards: SwarmBoards): Finding[] {
   return [
@@ -55,6 +64,10 @@ function membersOf(value: unknown, kind: 'robots' | 'pads' | 'corridors'): Membe
   return list.flatMap((member, index) =>
     isMapping(member) ? [{ path: [kind, index], member }] : [],
   );
+}
+
+function guardsOf(members: readonly Member[]): Pick<PadEntry, 'guard'>[] {
+  return members.map(({ path, member }) => writtenGuard(member, String(path[0])));
 }
 
 function sameIds(value: unknown): Finding[] {
@@ -143,10 +156,9 @@ export function addedPads(value: unknown, { anonymous = false } = {}): Finding[]
   const others = [...membersOf(value, 'robots'), ...membersOf(value, 'corridors')];
   const initialPads = pads.filter(({ member }) => member.addedAfter === undefined);
   const known = new Set([...others, ...initialPads].map(({ member }) => member.id));
-  const hasPassive =
-    initialPads.some(({ member }) => member.guard === 'robots') ||
-    membersOf(value, 'corridors').some(({ member }) => member.guard !== 'controller');
-  return pads.flatMap(({ path, member: { id, addedAfter, guard } }): Finding[] => {
+  const hasPassive = guardsOf([...initialPads, ...membersOf(value, 'corridors')]).some(isPassive);
+  return pads.flatMap(({ path, member }): Finding[] => {
+    const { id, addedAfter } = member;
     if (typeof addedAfter !== 'string') return [];
     const isKnown = known.has(addedAfter);
     known.add(id);
@@ -167,7 +179,7 @@ export function addedPads(value: unknown, { anonymous = false } = {}): Finding[]
         `restore the entry for ${addedAfter} (above this one if it is a pad), because removed members must stay in the file`,
       );
     // A leader with the earlier file would not wait for this pad's leases between roster changes (S1).
-    if (guard === 'robots' && !hasPassive)
+    if (isPassive(writtenGuard(member)) && !hasPassive)
       return refuse(
         'a pad with guard: robots cannot be added to a zone that started without such a pad',
         'give the pad a controller, or start a new swarm (see docs/run/operating.md)',
@@ -207,16 +219,13 @@ function validateTiming(value: unknown, boards: SwarmBoards): Finding[] {
 }
 
 function sharersIn(value: unknown): Sharers {
-  const passive =
-    membersOf(value, 'pads').some(({ member }) => member.guard === 'robots') ||
-    membersOf(value, 'corridors').some(({ member }) => member.guard !== 'controller');
+  const guards = guardsOf([...membersOf(value, 'pads'), ...membersOf(value, 'corridors')]);
+  const passive = guards.some(robotsAccept);
   const relayed = membersOf(value, 'pads').some(({ member }) => member.relay === true);
   const robots = membersOf(value, 'robots').length;
   if (!linksIn(value).some(({ transport }) => transport.isUnicast))
     return { robots, passive, relayed };
-  const controllers =
-    membersOf(value, 'pads').filter(({ member }) => member.guard !== 'robots').length +
-    membersOf(value, 'corridors').filter(({ member }) => member.guard === 'controller').length;
+  const controllers = guards.filter(hasController).length;
   return { robots, passive, relayed, unicastPeers: robots + controllers - 1 };
 }
 

@@ -6,6 +6,7 @@
  * becomes a `Source` that remembers where its settings are written.
  */
 
+import { hasController } from '../../src/protocol/index.ts';
 import { linksIn } from '../radio/transports.ts';
 import { ConfigError, configError } from './config-error.ts';
 import type { ZoneSource } from './derived-settings.ts';
@@ -17,6 +18,7 @@ import { suggestion } from './nearest.ts';
 import { describe, isMapping, type Path, valueAt } from './path.ts';
 import { serialNumber } from './serial-number.ts';
 import { parseSource, readSource, type Source } from './source.ts';
+import { writtenGuard } from './written-guard.ts';
 import { withoutZone, zoneIn } from './zone-setting.ts';
 
 interface ZoneChoice {
@@ -288,8 +290,8 @@ function validateHub(zones: readonly Source[]): Finding[] {
   if (typeof hub !== 'string') return [];
   const members = zones.flatMap((zone) =>
     membersIn(zone).map(({ id, path, visits }) => {
-      const guard = valueAt(zone.value, [...path.slice(0, -1), 'guard']);
-      return { id, isSuitable: !visits && guard !== 'robots' };
+      const entry = valueAt(zone.value, path.slice(0, -1));
+      return { id, isSuitable: !visits && hasController(writtenGuard(entry)) };
     }),
   );
   const suitable = members.filter(({ isSuitable }) => isSuitable).map(({ id }) => id);

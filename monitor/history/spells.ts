@@ -1,6 +1,7 @@
 /** Records the spells in which a member waits, is on hold, is parked or is offline. */
 
 import { noteOf } from '../../src/runtime/logbook-text.ts';
+import { isPassive } from '../view/guards.ts';
 import { isOnCable, isStranded } from '../view/members.ts';
 import type { PadView, RobotView } from '../view/view.ts';
 import type { HistoryClock } from './clock.ts';
@@ -126,5 +127,5 @@ function activityOf(member: RobotView | PadView): Activity | null {
 function isOnHold(member: RobotView | PadView): boolean | null {
   if (!('queue' in member)) return member.phase === null ? null : member.held;
   if (member.service !== 'open') return true;
-  return (member.guard === 'robots' ? member.fence : member.phase) === null ? null : false;
+  return (isPassive(member) ? member.fence : member.phase) === null ? null : false;
 }

@@ -1,7 +1,7 @@
 /** The topics from which the view of a swarm is built. */
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { allRobots } from '../../src/protocol/index.ts';
+import { allRobots, hasController } from '../../src/protocol/index.ts';
 import { acknowledgementTopic } from '../ingest/topic.ts';
 
 /** RabbitMQ stores each subscription, which is slow, so commands ask only for what they need. */
@@ -25,7 +25,7 @@ export function retainedTopicsOf(
   );
   const pads = zones
     .flatMap(({ roster }) => roster.pads)
-    .filter(({ id, guard }) => guard === 'controller' && isWanted(id))
+    .filter((pad) => hasController(pad) && isWanted(pad.id))
     .map(({ id }) => id);
   const members = [...[...robots].map((id) => `robots/${id}`), ...pads.map((id) => `pads/${id}`)];
   return [

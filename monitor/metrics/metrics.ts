@@ -14,6 +14,7 @@ import {
 import type { EventName } from '../../src/runtime/trace.ts';
 import { MONITOR_CODES } from '../view/alarm-records.ts';
 import { DROP_REASONS } from '../view/drops.ts';
+import { isPassive } from '../view/guards.ts';
 import type { Measurement, Telemetry } from '../view/telemetry.ts';
 import {
   ALARM_KINDS,
@@ -212,7 +213,7 @@ function writePads(out: Exposition, pads: readonly PadView[]): void {
   const each = (value: (pad: PadView) => number | null) =>
     pads.map((pad): Sample => [{ pad: pad.id, zone: pad.zone ?? '' }, value(pad)]);
   // A pad that the robots guard has no process that could be online.
-  const online = each((pad) => (pad.guard === 'robots' ? null : Number(pad.online === true)));
+  const online = each((pad) => (isPassive(pad) ? null : Number(pad.online === true)));
   const occupied = each(({ occupant }) => Number(occupant !== null));
   const waiting = each(({ queue }) => queue.length);
   out.gauge('roost_pad_online', '1 while the pad is online', online);

@@ -8,6 +8,7 @@ import { isHeard } from '../view/alarm-end.ts';
 import type { AlarmGroup } from '../view/alarm-groups.ts';
 import { alarmFields, fixFields } from '../view/alarm-records.ts';
 import { STEP_MS } from '../view/fold/maintenance-steps.ts';
+import { isPassive } from '../view/guards.ts';
 import { isRemoved, memberOf, namesOf } from '../view/members.ts';
 import type { AlarmView, SwarmView } from '../view/view.ts';
 
@@ -93,7 +94,7 @@ export class Removals {
     const hasAllStates = view.atMs - view.broker.sinceMs >= RETAINED_MS;
     for (const members of [view.robots, view.pads])
       for (const member of Object.values(members)) {
-        const isKnown = member.boot !== null || ('guard' in member && member.guard === 'robots');
+        const isKnown = member.boot !== null || ('guard' in member && isPassive(member));
         if (!isRemoved(member) && (isHeard(member, view) || (hasAllStates && isKnown)))
           see(member.id);
       }

@@ -10,6 +10,7 @@ import {
   receivedReply,
 } from '../../src/runtime/command-sender.ts';
 import { parseObject } from '../../src/runtime/json.ts';
+import { isPassive } from '../view/guards.ts';
 import { memberOf } from '../view/members.ts';
 import { acceptsMoved, leaderOf } from '../view/moved.ts';
 import type { SwarmView } from '../view/view.ts';
@@ -180,7 +181,7 @@ function targetOf(
   }
   const pad = Object.hasOwn(view.pads, member) ? view.pads[member] : undefined;
   if (pad === undefined) return { error: `unknown member ${member}` };
-  if (pad.guard !== 'robots') return { path: `pads/${member}`, who: member, pad: null };
+  if (!isPassive(pad)) return { path: `pads/${member}`, who: member, pad: null };
   // The pad has no controller, so the zone's leader gets the command and mints the new epoch.
   const leader = (moved === undefined ? null : pad.deputy) ?? leaderOf(pad, view);
   if (leader === null) {

@@ -2,6 +2,7 @@
 
 import { blockers } from '../view/blockers.ts';
 import { formatWholeSeconds, phaseLabel } from '../view/format.ts';
+import { isPassive } from '../view/guards.ts';
 import type { PadView } from '../view/view.ts';
 import { lineOf, nameCell, type Paint, type Part, padEnd, type RowFrame } from './fit.ts';
 import { softwareParts } from './software-parts.ts';
@@ -41,7 +42,7 @@ function statusOf(pad: PadView, { view, nowMs, nameOf }: RowFrame): Part {
   if (blocker?.isCertain) return ['bad', `Blocked by ${nameOf(blocker.robot)}`];
   if (blocker || pad.leftBehind !== undefined) return ['bad', 'May be occupied'];
   if (fault !== null) return ['bad', 'Fault'];
-  if (online === null && guard !== 'robots') return ['faint', 'Unknown'];
+  if (online === null && !isPassive({ guard })) return ['faint', 'Unknown'];
   if (service !== 'open') return ['faint', phaseLabel(service)];
   return contact ? ['waits', 'Occupied'] : ['faint', 'Free'];
 }

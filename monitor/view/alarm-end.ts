@@ -9,6 +9,7 @@
  */
 
 import { alarmId, MONITOR_ALARMS, type MonitorAlarmRecord } from './alarm-records.ts';
+import { isPassive } from './guards.ts';
 import { isRemoved, memberOf } from './members.ts';
 import type { AlarmView, MemberView, PadView, RobotView, SwarmView } from './view.ts';
 
@@ -122,6 +123,6 @@ export function isHeard({ online, heardAtMs }: MemberView, { broker }: SwarmView
 
 /** The members that run a process. A pad that robots guard has none. */
 export function membersOf({ robots, pads }: SwarmView): MemberView[] {
-  const controllers = Object.values(pads).filter(({ guard }) => guard !== 'robots');
+  const controllers = Object.values(pads).filter((pad) => !isPassive(pad));
   return [...Object.values(robots), ...controllers].filter((member) => !isRemoved(member));
 }

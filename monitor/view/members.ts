@@ -1,5 +1,6 @@
 /** Looks up members and their display names in the view. */
 
+import { isPassive } from './guards.ts';
 import type { Reported, ReportedPhase } from './telemetry.ts';
 import type { PadView, RobotView, SwarmView } from './view.ts';
 
@@ -104,10 +105,7 @@ export function isCurrent({ online, stale, heardAtMs }: RobotView | PadView): bo
 export function isUnheard(member: RobotView | PadView): boolean {
   const { online, heardAtMs, stale } = member;
   return (
-    online === null &&
-    heardAtMs === null &&
-    !stale &&
-    !('queue' in member && member.guard === 'robots')
+    online === null && heardAtMs === null && !stale && !('queue' in member && isPassive(member))
   );
 }
 

@@ -3,6 +3,7 @@
  * must not be sent. The page, the monitor and the terminal share these rules.
  */
 
+import { isPassive } from './guards.ts';
 import { isAtPadPhase, isCurrent, isStranded, memberOf, ON_PAD_CODES } from './members.ts';
 import type { MemberView, PadView, SwarmView } from './view.ts';
 
@@ -28,7 +29,7 @@ export function leaderOf(pad: PadView, { zones }: SwarmView): string | null {
 
 /** The member that receives the statement for this pad. */
 export function guardOf(pad: PadView, view: SwarmView): MemberView | undefined {
-  return pad.guard === 'robots' ? memberOf(view, pad.deputy ?? leaderOf(pad, view)) : pad;
+  return isPassive(pad) ? memberOf(view, pad.deputy ?? leaderOf(pad, view)) : pad;
 }
 
 /**

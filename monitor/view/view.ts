@@ -6,7 +6,9 @@
  * milliseconds since 1970 on the monitor's clock, so members' clocks are never compared. `null` means
  * unknown.
  */
+
 import type { FixPart } from '../../src/protocol/fix.ts';
+import type { GuardName } from '../../src/protocol/index.ts';
 import type { BatteryFacts } from '../../src/roles/index.ts';
 import type { LinkStatus, Position } from '../../src/runtime/member-state.ts';
 import type { ProgramError, Software } from '../../src/runtime/software.ts';
@@ -162,7 +164,7 @@ export interface WaitView {
 export interface PadView extends MemberView {
   /** Present if the pad was removed from the swarm. */
   readonly retired?: true;
-  readonly guard: 'controller' | 'robots' | null;
+  readonly guard: GuardName | null;
   /** Robots drive through a corridor and do not charge there. */
   readonly corridor: boolean;
   /** The strip from `at` that robots keep clear, if the swarm file gives one. */

@@ -6,6 +6,7 @@
  */
 
 import { posix } from 'node:path';
+import { GUARD_NAMES } from '../../src/protocol/index.ts';
 import { blankNonCode, importsOf, lineOf } from './source-text.ts';
 
 interface Layer {
@@ -44,8 +45,8 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   'src/protocol': {
     ...pure,
     imports: [],
-    // The page needs fix.ts, and must not download the protocol.
-    entryPoint: /^src\/protocol\/(?:index|fix)\.ts$/,
+    // The page and the command line's options need single files, and must not load the protocol.
+    entryPoint: /^src\/protocol\/(?:index|fix|pad-guards)\.ts$/,
     openTo: ['test/src/protocol'],
   },
   'src/radio': { ...pure, imports: ['src/protocol'] },
@@ -194,6 +195,19 @@ export function sharedWrites(files: readonly (readonly [path: string, text: stri
       ([field, writers]) =>
         `'${field}' is written in ${writers.map(({ path }) => path).join(' and ')}; call a function of its owner`,
     );
+}
+
+const GUARD_NAME = `'(?:${GUARD_NAMES.join('|')})'`;
+const GUARD_COMPARISON = new RegExp(
+  String.raw`[gG]uard\b['\])]* [!=]== ${GUARD_NAME}|${GUARD_NAME} [!=]== \S*guard\b|switch \(\S*guard\)`,
+  'g',
+);
+
+export function guardComparisons(path: string, text: string): string[] {
+  return [...text.matchAll(GUARD_COMPARISON)].map(
+    ({ index }) =>
+      `${path}:${lineOf(text, index)}: ask hasController, isPassive, robotsAccept or isJoint instead`,
+  );
 }
 
 /** A style sheet may not load external resources or bypass the bundler. */

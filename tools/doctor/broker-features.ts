@@ -14,7 +14,7 @@ import {
 } from '../../firmware/mqtt/index.ts';
 import { discoveryOf, serialNumber } from '../../firmware/telemetry/index.ts';
 import { CHUNK_BYTES, CHUNK_OVERHEAD_BYTES } from '../../firmware/update/index.ts';
-import { listedRobots } from '../../src/protocol/index.ts';
+import { hasController, listedRobots } from '../../src/protocol/index.ts';
 import { MAX_COBS_BYTES } from '../../src/wire/cobs.ts';
 import { testDot, testMqtt5, testQos, testRetained, testWill } from '../broker/features.ts';
 import type { BrokerLogin } from './broker.ts';
@@ -195,9 +195,7 @@ function telemetrySizes({ swarm, roster, telemetry, update }: SwarmConfig): Mess
   if (!telemetry?.homeAssistant) return sizes;
   const members = [
     ...robots.map(({ id }) => ({ swarm, id, kind: 'robots' as const })),
-    ...pads
-      .filter(({ guard }) => guard === 'controller')
-      .map(({ id }) => ({ swarm, id, kind: 'pads' as const })),
+    ...pads.filter(hasController).map(({ id }) => ({ swarm, id, kind: 'pads' as const })),
   ];
   const announcements = members.map((member) => {
     const { topic, payload } = discoveryOf({ member, via: telemetry.gateway, version });

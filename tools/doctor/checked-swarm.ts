@@ -9,8 +9,16 @@ import {
 } from '../../firmware/config/index.ts';
 import { commandFor } from '../../firmware/index.ts';
 import { brokerCredentials } from '../../firmware/mqtt/index.ts';
-import { radioWarnings } from '../../firmware/radio/index.ts';
-import { isCorridor, listedRobots, memberIds } from '../../src/protocol/index.ts';
+import { radioBrokerUrl, radioWarnings } from '../../firmware/radio/index.ts';
+import {
+  hasController,
+  isCorridor,
+  isJoint,
+  listedPads,
+  listedRobots,
+  memberIds,
+} from '../../src/protocol/index.ts';
+import { DERIVED_UDP, usesHub } from '../broker/hub-settings.ts';
 import { checkKeys } from '../keys/check-keys.ts';
 import { boardWarnings } from './board-warnings.ts';
 import { signatureWarnings } from './signature-warnings.ts';
@@ -43,18 +51,33 @@ export function warningsOf(config: SwarmConfig): string[] {
  * (docs/run/identical-robots.md).
  */
 function slotWarnings({ roster, anonymous }: SwarmConfig): string[] {
-  if (!anonymous || roster.pads.some(({ guard }) => guard === 'controller')) return [];
+  if (!anonymous || roster.pads.some(hasController)) return [];
   return [
     `no pad has a controller, so never run more than ${roster.robots.length} robots with this swarm file: ` +
       'with more, two groups of robots could use the same pad without detecting each other',
   ];
 }
 
+export function guardWarnings(config: SwarmConfig): string[] {
+  return [...pairWarnings(config), ...lostLinkWarnings(config)];
+}
+
+/** The robots can do without the hub only if they still hear each other. */
+function lostLinkWarnings(config: SwarmConfig): string[] {
+  const pads = listedPads(config.roster).filter(isJoint);
+  const isOnHub = (link: SwarmConfig['links'][number]): boolean =>
+    config.telemetry!.urls.some((url) => url === radioBrokerUrl(link));
+  if (pads.length === 0 || !usesHub(config) || !config.links.every(isOnHub)) return [];
+  return [
+    `the robots' only link is the hub's broker, so charging at ${pads.map(({ id }) => id).join(', ')} stops with the hub despite guard: hub; ` +
+      `add a second link to radio, such as udp: "${DERIVED_UDP}"`,
+  ];
+}
+
 /** A majority of two robots is both of them. */
-export function guardWarnings({ roster }: SwarmConfig): string[] {
+function pairWarnings({ roster }: SwarmConfig): string[] {
   const pads = roster.pads.filter((_, pad) => !isCorridor(roster, pad));
-  const hasController = pads.some(({ guard }) => guard === 'controller');
-  if (listedRobots(roster).length !== 2 || pads.length === 0 || hasController) return [];
+  if (listedRobots(roster).length !== 2 || pads.length === 0 || pads.some(hasController)) return [];
   return [
     `two robots guard ${pads.map(({ id }) => id).join(', ')}, so neither can charge while the other is switched off; ` +
       `use guard: controller, and run ${commandFor('pad', pads[0]!.id)} on any computer that is always on`,

@@ -2,6 +2,7 @@
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { buttonCommands, mustBeSigned, VDA_COMMANDS } from '../../firmware/telemetry/index.ts';
+import { robotsAccept } from '../../src/protocol/index.ts';
 import type { OrderName } from '../../src/roles/index.ts';
 
 export function signatureWarnings(config: SwarmConfig): string[] {
@@ -19,7 +20,7 @@ export function signatureWarnings(config: SwarmConfig): string[] {
 
 /** A controller admits one robot whatever the membership is, but guarding robots rely on it. */
 function unsignedRepairs({ roster, signedCommands = [] }: SwarmConfig): string[] {
-  const guarded = roster.pads.filter(({ guard, unlisted }) => guard === 'robots' && !unlisted);
+  const guarded = roster.pads.filter((pad) => robotsAccept(pad) && !pad.unlisted);
   const repair = { verb: 'member', change: 'repair 0 remove r1' } as const;
   if (guarded.length === 0 || mustBeSigned({ signedCommands }, repair)) return [];
   return [

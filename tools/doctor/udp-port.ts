@@ -7,13 +7,13 @@ import {
   type UdpAddress,
   udpAddressOf,
 } from '../../firmware/radio/index.ts';
-import { listedPads, listedRobots } from '../../src/protocol/index.ts';
+import { hasController, listedPads, listedRobots } from '../../src/protocol/index.ts';
 
 /** By id, for each member that runs a process. Empty if the zone has no UDP link. */
 export function udpAddresses({ links, roster }: SwarmConfig): Map<string, UdpAddress> {
   const link = links.find((each) => each.udp !== undefined);
   if (link === undefined) return new Map();
-  const pads = listedPads(roster).filter(({ guard }) => guard === 'controller');
+  const pads = listedPads(roster).filter(hasController);
   return new Map([...listedRobots(roster), ...pads].map(({ id }) => [id, udpAddressOf(link, id)!]));
 }
 

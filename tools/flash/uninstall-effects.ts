@@ -2,7 +2,7 @@
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { swarmCommand } from '../../firmware/index.ts';
-import { listedPads, listedRobots } from '../../src/protocol/index.ts';
+import { isPassive, listedPads, listedRobots } from '../../src/protocol/index.ts';
 import { listedVoters } from '../members/differences.ts';
 import type { ShownState, Witnesses, ZoneStates } from '../members/zone-states.ts';
 
@@ -47,7 +47,7 @@ export function harmsOf(zone: ObservedZone, ids: readonly string[]): Harm[] {
     !voters.every(stays) && 2 * voters.filter(runs).filter(stays).length <= voters.length;
   for (const { id, guard } of listedPads(roster)) {
     if (ids.includes(id)) add(`no robot could charge at ${id} without its controller`, retire);
-    else if (guard === 'robots' && losesMajority)
+    else if (isPassive({ guard }) && losesMajority)
       add(`too few robots would be running to share ${id} without ${ids.join(', ')}`, retire);
   }
   for (const id of ids)

@@ -8,7 +8,7 @@ import { existsSync } from 'node:fs';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { loadKeyFile } from '../../firmware/member/index.ts';
 import { ADMINISTRATOR_USER, brokerCredentials } from '../../firmware/mqtt/index.ts';
-import { allRobots, memberOf } from '../../src/protocol/index.ts';
+import { allRobots, hasController, memberOf } from '../../src/protocol/index.ts';
 import { openCleanBroker } from '../broker/clean/broker.ts';
 import { leftoversOf, usualTopics } from '../broker/clean/leftovers.ts';
 import { stillRevoked } from '../keys/administrator.ts';
@@ -24,7 +24,7 @@ const LEAVE_MARGIN_MS = 60_000;
 const AT_A_PAD: readonly ShownState['phase'][] = ['approaching', 'charging', 'leaving', 'leased'];
 
 export function deletedMembers({ roster }: SwarmConfig): string[] {
-  const controllers = roster.pads.filter(({ guard }) => guard === 'controller');
+  const controllers = roster.pads.filter(hasController);
   return [...allRobots(roster), ...controllers].flatMap(({ id, unlisted }) => (unlisted ? id : []));
 }
 

@@ -6,6 +6,7 @@
 import { randomInt } from 'node:crypto';
 import { nodeCrypto, nodeKeyWrap } from '../../firmware/index.ts';
 import {
+  hasController,
   isRobot,
   type MemberIndex,
   majority,
@@ -140,7 +141,7 @@ export function keyRecipients({ file, roster }: Administrator): MemberIndex[] {
 function hasProcess(roster: Roster, member: MemberIndex): boolean {
   const pad = padOf(roster, member);
   if (pad === null) return !robotAt(roster, member)!.unlisted;
-  return roster.pads[pad]!.guard === 'controller' && !roster.pads[pad]!.unlisted;
+  return hasController(roster.pads[pad]!) && !roster.pads[pad]!.unlisted;
 }
 
 function prepare(options: RotationOptions): RollOver {

@@ -16,11 +16,12 @@ import {
   type SwarmConfig,
   valueAt,
   withoutSecrets,
+  writtenGuard,
 } from '../../firmware/config/index.ts';
 import { commandFor } from '../../firmware/index.ts';
 import { checkStoredMembers, storedStates } from '../../firmware/member/index.ts';
 import { formatUdpAddress, isLoopbackHost, linksIn } from '../../firmware/radio/index.ts';
-import { allRobots, memberIds, NAME_PATTERN } from '../../src/protocol/index.ts';
+import { allRobots, hasController, memberIds, NAME_PATTERN } from '../../src/protocol/index.ts';
 import { udpAddresses } from '../doctor/udp-port.ts';
 import { appendEntry, appendPair, flowText } from './append-entry.ts';
 import { BOM, loadEdited, parsed, readEditable, write } from './edit-file.ts';
@@ -79,7 +80,7 @@ export function addToFile(path: string, set: readonly string[], newcomer: Newcom
   const written = value[key] as MemberSettings[];
   const sibling = siblingOf(path, before, written, newcomer);
   const entry = entryFor(asListed(before), written, sibling, newcomer);
-  const hasProcess = entry.guard !== 'robots';
+  const hasProcess = hasController(writtenGuard(entry));
   const given = newcomer.address;
   const udp = linksIn(value).find(({ transport }) => transport.name === 'udp')?.written;
   const address = newUdpAddress({ path, zones: all, zone: before, udp, id, hasProcess, given });

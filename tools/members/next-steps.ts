@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { keyPath, readZones, type SwarmConfig, shownPath } from '../../firmware/config/index.ts';
 import { commandFor, quoted, swarmCommand } from '../../firmware/index.ts';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
-import { memberOf, padOf } from '../../src/protocol/index.ts';
+import { hasController, memberOf, padOf } from '../../src/protocol/index.ts';
 import { formatDuration } from '../../src/runtime/format.ts';
 import { udpAddresses } from '../doctor/udp-port.ts';
 import { flashingOrder } from '../flash/run/flashing-order.ts';
@@ -63,7 +63,7 @@ function hubSteps({ path, config, id }: Situation, pad: number | null): Step[] {
 }
 
 function hasProcess({ roster }: SwarmConfig, pad: number | null): boolean {
-  return pad === null || roster.pads[pad]!.guard === 'controller';
+  return pad === null || hasController(roster.pads[pad]!);
 }
 
 function brokerSteps({ path, config, id }: Situation, pad: number | null): Step[] {

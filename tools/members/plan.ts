@@ -9,6 +9,7 @@ import {
   extended,
   isCompatible,
   isDriven,
+  isPassiveMember,
   type KnownNumbering,
   lockKey,
   lockPath,
@@ -265,7 +266,7 @@ function recoveredIds(
   if ([...known].every(([member, id]) => inFile[member]?.id === id))
     return inFile.map(({ id }) => id);
   // Passive pads send no frames, so the state of a release without the list omits them.
-  const passive = inFile.filter(({ guard }) => guard === 'robots').map(({ id }) => id);
+  const passive = inFile.filter(isPassiveMember).map(({ id }) => id);
   const length = Math.max(known.size + passive.length, Math.max(...known.keys()) + 1);
   return Array.from(
     { length },

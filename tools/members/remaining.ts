@@ -1,6 +1,6 @@
 /** Explains how a zone still differs from its swarm file once no further change is possible. */
 import { commandFor } from '../../firmware/index.ts';
-import { listedPads, majority } from '../../src/protocol/index.ts';
+import { hasController, listedPads, majority } from '../../src/protocol/index.ts';
 import { changeLine, differences, listedVoters, type Wanted } from './differences.ts';
 import { temporaryRank, withOtherRank } from './ranks.ts';
 import { newestRoster, type ZoneStates } from './zone-states.ts';
@@ -70,10 +70,10 @@ export function strandedRobots(wanted: Wanted, states: ZoneStates): string[] {
   const { retired = [] } = newestRoster(states, roster);
   const orders = differences(wanted, states);
   const hasPad = listedPads(roster).some(
-    ({ id, corridor, guard }) =>
-      !corridor &&
-      !retired.includes(id) &&
-      (guard === 'controller' || !lacksMajority(wanted, states)),
+    (pad) =>
+      !pad.corridor &&
+      !retired.includes(pad.id) &&
+      (hasController(pad) || !lacksMajority(wanted, states)),
   );
   const isUnadded = (id: string): boolean =>
     orders.some((order) => order.how === 'add' && order.id === id);

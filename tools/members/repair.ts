@@ -1,6 +1,6 @@
 /** Decides whether a change must be forced, and on what condition (docs/protocol.md, "Repair"). */
 import { swarmCommand } from '../../firmware/index.ts';
-import { majority, type Roster } from '../../src/protocol/index.ts';
+import { majority, type Roster, robotsAccept } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import { isListed, knowsMore, relationTo } from './histories.ts';
 import { NO_WITNESSES, newestRoster, type Witnesses, type ZoneStates } from './zone-states.ts';
@@ -64,7 +64,7 @@ export function repairFor(
     .sort();
   const listed = informed.filter((member) => isListed(first, member));
   const deleted = informed.filter((member) => !listed.includes(member));
-  const hasPassivePad = first.pads.some(({ guard }) => guard === 'robots');
+  const robotsGuard = first.pads.some(robotsAccept);
   const mayFormMajority = members.length - voters.length >= majority(members.length);
   return {
     by: isCurrent && listed.length === 0 ? by! : null,
@@ -72,13 +72,13 @@ export function repairFor(
     absent,
     condition: conditionOf(
       [...new Set([...absent, ...deleted])],
-      hasPassivePad ? blank : [],
+      robotsGuard ? blank : [],
       deleted,
     ),
     // Release 0.4.0 asked only in these cases, and its scripts must keep working.
     needsConsent:
       absent.some((robot) => robot !== id) ||
-      (mayFormMajority && (absent.length > 0 || hasPassivePad)),
+      (mayFormMajority && (absent.length > 0 || robotsGuard)),
     refusal: listed.length > 0 ? refusalOf(listed, by!) : null,
   };
 }

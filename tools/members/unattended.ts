@@ -4,7 +4,7 @@
  */
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { storedStates } from '../../firmware/member/index.ts';
-import { allRobots, type Roster } from '../../src/protocol/index.ts';
+import { allRobots, type Roster, robotsAccept } from '../../src/protocol/index.ts';
 import type { Confirm } from './ask-leader.ts';
 import { listedVoters } from './differences.ts';
 import { localLock, type MembersPlan } from './plan.ts';
@@ -50,7 +50,7 @@ export function deletedLocalRobots(config: SwarmConfig): string[] {
 
 /**
  * Whether a repair without deleted robots is safe unconfirmed. Those on this machine (`local`) are
- * known to be off. A controller keeps robots apart even if the others are only out of range.
+ * known to be off. A controller that alone guards a pad keeps robots apart even if the others are only out of range.
  */
 export function isSafeUnconfirmed(
   { order, absent }: Repair,
@@ -60,7 +60,7 @@ export function isSafeUnconfirmed(
   if (absent.length > 0 && absent.every((id) => local.includes(id))) return true;
   return (
     order.how === 'add' &&
-    roster.pads.every(({ guard }) => guard === 'controller') &&
+    !roster.pads.some(robotsAccept) &&
     allRobots(roster).some(({ id, unlisted }) => unlisted && absent.includes(id))
   );
 }

@@ -14,7 +14,7 @@ import {
 } from '../../firmware/config/index.ts';
 import { commandFor, idWithOptions, onFile, pathArgument } from '../../firmware/index.ts';
 import { isLoopbackHost, literalIp, radioDevice } from '../../firmware/radio/index.ts';
-import { listedPads, listedRobots } from '../../src/protocol/index.ts';
+import { hasController, listedPads, listedRobots } from '../../src/protocol/index.ts';
 import { mayOpen } from '../doctor/may-open.ts';
 import { udpAddresses, udpBindError, udpBindProblem, udpPortText } from '../doctor/udp-port.ts';
 import { whoRuns } from '../doctor/who-runs.ts';
@@ -161,7 +161,7 @@ function candidatesOf(config: SwarmConfig, { file, set }: StartRequest): Candida
   return [
     ...(anonymous ? robots.map(alike) : robots.map((id) => named('robot', id))),
     ...listedPads(roster)
-      .filter(({ guard }) => guard === 'controller')
+      .filter(hasController)
       .map(({ id }) => named('pad', id)),
   ];
 }

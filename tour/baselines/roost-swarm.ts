@@ -7,6 +7,7 @@ import { scenarioWith } from '../../sim/scenario/defaults.ts';
 import type { BodyOwner, SimulatedBody } from '../../sim/world/body.ts';
 import { Swarm } from '../../sim/world/swarm.ts';
 import type { SwarmOptions } from '../../sim/world/swarm-options.ts';
+import { robotsAccept } from '../../src/protocol/index.ts';
 import type { BodyReport } from '../../src/roles/index.ts';
 import { frameNameOf } from '../../src/runtime/frame-name.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
@@ -131,7 +132,7 @@ function isFor(
       return station === message.robot;
     case 'enter':
     case 'exit':
-      return guard === 'robots' || station === robots + message.pad;
+      return robotsAccept({ guard }) || station === robots + message.pad;
     default:
       return station < robots;
   }

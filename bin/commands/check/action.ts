@@ -21,6 +21,8 @@ import { shownUrl } from '../../../firmware/mqtt/index.ts';
 import { transportOf } from '../../../firmware/radio/index.ts';
 import {
   dockedLeaseOf,
+  type GuardName,
+  isPassive,
   majority,
   memberCount,
   RECONNECT_BEATS,
@@ -168,14 +170,17 @@ function signedRows({ telemetry, signedCommands = [] }: SwarmConfig): [string, s
 function summary(config: SwarmConfig): string {
   const { roster, timing, telemetry } = asListed(config);
   const robots = roster.robots.length;
+  const guards: Record<GuardName, (pad: number) => string> = {
+    controller: () => 'guarded by its controller',
+    robots: (pad) =>
+      `guarded by the robots (${smallestQuorum(roster, pad)} of ${robots} must agree)`,
+    hub: () => 'guarded by the hub and one robot, or by all robots',
+  };
   const rows: [name: string, text: string][] = [
     ['robots', robotsText(asListed(config))],
     ...roster.pads.map(
       ({ id, guard, corridor, through, waitUntilClear }, pad): [string, string] => {
-        const who =
-          guard === 'controller'
-            ? 'guarded by its controller'
-            : `guarded by the robots (${smallestQuorum(roster, pad)} of ${robots} must agree)`;
+        const who = guards[guard](pad);
         const way = through ? `, reached through ${through.join(' and ')}` : '';
         const wait = waitUntilClear ? ', waits until clear after a robot fails on it' : '';
         return [`${corridor ? 'corridor' : 'pad'} ${id}`, `${who}${way}${wait}`];
@@ -344,7 +349,7 @@ function leaderText(roster: Roster): string {
   const robots = roster.robots.length;
   const votes = majority(robots);
   const elected = `elected by ${votes} of ${robots} robots`;
-  const guarded = roster.pads.filter(({ guard }) => guard === 'robots').map(({ id }) => id);
+  const guarded = roster.pads.filter(isPassive).map(({ id }) => id);
   if (guarded.length === 0)
     return `${elected}; without a leader, each pad serves the robots that it can reach`;
   const spare = robots - votes;

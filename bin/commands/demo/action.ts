@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadSwarm, writeNewKey } from '../../../firmware/config/index.ts';
 import { pathArgument } from '../../../firmware/index.ts';
+import { hasController } from '../../../src/protocol/index.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
 import type { Launched } from '../../../tools/up/launch.ts';
 import { EXIT, ExitError } from '../../errors.ts';
@@ -17,7 +18,7 @@ import { virtualStage } from './virtual-stage.ts';
 
 export async function run(command: DemoCommand): Promise<void> {
   validateTraceOptions(command);
-  const { guard, trace, http, forMs, json } = command;
+  const { trace, http, forMs, json } = command;
   const folder = mkdtempSync(join(tmpdir(), 'roost-demo-'));
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
   const stage = await openStage(command, folder);
@@ -42,7 +43,7 @@ export async function run(command: DemoCommand): Promise<void> {
   const end = await runSwarm({
     zones,
     members: [
-      ...(guard === 'controller' ? stage.pads.map((id) => member('pad', id)) : []),
+      ...(hasController(command) ? stage.pads.map((id) => member('pad', id)) : []),
       ...stage.robots.map((id) => member('robot', id)),
     ],
     logs: join(folder, 'logs'),

@@ -3,6 +3,7 @@
 import { stringify } from 'yaml';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { DOCK, type Floor, type Intentions, LANE, ROBOT_RADIUS } from '../../../sim/floor/index.ts';
+import type { GuardName } from '../../../src/protocol/index.ts';
 import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/index.ts';
 import { quoted } from '../../terminal/shell.ts';
 import { exampleFile } from '../init/example-file.ts';
@@ -12,7 +13,7 @@ interface FloorSwarm {
   /** The shell command of every robot's program. */
   readonly command: string;
   readonly leaveMs: number;
-  readonly guard: 'controller' | 'robots';
+  readonly guard: GuardName;
   readonly url: string;
 }
 

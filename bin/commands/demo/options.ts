@@ -23,7 +23,9 @@ export function addDemoCommand(program: Command): void {
       duration('30s or 10min'),
     )
     .addOption(
-      guardOption('what admits robots to a pad: its controller, or a majority of the robots'),
+      guardOption(
+        'what admits robots to a pad: its controller, a majority of the robots, or (hub) the controller and one robot or else all robots',
+      ),
     )
     .option('--speed <factor>', 'simulation speed, as a multiple of real time', positiveNumber, 600)
     .option(

@@ -1,6 +1,7 @@
 /** What a demo is asked for, and what differs between its two kinds of robots. */
 
 import type { SwarmView } from '../../../monitor/view/view.ts';
+import type { GuardName } from '../../../src/protocol/index.ts';
 import type { Epilogue } from '../up/run-swarm.ts';
 
 export interface DemoCommand {
@@ -10,7 +11,7 @@ export interface DemoCommand {
   readonly pads?: number | undefined;
   /** Exit after this time. By default the demo runs until Ctrl-C. */
   readonly forMs?: number | undefined;
-  readonly guard: 'controller' | 'robots';
+  readonly guard: GuardName;
   readonly speed: number;
   /** A shell command that drives one extra robot, or every robot on the floor. */
   readonly program?: string | undefined;

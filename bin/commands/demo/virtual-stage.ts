@@ -1,6 +1,7 @@
 /** The plain demo: virtual robots, and perhaps one more that the user's program drives. */
 
 import { scaledTimingText } from '../../../firmware/config/choices.ts';
+import { robotsAccept } from '../../../src/protocol/index.ts';
 import { plural } from '../../../src/runtime/format.ts';
 import { shellProgram, tryProgram } from './own-program.ts';
 import type { DemoCommand, Stage } from './stage.ts';
@@ -36,7 +37,7 @@ function swarmFile(
 ): string {
   const { speed, guard } = command;
   const virtual = `{ virtual: { speed: ${speed} } }`;
-  const sharers = { robots: robots.length, passive: guard === 'robots', relayed: false };
+  const sharers = { robots: robots.length, passive: robotsAccept(command), relayed: false };
   const timing = own
     ? scaledTimingText('lan', sharers, { speed, programLeaveMs: own.leaveMs })
     : 'lan';

@@ -17,7 +17,7 @@ import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { loadSwarm, serialLink } from '../../../firmware/config/index.ts';
 import { realTimeline } from '../../../firmware/index.ts';
 import { type SerialConfig, transportOf } from '../../../firmware/radio/index.ts';
-import { listedPads, listedRobots } from '../../../src/protocol/index.ts';
+import { hasController, listedPads, listedRobots } from '../../../src/protocol/index.ts';
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { ADMINISTRATOR_PORT } from '../../../tools/keys/zone-radio.ts';
@@ -103,7 +103,7 @@ function serialOf({ file, links }: SwarmConfig): SerialConfig {
 
 /** All robots, all pads with a controller, and the administrator, who sends keys. */
 function stationsOf({ roster }: SwarmConfig): string[] {
-  const pads = listedPads(roster).filter(({ guard }) => guard === 'controller');
+  const pads = listedPads(roster).filter(hasController);
   return [...[...listedRobots(roster), ...pads].map(({ id }) => id), ADMINISTRATOR_PORT];
 }
 

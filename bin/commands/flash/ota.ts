@@ -22,7 +22,7 @@ import {
   settingsDigest,
   type UpdateBoard,
 } from '../../../firmware/update/index.ts';
-import { isRobot } from '../../../src/protocol/index.ts';
+import { isPassive, isRobot } from '../../../src/protocol/index.ts';
 import { signatureWarnings } from '../../../tools/doctor/signature-warnings.ts';
 import { DeploymentBase, type RemoteBoard } from '../../../tools/flash/base/deployment-base.ts';
 import type { Versions } from '../../../tools/flash/base/record.ts';
@@ -273,8 +273,8 @@ function otaObstacle({ telemetry, roster }: SwarmConfig, id: string): string | n
   if (telemetry === null) return 'updates over MQTT require a telemetry broker in the swarm file';
   if (telemetry.gateway !== null && telemetry.gateway !== id)
     return `${id} reaches the broker only through the radio gateway ${telemetry.gateway}, which cannot forward updates`;
-  const isPassive = roster.pads.some((pad) => pad.id === id && pad.guard === 'robots');
-  return isPassive ? `pad ${id} has no controller to update (guard: robots)` : null;
+  const hasNoProcess = roster.pads.some((pad) => pad.id === id && isPassive(pad));
+  return hasNoProcess ? `pad ${id} has no controller to update (guard: robots)` : null;
 }
 
 /** The signing key. Throws unless it matches the public key in the swarm file. */

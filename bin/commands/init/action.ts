@@ -15,6 +15,7 @@ import {
   writeNewSecret,
 } from '../../../firmware/config/index.ts';
 import { swarmCommand } from '../../../firmware/index.ts';
+import { hasController, isPassive } from '../../../src/protocol/index.ts';
 import { CREDENTIALS, NOTIFY_FILE, TOKENS_FILE } from '../../../tools/broker/hub-settings.ts';
 import { brokerLine } from '../../../tools/broker/mosquitto/readme.ts';
 import { guardWarnings } from '../../../tools/doctor/checked-swarm.ts';
@@ -181,12 +182,12 @@ function boardFiles({ board, robots, pads, guard }: Plan) {
     `board-${role}.schema.json`,
     () => boardSchemaJson(role),
   ];
-  const isPassive = guard === 'robots';
+  const hasNoBoard = isPassive({ guard });
   return [
     ...members('r', robots, `robot-${board}.yaml`),
     schema('robot'),
-    ...(isPassive ? [] : members('p', pads, `pad-${board === 'pi' ? 'pi' : 'uno'}.yaml`)),
-    ...(isPassive ? [] : [schema('pad')]),
+    ...(hasNoBoard ? [] : members('p', pads, `pad-${board === 'pi' ? 'pi' : 'uno'}.yaml`)),
+    ...(hasNoBoard ? [] : [schema('pad')]),
   ];
 }
 
@@ -240,7 +241,7 @@ function nextCommands(swarmFile: string, plan: Plan): string {
         ];
   return withInvokedCommand(
     [
-      ...(board === 'turtlebot4' ? turtlebotSteps(config, plan.guard === 'controller') : start),
+      ...(board === 'turtlebot4' ? turtlebotSteps(config, hasController(plan)) : start),
       ...(isSlow
         ? [
             'The simulated robots run in real time. To see them charge within seconds, create the swarm with --speed 600.',

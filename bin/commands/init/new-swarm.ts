@@ -10,6 +10,7 @@ import {
   scaledTimingText,
   selectorOf,
 } from '../../../firmware/config/choices.ts';
+import { type GuardName, isPassive, robotsAccept } from '../../../src/protocol/index.ts';
 import { TIMING_PROFILES, type TimingProfile } from '../../../src/radio/timing.ts';
 import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/index.ts';
 import {
@@ -25,7 +26,7 @@ export interface NewSwarm {
   readonly swarm: string;
   readonly robots: number;
   readonly pads: number;
-  readonly guard: 'controller' | 'robots';
+  readonly guard: GuardName;
   /** URL of the broker. Null if none was asked for. */
   readonly broker: string | null;
   /** The `broker:` line with the members' credentials, or null. */
@@ -83,7 +84,7 @@ export function swarmFileText(plan: NewSwarm): string {
     return speed === undefined ? boardText(board) : computed(speed);
   };
   // Bare contacts have no board, and a program or ROS 2 applies only to a robot.
-  const padBoard = boardText(guard === 'robots' || !hasBoardFiles(board) ? 'virtual' : board);
+  const padBoard = boardText(isPassive({ guard }) || !hasBoardFiles(board) ? 'virtual' : board);
   const list = (count: number, line: (number: number) => string) =>
     Array.from({ length: count }, (_, index) => `  - { ${line(index + 1)} }`).join('\n');
   const isTurtleBot = board === 'turtlebot4';
@@ -197,7 +198,7 @@ export function boardIds({
 }: Pick<NewSwarm, 'robots' | 'pads' | 'guard'>): string[] {
   const ids = (letter: string, length: number): string[] =>
     Array.from({ length }, (_, index) => `${letter}${index + 1}`);
-  return [...ids('r', robots), ...ids('p', guard === 'robots' ? 0 : pads)];
+  return [...ids('r', robots), ...ids('p', isPassive({ guard }) ? 0 : pads)];
 }
 
 /**
@@ -208,7 +209,7 @@ export const PROGRAM_LEAVE_MS = { real: 10_000, sample: 900 };
 
 function timingLines({ radio, board, speed, robots, guard, hub }: NewSwarm): string {
   if (ownProgramOf(board) && speed !== undefined) {
-    const sharers = { robots, passive: guard === 'robots', relayed: false };
+    const sharers = { robots, passive: robotsAccept({ guard }), relayed: false };
     const pace = { speed, programLeaveMs: PROGRAM_LEAVE_MS.sample };
     return `${SCALED}\ntiming: ${scaledTimingText(profileOf(radio), sharers, pace)}`;
   }
@@ -273,7 +274,7 @@ function linkLines(plan: NewSwarm): string {
   if (radio === 'mqtt')
     return `# The MQTT broker through which members communicate.\nradio: { mqtt: ${url} }\n\n${telemetryLines(url)}`;
   if (radio === 'udp') return broker === null ? overUdp(plan, url) : overBrokerAndUdp(plan, url);
-  const gateway = plan.hub ?? (guard === 'robots' ? 'r1' : 'p1');
+  const gateway = plan.hub ?? (isPassive({ guard }) ? 'r1' : 'p1');
   return overModules(radio, url, access === null ? null : gateway);
 }
 

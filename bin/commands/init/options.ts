@@ -43,7 +43,9 @@ export function addInitCommand(program: Command): void {
     )
     .option('--pads <number>', 'number of charging pads', wholeNumber(1, MAX_PADS), 1)
     .addOption(
-      guardOption('what admits robots to a pad: its controller, or a majority of the robots'),
+      guardOption(
+        'what admits robots to a pad: its controller, a majority of the robots, or (hub) the controller and one robot or else all robots',
+      ),
     )
     .addOption(
       new Option(

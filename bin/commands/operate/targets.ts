@@ -6,7 +6,7 @@ import {
   resolveMemberId,
   type SwarmConfig,
 } from '../../../firmware/config/index.ts';
-import { allRobots } from '../../../src/protocol/index.ts';
+import { allRobots, isPassive } from '../../../src/protocol/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
 export interface Target {
@@ -26,7 +26,7 @@ export function targetsOf(zone: SwarmConfig): Target[] {
   });
   return [
     ...allRobots(zone.roster).map(({ id }) => target(id, 'robot')),
-    ...zone.roster.pads.map(({ id, guard }) => target(id, guard === 'robots' ? 'bare pad' : 'pad')),
+    ...zone.roster.pads.map((pad) => target(pad.id, isPassive(pad) ? 'bare pad' : 'pad')),
   ];
 }
 

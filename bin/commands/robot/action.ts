@@ -14,7 +14,7 @@ import {
   type ZoneMembership,
   zoneIn,
 } from '../../../firmware/member/index.ts';
-import { type MemberIndex, memberId, padOf } from '../../../src/protocol/index.ts';
+import { hasController, type MemberIndex, memberId, padOf } from '../../../src/protocol/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { loadConfig, logOf, type MemberCommand, MemberRunner, nameOf } from './runner.ts';
 import { validateTraceOptions } from './trace-options.ts';
@@ -117,7 +117,7 @@ function missingIdError({ file, roster }: SwarmConfig): Error {
 
 function requireController({ roster }: SwarmConfig, self: MemberIndex): void {
   const pad = padOf(roster, self);
-  if (pad === null || roster.pads[pad]!.guard === 'controller') return;
+  if (pad === null || hasController(roster.pads[pad]!)) return;
   throw new ExitError(
     `pad ${memberId(roster, self)} has no controller to run (guard: robots); start only the robots, ` +
       'or set guard: controller in the swarm file',

@@ -4,6 +4,7 @@ import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { findMember, resolveMemberId, shownPath } from '../../../firmware/config/index.ts';
 import {
   controllerOf,
+  hasController,
   type MemberIndex,
   majority,
   memberId,
@@ -177,7 +178,7 @@ function refuseRepeated(
 
 function warnOfTooFew(revoked: readonly MemberIndex[], roster: Roster): void {
   const pads = roster.pads.filter(
-    ({ guard }, pad) => guard === 'controller' && revoked.includes(controllerOf(roster, pad)),
+    (entry, pad) => hasController(entry) && revoked.includes(controllerOf(roster, pad)),
   );
   if (pads.length > 0)
     say(

@@ -7,7 +7,12 @@ import { brokerCredentials, MONITOR_USER, newProbeTopic } from '../../../firmwar
 import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
 import { hasNoTrace, Shutdown, type ShutdownResult } from '../../../monitor/server/shut-down.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
-import { listedPads, listedRobots, type RobotEntry } from '../../../src/protocol/index.ts';
+import {
+  hasController,
+  listedPads,
+  listedRobots,
+  type RobotEntry,
+} from '../../../src/protocol/index.ts';
 import { formatDuration, plural } from '../../../src/runtime/format.ts';
 import { testRetained } from '../../../tools/broker/features.ts';
 import { EXIT, ExitError } from '../../errors.ts';
@@ -65,7 +70,7 @@ function planOf(
       .filter(isHere)
       .map(({ id }) => id),
     pads: listedPads(roster)
-      .filter(({ guard }) => guard === 'controller')
+      .filter(hasController)
       .map(({ id }) => id),
     waitUntilClear: roster.pads.filter((pad) => pad.waitUntilClear).map(({ id }) => id),
     gateway: telemetry?.gateway ?? null,

@@ -7,7 +7,7 @@ import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { loadZones, resolveMemberId, shownPath } from '../../../firmware/config/index.ts';
 import { transportOf } from '../../../firmware/radio/index.ts';
 import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
-import { listedRobots } from '../../../src/protocol/index.ts';
+import { isPassive, listedRobots } from '../../../src/protocol/index.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
 import { adoptPlans } from '../../../tools/members/adopt-plans.ts';
 import type { Confirm } from '../../../tools/members/ask-leader.ts';
@@ -121,8 +121,7 @@ async function withTelemetry(
   const ear = await startBroker('127.0.0.1', 0);
   const [{ roster, links }] = zones as [SwarmConfig];
   const isMute =
-    links.every((link) => transportOf(link).isSharedChannel) &&
-    roster.pads.every(({ guard }) => guard === 'robots');
+    links.every((link) => transportOf(link).isSharedChannel) && roster.pads.every(isPassive);
   const gateway = isMute ? [`telemetry.gateway=${listedRobots(roster)[0]!.id}`] : [];
   const set = [...given, `telemetry.mqtt=${ear.url}`, ...gateway];
   return { set, zones: loadZones(file, { set }), ears: [ear] };

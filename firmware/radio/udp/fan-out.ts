@@ -9,7 +9,12 @@
  * everybody would make the traffic of a starting swarm grow with the cube of its size.
  */
 
-import { controllerOf, type MemberIndex, type Roster } from '../../../src/protocol/index.ts';
+import {
+  controllerOf,
+  type MemberIndex,
+  type Roster,
+  robotsAccept,
+} from '../../../src/protocol/index.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { formatUdpAddress, type UdpAddress } from './address.ts';
 import type { MemberFrames } from './platform.ts';
@@ -149,9 +154,12 @@ export class UdpFanOut {
         return { first: [message.to] };
       case 'admit':
         return { first: [message.robot] };
-      case 'enter':
-        if (roster.pads[message.pad]?.guard !== 'controller') return null;
+      case 'enter': {
+        const pad = roster.pads[message.pad];
+        // Where robots accept too, they must answer as soon as the controller, which may be off.
+        if (pad === undefined || robotsAccept(pad)) return null;
         return { first: [controllerOf(roster, message.pad)] };
+      }
       case 'welcome': {
         const first = message.answers.map(({ to }) => to);
         // Peers pass on an answer to a duplicate identity (routing.ts).

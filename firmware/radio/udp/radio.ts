@@ -7,6 +7,7 @@
 
 import { hostname } from 'node:os';
 import {
+  hasController,
   isRobot,
   MAX_ROBOTS,
   type MemberIndex,
@@ -90,8 +91,7 @@ class UdpRadio implements Radio {
     // Members that start together must not send their first heartbeats together.
     this.heartbeat = { atMs: timeline.nowMs, share: 1 + (self ?? 0) / (2 * MAX_ROBOTS) };
     for (const [member, name] of memberIds(roster).entries()) {
-      const runs =
-        isRobot(roster, member) || roster.pads[padOf(roster, member)!]!.guard !== 'robots';
+      const runs = isRobot(roster, member) || hasController(roster.pads[padOf(roster, member)!]!);
       const address = runs ? udpAddressOf(link, name) : null;
       if (member === self) this.own = address;
       else if (address !== null) this.addresses.set(member, address);

@@ -1,9 +1,10 @@
 /** Validates the addresses of a UDP link against the members of the swarm file. */
 
-import { NAME_PATTERN } from '../../../src/protocol/index.ts';
+import { isPassive, NAME_PATTERN } from '../../../src/protocol/index.ts';
 import type { Finding } from '../../config/finding.ts';
 import { nearest, suggestion } from '../../config/nearest.ts';
 import { invalidValue, isMapping, type Path, pathText, valueAt } from '../../config/path.ts';
+import { writtenGuard } from '../../config/written-guard.ts';
 import {
   EXAMPLE_PORT,
   formatUdpAddress,
@@ -54,8 +55,7 @@ export function membersIn(swarm: unknown): { running: string[]; passive: string[
     for (const member of Array.isArray(list) ? list : []) {
       if (!isMapping(member) || typeof member.id !== 'string') continue;
       if (!NAME_PATTERN.test(member.id)) continue;
-      const guard = member.guard ?? (kind === 'corridors' ? 'robots' : 'controller');
-      if (guard === 'robots') passive.push(member.id);
+      if (isPassive(writtenGuard(member, kind))) passive.push(member.id);
       else running.add(member.id);
     }
   }

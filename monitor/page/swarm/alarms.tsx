@@ -4,6 +4,7 @@ import { signal, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { type AlarmGroup, alarmKey, groupAlarms } from '../../view/alarm-groups.ts';
 import { formatList, plural } from '../../view/format.ts';
+import { isPassive } from '../../view/guards.ts';
 import { isCurrent, isRemoved } from '../../view/members.ts';
 import type { AlarmView, Severity, SwarmView } from '../../view/view.ts';
 import type { Access } from '../access.ts';
@@ -260,10 +261,7 @@ function summaryOf(view: SwarmView, isLive: boolean): string {
 /** Why the lack of alarms proves nothing: many are raised only after a delay. */
 function uncertaintyOf(view: SwarmView): string | null {
   const pads = Object.values(view.pads).filter((pad) => !isRemoved(pad) && !pad.looked);
-  const members = [
-    ...Object.values(view.robots),
-    ...pads.filter(({ guard }) => guard !== 'robots'),
-  ];
+  const members = [...Object.values(view.robots), ...pads.filter((pad) => !isPassive(pad))];
   if (!members.some(isCurrent)) return 'No member is reporting.';
   const names = (some: typeof members): string => formatList(some.map(({ id, name = id }) => name));
   const unknown = members.filter((one) => !isCurrent(one) && !isRemoved(one) && !one.looked);

@@ -2,6 +2,7 @@
 
 import { type AlarmAction, actionsOf } from '../../view/alarm-actions.ts';
 import { formatList, plural } from '../../view/format.ts';
+import { hasController } from '../../view/guards.ts';
 import {
   isOnCable,
   isRemoved,
@@ -305,7 +306,7 @@ function powerCommands(pad: PadView, nameOf: NameOf): readonly CommandOption[] {
     return [['release', { title: 'Stop waking', button: `Switch ${name} off`, does }]];
   }
   const release = pad.leftBehind === undefined ? [] : [clearCommand(pad, nameOf)];
-  if (guard !== 'controller' || corridor || service === 'held') return release;
+  if (!hasController({ guard }) || corridor || service === 'held') return release;
   if (pad.fault !== null || pad.contact === false) return release;
   const does = `Put the robot on the contacts of ${name} first. The pad switches its power on for up to 10 minutes so that the robot can boot, and admits no other robot meanwhile. Do not touch the contacts.`;
   return [...release, ['charge', { title: 'Wake a robot', button: `Switch ${name} on`, does }]];
@@ -328,7 +329,7 @@ function clearCommand(pad: PadView, nameOf: NameOf): CommandOption {
 }
 
 function releaseText({ id, name = id, guard, corridor }: PadView, robot: string): CommandText {
-  const power = guard === 'controller' && !corridor ? ' and switches the power off' : '';
+  const power = hasController({ guard }) && !corridor ? ' and switches the power off' : '';
   return {
     title: `End the turn of ${robot}`,
     button: `Release ${name} from ${robot}`,

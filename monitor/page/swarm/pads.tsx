@@ -3,6 +3,7 @@
 import { useSignal } from '@preact/signals';
 import { blockers } from '../../view/blockers.ts';
 import type { ChargesAnswer } from '../../view/charges.ts';
+import { isPassive } from '../../view/guards.ts';
 import { isCurrent, isUnheard, namesOf, type RobotStatus, statusOf } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
 import type { PadView, SwarmView, WaitView } from '../../view/view.ts';
@@ -216,7 +217,7 @@ interface QueueProps {
 
 export function Queue({ pad, store, shown }: QueueProps) {
   if (pad.queue.length === 0) {
-    const isKnown = pad.guard === 'robots' || isCurrent(pad);
+    const isKnown = isPassive(pad) || isCurrent(pad);
     return isKnown && !pad.retired && <p class="queue-empty">The queue is empty.</p>;
   }
   const more = pad.queue.length - shown;

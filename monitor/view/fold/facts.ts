@@ -6,6 +6,7 @@
  */
 
 import type { Fix } from '../../../src/protocol/fix.ts';
+import type { GuardName } from '../../../src/protocol/index.ts';
 import type { BatteryFacts } from '../../../src/roles/index.ts';
 import type { LinkStatus, Position } from '../../../src/runtime/member-state.ts';
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
@@ -37,7 +38,7 @@ export interface ExpectedMember {
   readonly id: string;
   readonly zone: string;
   /** Pads only. A pad that robots guard has no process. */
-  readonly guard?: 'controller' | 'robots';
+  readonly guard?: GuardName;
   /** Pads only. Robots drive through a corridor and do not charge there. */
   readonly corridor?: boolean | undefined;
   /** Pads only: the position. */
@@ -215,7 +216,7 @@ interface WaitTimer {
 
 export interface PadFacts extends MemberFacts {
   readonly kind: 'pads';
-  guard: 'controller' | 'robots' | null;
+  guard: GuardName | null;
   readonly corridor: boolean;
   readonly lane: PadView['lane'];
   phase: ReportedPhase | null;

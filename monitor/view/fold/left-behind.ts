@@ -5,6 +5,7 @@
 
 import { advise, roost } from '../../../src/protocol/fix.ts';
 import { alarmId } from '../alarm-records.ts';
+import { isPassive } from '../guards.ts';
 import type { PadReport } from '../telemetry.ts';
 import { type Condition, condition } from './condition.ts';
 import {
@@ -30,8 +31,9 @@ const ANSWER_MS = 60_000;
 export function settleLeftBehind(registry: Registry, { members, leader }: ZoneFacts): void {
   for (const pad of members) {
     if (pad.kind !== 'pads') continue;
-    const speaker =
-      pad.guard === 'robots' ? (registry.robots.get(leader ?? '') ?? standIn(pad, members)) : pad;
+    const speaker = isPassive(pad)
+      ? (registry.robots.get(leader ?? '') ?? standIn(pad, members))
+      : pad;
     if (!speaker) continue;
     // A robot that names another leader must not silence the one that is still leading.
     const rivals =

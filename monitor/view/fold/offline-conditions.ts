@@ -3,6 +3,7 @@
 import { advise, type Fix, roost } from '../../../src/protocol/fix.ts';
 import { alarmId, type MonitorCode } from '../alarm-records.ts';
 import { formatList, formatWholeSeconds } from '../format.ts';
+import { isPassive } from '../guards.ts';
 import { compareIds } from '../order.ts';
 import type { AlarmContext } from './alarm-context.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
@@ -133,11 +134,9 @@ function padWording(pad: PadFacts, zone: ZoneAnalysis, behind: readonly string[]
     severity: 'critical',
     text: `${name} ${state}`,
     fix: advise`${fix} If it is off on purpose, ${acknowledgeHint(pad)}.`,
-    effects: [
-      ...zone.effectsOf([pad], `while ${pad.id} is down`),
-      ...dockedEffect(pad, zone),
-      ...hedge,
-    ],
+    effects: zone.admitsWithoutController(pad)
+      ? [`Charging continues at ${pad.id} while all robots are running`]
+      : [...zone.effectsOf([pad], `while ${pad.id} is down`), ...dockedEffect(pad, zone), ...hedge],
   };
 }
 
@@ -192,7 +191,7 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Finding {
   const isFlat = battery !== null && battery <= zone.rulesOf(robot).criticalBelow;
   if (!isFlat || robot.stopped !== null)
     return { severity: 'warning', text: `${id} ${state}`, fix };
-  const waker = zone.padsOf(robot).find((one) => one.guard !== 'robots' && !zone.obstacleAt(one));
+  const waker = zone.padsOf(robot).find((one) => !isPassive(one) && !zone.obstacleAt(one));
   const wake = waker ? advise`, or put it on ${waker.id} and run ${roost('charge', waker.id)}` : '';
   return {
     severity: 'critical',

@@ -4,6 +4,7 @@ import { advise, roost } from '../../../src/protocol/fix.ts';
 import { alarmFix } from '../../../src/protocol/index.ts';
 import { alarmId, reportedAlarmId } from '../alarm-records.ts';
 import { formatList, formatWholeSeconds, waitText } from '../format.ts';
+import { isPassive } from '../guards.ts';
 import { isOnCable } from '../members.ts';
 import { type Condition, condition } from './condition.ts';
 import {
@@ -77,10 +78,10 @@ export function stalledQueue(pad: PadFacts, zone: ZoneAnalysis): Condition | nul
   });
 }
 
-function stallHint({ id, guard }: PadFacts): string {
-  return guard === 'robots'
+function stallHint(pad: PadFacts): string {
+  return isPassive(pad)
     ? 'Check that more than half of the robots are running and can hear each other.'
-    : `Check that ${id} and the waiting robots can hear each other, and that all run the same release.`;
+    : `Check that ${pad.id} and the waiting robots can hear each other, and that all run the same release.`;
 }
 
 /** A robot keeps the pad for much longer than usual while others wait. */

@@ -7,6 +7,7 @@
  */
 
 import type { EventRecord } from '../../../src/runtime/trace.ts';
+import { isPassive } from '../guards.ts';
 import type { MemberState, Telemetry } from '../telemetry.ts';
 import type { AlarmContext } from './alarm-context.ts';
 import {
@@ -187,8 +188,8 @@ function updateOverdue(member: Member, context: AlarmContext): void {
     (doubt !== null && nowMs - Math.max(doubt.sinceMs, broker.sinceMs) > stateWithinMs);
   if (!isLate) return;
   // A robot-guarded pad has no process. Members that others only mention may use another broker.
-  const isPassive = member.kind === 'pads' && member.guard === 'robots';
-  if (!wasHeard(member) && (!member.expected || isPassive)) return;
+  const hasNoProcess = member.kind === 'pads' && isPassive(member);
+  if (!wasHeard(member) && (!member.expected || hasNoProcess)) return;
   member.isOverdue = true;
   markChanged(context.registry, member);
 }

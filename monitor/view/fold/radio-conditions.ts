@@ -1,6 +1,7 @@
 /** Alarm conditions of a member that reaches the monitor, but not the other members. */
 
 import { type AlarmId, alarmId } from '../alarm-records.ts';
+import { isPassive } from '../guards.ts';
 import { type Condition, condition } from './condition.ts';
 import { isUp, type MemberFacts, type PadFacts, type RobotFacts } from './facts.ts';
 import { forgetPassedOver } from './visits.ts';
@@ -33,7 +34,7 @@ export function unansweredRobot(robot: RobotFacts, zone: ZoneAnalysis): Conditio
 function isCutOff(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): boolean {
   const hears = ({ hearing }: MemberFacts) =>
     hearing.some(({ taken, atMs }) => taken > 0 && zone.context.nowMs - atMs < QUIET_MS);
-  const guards: readonly MemberFacts[] = pad.guard === 'robots' ? zone.robots : [pad];
+  const guards: readonly MemberFacts[] = isPassive(pad) ? zone.robots : [pad];
   const listeners = guards.filter((one) => one !== robot && isUp(one) && hears(one));
   if (listeners.length === 0 || zone.obstacleAt(pad)) return false;
   const isListed = listeners.some(({ pads }) =>

@@ -1,6 +1,7 @@
 /** The advice for a running robot that keeps a pad closed, which gives its alarm a button. */
 
 import { advise, type Fix, roost } from '../../../src/protocol/fix.ts';
+import { isPassive } from '../guards.ts';
 import { honorsMoved } from '../moved.ts';
 import { isDown, type MemberFacts, type PadFacts, type RobotFacts } from './facts.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
@@ -25,7 +26,7 @@ export function removalAdvice(robot: RobotFacts, zone: ZoneAnalysis): Fix {
 
 /** The member that receives the statement for this pad. */
 function guardOf(pad: PadFacts, { zone, context }: ZoneAnalysis): MemberFacts | undefined {
-  if (pad.guard !== 'robots') return pad;
+  if (!isPassive(pad)) return pad;
   return context.registry.robots.get(pad.deputy ?? zone?.leader ?? '');
 }
 

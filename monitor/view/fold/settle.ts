@@ -1,4 +1,5 @@
 /** Recomputes the derived values of the pads and zones that are marked dirty. */
+import { isPassive } from '../guards.ts';
 import { honorsMoved } from '../moved.ts';
 import type { OccupantView } from '../view.ts';
 import {
@@ -49,7 +50,7 @@ function settlePad(registry: Registry, pad: PadFacts, nowMs: number): void {
 /** Moving a robot may be what leaves a zone without a leader, so any guard takes that statement. */
 function settleDeputies(registry: Registry, { members, leader }: ZoneFacts): void {
   for (const pad of members) {
-    if (pad.kind !== 'pads' || pad.guard !== 'robots') continue;
+    if (pad.kind !== 'pads' || !isPassive(pad)) continue;
     const guards = (robot: MemberFacts): boolean =>
       robot.member &&
       isUp(robot) &&

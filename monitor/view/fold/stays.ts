@@ -7,6 +7,7 @@
  */
 
 import type { EventRecord } from '../../../src/runtime/trace.ts';
+import { isPassive } from '../guards.ts';
 import { isAtPadPhase, isOffPadPhase, isStrandedAtPad } from '../members.ts';
 import {
   compareFences,
@@ -258,7 +259,7 @@ function padsByState(robot: RobotFacts) {
 
 /** The robot that the acceptors have admitted, or null. Undefined if their grants are unknown. */
 export function admitted(registry: Registry, pad: PadFacts): string | null | undefined {
-  if (pad.guard !== 'robots') return isLive(pad) ? pad.grants.get(pad.id) : undefined;
+  if (!isPassive(pad)) return isLive(pad) ? pad.grants.get(pad.id) : undefined;
   const counts = new Map<string, number>();
   let voters = 0;
   for (const member of (pad.zone !== null && registry.zones.get(pad.zone)?.members) || []) {

@@ -5,6 +5,7 @@
  * then the first reporter's. If the current reporter goes back to a lower fence (a new swarm counts
  * from one), the token is recomputed from all members' reports.
  */
+import { hasController } from '../guards.ts';
 import type { PadReport, ReportedService } from '../telemetry.ts';
 import {
   compareFences,
@@ -66,7 +67,7 @@ function applyLeaseReport(
 /** Only a pad's guards speak for it: its controller, or else the robots of its zone. */
 export function isGuard(member: MemberFacts, pad: PadFacts): boolean {
   if (member.kind === 'pads') return member === pad;
-  return pad.guard !== 'controller' && member.zone === pad.zone;
+  return !hasController(pad) && member.zone === pad.zone;
 }
 
 /** Whether more guards report the pad's current service than this one. A tie keeps it closed. */

@@ -2,6 +2,7 @@
  * What robots' visits show about pads. A robot drops its alarm about a pad when another pad works,
  * so the monitor keeps that alarm until a visit shows that the first one works too.
  */
+import { hasController } from '../guards.ts';
 import type { ListedAlarm, PadFacts, RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
 import { dropAlarms, UNREACHED_CODES } from './take-alarms.ts';
@@ -35,7 +36,7 @@ export function noteMixUp(robot: RobotFacts, intended: PadFacts, reached: PadFac
 }
 
 export function noteRequest(robot: RobotFacts, pad: PadFacts): void {
-  const isFree = pad.guard === 'controller' && !pad.corridor && pad.guests.size === 0;
+  const isFree = hasController(pad) && !pad.corridor && pad.guests.size === 0;
   if (isFree) robot.firstChoice ??= { pad, entries: pad.entries };
 }
 

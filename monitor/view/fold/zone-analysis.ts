@@ -5,6 +5,7 @@
 
 import { type AlarmId, alarmId } from '../alarm-records.ts';
 import { formatList } from '../format.ts';
+import { isPassive, robotsAccept } from '../guards.ts';
 import { isStrandedAtPad, STRANDED_CODES } from '../members.ts';
 import { compareIds } from '../order.ts';
 import type { AlarmContext, RobotRules, ZoneRules } from './alarm-context.ts';
@@ -129,14 +130,21 @@ export class ZoneAnalysis {
     return down.sort((one, other) => (downSinceMs(other) ?? 0) - (downSinceMs(one) ?? 0));
   }
 
+  /** Whether all robots run, and hold the hub's mandate to admit to this pad without it. */
+  admitsWithoutController({ id }: PadFacts): boolean {
+    const { voters } = this;
+    const holdsMandate = ({ pads }: RobotFacts): boolean =>
+      pads.some(({ pad, needsController }) => pad === id && needsController === false);
+    return voters.length > 0 && voters.every((robot) => !isDown(robot) && holdsMandate(robot));
+  }
+
   /** Whether a missing leader keeps this member from charging. */
   needsLeader(member: RobotFacts | PadFacts): boolean {
     if (member.kind === 'pads') return false;
     // Without the swarm file, any corridor may lead to a pad.
     const wayTo = (pad: PadFacts): PadFacts[] =>
       this.rules ? this.corridorsTo(pad) : this.pads.filter(({ corridor }) => corridor);
-    const isGuarded = (pad: PadFacts): boolean =>
-      [pad, ...wayTo(pad)].some(({ guard }) => guard === 'robots');
+    const isGuarded = (pad: PadFacts): boolean => [pad, ...wayTo(pad)].some(isPassive);
     const pad = this.context.registry.pads.get(awaited(member) ?? '');
     if (pad && isGuarded(pad)) return true;
     // Controllers before 0.3.0 start no turn themselves, and robots then report no reason to wait.
@@ -275,7 +283,8 @@ export class ZoneAnalysis {
 
   private ownObstacle(pad: PadFacts): Obstacle | null {
     const { id, service } = pad;
-    if (isDown(pad)) return { causes: [alarmId('member-offline', pad)], text: `${id} is offline` };
+    if (isDown(pad) && !this.admitsWithoutController(pad))
+      return { causes: [alarmId('member-offline', pad)], text: `${id} is offline` };
     if (pad.fault !== null) return { causes: faultOrAlarmIds(pad), text: `${id} has a fault` };
     if (alarmOf(pad, 'all-links-down'))
       return { causes: this.radioCauses, text: `${id} has no working link` };
@@ -293,12 +302,12 @@ export class ZoneAnalysis {
         causes: [alarmId('robot-left-on-pad', pad)],
         text: `${pad.leftBehind.robot ?? 'a robot'} may be blocking ${nameOf(pad)}`,
       };
-    if (pad.guard === 'robots' && this.zone?.fork === 'heard')
+    if (robotsAccept(pad) && this.zone?.fork === 'heard')
       return {
         causes: [alarmId('members-disagree', this)],
         text: `${id} is closed while the robots disagree`,
       };
-    const missing = pad.guard === 'robots' ? this.missingVoters : [];
+    const missing = isPassive(pad) ? this.missingVoters : [];
     if (missing.length > 0)
       return {
         causes: [

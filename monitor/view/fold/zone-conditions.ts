@@ -4,6 +4,7 @@ import { advise, FLASH_ALL } from '../../../src/protocol/fix.ts';
 import { type AlarmCode, alarmFix, alarmText } from '../../../src/protocol/index.ts';
 import { ALL_LINKS_DOWN, alarmId, type MonitorCode } from '../alarm-records.ts';
 import { formatList } from '../format.ts';
+import { isPassive, robotsAccept } from '../guards.ts';
 import { isOnCable, STRANDED_CODES } from '../members.ts';
 import { compareIds } from '../order.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
@@ -66,7 +67,7 @@ export function zoneConditions(zone: ZoneFacts, analysis: ZoneAnalysis): Conditi
 }
 
 function fork(zone: ZoneFacts, analysis: ZoneAnalysis): Condition {
-  const guarded = analysis.pads.filter(({ guard }) => guard === 'robots');
+  const guarded = analysis.pads.filter(robotsAccept);
   const isHeard = zone.fork === 'heard';
   const fix = alarmFix(FORK_CODE, '');
   return condition(FORK_CODE, analysis, {
@@ -104,7 +105,7 @@ function noLeader({ leader, online, members }: ZoneFacts, zone: ZoneAnalysis): C
   if (leader !== null && ![...members].some(isDown)) return null;
   const { voters, missingVoters, where, context } = zone;
   const up = voters.filter(isUp).length;
-  const guarded = zone.pads.filter(({ guard }) => guard === 'robots');
+  const guarded = zone.pads.filter(isPassive);
   const lacksMajority = missingVoters.length > 0;
   const isLed =
     leader !== null &&

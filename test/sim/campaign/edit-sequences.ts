@@ -1,5 +1,7 @@
 /** Random sequences of edits to a swarm file, for the simulator and for real processes. */
+
 import { RandomStream } from '../../../sim/world/random-stream.ts';
+import type { GuardName } from '../../../src/protocol/index.ts';
 
 interface RobotLine {
   readonly id: string;
@@ -9,7 +11,7 @@ interface RobotLine {
 
 interface PadLine {
   readonly id: string;
-  readonly guard: 'controller' | 'robots';
+  readonly guard: GuardName;
 }
 
 export interface Lines {

@@ -1,7 +1,7 @@
 /** Which changes an edit takes, in which order, and what is reported if some are impossible. */
 import { expect, test } from 'vitest';
 import { numberingOf, renumber } from '../../../firmware/config/index.ts';
-import type { Roster } from '../../../src/protocol/index.ts';
+import type { GuardName, Roster } from '../../../src/protocol/index.ts';
 import { changeLine, nextChange, type Wanted } from '../../../tools/members/differences.ts';
 import { isTemporary } from '../../../tools/members/ranks.ts';
 import { remainingProblems, strandedRobots } from '../../../tools/members/remaining.ts';
@@ -9,10 +9,8 @@ import { repairFor } from '../../../tools/members/repair.ts';
 import { isSafeUnconfirmed } from '../../../tools/members/unattended.ts';
 import type { ShownState } from '../../../tools/members/zone-states.ts';
 
-type Guard = 'controller' | 'robots';
-
 /** `r1:5` is the robot r1 with rank 5. */
-function fileOf(robots: string, guard: Guard): Roster {
+function fileOf(robots: string, guard: GuardName): Roster {
   const lines = robots.split(' ').map((line) => line.split(':'));
   return {
     robots: lines.map(([id, rank]) => ({ id: id!, rank: Number(rank) })),
@@ -21,7 +19,7 @@ function fileOf(robots: string, guard: Guard): Roster {
 }
 
 interface Edit extends Partial<Wanted> {
-  readonly guard?: Guard;
+  readonly guard?: GuardName;
   readonly off?: readonly string[];
   readonly removed?: readonly string[];
 }
@@ -137,6 +135,7 @@ test.each([
   ['controller', 't1:3 r2:2', [], true],
   ['robots', 't1:3 r2:2', [], false],
   ['robots', 't1:3 r2:2', ['r1'], true],
+  ['hub', 't1:3 r2:2', [], false],
   ['controller', 't1:3 r1:1 r2:2', [], false],
 ] as const)(
   'with guard: %s, the file %s and %j on this machine, a repair is safe unconfirmed: %s',

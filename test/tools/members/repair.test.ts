@@ -46,6 +46,10 @@ test.each([
   ['-cv', 'remove', 'controller', ['r1'], [], true],
   ['v-v', 'remove', 'controller', ['r2'], [], true],
   ['--v', 'remove', 'robots', ['r1', 'r2'], [], true],
+  ['cv', 'replace', 'hub', [], ['r1'], false],
+  ['-v', 'remove', 'hub', ['r1'], [], false],
+  ['cc', 'replace', 'hub', [], ['r1', 'r2'], true],
+  ['c-v', 'replace', 'hub', ['r2'], ['r1'], true],
 ] as const)(
   'with robots %s, to %s r1 under guard %s, %j must be off and the old cards of %j erased',
   (robots, how, guard, off, cards, needsConsent) => {

@@ -19,7 +19,12 @@ import {
   vdaTopics,
 } from '../../../firmware/telemetry/index.ts';
 import { RETAINED_UPDATE_TOPICS, updateTopic } from '../../../firmware/update/index.ts';
-import { listedPads, listedRobots, NAME_PATTERN } from '../../../src/protocol/index.ts';
+import {
+  hasController,
+  listedPads,
+  listedRobots,
+  NAME_PATTERN,
+} from '../../../src/protocol/index.ts';
 
 /** A retained message. */
 export interface RetainedMessage {
@@ -136,7 +141,7 @@ function membersOf({ roster }: Swarm): Record<Kind, string[]> {
   return {
     robots: listedRobots(roster).map(({ id }) => id),
     pads: listedPads(roster)
-      .filter(({ guard }) => guard === 'controller')
+      .filter(hasController)
       .map(({ id }) => id),
   };
 }

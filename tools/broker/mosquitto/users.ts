@@ -29,7 +29,12 @@ import {
   MEMBER_SUBSCRIBES,
   updateTopic,
 } from '../../../firmware/update/index.ts';
-import { allRobots, listedPads, type RobotEntry } from '../../../src/protocol/index.ts';
+import {
+  allRobots,
+  hasController,
+  listedPads,
+  type RobotEntry,
+} from '../../../src/protocol/index.ts';
 import { BRIDGE_USER, bridgeRoutes, homeAssistantRights, type Right } from '../bridge-routes.ts';
 
 export interface BrokerUser {
@@ -136,7 +141,7 @@ function allMembers(
 ): Member[] {
   const isKept = ({ id, unlisted }: Pick<RobotEntry, 'id' | 'unlisted'>): boolean =>
     !unlisted || leaving.includes(id);
-  const pads = roster.pads.filter(isKept).filter(({ guard }) => guard === 'controller');
+  const pads = roster.pads.filter(isKept).filter(hasController);
   return [
     ...allRobots(roster)
       .filter(isKept)

@@ -29,7 +29,7 @@ import {
 } from '../../../firmware/config/index.ts';
 import { isLoopbackHost, radioBrokerUrls, radioDevice } from '../../../firmware/radio/index.ts';
 import { withoutLiveSettings } from '../../../firmware/update/index.ts';
-import { isRobot, type MemberIndex, memberId } from '../../../src/protocol/index.ts';
+import { hasController, isRobot, type MemberIndex, memberId } from '../../../src/protocol/index.ts';
 import { usesHub } from '../../broker/hub-settings.ts';
 import { brokerUrlsOf } from '../../broker/urls.ts';
 import { signatureWarnings } from '../../doctor/signature-warnings.ts';
@@ -189,7 +189,7 @@ function assertSeparate({ file }: SwarmConfig, etc: readonly EtcFile[], { files 
 }
 
 function needController({ roster, file }: SwarmConfig, id: string): void {
-  if (roster.pads.find((pad) => pad.id === id)?.guard === 'controller') return;
+  if (roster.pads.some((pad) => pad.id === id && hasController(pad))) return;
   throw configError(
     shownPath(file),
     `pad ${id} has no controller to flash (guard: robots)`,

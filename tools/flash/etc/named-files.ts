@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parseDocument } from 'yaml';
 import {
+  completeHubPads,
   configError,
   deriveSettings,
   IDENTICAL_ID,
@@ -70,7 +71,10 @@ export function namedFiles(
   { id, monitor, env = process.env, ...file }: NamedFilesRequest,
   { zone, config, keyText, into }: ZoneTarget,
 ): NamedFiles {
-  const derived = deriveSettings(zone, file.set, config.hostedPads);
+  const derived = [
+    ...completeHubPads(zone.value),
+    ...deriveSettings(zone, file.set, config.hostedPads),
+  ];
   const value = withoutBatteries(zone.value);
   const paths = new BoardPaths(dirname(config.file));
   const files: EtcFile[] = [];

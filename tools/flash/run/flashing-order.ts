@@ -1,7 +1,12 @@
 /** Which members have a board to flash, and in which order. */
 
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
-import { listedPads, listedRobots, type Roster } from '../../../src/protocol/index.ts';
+import {
+  hasController,
+  listedPads,
+  listedRobots,
+  type Roster,
+} from '../../../src/protocol/index.ts';
 
 /**
  * Robots in swarm file order, then pads with a controller. Visitors are skipped, since they may be
@@ -10,7 +15,7 @@ import { listedPads, listedRobots, type Roster } from '../../../src/protocol/ind
 export function flashingOrder(roster: Roster, without: readonly string[]): string[] {
   const withBoard = [
     ...listedRobots(roster).filter(({ visitor }) => !visitor),
-    ...listedPads(roster).filter(({ guard }) => guard === 'controller'),
+    ...listedPads(roster).filter(hasController),
   ];
   return withBoard.map(({ id }) => id).filter((id) => !without.includes(id));
 }

@@ -5,7 +5,12 @@ import { isDeepStrictEqual } from 'node:util';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { swarmCommand } from '../../../firmware/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
-import { listedPads, listedRobots, type Roster } from '../../../src/protocol/index.ts';
+import {
+  listedPads,
+  listedRobots,
+  type Roster,
+  robotsAccept,
+} from '../../../src/protocol/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
 import { newPassword } from '../../broker/mosquitto/passwords.ts';
 import { awaitDepartures, leavers } from '../../hub/leavers.ts';
@@ -59,8 +64,7 @@ export async function lockOut(
 
 /** Robots that never learn of their removal could form a second majority for a pad that robots guard. */
 export function lockoutQuestion(roster: Roster, unaware: readonly string[]): Question | null {
-  const hasControllers = listedPads(roster).every(({ guard }) => guard === 'controller');
-  if (hasControllers || unaware.length === 0) return null;
+  if (!listedPads(roster).some(robotsAccept) || unaware.length === 0) return null;
   const ids = unaware.join(', ');
   const condition = `Erase or replace the SD card of ${ids} before the next start`;
   return { statement: `${riskText(ids)}. ${condition}`, condition };
