@@ -19,6 +19,7 @@ import {
 } from '../../../firmware/member/member.ts';
 import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
+import type { GuardName } from '../../../src/protocol/index.ts';
 import type { MemberStatus } from '../../../src/roles/member/describe.ts';
 import {
   compare,
@@ -39,7 +40,7 @@ export interface SwarmOptions {
   readonly batteries: readonly number[];
   /** How many times faster than real ones the bodies live. At 1, a charge takes 30 minutes. */
   readonly speed?: number;
-  readonly guard?: 'controller' | 'robots';
+  readonly guard?: GuardName;
   /** The number of pads: p1, p2 and so on. */
   readonly pads?: number;
   readonly waitUntilClear?: boolean;

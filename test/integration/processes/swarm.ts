@@ -13,6 +13,7 @@ import { connectAsync, type MqttClient } from 'mqtt';
 import { parse } from 'yaml';
 import { writeNewKey } from '../../../firmware/config/key.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
+import { type GuardName, hasController } from '../../../src/protocol/index.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { until } from '../../support/until.ts';
@@ -27,7 +28,7 @@ export interface SwarmOptions {
   /** For the folder in which a failed run is kept. */
   readonly name: string;
   readonly robots?: number;
-  readonly guard?: 'controller' | 'robots';
+  readonly guard?: GuardName;
   /** How long a stepped robot (stepped-robot.ts) charges. It works three times as long. */
   readonly chargeMs?: number;
   readonly leaveMs?: number;
@@ -165,7 +166,7 @@ export class Swarm {
 
   /** Robots, and the pad where it has a controller. */
   get members(): string[] {
-    return this.options.guard === 'controller' ? [...this.robots, 'p1'] : [...this.robots];
+    return hasController(this.options) ? [...this.robots, 'p1'] : [...this.robots];
   }
 
   stateFile(id: string): string {
