@@ -47,7 +47,7 @@ const command = secretText((text) => {
 
 const format = z.enum(NOTIFY_FORMATS).meta({
   description:
-    'The service that the URL belongs to. The default is json, and slack also fits Mattermost.',
+    'The service that the URL belongs to. The default is json, and slack also fits Mattermost. A URL with ping gets no alarms, but a GET request every 30 s while the monitor runs.',
   examples: ['slack'],
 });
 

@@ -9,6 +9,7 @@ export const NOTIFY_FORMATS = [
   'gotify',
   'pushover',
   'telegram',
+  'ping',
 ] as const;
 export type NotifyFormat = (typeof NOTIFY_FORMATS)[number];
 

@@ -39,11 +39,11 @@ export function brokerOutageEffect(zones: readonly SwarmConfig[]): string {
 
 const MAX_NAMED = 3;
 
-function needsBroker(config: SwarmConfig): boolean {
+export function needsBroker(config: SwarmConfig): boolean {
   return linksOnTelemetryBroker(config) === config.links.length;
 }
 
-function padsWithPlugOnBroker(config: SwarmConfig): string[] {
+export function padsWithPlugOnBroker(config: SwarmConfig): string[] {
   const [fallback] = radioBrokerUrls(config.links);
   return [...config.boards].flatMap(([id, board]) =>
     board.kind === 'plug' && isTelemetryBroker(config, board.broker ?? fallback) ? [id] : [],

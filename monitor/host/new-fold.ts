@@ -21,6 +21,7 @@ import type { ZoneRules } from '../view/fold/alarm-context.ts';
 import type { ExpectedMember } from '../view/fold/facts.ts';
 import { type FoldOptions, SwarmFold } from '../view/fold.ts';
 import { brokerOutageEffect, outlastsTelemetry } from './broker-role.ts';
+import { hubOutageEffect, onlyBrokerEffect } from './hub-role.ts';
 
 /** A running member publishes a state within this time, even on a busy machine. */
 export const STATE_WITHIN_MS = STATE_REFRESH_MS + 5000;
@@ -32,9 +33,9 @@ const PPM = 1e6;
 /** `zones` are all zones of the swarm. The members in the swarm file are always tracked. */
 export function newFold(
   zones: readonly SwarmConfig[],
-  { isSnapshot = false } = {},
+  { isSnapshot = false, isOnHub = false } = {},
 ): { ingest: Ingest; fold: SteadyFold } {
-  const options = { ...foldOptions(zones, Date.now()), isSnapshot };
+  const options = { ...foldOptions(zones, Date.now(), isOnHub), isSnapshot };
   const expected = options.expected.map(({ id }) => id);
   const ingest = new Ingest({ swarm: options.swarm, expected });
   const clock = monotonicClock();
@@ -45,7 +46,11 @@ export function newFold(
  * `startedAtMs` is in milliseconds since 1970. If a bound differs between zones, the widest
  * applies.
  */
-export function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number): FoldOptions {
+export function foldOptions(
+  zones: readonly SwarmConfig[],
+  startedAtMs: number,
+  isOnHub = false,
+): FoldOptions {
   const maxOf = (of: (zone: SwarmConfig) => number): number => Math.max(...zones.map(of));
   return {
     swarm: zones[0]!.swarm,
@@ -66,7 +71,7 @@ export function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number):
       .flatMap(({ roster }) => memberIds(roster))
       .filter((id) => !zones.some(({ boards }) => boards.has(id))),
     names: zones.flatMap(({ names = [] }) => names),
-    brokerOutageEffect: brokerOutageEffect(zones),
+    ...outageEffects(zones, isOnHub),
     outlastTelemetry: new Set(zones.filter(outlastsTelemetry).map(({ zone }) => zone)),
     criticalBelow: maxOf(({ charging }) => charging.criticalBelow),
     rules: new Map(zones.map((config) => [config.zone, rulesOf(config)])),
@@ -83,6 +88,19 @@ export function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number):
       maxOf(({ timing }) => LEADER_GRACE_BEATS * timing.beatMs * timing.idleFactor),
     ),
   };
+}
+
+/** From another computer, a failed hub looks like a failed broker. */
+function outageEffects(
+  zones: readonly SwarmConfig[],
+  isOnHub: boolean,
+): Pick<FoldOptions, 'brokerOutageEffects' | 'monitorOutageEffect'> {
+  const ofBroker = brokerOutageEffect(zones);
+  if (zones[0]!.hub === undefined) return { brokerOutageEffects: [ofBroker] };
+  const ofHub = hubOutageEffect(zones);
+  return isOnHub
+    ? { brokerOutageEffects: [ofBroker], monitorOutageEffect: ofHub }
+    : { brokerOutageEffects: [ofHub, onlyBrokerEffect(zones)] };
 }
 
 function rulesOf({ charging, roster, timing, telemetry, relays }: SwarmConfig): ZoneRules {

@@ -33,6 +33,7 @@ import { startWeb, type Web } from '../web/server.ts';
 import type { Tokens } from '../web/tokens.ts';
 import { CERTIFICATE_CHECK_MS, certificateCheck } from './certificate-watch.ts';
 import { frameDecoder } from './frame-decoder.ts';
+import { isHubService } from './hub-role.ts';
 import { newFold } from './new-fold.ts';
 import type { OpenedTarget } from './notify-targets.ts';
 import { openNotifier } from './open-notifier.ts';
@@ -92,7 +93,8 @@ export async function openMonitor(options: OpenMonitorOptions): Promise<OpenedMo
   const members = zones.flatMap(({ zone, roster }) =>
     memberIds(roster).map((id) => [id, zone] as const),
   );
-  const { ingest, fold } = newFold(zones);
+  const isOnHub = isHubService(zones[0]!, process.env);
+  const { ingest, fold } = newFold(zones, { isOnHub });
   const checkCertificates = certificateCheck(zones, (first) => fold.setCertificate(first));
   let web: Web | null = null;
   const metrics = options.metrics
@@ -107,7 +109,9 @@ export async function openMonitor(options: OpenMonitorOptions): Promise<OpenedMo
   const linkedUrl = (): string | undefined =>
     options.url ?? (web ? pageUrl(host, web.port, options.names) : undefined);
   const notifier =
-    targets === undefined ? null : openNotifier({ zones, targets, log, pageUrl: linkedUrl });
+    targets === undefined
+      ? null
+      : openNotifier({ zones, targets, isOnHub, log, pageUrl: linkedUrl });
   let roundMs = performance.now();
   const monitor = new Monitor({
     swarm,

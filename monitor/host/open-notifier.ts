@@ -7,6 +7,7 @@ import { brokerCredentials, MONITOR_USER, openClusterLink } from '../../firmware
 import { telemetryUrls } from '../../firmware/telemetry/index.ts';
 import { Notifier } from '../notify/notifier.ts';
 import type { NotifierPort } from '../server/ports.ts';
+import { openLifeSigns } from './life-signs.ts';
 import { foldOptions } from './new-fold.ts';
 import { notifierFile } from './notifier-file.ts';
 import type { OpenedTarget } from './notify-targets.ts';
@@ -15,6 +16,7 @@ import { openProblemSensor, type ProblemSensor } from './problem-sensor.ts';
 interface OpenNotifierOptions {
   readonly zones: readonly SwarmConfig[];
   readonly targets: readonly OpenedTarget[];
+  readonly isOnHub: boolean;
   readonly log: { info(text: string): void; warn(text: string): void };
   pageUrl(): string | undefined;
 }
@@ -28,7 +30,8 @@ const BACKLOG_BYTES = 64 * 1024;
 const LOG_EVERY_MS = 3_600_000;
 
 export function openNotifier(options: OpenNotifierOptions): OpenedNotifier {
-  const { zones, targets, log } = options;
+  const { zones, log } = options;
+  const targets = options.targets.filter(({ pingedBy }) => pingedBy === undefined);
   const clock = monotonicClock();
   const sensor = zones.some(({ telemetry }) => telemetry?.homeAssistant)
     ? openSensor(options)
@@ -48,12 +51,16 @@ export function openNotifier(options: OpenNotifierOptions): OpenedNotifier {
     onActive: (groups) => sensor?.show(groups),
   });
   if (targets.length > 0) log.info(`notifying ${targets.map(({ label }) => label).join(', ')}`);
+  const lifeSigns = openLifeSigns({ ...options, notifier, nowMs: () => clock.nowMs() });
   return {
     onStopAccepted: (id) => notifier.onStopAccepted(id),
-    update: (alarms, view) => notifier.update(alarms, view),
+    update(alarms, view) {
+      notifier.update(alarms, view);
+      for (const sign of lifeSigns) void sign.tick(notifier.isSwarmStopped);
+    },
     async close() {
       notifier.close();
-      await sensor?.close();
+      await Promise.all([sensor?.close(), ...lifeSigns.map((sign) => sign.close())]);
     },
   };
 }

@@ -75,6 +75,17 @@ export class Notifier {
     this.stops.noteAccepted(id);
   }
 
+  /** `roost shutdown` has stopped every zone, and no member has started since. */
+  get isSwarmStopped(): boolean {
+    return this.stops.isSwarmStopped;
+  }
+
+  /** Queues a notification that concerns only one of the targets. */
+  sendTo(target: Target, notification: Notification): void {
+    this.outboxes[this.options.targets.indexOf(target)]!.add(notification);
+    this.save();
+  }
+
   /** Call once a second. `all` is the uncapped list. */
   update(all: readonly AlarmView[], view: SwarmView): void {
     // This alarm only bridges the time until a robot is heard or missed.

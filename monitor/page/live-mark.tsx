@@ -30,6 +30,7 @@ function Clock({ store }: { readonly store: Store }) {
 export function LiveBanner({ store }: { readonly store: Store }) {
   const live = store.live.value;
   const back = useBackAgain(live);
+  const view = store.view.peek();
   const down = !live.up && live.why !== CONNECTING;
   return (
     <div role="status" class="live-banner" data-up={down ? 'no' : 'yes'}>
@@ -39,9 +40,10 @@ export function LiveBanner({ store }: { readonly store: Store }) {
             <strong>
               Not live since <Moment store={store} atMs={live.sinceMs} />:
             </strong>{' '}
-            {live.why}.
-            {store.view.peek() !== null && ' Robots and pads show their last known state.'}
-            {live.why !== NO_BROKER && ' Charging does not depend on the monitor.'}
+            {live.why}.{view !== null && ' Robots and pads show their last known state.'}
+            {view !== null &&
+              live.why !== NO_BROKER &&
+              ` ${view.hub.outageEffect ?? 'Charging does not depend on the monitor.'}`}
           </p>
           <Ago store={store} sinceMs={live.sinceMs} />
         </>

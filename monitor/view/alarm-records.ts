@@ -91,6 +91,21 @@ export const MONITOR_ALARMS = {
     prefix: 'member-removed',
     manual: 'A member has left the swarm. This is a single notification.',
   },
+  'hub-offline': {
+    kind: 'member-silent',
+    about: 'swarm',
+    prefix: 'hub-offline',
+    severity: 'critical',
+    manual:
+      'ntfy has [not heard from the hub](notifications.md#when-the-hub-fails). Check its power and network. This is only a notification.',
+  },
+  'hub-unmonitored': {
+    kind: 'member-silent',
+    about: 'swarm',
+    prefix: 'hub-unmonitored',
+    manual:
+      'Your ntfy server cannot [report a failed hub](notifications.md#when-the-hub-fails). This is a single notification.',
+  },
   'zone-offline': {
     ...OUTAGE,
     severity: 'critical',

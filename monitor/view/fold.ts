@@ -41,8 +41,8 @@ export interface FoldOptions extends AlarmOptions, RegistryOptions {
   readonly swarm: string;
   /** Roost's version. */
   readonly version: string;
-  /** What an outage of the broker means for charging, as a sentence. */
-  readonly brokerOutageEffect?: string;
+  /** What it means for charging if this monitor goes silent, as a sentence. */
+  readonly monitorOutageEffect?: string;
 }
 
 type MemberMessage = Telemetry & { what: 'availability' | 'state' | 'event' };
@@ -86,7 +86,7 @@ export class SwarmFold {
   };
 
   constructor(options: FoldOptions) {
-    const { startedAtMs, version } = options;
+    const { startedAtMs, version, monitorOutageEffect: outageEffect } = options;
     this.options = options;
     this.registry = new Registry(options);
     this.nowMs = startedAtMs;
@@ -97,6 +97,7 @@ export class SwarmFold {
     this.monitor = {
       version,
       startedAtMs,
+      ...(outageEffect && { outageEffect }),
       messages: 0,
       dropped: {},
       lost: 0,
@@ -164,7 +165,7 @@ export class SwarmFold {
     if (this.broker.up === up && this.broker.reason === reason) return;
     const sinceMs = this.broker.up === up ? this.broker.sinceMs : this.nowMs;
     if (this.broker.up && !up) this.brokerLostAtMs = this.nowMs;
-    const effect = up ? undefined : this.options.brokerOutageEffect;
+    const effect = up ? undefined : this.options.brokerOutageEffects?.join(' ');
     this.broker = { up, sinceMs, reason, ...(effect && { effect }) };
     this.changed.add('broker');
     this.evaluate();

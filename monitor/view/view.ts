@@ -292,6 +292,8 @@ export interface FiguresView {
 
 /** The monitor's own status. */
 export interface MonitorView {
+  /** Present on a hub: what its failure would mean for charging, as a sentence. */
+  readonly outageEffect?: string;
   readonly version: string;
   readonly startedAtMs: number;
   readonly messages: number;

@@ -52,7 +52,7 @@ export async function run(command: MonitorCommand): Promise<void> {
   const url = command.url === undefined ? undefined : parsePageUrl(command.url);
   const zones = loadZones(command.config, { set: command.set });
   const notifyTargets = openTargets(zones, extraTargets);
-  if (command.notifyTest) return sendTest(zones[0]!.swarm, notifyTargets);
+  if (command.notifyTest) return sendTest(zones[0]!, notifyTargets);
   const ended = Promise.withResolvers<void>();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
     process.on(signal, () => ended.resolve());

@@ -2,9 +2,14 @@
 
 import { randomUUID } from 'node:crypto';
 import { NOTIFY_FORMATS } from '../../../firmware/config/choices.ts';
-import { type NotifyTarget, parseWebhookUrl } from '../../../firmware/config/index.ts';
+import {
+  type NotifyTarget,
+  parseWebhookUrl,
+  type SwarmConfig,
+} from '../../../firmware/config/index.ts';
+import type { OpenedTarget } from '../../../monitor/host/notify-targets.ts';
 import { createNotification } from '../../../monitor/notify/notification.ts';
-import type { Target } from '../../../monitor/notify/outbox.ts';
+import type { NtfyTopic } from '../../../monitor/notify/ntfy.ts';
 import { plural } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
@@ -42,7 +47,10 @@ function webhookOf(url: string, formatName: string): NotifyTarget {
 }
 
 /** Makes one attempt for each target. Throws an ExitError unless all succeed. */
-export async function sendTest(swarm: string, targets: readonly Target[]): Promise<void> {
+export async function sendTest(
+  { swarm, hub }: Pick<SwarmConfig, 'swarm' | 'hub'>,
+  targets: readonly OpenedTarget[],
+): Promise<void> {
   if (targets.length === 0)
     throw new ExitError(
       'there is no target to test; add --notify URL or --notify-command COMMAND, or set notify in the swarm file',
@@ -59,12 +67,13 @@ export async function sendTest(swarm: string, targets: readonly Target[]): Promi
   const results = await Promise.all(
     targets.map(async (target) => {
       const failure = await target.send(notification);
-      const { label } = target;
+      const { label, pingedBy, ntfy } = target;
       say(
         failure
           ? `cannot notify ${label}: ${failure.reason}`
-          : `test notification sent to ${label}`,
+          : `test ${pingedBy ? 'ping' : 'notification'} sent to ${label}`,
       );
+      if (!failure && ntfy && hub !== undefined) say(`${label} ${await hubSupportOf(ntfy)}`);
       return failure;
     }),
   );
@@ -72,4 +81,13 @@ export async function sendTest(swarm: string, targets: readonly Target[]): Promi
   if (failed === 0) return;
   const message = `the test failed for ${failed} of ${plural(targets.length, 'target')}`;
   throw new ExitError(message, EXIT.unreachable);
+}
+
+/** Cancels a message that does not exist, so the test leaves nothing behind that could be delivered. */
+async function hubSupportOf(topic: NtfyTopic): Promise<string> {
+  const quota = await topic.quota();
+  const answer = 'reason' in quota ? quota : await topic.cancel('roost-test');
+  return 'reason' in answer
+    ? `cannot report a failed hub: ${answer.reason}; see docs/run/notifications.md`
+    : 'can report a failed hub';
 }

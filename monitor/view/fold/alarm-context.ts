@@ -44,6 +44,8 @@ export interface AlarmOptions {
   readonly leaderGraceMs?: number;
   /** The zones whose members can keep charging without their telemetry connection. */
   readonly outlastTelemetry?: ReadonlySet<string>;
+  /** What a lost broker means for charging: a sentence for each possible cause. */
+  readonly brokerOutageEffects?: readonly string[];
   /** By zone. */
   readonly rules?: ReadonlyMap<string, ZoneRules>;
   /** The view is read only once, so offline members get no time to reconnect. */

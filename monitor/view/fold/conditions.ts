@@ -95,14 +95,15 @@ export function conditionsOf(context: AlarmContext): Condition[] {
   });
 }
 
-function brokerDown({ broker, brokerLostAtMs, startedAtMs }: AlarmContext): Condition {
+function brokerDown(context: AlarmContext): Condition {
+  const { broker, brokerLostAtMs, startedAtMs, brokerOutageEffects = [] } = context;
   const { reason, sinceMs, effect } = broker;
   const wasUp = brokerLostAtMs > startedAtMs;
   return condition('broker-down', null, {
     text: `No connection to the broker${reason === null ? '' : `: ${reason}`}`,
     fix: advise`Check that the broker is running, and that this computer can reach it. With a hub, ${FLASH_ALL} restarts it.`,
     effects: [
-      ...(effect === undefined ? [] : [effect.replace(/\.$/, '')]),
+      ...(effect === undefined ? [] : brokerOutageEffects.map((one) => one.replace(/\.$/, ''))),
       wasUp
         ? 'All robots and pads show their last known state'
         : 'The state of all robots and pads is unknown',

@@ -202,6 +202,14 @@ describe('the live status reports', () => {
     expect(page.text('.live-banner')).toMatchInlineSnapshot(`"Live again."`);
   });
 
+  test("a lost monitor on a hub, with what the hub's failure would mean", async () => {
+    const view = swarmOf(2);
+    const outageEffect = 'If the hub p1 is off, no charge can start at p1.';
+    const page = await openMonitor({ ...view, hub: { ...view.hub, outageEffect } });
+    await page.disconnect();
+    expect(page.text('.live-banner')).toContain(`state. ${outageEffect} No updates`);
+  });
+
   test('a lost broker first, and earlier alarms as outdated', async () => {
     const alarms = [
       alarmOf({}),
