@@ -36,6 +36,7 @@ import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts
 import { storedRoster } from '../../../tools/members/stored-roster.ts';
 import { disableOptimizers } from '../../disable-optimizers.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { hubAlarmRow } from '../doctor/hub-rows.ts';
 import { capacityWarnings } from '../plan/capacity-warnings.ts';
 import { chargingRows } from './charging-rows.ts';
 import { zonesSummary } from './zones-summary.ts';
@@ -70,7 +71,7 @@ export async function run({ config: path, set, json, compileFor }: Options): Pro
   } else if (zones.length > 1) {
     if (json)
       print({ schemaVersion: 1, ok: true, file: path, problems: [], zones: zones.map(document) });
-    else process.stdout.write(zonesSummary(zones, warningsOf));
+    else process.stdout.write(zonesSummary(zones, warningsOf, hubAlarmRows(config)));
   } else if (json) print(document(config));
   else process.stdout.write(summary(config));
 }
@@ -202,6 +203,7 @@ function summary(config: SwarmConfig): string {
     ...signedRows(config),
     ...brokerRows(config),
     ...notifyRows(config),
+    ...hubAlarmRows(config),
     ['key', 'file' in config.key ? shownPath(config.key.file) : `$${config.key.env}`],
     ['state', shownPath(config.state)],
   ];
@@ -218,6 +220,11 @@ function nameRows({ names }: SwarmConfig): [name: string, text: string][] {
 function notifyRows(config: SwarmConfig): [name: string, text: string][] {
   const targets = notifyTexts(config).join(', ');
   return targets === '' ? [] : [['notify', `${targets}; test with roost monitor --notify-test`]];
+}
+
+function hubAlarmRows(config: SwarmConfig): [name: string, text: string][] {
+  const row = hubAlarmRow(config);
+  return row ? [[row.check, row.mend ? `${row.detail}; ${row.mend}` : row.detail]] : [];
 }
 
 /** The rest of a URL, and a command, may contain secrets. */

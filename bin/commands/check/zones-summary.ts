@@ -12,6 +12,7 @@ import { alignColumns, formatCount } from '../../../src/runtime/format.ts';
 export function zonesSummary(
   zones: readonly SwarmConfig[],
   warningsOf: (zone: SwarmConfig) => readonly string[],
+  notes: readonly (readonly [name: string, text: string])[] = [],
 ): string {
   const { file, swarm } = zones[0]!;
   // A visitor appears in several zones, but counts once.
@@ -33,6 +34,7 @@ export function zonesSummary(
   return [
     `${shownPath(file)} is valid: swarm ${swarm}, ${robots} robots and ${pads} pads in ${zones.length} zones`,
     ...lines,
+    ...notes.map((note) => note.join(': ')),
     'For the details of one zone, add --set zone=NAME',
     ...warnings.map((warning) => `warning: ${warning}`),
     '',

@@ -35,6 +35,7 @@ import { nearestExisting, stateRow } from '../../../tools/doctor/storage.ts';
 import { checkKeys } from '../../../tools/keys/check-keys.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { withInvokedCommand } from '../../terminal/shell.ts';
+import { hubAlarmRow, hubOutageRow } from './hub-rows.ts';
 
 export interface Options {
   readonly config?: string;
@@ -160,7 +161,10 @@ async function swarmRows(
     const test = { as, service: runningMember(installed.root) };
     announceListening(config, test);
     const { rows: links, isDegraded } = await linkRows(config, test);
-    return { settings: config, config: rows, links, isDegraded };
+    const ofHub = [await hubOutageRow(config, links), hubAlarmRow(config)].flatMap(
+      (row) => row ?? [],
+    );
+    return { settings: config, config: rows, links: [...links, ...ofHub], isDegraded };
   } catch (error) {
     return { settings: config, config: [...rows, ...problemRows('broker', error)], links: [] };
   }
