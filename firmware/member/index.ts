@@ -1,5 +1,6 @@
 /** Entry point for starting a member. A member loads everything exported here. */
 
+export { PADS_VARIABLE, padsHostedBy, withOwnKey } from '../config/board-of.ts';
 export { configError } from '../config/config-error.ts';
 export { findMember } from '../config/find-member.ts';
 export { memberWarnings } from '../config/secret-warnings.ts';
@@ -11,6 +12,7 @@ export { acquireIdentity, IdentityTaken } from '../store/identity-lock.ts';
 export { loadIntegrations } from '../telemetry/integrations.ts';
 export { askNumbering, NO_ANSWER, type SwarmAnswer } from './ask-numbering.ts';
 export { type MemberEnd, type RunningMember, startMember } from './member.ts';
+export { MemberGroup } from './member-group.ts';
 export { systemPlatform } from './platform.ts';
 export { loadStartConfig } from './start-config.ts';
 export {

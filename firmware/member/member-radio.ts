@@ -16,7 +16,7 @@ import type { BrokerCredentials } from '../mqtt/broker-access.ts';
 import { nodeCrypto, nodeKeyWrap } from '../platform/crypto.ts';
 import { realTimeline } from '../platform/timeline.ts';
 import { clockTimer } from '../platform/timer.ts';
-import type { OpenedRadio, RadioOpener } from '../radio/transport.ts';
+import { localMembers, type OpenedRadio, type RadioOpener } from '../radio/transport.ts';
 import { type MemberKeys, openMemberKeys } from './member-keys.ts';
 import type { MemberResources, ResourceOptions } from './resources.ts';
 import { type MemberSlots, openMemberSlots } from './slots/member-slots.ts';
@@ -35,7 +35,7 @@ interface RadioUser extends RadioListener {
   onDuplicateIdentity(reason: string): void;
 }
 
-interface MemberRadioOptions extends Pick<ResourceOptions, 'config' | 'self' | 'log'> {
+interface MemberRadioOptions extends Pick<ResourceOptions, 'config' | 'self' | 'log' | 'group'> {
   readonly resources: MemberResources;
   readonly credentials: BrokerCredentials;
   readonly openRadio: RadioOpener;
@@ -54,6 +54,7 @@ export class MemberRadio {
   readonly link: Link;
   private readonly options: MemberRadioOptions;
   private readonly user: RadioUser;
+  private readonly local: readonly MemberIndex[];
   private readonly codec: FrameCodec;
   private readonly slots: MemberSlots | null;
 
@@ -69,6 +70,7 @@ export class MemberRadio {
 
     this.options = options;
     this.user = user;
+    this.local = localMembers(roster, options.group);
     this.codec = new FrameCodec({ crypto: nodeCrypto, ring, kekOf, swarm, zone, roster });
     this.versions = new WireVersions({
       namespace: ring.namespace,
@@ -81,6 +83,11 @@ export class MemberRadio {
     this.keys = this.openKeys(ring, kek);
     this.slots = this.openSlots();
     this.link = new Link(this.codec, self, this.keys.watch);
+  }
+
+  /** Whether the member runs in this process, so that its frames prove nothing about a link. */
+  isLocal(member: MemberIndex): boolean {
+    return member === this.options.self || this.local.includes(member);
   }
 
   /** Lost redundancy stops no charge, so it comes last. */
@@ -102,7 +109,7 @@ export class MemberRadio {
   }
 
   private openLinks(): OpenedRadio {
-    const { config, self, log, credentials, resources, openRadio } = this.options;
+    const { config, self, log, credentials, resources, openRadio, group } = this.options;
     const { platform } = resources;
     const { codec, user } = this;
     const repeater = config.relays.includes(memberId(config.roster, self))
@@ -114,6 +121,7 @@ export class MemberRadio {
       credentials,
       platform,
       timeline: this.timeline,
+      group,
       onNotice: (text) => log.warn(`radio: ${text}`),
       onUnsent: (reason, bytes) => user.onDrop(`unsent-${reason}`, bytes),
       repeats: repeater ? (frame) => repeater.repeats(frame) : undefined,
@@ -191,7 +199,7 @@ export class MemberRadio {
   private peerHeaderOf(bytes: Uint8Array): FrameHeader | null {
     const frame = this.codec.open(bytes);
     if (typeof frame === 'string' || isServiceFrame(frame.message)) return null;
-    return frame.source === this.options.self ? null : frame;
+    return this.isLocal(frame.source) ? null : frame;
   }
 
   private onLink(up: boolean, reason: string): void {

@@ -24,7 +24,7 @@ import {
   settingsDigest,
 } from '../update/live-settings.ts';
 
-interface MemberSettingsOptions {
+export interface MemberSettingsOptions {
   readonly config: SwarmConfig;
   readonly self: MemberIndex;
   /** Loads the swarm file again. Without it, a flashed file takes effect at the next start. */
@@ -37,6 +37,9 @@ interface MemberSettingsOptions {
 
 /** Polling needs no signal, which a program that embeds the member might use for itself. */
 const POLL_MS = 1000;
+
+/** What a member sees of the settings. */
+export type Settings = Omit<MemberSettings, 'share'>;
 
 export class MemberSettings {
   private readonly options: MemberSettingsOptions;
@@ -125,6 +128,36 @@ export class MemberSettings {
   close(): void {
     this.stopPolling?.();
     this.listeners.clear();
+  }
+
+  /** For one of several members. Closing the result removes only that member's listeners. */
+  share(): Settings {
+    const all = this;
+    const own: (() => void)[] = [];
+    return {
+      get current() {
+        return all.current;
+      },
+      get configuration() {
+        return all.configuration;
+      },
+      get shared() {
+        return all.shared;
+      },
+      get source() {
+        return all.source;
+      },
+      describe: () => all.describe(),
+      accept: (update) => all.accept(update),
+      notifyListeners: () => all.notifyListeners(),
+      onChange(listener) {
+        own.push(listener);
+        all.onChange(listener);
+      },
+      close() {
+        for (const listener of own) all.listeners.delete(listener);
+      },
+    };
   }
 
   private get override(): SettingsUpdate | null {

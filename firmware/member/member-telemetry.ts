@@ -28,7 +28,7 @@ import { PublishedNames } from '../telemetry/published-names.ts';
 import type { TelemetryPlatform } from '../telemetry/telemetry.ts';
 import type { TopicOwner } from '../telemetry/topics.ts';
 import { updateListener } from '../update/listener.ts';
-import type { MemberSettings } from './member-settings.ts';
+import type { Settings } from './member-settings.ts';
 
 interface MemberTelemetryOptions extends LocalMember {
   readonly config: SwarmConfig;
@@ -42,7 +42,9 @@ interface MemberTelemetryOptions extends LocalMember {
   readonly platform?: TelemetryPlatform;
   /** The keys that the member accepts now. */
   readonly ring: () => KeyRing;
-  readonly settings: MemberSettings;
+  readonly settings: Settings;
+  /** The members of this process, if there are several. The first receives the updates. */
+  readonly group?: { readonly ids: readonly string[] } | undefined;
   readonly output?: OutputBuffer | null;
   /** Absent for identical robots, whose numbers never change. */
   readonly numbering?: NumberingSource;
@@ -204,7 +206,8 @@ function builtInExtensions(
   owner: TopicOwner,
 ): TelemetryExtension[] {
   const { config, version, settings, log, clock, timeline, ring, output, numbering } = options;
-  const { state, update, zone } = config;
+  const { state, zone } = config;
+  const update = (options.group?.ids[0] ?? owner.id) === owner.id ? config.update : null;
   const board = config.boards.get(owner.id);
   const wallMs = (): number => clock.wallMs();
   return [

@@ -204,7 +204,7 @@ class MemberProcess implements RunningMember, ResourceListener {
         onServiceFrame: (from, frame, boot) => this.onServiceFrame(from, frame, boot),
         onHeard: (from) => {
           this.telemetry.heard(from);
-          service.heard();
+          if (!this.radio.isLocal(from)) service.heard();
         },
         onDuplicateIdentity: (reason) => void this.close({ how: 'twin', reason }),
         onAssertionFailed: assertionLogger(log),

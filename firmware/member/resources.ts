@@ -32,7 +32,8 @@ import { watchDeployment } from '../update/deployment-watch.ts';
 import { type BatteryMemory, openBatteryMemory } from './battery-memory.ts';
 import { loadDurable } from './durable.ts';
 import { openLinkMemory } from './link-memory.ts';
-import { MemberSettings } from './member-settings.ts';
+import type { MemberGroup } from './member-group.ts';
+import { MemberSettings, type Settings } from './member-settings.ts';
 import { type Platform, systemPlatform } from './platform.ts';
 import { awaitsTimeServer, followSchedule } from './schedule-clock.ts';
 import { withNumbering } from './stored-members.ts';
@@ -52,6 +53,8 @@ export interface ResourceOptions {
   readonly trace: string | null;
   /** Replaces the configured body, for a program that embeds the member. */
   readonly makeBody?: MakeBody;
+  /** Present if the process runs several members. */
+  readonly group?: MemberGroup | undefined;
   /** Defaults to the system's. */
   readonly platform?: Platform;
 }
@@ -72,7 +75,7 @@ type BodyInput =
 export interface MemberResources {
   readonly platform: Platform;
   readonly service: MemberService;
-  readonly settings: MemberSettings;
+  readonly settings: Settings;
   readonly store: DiskWatch;
   /** The state loaded at the start. */
   readonly durable: Durable;
@@ -102,7 +105,7 @@ export interface MemberResources {
  * its board cannot be driven from this machine.
  */
 export async function openResources(options: ResourceOptions): Promise<MemberResources> {
-  const { config, self, log, version, platform = systemPlatform() } = options;
+  const { config, self, log, version, group, platform = systemPlatform() } = options;
   const id = memberId(config.roster, self);
   const robot = isRobot(config.roster, self);
   const { clock, timers, random, disk, acquireIdentity, openTrace } = platform;
@@ -123,10 +126,12 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
       log,
       clock,
       describe: () => listener?.describe() ?? {},
+      outputs: group?.service.outputsOf(id),
+      isHosted: group !== undefined && group.ids[0] !== id,
     });
     closers.push(() => service.close());
 
-    const settings = new MemberSettings({ ...options, disk, timers });
+    const settings = group?.openSettings() ?? new MemberSettings({ ...options, disk, timers });
     closers.push(() => settings.close());
     service.setSettings(settings.source);
     settings.onChange(() => service.setSettings(settings.source));

@@ -24,6 +24,8 @@ export type LogLevel = (typeof LOG_LEVELS)[number];
 interface LogOptions {
   /** The member id to include in every line. */
   readonly member?: string;
+  /** The systemd unit is another member's, so the journal needs the id too. */
+  readonly sharesUnit?: boolean | undefined;
   /** The minimum level to write. Defaults to `info`. */
   readonly level?: LogLevel;
   /** Short lines instead of JSON. The default depends on whether stderr is a terminal. */
@@ -41,10 +43,11 @@ export function createLog(options: LogOptions = {}): Log {
   const pretty = options.pretty ?? process.stderr.isTTY === true;
   const journal = options.journal ?? (options.pretty === undefined && writesToJournal());
   const form: Form = journal ? journalLine : pretty ? prettyLine : jsonLine;
+  const prefix = journal && options.sharesUnit ? `${member}: ` : '';
   const at = (level: LogLevel) =>
     LOG_LEVELS.indexOf(level) < LOG_LEVELS.indexOf(minLevel)
       ? () => {}
-      : (message: string) => write(form(level, member, message));
+      : (message: string) => write(form(level, member, prefix + message));
   return { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') };
 }
 

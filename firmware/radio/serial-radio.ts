@@ -3,12 +3,19 @@
 import { memberCount } from '../../src/protocol/index.ts';
 import { endToEndMs, type SharedProfile } from '../../src/radio/profile.ts';
 import { reportShareOf } from '../../src/radio/transmit.ts';
+import { headerOf } from '../../src/wire/frame.ts';
 import { longestSilenceMs } from '../config/defaults.ts';
 import { fractionsOf, systemRandom } from '../platform/random.ts';
 import { sharedProfile } from './radio-fit.ts';
 import type { SerialConfig } from './serial/config.ts';
 import { openSerialRadio, type SerialRadio } from './serial/open.ts';
-import type { OpenedRadio, OpenRadioOptions } from './transport.ts';
+import { SharedModule } from './shared-serial.ts';
+import {
+  localMembers,
+  type OpenedRadio,
+  type OpenRadioOptions,
+  type RadioGroup,
+} from './transport.ts';
 
 const USUAL_FRAME_BYTES = 40;
 const WARN_EVERY_MS = 600_000;
@@ -16,14 +23,42 @@ const WARN_EVERY_MS = 600_000;
 const DEAF_FRAMES = 10;
 const MIN_DEAF_MS = 60_000;
 
+const modules = new WeakMap<RadioGroup, SharedModule>();
+
 export function openSerialTransport(serial: SerialConfig, options: OpenRadioOptions): OpenedRadio {
-  const { config, id, listener, timeline, onNotice, platform, repeats } = options;
+  const { config, group } = options;
+  const radio = group ? openShared(serial, options, group) : openModule(serial, options);
+  return { radio, serial: { radio, profile: sharedProfile(config)! } };
+}
+
+function openShared(
+  serial: SerialConfig,
+  options: OpenRadioOptions,
+  group: RadioGroup,
+): SerialRadio {
+  const local = localMembers(options.config.roster, group);
+  const module = modules.get(group) ?? new SharedModule(group.timeline);
+  modules.set(group, module);
+  return module.attach(options, (user) =>
+    openModule(serial, {
+      ...options,
+      ...user,
+      timeline: group.timeline,
+      // Another repeater returns the frames that this module has already sent.
+      repeats: (frame) => !local.includes(headerOf(frame)?.source ?? -1) && user.repeats!(frame),
+    }),
+  );
+}
+
+function openModule(serial: SerialConfig, options: OpenRadioOptions): SerialRadio {
+  const { config, listener, timeline, onNotice, platform, repeats } = options;
+  const ids = options.group?.ids ?? [options.id];
   const profile = sharedProfile(config)!;
   // A repeater sends immediately. All other members wait for it.
-  const waits = config.relays.length > 0 && !config.relays.includes(id);
+  const waits = config.relays.length > 0 && !ids.some((id) => config.relays.includes(id));
   const fraction = fractionsOf(platform?.random ?? systemRandom());
   const radio: SerialRadio = openSerialRadio({
-    config: { ...serial, path: serial.path.replaceAll('%id', id) },
+    config: { ...serial, path: serial.path.replaceAll('%id', ids[0]!) },
     profile,
     listener: {
       onFrame(frame) {
@@ -40,10 +75,11 @@ export function openSerialTransport(serial: SerialConfig, options: OpenRadioOpti
     onUnsent: warnOnDutyCycle(options),
     deafAfterMs: Math.max(MIN_DEAF_MS, DEAF_FRAMES * longestSilenceMs(config.timing)),
     // A repeater also repeats telemetry reports, which doubles their air time.
-    reportShare: reportShareOf((config.relays.length > 0 ? 2 : 1) * memberCount(config.roster)),
+    reportShare:
+      ids.length * reportShareOf((config.relays.length > 0 ? 2 : 1) * memberCount(config.roster)),
     ...(waits ? { holdOffMs: (bytes: number) => holdOffMs(profile, bytes, fraction()) } : {}),
   });
-  return { radio, serial: { radio, profile } };
+  return radio;
 }
 
 /** Wraps `onUnsent` with a rate-limited warning that the legal duty cycle is used up. */

@@ -7,7 +7,7 @@
  */
 
 import type { ZodType } from 'zod';
-import type { MemberIndex } from '../../src/protocol/index.ts';
+import { type MemberIndex, memberOf, type Roster } from '../../src/protocol/index.ts';
 import type { SharedProfile } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
@@ -117,6 +117,7 @@ export interface OpenRadioOptions {
   readonly timeline: Timeline;
   /** Defaults to the system's. */
   readonly platform?: Pick<Platform, 'random' | 'openLink' | 'openPort' | 'udp'>;
+  readonly group?: RadioGroup | undefined;
   /** Lets a link verify where its peers are. Tools have none. */
   readonly frames?: MemberFrames;
   /** Receives messages for the operator. */
@@ -129,6 +130,18 @@ export interface OpenRadioOptions {
   readonly repeats?: ((frame: Uint8Array) => boolean) | undefined;
   /** Enables `OpenedRadio.watch` if there are several links. */
   readonly redundancy?: RedundancyListener;
+}
+
+/** The members of a process that runs several. */
+export interface RadioGroup {
+  /** The first one replaces `%id` in the path of a device. */
+  readonly ids: readonly string[];
+  /** Runs for as long as any of them does. */
+  readonly timeline: Timeline;
+}
+
+export function localMembers(roster: Roster, group: RadioGroup | undefined): MemberIndex[] {
+  return (group?.ids ?? []).flatMap((id) => memberOf(roster, id) ?? []);
 }
 
 export interface RedundancyListener {

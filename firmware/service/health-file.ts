@@ -28,6 +28,8 @@ export interface ServiceHealth {
   readonly lostLinks?: string;
   /** Likewise for the links that are down without an alarm. */
   readonly blockedLinks?: string;
+  /** The members of this process that are not running, separated by commas. */
+  readonly stopped?: string;
   /** The digest of the configuration whose levels, schedule and names apply, or `mqtt`. */
   readonly settings?: string | undefined;
   /** The deployment whose program runs, if the member can replace it without a restart. */
@@ -89,6 +91,7 @@ function healthText(health: ServiceHealth): string {
     ...(losses && { losses }),
     ...(settings && { settings }),
     ...(health.deployment && { deployment: health.deployment }),
+    ...(health.stopped && { stopped: health.stopped }),
     // Released guards forward only keys in lower case.
     ...(lostLinks && { lostlinks: lostLinks }),
     ...(health.blockedLinks && { blockedlinks: health.blockedLinks }),

@@ -16,6 +16,7 @@ import { EvidenceRecorder, SAMPLE_EVERY_MS } from './evidence-recorder.ts';
 import { type HealthFile, openHealthFile, type ServiceHealth } from './health-file.ts';
 import { type Environment, type Notifier, openNotifier } from './notify.ts';
 import { type PeerCaller, PeerCheck } from './peer-check.ts';
+import type { ServiceOutputs } from './shared-service.ts';
 import { type ServiceStatus, statusLine } from './status.ts';
 import { feedWatchdog, watchdogMs } from './watchdog.ts';
 
@@ -29,6 +30,16 @@ interface MemberServiceOptions {
   /** Returns the current state (`Role.describe`). Called only after `running`. */
   readonly describe: () => ServiceStatus;
   readonly env?: Environment;
+  /** Replaces systemd and the health file, if the process runs several members. */
+  readonly outputs?: ServiceOutputs | undefined;
+  /** Another member of this process keeps the evidence file and checks the peers. */
+  readonly isHosted?: boolean;
+}
+
+export function openServiceOutputs(env: Environment, log: Pick<Log, 'warn'>): ServiceOutputs {
+  const path = env.ROOST_HEALTH;
+  const file = path ? openHealthFile(path, (message) => log.warn(message)) : null;
+  return { notifier: openNotifier(env), file };
 }
 
 /** Changes within this time cause a single status update. */
@@ -54,9 +65,9 @@ export class MemberService {
   constructor(options: MemberServiceOptions) {
     const { role, id, version, log, env = process.env } = options;
     this.options = options;
-    this.notifier = openNotifier(env);
-    const path = env.ROOST_HEALTH;
-    this.file = path ? openHealthFile(path, (message) => log.warn(message)) : null;
+    const { notifier, file } = options.outputs ?? openServiceOutputs(env, log);
+    this.notifier = notifier;
+    this.file = file;
     this.health = {
       pid: process.pid,
       release: env.ROOST_RELEASE ?? version,
@@ -68,7 +79,7 @@ export class MemberService {
       body: 'ok',
     };
     const state = env.ROOST_STATE;
-    if (!path || !state) return;
+    if (!env.ROOST_HEALTH || !state || options.isHosted) return;
     this.evidence = new EvidenceRecorder(`${role} ${id}, release ${this.health.release}`, {
       root: env.ROOST_ROOT || '/',
       clock: options.clock,
@@ -101,7 +112,7 @@ export class MemberService {
   /** Keeps `radio` in the health file accurate while the peers have nothing to send. */
   watchPeers(caller: PeerCaller): void {
     const path = (this.options.env ?? process.env).ROOST_HEALTH;
-    if (!path) return;
+    if (!path || this.options.isHosted) return;
     const call = (): void => {
       if (this.health.radio !== 'down') caller.call();
     };

@@ -41,10 +41,44 @@ export interface Metrics {
 const ROUND_TRIP_BUCKETS_S = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30];
 const MAX_CONNECTIONS = 8;
 
-/** Never rejects. */
+interface Endpoint {
+  /** Each returns one member's metrics. */
+  readonly members: Set<() => string>;
+  readonly server: Promise<Server>;
+}
+
+const endpoints = new WeakMap<ListenAddress, Endpoint>();
+
+/** Members that are given the same object as `at` share one server. Never rejects. */
 export async function openMetrics(options: MetricsOptions): Promise<Metrics> {
-  const { at, log } = options;
+  const { at } = options;
   const roundTrips = new Histogram(ROUND_TRIP_BUCKETS_S);
+  const text = (): string => metricsText(options, roundTrips);
+  const members = endpoints.get(at)?.members ?? new Set();
+  const endpoint = endpoints.get(at) ?? { members, server: serve(options, members) };
+  endpoints.set(at, endpoint);
+  members.add(text);
+  const server = await endpoint.server;
+  return {
+    roundTrip: (ms) => roundTrips.observe(ms / 1000),
+    async close() {
+      if (!members.delete(text) || members.size > 0) return;
+      endpoints.delete(at);
+      await new Promise((resolve) => server.close(resolve).closeAllConnections());
+    },
+  };
+}
+
+/** The format allows each metric only once, with all its samples after the two header lines. */
+function merged(texts: readonly string[]): string {
+  const families = texts.flatMap((text) => text.trimEnd().split('\n\n'));
+  const lines = families.map((family) => family.split('\n'));
+  const byName = [...Map.groupBy(lines, ([help]) => help).values()];
+  const joined = byName.map((all) => all.flatMap((one, index) => one.slice(index === 0 ? 0 : 2)));
+  return `${joined.map((family) => family.join('\n')).join('\n\n')}\n`;
+}
+
+async function serve({ at, log }: MetricsOptions, members: Endpoint['members']): Promise<Server> {
   const server = createServer((request, response) => {
     if (request.url !== '/metrics') {
       response
@@ -53,7 +87,7 @@ export async function openMetrics(options: MetricsOptions): Promise<Metrics> {
       return;
     }
     try {
-      const text = metricsText(options, roundTrips);
+      const text = merged([...members].map((member) => member()));
       response.writeHead(200, { 'content-type': CONTENT_TYPE }).end(text);
     } catch (error) {
       log.error(`metrics: ${String(error)}`);
@@ -73,14 +107,7 @@ export async function openMetrics(options: MetricsOptions): Promise<Metrics> {
     const port = typeof address === 'object' && address ? address.port : at.port;
     log.info(`metrics: http://${shown}:${port}/metrics`);
   }
-  return {
-    roundTrip: (ms) => roundTrips.observe(ms / 1000),
-    close: () =>
-      new Promise((resolve) => {
-        server.close(() => resolve());
-        server.closeAllConnections();
-      }),
-  };
+  return server;
 }
 
 /** Resolves with null once the server listens, or with the reason why it cannot. */

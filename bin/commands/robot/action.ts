@@ -8,15 +8,24 @@ import {
   IDENTICAL_ID,
   IdentityTaken,
   memberWarnings,
-  missingLockHint,
+  PADS_VARIABLE,
+  padsHostedBy,
   shownPath,
   Travel,
   type ZoneMembership,
   zoneIn,
 } from '../../../firmware/member/index.ts';
-import { type MemberIndex, memberId, padOf } from '../../../src/protocol/index.ts';
+import { type MemberIndex, memberId } from '../../../src/protocol/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
-import { loadConfig, logOf, type MemberCommand, MemberRunner, nameOf } from './runner.ts';
+import { duplicateError, requireController } from './identity.ts';
+import {
+  exitIfShutDown,
+  loadConfig,
+  logOf,
+  type MemberCommand,
+  MemberRunner,
+  nameOf,
+} from './runner.ts';
 import { validateTraceOptions } from './trace-options.ts';
 
 export async function run(command: MemberCommand): Promise<void> {
@@ -24,13 +33,32 @@ export async function run(command: MemberCommand): Promise<void> {
   const config = await loadConfig(command);
   const self = identify(command, config);
   for (const warning of memberWarnings(config, nameOf(command))) logOf(command).warn(warning);
+  const pads = padsToRun(command, config);
   try {
-    if (self !== null) await runListedMember(command, { config, self });
-    else await (await import('./identical-robot.ts')).runIdenticalRobot(command, config);
+    if (self === null)
+      await (await import('./identical-robot.ts')).runIdenticalRobot(command, config);
+    else if (pads.length === 0) await runListedMember(command, { config, self });
+    else await (await import('./hosted-pads.ts')).runWithPads(command, { config, self }, pads);
   } catch (error) {
     throw error instanceof IdentityTaken ? new ExitError(error.message, EXIT.config) : error;
   }
   process.exit(EXIT.done);
+}
+
+/**
+ * The further pads of this process. The swarm file alone does not decide that, because earlier
+ * releases let an owner start each pad separately. Flashing sets the variable for the service.
+ */
+function padsToRun(command: MemberCommand, config: SwarmConfig): string[] {
+  const id = nameOf(command);
+  const given = command.pads?.length ? command.pads : process.env[PADS_VARIABLE]?.split(',');
+  const hosted = padsHostedBy(config, id);
+  // A parent such as `roost up` starts the other pads itself.
+  if (given === undefined && hosted.length > 0 && process.connected === undefined)
+    logOf(command).info(
+      `starting only ${id}; to run all pads of its board in one process, use: ${commandFor('pad', id, hosted.join(' '))}`,
+    );
+  return [...new Set(given)].filter((pad) => pad !== '' && pad !== id);
 }
 
 /** Null for an identical robot. */
@@ -54,7 +82,8 @@ async function runListedMember(command: MemberCommand, start: ZoneMembership): P
       ...membership,
       ...(travel && { prepareTravel: (zone) => travel.prepare(zone) }),
     });
-    if (end.how === 'twin') refuseDuplicate(command, membership, end.reason);
+    exitIfShutDown(end);
+    if (end.how === 'twin') throw duplicateError(command, membership, end.reason);
     if (end.how === 'travel') travel?.go();
     if (!runner.restartsAfter(end)) return;
   }
@@ -69,38 +98,6 @@ async function resumeTravel(command: MemberCommand, start: ZoneMembership): Prom
   return travel;
 }
 
-function refuseDuplicate(
-  command: MemberCommand,
-  membership: ZoneMembership,
-  reason: string,
-): never {
-  const id = memberId(membership.config.roster, membership.self);
-  const hint = missingLockHint(membership.config);
-  if (hint) logOf(command, id).warn(hint);
-  throw new ExitError(duplicateIdText(id, reason) + newcomerHint(membership), EXIT.config);
-}
-
-export function duplicateIdText(id: string, reason: string): string {
-  return `${id} is already running elsewhere: ${reason}; stop one of them, or give this one a different ID`;
-}
-
-/**
- * A robot that was appended without `added: true` takes the first pad's index, and a pad without
- * `addedAfter` that of an added robot. The owner of the index then answers as a duplicate.
- */
-export function newcomerHint({
-  config: { roster },
-  self,
-}: Pick<ZoneMembership, 'config' | 'self'>): string {
-  const id = memberId(roster, self);
-  const pad = padOf(roster, self);
-  if (pad === null && self === roster.robots.length - 1)
-    return `. If ${id} is new to this swarm, set added: true on its line in the swarm file, start it, then run: ${commandFor('member add', id)}`;
-  if (pad !== null && pad > 0 && roster.pads[pad]!.addedAt === undefined)
-    return `. If ${id} is new to this swarm, remove its line from the swarm file, then run: ${commandFor('member add', id, '--pad')}`;
-  return '';
-}
-
 function unexpectedIdError({ file }: SwarmConfig, id: string): Error {
   return configError(
     shownPath(file),
@@ -113,14 +110,4 @@ function missingIdError({ file, roster }: SwarmConfig): Error {
   const ids = roster.robots.map(({ id }) => id);
   const hint = `specify one, for example: ${commandFor('robot', ids[0]!)} (the robots are ${ids.join(', ')})`;
   return configError(shownPath(file), 'a robot ID is required', hint);
-}
-
-function requireController({ roster }: SwarmConfig, self: MemberIndex): void {
-  const pad = padOf(roster, self);
-  if (pad === null || roster.pads[pad]!.guard === 'controller') return;
-  throw new ExitError(
-    `pad ${memberId(roster, self)} has no controller to run (guard: robots); start only the robots, ` +
-      'or set guard: controller in the swarm file',
-    EXIT.config,
-  );
 }

@@ -5,7 +5,7 @@ import { version } from '../../../firmware/index.ts';
 import { acquireIdentity, IDENTICAL_ID } from '../../../firmware/member/index.ts';
 import { acquireSlot, giveUpSlot } from '../../../firmware/member/slots/index.ts';
 import { memberId } from '../../../src/protocol/index.ts';
-import { logOf, type MemberCommand, MemberRunner } from './runner.ts';
+import { exitIfShutDown, logOf, type MemberCommand, MemberRunner } from './runner.ts';
 
 export async function runIdenticalRobot(
   command: MemberCommand,
@@ -19,6 +19,7 @@ export async function runIdenticalRobot(
     const self = await search.slot;
     if (self === null || runner.isStopping) break;
     const end = await runner.run({ config, self, isNewSlot: search.isNew });
+    exitIfShutDown(end);
     if (end.how === 'twin') {
       const id = memberId(config.roster, self);
       const log = logOf(command, id);

@@ -18,6 +18,10 @@ export interface MemberCommand {
   readonly role: 'robot' | 'pad';
   /** Missing, or `robot`, for an identical robot, which acquires its slot at run time. */
   readonly id?: string | undefined;
+  /** Further pads to run in this process. */
+  readonly pads?: readonly string[] | undefined;
+  /** This is one of those pads. */
+  readonly isHosted?: boolean;
   readonly config: string;
   readonly set: readonly string[];
   readonly trace?: string | undefined;
@@ -28,7 +32,7 @@ export interface MemberCommand {
 
 type MemberStart = Pick<
   Parameters<typeof startMember>[0],
-  'config' | 'self' | 'isNewSlot' | 'prepareTravel'
+  'config' | 'self' | 'isNewSlot' | 'prepareTravel' | 'group'
 >;
 
 export class MemberRunner {
@@ -53,7 +57,7 @@ export class MemberRunner {
     return this.stopReason !== null;
   }
 
-  /** Runs the member until it stops. Rejects if it fails, and exits if its service must stay off. */
+  /** Runs the member until it stops. Rejects if it fails. */
   async run(start: MemberStart): Promise<MemberEnd> {
     const { command } = this;
     const { zone, roster } = start.config;
@@ -70,8 +74,8 @@ export class MemberRunner {
     });
     this.forwardStops(member);
     const end = await stopped.promise;
+    this.running = null;
     if (end.how === 'failed') throw end.error;
-    if (end.how === 'for-good' && openNotifier(process.env)) process.exit(EXIT.shutDown);
     return end;
   }
 
@@ -85,10 +89,15 @@ export class MemberRunner {
     if (this.stopReason !== null) running.stop(this.stopReason);
   }
 
-  private stop(reason: string): void {
+  stop(reason: string): void {
     this.stopReason = reason;
     this.running?.stop(reason);
   }
+}
+
+/** Keeps systemd from restarting a service that `roost shutdown` has stopped. */
+export function exitIfShutDown({ how }: MemberEnd): void {
+  if (how === 'for-good' && openNotifier(process.env)) process.exit(EXIT.shutDown);
 }
 
 export function loadConfig(command: MemberCommand, zone?: string): Promise<SwarmConfig> {
@@ -110,5 +119,5 @@ export function logOf(
   command: MemberCommand,
   member = nameOf(command),
 ): ReturnType<typeof createLog> {
-  return createLog({ member, level: command.logLevel });
+  return createLog({ member, level: command.logLevel, sharesUnit: command.isHosted });
 }

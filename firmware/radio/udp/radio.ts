@@ -17,7 +17,7 @@ import {
 import type { Radio } from '../../../src/runtime/ports.ts';
 import type { LinkConfigs } from '../../config/swarm-config.ts';
 import { removedMembers } from '../removed-members.ts';
-import type { OpenRadioOptions } from '../transport.ts';
+import { localMembers, type OpenRadioOptions } from '../transport.ts';
 import { formatUdpAddress, type UdpAddress, udpAddressOf } from './address.ts';
 import { UdpFanOut } from './fan-out.ts';
 import { heartbeatOf } from './heartbeat.ts';
@@ -58,6 +58,8 @@ class UdpRadio implements Radio {
   private readonly own: UdpAddress | null = null;
   /** The peers that the swarm file lists. */
   private readonly addresses = new Map<MemberIndex, UdpAddress>();
+  /** The peers in this process, which are heard even if the network is down. */
+  private readonly local: readonly MemberIndex[];
   private readonly resolver: UdpResolver;
   private readonly routing: UdpRouting;
   private readonly openedAtMs: number;
@@ -96,6 +98,7 @@ class UdpRadio implements Radio {
       if (member === self) this.own = address;
       else if (address !== null) this.addresses.set(member, address);
     }
+    this.local = localMembers(roster, options.group);
     const removed = removedMembers(roster);
     this.routing = new UdpRouting({
       self,
@@ -105,8 +108,10 @@ class UdpRadio implements Radio {
       deliver: (frame) => listener.onFrame(frame),
       drop: (reason, bytes) => listener.onDrop(reason, bytes),
       send: (frame, to) => this.sockets?.send(frame, to),
-      onFresh: (isNewRoute) => this.onFresh(isNewRoute),
-      onHeartbeat: (peer) => options.onHeartbeat?.(peer),
+      onFresh: (peer, isNewRoute) => this.onFresh(peer, isNewRoute),
+      onHeartbeat: (peer) => {
+        if (!this.local.includes(peer)) options.onHeartbeat?.(peer);
+      },
     });
     this.resolver = new UdpResolver({
       hosts: [...(this.own ? [this.own] : []), ...this.addresses.values()].map(({ host }) => host),
@@ -235,9 +240,10 @@ class UdpRadio implements Radio {
     else this.routing.receive(new Uint8Array(datagram), from, timeline.nowMs);
   }
 
-  private onFresh(isNewRoute: boolean): void {
-    this.heardAtMs = this.options.timeline.nowMs;
+  private onFresh(peer: MemberIndex, isNewRoute: boolean): void {
     if (isNewRoute) this.updateDestinations();
+    if (this.local.includes(peer)) return;
+    this.heardAtMs = this.options.timeline.nowMs;
     if (this.downReason === null) return;
     this.resolver.retrySoon();
     this.report(null);
@@ -255,6 +261,7 @@ class UdpRadio implements Radio {
   private watchSilence(): void {
     const { timeline, frames, onNotice, redundancy } = this.options;
     if (this.addresses.size === 0 || timeline.nowMs - this.heardAtMs < SILENCE_MS) return;
+    const remote = [...this.addresses.keys()].filter((peer) => !this.local.includes(peer));
     const silence = `no member heard over UDP for ${SILENCE_MS / 1000} s`;
     const advice = `${silence}; check that the other members are running and that no firewall blocks port ${this.own?.port}`;
     // A firewall on this machine blocks UDP by making each send fail.
@@ -263,7 +270,7 @@ class UdpRadio implements Radio {
       this.report(`${silence}, and sending fails: ${this.sendError.message}`, {
         isSilence: mayBeBlocked,
       });
-    else if ([...this.addresses.keys()].some((peer) => frames!.newest(peer) !== null))
+    else if (remote.some((peer) => frames!.newest(peer) !== null))
       this.report(advice, { isSilence: true });
     else {
       // The first member of a swarm is alone, which is no fault of the link.

@@ -41,7 +41,7 @@ interface RoutingOptions {
   drop(reason: DropReason, bytes: number): void;
   send(frame: Uint8Array, to: UdpAddress): void;
   /** A fresh frame arrived. `isNewRoute`: from an address that was not active. */
-  onFresh(isNewRoute: boolean): void;
+  onFresh(peer: MemberIndex, isNewRoute: boolean): void;
   onHeartbeat(peer: MemberIndex): void;
 }
 
@@ -144,7 +144,7 @@ export class UdpRouting {
     const newest = frames.newest(header.source);
     const position = positionOf(header);
     if (newest && positionOf(newest) === position && peer.hear(from, position, nowMs))
-      this.options.onFresh(false);
+      this.options.onFresh(header.source, false);
     return true;
   }
 
@@ -218,7 +218,7 @@ export class UdpRouting {
     const route = peer.routeFrom(from.host, from.port);
     const isNewRoute = route === undefined || !peer.isActive(route, nowMs);
     if (!peer.hear(from, positionOf(frame), nowMs)) return false;
-    this.options.onFresh(isNewRoute);
+    this.options.onFresh(frame.source, isNewRoute);
     return true;
   }
 

@@ -5,7 +5,7 @@ import { unusableProgramText } from '../../../bin/commands/demo/own-program.ts';
 import { ownRobotText } from '../../../bin/commands/demo/virtual-stage.ts';
 import { changeText } from '../../../bin/commands/member/action.ts';
 import { brokerState } from '../../../bin/commands/monitor/action.ts';
-import { duplicateIdText, newcomerHint } from '../../../bin/commands/robot/action.ts';
+import { duplicateIdText, newcomerHint } from '../../../bin/commands/robot/identity.ts';
 import { stoppedText } from '../../../bin/commands/shutdown/action.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { linkSwarm } from '../../tools/link-swarm.ts';

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { duplicateIdText } from '../../../bin/commands/robot/action.ts';
+import { duplicateIdText } from '../../../bin/commands/robot/identity.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { memberOf } from '../../../src/protocol/index.ts';
 import { roost } from '../../bin/run-roost.ts';
