@@ -12,7 +12,7 @@ export {
   isWholeBattery,
 } from './battery-list.ts';
 export { parseBoard, readBoardFile } from './board-file.ts';
-export { boardOf, membersOnBoard, padsHostedBy } from './board-of.ts';
+export { boardOf, hostedKeyPath, membersOnBoard, PADS_VARIABLE, padsHostedBy } from './board-of.ts';
 export type { ChargingConfig } from './charging-config.ts';
 export { robotChargingSchema } from './charging-entry.ts';
 export { compileSwarm } from './compile.ts';
@@ -31,7 +31,7 @@ export { schemaJson } from './file-schema.ts';
 export { findMember } from './find-member.ts';
 export { type Finding, locate, type Setting, withCause, withoutReported } from './finding.ts';
 export { expandIds } from './id-range.ts';
-export { numberingInText } from './installed-numbering.ts';
+export { identicalMembersInText, numberingInText } from './installed-numbering.ts';
 export {
   ADMINISTRATOR_ID,
   keyPath,
@@ -68,6 +68,8 @@ export {
   type NumberedMember,
   type Numbering,
   numberingOf,
+  type Obstacle,
+  obstacleTo,
   renumber,
 } from './numbering.ts';
 export {

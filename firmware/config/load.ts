@@ -63,6 +63,8 @@ export interface LoadOptions extends NumberOptions {
    * from there.
    */
   readonly at?: string | undefined;
+  /** Pads that keep their own boards, although they have another pad's SSH address. */
+  readonly separatePads?: readonly string[] | undefined;
   /** In a file with several zones, selects the zone of this member. */
   readonly member?: string | undefined;
   /** In a file with several zones, selects this zone. */
@@ -113,7 +115,9 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
   const { value: written } = source;
   const settings = applySettings(written, options.set ?? []);
   const now = locationsOf(path, written, { member, env });
-  const hostedPads = findHostedPads(written, () => deployedIds(written, now, options));
+  const hostedPads = findHostedPads(written, () => deployedIds(written, now, options)).filter(
+    ([pad]) => !options.separatePads?.includes(pad),
+  );
   deriveSettings(source, options.set ?? [], hostedPads);
   const shape = checkShape(written);
   const { value, anonymous } = withListedRobots(written);

@@ -125,12 +125,9 @@ export function extended([first, ...later]: readonly KnownNumbering[]): KnownNum
  * the edit requires a new swarm.
  */
 export function renumber(file: Roster, known: Numbering): Roster | string {
-  const listed = numberingOf(file);
-  const newcomers = listed
-    .filter(({ id }) => !known.some((one) => one.id === id))
-    .map((one): NumberedMember => ({ ...one, added: true }));
-  const obstacle = obstacleTo(listed, known, newcomers);
-  if (obstacle !== null) return obstacle;
+  const obstacle = obstacleTo(file, known);
+  if (obstacle !== null) return obstacle.reason;
+  const newcomers = newcomersIn(numberingOf(file), known);
   const robots: RobotEntry[] = [];
   const later: RobotEntry[] = [];
   const pads: PadEntry[] = [];
@@ -153,22 +150,43 @@ export function renumber(file: Roster, known: Numbering): Roster | string {
   return { robots, pads, ...(later.length > 0 && { later }) };
 }
 
-function obstacleTo(listed: Numbering, known: Numbering, newcomers: Numbering): string | null {
+function newcomersIn(listed: Numbering, known: Numbering): Numbering {
+  return listed
+    .filter(({ id }) => !known.some((one) => one.id === id))
+    .map((one): NumberedMember => ({ ...one, added: true }));
+}
+
+/** Why an edit requires a new swarm. */
+export interface Obstacle {
+  readonly reason: string;
+  /** Another edit that a running swarm accepts, if there is one. */
+  readonly fix?: string;
+}
+
+export function obstacleTo(file: Roster, known: Numbering): Obstacle | null {
+  const listed = numberingOf(file);
+  const newcomers = newcomersIn(listed, known);
   const changed = known.find(({ id, kind }) =>
     listed.some((one) => one.id === id && one.kind !== kind),
   );
-  if (changed) return `${changed.id} was a ${changed.kind} before`;
+  if (changed) return { reason: `${changed.id} was a ${changed.kind} before`, fix: 'use a new ID' };
   if (newcomers.length === 0) return null;
   const corridor = newcomers.find(({ kind }) => kind === 'corridor');
-  if (corridor) return `the corridor ${corridor.id} is new`;
+  if (corridor) return { reason: `the corridor ${corridor.id} is new` };
   // A leader with the earlier file would not wait for this pad's leases between roster changes (S1).
   const passive = newcomers.find(({ guard }) => guard === 'robots');
   if (passive && !known.some(({ guard }) => guard === 'robots'))
-    return `${passive.id} is the zone's first pad with guard: robots`;
+    return {
+      reason: `${passive.id} is the zone's first pad with guard: robots`,
+      fix: `give ${passive.id} guard: controller and the ssh address of another pad, whose board then runs both`,
+    };
   const all = [...known, ...newcomers];
-  return all.length > MAX_ROBOTS || all.filter((one) => !isDriven(one)).length > MAX_PADS
-    ? `the zone has used all its ${MAX_ROBOTS} members or ${MAX_PADS} pads, counting removed ones`
-    : null;
+  if (all.length <= MAX_ROBOTS && all.filter((one) => !isDriven(one)).length <= MAX_PADS)
+    return null;
+  return {
+    reason: `the zone has used all its ${MAX_ROBOTS} members or ${MAX_PADS} pads, counting removed ones`,
+    fix: 'use the ID of a removed member of the same kind',
+  };
 }
 
 /** A zone's settings without the marks that the numbering replaces, which may name deleted lines. */

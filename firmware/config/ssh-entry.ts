@@ -1,6 +1,7 @@
 /** The key `ssh` of the swarm file and of its members: where the tools log in to the boards. */
 
 import * as z from 'zod';
+import { boardOf } from './board-of.ts';
 import type { SwarmConfig } from './swarm-config.ts';
 
 const PLAIN = /^(?:([A-Za-z0-9_][\w.-]*)@)?([A-Za-z0-9_[][\w.:%\]-]*)$/;
@@ -45,11 +46,15 @@ export const swarmSshSchema = sshEntry(
 );
 
 export const memberSshSchema = sshEntry(
-  "The SSH address of this member's board, if the swarm's ssh setting does not apply to it.",
+  "The SSH address of this member's board, if the swarm's ssh setting does not apply to it. A pad with board: virtual and another pad's address runs on that board.",
   'pi@192.168.1.21',
 );
 
-/** Null if the swarm file has no address for this member. */
-export function sshAddressOf(config: Pick<SwarmConfig, 'ssh'>, id: string): string | null {
-  return config.ssh?.find(([member]) => member === id)?.[1] ?? null;
+/** Null if the swarm file has no address for this member's board. */
+export function sshAddressOf(
+  config: Pick<SwarmConfig, 'ssh' | 'hostedPads'>,
+  id: string,
+): string | null {
+  const host = boardOf(config, id);
+  return config.ssh?.find(([member]) => member === host)?.[1] ?? null;
 }

@@ -7,7 +7,7 @@
 import { createSocket } from 'node:dgram';
 import { existsSync, readdirSync, readlinkSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
-import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { membersOnBoard, type SwarmConfig } from '../../firmware/config/index.ts';
 import { swarmCommand } from '../../firmware/index.ts';
 import {
   isLoopbackHost,
@@ -70,7 +70,8 @@ export async function udpRow(config: SwarmConfig, test: UdpTest): Promise<Row> {
       hostname: hostname(),
     });
   // A member with a loopback address can run only here.
-  const local = members.filter((member) => member === self || isLoopbackHost(member.host));
+  const onBoard = self ? membersOnBoard(config, self.id) : [];
+  const local = members.filter(({ id, host }) => onBoard.includes(id) || isLoopbackHost(host));
   const free: Member[] = [];
   const running: Member[] = [];
   for (const member of local) {

@@ -85,7 +85,7 @@ async function removeFrom(
   await confirmUninstall(
     run,
     zones,
-    targets.map(({ member }) => member),
+    targets.flatMap(({ member, facts }) => [member, ...facts.pads]),
   );
   if (options.dryRun) return;
   // Robots go first, because they need their controllers and the broker to free their pads.

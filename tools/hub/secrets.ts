@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import {
   ADMINISTRATOR_ID,
   keyPath,
+  membersOnBoard,
   type SwarmConfig,
   writeNewSecret,
 } from '../../firmware/config/index.ts';
@@ -67,7 +68,9 @@ export class NewSecrets implements Disposable {
         this.write(masterPathBeside(keyPath(key.file, ADMINISTRATOR_ID)), newMasterText);
     for (const { id } of brokerUsers(zones)) this.addPassword(config, id);
     // A member behind a gateway has no account, but its file marks it for a later lockout.
-    for (const zone of zones) for (const id of namedBoards(zone, [])) this.addPassword(zone, id);
+    for (const zone of zones)
+      for (const id of namedBoards(zone, []).flatMap((one) => membersOnBoard(zone, one)))
+        this.addPassword(zone, id);
     this.write(tokensPath(config), () => `owner ${randomBytes(TOKEN_BYTES).toString('hex')}\n`);
     if (existsSync(config.broker.caFile!)) return;
     const folder = dirname(config.broker.caFile!);

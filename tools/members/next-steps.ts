@@ -1,7 +1,13 @@
 /** The commands that put a new robot or pad to work once it is in the swarm file. */
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { keyPath, readZones, type SwarmConfig, shownPath } from '../../firmware/config/index.ts';
+import {
+  boardOf,
+  keyPath,
+  readZones,
+  type SwarmConfig,
+  shownPath,
+} from '../../firmware/config/index.ts';
 import { commandFor, quoted, swarmCommand } from '../../firmware/index.ts';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
 import { memberOf, padOf } from '../../src/protocol/index.ts';
@@ -53,7 +59,8 @@ export function nextSteps(situation: Situation): NextSteps {
 
 function hubSteps({ path, config, id }: Situation, pad: number | null): Step[] {
   const commands = [flashAllCommand(config, path)];
-  if (!hasProcess(config, pad)) return [{ why: 'Flash all members.', commands }];
+  if (!hasProcess(config, pad) || boardOf(config, id) !== id)
+    return [{ why: 'Flash all members.', commands }];
   const address = knownAddress(config, id);
   const first =
     address === null
@@ -160,7 +167,7 @@ function padNotes({ config, id }: Situation, pad: number): string[] {
 }
 
 function flashAll({ path, config }: Situation): string {
-  const isAnyKnown = flashingOrder(config.roster, []).some((id) => knownAddress(config, id));
+  const isAnyKnown = flashingOrder(config, []).some((id) => knownAddress(config, id));
   // A guessed --ssh would override the known addresses.
   return flashAllCommand(config, path, isAnyKnown ? '' : ' --ssh pi@%id.local');
 }

@@ -3,7 +3,7 @@
 import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type SwarmConfig, shownPath } from '../../../firmware/config/index.ts';
+import { boardOf, type SwarmConfig, shownPath } from '../../../firmware/config/index.ts';
 import { commandFor } from '../../../firmware/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
 import { plainLines } from '../../../src/runtime/plain-text.ts';
@@ -30,7 +30,7 @@ export async function benchRemotely(
 ): Promise<ExitCode> {
   const { id, ssh } = options;
   const address = { ...options, ssh: ssh === true ? undefined : ssh };
-  const shell = await openShell(address, id).catch(rethrowFlashError);
+  const shell = await openShell(address, boardOf(config, id)).catch(rethrowFlashError);
   const remote = new RemoteBench(operator);
   const lifetime = new Lifetime(options);
   lifetime.onEnd(() => shell.close());

@@ -6,6 +6,7 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { PATIENCE_MS } from '../logs/options.ts';
 import type { FlashCommand } from './command.ts';
+import { onBoards } from './hosted-pads.ts';
 
 type FlashMethod = (command: FlashCommand) => Promise<void>;
 
@@ -44,7 +45,8 @@ export async function run(command: FlashCommand): Promise<void> {
   const go = await load();
   const idOf = (typed: string): string => resolveMemberId(command.config, typed, command.set);
   const id = command.id && idOf(command.id);
-  const flash = (): Promise<void> => go({ ...command, id, without: command.without?.map(idOf) });
+  const request = onBoards({ ...command, id, without: command.without?.map(idOf) });
+  const flash = (): Promise<void> => go(request);
   if (!command.logs || !id) return flash();
   const { OutputPrinter } = await import('../logs/output.ts');
   const options = { ...command, fromMs: Date.now(), timeoutMs: PATIENCE_MS, follow: true };

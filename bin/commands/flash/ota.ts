@@ -78,7 +78,7 @@ export async function run(command: FlashCommand): Promise<void> {
       return { schemaVersion: 1, id: id!, verdict: 'aborted', release };
     }
     const ids = all
-      ? flashingOrder(config.roster, without).filter((one) => otaObstacle(config, one) === null)
+      ? flashingOrder(config, without).filter((one) => otaObstacle(config, one) === null)
       : [id!];
     const { downgrade = false, dryRun = false } = command;
     for (const warning of [...simulatedAmongReal([config]), ...signatureWarnings(config)])

@@ -24,7 +24,10 @@ export async function boardStatus(
   const { facts, verdict } = await readBoardStatus(shell, shippedGuard());
   const { current, previous, trial, arch, freeKib, health, program } = facts;
   const rows: [string, string][] = [
-    ['member', facts.id === null ? 'none yet' : `${facts.role} ${facts.id}`],
+    [
+      'member',
+      facts.id === null ? 'none yet' : `${facts.role} ${[facts.id, ...facts.pads].join(', ')}`,
+    ],
     [
       'running',
       current === null ? 'no firmware yet' : `${current.release}, deployment ${current.deployment}`,

@@ -27,7 +27,7 @@ import { onFile, quoted, withInvokedCommand } from '../../terminal/shell.ts';
 import { capacityWarnings } from '../plan/capacity-warnings.ts';
 import { addBroker, secureUrl } from './add-broker.ts';
 import { parseAddresses } from './addresses.ts';
-import { hubSteps, hubUrl, newTopic, notifyUrlText } from './hub.ts';
+import { defaultLogin, hubPads, hubSteps, hubUrl, newTopic, notifyUrlText } from './hub.ts';
 import {
   BOARD_ADDRESS,
   boardIds,
@@ -93,12 +93,15 @@ function newSwarm(
     throw new ExitError(`--speed applies only to simulated robots; ${hint}`, EXIT.usage);
   }
   const hasHub = rest.hub !== undefined;
+  const hosted = hubPads(rest);
+  // Pads share a board by having its address, so the file needs addresses.
+  const ssh = rest.ssh ?? (hosted.length > 0 ? defaultLogin(rest.board) : undefined);
   const options: Plan = {
     ...rest,
     broker: mosquitto === null ? (broker ?? null) : secureUrl(broker ?? SECURE_BROKER),
     access: mosquitto === null ? null : brokerLine(resolve(folder), resolve(mosquitto)),
     ...(hasHub && { broker: hubUrl(rest, broker), access: `broker: ${flowText(CREDENTIALS)}` }),
-    ...(rest.ssh !== undefined && parseAddresses(rest.ssh, boardIds(rest), rest.hub ?? 'r1')),
+    ...(ssh !== undefined && parseAddresses(ssh, boardIds(rest), rest.hub ?? 'r1', hosted)),
   };
   const name = swarm ?? nameOf(folder);
   if (!NAME.test(name)) {

@@ -6,12 +6,13 @@ import type { NewSwarm } from './new-swarm.ts';
 
 /**
  * `typed` is a list of ID=ADDRESS and a template, or of addresses in the order of `ids`. A single
- * address is that of `main`. Throws ExitError.
+ * address is that of `main`. `hosted` get the address of `main` unless they have one. Throws ExitError.
  */
 export function parseAddresses(
   typed: string,
   ids: readonly string[],
   main: string,
+  hosted: readonly string[] = [],
 ): Pick<NewSwarm, 'ssh' | 'ownSsh'> {
   const refuse = (what: string): never => {
     const list = ids.slice(0, 3).map((id, index) => `${id}=pi@192.168.1.${21 + index}`);
@@ -32,16 +33,26 @@ export function parseAddresses(
     else if (ownSsh.has(id)) refuse(`${id} has two addresses`);
     else ownSsh.set(id, address.replaceAll('%id', id));
   }
-  const rest = ids.filter((id) => !ownSsh.has(id));
+  const open = ids.filter((id) => !ownSsh.has(id));
+  const isShort = unnamed.length < open.length;
+  const rest = isShort ? open.filter((id) => !hosted.includes(id)) : open;
   const owners = unnamed.length === 1 && rest.includes(main) ? [main] : rest;
   if (unnamed.length > 0 && unnamed.length !== owners.length)
     refuse(`expected one address for each of ${ids.join(', ')}`);
   for (const [index, address] of unnamed.entries()) ownSsh.set(owners[index]!, address);
+  const sharing = hosted.filter((id) => !ownSsh.has(id) || ownSsh.get(id) === ownSsh.get(main));
+  for (const id of sharing) ownSsh.delete(id);
   const all = [...ownSsh.values()];
   const repeated = all.find((address, index) => all.indexOf(address) !== index);
   if (repeated !== undefined)
-    refuse(`${repeated} is given twice, but a board runs only one member`);
-  if (template !== undefined || ownSsh.size === ids.length) return { ssh: template, ownSsh };
-  const { user } = parseSshAddress(all[0]!)!;
-  return { ssh: `${user === null ? '' : `${user}@`}%id.local`, ownSsh };
+    refuse(`${repeated} is given twice, but only the hub's unwired pads can share a board`);
+  const isComplete = ownSsh.size + sharing.length === ids.length;
+  const ssh = template ?? (isComplete ? undefined : defaultTemplate(all[0]!));
+  for (const id of sharing) ownSsh.set(id, ownSsh.get(main) ?? ssh!.replaceAll('%id', main));
+  return { ssh, ownSsh };
+}
+
+function defaultTemplate(address: string): string {
+  const { user } = parseSshAddress(address)!;
+  return `${user === null ? '' : `${user}@`}%id.local`;
 }

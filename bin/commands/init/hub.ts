@@ -30,6 +30,17 @@ export function hubUrl(options: HubOptions, given: string | undefined): string {
   );
 }
 
+/** The further pads that the hub can run, because they are unwired and the hub is a pad too. */
+export function hubPads(options: HubOptions & Pick<NewSwarm, 'board'>): string[] {
+  const pads = boardIds(options).slice(options.robots);
+  if (hasBoardFiles(options.board) || !pads.includes(options.hub ?? '')) return [];
+  return pads.filter((id) => id !== options.hub);
+}
+
+export function defaultLogin(board: NewSwarm['board']): string {
+  return `${board === 'turtlebot4' ? 'ubuntu' : 'pi'}@%id.local`;
+}
+
 /** Anyone who knows the topic can read the alarms. */
 export function newTopic(): string {
   return `roost-${randomBytes(TOPIC_BYTES).toString('hex')}`;
@@ -45,7 +56,7 @@ export function hubSteps(
   topic: string | null,
 ): string {
   const own = ownProgramOf(board);
-  const login = ownSsh?.get('r1') ?? ssh ?? `${board === 'turtlebot4' ? 'ubuntu' : 'pi'}@%id.local`;
+  const login = ownSsh?.get('r1') ?? ssh ?? defaultLogin(board);
   const subscribe = topic === null ? '' : `subscribe to ${topic} in the ntfy app, and `;
   return withInvokedCommand(
     [

@@ -8,8 +8,10 @@ import { basename, dirname, join } from 'node:path';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import {
   ADMINISTRATOR_ID,
+  boardOf,
   findMember,
   formatKeyFile,
+  hostedKeyPath,
   keyPath,
   loadSwarm,
   MAX_SECRET_BYTES,
@@ -102,7 +104,8 @@ function targetOf(
     );
   if (ssh !== undefined) return parseSshTarget(ssh.replaceAll('%id', id));
   const host = out !== undefined || qr ? null : sshAddressOf(config, id);
-  return host === null ? null : { host, path: DEFAULT_PATH };
+  const path = boardOf(config, id) === id ? DEFAULT_PATH : hostedKeyPath(DEFAULT_PATH, id);
+  return host === null ? null : { host, path };
 }
 
 function usage(message: string): ExitError {

@@ -4,7 +4,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { boardOf, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { OutputClient } from '../../../firmware/telemetry/index.ts';
 import type { OutputLine } from '../../../src/runtime/software.ts';
 import { readJournal } from '../../../tools/flash/board/journal.ts';
@@ -106,9 +106,10 @@ export class OutputPrinter implements AsyncDisposable {
         EXIT.unreachable,
       );
     say(`${problem}. Reading the log of its board instead`);
+    const host = zones.reduce((one, zone) => boardOf(zone, one), id);
     let shell: BoardShell | undefined;
     try {
-      shell = await (options.here ? openLocalShell(signal) : openShell(options, id, signal));
+      shell = await (options.here ? openLocalShell(signal) : openShell(options, host, signal));
       await readJournal(shell, options, (line) => this.print(line));
     } catch (error) {
       if (signal.aborted) return;

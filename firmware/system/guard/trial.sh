@@ -298,7 +298,10 @@ failure_text() {
     radio=joined:up) echo 'no other swarm member is reachable' ;;
     radio=*) echo 'radio disconnected' ;;
     store=*) echo 'cannot save state to disk' ;;
-    *) echo "$(body_name) not responding" ;;
+    *)
+      stopped=$(get stopped "$HEALTH")
+      if [ -n "$stopped" ]; then echo "$stopped not running"; else echo "$(body_name) not responding"; fi
+      ;;
   esac
 }
 

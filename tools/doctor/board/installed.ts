@@ -65,13 +65,19 @@ export function runningRow(root: string): Row | null {
   const member = runningMember(root);
   if (member === null) return null;
   const { id, lostLinks } = member;
-  const { role = 'member', radio, store, body } = member.health;
+  const { role = 'member', radio, store, body, stopped } = member.health;
   const who = `${role} ${id} is running`;
   if (store === 'trouble')
     return warn(
       'member',
       `${who}, but cannot save its state`,
       'see the disk and root checks, and read the log: journalctl -u roost-robot -u roost-pad',
+    );
+  if (stopped)
+    return warn(
+      'member',
+      `this board's service is running without ${stopped}`,
+      'read the log with journalctl -u roost-pad, then run: sudo systemctl restart roost-pad',
     );
   if (body === 'lost')
     return warn(

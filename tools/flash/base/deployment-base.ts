@@ -6,6 +6,7 @@ import {
   IDENTICAL_ID,
   lockKey,
   MEMBERS_LOCK,
+  padsHostedBy,
   parseLock,
   type SwarmConfig,
 } from '../../../firmware/config/index.ts';
@@ -153,7 +154,10 @@ export class DeploymentBase {
   recordSuccess(id: string): void {
     // Identical robots share one ID, so the others may still have an earlier version.
     if (this.config.anonymous && id === IDENTICAL_ID) return;
-    this.update((record) => record.settle(this.member(id), this.sent.get(id)!));
+    this.update((record) => {
+      record.settle(this.member(id), this.sent.get(id)!);
+      for (const pad of padsHostedBy(this.config, id)) record.forget(this.member(pad));
+    });
   }
 
   private review(fix: (id: string) => string): UndoReview | null {

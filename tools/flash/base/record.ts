@@ -109,13 +109,20 @@ export class DeploymentRecord {
     }
   }
 
+  /** The member no longer has a board of its own. */
+  forget(member: RecordedMember): void {
+    for (const key of this.entries.keys())
+      if (key.startsWith(keyOf(member, ''))) this.entries.delete(key);
+    this.addresses.delete(`${member.swarm}/${member.id}`);
+  }
+
   /** Where this folder last flashed the member, or else where it would expect a new one. */
   addressOf({ swarm, id }: RecordedMember): string | null {
     const address = this.addresses.get(`${swarm}/${id}`) ?? this.addresses.get(`${swarm}/%id`);
     return address?.replaceAll('%id', id) ?? null;
   }
 
-  /** `typed` may contain `%id`. A board runs one member, so any other member loses the address. */
+  /** `typed` may contain `%id`. A board is named after one member, so any other member loses the address. */
   setAddress({ swarm, id }: RecordedMember, typed: string): void {
     const address = typed.replaceAll('%id', id);
     for (const [member, other] of this.addresses)

@@ -31,6 +31,8 @@ export interface Facts {
   /** The role and id of the installed member. */
   readonly role: string | null;
   readonly id: string | null;
+  /** The unwired pads that the board runs besides that member. */
+  readonly pads: readonly string[];
   /** Digest of the installed configuration (etc-files.ts). */
   readonly digest: string | null;
   /** Digest of its part that needs a restart. Null if the guard cannot apply the rest without one. */
@@ -81,6 +83,7 @@ export function parseFacts(text: string): Facts {
     trial: number('trial'),
     role: word('role'),
     id: word('id'),
+    pads: word('pads')?.split(',') ?? [],
     digest: word('configuration'),
     fixedDigest: word('fixed'),
     program: program === null ? null : { version: program, files: number('program_files') ?? 0 },
@@ -110,9 +113,9 @@ export function isHealthy(health: Facts['health']): boolean {
   return health.store === 'ok' && health.body === 'ok' && isConnected(health);
 }
 
-/** The settings that `id` inherits. Those of a different member are dropped. */
+/** The settings that `id` inherits. Those of another member's board are dropped. */
 export function keptFor(facts: Facts, id: string): PreservedSettings {
-  return facts.id === id ? facts.kept : { monitor: false, settings: {} };
+  return facts.id === id || facts.pads.includes(id) ? facts.kept : { monitor: false, settings: {} };
 }
 
 /** Keep the wording equal to `health_text` in the guard's `slots`. */
@@ -133,7 +136,9 @@ export function healthText(health: Facts['health']): string {
   return [
     radioText(radio),
     HEALTH_WORDS[`store=${store}`] ?? `storage ${store}`,
-    HEALTH_WORDS[`body=${body}`] ?? `hardware ${body}`,
+    health.stopped
+      ? `${health.stopped} not running`
+      : (HEALTH_WORDS[`body=${body}`] ?? `hardware ${body}`),
   ].join(', ');
 }
 

@@ -34,6 +34,14 @@ export async function readInstalled(
   return code === 0 ? stdout : null;
 }
 
+/** Whether a member has saved its state on the board. Rejects with a FlashError. */
+export async function hasState(shell: BoardShell): Promise<boolean> {
+  const script = 'find "$ROOST_ROOT/var/lib/roost/" -maxdepth 2 -name "*.state"';
+  const { stdout, isCut } = await shell.run(script, { asRoot: true });
+  if (isCut) throw cutOff(shell);
+  return stdout.trim() !== '';
+}
+
 /** Whether the folder that flashed the board records its deployments. Rejects with a FlashError. */
 export async function isTracked(shell: BoardShell): Promise<boolean> {
   return (await readInstalled(shell, MEMBER_ENV))?.includes(`\n${TRACKED}=`) ?? false;

@@ -2,8 +2,8 @@
  * Assembles one member's configuration for its board: the swarm file, the files that it names, the
  * member's key and password, and `member.env`, which tells the systemd units which member to run.
  *
- * A stolen board must reveal as little as possible, so it receives no other member's key or
- * password.
+ * A stolen board must reveal as little as possible, so it receives no key or password of a
+ * member that it does not run.
  */
 
 import { createHash } from 'node:crypto';
@@ -18,6 +18,8 @@ import {
   MEMBERS_LOCK,
   NOT_OF_ZONES,
   numberingOf,
+  PADS_VARIABLE,
+  padsHostedBy,
   parseSource,
   predatesCables,
   readZones,
@@ -110,7 +112,11 @@ export function etcFilesOf(request: EtcRequest): Etc {
   for (const file of [...files, ...bridge, ...accessFiles(config, id)])
     if (!all.some(({ path }) => path === file.path)) all.push(file);
   all.sort((a, b) => (a.path < b.path ? -1 : 1));
-  const variables = accessVariables(config, id);
+  const pads = padsHostedBy(config, id);
+  const variables = {
+    ...accessVariables(config, id),
+    ...(pads.length > 0 && { [PADS_VARIABLE]: pads.join() }),
+  };
   const hashed = [...all, ...configs.flatMap(ownNumbering)];
   const digest = digestOf(hashed, request, variables);
   const fixedDigest = digestOf(hashed.map(fixedPart), request, variables);

@@ -24,7 +24,8 @@ export function etcOf(
   onBoard?: PreservedSettings,
   program?: Program,
 ): Etc {
-  const { config, set, text, plannedLock, status, rollback, wifiPasswordFile } = options;
+  const { config, set, text, plannedLock, separatePads, status, rollback, wifiPasswordFile } =
+    options;
   const home = namedHub(options) === id ? selectedZone(options, { member: id }) : null;
   const runsHub = home !== null && isHub(home, id);
   if (runsHub && options.monitor === false)
@@ -40,6 +41,7 @@ export function etcOf(
     set,
     text,
     plannedLock,
+    separatePads,
     id,
     monitor,
     settings: {

@@ -8,11 +8,13 @@ import { parseDocument } from 'yaml';
 import {
   configError,
   deriveSettings,
+  hostedKeyPath,
   IDENTICAL_ID,
   isWired,
   measuredEntry,
   notifyPaths,
   type Path,
+  padsHostedBy,
   robotCharging,
   type Source,
   type SwarmConfig,
@@ -27,6 +29,7 @@ import {
 import { TOKENS_FILE, tokensPath, usesHub } from '../../broker/hub-settings.ts';
 import type { SwarmFile } from '../swarm-file.ts';
 import { BoardPaths, type Change, changedText, newText } from './board-paths.ts';
+import { boardKey } from './member-key.ts';
 import { withoutBatteries } from './without-batteries.ts';
 
 /** The board's file for a key that the administrator takes from the environment. */
@@ -95,13 +98,21 @@ export function namedFiles(
 
   const keyAt = relocate(['key', 'file']);
   if (keyAt === null) changes.push({ path: ['key'], to: { file: `./${into}${KEY_FILE}` } });
-  add(keyAt ?? into + KEY_FILE, id, Buffer.from(keyText), { isSecret: true });
+  const keyFile = keyAt ?? into + KEY_FILE;
+  add(keyFile, id, Buffer.from(keyText), { isSecret: true });
+  const pads = padsHostedBy(config, id);
+  for (const pad of pads) {
+    const { text } = boardKey(config, pad, env);
+    add(hostedKeyPath(keyFile, pad), pad, Buffer.from(text), { isSecret: true });
+  }
 
   const passwordAt = relocate(['broker', 'passwordFile']);
   const ownEnv = { ...env, ROOST_BROKER_USER: '', ROOST_BROKER_PASSWORD: '' };
-  const own = memberCredentials(config, id, ownEnv).password;
-  if (passwordAt !== null && own !== null)
-    add(passwordAt, id, Buffer.from(`${own}\n`), { isSecret: true });
+  for (const member of [id, ...pads]) {
+    const { password } = memberCredentials(config, member, ownEnv);
+    if (passwordAt !== null && password !== null)
+      add(passwordAt, member, Buffer.from(`${password}\n`), { isSecret: true });
+  }
   if (passwordAt !== null && monitor && passwordAt.includes('%id')) {
     const { password } = brokerCredentials(config, MONITOR_USER, ownEnv);
     add(passwordAt, MONITOR_USER, Buffer.from(`${password}\n`), { isSecret: true });

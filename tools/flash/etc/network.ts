@@ -41,7 +41,9 @@ export async function networkOf(id: string, read: ReadEtc): Promise<Network | nu
   return {
     namespace: typeof key === 'string' ? null : Buffer.from(key.ring.namespace).toString('hex'),
     ...(typeof key !== 'string' && { keyId: key.ring.sendingId }),
-    links: linksIn(swarm).flatMap(({ transport, written }) => endpoints(transport.name, written)),
+    links: linksIn(swarm).flatMap(({ transport, written }) =>
+      endpoints(transport.name, written, id),
+    ),
     ...(valueAt(swarm, ['hub']) !== undefined && {
       hub: String(valueAt(swarm, ['hub'])),
       hubUrl: String(valueAt(swarm, ['telemetry', 'mqtt'])),
@@ -83,9 +85,12 @@ function parsed(text: string): unknown {
 }
 
 /** Omits credentials and device paths, which do not change who is at the other end. */
-function endpoints(transport: string, written: unknown): string[] {
+function endpoints(transport: string, written: unknown, id: string): string[] {
+  // The first hosted pad turns a template into a list, in which the member keeps its address.
+  if (transport === 'udp' && typeof written === 'string')
+    return endpoints(transport, { [id]: written.replaceAll('%id', id) }, id);
   if (typeof written === 'string') {
-    const url = transport === 'mqtt' ? parseBrokerUrl(written) : written;
+    const url = parseBrokerUrl(written);
     return [`${transport} ${typeof url === 'string' ? written : `${url.host}:${url.port}`}`];
   }
   const entries = Object.entries(isMapping(written) ? written : {});

@@ -24,6 +24,7 @@ import { keptSettings } from './hub-survey.ts';
 import { checkFiles, reportFiles, type ZoneTarget } from './load.ts';
 import { lockOut } from './lock-out.ts';
 import { updateMembers } from './members.ts';
+import { isRenamed } from './moving-pads.ts';
 import { withProgress } from './progress.ts';
 import { rollOut } from './rollout.ts';
 import { keepSecrets } from './secrets.ts';
@@ -109,7 +110,10 @@ async function dispatch(
       return;
     case 'roll-out': {
       // A later zone was surveyed long ago, and its health since then is not the update's doing.
-      const boards = step.zone === 0 ? zone.boards : await session.connections.reach(zone.ids);
+      const boards =
+        step.zone === 0
+          ? zone.boards
+          : await session.connections.reach(zone.boards.map(({ id }) => id));
       await rollOut({ ...step, boards, waitMs: options.waitMs }, (board, mayBeAlone) =>
         flashMember(application, zone, board, { mayBeAlone }),
       );
@@ -165,7 +169,7 @@ async function flashMember(
   const board = await readBoard(connected);
   const { id, shell, facts, atMs } = board;
   if (all) reporter.log(factsLine(id, shell.shown, facts));
-  checkFacts(facts, { shell, id, nowMs: atMs, force });
+  checkFacts(facts, { shell, id, nowMs: atMs, force: force || isRenamed(zone.config, board) });
   const kept = keptSettings(survey.hub, board);
   // A new value voids the settings that the member received over MQTT.
   const settings = { ...kept.settings, ROOST_FLASHED: randomBytes(6).toString('hex') };

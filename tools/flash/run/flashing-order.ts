@@ -1,25 +1,29 @@
 /** Which members have a board to flash, and in which order. */
 
-import type { SwarmConfig } from '../../../firmware/config/index.ts';
-import { listedPads, listedRobots, type Roster } from '../../../src/protocol/index.ts';
+import { boardOf, type SwarmConfig } from '../../../firmware/config/index.ts';
+import { listedPads, listedRobots } from '../../../src/protocol/index.ts';
 
 /**
- * Robots in swarm file order, then pads with a controller. Visitors are skipped, since they may be
+ * Robots in swarm file order, then pads with a board. Visitors are skipped, since they may be
  * in another zone.
  */
-export function flashingOrder(roster: Roster, without: readonly string[]): string[] {
+export function flashingOrder(
+  config: Pick<SwarmConfig, 'roster' | 'hostedPads'>,
+  without: readonly string[],
+): string[] {
+  const { roster } = config;
   const withBoard = [
     ...listedRobots(roster).filter(({ visitor }) => !visitor),
     ...listedPads(roster).filter(({ guard }) => guard === 'controller'),
   ];
-  return withBoard.map(({ id }) => id).filter((id) => !without.includes(id));
+  return withBoard
+    .map(({ id }) => id)
+    .filter((id) => boardOf(config, id) === id && !without.includes(id));
 }
 
 /** Like `flashingOrder`. With a hub, identical robots are left to be flashed one by one. */
-export function namedBoards(
-  { roster, anonymous, hub }: SwarmConfig,
-  without: readonly string[],
-): string[] {
+export function namedBoards(config: SwarmConfig, without: readonly string[]): string[] {
+  const { roster, anonymous, hub } = config;
   const slots = anonymous && hub !== undefined ? roster.robots.map(({ id }) => id) : [];
-  return flashingOrder(roster, [...without, ...slots]);
+  return flashingOrder(config, [...without, ...slots]);
 }

@@ -4,30 +4,34 @@ import { MEMBERS_LOCK, type SwarmConfig } from '../../../firmware/config/index.t
 import { ConfigError } from '../../../firmware/index.ts';
 import { confirmMembers, type MembersReview } from '../../members/adopt-plans.ts';
 import { askSwarm } from '../../members/ask-swarm.ts';
-import { type BoardFiles, type MembersPlan, planForBoards } from '../../members/plan.ts';
+import { type ReachedBoard, requireAcceptedByBoards } from '../../members/new-swarm.ts';
+import { type MembersPlan, planForBoards } from '../../members/plan.ts';
 import { failureText, reconcileMembers } from '../../members/reconcile.ts';
-import { readInstalled } from '../board/installed-board.ts';
+import { hasState, readInstalled } from '../board/installed-board.ts';
 import { SWARM_FILE } from '../etc/etc-files.ts';
 import { FlashError } from '../flash-error.ts';
 import type { BoardShell } from '../shell/board-shell.ts';
 import { type FlashRun, unlessInterrupted } from './context.ts';
 
-/** Changes nothing. */
+/** Changes nothing. Rejects with a ConfigError if the edit requires a new swarm. */
 export async function surveyMembers(
   { options, signal }: FlashRun,
   zones: readonly SwarmConfig[],
   shells: readonly BoardShell[],
 ): Promise<MembersPlan[]> {
-  const boards: BoardFiles[] = [];
+  const boards: ReachedBoard[] = [];
   for (const shell of shells)
     boards.push({
       swarmFile: await readInstalled(shell, SWARM_FILE),
       lock: await readInstalled(shell, MEMBERS_LOCK),
+      hasState: () => hasState(shell),
     });
   const isPartial = !options.all || (options.without ?? []).length > 0;
-  const planning = zones.map(async (zone) =>
-    planForBoards(zone, boards, { answer: await askSwarm(zone, { isPartial }), isPartial }),
-  );
+  const planning = zones.map(async (zone) => {
+    const context = { answer: await askSwarm(zone, { isPartial }), isPartial };
+    await requireAcceptedByBoards(zone, boards, context);
+    return planForBoards(zone, boards, context);
+  });
   return unlessInterrupted(Promise.all(planning), signal);
 }
 

@@ -1,6 +1,6 @@
 /** Reads everything that the plan depends on, and refuses a board that cannot be flashed. */
 
-import { lockKey } from '../../../firmware/config/index.ts';
+import { lockKey, padsHostedBy } from '../../../firmware/config/index.ts';
 import type { Manifest } from '../../../firmware/update/index.ts';
 import type { NewSecrets } from '../../hub/secrets.ts';
 import { reviewMembers } from '../../members/adopt-plans.ts';
@@ -31,6 +31,7 @@ import { type ShellRun, unlessInterrupted } from './context.ts';
 import { compareHub, type HubSurvey, keptSettings } from './hub-survey.ts';
 import { reportFiles, type Targets, type ZoneTarget } from './load.ts';
 import { surveyMembers } from './members.ts';
+import { inHandoverOrder, isRenamed, requireStopped } from './moving-pads.ts';
 import type { Survey, ZoneSurvey } from './plan.ts';
 import { withProgress } from './progress.ts';
 
@@ -70,7 +71,7 @@ export async function surveySwarm(
     };
   const opened: OpenZone[] = [];
   for (const target of targets.zones) {
-    const boards = await session.connections.reach(target.ids);
+    const boards = inHandoverOrder(target.config, await session.connections.reach(target.ids));
     opened.push(await openZone(session, target, boards).catch(failIn(target)));
   }
   const hub = await surveyHubOf(session, targets, opened, lockedOut).catch(failIn(opened[0]!));
@@ -100,8 +101,10 @@ async function openZone(
     for (const line of etc.moved) run.reporter.log(line);
     run.reporter.log(factsLine(etc.id, boards[0]!.shell.shown, boards[0]!.facts));
   }
+  const { force = false } = options;
   for (const { id, shell, facts, atMs } of boards)
-    checkFacts(facts, { shell, id, nowMs: atMs, force: options.force ?? false });
+    checkFacts(facts, { shell, id, nowMs: atMs, force: force || isRenamed(config, { id, facts }) });
+  if (!force) await unlessInterrupted(requireStopped(config, boards), run.signal);
   const base = new DeploymentBase(run, config);
   const undo = await base.survey(boards, (id, kept) => etcOf(options, id, kept, programs.get(id)));
   const shells = boards.map(({ shell }) => shell);
@@ -165,6 +168,7 @@ async function surveyZone(
     const etc = etcOf(options, id, keptSettings(hub, board), zone.programs.get(id));
     const moves = await compareNetworks(zone.networks.get(id) ?? null, etc);
     const release = await packages.of(facts.arch as Manifest['arch'], facts.current?.release);
+    requireHosting(etc, release.manifest);
     const survey = await surveyBoard({ ...board, etc, release });
     checkBoardPlan(planBoard(survey));
     const mayRefuse = Boolean(all && !dryRun) && facts.current === null;
@@ -174,6 +178,16 @@ async function surveyZone(
     boards.push({ ...survey, moves, warnings: [...survey.warnings, ...software] });
   }
   return { config, without, boards, undo, syntaxErrors, members: reviewMembers(members) };
+}
+
+/** An earlier release would pass its health check, but leave the other pads stopped. */
+function requireHosting({ id, zones }: Etc, { version }: Manifest): void {
+  const pads = padsHostedBy(zones[0]!, id);
+  if (pads.length > 0 && /^0\.[1-6]\./.test(version))
+    throw new FlashError(
+      'refused',
+      `release ${version} cannot run ${pads.join(', ')} on the board of ${id}; use release 0.7.0 or later. No board was changed`,
+    );
 }
 
 /** Rejects with a FlashError if a swarm with a hub has rotated its key since this folder was copied. */

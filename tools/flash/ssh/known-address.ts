@@ -1,6 +1,7 @@
 /** Finds a board's SSH address: on the command line, in the swarm file, or in the folder's record. */
 
 import {
+  boardOf,
   findMember,
   IDENTICAL_ID,
   type SwarmConfig,
@@ -20,11 +21,11 @@ export interface AddressOptions extends Partial<SwarmFile> {
 
 /** The address of a member of any zone. Throws if it is unknown or invalid. */
 export function addressOf(
-  { ssh, config = 'swarm.yaml', set = [], text }: AddressOptions,
+  { ssh, config = 'swarm.yaml', set = [], text, separatePads }: AddressOptions,
   id: string,
 ): string {
   if (ssh !== undefined) return boardAddress(ssh, id);
-  const zone = zoneWith({ config, set, text }, id);
+  const zone = zoneWith({ config, set, text, separatePads }, id);
   const address = knownAddress(zone, id);
   if (address !== null) return boardAddress(address, id);
   const fix = zone.ssh
@@ -52,10 +53,27 @@ export function checkAddresses(
     const other = [...targets, ...listed].find((one) => one.id !== id && one.address === address);
     if (other !== undefined)
       throw new UserError(
-        `${config}: ${id} and ${other.id} have the same SSH address, ${address}, but a board runs only one member; use %id, as in "ssh: pi@%id.local", or set ssh for each member`,
+        `${config}: ${id} and ${other.id} have the same SSH address, ${address}, but only unwired pads of one zone can share a board; use %id, as in "ssh: pi@%id.local", or set ssh for each member`,
         'config',
       );
   }
+}
+
+/** Warnings about the boards of `zone` whose address is that of a board in one of the other zones. */
+export function sharedAcrossZones(zone: SwarmConfig, others: readonly SwarmConfig[]): string[] {
+  const addresses = (one: SwarmConfig) =>
+    namedBoards(one, []).flatMap((id) => {
+      const address = sshAddressOf(one, id);
+      return address === null ? [] : [[address, id] as const];
+    });
+  const own = new Map(addresses(zone));
+  return others
+    .flatMap(addresses)
+    .flatMap(([address, other]) =>
+      own.has(address)
+        ? `${other} and ${own.get(address)} have the same SSH address, ${address}, which roost flash refuses, because they are in different zones; give each its own board`
+        : [],
+    );
 }
 
 /** The member's zone, even if `set` selects another one. Throws a ConfigError. */
@@ -74,7 +92,10 @@ function zoneWith(file: SwarmFile, id: string): SwarmConfig {
 /** The address in the swarm file, or else the one that this folder remembers. */
 export function knownAddress(zone: SwarmConfig, id: string): string | null {
   if (isIdentical(zone, id)) return null;
-  return sshAddressOf(zone, id) ?? readRecord(zone.file).addressOf({ swarm: zone.swarm, id });
+  return (
+    sshAddressOf(zone, id) ??
+    readRecord(zone.file).addressOf({ swarm: zone.swarm, id: boardOf(zone, id) })
+  );
 }
 
 /** Lets later commands omit --ssh, as the advice in alarms does. */
