@@ -36,6 +36,7 @@ import { nearestExisting, stateRow } from '../../../tools/doctor/storage.ts';
 import { checkKeys } from '../../../tools/keys/check-keys.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { withInvokedCommand } from '../../terminal/shell.ts';
+import { hubAlarmRow, hubOutageRow } from './hub-rows.ts';
 
 export interface Options {
   readonly config?: string;
@@ -160,10 +161,12 @@ async function swarmRows(
   try {
     const test = { as, service: runningMember(installed.root) };
     announceListening(config, test);
-    const { rows: linked, isDegraded } = await linkRows(config, test);
-    const hasFailed = linked.some(({ status }) => status === 'fail');
-    const links = [...linked, ...(hasFailed ? [] : await mandateRows(config))];
-    return { settings: config, config: rows, links, isDegraded };
+    const { rows: links, isDegraded } = await linkRows(config, test);
+    const ofHub = [await hubOutageRow(config, links), hubAlarmRow(config)].flatMap(
+      (row) => row ?? [],
+    );
+    if (links.every(({ status }) => status !== 'fail')) ofHub.push(...(await mandateRows(config)));
+    return { settings: config, config: rows, links: [...links, ...ofHub], isDegraded };
   } catch (error) {
     return { settings: config, config: [...rows, ...problemRows('broker', error)], links: [] };
   }
