@@ -8,8 +8,10 @@ export class Replies {
   private needed = 0;
   private saved = 0;
   private diskError: string | null = null;
-  /** The stored command that is being executed. */
-  private command: Command | null = null;
+  /** A stored command is being executed. */
+  private isStoring = false;
+  /** The stored commands without a reply, by ticket. Some get theirs only in a later step. */
+  private readonly open = new Map<number, Command>();
   private waiting: readonly (Command & { readonly needs: number })[] = [];
   private readonly send: (ticket: number, error: string | null) => void;
 
@@ -19,14 +21,15 @@ export class Replies {
 
   noteInput(input: RoleInput): void {
     const { type } = input;
-    this.command = type === 'command' && ORDERS[input.verb].isStored ? input : null;
+    this.isStoring = type === 'command' && !!ORDERS[input.verb].isStored;
+    if (type === 'command' && this.isStoring) this.open.set(input.ticket, input);
     if (type !== 'disk') return;
     this.diskError = input.report.error;
     this.flush();
   }
 
   noteSave(save: number): void {
-    if (this.command) this.needed = save;
+    if (this.isStoring) this.needed = save;
   }
 
   noteSaved(save: number): void {
@@ -35,8 +38,10 @@ export class Replies {
   }
 
   reply(ticket: number, error: string | null): void {
-    const { command, needed } = this;
-    this.command = null;
+    const { open, needed } = this;
+    const command = open.get(ticket);
+    open.delete(ticket);
+    this.isStoring = false;
     if (error !== null || !command) this.send(ticket, error);
     else this.waiting = [...this.waiting, { ...command, needs: needed }];
     this.flush();

@@ -168,6 +168,14 @@ describe('a hold', () => {
     },
   );
 
+  test('is not confirmed while the hub cannot store it, although no robot has a mandate', () => {
+    const site = makeSite();
+    site.order('hold');
+    site.hub[0]!.disk.fail('the disk is full');
+    site.order('resume');
+    expect(site.order('hold')).toContain('will not survive a restart');
+  });
+
   test('is not confirmed while no robot hears the hub, and reaches the robots later', () => {
     const site = makeSite();
     const restore = site.cutOff(site.hub[0]!);
