@@ -108,6 +108,7 @@ function handleNewIncarnation(
   recordPeer(context, from, boot, null);
   for (const pad of pads) {
     pad.forgetOldIncarnation(from, boot);
+    pad.reviewMandate(context.roundMs);
     if (pad.view.holder === from) leader.replaceToken(pad, 'holder-restarted');
   }
 }
@@ -142,6 +143,8 @@ function dispatchPadMessage(layers: Layers, pad: Pad, heard: Heard, message: Pad
   }
   const isRequest = kind === 'request' || (kind === 'enter' && !pad.acceptor?.mayAdmit);
   if (isRequest) pad.serveAsLastResort(from, boot, election.hearsLeader);
+  // Until a robot has stored the recall, the robots could admit despite the controller's refusal.
+  if ((isRequest || kind === 'enter') && pad.service !== 'open') pad.reviewMandate(0);
   if (!isOwn && election.isLeading) leader.noteSign(pad, from, kind);
 }
 
@@ -157,8 +160,6 @@ function dispatchZoneMessage(layers: Layers, heard: Heard, message: ZoneMessage)
   const { kind } = message;
   if (kind === 'election' || kind === 'answer' || kind === 'claim' || kind === 'vote')
     election.noteVoter(from);
-  if (kind === 'hello' || kind === 'welcome' || kind === 'have')
-    for (const pad of pads) pad.reviewMandate(context.roundMs);
   switch (kind) {
     case 'hello':
       for (const { acceptor } of pads)
