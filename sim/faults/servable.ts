@@ -43,7 +43,7 @@ export function servableAfterHeal(swarm: Swarm): Host[] {
       !isCorridor(roster, pad) &&
       (isPassive(roster.pads[pad]!) ||
         swarm.hosts[controllerOf(roster, pad)]!.alive ||
-        hasMandate(swarm, pad)),
+        (hasMandate(swarm, pad) && members.canElect)),
   );
   // One working pad that the robot fits is enough.
   return [...running, ...visitors].filter((robot) => pads.some((pad) => robot.fits(pad)));
@@ -93,8 +93,12 @@ export function servableDespiteFaults(swarm: Swarm, mayElect = true): Host[] {
   const pads = indices.filter((index) => !ways.includes(index));
   return (hasControllers(swarm) ? running : led).filter(
     (robot) =>
-      pads.some((pad) => robot.fits(pad) && serves(swarm, pad, robot)) &&
-      ways.every((way) => serves(swarm, way, robot)),
+      pads.some(
+        (pad) =>
+          robot.fits(pad) &&
+          serves(swarm, pad, robot) &&
+          (mayElect || reachesAcceptors(swarm, pad, robot, [robot])),
+      ) && ways.every((way) => serves(swarm, way, robot)),
   );
 }
 
@@ -117,17 +121,25 @@ function isRemembered(swarm: Swarm, robot: Host): boolean {
   return knows(robot) || swarm.processes.some(knows);
 }
 
-export function reachesAcceptors(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
+/** Whether the robot has two-way links to a quorum, in which only these `robots` count. */
+export function reachesAcceptors(
+  swarm: Swarm,
+  pad: PadIndex,
+  robot: Host,
+  robots = swarm.robots,
+): boolean {
   const entry = swarm.roster.pads[pad]!;
-  const mayAdmit = (other: Host): boolean =>
-    isJoint(entry)
-      ? !other.disk.hasFailed && !(other.isRobot && other.hasOldGuard)
-      : !other.isRobot || isAnswered(swarm, other);
+  const mayAdmit = (other: Host): boolean => {
+    if (!isJoint(entry)) return !other.isRobot || isAnswered(swarm, other);
+    return !other.disk.hasFailed && !(other.isRobot && other.hasOldGuard);
+  };
   const heard = swarm
     .acceptorsOf(pad)
+    .filter((other) => !other.isRobot || robots.includes(other))
     .filter((other) => hearEachOther(swarm, robot, other) && mayAdmit(other));
-  const group = new Set(heard.map(({ index }) => index));
-  return canAdmit(swarm.members.roster, pad, group, isJoint(entry) && !hasMandate(swarm, pad));
+  // Without the hub, only a leader makes tokens.
+  const needsHub = isJoint(entry) && !(hasMandate(swarm, pad) && ledRobots(swarm).includes(robot));
+  return canAdmit(swarm.members.roster, pad, new Set(heard.map(({ index }) => index)), needsHub);
 }
 
 /** All robots run, vote, and have stored the hub's mandate for the current roster. */
