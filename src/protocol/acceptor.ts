@@ -253,7 +253,7 @@ export class Acceptor {
     if (service !== 'open') context.event({ event: 'service', pad, service });
     if (!this.isRobot && !this.mayAdmit)
       context.setTimer('epoch', context.now + context.timing.beatMs, pad);
-    if (this.store.isEmpty) this.assumeMandate();
+    this.assumeMandate();
     if (this.lease) this.outputLease();
     this.askForMissing();
     this.trackQuarantine();
@@ -430,8 +430,7 @@ export class Acceptor {
     const { context, entry } = this;
     if (!robotsAccept(entry)) return true;
     // Its swarm file still says `controller`. That is safe if the other robots cannot admit without it.
-    if (isJoint(entry) && enter.roster === undefined)
-      return isRobotMember(context.roster, from) || !this.mandate.mayBeInUse;
+    if (isJoint(entry) && enter.roster === undefined) return isRobotMember(context.roster, from);
     return (enter.roster ?? 0) === rosterMark(entry, context.version);
   }
 

@@ -62,7 +62,7 @@ export class Mandate {
     return votes && !this.isEnding && this.stored === historyName(history);
   }
 
-  /** The controller's disk is new or restored, so robots may hold a mandate that it has forgotten. */
+  /** A new disk, a backup or a rollback may have made the controller forget a mandate. */
   assumeGranted(): void {
     if (!this.mayBeInUse) this.store(null);
   }
