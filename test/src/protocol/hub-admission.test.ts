@@ -1,0 +1,173 @@
+/** Admission with the guard `hub`: its quorums, and robots that know nothing of earlier leases. */
+import { describe, expect, it } from 'vitest';
+import { type Enter, freshDurable } from '../../../src/protocol/index.ts';
+import { HubSwarm, K, R1, R2, R3 } from './hub-swarm.ts';
+import { fence } from './stage.ts';
+
+/** Long enough for a new leader or for the hub's own token, and shorter than a docked lease. */
+const SOON_MS = K / 2;
+
+describe('a robot is admitted', () => {
+  it.each([2, 3])('by the hub and itself, with the others of %i robots off', (robots) => {
+    const swarm = new HubSwarm({ robots }).stop(...[R2, R3].slice(0, robots - 1));
+    expect(swarm.want(R1).admissionMs(R1, SOON_MS)).not.toBeNull();
+  });
+
+  it.each([1, 2, 3])('by all %i robots, with the hub off', (robots) => {
+    const swarm = new HubSwarm({ robots });
+    expect(swarm.stop(swarm.hub).want(R1).admissionMs(R1, SOON_MS)).not.toBeNull();
+  });
+});
+
+describe('no robot is admitted', () => {
+  it('by all robots but one', () => {
+    const swarm = new HubSwarm({ robots: 3 });
+    expect(
+      swarm
+        .stop(swarm.hub, R2)
+        .want(R1)
+        .admissionMs(R1, 2 * K),
+    ).toBeNull();
+    expect(swarm.sent(R3, 'admit')).not.toEqual([]);
+  });
+
+  it('by the hub alone', () => {
+    const swarm = new HubSwarm({ robots: 2, visitors: 1 });
+    const visitor = swarm.hub + 1;
+    expect(
+      swarm
+        .stop(R1, R2)
+        .want(visitor)
+        .admissionMs(visitor, 2 * K),
+    ).toBeNull();
+    expect(swarm.sent(swarm.hub, 'admit')).not.toEqual([]);
+  });
+
+  it('by all robots if one of them has no mandate', () => {
+    const swarm = new HubSwarm({ robots: 2, guard: 'controller' });
+    swarm.loses = ({ message }, to) => message.kind === 'mandate' && to === R2;
+    for (const member of [R1, R2, swarm.hub]) swarm.start(member, { guard: 'hub' });
+    swarm.wait(10_000).stop(swarm.hub);
+    expect(swarm.want(R1).admissionMs(R1, K)).toBeNull();
+    const flags = (robot: number) =>
+      new Set(swarm.sent(robot, 'admit').map(({ message }) => message.needsController));
+    expect([flags(R1), flags(R2)]).toEqual([new Set([undefined]), new Set([true])]);
+  });
+});
+
+describe('ENTER', () => {
+  const enter = (roster?: number): Enter => ({
+    kind: 'enter',
+    pad: 0,
+    fence: fence(50, 1),
+    attempt: 1,
+    released: null,
+    ...(roster !== undefined && { roster }),
+  });
+
+  /** The answers of the hub and of r2. */
+  function answers(swarm: HubSwarm, from: number, message: Enter): string[] {
+    return [swarm.hub, R2].flatMap((acceptor) => {
+      swarm.forget().hear(acceptor, from, message);
+      const refusals = swarm.sent(acceptor, 'refuse').map((frame) => frame.message.reason);
+      const asked = refusals.filter((reason) => reason === 'roster');
+      return [...swarm.sent(acceptor, 'admit').map(() => 'admit'), ...asked];
+    });
+  }
+
+  it('carries the roster version plus one', () => {
+    const swarm = new HubSwarm({ robots: 3 }).dock(R1).leave(R1);
+    swarm.step(R3, { type: 'change', change: { do: 'remove', place: R2 } }).wait(5000);
+    const marks = swarm.dock(R1).sent(R1, 'enter');
+    expect([marks[0]!.message.roster, marks.at(-1)!.message.roster]).toEqual([1, 2]);
+  });
+
+  it.each([
+    ['of this version is admitted', 1, 'admit'],
+    ['of another version is refused', 2, 'roster'],
+    ['without a version is admitted from a robot of the roster', undefined, 'admit'],
+  ])('%s by every acceptor', (_, mark, answer) => {
+    expect(answers(new HubSwarm({ robots: 2 }), R1, enter(mark))).toEqual([answer, answer]);
+  });
+
+  it('without a version is refused from a visitor, without which the robots can admit', () => {
+    const swarm = new HubSwarm({ robots: 2, visitors: 1 });
+    expect(answers(swarm, swarm.hub + 1, enter())).toEqual(['roster', 'roster']);
+  });
+
+  it('without a version is refused from a visitor after a recall, which ends no lease', () => {
+    const swarm = new HubSwarm({ robots: 2, visitors: 1 });
+    const { hub } = swarm;
+    const visitor = hub + 1;
+    swarm.start(visitor, { guard: 'controller' }).wait(1000).away = [hub];
+    swarm.dock(R1).away = [R1];
+    swarm.want(visitor).wait(100).step(hub, { type: 'service', pad: 0, service: 'draining' });
+    swarm.wait(SOON_MS);
+    expect(swarm.sent(R2, 'recall')).not.toEqual([]);
+    expect(swarm.sent(visitor, 'enter')).not.toEqual([]);
+    expect(swarm.admitted).toEqual([R1]);
+  });
+});
+
+/** All robots have admitted r1 while the hub was out of range. Now r1 is. */
+function withUnknownOccupant(): HubSwarm {
+  const swarm = new HubSwarm({ robots: 2 });
+  swarm.away = [swarm.hub];
+  swarm.dock(R1).away = [R1];
+  return swarm;
+}
+
+describe('a robot with a new disk', () => {
+  it('waits out a docked lease, and then admits together with the hub', () => {
+    const swarm = withUnknownOccupant().start(R2, { disk: freshDurable(7) });
+    const waitedMs = swarm.want(R2).admissionMs(R2, 2 * K);
+    expect(waitedMs).toBeGreaterThanOrEqual(K);
+    expect(swarm.admitted).toEqual([R2]);
+  });
+
+  it('does not admit without the hub, although it has heard the mandate', () => {
+    const swarm = new HubSwarm({ robots: 3 }).start(R2, { disk: freshDurable(7) });
+    expect(swarm.wait(2 * K).sent(swarm.hub, 'mandate')).not.toEqual([]);
+    expect(swarm.stop(swarm.hub).want(R1).admissionMs(R1, K)).toBeNull();
+    expect(swarm.sent(R2, 'admit').at(-1)!.message.needsController).toBe(true);
+  });
+});
+
+describe('an added robot', () => {
+  function withAddedRobot(swarm: HubSwarm): number {
+    const added = swarm.hub + 1;
+    swarm.start(added, { disk: freshDurable(7) }).wait(1000);
+    const change = { do: 'add', place: added, id: 'r9', rank: 0, disk: 7 } as const;
+    swarm.step(R2, { type: 'change', change }).wait(100);
+    expect(swarm.member(added).facts.votes).toBe(true);
+    return added;
+  }
+
+  it('waits out a docked lease that the earlier robots have granted without the hub', () => {
+    const swarm = new HubSwarm({ robots: 2 });
+    swarm.loses = ({ from }, to) => from === R1 && to > R2;
+    swarm.stop(swarm.hub).dock(R1).start(swarm.hub).wait(3000);
+    const added = withAddedRobot(swarm);
+    swarm.away = [R1, R2];
+    expect(swarm.want(added).admissionMs(added, 2 * K)).toBeGreaterThanOrEqual(K - 100);
+    expect(swarm.admitted).toEqual([added]);
+  });
+
+  it('waits that long even after a restart at which all robots report no lease', () => {
+    const swarm = new HubSwarm({ robots: 2 });
+    const added = withAddedRobot(swarm);
+    swarm.start(added).wait(1000).away = [R1, R2];
+    expect(swarm.want(added).admissionMs(added, 2 * K)).toBeGreaterThanOrEqual(K - 1100);
+  });
+
+  it('learns of its addition only from a disk', () => {
+    const swarm = new HubSwarm({ robots: 2 });
+    withAddedRobot(swarm);
+    const announcements = swarm.outputs.flatMap((output) =>
+      output.do === 'send' && output.message.kind === 'change' && output.message.made
+        ? [output.durable]
+        : [],
+    );
+    expect(new Set(announcements)).toEqual(new Set([true]));
+  });
+});
