@@ -172,7 +172,6 @@ describe('a hold', () => {
     const site = makeSite();
     site.order('hold');
     site.hub[0]!.disk.fail('the disk is full');
-    site.order('resume');
     expect(site.order('hold')).toContain('will not survive a restart');
   });
 
