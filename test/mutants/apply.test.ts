@@ -1,5 +1,5 @@
 /** Every mutant fits the source as it is today, and changes it. */
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { mutated } from './apply.ts';
@@ -12,6 +12,16 @@ describe('each mutant', () => {
     const source = readFileSync(join(ROOT, mutant.file), 'utf8');
     expect(mutated(mutant, source)).not.toBe(source);
   });
+});
+
+test('the catalogue loads no source, which a mutant could then no longer change', () => {
+  const files = globSync('test/mutants/{apply.ts,mutant.ts,catalogue.ts,catalogue/*}', {
+    cwd: ROOT,
+  });
+  const loadsSource = (file: string): boolean =>
+    /^import (?!type )[^;]*'(\.\.\/){2}/m.test(readFileSync(join(ROOT, file), 'utf8'));
+  expect(files.length).toBeGreaterThan(3);
+  expect(files.filter(loadsSource)).toEqual([]);
 });
 
 test('what is not there, or there twice, is refused', () => {

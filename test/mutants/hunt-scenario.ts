@@ -19,9 +19,10 @@ const DEFAULT_SCENARIO: Partial<Scenario> = {
 const BAD_DRIFT = 0.15;
 
 /** The scenario in which a mutant is hunted with this seed. */
-export function huntScenario({ parts, badClocks = false }: Hunt, seed: number): Scenario {
+export function huntScenario({ parts, badClocks, shortLeases }: Hunt, seed: number): Scenario {
+  const leases = shortLeases && { timing: { ...LAN_TIMING, dockedLeaseMs: LAN_TIMING.leaseMs } };
   const clocks: Partial<Scenario> = badClocks
     ? { timing: { ...LAN_TIMING, drift: BAD_DRIFT }, drift: BAD_DRIFT }
     : {};
-  return scenarioWith({ ...DEFAULT_SCENARIO, ...clocks, ...parts, seed });
+  return scenarioWith({ ...DEFAULT_SCENARIO, ...clocks, ...parts, ...leases, seed });
 }

@@ -38,6 +38,8 @@ export interface Hunt {
    * Uses so much clock drift, with a matching bound in the timing, that it matters in every lease.
    */
   readonly badClocks?: boolean;
+  /** The docked lease is no longer than the ordinary one. */
+  readonly shortLeases?: boolean;
   /** More REQUEST frames per entry than this violate the cost bound of section 10. */
   readonly maxRequests?: number;
 }

@@ -1,5 +1,4 @@
 /** Mutants of what a robot does with its body, and with a clock that has moved on (section 5). */
-import { LAN_TIMING } from '../../../src/radio/timing.ts';
 import { type Mutant, only, PASSIVE, SLOW_BODIES, within } from '../mutant.ts';
 
 export const BODY: readonly Mutant[] = [
@@ -20,12 +19,10 @@ export const BODY: readonly Mutant[] = [
     file: 'src/roles/robot/robot-state-machine.ts',
     find: "this.onLeaseEnding(notice.revoked ? 'released' : 'not-renewed');",
     replace: 'return;',
-    hunt: within(20, {
-      ...PASSIVE,
-      ...SLOW_BODIES,
-      ...only('ambush', 'partition'),
-      timing: { ...LAN_TIMING, dockedLeaseMs: LAN_TIMING.leaseMs },
-    }),
+    hunt: {
+      ...within(20, { ...PASSIVE, ...SLOW_BODIES, ...only('ambush', 'partition') }),
+      shortLeases: true,
+    },
     knownSeed: 7,
   },
   {
