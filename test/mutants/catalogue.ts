@@ -10,6 +10,7 @@ import { WAY } from './catalogue/corridors.ts';
 import { DOCKED } from './catalogue/docked.ts';
 import { FEW_ROBOTS } from './catalogue/few-robots.ts';
 import { FORK_MUTANTS } from './catalogue/forks.ts';
+import { HUB } from './catalogue/hub.ts';
 import { LANE } from './catalogue/lane.ts';
 import { LASTING } from './catalogue/lasting.ts';
 import { LEAD } from './catalogue/lead.ts';
@@ -66,4 +67,5 @@ export const MUTANTS: readonly Mutant[] = [
   ...SUPERVISION,
   ...CHARGING_RULES,
   ...OCCUPANCY,
+  ...HUB,
 ];
