@@ -2,11 +2,13 @@
 
 import { boardOf, type SwarmConfig } from '../../firmware/config/index.ts';
 import {
-  admissionQuorum,
+  canAdmit,
+  controllerOf,
+  isPassive,
   listedPads,
-  listedRobots,
+  type MemberIndex,
+  memberId,
   type PadEntry,
-  robotCount,
 } from '../../src/protocol/index.ts';
 import { formatList } from '../view/format.ts';
 import {
@@ -20,15 +22,17 @@ import {
 const CONDITIONS = {
   controller: [],
   majority: ['a majority of the robots is running'],
+  all: ['all robots are running'],
 } as const satisfies Record<string, readonly string[]>;
 
 /** Who admits robots to a pad or corridor while the hub's computer is off. Null if no one can. */
 function admitterWithoutHub(config: SwarmConfig, pad: PadEntry): keyof typeof CONDITIONS | null {
   const { roster, hub } = config;
-  if (pad.guard === 'controller') return boardOf(config, pad.id) === hub ? null : 'controller';
-  const hubVotes = listedRobots(roster).some(({ id, out }) => id === hub && !out);
-  const voters = robotCount(roster) - (hubVotes ? 1 : 0);
-  return voters >= admissionQuorum(roster, roster.pads.indexOf(pad)) ? 'majority' : null;
+  const index = roster.pads.indexOf(pad);
+  const isUp = (member: MemberIndex): boolean => boardOf(config, memberId(roster, member)) !== hub;
+  if (!canAdmit(roster, index, { has: isUp })) return null;
+  if (isPassive(pad)) return 'majority';
+  return isUp(controllerOf(roster, index)) ? 'controller' : 'all';
 }
 
 /** What a charge at the pad requires while the hub is off. Null if none can start. */

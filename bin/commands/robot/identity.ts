@@ -3,7 +3,7 @@
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { commandFor } from '../../../firmware/index.ts';
 import { missingLockHint, type ZoneMembership } from '../../../firmware/member/index.ts';
-import { type MemberIndex, memberId, padOf } from '../../../src/protocol/index.ts';
+import { hasController, type MemberIndex, memberId, padOf } from '../../../src/protocol/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { logOf, type MemberCommand } from './runner.ts';
 
@@ -41,7 +41,7 @@ export function newcomerHint({
 
 export function requireController({ roster }: SwarmConfig, self: MemberIndex): void {
   const pad = padOf(roster, self);
-  if (pad === null || roster.pads[pad]!.guard === 'controller') return;
+  if (pad === null || hasController(roster.pads[pad]!)) return;
   throw new ExitError(
     `pad ${memberId(roster, self)} has no controller to run (guard: robots); start only the robots, ` +
       'or set guard: controller in the swarm file',

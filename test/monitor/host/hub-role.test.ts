@@ -52,6 +52,16 @@ test.each<[string, object, string]>([
     { pads: [P1, P2] },
     `no charge can start at p1, but charging continues at p2 while ${LINK}`,
   ],
+  [
+    'guard: hub',
+    { pads: [{ ids: 'p1..2', guard: 'hub' }] },
+    `charging continues at p1 and p2 while all robots are running and ${LINK}`,
+  ],
+  [
+    'guard: hub on MQTT',
+    { radio: MQTT, pads: [{ ...P1, guard: 'hub' }] },
+    'no charge can start at p1',
+  ],
   ['only MQTT', { radio: MQTT, pads: [P1, P2, GUARDED] }, 'no charge can start at p1, p2 and p3'],
   [
     'a serial radio',
