@@ -18,7 +18,7 @@ export interface ZoneSource extends Source {
   readonly hubZone?: Source['value'] | undefined;
 }
 
-export interface Derived {
+interface Derived {
   readonly path: Path;
   readonly to: unknown;
 }

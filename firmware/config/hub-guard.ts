@@ -1,7 +1,6 @@
 /** Completes and validates the pads with `guard: hub` in a zone as written, which may be invalid. */
 
 import { type GuardName, isJoint } from '../../src/protocol/index.ts';
-import type { Derived } from './derived-settings.ts';
 import type { Finding } from './finding.ts';
 import { isWiredBoard } from './hosted-pads.ts';
 import { membersAt, valueAt } from './path.ts';
@@ -9,23 +8,21 @@ import { writtenGuard } from './written-guard.ts';
 
 /**
  * Such a pad is unwired, and runs on the hub's board unless it has an address. Completes the zone in
- * place, and returns the changes. With `guard`, the pads also get that guard instead.
+ * place. With `guard`, the pads also get that guard instead.
  */
-export function completeHubPads(zone: unknown, guard?: GuardName): Derived[] {
+export function completeHubPads(zone: unknown, guard?: GuardName): void {
   const hub = valueAt(zone, ['hub']);
   const hubPad = membersAt(zone, 'pads').find(({ member }) => valueAt(member, ['id']) === hub);
   const address = hubPad && (valueAt(hubPad.member, ['ssh']) ?? valueAt(zone, ['ssh']));
   const ssh = typeof address === 'string' ? address.replaceAll('%id', String(hub)) : undefined;
-  return hubPads(zone).flatMap(({ member, path }) => {
+  for (const { member } of hubPads(zone)) {
     const lacks = (key: string): boolean => valueAt(member, [key]) === undefined;
-    const added = {
+    Object.assign(member as object, {
       ...(lacks('board') && { board: 'virtual' }),
       ...(lacks('ssh') && ssh && member !== hubPad?.member && { ssh }),
       ...(guard && { guard }),
-    };
-    Object.assign(member as object, added);
-    return Object.entries(added).map(([key, to]) => ({ path: [...path, key], to }));
-  });
+    });
+  }
 }
 
 function hubPads(zone: unknown): ReturnType<typeof membersAt> {

@@ -3,6 +3,7 @@
 import { allRobots, type Roster } from '../../src/protocol/index.ts';
 import type { MemberStatus, RosterStatus } from '../../src/roles/index.ts';
 import type { Received } from '../../src/runtime/received.ts';
+import type { Software } from '../../src/runtime/software.ts';
 
 /** A roster with the name of its history, which releases up to 0.4.0 do not publish. */
 export interface NamedRoster extends RosterStatus, Pick<MemberStatus, 'history'> {}
@@ -18,6 +19,8 @@ export interface ShownState
     > {
   /** Absent while the roster has never changed. */
   readonly roster?: NamedRoster;
+  /** Absent up to release 0.4.0, and behind a gateway. */
+  readonly software?: Received<Pick<Software, 'version'>>;
 }
 
 /** Reads a published state, in which the history's name is beside the roster. */

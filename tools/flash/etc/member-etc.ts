@@ -44,6 +44,7 @@ export function etcOf(
     separatePads,
     id,
     monitor,
+    hasOldGuard: options.oldGuard?.includes(id),
     settings: {
       // A monitor that already runs is never opened to the network unasked.
       ...(monitor && !kept?.monitor && { ROOST_MONITOR_OPTIONS: NEW_MONITOR_OPTIONS }),

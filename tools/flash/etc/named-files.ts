@@ -49,6 +49,8 @@ export interface NamedFilesRequest extends SwarmFile {
   readonly id: string;
   /** The board also runs the monitor. */
   readonly monitor?: boolean | undefined;
+  /** Pads with `guard: hub` get `guard: controller`. */
+  readonly hasOldGuard?: boolean | undefined;
   readonly env?: NodeJS.ProcessEnv | undefined;
 }
 
@@ -71,13 +73,11 @@ interface ZoneTarget {
 }
 
 export function namedFiles(
-  { id, monitor, env = process.env, ...file }: NamedFilesRequest,
+  { id, monitor, hasOldGuard, env = process.env, ...file }: NamedFilesRequest,
   { zone, config, keyText, into }: ZoneTarget,
 ): NamedFiles {
-  const derived = [
-    ...completeHubPads(zone.value),
-    ...deriveSettings(zone, file.set, config.hostedPads),
-  ];
+  completeHubPads(zone.value, hasOldGuard ? 'controller' : undefined);
+  const derived = deriveSettings(zone, file.set, config.hostedPads);
   const value = withoutBatteries(zone.value);
   const paths = new BoardPaths(dirname(config.file));
   const files: EtcFile[] = [];
@@ -145,9 +145,11 @@ export function namedFiles(
     const at = relocate([...path, 'file']);
     if (at !== null) add(at, who, contentOf(board.file), { isSecret: false });
   }
-  const text = zone.isWritten
-    ? changedText(file, [...derived, ...changes])
-    : newText(value, changes);
+  // With the old guard, the pads' lines need the settings that `guard: hub` implies.
+  const text =
+    zone.isWritten && !hasOldGuard
+      ? changedText(file, [...derived, ...changes])
+      : newText(value, changes);
   const battery = ownBattery(config, id);
   if (!battery) return { files, text, changes, value };
   const document = parseDocument(text);

@@ -8,7 +8,7 @@ import type { Manifest } from '../../../firmware/update/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
 import { clearRetained } from '../../hub/leavers.ts';
 import { recordPlans } from '../../members/adopt-plans.ts';
-import { type FlashReport, factsLine, planBoard } from '../board/board-plan.ts';
+import { type BoardPlan, type FlashReport, factsLine, planBoard } from '../board/board-plan.ts';
 import { refreshSurvey } from '../board/board-survey.ts';
 import { checkFacts } from '../board/facts.ts';
 import { flashBoard } from '../board/flash-board.ts';
@@ -54,7 +54,7 @@ interface Lockout {
 }
 
 /** The errors of these steps already list the boards, or come after all boards are done. */
-const WITHOUT_PROGRESS: readonly Step['kind'][] = ['roll-out', 'update-members'];
+const WITHOUT_PROGRESS: readonly Step['kind'][] = ['roll-out', 'adopt-guard', 'update-members'];
 
 /** Rejects with a FlashError or a ConfigError. */
 export async function applyStep(
@@ -119,6 +119,8 @@ async function dispatch(
       );
       return;
     }
+    case 'adopt-guard':
+      return adoptGuard(application, zone, step.boards);
     case 'show-monitor':
       return showMonitor(session, step.id);
     case 'update-members':
@@ -193,6 +195,36 @@ async function flashMember(
   zone.base.recordSuccess(id);
   applied.reports.set(id, report);
   return report;
+}
+
+/** A board's report covers both passes. */
+async function adoptGuard(
+  application: Application,
+  zone: OpenZone,
+  plans: readonly BoardPlan[],
+): Promise<void> {
+  const { session, applied } = application;
+  const ids = plans.map(({ id }) => id);
+  const oldGuard = zone.adoption.oldGuard.filter((id) => !ids.includes(id));
+  const secondPass = {
+    ...application,
+    session: { ...session, options: { ...session.options, oldGuard } },
+  };
+  const boards = await session.connections.reach(ids);
+  const { all, waitMs } = session.options;
+  const flash = async (board: ConnectedBoard, mayBeAlone: boolean): Promise<FlashReport> => {
+    const first = applied.reports.get(board.id)!;
+    const second = await flashMember(secondPass, zone, board, { mayBeAlone });
+    applied.reports.set(board.id, {
+      ...second,
+      before: first.before,
+      filesSent: first.filesSent + second.filesSent,
+      bytesSent: first.bytesSent + second.bytesSent,
+    });
+    return second;
+  };
+  if (all) await rollOut({ boards, moving: [], hasOthers: true, waitMs }, flash);
+  else await flash(boards[0]!, false);
 }
 
 async function showMonitor({ connections, reporter }: Session, id: string): Promise<void> {

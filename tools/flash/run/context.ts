@@ -26,6 +26,8 @@ export interface FlashOptions extends SwarmFile {
   readonly wifiPasswordFile?: string | undefined;
   /** Overwrites unknown firmware, or a board or card that belongs to another member. */
   readonly force?: boolean | undefined;
+  /** The boards that get `guard: controller` instead of `hub` (adoption.ts). */
+  readonly oldGuard?: readonly string[] | undefined;
 }
 
 export interface FlashReporter {

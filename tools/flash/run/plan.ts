@@ -9,6 +9,7 @@ import { type BoardChange, boardChanges, planLines } from '../board/board-change
 import { type BoardSurvey, planBoard, replacedMembers } from '../board/board-plan.ts';
 import { isHub } from '../etc/member-etc.ts';
 import type { Separation } from '../etc/network.ts';
+import type { Adoption } from './adoption.ts';
 import type { FlashOptions } from './context.ts';
 import { foreseeQuestions, type RunningZone } from './foresee.ts';
 import type { HubSurvey } from './hub-survey.ts';
@@ -33,6 +34,7 @@ export interface ZoneSurvey {
   /** In files that the programs may never load. */
   readonly syntaxErrors?: readonly string[];
   readonly members: MembersReview;
+  readonly adoption?: Adoption;
   /** Absent if no repair can become necessary, or the owner is not asked. */
   readonly running?: RunningZone | undefined;
 }
@@ -64,7 +66,12 @@ export function planFlash(survey: Survey, options: PlanOptions): FlashPlan {
       ...preparation.map((step) => ({ ...step, zone: 0 })),
       ...perZone((zone) =>
         all
-          ? [...rolloutSteps(zone), ...handoverSteps(survey, zone), ...memberSteps(survey, zone)]
+          ? [
+              ...rolloutSteps(zone),
+              ...handoverSteps(survey, zone),
+              ...adoptionSteps(zone),
+              ...memberSteps(survey, zone),
+            ]
           : singleSteps(zone, options),
       ),
       ...(ssh === undefined || lockedOut.length > 0
@@ -91,9 +98,14 @@ function idsWith(zone: ZoneSurvey, ...wanted: BoardChange[]): string[] {
   );
 }
 
-function singleSteps({ config, boards }: ZoneSurvey, { monitor }: PlanOptions): Step[] {
+function singleSteps(zone: ZoneSurvey, { monitor }: PlanOptions): Step[] {
+  const { config, boards } = zone;
   const board = planBoard(boards[0]!);
-  const steps: Step[] = [{ kind: 'flash-board', board }, { kind: 'update-members' }];
+  const steps: Step[] = [
+    { kind: 'flash-board', board },
+    ...adoptionSteps(zone),
+    { kind: 'update-members' },
+  ];
   if (config.hub !== undefined) {
     const text = 'only roost flash --all sets up the broker and its accounts on the hub';
     steps.push({ kind: 'note', level: 'log', text });
@@ -110,6 +122,18 @@ function rolloutSteps(zone: ZoneSurvey): Step[] {
   if (moving.length === 0 || without.length === 0) return [rollout];
   const text = `flash ${without.join(', ')} too: a member with the previous link or key cannot reach the others`;
   return [{ kind: 'note', level: 'warn', text }, rollout];
+}
+
+function adoptionSteps({ adoption, boards }: ZoneSurvey): Step[] {
+  const { secondPass = [], warning } = adoption ?? {};
+  const steps: Step[] = [];
+  if (secondPass.length > 0) {
+    const text = `second pass: switch ${secondPass.join(', ')} to guard: hub, which the previous release does not know`;
+    const again = boards.filter(({ id }) => secondPass.includes(id)).map(planBoard);
+    steps.push({ kind: 'note', level: 'log', text }, { kind: 'adopt-guard', boards: again });
+  }
+  if (warning !== undefined) steps.push({ kind: 'note', level: 'warn', text: warning });
+  return steps;
 }
 
 /**

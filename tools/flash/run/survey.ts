@@ -26,6 +26,7 @@ import { FlashError } from '../flash-error.ts';
 import { checkSyntax } from '../program/syntax.ts';
 import type { ReleaseSource } from '../release/release-source.ts';
 import { type SwarmFile, selectedZone } from '../swarm-file.ts';
+import { type Adoption, isBefore070, requireHubGuard, surveyAdoption } from './adoption.ts';
 import type { ConnectedBoard, Connections } from './connections.ts';
 import { type ShellRun, unlessInterrupted } from './context.ts';
 import { compareHub, type HubSurvey, keptSettings } from './hub-survey.ts';
@@ -50,6 +51,7 @@ export interface OpenZone extends ZoneTarget {
   readonly base: DeploymentBase;
   readonly undo: UndoReview | null;
   readonly members: readonly MembersPlan[];
+  readonly adoption: Adoption;
 }
 
 export interface Surveyed {
@@ -114,7 +116,9 @@ async function openZone(
     const network = await networkOf(id, (path) => readInstalled(shell, path));
     if (network !== null) networks.set(id, network);
   }
-  return { ...target, boards, networks, base, undo, members };
+  const adoption = await unlessInterrupted(surveyAdoption(config, boards), run.signal);
+  const firstPass = { ...options, oldGuard: adoption.oldGuard };
+  return { ...target, options: firstPass, boards, networks, base, undo, members, adoption };
 }
 
 function plannedLockOf(zones: readonly OpenZone[]): SwarmFile['plannedLock'] {
@@ -159,7 +163,7 @@ async function surveyZone(
   zone: OpenZone,
   hub: HubSurvey | null,
 ): Promise<ZoneSurvey> {
-  const { options, config, undo, members } = zone;
+  const { options, config, undo, members, adoption } = zone;
   const { all, dryRun, without = [] } = options;
   const boards: ZoneSurvey['boards'][number][] = [];
   const syntaxErrors: string[] = [];
@@ -169,6 +173,7 @@ async function surveyZone(
     const moves = await compareNetworks(zone.networks.get(id) ?? null, etc);
     const release = await packages.of(facts.arch as Manifest['arch'], facts.current?.release);
     requireHosting(etc, release.manifest);
+    await requireHubGuard(config, board, release.manifest.version);
     const survey = await surveyBoard({ ...board, etc, release });
     checkBoardPlan(planBoard(survey));
     const mayRefuse = Boolean(all && !dryRun) && facts.current === null;
@@ -177,13 +182,13 @@ async function surveyZone(
     syntaxErrors.push(...(await checkSyntax(board.shell, etc.program, survey.program.changed)));
     boards.push({ ...survey, moves, warnings: [...survey.warnings, ...software] });
   }
-  return { config, without, boards, undo, syntaxErrors, members: reviewMembers(members) };
+  return { config, without, boards, undo, syntaxErrors, adoption, members: reviewMembers(members) };
 }
 
 /** An earlier release would pass its health check, but leave the other pads stopped. */
 function requireHosting({ id, zones }: Etc, { version }: Manifest): void {
   const pads = padsHostedBy(zones[0]!, id);
-  if (pads.length > 0 && /^0\.[1-6]\./.test(version))
+  if (pads.length > 0 && isBefore070(version))
     throw new FlashError(
       'refused',
       `release ${version} cannot run ${pads.join(', ')} on the board of ${id}; use release 0.7.0 or later. No board was changed`,

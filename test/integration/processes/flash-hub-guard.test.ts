@@ -1,0 +1,190 @@
+// A swarm of release 0.6.0 adopts `guard: hub` over ssh, while r1 is on the dock and r2 waits for it.
+
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
+import type { GuardName } from '../../../src/protocol/index.ts';
+import { newMasterText } from '../../../tools/keys/master.ts';
+import { type Outcome, ROOST, roost } from '../../bin/run-roost.ts';
+import { installMember } from '../../released/install-member.ts';
+import { RELEASES } from '../../released/releases.ts';
+import { makeRelease } from '../../support/fake-release.ts';
+import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+import { BOARD_SYSTEMCTL, endUnits } from '../../support/ssh-board-units.ts';
+import { type SshBoard, startSshBoard } from '../../support/ssh-server.ts';
+import { until } from '../../support/until.ts';
+import { byTime, stays, type TraceLine } from './judge.ts';
+import { LEASE_MS, STEPPED_CHARGING, STEPPED_PROGRAM, steppedBoard } from './stepped-robot.ts';
+
+const scratch = scratchFolder();
+const MEMBERS = ['r1', 'r2', 'p1'];
+const PROGRAM = './program/stepped_robot.py';
+/** Outlasts any restart, also on a busy machine. */
+const DOCKED_LEASE_MS = 90_000;
+const WAIT_MS = 2 * DOCKED_LEASE_MS;
+const boards = new Map<string, SshBoard>();
+const at = (name: string): string => join(scratch, name);
+let mosquitto: Mosquitto;
+
+/** While `ID.fails` exists, that member exits if its swarm file has the new guard. */
+function member(command: string): string {
+  return `#!/bin/sh
+case $1 in robot | pad) ;; *) exit 0 ;; esac
+if [ -e "${at('$2.fails')}" ] && grep -q 'guard: hub' "$4"; then exit 7; fi
+export ROOST_STATE="$ROOST_ROOT/var/lib/roost" ROOST_HEALTH="$ROOST_ROOT/run/roost/health"
+mkdir -p "$ROOST_ROOT/run/roost"
+exec ${command} "$@" --trace "${at('$2.ndjson')}"
+`;
+}
+
+function writeSwarm(guard: GuardName): void {
+  const robot = (id: string, steps: object): string =>
+    `  - { id: ${id}, board: ${steppedBoard({ dockedFile: at(`${id}.docked`), ...steps }, PROGRAM)} }`;
+  const lines = [
+    'swarm: orchard\nzone: main\nkey: { file: ./swarm.key }',
+    `radio: { mqtt: "${mosquitto.url}" }\ntelemetry: { mqtt: "${mosquitto.url}" }`,
+    `timing: { profile: lan, leaseMs: ${LEASE_MS}, dockedLeaseMs: ${DOCKED_LEASE_MS} }`,
+    `charging: ${STEPPED_CHARGING}\nrobots:`,
+    robot('r1', { battery: 30, holdFile: at('r1.hold') }),
+    robot('r2', {}),
+    `pads:\n  - { id: p1, board: virtual, guard: ${guard}, waitUntilClear: true }\n`,
+  ];
+  writeFileSync(at('swarm.yaml'), lines.join('\n'));
+}
+
+beforeAll(async () => {
+  mosquitto = await startMosquitto();
+  cpSync(STEPPED_PROGRAM, at(PROGRAM));
+  writeNewSecret(at('swarm.key'), newKeyText());
+  writeNewSecret(at('swarm.master'), newMasterText());
+  const cases: string[] = [];
+  for (const id of MEMBERS) {
+    const board = await startSshBoard(at(id));
+    board.program('systemctl', BOARD_SYSTEMCTL);
+    mkdirSync(join(board.root, 'etc/systemd'), { recursive: true });
+    boards.set(id, board);
+    cases.push(`*@${id}.board*) exec ${board.client} -o HostName=127.0.0.1 "$@" ;;`);
+  }
+  writeFileSync(at('ssh'), `#!/bin/sh\ncase "$*" in\n${cases.join('\n')}\nesac\n`, { mode: 0o755 });
+  const old = installMember(RELEASES.find(({ name }) => name === '0.6.0')!, at('released'));
+  makeRelease(at('old'), { program: member(`${process.execPath} ${old}`), version: '0.6.0' });
+  makeRelease(at('new'), { program: member(ROOST), version: '0.7.0' });
+});
+
+afterAll(async () => {
+  for (const board of boards.values()) {
+    await board.stop();
+    endUnits(board.root);
+  }
+  await mosquitto.dispose();
+});
+
+async function flash(code: number, ...argv: string[]): Promise<Outcome> {
+  const user = boards.get('r1')!.address.split('@')[0];
+  const options = { cwd: scratch, env: { ROOST_SSH: at('ssh') } };
+  const outcome = await roost(['flash', ...argv, '--ssh', `${user}@%id.board`], options);
+  expect(outcome.code, outcome.stderr).toBe(code);
+  return outcome;
+}
+
+/** For each board, the version and guard of a deployment. */
+function deployed(slot: 'current' | 'previous' = 'current'): string[] {
+  return MEMBERS.map((id) => {
+    const read = (path: string) =>
+      readFileSync(join(boards.get(id)!.root, 'opt/roost', slot, path), 'utf8');
+    const { version } = JSON.parse(read('release/manifest.json'));
+    return `${version} ${/guard: (\w+)/.exec(read('etc/swarm.yaml'))![1]}`;
+  });
+}
+
+function lines(): TraceLine[] {
+  // The last line may be half written.
+  const of = (id: string) =>
+    readFileSync(at(`${id}.ndjson`), 'utf8')
+      .split('\n')
+      .slice(0, -1);
+  return byTime(MEMBERS.flatMap(of).map((line) => JSON.parse(line) as TraceLine));
+}
+
+function mandateArrives(): Promise<void> {
+  const isGiven = async (): Promise<boolean> => {
+    const { rows } = JSON.parse((await roost(['doctor', '--json'], { cwd: scratch })).stdout);
+    return rows.some(
+      ({ check, status }: Record<string, string>) => `${check}: ${status}` === 'without hub: ok',
+    );
+  };
+  return until('the robots hold the mandate', isGiven, WAIT_MS);
+}
+
+let dockedAtMs = 0;
+
+function expectUndisturbedCharge(): void {
+  const since = lines().filter(({ mono }) => mono > dockedAtMs);
+  expect(since.filter(({ event, from }) => event === 'enter' && from === 'r2')).toEqual([]);
+  expect(since.filter(({ phase }) => phase === 'leaving' || phase === 'approaching')).toEqual([]);
+  expect(existsSync(at('r1.docked'))).toBe(true);
+}
+
+const OLD = '0.6.0 controller';
+const UPDATED = '0.7.0 controller';
+const ADOPTED = '0.7.0 hub';
+
+test('r1 docks under release 0.6.0, which is refused together with the new guard', async () => {
+  writeSwarm('controller');
+  writeFileSync(at('r1.hold'), '');
+  await flash(0, '--all', '--image', 'old');
+  const docking = () => lines().find(({ from, phase }) => from === 'r1' && phase === 'charging');
+  await until('r1 is charging', () => docking() !== undefined, WAIT_MS);
+  dockedAtMs = docking()!.mono;
+  writeSwarm('hub');
+  const { stderr } = await flash(3, '--all', '--image', 'old');
+  expect(stderr).toContain('does not know guard: hub');
+  expect(deployed()).toEqual([OLD, OLD, OLD]);
+});
+
+test('one board keeps the old guard while the others run the old release', async () => {
+  const { stderr } = await flash(0, 'r2', '--image', 'new');
+  expect(stderr).toMatch(/guard: controller stays in effect on r2, because r1, p1/);
+  expect(deployed()).toEqual([OLD, UPDATED, OLD]);
+});
+
+test('a robot that fails with the new guard rolls back to this release, and the hub waits', async () => {
+  writeFileSync(at('r2.fails'), '');
+  const { stdout } = await flash(5, '--all', '--image', 'new', '--json');
+  expect(JSON.parse(stdout)).toMatchObject({ done: ['r1'], notDone: ['r2', 'p1'] });
+  expect(deployed()).toEqual([ADOPTED, UPDATED, UPDATED]);
+  await flash(0, 'p1', '--image', 'new');
+  expect(deployed()).toEqual([ADOPTED, UPDATED, UPDATED]);
+  expectUndisturbedCharge();
+});
+
+test('the next run completes the adoption, after which no rollback reaches 0.6.0', async () => {
+  rmSync(at('r2.fails'));
+  await flash(0, '--all', '--image', 'new');
+  expect(deployed()).toEqual([ADOPTED, ADOPTED, ADOPTED]);
+  expect(deployed('previous')).toEqual([UPDATED, UPDATED, UPDATED]);
+  await mandateArrives();
+  expectUndisturbedCharge();
+});
+
+test('the hub rolls back after it has given its mandate, and the robots return to the old guard', async () => {
+  await flash(0, 'p1', '--rollback');
+  expect(deployed()).toEqual([ADOPTED, ADOPTED, UPDATED]);
+  writeSwarm('controller');
+  await flash(3, '--all', '--image', 'old');
+  await flash(0, '--all', '--image', 'new');
+  expect(deployed()).toEqual([UPDATED, UPDATED, UPDATED]);
+  expectUndisturbedCharge();
+});
+
+test('both robots then charge, one at a time', async () => {
+  const sinceMs = lines().at(-1)!.mono;
+  rmSync(at('r1.hold'));
+  const hasEntered = (id: string): boolean =>
+    lines().some(({ event, from, mono }) => event === 'enter' && from === id && mono > sinceMs);
+  await until('both robots charge', () => hasEntered('r1') && hasEntered('r2'), WAIT_MS);
+  const all = stays(lines());
+  expect(all.filter((stay, index) => stay.fromMs < (all[index - 1]?.untilMs ?? 0))).toEqual([]);
+});

@@ -1,0 +1,72 @@
+/** Which boards of a run get `guard: hub`, and in which pass. */
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { loadSwarm } from '../../../../firmware/config/index.ts';
+import { newKeyText, writeNewSecret } from '../../../../firmware/config/key.ts';
+import { etcFilesOf } from '../../../../tools/flash/etc/etc-files.ts';
+import { planAdoption } from '../../../../tools/flash/run/adoption.ts';
+import type { ShownState } from '../../../../tools/members/zone-states.ts';
+import { withLines } from '../../../firmware/config/complaint.ts';
+import { scratchFolder } from '../../../support/scratch.ts';
+
+const folder = scratchFolder();
+
+function swarmFile(): string {
+  const file = join(folder, 'swarm.yaml');
+  const pads = 'pads: [{ id: p1, guard: hub }, { id: p2, guard: hub }]';
+  writeFileSync(file, withLines({ hub: 'hub: p1', ssh: 'ssh: pi@%id.local', pads }));
+  return file;
+}
+
+const RELEASES = { bare: null, old: '0.6.0', new: '0.7.0', hub: '0.7.0' };
+
+/** `r1:old` means that r1 runs release 0.6.0, `new` is this one, and `hub` has the guard too. */
+function described(text: string) {
+  return (text.match(/\S+/g) ?? []).map((word) => {
+    const [id, kind] = word.split(':') as [string, keyof typeof RELEASES];
+    return { id, release: RELEASES[kind], hasHubGuard: kind === 'hub' };
+  });
+}
+
+test.each([
+  ['r1:bare r2:bare p1:bare', '', '', ''],
+  ['p1:bare', '', '', ''],
+  ['r1:new r2:new p1:new', '', '', ''],
+  ['r1:old r2:new p1:old', '', 'r1 r2 p1', 'r1 r2 p1'],
+  ['r1:hub r2:old p1:hub', '', 'r2', 'r2'],
+  ['r1:old p1:old', '', 'r1 p1', ''],
+  ['r1:new p1:new', 'r2:old', 'r1 p1', ''],
+  ['r1:old p1:old', 'r2:new', 'r1 p1', 'r1'],
+  ['r1:new', 'r2:new p1:old', 'r1', ''],
+  ['r1:new', 'r2:new p1:new', '', ''],
+  ['p1:new', 'r1:hub r2:new', 'p1', ''],
+  ['p1:new', 'r1:hub r2:hub', '', ''],
+  ['p1:old', 'r1:hub r2:hub', 'p1', 'p1'],
+  ['p1:bare', 'r1:old', 'p1', ''],
+])(
+  'flashing "%s" beside "%s" gives "%s" the old guard, and "%s" the new one in a second pass',
+  (boards, others, oldGuard, secondPass) => {
+    const states = described(others).map(({ id, release, hasHubGuard }): [string, ShownState] => {
+      const pads = [{ pad: 'p1', ...(hasHubGuard && { needsController: true }) }];
+      return [id, { leader: null, epoch: 0, software: { version: release! }, pads }];
+    });
+    const plan = planAdoption(loadSwarm(swarmFile()), described(boards), new Map(states));
+    expect([plan.oldGuard.join(' '), plan.secondPass.join(' ')]).toEqual([oldGuard, secondPass]);
+    expect(plan.warning !== undefined).toBe(oldGuard !== secondPass);
+  },
+);
+
+test('a board’s swarm file keeps the pads on the hub under either guard', () => {
+  writeNewSecret(join(folder, 'swarm.key'), newKeyText());
+  for (const hasOldGuard of [true, false]) {
+    const config = swarmFile();
+    const { files } = etcFilesOf({ config, set: [], id: 'p1', hasOldGuard });
+    const text = files.find(({ path }) => path === 'swarm.yaml')!.content.toString();
+    const { roster, hostedPads } = loadSwarm(config, { text });
+    const guard = hasOldGuard ? 'controller' : 'hub';
+    expect(roster.pads).toMatchObject([{ guard }, { guard }]);
+    expect(hostedPads).toEqual([['p2', 'p1']]);
+  }
+});
