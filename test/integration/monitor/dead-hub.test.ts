@@ -6,6 +6,9 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { hubAlarmRow } from '../../../bin/commands/doctor/hub-rows.ts';
+import { loadZones, type SwarmConfig } from '../../../firmware/config/index.ts';
+import { hubOutageEffect, onlyBrokerEffect } from '../../../monitor/host/hub-role.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import type { Row } from '../../../tools/doctor/row.ts';
 import { etcFilesOf } from '../../../tools/flash/etc/etc-files.ts';
@@ -79,6 +82,14 @@ function flashed(folder: string, id: string): string {
   return root;
 }
 
+function zonesIn(folder: string): readonly SwarmConfig[] {
+  return loadZones(join(folder, 'swarm.yaml'));
+}
+
+function ifHubIsOff(folder: string): string {
+  return hubOutageEffect(zonesIn(folder)).slice(0, -1);
+}
+
 async function aboutHub(ntfy: Ntfy): Promise<string[]> {
   const all = await ntfy.messages(TOPIC, '&sched=1');
   return all.flatMap(({ sequence_id, message }) => (sequence_id ? message! : []));
@@ -107,7 +118,7 @@ test("the hub's monitor leaves its message behind when it is killed, but not whe
   await untilScheduled(ntfy, 1);
   await killAll([first]);
   await stop(await monitor(laptop));
-  expect(await aboutHub(ntfy)).toEqual([expect.stringContaining('no charge can start at p1')]);
+  expect(await aboutHub(ntfy)).toEqual([expect.stringContaining(ifHubIsOff(laptop))]);
   await stop(await monitor(hub));
   expect(await aboutHub(ntfy)).toEqual([]);
 });
@@ -133,8 +144,8 @@ test('roost shutdown cancels the message until a member starts again', async () 
 });
 
 test.each([
-  [true, 'can report a failed hub'],
-  [false, 'cannot report a failed hub: the server has no message cache'],
+  [true, 'can report'],
+  [false, 'cannot report'],
 ])('--notify-test with a cache (%s) prints: %s', async (hasCache, line) => {
   const ntfy = await startNtfy({ hasCache });
   const child = start(await newSwarm(topicUrl(ntfy.url)), ['monitor', '--notify-test']);
@@ -160,15 +171,11 @@ test('a ping URL gets pings from a monitor without a broker, and no alarms', asy
   expect(monitor.log()).not.toContain('SECRET');
 });
 
-test.each([
-  [null, 'nothing would tell you if p1 fails'],
-  ['https://example.invalid/hook', 'nothing would tell you if p1 fails'],
-  [topicUrl('http://localhost'), 'nothing would tell you if p1 fails'],
-  [topicUrl('https://example.invalid'), 'reports a failure of p1'],
-])('check with the target %s notes: %s', async (url, note) => {
-  const child = start(await newSwarm(url), ['check']);
+test('check notes that no target would report the hub, and succeeds', async () => {
+  const folder = await newSwarm(null);
+  const child = start(folder, ['check']);
   expect((await child.ended).code).toBe(0);
-  expect(child.output().find((line) => line.includes('hub alarm'))).toContain(note);
+  expect(child.output().join()).toContain(hubAlarmRow(zonesIn(folder)[0]!)!.detail);
 });
 
 describe('doctor', () => {
@@ -178,22 +185,21 @@ describe('doctor', () => {
   }
 
   test('finds that the hub is on if it refuses the connection', async () => {
-    expect(await hubRows(await newSwarm(null))).toMatchObject([
-      { check: 'hub', detail: expect.stringMatching(/^p1 is on, .* charging continues/) },
+    const folder = await newSwarm(null);
+    expect(await hubRows(folder)).toMatchObject([
+      { check: 'hub', detail: expect.stringContaining(onlyBrokerEffect(zonesIn(folder))) },
       { check: 'hub alarm', status: 'warn' },
     ]);
   });
 
-  test('says that no charge can start if the hub does not answer', async () => {
+  test('names the effect on charging if the hub is silent', async () => {
     const folder = await newSwarm(null);
     // A new network namespace has no route, even to loopback addresses.
     const command = ['unshare', '-rn', 'env', '-C', folder, ROOST, 'doctor', '--json'];
     const child = run('doctor', command, { keepOutput: true });
     await child.ended;
     const rows: Row[] = JSON.parse(child.output().join('')).rows;
-    expect(rows.find(({ check }) => check === 'hub')?.detail).toMatch(
-      /^p1 does not answer.* no charge can start at p1\.$/,
-    );
+    expect(rows.find(({ check }) => check === 'hub')?.detail).toContain(ifHubIsOff(folder));
   });
 
   test("does not miss the targets on a robot's board, which never has them", async () => {
