@@ -4,6 +4,7 @@ import { bodyOf } from '../../../firmware/body/index.ts';
 import type { Problem, SwarmConfig } from '../../../firmware/config/index.ts';
 import {
   asListed,
+  boardOf,
   compileSwarm,
   shownPath,
   simulatedAmongReal,
@@ -33,6 +34,8 @@ import { timingOf, withDockedLease } from '../../../src/radio/timing.ts';
 import { alignColumns, formatDuration, formatPercent } from '../../../src/runtime/format.ts';
 import { usesHub } from '../../../tools/broker/hub-settings.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
+import { sharedAcrossZones } from '../../../tools/flash/ssh/known-address.ts';
+import { requireAcceptedByLock } from '../../../tools/members/new-swarm.ts';
 import { storedRoster } from '../../../tools/members/stored-roster.ts';
 import { disableOptimizers } from '../../disable-optimizers.ts';
 import { EXIT, ExitError } from '../../errors.ts';
@@ -53,7 +56,11 @@ interface Options {
 export async function run({ config: path, set, json, compileFor }: Options): Promise<void> {
   let zones: readonly SwarmConfig[];
   try {
-    zones = checkedZones(path, set).map(withStoredMembersChecked).map(withSimulatedChecked);
+    zones = checkedZones(path, set)
+      .map(withStoredMembersChecked)
+      .map(withSimulatedChecked)
+      .map((zone, index, all) => withAddressesChecked(zone, all.slice(0, index)));
+    if (compileFor === undefined) for (const zone of zones) requireAcceptedByLock(zone);
   } catch (error) {
     if (json && error instanceof ConfigError) print(refusal(path, error.problems));
     throw error;
@@ -84,6 +91,13 @@ function withStoredMembersChecked(config: SwarmConfig): SwarmConfig {
 
 function withSimulatedChecked(config: SwarmConfig): SwarmConfig {
   return { ...config, warnings: [...(config.warnings ?? []), ...simulatedAmongReal([config])] };
+}
+
+function withAddressesChecked(config: SwarmConfig, earlier: readonly SwarmConfig[]): SwarmConfig {
+  return {
+    ...config,
+    warnings: [...(config.warnings ?? []), ...sharedAcrossZones(config, earlier)],
+  };
 }
 
 async function withCapacityChecked(
@@ -173,9 +187,10 @@ function summary(config: SwarmConfig): string {
     ['robots', robotsText(asListed(config))],
     ...roster.pads.map(
       ({ id, guard, corridor, through, waitUntilClear }, pad): [string, string] => {
+        const host = boardOf(config, id);
         const who =
           guard === 'controller'
-            ? 'guarded by its controller'
+            ? `guarded by its controller${host === id ? '' : ` on the board of ${host}`}`
             : `guarded by the robots (${admissionQuorum(roster, pad)} of ${robots} must agree)`;
         const way = through ? `, reached through ${through.join(' and ')}` : '';
         const wait = waitUntilClear ? ', waits until clear after a robot fails on it' : '';
