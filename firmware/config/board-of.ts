@@ -1,7 +1,5 @@
 /** Which board runs a member. A board is named after the member that its service starts. */
 
-import { existsSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
 import type { SwarmConfig } from './swarm-config.ts';
 
 /** In `member.env`: the pads that the service runs besides `ROOST_ID`, separated by commas. */
@@ -23,16 +21,4 @@ export function padsHostedBy({ hostedPads = [] }: Hosting, id: string): string[]
 export function membersOnBoard(config: Hosting, id: string): string[] {
   const host = boardOf(config, id);
   return [host, ...padsHostedBy(config, host)];
-}
-
-/** A key file without `%id` belongs to the board's own member, so a hosted pad's lies beside it. */
-export function hostedKeyPath(file: string, id: string): string {
-  return file.includes('%id') ? file : join(dirname(file), `${id}.${basename(file)}`);
-}
-
-/** The configuration of a hosted pad. Without a key of its own, it uses the shared swarm key. */
-export function withOwnKey(config: SwarmConfig, id: string): SwarmConfig {
-  if ('env' in config.key) return config;
-  const file = hostedKeyPath(config.key.file, id);
-  return existsSync(file) ? { ...config, key: { file } } : config;
 }

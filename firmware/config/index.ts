@@ -12,7 +12,7 @@ export {
   isWholeBattery,
 } from './battery-list.ts';
 export { parseBoard, readBoardFile } from './board-file.ts';
-export { boardOf, hostedKeyPath, membersOnBoard, PADS_VARIABLE, padsHostedBy } from './board-of.ts';
+export { boardOf, membersOnBoard, PADS_VARIABLE, padsHostedBy } from './board-of.ts';
 export type { ChargingConfig } from './charging-config.ts';
 export { robotChargingSchema } from './charging-entry.ts';
 export { compileSwarm } from './compile.ts';
@@ -34,6 +34,7 @@ export { expandIds } from './id-range.ts';
 export { identicalMembersInText, numberingInText } from './installed-numbering.ts';
 export {
   ADMINISTRATOR_ID,
+  hostedKeyPath,
   keyPath,
   newKeyText,
   readSecret,

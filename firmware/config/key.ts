@@ -9,16 +9,17 @@
 
 import { isUtf8 } from 'node:buffer';
 import { randomBytes } from 'node:crypto';
-import { closeSync, fsyncSync, openSync, unlinkSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { closeSync, existsSync, fsyncSync, openSync, unlinkSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { KEY_BYTES, sendingKey } from '../../src/wire/keyring.ts';
 import { quoted } from '../platform/shell-word.ts';
 import { flushFolder } from '../store/files.ts';
+import { boardOf } from './board-of.ts';
 import { type ConfigError, configError } from './config-error.ts';
 import { chmodCommand, isExposed } from './exposed-secrets.ts';
 import { KEY_TEXT_START, type KeyFile, parseKeyFile } from './key-text.ts';
 import { shownPath } from './shown-path.ts';
-import type { KeyConfig } from './swarm-config.ts';
+import type { KeyConfig, SwarmConfig } from './swarm-config.ts';
 import { cleanText, oddCharacters } from './text/clean-text.ts';
 import { type FileHints, MAX_SECRET_BYTES, readBytes } from './text/read-file.ts';
 
@@ -44,18 +45,33 @@ export function loadKey(
 
 /** The key in its stored form. `id` replaces `%id` in its path. Throws ConfigError. */
 export function loadKeyMaterial(
-  config: { readonly key: KeyConfig },
+  config: Pick<SwarmConfig, 'key' | 'hostedPads'>,
   env: NodeJS.ProcessEnv = process.env,
   id: string = ADMINISTRATOR_ID,
 ): KeyMaterial {
   return 'env' in config.key
     ? keyOfVariable(config.key.env, env)
-    : keyOfFile(keyPath(config.key.file, id));
+    : keyOfFile(ownKeyPath(config, config.key.file, id));
 }
 
 /** The path of a member's key file. */
 export function keyPath(file: string, id: string): string {
   return file.replaceAll('%id', id);
+}
+
+/** A key file without `%id` belongs to the board's own member, so a hosted pad's lies beside it. */
+export function hostedKeyPath(file: string, id: string): string {
+  return file.includes('%id') ? keyPath(file, id) : join(dirname(file), `${id}.${basename(file)}`);
+}
+
+/** The file that this member reads. A hosted pad without a key of its own uses the swarm's. */
+export function ownKeyPath(
+  config: Pick<SwarmConfig, 'hostedPads'>,
+  file: string,
+  id: string,
+): string {
+  const hosted = hostedKeyPath(file, id);
+  return boardOf(config, id) !== id && existsSync(hosted) ? hosted : keyPath(file, id);
 }
 
 function keyOfVariable(name: string, env: NodeJS.ProcessEnv): KeyMaterial {

@@ -1,6 +1,6 @@
 /** Entry point for starting a member. A member loads everything exported here. */
 
-export { PADS_VARIABLE, padsHostedBy, withOwnKey } from '../config/board-of.ts';
+export { PADS_VARIABLE, padsHostedBy } from '../config/board-of.ts';
 export { configError } from '../config/config-error.ts';
 export { findMember } from '../config/find-member.ts';
 export { memberWarnings } from '../config/secret-warnings.ts';

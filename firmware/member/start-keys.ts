@@ -12,10 +12,10 @@ import {
   withoutOlder,
 } from '../../src/wire/keyring.ts';
 import { type ConfigError, configError } from '../config/config-error.ts';
-import { ADMINISTRATOR_ID, keyPath, loadKeyMaterial } from '../config/key.ts';
+import { ADMINISTRATOR_ID, keyPath, loadKeyMaterial, ownKeyPath } from '../config/key.ts';
 import { isOfLaterVersion, type KeyFile, parseKeyFile } from '../config/key-text.ts';
 import { shownPath } from '../config/shown-path.ts';
-import type { KeyConfig } from '../config/swarm-config.ts';
+import type { KeyConfig, SwarmConfig } from '../config/swarm-config.ts';
 import { commandFor } from '../platform/command-line.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
 import { type Disk, systemDisk } from '../store/disk.ts';
@@ -24,7 +24,7 @@ import { laterVersionError } from '../store/unreadable.ts';
 import { readFlashed } from '../update/flashed.ts';
 
 /** The part of the configuration that determines the keys. */
-export interface KeyScope {
+export interface KeyScope extends Pick<SwarmConfig, 'hostedPads'> {
   readonly key: KeyConfig;
   readonly swarm: string;
   readonly zone: string;
@@ -54,7 +54,7 @@ export function loadKeyFile(
   const where =
     'env' in config.key
       ? `environment variable ${config.key.env}`
-      : shownPath(keyPath(config.key.file, id));
+      : shownPath(ownKeyPath(config, config.key.file, id));
   checkScope(file, config, where);
   return file;
 }

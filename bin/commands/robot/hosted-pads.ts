@@ -8,7 +8,6 @@ import {
   type MemberEnd,
   MemberGroup,
   shownPath,
-  withOwnKey,
   type ZoneMembership,
 } from '../../../firmware/member/index.ts';
 import { memberId } from '../../../src/protocol/index.ts';
@@ -32,7 +31,7 @@ export async function runWithPads(
   // Each member's own state has the last word on its numbers.
   const configs = await Promise.all(commands.map((one) => loadConfig(one)));
   const starts = pads.map((id, index) => {
-    const config = withOwnKey(configs[index]!, id);
+    const config = configs[index]!;
     return { config, self: findMember(config, id, 'pad') };
   });
   const log = logOf(command);
