@@ -7,6 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import {
   applySettings,
   asListed,
+  boardOf,
   configError,
   isDerivedAddress,
   isMapping,
@@ -82,7 +83,11 @@ export function addToFile(path: string, set: readonly string[], newcomer: Newcom
   const hasProcess = entry.guard !== 'robots';
   const given = newcomer.address;
   const udp = linksIn(value).find(({ transport }) => transport.name === 'udp')?.written;
-  const address = newUdpAddress({ path, zones: all, zone: before, udp, id, hasProcess, given });
+  // A hosted pad takes the next free port of its board.
+  const isDerived = 'ssh' in entry && given === undefined;
+  const address = isDerived
+    ? null
+    : newUdpAddress({ path, zones: all, zone: before, udp, id, hasProcess, given });
   const listed = editedText(path, listPath(path, before, key, all.length), entry);
   const text = address === null ? listed : withAddress(path, listed, before, id, address);
   const after = loadEdited(path, before, text, id).find(({ zone }) => zone === before.zone)!;
@@ -178,7 +183,7 @@ function siblingOf(
 }
 
 function entryFor(
-  { roster }: SwarmConfig,
+  config: SwarmConfig,
   written: readonly MemberSettings[],
   sibling: MemberSettings,
   { id, role, board: given, rank }: Newcomer,
@@ -186,10 +191,12 @@ function entryFor(
   const board = given === undefined ? sibling.board : parseBoard(given);
   if (role === 'pad') {
     const { guard, through, waitUntilClear } = sibling;
-    const addedAfter = memberIds(roster).at(-1);
+    const addedAfter = memberIds(config.roster).at(-1);
+    const isHosted = given === undefined && boardOf(config, String(sibling.id)) !== sibling.id;
     return {
       id,
       addedAfter,
+      ...(isHosted && sibling.ssh !== undefined && { ssh: sibling.ssh }),
       board,
       ...(guard ? { guard } : {}),
       ...(through ? { through } : {}),

@@ -292,3 +292,13 @@ describe('roost check', () => {
     expect(boards.get('r1')).toMatchObject({ kind: 'own', leaveMs: 900 });
   });
 });
+
+test('a pad that is copied from a hosted one runs on the same board, at the next port', async () => {
+  const udp = '{ udp: { r1: "10.0.0.1:7440", p1: "10.0.0.9:7440" } }';
+  const pads = ['p1', 'p2'].map((id) => `  - { id: ${id}, ssh: pi@10.0.0.9, board: virtual }\n`);
+  const swarm = swarmWith(
+    `${HEAD.replace(/radio: .*/, `radio: ${udp}`)}robots: [{ id: r1, board: virtual }]\npads:\n${pads.join('')}`,
+  );
+  expect(await swarm.add('p3', '--pad')).toMatchObject({ code: 0 });
+  expect(loadSwarm(swarm.file).links[0]!.udp).toMatchObject({ p3: '10.0.0.9:7442' });
+});
