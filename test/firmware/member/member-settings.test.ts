@@ -119,6 +119,17 @@ describe('settings from MQTT', () => {
     expect(levelAtStart()).toBe(70);
   });
 
+  test('reach every member of a process, except one that has stopped', async () => {
+    const { start, update } = board();
+    const settings = start();
+    const [host, pad, stopped] = [settings.share(), settings.share(), settings.share()];
+    const told: unknown[] = [];
+    for (const one of [pad, stopped]) one.onChange(() => told.push(one.current.levels.chargeTo));
+    stopped.close();
+    await host.accept(update(2, 70));
+    expect(told).toEqual([70]);
+  });
+
   test('are void once the same configuration is flashed again', async () => {
     const { folder, start, update, levelAtStart } = board();
     await start().accept(update(1, 70));

@@ -150,7 +150,7 @@ test('the robot and the monitor become ready after a boot without a broker', asy
   await board.run('systemctl start roost-pad');
   expect(await show('roost-pad', 'ActiveState')).toBe('inactive');
   expect(await health()).toBe(text);
-  say('the unit of the pad does nothing on the board of a robot');
+  say("the unit of the pad does nothing on a robot's board");
 });
 
 describe('the sandbox', () => {

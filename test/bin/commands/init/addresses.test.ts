@@ -132,3 +132,34 @@ test('only the hub uses loopback, and only for its installed broker', async () =
     '10.0.0.2',
   ]);
 });
+
+test.each([
+  ['', 'p2 p3'],
+  ['--ssh pi@10.0.0.2', 'p2 p3'],
+  [`--ssh ${LIST}`, 'p2 p3'],
+  ['--ssh a,b,c', 'p2 p3'],
+  ['--ssh a,b,c,d,e', ''],
+  [`--ssh ${LIST},p2=pi@10.0.0.2,p3=pi@10.0.0.9`, 'p2'],
+  ['--ssh pi@%id.lan --board turtlebot4', 'p2 p3'],
+  ['--board pi', ''],
+  ['--hub r1', ''],
+])("init --pads 3 %s puts '%s' on the board of p1", async (options, hosted) => {
+  expect(await init(`--pads 3 ${options}`)).toMatchObject({ code: 0 });
+  const pads = hosted.split(' ').filter(Boolean);
+  expect(load().hostedPads ?? []).toEqual(pads.map((id) => [id, 'p1']));
+  expect(onBoard('p1', 'member.env').match(/^ROOST_PADS=(.*)$/m)?.[1] ?? '').toBe(pads.join());
+});
+
+test("the hub gets the key and password of each of its pads, and no robot's", async () => {
+  await init(`--pads 2 --ssh ${LIST}`);
+  const secrets = (id: string) =>
+    etcOf({ config: path('swarm.yaml'), set: [], waitMs: 0 }, id)
+      .files.filter((file) => /\.(key|password)$/.test(file.path))
+      .map((file) => file.path.split('/').at(-1));
+  expect(secrets('p1')).toEqual([
+    ...['monitor.password', 'p1.password', 'p2.password'],
+    ...['p2.swarm.key', 'swarm.key'],
+  ]);
+  expect(secrets('r1')).toEqual(['r1.password', 'swarm.key']);
+  expect(parse(onBoard('r1', 'swarm.yaml')).radio[1].udp).toEqual({ ...UDP, p2: '10.0.0.2:7441' });
+});

@@ -121,7 +121,7 @@ test('robots come first, then pads that have a board', () => {
   expect(flashingOrder({ roster }, [])).toEqual(['r2', 'r1', 'p1']);
   expect(flashingOrder({ roster }, ['r2'])).toEqual(['r1', 'p1']);
   const later = [{ id: 'r3', rank: 3, out: true as const }];
-  expect(flashingOrder({ ...roster, later }, [])).toEqual(['r2', 'r1', 'r3', 'p1']);
+  expect(flashingOrder({ roster: { ...roster, later } }, [])).toEqual(['r2', 'r1', 'r3', 'p1']);
 });
 
 test('all boards stay locked until the last one is flashed', async () => {
