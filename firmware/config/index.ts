@@ -30,6 +30,7 @@ export { deriveSettings, isDerivedAddress } from './derived-settings.ts';
 export { schemaJson } from './file-schema.ts';
 export { findMember } from './find-member.ts';
 export { type Finding, locate, type Setting, withCause, withoutReported } from './finding.ts';
+export { isWiredBoard } from './hosted-pads.ts';
 export { completeHubPads } from './hub-guard.ts';
 export { expandIds } from './id-range.ts';
 export { identicalMembersInText, numberingInText } from './installed-numbering.ts';

@@ -11,6 +11,7 @@ import {
   configError,
   isDerivedAddress,
   isMapping,
+  isWiredBoard,
   loadZones,
   readSource,
   readZones,
@@ -22,7 +23,13 @@ import {
 import { commandFor } from '../../firmware/index.ts';
 import { checkStoredMembers, storedStates } from '../../firmware/member/index.ts';
 import { formatUdpAddress, isLoopbackHost, linksIn } from '../../firmware/radio/index.ts';
-import { allRobots, hasController, memberIds, NAME_PATTERN } from '../../src/protocol/index.ts';
+import {
+  allRobots,
+  hasController,
+  isJoint,
+  memberIds,
+  NAME_PATTERN,
+} from '../../src/protocol/index.ts';
 import { udpAddresses } from '../doctor/udp-port.ts';
 import { appendEntry, appendPair, flowText } from './append-entry.ts';
 import { BOM, loadEdited, parsed, readEditable, write } from './edit-file.ts';
@@ -85,7 +92,8 @@ export function addToFile(path: string, set: readonly string[], newcomer: Newcom
   const given = newcomer.address;
   const udp = linksIn(value).find(({ transport }) => transport.name === 'udp')?.written;
   // A hosted pad takes the next free port of its board.
-  const isDerived = 'ssh' in entry && given === undefined;
+  const isOnHub = isJoint(writtenGuard(entry)) && written.some((pad) => pad.id === before.hub);
+  const isDerived = ('ssh' in entry || isOnHub) && given === undefined;
   const address = isDerived
     ? null
     : newUdpAddress({ path, zones: all, zone: before, udp, id, hasProcess, given });
@@ -189,9 +197,11 @@ function entryFor(
   sibling: MemberSettings,
   { id, role, board: given, rank }: Newcomer,
 ): MemberSettings {
-  const board = given === undefined ? sibling.board : parseBoard(given);
+  const board = given === undefined ? (sibling.board ?? 'virtual') : parseBoard(given);
   if (role === 'pad') {
-    const { guard, through, waitUntilClear } = sibling;
+    const { through, waitUntilClear } = sibling;
+    // Only a controller can guard a pad with hardware.
+    const guard = isJoint(writtenGuard(sibling)) && isWiredBoard(board) ? undefined : sibling.guard;
     const addedAfter = memberIds(config.roster).at(-1);
     const isHosted = given === undefined && boardOf(config, String(sibling.id)) !== sibling.id;
     return {

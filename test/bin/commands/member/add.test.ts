@@ -302,3 +302,16 @@ test('a pad that is copied from a hosted one runs on the same board, at the next
   expect(await swarm.add('p3', '--pad')).toMatchObject({ code: 0 });
   expect(loadSwarm(swarm.file).links[0]!.udp).toMatchObject({ p3: '10.0.0.9:7442' });
 });
+
+test('a pad that is copied from one with guard: hub runs on the hub, unless it has hardware', async () => {
+  const udp = '{ udp: { r1: "10.0.0.1:7440", p1: "10.0.0.9:7440" } }';
+  const swarm = swarmWith(
+    `${HEAD.replace(/radio: .*/, `radio: ${udp}`)}hub: p1\nrobots: [{ id: r1, board: virtual }]\npads:\n  - { id: p1, ssh: pi@10.0.0.9, guard: hub }\n`,
+  );
+  expect(await swarm.add('p2', '--pad')).toMatchObject({ code: 0 });
+  const wired = ['--board', '{ program: ./pad.py }', '--address', '10.0.0.3:7440'];
+  expect(await swarm.add('p3', '--pad', ...wired)).toMatchObject({ code: 0 });
+  const { roster, hostedPads } = loadSwarm(swarm.file);
+  expect(roster.pads.map(({ guard }) => guard)).toEqual(['hub', 'hub', 'controller']);
+  expect(hostedPads).toEqual([['p2', 'p1']]);
+});
