@@ -25,7 +25,7 @@ export function completeHubPads(zone: unknown, guard?: GuardName): void {
   }
 }
 
-function hubPads(zone: unknown): ReturnType<typeof membersAt> {
+export function hubPads(zone: unknown): ReturnType<typeof membersAt> {
   return membersAt(zone, 'pads').filter(({ member }) => isJoint(writtenGuard(member)));
 }
 

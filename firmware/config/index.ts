@@ -33,7 +33,11 @@ export { type Finding, locate, type Setting, withCause, withoutReported } from '
 export { isWiredBoard } from './hosted-pads.ts';
 export { completeHubPads } from './hub-guard.ts';
 export { expandIds } from './id-range.ts';
-export { identicalMembersInText, numberingInText } from './installed-numbering.ts';
+export {
+  hubGuardedInText,
+  identicalMembersInText,
+  numberingInText,
+} from './installed-numbering.ts';
 export {
   ADMINISTRATOR_ID,
   hostedKeyPath,

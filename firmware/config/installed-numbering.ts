@@ -1,9 +1,10 @@
-/** Reads the numbering from the swarm file of a board that has no `members.lock`. */
+/** Reads a board's swarm file: its guards, and its numbering if the board has no `members.lock`. */
 
 import { ConfigError } from './config-error.ts';
+import { completeHubPads, hubPads } from './hub-guard.ts';
 import { withListedRobots } from './identical-robots.ts';
 import { isWellFormed, type Numbering, numberingOf } from './numbering.ts';
-import { valueAt } from './path.ts';
+import { isMapping, valueAt } from './path.ts';
 import { rosterOf } from './roster.ts';
 import type { SwarmFile } from './schema.ts';
 import { checkShape } from './shape.ts';
@@ -24,6 +25,18 @@ export function identicalMembersInText(text: string, config: ZoneName): Numberin
   return read(text, config, { isIdentical: true });
 }
 
+/** The IDs of the pads with `guard: hub`, in any zone. Empty if the text is invalid. */
+export function hubGuardedInText(text: string): string[] {
+  try {
+    const { value } = parseSource(text, 'swarm.yaml');
+    const zones = [value, ...Object.values(isMapping(value.zones) ? value.zones : {})];
+    return zones.flatMap(hubPads).map(({ member }) => String(valueAt(member, ['id'])));
+  } catch (error) {
+    if (error instanceof ConfigError) return [];
+    throw error;
+  }
+}
+
 function read(
   text: string,
   { swarm, zone }: ZoneName,
@@ -33,6 +46,7 @@ function read(
     const source = parseSource(text, 'swarm.yaml');
     const hasZone = valueAt(source.value, ['zones', zone]) !== undefined;
     const { value } = zoneSource(source, hasZone ? zone : null);
+    completeHubPads(value);
     const file = checkShape(value);
     if (Array.isArray(file) || file.swarm !== swarm || file.zone !== zone) return null;
     const listed = withListedRobots(value);

@@ -89,7 +89,7 @@ function deadlock({ id, path }: Named, passages: readonly Passage[]): Finding[] 
 function barePad(value: unknown, { id, path }: Named): Finding[] {
   const guard = [...path, 'guard'];
   if (!robotsAccept(writtenGuard(valueAt(value, path)))) return [];
-  const what = `pad ${id} needs guard: controller because the zone has corridors: otherwise a second robot could be admitted while the first is still waiting to leave`;
+  const what = `robots cannot guard pad ${id} because the zone has corridors: a second robot could be admitted while the first is still waiting to leave`;
   return [{ path: guard, also: [['corridors']], what, fix: 'set guard: controller' }];
 }
 

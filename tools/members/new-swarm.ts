@@ -3,8 +3,10 @@
 import {
   asListed,
   configError,
+  hubGuardedInText,
   identicalMembersInText,
   isCompatible,
+  isPassiveMember,
   lockKey,
   type Numbering,
   numberingInText,
@@ -16,6 +18,7 @@ import {
   shownPath,
 } from '../../firmware/config/index.ts';
 import type { SwarmAnswer } from '../../firmware/member/index.ts';
+import { isJoint, isPassive, listedPads } from '../../src/protocol/index.ts';
 import { type BoardFiles, localLock } from './plan.ts';
 
 export interface ReachedBoard extends BoardFiles {
@@ -54,12 +57,23 @@ function obstacleOn(config: SwarmConfig, { swarmFile, lock }: BoardFiles): Obsta
     if (known === null || isCompatible(known, numberingOf(config.roster))) return null;
     return { reason: 'the slots or pads of the identical robots have changed' };
   }
+  const wasJoint = hubGuardedInText(swarmFile);
+  const passive = listedPads(config.roster).find(
+    (pad) => isPassive(pad) && wasJoint.includes(pad.id),
+  );
+  if (passive) return { reason: `${passive.id} had guard: hub before` };
   const locked = parseLock(lock ?? '')?.[lockKey(config)]?.members;
   return obstacleFor(config, lock === null ? numberingInText(swarmFile, config) : locked);
 }
 
 function obstacleFor(config: SwarmConfig, known: Numbering | null | undefined): Obstacle | null {
-  return known && !config.anonymous ? obstacleTo(asListed(config).roster, known) : null;
+  if (!known || config.anonymous) return null;
+  // A majority of the robots and the hub with one robot need not overlap (S1).
+  const joint = listedPads(config.roster).find(
+    (pad) => isJoint(pad) && known.some((one) => one.id === pad.id && isPassiveMember(one)),
+  );
+  if (joint) return { reason: `${joint.id} had guard: robots before` };
+  return obstacleTo(asListed(config).roster, known);
 }
 
 function refuse({ file }: SwarmConfig, obstacle: Obstacle | null): void {

@@ -62,7 +62,7 @@ test('a pad without a controller is rejected in a zone with corridors', () => {
   const pads = ['id: p1, through: [way-1]', 'id: p2, guard: robots'];
   expect(complaint(swarm(pads, '{ id: way-1 }'))).toMatchInlineSnapshot(`
     "
-    swarm.yaml:9:38: pad p2 needs a controller because the zone has corridors: otherwise a second robot could be admitted while the first is still waiting to leave; set guard: controller
+    swarm.yaml:9:38: robots cannot guard pad p2 because the zone has corridors: a second robot could be admitted while the first is still waiting to leave; set guard: controller
     "
   `);
 });

@@ -62,7 +62,7 @@ test.each([
       pads: 'pads: [{ id: p1, guard: hub, through: [way] }]',
       corridors: 'corridors: [{ id: way }]',
     },
-    /pad p1 needs guard: controller because the zone has corridors/,
+    /robots cannot guard pad p1 because the zone has corridors/,
   ],
   [
     'a corridor',

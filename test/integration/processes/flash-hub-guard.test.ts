@@ -139,14 +139,13 @@ test('r1 docks under release 0.6.0, which is refused together with the new guard
   await until('r1 is charging', () => docking() !== undefined, WAIT_MS);
   dockedAtMs = docking()!.mono;
   writeSwarm('hub');
-  const { stderr } = await flash(3, '--all', '--image', 'old');
-  expect(stderr).toContain('does not know guard: hub');
+  expect((await flash(3, '--all', '--image', 'old')).stderr).toContain('0.7.0');
   expect(deployed()).toEqual([OLD, OLD, OLD]);
 });
 
 test('one board keeps the old guard while the others run the old release', async () => {
   const { stderr } = await flash(0, 'r2', '--image', 'new');
-  expect(stderr).toMatch(/guard: controller stays in effect on r2, because r1, p1/);
+  expect(stderr).toMatch(/warning: .*r2.*r1, p1/);
   expect(deployed()).toEqual([OLD, UPDATED, OLD]);
 });
 

@@ -10,7 +10,7 @@ async function withHub(name: string, scenario: (swarm: Swarm) => Promise<void>):
   const radio = JSON.stringify({ udp: await loopbackAddresses(['r1', 'r2', 'p1']) });
   await withSwarm({ name, robots: 2, guard: 'hub', radio, telemetry: true }, async (swarm) => {
     swarm.startAll();
-    await swarm.until('doctor finds that the robots can do without the hub', async () => {
+    await swarm.until('doctor confirms the mandate', async () => {
       const { stdout } = await roost(['doctor', '--json', '-c', swarm.file]);
       const rows: { check: string; status: string }[] = JSON.parse(stdout).rows;
       return rows.some(({ check, status }) => check === 'without hub' && status === 'ok');

@@ -18,12 +18,16 @@ const list = (...entries: string[]) => `[${entries.map((one) => `{ ${one}, board
 const swarm = (pads: string, robots = list('id: r1', 'id: r2'), more = '') =>
   `swarm: farm\nzone: main\nkey: { file: ./swarm.key }\nradio: { mqtt: "mqtt://127.0.0.1" }\nrobots: ${robots}\npads: ${pads}\n${more}`;
 const ONE = swarm(list('id: p1'));
+const HUB = swarm('[{ id: p1, guard: hub }]');
+const BARE = swarm(list('id: p1, guard: robots'));
 const identical = (slots: number) => swarm(list('id: p1'), `{ count: ${slots}, board: virtual }`);
 
 const IMPOSSIBLE = [
   ['the first pad without a controller', ONE, swarm(list('id: p1', 'id: p2, guard: robots'))],
   ['a corridor', ONE, swarm(list('id: p1, through: [way]'), undefined, 'corridors: [{ id: way }]')],
   ['a robot that becomes a pad', ONE, swarm(list('id: p1', 'id: r2'), list('id: r1'))],
+  ['guard: hub instead of robots', BARE, HUB],
+  ['a new pad without a controller beside guard: hub', HUB, swarm(list('id: p2, guard: robots'))],
   ['a thirteenth pad', swarm(list('ids: p1..12')), swarm(list('ids: p2..13'))],
 ];
 
@@ -77,4 +81,14 @@ test('a further pad with a controller is accepted', async () => {
   record(true);
   check();
   await expect(flash([board(true)])).resolves.toBeUndefined();
+});
+
+test('a board with guard: hub accepts guard: controller and the reverse, but not guard: robots', async () => {
+  const flash = (before: string, after: string) => {
+    const staged = stage(before, after);
+    return staged.flash([staged.board(true)]);
+  };
+  await flash(ONE, HUB);
+  await flash(HUB, ONE);
+  await expect(flash(HUB, BARE)).rejects.toThrow(ConfigError);
 });

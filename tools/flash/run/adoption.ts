@@ -6,15 +6,8 @@
  * the mandate, switches only after every robot.
  */
 
-import {
-  boardOf,
-  isMapping,
-  parseSource,
-  type SwarmConfig,
-  valueAt,
-  writtenGuard,
-} from '../../../firmware/config/index.ts';
-import { ConfigError, swarmCommand } from '../../../firmware/index.ts';
+import { boardOf, hubGuardedInText, type SwarmConfig } from '../../../firmware/config/index.ts';
+import { swarmCommand } from '../../../firmware/index.ts';
 import { hasController, isJoint, listedPads } from '../../../src/protocol/index.ts';
 import { listedVoters } from '../../members/differences.ts';
 import { readZoneStates } from '../../members/zone-connection.ts';
@@ -128,16 +121,5 @@ function membersOutside(config: SwarmConfig, boards: readonly AdoptingBoard[]): 
 
 async function hasHubGuard({ shell, facts }: ConnectedBoard): Promise<boolean> {
   const text = facts.current === null ? null : await readInstalled(shell, SWARM_FILE);
-  if (text === null) return false;
-  try {
-    const { value } = parseSource(text, SWARM_FILE);
-    // A visitor's file has several zones.
-    const zones = [value, ...Object.values(isMapping(value.zones) ? value.zones : {})];
-    return zones
-      .flatMap((zone) => valueAt(zone, ['pads']))
-      .some((pad) => isJoint(writtenGuard(pad)));
-  } catch (error) {
-    if (error instanceof ConfigError) return false;
-    throw error;
-  }
+  return text !== null && hubGuardedInText(text).length > 0;
 }

@@ -309,7 +309,7 @@ test('a pad that is copied from one with guard: hub runs on the hub, unless it h
     `${HEAD.replace(/radio: .*/, `radio: ${udp}`)}hub: p1\nrobots: [{ id: r1, board: virtual }]\npads:\n  - { id: p1, ssh: pi@10.0.0.9, guard: hub }\n`,
   );
   expect(await swarm.add('p2', '--pad')).toMatchObject({ code: 0 });
-  const wired = ['--board', '{ program: ./pad.py }', '--address', '10.0.0.3:7440'];
+  const wired = ['--board', '{ socket: ./pad.sock }', '--address', '10.0.0.3:7440'];
   expect(await swarm.add('p3', '--pad', ...wired)).toMatchObject({ code: 0 });
   const { roster, hostedPads } = loadSwarm(swarm.file);
   expect(roster.pads.map(({ guard }) => guard)).toEqual(['hub', 'hub', 'controller']);
