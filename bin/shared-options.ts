@@ -6,7 +6,8 @@ import { collect } from './arguments.ts';
 
 export const GUARDS = GUARD_NAMES;
 
-export function guardOption(description: string): Option {
+export function guardOption(note = ''): Option {
+  const description = `what admits robots to a pad: its controller, a majority of the robots, or the hub with one robot and else all robots${note}`;
   return new Option('--guard <guard>', description).choices(GUARDS).default('controller');
 }
 

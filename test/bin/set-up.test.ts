@@ -104,8 +104,10 @@ describe('init', () => {
         - { id: r1, rank: 1, board: virtual }
         - { id: r2, rank: 2, board: virtual }
 
-      # The charging pads. The guard admits one robot at a time. It is either the pad's "controller"
-      # or, for a pad that has no controller, a majority of the "robots".
+      # The charging pads. The guard admits one robot at a time:
+      #   hub         the hub and one robot, or all robots if the hub is off; for a pad without hardware
+      #   controller  only the pad's controller
+      #   robots      a majority of the robots, for a pad that has no controller
       # If a robot stops responding on a pad or on its way there, waitUntilClear
       # keeps the others away until that robot reports or you run: roost release p1
       pads:

@@ -22,11 +22,7 @@ export function addDemoCommand(program: Command): void {
       'stop after this time (default: run until you press q or Ctrl-C)',
       duration('30s or 10min'),
     )
-    .addOption(
-      guardOption(
-        'what admits robots to a pad: its controller, a majority of the robots, or (hub) the controller and one robot or else all robots',
-      ),
-    )
+    .addOption(guardOption())
     .option('--speed <factor>', 'simulation speed, as a multiple of real time', positiveNumber, 600)
     .option(
       '--program <command>',

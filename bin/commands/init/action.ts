@@ -15,7 +15,7 @@ import {
   writeNewSecret,
 } from '../../../firmware/config/index.ts';
 import { swarmCommand } from '../../../firmware/index.ts';
-import { hasController, isPassive } from '../../../src/protocol/index.ts';
+import { hasController } from '../../../src/protocol/index.ts';
 import { CREDENTIALS, NOTIFY_FILE, TOKENS_FILE } from '../../../tools/broker/hub-settings.ts';
 import { brokerLine } from '../../../tools/broker/mosquitto/readme.ts';
 import { guardWarnings } from '../../../tools/doctor/checked-swarm.ts';
@@ -33,6 +33,7 @@ import {
   BOARD_ADDRESS,
   boardIds,
   hasBoardFiles,
+  hasWiredPads,
   isOnOneMachine,
   LOCAL_BROKER,
   type NewSwarm,
@@ -185,7 +186,7 @@ function boardFiles({ board, robots, pads, guard }: Plan) {
     `board-${role}.schema.json`,
     () => boardSchemaJson(role),
   ];
-  const hasNoBoard = isPassive({ guard });
+  const hasNoBoard = !hasWiredPads({ board, guard });
   return [
     ...members('r', robots, `robot-${board}.yaml`),
     schema('robot'),

@@ -5,7 +5,7 @@ import { secureBrokerUrl } from '../../../tools/broker/hub-settings.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { onFile, withInvokedCommand } from '../../terminal/shell.ts';
 import { secureUrl } from './add-broker.ts';
-import { boardIds, hasBoardFiles, type NewSwarm } from './new-swarm.ts';
+import { boardIds, hasBoardFiles, hasWiredPads, type NewSwarm } from './new-swarm.ts';
 import { ownProgramOf } from './own-program.ts';
 import { turtlebotHubSteps } from './turtlebot4.ts';
 
@@ -33,7 +33,7 @@ export function hubUrl(options: HubOptions, given: string | undefined): string {
 /** The further pads that the hub can run, because they are unwired and the hub is a pad too. */
 export function hubPads(options: HubOptions & Pick<NewSwarm, 'board'>): string[] {
   const pads = boardIds(options).slice(options.robots);
-  if (hasBoardFiles(options.board) || !pads.includes(options.hub ?? '')) return [];
+  if (hasWiredPads(options) || !pads.includes(options.hub ?? '')) return [];
   return pads.filter((id) => id !== options.hub);
 }
 

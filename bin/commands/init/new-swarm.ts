@@ -83,8 +83,7 @@ export function swarmFileText(plan: NewSwarm): string {
       return `{ ${own.board}, leaveMs: ${PROGRAM_LEAVE_MS[speed === undefined ? 'real' : 'sample']} }`;
     return speed === undefined ? boardText(board) : computed(speed);
   };
-  // Bare contacts have no board, and a program or ROS 2 applies only to a robot.
-  const padBoard = boardText(isPassive({ guard }) || !hasBoardFiles(board) ? 'virtual' : board);
+  const padBoard = boardText(hasWiredPads(plan) ? board : 'virtual');
   const list = (count: number, line: (number: number) => string) =>
     Array.from({ length: count }, (_, index) => `  - { ${line(index + 1)} }`).join('\n');
   const isTurtleBot = board === 'turtlebot4';
@@ -123,8 +122,10 @@ ${boardsNote(board, speed)}
 robots:
 ${robotLines}
 
-# The charging pads. The guard admits one robot at a time. It is either the pad's "controller"
-# or, for a pad that has no controller, a majority of the "robots".
+# The charging pads. The guard admits one robot at a time:
+#   hub         the hub and one robot, or all robots if the hub is off; for a pad without hardware
+#   controller  only the pad's controller
+#   robots      a majority of the robots, for a pad that has no controller
 # If a robot stops responding on a pad or on its way there, waitUntilClear
 # keeps the others away until that robot reports or you run: roost release p1
 pads:
@@ -254,6 +255,21 @@ const REAL = `# The files in ./boards describe each member's wiring. %id is repl
 /** Roost drives the pins of these boards. */
 export function hasBoardFiles(board: NewBoard): boolean {
   return board !== 'virtual' && board !== 'turtlebot4' && ownProgramOf(board) === null;
+}
+
+/** Robots can guard only bare contacts, and a program or ROS 2 applies only to a robot. */
+export function hasWiredPads(plan: Pick<NewSwarm, 'board' | 'guard'>): boolean {
+  return hasBoardFiles(plan.board) && !robotsAccept(plan);
+}
+
+/** Whether the hub is a pad, and the pads are unwired. */
+export function suitsHubGuard(plan: Omit<NewSwarm, 'swarm'>): boolean {
+  return (
+    !hasWiredPads(plan) &&
+    boardIds(plan)
+      .slice(plan.robots)
+      .includes(plan.hub ?? '')
+  );
 }
 
 function boardText(board: NewBoard): string {

@@ -4,7 +4,7 @@ import { type Command, Option } from 'commander';
 import { MAX_PADS, MAX_ROBOTS } from '../../../src/protocol/index.ts';
 import { bodySpeed, brokerUrl, wholeNumber } from '../../arguments.ts';
 import { guardOption } from '../../shared-options.ts';
-import { NEW_BOARDS, NEW_RADIOS } from './new-swarm.ts';
+import { NEW_BOARDS, NEW_RADIOS, suitsHubGuard } from './new-swarm.ts';
 
 /** A later template overrides earlier values, as scripts expect, unless they name their members. */
 function addAddresses(text: string, earlier?: string): string {
@@ -42,11 +42,7 @@ export function addInitCommand(program: Command): void {
       3,
     )
     .option('--pads <number>', 'number of charging pads', wholeNumber(1, MAX_PADS), 1)
-    .addOption(
-      guardOption(
-        'what admits robots to a pad: its controller, a majority of the robots, or (hub) the controller and one robot or else all robots',
-      ),
-    )
+    .addOption(guardOption('; with --hub p1, unwired pads get hub'))
     .addOption(
       new Option(
         '--board <kind>',
@@ -90,6 +86,8 @@ export function addInitCommand(program: Command): void {
       const robots = isLimited
         ? Math.min(options.robots, TURTLEBOTS_PER_PAD * options.pads)
         : options.robots;
-      await (await import('./action.ts')).run({ folder, ...options, robots });
+      const isChosen = command.getOptionValueSource('guard') !== 'default';
+      const guard = !isChosen && suitsHubGuard(options) ? 'hub' : options.guard;
+      await (await import('./action.ts')).run({ folder, ...options, robots, guard });
     });
 }

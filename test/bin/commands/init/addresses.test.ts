@@ -9,6 +9,7 @@ import { parseAddresses } from '../../../../bin/commands/init/addresses.ts';
 import { ExitError } from '../../../../bin/errors.ts';
 import { isSshTemplate, loadSwarm, loadZones } from '../../../../firmware/config/index.ts';
 import { hostToDial } from '../../../../firmware/mqtt/local-broker.ts';
+import { guardWarnings } from '../../../../tools/doctor/checked-swarm.ts';
 import { etcOf } from '../../../../tools/flash/etc/member-etc.ts';
 import { addToFile } from '../../../../tools/members/add-to-file.ts';
 import { stage } from '../../../tools/broker/mosquitto/stage.ts';
@@ -162,4 +163,18 @@ test("the hub gets the key and password of each of its pads, and no robot's", as
   ]);
   expect(secrets('r1')).toEqual(['r1.password', 'swarm.key']);
   expect(parse(onBoard('r1', 'swarm.yaml')).radio[1].udp).toEqual({ ...UDP, p2: '10.0.0.2:7441' });
+});
+
+test.each([
+  ['', 'hub'],
+  ['--board program', 'hub'],
+  ['--radio hc12', 'hub'],
+  ['--board uno --guard hub', 'hub'],
+  ['--guard controller', 'controller'],
+  ['--board uno', 'controller'],
+  ['--hub r1', 'controller'],
+])('init --hub p1 %s gives the pads guard: %s, without a warning', async (options, guard) => {
+  expect(await init(`--pads 2 ${options}`)).toMatchObject({ code: 0 });
+  expect(load().roster.pads).toMatchObject([{ guard }, { guard }]);
+  expect(guardWarnings(load())).toEqual([]);
 });
