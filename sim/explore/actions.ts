@@ -4,7 +4,8 @@ import { type Fence, type Message, memberId, type Roster } from '../../src/proto
 /**
  * `tick` to `dock` apply to one member, and `pass` advances the time. A frame reaches all other
  * members except those in a mask (`deliver`), all with a duplicate to follow (`double`), or one
- * member only (`late`). A robot forces a `repair` or a `join`, and `wait` lets the swarm run.
+ * member only (`late`). A robot forces a `repair` or a `join`, and `wait` lets the swarm run. The
+ * leader proposes a `change`, and the remaining kinds apply to one member again.
  */
 export const ACTION = {
   tick: 0,
@@ -23,9 +24,14 @@ export const ACTION = {
   join: 13,
   repair: 14,
   wait: 15,
+  change: 16,
+  newDisk: 17,
+  otherGuard: 18,
+  hold: 19,
+  reopen: 20,
 } as const;
 
-const KIND_BITS = 4;
+const KIND_BITS = 5;
 const MASK_BITS = 7;
 
 /** Packs an action on a member or a time. */
@@ -38,9 +44,9 @@ export function frameAction(kind: number, message: number, mask: number): number
   return (((message << MASK_BITS) | mask) << KIND_BITS) | kind;
 }
 
-/** Packs a repair by one robot that removes or adds another. */
-export function repairAction(by: number, robot: number): number {
-  return frameAction(ACTION.repair, by, robot);
+/** Packs a `repair` or a `change`, by which one robot changes another's place in the roster. */
+export function rosterAction(kind: number, by: number, robot: number): number {
+  return frameAction(kind, by, robot);
 }
 
 export function kindOf(action: number): number {
@@ -66,6 +72,9 @@ export const ALL = 7;
 /** The part of a `wait` is a member that is out of range, `ALL` in range, or this: every HISTORY is lost. */
 export const NO_HISTORY = 8;
 
+/** Plus a robot, the part of a `wait` in which the hub and that robot are out of the others' range. */
+export const WITH_HUB = 9;
+
 /** Packs a frame in flight to `ALL`, or a copy for one member that missed it. */
 export function copyCode(message: number, to: number): number {
   return (message << 3) | to;
@@ -87,6 +96,7 @@ export function messageText(message: Message, roster: Roster): string {
   if ('attempt' in message) parts.push(`attempt ${message.attempt}`);
   if ('version' in message) parts.push(`version ${message.version}`);
   if (message.kind === 'refuse') parts.push(message.reason);
+  if (message.kind === 'admit' && message.needsController) parts.push('without a mandate');
   if (message.kind === 'docking') parts.push(message.hasLeft ? 'departed' : 'missing');
   const addressee = addresseeOf(message);
   if (addressee !== null) parts.push(`for ${memberId(roster, addressee)}`);

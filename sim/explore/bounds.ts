@@ -32,6 +32,14 @@ export interface Bounds {
   readonly waits?: number;
   /** Frames that are delivered one by one, outside a wait, 0 to 127. Default: unlimited. */
   readonly deliveries?: number;
+  /** How often the leader proposes to remove, add or replace a robot, 0 to 127. Default: 0. */
+  readonly changes?: number;
+  /** With the guard `hub`: restarts with an empty disk, 0 to 127. Default: 0. */
+  readonly newDisks?: number;
+  /** With the guard `hub`: restarts that switch to `controller` or back, 0 to 127. Default: 0. */
+  readonly otherGuards?: number;
+  /** With the guard `hub`: commands that hold or reopen the pad, 0 to 127. Default: 0. */
+  readonly holds?: number;
   /** The pad waits until it is clear, docking is a separate step, and S10 is checked. Needs `dockedLeaseMs`. */
   readonly waitUntilClear?: boolean;
   /** How long a lease lasts, in milliseconds; the leader beats every 300 ms. */
@@ -43,8 +51,16 @@ export interface Bounds {
    * has stayed on the pad beyond its docked lease or in the lane beyond its first lease, where r2
    * has docked without r1's knowledge, or where r1 and the other robots have removed each other.
    */
-  readonly start?: 'two-tokens' | 'occupied' | 'stalled' | 'unheard' | 'forked';
+  readonly start?: 'two-tokens' | 'occupied' | 'stalled' | 'unheard' | 'forked' | HubStart;
 }
+
+/**
+ * r1 was admitted by all robots while the hub was out of range, or by the hub while the other robots
+ * were. With `removed`, the leader has removed a robot before r1 was admitted without the hub,
+ * and with `added` it has since added that robot again.
+ * With `adopting`, all members still have the guard `controller`, and only the hub has heard r1.
+ */
+type HubStart = 'without-hub' | 'with-hub' | 'removed' | 'added' | 'adopting';
 
 export const MAX_MODEL_ROBOTS = 6;
 /** The maximum of every budget. */
@@ -64,7 +80,7 @@ export const DEFAULT_BOUNDS: Bounds = {
   leaseMs: 2410,
 };
 
-/** Units of the 7-bit budgets within the three integers that hold what is left of them. */
+/** Units of the 7-bit budgets within the four integers that hold what is left of them. */
 export const TIME_OUT = 1;
 export const LOSS = 1 << 7;
 export const DUPLICATE = 1 << 14;
@@ -77,6 +93,10 @@ export const REPAIR = 1;
 export const JOIN = 1 << 7;
 export const WAIT = 1 << 14;
 export const DELIVERY = 1 << 21;
+export const CHANGE = 1;
+export const NEW_DISK = 1 << 7;
+export const OTHER_GUARD = 1 << 14;
+export const HOLD = 1 << 21;
 
 /** The rest of a budget: each word holds four, in the order above. */
 export function remainingBudget(word: number, budget: number): number {
@@ -84,9 +104,10 @@ export function remainingBudget(word: number, budget: number): number {
 }
 
 /** The words with all budgets unspent. */
-export function fullBudgets(bounds: Bounds): [number, number, number] {
+export function fullBudgets(bounds: Bounds): [number, number, number, number] {
   const { timeOuts, losses, duplicates, crashes, freezes, requests, releases } = bounds;
   const { repairs = 0, joins = 0, waits = 0, deliveries = 0 } = bounds;
+  const { changes = 0, newDisks = 0, otherGuards = 0, holds = 0 } = bounds;
   return [
     timeOuts * TIME_OUT + losses * LOSS + duplicates * DUPLICATE + crashes * CRASH,
     freezes * FREEZE +
@@ -94,5 +115,6 @@ export function fullBudgets(bounds: Bounds): [number, number, number] {
       releases * RELEASE +
       (bounds.failedDisks ?? 0) * FAILED_DISK,
     repairs * REPAIR + joins * JOIN + waits * WAIT + deliveries * DELIVERY,
+    changes * CHANGE + newDisks * NEW_DISK + otherGuards * OTHER_GUARD + holds * HOLD,
   ];
 }

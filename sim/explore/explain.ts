@@ -2,7 +2,7 @@
  * Describes a path through the model as text: each step, and the messages that it caused. Also
  * labels steps, so that they can be matched in a path from which other steps were removed.
  */
-import { isRobotMember, memberId } from '../../src/protocol/index.ts';
+import { memberId } from '../../src/protocol/index.ts';
 import {
   ACTION,
   ALL,
@@ -14,7 +14,9 @@ import {
   NO_HISTORY,
   partOf,
   receiverOf,
+  WITH_HUB,
 } from './actions.ts';
+import { changeOf, repairOf } from './roster-changes.ts';
 import { AT, type SwarmModel } from './swarm-model.ts';
 
 /** One transition out of a state. */
@@ -63,11 +65,8 @@ export function explain(model: SwarmModel, path: readonly number[]): string[] {
 function describe(model: SwarmModel, state: Int32Array, action: number): string {
   const kind = kindOf(action);
   if (kind === ACTION.pass) return describePass(model, state, partOf(action));
+  if (kind in VERBS) return `${memberId(model.roster, partOf(action))} ${VERBS[kind]}`;
   if (kind > ACTION.late) return describeLongStep(model, state, action);
-  if (kind < ACTION.pass) {
-    const id = memberId(model.roster, partOf(action));
-    return `${id} ${VERBS[kind]}`;
-  }
   const { from, message } = model.locals.said(messageOfAction(action));
   const mask = maskOfAction(action);
   const what = `${messageText(message, model.roster)} from ${memberId(model.roster, from)}`;
@@ -76,30 +75,39 @@ function describe(model: SwarmModel, state: Int32Array, action: number): string 
   return `deliver ${what} to all${mask === 0 ? '' : ` except ${names(model, mask)}`}`;
 }
 
-const VERBS = [
-  'handles an expired timer',
-  'requests the pad',
-  'starts leaving the pad',
-  'has left the pad',
-  'crashes',
-  'restarts',
-  "receives an operator's release command",
-  'can no longer write its disk',
-  'docks',
-];
+const VERBS: Readonly<Record<number, string>> = {
+  [ACTION.tick]: 'handles an expired timer',
+  [ACTION.want]: 'requests the pad',
+  [ACTION.leave]: 'starts leaving the pad',
+  [ACTION.offPad]: 'has left the pad',
+  [ACTION.crash]: 'crashes',
+  [ACTION.start]: 'restarts',
+  [ACTION.release]: "receives an operator's release command",
+  [ACTION.failDisk]: 'can no longer write its disk',
+  [ACTION.dock]: 'docks',
+  [ACTION.newDisk]: 'restarts with a new disk',
+  [ACTION.otherGuard]: 'restarts with the other guard',
+  [ACTION.hold]: "receives an operator's hold command",
+  [ACTION.reopen]: "receives an operator's resume command",
+};
 
-/** Describes a join, a repair or a wait. */
+const CHANGES = { add: 'adds', remove: 'removes', replace: 'replaces', rank: 'ranks' } as const;
+
+/** Describes a join, a roster change or a wait. */
 function describeLongStep(model: SwarmModel, state: Int32Array, action: number): string {
   const id = (member: number): string => memberId(model.roster, member);
   const part = partOf(action);
   if (kindOf(action) === ACTION.join) return `${id(part)} joins the fork`;
   if (kindOf(action) === ACTION.wait) {
-    const loss = part === NO_HISTORY ? 'every HISTORY lost' : `${id(part)} out of range`;
+    const away = part < WITH_HUB ? id(part) : `${id(part - WITH_HUB)} and ${id(model.members - 1)}`;
+    const loss = part === NO_HISTORY ? 'every HISTORY lost' : `${away} out of range`;
     return `wait for over a docked lease${part === ALL ? '' : `, with ${loss}`}`;
   }
   const [by, robot] = [messageOfAction(action), maskOfAction(action)];
-  const { roster } = model.locals.positions[state[AT.members + by]!]!;
-  return `${id(by)} ${isRobotMember(roster, robot) ? 'removes' : 'adds'} ${id(robot)} by force`;
+  const isForced = kindOf(action) === ACTION.repair;
+  const member = model.locals.member(state[AT.members + by]!)!;
+  const change = (isForced ? repairOf : changeOf)(member, robot);
+  return `${id(by)} ${CHANGES[change.do]} ${id(robot)} by ${isForced ? 'force' : 'a vote'}`;
 }
 
 function describePass(model: SwarmModel, state: Int32Array, target: number): string {
@@ -142,8 +150,8 @@ export function labelOf(model: SwarmModel, state: Int32Array, action: number): s
   const kind = kindOf(action);
   if (kind === ACTION.pass)
     return describePass(model, state, partOf(action)).replace(/.* ms to /, 'time-out ');
+  if (kind in VERBS) return `${VERBS[kind]} ${partOf(action)}`;
   if (kind > ACTION.late) return describeLongStep(model, state, action);
-  if (kind < ACTION.pass) return `${VERBS[kind]} ${partOf(action)}`;
   const { from, message } = model.locals.said(messageOfAction(action));
   return `${kind} ${message.kind} ${from} ${maskOfAction(action)}`;
 }

@@ -9,11 +9,13 @@ import {
   type MemberIndex,
   type Output,
 } from '../../src/protocol/index.ts';
+import { type HubFact, type HubHistory, hubHistoryAfter, NO_HUB_HISTORY } from './hub-history.ts';
 import type { Side } from './sides.ts';
 
 /** An effect of a step that matters to an invariant. */
 export type Fact =
   | SideFact
+  | HubFact
   | { readonly kind: 'issued'; readonly epoch: number }
   | { readonly kind: 'admitted'; readonly by: MemberIndex; readonly fence: Fence }
   | { readonly kind: 'branched' | 'adopted'; readonly side: Side }
@@ -61,6 +63,7 @@ interface History {
   readonly admitted: Readonly<Record<MemberIndex, Fence>>;
   /** The candidate, by `ballotOf` a voter and an epoch. */
   readonly ballots: Readonly<Record<number, MemberIndex>>;
+  readonly hub: HubHistory;
   /** The violated invariant, with a description. */
   readonly broken: string | null;
 }
@@ -75,6 +78,7 @@ const NOTHING: History = {
   issued: 0,
   admitted: {},
   ballots: {},
+  hub: NO_HUB_HISTORY,
   broken: null,
 };
 
@@ -119,6 +123,10 @@ export class Histories {
   /** The invariant that a history violates, or null. */
   broken(history: number): string | null {
     return this.#histories[history]!.broken;
+  }
+
+  hub(history: number): HubHistory {
+    return this.#histories[history]!.hub;
   }
 
   /** The history after one more step. */
@@ -170,7 +178,21 @@ function extend(history: History, fact: Fact): History {
     }
     case 'broke':
       return { ...history, broken: fact.what };
+    default: {
+      const hub = hubHistoryAfter(history.hub, fact);
+      if (typeof hub === 'string') return { ...history, broken: hub };
+      return { ...history, hub, ...(fact.kind === 'lost-disk' && withoutDisk(history, fact)) };
+    }
   }
+}
+
+/** S3 and the controller's part of S2 hold for each disk. */
+function withoutDisk(
+  { admitted, issued }: History,
+  { by, isHub }: HubFact & { kind: 'lost-disk' },
+): Partial<History> {
+  const { [by]: _, ...others } = admitted;
+  return { admitted: others, issued: isHub ? 0 : issued };
 }
 
 /** A member that is only behind belongs to every side that continues its history. */

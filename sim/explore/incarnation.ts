@@ -2,22 +2,25 @@
 import {
   type Durable,
   dockedLeaseOf,
+  type GuardName,
   historyName,
   isJoin,
-  isRobotMember,
+  isJoint,
   type Member,
   type MemberIndex,
   type MemberInput,
   type Message,
-  type RosterChange,
-  robotAt,
 } from '../../src/protocol/index.ts';
 import { ACTION, kindOf, partOf } from './actions.ts';
+import type { Bounds } from './bounds.ts';
 import { BROKEN, type Fact, factOf } from './history.ts';
+import { sortedSet } from './hub-history.ts';
+import { type Header, HubWatch } from './hub-watch.ts';
+import { changeOf, repairOf } from './roster-changes.ts';
 import { type Position, positionIn, sideOf } from './sides.ts';
 
-/** A frame without its tag and sequence number. */
-export interface SentMessage {
+/** A frame without its tag. */
+export interface SentMessage extends Header {
   readonly from: MemberIndex;
   readonly boot: number;
   readonly message: Message;
@@ -33,21 +36,18 @@ export interface Lasting {
   readonly stays: boolean;
   /** The robot has received proof of a fork, and must grant no new lease before this time. */
   readonly blockedUntilMs: number;
+  /** The guard in the member's swarm file. */
+  readonly guard: GuardName;
+  /** With the guard `hub`, the disks whose quorums have admitted the body that `stays`. */
+  readonly admittedBy: readonly number[];
+}
+
+export function lastingOf(member: Lasting): Lasting {
+  const { disk, onPad, stays, blockedUntilMs, guard, admittedBy } = member;
+  return { disk, onPad, stays, blockedUntilMs, guard, admittedBy };
 }
 
 export const PAD = 0;
-
-export function diskOf(member: MemberIndex): number {
-  return 1000 + member;
-}
-
-/** The change that a repair of `robot` forces: its removal, or its return if it was removed. */
-export function repairOf({ facts: { roster } }: Member, robot: MemberIndex): RosterChange {
-  const { id, rank } = robotAt(roster, robot)!;
-  return isRobotMember(roster, robot)
-    ? { do: 'remove', place: robot }
-    : { do: 'add', place: robot, id, rank, disk: diskOf(robot) };
-}
 
 export class Incarnation implements Lasting {
   readonly self: MemberIndex;
@@ -56,6 +56,10 @@ export class Incarnation implements Lasting {
   onPad: boolean;
   stays: boolean;
   blockedUntilMs: number;
+  readonly guard: GuardName;
+  admittedBy: readonly number[];
+  /** Null unless the search is about the guard `hub`. */
+  private readonly watch: HubWatch | null;
   /** The newest state is on disk, so promises may be sent. */
   isSaved = true;
   /**
@@ -64,13 +68,17 @@ export class Incarnation implements Lasting {
    */
   readonly believed: number[] = [];
 
-  constructor(self: MemberIndex, member: Member, { disk, onPad, stays, blockedUntilMs }: Lasting) {
+  constructor(self: MemberIndex, member: Member, lasting: Lasting, bounds: Bounds) {
+    const { disk, onPad, stays, blockedUntilMs, guard, admittedBy } = lasting;
     this.self = self;
     this.member = member;
     this.disk = disk;
     this.onPad = onPad;
     this.stays = stays;
     this.blockedUntilMs = blockedUntilMs;
+    this.guard = guard;
+    this.admittedBy = admittedBy;
+    this.watch = bounds.guard === 'hub' ? new HubWatch(member, bounds) : null;
   }
 
   get untilMs(): number {
@@ -90,7 +98,7 @@ export class Incarnation implements Lasting {
   ): { sends: SentMessage[]; facts: Fact[] } {
     const sends: SentMessage[] = [];
     const facts: Fact[] = [];
-    const { self, member } = this;
+    const { self, member, watch } = this;
     let { history } = member.facts;
     let side = sideOf(history);
     // The state may have been interned at a later time than this step's.
@@ -100,12 +108,16 @@ export class Incarnation implements Lasting {
       if (first?.type === 'message' && this.provesFork(first.message))
         this.blockedUntilMs = nowMs + dockedLeaseOf(member.facts.timing);
       const inputs: MemberInput[] = first ? [first] : [];
-      for (let next = inputs.shift(); next; next = inputs.shift())
+      for (let next = inputs.shift(); next; next = inputs.shift()) {
+        if (watch)
+          facts.push(...watch.noteInput(next, next === first ? said?.disk : this.disk.disk));
         for (const output of this.member.step(next, nowMs)) {
           if (member.facts.history !== history) {
             ({ history } = member.facts);
             side = sideOf(history);
             facts.push({ kind: !said || this.mayBranch(nowMs) ? 'branched' : 'adopted', side });
+            if (watch)
+              facts.push({ kind: 'changed', isAddition: history.at(-1)!.change.do === 'add' });
           }
           if (output.do === 'assertion-failed') throw new Error(output.assumption);
           if (output.do === 'persist') {
@@ -113,20 +125,25 @@ export class Incarnation implements Lasting {
             if (this.isSaved) this.disk = output.durable;
           }
           if (output.do === 'send' && output.durable && !this.isSaved) continue;
-          const fact = factOf(self, side, output);
+          const fact = watch?.factOf(output) ?? factOf(self, side, output);
           if (fact) facts.push(fact);
+          if (fact?.kind === 'entered-by' && member.facts.roster.pads[PAD]!.waitUntilClear)
+            this.admittedBy = sortedSet([...this.admittedBy, ...fact.disks]);
           if (fact?.kind === 'admitted' && nowMs < this.blockedUntilMs) facts.push(BROKEN.fork);
           if (output.do === 'entered') {
             if (member.facts.roster.pads[PAD]!.waitUntilClear) this.stays = true;
             else inputs.push({ type: 'docked', pad: PAD });
           }
-          if (output.do === 'prove')
+          if (output.do === 'prove') {
             this.believed[output.peer] = Math.max(this.believed[output.peer] ?? 0, output.boot);
+            watch?.noteProof(output);
+          }
           if (output.do !== 'send') continue;
           const own = { from: self, boot: this.disk.boot, message: output.message };
-          if (output.air) sends.push(own);
+          if (output.air) sends.push({ ...own, ...watch?.headerOf(output.message) });
           if (output.self) inputs.push({ type: 'message', ...own, sequence: 0, proven: true });
         }
+      }
     } catch (error) {
       facts.push({ kind: 'broke', what: `crash: ${(error as Error).message}` });
     }
@@ -156,6 +173,12 @@ export class Incarnation implements Lasting {
         this.member.layers.context.now = nowMs;
         this.member.layers.membership.repair(repairOf(this.member, partOf(input)));
         return { type: 'tick' };
+      case ACTION.change:
+        return { type: 'change', change: changeOf(this.member, partOf(input)) };
+      case ACTION.hold:
+        return { type: 'service', pad: PAD, service: 'held', ...(this.isJoint && { ticket: 1 }) };
+      case ACTION.reopen:
+        return { type: 'service', pad: PAD, service: 'open' };
       case ACTION.join:
         return { type: 'join' };
       case ACTION.want:
@@ -167,11 +190,11 @@ export class Incarnation implements Lasting {
       case ACTION.dock:
         return { type: 'docked', pad: PAD };
       case ACTION.leave:
-        this.stays = false;
+        this.vacate();
         return { type: this.member.isUnreleased(PAD) ? 'vacated' : 'leave', pad: PAD };
       case ACTION.offPad:
         this.onPad = false;
-        this.stays = false;
+        this.vacate();
         return { type: 'off-pad' };
       case ACTION.release:
         return { type: 'release', pad: PAD };
@@ -182,13 +205,24 @@ export class Incarnation implements Lasting {
     }
   }
 
+  private get isJoint(): boolean {
+    return isJoint(this.member.facts.roster.pads[PAD]!);
+  }
+
+  private vacate(): void {
+    this.stays = false;
+    this.admittedBy = [];
+  }
+
   /** Applies the link's rules (src/wire/link.ts). Returns null for a dropped frame. */
-  private received({ from, boot, message }: SentMessage): MemberInput | null {
+  private received(said: SentMessage): MemberInput | null {
+    const { from, boot, message, sequence = 0 } = said;
     const believed = this.believed[from] ?? 0;
     const introduces = message.kind === 'hello' || message.kind === 'welcome';
     if (believed === 0 && !introduces) return { type: 'stranger', from };
     if (boot < believed && message.kind !== 'hello') return null;
+    if (this.watch?.precedesProof(boot, said, message)) return null;
     if (believed !== 0) this.believed[from] = Math.max(believed, boot);
-    return { type: 'message', from, boot, sequence: 0, message, proven: believed !== 0 };
+    return { type: 'message', from, boot, sequence, message, proven: believed !== 0 };
   }
 }

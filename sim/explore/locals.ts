@@ -8,6 +8,7 @@
 import {
   type Durable,
   freshDurable,
+  type GuardName,
   isControllerFence,
   Member,
   type MemberConfig,
@@ -18,18 +19,13 @@ import {
 } from '../../src/protocol/index.ts';
 import { whyNotTakePad } from '../../src/roles/index.ts';
 import { ACTION } from './actions.ts';
+import type { Bounds } from './bounds.ts';
 import { hashHigh, hashLow } from './fingerprints.ts';
 import type { Fact } from './history.ts';
-import {
-  diskOf,
-  Incarnation,
-  type Lasting,
-  PAD,
-  repairOf,
-  type SentMessage,
-} from './incarnation.ts';
+import { Incarnation, type Lasting, lastingOf, PAD, type SentMessage } from './incarnation.ts';
 import { IntegerTable } from './integer-table.ts';
 import { Restorable } from './restorable.ts';
+import { changeOf, diskOf, nextDisk, repairOf } from './roster-changes.ts';
 import { type Position, positionIn } from './sides.ts';
 import { Values } from './values.ts';
 
@@ -49,7 +45,7 @@ interface Effects {
 }
 
 /** Inputs below this are member actions (actions.ts). The rest are message numbers plus this. */
-export const FIRST_MESSAGE = 128;
+export const FIRST_MESSAGE = 256;
 
 /** What a member can do in a local state. */
 export const CAN = {
@@ -68,10 +64,14 @@ export const CAN = {
   join: 256,
   /** The disk holds a docked lease, which a restart would restore. */
   restoreLease: 512,
+  /** The member is a controller whose pad is open, or on hold. */
+  hold: 1024,
+  reopen: 2048,
 } as const;
 
 export class Locals {
   readonly #configs: readonly MemberConfig[];
+  readonly #bounds: Bounds;
   readonly #values = new Values();
   readonly #said = new Values();
   readonly #facts = new Values();
@@ -94,8 +94,12 @@ export class Locals {
   readonly tokenEpoch: number[] = [];
   /** By local state: a mask of the other robots that the robot can remove or add by force. */
   readonly repairable: number[] = [];
+  /** By local state: a mask of the other robots for which the leader can propose a change. */
+  readonly changeable: number[] = [];
   /** By local state: a mask of the robots that the disk names as occupants of the pad. */
   readonly recorded: number[] = [];
+  /** By local state: the disks that have admitted the body. */
+  readonly admittedBy: (readonly number[])[] = [];
   readonly positions: Position[] = [];
 
   /** By step: the resulting local state. */
@@ -103,8 +107,9 @@ export class Locals {
   /** By step: the number of its `effects`, or 0. */
   readonly did: number[] = [];
 
-  constructor(configs: readonly MemberConfig[]) {
+  constructor(configs: readonly MemberConfig[], bounds: Bounds) {
     this.#configs = configs;
+    this.#bounds = bounds;
   }
 
   /** Distinct states of members, and distinct steps that the real handlers took. */
@@ -143,9 +148,10 @@ export class Locals {
   }
 
   /** A member that is down, with a disk that was never written. */
-  fresh(self: MemberIndex): number {
+  fresh(self: MemberIndex, guard: GuardName): number {
     const disk = freshDurable(diskOf(self));
-    return this.#down(self, { disk, onPad: false, stays: false, blockedUntilMs: 0 });
+    const body = { onPad: false, stays: false, admittedBy: [] };
+    return this.#down(self, { disk, guard, ...body, blockedUntilMs: 0 });
   }
 
   effects(did: number): Effects {
@@ -159,24 +165,44 @@ export class Locals {
     const step = this.to.length;
     this.#memo.set(local, time, input, step);
     if (input === ACTION.crash) this.#crash(local, nowMs);
-    else this.#take(local, input, nowMs);
+    else if (input === ACTION.newDisk) this.#replaceDisk(local, nowMs);
+    else if (input === ACTION.otherGuard) this.#switchGuard(local, nowMs);
+    else this.#take(this.#locals[local]!, input, nowMs);
     return step;
   }
 
-  #crash(local: number, nowMs: number): void {
+  #crashed(local: number, nowMs: number): Local {
     const before = this.#locals[local]!;
     const onPad = before.onPad || before.stays || this.untilMs[local]! > nowMs;
-    this.to.push(this.#down(before.self, { ...before, onPad }));
+    return { ...before, onPad, snapshot: null };
+  }
+
+  #crash(local: number, nowMs: number): void {
+    const down = this.#crashed(local, nowMs);
+    this.to.push(this.#down(down.self, down));
     this.did.push(0);
   }
 
-  #take(local: number, input: number, nowMs: number): void {
-    const before = this.#locals[local]!;
+  #replaceDisk(local: number, nowMs: number): void {
+    const down = this.#crashed(local, nowMs);
+    const disk = freshDurable(nextDisk(down.disk.disk));
+    const isHub = down.self === this.#bounds.robots;
+    this.#take({ ...down, disk }, ACTION.start, nowMs, { kind: 'lost-disk', by: down.self, isHub });
+  }
+
+  #switchGuard(local: number, nowMs: number): void {
+    const down = this.#crashed(local, nowMs);
+    const guard = down.guard === 'hub' ? 'controller' : 'hub';
+    this.#take({ ...down, guard }, ACTION.start, nowMs, { kind: 'changed', isAddition: false });
+  }
+
+  #take(before: Local, input: number, nowMs: number, cause?: Fact): void {
     const { self, snapshot } = before;
     const said = input >= FIRST_MESSAGE ? this.said(input - FIRST_MESSAGE) : null;
     const restorable = snapshot ? this.#incarnations[self]! : this.#startIncarnation(before);
     if (snapshot) restorable.restore(snapshot);
     const { sends, facts } = restorable.whole.step(input, said, nowMs);
+    if (cause) facts.unshift(cause);
     this.to.push(this.#up(restorable));
     const isQuiet = sends.length === 0 && facts.length === 0;
     this.did.push(isQuiet ? 0 : this.#effects.numberOf(this.#effectsOf(sends, facts)));
@@ -191,22 +217,23 @@ export class Locals {
 
   /** Starts an incarnation. Each member's first one is kept for restoring all later states. */
   #startIncarnation(local: Local): Restorable<Incarnation> {
-    const { self, disk } = local;
-    const member = new Member(this.#configs[self]!, disk, seedOf(self, disk));
-    const born = new Restorable(this.#values, new Incarnation(self, member, local));
+    const { self, disk, guard } = local;
+    const config = this.#configs[self]!;
+    const roster = { ...config.roster, pads: config.roster.pads.map((pad) => ({ ...pad, guard })) };
+    const member = new Member({ ...config, roster }, disk, seedOf(self, disk));
+    const born = new Restorable(this.#values, new Incarnation(self, member, local, this.#bounds));
     this.#incarnations[self] ??= born;
     return born;
   }
 
   #up(restorable: Restorable<Incarnation>): number {
-    const { self, disk, onPad, stays, blockedUntilMs } = restorable.whole;
     const snapshot = restorable.state();
-    const local = { self, snapshot, disk, onPad, stays, blockedUntilMs };
+    const local = { self: restorable.whole.self, snapshot, ...lastingOf(restorable.whole) };
     return this.#intern(local, restorable.whole, snapshot, restorable.width);
   }
 
-  #down(self: MemberIndex, { disk, onPad, stays, blockedUntilMs }: Lasting): number {
-    const lasting = { disk, onPad, stays, blockedUntilMs };
+  #down(self: MemberIndex, member: Lasting): number {
+    const lasting = lastingOf(member);
     const key = Int32Array.of(self, this.#values.numberOf(lasting));
     return this.#intern({ self, snapshot: null, ...lasting }, null, key, key.length);
   }
@@ -224,7 +251,7 @@ export class Locals {
   }
 
   /** Precomputes the lookup tables for a new local state. */
-  #precompute(member: Member | null, { self, onPad, stays, disk }: Local): void {
+  #precompute(member: Member | null, { self, onPad, stays, disk, admittedBy }: Local): void {
     const turn = member?.layers.pads[PAD]?.turn;
     const isRobot = member?.facts.roster.robots[self] !== undefined;
     const hasLane = this.#configs[self]!.roster.pads[PAD]!.waitUntilClear;
@@ -232,6 +259,7 @@ export class Locals {
     // A restarted robot may request the pad without knowing that its body is in the lane.
     const canWant = isRobot && (hasLane || !onPad) && !turn?.want && !turn?.entry;
     const canRelease = member && whyNotTakePad(member, PAD) === null;
+    const service = isRobot ? undefined : member?.pads[PAD]?.service;
     this.can.push(
       (member ? CAN.live : 0) |
         (canWant ? CAN.want : 0) |
@@ -242,9 +270,12 @@ export class Locals {
         (hasLane && turn?.entry?.untilMs && !turn.entry.docked ? CAN.dock : 0) |
         (member && onPad && !canLeave ? CAN.sayOffPad : 0) |
         (canRelease ? CAN.release : 0) |
+        (service === 'open' ? CAN.hold : 0) |
+        (service === 'held' ? CAN.reopen : 0) |
         (isRobot && member?.isForked ? CAN.join : 0),
     );
     this.recorded.push(occupantsOn(disk));
+    this.admittedBy.push(admittedBy);
     const timers = member?.layers.context.timers;
     const names = timers?.due(Number.POSITIVE_INFINITY) ?? [];
     const deadlinesMs = names.map((name) => timers!.get(name)!).sort((a, b) => a - b);
@@ -268,11 +299,15 @@ export class Locals {
       },
     );
     const member = self < first.robots.length ? running?.member : undefined;
-    let mask = 0;
-    for (let robot = 0; member && robot < first.robots.length; robot += 1)
-      if (robot !== self && member.validateRepair(repairOf(member, robot)) === null)
-        mask |= 1 << robot;
-    this.repairable.push(mask);
+    let repairable = 0;
+    let changeable = 0;
+    for (let robot = 0; member && robot < first.robots.length; robot += 1) {
+      if (robot === self) continue;
+      if (member.validateRepair(repairOf(member, robot)) === null) repairable |= 1 << robot;
+      if (member.validateChange(changeOf(member, robot)) === null) changeable |= 1 << robot;
+    }
+    this.repairable.push(repairable);
+    this.changeable.push(changeable);
   }
 }
 
@@ -284,7 +319,8 @@ function occupantsOn(disk: Durable): number {
   return mask;
 }
 
-/** The seed depends only on the member and its boot number. */
+/** The seed depends only on the member, its disk and its boot number. */
 function seedOf(self: MemberIndex, disk: Durable): number {
-  return Math.imul(self + 1, 0x9e3779b1) ^ Math.imul(disk.boot + 1, 0x85ebca77);
+  const identity = self + 1 + disk.disk - diskOf(self);
+  return Math.imul(identity, 0x9e3779b1) ^ Math.imul(disk.boot + 1, 0x85ebca77);
 }

@@ -9,17 +9,17 @@ import { cloneValue, isLayer, isLike, type Values } from './values.ts';
 
 /** Fields with immutable values, which states share. Others are deep-compared after each step. */
 const SHARED: ReadonlySet<string> = new Set([
-  ...['config', 'durable', 'disk', 'before', 'departed', 'pending', 'leader'],
+  ...['config', 'bounds', 'durable', 'disk', 'before', 'departed', 'pending', 'leader'],
   ...['fence', 'taken', 'heard', 'lastServed', 'queue', 'inside', 'silence'],
 ]);
 
 /**
  * Fields that do not affect future steps: each step overwrites `now`, `earliestMs` is a cache of
- * the timer table, and only roles read `isAdmitted`. The numbers of saves matter only
+ * the timer table, only roles read `isAdmitted`, and each input sets `quorum`. The numbers of saves matter only
  * after a disk has failed, and their order then follows from what that disk lacks.
  */
 const IGNORED: ReadonlySet<string> = new Set([
-  ...['config', 'now', 'earliestMs', 'isAdmitted'],
+  ...['config', 'now', 'earliestMs', 'isAdmitted', 'quorum'],
   ...['newestSave', 'grantSave', 'lengthSave', 'identitySave'],
 ]);
 

@@ -37,8 +37,61 @@ const TURNS: Bounds = {
 const REPAIRED: Bounds = { ...FAULTLESS, robots: 2, guard: 'robots', dockedLeaseMs: 9000 };
 const FORKED: Bounds = { ...REPAIRED, start: 'forked', joins: 1 };
 
+const HUB: Bounds = { ...FAULTLESS, guard: 'hub' };
+/** A docked lease outlasts an election and the hub's own token. Frames move only in a wait. */
+const HUB_WAITS: Bounds = { ...HUB, robots: 2, dockedLeaseMs: 9000, waits: 2, deliveries: 0 };
+const WITHOUT_HUB: Bounds = { ...HUB_WAITS, start: 'without-hub', requests: 1 };
+const WITH_HUB: Bounds = { ...WITHOUT_HUB, start: 'with-hub' };
+const REMOVED: Bounds = { ...WITHOUT_HUB, robots: 3, start: 'removed' };
+const LANE = { waitUntilClear: true } as const;
+
 /** Deep enough for anything without time-outs: the search ends by itself. */
 const TO_THE_END = 100;
+
+function round(name: string, depth: number, bounds: Bounds): Round {
+  return { name, bounds, depth };
+}
+
+/** The occupancy record would hide a violation of S1, so most faults are tried without it too. */
+const HUB_ROUNDS: readonly Round[] = [
+  round('hub-order', TO_THE_END, { ...HUB, robots: 2, requests: 4 }),
+  round('hub-frames', 9, { ...HUB, losses: 1, timeOuts: 1, freezes: 1 }),
+  round('hub-short-leases', 9, {
+    ...HUB,
+    robots: 2,
+    losses: 1,
+    crashes: 1,
+    timeOuts: 2,
+    leaseMs: 20,
+  }),
+  round('hub-two-tokens', 8, { ...HUB, start: 'two-tokens', losses: 1, timeOuts: 1 }),
+  round('hub-waits', 5, { ...HUB_WAITS, robots: 3, crashes: 1 }),
+  round('hub-restarts', 6, { ...WITHOUT_HUB, crashes: 2 }),
+  round('hub-lane', 6, { ...HUB_WAITS, ...LANE, crashes: 1 }),
+  round('hub-lane-restarts', 6, { ...WITHOUT_HUB, ...LANE, crashes: 2 }),
+  round('hub-lane-frames', 9, {
+    ...PROTECTED,
+    guard: 'hub',
+    robots: 2,
+    start: 'stalled',
+    requests: 1,
+    losses: 1,
+    crashes: 1,
+    timeOuts: 1,
+  }),
+  round('hub-new-disks', 5, { ...WITHOUT_HUB, newDisks: 2, changes: 1 }),
+  round('hub-new-disks-of-three', 4, { ...WITH_HUB, robots: 3, newDisks: 2 }),
+  round('hub-lane-new-disks', 5, { ...WITH_HUB, ...LANE, newDisks: 2 }),
+  round('hub-add', 5, { ...REMOVED, start: 'added', crashes: 1 }),
+  round('hub-add-by-force', 4, { ...REMOVED, repairs: 1 }),
+  round('hub-remove', 5, { ...WITH_HUB, ...LANE, robots: 3, changes: 2 }),
+  round('hub-repairs', 5, { ...WITH_HUB, repairs: 2 }),
+  round('hub-adopt', 6, { ...WITH_HUB, ...LANE, start: 'adopting', otherGuards: 3 }),
+  round('hub-return', 5, { ...WITHOUT_HUB, otherGuards: 3 }),
+  round('hub-lane-return', 5, { ...WITHOUT_HUB, ...LANE, otherGuards: 3 }),
+  round('hub-holds', 12, { ...HUB, robots: 2, requests: 1, losses: 1, holds: 3 }),
+  round('hub-hold-waits', 6, { ...HUB_WAITS, requests: 1, holds: 2, crashes: 1, otherGuards: 1 }),
+];
 
 export const ROUNDS: readonly Round[] = [
   {
@@ -173,6 +226,7 @@ export const ROUNDS: readonly Round[] = [
     bounds: { ...FORKED, guard: 'controller', waits: 2, deliveries: 0 },
     depth: 5,
   },
+  ...HUB_ROUNDS,
   {
     name: 'everything',
     bounds: DEFAULT_BOUNDS,

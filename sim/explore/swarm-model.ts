@@ -2,13 +2,14 @@
  * The swarm as a searchable model: real members (`Locals`), frames in flight, a clock that jumps,
  * and budgets for faults and inputs.
  *
- * A state is a row of integers: the time, three words of budgets, the history for the invariants, one
+ * A state is a row of integers: the time, four words of budgets, the history for the invariants, one
  * number per member, and the sorted frames in flight. A frame can be delivered at any time and in
  * any order, to all other members at once except those that miss it and get it later or never. A
  * total loss needs no step: the frame stays in flight forever.
  */
 import {
   dockedLeaseOf,
+  hasController,
   type MemberConfig,
   type Roster,
   type Timing,
@@ -22,18 +23,23 @@ import {
   messageOf,
   NO_HISTORY,
   receiverOf,
-  repairAction,
+  rosterAction,
+  WITH_HUB,
 } from './actions.ts';
 import {
   type Bounds,
+  CHANGE,
   CRASH,
   DELIVERY,
   DUPLICATE,
   FAILED_DISK,
   FREEZE,
   fullBudgets,
+  HOLD,
   JOIN,
   LOSS,
+  NEW_DISK,
+  OTHER_GUARD,
   RELEASE,
   REPAIR,
   REQUEST,
@@ -42,6 +48,7 @@ import {
   WAIT,
 } from './bounds.ts';
 import { BROKEN, type Fact, Histories } from './history.ts';
+import { mayMeet } from './hub-history.ts';
 import { IntegerTable } from './integer-table.ts';
 import { CAN, FIRST_MESSAGE, Locals } from './locals.ts';
 import type { Model } from './search.ts';
@@ -49,7 +56,15 @@ import { areInConflict, hasStaleMajority, intrudes, type Position } from './side
 import { Wait, type Waited } from './wait.ts';
 
 /** Offsets within a state. */
-export const AT = { time: 0, budgets: 1, more: 2, repairs: 3, history: 4, members: 5 } as const;
+export const AT = {
+  time: 0,
+  budgets: 1,
+  more: 2,
+  repairs: 3,
+  upkeep: 4,
+  history: 5,
+  members: 6,
+} as const;
 
 /**
  * Timing of a fast network, chosen to minimize the number of distinct instants: a retry coincides
@@ -103,7 +118,7 @@ export class SwarmModel implements Model {
         { id: 'p1', guard: bounds.guard, ...(bounds.waitUntilClear && { waitUntilClear: true }) },
       ],
     };
-    this.members = bounds.robots + (bounds.guard === 'controller' ? 1 : 0);
+    this.members = bounds.robots + Number(hasController(bounds));
     const { roster } = this;
     const timing = timingOf(bounds);
     this.#waitMs = dockedLeaseOf(timing) + AFTER_QUARANTINE_MS;
@@ -117,7 +132,7 @@ export class SwarmModel implements Model {
         undockMs: 0,
       }),
     );
-    this.locals = new Locals(configs);
+    this.locals = new Locals(configs, bounds);
     this.#draft = new Draft(AT.members + this.members);
   }
 
@@ -171,7 +186,7 @@ export class SwarmModel implements Model {
   #unsavedLease(state: Int32Array): string | null {
     if (!this.bounds.failedDisks) return null;
     const { can, untilMs } = this.locals;
-    const members = state.subarray(AT.members, AT.members + this.members);
+    const members = this.#members(state);
     const ordinaryUntilMs = this.#timesMs[state[AT.time]!]! + this.bounds.leaseMs;
     const isReliedOn = members.some((local) => untilMs[local]! > ordinaryUntilMs);
     if (!isReliedOn || members.some((local) => can[local]! & CAN.restoreLease)) return null;
@@ -188,8 +203,13 @@ export class SwarmModel implements Model {
       if (this.locals.can[local]! & CAN.stay) bodies |= 1 << member;
       recorded |= this.locals.recorded[local]!;
     }
-    if (bitCount(bodies) > 1) return 'S10: a robot is admitted while another is still in the way';
-    return bodies & ~recorded ? 'S10: a robot that no disk names is in the way' : null;
+    const hub = this.#histories.hub(state[AT.history]!);
+    const quorums = (): (readonly number[])[] =>
+      Array.from(this.#members(state), (local) => this.locals.admittedBy[local]!);
+    if (bitCount(bodies) > 1 && !mayMeet(hub, quorums()))
+      return 'S10: a robot is admitted while another is still in the way';
+    const isUnnamed = (bodies & ~recorded) !== 0 && !hub.hasLostDisk;
+    return isUnnamed ? 'S10: a robot that no disk names is in the way' : null;
   }
 
   successors(state: Int32Array, emit: Emit): void {
@@ -204,14 +224,41 @@ export class SwarmModel implements Model {
         emit(action, next, length);
       });
     if (remainingBudget(state[AT.budgets]!, TIME_OUT) > 0) this.#timeOuts(state, asleep, emit);
+    if (state[AT.upkeep] !== 0) this.#upkeep(state, asleep, emit);
     if (state[AT.repairs] === 0) return;
     this.#repairs(state, emit);
     if (remainingBudget(state[AT.repairs]!, WAIT) > 0) this.#waits(state, emit);
   }
 
+  #members(state: Int32Array): Int32Array {
+    return state.subarray(AT.members, AT.members + this.members);
+  }
+
   #positions(state: Int32Array): Position[] {
-    const members = state.subarray(AT.members, AT.members + this.members);
-    return Array.from(members, (local) => this.locals.positions[local]!);
+    return Array.from(this.#members(state), (local) => this.locals.positions[local]!);
+  }
+
+  /** An operator's new disks, swarm files, holds and voted roster changes. */
+  #upkeep(state: Int32Array, asleep: number, emit: Emit): void {
+    const { can, changeable } = this.locals;
+    const offer = (by: number, input: number, cost: number, action = actionOf(input, by)): void => {
+      if (remainingBudget(state[AT.upkeep]!, cost) === 0) return;
+      this.#take(state, 1 << by, input);
+      this.#begin(state, -1, 1 << by);
+      this.#draft.spend(AT.upkeep, cost);
+      emit(action, this.#draft.row, this.#draft.length);
+    };
+    for (let by = 0; by < this.members; by += 1) {
+      const local = state[AT.members + by]!;
+      offer(by, ACTION.newDisk, NEW_DISK);
+      offer(by, ACTION.otherGuard, OTHER_GUARD);
+      if ((asleep >> by) & 1) continue;
+      if (can[local]! & CAN.hold) offer(by, ACTION.hold, HOLD);
+      if (can[local]! & CAN.reopen) offer(by, ACTION.reopen, HOLD);
+      for (let robot = 0; robot < this.bounds.robots; robot += 1)
+        if ((changeable[local]! >> robot) & 1)
+          offer(by, actionOf(ACTION.change, robot), CHANGE, rosterAction(ACTION.change, by, robot));
+    }
   }
 
   /** An operator's repairs and joins, on robots that have handled their due timers. */
@@ -230,7 +277,7 @@ export class SwarmModel implements Model {
       if (can[local]! & CAN.join) force(by, ACTION.join, JOIN, actionOf(ACTION.join, by));
       for (let robot = 0; robot < this.bounds.robots; robot += 1)
         if ((repairable[local]! >> robot) & 1)
-          force(by, actionOf(ACTION.repair, robot), REPAIR, repairAction(by, robot));
+          force(by, actionOf(ACTION.repair, robot), REPAIR, rosterAction(ACTION.repair, by, robot));
     }
   }
 
@@ -238,13 +285,16 @@ export class SwarmModel implements Model {
   #waits(state: Int32Array, emit: Emit): void {
     const nowMs = this.#timesMs[state[AT.time]!]!;
     const endMs = nowMs + this.#waitMs;
-    const members = [...state.subarray(AT.members, AT.members + this.members)];
+    const members = [...this.#members(state)];
     const live = members.flatMap((local, member) =>
       this.locals.can[local]! & CAN.live ? member : [],
     );
     // Of two members, it makes no difference which one is out of range.
     const losses = [ALL, ...(live.length > 2 ? live : live.slice(1))];
     if (live.length > 1 && this.#positions(state).some(({ side }) => side)) losses.push(NO_HISTORY);
+    // With fewer members, one of the two groups is a single member.
+    if (this.bounds.guard === 'hub' && live.length > 3 && live.at(-1) === this.bounds.robots)
+      losses.push(...live.slice(0, -1).map((robot) => WITH_HUB + robot));
     for (const lost of losses) {
       const key = `${nowMs} ${lost} ${members}`;
       if (!this.#waited.has(key))

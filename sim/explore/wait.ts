@@ -4,7 +4,7 @@
  *
  * A quarantine outlasts dozens of timers, so no search could reach its end one timeout at a time.
  */
-import { ACTION, ALL, NO_HISTORY } from './actions.ts';
+import { ACTION, ALL, NO_HISTORY, WITH_HUB } from './actions.ts';
 import { BROKEN, type Fact } from './history.ts';
 import type { Incarnation, SentMessage } from './incarnation.ts';
 import type { Locals } from './locals.ts';
@@ -25,6 +25,8 @@ export class Wait {
   /** By member; null while it is down. The states on the way are not interned, which saves most of the time. */
   readonly #running: readonly (Incarnation | null)[];
   readonly #lost: number;
+  /** A mask of the members that are out of the others' range. */
+  readonly #away: number;
   readonly #inFlight: SentMessage[] = [];
   readonly #facts: Fact[] = [];
   #nowMs: number;
@@ -36,6 +38,8 @@ export class Wait {
     this.#before = members;
     this.#running = members.map((local) => locals.open(local));
     this.#lost = lost;
+    const hub = 1 << (members.length - 1);
+    this.#away = lost >= WITH_HUB ? hub | (1 << (lost - WITH_HUB)) : 1 << lost;
     this.#nowMs = nowMs;
   }
 
@@ -57,8 +61,12 @@ export class Wait {
     if (!said) return false;
     if (this.#lost === NO_HISTORY && said.message.kind === 'history') return true;
     for (const one of this.#running)
-      if (one && one.self !== said.from && one.self !== this.#lost) this.#step(one, said);
+      if (one && this.#reaches(said.from, one.self)) this.#step(one, said);
     return true;
+  }
+
+  #reaches(from: number, to: number): boolean {
+    return from !== to && ((this.#away >> from) & 1) === ((this.#away >> to) & 1);
   }
 
   #tick(endMs: number): boolean {
@@ -74,7 +82,7 @@ export class Wait {
     const nowMs = this.#nowMs;
     const didBelieve = one.untilMs > nowMs;
     const { sends, facts } = one.step(ACTION.tick, said, nowMs);
-    if (one.self !== this.#lost) this.#inFlight.push(...sends);
+    this.#inFlight.push(...sends);
     if (!didBelieve && one.untilMs > nowMs && intrudes(one.self, this.#positions(), nowMs))
       this.#facts.push(BROKEN.exclusion);
     this.#facts.push(...facts);

@@ -1,7 +1,7 @@
 /**
  * Brings a swarm to the steady state from which a search starts. Frames arrive immediately and in
  * order, and timers fire on time, until all members follow one leader, the first token exists and
- * all quarantines have ended.
+ * all quarantines have ended. With the guard `hub`, every robot has also stored the mandate.
  *
  * Start-up itself is not searched, because its many steps would use up the depth.
  */
@@ -9,7 +9,7 @@ import type { Member, MemberIndex } from '../../src/protocol/index.ts';
 import { ACTION, actionOf } from './actions.ts';
 import type { Bounds } from './bounds.ts';
 import type { Fact } from './history.ts';
-import type { SentMessage } from './incarnation.ts';
+import { PAD, type SentMessage } from './incarnation.ts';
 import { FIRST_MESSAGE } from './locals.ts';
 import { SwarmModel } from './swarm-model.ts';
 
@@ -29,8 +29,16 @@ export function warmedUpModel(bounds: Bounds): SwarmModel {
   if (bounds.start === 'stalled') calm.outstayLease([ACTION.want]);
   if (bounds.start === 'unheard') calm.dockUnheard();
   if (bounds.start === 'forked') calm.fork();
+  if (bounds.start === 'without-hub') calm.dockWithoutHub();
+  if (bounds.start === 'removed' || bounds.start === 'added') calm.dockAfterRemoval();
+  if (bounds.start === 'added') calm.changeRoster(2);
+  if (bounds.start === 'adopting' || bounds.start === 'with-hub') calm.dockWithHub();
   calm.startSearch();
   return model;
+}
+
+function isOfEntry({ message }: SentMessage): boolean {
+  return message.kind === 'enter' || message.kind === 'admit';
 }
 
 class WarmUp {
@@ -44,7 +52,9 @@ class WarmUp {
 
   constructor(model: SwarmModel) {
     this.#model = model;
-    this.#members = Array.from({ length: model.members }, (_, self) => model.locals.fresh(self));
+    const { bounds, locals, members } = model;
+    const guard = bounds.start === 'adopting' ? 'controller' : bounds.guard;
+    this.#members = Array.from({ length: members }, (_, self) => locals.fresh(self, guard));
   }
 
   settle(): void {
@@ -120,6 +130,44 @@ class WarmUp {
     );
   }
 
+  /** The leader removes the robot before it. Neither that robot nor the hub hears of r1's entry. */
+  dockAfterRemoval(): void {
+    const { robots } = this.#model.bounds;
+    this.changeRoster(1);
+    this.#runUntil(() => this.#inFlight.length === 0 && this.#isCalm());
+    this.#reaches = (said, to) => (to !== robots && to !== robots - 2) || !isOfEntry(said);
+    this.#dock();
+  }
+
+  /** The leader removes the robot before it, or adds it again, which yields this version. */
+  changeRoster(version: number): void {
+    const { bounds, locals } = this.#model;
+    this.#step(bounds.robots - 1, actionOf(ACTION.change, bounds.robots - 2));
+    const hasChanged = (local: number): boolean => locals.member(local)!.facts.version === version;
+    this.#runUntil(() => this.#inFlight.length === 0 && this.#members.every(hasChanged));
+  }
+
+  dockWithoutHub(): void {
+    const hub = this.#model.bounds.robots;
+    this.#reaches = ({ from }, to) => from !== hub && to !== hub;
+    this.#dock();
+  }
+
+  /** r1 gets the token, but no other robot hears of its entry. */
+  dockWithHub(): void {
+    const hub = this.#model.bounds.robots;
+    this.#reaches = (said, to) => to === 0 || to === hub || !isOfEntry(said);
+    this.#dock();
+  }
+
+  #dock(): void {
+    const { locals } = this.#model;
+    this.#step(0, ACTION.want);
+    this.#runUntil(() => this.#inFlight.length === 0 && locals.untilMs[this.#members[0]!]! > 0);
+    if (this.#model.bounds.waitUntilClear) this.#step(0, ACTION.dock);
+    this.#runUntil(() => this.#inFlight.length === 0);
+  }
+
   startSearch(): void {
     const messages = new Set(this.#inFlight.map(({ message }) => message));
     this.#model.startFrom(this.#nowMs, this.#members, this.#facts, [...messages]);
@@ -166,6 +214,7 @@ class WarmUp {
     for (const local of this.#members) {
       const member = this.#model.locals.member(local);
       if (!this.#isSettled(member)) return false;
+      if (member?.facts.votes && member.needsController(PAD)) return false;
       leaders.add(member?.leader?.member);
       isHeld ||= member?.layers.pads[0]?.turn.token.held != null;
     }

@@ -14,7 +14,7 @@ export function addExploreCommand(program: Command): void {
     .addOption(
       new Option(
         '--guard <guard>',
-        'what admits robots to the pad: its controller, or a majority of the robots',
+        'what admits robots to the pad: its controller, a majority of the robots, or the hub and the robots',
       ).choices(GUARDS),
     )
     .option('--depth <steps>', 'maximum number of steps in a path', wholeNumber(1, 1000))

@@ -45,6 +45,21 @@ const FOUND_BY: readonly (readonly [string, string, string, number])[] = [
   ['join-followed-unchecked', 'fork-frames', 'S7', 5],
   ['join-not-adopted', 'fork-waits', 'S7', 3],
   ['admits-beside-a-lease', 'fork-controller', 'S1', 6],
+  ['all-robots-but-one-admit', 'hub-waits', 'S1', 3],
+  ['all-robots-but-one-admit', 'hub-two-tokens', 'S1', 6],
+  ['hub-admits-alone', 'hub-restarts', 'S1', 3],
+  ['lane-not-recorded', 'hub-lane', 'S10', 2],
+  ['new-disk-holds-mandate', 'hub-new-disks', 'S5', 4],
+  ['new-robot-disk-short-quarantine', 'hub-new-disks', 'S1', 3],
+  ['added-robot-no-quarantine', 'hub-add', 'S1', 2],
+  ['added-robot-no-quarantine', 'hub-add-by-force', 'S1', 3],
+  ['mandate-beside-former-lease', 'hub-repairs', 'S1', 3],
+  ['mandate-beside-missing-occupant', 'hub-adopt', 'S10', 6],
+  ['returning-robot-drops-hub-guard', 'hub-return', 'S1', 3],
+  ['returning-robot-forgets-occupant', 'hub-lane-return', 'S10', 4],
+  ['mandate-ignored', 'hub-holds', 'S6', 7],
+  ['late-mandate-overrides-recall', 'hub-holds', 'S6', 10],
+  ['hold-confirmed-without-recall', 'hub-hold-waits', 'S6', 3],
 ];
 
 const caughtElsewhere = new Set(MUTANTS.filter(({ hunt }) => hunt).map(({ name }) => name));

@@ -1,37 +1,7 @@
 /** Shallow searches with repairs, and proof that the model reaches what they are meant to check. */
 import { expect, test } from 'vitest';
-import { choicesIn, labelOf } from '../../../sim/explore/explain.ts';
 import { searchRound } from '../../../sim/explore/explore.ts';
-import { ROUNDS } from '../../../sim/explore/rounds.ts';
-import type { Position } from '../../../sim/explore/sides.ts';
-import { AT } from '../../../sim/explore/swarm-model.ts';
-import { warmedUpModel } from '../../../sim/explore/warm-up.ts';
-
-const WAIT = 'wait for over a docked lease';
-const wants = (robot: number): string => `requests the pad ${robot}`;
-const round = (name: string) => ROUNDS.find((candidate) => candidate.name === name)!;
-
-/** Takes the steps with these labels, none of which may violate a guarantee. */
-function follow(name: string, labels: readonly string[]) {
-  const model = warmedUpModel(round(name).bounds);
-  let state = model.initial();
-  for (const label of labels) {
-    const choice = choicesIn(model, state).find(
-      ({ action }) => labelOf(model, state, action) === label,
-    );
-    expect(choice, label).toBeDefined();
-    state = choice!.next;
-    expect(model.violation(state)).toBeNull();
-  }
-  const members = state.subarray(AT.members, AT.members + model.members);
-  const positions: Position[] = Array.from(members, (local) => model.locals.positions[local]!);
-  const nowMs = model.timeMs(state[AT.time]!);
-  return {
-    admitted: positions.flatMap(({ untilMs }, robot) => (untilMs > nowMs ? `r${robot + 1}` : [])),
-    sides: new Set(positions.map(({ side }) => side)).size,
-    choices: choicesIn(model, state).length,
-  };
-}
+import { follow, round, WAIT, wants } from './follow.ts';
 
 test.each([
   ['repair', 4],

@@ -48,8 +48,8 @@ test('a passive pad that the robots guard violates no guarantee', () => {
     {
       "complete": true,
       "depth": 8,
-      "states": 154757,
-      "transitions": 322398,
+      "states": 149984,
+      "transitions": 315876,
       "violations": [],
     }
   `);
@@ -71,12 +71,11 @@ test.each(['lane-waits', 'lane-passive-waits'])(
   },
 );
 
-test.each(ROUNDS.filter(({ bounds }) => bounds.repairs || bounds.joins))(
-  'the search $name finds no violation after repairs',
-  (repairs) => {
-    expect(counts(repairs)).toMatchObject({ depth: repairs.depth, complete: true, violations: [] });
-  },
-);
+test.each(
+  ROUNDS.filter(({ bounds }) => bounds.guard !== 'hub' && (bounds.repairs || bounds.joins)),
+)('the search $name finds no violation after repairs', (repairs) => {
+  expect(counts(repairs)).toMatchObject({ depth: repairs.depth, complete: true, violations: [] });
+});
 
 test('a release of the pad at any moment violates no guarantee', () => {
   expect(counts(round('releases'))).toMatchInlineSnapshot(`
@@ -98,8 +97,8 @@ test('a release of the pad at any moment violates no guarantee', () => {
     {
       "complete": true,
       "depth": 12,
-      "states": 212372,
-      "transitions": 620595,
+      "states": 202666,
+      "transitions": 597860,
       "violations": [],
     }
   `);
