@@ -35,55 +35,57 @@
     waiting>stray waiting>working working>fault working>parked working>requesting working>stray
     wrong-suspicion
 --mix owners --faults everything:
-  seeds: 26 27 36 45 47 48 50 54 55 57 58 60 66 78 80 87 89 90 93 96 102 107 108 109 120 125 132 134
-  states: alarm:battery-critical alarm:battery-sensor-failed alarm:blocking-pad alarm:cannot-make-way
-    alarm:charging-off-dock alarm:disk-failed alarm:disk-slow alarm:dock-signal-erratic
-    alarm:docked-out-of-turn alarm:gauge-biased alarm:gauge-silent alarm:held-on-pad
-    alarm:members-disagree alarm:no-majority alarm:not-a-member alarm:other-fault
-    alarm:program-alarm alarm:program-fault alarm:robot-left-on-pad alarm:state-lost
-    alarm:state-restored approaching>charging approaching>leaving charge-resumed
-    charging>approaching charging>leaving contact-refused controller-token died-on-pad
-    docked-lease-resumed docked-unaware fault:back-up fault:blank-gauge fault:break-pad fault:carry
-    fault:change-members fault:charge-robot fault:crash fault:deafen fault:die-on-pad
-    fault:drain-pad fault:drift fault:drive-fault fault:drive-off fault:exhaust
+  seeds: 33 37 41 42 44 45 48 50 51 54 55 65 68 78 83 86 87 91 92 96 99 100 102 105 109 110 111 115
+    117 119 125 134
+  states: alarm:battery-critical alarm:blocking-pad alarm:cannot-make-way alarm:disk-failed
+    alarm:disk-slow alarm:dock-missed alarm:dock-signal-erratic alarm:docked-out-of-turn
+    alarm:gauge-biased alarm:gauge-silent alarm:held-on-pad alarm:members-disagree alarm:no-majority
+    alarm:not-a-member alarm:other-fault alarm:program-alarm alarm:program-fault
+    alarm:robot-left-on-pad alarm:state-lost alarm:state-restored approaching>charging
+    approaching>leaving charge-resumed charging>approaching charging>leaving contact-refused
+    controller-token died-on-pad docked-lease-resumed docked-unaware fault:back-up fault:blank-gauge
+    fault:break-pad fault:carry fault:change-members fault:charge-robot fault:crash fault:deafen
+    fault:die-on-pad fault:drain-pad fault:drift fault:drive-fault fault:drive-off fault:exhaust
     fault:flicker-charging fault:flicker-dock fault:freeze fault:freeze-gauge fault:full-disk
-    fault:heal fault:hold-pad fault:hold-robot fault:ignore-leave
-    fault:ignore-stop fault:jump-gauge fault:lead fault:link-down fault:link-freeze
-    fault:loosen-contacts fault:lose-disk fault:lose-gauge fault:misalign fault:miss-dock fault:mute
+    fault:heal fault:hold-pad fault:hold-robot fault:ignore-leave fault:ignore-stop fault:jam
+    fault:jump-gauge fault:lead fault:link-down fault:link-freeze fault:loosen-contacts
+    fault:lose-disk fault:lose-gauge fault:misalign fault:miss-dock fault:mute fault:new-program
     fault:offset-gauge fault:pad-coverage fault:park-robot fault:partition fault:pause-charge
     fault:plug-in fault:put-on-pad fault:read-only-disk fault:reconcile fault:release-pad
     fault:release-robot fault:remove-sensor fault:repair fault:replay fault:restore
     fault:router-restart fault:self-dock fault:settle fault:shut-down fault:slip-off fault:slow
-    fault:slow-air fault:slow-disk fault:slow-disks fault:step-wall-clock fault:stick
-    fault:switch-off fault:travel fault:update fault:weather fault>leaving fault>working
-    forged-dropped gauge-lost-parked lease-outlived leaving>parked leaving>requesting
-    leaving>working lost-disk-entered lost-disk-refused lost-disk-stays-out mint-again
-    mint-beside-holder no-dock-signal occupied-refused old-boot-dropped parked>requesting
-    parked>working placed-or-released quarantine-refused released-minted released-refused
-    renewed-after-mint replay-dropped requesting>approaching requesting>fault requesting>parked
-    requesting>stray requesting>waiting requesting>working restart-frees-pad robot-empty split-vote
-    stale-refused staying>charging staying>leaving stray>leaving take-over token-repeated
-    token-stuck waiting>approaching waiting>parked waiting>stray waiting>working working>fault
-    working>leaving working>parked working>requesting working>staying working>stray wrong-suspicion
+    fault:slow-disk fault:slow-disks fault:step-wall-clock fault:stick fault:switch-off fault:travel
+    fault:update fault:weather fault>leaving fault>working forged-dropped gauge-lost-parked
+    lease-outlived leaving>fault leaving>parked leaving>requesting leaving>working lost-disk-entered
+    lost-disk-refused lost-disk-stays-out mint-again mint-beside-holder no-dock-signal
+    occupied-refused old-boot-dropped parked>requesting parked>stray parked>working
+    placed-or-released quarantine-refused released-minted released-refused renewed-after-mint
+    replay-dropped requesting>approaching requesting>fault requesting>parked requesting>stray
+    requesting>waiting requesting>working restart-frees-pad robot-empty split-vote stale-refused
+    staying>charging staying>leaving staying>parked stray>charging stray>leaving take-over
+    token-repeated token-stuck torn-state waiting>approaching waiting>parked waiting>working
+    working>fault working>leaving working>parked working>requesting working>staying working>stray
+    wrong-suspicion
 --mix large --faults everything:
-  seeds: 3 4 5 6 7 8 9 11 12 13 14 15 16 17 18
-  states: alarm:battery-critical alarm:blocking-pad alarm:disk-failed alarm:docked-out-of-turn
-    alarm:held-on-pad alarm:no-majority alarm:program-alarm alarm:program-fault
-    alarm:robot-left-on-pad approaching>charging approaching>leaving charging>leaving
-    contact-refused controller-token fault:blank-gauge fault:carry fault:change-members
-    fault:charge-robot fault:crash fault:drive-fault fault:drive-off fault:flicker-charging
-    fault:flicker-dock fault:freeze-gauge fault:full-disk fault:heal fault:hold-pad fault:hold-robot
-    fault:ignore-alarms fault:ignore-leave fault:ignore-stop fault:jump-gauge fault:loosen-contacts
-    fault:lose-gauge fault:misalign fault:offset-gauge fault:park-robot fault:partition
-    fault:pause-charge fault:plug-in fault:put-on-pad fault:read-only-disk fault:release-robot
-    fault:self-dock fault:settle fault:slip-off fault:slow-disks fault:stick fault:switch-off
-    fault:travel fault:update gauge-lost-parked lease-outlived leaving>parked leaving>working
-    lost-disk-refused mint-again mint-beside-holder occupied-refused parked>requesting
-    parked>working quarantine-refused released-minted renewed-after-mint requesting>approaching
-    requesting>parked requesting>stray requesting>waiting requesting>working restart-frees-pad
-    robot-empty split-vote stale-refused staying>leaving stray>leaving take-over token-repeated
-    token-stuck waiting>approaching waiting>parked waiting>stray waiting>working working>leaving
-    working>parked working>requesting working>staying working>stray wrong-suspicion
+  seeds: 2 3 4 5 7 8 10 12 13 14 15 16 17 19 20
+  states: alarm:approach-timeout alarm:battery-critical alarm:blocking-pad alarm:disk-failed
+    alarm:docked-out-of-turn alarm:held-on-pad alarm:no-majority alarm:program-alarm
+    alarm:program-fault alarm:robot-left-on-pad approaching>charging approaching>leaving
+    charge-resumed charging>leaving contact-refused controller-token fault:blank-gauge fault:carry
+    fault:change-members fault:charge-robot fault:crash fault:drive-fault fault:drive-off
+    fault:flicker-charging fault:flicker-dock fault:freeze-gauge fault:full-disk fault:heal
+    fault:hold-pad fault:hold-robot fault:ignore-alarms fault:ignore-leave fault:ignore-stop
+    fault:jump-gauge fault:loosen-contacts fault:lose-gauge fault:misalign fault:offset-gauge
+    fault:park-robot fault:partition fault:pause-charge fault:plug-in fault:put-on-pad
+    fault:read-only-disk fault:release-robot fault:self-dock fault:settle fault:slip-off
+    fault:slow-disks fault:stick fault:switch-off fault:travel fault:update fault>leaving
+    gauge-lost-parked lease-outlived leaving>parked leaving>working lost-disk-refused mint-again
+    mint-beside-holder occupied-refused parked>requesting parked>working quarantine-refused
+    released-minted renewed-after-mint requesting>approaching requesting>parked requesting>stray
+    requesting>waiting requesting>working restart-frees-pad robot-empty split-vote stale-refused
+    staying>leaving stray>leaving take-over token-repeated token-stuck waiting>approaching
+    waiting>parked waiting>stray waiting>working working>leaving working>parked working>requesting
+    working>staying working>stray wrong-suspicion
 --mix large --faults all,bodies:
   seeds: 1 4 5 8 10 12 13 14 19
   states: admitted-in-place alarm:approach-timeout alarm:battery-critical alarm:battery-sensor-failed
