@@ -150,6 +150,8 @@ export interface Notes {
   readonly stay?: Stay | undefined;
   /** The ids of the statements that this robot's sensors have contradicted during that stay. */
   readonly refuted?: readonly number[] | undefined;
+  /** The ids of the statements that its body has followed. */
+  readonly accepted?: readonly number[] | undefined;
 }
 
 const NO_NOTES: Notes = {};

@@ -12,12 +12,12 @@ import type { Presence } from './presence.ts';
 export const BODY_ANSWER_MS = 1000;
 
 /** Guards keep only the newest statement about a robot, so few older ones can still arrive. */
-const MAX_REFUTED = 8;
+const MAX_ANSWERED = 8;
 
 /** The robot has been admitted, or finds itself on a pad without a turn. */
 export function beginStay(context: Context, turn?: Stay['turn']): void {
   const stay = { boot: context.durable.boot, ...(turn && { turn }) };
-  context.persist(withNotes(context.durable, { stay, refuted: undefined }));
+  context.persist(withNotes(context.durable, { stay, refuted: undefined, accepted: undefined }));
 }
 
 export class OwnStay {
@@ -35,8 +35,11 @@ export class OwnStay {
     const { context } = this;
     const { id, robot } = removal;
     if (robot !== context.self) return null;
+    const { refuted, accepted } = notesOf(context.durable);
     // The contacts may have opened since, with the robot still in the lane.
-    if (notesOf(context.durable).refuted?.includes(id)) return this.answer(id, this.refutedBy);
+    if (refuted?.includes(id)) return this.answer(id, this.refutedBy);
+    // The robot may have set out again, and lost power before it had stored that stay.
+    if (accepted?.includes(id)) return this.answer(id, 'clear');
     if (!this.isAboutThisStay(removal)) return this.answer(id, 'later-stay');
     const isBeforeStart = removal.boot < context.durable.boot;
     context.output({ do: 'moved', id, pad: removal.left, isBeforeStart });
@@ -48,7 +51,17 @@ export class OwnStay {
     const message = { kind: 'whereabouts', id, answer } as const;
     context.send(message);
     if (answer === 'contacts' || answer === 'lane') this.refute(id, answer);
+    else if (answer === 'clear') this.accept(id);
     return message;
+  }
+
+  private accept(id: number): void {
+    const { context } = this;
+    const { accepted = [] } = notesOf(context.durable);
+    if (accepted.includes(id)) return;
+    context.persist(
+      withNotes(context.durable, { accepted: [...accepted, id].slice(-MAX_ANSWERED) }),
+    );
   }
 
   private refute(id: number, answer: Whereabouts['answer']): void {
@@ -58,7 +71,7 @@ export class OwnStay {
     if (refuted.includes(id)) return;
     // An acceptor that has cleared the robot records it again. Each PRESENT may provoke a MOVED.
     if (presence.announced.length > 0) presence.repeat();
-    context.persist(withNotes(context.durable, { refuted: [...refuted, id].slice(-MAX_REFUTED) }));
+    context.persist(withNotes(context.durable, { refuted: [...refuted, id].slice(-MAX_ANSWERED) }));
   }
 
   private isAboutThisStay({ boot, left, fence, sequence }: Removal): boolean {

@@ -88,6 +88,7 @@ export const DURABLE: Shape = fields({
       removals: maybe(list(REMOVAL)),
       stay: maybe(fields({ boot: WHOLE, turn: maybe(fields({ pad: WHOLE, fence: FENCE })) })),
       refuted: maybe(list(WHOLE)),
+      accepted: maybe(list(WHOLE)),
       charge: maybe(
         fields({
           pad: WHOLE,

@@ -123,4 +123,11 @@ describe('a robot', () => {
     const restarted = Actor.ready(0, { timing, durable: robot.disk });
     expect([reaction(restarted), reaction(restarted, { id: 8 })]).toEqual(['contacts', 'asks']);
   });
+
+  test('asks its body about a statement only once, although a crash has lost the next stay', () => {
+    const robot = Actor.ready(0, { timing });
+    robot.step({ type: 'whereabouts', id: ABOUT_R1.id, answer: 'clear' });
+    const restarted = Actor.ready(0, { timing, offPad: false, durable: robot.disk });
+    expect([reaction(restarted), reaction(restarted, { id: 8 })]).toEqual(['clear', 'asks']);
+  });
 });
