@@ -71,7 +71,7 @@ export class CableSession {
   /** A gauge that follows the voltage falls quickly when the charger slows down, which is no loss. */
   private noteFall(fall: number, nowMs: number): void {
     const { gauge } = this.estimator;
-    const suddenPoints = Math.max(SUDDEN, gauge.maxStep);
+    const suddenPoints = Math.max(SUDDEN, gauge.seenStep);
     const continues = nowMs < this.drop.untilMs;
     if (!continues || this.isConfirmed)
       this.drop = { from: this.percent + fall, untilMs: nowMs + this.loadMs };

@@ -39,6 +39,12 @@ function drift(robot: RobotActor, to: number, pointMs = 10_000): RobotActor {
 }
 
 describe('a robot on a cable', () => {
+  test('stays if the first change of its reading is the drop when the charger slows down', () => {
+    const robot = start({ batteryPercent: 94, charging: true }, undefined, 'cable').wait(MINUTE_MS);
+    robot.body({ batteryPercent: 72 }).wait(MINUTE_MS);
+    expect([commands(robot).includes('work'), isOnCable(robot)]).toEqual([false, true]);
+  });
+
   test('stops working after two seconds, and resumes when it is unplugged', () => {
     const robot = start({ batteryPercent: 61 }).body({ charging: true }).wait(1900);
     expect(commands(robot)).toEqual([]);
