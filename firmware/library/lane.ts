@@ -3,7 +3,7 @@
  * name for something else, so no failure raises an alarm.
  */
 
-import { crc32 } from 'node:zlib';
+import { createHash } from 'node:crypto';
 import { errorMessage } from '../../src/runtime/format.ts';
 import { GLITCH_MS } from './contacts.ts';
 import type { SavedText } from './saved-text.ts';
@@ -33,7 +33,7 @@ export class Lane {
     const method = findMethod(motors, 'isInLane');
     this.ports = ports;
     this.call = method && (() => method.call(motors));
-    this.refutation = `refuted ${crc32(String(method))}`;
+    this.refutation = `refuted ${createHash('sha256').update(String(method)).digest().readUInt32BE()}`;
     this.isProven = ports.laneVerdict.text === PROVEN;
     if (method === null) return;
     if (method.length > 0) this.ignore('it must have no parameters');
