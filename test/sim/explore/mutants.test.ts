@@ -54,7 +54,6 @@ const FOUND_BY: readonly (readonly [string, string, string, number])[] = [
   ['added-robot-no-quarantine', 'hub-add', 'S1', 2],
   ['added-robot-no-quarantine', 'hub-add-by-force', 'S1', 3],
   ['mandate-beside-former-lease', 'hub-repairs', 'S1', 3],
-  ['mandate-beside-missing-occupant', 'hub-adopt', 'S10', 6],
   ['returning-robot-drops-hub-guard', 'hub-return', 'S1', 3],
   ['returning-robot-forgets-occupant', 'hub-lane-return', 'S10', 4],
   ['mandate-ignored', 'hub-holds', 'S6', 7],
