@@ -16,38 +16,41 @@ async function replay(path: string): Promise<ReplayResult> {
   return replaying.end();
 }
 
-test('the traces of killed, frozen and stopped members replay without differences', async () => {
-  const options = { name: 'replay', robots: 3, traceFrames: true, telemetry: true };
-  await withSwarm(options, async (swarm) => {
-    const client = await swarm.connect();
-    const published: string[] = [];
-    client.on('message', (_, payload) => published.push(JSON.parse(payload.toString()).event));
-    await client.subscribeAsync('roost/processes/+/+/event');
-    swarm.startAll();
-    await swarm.entries(1);
-    await swarm.kill('r1');
-    swarm.start('r1');
-    await swarm.freeze('r2');
-    // Longer than a lease.
-    await sleep(LEASE_MS + 1000);
-    swarm.thaw('r2');
-    await swarm.entries(1);
-    for (const id of ['r1', 'r2', 'r3']) swarm.process(id).signal('SIGTERM');
-    await Promise.all(['r1', 'r2', 'r3'].map((id) => swarm.process(id).ended));
-    await swarm.kill('p1');
+test.each(['controller', 'hub'] as const)(
+  'with guard: %s, the traces of killed, frozen and stopped members replay without differences',
+  async (guard) => {
+    const options = { name: 'replay', guard, robots: 3, traceFrames: true, telemetry: true };
+    await withSwarm(options, async (swarm) => {
+      const client = await swarm.connect();
+      const published: string[] = [];
+      client.on('message', (_, payload) => published.push(JSON.parse(payload.toString()).event));
+      await client.subscribeAsync('roost/processes/+/+/event');
+      swarm.startAll();
+      await swarm.entries(1);
+      await swarm.kill('r1');
+      swarm.start('r1');
+      await swarm.freeze('r2');
+      // Longer than a lease.
+      await sleep(LEASE_MS + 1000);
+      swarm.thaw('r2');
+      await swarm.entries(1);
+      for (const id of ['r1', 'r2', 'r3']) swarm.process(id).signal('SIGTERM');
+      await Promise.all(['r1', 'r2', 'r3'].map((id) => swarm.process(id).ended));
+      await swarm.kill('p1');
 
-    await swarm.until('an entry is published', () => published.includes('enter'));
-    expect(published.filter(isRecord)).toEqual([]);
+      await swarm.until('an entry is published', () => published.includes('enter'));
+      expect(published.filter(isRecord)).toEqual([]);
 
-    const key = readFileSync(swarm.keyFile, 'utf8').trim();
-    for (const id of swarm.members) {
-      const path = join(swarm.folder, 'traces', `${id}.ndjson`);
-      const result = await replay(path);
-      expect([id, result.differences]).toEqual([id, []]);
-      expect(result.lives).toBe(id === 'r1' ? 2 : 1);
-      expect(result.steps).toBeGreaterThan(50);
-      expect(result.outputs).toBeGreaterThan(30);
-      expect(readFileSync(path, 'utf8')).not.toContain(key);
-    }
-  });
-});
+      const key = readFileSync(swarm.keyFile, 'utf8').trim();
+      for (const id of swarm.members) {
+        const path = join(swarm.folder, 'traces', `${id}.ndjson`);
+        const result = await replay(path);
+        expect([id, result.differences]).toEqual([id, []]);
+        expect(result.lives).toBe(id === 'r1' ? 2 : 1);
+        expect(result.steps).toBeGreaterThan(50);
+        expect(result.outputs).toBeGreaterThan(30);
+        expect(readFileSync(path, 'utf8')).not.toContain(key);
+      }
+    });
+  },
+);

@@ -73,3 +73,13 @@ test.each(['lan', 'lora-sf7'])(
     });
   },
 );
+
+test('over a serial radio, a gateway forwards a hold and its confirmation', () =>
+  withSwarm({ ...OPTIONS, serial: true, set: ['telemetry.gateway=r1'] }, async (swarm) => {
+    const operator = new Operator(swarm);
+    await swarm.startAll();
+    await swarm.until('the mandate', () => doctor(swarm).startsWith('ok'));
+    await swarm.run(MINUTE_MS);
+    expect(await operator.command('p1', 'hold')).toMatchObject({ status: 'ok' });
+    expect(doctor(swarm)).toMatch(/^warn/);
+  }));

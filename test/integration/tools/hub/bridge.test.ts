@@ -174,6 +174,7 @@ test.each([
 ] as const)('a %s plug on the other broker powers the pad for a robot', async (make, Plug) => {
   const site = await siteOf(
     `pads.p1.board={ plug: ${make}, topic: plug-barn }`,
+    'pads.p1.guard=controller',
     'robots.r1.board={ virtual: { speed: 60, battery: 20 } }',
   );
   const clock = monotonicClock();
