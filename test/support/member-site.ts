@@ -9,6 +9,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readFileSync,
+  rmSync,
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
@@ -58,8 +59,10 @@ export async function memberSite(scratch: string) {
   const read = (name: string) => (existsSync(path(name)) ? readFileSync(path(name), 'utf8') : '');
   const broker = await startMosquitto();
   const client = await connectAsync(broker.url);
-  const switchOff = (id: string) =>
-    run(SYSTEMCTL, ['power-cut'], { env: { ROOST_ROOT: path(id) } });
+  const switchOff = async (id: string): Promise<void> => {
+    await run(SYSTEMCTL, ['power-cut'], { env: { ROOST_ROOT: path(id) } });
+    rmSync(path(id, 'run'), { recursive: true, force: true });
+  };
   onTestFinished(async () => {
     for (const id of BOARDS) await switchOff(id);
     await client.endAsync(true);

@@ -107,7 +107,8 @@ test('a dock moves to the hub only once its own computer is off, and can move ba
   // p1 is now listed first, but must not start before the board of p2 has given it up.
   rmSync(site.path('p1/var/lib/roost'), { recursive: true });
   site.describe([P1, 'id: p2']);
-  await succeeds(site.flash('--all'));
+  expect(await site.flash('p1')).toMatchObject({ code: 3 });
+  expect(await succeeds(site.flash('--all'))).toContain('flashed: r1, r2, p2, p1');
   await inUse(site, 'p1', 'p2');
 }, 600_000);
 
@@ -127,7 +128,7 @@ test('an edit that needs a new swarm changes nothing, until the steps for one ar
 
   for (const id of ['r1', 'r2', 'p1']) {
     await site.switchOff(id);
-    for (const name of [`${id}/var/lib/roost`, `${id}/run`, `${id}.docked`])
+    for (const name of [`${id}/var/lib/roost`, `${id}.docked`])
       rmSync(site.path(name), { recursive: true, force: true });
   }
   rmSync(site.path('owner/swarm.key'));

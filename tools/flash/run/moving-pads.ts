@@ -1,9 +1,17 @@
 /** Keeps a pad from running on two boards while it moves between them. Its state stays behind. */
 
-import { membersOnBoard, padsHostedBy, type SwarmConfig } from '../../../firmware/config/index.ts';
-import { commandFor } from '../../../firmware/index.ts';
+import {
+  boardOf,
+  membersOnBoard,
+  padsHostedBy,
+  type SwarmConfig,
+} from '../../../firmware/config/index.ts';
+import { commandFor, swarmCommand } from '../../../firmware/index.ts';
+import { localLock } from '../../members/plan.ts';
 import { readZoneStates } from '../../members/zone-connection.ts';
+import { readRecord } from '../base/record.ts';
 import { type Facts, isRunning } from '../board/facts.ts';
+import { SWARM_FILE } from '../etc/etc-files.ts';
 import { FlashError } from '../flash-error.ts';
 
 interface Board {
@@ -32,19 +40,38 @@ export function isRenamed(config: SwarmConfig, { id, facts }: Board): boolean {
 
 /** Rejects with a FlashError if a board would start a pad that a board outside this run still runs. */
 export async function requireStopped(config: SwarmConfig, boards: readonly Board[]): Promise<void> {
-  const arriving = boards
-    .flatMap(({ id }) => padsHostedBy(config, id))
-    .filter((pad) => !boards.some((board) => runs(board, pad)));
-  if (arriving.length === 0 || !boards.some(({ facts }) => isRunning(facts.health))) return;
+  const arriving = arrivingPads(config, boards);
+  if (arriving.length === 0) return;
   const { witnesses } = await readZoneStates(config);
   const pad = arriving.find((id) => witnesses?.controllers.has(id));
   if (pad === undefined) return;
   const uninstall = commandFor('flash', pad, '--uninstall --force', {
     method: { option: '--ssh OLD_ADDRESS' },
   });
+  const fix =
+    boardOf(config, pad) === pad
+      ? `stop it there, which ${swarmCommand('flash', '--all')} does for a shared board`
+      : `switch that off for good, or run ${uninstall}`;
   throw new FlashError(
     'refused',
-    `${pad} is still running on another computer; switch that off for good, or run ${uninstall}. ` +
-      'If it is already off, add --force. No board was changed',
+    `${pad} is still running on another computer; ${fix}. If it is already off, add --force. No board was changed`,
   );
+}
+
+/** The pads that may be moving to one of these boards from a board that is not among them. */
+function arrivingPads(config: SwarmConfig, boards: readonly Board[]): string[] {
+  const lock = localLock(config);
+  const running = boards.filter(({ facts }) => isRunning(facts.health));
+  if (!lock?.deployed && running.length === 0) return [];
+  const record = readRecord(config.file);
+  // The folder records only members with a board of their own.
+  const wasHosted = (pad: string): boolean =>
+    lock?.members.some(({ id, kind }) => id === pad && kind === 'pad') === true &&
+    !record.has({ swarm: config.swarm, id: pad }, SWARM_FILE);
+  const isOnNone = (among: readonly Board[]) => (pad: string) =>
+    !among.some((board) => runs(board, pad));
+  return boards.flatMap(({ id }) => [
+    ...[id].filter(wasHosted).filter(isOnNone(running)),
+    ...padsHostedBy(config, id).filter(isOnNone(boards)),
+  ]);
 }
