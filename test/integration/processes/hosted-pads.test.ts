@@ -173,6 +173,16 @@ test('twelve pads have their own metrics, Home Assistant devices and last wills'
   await site.areAll('offline');
 });
 
+test("the pads' heartbeats to each other do not hide that UDP reaches no robot", async () => {
+  const site = await docks({ radio: 'UDP' });
+  const { reports } = await site.startService();
+  const robots = ['r1', 'r2'].map((id) => site.start(['robot', id]));
+  await site.bothCharge();
+  await reports('radio=joined');
+  await killAll(robots);
+  await reports('radio=down');
+});
+
 test('robots of 0.6.0 charge at hosted pads over UDP', async () => {
   const site = await docks({ radio: 'UDP' });
   // Flashing gives each board the derived addresses.
