@@ -1,6 +1,7 @@
 /** The reply of a hub to `hold` and `drain`, which waits for a robot to confirm the recall. */
 import { describe, expect, it } from 'vitest';
-import type { GuardName, Recall } from '../../../src/protocol/index.ts';
+import type { GuardName } from '../../../src/protocol/index.ts';
+import type { Recall } from '../../../src/protocol/message.ts';
 import { PadController } from '../../../src/roles/pad/pad.ts';
 import { settled } from '../protocol/stage.ts';
 import { config, RoleActor } from './stage.ts';
