@@ -1,7 +1,7 @@
 /** Which members have a board to flash, and in which order. */
 
 import { boardOf, type SwarmConfig } from '../../../firmware/config/index.ts';
-import { listedPads, listedRobots, hasController } from '../../../src/protocol/index.ts';
+import { hasController, listedPads, listedRobots } from '../../../src/protocol/index.ts';
 
 /**
  * Robots in swarm file order, then pads with a board. Visitors are skipped, since they may be
