@@ -1,7 +1,6 @@
 /** The reply of a hub to `hold` and `drain`, which waits for a robot to confirm the recall. */
 import { describe, expect, it } from 'vitest';
-import type { GuardName } from '../../../src/protocol/index.ts';
-import type { Recall } from '../../../src/protocol/message.ts';
+import type { GuardName, Message } from '../../../src/protocol/index.ts';
 import { PadController } from '../../../src/roles/pad/pad.ts';
 import { settled } from '../protocol/stage.ts';
 import { config, RoleActor } from './stage.ts';
@@ -19,7 +18,7 @@ function controller(guard: GuardName): RoleActor<PadController> {
   return new RoleActor(role, false).wait(5000);
 }
 
-function lastRecall({ outputs }: RoleActor<PadController>): Recall {
+function lastRecall({ outputs }: RoleActor<PadController>): Message & { kind: 'recall' } {
   const messages = outputs.flatMap((output) => (output.do === 'send' ? output.message : []));
   return messages.findLast((message) => message.kind === 'recall')!;
 }
