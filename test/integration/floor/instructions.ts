@@ -59,10 +59,18 @@ async function restart(site: Site): Promise<void> {
   await within(site, PATIENCE_MINUTES, () => (bootOf() ?? before) !== before);
 }
 
+/** After step 6, r1 may leave by itself while the command starts. */
+async function releaseIfDocked(site: Site, args: string): Promise<void> {
+  if (!site.r1.pad) return;
+  await site.roost(args).catch((error: unknown) => {
+    if (site.r1.pad) throw error;
+  });
+}
+
 const ACTIONS: readonly Phrase[] = [
   [/^(?:run )?`roost (.+?)`/i, (site, args) => site.roost(args)],
   [/^Once r1 charges/, untilLevelRises],
-  [/^If that is r1, run `roost (.+?)`/, (site, args) => site.r1.pad && site.roost(args)],
+  [/^If that is r1, run `roost (.+?)`/, releaseIfDocked],
   [/^Once r1 stands still/, (site) => within(site, PATIENCE_MINUTES, () => site.r1.isStill)],
   [/^Once its wheels stop/, (site) => within(site, PATIENCE_MINUTES, () => !site.r1.isDriven)],
   [/^Disconnect r1 with the command below/, (site) => site.setLink('r1', 'down')],
