@@ -8,6 +8,7 @@ import {
   type History,
   isAcceptor,
   isGuess,
+  isJoint,
   isRobot,
   isSame,
   type Message,
@@ -33,6 +34,8 @@ export interface Notice {
   readonly save: number | null;
   /** Another member sent the report, so it is no sign of life from the robot. */
   readonly isRelayed?: boolean;
+  /** A robot without the mandate has granted the entry, and leaves its record to the hub. */
+  readonly isMarked?: boolean;
 }
 
 /** A robot's admission to a pad. */
@@ -136,7 +139,11 @@ export class Stays implements Observer {
     const erasedAtMs = this.erasureOf(stay)?.atMs ?? -1;
     return [stay.grant?.acceptors.get(member), ...(stay.notices.get(member) ?? [])].some(
       (notice) =>
-        notice && notice.atMs > erasedAtMs && notice.atMs < atMs && isKept(member, notice),
+        notice &&
+        !notice.isMarked &&
+        notice.atMs > erasedAtMs &&
+        notice.atMs < atMs &&
+        isKept(member, notice),
     );
   }
 
@@ -222,7 +229,10 @@ export class Stays implements Observer {
       const offer = this.offerOf(event);
       // A robot's answer to itself is no frame, but waits for the disk all the same.
       const notice = noticeAt(host, event.robot === host.index ? null : host.disk.saveCount);
-      if (!offer?.acceptors.has(host)) offer?.acceptors.set(host, notice);
+      const isCompanion = host.isRobot && isJoint(this.swarm.roster.pads[event.pad]!);
+      const isMarked =
+        isCompanion && host.role?.describe().pads[event.pad]?.needsController !== false;
+      if (!offer?.acceptors.has(host)) offer?.acceptors.set(host, { ...notice, isMarked });
     } else if (event.event === 'exit') this.endGrant(host, event.pad);
     else if (event.event === 'enter') {
       const grant = this.offerOf({ ...event, robot: host.index })!;
@@ -285,7 +295,9 @@ export class Stays implements Observer {
     const offer = this.offerOf(admit);
     const notice = offer?.acceptors.get(acceptor);
     if (!notice) return;
-    offer!.acceptors.set(acceptor, { ...notice, save: null });
+    const isMarked =
+      !!notice.isMarked && !!admit.needsController && admit.attempt < DOCKED_ATTEMPTS;
+    offer!.acceptors.set(acceptor, { ...notice, save: null, isMarked });
     this.renewedAtMs.set(`${acceptor.name} ${admit.robot}/${admit.pad}`, acceptor.nowMs);
   }
 

@@ -58,6 +58,8 @@ interface Lease extends Occupant {
   /** The longest grant so far. */
   readonly lengthMs: number;
   readonly docked: boolean;
+  /** This robot has no mandate, so the grant counts only together with the controller's. */
+  readonly needsController?: true;
   /** An operator has revoked the lease. It runs to its end but is not renewed. */
   readonly revoked: boolean;
   /** An operator has removed the robot. That counts once it is overdue, unless it asks again. */
@@ -365,7 +367,8 @@ export class Acceptor {
     // Never shorten a lease: an earlier attempt may arrive after a docked one.
     const untilMs = Math.max(now + leaseMs, before?.untilMs ?? 0);
     const lengthMs = Math.max(leaseMs, before?.lengthMs ?? 0);
-    this.lease = { fence, robot: from, boot, untilMs, lengthMs, docked, revoked: false };
+    const mark = this.isCompanion && !this.mandate.isHeld && { needsController: true as const };
+    this.lease = { fence, robot: from, boot, untilMs, lengthMs, docked, revoked: false, ...mark };
     this.highest = newest(this.highest, fence);
     context.setTimer('lease', untilMs, pad);
     this.commit(fence, this.block.dockingOf(this.lease, false));
@@ -383,7 +386,7 @@ export class Acceptor {
       kind: 'admit',
       ...answer,
       leaseMs: reserves ? reservedLeaseOf(timing) : leaseMs,
-      ...(this.isCompanion && !this.mandate.isHeld && { needsController: true }),
+      ...mark,
     });
     if (hasDocked) this.block.noteDocked(this.lease);
   }
@@ -409,6 +412,9 @@ export class Acceptor {
       return { reason: 'quarantine', waitMs: quarantine.untilMs - now };
     if (!this.mayAdmit) return { reason: 'lost-disk', waitMs: timing.beatMs };
     if (!this.sharesRoster(from, enter)) return { reason: 'roster', waitMs: timing.slotMs };
+    const isAlone = isJoint(this.entry) && !this.isRobot && enter.roster === undefined;
+    const waitMs = isAlone && !renews ? this.mandate.awaitRobotsLeases(from, boot) : 0;
+    if (waitMs > 0) return { reason: 'quarantine', waitMs };
     const stale = { reason: 'stale', waitMs: 0 } as const;
     if (lease?.revoked && isSame(lease.fence, fence)) return { reason: 'released', waitMs: 0 };
     // A newer token decides who is next. It does not evict a docked robot.

@@ -17,6 +17,7 @@ import { type MemberIndex, type PadIndex, robotMembers } from './roster.ts';
 /** The entry that has the acceptor's lease. */
 interface Leased extends Pick<Docking, 'robot' | 'boot' | 'fence'> {
   readonly docked: boolean;
+  readonly needsController?: true;
 }
 
 export interface PresentReport {
@@ -65,10 +66,16 @@ export class Block {
     return !!sensor.contact || others.some(({ robot }) => presence.mayBeOn(pad, robot));
   }
 
-  /** What to record for a lease; null if this pad records the robot only once it docks. */
-  dockingOf({ robot, boot, fence, docked }: Leased, hasLeft: boolean): Docking | null {
+  /**
+   * What to record for a lease; null if this acceptor records the robot only once it docks. A grant
+   * that needs the controller is in its record, or else was refused and moves no robot.
+   */
+  dockingOf(
+    { robot, boot, fence, docked, needsController }: Leased,
+    hasLeft: boolean,
+  ): Docking | null {
     const isRecorded = this.record.occupants.some((each) => isSame(each.fence, fence));
-    if (!docked && !isRecorded && !this.recordsGrants) return null;
+    if (!docked && !isRecorded && (needsController || !this.recordsGrants)) return null;
     return { robot, boot, fence, hasLeft, ...(!hasLeft && this.feel(docked)) };
   }
 

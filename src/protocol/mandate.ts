@@ -10,10 +10,10 @@ import { notesOf, withNotes } from './durable.ts';
 import { historyName } from './history.ts';
 import type { MandateNotice, Recall } from './message.ts';
 import { isJoint } from './pad-guards.ts';
-import { isRobotMember, type PadIndex, robotOrder } from './roster.ts';
+import { isRobotMember, type MemberIndex, type PadIndex, robotOrder } from './roster.ts';
 import type { Heard } from './step.ts';
 import { timerKey } from './timers.ts';
-import { dockedLeaseOf } from './timing.ts';
+import { dockedLeaseOf, quarantineMs } from './timing.ts';
 
 /** A command waits this long for a robot to confirm a recall, in addition to some rounds. */
 const CONFIRM_MS = 2000;
@@ -33,6 +33,8 @@ export class Mandate {
   /** The commands that wait for that confirmation. */
   private waiting: readonly { readonly ticket: number; readonly untilMs: number }[] = [];
   private gapMs = 0;
+  /** On the controller, since when each robot's incarnation is known to rely on it alone. */
+  private readonly reliant = new Map<MemberIndex, { boot: number; sinceMs: number }>();
   private readonly context: Context;
   private readonly pad: PadIndex;
 
@@ -83,6 +85,17 @@ export class Mandate {
       context.setTimer('mandate', atMs, pad);
   }
 
+  /**
+   * How long a robot that relies on the controller alone must wait. The robots have had no quorum
+   * since its start, but a new disk or an earlier release knows nothing of their last lease (S1).
+   */
+  awaitRobotsLeases(robot: MemberIndex, boot: number): number {
+    const { now, timing } = this.context;
+    if (this.reliant.get(robot)?.boot !== boot) this.reliant.set(robot, { boot, sinceMs: now });
+    const { sinceMs } = this.reliant.get(robot)!;
+    return sinceMs + quarantineMs(dockedLeaseOf(timing), timing.drift) - now;
+  }
+
   /** Answers the command `ticket` once the pad would stay closed without its controller. */
   awaitRecall(ticket: number): void {
     const { now, roundMs } = this.context;
@@ -127,8 +140,7 @@ export class Mandate {
     if ((boot - newest.boot || sequence - newest.sequence) < 0) return;
     this.newest = { boot, sequence };
     if (message.kind === 'mandate') {
-      if (isJoint(config.roster.pads[pad]!) && isRobotMember(roster, self))
-        this.store(message.history);
+      if (isJoint(config.roster.pads[pad]!) && context.votes) this.store(message.history);
       return;
     }
     if (this.mayBeInUse) this.store(null);

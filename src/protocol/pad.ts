@@ -243,6 +243,9 @@ export class Pad implements PadFacts {
   }
 
   handleMandate(heard: Heard, message: MandateNotice | Recall): void {
+    const lease = this.acceptor?.lease;
+    // Only the controller has recorded that grant (S10).
+    if (message.kind === 'mandate' && lease?.needsController && !lease.docked) return;
     if (!this.lastResort) this.mandate.handleOrder(heard, message);
     else if (message.kind === 'recall') this.mandate.handleConfirmation(message);
   }
@@ -267,13 +270,12 @@ export class Pad implements PadFacts {
     } else this.reviewMandate(context.roundMs);
   }
 
-  /** Robots may be unaware of a missing occupant, and of a lease from an earlier roster or guard. */
-  private stanceOf(acceptor: Acceptor): Stance {
+  /** Robots may be unaware of an occupant that is missing or on its way, and of an earlier lease. */
+  private stanceOf({ lease, quarantine, missing }: Acceptor): Stance {
     const { context, formerRosterUntilMs } = this;
     if (this.service !== 'open' || this.mandate.isEnding) return 'recall';
-    const hasFormerLease = acceptor.lease !== null && context.now < formerRosterUntilMs;
-    const isSettled =
-      acceptor.quarantine.isOver && !hasFormerLease && acceptor.missing.length === 0;
+    const isKnown = lease === null || (lease.docked && context.now >= formerRosterUntilMs);
+    const isSettled = quarantine.isOver && isKnown && missing.length === 0;
     return isSettled && !context.saves.haveFailed ? 'grant' : 'wait';
   }
 

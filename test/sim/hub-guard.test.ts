@@ -168,6 +168,15 @@ describe('a hold', () => {
     },
   );
 
+  test('leaves no record of a robot that has waited for it and gone off', () => {
+    const site = makeSite();
+    site.order('hold');
+    expect(site.isSent(site.r3)).toBe(false);
+    site.switchOff(site.r3);
+    site.order('resume');
+    expect(site.isSent(site.r2)).toBe(true);
+  });
+
   test('is not confirmed while the hub cannot store it, although no robot has a mandate', () => {
     const site = makeSite();
     site.order('hold');

@@ -85,9 +85,13 @@ describe('ENTER', () => {
   it.each([
     ['of this version is admitted', 1, 'admit'],
     ['of another version is refused', 2, 'roster'],
-    ['without a version is admitted from a robot of the roster', undefined, 'admit'],
   ])('%s by every acceptor', (_, mark, answer) => {
     expect(answers(new HubSwarm({ robots: 2 }), R1, enter(mark))).toEqual([answer, answer]);
+  });
+
+  it('without a version is admitted from a robot of the roster after one docked lease', () => {
+    const swarm = new HubSwarm({ robots: 2 }).start(R1, { guard: 'controller' }).wait(5000);
+    expect(swarm.want(R1).admissionMs(R1, 2 * K)).toBeGreaterThan(K);
   });
 
   it('without a version is refused from a visitor, without which the robots can admit', () => {

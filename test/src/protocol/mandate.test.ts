@@ -1,6 +1,6 @@
 /** The hub's mandate: when it is given, its recall, and the return to the guard `controller`. */
 import { describe, expect, it } from 'vitest';
-import { freshDurable, type Service } from '../../../src/protocol/index.ts';
+import { type Durable, freshDurable, type Service } from '../../../src/protocol/index.ts';
 import { HubSwarm, K, R1, R2, R3 } from './hub-swarm.ts';
 import { LAN } from './stage.ts';
 
@@ -77,7 +77,7 @@ describe("a robot's mandate", () => {
     swarm.stop(swarm.hub).step(R3, { type: 'change', change: { do: 'remove', place: R2 } });
     expect(swarm.wait(1000).member(R1).facts.version).toBe(1);
     expect(admitsWithoutHub(swarm)).toBe(false);
-    swarm.start(swarm.hub).wait(10_000).leave(R1);
+    swarm.start(swarm.hub).wait(10_000).leave(R1).wait(1000);
     expect(admitsWithoutHub(swarm)).toBe(true);
   });
 });
@@ -200,5 +200,22 @@ describe('when its file returns to the guard controller,', () => {
     swarm.away = [];
     expect(guardOf(swarm.wait(K), swarm.hub)).toBe('controller');
     expect(admitsWithoutHub(swarm)).toBe(false);
+  });
+});
+
+describe('a robot with the guard controller waits for a lease that the hub does not know of', () => {
+  it.each([
+    ['a new disk', () => freshDurable(7)],
+    [
+      'notes that an earlier release has voided',
+      (disk: Durable) => ({ ...disk, boot: disk.boot + 1 }),
+    ],
+  ])('although it has %s', (_, change) => {
+    const swarm = new HubSwarm({ robots: 2, waitUntilClear: true });
+    swarm.away = [swarm.hub];
+    swarm.dock(R1).away = [R1];
+    swarm.start(R2, { disk: change(swarm.disks[R2]!), guard: 'controller' });
+    expect(swarm.want(R2).admissionMs(R2, K - 5000)).toBeNull();
+    expect(swarm.admissionMs(R2, K)).not.toBeNull();
   });
 });
