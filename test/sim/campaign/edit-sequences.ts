@@ -1,7 +1,7 @@
 /** Random sequences of edits to a swarm file, for the simulator and for real processes. */
 
 import { RandomStream } from '../../../sim/world/random-stream.ts';
-import type { GuardName } from '../../../src/protocol/index.ts';
+import { type GuardName, hasController } from '../../../src/protocol/index.ts';
 
 interface RobotLine {
   readonly id: string;
@@ -57,6 +57,7 @@ class Editor {
       ['controller'],
       ['robots'],
       ['robots', 'controller'],
+      ['hub', 'hub', 'controller'],
     ]);
     this.derivesRanks = random.happens(0.2);
     for (let count = 1 + random.below(4); count > 0; count -= 1) this.addRobot();
@@ -180,7 +181,7 @@ export function editSequence(seed: number): EditSequence {
 
 /** The IDs of the robots and the pad controllers. */
 export function withProcess({ robots, pads }: Lines): string[] {
-  return [...robots, ...pads.filter(({ guard }) => guard === 'controller')].map(({ id }) => id);
+  return [...robots, ...pads.filter(hasController)].map(({ id }) => id);
 }
 
 /** `settings` are further lines of the file, and `board` is the hardware of each robot. */
