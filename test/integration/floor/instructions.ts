@@ -32,8 +32,11 @@ async function within(site: Site, minutes: number | string, isMet: () => unknown
   ).toBeTruthy();
 }
 
-function areAllOnline({ view, boards }: Site): boolean {
-  return boards.every((id) => (view?.robots[id] ?? view?.pads[id])?.online);
+function areAllOnline({ view, floor }: Site): boolean {
+  const { homes, docks } = floor.room.layout;
+  return [...homes.keys(), ...docks.keys()].every(
+    (id) => (view?.robots[id] ?? view?.pads[id])?.online,
+  );
 }
 
 export function untilOnline(site: Site): Promise<void> {

@@ -33,8 +33,9 @@ export interface SiteOptions {
   readonly firstPercent: readonly [number, number];
 }
 
-function boardsOf({ homes, docks }: Layout): string[] {
-  return [...homes.keys(), ...docks.keys()];
+/** The hub runs all docks. */
+function boardsOf({ homes }: Layout): string[] {
+  return [...homes.keys(), 'p1'];
 }
 
 export class Site {
@@ -104,9 +105,8 @@ export class Site {
     if (id === 'p1') {
       start('/usr/sbin/mosquitto', '-c', 'hub/mosquitto.conf');
       start(ROOST, 'monitor', '--host', '0.0.0.0', '--name', 'p1.test');
-    }
-    if (this.floor.room.layout.docks.has(id)) start(ROOST, 'pad', id);
-    else start(`FLOOR_SOCKET=${this.floor.socketOf(id)}`, ROOST, 'robot', id);
+      start(ROOST, 'pad', ...this.floor.room.layout.docks.keys());
+    } else start(`FLOOR_SOCKET=${this.floor.socketOf(id)}`, ROOST, 'robot', id);
   }
 
   /** The link goes first, because a board without power cannot close its connections. */
