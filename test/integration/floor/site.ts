@@ -33,7 +33,7 @@ export interface SiteOptions {
   readonly firstPercent: readonly [number, number];
 }
 
-/** The hub p1 runs all docks. */
+/** The hub runs all docks. */
 function boardsOf({ homes }: Layout): string[] {
   return [...homes.keys(), 'p1'];
 }
