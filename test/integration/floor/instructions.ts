@@ -84,7 +84,7 @@ const ACTIONS: readonly Phrase[] = [
       Promise.all(site.boards.map((id) => site.setLink(id, state === 'on' ? 'up' : 'down'))),
   ],
   [
-    /^Switch the hub and the dock (on|off)/,
+    /^Switch the dock and the hub (on|off)/,
     (site, state) => {
       site.floor.room.areDocksPowered = state === 'on';
       return state === 'on' ? site.switchOn('p1') : site.switchOff('p1');
