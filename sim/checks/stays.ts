@@ -194,9 +194,12 @@ export class Stays implements Observer {
     }
   }
 
-  /** A driver that starts with a fault does not trust its place, and a program may have forgotten it. */
+  /** A driver that starts with a fault trusts only its contacts, and a program may have forgotten its place. */
   knowsPlace(robot: Host): boolean {
-    return !this.faultySinceStart.has(robot) && !robot.program?.isLost;
+    const { program } = robot;
+    if (program?.isLost) return false;
+    const hasContact = !!program?.sensesPad && program.adapter.report().place === 'docked';
+    return hasContact || !this.faultySinceStart.has(robot);
   }
 
   onStart(host: Host): void {

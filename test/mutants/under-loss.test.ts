@@ -36,6 +36,8 @@ const DIES_DOCKED = [SETS_OUT, '80s, switch-off: r1'];
 const PUT_ON_PAD = ['30s, drive-fault: r1', '40s, carry: r1, pad: p1'];
 const FORGETS = [SETS_OUT, '80s, drive-fault: r1', '90s, crash: r1, for: 5s'];
 
+const WITH_CONTACTS = { program: '{ sensors: [contacts] }' };
+
 /** The events before r2 needs the pad, and the settings that differ. */
 type Case = [events: string[], settings?: object];
 
@@ -83,6 +85,36 @@ const CASES: Record<string, Case> = {
   ],
   'release-ignores-objection': [
     [...STUCK, '40s, release-pad: p1', '3m, release-pad: p1', '180.1s, switch-off: r1'],
+  ],
+  'statement-clears-a-later-stay': [
+    [
+      SETS_OUT,
+      '80s, partition: [r1], for: 30s',
+      '81s, carry: r1',
+      '82s, release-pad: p1, moved: r1',
+      '90s, switch-off: r2, for: 4m',
+      '3m, charge-robot: r1',
+      '195s, stick: r1, both: true',
+      '196s, ignore-alarms: all',
+    ],
+    { guard: 'robots', program: '{ sensors: [] }' },
+  ],
+  'statement-clears-every-robot': [
+    [...DIES_ON_ITS_WAY, '36s, ignore-alarms: all', '2m, release-pad: p1, moved: r3'],
+    { program: '{ sensors: [] }' },
+  ],
+  'statement-outranks-contacts': [
+    [SETS_OUT, '80s, drive-fault: r1', '81s, ignore-alarms: all', '2m, release-pad: p1, moved: r1'],
+    WITH_CONTACTS,
+  ],
+  'fault-hides-contacts': [
+    [
+      '30s, drive-fault: r1',
+      '35s, switch-off: r1, for: 20s',
+      '40s, carry: r1, pad: p1',
+      '41s, ignore-alarms: all',
+    ],
+    WITH_CONTACTS,
   ],
 };
 

@@ -34,4 +34,14 @@ export const CHARGING_RULES: readonly Mutant[] = [
     hunt: null,
     test: [ACTIVITY, 'that is always busy'],
   },
+  {
+    name: 'backoff-sends-helped-robot-off',
+    rule: 'a backoff does not apply to a robot that was put on the pad',
+    endangers: 'L5',
+    file: 'src/roles/decisions/pad.ts',
+    find: '(isPlaced || !backOff)',
+    replace: '!backOff',
+    hunt: null,
+    test: ['test/sim/rescue.campaign.test.ts', 'with 1 docks and the sensors'],
+  },
 ];

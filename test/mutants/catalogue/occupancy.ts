@@ -174,14 +174,4 @@ export const OCCUPANCY: readonly Mutant[] = [
     hunt: null,
     test: [RESCUE, 'starts on the dock with a fault'],
   },
-  {
-    name: 'backoff-sends-helped-robot-off',
-    rule: 'a backoff does not apply to a robot that was put on the pad',
-    endangers: 'L5',
-    file: 'src/roles/decisions/pad.ts',
-    find: '(isPlaced || !backOff)',
-    replace: '!backOff',
-    hunt: null,
-    test: [RESCUE, 'with 1 docks and the sensors'],
-  },
 ];
