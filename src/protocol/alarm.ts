@@ -89,7 +89,7 @@ const SWARM = {
     severity: 'critical',
     text: 'The robots disagree about who belongs to the swarm',
     details:
-      'Members were changed while others were switched off. Pads without a controller admit no robot.',
+      'Members were changed while others were switched off. Only pads with guard: controller admit robots.',
     fix: advise`Switch on all robots, and run ${FLASH_ALL} or ${UP}.`,
     see: 'run/routine.md#when-roost-asks-you-to-confirm-a-repair',
   },

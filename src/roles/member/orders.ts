@@ -204,7 +204,7 @@ export function recallReply(
   member: Member,
   { ticket, pad, isConfirmed }: RecallEnded,
 ): { readonly do: 'reply'; readonly ticket: number; readonly error: string | null } {
-  const error = `no robot has confirmed that ${member.padId(pad)} is out of service, so robots may use it if the hub goes off; the hub keeps asking them`;
+  const error = `${member.padId(pad)} is out of service, but no robot has confirmed that, so robots may use it if the hub goes off; the hub keeps asking them`;
   return { do: 'reply', ticket, error: isConfirmed ? null : error };
 }
 

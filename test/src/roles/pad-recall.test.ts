@@ -42,7 +42,9 @@ describe.each(['hold', 'drain'] as const)('the reply to %s', (verb) => {
     const hub = controller('hub').step(command).wait(1000);
     const { id } = lastRecall(hub);
     hub.hear(1, { kind: 'recall', pad: 0, id: id + 1 }).wait(9000);
-    expect(hub.take(REPLIES)).toEqual([expect.stringMatching(/^reply 7 no robot has confirmed/)]);
+    expect(hub.take(REPLIES)).toEqual([
+      expect.stringMatching(/^reply 7 p1 is out of service, but/),
+    ]);
     hub.hear(0, { kind: 'request', pad: 0, n: 1, urgency: 0, epoch: 1 });
     expect(hub.take(/^> refuse/)).toEqual([expect.stringContaining('reason=held')]);
   });

@@ -24,7 +24,7 @@ const SECRET_FILE = /token|pass|secret|credential|psk|wi-?fi|\.(url|keys?|master
 const SOURCE_CODE = /\.(pyc?|[mc]?[jt]s|sh|md|c|h|cpp|html|snap)$/;
 /** The variables of member.env that hold no secret. */
 export const PUBLIC_VARIABLE =
-  /^ROOST_(ROLE|ID|MONITOR|STATE|CONFIG|CONFIGURATION|FIXED|FLASHED|TRACKED)=/;
+  /^ROOST_(ROLE|ID|PADS|MONITOR|STATE|CONFIG|CONFIGURATION|FIXED|FLASHED|TRACKED)=/;
 
 interface SecretSearch {
   readonly run: RunScript;
