@@ -5,13 +5,13 @@ import type { PadView } from './view.ts';
 type Guarded = Pick<PadView, 'guard'>;
 
 export function hasController({ guard }: Guarded): boolean {
-  return guard !== null && guards.hasController({ guard });
+  return !!guard && guards.hasController({ guard });
 }
 
 export function isPassive({ guard }: Guarded): boolean {
-  return guard !== null && guards.isPassive({ guard });
+  return !!guard && guards.isPassive({ guard });
 }
 
 export function robotsAccept({ guard }: Guarded): boolean {
-  return guard !== null && guards.robotsAccept({ guard });
+  return !!guard && guards.robotsAccept({ guard });
 }

@@ -139,6 +139,8 @@ export const MESSAGES: Readonly<Record<string, readonly [FrameHeader, Content]>>
       sequence: 9,
     },
   ],
+  mandate: [HEADER, { kind: 'mandate', pad: 0, history: 7 }],
+  recall: [HEADER, { kind: 'recall', pad: 0, id: 7 }],
   whereabouts: [HEADER, { kind: 'whereabouts', id: 7, answer: 'contacts' }],
   forecast: [HEADER, { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 }],
   election: [HEADER, { kind: 'election', epoch: 8 }],

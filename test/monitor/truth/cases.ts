@@ -41,7 +41,7 @@ const restart = (minute: number) => `at: ${minute}m, crash: r2, for: 1s`;
 
 export const CASES: readonly Case[] = [
   row('crash: r2', 'member-offline r2', SHORT),
-  row('crash: p1', 'member-offline p1', LONG),
+  row('crash: p1', 'member-offline p1', { ...LONG, covers: ['hub-outage'] }),
   row('crash: r2', null, { ...BRIEF, before: [3, 4].map(restart), covers: ['restart-storm'] }),
   row('crash: r2, torn: true', 'member-offline r2', {
     ...SHORT,
@@ -65,6 +65,7 @@ export const CASES: readonly Case[] = [
   row('update: r2', null, { ...SHORT, ...WORKING, note: 'away from the pads' }),
   row('update: r2', null, { minutes: 0.5, note: '30 s' }),
   row('new-program: r2', null),
+  row('old-guard: r2', null, { minutes: 10, settings: 'guard: hub', covers: ['guard-changes'] }),
   row('router-restart: all', 'zone-offline', SHORT),
   row('link-freeze: 1', 'zone-offline', SHORT),
   nightly('deafen: r2', 'radio-silent r2', { ...RADIO, ...WORKING }),

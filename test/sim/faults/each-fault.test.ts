@@ -91,7 +91,9 @@ test.each(FAULT_NAMES.filter((fault) => !APART.includes(fault)))('%s changes the
 
 test('everything draws every tolerated fault for some seed, and keeps the given hardware', () => {
   const scenario = scenarioWith({ faults: ['everything'], padSensors: true });
-  const mixes = Array.from({ length: 100 }, (_, seed) => withDrawnFaults(scenario, seed));
+  const mixes = Array.from({ length: 100 }, (_, seed) =>
+    withDrawnFaults({ ...scenario, guard: seed % 2 ? 'hub' : 'controller' }, seed),
+  );
   const drawn = mixes.flatMap(({ faults }) => faults);
   expect(FAULT_NAMES.filter((name) => !drawn.includes(name))).toEqual([
     'drift-beyond',
