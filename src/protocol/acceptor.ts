@@ -594,7 +594,8 @@ export class Acceptor {
     const own = occupant?.robot === robot ? occupant.fence : NO_FENCE;
     const leased = entries.filter((each) => !isStray(each));
     return {
-      boot: this.bootOf(robot),
+      // Another member may have reported an incarnation that this one has never heard.
+      boot: Math.max(this.bootOf(robot), ...entries.map(({ boot }) => boot)),
       fence: leased.reduce((last, { fence }) => newest(last, fence), own),
       sequence: entries.find(isStray)?.fence.counter ?? null,
     };

@@ -46,6 +46,14 @@ describe('an acceptor', () => {
     expect([resultsOf(pad), recorded(pad)]).toEqual([['silent'], []]);
   });
 
+  test('clears a robot whose last start it knows only from a witness', () => {
+    const pad = Actor.ready(PAD, { timing });
+    pad.hear(1, { kind: 'docking', pad: 0, robot: 0, boot: 9, fence: fence(5, 4), hasLeft: false });
+    expect(recorded(pad)).toEqual([0]);
+    pad.step({ type: 'moved', pad: 0, robot: 0, ticket: 1 }).wait(4000);
+    expect([resultsOf(pad), recorded(pad)]).toEqual([['silent'], []]);
+  });
+
   test('does not clear an older robot, which answers only HELLO', () => {
     const pad = pressed().hear(0, { kind: 'welcome', answers: [] }).wait(4000);
     expect([resultsOf(pad), recorded(pad)]).toEqual([['unanswered'], [0]]);
