@@ -51,27 +51,24 @@ export class OwnStay {
     const message = { kind: 'whereabouts', id, answer } as const;
     context.send(message);
     if (answer === 'contacts' || answer === 'lane') this.refute(id, answer);
-    else if (answer === 'clear') this.accept(id);
+    else if (answer === 'clear') this.remember('accepted', id);
     return message;
-  }
-
-  private accept(id: number): void {
-    const { context } = this;
-    const { accepted = [] } = notesOf(context.durable);
-    if (accepted.includes(id)) return;
-    context.persist(
-      withNotes(context.durable, { accepted: [...accepted, id].slice(-MAX_ANSWERED) }),
-    );
   }
 
   private refute(id: number, answer: Whereabouts['answer']): void {
     const { context, presence } = this;
-    const { refuted = [] } = notesOf(context.durable);
     this.refutedBy = answer;
-    if (refuted.includes(id)) return;
+    if (notesOf(context.durable).refuted?.includes(id)) return;
     // An acceptor that has cleared the robot records it again. Each PRESENT may provoke a MOVED.
     if (presence.announced.length > 0) presence.repeat();
-    context.persist(withNotes(context.durable, { refuted: [...refuted, id].slice(-MAX_ANSWERED) }));
+    this.remember('refuted', id);
+  }
+
+  private remember(list: 'accepted' | 'refuted', id: number): void {
+    const { context } = this;
+    const ids = notesOf(context.durable)[list] ?? [];
+    if (ids.includes(id)) return;
+    context.persist(withNotes(context.durable, { [list]: [...ids, id].slice(-MAX_ANSWERED) }));
   }
 
   private isAboutThisStay({ boot, left, fence, sequence }: Removal): boolean {
