@@ -30,7 +30,7 @@ import {
 } from './finding.ts';
 import { frozen } from './frozen.ts';
 import { findHostedPads, sharedAddressWarnings } from './hosted-pads.ts';
-import { completeHubPads, validateHubGuard } from './hub-guard.ts';
+import { completeHubPads } from './hub-guard.ts';
 import { asWritten, withListedRobots } from './identical-robots.ts';
 import { type Locations, locationsIn, locationsOf } from './locations.ts';
 import { resolveNotify } from './notify-entry.ts';
@@ -115,7 +115,7 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
   const { member, env = process.env } = options;
   const { value: written } = source;
   const settings = applySettings(written, options.set ?? []);
-  completeHubPads(written);
+  const replacedGuards = completeHubPads(written);
   const now = locationsOf(path, written, { member, env });
   const hostedPads = findHostedPads(written, () => deployedIds(written, now, options)).filter(
     ([pad]) => !options.separatePads?.includes(pad),
@@ -137,7 +137,6 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
     ...validateDerived(value),
     ...validateBridge(value),
     ...addedPads(unmarked, { anonymous }),
-    ...validateHubGuard(unmarked, { anonymous }),
     ...(anonymous ? validateIdenticalRobotLinks(value) : []),
     ...boards.findings,
     ...pastedSecrets(value, now),
@@ -172,6 +171,7 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
       ...misleadingValues(source, settings),
       ...warningsIn(value, config, now),
       ...chargingWarnings(value),
+      ...replacedGuards,
       ...sharedAddressWarnings(written),
       ...numberedZone(source),
     ]),

@@ -6,7 +6,7 @@ import { Ajv } from 'ajv';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { schemaJson } from '../../../firmware/config/file-schema.ts';
-import { loadSwarm, numberingOf } from '../../../firmware/config/index.ts';
+import { loadSwarm, numberingOf, sshAddressOf } from '../../../firmware/config/index.ts';
 import { guardWarnings } from '../../../tools/doctor/checked-swarm.ts';
 import { complaints, withLines } from './complaint.ts';
 
@@ -47,33 +47,41 @@ test('the stored numbering has a guard that earlier releases can read', () => {
 
 test.each([
   [
-    'a wired pad',
+    'hardware',
     { pads: 'pads: [{ id: p1, guard: hub, board: { plug: shelly, topic: barn } }]' },
-    /pad p1 has hardware.*set guard: controller/,
+    /nothing would operate its hardware/,
   ],
   [
     'identical robots',
-    { ...PADS, robots: 'robots: { count: 3, board: virtual }' },
-    /pad p1 cannot have guard: hub, because identical robots/,
-  ],
-  [
-    'a pad behind a corridor',
-    {
-      pads: 'pads: [{ id: p1, guard: hub, through: [way] }]',
-      corridors: 'corridors: [{ id: way }]',
-    },
-    /robots cannot guard pad p1 because the zone has corridors/,
+    { pads: 'pads: [{ id: p1, guard: hub }]', robots: 'robots: { count: 3, board: virtual }' },
+    /identical robots cannot tell/,
   ],
   [
     'a corridor',
     {
-      pads: 'pads: [{ id: p1, board: virtual, through: [way] }]',
-      corridors: 'corridors: [{ id: way, guard: hub }]',
+      pads: 'pads: [{ id: p1, guard: hub, through: [way] }]',
+      corridors: 'corridors: [{ id: way }]',
     },
-    /controller.*robots/,
+    /zone with corridors/,
   ],
-])('guard: hub is rejected for %s', (_what, lines, error) => {
-  expect(complaint(withLines(lines))).toMatch(error);
+])('with %s, a pad gets guard: controller instead of hub, and a warning', (_what, lines, why) => {
+  const { roster, warnings } = loaded(lines);
+  expect(roster.pads[0]!.guard).toBe('controller');
+  expect(warnings).toContainEqual(expect.stringMatching(why));
+});
+
+test('a wired pad with guard: hub does not move to the hub', () => {
+  const wired = '{ id: p2, guard: hub, board: { plug: shelly, topic: barn } }';
+  const config = loaded({ ...HUB, pads: `pads: [{ id: p1, guard: hub }, ${wired}]` });
+  expect(sshAddressOf(config, 'p2')).toBe('pi@p2.local');
+});
+
+test('guard: hub is rejected for a corridor', () => {
+  const lines = {
+    pads: 'pads: [{ id: p1, board: virtual, through: [way] }]',
+    corridors: 'corridors: [{ id: way, guard: hub }]',
+  };
+  expect(complaint(withLines(lines))).toMatch(/controller.*robots/);
 });
 
 test.each([

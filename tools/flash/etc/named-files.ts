@@ -76,7 +76,7 @@ export function namedFiles(
   { id, monitor, hasOldGuard, env = process.env, ...file }: NamedFilesRequest,
   { zone, config, keyText, into }: ZoneTarget,
 ): NamedFiles {
-  completeHubPads(zone.value, hasOldGuard ? 'controller' : undefined);
+  const replacedGuards = completeHubPads(zone.value, hasOldGuard ? 'controller' : undefined);
   const derived = deriveSettings(zone, file.set, config.hostedPads);
   const value = withoutBatteries(zone.value);
   const paths = new BoardPaths(dirname(config.file));
@@ -147,7 +147,7 @@ export function namedFiles(
   }
   // With the old guard, the pads' lines need the settings that `guard: hub` implies.
   const text =
-    zone.isWritten && !hasOldGuard
+    zone.isWritten && !hasOldGuard && replacedGuards.length === 0
       ? changedText(file, [...derived, ...changes])
       : newText(value, changes);
   const battery = ownBattery(config, id);

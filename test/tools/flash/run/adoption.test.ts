@@ -1,7 +1,7 @@
 /** Which boards of a run get `guard: hub`, and in which pass. */
 
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadSwarm } from '../../../../firmware/config/index.ts';
 import { newKeyText, writeNewSecret } from '../../../../firmware/config/key.ts';
@@ -69,4 +69,14 @@ test('a board’s swarm file keeps the pads on the hub under either guard', () =
     expect(roster.pads).toMatchObject([{ guard }, { guard }]);
     expect(hostedPads).toEqual([['p2', 'p1']]);
   }
+});
+
+test('a board’s swarm file names the guard in effect if the pad cannot have guard: hub', () => {
+  const config = join(scratchFolder(), 'swarm.yaml');
+  writeNewSecret(join(dirname(config), 'swarm.key'), newKeyText());
+  const pads = 'pads: [{ id: p1, guard: hub, board: { plug: shelly, topic: barn } }]';
+  writeFileSync(config, withLines({ pads }));
+  const { files } = etcFilesOf({ config, set: [], id: 'r1' });
+  const text = files.find(({ path }) => path === 'swarm.yaml')!.content.toString();
+  expect(text).toContain('guard: controller');
 });
