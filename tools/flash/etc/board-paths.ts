@@ -66,7 +66,7 @@ export class BoardPaths {
 /** A setting in the swarm file, and its value on the board. */
 export interface Change {
   readonly path: Path;
-  /** Undefined removes a top-level setting. */
+  /** Undefined removes it. With a source text, only a top-level setting can be removed. */
   readonly to: unknown;
 }
 

@@ -129,16 +129,22 @@ export function namedFiles(
     add(TOKENS_FILE, id, contentOf(tokensPath(config)), { isSecret: true });
   if (config.bridge) changes.push({ path: ['bridge'], to: undefined });
   // The board's copy has only its zone, in which a hub from another zone would be unknown.
-  if (config.hub !== undefined && !config.boards.has(config.hub))
-    changes.push({ path: ['hub'], to: undefined });
+  const isHubElsewhere = config.hub !== undefined && !config.boards.has(config.hub);
+  if (isHubElsewhere) changes.push({ path: ['hub'], to: undefined });
 
   // Only the monitor needs the notification targets, whose URLs are secrets.
   if (!monitor && 'notify' in value) changes.push({ path: ['notify'], to: undefined });
+  const pings: Change[] = [];
   for (const [index, path] of (monitor ? notifyPaths(value) : []).entries()) {
     const target = config.notify![index]!;
-    if ('urlFile' in target)
+    // This monitor does not know that there is a hub, so its pings would hide the hub's failure.
+    if (isHubElsewhere && 'format' in target && target.format === 'ping')
+      pings.push({ path, to: undefined });
+    else if ('urlFile' in target)
       add(relocate([...path, 'urlFile'])!, id, contentOf(target.urlFile), { isSecret: true });
   }
+  // Removing a target renumbers the later ones.
+  changes.push(...pings.reverse());
 
   for (const { path, who, board } of boardsIn(value, config)) {
     if (board === undefined || !isWired(board)) continue;

@@ -303,3 +303,31 @@ describe('identical robots', () => {
     );
   });
 });
+
+test.each([
+  ['PING', []],
+  ['[PING]', []],
+  ['[PING, ALARMS, PING]', [undefined]],
+])("outside the hub's zone, a monitor gets no ping target of notify: %s", (notify, formats) => {
+  const { file, folder, of } = swarm();
+  for (const name of ['ping', 'alarms'])
+    writeFileSync(join(folder, `${name}.url`), `http://127.0.0.1/${name}\n`, { mode: 0o600 });
+  const targets = notify
+    .replaceAll('PING', '{ urlFile: ping.url, format: ping }')
+    .replace('ALARMS', '{ urlFile: alarms.url }');
+  const zone = (n: number) =>
+    `{ robots: [{ id: r${n}, board: virtual }], pads: [{ id: p${n}, board: virtual }] }`;
+  writeFileSync(
+    file,
+    `swarm: orchard\nkey: { file: ./swarm.key }\nradio: { mqtt: "mqtt://hub" }\nhub: p1\n` +
+      `notify: ${targets}\nzones: { east: ${zone(1)}, west: ${zone(2)} }\n`,
+  );
+  const formatsOn = (id: string, zone: string) => {
+    const etc = of(id, { monitor: true, set: [`zone=${zone}`] });
+    return (loadSwarm(file, { text: text(etc, 'swarm.yaml') }).notify ?? []).map(
+      (one) => (one as { format?: string }).format,
+    );
+  };
+  expect(formatsOn('p2', 'west')).toEqual(formats);
+  expect(formatsOn('p1', 'east')).toContain('ping');
+});
