@@ -24,9 +24,9 @@ export class AdmissionAnswers {
   }
 
   /**
-   * A controller answers first, and robots in roster order, starting after the requesting one. The order rotates with
-   * each attempt, so that acceptors which the requester cannot hear do not always suppress the
-   * rest.
+   * A controller answers first, and robots in roster order, starting after the requesting one. The
+   * order rotates with each attempt, so that acceptors which the requester cannot hear do not always
+   * suppress the rest.
    */
   send(message: Admit | Refuse, durable = true): void {
     const { context, pad } = this;

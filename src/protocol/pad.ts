@@ -494,12 +494,8 @@ export class Pad implements PadFacts {
    */
   becomeAcceptor(stoppedCleanly: boolean): Acceptor {
     const { context, services, presence, mandate, index, view } = this;
-    this.acceptor = new Acceptor(
-      { context, services, presence, mandate },
-      index,
-      view,
-      stoppedCleanly,
-    );
+    const parts = { context, services, presence, mandate };
+    this.acceptor = new Acceptor(parts, index, view, stoppedCleanly);
     this.formerRosterUntilMs = this.acceptor.lease?.untilMs ?? 0;
     return this.acceptor;
   }
@@ -524,8 +520,8 @@ export class Pad implements PadFacts {
   }
 
   /**
-   * Other robots may have granted leases on this pad until `agoMs` ago (forks.ts). Waits
-   * them out, and sends away a robot that has not docked yet, or any robot.
+   * Other robots may have granted leases on this pad until `agoMs` ago (forks.ts). Waits them out,
+   * and sends away a robot that has not docked yet, or any robot.
    */
   awaitForeignLeases(revokes: 'approaching' | 'any', agoMs = 0): void {
     const { acceptor } = this;
