@@ -26,6 +26,7 @@ jobs:
           - .ci/full package
           - .ci/full hub
           - .ci/full sites
+          - .ci/full outages
           - .ci/full installation
           - .ci/full machines
           - .ci/full upstream

@@ -30,7 +30,7 @@ export async function startNtfy(settings: NtfySettings = {}): Promise<Ntfy> {
     ...['--visitor-request-limit-burst=100000', ...(hasCache ? [] : ['--cache-duration=0'])],
   ];
   // The program dies with the test's process, however that ends.
-  const command = ['--pdeathsig', 'KILL', program(), 'serve', ...options];
+  const command = ['--pdeathsig', 'KILL', ntfyProgram(), 'serve', ...options];
   const child = spawn('setpriv', command, { stdio: 'ignore' });
   onTestFinished(() => void child.kill('SIGKILL'));
   await until('ntfy listens', () => accepts(port));
@@ -38,14 +38,18 @@ export async function startNtfy(settings: NtfySettings = {}): Promise<Ntfy> {
   return {
     url,
     async messages(topic, query) {
-      const lines = await (await fetch(`${url}/${topic}/json?poll=1${query ?? ''}`)).text();
-      const all: NtfyMessage[] = JSON.parse(`[${lines.trim().replaceAll('\n', ',')}]`);
-      return all.filter(({ event }) => event === 'message');
+      return messagesIn(await (await fetch(`${url}/${topic}/json?poll=1${query ?? ''}`)).text());
     },
   };
 }
 
-function program(): string {
+/** Parses the answer to a poll. */
+export function messagesIn(lines: string): NtfyMessage[] {
+  const all: NtfyMessage[] = JSON.parse(`[${lines.trim().replaceAll('\n', ',')}]`);
+  return all.filter(({ event }) => event === 'message');
+}
+
+export function ntfyProgram(): string {
   if (process.env.NTFY) return process.env.NTFY;
   const cache = process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache');
   const prefix = join(cache, 'roost-checks', `ntfy-${VERSION}`);

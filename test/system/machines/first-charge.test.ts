@@ -8,7 +8,7 @@ import { outdatedMembers } from '../../../monitor/view/outdated.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { poll, TIMEOUT_MS } from './poll.ts';
 import { ADDRESSES, type BoardId, NOTIFY_URL, useSite } from './site.ts';
-import { beginSlowCharge, expectTurns, recordCharges, visitsOf } from './site-charges.ts';
+import { expectTurns, prolong, recordCharges, visitsOf } from './site-charges.ts';
 import { expectHealthy, expectWorkingPage, getJson, linksIn, pressResume } from './site-monitor.ts';
 
 const page = readFileSync(join(import.meta.dirname, '../../../docs/start/first-charge.md'), 'utf8');
@@ -200,7 +200,7 @@ test('a docked robot is locked out after its line is deleted, and the others cha
   await site.run(publish);
   await site.run(commandWithOldKey);
 
-  await beginSlowCharge(site, 'r3');
+  await prolong(site, 'r3', 'charge');
   const dockedAtMs = Date.now();
   site.editSwarmFile(R3, '');
   await runCleanly('roost flash --all --yes');

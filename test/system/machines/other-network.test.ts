@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { poll } from './poll.ts';
 import { ADDRESSES, useSite } from './site.ts';
-import { beginSlowCharge, expectTurns, recordCharges, visitsOf } from './site-charges.ts';
+import { expectTurns, prolong, recordCharges, visitsOf } from './site-charges.ts';
 import { expectHealthy, expectWorkingPage, getJson, linksIn } from './site-monitor.ts';
 
 const BOARDS = ['p1', 'r1', 'r2'] as const;
@@ -129,7 +129,7 @@ test('a controller is not uninstalled while robots need it', async () => {
 });
 
 test('a docked robot leaves before it is uninstalled, and the other one charges', async () => {
-  await beginSlowCharge(site, 'r2');
+  await prolong(site, 'r2', 'charge');
   const dockedAtMs = Date.now();
   await flash('r2 --uninstall --yes');
   expect(visitsOf(site, 'r2').at(-1)!.untilMs).toBeGreaterThan(dockedAtMs);

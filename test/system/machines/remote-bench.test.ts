@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { poll } from './poll.ts';
 import { ADDRESSES, useSite } from './site.ts';
-import { beginSlowCharge, expectTurns, recordCharges, visitsOf } from './site-charges.ts';
+import { expectTurns, prolong, recordCharges, visitsOf } from './site-charges.ts';
 
 const page = readFileSync(join(import.meta.dirname, '../../../docs/start/first-charge.md'), 'utf8');
 const CHECK = 'roost bench r1 --check --ssh';
@@ -31,7 +31,7 @@ test('before the first flash, the command of First charge says to flash', async 
 test("the check waits for r2, and saves leaveMs in the owner's file", async () => {
   site.editSwarmFile('leaveMs: 10000', 'leaveMs: 200');
   const before = site.read('swarm.yaml');
-  await beginSlowCharge(site, 'r2');
+  await prolong(site, 'r2', 'charge');
   const visits = visitsOf(site, 'r1').length;
   const bench = site.start(`${CHECK} --json --save`);
   await poll('the bench waits', () => !bench.isAlive() || bench.log().includes('waiting for p1'));

@@ -8,34 +8,64 @@ import type { BoardId, Site } from './site.ts';
 
 type Fleet = Pick<Site, 'append' | 'dataFolder'>;
 
-/** One stay on the dock. The boards share this machine's clock. */
+/** One stay on a dock. The boards share this machine's clock. */
 interface Visit {
+  readonly pad: string | null;
   readonly fromMs: number;
   readonly untilMs: number;
   readonly gainedPercent: number;
 }
 
+/** The stages that a test can prolong. An approach and a charge then take minutes. */
+type Stage = 'approach' | 'charge' | 'work';
+
+/** A stage is prolonged if its file `prolong-STAGE` exists at its start, until `in-STAGE` is deleted. */
 const RECORDER = `
 
 import json, os, pathlib
 
 _data = pathlib.Path(os.environ["ROOST_DATA"])
-_simulate, _arrival = _advance, None
+_simulate, _drive_to, _work, _arrival, _pad = _advance, drive_to, work, None, None
+
+
+def _begin(stage):
+    if (_data / f"prolong-{stage}").exists():
+        (_data / f"prolong-{stage}").rename(_data / f"in-{stage}")
+
+
+def _is_in(stage):
+    return (_data / f"in-{stage}").exists()
+
+
+def drive_to(pad):
+    global _pad
+    _pad = pad
+    _begin("approach")
+    _drive_to(pad)
+
+
+def work():
+    if charge > 70:
+        _begin("work")
+    _work()
 
 
 def _advance():
-    global _arrival, charge
+    global _arrival, charge, SPEED
     with lock:
         before = charge
+        SPEED = 0.005 if direction > 0 and _is_in("approach") else 2.0
         _simulate()
+        if _is_in("work"):
+            charge = before
         if at == 1.0 and _arrival is None:
-            _arrival = (time.time() * 1000, charge, (_data / "slow").exists())
-            if _arrival[2]:
-                (_data / "staying").touch()
-        elif at == 1.0 and _arrival[2]:
+            _arrival = (time.time() * 1000, charge)
+            _begin("charge")
+        elif at == 1.0 and _is_in("charge"):
             charge = before + (charge - before) / 100
         elif at < 1.0 and _arrival:
-            visit = dict(fromMs=_arrival[0], untilMs=time.time() * 1000, gainedPercent=charge - _arrival[1])
+            (_data / "in-charge").unlink(missing_ok=True)
+            visit = dict(pad=_pad, fromMs=_arrival[0], untilMs=time.time() * 1000, gainedPercent=charge - _arrival[1])
             with open(_data / "visits", "a") as file:
                 file.write(json.dumps(visit) + "\\n")
             _arrival = None
@@ -56,7 +86,7 @@ export function visitsOf(site: Fleet, id: BoardId): Visit[] {
   return lines.slice(0, -1).map((line) => JSON.parse(line));
 }
 
-/** Waits until each robot has charged again, and checks that they have never shared the dock. */
+/** Waits until each robot has charged again, and checks that they have never shared a dock. */
 export async function expectTurns(site: Fleet, ...robots: BoardId[]): Promise<void> {
   const sinceMs = Date.now();
   for (const id of robots) {
@@ -67,14 +97,18 @@ export async function expectTurns(site: Fleet, ...robots: BoardId[]): Promise<vo
     );
   }
   const visits = robots.flatMap((id) => visitsOf(site, id)).sort((a, b) => a.fromMs - b.fromMs);
-  expect(visits.slice(1).filter(({ fromMs }, index) => fromMs < visits[index]!.untilMs)).toEqual(
-    [],
+  // A program that has restarted on a dock does not know which one that is.
+  const shareDock = (a: Visit, b: Visit) => a.pad === b.pad || a.pad === null || b.pad === null;
+  const overlapping = visits.filter((visit, index) =>
+    visits.slice(0, index).some((one) => shareDock(one, visit) && visit.fromMs < one.untilMs),
   );
+  expect(overlapping).toEqual([]);
 }
 
-/** Waits until the robot has begun a charge that takes minutes instead of seconds. */
-export async function beginSlowCharge(site: Fleet, id: BoardId): Promise<void> {
-  writeFileSync(dataFile(site, id, 'slow'), '');
-  await poll(`${id} docks`, () => existsSync(dataFile(site, id, 'staying')));
-  for (const name of ['slow', 'staying']) rmSync(dataFile(site, id, name));
+/** Waits until the robot has begun that stage, and returns the function that lets it continue. */
+export async function prolong(site: Fleet, id: BoardId, stage: Stage): Promise<() => void> {
+  const marker = dataFile(site, id, `in-${stage}`);
+  writeFileSync(dataFile(site, id, `prolong-${stage}`), '');
+  await poll(`${id} begins its ${stage}`, () => existsSync(marker));
+  return () => rmSync(marker, { force: true });
 }
