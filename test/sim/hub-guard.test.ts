@@ -168,6 +168,15 @@ describe('a hold', () => {
     },
   );
 
+  sampled(test).each([0, 1])('of pad %i leaves the other one in use without the hub', (held) => {
+    const site = makeSite({ robots: 2, pads: 2 });
+    site.hub[held]!.command('hold');
+    site.run(5000);
+    site.switchOff(...site.hub);
+    // Only the hub would refuse, so a robot may first wait two leases at the wrong pad.
+    expect(site.isSent(site.r1, 2 * WIFI_TIMING.leaseMs + 5000)).toBe(true);
+  });
+
   test('leaves no record of a robot that has waited for it and gone off', () => {
     const site = makeSite();
     site.order('hold');
