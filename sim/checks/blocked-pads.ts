@@ -143,6 +143,8 @@ export class BlockedPads implements Check {
     const boundMs = this.boundMs(body, watch, watch.blockage.kind);
     if (nowMs <= Math.max(watch.blockage.sinceMs, host.awakeSinceMs) + boundMs) return;
     const { fault, alarms = [] } = host.role!.describe();
+    // A fault has its own alarm, and keeps the robot from leaving or asking for the turn.
+    if (fault) watch.blockage.sinceMs = nowMs;
     if (fault || isCharging(host) || alarms.some(({ code }) => BLOCKAGE_CODES.includes(code)))
       return;
     const { id } = this.swarm.roster.pads[body.pad]!;
