@@ -14,6 +14,8 @@ def read(terminal: int) -> bytes:
         while termios.tcgetattr(terminal)[3] & termios.ECHO:
             time.sleep(0.05)
         os.write(terminal, sys.argv[1].encode() + b"\r")
+    if data.endswith(b"[y/N] "):  # An unexpected question must fail the test, not block it.
+        os.write(terminal, b"n\r")
     return data
 
 

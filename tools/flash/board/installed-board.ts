@@ -34,10 +34,10 @@ export async function readInstalled(
   return code === 0 ? stdout : null;
 }
 
-/** Whether a member has saved its state on the board. Rejects with a FlashError. */
-export async function hasState(shell: BoardShell): Promise<boolean> {
-  const script = 'find "$ROOST_ROOT/var/lib/roost/" -maxdepth 2 -name "*.state"';
-  const { stdout, isCut } = await shell.run(script, { asRoot: true });
+/** Whether this member, or else any, has saved its state on the board. Rejects with a FlashError. */
+export async function hasState(shell: BoardShell, id = '*'): Promise<boolean> {
+  const script = 'find "$ROOST_ROOT/var/lib/roost/" -maxdepth 2 -name "$1.state"';
+  const { stdout, isCut } = await shell.run(script, { args: [id], asRoot: true });
   if (isCut) throw cutOff(shell);
   return stdout.trim() !== '';
 }

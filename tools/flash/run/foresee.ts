@@ -19,18 +19,24 @@ export interface RunningZone {
   readonly witnesses?: Witnesses | undefined;
 }
 
+export interface KeptState {
+  /** The member was uninstalled from this board, which still has its state. */
+  readonly hasKeptState?: boolean;
+}
+
 export function foreseeQuestions(
   { config: { roster }, lock, states, witnesses }: RunningZone,
-  boards: readonly Pick<BoardSurvey, 'id' | 'facts'>[],
+  boards: readonly (Pick<BoardSurvey, 'id' | 'facts'> & KeptState)[],
   { locksOut }: { readonly locksOut: boolean },
 ): Question[] {
   if (states.size === 0) return [];
   const newest = newestRoster(states, roster);
   const replaced = replacedMembers(boards);
   const after = new Map([...states].filter(([id]) => !replaced.includes(id)));
-  for (const { id, facts } of boards) {
+  for (const { id, facts, hasKeptState } of boards) {
     if (!listedVoters(roster).some((robot) => robot.id === id)) continue;
-    const standing = facts.id === id ? (states.get(id)?.standing ?? 'member') : 'outsider';
+    const isSameCard = facts.id === id || hasKeptState;
+    const standing = isSameCard ? (states.get(id)?.standing ?? 'member') : 'outsider';
     after.set(id, { leader: null, epoch: 0, ...states.get(id), standing });
   }
   const wanted = wantedOf(roster, lock);

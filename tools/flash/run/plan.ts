@@ -11,7 +11,7 @@ import { isHub } from '../etc/member-etc.ts';
 import type { Separation } from '../etc/network.ts';
 import type { Adoption } from './adoption.ts';
 import type { FlashOptions } from './context.ts';
-import { foreseeQuestions, type RunningZone } from './foresee.ts';
+import { foreseeQuestions, type KeptState, type RunningZone } from './foresee.ts';
 import type { HubSurvey } from './hub-survey.ts';
 import { hubLines, moveWarnings, overwriteStatements } from './hub-text.ts';
 import type { FlashPlan, InZone, Review, Step } from './steps.ts';
@@ -29,7 +29,7 @@ export interface ZoneSurvey {
   /** The zone before any move to the hub. */
   readonly config: SwarmConfig;
   readonly without: readonly string[];
-  readonly boards: readonly (BoardSurvey & { readonly moves: readonly Separation[] })[];
+  readonly boards: readonly (BoardSurvey & KeptState & { readonly moves: readonly Separation[] })[];
   readonly undo: UndoReview | null;
   /** In files that the programs may never load. */
   readonly syntaxErrors?: readonly string[];

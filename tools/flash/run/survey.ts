@@ -12,7 +12,7 @@ import { checkBoardPlan, factsLine, planBoard } from '../board/board-plan.ts';
 import { checkSoftware } from '../board/board-software.ts';
 import { surveyBoard } from '../board/board-survey.ts';
 import { checkFacts } from '../board/facts.ts';
-import { readInstalled } from '../board/installed-board.ts';
+import { hasState, readInstalled } from '../board/installed-board.ts';
 import type { Etc } from '../etc/etc-files.ts';
 import { etcOf } from '../etc/member-etc.ts';
 import {
@@ -180,7 +180,8 @@ async function surveyZone(
     const { command } = etc.program;
     const software = await checkSoftware(board.shell, { id, command, mayRefuse });
     syntaxErrors.push(...(await checkSyntax(board.shell, etc.program, survey.program.changed)));
-    boards.push({ ...survey, moves, warnings: [...survey.warnings, ...software] });
+    const hasKeptState = facts.id === null && (await hasState(board.shell, id));
+    boards.push({ ...survey, moves, hasKeptState, warnings: [...survey.warnings, ...software] });
   }
   return { config, without, boards, undo, syntaxErrors, adoption, members: reviewMembers(members) };
 }

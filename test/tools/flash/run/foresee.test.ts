@@ -11,7 +11,14 @@ const file = { config: `${scratchFolder()}/swarm.yaml`, set: [] };
 const words = (text: string) => text.split(' ').filter(Boolean);
 
 /** The conditions to confirm when the robots `before` become `after`. */
-function conditions({ before = 'r1 r2', after = 'r1', running = 'r1', blank = '', guard = '' }) {
+function conditions({
+  before = 'r1 r2',
+  after = 'r1',
+  running = 'r1',
+  blank = '',
+  guard = '',
+  hasKeptState = false,
+}) {
   const textOf = (ids: string) =>
     JSON.stringify({
       swarm: 'farm',
@@ -28,6 +35,7 @@ function conditions({ before = 'r1 r2', after = 'r1', running = 'r1', blank = ''
   const states = new Map(words(running).map((id) => [id, { leader: null, epoch: 1 }]));
   const boards = words(after).map((id) => ({
     id,
+    hasKeptState,
     facts: parseFacts(words(blank).includes(id) ? '' : `id=${id}`),
   }));
   return foreseeQuestions({ config, lock, states }, boards, { locksOut: true }).map(
@@ -41,6 +49,12 @@ test.each([
   ['flashing restores a majority', { before: 'r1 r2 r3', after: 'r1 r2' }, []],
   ['the pad has no controller', { guard: 'robots' }, [/^r2 must be/, /SD card of r2/]],
   ['a card is new', { after: 'r1 r2', blank: 'r2', guard: 'robots' }, [/old SD card of r2/]],
+  ['a card is new at a hub', { after: 'r1 r2', blank: 'r2', guard: 'hub' }, [/old SD card of r2/]],
+  [
+    'r2 was only uninstalled',
+    { after: 'r1 r2', blank: 'r2', guard: 'hub', hasKeptState: true },
+    [],
+  ],
   ['a controller guards against the old card', { after: 'r1 r2', blank: 'r2' }, []],
   ['no member reports', { running: '' }, []],
 ])('the plan foresees the questions if %s', (_, swarm, expected) => {
