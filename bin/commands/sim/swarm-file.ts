@@ -45,7 +45,7 @@ export interface SwarmZone {
 /** Scenario options that would contradict the file, and what to use instead. */
 const REFUSED = {
   corridors: 'list the corridors in the file',
-  guard: 'use --set pads.0.guard=robots or --set pads.0.guard=controller',
+  guard: 'use --set pads.0.guard=hub, or robots or controller instead of hub',
   anonymous: 'set robots to a number in the file, or use --set robots=12',
   zones: 'every zone in the file is simulated, unless you select one with --set zone=NAME',
   speed: 'its robots run at real speed, so describe them with --work, --charge and --drive',
