@@ -162,7 +162,8 @@ export const ADMISSION: readonly Mutant[] = [
     endangers: 'L1',
     file: 'src/protocol/entry.ts',
     find: '    this.retryIn(Math.min(Math.max(waitMs, 1), timing.leaseMs));',
-    replace: "    for (const timer of ['enter', 'retry'] as const) context.clearTimer(timer, pad);",
+    replace:
+      "    for (const timer of ['enter', 'retry'] as const) this.context.clearTimer(timer, this.pad);",
     hunt: within(20, { ...only('crash', 'restart-storm', 'ambush'), ...HARDY }),
     knownSeed: 2,
   },

@@ -99,6 +99,18 @@ describe('ENTER', () => {
     expect(answers(swarm, swarm.hub + 1, enter())).toEqual(['roster', 'roster']);
   });
 
+  it('without a version is refused from a visitor, however long it waits', () => {
+    const swarm = new HubSwarm({ robots: 2, visitors: 1 });
+    const visitor = swarm.hub + 1;
+    swarm.start(visitor, { guard: 'controller' }).wait(1000).away = [R1, R2];
+    swarm
+      .dock(R1)
+      .want(visitor)
+      .wait(3 * K);
+    expect(swarm.sent(visitor, 'enter')).not.toEqual([]);
+    expect(swarm.admitted).toEqual([R1]);
+  });
+
   it('without a version is refused from a visitor after a recall, which ends no lease', () => {
     const swarm = new HubSwarm({ robots: 2, visitors: 1 });
     const { hub } = swarm;
@@ -135,6 +147,20 @@ describe('a robot with a new disk', () => {
     expect(swarm.stop(swarm.hub).want(R1).admissionMs(R1, K)).toBeNull();
     expect(swarm.sent(R2, 'admit').at(-1)!.message.needsController).toBe(true);
   });
+});
+
+it('a robot that learns that its disk is a backup stops using the mandate on it', () => {
+  const swarm = new HubSwarm({ robots: 3 });
+  const backup = swarm.disks[R2]!;
+  swarm
+    .start(R2)
+    .wait(5000)
+    .start(R2)
+    .wait(5000)
+    .start(R2, { disk: backup })
+    .wait(2 * K);
+  expect(swarm.stop(swarm.hub).want(R1).admissionMs(R1, K)).toBeNull();
+  expect(swarm.sent(R2, 'admit').at(-1)!.message.needsController).toBe(true);
 });
 
 describe('an added robot', () => {
