@@ -144,7 +144,7 @@ export class BlockedPads implements Check {
     if (nowMs <= Math.max(watch.blockage.sinceMs, host.awakeSinceMs) + boundMs) return;
     const { fault, alarms = [] } = host.role!.describe();
     // A fault has its own alarm, and keeps the robot from leaving or asking for the turn.
-    if (fault) watch.blockage.sinceMs = nowMs;
+    if (fault) watch.blockage = { ...watch.blockage, sinceMs: nowMs };
     if (fault || isCharging(host) || alarms.some(({ code }) => BLOCKAGE_CODES.includes(code)))
       return;
     const { id } = this.swarm.roster.pads[body.pad]!;
