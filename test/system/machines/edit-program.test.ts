@@ -145,7 +145,10 @@ test('the edited program hands the pad over, and survives a reboot', async () =>
   edit('print("third edit")');
   await site.run('roost flash --all');
   await site.board('r1').run('rm /var/lib/roost-data/low');
-  await site.exec('roost release r1');
+  // The failed deployments have ended r1's turn, and it gets the next once its old lease is over.
+  await poll('r1 is sent off', async () => {
+    return !isOnPad('r1') || (await site.exec('roost release r1')).code === 0;
+  });
   await poll('r2 docks', () => isOnPad('r2'));
   expect(isOnPad('r1')).toBe(false);
   await site.board('r1').reboot();
