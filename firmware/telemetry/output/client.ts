@@ -1,7 +1,6 @@
 /** Asks members for their program's output, through the broker. */
 
 import { randomBytes } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { isRobot, memberOf } from '../../../src/protocol/index.ts';
 import { plural } from '../../../src/runtime/format.ts';
 import { plainLines } from '../../../src/runtime/plain-text.ts';
@@ -148,12 +147,18 @@ export class OutputClient {
       this.waiting.set(transaction, replyCollector(id, open, resolve));
       const request = { transaction, sealed: seal(ring, { topic, transaction }, cursor) };
       this.link!.publish(Buffer.from(topic), Buffer.from(JSON.stringify(request)), false);
-      page =
-        (await Promise.race([promise, sleep(RETRY_MS, null, { ref: false })])) ?? this.downReason;
+      page = (await withinRetry(promise)) ?? this.downReason;
     }
     for (const transaction of attempts) this.waiting.delete(transaction);
     return page ?? `${id} did not reply; check that it is running`;
   }
+}
+
+/** The timer keeps the process alive, because the link may be closed meanwhile. */
+function withinRetry<Result>(answer: Promise<Result>): Promise<Result | null> {
+  const { promise, resolve } = Promise.withResolvers<null>();
+  const timer = setTimeout(resolve, RETRY_MS, null);
+  return Promise.race([answer, promise]).finally(() => clearTimeout(timer));
 }
 
 function whyUnavailable(zone: SwarmConfig, id: string): string | null {

@@ -2,11 +2,13 @@
 
 import { appendFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { connectAsync } from 'mqtt';
 import { expect, test } from 'vitest';
 import { newKeyText } from '../../../firmware/config/key.ts';
-import { roost } from '../../bin/run-roost.ts';
+import { ROOST, roost } from '../../bin/run-roost.ts';
 import { axeFindings, launchChromium, openPage, picture } from '../../support/browser.ts';
 import { startMonitor, TOKEN } from './monitored.ts';
+import { run } from './run.ts';
 import { withSwarm } from './swarm.ts';
 
 const FLOODING_DOCK = `
@@ -60,5 +62,20 @@ test('the key or the token shows a whole traceback after a flood, as text', asyn
 
     writeFileSync(swarm.keyFile, newKeyText());
     expect(await type('logs r1 --output')).toMatchObject({ code: 4, stdout: '' });
+  });
+});
+
+test('Ctrl-C ends logs --follow with 0 while a request is unanswered', async () => {
+  await withSwarm({ name: 'output-interrupted', robots: 1, telemetry: true }, async (swarm) => {
+    for (const file of [swarm.file, swarm.keyFile]) rmSync(file);
+    const init = `init --swarm yard --robots 1 --board program --broker ${swarm.broker.url}`;
+    await roost(init.split(' '), { cwd: swarm.folder });
+    const listener = await connectAsync(swarm.broker.url);
+    swarm.defer(() => listener.endAsync(true));
+    await listener.subscribeAsync('roost/yard/robots/r1/cmd/output');
+    const logs = run('logs', [ROOST, 'logs', 'r1', '--output', '--follow', '-c', swarm.file]);
+    await new Promise((resolve) => listener.once('message', resolve));
+    logs.signal('SIGINT');
+    expect(await logs.ended, logs.log()).toMatchObject({ code: 0 });
   });
 });
