@@ -145,8 +145,10 @@ export function reachesAcceptors(
 /** All robots run, vote, and have stored the hub's mandate for the current roster. */
 function hasMandate({ roster, members, crypto }: Swarm, pad: PadIndex): boolean {
   const name = historyName(members.history);
-  const holdsIt = ({ alive, standing, hasOldGuard, disk }: Host): boolean =>
+  const holdsIt = ({ alive, standing, hasOldGuard, disk, role }: Host): boolean =>
     alive &&
+    // A process that still runs with the old guard is about to give its mandate up.
+    role?.describe().pads[pad]?.needsController !== true &&
     standing === 'member' &&
     !hasOldGuard &&
     !disk.hasFailed &&
