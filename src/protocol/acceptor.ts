@@ -44,6 +44,7 @@ import {
   type MemberIndex,
   type PadEntry,
   type PadIndex,
+  robotAt,
 } from './roster.ts';
 import type { Services } from './service.ts';
 import type { ReleaseReason } from './step.ts';
@@ -412,6 +413,7 @@ export class Acceptor {
       return { reason: 'quarantine', waitMs: quarantine.untilMs - now };
     if (!this.mayAdmit) return { reason: 'lost-disk', waitMs: timing.beatMs };
     if (!this.sharesRoster(from, enter)) return { reason: 'roster', waitMs: timing.slotMs };
+    if (!renews && this.mayBeRemoved(from)) return { reason: 'roster', waitMs: timing.beatMs };
     const isAlone = isJoint(this.entry) && !this.isRobot && enter.roster === undefined;
     const waitMs = isAlone && !renews ? this.mandate.awaitRobotsLeases(from, boot) : 0;
     if (waitMs > 0) return { reason: 'quarantine', waitMs };
@@ -429,6 +431,17 @@ export class Acceptor {
     // A fault needs an operator, so the robot can retry slowly.
     if (this.faulty) return { reason: 'fault', waitMs: timing.beatMs * timing.idleFactor };
     return this.block.keepsOut(from) ? { reason: 'contact', waitMs: timing.beatMs } : null;
+  }
+
+  /**
+   * The hub's swarm file no longer lists the robot, and its history lacks the removal. With a new
+   * disk, both may have missed it, while the other robots admit without them (S1).
+   */
+  private mayBeRemoved(robot: MemberIndex): boolean {
+    const { config, history } = this.context;
+    if (this.isRobot || !isJoint(this.entry) || !robotAt(config.roster, robot)?.unlisted)
+      return false;
+    return !history.some(({ change }) => change.do === 'remove' && change.place === robot);
   }
 
   /** Whether the robot counts its quorum as this acceptor does. */

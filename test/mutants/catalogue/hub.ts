@@ -47,6 +47,16 @@ export const HUB: readonly Mutant[] = [
     test: [ADMISSION, 'its disk is a backup'],
   },
   {
+    name: 'hub-admits-deleted-robot',
+    rule: 'the hub admits no robot whose line is deleted, unless it knows of the removal',
+    endangers: 'S1',
+    file: 'src/protocol/acceptor.ts',
+    find: 'if (!renews && this.mayBeRemoved(from))',
+    replace: 'if (false as boolean)',
+    hunt: null,
+    test: [ADMISSION, 'although both have missed its removal'],
+  },
+  {
     name: 'new-robot-disk-short-quarantine',
     rule: 'a robot with a new disk waits for the docked lease',
     endangers: 'S1',

@@ -163,6 +163,34 @@ it('a robot that learns that its disk is a backup stops using the mandate on it'
   expect(swarm.sent(R2, 'admit').at(-1)!.message.needsController).toBe(true);
 });
 
+describe('a robot whose line is deleted', () => {
+  it('is not admitted by a hub with a new disk, although both have missed its removal', () => {
+    const swarm = new HubSwarm({ robots: 3, waitUntilClear: true }).stop(R2);
+    swarm.step(R3, { type: 'change', change: { do: 'remove', place: R2 } }).wait(10_000);
+    swarm.stop(swarm.hub).dock(R1).away = [R1, R3];
+    swarm.start(swarm.hub, { disk: freshDurable(7), unlisted: R2 }).start(R2);
+    expect(swarm.want(R2).admissionMs(R2, 3 * K)).toBeNull();
+    expect(swarm.sent(R2, 'enter')).not.toEqual([]);
+    expect(swarm.admitted).toEqual([R1]);
+  });
+
+  it('keeps its lease, and is served again once it has been removed and added', () => {
+    const swarm = new HubSwarm({ robots: 3 }).dock(R2).stop(R1);
+    swarm.start(swarm.hub, { unlisted: R2 }).wait(2 * K);
+    expect(swarm.admitted).toEqual([R2]);
+    swarm.leave(R2).start(R1).wait(5000);
+    const added = { do: 'add', place: R2, id: 'r2', rank: 2, disk: swarm.disks[R2]!.disk } as const;
+    for (const change of [{ do: 'remove', place: R2 } as const, added])
+      swarm.step(R3, { type: 'change', change }).wait(2 * K);
+    expect(
+      swarm
+        .stop(R1, R3)
+        .want(R2)
+        .admissionMs(R2, 2 * K),
+    ).not.toBeNull();
+  });
+});
+
 describe('an added robot', () => {
   function withAddedRobot(swarm: HubSwarm): number {
     const added = swarm.hub + 1;

@@ -28,6 +28,8 @@ interface StartOptions {
   readonly guard?: GuardName;
   readonly disk?: Durable;
   readonly offPad?: boolean;
+  /** The robot whose line the swarm file lacks. */
+  readonly unlisted?: MemberIndex;
 }
 
 export interface Frame<M extends Message = Message> {
@@ -69,7 +71,11 @@ export class HubSwarm {
     const { guard = this.guards[self] ?? 'hub', disk = this.disks[self]!, offPad = true } = options;
     const { robots, visitors = 0, waitUntilClear } = this.options;
     const pads = [{ id: 'p1', guard, ...(waitUntilClear && { waitUntilClear }) }];
-    const roster = { ...rosterOf({ robots, visitors }), pads };
+    const first = rosterOf({ robots, visitors });
+    const listed = first.robots.map((robot, index) =>
+      index === options.unlisted ? { ...robot, unlisted: true as const } : robot,
+    );
+    const roster = { ...first, robots: listed, pads };
     const config = { roster, timing: TIMING, self, maxOvertakes: 4, undockMs: 0 };
     this.guards[self] = guard;
     this.running.set(self, new Member(config, disk, disk.disk * 1000 + this.sequence));
