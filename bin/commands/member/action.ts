@@ -1,17 +1,18 @@
 /** `roost member`: adds robots and pads, removes robots, accepts new disks and changes ranks. */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import {
   findMember,
   loadSwarm,
   readZones,
   resolveMemberId,
   type Source,
+  type SwarmConfig,
+  shownPath,
   valueAt,
 } from '../../../firmware/config/index.ts';
 import { commandFor } from '../../../firmware/index.ts';
-import { memberOf, padOf, robotAt } from '../../../src/protocol/index.ts';
+import { isJoint, listedRobots, memberOf, padOf, robotAt } from '../../../src/protocol/index.ts';
 import type { MemberOrder } from '../../../src/roles/index.ts';
 import { plainLine } from '../../../src/runtime/plain-text.ts';
 import { addToFile } from '../../../tools/members/add-to-file.ts';
@@ -175,9 +176,18 @@ async function changeRoster(command: ChangeMemberCommand): Promise<void> {
     const unmarked = `${id} was added after the swarm was created, but its line in ${path} lacks added: true. Add that setting, restart ${id} with the updated file, and repeat this command`;
     throw new ExitError(isUnmarked ? unmarked : outcome.why, EXIT.timeout);
   }
+  if (order.how === 'remove') warnOfKeptLine(config, id);
   if (json) return;
   const isPadBack = order.how === 'replace' && config.roster.pads.some((pad) => pad.id === id);
   process.stdout.write(`${changeText(isPadBack ? 'add' : command.how, id, outcome)}\n`);
+}
+
+/** A hub with a new card knows of the removal only through its swarm file. */
+function warnOfKeptLine({ roster, file }: SwarmConfig, id: string): void {
+  if (roster.pads.some(isJoint) && listedRobots(roster).some((robot) => robot.id === id))
+    say(
+      `warning: before the hub gets a new SD card, delete the line of ${id} in ${shownPath(file)}; otherwise the hub could admit ${id} while it does not hear the other robots`,
+    );
 }
 
 export function changeText(

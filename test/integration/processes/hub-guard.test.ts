@@ -63,3 +63,12 @@ test('a confirmed hold keeps the pad closed after the hub has died', () =>
     await swarm.until('p1 resumes', async () => (await command('resume')).code === 0);
     await swarm.entries(1);
   }));
+
+test('member remove warns if the swarm file still lists the robot', () =>
+  withHub('hub-removes', async (swarm) => {
+    const remove = ['member', 'remove', 'r1', '--yes', '-c', swarm.file, '--patience', '120s'];
+    expect(await roost(remove)).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining('delete the line of r1'),
+    });
+  }));
