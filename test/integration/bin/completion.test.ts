@@ -42,7 +42,7 @@ describe('bash', () => {
     expect(offered('robot', 'r1', '--tr')).toEqual(['--trace', '--trace-frames']);
   });
   test('completes values', () => {
-    expect(offered('demo', '--guard', '')).toEqual(['controller', 'robots']);
+    expect(offered('demo', '--guard', '').sort()).toEqual(['controller', 'hub', 'robots']);
     expect(offered('robot', 'r1', '--log', 'w')).toEqual(['warn']);
     expect(offered('completion', 'f')).toEqual(['fish']);
     expect(offered('help', 'key')).toEqual(['keygen']);
