@@ -100,9 +100,14 @@ describe.each([
     await switchOn();
 
     const proceed = await prolong(site, 'r1', 'charge');
-    await expectTurns(site, 'r2');
+    // One of two other robots may wait for r1, whose top-up will give way.
+    const sinceMs = Date.now();
+    const meanwhile = () =>
+      robots.flatMap((id) => visitsOf(site, id)).find(({ fromMs }) => fromMs > sinceMs);
+    await poll('another robot charges meanwhile', () => meanwhile() !== undefined);
+    const other = meanwhile()!;
     const { pad } = await nextVisit('r1', async () => proceed());
-    expect([pad, visitsOf(site, 'r2').at(-1)!.pad].sort()).toEqual(['p1', 'p2']);
+    expect([pad, other.pad].sort()).toEqual(['p1', 'p2']);
     expect(await messages()).toEqual([]);
   });
 
