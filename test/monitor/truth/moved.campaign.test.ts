@@ -60,6 +60,8 @@ describe.for([
   ['robots', 1],
   ['controller', 2],
   ['robots', 2],
+  ['hub', 1],
+  ['hub', 2],
 ])('guard: %s, pads: %i', ([guard, pads]) => {
   const site = `robots: 3\nguard: ${guard}\npads: ${pads}`;
   test.for(Object.entries(MISHAPS))('one press frees the pads after r1 %s', async ([, events]) => {
@@ -83,5 +85,33 @@ describe.for([
     run.startMonitor();
     await run.advance(30_000);
     expect(JSON.stringify(run.fold.allAlarms())).not.toMatch(BLOCKING);
+  });
+});
+
+describe('r1 docks without the hub, and dies before it has renewed its lease there', () => {
+  const diesAt = (time: string) =>
+    start('robots: 3\nguard: hub', [
+      'at: 70s, crash: p1, for: 80s',
+      'at: 75s, charge-robot: r1',
+      `at: ${time}, switch-off: r1`,
+    ]);
+  const isPadUsed = (run: MonitoredRun) => run.swarm.robots[1]!.body!.onPad !== null;
+
+  test('one press frees the pad once the lease has ended', async () => {
+    const run = diesAt('120s');
+    await run.advance(310_000);
+    expect(await press(run)).toBeNull();
+    await run.advance(120_000);
+    expect(isPadUsed(run)).toBe(true);
+  });
+
+  test('after an earlier press, the button stays until a second one frees the pad', async () => {
+    const run = diesAt('151s');
+    await run.advance(310_000);
+    await press(run);
+    await run.advance(60_000);
+    expect(await press(run)).toBeNull();
+    await run.advance(120_000);
+    expect(isPadUsed(run)).toBe(true);
   });
 });
