@@ -109,6 +109,10 @@ test("two taps on a phone lead from a dead robot's notification to a charging ro
       await api.send({ verb: 'charge', member });
       await reaches(member, phase);
     }
+    // At its first start, the hub may be slower than the robots, and admit r2 only at a renewal.
+    await swarm.until('the hub has admitted r2', () =>
+      swarm.lines().some(({ event, from }) => event === 'admit' && from === 'p1'),
+    );
     await swarm.kill('r2');
     const notified = () =>
       webhook.received.find(({ alarms }) => alarms[0]?.code === 'member-offline');
