@@ -160,7 +160,9 @@ describe.each([
       const proceed = await prolong(site, 'r2', 'charge');
       await expectHandover(['r3']);
       proceed();
-      await switchOn('p1');
+      // The prolonged charges have taught these robots a slow rate, which a restart discards.
+      for (const id of ['r1', 'r2'] as const) await site.board(id).powerCut();
+      await switchOn('p1', 'r1', 'r2');
     });
 
   test('respect a hold without the hub, and hand the other dock over within a minute', async () => {
