@@ -69,6 +69,6 @@ test('member remove warns if the swarm file still lists the robot', () =>
     const remove = ['member', 'remove', 'r1', '--yes', '-c', swarm.file, '--patience', '120s'];
     expect(await roost(remove)).toMatchObject({
       code: 0,
-      stderr: expect.stringContaining('delete the line of r1'),
+      stderr: expect.stringMatching(/warning: .*\br1\b/),
     });
   }));

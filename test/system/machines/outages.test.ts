@@ -30,7 +30,7 @@ describe.each([
     for (const id of ids) await site.board(id).boot();
     await expectTurns(site, ...robots);
     await expectHealthy(site, link, ...robots);
-    await poll('doctor says that the robots can do without the hub', async () => {
+    await poll('doctor confirms every mandate', async () => {
       const rows: Row[] = JSON.parse((await site.exec('roost doctor --json')).stdout).rows;
       const mandates = rows.filter(({ check }) => check === 'without hub');
       return mandates.length > 0 && mandates.every(({ status }) => status === 'ok');
