@@ -160,9 +160,7 @@ describe.each([
       const proceed = await prolong(site, 'r2', 'charge');
       await expectHandover(['r3']);
       proceed();
-      // The prolonged charges have taught these robots a slow rate, which a restart discards.
-      for (const id of ['r1', 'r2'] as const) await site.board(id).powerCut();
-      await switchOn('p1', 'r1', 'r2');
+      await switchOn('p1');
     });
 
   test('respect a hold without the hub, and hand the other dock over within a minute', async () => {
