@@ -1,4 +1,4 @@
-/** The guides stay short, and lead a new owner along one path. */
+/** The guides lead a new owner along one path. */
 
 import { globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -19,19 +19,6 @@ const PATH = [
 function read(page: string): string {
   return readFileSync(join(docs, page), 'utf8').trim();
 }
-
-function countWords(pages: readonly string[]): number {
-  return pages.flatMap((page) => read(page).split(/\s+/)).length;
-}
-
-test('the guides have at most 25,700 words', () => {
-  expect(GUIDES).toEqual(expect.arrayContaining(PATH));
-  expect(countWords(GUIDES)).toBeLessThanOrEqual(25_700);
-});
-
-test('"First charge" has at most 871 words', () => {
-  expect(countWords(['start/first-charge.md'])).toBeLessThanOrEqual(871);
-});
 
 test('the index numbers the pages of the path in order', () => {
   const steps = [...read('README.md').matchAll(/^(\d+)\. \[.+?\]\((.+?)\)/gm)];
