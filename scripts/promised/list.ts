@@ -27,7 +27,7 @@ export function readList(): string[] {
 
 export async function compareWithCode(list: readonly string[]): Promise<Differences> {
   const declared = new Set([...writtenPromises(), ...typedPromises(), ...printedPromises()]);
-  const expected = list.filter((line) => !declared.has(line));
+  const expected = list.filter((line) => !isDeclared(line, declared));
   const seen = await livePromises(expected);
   const current = new Set([...declared, ...[...seen].filter((line) => IN_EVERY_RUN.test(line))]);
   const listed = new Set(list);
@@ -35,6 +35,19 @@ export async function compareWithCode(list: readonly string[]): Promise<Differen
     removed: expected.filter((line) => !seen.has(line)),
     unlisted: [...current].filter((line) => !listed.has(line)).sort(),
   };
+}
+
+/** A type that has since been exported has its members under its own name. */
+export function isDeclared(line: string, declared: ReadonlySet<string>): boolean {
+  if (declared.has(line)) return true;
+  return [...declared].some((other) => {
+    const [path, name] = other.split(' is ');
+    return (
+      name !== undefined &&
+      line.startsWith(`${path}.`) &&
+      declared.has(`library: ${name}${line.slice(path!.length)}`)
+    );
+  });
 }
 
 export function addToList(lines: readonly string[]): void {

@@ -1,7 +1,7 @@
 /** The list of public names keeps every name that a release had. */
 
 import { expect, test } from 'vitest';
-import { describeDifferences, readList } from '../../scripts/promised/list.ts';
+import { describeDifferences, isDeclared, readList } from '../../scripts/promised/list.ts';
 import { RELEASES } from '../released/releases.ts';
 
 test.each(RELEASES.filter(({ has }) => has('promised.txt.br')))(
@@ -35,4 +35,11 @@ test('a difference names the lines and the fix', () => {
     To add them, run: npm run promised -- --write
     "
   `);
+});
+
+test('a member is still declared after its type has been exported', () => {
+  const declared = new Set(['library: run(1) is Options', 'library: Options.id']);
+  expect(isDeclared('library: run(1).id', declared)).toBe(true);
+  expect(isDeclared('library: run(1).name', declared)).toBe(false);
+  expect(isDeclared('library: join(1).id', declared)).toBe(false);
 });
