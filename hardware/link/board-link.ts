@@ -22,6 +22,8 @@ export interface GuardedPin {
 export interface LinkPlan {
   readonly model: BoardModel;
   readonly deadMan: DeadManBoard;
+  /** Other firmware than Roost's is accepted, and then has no dead-man. */
+  readonly isDeadManOptional?: boolean;
   /** Armed before the link comes up, if `deadMan` is of kind `firmware`. */
   readonly guarded: readonly GuardedPin[];
 }

@@ -27,7 +27,7 @@ interface PortConnection {
 const CLOSE_WITHIN_MS = 1000;
 
 /** The baud rate of StandardFirmata and of Roost's firmware. */
-const BAUD = 57_600;
+export const BAUD = 57_600;
 
 export class FirmataLink extends ReconnectingLink {
   private readonly port: string;

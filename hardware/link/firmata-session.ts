@@ -14,7 +14,14 @@ import { FirmwareDeadMan, NO_DEAD_MAN, PulseDeadMan } from './dead-man.ts';
 import { armFrame, queryFrame, readState } from './dead-man-frames.ts';
 import { FIRMATA } from './frames.ts';
 import { BEAT_MS, Heartbeat } from './heartbeat.ts';
-import { describe, firmwareProblem, flashHint, type Identity, readFirmware } from './identity.ts';
+import {
+  describe,
+  firmwareProblem,
+  flashHint,
+  type Identity,
+  OWN_FIRMWARE,
+  readFirmware,
+} from './identity.ts';
 import { disposeBoard, makeBoard } from './johnny-five-board.ts';
 import type { Line } from './line.ts';
 import { devicePin, levelValue } from './pins.ts';
@@ -46,6 +53,8 @@ export class FirmataSession {
   private readonly firmata: SafeFirmata;
   private readonly timer: Timer;
   private readonly heartbeat: Heartbeat;
+  /** Changes if the firmware turns out to lack an optional dead-man. */
+  private plan: LinkPlan;
   private phase: Phase = 'asking';
   private phaseSinceMs: number;
   /** Time in this phase, summed per timer, so that a frozen process does not blame the board. */
@@ -60,6 +69,7 @@ export class FirmataSession {
   constructor(options: SessionOptions) {
     const { line, ports, port } = options;
     this.options = options;
+    this.plan = options.plan;
     this.phaseSinceMs = ports.clock.nowMs();
     this.firmata = new SafeFirmata(line);
     this.firmata.setMaxListeners(0);
@@ -165,11 +175,13 @@ export class FirmataSession {
   }
 
   private handleFirmware(identity: Identity): void {
-    const { port, plan, ports } = this.options;
+    const { port, ports } = this.options;
     this.reportsAsked -= 1;
     if (this.phase === 'asking') {
       this.identity = identity;
-      const problem = firmwareProblem(identity, plan, port);
+      if (this.plan.isDeadManOptional && identity.name !== OWN_FIRMWARE)
+        this.plan = { ...this.plan, deadMan: { kind: 'none' } };
+      const problem = firmwareProblem(identity, this.plan, port);
       if (problem === null) this.enter('learning', BEAT_MS);
       else this.end(problem);
       return;
@@ -177,13 +189,14 @@ export class FirmataSession {
     const isLate = ports.clock.nowMs() - this.phaseSinceMs < LATE_ANSWER_MS;
     if (this.phase !== 'up' || (this.reportsAsked >= 0 && isLate)) return;
     // A board sends an unrequested firmware report when it boots.
-    this.end(`the board at ${port} was reset; reconnecting`, { again: true });
+    this.end(`the board at ${port} was reset`, { again: true });
   }
 
   /** Called when firmata-io has read the pin capabilities. */
   private learned(): void {
     if (this.phase !== 'learning') return;
-    const { port, plan, ports, line } = this.options;
+    const { plan } = this;
+    const { port, ports, line } = this.options;
     const { length } = this.firmata.pins;
     if (plan.model !== 'pi' && length < ARDUINO_PINS) {
       this.end(`the board at ${port} has only ${length} pins, too few for model ${plan.model}`);
@@ -226,7 +239,7 @@ export class FirmataSession {
       this.join();
     } else if (this.phase === 'up') {
       const hasTripped = this.deadMan.update(state);
-      if (!isArmed) this.end(`the board at ${port} was reset; reconnecting`, { again: true });
+      if (!isArmed) this.end(`the board at ${port} was reset`, { again: true });
       else if (hasTripped) this.options.onTrip(state);
     }
   }

@@ -70,7 +70,7 @@ test('a board that resets is immediately set up and armed again on the same port
     await stage.time.pass(200);
     expect(stage.downs).toMatchInlineSnapshot(`
       [
-        "the board at /dev/ttyACM0 was reset; reconnecting",
+        "the board at /dev/ttyACM0 was reset",
       ]
     `);
     expect(stage.ups).toHaveLength(2);
@@ -85,7 +85,7 @@ test('a reset with a lost startup message is detected from the disarmed dead-man
     await stage.time.pass(1000);
     expect(stage.downs).toMatchInlineSnapshot(`
       [
-        "the board at /dev/ttyACM0 was reset; reconnecting",
+        "the board at /dev/ttyACM0 was reset",
       ]
     `);
     expect(stage.link.live?.deadMan.state()?.armed).toBe(true);
@@ -130,7 +130,7 @@ test('an unsolicited firmware report counts as a reset, even just after the hand
     await stage.time.pass(500);
     expect(stage.downs).toMatchInlineSnapshot(`
       [
-        "the board at /dev/ttyACM0 was reset; reconnecting",
+        "the board at /dev/ttyACM0 was reset",
       ]
     `);
   }));

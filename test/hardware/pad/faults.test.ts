@@ -383,7 +383,7 @@ describe('lost board', () => {
       expect(pad.notices).toMatchInlineSnapshot(`
         [
           "connected to the board at /dev/ttyACM0: RoostFirmata 1.0",
-          "the board at /dev/ttyACM0 was reset; reconnecting",
+          "the board at /dev/ttyACM0 was reset",
           "connected to the board at /dev/ttyACM0: RoostFirmata 1.0",
         ]
       `);
