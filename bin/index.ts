@@ -8,10 +8,14 @@ import type {
   JoinOptions,
   JoinRobotOptions,
   Motors,
+  ProgramMotors,
   RunningRobot,
   SwarmPad,
   SwarmRobot,
 } from '../firmware/library/index.ts';
+import type { BoardOptions } from '../firmware/library/open-board.ts';
+import { claimStandardStreams } from '../firmware/library/started-by.ts';
+import { recentLevels } from '../firmware/library/voltage.ts';
 import type { MemberState as ReceivedState } from '../monitor/view/telemetry.ts';
 import type { SwarmView as FoldedView } from '../monitor/view/view.ts';
 import type { WithOpenWords } from '../src/runtime/received.ts';
@@ -25,16 +29,23 @@ export type {
   Motion,
   Motors,
   Power,
+  ProgramMotors,
   RobotStop,
   RobotTask,
   RunningRobot,
+  Status,
   SwarmPad,
   SwarmRobot,
   Turn,
+  WayMotion,
   Work,
 } from '../firmware/library/index.ts';
+export type { BoardOptions } from '../firmware/library/open-board.ts';
+export { type Chemistry, percentOfVolts } from '../firmware/library/voltage.ts';
 /** Published at `roost/SWARM/robots/ID/cmd/VERB/reply`, and likewise for pads. */
 export type { CommandReply } from '../firmware/telemetry/index.ts';
+/** The keys of a robot's `report`. */
+export type { RobotFields as RobotReport } from '../hardware/program/messages.ts';
 /** Printed by `roost sim --json`. */
 export type { Summary as SimulationSummary } from '../sim/campaign/index.ts';
 /** The VERB of a command. */
@@ -53,16 +64,45 @@ export interface MemberEvent extends RecordHeader {
 /** The oldest major version of Node.js that runs the library (scripts/package/kind.ts). */
 const OLDEST_NODE = 20;
 
+const startedBy = claimStandardStreams();
+
 /** Runs the robot `id` of the swarm file in this process, like `roost robot ID`. */
 export async function joinSwarm(options: JoinRobotOptions = {}): Promise<SwarmRobot> {
   requireSupportedNode();
-  return (await import('../firmware/library/index.ts')).joinSwarm(options).catch(rethrow);
+  const library = await (startedBy === 'program'
+    ? import('../firmware/library/as-program.ts')
+    : import('../firmware/library/index.ts'));
+  return library.joinSwarm(options).catch(rethrow);
 }
 
-/** Like `joinSwarm`, but Roost calls the functions of `motors`, and handles errors and signals. */
-export async function runRobot(motors: Motors, options: JoinOptions = {}): Promise<RunningRobot> {
+/**
+ * Makes this process a robot: Roost calls the functions of `motors`, and handles errors and signals.
+ * In a `board.program`, Roost runs the member, and `options` have no effect.
+ */
+export async function runRobot(
+  motors: Motors | ProgramMotors,
+  options: JoinOptions = {},
+): Promise<RunningRobot> {
   requireSupportedNode();
-  return (await import('../firmware/library/index.ts')).runRobot(motors, options).catch(rethrow);
+  const surroundings = { startedBy, voltageLevels: recentLevels };
+  const running =
+    startedBy === 'program'
+      ? (await import('../firmware/library/as-program.ts')).runRobot(motors, surroundings)
+      : (await import('../firmware/library/index.ts')).runRobot(motors, options, surroundings);
+  return running.catch(rethrow);
+}
+
+/**
+ * Resolves with a ready Board of `five`, the johnny-five module, for an Arduino that runs Firmata. If
+ * the board is lost or reset, an uncaught error ends the program, so that it can be restarted.
+ */
+export async function openBoard<Board>(
+  five: { readonly Board: new (options: never) => Board },
+  options: BoardOptions,
+): Promise<Board> {
+  requireSupportedNode();
+  const { openBoard } = await import('../firmware/library/open-board.ts');
+  return openBoard(five, options).catch(rethrow);
 }
 
 /** Runs the controller of the pad `id` of the swarm file in this process, like `roost pad ID`. */

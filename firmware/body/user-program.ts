@@ -6,6 +6,7 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import type * as z from 'zod';
+import { libraryScript } from '../../hardware/program/node-runtime.ts';
 import { SocketPathError, socketPathProblem } from '../../hardware/program/socket-path.ts';
 import { memberId } from '../../src/protocol/index.ts';
 import type { BoardRole } from '../config/default-boards.ts';
@@ -230,7 +231,8 @@ function missingProgram(board: ProgramBoardConfig): string[] {
   const [command = '', ...args] = board.program;
   const isHere = (path: string): boolean => existsSync(resolve(board.folder, path));
   const onPath = (process.env.PATH ?? '').split(delimiter).map((each) => join(each, command));
-  if (!(command.includes('/') ? [command] : onPath).some(isHere))
+  const isSupplied = command === 'node' && libraryScript(args, board.folder) !== undefined;
+  if (!isSupplied && !(command.includes('/') ? [command] : onPath).some(isHere))
     return /\s/.test(command)
       ? [
           `'${command}' is treated as a single program name; use program: [${[...command.split(/\s+/), ...args].join(', ')}]`,

@@ -18,7 +18,8 @@ import { ownRobotPorts } from '../body/context.ts';
 import { findMember } from '../config/find-member.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import { monotonicClock } from '../platform/clock.ts';
-import { type JoinEnd, readReport } from './member.ts';
+import type { JoinEnd } from './member.ts';
+import { readReport } from './reports.ts';
 import type { DrivenRobot, Robot, Turn } from './robot.ts';
 
 /** Starts an `alarm` that describes a misuse of the library, which the bench cannot see itself. */
@@ -93,6 +94,7 @@ class BenchSession {
   private battery: number | null = null;
   /** The robot has docked after its turn was aborted, which the library does not report. */
   private hasDockedLate = false;
+  private isOpen = false;
   private hasTurnHandler = false;
   private hasStopHandler = false;
   /** The program has reported `activity` or `need`. Until then, the bench does not show them. */
@@ -108,9 +110,13 @@ class BenchSession {
     this.body = robot.createBody(
       (say) => new OwnRobot(own, say, 'the program has not called report() yet'),
     );
-    createInterface({ input: socket })
-      .on('line', (line) => this.obey(JSON.parse(line)))
-      .on('error', () => {});
+    // A program reports its contacts right after it has joined, and they outrank the saved place.
+    setImmediate(() => {
+      this.isOpen = true;
+      createInterface({ input: socket })
+        .on('line', (line) => this.obey(JSON.parse(line)))
+        .on('error', () => {});
+    });
   }
 
   swarmRobot(): DrivenRobot {
@@ -180,6 +186,7 @@ class BenchSession {
   }
 
   private report(): void {
+    if (!this.isOpen) return;
     const report = this.body.report();
     const { place, batteryPercent, charging, fault, alarm, leaveMs = null } = report;
     const { activity = null, needPercent: need = null } = report;

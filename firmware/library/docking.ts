@@ -96,6 +96,10 @@ export class Docking {
     });
   }
 
+  get isAway(): boolean {
+    return this.state.is === 'away';
+  }
+
   private get isPlacedOnPad(): boolean {
     return this.state.is === 'placed';
   }

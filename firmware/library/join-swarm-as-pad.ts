@@ -6,14 +6,8 @@ import { parsePadReport } from '../../hardware/program/read-report.ts';
 import { Reported } from '../../hardware/program/reported.ts';
 import { portsOf } from '../body/context.ts';
 import type { MakeBody } from '../body/open-body.ts';
-import {
-  type JoinEnd,
-  type JoinOptions,
-  joinAs,
-  loadIdentity,
-  readReport,
-  throwIfMistake,
-} from './member.ts';
+import { type JoinEnd, type JoinOptions, joinAs, loadIdentity } from './member.ts';
+import { readReport, throwIfMistake } from './reports.ts';
 import { SilenceWatch } from './silence-watch.ts';
 
 /** Whether power may flow, and for how long unless the command is renewed. */

@@ -1,12 +1,15 @@
-/** `joinSwarm`: runs a member inside the program that drives the robot. */
+/** `joinSwarm` and `runRobot`: run a member inside the program that drives the robot. */
 
 import { OwnRobot } from '../../hardware/program/own-robot.ts';
 import { ownRobotPorts } from '../body/context.ts';
+import { dataFolder } from '../body/data-folder.ts';
 import type { MakeBody } from '../body/open-body.ts';
 import { createLog } from '../platform/log.ts';
 import { joinBench } from './bench.ts';
 import { type Identity, type JoinOptions, joinAs, loadIdentity } from './member.ts';
+import type { Motors } from './motors.ts';
 import { type DrivenRobot, Robot, type SwarmRobot } from './robot.ts';
+import { type RunningRobot, runMotors, type Surroundings } from './run-robot.ts';
 import type { SilenceWatch } from './silence-watch.ts';
 
 export interface JoinRobotOptions extends JoinOptions {
@@ -23,7 +26,24 @@ export async function joinSwarm(options: JoinRobotOptions = {}): Promise<SwarmRo
   return await joinAsRobot(await loadIdentity(options), options);
 }
 
-export async function joinAsRobot(
+/** `runRobot` with the member in this process. */
+export function runRobot(
+  motors: Motors,
+  options: JoinOptions,
+  surroundings: Surroundings,
+): Promise<RunningRobot> {
+  return runMotors(motors, surroundings, async () => {
+    const { config, id } = await loadIdentity(options);
+    const log = createLog({ member: id, level: options.logLevel ?? 'info' });
+    return {
+      folder: dataFolder(config, id),
+      warn: (text) => log.warn(text),
+      join: (getClear) => joinAsRobot({ config, id }, { ...options, getClear }),
+    };
+  });
+}
+
+async function joinAsRobot(
   { config, id }: Identity,
   options: JoinRobotOptions,
 ): Promise<DrivenRobot> {

@@ -1,6 +1,5 @@
 /** Starts and stops a member inside the program that drives its robot or switches its pad. */
 
-import type { BadField, Reading, Report } from '../../hardware/program/messages.ts';
 import { parseJson } from '../../src/runtime/json.ts';
 import type { MakeBody } from '../body/open-body.ts';
 import { configError } from '../config/config-error.ts';
@@ -61,7 +60,7 @@ function required(option: 'config' | 'id', value: string | undefined, example: s
   throw configError(
     'cannot join the swarm',
     `the ${option} option is required`,
-    `pass { ${option}: '${example}' }, set ROOST_${option.toUpperCase()}, or start the program with: roost up`,
+    `pass { ${option}: '${example}' }, set ROOST_${option.toUpperCase()}, or start the program with roost up; with board.program, import this function in the script that it names`,
   );
 }
 
@@ -123,22 +122,6 @@ export async function joinAs(
 }
 
 const CLOSED = 'its program has closed it';
-
-/** The valid and the bad fields of a call to `report`. */
-export function readReport<Values>(
-  read: (value: unknown) => Reading<Values>,
-  given: Values,
-): Pick<Report<Values>, 'values' | 'bad' | 'ignored'> {
-  const fields = Object.entries(given as object).filter(([, value]) => value !== undefined);
-  const reading = read(Object.fromEntries(fields));
-  return reading.issue === undefined ? reading : { values: {} as Values, bad: [], ignored: [] };
-}
-
-/** Called after the valid fields have been applied. A bad sensor value must not crash the program. */
-export function throwIfMistake(bad: readonly BadField[]): void {
-  const mistake = bad.find(({ isMeasured }) => !isMeasured);
-  if (mistake !== undefined) throw new TypeError(`report: ${mistake.what}; ${mistake.fix}`);
-}
 
 /** The exit codes of `roost robot`. systemd does not restart a member after a swarm's shutdown. */
 const EXIT_CODES: Readonly<Record<string, number>> = { twin: 3, 'shut-down': 80 };

@@ -8,54 +8,28 @@ import { errorMessage } from '../../src/runtime/format.ts';
 import type { Timer } from '../../src/runtime/ports.ts';
 import { Docking } from './docking.ts';
 import { Lane, type LanePorts } from './lane.ts';
-import { readReport } from './member.ts';
 import { Motions } from './motions.ts';
+import type { Motors } from './motors.ts';
+import { gauge, programSensors, type ReadingPorts } from './readings.ts';
+import { readReport } from './reports.ts';
+import { type RestartPorts, Restarts } from './restarts.ts';
 import type { DrivenRobot, RobotTask, Turn } from './robot.ts';
 import { type Sensor, Sensors } from './sensors.ts';
 import type { SetbackMemory } from './setbacks.ts';
 import { CALLED_WITHIN_MS, Way } from './way.ts';
 
-export interface Motion {
-  /** Once this is aborted, the function must return or throw. Roost has already called `stop`. */
-  readonly signal: AbortSignal;
-}
-
-/** `held` and `ready` follow the latest `work` command while the function runs. */
-export interface Work extends Motion {
-  readonly held: boolean;
-  readonly ready: number | null;
-}
-
-export interface WayMotion extends Motion {
-  /** No robot waits ahead of this one. A function that reads this runs again when it changes. */
-  readonly isNext: boolean;
-}
-
-/** A robot's hardware. Each function may be asynchronous, and none may block the event loop. */
-export interface Motors {
-  /** Returns when the robot is docked. */
-  driveTo(pad: string, motion: Motion): unknown;
-  /** Returns when the robot is clear of the pad, from wherever it was. */
-  backOff(motion: Motion): unknown;
-  stop(): unknown;
-  /** The level in percent, or null if it is unknown. */
-  battery(): number | null | Promise<number | null>;
-  /** Runs between charges, and is called again if it returns. */
-  work?(work: Work): unknown;
-  /** Returns when the robot is at a resting place, outside every lane. */
-  makeWay?(pad: string, motion: WayMotion): unknown;
-  /** Whether the robot is on the contacts. */
-  isDocked?(): boolean | Promise<boolean>;
-  /** Whether the robot is on a pad or in its lane, or null if it cannot know. */
-  isInLane?(): boolean | null | Promise<boolean | null>;
-  /** Marks simulated motors, so that nothing learned from them is kept. */
-  readonly SIMULATED?: boolean;
-}
-
 interface DriverPorts extends LanePorts {
   readonly setbacks: SetbackMemory;
+  /** This is a `board.program`, which no release before 0.7.0 could run. */
+  readonly isProgram?: boolean;
+  /** The results of `percentOfVolts`, which the driver removes. */
+  readonly voltageLevels?: number[];
+  /** Absent unless Roost restarts the program. */
+  readonly restarting?: RestartPorts | undefined;
 }
 
+/** It has no stack, because no line of the program is at fault. */
+const RETURNED_FALSE = Object.assign(new Error('it returned false'), { stack: '' });
 const WORK_AGAIN_MS = { afterReturn: 100, afterError: 5000 };
 /** Outlasts the retry, so that a lasting error is one alarm, but ends before a notification. */
 const FIRST_WORK_ALARM_MS = 7000;
@@ -68,6 +42,8 @@ export class MotorDriver {
   private readonly docking: Docking;
   private readonly sensors: Sensors;
   private readonly way: Way | null;
+  private readonly restarts: Restarts | undefined;
+  private hasGaugeWorked = false;
   private isIdle = false;
   private readonly workTimer: Timer;
   private readonly workAlarmTimer: Timer;
@@ -85,11 +61,15 @@ export class MotorDriver {
     this.motors = motors;
     this.robot = robot;
     this.ports = ports;
+    this.restarts = ports.restarting && new Restarts({ ...ports, ...ports.restarting });
     this.motions = new Motions({
       ...ports,
       stopMotors: () => motors.stop(),
       logError: (name, error) => this.logError(name, error),
-      onFault: (fault) => this.setProblem('fault', 'motions', fault),
+      onFault: (fault) => {
+        this.setProblem('fault', 'motions', fault);
+        this.restarts?.noteFault(fault);
+      },
     });
     const lane = new Lane(motors, ports);
     this.docking = new Docking({
@@ -112,7 +92,7 @@ export class MotorDriver {
     });
     this.sensors = new Sensors(
       [
-        this.gauge(),
+        ...this.measurements(),
         ...(motors.isDocked ? [this.contacts()] : []),
         ...(lane.isUsed ? [this.lane()] : []),
       ],
@@ -164,12 +144,14 @@ export class MotorDriver {
   beginClosing(): void {
     if (this.state !== 'running') return;
     this.state = 'closing';
+    this.restarts?.close();
     void this.rest();
   }
 
   /** Stops the motors for good. Resolves when the process may exit. */
   close(): Promise<void> {
     this.state = 'closed';
+    this.restarts?.close();
     this.workTimer.set(null);
     this.workAlarmTimer.set(null);
     this.sensors.close();
@@ -210,8 +192,7 @@ export class MotorDriver {
               return isNext();
             },
           };
-          if ((await this.motors.makeWay!(pad, motion)) === false)
-            throw new Error('it returned false');
+          if ((await this.motors.makeWay!(pad, motion)) === false) throw RETURNED_FALSE;
         }),
       halt: () => void this.motions.halt(),
       onState: (roostWay) => this.robot.report({ roostWay }),
@@ -281,9 +262,11 @@ export class MotorDriver {
   private async drive(name: string, move: (signal: AbortSignal) => unknown): Promise<boolean> {
     if (this.state === 'closed') return false;
     this.way?.noteDrive();
+    const beganAtMs = this.ports.clock.nowMs();
     const checked = async (signal: AbortSignal): Promise<void> => {
       const result = (await move(signal)) ?? true;
       if (result === true) return;
+      if (result === false && this.ports.isProgram) throw RETURNED_FALSE;
       const value = result === false ? 'false' : `a value of type ${typeof result}`;
       this.warnOnce(
         `${name}() returned ${value}, which counts as success; throw if the move fails`,
@@ -292,10 +275,17 @@ export class MotorDriver {
     const moved = this.move(name, checked);
     this.task = null;
     const hasEnded = await moved.catch((error: unknown) => {
-      this.setError(name, this.logError(name, error));
+      const text = this.logError(name, error);
+      const hasGivenUp = error === RETURNED_FALSE;
+      // Roost itself counts missed dockings. The devices work, so a restart would not help.
+      if (!hasGivenUp || name === 'backOff') this.setError(name, text);
+      if (!hasGivenUp) this.restarts?.noteFailure(name, text, beganAtMs);
       throw error;
     });
-    if (hasEnded) this.setError(name, null);
+    if (hasEnded) {
+      this.setError(name, null);
+      this.restarts?.noteSuccess(name);
+    }
     return hasEnded;
   }
 
@@ -306,19 +296,25 @@ export class MotorDriver {
     return this.motions.run(name, move);
   }
 
-  private gauge(): Sensor {
-    return {
-      read: async () => {
-        this.report({ battery: (await this.motors.battery()) ?? null });
-        this.setError('battery', null);
-      },
-      onFailure: (text, isLasting) => {
-        this.robot.report({ battery: null });
-        // The alarm is delayed, because it parks a robot whose level is unknown.
-        if (isLasting) this.setError('battery', text);
-      },
-      logError: (error) => this.logError('battery', error),
+  private measurements(): Sensor[] {
+    const { clock, voltageLevels = [], isProgram } = this.ports;
+    const ports: ReadingPorts = {
+      clock,
+      voltageLevels,
+      report: (values) => this.report(values),
+      setProblem: (key, source, text) => this.setProblem(key, source, text),
+      logError: (name, error) => this.logError(name, error),
+      onGaugeFailure: (text) => this.noteGaugeOutcome(text),
     };
+    return [gauge(this.motors, ports), ...(isProgram ? programSensors(this.motors, ports) : [])];
+  }
+
+  /** A restart would end a turn, and cannot repair a gauge that has never worked. */
+  private noteGaugeOutcome(failure: string | null): void {
+    this.hasGaugeWorked ||= failure === null;
+    if (failure === null) this.restarts?.noteSuccess('battery');
+    else if (this.hasGaugeWorked && this.docking.isAway)
+      this.restarts?.noteFailure('battery', failure, this.ports.clock.nowMs());
   }
 
   /** A failure raises no alarm, because a function for 0.5.0 may work only at startup. */

@@ -14,7 +14,8 @@ import { parseRobotReport } from '../../hardware/program/read-report.ts';
 import { joinProblems, Reported } from '../../hardware/program/reported.ts';
 import { MAX_CRASHES, placeFrom } from '../../src/roles/index.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
-import { type JoinEnd, type JoinedMember, readReport, throwIfMistake } from './member.ts';
+import type { JoinEnd, JoinedMember } from './member.ts';
+import { readReport, throwIfMistake } from './reports.ts';
 import { SilenceWatch, type WatchPorts } from './silence-watch.ts';
 
 /** A turn on a pad: from the call to approach until the robot is clear of the pad. */

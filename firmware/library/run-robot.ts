@@ -1,24 +1,43 @@
-/** `runRobot`: makes this process a robot, and stops its motors however the process ends. */
+/** The core of `runRobot`: makes this process a robot, and stops its motors however the process ends. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { dataFolder } from '../body/data-folder.ts';
 import { monotonicClock } from '../platform/clock.ts';
-import { createLog } from '../platform/log.ts';
 import { clockTimer } from '../platform/timer.ts';
-import { joinAsRobot } from './join-swarm.ts';
-import { type JoinOptions, loadIdentity } from './member.ts';
 import { FLUSH_MS } from './motions.ts';
-import { MotorDriver, type Motors } from './motor-driver.ts';
-import type { SwarmRobot } from './robot.ts';
+import { MotorDriver } from './motor-driver.ts';
+import type { Motors } from './motors.ts';
+import type { DrivenRobot, SwarmRobot } from './robot.ts';
 import { openSavedText } from './saved-text.ts';
 import { openSetbackMemory } from './setbacks.ts';
+import type { StartedBy } from './started-by.ts';
 
 export type RunningRobot = Pick<SwarmRobot, 'report' | 'ended' | 'close'>;
 
+/** What the package's entry point knows about this process. */
+export interface Surroundings {
+  readonly startedBy: StartedBy;
+  /** The recent results of `percentOfVolts`. */
+  readonly voltageLevels: number[];
+}
+
+/** Leads to the robot's member, in this process or in another. */
+interface Membership {
+  /** Null if the program has no data folder. */
+  readonly folder: string | null;
+  warn(text: string): void;
+  join(getClear: () => unknown): Promise<DrivenRobot>;
+}
+
+/** A board rolls its deployment back if a member starts five times in ten minutes. */
+const MEMBER_RESTART_PAUSE_MS = 200_000;
 const REQUIRED = ['driveTo', 'backOff', 'stop', 'battery'] as const;
 const SIGNALS = ['SIGTERM', 'SIGINT', 'SIGHUP'] as const;
 
-export async function runRobot(motors: Motors, options: JoinOptions = {}): Promise<RunningRobot> {
+export async function runMotors(
+  motors: Motors,
+  surroundings: Surroundings,
+  open: () => Promise<Membership>,
+): Promise<RunningRobot> {
   const missing = REQUIRED.filter((name) => typeof motors?.[name] !== 'function');
   if (missing.length > 0)
     throw new TypeError(
@@ -27,7 +46,7 @@ export async function runRobot(motors: Motors, options: JoinOptions = {}): Promi
   try {
     // A program that was killed may have left the motors on.
     await motors.stop();
-    return await start(motors, options);
+    return await start(motors, surroundings, open);
   } catch (error) {
     // The error usually ends the process, and the port must first send that `stop`.
     await sleep(FLUSH_MS);
@@ -35,19 +54,25 @@ export async function runRobot(motors: Motors, options: JoinOptions = {}): Promi
   }
 }
 
-async function start(motors: Motors, options: JoinOptions): Promise<RunningRobot> {
+async function start(
+  motors: Motors,
+  { startedBy, voltageLevels }: Surroundings,
+  open: () => Promise<Membership>,
+): Promise<RunningRobot> {
   const isDocked = motors.isDocked ? Boolean(await motors.isDocked()) : null;
-  const { config, id } = await loadIdentity(options);
-  const log = createLog({ member: id, level: options.logLevel ?? 'info' });
-  const warn = (text: string) => log.warn(text);
-  const folder = dataFolder(config, id);
+  const { folder, warn, join } = await open();
   const setbacks = await openSetbackMemory(folder, warn);
   const laneFile = motors.SIMULATED === true ? 'roost-simulated-lane' : 'roost-lane';
   const laneVerdict = await openSavedText(folder, laneFile, warn);
+  const restarting = startedBy && {
+    restarts: await openSavedText(folder, 'roost-restarts', warn),
+    minPauseMs: startedBy === 'run' ? MEMBER_RESTART_PAUSE_MS : 0,
+    exit: (reason: string) => crash(new Error(`${reason}; the program exits to be restarted`)),
+  };
   const started = Promise.withResolvers<MotorDriver>();
   // The `await` also lets the handler of an earlier `stop` run first.
   const getClear = async () => (await started.promise).backOff();
-  const robot = await joinAsRobot({ config, id }, { ...options, getClear });
+  const robot = await join(getClear);
   const clock = monotonicClock();
   const driver = new MotorDriver(motors, robot, {
     clock,
@@ -55,6 +80,9 @@ async function start(motors: Motors, options: JoinOptions): Promise<RunningRobot
     setbacks,
     laneVerdict,
     warn,
+    voltageLevels,
+    isProgram: startedBy === 'program',
+    restarting: restarting ?? undefined,
   });
   driver.start(isDocked);
   started.resolve(driver);
@@ -96,6 +124,10 @@ function watchProcess(driver: MotorDriver, robot: SwarmRobot): Omit<RunningRobot
 function rethrow(error: unknown): void {
   // The motors are off for good, so no other handler may keep the process alive.
   process.removeAllListeners('uncaughtException');
+  crash(error);
+}
+
+function crash(error: unknown): void {
   process.nextTick(() => {
     throw error;
   });

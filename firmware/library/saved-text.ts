@@ -14,10 +14,11 @@ export interface SavedText {
 
 /** A failed disk or a damaged file must not keep a robot from charging. */
 export async function openSavedText(
-  folder: string,
+  folder: string | null,
   file: string,
   warn: (text: string) => void,
 ): Promise<SavedText> {
+  if (folder === null) return { text: '', save() {} };
   const path = join(folder, file);
   let latest = await readFile(path, 'utf8').catch(() => '');
   let saved = Promise.resolve();

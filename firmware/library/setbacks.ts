@@ -76,7 +76,7 @@ export class Setbacks {
 }
 
 export async function openSetbackMemory(
-  folder: string,
+  folder: string | null,
   warn: (text: string) => void,
 ): Promise<SetbackMemory> {
   const { text, save } = await openSavedText(folder, FILE, warn);

@@ -14,6 +14,7 @@ import {
 import { getPriority, setPriority } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import type { ProgramConnection } from './link.ts';
+import { libraryScript, runtimeEnvironment } from './node-runtime.ts';
 
 type Command = ProgramConnection & { kind: 'program' };
 
@@ -44,7 +45,7 @@ function withOomScore<T>(score: string, start: () => T): T {
   }
 }
 
-/** Omits Roost's secrets and systemd variables, and sets up Python's output and module path. */
+/** Omits Roost's secrets and systemd variables, and supplies the Python module or the library. */
 function environment(command: Command): NodeJS.ProcessEnv {
   const { folder, hiddenVariables = [], id, dataFolder, mirrorFolder } = command;
   const own = /^(?:ROOST_|NOTIFY_SOCKET$|WATCHDOG_)/;
@@ -62,6 +63,7 @@ function environment(command: Command): NodeJS.ProcessEnv {
     ...Object.fromEntries(others),
     // Last, so that the user's own modules take precedence.
     PYTHONPATH: [process.env.PYTHONPATH, PYTHON_MODULE_FOLDER].filter(Boolean).join(delimiter),
+    ...(libraryScript(command.program, folder) && runtimeEnvironment('program')),
     ...(id && { ROOST_ID: id }),
     ...(dataFolder && { ROOST_DATA: dataFolder }),
   };

@@ -31,6 +31,8 @@ export interface Sloppiness {
   contacts?: boolean | null | undefined;
   /** The program has this sensor if the key is set at its start. With undefined, it is truthful. */
   inLane?: boolean | null | undefined;
+  /** The program senses a charging cable. */
+  cable?: boolean;
   readonly calls: string[];
 }
 
@@ -108,6 +110,15 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
   'a current keeps the pad although the contacts are open': keepsPadByCurrent(false),
   'a current keeps the pad while the contacts cannot be read': keepsPadByCurrent(null),
+  async 'a robot that senses a cable does not drive until it is unplugged'(swarm, program) {
+    program.cable = true;
+    await swarm.pass(2 * SECOND_MS);
+    swarm.r1.inject({ gaugeShows: 20 });
+    await swarm.pass(2 * MINUTE_MS);
+    expect(program.calls).toEqual([]);
+    program.cable = false;
+    await charges(swarm, swarm.r1);
+  },
   async 'a robot that is put on the pad is noticed'(swarm) {
     swarm.r1.world.carry(0);
     await swarm.until('r1 is not away', SECOND_MS, () => placeOf(swarm) !== 'away');

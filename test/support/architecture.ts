@@ -36,7 +36,7 @@ const pure = { pure: true, packages: [] } as const;
 const part = { pure: false, packages: 'any' } as const;
 /** Tests and benchmarks exercise single parts, so they may import internal files. */
 const withEntryPoints = {
-  entryPoint: /\/index\.ts$|^firmware\/config\/choices\.ts$|^src\/roles\/member\/orders\.ts$/,
+  entryPoint: /\/index\.ts$|^src\/roles\/member\/orders\.ts$/,
   openTo: ['test', 'benchmarks'],
 } as const;
 
@@ -56,7 +56,14 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   // Board descriptions, shared by the drivers, the emulator and the wiring pictures.
   'hardware/board': { ...pure, packages: ['zod'], imports: [] },
   hardware: { ...part, imports: [...SRC, 'hardware/board'] },
-  firmware: { ...part, ...withEntryPoints, imports: [...SRC, 'hardware'] },
+  firmware: {
+    ...part,
+    ...withEntryPoints,
+    // A user's program loads only the parts of the library that it uses.
+    entryPoint:
+      /\/index\.ts$|^firmware\/(?:config\/choices|library\/(?:as-program|open-board|started-by|voltage))\.ts$/,
+    imports: [...SRC, 'hardware'],
+  },
   // Runs on the administrator's computer. Only the command line uses it.
   tools: { ...part, imports: [...SRC, 'hardware', 'firmware'] },
   // The trace viewer, shared by simulator reports and the monitor page.

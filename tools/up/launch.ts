@@ -16,16 +16,9 @@ export interface Launched extends Member {
   readonly run?: RunCommand | null;
 }
 
-interface EntryPoints {
-  /** The script that runs a member. */
-  readonly main: string;
-  /** The package `roost`, for `run` commands. */
-  readonly library: URL;
-}
-
-/** Each member gets a new log file in `folder`, which restarts append to. */
+/** `main` is the script that runs a member. Each gets a new log file in `folder`, which restarts append to. */
 export function launcher(
-  { main, library }: EntryPoints,
+  main: string,
   folder: string,
   members: readonly Launched[],
 ): (member: Launched) => MemberProcess {
@@ -39,7 +32,7 @@ export function launcher(
     // directly, so they never wait for a reader.
     const { run } = member;
     const child = run
-      ? spawnRunCommand(run, library, log)
+      ? spawnRunCommand(run, log)
       : spawn(process.execPath, [main, member.role, ...member.args], {
           stdio: ['ignore', 'ignore', log, 'ipc'],
           detached: true,

@@ -4,9 +4,9 @@
  */
 
 import { type ChildProcess, type StdioOptions, spawn } from 'node:child_process';
-import { delimiter, dirname } from 'node:path';
 import { dataFolder } from '../../firmware/body/index.ts';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { runtimeEnvironment } from '../../hardware/program/node-runtime.ts';
 
 export interface RunCommand {
   readonly command: readonly string[];
@@ -14,6 +14,13 @@ export interface RunCommand {
   /** The defaults of `joinSwarm`, and the program's data folder. */
   readonly env: NodeJS.ProcessEnv;
 }
+
+/** Only the first Node.js process watches its parent: the channels of its own children are not ours. */
+const WATCH_PARENT = `if (process.connected && !process.env.ROOST_PARENT_WATCHED) {
+  process.env.ROOST_PARENT_WATCHED = '1';
+  process.on('disconnect', () => process.kill(process.pid, 'SIGTERM'));
+  process.channel.unref();
+}`;
 
 /** Null unless the member has `run`. `set` are the overrides given with `--set`. */
 export function runCommandOf(
@@ -40,22 +47,14 @@ export function runCommandOf(
  */
 export function spawnRunCommand(
   { command: [file, ...args], folder, env }: RunCommand,
-  library: URL,
   output: number | 'pipe',
 ): ChildProcess {
-  const { PATH = '', NODE_OPTIONS = '' } = process.env;
-  const preload = `--import=data:text/javascript,${encodeURIComponent(preloadSource(library))}`;
   const stdio: StdioOptions = ['ignore', output, output, 'ipc'];
   const child = spawn(file!, args, {
     cwd: folder,
     stdio,
     detached: true,
-    env: {
-      ...process.env,
-      ...env,
-      PATH: [dirname(process.execPath), PATH].join(delimiter),
-      NODE_OPTIONS: `${NODE_OPTIONS} ${preload}`.trim(),
-    },
+    env: { ...process.env, ...env, ...runtimeEnvironment('run', WATCH_PARENT) },
   });
   child.once('exit', () => {
     try {
@@ -77,22 +76,6 @@ export function startFailure(
     return `${file} was not found; check the run setting in the swarm file`;
   if (error.code === 'EACCES') return `${file} is not executable; run chmod +x on it`;
   return error.message;
-}
-
-/**
- * A module that every Node.js process of the command loads first. Only the first one watches its
- * parent: the channels of the program's own children are not ours.
- */
-function preloadSource(library: URL): string {
-  return `import module from 'node:module';
-module.registerHooks?.({
-  resolve: (name, context, next) => next(name === 'roost' ? ${JSON.stringify(library.href)} : name, context),
-});
-if (process.connected && !process.env.ROOST_PARENT_WATCHED) {
-  process.env.ROOST_PARENT_WATCHED = '1';
-  process.on('disconnect', () => process.kill(process.pid, 'SIGTERM'));
-  process.channel.unref();
-}`;
 }
 
 /** The line of Node.js's crash report that names the error, or null if the output is no such report. */

@@ -20,7 +20,6 @@ import {
 import { TurnCanceled } from '../../../tools/bench/turn/turns.ts';
 import { runCommandOf } from '../../../tools/up/run-command.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
-import { LIBRARY_URL } from '../../library-location.ts';
 import { say as notify } from '../../terminal/say.ts';
 import type { TestContext } from './context.ts';
 import { runManualTest } from './manual-test.ts';
@@ -114,7 +113,7 @@ function libraryConnection({
     notify(
       `start the program of ${id} now; joinSwarm will connect to roost bench instead of the swarm`,
     );
-  return { connection, library: { launch: run && runLauncher(run, LIBRARY_URL) } };
+  return { connection, library: { launch: run && runLauncher(run) } };
 }
 
 async function lineConnection(

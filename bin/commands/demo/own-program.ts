@@ -1,6 +1,7 @@
 /** Starts the user's program once, before a demo depends on it. */
 
 import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
+import { libraryScript } from '../../../hardware/program/node-runtime.ts';
 import { ProgramHarness, ProgramLost, START_MS } from '../../../tools/bench/trial/harness.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { quoted } from '../../terminal/shell.ts';
@@ -8,7 +9,9 @@ import { quoted } from '../../terminal/shell.ts';
 /** Paths in the command are relative to the user's directory, not the demo's folder. */
 export function shellProgram(command: string, variables: readonly string[] = []): string[] {
   const exports = variables.map((assignment) => `export ${assignment}`);
-  return ['sh', '-c', [`cd ${quoted(process.cwd())}`, ...exports, `exec ${command}`].join(' && ')];
+  const line = [`cd ${quoted(process.cwd())}`, ...exports, `exec ${command}`].join(' && ');
+  // The shell takes the last word as its own name. There, the member finds a script that needs the library.
+  return ['sh', '-c', line, libraryScript([command], process.cwd()) ?? 'sh'];
 }
 
 /**

@@ -13,7 +13,6 @@ import { type Launched, launcher } from '../../../tools/up/launch.ts';
 import { Supervisor } from '../../../tools/up/supervisor.ts';
 import { type Summary, Tally } from '../../../tools/up/tally.ts';
 import { EXIT, type ExitError, fail } from '../../errors.ts';
-import { LIBRARY_URL } from '../../library-location.ts';
 import { isTerminal } from '../../terminal/full-screen.ts';
 import { say } from '../../terminal/say.ts';
 import { TopScreen } from '../top/screen.ts';
@@ -99,7 +98,7 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
     newsAtMs = performance.now();
   };
   const startedMs = performance.now();
-  const launch = launcher({ main: MAIN, library: LIBRARY_URL }, run.logs, members);
+  const launch = launcher(MAIN, run.logs, members);
   const supervisor = new Supervisor({ members, launch, report, onAllGone: onEnd });
   let isRunning = true;
   run

@@ -3,7 +3,8 @@
 import { expect, test } from 'vitest';
 import { runRobot } from '../../../bin/index.ts';
 import { Lane, type LanePorts } from '../../../firmware/library/lane.ts';
-import { MotorDriver, type Motors, type Work } from '../../../firmware/library/motor-driver.ts';
+import { MotorDriver } from '../../../firmware/library/motor-driver.ts';
+import type { Motors, Work } from '../../../firmware/library/motors.ts';
 import { Robot } from '../../../firmware/library/robot.ts';
 import { OwnRobot } from '../../../hardware/program/own-robot.ts';
 import { GROUP_WAIT_MS } from '../../../monitor/notify/alarm-tracker.ts';

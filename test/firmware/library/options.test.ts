@@ -30,7 +30,7 @@ test('the environment supplies the file, the id and settings, and an explicit id
 
 test('a missing option names its variable', async () => {
   await expect(joinSwarm()).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[ConfigError: cannot join the swarm: the config option is required; pass { config: 'swarm.yaml' }, set ROOST_CONFIG, or start the program with: roost up]`,
+    `[ConfigError: cannot join the swarm: the config option is required; pass { config: 'swarm.yaml' }, set ROOST_CONFIG, or start the program with roost up; with board.program, import this function in the script that it names]`,
   );
   await expect(joinSwarmAsPad({ config })).rejects.toThrow('set ROOST_ID');
   await expect(joinSwarm()).rejects.toBeInstanceOf(ConfigError);

@@ -1,10 +1,10 @@
-/** The Python module and the JavaScript example must stand alone, so each repeats the curves. */
+/** The Python module must stand alone, so it repeats the curves. */
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
+import { percentOfVolts } from '../../../bin/index.ts';
 import { CHEMISTRY_NAMES } from '../../../hardware/board/chemistry.ts';
 import { voltsOfPercent } from '../../../hardware/drivers/battery-curve.ts';
 import { ROOT } from './program.ts';
@@ -42,12 +42,8 @@ describe.each(CHEMISTRY_NAMES)("four %s cells with the manual's voltages", (chem
     );
   });
 
-  test("johnny-five.mjs gives the driver's levels", () => {
-    const parts = read('examples/johnny-five.mjs').match(
-      /^(const PERCENTS|function percentOfVolts).*?^}/gms,
-    )!;
-    const code = `${parts.join('\n')}\nvolts.map(percentOfVolts)`;
-    expect(runInNewContext(code, { volts, CHEMISTRY: chemistry, CELLS: 4 })).toEqual(levels);
+  test("the library gives the driver's levels", () => {
+    expect(volts.map((one) => Math.round(percentOfVolts(one, chemistry, 4)!))).toEqual(levels);
   });
 });
 
@@ -63,4 +59,14 @@ test.each([
 
 test('percent_of_volts() accepts li-ion for lithium-ion', () => {
   expect(python('round(percent_of_volts(7.54, "li-ion", 2))')).toBe('50');
+});
+
+test('percentOfVolts() gives no level in the same cases', () => {
+  expect([0.1, Number.NaN].map((volts) => percentOfVolts(volts, 'li-ion', 2))).toEqual([
+    null,
+    null,
+  ]);
+  expect(() => percentOfVolts(7.4, 'lipo' as never, 2)).toThrow(/use one of lithium-ion/);
+  expect(() => percentOfVolts(7.4, 'nimh', 0)).toThrow(/cells must be/);
+  expect(() => percentOfVolts(12.4, 'lead-acid', 1)).toThrow(/number of cells/);
 });

@@ -1,7 +1,7 @@
 /** The hardware and the process of a program. The baselines depend on this model, so it must not change. */
 
 import { EventEmitter } from 'node:events';
-import type { Motors } from '../../../firmware/library/motor-driver.ts';
+import type { Motors } from '../../../firmware/library/motors.ts';
 
 const PERCENT_PER_MS = 0.0005;
 

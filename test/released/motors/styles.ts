@@ -1,6 +1,6 @@
 /** Ways in which owners write their motors. The baselines depend on each, so only add to them. */
 
-import type { Motors } from '../../../firmware/library/motor-driver.ts';
+import type { Motors } from '../../../firmware/library/motors.ts';
 import type { Result } from './result.ts';
 import type { Rig } from './rig.ts';
 

@@ -6,6 +6,7 @@
 import { BENCH_MISTAKE } from '../../../firmware/library/index.ts';
 import type { ProgramConnection, ProgramLinkPorts } from '../../../hardware/program/link.ts';
 import type { BadField, RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
+import { libraryScript } from '../../../hardware/program/node-runtime.ts';
 import { Program } from '../../../hardware/program/program.ts';
 import { readRobotLine } from '../../../hardware/program/read-report.ts';
 import { Reported } from '../../../hardware/program/reported.ts';
@@ -97,8 +98,14 @@ export class ProgramHarness {
     return this.watch.place === 'away';
   }
 
+  private get usesLibrary(): boolean {
+    const { library, connection } = this.options;
+    if (connection.kind !== 'program') return library !== undefined;
+    return libraryScript(connection.program, connection.folder) !== undefined;
+  }
+
   get wording(): Wording {
-    return this.options.library ? LIBRARY_WORDING : LINE_WORDING;
+    return this.usesLibrary ? LIBRARY_WORDING : LINE_WORDING;
   }
 
   /** Whether the harness starts the program, and can therefore restart it. */
@@ -108,7 +115,7 @@ export class ProgramHarness {
 
   /** Whether `approaching` means that the drive has begun. The library reports it earlier. */
   get confirmsApproach(): boolean {
-    return !this.options.library;
+    return !this.usesLibrary;
   }
 
   /** The timeout for the first report. */

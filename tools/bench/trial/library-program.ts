@@ -50,9 +50,9 @@ export function createBenchSocket(
   };
 }
 
-export function runLauncher(run: RunCommand, library: URL): Launcher {
+export function runLauncher(run: RunCommand): Launcher {
   return ({ onOutput, onExit }) => {
-    const child = spawnRunCommand(run, library, 'pipe');
+    const child = spawnRunCommand(run, 'pipe');
     const lines: string[] = [];
     for (const input of [child.stdout, child.stderr]) {
       createInterface({ input: input! }).on('line', (line) => {

@@ -23,16 +23,22 @@ const BANNER =
   "import{createRequire as $require}from'node:module';import{fileURLToPath as $path}from'node:url';" +
   "const require=$require(import.meta.url),__filename=$path(import.meta.url),__dirname=__filename.replace(/.[^\\\\/]+$/,'');";
 
-/** What `import ... from 'roost'` loads, and the implementation that it imports on first use. */
+/** What `import ... from 'roost'` loads, and the parts that it imports on first use. */
 const PUBLIC_API = 'bin/index.ts';
-const LIBRARY = 'firmware/library/index.ts';
+const LIBRARY: Readonly<Record<string, string>> = {
+  library: 'firmware/library/index.ts',
+  'as-program': 'firmware/library/as-program.ts',
+  'open-board': 'firmware/library/open-board.ts',
+};
+/** What a program gets for `johnny-five` if it has no copy of its own. */
+const JOHNNY_FIVE = { 'johnny-five': 'hardware/link/johnny-five.ts' };
 
 /** Throws if a source file cannot be bundled. The output is reproducible. */
 export async function bundle(kind: BundleKind): Promise<Bundle> {
   const { build } = await import('esbuild');
   const { outputFiles, metafile } = await build({
     absWorkingDir: CHECKOUT,
-    entryPoints: { ...kind.entryPoints, library: LIBRARY },
+    entryPoints: { ...kind.entryPoints, ...LIBRARY, ...JOHNNY_FIVE },
     bundle: true,
     splitting: true,
     platform: 'node',
@@ -53,7 +59,7 @@ export async function bundle(kind: BundleKind): Promise<Bundle> {
       leanPlugin(),
       ...kind.plugins,
       namedPlugin(),
-      assetsPlugin({ ...kind.entryPoints, index: PUBLIC_API }),
+      assetsPlugin({ ...kind.entryPoints, ...JOHNNY_FIVE, index: PUBLIC_API }),
     ],
     banner: { js: BANNER },
     write: false,
@@ -75,10 +81,11 @@ async function publicApi(): Promise<Uint8Array> {
   const detach: Plugin = {
     name: 'detach',
     setup({ onResolve, onLoad }) {
-      onResolve({ filter: /\/library\/index\.ts$/ }, () => ({
-        path: './library.mjs',
-        external: true,
-      }));
+      for (const [name, source] of Object.entries(LIBRARY))
+        onResolve({ filter: new RegExp(`/${source}$`) }, () => ({
+          path: `./${name}.mjs`,
+          external: true,
+        }));
       onLoad({ filter: /firmware[\\/]index\.ts$/ }, () => ({
         contents: `export const version = ${JSON.stringify(checkoutVersion())};`,
       }));

@@ -36,6 +36,7 @@ const NOT_ON_BOARDS: readonly string[] = [
 export const ASSETS: readonly string[] = [
   'package.json',
   'examples/drive.py',
+  'examples/johnny-five/',
   'examples/motors.py',
   'examples/motors.ts',
   'examples/rosbridge.service',

@@ -1,11 +1,21 @@
 /** Motor functions that drive a chassis, assembled as `runRobot` does it. */
 
-import { MotorDriver, type Motors } from '../../../../firmware/library/motor-driver.ts';
+import { createInterface } from 'node:readline';
+import { MotorDriver } from '../../../../firmware/library/motor-driver.ts';
+import type { Motors, ProgramMotors } from '../../../../firmware/library/motors.ts';
+import { ProgramSession } from '../../../../firmware/library/program-session.ts';
 import { Robot } from '../../../../firmware/library/robot.ts';
 import { OwnRobot } from '../../../../hardware/program/own-robot.ts';
 import type { Sloppiness } from '../../moves.ts';
 import { OFF_PAD_MEMORY, type OpenWorld, type WorldOptions } from '../world.ts';
 import { Chassis, LEAVE_MS } from './chassis.ts';
+import { openSocketWorld } from './program.ts';
+
+const MEMORYLESS = {
+  setbacks: { count: 0, save() {} },
+  laneVerdict: { text: '', save() {} },
+  warn() {},
+};
 
 export function motorsWorld(program: Sloppiness): OpenWorld {
   return async (options) => {
@@ -20,9 +30,7 @@ export function motorsWorld(program: Sloppiness): OpenWorld {
       leaveMs: LEAVE_MS,
       maxLeaveMs: 2 * LEAVE_MS,
       crossingMs: 0,
-      setbacks: { count: 0, save() {} },
-      laneVerdict: { text: '', save() {} },
-      warn() {},
+      ...MEMORYLESS,
     };
     const robot = new Robot(async () => (await driver).backOff());
     const body = robot.createBody((say) => new OwnRobot(ports, say, 'no report yet'));
@@ -38,6 +46,7 @@ export function motorsWorld(program: Sloppiness): OpenWorld {
       const { charging = null, fault = null, pad } = chassis.values();
       driver.report({
         charging,
+        roostCable: program.cable || null,
         ...(pad && { pad }),
         ...(fault !== lastFault && { fault }),
         ...(program.makeWay && { at: program.at ?? null }),
@@ -49,6 +58,53 @@ export function motorsWorld(program: Sloppiness): OpenWorld {
     driver.start(program.contacts === null ? null : false);
     return { ...chassis.world, body, close };
   };
+}
+
+/** The same functions in a `board.program`, where a failed move returns false and Roost polls the sensors. */
+export function programMotorsWorld(program: Sloppiness): OpenWorld {
+  return (worldOptions) =>
+    openSocketWorld(worldOptions, (chassis, socket, options) => {
+      const { time } = options;
+      const robot = new Robot(async () => (await driver).backOff());
+      const session = new ProgramSession(robot, {
+        clock: time,
+        write(line) {
+          if (socket.writable) socket.write(line);
+          time.requestFlush();
+        },
+      });
+      const { motors: plain, onChange } = motorsOf(chassis, program, options);
+      const motors: ProgramMotors = {
+        ...plain,
+        driveTo: (pad, motion) => (plain.driveTo(pad, motion) as Promise<void>).catch(() => false),
+        backOff: (motion) => (plain.backOff(motion) as Promise<void>).catch(() => false),
+        charging: () => (chassis.values().charging ? 1.2 : -0.3),
+        dockedAt: () => chassis.values().pad ?? null,
+        status: () => ({
+          fault: chassis.values().fault ?? null,
+          ...(program.at && { at: program.at }),
+          ...(program.cable && { roostCable: true }),
+        }),
+      };
+      const driver: MotorDriver = new MotorDriver(
+        motors,
+        robot.joined({ ended: new Promise(() => {}), async close() {} }),
+        { clock: time, makeTimer: time.makeAsyncTimer, ...MEMORYLESS, isProgram: true },
+      );
+      chassis.onChange = () => {
+        onChange();
+        time.requestFlush();
+      };
+      driver.start(program.contacts === null ? null : false);
+      session.open();
+      socket.on('error', () => {});
+      createInterface({ input: socket })
+        .on('error', () => {})
+        .on('line', (line) => {
+          session.obey(JSON.parse(line));
+          time.requestFlush();
+        });
+    });
 }
 
 function motorsOf(chassis: Chassis, program: Sloppiness, { time, pads }: WorldOptions) {

@@ -123,7 +123,7 @@ class PythonProgram {
     const { inLane = chassis.place !== 'away' } = this.sloppiness;
     const readings = {
       battery,
-      status: { ...status, ...(at && { at }) },
+      status: { ...status, ...(at && { at }), ...(this.sloppiness.cable && { roostCable: true }) },
       docked: contacts,
       docked_at: pad,
       in_lane: inLane,

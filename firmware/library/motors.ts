@@ -1,0 +1,65 @@
+/** The functions that a program gives to `runRobot`. */
+
+import type { RobotFields } from '../../hardware/program/messages.ts';
+
+export interface Motion {
+  /** Once this is aborted, the function must return or throw. Roost has already called `stop`. */
+  readonly signal: AbortSignal;
+}
+
+/** `held` and `ready` follow the latest `work` command while the function runs. */
+export interface Work extends Motion {
+  readonly held: boolean;
+  readonly ready: number | null;
+}
+
+export interface WayMotion extends Motion {
+  /** No robot waits ahead of this one. A function that reads this runs again when it changes. */
+  readonly isNext: boolean;
+}
+
+/** A robot's hardware. Each function may be asynchronous, and none may block the event loop. */
+export interface Motors {
+  /** Returns when the robot is docked. It fails by throwing, or in a `board.program` with false. */
+  driveTo(pad: string, motion: Motion): unknown;
+  /** Returns when the robot is clear of the pad, from wherever it was. */
+  backOff(motion: Motion): unknown;
+  stop(): unknown;
+  /** The level in percent, or null if it is unknown. */
+  battery(): number | null | Promise<number | null>;
+  /** Runs between charges, and is called again if it returns. */
+  work?(work: Work): unknown;
+  /** Returns when the robot is at a resting place, outside every lane. */
+  makeWay?(pad: string, motion: WayMotion): unknown;
+  /** Whether the robot is on the contacts. */
+  isDocked?(): boolean | Promise<boolean>;
+  /** Whether the robot is on a pad or in its lane, or null if it cannot know. */
+  isInLane?(): boolean | null | Promise<boolean | null>;
+  /** Marks simulated motors, so that nothing learned from them is kept. */
+  readonly SIMULATED?: boolean;
+}
+
+export const STATUS_KEYS = [
+  'fault',
+  'alarm',
+  'paused',
+  'at',
+  'reachMs',
+  'activity',
+  'need',
+  'roostGauge',
+  'roostDockSensor',
+  'roostCable',
+] as const;
+
+/** The report keys that `status` may return. An omitted key counts as null. */
+export type Status = Pick<RobotFields, (typeof STATUS_KEYS)[number]>;
+
+/** Roost calls these further functions only in a `board.program`. */
+export interface ProgramMotors extends Motors {
+  /** Whether the battery is charging, or the current, which is positive while it charges. */
+  charging?(): boolean | number | null | Promise<boolean | number | null>;
+  /** The ID of the pad under the robot. */
+  dockedAt?(): string | null | Promise<string | null>;
+  status?(): Status | Promise<Status>;
+}

@@ -1,0 +1,73 @@
+/**
+ * Decides when a program that Roost restarts must exit. Programs open their devices while they load,
+ * so only a restart recovers from a lost port. The Python module has the same times.
+ */
+
+import type { Timer } from '../../src/runtime/ports.ts';
+import type { SavedText } from './saved-text.ts';
+import type { WatchPorts } from './silence-watch.ts';
+
+const LASTING_MS = 20_000;
+const MAX_PAUSE_MS = 600_000;
+
+export interface RestartPorts {
+  /** The number of restarts in a row that have led to this run. */
+  readonly restarts: SavedText;
+  readonly minPauseMs: number;
+  exit(reason: string): void;
+}
+
+export class Restarts {
+  private readonly ports: RestartPorts & WatchPorts;
+  private readonly startedAtMs: number;
+  private readonly count: number;
+  private readonly failingSinceMs = new Map<string, number>();
+  private readonly faultTimer: Timer;
+  private fault: string | null = null;
+  private isExiting = false;
+
+  constructor(ports: RestartPorts & WatchPorts) {
+    this.ports = ports;
+    this.startedAtMs = ports.clock.nowMs();
+    this.count = /^\d{1,6}$/.test(ports.restarts.text) ? Number(ports.restarts.text) : 0;
+    ports.restarts.save('');
+    this.faultTimer = ports.makeTimer(() => this.exit(this.fault!));
+  }
+
+  private get allowedAtMs(): number {
+    const pauseMs = Math.max(LASTING_MS * 2 ** this.count, this.ports.minPauseMs);
+    return this.startedAtMs + (this.count === 0 ? 0 : Math.min(pauseMs, MAX_PAUSE_MS));
+  }
+
+  /** `beganAtMs` is the start of the call. A single failure is never lasting, however long it took. */
+  noteFailure(name: string, text: string, beganAtMs: number): void {
+    const nowMs = this.ports.clock.nowMs();
+    const sinceMs = this.failingSinceMs.get(name);
+    if (sinceMs === undefined) this.failingSinceMs.set(name, beganAtMs);
+    else if (nowMs >= Math.max(sinceMs + LASTING_MS, this.allowedAtMs)) this.exit(text);
+  }
+
+  noteSuccess(name: string): void {
+    this.failingSinceMs.delete(name);
+  }
+
+  /** `stop` has failed, or a function does not return. Null once that is over. */
+  noteFault(fault: string | null): void {
+    const dueMs = Math.max(this.ports.clock.nowMs() + LASTING_MS, this.allowedAtMs);
+    if (fault === null || this.fault === null) this.faultTimer.set(fault === null ? null : dueMs);
+    this.fault = fault;
+  }
+
+  close(): void {
+    this.isExiting = true;
+    this.faultTimer.set(null);
+  }
+
+  private exit(reason: string): void {
+    if (this.isExiting) return;
+    this.close();
+    const hasRecovered = this.ports.clock.nowMs() > this.allowedAtMs + MAX_PAUSE_MS;
+    this.ports.restarts.save(`${hasRecovered ? 1 : this.count + 1}`);
+    this.ports.exit(reason);
+  }
+}

@@ -1,0 +1,55 @@
+/** Converts a battery's voltage to its level, as the Python module does. bin/index.ts includes this file. */
+
+import {
+  CHEMISTRIES,
+  CHEMISTRY_NAMES,
+  type ChemistryName,
+  RESTING_LEVELS,
+} from '../../hardware/board/chemistry.ts';
+
+export type Chemistry = ChemistryName | 'li-ion';
+
+/** A resting cell's voltage when it is empty, and when it is full. */
+const CELL_VOLTS: Readonly<Record<ChemistryName, readonly [empty: number, full: number]>> = {
+  'lithium-ion': [3.2, 4.15],
+  lifepo4: [3, 3.4],
+  nimh: [1.05, 1.4],
+  'lead-acid': [1.93, 2.13],
+};
+const MAX_RECENT = 256;
+
+/** The results that `runRobot` has not yet compared with the battery's level (gauge-kind.ts). */
+export const recentLevels: number[] = [];
+const warned = new Set<ChemistryName>(['lithium-ion']);
+
+/**
+ * The level in percent of a battery with this many cells in series, or null for a disconnected
+ * sensor. Do not smooth the result: Roost recognizes the charger by its step.
+ */
+export function percentOfVolts(volts: number, chemistry: Chemistry, cells: number): number | null {
+  const name = chemistry === 'li-ion' ? 'lithium-ion' : chemistry;
+  if (!CHEMISTRY_NAMES.includes(name))
+    throw new TypeError(`unknown chemistry '${name}'; use one of ${CHEMISTRY_NAMES.join(', ')}`);
+  if (!(cells >= 1))
+    throw new RangeError(`cells must be the number of cells in series, but is ${cells}`);
+  if (!warned.has(name))
+    console.warn(`${name} voltage gives a rough level, so ready may come early; use a fuel gauge`);
+  warned.add(name);
+  const [empty, full] = CELL_VOLTS[name];
+  const cell = volts / cells;
+  if (!(cell >= empty / 2)) return null;
+  if (cell > 1.5 * full)
+    throw new RangeError(
+      `${volts} V is too high for ${name} with ${cells} cells; check the number of cells and the sensor's scale`,
+    );
+  const level = levelAt(Math.min(1, Math.max(0, (cell - empty) / (full - empty))), name);
+  if (recentLevels.push(level) > MAX_RECENT) recentLevels.shift();
+  return level;
+}
+
+function levelAt(share: number, name: ChemistryName): number {
+  const { shares } = CHEMISTRIES[name];
+  const above = shares.findIndex((one, index) => index > 0 && one >= share);
+  const part = (share - shares[above - 1]!) / (shares[above]! - shares[above - 1]!);
+  return RESTING_LEVELS[above - 1]! + part * (RESTING_LEVELS[above]! - RESTING_LEVELS[above - 1]!);
+}

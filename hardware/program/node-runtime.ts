@@ -1,0 +1,72 @@
+/** Supplies Roost's Node.js and the package `roost` to a user's program, which then needs no `npm install`. */
+
+import { readFileSync } from 'node:fs';
+import { delimiter, dirname, resolve } from 'node:path';
+
+/** Where this installation keeps the package `roost`: bin/index.ts, or its bundle. */
+export const LIBRARY_URL: URL = new URL('../../bin/index.ts', import.meta.url);
+const JOHNNY_FIVE_URL = new URL('../link/johnny-five.ts', import.meta.url);
+
+const SCRIPT = /\.[cm]?[jt]s$/;
+const NAMED_IMPORT =
+  /\b(?:runRobot|joinSwarm)\b[^{}]*\}\s*(?:from|=\s*(?:require|await import)\s*\()\s*['"]roost['"]/;
+const QUALIFIED_CALL = /\.(?:runRobot|joinSwarm)\s*\(/;
+
+export function importsLibrary(source: string): boolean {
+  return /['"]roost['"]/.test(source) && (NAMED_IMPORT.test(source) || QUALIFIED_CALL.test(source));
+}
+
+/**
+ * The script in this command that imports `runRobot` or `joinSwarm`. Any other program keeps the
+ * machine's own Node.js, for which its native modules were built.
+ */
+export function libraryScript(command: readonly string[], folder: string): string | undefined {
+  // An argument may be a shell's command line.
+  const words = command.flatMap((word) => [word, ...word.split(/['"]/), ...word.split(/[\s;]/)]);
+  return words
+    .filter((word) => SCRIPT.test(word))
+    .map((word) => resolve(folder, word))
+    .find((path) => importsLibrary(textOf(path)));
+}
+
+function textOf(path: string): string {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch {
+    // Node.js reports a missing script itself.
+    return '';
+  }
+}
+
+/**
+ * The variables for a command of this setting in the swarm file. Every Node.js process of the command
+ * first runs `preload`.
+ */
+export function runtimeEnvironment(setting: 'program' | 'run', preload = ''): NodeJS.ProcessEnv {
+  const { PATH = '', NODE_OPTIONS = '' } = process.env;
+  // On a board, `run` gets only the package `roost`, so it must not get more here.
+  const source = `${resolverSource(setting === 'program')}\n${preload}`;
+  return {
+    PATH: [dirname(process.execPath), PATH].join(delimiter),
+    NODE_OPTIONS:
+      `${NODE_OPTIONS} --import=data:text/javascript,${encodeURIComponent(source)}`.trim(),
+    ROOST_STARTED_BY: setting,
+  };
+}
+
+/** The project's own johnny-five takes precedence. */
+function resolverSource(hasJohnnyFive: boolean): string {
+  return `import module from 'node:module';
+const supplied = (url) => ({ url, shortCircuit: true });
+module.registerHooks?.({
+  resolve(name, context, next) {
+    if (name === 'roost') return supplied(${JSON.stringify(LIBRARY_URL.href)});
+    try {
+      return next(name, context);
+    } catch (error) {
+      if (name !== 'johnny-five' || ${!hasJohnnyFive}) throw error;
+      return supplied(${JSON.stringify(JOHNNY_FIVE_URL.href)});
+    }
+  },
+});`;
+}

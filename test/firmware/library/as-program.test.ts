@@ -1,0 +1,131 @@
+/** `runRobot` in a `board.program`: its reports, and when it exits to be restarted. */
+
+import { expect, test } from 'vitest';
+import { MotorDriver } from '../../../firmware/library/motor-driver.ts';
+import type { ProgramMotors } from '../../../firmware/library/motors.ts';
+import { ProgramSession } from '../../../firmware/library/program-session.ts';
+import { Robot } from '../../../firmware/library/robot.ts';
+import type { RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
+import { HandTime } from '../../hardware/hand-time.ts';
+
+function fail(): never {
+  throw new Error('the port is closed');
+}
+
+function start(
+  changes: Partial<ProgramMotors>,
+  { restarts = '', minPauseMs = 0, isProgram = true } = {},
+) {
+  const time = HandTime.withoutIo();
+  const motors: ProgramMotors = {
+    driveTo() {},
+    backOff() {},
+    stop() {},
+    battery: () => 50,
+    ...changes,
+  };
+  const seen = { report: {} as RobotFields, exitAtMs: null as number | null, saved: restarts };
+  const robot = new Robot(() => driver.backOff());
+  const session = new ProgramSession(robot, {
+    clock: time,
+    write: (line) => Object.assign(seen, { report: JSON.parse(line) }),
+  });
+  const startMs = time.nowMs();
+  const driver: MotorDriver = new MotorDriver(
+    motors,
+    robot.joined({ ended: new Promise(() => {}), async close() {} }),
+    {
+      ...{ clock: time, makeTimer: time.makeTimer, warn() {}, isProgram },
+      setbacks: { count: 0, save() {} },
+      laneVerdict: { text: '', save() {} },
+      restarting: {
+        restarts: { text: restarts, save: (saved) => Object.assign(seen, { saved }) },
+        minPauseMs,
+        exit: () => Object.assign(seen, { exitAtMs: time.nowMs() - startMs }),
+      },
+    },
+  );
+  driver.start(null);
+  session.open();
+  const pass = async (ms: number): Promise<void> => {
+    for (let passedMs = 0; passedMs < ms; passedMs += 100) {
+      await new Promise(setImmediate);
+      await time.pass(100);
+    }
+  };
+  const order = (order: RobotOrder) => session.obey(order);
+  return { motors, seen, pass, order };
+}
+
+test.each([
+  ['stop fails', { stop: fail }, { do: 'stop' }],
+  ['stop hangs', { stop: () => new Promise(() => {}) }, { do: 'stop' }],
+  ['backOff keeps throwing', { backOff: fail }, { do: 'leave' }],
+] as const)('the program exits 20 to 40 s after %s', async (_, changes, first) => {
+  const { seen, pass, order } = start(changes);
+  order(first);
+  await pass(40_000);
+  expect(seen.exitAtMs).toBeGreaterThanOrEqual(20_000);
+  expect(seen.saved).toBe('1');
+});
+
+test('the program exits if its gauge stops working, but not if it never has', async () => {
+  const [broken, lost] = [start({ battery: fail }), start({})];
+  await lost.pass(1000);
+  lost.motors.battery = fail;
+  for (const { pass } of [broken, lost]) await pass(30_000);
+  expect([broken.seen.exitAtMs, lost.seen.exitAtMs]).toEqual([null, expect.any(Number)]);
+});
+
+test('a move that returns false fails, and restarts nothing', async () => {
+  const { seen, pass, order } = start({ backOff: () => false });
+  order({ do: 'leave' });
+  await pass(60_000);
+  expect(seen).toMatchObject({ exitAtMs: null, report: { place: 'leaving' } });
+  expect(seen.report.alarm).toContain('it returned false');
+});
+
+test.each([
+  ['2', 0, 80_000],
+  ['1', 200_000, 200_000],
+])('after %s restarts and with a least pause of %i ms, the next waits %i ms', async (...row) => {
+  const [restarts, minPauseMs, expectedMs] = row;
+  const { seen, pass, order } = start({ stop: fail }, { restarts, minPauseMs });
+  order({ do: 'stop' });
+  await pass(expectedMs + 1000);
+  expect([seen.exitAtMs, seen.saved]).toEqual([expectedMs, `${Number(restarts) + 1}`]);
+});
+
+test('a restarted program backs off on its first leave, but not on a repeated one', async () => {
+  let calls = 0;
+  const { seen, pass, order } = start({ backOff: () => void calls++ });
+  for (const _ of [1, 2]) {
+    order({ do: 'leave' });
+    await pass(1000);
+  }
+  expect([calls, seen.report.place]).toEqual([1, 'away']);
+});
+
+test('an invalid battery level becomes unknown, with an alarm that names it', async () => {
+  const { seen, pass, order } = start({ battery: () => Number.NaN });
+  await pass(4000);
+  order({ do: 'report' });
+  expect(seen.report).toMatchObject({ battery: null, alarm: expect.stringContaining('battery') });
+});
+
+test('a program with own may use the names of the further sensors for something else', async () => {
+  const { seen, pass } = start(
+    { charging: fail, status: fail, dockedAt: fail },
+    { isProgram: false },
+  );
+  await pass(4000);
+  expect(seen.report.alarm).toBeNull();
+});
+
+test('status() with an unknown key raises an alarm, and keeps the last cable', async () => {
+  const { motors, seen, pass } = start({ status: () => ({ roostCable: true }) });
+  await pass(1000);
+  motors.status = () => ({ cable: false }) as never;
+  await pass(4000);
+  expect(seen.report).toMatchObject({ roostCable: true, alarm: expect.stringContaining('status') });
+});
