@@ -6,7 +6,7 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import {
   MAX_SECRET_BYTES,
   readableText,
@@ -23,12 +23,13 @@ import { monitorLines, NEW_MONITOR_OPTIONS } from '../../../tools/flash/board/mo
 import { etcTar } from '../../../tools/flash/board/tar-stream.ts';
 import type { Etc } from '../../../tools/flash/etc/etc-files.ts';
 import { etcOf } from '../../../tools/flash/etc/member-etc.ts';
+import { nativeModuleProblems } from '../../../tools/flash/program/native-modules.ts';
 import { reportNotes } from '../../../tools/flash/program/notes.ts';
 import { describeProgram, planProgram } from '../../../tools/flash/program/transfer.ts';
 import { confirmRemovals, surveyMembers } from '../../../tools/flash/run/members.ts';
 import { completeSecrets, keepSecrets } from '../../../tools/flash/run/secrets.ts';
 import { type Card, readCard } from '../../../tools/flash/sd/card.ts';
-import { cardPackage } from '../../../tools/flash/sd/card-package.ts';
+import { CARD_ARCH, cardPackage } from '../../../tools/flash/sd/card-package.ts';
 import type { CardRequest } from '../../../tools/flash/sd/card-request.ts';
 import { cardAddress, defaultLogin, reachesCard } from '../../../tools/flash/sd/login.ts';
 import { bytesOf, type CardPlan, planCard } from '../../../tools/flash/sd/plan.ts';
@@ -98,6 +99,8 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   const plan = planCard(card, request, command.force === true);
   checkFreeSpace(card, plan);
   for (const warning of etc.warnings) reporter.warn(warning);
+  const target = { arch: CARD_ARCH, folder: dirname(etc.zones[0]!.file) };
+  for (const problem of nativeModuleProblems(etc.program, target)) reporter.warn(problem);
   const misnamed = hostnameProblem(etc, settings.host);
   if (misnamed !== null)
     reporter.warn(`${misnamed}; change radio.udp or --host so that they match`);

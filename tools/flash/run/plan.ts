@@ -31,8 +31,8 @@ export interface ZoneSurvey {
   readonly without: readonly string[];
   readonly boards: readonly (BoardSurvey & KeptState & { readonly moves: readonly Separation[] })[];
   readonly undo: UndoReview | null;
-  /** In files that the programs may never load. */
-  readonly syntaxErrors?: readonly string[];
+  /** Syntax errors and unusable native modules, which the programs may never load. */
+  readonly programDoubts?: readonly string[];
   readonly members: MembersReview;
   readonly adoption?: Adoption;
   /** Absent if no repair can become necessary, or the owner is not asked. */
@@ -48,7 +48,10 @@ export function planFlash(survey: Survey, options: PlanOptions): FlashPlan {
     zones.flatMap((one, zone) => items(one).map((item) => ({ ...item, zone })));
   const preparation: Step[] = hub ? hubSteps(hub, zones) : [{ kind: 'keep-secrets' }];
   const overwrites = hub ? overwriteStatements(hub, options.config) : [];
-  const risks = new Set([...overwrites, ...zones.flatMap(({ syntaxErrors = [] }) => syntaxErrors)]);
+  const risks = new Set([
+    ...overwrites,
+    ...zones.flatMap(({ programDoubts = [] }) => programDoubts),
+  ]);
   return {
     reviews: [
       ...perZone(reviewsOf),

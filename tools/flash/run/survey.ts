@@ -1,5 +1,6 @@
 /** Reads everything that the plan depends on, and refuses a board that cannot be flashed. */
 
+import { dirname } from 'node:path';
 import { lockKey, padsHostedBy } from '../../../firmware/config/index.ts';
 import type { Manifest } from '../../../firmware/update/index.ts';
 import type { NewSecrets } from '../../hub/secrets.ts';
@@ -23,6 +24,7 @@ import {
   separations,
 } from '../etc/network.ts';
 import { FlashError } from '../flash-error.ts';
+import { nativeModuleProblems } from '../program/native-modules.ts';
 import { checkSyntax } from '../program/syntax.ts';
 import type { ReleaseSource } from '../release/release-source.ts';
 import { type SwarmFile, selectedZone } from '../swarm-file.ts';
@@ -166,7 +168,7 @@ async function surveyZone(
   const { options, config, undo, members, adoption } = zone;
   const { all, dryRun, without = [] } = options;
   const boards: ZoneSurvey['boards'][number][] = [];
-  const syntaxErrors: string[] = [];
+  const programDoubts: string[] = [];
   for (const board of zone.boards) {
     const { id, facts } = board;
     const etc = etcOf(options, id, keptSettings(hub, board), zone.programs.get(id));
@@ -179,11 +181,23 @@ async function surveyZone(
     const mayRefuse = Boolean(all && !dryRun) && facts.current === null;
     const { command } = etc.program;
     const software = await checkSoftware(board.shell, { id, command, mayRefuse });
-    syntaxErrors.push(...(await checkSyntax(board.shell, etc.program, survey.program.changed)));
+    programDoubts.push(...(await checkSyntax(board.shell, etc.program, survey.program.changed)));
+    const target = { arch: release.manifest.arch, folder: dirname(config.file) };
+    programDoubts.push(
+      ...nativeModuleProblems(etc.program, { ...target, changed: survey.program.changed }),
+    );
     const hasKeptState = facts.id === null && (await hasState(board.shell, id));
     boards.push({ ...survey, moves, hasKeptState, warnings: [...survey.warnings, ...software] });
   }
-  return { config, without, boards, undo, syntaxErrors, adoption, members: reviewMembers(members) };
+  return {
+    config,
+    without,
+    boards,
+    undo,
+    programDoubts,
+    adoption,
+    members: reviewMembers(members),
+  };
 }
 
 /** An earlier release would pass its health check, but leave the other pads stopped. */

@@ -7,7 +7,7 @@ import { openReleaseSource, type PackageChoice } from '../release/release-source
 import type { CardPackage } from './card-request.ts';
 
 /** Only 64-bit Raspberry Pi OS is supported. card.ts refuses other cards. */
-const ARCH = 'arm64';
+export const CARD_ARCH = 'arm64' as const;
 
 /** Throws ConfigError if the package is damaged or for another architecture. */
 export async function cardPackage(
@@ -16,13 +16,13 @@ export async function cardPackage(
 ): Promise<CardPackage> {
   const { image } = choice;
   await using packages = openReleaseSource(choice, reporter);
-  const release = await packages.of(ARCH);
+  const release = await packages.of(CARD_ARCH);
   const { arch } = release.manifest;
-  if (arch !== ARCH)
+  if (arch !== CARD_ARCH)
     throw configError(
       shownPath(image ?? release.folder),
-      `this package is built for ${arch}, but a Raspberry Pi needs ${ARCH}`,
-      `build one with roost build --arch ${ARCH}, or omit --image`,
+      `this package is built for ${arch}, but a Raspberry Pi needs ${CARD_ARCH}`,
+      `build one with roost build --arch ${CARD_ARCH}, or omit --image`,
     );
   const { packageBytes } = await import('../build/packages.ts');
   const content = image?.endsWith('.deb')
