@@ -15,7 +15,7 @@ let state: keyof typeof PERCENT_PER_SECOND = 'resting';
 let charge = 50;
 let sinceMs = performance.now();
 
-/** Returns when the robot is docked. */
+/** Returns when the robot is docked. Like the other moves, it returns false or throws if it fails. */
 export async function driveTo(_pad: string, { signal }: Motion): Promise<void> {
   await sleep(TRIP_MS, undefined, { signal });
   state = 'charging';
@@ -35,6 +35,11 @@ export function isDocked(): boolean {
   return state === 'charging';
 }
 
+/** Returns when the robot is at a resting place, outside every lane. */
+export async function makeWay(_pad: string, { signal }: Motion): Promise<void> {
+  await sleep(TRIP_MS, undefined, { signal });
+}
+
 /** Does the robot's job between charges. Roost calls it again if it returns. */
 export async function work({ signal }: Motion): Promise<void> {
   state = 'working';
@@ -46,7 +51,7 @@ export function stop(): void {
   if (state === 'working') state = 'resting';
 }
 
-/** Returns the battery level in percent. To convert a voltage, see examples/johnny-five.mjs. */
+/** Returns the battery level in percent. `percentOfVolts` from 'roost' converts a voltage. */
 export function battery(): number {
   const nowMs = performance.now();
   charge += (PERCENT_PER_SECOND[state] * (nowMs - sinceMs)) / 1000;

@@ -1,11 +1,9 @@
-/**
- * A robot that joins the swarm through Roost's library. `roost up`, `roost bench` and a flashed
- * board start this program, and pass it the swarm file and the robot's id.
- */
+/** The robot's program, which Roost starts and restarts. Your code belongs in motors.ts. */
 
+// First, so that whatever motors.ts prints goes to the log.
 import { runRobot } from 'roost';
 import * as motors from './motors.ts';
 
 const robot = await runRobot(motors);
-console.log(`left the swarm: ${await robot.ended}`);
+await robot.ended;
 process.exit(); // An open port would keep the program running.

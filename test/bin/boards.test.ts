@@ -3,6 +3,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { shippedBoardFile } from '../../firmware/config/default-boards.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { roostHere } from './roost-here.ts';
@@ -38,7 +39,12 @@ describe('init', () => {
       'r2.yaml',
     ]);
     const robot = readFileSync(join(boards, 'r2.yaml'), 'utf8');
-    expect(robot).toBe(readFileSync(shippedBoardFile('robot-uno.yaml'), 'utf8'));
+    const shipped = parse(readFileSync(shippedBoardFile('robot-uno.yaml'), 'utf8'));
+    expect(shipped.drive).toMatchObject({ leaveMs: 800, clearMs: 200 });
+    expect(parse(robot)).toEqual({
+      ...shipped,
+      drive: { ...shipped.drive, leaveMs: 3000, clearMs: 1700 },
+    });
     expect(shown(await here('check', '-c', 'orchard/swarm.yaml'))).toMatchInlineSnapshot(`
       "
       orchard/swarm.yaml is valid: swarm orchard, zone main

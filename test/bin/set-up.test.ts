@@ -99,7 +99,7 @@ describe('init', () => {
       # The robots. The running robot with the highest rank becomes the leader.
       # To give a robot or pad a display name, add for example name: Rosie. Do not change its ID.
       # These robots are simulated in real time. To speed one up, use board: { virtual: { speed: 600 } }.
-      # For a robot with an Arduino, use board: { johnny-five: firmata, port: /dev/ttyACM0 }.
+      # For a robot with an Arduino, start from roost init --board johnny-five.
       robots:
         - { id: r1, rank: 1, board: virtual }
         - { id: r2, rank: 2, board: virtual }

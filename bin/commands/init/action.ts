@@ -39,7 +39,15 @@ import {
   type NewSwarm,
   swarmFileText,
 } from './new-swarm.ts';
-import { type OwnProgram, ownProgramOf, programFilesOf } from './own-program.ts';
+import {
+  isCommonJsProject,
+  type OwnProgram,
+  ownProgramOf,
+  programFilesOf,
+  ROVER_LIMITS,
+  roverNote,
+  usesNode,
+} from './own-program.ts';
 import { turtlebotFiles, turtlebotSteps } from './turtlebot4.ts';
 
 interface Options extends Omit<NewSwarm, 'swarm' | 'broker' | 'access' | 'publicKey' | 'ownSsh'> {
@@ -57,6 +65,9 @@ type Plan = Omit<NewSwarm, 'swarm'>;
 type NewFile = [path: string, write: (path: string) => void];
 
 const NAME = /^[A-Za-z0-9_-]{1,32}$/;
+
+const CLEARING =
+  "leaveMs: 3000\n  clearMs: 1700 # about 30 cm at 0.18 m/s; it must cover the robot's length";
 
 const SECURE_BROKER = 'mqtts://localhost:8883';
 
@@ -89,8 +100,9 @@ function newSwarm(
   { folder, swarm, broker, ...rest }: Omit<Options, 'config' | 'mosquitto'>,
   mosquitto: string | null,
 ): SwarmConfig {
-  const own = ownProgramOf(rest.board);
-  if (rest.speed !== undefined && rest.board !== 'virtual' && own === null) {
+  const isCommonJs = usesNode(rest.board) && isCommonJsProject(folder);
+  const own = ownProgramOf({ board: rest.board, isCommonJs });
+  if (rest.speed !== undefined && rest.board !== 'virtual' && !own?.isSimulated) {
     const hint = 'remove --speed or --board';
     throw new ExitError(`--speed applies only to simulated robots; ${hint}`, EXIT.usage);
   }
@@ -100,6 +112,7 @@ function newSwarm(
   const ssh = rest.ssh ?? (hosted.length > 0 ? defaultLogin(rest.board) : undefined);
   const options: Plan = {
     ...rest,
+    isCommonJs,
     broker: mosquitto === null ? (broker ?? null) : secureUrl(broker ?? SECURE_BROKER),
     access: mosquitto === null ? null : brokerLine(resolve(folder), resolve(mosquitto)),
     ...(hasHub && { broker: hubUrl(rest, broker), access: `broker: ${flowText(CREDENTIALS)}` }),
@@ -149,7 +162,7 @@ function newSwarm(
   writeAll(folder, files, () => hasHub && secrets.complete([load()]));
   const config = load();
   const ignored = ignoreSecrets(folder, [
-    ...(options.board === 'typescript' ? ['node_modules/'] : []),
+    ...(usesNode(options.board) ? ['node_modules/'] : []),
     ...(hasHub ? [TOKENS_FILE, NOTIFY_FILE] : []),
   ]);
   const written = [
@@ -162,6 +175,14 @@ function newSwarm(
     say(`${addresses.join(', ')}; to change an address, edit ssh in ${swarmFile}`);
   }
   for (const warning of guardWarnings(config)) say(`warning: ${warning}`);
+  if (
+    own &&
+    !own.isSimulated &&
+    (rest.robots > ROVER_LIMITS.robots || rest.pads > ROVER_LIMITS.pads)
+  )
+    say(
+      `warning: the tape in ${own.motors} leads ${ROVER_LIMITS.robots} robots to one dock; for more, add your own navigation`,
+    );
   if (mosquitto !== null) addBroker({ zones: [config], folder: mosquitto, url: null });
   if (hasHub) process.stdout.write(hubSteps(swarmFile, options, topic));
   else
@@ -176,7 +197,12 @@ function newSwarm(
  */
 function boardFiles({ board, robots, pads, guard }: Plan) {
   if (!hasBoardFiles(board)) return [];
-  const copyOf = (name: string) => () => readFileSync(shippedBoardFile(name), 'utf8');
+  // The shipped files are also the defaults of existing swarms, so only their copies change.
+  const copyOf = (name: string) => () =>
+    readFileSync(shippedBoardFile(name), 'utf8').replace(
+      /leaveMs: \d+\n {2}clearMs: \d+/,
+      CLEARING,
+    );
   const members = (letter: string, count: number, name: string) =>
     Array.from({ length: count }, (_, index): [string, () => string] => [
       `${letter}${index + 1}.yaml`,
@@ -267,28 +293,28 @@ function simulationStep(config: string): string[] {
 
 function programSteps(
   swarmFile: string,
-  { main, motors }: OwnProgram,
+  own: OwnProgram,
   { radio, broker, robots, speed, ownSsh }: Plan,
 ): string {
   const config = onFile(swarmFile);
   const url = radio === 'udp' ? broker : radio === 'mqtt' ? (broker ?? LOCAL_BROKER) : null;
   const isLocal = url !== null && /^(?:localhost|127\.|\[::1\])/.test(new URL(url).hostname);
+  const { main, motors, isSimulated } = own;
   const hasSimulatedPeers = speed !== undefined && robots > 1;
   const edits = [
     ...(isLocal ? ['localhost in the swarm file with a broker that the robot can reach'] : []),
-    ...(radio === 'udp' ? [`the UDP addresses with udp: "${BOARD_ADDRESS}"`] : []),
+    ...(radio === 'udp' && isSimulated ? [`the UDP addresses with udp: "${BOARD_ADDRESS}"`] : []),
   ];
   return withInvokedCommand(
     [
-      `${main} controls ${hasSimulatedPeers ? 'r1' : 'every robot'}. The hardware is simulated until you add your code to ${motors}.`,
+      `${main} controls ${hasSimulatedPeers ? 'r1' : 'every robot'}. ${isSimulated ? `The hardware is simulated until you add your code to ${motors}.` : roverNote(own)}`,
       ...(hasSimulatedPeers
         ? ['The other robots do not run the program, because --speed makes them simulated.']
         : []),
       'Next, validate the swarm file and test the program:',
       `  roost check${config}`,
       `  roost bench r1 --check${config}`,
-      'Run the swarm on this machine:',
-      `  roost up${config}`,
+      ...(isSimulated ? ['Run the swarm on this machine:', `  roost up${config}`] : []),
       ...simulationStep(config),
       edits.length > 0
         ? `To deploy to the robot, replace ${edits.join(', and ')}. Then run:`

@@ -6,7 +6,7 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { onFile, withInvokedCommand } from '../../terminal/shell.ts';
 import { secureUrl } from './add-broker.ts';
 import { boardIds, hasBoardFiles, hasWiredPads, type NewSwarm } from './new-swarm.ts';
-import { ownProgramOf } from './own-program.ts';
+import { ownProgramOf, roverNote } from './own-program.ts';
 import { turtlebotHubSteps } from './turtlebot4.ts';
 
 const TOPIC_BYTES = 12;
@@ -52,16 +52,19 @@ export function notifyUrlText(topic: string): string {
 
 export function hubSteps(
   swarmFile: string,
-  { board, ssh, ownSsh }: Pick<NewSwarm, 'board' | 'ssh' | 'ownSsh'>,
+  { board, isCommonJs, ssh, ownSsh }: Pick<NewSwarm, 'board' | 'isCommonJs' | 'ssh' | 'ownSsh'>,
   topic: string | null,
 ): string {
-  const own = ownProgramOf(board);
+  const own = ownProgramOf({ board, isCommonJs });
   const login = ownSsh?.get('r1') ?? ssh ?? defaultLogin(board);
   const subscribe = topic === null ? '' : `subscribe to ${topic} in the ntfy app, and `;
   return withInvokedCommand(
     [
       'Back up this directory, because it holds the keys and passwords.',
-      ...(own ? [`The robots are simulated until you add your code to ${own.motors}.`] : []),
+      ...(own?.isSimulated
+        ? [`The robots are simulated until you add your code to ${own.motors}.`]
+        : []),
+      ...(own && !own.isSimulated ? [roverNote(own)] : []),
       ...(hasBoardFiles(board) ? ["Describe each member's wiring in the boards directory."] : []),
       ...(board === 'turtlebot4' ? turtlebotHubSteps(swarmFile, login) : []),
       `To get alarms on your phone, ${subscribe}remove the # before notify in ${swarmFile}.`,

@@ -35,6 +35,8 @@ export interface NewSwarm {
   readonly radio: NewRadio;
   /** What robots and pads run on. */
   readonly board: NewBoard;
+  /** The folder is a CommonJS project. */
+  readonly isCommonJs?: boolean | undefined;
   /** The speed of virtual robots. Defaults to real time. With a program, it asks for simulated peers. */
   readonly speed?: number | undefined;
   /** The boards' SSH address, with `%id`. */
@@ -54,6 +56,7 @@ export const NEW_BOARDS = [
   'pi',
   'program',
   'typescript',
+  'johnny-five',
   'turtlebot4',
 ] as const;
 type NewBoard = (typeof NEW_BOARDS)[number];
@@ -77,7 +80,7 @@ export function swarmFileText(plan: NewSwarm): string {
   const named = (id: string): string =>
     `id: ${id}${ownSsh?.has(id) ? `, ssh: ${JSON.stringify(ownSsh.get(id))}` : ''}`;
   const computed = (factor: number) => `{ virtual: { speed: ${factor} } }`;
-  const own = ownProgramOf(board);
+  const own = ownProgramOf(plan);
   const robotBoard = (number: number): string => {
     if (own && (number === 1 || speed === undefined))
       return `{ ${own.board}, leaveMs: ${PROGRAM_LEAVE_MS[speed === undefined ? 'real' : 'sample']} }`;
@@ -118,7 +121,7 @@ ${timingLines(plan)}
 
 # The robots. The running robot with the highest rank becomes the leader.
 # To give a robot or pad a display name, add for example name: Rosie. Do not change its ID.
-${boardsNote(board, speed)}
+${boardsNote(plan)}
 robots:
 ${robotLines}
 
@@ -209,7 +212,7 @@ export function boardIds({
 export const PROGRAM_LEAVE_MS = { real: 10_000, sample: 900 };
 
 function timingLines({ radio, board, speed, robots, guard, hub }: NewSwarm): string {
-  if (ownProgramOf(board) && speed !== undefined) {
+  if (ownProgramOf({ board }) && speed !== undefined) {
     const sharers = { robots, passive: robotsAccept({ guard }), relayed: false };
     const pace = { speed, programLeaveMs: PROGRAM_LEAVE_MS.sample };
     return `${SCALED}\ntiming: ${scaledTimingText(profileOf(radio), sharers, pace)}`;
@@ -225,8 +228,9 @@ const SCALED =
 const WIFI =
   '# The wifi profile has a 30 s lease, so a brief network stall does not interrupt docking.';
 
-function boardsNote(board: NewBoard, speed: number | undefined): string {
-  const own = ownProgramOf(board);
+function boardsNote(plan: NewSwarm): string {
+  const { board, speed } = plan;
+  const own = ownProgramOf(plan);
   if (own) return programNote(own.main, speed);
   if (board === 'turtlebot4') return TURTLEBOT_NOTE;
   if (board !== 'virtual') return REAL;
@@ -240,8 +244,7 @@ function programNote(main: string, speed: number | undefined): string {
 # Any other robots are simulated, and run faster than real time.`;
 }
 
-const ARDUINO =
-  '# For a robot with an Arduino, use board: { johnny-five: firmata, port: /dev/ttyACM0 }.';
+const ARDUINO = '# For a robot with an Arduino, start from roost init --board johnny-five.';
 
 const VIRTUAL = `# These robots are simulated in real time. To speed one up, use board: { virtual: { speed: 600 } }.
 ${ARDUINO}`;
@@ -254,7 +257,7 @@ const REAL = `# The files in ./boards describe each member's wiring. %id is repl
 
 /** Roost drives the pins of these boards. */
 export function hasBoardFiles(board: NewBoard): boolean {
-  return board !== 'virtual' && board !== 'turtlebot4' && ownProgramOf(board) === null;
+  return board !== 'virtual' && board !== 'turtlebot4' && ownProgramOf({ board }) === null;
 }
 
 /** Robots can guard only bare contacts, and a program or ROS 2 applies only to a robot. */
@@ -324,7 +327,7 @@ ${telemetryLines(url)}`;
 /** Simulated robots run on one machine, where each member needs its own port. */
 export function isOnOneMachine({ board, hub }: Pick<NewSwarm, 'board' | 'hub'>): boolean {
   if (hub !== undefined) return false;
-  return board === 'virtual' || ownProgramOf(board) !== null;
+  return board === 'virtual' || ownProgramOf({ board })?.isSimulated === true;
 }
 
 function followsSsh(plan: NewSwarm): boolean {

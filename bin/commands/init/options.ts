@@ -5,6 +5,7 @@ import { MAX_PADS, MAX_ROBOTS } from '../../../src/protocol/index.ts';
 import { bodySpeed, brokerUrl, wholeNumber } from '../../arguments.ts';
 import { guardOption } from '../../shared-options.ts';
 import { NEW_BOARDS, NEW_RADIOS, suitsHubGuard } from './new-swarm.ts';
+import { ROVER_LIMITS } from './own-program.ts';
 
 /** A later template overrides earlier values, as scripts expect, unless they name their members. */
 function addAddresses(text: string, earlier?: string): string {
@@ -21,6 +22,7 @@ Examples:
   roost init --robots 2 --board program --hub p1 --ssh pi@%id.local
   roost init --robots 1 --board program --hub p1 --ssh r1=pi@10.0.0.5,p1=pi@10.0.0.6
   roost init orchard --board typescript
+  roost init orchard --board johnny-five --hub p1 --ssh pi@%id.local
   roost init orchard --radio udp
   roost init orchard --radio udp --broker mqtt://hub.local:1883
   roost init orchard --mosquitto orchard/broker --broker mqtts://hub.local:8883
@@ -37,7 +39,7 @@ export function addInitCommand(program: Command): void {
     .option('--swarm <name>', 'name of the swarm (default: the directory name)')
     .option(
       '--robots <number>',
-      `number of robots; ${TURTLEBOTS_PER_PAD} for TurtleBots with one pad`,
+      `number of robots; ${TURTLEBOTS_PER_PAD} for johnny-five, and for TurtleBots with one pad`,
       wholeNumber(1, MAX_ROBOTS),
       3,
     )
@@ -46,7 +48,7 @@ export function addInitCommand(program: Command): void {
     .addOption(
       new Option(
         '--board <kind>',
-        'hardware of the robots and pads: simulated (virtual), an Arduino, a Raspberry Pi, a TurtleBot 4, or your own robot program in Python (program) or TypeScript',
+        'hardware of the robots and pads: simulated (virtual), your own program in Python (program) or TypeScript, a rover with an Arduino (johnny-five), a TurtleBot 4, or a shuttle on a track of its own (uno, pi)',
       )
         .choices(NEW_BOARDS)
         .default('virtual'),
@@ -81,11 +83,12 @@ export function addInitCommand(program: Command): void {
     )
     .addHelpText('after', HELP)
     .action(async (folder, options, command: Command) => {
-      const isLimited =
-        options.board === 'turtlebot4' && command.getOptionValueSource('robots') === 'default';
-      const robots = isLimited
-        ? Math.min(options.robots, TURTLEBOTS_PER_PAD * options.pads)
-        : options.robots;
+      const limits: Record<string, number> = {
+        turtlebot4: TURTLEBOTS_PER_PAD * options.pads,
+        'johnny-five': ROVER_LIMITS.robots,
+      };
+      const limit = command.getOptionValueSource('robots') === 'default' && limits[options.board];
+      const robots = Math.min(options.robots, limit || MAX_ROBOTS);
       const isChosen = command.getOptionValueSource('guard') !== 'default';
       const guard = !isChosen && suitsHubGuard(options) ? 'hub' : options.guard;
       await (await import('./action.ts')).run({ folder, ...options, robots, guard });

@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from 'mqtt';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -23,12 +23,18 @@ vi.setConfig({ testTimeout: 2 * TIMEOUT_MS });
 const MODULES = join(import.meta.dirname, '../../../node_modules');
 const scratch = scratchFolder();
 
-async function newProject(): Promise<string> {
+async function newProject(board = 'typescript', manifest?: string): Promise<string> {
   const cwd = mkdtempSync(join(scratch, 'my farm '));
+  if (manifest) writeFileSync(join(cwd, 'package.json'), manifest);
   const broker = `mqtt://127.0.0.1:${await freePort()}`;
-  const options = ['--board', 'typescript', '--robots', '1', '--broker', broker];
+  const options = ['--board', board, '--robots', '1', '--broker', broker];
   expect(await roostHere(['init', ...options], { cwd })).toMatchObject({ code: 0 });
   return cwd;
+}
+
+function setBoard(cwd: string, board: string): void {
+  const file = join(cwd, 'swarm.yaml');
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/program: \[node.*?\]/, board));
 }
 
 function startUp(cwd: string, ...args: string[]) {
@@ -51,45 +57,72 @@ function startUp(cwd: string, ...args: string[]) {
   return { child, waitFor };
 }
 
-test('the project passes the strict compiler, and deploys all that it needs', async () => {
-  const cwd = await newProject();
-  const compiler = [join(MODULES, 'typescript/bin/tsc'), '--typeRoots', join(MODULES, '@types')];
-  expect(await run(process.execPath, compiler, { cwd })).toEqual({
-    code: 0,
-    stdout: '',
-    stderr: '',
-  });
-  const files = programFiles(loadSwarm(join(cwd, 'swarm.yaml')), 'r1').map(({ path }) => path);
-  expect(files).toEqual(['motors.ts', 'package.json', 'rover.ts']);
-});
+test.each([
+  ['typescript', 'ts', undefined],
+  ['johnny-five', 'ts', undefined],
+  ['johnny-five', 'mts', '{}'],
+])(
+  '--board %s passes the strict compiler as .%s, and deploys all that it needs',
+  async (board, extension, manifest) => {
+    const cwd = await newProject(board, manifest);
+    const compiler = [join(MODULES, 'typescript/bin/tsc'), '--typeRoots', join(MODULES, '@types')];
+    expect(await run(process.execPath, compiler, { cwd })).toEqual({
+      code: 0,
+      stdout: '',
+      stderr: '',
+    });
+    const files = programFiles(loadSwarm(join(cwd, 'swarm.yaml')), 'r1').map(({ path }) => path);
+    expect(files).toEqual([`motors.${extension}`, 'package.json', `rover.${extension}`]);
+  },
+);
 
-test('roost up runs the program with its --set values, and the program does not outlive it', async () => {
-  const cwd = await newProject();
-  const { child, waitFor } = startUp(cwd, '--set', 'state=./other');
-  const [url] = loadSwarm(join(cwd, 'swarm.yaml')).telemetry!.urls;
-  const client = connect(url!, { reconnectPeriod: 100 }).on('error', () => {});
-  onTestFinished(() => void client.end(true));
-  let hasCharged = false;
-  client.once('connect', () => client.subscribe('roost/+/robots/r1/event'));
-  client.on('message', (_topic, payload) => {
-    const { event, reason } = JSON.parse(String(payload));
-    hasCharged ||= event === 'exit' && reason === 'done';
-  });
-  await waitFor('r1 completes a charge', () => hasCharged);
-  expect(readdirSync(join(cwd, 'other'))).toContain('r1.state');
-  child.kill('SIGKILL');
-  const isFree = (id: string) =>
-    acquireIdentity(join(cwd, 'other'), id).then(
-      (identity) => identity.release().then(() => true),
-      () => false,
-    );
-  await until('all have exited', async () => (await isFree('r1')) && isFree('p1'), TIMEOUT_MS);
-});
+test.each([
+  ['a program', undefined, 'program: [node, ./rover.ts]'],
+  ['a program in a CommonJS project', '{}', 'program: [node, ./rover.mts]'],
+  ['a program with own', undefined, 'own: true, run: [node, ./rover.ts]'],
+])(
+  'roost up runs %s with its --set values, and no member outlives it',
+  async (_, manifest, board) => {
+    const cwd = await newProject('typescript', manifest);
+    setBoard(cwd, board);
+    const { child, waitFor } = startUp(cwd, '--set', 'state=./other');
+    const [url] = loadSwarm(join(cwd, 'swarm.yaml')).telemetry!.urls;
+    const client = connect(url!, { reconnectPeriod: 100 }).on('error', () => {});
+    onTestFinished(() => void client.end(true));
+    let hasCharged = false;
+    client.once('connect', () => client.subscribe('roost/+/robots/r1/event'));
+    client.on('message', (_topic, payload) => {
+      const { event, reason } = JSON.parse(String(payload));
+      hasCharged ||= event === 'exit' && reason === 'done';
+    });
+    await waitFor('r1 completes a charge', () => hasCharged);
+    expect(readdirSync(join(cwd, 'other'))).toContain('r1.state');
+    child.kill('SIGKILL');
+    const isFree = (id: string) =>
+      acquireIdentity(join(cwd, 'other'), id).then(
+        (identity) => identity.release().then(() => true),
+        () => false,
+      );
+    await until('all have exited', async () => (await isFree('r1')) && isFree('p1'), TIMEOUT_MS);
+  },
+);
 
-test('roost up shows the error of a program that crashes', async () => {
+test('roost up shows the error of a program with own that crashes', async () => {
   const cwd = await newProject();
+  setBoard(cwd, 'own: true, run: [node, ./rover.ts]');
   writeFileSync(join(cwd, 'rover.ts'), "throw new RangeError('no motor');");
   await startUp(cwd, 'r1').waitFor('RangeError: no motor');
+});
+
+test('a program that crashes while it loads gets an alarm with its error', async () => {
+  const cwd = await newProject();
+  writeFileSync(join(cwd, 'motors.ts'), "throw new RangeError('no motor');");
+  const log = join(cwd, 'state/logs/r1.log');
+  const alarm = /RangeError: no motor \[program-unavailable\]/;
+  await startUp(cwd).waitFor(
+    'the alarm',
+    () => existsSync(log) && alarm.test(readFileSync(log, 'utf8')),
+  );
 });
 
 test('without run, roost up reports which program it waits for, and when it has joined', async () => {
