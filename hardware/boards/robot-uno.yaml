@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=./board-robot.schema.json
 #
-# A robot on an Arduino Uno or Nano that runs StandardFirmata.
+# A shuttle on an Arduino Uno or Nano that runs StandardFirmata.
 # Adapt a copy of this file to your wiring, and refer to it in swarm.yaml:
 #   board: { johnny-five: firmata, port: /dev/ttyACM0, file: ./boards/r1.yaml }
 # For all settings and their defaults, see docs/reference/boards.md.

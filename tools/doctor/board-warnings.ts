@@ -1,12 +1,14 @@
 /** Warnings about boards that are valid but risky, for `roost check`. */
 
-import { bodyOf } from '../../firmware/body/index.ts';
+import { bodyOf, usablePads } from '../../firmware/body/index.ts';
 import { isWired, type SwarmConfig } from '../../firmware/config/index.ts';
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
+import { allRobots } from '../../src/protocol/index.ts';
 
-export function boardWarnings({ boards }: SwarmConfig): string[] {
-  const real = [...boards].flatMap(([id, config]) =>
-    isWired(config) ? [{ id, config, board: config.board }] : [],
+export function boardWarnings(config: SwarmConfig): string[] {
+  const { boards } = config;
+  const real = [...boards].flatMap(([id, one]) =>
+    isWired(one) ? [{ id, config: one, board: one.board }] : [],
   );
   const ports = Map.groupBy(
     real.flatMap(({ id, config }) => (config.kind === 'firmata' ? [{ id, ...config }] : [])),
@@ -17,6 +19,7 @@ export function boardWarnings({ boards }: SwarmConfig): string[] {
       members.length > 1 ? [samePort(port, namesOf(members))] : [],
     ),
     ...new Set([...boards.values()].flatMap((board) => bodyOf(board).localWarnings?.(board) ?? [])),
+    ...shuttleWarnings(config, real),
     ...about(real, hasNoStop, runsOn),
     ...about(real, hasBlindRelay, weldedUnseen),
   ];
@@ -42,6 +45,26 @@ function samePort(port: string, names: string): string {
     `${names} use the same port ${port}, which works only if they run on separate computers; on one computer, ` +
     'give each a different port, using %id in the path or a name from /dev/serial/by-id'
   );
+}
+
+/** The built-in robot only drives forward and back, so it never leaves the line to its pad. */
+function shuttleWarnings(config: SwarmConfig, members: readonly Member[]): string[] {
+  const padsOf = (id: string): string[] => usablePads(config, id);
+  const sharing = members.filter(
+    ({ id, board }) =>
+      'drive' in board &&
+      allRobots(config.roster).some(
+        (other) =>
+          other.id !== id &&
+          config.boards.get(other.id)?.kind !== 'virtual' &&
+          padsOf(other.id).some((pad) => padsOf(id).includes(pad)),
+      ),
+  );
+  if (sharing.length === 0) return [];
+  return [
+    `${namesOf(sharing)} cannot steer, so the next robot at the same pad can run into the last one; ` +
+      'give each its own track, or use a program that leaves the lane, as with roost init --board johnny-five',
+  ];
 }
 
 function hasNoStop(board: RobotBoard | PadBoard): boolean {

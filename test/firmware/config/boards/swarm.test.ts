@@ -33,6 +33,7 @@ function load(changes: Readonly<Record<string, string>>, set: string[] = []) {
 }
 
 const UNO = '{ johnny-five: firmata, port: /dev/ttyACM0 }';
+const SHUTTLE = '{ johnny-five: firmata, port: /dev/roost-%id, file: boards/r1.yaml }';
 
 describe('a loaded board', () => {
   test('uses the default wiring without a board file', () => {
@@ -270,15 +271,35 @@ describe('warnings', () => {
   test('members that use the same port get a warning', () => {
     put('r1.yaml', shippedText('robot-uno-ina219'));
     const entry = '{ johnny-five: firmata, port: /dev/ttyACM0, file: boards/r1.yaml }';
-    expect(
-      boardWarnings(load({ robots: robots(entry, entry), pads: pad(UNO) })),
-    ).toMatchInlineSnapshot(`
+    const [first, ...others] = boardWarnings(
+      load({ robots: robots(entry, entry), pads: pad(UNO) }),
+    );
+    expect([first]).toMatchInlineSnapshot(`
       [
         "r1, r2 and p1 use the same port /dev/ttyACM0, which works only if they run on separate computers; on one computer, give each a different port, using %id in the path or a name from /dev/serial/by-id",
       ]
     `);
-    const own = '{ johnny-five: firmata, port: /dev/roost-%id, file: boards/r1.yaml }';
-    expect(boardWarnings(load({ robots: robots(own, own), pads: pad(UNO) }))).toEqual([]);
+    const separate = boardWarnings(load({ robots: robots(SHUTTLE, SHUTTLE), pads: pad(UNO) }));
+    expect(separate).toEqual(others);
+  });
+
+  test.each([
+    ['another shuttle', SHUTTLE, 'r1 and r2'],
+    ['a program', '{ socket: ./r2.sock, leaveMs: 800 }', 'r1'],
+  ])('a shuttle that shares its pad with %s gets a warning', (_, other, names) => {
+    put('r1.yaml', shippedText('robot-uno-ina219'));
+    expect(boardWarnings(load({ robots: robots(SHUTTLE, other) }))).toEqual([
+      expect.stringMatching(`^${names} cannot steer`),
+    ]);
+  });
+
+  test('a shuttle with a pad of its own gets no warning', () => {
+    put('r1.yaml', shippedText('robot-uno-ina219'));
+    const lines = {
+      robots: `robots: [{ id: r1, pads: [p1], board: ${SHUTTLE} }, { id: r2, pads: [p2], board: ${SHUTTLE} }]`,
+      pads: 'pads: [{ id: p1, board: virtual }, { id: p2, board: virtual }]',
+    };
+    expect(boardWarnings(load(lines))).toEqual([]);
   });
 
   test('unprotected motors and unmonitored relays get a warning', () => {
