@@ -1,6 +1,5 @@
 /** `roost demo --floor`: a program drives each robot in a room with physics. */
 
-import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { Floor, type FloorSummary, layOut } from '../../../sim/floor/index.ts';
 import { FLOOR_LIMITS } from '../../../sim/index.ts';
@@ -9,7 +8,7 @@ import { median } from '../../../src/runtime/median.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { PROGRAM_LEAVE_MS } from '../init/new-swarm.ts';
 import type { Epilogue } from '../up/run-swarm.ts';
-import { EXAMPLE_ROVER, floorProgram, floorSwarmFile, intentionsOf } from './floor-swarm.ts';
+import { copyExampleRover, floorProgram, floorSwarmFile, intentionsOf } from './floor-swarm.ts';
 import { tryProgram, unusableProgramText } from './own-program.ts';
 import type { DemoCommand, Stage } from './stage.ts';
 
@@ -17,13 +16,13 @@ const MANUAL = 'see docs/start/floor.md';
 const MAX_LISTED = 10;
 
 export async function floorStage(demo: DemoCommand, folder: string): Promise<Stage> {
-  const { robots, pads = 1, speed, guard, program: command = EXAMPLE_ROVER } = demo;
+  const { robots, pads = 1, speed, guard } = demo;
   if (robots > FLOOR_LIMITS.robots)
     throw new ExitError(
       `the floor has room for ${FLOOR_LIMITS.robots} robots; lower --robots`,
       EXIT.usage,
     );
-  if (demo.program === undefined) requirePython();
+  const command = demo.program ?? copyExampleRover(folder);
   const layout = layOut(robots, pads);
   const floor = await Floor.open({ layout, speed, seed: randomInt(2 ** 32) }, folder);
   const leaveMs = await tryProgram(
@@ -32,7 +31,7 @@ export async function floorStage(demo: DemoCommand, folder: string): Promise<Sta
     PROGRAM_LEAVE_MS.real,
   );
   if (!floor.isUsed) {
-    const fix = `it does not connect to the floor; drive with the module roost_floor; ${MANUAL}`;
+    const fix = `it does not connect to the floor; drive with roost_floor.py or roost-floor.ts; ${MANUAL}`;
     throw new ExitError(unusableProgramText(command, [fix]), EXIT.unreachable);
   }
   let summary: FloorSummary | undefined;
@@ -53,15 +52,6 @@ export async function floorStage(demo: DemoCommand, folder: string): Promise<Sta
       return epilogueOf(summary ?? floor.judge.summary);
     },
   };
-}
-
-function requirePython(): void {
-  if (spawnSync('python3', ['-c', 'import sys; sys.exit(sys.version_info < (3, 8))']).status === 0)
-    return;
-  throw new ExitError(
-    'the example rover needs python3 in version 3.8 or later; install it, or run the demo without --floor',
-    EXIT.unreachable,
-  );
 }
 
 export function epilogueOf(floor: FloorSummary): Epilogue {

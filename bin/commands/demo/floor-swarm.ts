@@ -1,5 +1,7 @@
 /** Connects a swarm to a floor: its file, its programs, and what the floor's judge is told. */
 
+import { copyFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { stringify } from 'yaml';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { DOCK, type Floor, type Intentions, LANE, ROBOT_RADIUS } from '../../../sim/floor/index.ts';
@@ -17,7 +19,13 @@ interface FloorSwarm {
   readonly url: string;
 }
 
-export const EXAMPLE_ROVER = `python3 ${quoted(exampleFile('floor/rover.py'))}`;
+/** Returns the example's command. Node.js runs no TypeScript in node_modules, so it runs a copy. */
+export function copyExampleRover(folder: string): string {
+  for (const name of ['rover.ts', 'roost-floor.ts'])
+    copyFileSync(exampleFile(`floor/${name}`), join(folder, name));
+  writeFileSync(join(folder, 'package.json'), '{ "type": "module" }\n');
+  return `node ${quoted(join(folder, 'rover.ts'))}`;
+}
 
 export function floorProgram(floor: Floor, robot: string, command: string): string[] {
   return shellProgram(command, [

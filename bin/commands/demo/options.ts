@@ -11,7 +11,7 @@ export function addDemoCommand(program: Command): void {
     .command('demo')
     .description('run a temporary swarm of simulated robots')
     .option('--robots <number>', 'number of robots', wholeNumber(1, MAX_ROBOTS), 5)
-    .option('--floor', 'drive the robots in a room with physics (needs Python)')
+    .option('--floor', 'drive the robots in a room with physics')
     .option(
       '--pads <number>',
       'number of docks on the floor (default: 1)',

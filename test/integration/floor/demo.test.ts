@@ -1,7 +1,7 @@
 /** `roost demo --floor`, as docs/start/floor.md describes it. */
 
 import { execFile } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -30,8 +30,12 @@ dock = undock = stop = lambda *_: None
 battery = lambda: 80
 `;
 
-test('the example rover charges', async () => {
-  const { code, stdout } = await demo(['--floor', '--robots', '2', '--for', '2min', '--json']);
+test('the example rover charges, on a computer with only a shell', async () => {
+  const bin = join(folder, 'bin');
+  mkdirSync(bin);
+  symlinkSync('/bin/sh', join(bin, 'sh'));
+  const args = ['--floor', '--robots', '2', '--for', '2min', '--json'];
+  const { code, stdout } = await demo(args, { ...process.env, PATH: bin });
   const { charges, failures } = JSON.parse(stdout).floor;
   expect([code, charges > 0, failures]).toEqual([0, true, []]);
 }, 300_000);
@@ -69,13 +73,6 @@ with patch.object(base, "_replies", **{"readline.side_effect": InterruptedError}
     except InterruptedError: pass
 raise SystemExit(f"ranges={len(base.sense().ranges)}")`;
   expect((await demo(withProgram(source))).stderr).toContain('ranges=24');
-});
-
-test('a missing Python is named', async () => {
-  expect(await demo(['--floor'], { ...process.env, PATH: folder })).toMatchObject({
-    code: 4,
-    stderr: expect.stringContaining('python3'),
-  });
 });
 
 test.each(['--pads 2', '--floor --pads 3', '--floor --robots 9'])('%s is refused', async (args) => {

@@ -7,7 +7,6 @@ import { connectAsync } from 'mqtt';
 import { parse, stringify } from 'yaml';
 import { floorSwarmFile, intentionsOf } from '../../../bin/commands/demo/floor-swarm.ts';
 import { PROGRAM_LEAVE_MS } from '../../../bin/commands/init/new-swarm.ts';
-import { LIBRARY_URL } from '../../../bin/library-location.ts';
 import { quoted } from '../../../bin/terminal/shell.ts';
 import { loadSwarm, writeNewKey } from '../../../firmware/config/index.ts';
 import { watchSwarm } from '../../../monitor/host/watch-swarm.ts';
@@ -79,7 +78,7 @@ async function startSwarm(options: FloorOptions, folder: string) {
   for (const id of ids) links.set(id, await startTcpProxy(Number(new URL(broker.url).port)));
   const old = RELEASES.find(({ name }) => name === release);
   const main = release ? installMember(old!, folder) : join(ROOT, 'bin/member-main.ts');
-  const launch = launcher({ main, library: LIBRARY_URL }, join(folder, 'logs'), []);
+  const launch = launcher(main, join(folder, 'logs'), []);
   const running = new Map<string, MemberProcess>();
   const operator = await connectAsync(broker.url);
   const { view, link } = watchSwarm([loadSwarm(config)], 'floor');
