@@ -58,7 +58,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
   simulations: { campaigns: REST },
   package: { integration: ['docs/*', 'processes/build'], system: ['scripts/*'] },
   hub: { system: ['machines/{first-charge,move-to-hub}'] },
-  sites: { system: ['machines/{other-network,upgrade-hub,edit-program}'] },
+  sites: { system: ['machines/{other-network,upgrade-hub,edit-program,rover}'] },
   outages: { system: ['machines/outages'] },
   installation: { system: ['machines/{sd-card,maintenance,deploy-program}'] },
   machines: { system: ['machines/*'] },

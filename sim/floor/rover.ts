@@ -68,6 +68,10 @@ export class Rover {
     return [x, y];
   }
 
+  get heading(): number {
+    return this.body.getAngle();
+  }
+
   get isStill(): boolean {
     const { body } = this;
     return (
