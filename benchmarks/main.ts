@@ -43,11 +43,12 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<Figure[]>>> = {
   floor: async () => (await import('./floor.ts')).floor(),
   'floor-handover': async () => (await import('./floor.ts')).floorHandover(),
   edit: async () => (await import('./edit.ts')).edit(),
+  'edit-typescript': async () => (await import('./edit.ts')).editTypeScript(),
   locks: async () => (await import('./locks.ts')).locks(),
 };
 
 /** These install other servers or take up to an hour, so they run only when they are named. */
-const BY_NAME = ['edit', 'locks', 'floor', 'floor-handover'];
+const BY_NAME = ['edit', 'edit-typescript', 'locks', 'floor', 'floor-handover'];
 
 const { values } = parseArgs({
   options: {
