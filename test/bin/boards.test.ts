@@ -55,7 +55,7 @@ describe('init', () => {
         board p1   an Arduino Uno at /dev/ttyACM0, orchard/boards/p1.yaml
         leader     elected by 2 of 2 robots; without a leader, each pad serves the robots that it can reach
         timing     wifi: heartbeat 300 ms, slot 25 ms
-        lease      30 s, including 800 ms to leave the pad; maximum clock drift 0.1 %
+        lease      30 s, including 3 s to leave the pad; maximum clock drift 0.1 %
         docked     3 min lease, so charging continues through shorter outages
         recovery   at most 3 min 6 s to free a pad after its robot fails, unless the pad waits until clear
         charging   request at 30 %, charge to 90 %, critical at 10 %
@@ -66,6 +66,7 @@ describe('init', () => {
         key        orchard/swarm.key
         state      orchard/state
       warning: r1, r2 and p1 use the same port /dev/ttyACM0, which works only if they run on separate computers; on one computer, give each a different port, using %id in the path or a name from /dev/serial/by-id
+      warning: r1 and r2 cannot steer, so the next robot at the same pad can run into the last one; give each its own track, or use a program that leaves the lane, as with roost init --board johnny-five
       warning: the motors of r1 and r2 will keep running if the process crashes or freezes; install Roost's firmware on the Arduino, and set deadMan: firmware in the board file
       exit 0
       "
@@ -83,7 +84,7 @@ describe('init', () => {
         board p1   a Raspberry Pi, boards/p1.yaml
         leader     elected by 1 of 1 robots; without a leader, each pad serves the robots that it can reach
         timing     wifi: heartbeat 300 ms, slot 25 ms
-        lease      30 s, including 800 ms to leave the pad; maximum clock drift 0.1 %
+        lease      30 s, including 3 s to leave the pad; maximum clock drift 0.1 %
         docked     3 min lease, so charging continues through shorter outages
         recovery   at most 3 min 6 s to free a pad after its robot fails, unless the pad waits until clear
         charging   request at 30 %, charge to 90 %, critical at 10 %
