@@ -101,9 +101,11 @@ test('a rover stops in front of another one that stands on its tape', async () =
   const swarm = await prepare({ speed: 10, firstPercent: [8, 10] });
   const [r1, r2] = swarm.floor.rovers.map(({ rover }) => rover);
   r2!.place([2.4, 0.3], -Math.PI / 2);
-  swarm.start('pad', 'p1');
-  swarm.start('robot', 'r1');
-  expect(await swarm.watch(120, () => r1!.lanes.length > 0)).toBe(true);
+  // A new pad that has not heard r2 first waits for a docked lease.
+  for (const member of ['pad p1', 'robot r1'])
+    swarm.start(...member.split(' '), '--set', 'timing.dockedLeaseMs=30000');
+  const gap = () => Math.hypot(...r1!.position.map((at, axis) => at - r2!.position[axis]!));
+  expect(await swarm.watch(120, () => gap() < 0.35), swarm.output()).toBe(true);
   expect(await swarm.watch(60, () => r1!.lanes.length === 0)).toBe(true);
   expect(swarm.floor.judge.summary.contacts.inLanes).toBe(0);
 }, 300_000);
