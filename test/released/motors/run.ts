@@ -8,7 +8,8 @@ import { compileFunction } from 'node:vm';
 import { transform } from 'esbuild';
 import type { runRobot } from '../../../bin/index.ts';
 import type { JoinRobotOptions } from '../../../firmware/library/join-swarm.ts';
-import type { Robot, SwarmRobot } from '../../../firmware/library/robot.ts';
+import type { DrivenRobot, Robot } from '../../../firmware/library/robot.ts';
+import type { runMotors } from '../../../firmware/library/run-robot.ts';
 import type { OwnRobot, OwnRobotPorts } from '../../../hardware/program/own-robot.ts';
 import { loadCode, Site } from '../days/site.ts';
 import type { Result } from './result.ts';
@@ -23,7 +24,7 @@ const NOTICE_WITHIN_MS = 5000;
 async function loadRunRobot(
   checkout: string,
   rig: Rig,
-  joinSwarm: (options: JoinRobotOptions) => SwarmRobot,
+  joinSwarm: (options: JoinRobotOptions) => DrivenRobot,
 ): Promise<typeof runRobot> {
   const doubles: Record<string, object> = {
     'node:timers/promises': { setTimeout: (ms: number) => rig.sleep(ms) },
@@ -38,10 +39,17 @@ async function loadRunRobot(
   };
   const path = join(checkout, 'firmware/library/run-robot.ts');
   const { code } = await transform(readFileSync(path), { loader: 'ts', format: 'cjs' });
-  const module = { exports: {} as { runRobot: typeof runRobot } };
+  const module = { exports: {} as { runRobot?: typeof runRobot; runMotors: typeof runMotors } };
   const require = (name: string) => doubles[name] ?? createRequire(path)(name);
   compileFunction(code, ['module', 'require', 'process'])(module, require, rig.process);
-  return module.exports.runRobot;
+  const open = async () => ({
+    folder: null,
+    warn() {},
+    join: async (getClear: () => unknown) => joinSwarm({ getClear }),
+  });
+  // Up to 0.6.0, this file also joined the swarm.
+  const { runRobot: released, runMotors: run } = module.exports;
+  return released ?? ((motors) => run(motors, { startedBy: null, voltageLevels: [] }, open));
 }
 
 /** Starts the program as the generated rover.ts does. */
