@@ -4,6 +4,7 @@ import {
   CHEMISTRIES,
   CHEMISTRY_NAMES,
   type ChemistryName,
+  interpolate,
   RESTING_LEVELS,
 } from '../../hardware/board/chemistry.ts';
 
@@ -42,14 +43,8 @@ export function percentOfVolts(volts: number, chemistry: Chemistry, cells: numbe
     throw new RangeError(
       `${volts} V is too high for ${name} with ${cells} cells; check the number of cells and the sensor's scale`,
     );
-  const level = levelAt(Math.min(1, Math.max(0, (cell - empty) / (full - empty))), name);
+  const share = (cell - empty) / (full - empty);
+  const level = interpolate(share, CHEMISTRIES[name].shares, RESTING_LEVELS);
   if (recentLevels.push(level) > MAX_RECENT) recentLevels.shift();
   return level;
-}
-
-function levelAt(share: number, name: ChemistryName): number {
-  const { shares } = CHEMISTRIES[name];
-  const above = shares.findIndex((one, index) => index > 0 && one >= share);
-  const part = (share - shares[above - 1]!) / (shares[above]! - shares[above - 1]!);
-  return RESTING_LEVELS[above - 1]! + part * (RESTING_LEVELS[above]! - RESTING_LEVELS[above - 1]!);
 }

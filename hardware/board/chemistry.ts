@@ -137,6 +137,14 @@ export const CHEMISTRIES: Readonly<Record<ChemistryName, Chemistry>> = {
   },
 };
 
+/** Reads a curve that rises through `from`. A value beyond either end gives that end. */
+export function interpolate(value: number, from: readonly number[], to: readonly number[]): number {
+  const above = from.findIndex((point) => point >= value);
+  if (above <= 0) return to.at(above)!;
+  const part = (value - from[above - 1]!) / (from[above]! - from[above - 1]!);
+  return to[above - 1]! + part * (to[above]! - to[above - 1]!);
+}
+
 /** The chemistry with a name such as `lithium-ion`, `Li-ion` or `LFP`. */
 export function chemistryLabeled(name = ''): ChemistryName | undefined {
   const label = name.toLowerCase().replace(/[\s_-]/g, '');

@@ -10,6 +10,7 @@ import {
   CHEMISTRIES,
   type ChemistryName,
   cellsOf,
+  interpolate,
   type Pack,
   RESTING_LEVELS,
 } from '../board/chemistry.ts';
@@ -47,11 +48,4 @@ function curveOf(pack: Pack): { empty: number; full: number; shares: readonly nu
   if (pack.chemistry !== 'lifepo4') return { empty: pack.emptyVolts, full: pack.fullVolts, shares };
   const cells = cellsOf(pack, 'lifepo4');
   return { empty: cells * LIFEPO4_VOLTS[0], full: cells * LIFEPO4_VOLTS[1], shares };
-}
-
-function interpolate(value: number, from: readonly number[], to: readonly number[]): number {
-  const above = from.findIndex((point) => point >= value);
-  if (above <= 0) return to.at(above)!;
-  const part = (value - from[above - 1]!) / (from[above]! - from[above - 1]!);
-  return to[above - 1]! + part * (to[above]! - to[above - 1]!);
 }
