@@ -37,6 +37,13 @@ test('a package without a binary for the board is named, with its fix, when it i
   expect(problems(files, OTHER, LIBRARY, ['rover.ts'])).toEqual([]);
 });
 
+test("a missing binary is also named if the program runs on the board's own Node.js", () => {
+  const files = { [`${PACKAGE}/a.node`]: binary(OWN) };
+  expect(problems(files, OTHER, 'process.stdin')).toEqual([
+    expect.stringContaining('no binary for Linux'),
+  ]);
+});
+
 test('one fitting binary suffices', () => {
   const files = { [`${PACKAGE}/a.node`]: binary(OWN), [`${PACKAGE}/b.node`]: binary(OTHER) };
   expect([...problems(files, OWN), ...problems(files, OTHER)]).toEqual([]);
