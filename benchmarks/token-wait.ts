@@ -13,7 +13,12 @@ import { Schedule } from '../sim/world/schedule.ts';
 import type { SharedProfile } from '../src/radio/profile.ts';
 import { busyMs } from '../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../src/radio/profiles.ts';
-import { REPORT_FRAME_BYTES, REPORT_PIECE_BYTES, TransmitQueue } from '../src/radio/transmit.ts';
+import {
+  REPORT_FRAME_BYTES,
+  REPORT_PIECE_BYTES,
+  type ReportPoll,
+  TransmitQueue,
+} from '../src/radio/transmit.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 
@@ -117,7 +122,8 @@ function twoClasses(frameBytes: number, reportShare?: number): MakeSender {
       },
       ...(reportShare === undefined ? {} : { reportShare }),
     });
-    const source = () => new Uint8Array(frameBytes);
+    const source: ReportPoll = (priority) =>
+      priority === 'routine' ? new Uint8Array(frameBytes) : null;
     return {
       report: () => queue.setReports(source),
       token: (frame) => queue.send(frame),

@@ -1,6 +1,7 @@
 /** A serial radio that takes turns with the frames that its member hears over a network. */
 
 import { ChannelSchedule } from '../../src/radio/channel-schedule.ts';
+import type { ReportPoll } from '../../src/radio/transmit.ts';
 import { fractionsOf, systemRandom } from '../platform/random.ts';
 import type { SerialRadio } from './serial/open.ts';
 import type { OpenRadioOptions, SharedChannel } from './transport.ts';
@@ -43,8 +44,8 @@ export class ScheduledRadio implements SerialRadio {
   }
 
   /** Reports travel only on this link, so peers cannot reserve time for them. They wait for a gap. */
-  setReports(next: (() => Uint8Array | null) | null): void {
-    this.radio.setReports(next && (() => (this.mayReport() ? next() : null)));
+  setReports(next: ReportPoll | null): void {
+    this.radio.setReports(next && ((priority) => (this.mayReport() ? next(priority) : null)));
   }
 
   wake(): void {

@@ -4,6 +4,7 @@
  */
 
 import type { Timeline } from '../../src/radio/timeline.ts';
+import type { Priority, ReportPoll } from '../../src/radio/transmit.ts';
 import type { RadioListener } from '../../src/runtime/ports.ts';
 import type { SerialRadio } from './serial/open.ts';
 import type { OpenRadioOptions } from './transport.ts';
@@ -12,7 +13,7 @@ import type { OpenRadioOptions } from './transport.ts';
 export type ModuleUser = Pick<OpenRadioOptions, 'listener' | 'onNotice' | 'onUnsent' | 'repeats'>;
 
 interface Attached extends ModuleUser {
-  reports: (() => Uint8Array | null) | null;
+  reports: ReportPoll | null;
 }
 
 export class SharedModule {
@@ -78,16 +79,16 @@ export class SharedModule {
       // One antenna repeats a frame once, however many of its pads are repeaters.
       repeats: (frame) => users.find(({ repeats }) => repeats)?.repeats?.(frame) ?? false,
     });
-    this.radio.setReports(() => this.nextReport());
+    this.radio.setReports((priority) => this.nextReport(priority));
     return this.radio;
   }
 
   /** The members take turns, so that a busy one cannot silence the others. */
-  private nextReport(): Uint8Array | null {
+  private nextReport(priority: Priority): Uint8Array | null {
     for (let asked = 0; asked < this.users.length; asked += 1) {
       this.reportTurn = (this.reportTurn + 1) % this.users.length;
       const user = this.users[this.reportTurn]!;
-      const report = user.reports?.();
+      const report = user.reports?.(priority);
       if (!report) continue;
       this.handOver(report, user);
       return report;

@@ -5,7 +5,7 @@
 export { serialNumber } from '../config/serial-number.ts';
 export { type CommandReply, parseCommand } from './command.ts';
 export { commandSigner } from './command-signer.ts';
-export { reportTimes } from './gateway/reports/times.ts';
+export { gatewayTimes } from './gateway/gateway-times.ts';
 export { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
 export { type Discovery, discoveryOf, discoveryTopic } from './home-assistant/discovery.ts';
 export { buttonCommands } from './home-assistant/entities.ts';

@@ -5,16 +5,9 @@
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { monotonicClock, version } from '../../firmware/index.ts';
-import { sharedProfile } from '../../firmware/radio/index.ts';
-import { reportTimes, STATE_EXPIRY_MS, STATE_REFRESH_MS } from '../../firmware/telemetry/index.ts';
+import { gatewayTimes, STATE_EXPIRY_MS, STATE_REFRESH_MS } from '../../firmware/telemetry/index.ts';
 import { resumesWithinMs } from '../../sim/checks/index.ts';
-import {
-  dockedLeaseOf,
-  listedPads,
-  listedRobots,
-  memberCount,
-  memberIds,
-} from '../../src/protocol/index.ts';
+import { dockedLeaseOf, listedPads, listedRobots, memberIds } from '../../src/protocol/index.ts';
 import { Ingest } from '../ingest/ingest.ts';
 import { SteadyFold } from '../server/steady-fold.ts';
 import type { ZoneRules } from '../view/fold/alarm-context.ts';
@@ -122,11 +115,5 @@ function rulesOf({ charging, roster, timing, telemetry, relays }: SwarmConfig): 
 
 function silentAfterMs(config: SwarmConfig): number {
   // Only states that travel through a gateway depend on the radio's speed.
-  const profile = config.telemetry?.gateway ? sharedProfile(config) : null;
-  if (profile === null) return STATE_EXPIRY_MS;
-  const relayed = config.relays.length > 0;
-  return Math.max(
-    STATE_EXPIRY_MS,
-    reportTimes(profile, memberCount(config.roster), relayed).silenceMs,
-  );
+  return Math.max(STATE_EXPIRY_MS, gatewayTimes(config)?.silenceMs ?? 0);
 }

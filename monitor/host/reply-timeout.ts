@@ -1,6 +1,7 @@
 /** How long a command's sender waits for the member's reply. */
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { gatewayTimes } from '../../firmware/telemetry/index.ts';
 import { isJoint, memberCount } from '../../src/protocol/index.ts';
 
 export const REPLY_WITHIN_MS = 5000;
@@ -11,8 +12,13 @@ const RECALL_MS = 2500;
 const RECALL_ROUNDS = 5;
 
 export function defaultReplyTimeout(zones: readonly SwarmConfig[]): number {
-  const isSlow = zones.some(({ telemetry }) => telemetry?.gateway);
-  return Math.max(isSlow ? SERIAL_REPLY_WITHIN_MS : REPLY_WITHIN_MS, ...zones.map(recallMs));
+  return Math.max(REPLY_WITHIN_MS, ...zones.map(gatewayMs), ...zones.map(recallMs));
+}
+
+/** The gateway replies itself once it has given up. */
+function gatewayMs(config: SwarmConfig): number {
+  const times = gatewayTimes(config);
+  return times ? Math.max(SERIAL_REPLY_WITHIN_MS, times.commandWithinMs + REPLY_WITHIN_MS) : 0;
 }
 
 function recallMs({ roster, timing }: SwarmConfig): number {

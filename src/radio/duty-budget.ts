@@ -8,13 +8,9 @@
  * be lost in a restart. The bucket starts nearly empty, with only a small allowance for the first
  * HELLO. The budget reserves that allowance for `RESTARTS` restarts per period.
  *
- * Reports also draw on a second bucket of half the size and rate. They therefore use at most half
- * of the budget, and coordination traffic that stays within the other half is never refused.
+ * Reports and commands wait until they would leave a reserve in the bucket for the protocol.
  */
 import type { DutyCycleRule } from './profile.ts';
-
-/** Protocol frames, or telemetry. */
-export type FrameClass = 'coordination' | 'report';
 
 /** The bucket's capacity and initial level, as shares of one period's budget. */
 const CAPACITY_SHARE = 0.1;
@@ -23,8 +19,9 @@ const INITIAL_SHARE = 0.005;
 export const RESTARTS = 10;
 const INFLOW_SHARE = 1 - CAPACITY_SHARE - RESTARTS * INITIAL_SHARE;
 
-/** The share of the budget that reports may use. */
-const REPORT_SHARE = 0.5;
+/** The largest share of the bucket that is reserved, and the share of the budget for reports. */
+const MAX_RESERVE_SHARE = 0.5;
+export const REPORT_SHARE = 0.4;
 
 /** Added to a computed ready time, so that rounding cannot leave the bucket slightly short. */
 const ROUNDING_MS = 1;
@@ -36,85 +33,59 @@ interface DutyBudgetOptions {
    * that were paid for this much earlier.
    */
   readonly lagMs: number;
+  /** The air time that only the protocol may use. */
+  readonly reserveMs: number;
   readonly nowMs: number;
 }
 
+/** The most air time that a member can save up. */
+export function burstMs({ share, windowMs }: DutyCycleRule): number {
+  return CAPACITY_SHARE * share * windowMs;
+}
+
+/** About how long a member has to wait until it has sent this much besides the protocol's frames. */
+export function budgetWaitMs(rule: DutyCycleRule, airMs: number): number {
+  const spareMs = (1 - MAX_RESERVE_SHARE) * burstMs(rule);
+  return Math.max(0, airMs - spareMs) / (REPORT_SHARE * rule.share);
+}
+
 export class DutyBudget {
-  private readonly all: Bucket;
-  private readonly reports: Bucket;
-
-  constructor({ rule, lagMs, nowMs }: DutyBudgetOptions) {
-    const budgetMs = rule.share * rule.windowMs;
-    const sizes = {
-      capacityMs: CAPACITY_SHARE * budgetMs,
-      perMs: (INFLOW_SHARE * budgetMs) / (rule.windowMs + lagMs),
-      levelMs: INITIAL_SHARE * budgetMs,
-    };
-    this.all = new Bucket(sizes, nowMs);
-    this.reports = new Bucket(
-      {
-        capacityMs: REPORT_SHARE * sizes.capacityMs,
-        perMs: REPORT_SHARE * sizes.perMs,
-        levelMs: REPORT_SHARE * sizes.levelMs,
-      },
-      nowMs,
-    );
-  }
-
-  /** Deducts the air time of a frame that is sent now. Returns false if too little is left. */
-  spend(kind: FrameClass, nowMs: number, airMs: number): boolean {
-    const buckets = this.bucketsFor(kind);
-    if (buckets.some((bucket) => bucket.levelAt(nowMs) < airMs)) return false;
-    for (const bucket of buckets) bucket.take(airMs);
-    return true;
-  }
-
-  /**
-   * When `airMs` will be available if nothing else is sent; Infinity if it exceeds the capacity.
-   */
-  readyMs(kind: FrameClass, nowMs: number, airMs: number): number {
-    return Math.max(...this.bucketsFor(kind).map((bucket) => bucket.readyMs(nowMs, airMs)));
-  }
-
-  private bucketsFor(kind: FrameClass): readonly Bucket[] {
-    return kind === 'report' ? [this.all, this.reports] : [this.all];
-  }
-}
-
-interface BucketSizes {
-  readonly capacityMs: number;
+  private readonly capacityMs: number;
+  private readonly reserveMs: number;
   /** The refill rate: air time gained per millisecond. */
-  readonly perMs: number;
-  /** The initial level. */
-  readonly levelMs: number;
-}
-
-class Bucket {
-  private readonly sizes: BucketSizes;
+  private readonly perMs: number;
   private levelMs: number;
   private atMs: number;
 
-  constructor(sizes: BucketSizes, nowMs: number) {
-    this.sizes = sizes;
-    this.levelMs = sizes.levelMs;
+  constructor({ rule, lagMs, reserveMs, nowMs }: DutyBudgetOptions) {
+    const budgetMs = rule.share * rule.windowMs;
+    this.capacityMs = burstMs(rule);
+    this.reserveMs = Math.min(reserveMs, MAX_RESERVE_SHARE * this.capacityMs);
+    this.perMs = (INFLOW_SHARE * budgetMs) / (rule.windowMs + lagMs);
+    this.levelMs = INITIAL_SHARE * budgetMs;
     this.atMs = nowMs;
   }
 
-  levelAt(nowMs: number): number {
-    const { capacityMs, perMs } = this.sizes;
-    this.levelMs = Math.min(capacityMs, this.levelMs + Math.max(0, nowMs - this.atMs) * perMs);
+  /** Deducts the air time of a frame that is sent now. Returns false if too little is left. */
+  spend(nowMs: number, airMs: number): boolean {
+    if (this.levelAt(nowMs) < airMs) return false;
+    this.levelMs -= airMs;
+    return true;
+  }
+
+  /** When `airMs` will be left beyond the reserve if nothing else is sent; Infinity for never. */
+  spareMs(nowMs: number, airMs: number): number {
+    const neededMs = Math.min(airMs + this.reserveMs, Math.max(airMs, this.capacityMs));
+    const missingMs = neededMs - this.levelAt(nowMs);
+    if (missingMs <= 0) return nowMs;
+    if (neededMs > this.capacityMs) return Number.POSITIVE_INFINITY;
+    return nowMs + missingMs / this.perMs + ROUNDING_MS;
+  }
+
+  private levelAt(nowMs: number): number {
+    const gainedMs = Math.max(0, nowMs - this.atMs) * this.perMs;
+    this.levelMs = Math.min(this.capacityMs, this.levelMs + gainedMs);
     this.atMs = nowMs;
     return this.levelMs;
-  }
-
-  take(airMs: number): void {
-    this.levelMs -= airMs;
-  }
-
-  readyMs(nowMs: number, airMs: number): number {
-    const missingMs = airMs - this.levelAt(nowMs);
-    if (missingMs <= 0) return nowMs;
-    if (airMs > this.sizes.capacityMs) return Number.POSITIVE_INFINITY;
-    return nowMs + missingMs / this.sizes.perMs + ROUNDING_MS;
   }
 }

@@ -1,31 +1,44 @@
 /**
- * The transmit queue for a slow shared channel: one frame at a time, protocol before telemetry, and
- * no stale frames.
+ * Decides when a member may transmit on a slow shared channel: one frame at a time, room for its
+ * answer, protocol before telemetry, and no stale frames.
  *
  * A module sends buffered frames in its own time, so a TOKEN could wait a second behind telemetry.
  * The module therefore gets the next frame only after the previous one has left the air.
  * Coordination frames wait in a short queue and are dropped when stale, since the protocol has
- * repeated them by then. Reports are not queued. Their source is polled for one piece when the
- * channel has room, so it can update its data until then.
+ * repeated them by then. Reports and commands are not queued. Their source is polled for one frame
+ * when the channel has room (report-pace.ts), so it can update its data until then.
  */
-import { DutyBudget, type FrameClass } from './duty-budget.ts';
+import { DutyBudget } from './duty-budget.ts';
 import { busyMs, endToEndMs, frameAirMs, longestBusyMs, type SharedProfile } from './profile.ts';
-import { ReportPace } from './report-pace.ts';
+import { PRIORITIES, ReportPace, type ReportPoll } from './report-pace.ts';
 import type { Timeline } from './timeline.ts';
 
-export { REPORT_FRAME_BYTES, REPORT_PIECE_BYTES, reportShareOf } from './report-pace.ts';
+export {
+  lawfulShareOf,
+  type Priority,
+  REPORT_FRAME_BYTES,
+  REPORT_PIECE_BYTES,
+  type ReportPoll,
+  reportShareOf,
+} from './report-pace.ts';
 
 /** Maximum queued coordination frames. A member sends one or two at a time, so more are repeats. */
 const QUEUE_FRAMES = 8;
 
-/**
- * A frame is stale after waiting this many frame times. That is about the first retry interval of
- * the timing profiles (timing.ts), so the protocol has sent it again.
- */
-const STALE_FRAME_TIMES = 5;
-
 /** The frame size by which the timing profiles define a frame time (timing.ts). */
 const USUAL_FRAME_BYTES = 40;
+
+/** Durations in frame times. */
+const FRAMES = {
+  /** From the end of a frame until its answer has arrived, including a write to disk. */
+  answer: 1.5,
+  /** The longest random wait of a frame that follows an unanswered one, so that two retries part. */
+  retry: 2,
+  /** A frame is stale by then: it has missed its turn behind three others, and has been sent again. */
+  stale: 10,
+  /** The air time that reports and commands leave in the budget, for a hand-over. */
+  reserve: 8,
+} as const;
 
 /**
  * Why a frame was not sent. `stale`: it waited too long. `too-long`: it exceeds the radio's MTU.
@@ -52,7 +65,7 @@ export interface TransmitOptions {
   readonly onUnsent: (frame: Uint8Array, reason: UnsentReason) => void;
   /** This member's share of the channel for reports, from 0 to 1; see `reportShareOf`. */
   readonly reportShare?: number;
-  /** A random source in [0, 1) for jitter, so that two members' reports do not keep colliding. */
+  /** A random source in [0, 1). Without it, every random wait is zero. */
   readonly fraction?: () => number;
   /**
    * How long to stay silent after hearing or sending a frame of `bytes`, so that a repeater can
@@ -65,32 +78,36 @@ export class TransmitQueue {
   private readonly options: TransmitOptions;
   private readonly budget: DutyBudget | null;
   private readonly pace: ReportPace;
-  private readonly staleMs: number;
+  private readonly fraction: () => number;
+  private readonly frameMs: number;
   private readonly waiting: { readonly frame: Uint8Array; readonly sinceMs: number }[] = [];
-  private nextReport: (() => Uint8Array | null) | null = null;
-  /** The source may have a report: it has not returned null since the last `wake`. */
-  private mayReport = false;
+  private nextReport: ReportPoll | null = null;
   /** The frame that the module has not yet signalled as sent. */
   private inFlight: { readonly bytes: number; readonly earliestMs: number } | null = null;
   /** Until these times the module is busy, or the channel is reserved for a repeater. */
   private freeMs = Number.NEGATIVE_INFINITY;
   private heldOffMs = Number.NEGATIVE_INFINITY;
+  /** The next coordination frame's random wait, after the room for an answer. Null for neither. */
+  private backOffMs: number | null = null;
+  /** Another member has sent the last frame, so a new frame may be its answer. */
+  private mayAnswer = false;
   /** Scheduled wake-ups, the earliest last. Only a time earlier than all others is added. */
   private readonly planned: number[] = [];
   private isPumping = false;
 
   constructor(options: TransmitOptions) {
-    const { profile, timeline } = options;
+    const { profile, timeline, reportShare: share, fraction = () => 0 } = options;
     this.options = options;
+    this.fraction = fraction;
     const frameMs = endToEndMs(profile, USUAL_FRAME_BYTES) + this.holdOffAfter(USUAL_FRAME_BYTES);
-    this.staleMs = STALE_FRAME_TIMES * frameMs;
+    this.frameMs = frameMs;
     // A listen-before-talk module may still buffer frames that we count as sent.
     const lagMs = (profile.queueFrames + 1) * longestBusyMs(profile, profile.mtuBytes);
+    const reserveMs = FRAMES.reserve * frameAirMs(profile, USUAL_FRAME_BYTES);
     const rule = profile.dutyCycle;
-    this.budget = rule && new DutyBudget({ rule, lagMs, nowMs: timeline.nowMs });
-    const { budget } = this;
-    const { reportShare: share, fraction } = options;
-    this.pace = new ReportPace({ profile, budget, share, fraction });
+    this.budget = rule && new DutyBudget({ rule, lagMs, reserveMs, nowMs: timeline.nowMs });
+    const [budget, answerMs] = [this.budget, FRAMES.answer * frameMs];
+    this.pace = new ReportPace({ profile, budget, share, frameMs, answerMs, fraction });
   }
 
   /** The number of queued coordination frames. */
@@ -108,6 +125,8 @@ export class TransmitQueue {
       onUnsent(frame, 'too-long');
       return;
     }
+    // Only a new frame can be an answer. One that is already waiting would collide with it.
+    if (this.mayAnswer) this.backOffMs = null;
     this.waiting.push({ frame: frame.slice(), sinceMs: timeline.nowMs });
     // Drop the oldest frame: the newest has the current state.
     if (this.waiting.length > QUEUE_FRAMES) onUnsent(this.waiting.shift()!.frame, 'queue-full');
@@ -115,10 +134,10 @@ export class TransmitQueue {
   }
 
   /**
-   * Sets the source of reports, which is polled for one frame at a time when the channel has room.
-   * After it returns null, it is not polled again until `wake`.
+   * Sets the source of reports and commands, which is polled for one frame at a time when the channel
+   * has room. After it returns null for a priority, it is not polled for that again until `wake`.
    */
-  setReports(next: (() => Uint8Array | null) | null): void {
+  setReports(next: ReportPoll | null): void {
     this.nextReport = next;
     this.wake();
   }
@@ -127,7 +146,8 @@ export class TransmitQueue {
    * Signals that a report may be ready. Do not call while the link is down: reports would be lost.
    */
   wake(): void {
-    this.mayReport = true;
+    if (this.nextReport === null) return;
+    this.pace.wake(Math.max(this.options.timeline.nowMs, this.inFlight?.earliestMs ?? 0));
     this.pump();
   }
 
@@ -140,15 +160,16 @@ export class TransmitQueue {
     const overMs = Math.max(timeline.nowMs, inFlight.earliestMs);
     this.inFlight = null;
     this.freeMs = overMs + this.holdOffAfter(inFlight.bytes);
+    this.pace.giveWay(this.freeMs);
     this.pump();
   }
 
-  /** Starts the hold-off for a received frame of `bytes`. */
+  /** Another member's frame of `bytes` has arrived. It may be the awaited answer, or need one. */
   heard(bytes: number): void {
-    this.heldOffMs = Math.max(
-      this.heldOffMs,
-      this.options.timeline.nowMs + this.holdOffAfter(bytes),
-    );
+    const { nowMs } = this.options.timeline;
+    this.heldOffMs = Math.max(this.heldOffMs, nowMs + this.holdOffAfter(bytes));
+    this.pace.giveWay(this.heldOffMs);
+    this.mayAnswer = true;
   }
 
   /**
@@ -157,8 +178,9 @@ export class TransmitQueue {
    */
   clear(): void {
     this.waiting.length = 0;
-    this.mayReport = false;
+    for (const priority of PRIORITIES) this.pace.rest(priority);
     this.heldOffMs = Number.NEGATIVE_INFINITY;
+    this.backOffMs = null;
     if (this.inFlight !== null) this.freeMs = this.inFlight.earliestMs;
     this.inFlight = null;
   }
@@ -168,57 +190,60 @@ export class TransmitQueue {
     if (this.isPumping) return; // re-entered from a callback: the running loop continues
     this.isPumping = true;
     try {
-      while (this.isFree()) {
-        if (!this.sendCoordination() && !this.sendReport()) break;
+      while (this.isDue(Math.max(this.freeMs, this.heldOffMs))) {
+        if (!(this.waiting.length > 0 ? this.sendCoordination() : this.sendReport())) break;
       }
     } finally {
       this.isPumping = false;
     }
   }
 
-  private isFree(): boolean {
-    const freeMs = Math.max(this.freeMs, this.heldOffMs);
-    if (this.options.timeline.nowMs >= freeMs) return true;
-    this.scheduleWake(freeMs);
+  private isDue(atMs: number): boolean {
+    if (this.options.timeline.nowMs >= atMs) return true;
+    this.scheduleWake(atMs);
     return false;
   }
 
+  /** Returns false if the first frame has to wait. */
   private sendCoordination(): boolean {
     const { onUnsent, timeline } = this.options;
-    for (let next = this.waiting.shift(); next !== undefined; next = this.waiting.shift()) {
-      if (timeline.nowMs - next.sinceMs > this.staleMs) onUnsent(next.frame, 'stale');
-      else if (this.launch(next.frame, 'coordination')) return true;
-    }
-    return false;
+    const { backOffMs, frameMs } = this;
+    const { frame, sinceMs } = this.waiting[0]!;
+    const isStale = timeline.nowMs - sinceMs > FRAMES.stale * frameMs;
+    const answeredMs = Math.max(this.freeMs, this.heldOffMs) + FRAMES.answer * frameMs;
+    if (!isStale && backOffMs !== null && !this.isDue(Math.max(answeredMs, sinceMs) + backOffMs))
+      return false;
+    this.waiting.shift();
+    if (isStale) onUnsent(frame, 'stale');
+    else if (this.launch(frame)) this.backOffMs = FRAMES.retry * frameMs * this.fraction();
+    return true;
   }
 
+  /** Returns false if no priority is due. */
   private sendReport(): boolean {
     const { onUnsent, profile, timeline } = this.options;
-    if (this.nextReport === null || !this.mayReport) return false;
+    const { nextReport, pace } = this;
     const { nowMs } = timeline;
-    const readyMs = this.pace.readyMs(nowMs);
-    if (readyMs > nowMs) {
-      this.scheduleWake(readyMs);
-      return false;
-    }
-    const report = this.nextReport();
-    if (report === null) {
-      this.mayReport = false;
-      return false;
-    }
-    this.pace.taken(nowMs, report.length);
+    const priority = nextReport && PRIORITIES.find((one) => this.isDue(pace.readyMs(one, nowMs)));
+    if (!priority) return false;
+    // Before the poll, because the source may call `wake`.
+    pace.rest(priority);
+    const report = nextReport(priority);
+    if (report === null) return true;
+    pace.taken(priority, nowMs, report.length);
     if (report.length > profile.mtuBytes) onUnsent(report, 'too-long');
-    else if (this.launch(report, 'report')) return true;
-    this.scheduleWake(this.pace.readyMs(nowMs)); // the source may have another one
-    return false;
+    else if (this.launch(report))
+      // A command has an answer too.
+      this.backOffMs = priority === 'command' ? 0 : null;
+    return true;
   }
 
   /** Hands a frame to the module. Returns false if the air time budget does not cover it. */
-  private launch(frame: Uint8Array, kind: FrameClass): boolean {
+  private launch(frame: Uint8Array): boolean {
     const { completion, onUnsent, profile, put, timeline } = this.options;
     const { nowMs } = timeline;
     const bytes = frame.length;
-    if (this.budget?.spend(kind, nowMs, frameAirMs(profile, bytes)) === false) {
+    if (this.budget?.spend(nowMs, frameAirMs(profile, bytes)) === false) {
       onUnsent(frame, 'duty-cycle');
       return false;
     }
@@ -226,6 +251,8 @@ export class TransmitQueue {
     const overMs = completion === 'computed' ? earliestMs : nowMs + longestBusyMs(profile, bytes);
     this.inFlight = { bytes, earliestMs };
     this.freeMs = overMs + this.holdOffAfter(bytes);
+    this.mayAnswer = false;
+    this.pace.giveWay(earliestMs);
     put(frame);
     return true;
   }

@@ -128,7 +128,12 @@ export function stall({ swarm, schedule }: Stage, host: Host, forMs: number): vo
   const { hear, outlet } = host;
   const held: (() => void)[] = [];
   host.hear = (...heard) => void held.push(() => host.hear(...heard));
-  host.outlet = { send: (bytes) => void held.push(() => swarm.air.send(host.station, bytes)) };
+  host.outlet = {
+    send: (bytes) => void held.push(() => swarm.air.send(host.station, bytes)),
+    heard() {},
+    setReports() {},
+    wake() {},
+  };
   schedule.after(forMs, () => {
     Object.assign(host, { hear, outlet });
     for (const act of held) act();

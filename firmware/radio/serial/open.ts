@@ -5,7 +5,7 @@
 
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
-import { TransmitQueue, type UnsentReason } from '../../../src/radio/transmit.ts';
+import { type ReportPoll, TransmitQueue, type UnsentReason } from '../../../src/radio/transmit.ts';
 import type { Radio, RadioListener } from '../../../src/runtime/ports.ts';
 import type { SerialConfig } from './config.ts';
 import type { ModuleDriver } from './driver.ts';
@@ -24,7 +24,7 @@ export interface SerialRadio extends Radio {
    * Sets the source of reports. It is asked for one frame at a time, and only while the link is up.
    * After it returns null, it is not asked again until `wake`.
    */
-  setReports(next: (() => Uint8Array | null) | null): void;
+  setReports(next: ReportPoll | null): void;
   /** Signals that a report may be available. */
   wake(): void;
   /** The number of frames waiting for the module. */
@@ -78,7 +78,7 @@ class ModuleRadio implements SerialRadio {
   private readonly queue: TransmitQueue;
   private readonly link: SerialLink;
   private readonly silenceWatch: SilenceWatch | null;
-  private reports: (() => Uint8Array | null) | null = null;
+  private reports: ReportPoll | null = null;
 
   constructor(options: SerialRadioOptions) {
     const { config, profile, timeline } = options;
@@ -152,8 +152,8 @@ class ModuleRadio implements SerialRadio {
     if (this.link.isUp && this.fits(frame)) this.queue.send(this.driver.pack(frame));
   }
 
-  setReports(next: (() => Uint8Array | null) | null): void {
-    this.reports = next && (() => this.packedReport(next));
+  setReports(next: ReportPoll | null): void {
+    this.reports = next && ((priority) => this.packedReport(next(priority)));
     // A report taken while the link is down would be lost.
     if (this.link.isUp) this.queue.setReports(this.reports);
   }
@@ -175,9 +175,8 @@ class ModuleRadio implements SerialRadio {
     return false;
   }
 
-  /** The next report, packed. An oversized one is dropped, and the source rests until `wake`. */
-  private packedReport(next: () => Uint8Array | null): Uint8Array | null {
-    const report = next();
+  /** An oversized report is dropped, and the source rests until `wake`. */
+  private packedReport(report: Uint8Array | null): Uint8Array | null {
     return report !== null && this.fits(report) ? this.driver.pack(report) : null;
   }
 }

@@ -15,10 +15,11 @@ import {
   unpackState,
 } from '../../../src/wire/report-fields.ts';
 import type { Command, Report, ServiceFrame } from '../../../src/wire/service-frames.ts';
-import { describeCommand } from '../command.ts';
-import { createTelemetry, type Telemetry, type TelemetryOptions } from '../telemetry.ts';
-import { MemberProxy } from './member-proxy.ts';
-import { PendingCommands } from './pending-commands.ts';
+import { type CommandOutcome, describeCommand } from '../command.ts';
+import type { BareCommand } from '../commands.ts';
+import type { TelemetryOptions } from '../telemetry.ts';
+import { MemberProxy, type ProxyLink } from './member-proxy.ts';
+import { type CommandDone, PendingCommands } from './pending-commands.ts';
 import { Reassembler } from './reassembler.ts';
 import type { ReportTimes } from './reports/times.ts';
 
@@ -33,13 +34,13 @@ export interface GatewayOptions {
   readonly timeline: Timeline;
   /** This host's clocks in milliseconds: since 1970, and monotonic. */
   readonly clock: { wallMs(): number; monoMs(): number };
-  /** Broadcasts a service frame once. It may be lost. */
-  readonly say: (command: Command) => void;
+  /** Asks the radio to call `nextCommand` when it has room. */
+  readonly wake: () => void;
   /** Counts a received frame that could not be used. */
   readonly onDrop: (reason: GatewayDrop, bytes: number) => void;
   readonly log: TelemetryOptions['log'];
-  /** Opens the telemetry of one proxied member. Defaults to `createTelemetry`. */
-  readonly open?: (options: TelemetryOptions & { readonly expiryMs: number }) => Telemetry;
+  /** Opens the telemetry of one proxied member. */
+  readonly open: (options: TelemetryOptions & { readonly expiryMs: number }) => ProxyLink;
   /** Shorter timing for tests. */
   readonly linkTiming?: TelemetryOptions['timing'];
 }
@@ -55,6 +56,8 @@ type GatewayDrop = 'report-malformed' | 'report-odd' | 'report-for-another' | 'r
 interface ProxiedMember {
   readonly proxy: MemberProxy;
   state: PlainFields | null;
+  /** When the member wrote that state, on the gateway's monotonic clock. */
+  mono: number;
   frames: PlainFields;
   /** Members report their version from 0.7.0 on. It holds until their next start. */
   release: { readonly version: string; readonly boot: number } | null;
@@ -75,16 +78,15 @@ export class Gateway {
   private closed = false;
 
   constructor(options: GatewayOptions) {
-    const { times, roster, say, self, timeline } = options;
+    const { roster, self } = options;
     this.options = options;
     this.id = memberId(roster, self);
     this.codec = new ReportCodec(roster);
-    this.pendingCommands = new PendingCommands({
-      self,
-      timeline,
-      say,
-      repeatMs: times.commandEveryMs,
-    });
+    this.pendingCommands = new PendingCommands(options);
+  }
+
+  nextCommand(): Command | null {
+    return this.pendingCommands.next();
   }
 
   /** Any authenticated frame from this member was received. */
@@ -101,6 +103,14 @@ export class Gateway {
       this.options.onDrop('reply-unasked', serviceFrame.error.length);
   }
 
+  /** Sends a command over the radio, and calls `done` once. */
+  ask(to: MemberIndex, command: BareCommand, done: CommandDone): void {
+    // A member of an earlier release gets a plain release instead of `moved`.
+    const { moved: _, ...plain } = command;
+    const order = this.shown.get(to)?.release ? command : plain;
+    this.pendingCommands.ask(to, memberId(this.options.roster, to), order, done);
+  }
+
   /** Publishes `offline` for all members and disconnects, within half a second. */
   async close(): Promise<void> {
     this.closed = true;
@@ -109,30 +119,38 @@ export class Gateway {
   }
 
   private takePiece(from: MemberIndex, boot: number, piece: Report): void {
-    const { onDrop, self } = this.options;
-    const bytes = this.reassembler.push(from, boot, piece);
-    if (bytes === 'more') return;
-    if (bytes === 'odd') {
+    const { clock, onDrop, self } = this.options;
+    const report = this.reassembler.push(from, boot, piece, clock.monoMs());
+    if (report === 'more') return;
+    if (report === 'odd') {
       onDrop('report-odd', piece.bytes.length);
       return;
     }
+    const { bytes, sinceMs } = report;
     const content = this.codec.decode(bytes);
     if (content === null) onDrop('report-malformed', bytes.length);
     else if (content.gateway !== self) onDrop('report-for-another', bytes.length);
-    else if (!this.show(from, boot, content)) onDrop('report-malformed', bytes.length);
+    else if (!this.show(from, boot, content, sinceMs)) onDrop('report-malformed', bytes.length);
   }
 
   /** Returns false if any part of the report is malformed. */
-  private show(from: MemberIndex, boot: number, { what, fields }: ReportContent): boolean {
+  private show(
+    from: MemberIndex,
+    boot: number,
+    { what, fields }: ReportContent,
+    mono: number,
+  ): boolean {
     const { roster } = this.options;
     switch (what) {
       case 'state': {
         const { ver: version, ...packed } = fields[0]!;
         const state = unpackState(roster, from, packed);
         if (state === null) return false;
-        const { release: known } = this.shownOf(from);
+        const { release: known, mono: newestMono } = this.shownOf(from);
+        // Its last piece was delayed.
+        if (mono < newestMono) return true;
         const release = typeof version === 'string' ? { version, boot } : known;
-        this.showState(from, { state, release: release?.boot === boot ? release : null });
+        this.showState(from, { state, mono, release: release?.boot === boot ? release : null });
         return true;
       }
       case 'counts': {
@@ -143,7 +161,7 @@ export class Gateway {
       case 'events': {
         const events = fields.map(unpackEvent);
         const sound = events.filter((event) => event !== null && !isRecord(event.event));
-        for (const event of sound) this.showEvent(from, event!);
+        for (const event of sound) this.showEvent(from, event!, mono);
         return sound.length === events.length;
       }
     }
@@ -151,11 +169,11 @@ export class Gateway {
 
   private showState(
     from: MemberIndex,
-    news: Partial<Pick<ProxiedMember, 'state' | 'frames' | 'release'>>,
+    news: Partial<Pick<ProxiedMember, 'state' | 'mono' | 'frames' | 'release'>>,
   ): void {
     const { roster, zone } = this.options;
     const shown = Object.assign(this.shownOf(from), news);
-    const { state, frames, release, proxy } = shown;
+    const { state, mono, frames, release, proxy } = shown;
     // Counts are published only as part of a state.
     if (state === null) return;
     const software = release && { software: { version: release.version } };
@@ -166,14 +184,16 @@ export class Gateway {
       ...state,
       frames,
       ...software,
+      mono,
       via: this.id,
     });
   }
 
-  private showEvent(from: MemberIndex, shown: ShownEvent): void {
+  private showEvent(from: MemberIndex, shown: ShownEvent, reportedMono: number): void {
     const { clock, roster } = this.options;
     const { event, boot, seq, ageMs, leftMs, fields } = shown;
-    const [t, mono] = [clock.wallMs() - ageMs, clock.monoMs() - ageMs];
+    const mono = reportedMono - ageMs;
+    const t = clock.wallMs() - Math.round(clock.monoMs() - mono);
     this.shownOf(from).proxy.event({
       v: 1,
       t,
@@ -194,6 +214,7 @@ export class Gateway {
     const shown: ProxiedMember = {
       proxy: this.createProxy(from),
       state: null,
+      mono: Number.NEGATIVE_INFINITY,
       frames: NO_FRAMES,
       release: null,
     };
@@ -202,13 +223,15 @@ export class Gateway {
   }
 
   private createProxy(from: MemberIndex): MemberProxy {
-    const { linkTiming, log, open = createTelemetry, times, roster, swarm } = this.options;
+    const { linkTiming, log, open, times, roster, swarm } = this.options;
     const { clock, timeline, url } = this.options;
     const id = memberId(roster, from);
     log.info(`gateway: publishing telemetry for ${id}`);
     return new MemberProxy({
       timeline,
       silenceMs: times.silenceMs,
+      doubtMs: Math.max(times.silenceMs / 2, times.silenceMs - times.commandWithinMs),
+      onDoubt: () => this.pendingCommands.probe(from),
       onSilence: () =>
         log.warn(
           `gateway: ${id} is offline: nothing received from it for ${Math.round(times.silenceMs / 1000)} s`,
@@ -221,13 +244,12 @@ export class Gateway {
           kind: isRobot(roster, from) ? 'robots' : 'pads',
           id,
           expiryMs: times.silenceMs,
-          // No `mono`: it would order a relayed state after events that are newer.
+          // A repeated state keeps its `mono`, which orders it among the member's events.
           moment: () => ({ t: clock.wallMs() }),
           onCommand: async (command) => {
-            // A member of an earlier release gets a plain release instead of `moved`.
-            const { moved: _, ...plain } = command;
-            const order = this.shown.get(from)?.release ? command : plain;
-            const outcome = await this.pendingCommands.ask(from, id, order);
+            const outcome = await new Promise<CommandOutcome>((done) =>
+              this.ask(from, command, done),
+            );
             const error = outcome.status === 'ok' ? null : outcome.error;
             // Sender and reason are too long for the radio, so the gateway logs them.
             log.warn(`gateway: ${id}: ${describeCommand(command, error)}`);

@@ -8,18 +8,24 @@
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import type { Telemetry } from '../telemetry.ts';
 
+/** A simulated connection closes at once. */
+export type ProxyLink = Omit<Telemetry, 'close'> & { close(): Promise<void> | undefined };
+
 interface MemberProxyOptions {
   readonly timeline: Timeline;
   /** A member that is silent for this long counts as offline. */
   readonly silenceMs: number;
-  readonly open: () => Telemetry;
+  /** After this shorter silence, `onDoubt` is called once, because a few reports may be lost. */
+  readonly doubtMs: number;
+  readonly onDoubt: () => void;
+  readonly open: () => ProxyLink;
   readonly onSilence: () => void;
   readonly onReturn: () => void;
 }
 
 export class MemberProxy {
   private readonly options: MemberProxyOptions;
-  private link: Telemetry | null;
+  private link: ProxyLink | null;
   /** The state to publish once the previous connection has closed. */
   private newest: object | null = null;
   private heardAtMs: number;
@@ -59,17 +65,21 @@ export class MemberProxy {
     await Promise.all([this.leaving, link?.close()]);
   }
 
-  private watch(): void {
-    const { silenceMs, timeline } = this.options;
-    const goneMs = this.heardAtMs + silenceMs;
-    timeline.at(goneMs, () => {
+  private watch(isInDoubt = false): void {
+    const { silenceMs, doubtMs, onDoubt, timeline } = this.options;
+    const { heardAtMs } = this;
+    timeline.at(heardAtMs + (isInDoubt ? silenceMs : doubtMs), () => {
       if (this.closed || this.link === null) return;
-      if (timeline.nowMs < this.heardAtMs + silenceMs) this.watch();
-      else this.leave(this.link);
+      if (this.heardAtMs > heardAtMs) this.watch();
+      else if (isInDoubt) this.leave(this.link);
+      else {
+        onDoubt();
+        this.watch(true);
+      }
     });
   }
 
-  private leave(link: Telemetry): void {
+  private leave(link: ProxyLink): void {
     this.link = null;
     this.newest = null;
     this.options.onSilence();
@@ -78,7 +88,7 @@ export class MemberProxy {
       this.leaving = null;
       if (!this.closed && this.heardAtMs > leftAtMs) this.openAgain();
     };
-    this.leaving = link.close().then(left, left);
+    this.leaving = link.close()?.then(left, left) ?? null;
   }
 
   private openAgain(): void {

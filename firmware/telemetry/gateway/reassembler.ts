@@ -11,9 +11,16 @@ import type { Report } from '../../../src/wire/service-frames.ts';
 
 interface PartialReport {
   readonly number: number;
+  readonly sinceMs: number;
   readonly pieces: (Uint8Array | undefined)[];
   missing: number;
   bytes: number;
+}
+
+export interface WholeReport {
+  readonly bytes: Uint8Array;
+  /** When its first piece arrived, which was right after the member had written it. */
+  readonly sinceMs: number;
 }
 
 interface Sender {
@@ -24,7 +31,7 @@ interface Sender {
   readonly done: number[];
 }
 
-/** A member sends one report at a time, so several are open only after loss or reordering. */
+/** A member has a state and one report of each priority on their way. */
 const MAX_OPEN = 4;
 const MAX_DONE = 16;
 
@@ -37,12 +44,17 @@ export class Reassembler {
    * Adds a piece that `from` sent in `boot`. Returns the report once it is complete, 'more' until
    * then, and 'odd' for a piece that does not match the earlier ones.
    */
-  push(from: MemberIndex, boot: number, piece: Report): Uint8Array | 'more' | 'odd' {
+  push(
+    from: MemberIndex,
+    boot: number,
+    piece: Report,
+    nowMs: number,
+  ): WholeReport | 'more' | 'odd' {
     const sender = this.senderOf(from, boot);
     if (sender === null) return 'odd';
     const { number, part, parts, bytes } = piece;
     if (sender.done.includes(number)) return 'more';
-    const partial = this.partialOf(sender, number, parts);
+    const partial = this.partialOf(sender, piece, nowMs);
     if (partial.pieces.length !== parts || part >= parts) return 'odd';
     if (partial.pieces[part] !== undefined) return 'more';
     partial.pieces[part] = bytes.slice();
@@ -54,7 +66,7 @@ export class Reassembler {
     }
     if (partial.missing > 0) return 'more';
     finish(sender, number);
-    return joined(partial);
+    return { bytes: joined(partial), sinceMs: partial.sinceMs };
   }
 
   /** Returns null for frames from an earlier incarnation. */
@@ -68,10 +80,10 @@ export class Reassembler {
     return sender;
   }
 
-  private partialOf(sender: Sender, number: number, parts: number): PartialReport {
+  private partialOf(sender: Sender, { number, parts }: Report, sinceMs: number): PartialReport {
     const known = sender.open.find((partial) => partial.number === number);
     if (known) return known;
-    const begun: PartialReport = { number, pieces: new Array(parts), missing: parts, bytes: 0 };
+    const begun = { number, sinceMs, pieces: new Array(parts), missing: parts, bytes: 0 };
     sender.open.push(begun);
     if (sender.open.length > MAX_OPEN) {
       this.incomplete += 1;

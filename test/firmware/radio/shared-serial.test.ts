@@ -23,7 +23,7 @@ function stage() {
         ...{ mtuBytes: 100, unsent: 0, wake() {} },
         send: (frame) => void module.air.push(frame[0]!),
         setReports(next) {
-          nextReport = next;
+          nextReport = next && (() => next('routine'));
         },
         async close() {
           module.closed += 1;

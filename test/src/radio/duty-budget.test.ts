@@ -1,11 +1,11 @@
-/** The budget of air time holds in any hour, over restarts too, and leaves half of it to coordination. */
+/** The budget of air time holds in any hour, over restarts too, and keeps a reserve for coordination. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { DutyBudget, type FrameClass, RESTARTS } from '../../../src/radio/duty-budget.ts';
+import { DutyBudget, RESTARTS } from '../../../src/radio/duty-budget.ts';
 import { frameAirMs, longestBusyMs } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { maxOnAirMs, type OnAir } from './air-sums.ts';
-import { frameOf, TransmitStage } from './transmit-stage.ts';
+import { frameOf, only, TransmitStage } from './transmit-stage.ts';
 
 const RULE = { share: 0.1, windowMs: 3_600_000 };
 const BUDGET_MS = 360_000;
@@ -27,11 +27,8 @@ test('the sum over an interval counts only the part of a frame that lies within 
 interface Wish {
   readonly afterMs: number;
   readonly airMs: number;
-  readonly kind: FrameClass;
   readonly lagShare: number;
 }
-
-const anyKind = fc.constantFrom<FrameClass>('coordination', 'report');
 
 /** Bursts, and pauses in which the bucket fills. */
 const anyWish: fc.Arbitrary<Wish> = fc.record({
@@ -40,22 +37,21 @@ const anyWish: fc.Arbitrary<Wish> = fc.record({
     { weight: 1, arbitrary: fc.double({ min: 0, max: 20 * MINUTE_MS, noNaN: true }) },
   ),
   airMs: fc.double({ min: 10, max: 15_000, noNaN: true }),
-  kind: anyKind,
   lagShare: fc.double({ min: 0, max: 1, noNaN: true }),
 });
 
 const LAG_MS = 40_000;
 
 /** Lives of one member, one after the other on one clock; returns what was on the air. */
-function live(incarnations: readonly (readonly Wish[])[]): (OnAir & { kind: FrameClass })[] {
-  const onAir: (OnAir & { kind: FrameClass })[] = [];
+function live(incarnations: readonly (readonly Wish[])[]): OnAir[] {
+  const onAir: OnAir[] = [];
   let nowMs = 0;
   for (const wishes of incarnations) {
-    const budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, nowMs });
-    for (const { afterMs, airMs, kind, lagShare } of wishes) {
+    const budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, reserveMs: 0, nowMs });
+    for (const { afterMs, airMs, lagShare } of wishes) {
       nowMs += afterMs;
-      if (!budget.spend(kind, nowMs, airMs)) continue;
-      onAir.push({ startMs: nowMs + lagShare * (LAG_MS - airMs), airMs, kind });
+      if (!budget.spend(nowMs, airMs)) continue;
+      onAir.push({ startMs: nowMs + lagShare * (LAG_MS - airMs), airMs });
     }
   }
   return onAir;
@@ -76,35 +72,21 @@ describe('in any hour', () => {
     );
   });
 
-  test('reports stay within half of the budget', () => {
-    fc.assert(
-      fc.property(anyIncarnations, (incarnations) => {
-        const reports = live(incarnations).filter(({ kind }) => kind === 'report');
-        expect(maxOnAirMs(reports, RULE.windowMs)).toBeLessThanOrEqual(BUDGET_MS / 2);
-      }),
-      { numRuns: 200 },
-    );
-  });
-
-  test.each<[FrameClass, number]>([
-    ['coordination', BUDGET_MS],
-    ['report', BUDGET_MS / 2],
-  ])('the worst-case demand of %s approaches %i ms without exceeding it', (kind, limitMs) => {
+  test('the worst-case demand approaches the budget without exceeding it', () => {
     // Saved up for an hour, then all at once, restarts included; what was paid early goes on the air late.
     const airMs = 100;
     const onAir: OnAir[] = [];
     const startMs = RULE.windowMs;
-    let budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, nowMs: 0 });
+    let budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, reserveMs: 0, nowMs: 0 });
     for (let nowMs = startMs - LAG_MS; nowMs <= 2 * RULE.windowMs; nowMs += 500) {
       const minute = (nowMs - startMs) / MINUTE_MS;
       if (minute > 0 && minute <= RESTARTS && Number.isInteger(minute))
-        budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, nowMs });
-      while (budget.spend(kind, nowMs, airMs))
-        onAir.push({ startMs: Math.max(nowMs, startMs), airMs });
+        budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, reserveMs: 0, nowMs });
+      while (budget.spend(nowMs, airMs)) onAir.push({ startMs: Math.max(nowMs, startMs), airMs });
     }
     const maxMs = maxOnAirMs(thinned(onAir), RULE.windowMs);
-    expect(maxMs).toBeLessThanOrEqual(limitMs);
-    expect(maxMs).toBeGreaterThan(0.97 * limitMs);
+    expect(maxMs).toBeLessThanOrEqual(BUDGET_MS);
+    expect(maxMs).toBeGreaterThan(0.97 * BUDGET_MS);
   });
 });
 
@@ -115,46 +97,42 @@ function thinned(onAir: readonly OnAir[]): OnAir[] {
   return [...sums].map(([startMs, airMs]) => ({ startMs, airMs }));
 }
 
-test('coordination within its half of the budget is never refused, despite any reports', () => {
-  fc.assert(
-    fc.property(fc.array(anyWish, { maxLength: 300 }), (wishes) => {
-      const budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, nowMs: 0 });
-      // Half of everything: what it may save, what flows in, what it has at first.
-      const half = new DutyBudget({ rule: { ...RULE, share: 0.05 }, lagMs: LAG_MS, nowMs: 0 });
-      let nowMs = 0;
-      for (const { afterMs, airMs, kind } of wishes) {
-        nowMs += afterMs;
-        if (kind === 'report') budget.spend('report', nowMs, airMs);
-        else if (half.spend('coordination', nowMs, airMs))
-          expect(budget.spend('coordination', nowMs, airMs - 1e-6)).toBe(true);
-      }
-    }),
-  );
-});
+test.each([
+  [2000, 2000],
+  [100_000, 18_000],
+])(
+  'a reserve of %i ms leaves %i ms, at most half the bucket, to coordination',
+  (reserveMs, leftMs) => {
+    const budget = new DutyBudget({ rule: RULE, lagMs: 0, reserveMs, nowMs: 0 });
+    const nowMs = RULE.windowMs;
+    while (budget.spareMs(nowMs, 100) === nowMs) budget.spend(nowMs, 100);
+    expect([budget.spend(nowMs, leftMs), budget.spend(nowMs, 100)]).toEqual([true, false]);
+  },
+);
 
 test('the budget is sufficient at the predicted time, and not much earlier', () => {
   fc.assert(
     fc.property(fc.array(anyWish, { minLength: 1, maxLength: 60 }), (wishes) => {
-      const budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, nowMs: 0 });
+      const budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, reserveMs: 0, nowMs: 0 });
       let nowMs = 0;
-      for (const { afterMs, airMs, kind } of wishes) {
+      for (const { afterMs, airMs } of wishes) {
         nowMs += afterMs;
-        const readyMs = budget.readyMs(kind, nowMs, airMs);
+        const readyMs = budget.spareMs(nowMs, airMs);
         if (readyMs > nowMs) {
-          expect(budget.spend(kind, nowMs, airMs)).toBe(false);
+          expect(budget.spend(nowMs, airMs)).toBe(false);
           nowMs = Math.max(nowMs, readyMs - 2);
-          expect(budget.spend(kind, nowMs, airMs)).toBe(false);
+          expect(budget.spend(nowMs, airMs)).toBe(false);
         }
         nowMs = readyMs;
-        expect(budget.spend(kind, nowMs, airMs)).toBe(true);
+        expect(budget.spend(nowMs, airMs)).toBe(true);
       }
     }),
   );
 });
 
 test('a frame that exceeds the largest possible credit is never ready', () => {
-  const budget = new DutyBudget({ rule: RULE, lagMs: 0, nowMs: 0 });
-  expect(budget.readyMs('coordination', 0, BUDGET_MS)).toBe(Number.POSITIVE_INFINITY);
+  const budget = new DutyBudget({ rule: RULE, lagMs: 0, reserveMs: 0, nowMs: 0 });
+  expect(budget.spareMs(0, BUDGET_MS)).toBe(Number.POSITIVE_INFINITY);
 });
 
 test('a member that has just started can send HELLO on every radio', () => {
@@ -173,7 +151,7 @@ describe('a queue whose load exceeds the duty cycle', () => {
   /** Two hours of a coordination frame each `everyMs` and all reports that are let through. */
   function flood(everyMs: number): TransmitStage {
     const stage = new TransmitStage({ profile, reportShare: 1 });
-    stage.queue.setReports(() => frameOf(2, 67));
+    stage.queue.setReports(only('routine', () => frameOf(2, 67)));
     for (let atMs = 0; atMs < 2 * RULE.windowMs; atMs += everyMs) {
       stage.run(everyMs);
       stage.queue.send(frameOf(1, 40));
@@ -197,25 +175,25 @@ describe('a queue whose load exceeds the duty cycle', () => {
   }
 
   test('uses most of the budget, and reports why the other frames were not sent', () => {
-    const stage = flood(200);
+    const stage = flood(280);
     const maxMs = maxOnAirMs(byMinute(onAirOf(stage)), RULE.windowMs);
     expect(maxMs).toBeLessThanOrEqual(BUDGET_MS);
     expect(maxMs).toBeGreaterThan(0.85 * BUDGET_MS);
     expect(new Set(stage.unsent.map(({ reason }) => reason))).toEqual(new Set(['duty-cycle']));
   });
 
-  test('sends all coordination that fits half the budget, and reports with the rest', () => {
+  test('sends all coordination that fits half the budget, and reports with two fifths of it', () => {
     // 31.47 ms each 800 ms are 3.9 %; half of what flows in is 4.2 %.
     const stage = flood(800);
     expect(stage.losses).toEqual([]);
     const reportsMs = maxOnAirMs(byMinute(onAirOf(stage, 2)), RULE.windowMs);
-    expect(reportsMs).toBeLessThanOrEqual(BUDGET_MS / 2);
-    expect(reportsMs).toBeGreaterThan(0.42 * BUDGET_MS);
+    expect(reportsMs).toBeLessThanOrEqual(0.41 * BUDGET_MS);
+    expect(reportsMs).toBeGreaterThan(0.38 * BUDGET_MS);
   });
 
   test('requests no report that it could not send, whatever the report size', () => {
     const stage = new TransmitStage({ profile, reportShare: 1 });
-    stage.queue.setReports(() => frameOf(2, 250));
+    stage.queue.setReports(only('routine', () => frameOf(2, 250)));
     stage.run(RULE.windowMs);
     expect(stage.puts.length).toBeGreaterThan(500);
     expect(stage.unsent.length).toBeLessThanOrEqual(1);
@@ -227,6 +205,7 @@ describe('a queue whose load exceeds the duty cycle', () => {
     const stage = new TransmitStage({ profile: { ...lora, dutyCycle: rule } });
     for (let frames = 0; frames < 2000; frames += 1) {
       stage.run(150);
+      stage.queue.heard(20);
       stage.queue.send(frameOf(1, 40));
     }
     const paid = stage.puts.map(({ atMs }) => ({ startMs: atMs, airMs: frameAirMs(lora, 40) }));

@@ -146,7 +146,7 @@ test('each frame is sent or reported as unsent exactly once, unless the link goe
 
 test('no frame is sent when it is stale, nor after the link went down', () => {
   always(({ stage: { puts, profile }, sent, clearsMs }, _completion, isRelayed) => {
-    const staleMs = 5 * (endToEndMs(profile, 40) + (isRelayed ? HOLD_MS : 0));
+    const staleMs = 10 * (endToEndMs(profile, 40) + (isRelayed ? HOLD_MS : 0));
     for (const { atMs, frame } of puts) {
       const sinceMs = sent.get(frame[0]!);
       if (sinceMs === undefined) continue;

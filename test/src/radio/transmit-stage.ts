@@ -4,6 +4,8 @@ import type { SharedProfile } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import {
+  type Priority,
+  type ReportPoll,
   type TransmitOptions,
   TransmitQueue,
   type UnsentReason,
@@ -89,7 +91,12 @@ export function frameOf(name: number, bytes: number): Uint8Array {
   return new Uint8Array(bytes).fill(name, 0, 1);
 }
 
-/** A source that tells these reports one after the other, and then nothing. */
-export function sourceOf(...reports: Uint8Array[]): () => Uint8Array | null {
-  return () => reports.shift() ?? null;
+/** A source whose frames all have this priority. */
+export function only(priority: Priority, next: () => Uint8Array | null): ReportPoll {
+  return (asked) => (asked === priority ? next() : null);
+}
+
+/** A source that has these routine reports, and then nothing. */
+export function sourceOf(...reports: Uint8Array[]): ReportPoll {
+  return only('routine', () => reports.shift() ?? null);
 }

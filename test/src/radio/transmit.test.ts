@@ -3,32 +3,63 @@ import { describe, expect, test } from 'vitest';
 import { busyMs, endToEndMs, frameAirMs, longestBusyMs } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { reportShareOf } from '../../../src/radio/transmit.ts';
-import { frameOf, sourceOf, TransmitStage } from './transmit-stage.ts';
+import { frameOf, only, sourceOf, TransmitStage } from './transmit-stage.ts';
 
 const HC12 = RADIO_PROFILES.hc12;
 /** 43 bytes on the UART, silence of 3 bytes, 59 bytes at 15 kbit/s: 44.79 + 3.13 + 31.47. */
 const BUSY_40 = 79.38;
+/** One and a half frame times of 124.18 ms. */
+const ANSWER_MS = 186.26;
+const SECOND_MS = 265.65;
 const NO_DUTY = { ...HC12, dutyCycle: null };
 
-describe('one frame in flight', () => {
-  test('the next frame is written after the UART time and airtime of the first', () => {
+/** An answer waits only for the module. */
+function answer({ queue }: TransmitStage, name: number): void {
+  queue.heard(1);
+  queue.send(frameOf(name, 40));
+}
+
+describe('a coordination frame', () => {
+  test('leaves room for the answer to the previous one', () => {
     const stage = new TransmitStage();
     for (const name of [1, 2, 3]) stage.queue.send(frameOf(name, 40));
     expect(stage.names).toEqual([1]);
     stage.run(1000);
     expect(stage.names).toEqual([1, 2, 3]);
     expect(busyMs(HC12, 40)).toBeCloseTo(BUSY_40, 2);
-    expect(stage.times).toEqual([0, BUSY_40, 158.77]);
+    expect(1.5 * endToEndMs(HC12, 40)).toBeCloseTo(ANSWER_MS, 1);
+    expect(stage.times).toEqual([0, SECOND_MS, 531.29]);
   });
 
-  test('a frame is written immediately if the previous one has finished', () => {
+  test('leaves room for the answer to that answer too', () => {
     const stage = new TransmitStage();
+    for (const name of [1, 2]) stage.queue.send(frameOf(name, 40));
+    stage.run(200);
+    stage.queue.heard(20);
+    stage.run(1000);
+    expect(stage.times).toEqual([0, 386.26]);
+  });
+
+  test('answers at once', () => {
+    const stage = new TransmitStage({ fraction: () => 0.9 });
     stage.queue.send(frameOf(1, 40));
     stage.run(100);
-    stage.queue.send(frameOf(2, 40));
+    answer(stage, 2);
     expect(stage.times).toEqual([0, 100]);
   });
 
+  test('waits up to two frame times after an unanswered one, so that retries have no fixed spacing', () => {
+    const fractions = [0.5, 0.25];
+    const stage = new TransmitStage({ fraction: () => fractions.shift() ?? 0 });
+    for (const name of [1, 2, 3]) {
+      stage.queue.send(frameOf(name, 40));
+      stage.run(1000);
+    }
+    expect(stage.times).toEqual([0, 1124.18, 2062.09]);
+  });
+});
+
+describe('one frame in flight', () => {
   test('the sender may reuse the buffer of a queued frame', () => {
     const stage = new TransmitStage();
     const frame = frameOf(2, 40);
@@ -45,14 +76,16 @@ describe('one frame in flight', () => {
     stage.queue.send(frameOf(1, 40));
     expect(stage.names).toEqual([1]);
     stage.run(1000);
-    expect(stage.times).toEqual([0, BUSY_40]);
+    expect(stage.times).toEqual([0, SECOND_MS]);
   });
 
   test('completion signals are ignored if the end of a frame is computed', () => {
     const stage = new TransmitStage();
-    for (const name of [1, 2]) stage.queue.send(frameOf(name, 40));
+    stage.queue.send(frameOf(1, 40));
     stage.run(79);
     stage.queue.finished();
+    answer(stage, 2);
+    stage.run(0);
     expect(stage.names).toEqual([1]);
     stage.run(1);
     expect(stage.names).toEqual([1, 2]);
@@ -71,7 +104,8 @@ describe('a signalled end of transmission', () => {
     stage.run(120);
     expect(stage.names).toEqual([1]);
     stage.queue.finished();
-    expect(stage.times).toEqual([0, 120]);
+    stage.run(1000);
+    expect(stage.times[1]).toBeCloseTo(120 + ANSWER_MS, 1);
   });
 
   test('is not before the frame can have left the antenna', () => {
@@ -81,19 +115,21 @@ describe('a signalled end of transmission', () => {
     stage.queue.finished();
     expect(stage.names).toEqual([1]);
     stage.run(1000);
-    expect(stage.times).toEqual([0, BUSY_40]);
+    expect(stage.times).toEqual([0, SECOND_MS]);
   });
 
   test('times out if the signal is lost, and a late signal does not end the next frame', () => {
-    const stage = twoFrames();
+    const stage = new TransmitStage({ completion: 'signalled' });
     const boundMs = longestBusyMs(HC12, 40);
     expect(boundMs).toBeCloseTo(2 * BUSY_40, 1);
+    stage.queue.send(frameOf(1, 40));
+    answer(stage, 2);
     stage.run(boundMs - 0.01);
     expect(stage.names).toEqual([1]);
     stage.run(0.02);
     expect(stage.names).toEqual([1, 2]);
-    stage.queue.send(frameOf(3, 40));
     stage.queue.finished();
+    answer(stage, 3);
     stage.run(79);
     expect(stage.names).toEqual([1, 2]);
     stage.run(1);
@@ -105,7 +141,7 @@ describe('a signalled end of transmission', () => {
     stage.onPut = () => stage.queue.finished();
     for (const name of [1, 2]) stage.queue.send(frameOf(name, 40));
     stage.run(1000);
-    expect(stage.times).toEqual([0, BUSY_40]);
+    expect(stage.times).toEqual([0, SECOND_MS]);
   });
 
   test('counts once, and a second signal is ignored', () => {
@@ -116,7 +152,7 @@ describe('a signalled end of transmission', () => {
       stage.queue.finished();
     }
     stage.run(1000);
-    expect(stage.times).toEqual([0, 190]);
+    expect(stage.times).toEqual([0, 526.26]);
   });
 
   test('is ignored when no frame is in flight', () => {
@@ -141,14 +177,14 @@ describe('the transmit queue', () => {
     for (let name = 0; name <= 9; name += 1) stage.queue.send(frameOf(name, 20));
     expect(stage.losses).toEqual([[1, 'queue-full']]);
     stage.run(1000);
-    expect(stage.names).toEqual([0, 2, 3, 4, 5, 6, 7, 8, 9]);
+    expect(stage.names.slice(0, 3)).toEqual([0, 2, 3]);
   });
 
-  test('drops frames that have waited for five frame times, oldest first', () => {
-    const staleMs = 5 * endToEndMs(HC12, 40);
-    expect(staleMs).toBeCloseTo(620.85, 1);
+  test('drops frames that have waited for ten frame times, oldest first', () => {
+    const staleMs = 10 * endToEndMs(HC12, 40);
+    expect(staleMs).toBeCloseTo(1241.75, 1);
     const stage = new TransmitStage();
-    // 100 bytes: 107.3 + 3.1 + 63.5 ms. The fourth begins after 521.6 ms, the fifth would after 695.5 ms.
+    // 100 bytes and their answer take 360 ms. The fourth begins after 1080 ms, and the fifth would after 1440.
     for (let name = 1; name <= 6; name += 1) stage.queue.send(frameOf(name, 100));
     stage.run(2000);
     expect(stage.names).toEqual([1, 2, 3, 4]);
@@ -161,7 +197,7 @@ describe('the transmit queue', () => {
   test('sends the next fresh frame after dropping a stale one', () => {
     const stage = new TransmitStage();
     for (let name = 1; name <= 5; name += 1) stage.queue.send(frameOf(name, 100));
-    stage.run(600);
+    stage.run(1200);
     stage.queue.send(frameOf(6, 40));
     stage.run(2000);
     expect(stage.names).toEqual([1, 2, 3, 4, 6]);
@@ -169,83 +205,102 @@ describe('the transmit queue', () => {
 });
 
 describe('reports', () => {
-  test('wait for all coordination frames, and are requested one at a time', () => {
-    const stage = new TransmitStage({ reportShare: 1 });
-    const asked: number[] = [];
-    const next = sourceOf(frameOf(101, 40), frameOf(102, 40));
+  const always = (name = 101, bytes = 40) => only('routine', () => frameOf(name, bytes));
+
+  test('wait for all coordination frames and their answers, and are requested one at a time', () => {
+    const stage = new TransmitStage({ reportShare: 1, profile: NO_DUTY });
     stage.queue.send(frameOf(1, 40));
-    stage.queue.setReports(() => {
-      asked.push(stage.schedule.nowMs);
-      return next();
-    });
+    stage.queue.setReports(sourceOf(frameOf(101, 40), frameOf(102, 40)));
     stage.queue.send(frameOf(2, 40));
-    expect(asked).toEqual([]);
-    stage.run(200);
+    stage.run(600);
     stage.queue.send(frameOf(3, 40));
     stage.run(2000);
     expect(stage.names).toEqual([1, 2, 101, 3, 102]);
-    expect(asked.slice(0, 2)).toEqual([stage.puts[2]!.atMs, stage.puts[4]!.atMs]);
+    expect(stage.times[2]).toBeCloseTo(2 * SECOND_MS, 1);
+  });
+
+  test("leave room for the answer to another member's frame", () => {
+    const stage = new TransmitStage();
+    stage.queue.setReports(always());
+    stage.run(150);
+    stage.queue.heard(40);
+    stage.run(1000);
+    expect(stage.times[0]).toBeCloseTo(150 + ANSWER_MS, 1);
+  });
+
+  test.each([
+    ['command', 1],
+    ['alarm', 4],
+    ['change', 8],
+    ['routine', 40],
+  ] as const)('of the priority %s wait for a random part of %i frame times', (priority, frames) => {
+    const stage = new TransmitStage({ fraction: () => 0.5 });
+    stage.queue.setReports(only(priority, () => frameOf(101, 40)));
+    stage.run(5000);
+    expect(stage.times[0]).toBeCloseTo(ANSWER_MS + (frames / 2) * endToEndMs(HC12, 40), 1);
   });
 
   test('contain the data from when they are sent, not from when they were scheduled', () => {
     const stage = new TransmitStage();
     let newest = 101;
-    stage.queue.send(frameOf(1, 40));
-    stage.queue.setReports(() => frameOf(newest, 40));
+    stage.queue.setReports(only('routine', () => frameOf(newest, 40)));
     newest = 102;
-    stage.run(100);
-    expect(stage.names).toEqual([1, 102]);
+    stage.run(300);
+    expect(stage.names).toEqual([102]);
   });
 
   test('are requested from an empty source again only after wake', () => {
     const stage = new TransmitStage();
     const reports: Uint8Array[] = [];
-    let asked = 0;
-    stage.queue.setReports(() => {
-      asked += 1;
-      return reports.shift() ?? null;
-    });
+    stage.queue.setReports(only('routine', () => reports.shift() ?? null));
+    stage.run(1000);
     reports.push(frameOf(101, 40));
     stage.queue.send(frameOf(1, 40));
     stage.run(10_000);
-    expect(asked).toBe(1);
+    expect(stage.names).toEqual([1]);
     stage.queue.wake();
+    stage.run(1000);
     expect(stage.names).toEqual([1, 101]);
   });
 
   test('use one percent of the channel time by default', () => {
     const stage = new TransmitStage({ profile: NO_DUTY });
-    stage.queue.setReports(() => frameOf(101, 40));
+    stage.queue.setReports(always());
     stage.run(60_000);
     expect(frameAirMs(HC12, 40)).toBeCloseTo(31.47, 2);
-    expect(stage.times.slice(0, 3)).toEqual([0, 3146.67, 6293.33]);
+    expect(stage.times[2]! - stage.times[1]!).toBeCloseTo(3146.67, 1);
   });
 
-  test('of many members take a tenth of the channel together', () => {
-    for (const members of [1, 7, 50]) {
-      const stage = new TransmitStage({ profile: NO_DUTY, reportShare: reportShareOf(members) });
-      stage.queue.setReports(() => frameOf(101, 60));
-      stage.run(600_000);
-      const share = ((stage.puts.length - 1) * frameAirMs(HC12, 60)) / 600_000;
-      expect(share * members).toBeGreaterThan(0.09);
-      expect(share * members).toBeLessThanOrEqual(0.1);
-    }
-    expect(reportShareOf(0)).toBe(0.1);
-  });
+  test.each(['alarm', 'change', 'routine'] as const)(
+    'of many members take a tenth of the channel together, also with the priority %s',
+    (priority) => {
+      for (const members of [1, 7, 50]) {
+        const stage = new TransmitStage({ profile: NO_DUTY, reportShare: reportShareOf(members) });
+        stage.queue.setReports(only(priority, () => frameOf(101, 60)));
+        stage.run(1_000_000);
+        const before = stage.puts.length;
+        stage.run(2_000_000);
+        const share = ((stage.puts.length - before) * frameAirMs(HC12, 60)) / 2_000_000;
+        expect(share * members).toBeCloseTo(0.1, 2);
+      }
+      expect(reportShareOf(0)).toBe(0.1);
+    },
+  );
 
-  test('are jittered, so that two members do not collide every time', () => {
-    const fractions = [0, 0.5, 0.25];
-    const stage = new TransmitStage({ reportShare: 0.1, fraction: () => fractions.shift() ?? 0 });
-    stage.queue.setReports(() => frameOf(101, 40));
-    stage.run(1100);
-    const pauseMs = 314.67;
-    expect(stage.times).toEqual([0, pauseMs, 708, 1062]);
+  test('that are urgent borrow air time, of which an alarm always finds some', () => {
+    const stage = new TransmitStage({ profile: NO_DUTY, reportShare: 0.0001 });
+    const sent = (priority: 'routine' | 'change' | 'alarm') => {
+      stage.queue.setReports(only(priority, () => frameOf(101, 67)));
+      stage.run(30_000);
+      return stage.puts.splice(0).length;
+    };
+    expect((['routine', 'change', 'alarm', 'routine'] as const).map(sent)).toEqual([1, 20, 20, 0]);
   });
 
   test('stop when the source is removed', () => {
     const stage = new TransmitStage({ reportShare: 1 });
-    stage.queue.setReports(() => frameOf(101, 40));
-    stage.run(BUSY_40 / 2);
+    stage.queue.setReports(always());
+    stage.run(200);
     stage.queue.setReports(null);
     stage.queue.wake();
     stage.run(10_000);
@@ -254,14 +309,15 @@ describe('reports', () => {
 
   test('are sent before a coordination frame that is queued while they are built', () => {
     const stage = new TransmitStage();
-    stage.queue.setReports(() => {
-      stage.queue.send(frameOf(1, 40));
-      return frameOf(101, 40);
-    });
-    expect(stage.names).toEqual([101]);
+    stage.queue.setReports(
+      only('routine', () => {
+        stage.queue.send(frameOf(1, 40));
+        return frameOf(101, 40);
+      }),
+    );
     stage.run(1000);
-    expect(stage.times).toEqual([0, BUSY_40]);
     expect(stage.names).toEqual([101, 1]);
+    expect(stage.times[1]! - stage.times[0]!).toBeCloseTo(BUSY_40, 1);
   });
 
   test('that are too long are reported as unsent, and do not block later ones', () => {
@@ -271,6 +327,18 @@ describe('reports', () => {
     expect(stage.losses).toEqual([[101, 'too-long']]);
     expect(stage.names).toEqual([102]);
   });
+});
+
+test('a command leaves room for its reply', () => {
+  const stage = new TransmitStage();
+  const commands = [frameOf(101, 40), frameOf(102, 40)];
+  stage.queue.setReports(only('command', () => commands.shift() ?? null));
+  stage.run(500);
+  stage.queue.send(frameOf(1, 40));
+  stage.run(1000);
+  expect(stage.names).toEqual([101, 102, 1]);
+  for (const at of [1, 2])
+    expect(stage.times[at]! - stage.times[at - 1]!).toBeCloseTo(SECOND_MS, 1);
 });
 
 describe('the hold-off for a relay', () => {
@@ -297,9 +365,10 @@ describe('the hold-off for a relay', () => {
   test('follows a transmitted frame', () => {
     for (const completion of ['computed', 'signalled'] as const) {
       const stage = new TransmitStage({ holdOffMs, completion });
-      for (const name of [1, 2]) stage.queue.send(frameOf(name, 40));
+      stage.queue.send(frameOf(1, 40));
       stage.run(80);
       stage.queue.finished();
+      answer(stage, 2);
       stage.run(1000);
       const overMs = completion === 'computed' ? busyMs(HC12, 40) : 80;
       expect(stage.puts[1]!.atMs).toBeCloseTo(overMs + holdOffMs(40), 6);
@@ -335,12 +404,13 @@ describe('when the link goes down', () => {
 
   test('no report is requested until the queue is woken', () => {
     const stage = new TransmitStage({ reportShare: 1 });
-    stage.queue.setReports(() => frameOf(101, 40));
+    stage.queue.setReports(sourceOf(frameOf(101, 40)));
     stage.queue.clear();
     stage.run(10_000);
-    expect(stage.names).toEqual([101]);
+    expect(stage.names).toEqual([]);
     stage.queue.wake();
-    expect(stage.names).toEqual([101, 101]);
+    stage.run(1000);
+    expect(stage.names).toEqual([101]);
   });
 
   test('the queue waits for the transmission to end, but not for a missing signal', () => {

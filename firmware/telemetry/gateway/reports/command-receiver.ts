@@ -10,6 +10,9 @@ import { utf8 } from '../../../../src/wire/bytes.ts';
 import type { Command, Reply } from '../../../../src/wire/service-frames.ts';
 import { type BareCommand, orderOf } from '../../commands.ts';
 
+/** The command that only asks for a sign of life. Members up to 0.6.0 refuse it, which is one too. */
+export const PROBE = '';
+
 interface CommandReceiverOptions {
   readonly self: MemberIndex;
   readonly gateway: MemberIndex;
@@ -64,14 +67,15 @@ export class CommandReceiver {
     this.known.push(known);
     if (this.known.length > MAX_KNOWN)
       this.forgotten = Math.max(this.forgotten, this.known.shift()!.ticket);
-    const order = orderOf(new TextDecoder().decode(bytes));
+    const text = new TextDecoder().decode(bytes);
+    const order = orderOf(text);
     const done = (error: string | null) => {
       if (known.error !== undefined) return;
       known.error = error;
       if (boot === this.boot) this.answer(known);
     };
     if (order) this.options.obey(order, done);
-    else done('unknown command; this member may need an update');
+    else done(text === PROBE ? null : 'unknown command; this member may need an update');
   }
 
   private answer({ ticket, error }: KnownCommand): void {

@@ -7,37 +7,45 @@
 
 import { rowOf, type WordTable } from '../../../../src/runtime/received.ts';
 import type { EventName, TraceRecord } from '../../../../src/runtime/trace.ts';
+import type { ReportPriority } from './state-news.ts';
 
 interface WaitingEvent {
   readonly record: TraceRecord;
   /** When the event was queued, on the report source's timeline. */
   readonly sinceMs: number;
+  /** The event is an alarm that the state lists too, and the state is sent first. */
+  readonly isInState?: boolean;
 }
 
 const MAX_EVENTS_WAITING = 32;
 
 /** Lower numbers are sent first. Unlisted events have the default importance. */
-const DEFAULT_IMPORTANCE = 1;
+const DEFAULT_IMPORTANCE = 2;
 const IMPORTANCE: WordTable<EventName, number> = {
   alarm: 0,
-  boot: 0,
+  // The process is about to exit.
   stop: 0,
-  enter: 0,
-  exit: 0,
-  leader: 0,
-  mint: 0,
+  boot: 1,
+  enter: 1,
+  exit: 1,
+  leader: 1,
+  mint: 1,
   // Also visible in the state, or useful only for debugging.
-  body: 2,
-  renew: 2,
-  token: 2,
-  refuse: 2,
-  election: 2,
+  body: 3,
+  renew: 3,
+  token: 3,
+  refuse: 3,
+  election: 3,
   // Long, sent by every waiting robot when the queue moves, and repeated by the state.
-  waiting: 3,
+  waiting: 4,
 };
 
-function importanceOf({ record }: WaitingEvent): number {
-  return rowOf(IMPORTANCE, record.event) ?? DEFAULT_IMPORTANCE;
+function importanceOf({ record, isInState }: WaitingEvent): number {
+  return isInState ? 1 : (rowOf(IMPORTANCE, record.event) ?? DEFAULT_IMPORTANCE);
+}
+
+function priorityOf(event: WaitingEvent): ReportPriority {
+  return (['alarm', 'change'] as const)[importanceOf(event)] ?? 'routine';
 }
 
 export class EventQueue {
@@ -46,19 +54,13 @@ export class EventQueue {
   /** In sending order. */
   private readonly waiting: WaitingEvent[] = [];
 
-  get first(): WaitingEvent | undefined {
-    return this.waiting[0];
-  }
-
-  /** Whether the first event takes priority over a state report. */
-  get isUrgent(): boolean {
-    const { first } = this;
-    return first !== undefined && importanceOf(first) === 0;
+  get isEmpty(): boolean {
+    return this.waiting.length === 0;
   }
 
   /** In sending order. */
-  get all(): readonly WaitingEvent[] {
-    return this.waiting;
+  of(priority: ReportPriority): readonly WaitingEvent[] {
+    return this.waiting.filter((event) => priorityOf(event) === priority);
   }
 
   push(event: WaitingEvent): void {
@@ -68,9 +70,12 @@ export class EventQueue {
     if (this.waiting.length > MAX_EVENTS_WAITING) this.dropOne();
   }
 
-  /** Removes and returns the first `count` events. */
-  take(count: number): readonly WaitingEvent[] {
-    return this.waiting.splice(0, count);
+  /** Removes the first `count` events of this priority. */
+  take(priority: ReportPriority, count: number): void {
+    this.waiting.splice(
+      this.waiting.findIndex((event) => priorityOf(event) === priority),
+      count,
+    );
   }
 
   private dropOne(): void {

@@ -2,13 +2,13 @@
  * Produces a radio-only member's reports for the gateway, one piece per frame. A report is built
  * only when the radio has room, so it always has the latest state.
  *
- * A started report is always finished. Its first pieces are useless without the rest, and a member
- * whose state changes often would otherwise never complete one.
+ * A started state is finished, unless a more urgent one replaces it. Its first pieces are useless
+ * without the rest, and a member whose state changes often would otherwise never complete one.
  */
 
-import type { MemberIndex, Roster } from '../../../../src/protocol/index.ts';
+import { type MemberIndex, memberId, type Roster } from '../../../../src/protocol/index.ts';
 import type { Timeline } from '../../../../src/radio/timeline.ts';
-import { REPORT_PIECE_BYTES } from '../../../../src/radio/transmit.ts';
+import { type Priority, REPORT_PIECE_BYTES } from '../../../../src/radio/transmit.ts';
 import type { MemberStatus } from '../../../../src/roles/index.ts';
 import type { FrameCounts } from '../../../../src/runtime/frame-counts.ts';
 import { noteOf, REASON_KEYS } from '../../../../src/runtime/logbook-text.ts';
@@ -23,9 +23,11 @@ import {
   type ReportKind,
 } from '../../../../src/wire/report.ts';
 import { packCounts, packEvent, packState } from '../../../../src/wire/report-fields.ts';
-import { MAX_PARTS, type Report } from '../../../../src/wire/service-frames.ts';
+import type { Report } from '../../../../src/wire/service-frames.ts';
 import { UNTRACKED_FIELDS } from '../../state-changes.ts';
 import { EventQueue } from './event-queue.ts';
+import { Pieces } from './pieces.ts';
+import { type Headline, headlineOf, newsOf, type ReportPriority } from './state-news.ts';
 import type { ReportTimes } from './times.ts';
 
 interface ReportSourceOptions {
@@ -49,13 +51,20 @@ interface ReportSourceOptions {
 const NUMBERS = 2 ** 32;
 /** The retry delay while the member may not send, such as before its boot number is on disk. */
 const RETRY_MS = 100;
+/** How often a state or an alarm is sent. Without carrier sense, about one frame in four is lost. */
+const PASSES: Readonly<Record<ReportPriority, number>> = { alarm: 3, change: 2, routine: 1 };
 
 export class ReportSource {
   private readonly options: ReportSourceOptions;
   private readonly codec: ReportCodec;
   private readonly events = new EventQueue();
-  /** The unsent pieces of the current report. */
-  private pieces: Report[] = [];
+  /** Only one state is on its way, so an older one never overtakes it. */
+  private state: { readonly pieces: Pieces; readonly priority: ReportPriority } | null = null;
+  /** The events or counts that are on their way. */
+  private readonly others = new Map<ReportPriority, Pieces>();
+  /** The headline that was sent last, and the present one unless it may have changed. */
+  private headline: Headline | null = null;
+  private latest: Headline | null = null;
   private number = 0;
   /** The state that was sent last, without its countdown. */
   private shown: Uint8Array | null = null;
@@ -81,16 +90,21 @@ export class ReportSource {
   /** Call when the state may have changed. */
   changed(): void {
     this.changedSince = true;
-    this.plan();
+    this.latest = null;
+    if (this.isUp) this.planAt(this.options.timeline.nowMs);
   }
 
   /** Queues an event for the event topic. */
   note(record: TraceRecord): void {
+    const { describe, timeline } = this.options;
+    const isInState =
+      record.event === 'alarm' && !!describe().alarms?.some(({ code }) => code === record.code);
     this.events.push({
       record: withoutOrdinaryReasons(record),
-      sinceMs: this.options.timeline.nowMs,
+      sinceMs: timeline.nowMs,
+      isInState,
     });
-    this.plan();
+    this.changed();
   }
 
   /** While the radio's link is down no reports are built, because they would be lost. */
@@ -98,52 +112,84 @@ export class ReportSource {
     this.isUp = up;
     if (!up) {
       // A partial report is useless after an outage, and the last state may have been lost.
-      this.pieces = [];
-      this.shown = null;
+      this.others.clear();
+      this.state = this.shown = this.headline = null;
       this.versionAtMs = Number.NEGATIVE_INFINITY;
-      this.changedSince = true;
     }
-    this.plan();
+    this.changed();
   }
 
   /** The next frame for the radio, or null when there is none now (TransmitQueue.setReports). */
-  next(): Uint8Array | null {
-    if (!this.isUp) return null;
-    if (this.pieces.length === 0) this.begin();
-    const [piece] = this.pieces;
-    if (piece === undefined) {
-      this.plan();
-      return null;
-    }
-    const frame = this.options.seal(piece);
-    if (frame) this.pieces.shift();
-    else this.planAt(this.options.timeline.nowMs + RETRY_MS);
+  next(priority: Priority): Uint8Array | null {
+    if (!this.isUp || priority === 'command') return null;
+    const { seal, timeline } = this.options;
+    const pieces = this.piecesFor(priority, timeline.nowMs);
+    const frame = pieces && seal(pieces.next);
+    if (frame) pieces.advance();
+    // A state of another priority may have waited for this one.
+    if (pieces) this.planAt(timeline.nowMs + (frame ? 0 : RETRY_MS));
+    else if (priority === 'routine')
+      this.planAt(Math.max(this.routineDueMs(), timeline.nowMs + RETRY_MS));
     return frame;
   }
 
-  /** Starts the next report, if one is due. */
-  private begin(): void {
-    const { nowMs } = this.options.timeline;
-    if (this.events.isUrgent) this.beginEvents(nowMs);
-    else if (this.stateDueMs() <= nowMs && this.beginState(nowMs)) return;
-    else if (this.countsDueMs() <= nowMs) this.beginCounts(nowMs);
-    else if (this.events.first) this.beginEvents(nowMs);
+  private piecesFor(priority: ReportPriority, nowMs: number): Pieces | null {
+    // The monitor times waits and stays by their events, which must precede the state that follows.
+    const leading = priority === 'change' && !this.sending ? this.otherFor(priority, nowMs) : null;
+    return leading ?? this.stateFor(priority, nowMs) ?? this.otherFor(priority, nowMs);
   }
 
-  /** Returns false if the state is unchanged and was sent recently. */
-  private beginState(nowMs: number): boolean {
+  private get sending(): ReportSource['state'] {
+    return this.state?.pieces.isDone ? null : this.state;
+  }
+
+  private stateFor(priority: ReportPriority, nowMs: number): Pieces | null {
+    const news = this.news();
+    const isRoutine = news === null && !this.sending && this.stateDueMs() <= nowMs;
+    if (priority === (isRoutine ? 'routine' : news)) this.beginState(priority, nowMs);
+    return this.sending?.priority === priority ? this.sending.pieces : null;
+  }
+
+  /** The priority of a new state that should not wait for the routine one, if it may begin now. */
+  private news(): ReportPriority | null {
+    const { sending } = this;
+    this.latest ??= this.headlineOf(this.options.describe());
+    const news = newsOf(this.latest, this.headline);
+    if (news === null || sending === null || PASSES[news] > PASSES[sending.priority]) return news;
+    return news === sending.priority && sending.pieces.isRepeating ? news : null;
+  }
+
+  private headlineOf(state: MemberStatus): Headline {
+    return headlineOf(memberId(this.options.roster, this.options.self), state);
+  }
+
+  /** Begins nothing if the state is unchanged and was sent recently. */
+  private beginState(priority: ReportPriority, nowMs: number): void {
     const { describe, times, roster, self } = this.options;
     this.changedSince = false;
     const state = withoutOrdinaryReasons(describe());
     const encode = (fields: Unchecked<MemberStatus>) =>
       this.encode('state', [packState(roster, self, fields)]);
     const bytes = encode({ ...withoutCountdown(state), ...UNTRACKED_FIELDS });
-    const isDue = nowMs >= this.shownAtMs + times.stateEveryMs;
-    if (bytes && !isDue && this.shown && equalBytes(bytes, this.shown)) return false;
+    const isDue = priority !== 'routine' || nowMs >= this.shownAtMs + times.stateEveryMs;
+    if (bytes && !isDue && this.shown && equalBytes(bytes, this.shown)) return;
     this.shown = bytes;
     this.shownAtMs = nowMs;
-    this.cut(encode({ ...state, ...this.takeVersion(nowMs) }));
-    return true;
+    this.headline = this.latest = this.headlineOf(state);
+    const pieces = this.cut(encode({ ...state, ...this.takeVersion(nowMs) }), PASSES[priority]);
+    this.state = { pieces, priority };
+  }
+
+  private otherFor(priority: ReportPriority, nowMs: number): Pieces | null {
+    let pieces = this.others.get(priority);
+    while (!pieces || pieces.isDone) {
+      this.others.delete(priority);
+      if (priority === 'routine' && this.countsDueMs() <= nowMs) pieces = this.cutCounts(nowMs);
+      else if (this.events.of(priority).length > 0) pieces = this.cutEvents(priority, nowMs);
+      else return null;
+    }
+    this.others.set(priority, pieces);
+    return pieces;
   }
 
   /** The gateway remembers the version, so most states save its bytes. */
@@ -154,45 +200,39 @@ export class ReportSource {
     return { ver: version };
   }
 
-  private beginCounts(nowMs: number): void {
+  private cutCounts(nowMs: number): Pieces {
     this.countedAtMs = nowMs;
     const { sent, heard, dropped } = this.options.counts();
     const { unsent } = this;
     const all = unsent > 0 ? { ...dropped, 'event-unsent': unsent } : dropped;
-    this.cut(this.encode('counts', [packCounts({ sent, heard, dropped: all })]));
+    return this.cut(this.encode('counts', [packCounts({ sent, heard, dropped: all })]), 1);
   }
 
   /** Packs as many events as fit one piece. A single event may take several pieces. */
-  private beginEvents(nowMs: number): void {
+  private cutEvents(priority: ReportPriority, nowMs: number): Pieces {
     const packed: PlainFields[] = [];
     let bytes: Uint8Array | null = null;
-    for (const { record, sinceMs } of this.events.all.slice(0, MAX_EVENTS)) {
+    for (const { record, sinceMs } of this.events.of(priority).slice(0, MAX_EVENTS)) {
       const more = this.encode('events', [...packed, packEvent(record, nowMs - sinceMs)]);
       if (packed.length > 0 && (more === null || more.length > REPORT_PIECE_BYTES)) break;
       packed.push(packEvent(record, nowMs - sinceMs));
       bytes = more;
     }
-    this.events.take(packed.length);
-    if (!this.cut(bytes)) this.events.unsent += packed.length;
+    this.events.take(priority, packed.length);
+    // A state makes up for any other event.
+    const pieces = this.cut(bytes, priority === 'alarm' ? PASSES.alarm : 1);
+    if (pieces.isDone) this.events.unsent += packed.length;
+    return pieces;
   }
 
   private encode(what: ReportKind, fields: readonly PlainFields[]): Uint8Array | null {
     return this.codec.encode({ what, gateway: this.options.gateway, fields });
   }
 
-  /** Splits a report into pieces. Returns false if it is too large. */
-  private cut(bytes: Uint8Array | null): boolean {
-    if (bytes === null) return false;
-    const parts = Math.ceil(bytes.length / REPORT_PIECE_BYTES);
-    if (parts > MAX_PARTS) return false;
+  private cut(bytes: Uint8Array | null, passes: number): Pieces {
     const { number } = this;
     this.number = (number + 1) % NUMBERS;
-    this.pieces = Array.from({ length: parts }, (_, part) => {
-      const from = part * REPORT_PIECE_BYTES;
-      const piece = bytes.slice(from, from + REPORT_PIECE_BYTES);
-      return { kind: 'report', number, part, parts, bytes: piece };
-    });
-    return true;
+    return new Pieces(number, bytes, passes);
   }
 
   private stateDueMs(): number {
@@ -204,12 +244,20 @@ export class ReportSource {
     return this.countedAtMs + this.options.times.countsEveryMs;
   }
 
-  /** Schedules a wake-up of the radio for when the next report is due. */
-  private plan(): void {
-    if (!this.isUp) return;
-    const { nowMs } = this.options.timeline;
-    const isWaiting = this.pieces.length > 0 || this.events.first !== undefined;
-    this.planAt(isWaiting ? nowMs : Math.min(this.stateDueMs(), this.countsDueMs()));
+  private routineDueMs(): number {
+    return Math.min(
+      this.sending ? Number.POSITIVE_INFINITY : this.stateDueMs(),
+      this.countsDueMs(),
+    );
+  }
+
+  /** Wakes the radio if a report is due, or else plans to look again. */
+  private review(): void {
+    const { timeline, wake } = this.options;
+    const isWaiting = this.sending || this.others.size > 0 || !this.events.isEmpty;
+    const dueMs = this.routineDueMs();
+    if (isWaiting || dueMs <= timeline.nowMs || this.news()) wake();
+    else this.planAt(dueMs);
   }
 
   /**
@@ -219,13 +267,13 @@ export class ReportSource {
    */
   private planAt(atMs: number): void {
     const { planned } = this;
-    const { timeline, wake } = this.options;
+    const { timeline } = this.options;
     const soonestMs = Math.max(atMs, timeline.nowMs);
     if (soonestMs >= (planned.at(-1) ?? Number.POSITIVE_INFINITY)) return;
     planned.push(soonestMs);
     timeline.at(soonestMs, () => {
       planned.splice(planned.indexOf(soonestMs), 1);
-      if (this.isUp) wake();
+      if (this.isUp) this.review();
     });
   }
 }

@@ -148,11 +148,16 @@ describe('in operation', () => {
     expect(sends(module)[0]).toMatch(/^AT\+SEND=0,240,_{240}$/);
   });
 
+  /** The answer to this frame waits only for the module. */
+  const QUESTION = ascii('+RCV=1,2,AQ,-40,10\r\n');
+
   test('one command at a time: the next frame waits for +OK', async () => {
     const { module, radio, time } = reyax();
     await time.pass(1000);
     module.refusal = { to: /SEND/, answer: null };
     radio.send(Uint8Array.of(1));
+    module.toHost(QUESTION);
+    await time.pass(1);
     radio.send(Uint8Array.of(2));
     await time.pass(20);
     expect(sends(module)).toHaveLength(1);
@@ -165,6 +170,8 @@ describe('in operation', () => {
     const { module, radio, time } = reyax();
     await time.pass(1000);
     radio.send(Uint8Array.of(1));
+    module.toHost(QUESTION);
+    await time.pass(1);
     radio.send(Uint8Array.of(2));
     await time.pass(10);
     expect(sends(module)).toHaveLength(1);
@@ -178,7 +185,7 @@ describe('in operation', () => {
     module.refusal = { to: /SEND/, answer: '+ERR=17' };
     for (let i = 0; i < 4; i++) {
       radio.send(Uint8Array.of(i));
-      await time.pass(50);
+      await time.pass(200);
     }
     expect(sends(module)).toHaveLength(4);
     expect(notices).toMatchInlineSnapshot(`
@@ -188,7 +195,7 @@ describe('in operation', () => {
     `);
     module.refusal = null;
     radio.send(Uint8Array.of(9));
-    await time.pass(50);
+    await time.pass(200);
     module.refusal = { to: /SEND/, answer: '+ERR=17' };
     radio.send(Uint8Array.of(9));
     expect(notices).toHaveLength(2);

@@ -18,19 +18,21 @@ const PLAIN: TransparentConfig = {
   auxLine: null,
 };
 
+/** The room for an answer after each frame: one and a half frame times. */
+const ANSWER_MS = 175;
 const numbered = (i: number) => Uint8Array.of(i, i, i, i);
 
-test('a frame is written only after the air time of the previous frame', async () => {
+test('a frame is written only after the air time of the previous frame, and its answer', async () => {
   const { radio, plug, time } = rigOn(PLAIN, new FakePlain());
   await time.pass(1);
   for (let i = 1; i <= 3; i++) radio.send(numbered(i));
   expect(plug.written.map(hex)).toEqual(['000501010101' + '00']);
   // Seven bytes: 7.3 ms on the UART, 3.1 of silence, and (16 + 7) * 8 bits at 15 kbit/s.
-  await time.pass(22);
+  await time.pass(22 + ANSWER_MS);
   expect(plug.written).toHaveLength(1);
   await time.pass(2);
   expect(plug.written).toHaveLength(2);
-  await time.pass(30);
+  await time.pass(30 + ANSWER_MS);
   expect(plug.written).toHaveLength(3);
 });
 
@@ -93,13 +95,13 @@ describe('reports', () => {
     const { radio, plug, time } = rigOn(PLAIN, new FakePlain());
     const reports = [1, 2].map(numbered);
     let asked = 0;
-    radio.setReports(() => {
+    radio.setReports((priority) => {
       asked += 1;
-      return reports.shift() ?? null;
+      return priority === 'routine' ? (reports.shift() ?? null) : null;
     });
     radio.wake();
     expect(asked).toBe(0);
-    await time.pass(1);
+    await time.pass(2 + ANSWER_MS);
     expect(plug.written.map(hex)).toEqual(['00050101010100']);
     await time.pass(60_000);
     expect(plug.written).toHaveLength(2);
@@ -116,14 +118,14 @@ describe('reports', () => {
     radio.send(numbered(1));
     radio.setReports(() => numbered(9));
     radio.send(numbered(2));
-    await time.pass(60);
+    await time.pass(60 + 2 * ANSWER_MS);
     expect(plug.written.map((bytes) => bytes[2])).toEqual([1, 2, 9]);
   });
 
   test('that are too long are dropped', async () => {
     const { radio, plug, time, unsent } = rigOn(PLAIN, new FakePlain());
     await time.pass(1);
-    radio.setReports(() => new Uint8Array(300));
+    radio.setReports((priority) => (priority === 'routine' ? new Uint8Array(300) : null));
     await time.pass(10_000);
     expect([plug.written.length, unsent]).toEqual([0, ['too-long']]);
   });
@@ -193,10 +195,11 @@ describe('AUX', () => {
     module.isBusy = true;
     radio.send(numbered(1));
     radio.send(numbered(2));
-    await time.pass(40);
-    expect(plug.written).toHaveLength(1);
+    await time.pass(35);
     module.isBusy = false;
-    await time.pass(6);
+    await time.pass(ANSWER_MS - 1);
+    expect(plug.written).toHaveLength(1);
+    await time.pass(8);
     expect(plug.written).toHaveLength(2);
   });
 
@@ -205,7 +208,7 @@ describe('AUX', () => {
     await time.pass(1);
     radio.send(numbered(1));
     radio.send(numbered(2));
-    await time.pass(20);
+    await time.pass(20 + ANSWER_MS);
     expect(plug.written).toHaveLength(1);
     await time.pass(10);
     expect(plug.written).toHaveLength(2);

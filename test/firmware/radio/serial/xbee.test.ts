@@ -158,8 +158,11 @@ describe('in operation', () => {
     await time.pass(1000);
     module.status = null;
     radio.send(Uint8Array.of(1));
+    // An answer waits only for the module.
+    module.sendFrame([0x81, 0, 1, 40, 0, 7]);
+    await time.pass(1);
     radio.send(Uint8Array.of(2));
-    await time.pass(15);
+    await time.pass(14);
     expect(air).toEqual(['01']);
     // Of an earlier frame: not meant.
     module.sendFrame([0x89, 1, 0]);
@@ -177,7 +180,7 @@ describe('in operation', () => {
     module.status = 2;
     for (let i = 0; i < 3; i++) {
       radio.send(Uint8Array.of(i));
-      await time.pass(100);
+      await time.pass(200);
     }
     expect(notices).toMatchInlineSnapshot(`
       [

@@ -27,7 +27,7 @@ class Stage {
     times: TIMES,
     timeline: this.schedule,
     clock: { wallMs: () => 1_000_000, monoMs: () => 50_000 },
-    say: (command) => void this.said.push(command),
+    wake: () => this.send(),
     onDrop: (reason) => void this.dropped.push(reason),
     log: {
       info: (message) => void this.log.push(message),
@@ -39,6 +39,11 @@ class Stage {
       return link;
     },
   });
+
+  private send(): void {
+    const command = this.gateway.nextCommand();
+    if (command) this.said.push(command);
+  }
 
   /** A report in one piece. */
   bytes(bytes: Uint8Array, from = R3, boot = 4): void {
@@ -66,10 +71,10 @@ describe('a state', () => {
     const frames = { sent: {}, heard: {}, dropped: {} };
     const own = { v: 1, id: 'r3', zone: 'east', ...stateOf({ battery: 55 }) };
     expect(states).toEqual([
-      { ...own, frames, via: 'p1' },
-      { ...own, frames: COUNTS, via: 'p1' },
+      { ...own, frames, mono: 50_000, via: 'p1' },
+      { ...own, frames: COUNTS, mono: 50_000, via: 'p1' },
     ]);
-    expect(Object.keys(states[1]!)).toEqual([...Object.keys(own), 'frames', 'via']);
+    expect(Object.keys(states[1]!)).toEqual([...Object.keys(own), 'frames', 'mono', 'via']);
   });
 
   it('of another pad is published under pads, with a separate connection per member', () => {

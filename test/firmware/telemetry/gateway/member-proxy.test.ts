@@ -9,9 +9,12 @@ class Stage {
   readonly schedule = new Schedule();
   readonly links: FakeTelemetry[] = [];
   readonly reported: string[] = [];
+  readonly doubts: number[] = [];
   readonly spoken = new MemberProxy({
     timeline: this.schedule,
     silenceMs: 1000,
+    doubtMs: 600,
+    onDoubt: () => void this.doubts.push(this.schedule.nowMs),
     open: () => {
       const link = new FakeTelemetry({} as TelemetryOptions);
       this.links.push(link);
@@ -29,6 +32,15 @@ class Stage {
     return this.links.map(({ isOpen }) => isOpen);
   }
 }
+
+it('each long silence is doubted once, before the member counts as offline', () => {
+  const stage = new Stage();
+  for (const ms of [500, 900, 5000]) {
+    stage.spoken.heard();
+    stage.run(ms);
+  }
+  expect(stage.doubts).toEqual([1100, 2000]);
+});
 
 describe('the connection', () => {
   it('opens at the first report, and stays open while the member is heard', () => {

@@ -15,15 +15,19 @@ class Stage {
   readonly asked = new PendingCommands({
     self: SELF,
     timeline: this.schedule,
-    say: (command) => void this.said.push({ atMs: this.schedule.nowMs, command }),
-    repeatMs: 500,
+    times: { commandEveryMs: 500, commandWithinMs: 7500 },
+    wake: () => this.isFree && this.send(),
   });
+  isFree = true;
+
+  send(): void {
+    const command = this.asked.next();
+    if (command) this.said.push({ atMs: this.schedule.nowMs, command });
+  }
 
   ask(to = 2, verb: 'charge' | 'hold' | 'release' = 'charge', pad: string | null = null): number {
-    void this.asked
-      .ask(to, `r${to + 1}`, { verb, pad })
-      .then((outcome) => this.outcomes.push(outcome));
-    return this.said.at(-1)!.command.ticket;
+    this.asked.ask(to, `r${to + 1}`, { verb, pad }, (outcome) => this.outcomes.push(outcome));
+    return this.said.at(-1)?.command.ticket ?? 0;
   }
 
   answer(ticket: number, change: Partial<Reply> & { from?: number } = {}): boolean {
@@ -32,15 +36,14 @@ class Stage {
     return this.asked.answer(from, reply);
   }
 
-  async run(ms: number): Promise<CommandOutcome[]> {
+  run(ms: number): CommandOutcome[] {
     this.schedule.run(this.schedule.nowMs + ms);
-    for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
     return this.outcomes.splice(0);
   }
 }
 
 describe('a command', () => {
-  it('is sent immediately, and resolves with its reply', async () => {
+  it('is sent immediately, and resolves with its reply', () => {
     const stage = new Stage();
     const ticket = stage.ask();
     expect(stage.said[0]!.command).toEqual({
@@ -49,9 +52,9 @@ describe('a command', () => {
       ticket,
       verb: utf8('charge'),
     });
-    expect(await stage.run(400)).toEqual([]);
+    expect(stage.run(400)).toEqual([]);
     expect(stage.answer(ticket)).toBe(true);
-    expect(await stage.run(60_000)).toEqual([{ status: 'ok' }]);
+    expect(stage.run(60_000)).toEqual([{ status: 'ok' }]);
     expect(stage.said).toHaveLength(1);
   });
 
@@ -61,19 +64,21 @@ describe('a command', () => {
     expect(stage.said[0]!.command.verb).toEqual(utf8('release p1'));
   });
 
-  it('that is refused fails with the member’s error message', async () => {
+  it('that is refused fails with the member’s error message', () => {
     const stage = new Stage();
     stage.answer(stage.ask(), { error: utf8('the battery is full') });
-    expect(await stage.run(0)).toEqual([{ status: 'error', error: 'the battery is full' }]);
+    expect(stage.run(0)).toEqual([{ status: 'error', error: 'the battery is full' }]);
   });
 
-  it('is retried with the same ticket and a growing backoff, and then times out', async () => {
+  it('is retried with the same ticket and a growing backoff, and then times out', () => {
     const stage = new Stage();
     const ticket = stage.ask();
-    expect(await stage.run(7499)).toEqual([]);
-    expect(stage.said.map(({ atMs }) => atMs)).toEqual([0, 500, 1500, 3500]);
+    expect(stage.run(7499)).toEqual([]);
+    expect(stage.said.map(({ atMs }) => atMs)).toEqual([
+      0, 500, 1125, 1875, 2750, 3750, 4875, 6125,
+    ]);
     expect(new Set(stage.said.map(({ command }) => command.ticket))).toEqual(new Set([ticket]));
-    expect(await stage.run(1)).toMatchInlineSnapshot(`
+    expect(stage.run(1)).toMatchInlineSnapshot(`
       [
         {
           "error": "r3 did not reply over the radio within 8 s; it may not have received the command",
@@ -82,25 +87,30 @@ describe('a command', () => {
       ]
     `);
     expect(stage.answer(ticket)).toBe(false);
-    expect(await stage.run(60_000)).toEqual([]);
-    expect(stage.said).toHaveLength(4);
+    expect(stage.run(60_000)).toEqual([]);
+    expect(stage.said).toHaveLength(8);
   });
 
-  it('with moved waits longer, because the pad first asks the robot', async () => {
+  it('waits for the reply to an earlier one for the same member, but not for a probe', () => {
     const stage = new Stage();
-    const outcome = stage.asked.ask(2, 'p1', { verb: 'release', pad: null, moved: 'r1' });
-    await stage.run(15_000);
-    stage.answer(stage.said[0]!.command.ticket);
-    expect(await outcome).toEqual({ status: 'ok' });
-  });
-
-  it('is matched to its reply by ticket, in any reply order', async () => {
-    const stage = new Stage();
-    const [first, second] = [stage.ask(2), stage.ask(2, 'hold')];
-    expect(first).not.toBe(second);
-    stage.answer(second, { error: utf8('second') });
+    stage.asked.probe(2);
+    const first = stage.ask(2);
+    stage.ask(2, 'hold');
+    const verbs = () => stage.said.map(({ command }) => Buffer.from(command.verb).toString());
+    expect(verbs()).toEqual(['', 'charge']);
     stage.answer(first);
-    expect(await stage.run(0)).toEqual([{ status: 'error', error: 'second' }, { status: 'ok' }]);
+    expect(verbs()).toEqual(['', 'charge', 'hold']);
+  });
+
+  it('for a silent member takes turns with those for the others', () => {
+    const stage = new Stage();
+    stage.isFree = false;
+    for (const to of [0, 1, 2]) stage.ask(to);
+    for (let turn = 0; turn < 6; turn += 1) {
+      stage.run(600);
+      stage.send();
+    }
+    expect(stage.said.map(({ command }) => command.to)).toEqual([0, 1, 2, 0, 1, 2]);
   });
 });
 
@@ -109,27 +119,27 @@ describe('a reply', () => {
     ['of another member', { from: 3 }],
     ['to another gateway', { to: 3 }],
     ['with another ticket', { ticket: 99 }],
-  ])('%s is ignored', async (_, change) => {
+  ])('%s is ignored', (_, change) => {
     const stage = new Stage();
     const ticket = stage.ask();
     expect(stage.answer(ticket, change)).toBe(false);
-    expect(await stage.run(0)).toEqual([]);
+    expect(stage.run(0)).toEqual([]);
     expect(stage.answer(ticket)).toBe(true);
   });
 
-  it('with invalid UTF-8 is decoded with replacement characters', async () => {
+  it('with invalid UTF-8 is decoded with replacement characters', () => {
     const stage = new Stage();
     stage.answer(stage.ask(), { error: Uint8Array.of(0xff, 0x41) });
-    expect(await stage.run(0)).toEqual([{ status: 'error', error: '\ufffdA' }]);
+    expect(stage.run(0)).toEqual([{ status: 'error', error: '\ufffdA' }]);
   });
 });
 
-it('commands beyond the pending limit are refused without being sent', async () => {
+it('commands beyond the pending limit are refused without being sent', () => {
   const stage = new Stage();
   for (let count = 0; count < 64; count += 1) stage.ask(count % 8);
   stage.ask();
-  expect(stage.said).toHaveLength(64);
-  expect(await stage.run(0)).toMatchInlineSnapshot(`
+  expect(stage.said).toHaveLength(8);
+  expect(stage.run(0)).toMatchInlineSnapshot(`
     [
       {
         "error": "too many commands are waiting for the radio; try again later",
@@ -139,11 +149,11 @@ it('commands beyond the pending limit are refused without being sent', async () 
   `);
 });
 
-it('stopping the gateway fails all pending commands, and nothing more is sent', async () => {
+it('stopping the gateway fails all pending commands, and nothing more is sent', () => {
   const stage = new Stage();
   stage.ask();
   stage.asked.close();
-  const stopped = await stage.run(60_000);
+  const stopped = stage.run(60_000);
   expect(stopped).toMatchInlineSnapshot(`
     [
       {
@@ -153,9 +163,7 @@ it('stopping the gateway fails all pending commands, and nothing more is sent', 
     ]
   `);
   const [stopping] = stopped;
-  void stage.asked
-    .ask(2, 'r3', { verb: 'hold', pad: null })
-    .then((outcome) => stage.outcomes.push(outcome));
-  expect(await stage.run(60_000)).toEqual([stopping]);
+  stage.ask(2, 'hold');
+  expect(stage.run(60_000)).toEqual([stopping]);
   expect(stage.said).toHaveLength(1);
 });

@@ -1,9 +1,23 @@
 /** Reports from pieces that are lost, doubled and out of order: whole or not at all, and never mixed. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Reassembler } from '../../../../firmware/telemetry/gateway/reassembler.ts';
+import { Reassembler as TimedReassembler } from '../../../../firmware/telemetry/gateway/reassembler.ts';
 import { MAX_REPORT_BYTES } from '../../../../src/wire/report.ts';
 import type { Report } from '../../../../src/wire/service-frames.ts';
+
+/** Only the bytes of the reports. */
+class Reassembler {
+  readonly timed = new TimedReassembler();
+
+  push(from: number, boot: number, piece: Report) {
+    const report = this.timed.push(from, boot, piece, 0);
+    return typeof report === 'string' ? report : report.bytes;
+  }
+
+  get incomplete(): number {
+    return this.timed.incomplete;
+  }
+}
 
 /** The pieces of a report whose bytes all are `mark`. */
 function pieces(number: number, parts: number, mark = number): Report[] {
@@ -142,4 +156,10 @@ it('is delivered intact and at most once on an unreliable channel', () => {
     { numRuns: 300 },
   );
   expect(arrived).toBeGreaterThan(300);
+});
+
+it('a report dates from its first piece', () => {
+  const [reassembler, [a, b]] = [new TimedReassembler(), pieces(7, 2)];
+  reassembler.push(3, 1, a!, 100);
+  expect(reassembler.push(3, 1, b!, 900)).toMatchObject({ sinceMs: 100 });
 });

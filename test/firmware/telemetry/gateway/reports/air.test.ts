@@ -74,7 +74,7 @@ class Swarm {
       },
       wake: () => queue.wake(),
     });
-    queue.setReports(() => source.next());
+    queue.setReports((priority) => source.next(priority));
     source.setLink(true);
     const change = (): void => {
       battery += 1;
@@ -96,9 +96,9 @@ class Swarm {
     const report = onAir.get(frame)!;
     onAir.delete(frame);
     if (this.sent % this.loseEach === 0) return;
-    const bytes = this.reassembler.push(from, 1, report);
-    if (typeof bytes === 'string') return;
-    const { what, fields } = codec.decode(bytes)!;
+    const whole = this.reassembler.push(from, 1, report, 0);
+    if (typeof whole === 'string') return;
+    const { what, fields } = codec.decode(whole.bytes)!;
     this.heard.push({ from, atMs: this.schedule.nowMs, what, fields });
   }
 }
@@ -110,7 +110,10 @@ describe.each(['hc12', 'sik', 'lora-sf7', 'xbee'] as const)('on %s', (name) => {
   it('all reports together use a tenth of the channel, regardless of the backlog', () => {
     const swarm = new Swarm(profile, 7, 200);
     const spanMs = 40 * times.reportEveryMs;
+    // The first urgent reports borrow air time.
     swarm.schedule.run(spanMs);
+    swarm.airMs = 0;
+    swarm.schedule.run(2 * spanMs);
     expect(swarm.airMs / spanMs).toBeLessThan(0.105);
     expect(swarm.airMs / spanMs).toBeGreaterThan(0.05);
   });

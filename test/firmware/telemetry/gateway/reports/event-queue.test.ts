@@ -11,24 +11,22 @@ function filled(...events: string[]): EventQueue {
   return queue;
 }
 
-const names = (queue: EventQueue) => queue.all.map(({ record: { event } }) => event);
+const all = (queue: EventQueue) => [
+  ...queue.of('alarm'),
+  ...queue.of('change'),
+  ...queue.of('routine'),
+];
+const names = (queue: EventQueue) => all(queue).map(({ record: { event } }) => event);
 
 it('events are ordered by priority, then oldest first', () => {
   const queue = filled('body', 'request', 'enter', 'token', 'admit', 'alarm');
-  expect(names(queue)).toEqual(['enter', 'alarm', 'request', 'admit', 'body', 'token']);
-  expect(queue.isUrgent).toBe(true);
-  expect(queue.take(2).map(({ record: { event } }) => event)).toEqual(['enter', 'alarm']);
-  expect(queue.isUrgent).toBe(false);
-  expect(queue.first?.record.event).toBe('request');
+  expect(names(queue)).toEqual(['alarm', 'enter', 'request', 'admit', 'body', 'token']);
+  queue.take('routine', 2);
+  expect(names(queue)).toEqual(['alarm', 'enter', 'body', 'token']);
 });
 
 it('a wait reason has the lowest priority, because the state includes it', () => {
   expect(names(filled('waiting', 'body', 'request'))).toEqual(['request', 'body', 'waiting']);
-});
-
-it('an empty queue has no urgent event', () => {
-  const queue = new EventQueue();
-  expect([queue.isUrgent, queue.first, queue.take(3)]).toEqual([false, undefined, []]);
 });
 
 it('an event named after an Object.prototype property has normal priority', () => {
@@ -39,10 +37,10 @@ it('the queue holds at most 32 events, and drops the oldest of the lowest priori
   const queue = filled(...Array.from({ length: 31 }, () => 'enter'), 'renew');
   expect(queue.unsent).toBe(0);
   queue.push({ record: record('request', {}, 100), sinceMs: 100 });
-  expect([queue.all.length, queue.unsent]).toEqual([32, 1]);
+  expect([all(queue).length, queue.unsent]).toEqual([32, 1]);
   expect(names(queue)).not.toContain('renew');
   // Nothing is less important than what comes, so it is given up itself.
-  queue.take(1);
+  queue.take('change', 1);
   queue.push({ record: record('exit', {}, 101), sinceMs: 101 });
   queue.push({ record: record('body', {}, 102), sinceMs: 102 });
   expect(names(queue)).not.toContain('body');
@@ -51,8 +49,8 @@ it('the queue holds at most 32 events, and drops the oldest of the lowest priori
 
 it('a full queue keeps the newest events of equal priority', () => {
   const queue = filled(...Array.from({ length: 40 }, () => 'renew'));
-  expect(queue.all[0]?.record.seq).toBe(8);
-  expect(queue.all.at(-1)?.record.seq).toBe(39);
+  expect(all(queue)[0]?.record.seq).toBe(8);
+  expect(all(queue).at(-1)?.record.seq).toBe(39);
   expect(queue.unsent).toBe(8);
 });
 
@@ -64,12 +62,15 @@ it('for any input, each event is sent, dropped or still queued, in order', () =>
       const queue = new EventQueue();
       let [came, went] = [0, 0];
       for (const each of acts) {
-        if (typeof each === 'number') went += queue.take(each).length;
-        else queue.push({ record: record(each, {}, came++), sinceMs: came });
-        expect(queue.all.length).toBeLessThanOrEqual(32);
-        expect(came).toBe(went + queue.unsent + queue.all.length);
+        if (typeof each === 'number') {
+          const count = Math.min(each, queue.of('change').length);
+          queue.take('change', count);
+          went += count;
+        } else queue.push({ record: record(each, {}, came++), sinceMs: came });
+        expect(all(queue).length).toBeLessThanOrEqual(32);
+        expect(came).toBe(went + queue.unsent + all(queue).length);
       }
-      const waiting = queue.all.map(({ record: { seq, event: name } }) => ({ seq, name }));
+      const waiting = all(queue).map(({ record: { seq, event: name } }) => ({ seq, name }));
       for (const [index, one] of waiting.entries())
         for (const later of waiting.slice(index + 1))
           if (one.name === later.name) expect(one.seq).toBeLessThan(later.seq);

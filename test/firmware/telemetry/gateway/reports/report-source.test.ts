@@ -34,7 +34,7 @@ describe('the state', () => {
     stage.source.changed();
     stage.source.note(record('boot', { reason: 'restart' }));
     stage.run(10_000);
-    expect([stage.source.next(), stage.wakes, stage.described]).toEqual([null, 0, 0]);
+    expect([stage.source.next('change'), stage.wakes, stage.described]).toEqual([null, 0, 0]);
     stage.source.setLink(true);
     stage.run(1000);
     expect(said(stage)).toEqual(['boot', 'state working']);
@@ -168,8 +168,7 @@ describe('events', () => {
     stage.source.note(record('suspect', { member: 'r1' }, 2));
     stage.run(1000);
     expect(stage.pieces.map(({ piece }) => `${piece.part}/${piece.parts}`)).toEqual([
-      '0/2',
-      '1/2',
+      ...Array(3).fill(['0/2', '1/2']).flat(),
       '0/1',
     ]);
     expect(said(stage)).toEqual(['alarm', 'suspect']);
@@ -187,21 +186,69 @@ describe('events', () => {
   });
 });
 
-describe('a partly sent report', () => {
-  it('is always completed before the next one starts', () => {
+const FAULT = { phase: 'fault', fault: 'the left motor draws more than ten amperes' };
+const numbers = ({ pieces }: SourceStage) => pieces.map(({ piece }) => piece.number).join('');
+
+function change(stage: SourceStage, fields: Record<string, unknown>, forMs = 1000): void {
+  stage.state = stateOf(fields);
+  stage.source.changed();
+  stage.run(forMs);
+}
+
+describe('news', () => {
+  it.each([
+    ['a fault', FAULT, 3],
+    ['an alarm', { alarms: [{ code: 'battery-critical', reason: 'x' }] }, 3],
+    ['a phase', { phase: 'charging' }, 2],
+    ['a hold', { held: true }, 2],
+    ['becoming the leader', { leader: 'r3' }, 2],
+    ['another leader', { leader: 'r1' }, 0],
+    ['a level', { battery: 20 }, 0],
+  ])('of %s is sent at once: %j, %i times', (_, fields, times) => {
     const stage = started();
-    stage.run(TIMES.reportEveryMs);
-    stage.state = stateOf({ phase: 'fault', fault: 'the left motor draws more than ten amperes' });
-    stage.source.changed();
-    const before = stage.pieces.length;
-    stage.run(0);
-    expect(stage.pieces.length).toBe(before + 1);
-    stage.source.note(record('alarm', { reason: 'x' }));
-    stage.state = stateOf();
-    stage.source.changed();
-    stage.run(1000);
-    expect(stage.pieces.map(({ piece: { number } }) => number)).toEqual([1, 1, 2]);
-    expect(said(stage)).toEqual(['state fault', 'alarm']);
+    change(stage, fields);
+    expect(stage.pieces.filter(({ piece }) => piece.part === 0)).toHaveLength(times);
+  });
+
+  it('of an alarm is not sent again for a new reading in its text', () => {
+    const stage = started();
+    for (const reason of ['71 degrees', '72 degrees'])
+      change(stage, { alarms: [{ code: 'other-alarm', reason }] });
+    expect(said(stage)).toEqual(['state working']);
+  });
+
+  it('of an alarm goes before its event, which is sent only once', () => {
+    const stage = started();
+    stage.state = stateOf({ alarms: [{ code: 'battery-critical', reason: 'x' }] });
+    stage.source.note(record('alarm', { code: 'battery-critical' }));
+    stage.run(2000);
+    expect(stage.pieces.filter(({ piece }) => piece.number === 2 && !piece.part)).toHaveLength(1);
+    expect(said(stage)).toEqual(['state working', 'alarm']);
+  });
+});
+
+describe('a partly sent state', () => {
+  const LONG = { phase: 'waiting', notes: 'x'.repeat(20) };
+
+  it('is completed once before the next of its priority replaces it', () => {
+    const stage = started();
+    change(stage, LONG, 0);
+    change(stage, { phase: 'approaching' });
+    expect(numbers(stage)).toBe('1122');
+  });
+
+  it('gives way to an alarm, and never arrives after it', () => {
+    const stage = started();
+    change(stage, LONG, 0);
+    change(stage, FAULT);
+    expect(numbers(stage)).toBe('1222222');
+  });
+
+  it('with an alarm has all its passes before the next phase follows', () => {
+    const stage = started();
+    change(stage, FAULT, 0);
+    change(stage, {});
+    expect(numbers(stage)).toBe('11111122');
   });
 
   it('is discarded when the link fails', () => {
@@ -216,7 +263,7 @@ describe('a partly sent report', () => {
     // Not at the next time at which it would be told without a change, but as soon as the air allows.
     stage.run(TIMES.reportEveryMs);
     const parts = stage.pieces.map(({ piece: { number, part } }) => `${number}.${part}`);
-    expect(parts).toEqual(['1.0', '2.0', '2.1']);
+    expect(parts).toEqual(['1.0', ...Array(3).fill(['2.0', '2.1']).flat()]);
   });
 
   it('waits while nothing may be sent, and loses nothing', () => {
@@ -239,14 +286,14 @@ it('the radio is never woken synchronously or unnecessarily', () => {
   stage.source.changed();
   expect(stage.wakes).toBe(wakes);
   stage.run(0);
-  expect(stage.wakes).toBe(wakes + 1);
+  expect(stage.wakes).toBeGreaterThan(wakes);
   stage.run(TIMES.reportEveryMs);
   const before = stage.wakes;
   stage.run(TIMES.stateEveryMs - TIMES.reportEveryMs - 2000);
   expect(stage.wakes - before).toBeLessThanOrEqual(1);
 });
 
-it('for any input, fragments are ordered, small, and form complete reports', () => {
+it('for any input, fragments are small, and form complete reports', () => {
   const act = fc.oneof(
     fc.nat(20_000).map((ms) => (stage: SourceStage) => stage.run(ms)),
     fc.nat(100).map((battery) => (stage: SourceStage) => {
@@ -265,16 +312,14 @@ it('for any input, fragments are ordered, small, and form complete reports', () 
       const stage = started();
       for (const each of acts) each(stage);
       stage.run(TIMES.stateEveryMs);
-      let expected = { number: 1, part: 0 };
       for (const { piece } of stage.pieces) {
-        const { number, part, parts, bytes } = piece;
-        expect({ number, part }).toEqual(expected);
-        expect(parts).toBeLessThanOrEqual(MAX_PARTS);
-        expect(bytes.length).toBeLessThanOrEqual(40);
-        expected = part + 1 < parts ? { number, part: part + 1 } : { number: number + 1, part: 0 };
+        expect(piece.parts).toBeLessThanOrEqual(MAX_PARTS);
+        expect(piece.bytes.length).toBeLessThanOrEqual(40);
       }
-      expect(expected.part).toBe(0);
-      for (const bytes of stage.take()) expect(codec.decode(bytes)).not.toBeNull();
+      const begun = new Set(stage.pieces.map(({ piece }) => piece.number));
+      const reports = stage.take();
+      expect(reports).toHaveLength(begun.size);
+      for (const bytes of reports) expect(codec.decode(bytes)).not.toBeNull();
     }),
     { numRuns: 200 },
   );

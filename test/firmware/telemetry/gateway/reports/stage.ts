@@ -1,5 +1,6 @@
 /** A swarm of eight robots and two pads, and a source of reports in virtual time, for the tests of reports. */
 
+import { Reassembler } from '../../../../../firmware/telemetry/gateway/reassembler.ts';
 import { ReportSource } from '../../../../../firmware/telemetry/gateway/reports/report-source.ts';
 import {
   type ReportTimes,
@@ -8,6 +9,7 @@ import {
 import { Schedule } from '../../../../../sim/world/schedule.ts';
 import type { Roster } from '../../../../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../../../../src/radio/profiles.ts';
+import { PRIORITIES } from '../../../../../src/radio/report-pace.ts';
 import type { MemberStatus } from '../../../../../src/roles/index.ts';
 import { receivedWord } from '../../../../../src/runtime/received.ts';
 import type { EventRecord } from '../../../../../src/runtime/trace.ts';
@@ -70,6 +72,7 @@ export class SourceStage {
   wakes = 0;
   maySeal = true;
   readonly source: ReportSource;
+  private readonly reassembler = new Reassembler();
   private busyUntilMs = 0;
 
   constructor(pieceMs = 50, times: ReportTimes = TIMES) {
@@ -101,22 +104,17 @@ export class SourceStage {
     return this;
   }
 
-  /** The bytes of all reports that were sent in full, and forgets them. */
+  /** Removes the pieces, and returns the reports that a gateway would have completed. */
   take(): Uint8Array[] {
-    const reports: Uint8Array[] = [];
-    let bytes: number[] = [];
-    for (const { piece } of this.pieces.splice(0)) {
-      bytes.push(...piece.bytes);
-      if (piece.part < piece.parts - 1) continue;
-      reports.push(Uint8Array.from(bytes));
-      bytes = [];
-    }
-    return reports;
+    return this.pieces.splice(0).flatMap(({ piece, atMs }) => {
+      const report = this.reassembler.push(R3, 1, piece, atMs);
+      return typeof report === 'string' ? [] : report.bytes;
+    });
   }
 
   private pump(pieceMs: number): void {
     if (this.schedule.nowMs < this.busyUntilMs) return;
-    if (this.source.next() === null) return;
+    if (!PRIORITIES.some((priority) => this.source.next(priority))) return;
     this.busyUntilMs = this.schedule.nowMs + pieceMs;
     this.schedule.at(this.busyUntilMs, () => this.pump(pieceMs));
   }

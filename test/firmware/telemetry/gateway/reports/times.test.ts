@@ -59,28 +59,29 @@ it('report intervals in seconds match the table for each profile and swarm size'
         times.stateEveryMs,
         times.countsEveryMs,
         times.silenceMs,
+        times.commandWithinMs,
       ].map((ms) => (ms / 1000).toFixed(1));
       return `${name} ${members}: ${seconds.join(' ')}`;
     }),
   );
   expect(
-    ['radio members: piece report state counts silence', ...rows].join('\n'),
+    ['radio members: piece report state counts silence command', ...rows].join('\n'),
   ).toMatchInlineSnapshot(`
-    "radio members: piece report state counts silence
-    hc12 6: 3.4 13.8 30.0 300.0 105.0
-    hc12 11: 6.3 25.2 50.5 300.0 176.6
-    hc12 51: 29.2 117.0 233.9 1169.6 818.7
-    sik 6: 0.8 3.1 30.0 300.0 105.0
-    sik 11: 1.4 5.7 30.0 300.0 105.0
-    sik 51: 6.6 26.5 52.9 300.0 185.2
-    lora-sf7 6: 9.6 38.5 77.0 384.8 269.3
-    lora-sf7 11: 17.6 70.5 141.1 705.4 493.8
-    lora-sf7 51: 81.8 327.1 654.1 3270.5 2289.4
-    lora-sf9 6: 30.8 123.2 246.4 1231.9 862.3
-    lora-sf9 11: 56.5 225.8 451.7 2258.4 1580.9
-    lora-sf9 51: 261.8 1047.1 2094.2 10470.9 7329.6
-    xbee 6: 0.2 0.8 30.0 300.0 105.0
-    xbee 11: 0.4 1.5 30.0 300.0 105.0
-    xbee 51: 1.7 6.9 30.0 300.0 105.0"
+    "radio members: piece report state counts silence command
+    hc12 6: 3.4 13.8 30.0 300.0 105.0 20.9
+    hc12 11: 6.3 25.2 50.5 300.0 176.6 28.3
+    hc12 51: 29.2 117.0 233.9 1169.6 818.7 87.9
+    sik 6: 0.8 3.1 30.0 300.0 105.0 12.6
+    sik 11: 1.4 5.7 30.0 300.0 105.0 17.1
+    sik 51: 6.6 26.5 52.9 300.0 185.2 53.1
+    lora-sf7 6: 9.6 38.5 77.0 384.8 269.3 30.3
+    lora-sf7 11: 17.6 70.5 141.1 705.4 493.8 41.1
+    lora-sf7 51: 81.8 327.1 654.1 3270.5 2289.4 127.7
+    lora-sf9 6: 30.8 123.2 246.4 1231.9 862.3 64.0
+    lora-sf9 11: 56.5 225.8 451.7 2258.4 1580.9 86.8
+    lora-sf9 51: 261.8 1047.1 2094.2 10470.9 7329.6 1287.1
+    xbee 6: 0.2 0.8 30.0 300.0 105.0 12.6
+    xbee 11: 0.4 1.5 30.0 300.0 105.0 17.1
+    xbee 51: 1.7 6.9 30.0 300.0 105.0 53.1"
   `);
 });

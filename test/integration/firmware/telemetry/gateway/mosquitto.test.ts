@@ -6,8 +6,10 @@ import { Gateway } from '../../../../../firmware/telemetry/gateway/gateway.ts';
 import { CommandReceiver } from '../../../../../firmware/telemetry/gateway/reports/command-receiver.ts';
 import { ReportSource } from '../../../../../firmware/telemetry/gateway/reports/report-source.ts';
 import type { ReportTimes } from '../../../../../firmware/telemetry/gateway/reports/times.ts';
+import { createTelemetry } from '../../../../../firmware/telemetry/telemetry.ts';
 import { Schedule } from '../../../../../sim/world/schedule.ts';
 import type { MemberIndex } from '../../../../../src/protocol/index.ts';
+import { PRIORITIES } from '../../../../../src/radio/report-pace.ts';
 import { FrameCodec } from '../../../../../src/wire/frame.ts';
 import type { ServiceFrame } from '../../../../../src/wire/service-frames.ts';
 import {
@@ -30,6 +32,7 @@ const TIMES: ReportTimes = {
   countsEveryMs: 60,
   silenceMs: 900,
   commandEveryMs: 30,
+  commandWithinMs: 450,
 };
 
 const TICK_MS = 5;
@@ -114,7 +117,11 @@ class Member {
   }
 
   private next(): Uint8Array | null {
-    return this.on ? this.source.next() : null;
+    for (const priority of this.on ? PRIORITIES : []) {
+      const frame = this.source.next(priority);
+      if (frame) return frame;
+    }
+    return null;
   }
 
   change(change: Record<string, unknown>): void {
@@ -148,7 +155,11 @@ beforeEach(async () => {
     times: TIMES,
     timeline,
     clock: { wallMs: () => Date.now(), monoMs: () => performance.now() },
-    say: (command) => radio.send(radio.seal(P1, command)),
+    open: createTelemetry,
+    wake() {
+      const command = gateway.nextCommand();
+      if (command) radio.send(radio.seal(P1, command));
+    },
     onDrop: (reason) => void warnings.push(`drop ${reason}`),
     log: { info() {}, warn: (message) => void warnings.push(message) },
     linkTiming: { stateEveryMs: 1000, firstRetryMs: 20, longestRetryMs: 50 },

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { TelemetryExtension } from '../../../../firmware/telemetry/extension.ts';
-import { startRadioTelemetry } from '../../../../firmware/telemetry/gateway/extension.ts';
+import { startRadioTelemetry } from '../../../../firmware/telemetry/gateway/radio-telemetry.ts';
 import { Schedule } from '../../../../sim/world/schedule.ts';
 import { RADIO_PROFILES } from '../../../../src/radio/profiles.ts';
 import { reportShareOf, TransmitQueue } from '../../../../src/radio/transmit.ts';
@@ -23,6 +23,7 @@ class Zone {
   readonly members = new Map<number, TelemetryExtension>();
   state = stateOf();
   boot = 1;
+  losesReports = false;
   private sequence = 0;
 
   add(self: number, gateway = P1, version?: string): TelemetryExtension {
@@ -81,6 +82,7 @@ class Zone {
   private deliver(from: number, bytes: Uint8Array): void {
     const frame = frames.open(bytes);
     if (typeof frame === 'string') throw new Error(frame);
+    if (this.losesReports && frame.message.kind === 'report') return;
     for (const [self, member] of this.members)
       if (self !== from)
         member.onServiceFrame!(frame.source, frame.message as ServiceFrame, frame.boot);
@@ -138,6 +140,16 @@ describe('a zone', () => {
       `${R3} release`,
       expect.not.objectContaining({ software: expect.anything() }),
     ]);
+  });
+
+  it('a member whose reports are lost stays online, because it answers a probe', () => {
+    const zone = new Zone();
+    zone.add(P1);
+    zone.add(R3);
+    zone.schedule.run(5000);
+    zone.losesReports = true;
+    zone.schedule.run(600_000);
+    expect([zone.links.map(({ isOpen }) => isOpen), zone.obeyed]).toEqual([[true], []]);
   });
 
   it('a second gateway drops reports that are addressed to the first', () => {
