@@ -75,7 +75,9 @@ export function timingWith(
 ): { timing: Timing; profile: TimingProfile } {
   const { profile: name, ...numbers } = given;
   const profile = (name ?? DEFAULT_PROFILE) as TimingProfile;
-  const usual = timingOf(profile, sharers);
+  // Stated durations could contradict those that the duty cycle has slowed down.
+  const isStated = Object.keys(withoutUndefined(numbers)).some((key) => key !== 'drift');
+  const usual = timingOf(profile, isStated ? { ...sharers, dutyShare: undefined } : sharers);
   const leaseMs = isTooShort(usual.leaseMs, leaveMs) ? LEAVES_IN_LEASE * leaveMs : usual.leaseMs;
   return { profile, timing: { ...usual, leaseMs, ...withoutUndefined(numbers) } };
 }

@@ -95,5 +95,7 @@ export function zoneSharers({
     ...sharersOf(roster),
     relayed: relays.length > 0,
     ...(links.some((link) => transportOf(link).isUnicast) && { unicastPeers }),
+    // With a network, the swarm does not depend on the radio's air time.
+    ...(links.length === 1 && { dutyShare: transportOf(links[0]!).dutyShare?.(links[0]!) }),
   };
 }

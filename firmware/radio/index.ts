@@ -2,7 +2,8 @@
 
 export { longestSilenceMs } from '../config/defaults.ts';
 export { openRadio } from './open-radio.ts';
-export { radioWarnings, sharedProfile } from './radio-fit.ts';
+export { capacityText } from './radio-capacity.ts';
+export { radioCapacity, radioWarnings, sharedProfile } from './radio-fit.ts';
 export type { SerialConfig } from './serial/config.ts';
 export { portConflictOf } from './serial/silence-watch.ts';
 export {

@@ -1,6 +1,7 @@
 /** The transport `radio: { serial: ... }`: each member has a radio module at a serial port. */
 
 import type { LinkConfigs } from '../config/swarm-config.ts';
+import { dutyShareOf } from './serial/band.ts';
 import type { Transport } from './transport.ts';
 
 export const serialTransport: Transport<LinkConfigs['serial']> = {
@@ -8,6 +9,7 @@ export const serialTransport: Transport<LinkConfigs['serial']> = {
   title: 'a serial radio',
   example: '{ serial: { driver: transparent, path: /dev/ttyUSB0 } }',
   isSharedChannel: true,
+  dutyShare: dutyShareOf,
   settings: ({ serialSettings }) => serialSettings,
   describe({ serial }) {
     const module = serial.driver === 'transparent' ? ` ${serial.module.kind}` : '';

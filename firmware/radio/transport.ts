@@ -40,6 +40,8 @@ export interface Transport<Config = LinkConfigs[keyof LinkConfigs]> {
    * profile of a radio, may have repeaters, and sends telemetry through a gateway.
    */
   readonly isSharedChannel: boolean;
+  /** The share of time that a member may transmit, as far as the link's settings determine it. */
+  dutyShare?(link: Config): number;
   /**
    * Whether each frame is sent to every peer separately, at an address that follows from its ID.
    * The timing then grows with the zone, one peer may be unreachable while others are not, and

@@ -5,7 +5,7 @@
 
 import type { Roster, Timing } from '../protocol/index.ts';
 import { robotsAccept } from '../protocol/index.ts';
-import { endToEndMs, type RadioProfile } from './profile.ts';
+import { endToEndMs, frameAirMs, type RadioProfile, type SharedProfile } from './profile.ts';
 import { RADIO_PROFILES } from './profiles.ts';
 
 /** The properties of a swarm that affect its timing profile. */
@@ -17,6 +17,8 @@ export interface Sharers {
   readonly relayed: boolean;
   /** With a unicast link, the number of members that each get their own copy of a frame. */
   readonly unicastPeers?: number;
+  /** The duty cycle that the timing must allow for, from 0 to 1. */
+  readonly dutyShare?: number | undefined;
 }
 
 /** The properties that follow from the roster. */
@@ -145,5 +147,22 @@ function withUnicast(timing: Timing, sharers: Sharers): Timing {
 /** The timing of any radio profile for a swarm. */
 export function timingOfRadio(radio: RadioProfile, sharers: Sharers): Timing {
   const frameMs = endToEndMs(radio, TYPICAL_BYTES);
-  return radio.medium === 'switched' ? paced(frameMs) : shared(frameMs, sharers);
+  if (radio.medium === 'switched') return paced(frameMs);
+  return withinDutyCycle(shared(frameMs, sharers), radio, sharers.dutyShare);
+}
+
+/** The share of the leader's duty cycle for its heartbeats. The rest is for its turns and reports. */
+const DUTY_FOR_BEATS = 0.4;
+
+/** Slows down whatever repeats. Slots and answers still follow the speed of the medium. */
+function withinDutyCycle(timing: Timing, radio: SharedProfile, dutyShare = 1): Timing {
+  const beatMs = frameAirMs(radio, TYPICAL_BYTES) / (DUTY_FOR_BEATS * dutyShare);
+  const factor = Math.ceil(beatMs / timing.beatMs);
+  return {
+    ...timing,
+    beatMs: factor * timing.beatMs,
+    retryMs: factor * timing.retryMs,
+    leaseMs: factor * timing.leaseMs,
+    stableMs: factor * timing.stableMs,
+  };
 }

@@ -19,7 +19,7 @@ import {
   storedStates,
 } from '../../../firmware/member/index.ts';
 import { shownUrl } from '../../../firmware/mqtt/index.ts';
-import { transportOf } from '../../../firmware/radio/index.ts';
+import { capacityText, radioCapacity, transportOf } from '../../../firmware/radio/index.ts';
 import {
   dockedLeaseOf,
   type GuardName,
@@ -165,6 +165,7 @@ function document(config: SwarmConfig): object {
     recoveryMs: recoveryMs(config),
     radio: links[0],
     links,
+    radioCapacity: radioCapacity(config) ?? undefined,
     telemetry: telemetryDocument(config),
     signedCommands: config.signedCommands ?? [],
     broker: config.broker,
@@ -218,6 +219,7 @@ function summary(config: SwarmConfig): string {
     ['recovery', recoveryText(config)],
     ...chargingRows(config),
     ...radioRows(config),
+    ...airTimeRows(config),
     ['telemetry', telemetry === null ? 'none' : telemetryText(telemetry)],
     ...hubRows(config),
     ...signedRows(config),
@@ -332,6 +334,11 @@ function radioRows({ links, relays, boards }: SwarmConfig): [name: string, text:
   return [...rows, ['redundancy', text]];
 }
 
+function airTimeRows(config: SwarmConfig): [string, string][] {
+  const capacity = radioCapacity(config);
+  return capacity ? [['air time', capacityText(capacity)]] : [];
+}
+
 function hubRows(config: SwarmConfig): [string, string][] {
   if (config.hub === undefined) return [];
   const text = usesHub(config)
@@ -407,8 +414,11 @@ function recoveryMs({ timing, roster }: SwarmConfig): number {
 
 function timingName(config: SwarmConfig): string {
   const { timing, timingProfile } = config;
-  const usual = withDockedLease(timingOf(timingProfile, zoneSharers(config)), slowestSpeed(config));
+  const sharers = zoneSharers(config);
+  const usual = withDockedLease(timingOf(timingProfile, sharers), slowestSpeed(config));
   const profile: Readonly<Record<string, number>> = { ...usual };
   const isChanged = Object.entries(timing).some(([key, value]) => profile[key] !== value);
-  return isChanged ? `${timingProfile} (modified)` : timingProfile;
+  if (isChanged) return `${timingProfile} (modified)`;
+  const isSlowed = timing.beatMs > timingOf(timingProfile, { ...sharers, dutyShare: 1 }).beatMs;
+  return isSlowed ? `${timingProfile} (slowed for the duty cycle)` : timingProfile;
 }

@@ -16,7 +16,7 @@ import {
   validateCharging,
 } from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
-
+import { capacityText, radioCapacity } from '../../../firmware/radio/index.ts';
 import type { Battery } from '../../../sim/index.ts';
 import { assumptionsText, fleetPlanText, type PlannedRobot } from '../../../sim/plan/index.ts';
 import { MAX_PADS } from '../../../src/protocol/index.ts';
@@ -59,6 +59,7 @@ export async function run(command: PlanCommand): Promise<void> {
   const made = zones.map((zone, index) => ({
     ...zone,
     ...zonePlanOf(zone, batteries[index] ?? [], { ...command, drive }),
+    radio: zone.config ? radioCapacity(zone.config) : null,
   }));
   const isGiven = (command.battery ?? command.work) !== undefined;
   const undescribed = zones.flatMap(({ config }) =>
@@ -74,7 +75,8 @@ export async function run(command: PlanCommand): Promise<void> {
     : [
         ...(logs?.before ?? []),
         ...made.map(
-          ({ zone, plan }) => `${zone === null ? '' : `Zone ${zone}: `}${fleetPlanText(plan)}`,
+          ({ zone, plan, radio }) =>
+            `${zone === null ? '' : `Zone ${zone}: `}${fleetPlanText(plan)}${radio ? `\n\nRadio: ${capacityText(radio)}.` : ''}`,
         ),
         ...[...assumptions].map(([text, alike]) =>
           assumptions.size === 1
@@ -114,8 +116,9 @@ function withoutCurves(key: string, value: unknown): unknown {
   return key === 'recording' ? undefined : value;
 }
 
-function jsonOf({ zone, profile, plan }: Zone & ZonePlan) {
-  return { zone, ...plan, reckonedWith: profile };
+function jsonOf({ zone, profile, plan, config }: Zone & ZonePlan) {
+  const radio = config && radioCapacity(config);
+  return { zone, ...plan, reckonedWith: profile, ...(radio && { radioCapacity: radio }) };
 }
 
 /** A zone with the given counts. Robots and pads beyond those of the file have no own settings. */

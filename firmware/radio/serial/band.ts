@@ -25,6 +25,7 @@ const SUB_BANDS: readonly SubBand[] = [
 const BETWEEN = { fromMhz: 863, toMhz: 870, share: 0.001 };
 
 const DEFAULT_BANDWIDTH_KHZ = 125;
+const MIN_SHARE = 0.001;
 
 interface BandLimit {
   readonly mhz: number;
@@ -41,6 +42,21 @@ export function bandLimitOf(serial: SerialConfig): BandLimit | null {
     if (share !== null) return { mhz, share };
   }
   return null;
+}
+
+/**
+ * The share of time that is left for a member's frames: by the swarm file, or else by a known band,
+ * or else `usual`.
+ */
+export function dutyShareOf(
+  { serial, dutyShare }: { readonly serial: SerialConfig; readonly dutyShare: number | null },
+  usual = 1,
+): number {
+  const allowed = dutyShare ?? bandLimitOf(serial)?.share ?? usual;
+  const { idleShare } = moduleOf(serial);
+  return idleShare !== undefined && allowed < 1
+    ? Math.max(MIN_SHARE, allowed - idleShare)
+    : allowed;
 }
 
 function shareAt(mhz: number, halfMhz: number): number | null {

@@ -232,7 +232,7 @@ describe('a module that is set otherwise than its timing reckons with', () => {
   test('gets a warning for slow LoRa settings', () => {
     expect(warnings(`${reyax}, spreadingFactor: 12`)).toMatchInlineSnapshot(`
       [
-        "with these module settings, a frame takes 8.2 times as long as the lora-sf9 timing profile assumes, so replies arrive late and air time is undercounted; configure a faster air rate, or set timing to a profile that matches the module",
+        "with these module settings, a frame takes 8.2 times as long as the lora-sf9 timing profile assumes, so replies arrive late; configure a faster air rate, or set timing to a profile that matches the module",
       ]
     `);
     expect(warnings(`${reyax}, bandwidthKhz: 125`, 'lora-sf7')[0]).toContain('2.');
@@ -253,7 +253,7 @@ describe('a module that is set otherwise than its timing reckons with', () => {
   test('gets a warning for a frequency with a lower duty cycle limit', () => {
     expect(warnings(`${reyax}, frequencyMhz: 868.5`)).toMatchInlineSnapshot(`
       [
-        "the European duty cycle limit at 868.5 MHz is 1 %, which leaves members little air time; use frequencyMhz: 869.525, where the limit is 10 %, or set dutyPercent if your country has a higher limit",
+        "the European duty cycle limit at 868.5 MHz is 1 %, which slows the swarm down; use frequencyMhz: 869.525, where the limit is 10 %, or set dutyPercent if your country has a higher limit",
       ]
     `);
     expect(warnings(`${reyax}, frequencyMhz: 868.5, dutyPercent: 5`)[0]).toMatchInlineSnapshot(
@@ -263,7 +263,7 @@ describe('a module that is set otherwise than its timing reckons with', () => {
       `"channel is not set, so members assume a duty cycle limit of 10 %, but 868 and 900 MHz modules are limited to 1 % in Europe on their factory channel; set dutyPercent: 1, or dutyPercent: 10 for a 433 MHz module"`,
     );
     // Its signal would reach beyond.
-    expect(warnings(`${reyax}, frequencyMhz: 869.42`)).toHaveLength(1);
+    expect(warnings(`${reyax}, frequencyMhz: 869.42`)[0]).toContain('is 0.1 %');
   });
 
   test('gets no warning if its settings match the profile', () => {
