@@ -111,6 +111,10 @@ export interface MemberFacts {
   /** The reason for a graceful stop, until the member is back online. */
   stopped: string | null;
   via: string | null;
+  /** The `mono` of the last live state, if a gateway has relayed it. */
+  relayedMono: number | null;
+  /** When the last live state arrived that was not a gateway's repetition. */
+  saidAtMs: number | null;
   health: HealthView;
   /** Null unless the member reports several links. */
   links: readonly LinkStatus[] | null;
@@ -333,6 +337,8 @@ function newMember<Kind extends MemberKind>(kind: Kind, id: string, expected: bo
     alarms: [],
     stopped: null,
     via: null,
+    relayedMono: null,
+    saidAtMs: null,
     health: NO_HEALTH,
     links: null,
     software: null,

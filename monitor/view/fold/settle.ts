@@ -100,7 +100,7 @@ function isCredible(registry: Registry, witness: MemberFacts): boolean {
   if (!named || named.epoch === null || named.doubt !== null) return witness.kind === 'robots';
   if (named.leader === named.id && named.epoch === witness.epoch) return true;
   // The winner's own report of an election may be late, above all through a gateway.
-  const reportedAtMs = Math.max(named.heardAtMs ?? 0, named.leaderChangedAtMs ?? 0);
+  const reportedAtMs = Math.max(named.saidAtMs ?? 0, named.leaderChangedAtMs ?? 0);
   const isNews = (witness.leaderChangedAtMs ?? 0) > reportedAtMs;
   return isNews && named.epoch > 0 && (witness.epoch ?? 0) > named.epoch;
 }

@@ -58,10 +58,13 @@ export function stayByLease(
     beginStay(registry, robot, pad, { pad: pad.id, fence, ...since, ...lease });
   }
   detectOverlap(registry, pad, atMs);
-  if (!isEntry) return false;
+  if (isEntry) countEntry(robot, pad);
+  return isEntry;
+}
+
+export function countEntry(robot: RobotFacts, pad: PadFacts): void {
   if (!pad.corridor) robot.entries += 1;
   pad.entries += 1;
-  return true;
 }
 
 export function stayByExit(

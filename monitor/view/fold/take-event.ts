@@ -6,13 +6,15 @@
 import type { EventRecord } from '../../../src/runtime/trace.ts';
 import { withReleasedCode } from '../released-alarms.ts';
 import type { Measurement } from '../telemetry.ts';
-import type { PadFacts, RobotFacts } from './facts.ts';
+import { isSameFence, type PadFacts, type RobotFacts } from './facts.ts';
 import { isNewCard, noteMaintenance, UPDATE_REASON } from './maintenance-steps.ts';
 import { noteEventArrival } from './presence.ts';
 import { markPadsDirty, type Registry } from './registry.ts';
+import { isLate } from './relay-order.ts';
 import { setLeader, takeBodyReport, takeBootOrStop, takeExitReason } from './reports.ts';
 import { dropLengths, startStayTimer, stopStayTimer } from './stay-lengths.ts';
 import {
+  countEntry,
   endStay,
   isElsewhere,
   noteElsewhere,
@@ -24,7 +26,7 @@ import { dropAlarms, takeAlarmEvent } from './take-alarms.ts';
 import { applyTokenReport, setGrant } from './token.ts';
 import { noteAdmission, noteRequest } from './visits.ts';
 import { takeWaitReport } from './waiting.ts';
-import { beginRequest, endRequest, endRequestByPhase, finishWait } from './waits.ts';
+import { beginRequest, endRequest, endRequestByPhase, finishWait, isAsking } from './waits.ts';
 
 /** Returns the wait or the stay that the event has ended. */
 export function takeEvent(
@@ -36,6 +38,8 @@ export function takeEvent(
   noteEventArrival(registry, member, event, atMs);
   const pad = typeof event.pad === 'string' ? registry.pad(event.pad) : null;
   if (pad && pad.zone === null && member.zone !== null) registry.moveTo(pad, member.zone);
+  if (isLate(member, event) && !stillApplies(member, pad, event))
+    return countLate(member, pad, event);
   switch (event.event) {
     case 'boot':
     case 'stop':
@@ -68,6 +72,27 @@ export function takeEvent(
     default:
       if (member.kind === 'robots') return takeRobotEvent(registry, member, pad, event, atMs);
   }
+  return null;
+}
+
+/** Whether a late event adds to what the newer state has shown. No state may show an alarm or a stop. */
+function stillApplies(
+  member: RobotFacts | PadFacts,
+  pad: PadFacts | null,
+  event: EventRecord,
+): boolean {
+  if (event.event === 'alarm' || event.event === 'stop') return true;
+  if (member.kind === 'pads' || pad === null) return false;
+  if (event.event === 'request') return isAsking(member) && member.ask === null;
+  const { stay } = member;
+  const isThisStay = stay?.pad === pad.id && isSameFence(stay.fence, event.fence ?? null);
+  if (event.event === 'exit') return isThisStay || stay === null;
+  return isThisStay && (event.event === 'enter' || event.event === 'renew');
+}
+
+function countLate(member: RobotFacts | PadFacts, pad: PadFacts | null, event: EventRecord): null {
+  if (member.kind === 'robots' && pad && event.event === 'enter' && !event.resumed)
+    countEntry(member, pad);
   return null;
 }
 

@@ -6,6 +6,7 @@ import type { CounterIncrease } from './frames.ts';
 import { isMaintenanceStep, noteMaintenance, STEP_MS } from './maintenance-steps.ts';
 import { type Availability, noteStateArrival, setOnline } from './presence.ts';
 import { markPadsDirty, type Registry } from './registry.ts';
+import { noteStateOrder } from './relay-order.ts';
 import {
   endClaims,
   noteNewBoot,
@@ -48,9 +49,11 @@ export function takeState(
   const mono = state.mono ?? null;
   noteStateArrival(member, message, atMs);
   registry.touch(member);
+  const order = noteStateOrder(member, message, atMs);
+  if (order === 'repeated') return takeFrames(member, state, retained, atMs);
   if (state.zone !== undefined) registry.moveTo(member, state.zone);
-  if (member.kind === 'robots' && state.boot !== undefined && state.boot !== member.boot)
-    forgetClock(member);
+  const hasRestarted = state.boot !== undefined && state.boot !== member.boot;
+  if (member.kind === 'robots' && (hasRestarted || order === 'restarted')) forgetClock(member);
   if (member.kind === 'robots') dropOutdatedLengths(registry, member, state);
   const isRecent = !retained || atMs - (state.t ?? 0) < STEP_MS;
   if (isRecent && isMaintenanceStep(member, state)) noteMaintenance(registry, member, atMs);
@@ -77,7 +80,7 @@ export function takeState(
   return growth;
 }
 
-/** The robot restarted without a `boot` event. If its host rebooted, its monotonic clock reset. */
+/** The robot or its gateway restarted without a `boot` event. A reboot resets the monotonic clock. */
 function forgetClock(robot: RobotFacts): void {
   noteNewBoot(robot);
   forgetStayClock(robot);

@@ -191,7 +191,7 @@ function twoLeaders(members: readonly MemberFacts[]): [MemberFacts, MemberFacts]
   claims.sort((one, other) => one.leadsSinceMs! - other.leadsSinceMs!);
   for (const [at, newer] of claims.entries())
     for (const older of claims.slice(0, at)) {
-      const saidAgain = (older.heardAtMs ?? 0) > newer.leadsSinceMs! + OUSTED_GRACE_MS;
+      const saidAgain = (older.saidAtMs ?? 0) > newer.leadsSinceMs! + OUSTED_GRACE_MS;
       if (older.epoch === newer.epoch || saidAgain) return [older, newer];
     }
   return null;
