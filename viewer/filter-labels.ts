@@ -56,6 +56,7 @@ const OUTCOMES: Readonly<Record<string, string>> = {
   'lost: too-long': 'Lost: frame too long',
   'lost: queue-full': 'Lost: send queue full',
   'lost: duty-cycle': 'Lost: duty cycle limit',
+  'lost: over-budget': 'Lost: no air time left',
   'lost: channel-busy': 'Lost: channel busy',
   'lost: power-off': 'Lost: sender switched off',
   'rejected: replayed': 'Rejected: duplicate or replay',

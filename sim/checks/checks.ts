@@ -22,6 +22,7 @@ import { OccupiedPads } from './occupied-pads.ts';
 import { PadUtilization } from './pad-utilization.ts';
 import { PowerUnderLease } from './power-under-lease.ts';
 import { RealCharges } from './real-charges.ts';
+import { RelayedMembers } from './relayed-members.ts';
 import { Resumption } from './resumption.ts';
 import { RosterAgreement } from './roster-agreement.ts';
 import { SettledEpochs } from './settled-epochs.ts';
@@ -93,6 +94,7 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
       swarm.observers.push(new EmptyPads(swarm, deliveries));
   }
   if (options.faultsAreNoted) swarm.observers.push(new FirstCharge(swarm));
+  if (swarm.gateway) swarm.observers.push(new RelayedMembers(swarm, deliveries));
   if (swarm.options.anonymous) swarm.observers.push(new SlotOwnership(swarm));
   if (swarm.options.imperfectBodies)
     swarm.observers.push(

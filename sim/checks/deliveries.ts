@@ -1,18 +1,23 @@
 /** Records which frames reached which member, so that no check has to infer that from the faults. */
 import { type Message, RECONNECT_BEATS } from '../../src/protocol/index.ts';
-import type { Frame } from '../../src/wire/frame.ts';
+import { type Frame, headerOf } from '../../src/wire/frame.ts';
 import { isServiceFrame } from '../../src/wire/service-frames.ts';
 import { reachesAcceptors } from '../faults/servable.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
 
-/** A `lossless` link delivers every frame. A `usable` one loses too few to defeat a repetition. */
-const QUALITIES = ['lossless', 'usable'] as const;
+/**
+ * A `lossless` link delivers every frame. A `usable` one loses too few to defeat a repetition. One
+ * that is `in-range` would be usable without the losses that members cause themselves.
+ */
+const QUALITIES = ['lossless', 'usable', 'in-range'] as const;
 type LinkQuality = (typeof QUALITIES)[number];
 
 /** How many frames in a row a link of each quality may lose. */
-const TOLERATED: Readonly<Record<LinkQuality, number>> = { lossless: 0, usable: 5 };
+const TOLERATED: Readonly<Record<LinkQuality, number>> = { lossless: 0, usable: 5, 'in-range': 5 };
+/** The losses that members cause by transmitting together, or too much. */
+export const SELF_INFLICTED: ReadonlySet<string> = new Set(['collision', 'deaf', 'over-budget']);
 /** The send times of this many frames are kept. An older frame counts as late. */
 const KEPT_FRAMES = 256;
 
@@ -35,6 +40,8 @@ interface Sender {
 interface Link {
   /** The newest frame that has arrived. */
   sequence: number;
+  /** The newest frame whose loss was self-inflicted. */
+  wasted: number;
   /** When the link last fell short of each quality. */
   readonly failedAtMs: Record<LinkQuality, number>;
 }
@@ -62,19 +69,38 @@ export class Deliveries implements Observer {
     for (const kind of kinds) this.listeners[kind] = [...(this.listeners[kind] ?? []), listener];
   }
 
-  onSay(host: Host, _: Message, { boot, sequence }: Frame): void {
+  onSay(host: Host, _: Message | null, { boot, sequence }: Frame): void {
     const { nowMs } = host;
     let sender = this.senders[host.station];
     if (sender?.boot !== boot) {
       const links = this.swarm.hosts.map(() => ({
         sequence: 0,
-        failedAtMs: { lossless: nowMs, usable: nowMs },
+        wasted: 0,
+        failedAtMs: { lossless: nowMs, usable: nowMs, 'in-range': nowMs },
       }));
       sender = { boot, sequence, sentAtMs: new Float64Array(KEPT_FRAMES), links };
       this.senders[host.station] = sender;
     }
     sender.sequence = sequence;
     sender.sentAtMs[sequence % KEPT_FRAMES] = nowMs;
+  }
+
+  onServiceSay(host: Host, frame: Frame): void {
+    this.onSay(host, null, frame);
+  }
+
+  onServiceTake(host: Host, frame: Frame): void {
+    this.onTake(host, frame);
+  }
+
+  onLost(from: number, to: number | null, bytes: Uint8Array, reason: string): void {
+    const sender = this.senders[from];
+    const header = SELF_INFLICTED.has(reason) ? headerOf(bytes) : null;
+    if (!sender || header?.boot !== sender.boot) return;
+    for (const link of to === null ? sender.links : [sender.links[to]!]) {
+      noteMissed(sender, link, 'in-range', header.sequence - 1);
+      link.wasted = Math.max(link.wasted, header.sequence);
+    }
   }
 
   onDown({ station }: Host): void {
@@ -123,7 +149,7 @@ export class Deliveries implements Observer {
     const sender = this.senders[from.station];
     if (!sender) return 0;
     const link = sender.links[to.station]!;
-    const awaited = link.sequence + TOLERATED[quality] + 1;
+    const awaited = newestOf(link, quality) + TOLERATED[quality] + 1;
     if (nowMs - sentAtMsOf(sender, awaited) >= this.transitMs)
       noteMissed(sender, link, quality, sender.sequence);
     if (!this.swarm.network.reaches(from.station, to.station)) link.failedAtMs[quality] = nowMs;
@@ -149,8 +175,12 @@ export class Deliveries implements Observer {
 
 /** A loss dates from when the frame was sent, so a member that stays silent afterward is not excused. */
 function noteMissed(sender: Sender, link: Link, quality: LinkQuality, last: number): void {
-  if (last - link.sequence > TOLERATED[quality])
+  if (last - newestOf(link, quality) > TOLERATED[quality])
     link.failedAtMs[quality] = Math.max(link.failedAtMs[quality], sentAtMsOf(sender, last));
+}
+
+function newestOf({ sequence, wasted }: Link, quality: LinkQuality): number {
+  return quality === 'in-range' ? Math.max(sequence, wasted) : sequence;
 }
 
 function sentAtMsOf(sender: Sender, sequence: number): number {

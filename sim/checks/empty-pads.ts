@@ -121,7 +121,7 @@ export class EmptyPads implements Check {
     const { timing, robots } = swarm.options;
     const boundMs = resumesWithinMs(timing, robots) + controllerTokenMs(swarm);
     if (
-      Math.min(nowMs - waitingSinceMs.get(host)!, deliveries.padContactMs(host, pad, 'usable')) >
+      Math.min(nowMs - waitingSinceMs.get(host)!, deliveries.padContactMs(host, pad, 'in-range')) >
       boundMs
     )
       swarm.fail(
@@ -152,7 +152,7 @@ export class EmptyPads implements Check {
       if (!robot || (this.releases.get(acceptor) ?? 0) > MAX_RELEASES) return false;
       return (
         !knowsItIsClear(robot) ||
-        deliveries.contactMs([robot, acceptor], 'usable') < deliveries.newsMs
+        deliveries.contactMs([robot, acceptor], 'in-range') < deliveries.newsMs
       );
     });
   }

@@ -24,6 +24,7 @@ const LOST: Readonly<Record<string, Reason>> = {
   'too-long': { help: 'the frame was too long for the radio', reach: AT_SENDER },
   'queue-full': { help: "the queue of the sender's modem was full", reach: AT_SENDER },
   'duty-cycle': { help: 'the sender had reached its duty-cycle limit', reach: AT_SENDER },
+  'over-budget': { help: 'the sender had no air time left', reach: AT_SENDER },
   'channel-busy': { help: 'the channel never became free', reach: AT_SENDER },
   'power-off': { help: 'the sender was switched off before it could send', reach: AT_SENDER },
 };

@@ -110,6 +110,12 @@ const GUARANTEES: Readonly<Record<string, GuaranteeText>> = {
       'An empty pad admits a waiting robot within a bounded time, or an alarm asks an operator to release it.',
     look: 'Look at the refusals of the pad, and at the PRESENT and DOCKING frames that name the robot for which it waits.',
   },
+  L8: {
+    name: 'the gateway reaches its members',
+    meaning:
+      'While the radio loses no frame between them by itself, the gateway shows a running member as online, and gets a reply to every command.',
+    look: 'Look for collisions, and for frames that the duty cycle has held back.',
+  },
   crash: {
     name: 'internal error',
     meaning:

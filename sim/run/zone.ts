@@ -91,6 +91,7 @@ export function makeZone(
     anonymous: scenario.anonymous,
     radio: linkOf(scenario.radio, scenario),
     links: scenario.links?.map((radio) => linkOf(radio, scenario)) ?? [],
+    gateway: scenario.gateway,
     timing: timingNumbers(scenario),
     drift: scenario.drift,
     speed: scenario.speed,
@@ -144,7 +145,7 @@ export function makeZone(
 function linkOf(radio: RadioName, scenario: Scenario): RadioProfile {
   const { stalls, copiesPerSecond } = scenario;
   const profile = RADIO_PROFILES[radio];
-  if (profile.medium === 'shared') return profile;
+  if (profile.medium === 'shared') return scenario.channel ?? profile;
   return { ...profile, copiesPerSecond, ...(radio === scenario.radio && { stalls }) };
 }
 

@@ -13,7 +13,7 @@ import {
   robotsAccept,
   type Timing,
 } from '../../src/protocol/index.ts';
-import type { StallPattern } from '../../src/radio/profile.ts';
+import type { SharedProfile, StallPattern } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { type TimingProfile, timingOf } from '../../src/radio/timing.ts';
 import type { ChargingSettings } from '../../src/roles/charging/index.ts';
@@ -63,6 +63,10 @@ export interface Scenario extends FleetOptions {
   readonly radio: RadioName;
   /** Further links, which fail independently. With `radio`, at most one is a shared channel. */
   readonly links?: readonly RadioName[];
+  /** The serial radio with a swarm file's module settings. A file cannot express it. */
+  readonly channel?: SharedProfile | undefined;
+  /** The member that relays reports and commands over the serial radio. A file cannot express it. */
+  readonly gateway?: string | undefined;
   /** Replaces the stalls of the `wifi` radio; null for none, as on all other radios. */
   readonly stalls: StallPattern | null;
   /** The throughput of each network among the links. Unlimited if absent. */
@@ -101,7 +105,7 @@ export interface Gain {
 /** The guarantees of docs/protocol.md. */
 export const GUARANTEE_NAMES = [
   ...(['S1', 'S2', 'S3', 'S4', 'S5', 'S6', 'S7', 'S8', 'S9', 'S10'] as const),
-  ...(['L1', 'L2', 'L3', 'L4', 'L5', 'L6', 'L7'] as const),
+  ...(['L1', 'L2', 'L3', 'L4', 'L5', 'L6', 'L7', 'L8'] as const),
 ] as const;
 
 export type GuaranteeName = (typeof GUARANTEE_NAMES)[number];

@@ -16,6 +16,7 @@ import {
   padOf,
   type Standing,
 } from '../../src/protocol/index.ts';
+import type { Timeline } from '../../src/radio/timeline.ts';
 import type { TransmitQueue } from '../../src/radio/transmit.ts';
 import type { ChargingSettings, LevelOverrides } from '../../src/roles/charging/index.ts';
 import type {
@@ -35,7 +36,7 @@ import { createRole, type Incarnation } from '../../src/runtime/incarnation.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import type { Frame, FrameCodec } from '../../src/wire/frame.ts';
-import { Link } from '../../src/wire/link.ts';
+import { Link, type Received } from '../../src/wire/link.ts';
 import type { Supply } from './battery.ts';
 import { type BodyOwner, robotBodyOf, type SimulatedBody } from './body.ts';
 import { DriftingClock } from './clock.ts';
@@ -65,8 +66,10 @@ const AWAY: BodyReport = {
   alarm: null,
 };
 
+export type Order = Omit<CommandInput, 'type' | 'ticket'>;
+
 /** The transmit queue in front of a member's radio module. */
-export type TransmitPort = Pick<TransmitQueue, 'send'>;
+export type TransmitPort = Pick<TransmitQueue, 'send' | 'heard' | 'setReports' | 'wake'>;
 
 /** What a host needs from its swarm: the radio channel, the pads and the observers. */
 export interface HostEnvironment {
@@ -85,6 +88,13 @@ export interface HostEnvironment {
     readonly minimalPrograms?: boolean | undefined;
     readonly remembersPlace?: boolean | undefined;
   };
+  /** Null if telemetry has a network, or there is none. */
+  readonly gateway?: {
+    /** Returns false for a command that does not travel over the radio. */
+    forward(host: Host, order: Order, done: (error: string | null) => void): boolean;
+    /** The member's link has judged a frame. */
+    hear(host: Host, received: Received): void;
+  } | null;
   readonly scheduleFeed?: { levelsOf(host: Host): LevelOverrides | null };
   chargingOf(host: Host): ChargingSettings;
   programOf(host: Host): ProgramKind | undefined;
@@ -241,6 +251,17 @@ export class Host implements BodyOwner, SlotHost {
 
   localMs(): number {
     return this.clock.nowMs();
+  }
+
+  /** The timers of the current process. A frozen one runs them after the thaw; a dead one never does. */
+  timeline(): Timeline {
+    const { schedule, incarnation } = this;
+    return {
+      get nowMs() {
+        return schedule.nowMs;
+      },
+      at: (atMs, act) => schedule.at(atMs, () => this.act(incarnation, act)),
+    };
   }
 
   /** Starts the process from the state on disk, unless it is running or has no power. */
@@ -443,6 +464,7 @@ export class Host implements BodyOwner, SlotHost {
     const received = this.link.accept(frame);
     if (received.type === 'message') this.environment.onTake(this, frame);
     this.driver?.take(received, bytes);
+    this.environment.gateway?.hear(this, received);
   }
 
   /** Receives bytes that are not a valid frame of this zone. */
@@ -494,15 +516,26 @@ export class Host implements BodyOwner, SlotHost {
     onConfirmed?: () => void,
     onRefused?: (error: string) => void,
   ): void {
-    const ticket = (onConfirmed || verb === 'hold') && this.alive ? ++this.lastTicket : 0;
+    const given = argument && 'moved' in argument ? argument : { member: argument };
+    const order = { verb, pad, ...given };
+    const done = (error: string | null): void => {
+      if (error !== null) onRefused?.(error);
+      else onConfirmed?.();
+    };
+    if (!this.environment.gateway?.forward(this, order, done))
+      this.obey(order, onConfirmed || verb === 'hold' ? done : null);
+  }
+
+  /** Executes a command that has arrived. */
+  obey(order: Order, done: ((error: string | null) => void) | null): void {
+    const { verb, pad } = order;
+    const ticket = done && this.alive ? ++this.lastTicket : 0;
     if (ticket > 0)
       this.confirmations.set(ticket, (error) => {
-        if (error !== null) return onRefused?.(error);
-        this.environment.onConfirmed(this, verb);
-        onConfirmed?.();
+        if (error === null) this.environment.onConfirmed(this, verb);
+        done!(error);
       });
-    const given = argument && 'moved' in argument ? argument : { member: argument };
-    const input: CommandInput = { type: 'command', verb, ticket, pad, ...given };
+    const input: CommandInput = { type: 'command', ...order, ticket };
     this.act(this.incarnation, () => {
       this.environment.onCommand(this, verb, pad, input.moved);
       this.driver?.feed(input);

@@ -7,7 +7,7 @@ import { ChannelSchedule } from '../../src/radio/channel-schedule.ts';
 import { DuplicateFilter, frameKey } from '../../src/radio/duplicate-filter.ts';
 import type { RadioProfile, SharedProfile } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
-import { TransmitQueue } from '../../src/radio/transmit.ts';
+import { type TransmitOptions, TransmitQueue } from '../../src/radio/transmit.ts';
 import { Air } from '../air/air.ts';
 import type { DecisionSource } from '../air/decisions.ts';
 import type { Impairments } from '../air/impairments.ts';
@@ -20,11 +20,15 @@ interface NetworkOptions {
   readonly timeline: Timeline;
   readonly decisions: DecisionSource;
   readonly onHear: (to: number, bytes: Uint8Array, transmission: Transmission) => void;
+  /** A station's radio module has received a frame, even if a network was faster. */
+  readonly onChannelFrame: (to: number, bytes: number) => void;
   /** The frame arrived on no link. `to` is null if it was not sent at all. */
   readonly onLost: (from: number, to: number | null, bytes: Uint8Array, reason: string) => void;
 }
 
-type Transmitter = Pick<TransmitQueue, 'send'>;
+type Transmitter = Pick<TransmitQueue, 'send' | 'heard' | 'setReports' | 'wake'>;
+
+type Pacing = Pick<TransmitOptions, 'fraction' | 'reportShare'>;
 
 interface Link {
   readonly air: Air;
@@ -96,20 +100,26 @@ export class Network {
   }
 
   /** Creates a station's real transmit queue for the shared channel. Null if there is none. */
-  makeTransmitQueue(station: number, timeline: Timeline): Transmitter | null {
+  makeTransmitQueue(station: number, timeline: Timeline, pacing: Pacing): Transmitter | null {
     if (!this.shared) return null;
     const { air, profile } = this.shared;
     const queue = new TransmitQueue({
       profile,
       timeline,
       completion: 'computed',
+      ...pacing,
       put: (bytes) => air.send(station, bytes),
-      onUnsent: (bytes, reason) => this.lose(station, null, bytes, reason),
+      // The channel's own `duty-cycle` is an injected fault, for which the member is not to blame.
+      onUnsent: (bytes, reason) =>
+        this.lose(station, null, bytes, reason === 'duty-cycle' ? 'over-budget' : reason),
     });
     if (this.links.length === 1) return queue;
     const schedule = new ChannelSchedule(profile, false);
     this.schedules[station] = schedule;
     return {
+      heard: (bytes) => queue.heard(bytes),
+      setReports: (next) => queue.setReports(next),
+      wake: () => queue.wake(),
       send: (bytes) => {
         const atMs = schedule.reserve(bytes.length, timeline.nowMs);
         if (atMs === null) this.lose(station, null, bytes, 'stale');
@@ -171,8 +181,11 @@ export class Network {
     const { from } = transmission;
     if (freezes > 0) held.push(() => this.hear(index, to, bytes, transmission));
     else if (outages[from]! > 0 || outages[to]! > 0) this.lose(from, to, bytes, 'cut');
-    else if (this.filters[to]?.isFirstCopy(index, bytes, timeline.nowMs) ?? true) {
-      if (air !== this.shared?.air) this.schedules[to]?.reserve(bytes.length, timeline.nowMs);
+    else {
+      const isShared = air === this.shared?.air;
+      if (isShared && bytes === transmission.bytes) this.options.onChannelFrame(to, bytes.length);
+      if (this.filters[to]?.isFirstCopy(index, bytes, timeline.nowMs) === false) return;
+      if (!isShared) this.schedules[to]?.reserve(bytes.length, timeline.nowMs);
       onHear(to, bytes, transmission);
     }
   }

@@ -19,6 +19,10 @@ import type { Host } from './host.ts';
  */
 export type Interruption = Exclude<ExitReason, 'done'> | 'robot-down' | 'misjudged';
 
+export type Relayed =
+  | { readonly what: 'availability'; readonly online: boolean }
+  | { readonly what: 'state' | 'event'; readonly payload: object };
+
 export interface Observer {
   /** A member has emitted a trace event. */
   onEvent?(host: Host, event: TraceEvent): void;
@@ -26,6 +30,13 @@ export interface Observer {
   onSay?(host: Host, message: Message, frame: Frame, bytes: Uint8Array): void;
   /** A member's link has accepted a frame. */
   onTake?(host: Host, frame: Frame): void;
+  /** A member has sealed a report, a command or a reply, or another has accepted one. */
+  onServiceSay?(host: Host, frame: Frame): void;
+  onServiceTake?(host: Host, frame: Frame): void;
+  /** The gateway has published something about a member. */
+  onRelay?(host: Host, news: Relayed): void;
+  /** The gateway has given up on a command from `sinceMs`, which the member is not executing. */
+  onUnanswered?(host: Host, verb: Verb, sinceMs: number): void;
   /** A pad's process has received a sensor report. */
   onPadReport?(host: Host, report: PadReport): void;
   /** A pad's process has commanded its relay. */

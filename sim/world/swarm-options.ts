@@ -30,6 +30,8 @@ export interface SwarmOptions extends FleetOptions {
   readonly radio: RadioProfile;
   /** Further links besides `radio`. */
   readonly links?: readonly RadioProfile[];
+  /** Relays reports and commands. `radio` must be a shared channel, and the only link. */
+  readonly gateway?: string | undefined;
   readonly timing: Timing;
   /** Maximum rate error of the clocks, as a fraction. */
   readonly drift: number;

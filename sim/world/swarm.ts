@@ -18,11 +18,12 @@ import {
   robotsAccept,
 } from '../../src/protocol/index.ts';
 import { withDockedLease } from '../../src/radio/timing.ts';
+import { reportShareOf } from '../../src/radio/transmit.ts';
 import type { ChargingSettings } from '../../src/roles/charging/index.ts';
 import type { DockState, PadCommand, PadReport, Verb } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
-import type { Frame, FrameCodec } from '../../src/wire/frame.ts';
+import type { DropReason, Frame, FrameCodec } from '../../src/wire/frame.ts';
 import { isServiceFrame } from '../../src/wire/service-frames.ts';
 import type { Air } from '../air/air.ts';
 import type { DecisionSource } from '../air/decisions.ts';
@@ -41,6 +42,7 @@ import { Network } from './network.ts';
 import { type FaultNote, type Interruption, type Observer, ObserverIndex } from './observer.ts';
 import { OutcomeCounter } from './outcomes.ts';
 import { bodyOptionsOf, undockMsOf, withMeasuredBattery, withSettleTime } from './pace.ts';
+import { RadioGateway } from './radio-gateway.ts';
 import { RandomStream } from './random-stream.ts';
 import { PadRelay } from './relay.ts';
 import { appendRobots, makeRoster, spareSlots, withWaitingPads } from './rosters.ts';
@@ -71,6 +73,7 @@ export class Swarm implements HostEnvironment {
   readonly members: Membership;
   readonly wallClock: WallClock;
   readonly scheduleFeed: ScheduleFeed;
+  readonly gateway: RadioGateway | null;
   readonly signals = new FalseSignals();
   readonly closedTime = new ClosedTime(this);
   readonly outcomes = new OutcomeCounter(this);
@@ -170,9 +173,13 @@ export class Swarm implements HostEnvironment {
       timeline: schedule,
       decisions,
       onHear: (to, bytes, transmission) => this.deliver(to, bytes, transmission),
+      onChannelFrame: (to, bytes) => this.hosts[to]?.awake && this.hosts[to].outlet?.heard(bytes),
       onLost: (from, to, bytes, reason) => this.reportLost(from, to, bytes, reason),
     });
     this.air = this.network.airs[0]!;
+    const gateway = this.hostOf(options.gateway ?? '');
+    this.gateway = gateway && new RadioGateway(this, gateway, this.observerIndex);
+    if (this.gateway) this.observers.push(this.gateway);
   }
 
   private framesFor(roster: Roster): FrameCache {
@@ -229,9 +236,14 @@ export class Swarm implements HostEnvironment {
       this.schedule.after(random.between(0, spreadMs), () => host.start());
   }
 
+  /** Decodes a frame that was just sealed, once for all of its receivers. */
+  openSealed(bytes: Uint8Array): Frame | DropReason {
+    return this.frames.openNew(bytes);
+  }
+
   /** Sends a member's frame. */
   transmit(host: Host, bytes: Uint8Array): void {
-    const frame = this.frames.openNew(bytes);
+    const frame = this.openSealed(bytes);
     if (typeof frame === 'string') {
       this.fail('crash', `${host.name} sent a frame that cannot be decoded: ${frame}`);
       return;
@@ -245,14 +257,10 @@ export class Swarm implements HostEnvironment {
 
   /** Creates the real transmit queue, which only a shared medium needs. */
   makeTransmitQueue(host: Host): TransmitPort | null {
-    const { schedule } = this;
-    const { incarnation } = host;
-    return this.network.makeTransmitQueue(host.station, {
-      get nowMs() {
-        return schedule.nowMs;
-      },
-      // A frozen process runs its timers after the thaw; a dead one never does.
-      at: (atMs, act) => schedule.at(atMs, () => host.act(incarnation, act)),
+    const random = new RandomStream(this.seed, `radio ${host.name} ${host.incarnation}`);
+    return this.network.makeTransmitQueue(host.station, host.timeline(), {
+      fraction: () => random.between(0, 1),
+      reportShare: reportShareOf(memberCount(this.roster)),
     });
   }
 

@@ -68,11 +68,11 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   tools: { ...part, imports: [...SRC, 'hardware', 'firmware'] },
   // The trace viewer, shared by simulator reports and the monitor page.
   viewer: { ...part, packages: ['preact', 'preact/hooks'], imports: SRC },
-  // Simulated programs run behind the firmware's real adapter.
+  // Simulated programs run behind the firmware's real adapter, and report through its gateway.
   sim: {
     ...part,
     ...withEntryPoints,
-    imports: [...SRC, 'hardware/board', 'hardware/program', 'viewer'],
+    imports: [...SRC, 'hardware/board', 'hardware/program', 'firmware/telemetry/gateway', 'viewer'],
     // The tour and the emulators build their own worlds from the simulator's parts.
     openTo: [...withEntryPoints.openTo, 'tour', 'emulators'],
   },

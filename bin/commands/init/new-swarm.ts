@@ -294,7 +294,7 @@ function linkLines(plan: NewSwarm): string {
     return `# The MQTT broker through which members communicate.\nradio: { mqtt: ${url} }\n\n${telemetryLines(url)}`;
   if (radio === 'udp') return broker === null ? overUdp(plan, url) : overBrokerAndUdp(plan, url);
   const gateway = plan.hub ?? (isPassive({ guard }) ? 'r1' : 'p1');
-  return overModules(radio, url, access === null ? null : gateway);
+  return overModules(radio, url, gateway, broker !== null || access !== null);
 }
 
 function telemetryLines(url: string): string {
@@ -350,8 +350,8 @@ function udpEntry(plan: NewSwarm, indent: string): string {
   return ['udp:', ...lines].join('\n');
 }
 
-/** `gateway` is the member with a network. If it is null, the telemetry line is commented out. */
-function overModules(radio: ModuleName, url: string, gateway: string | null): string {
+/** `gateway` is the member with a network. Without a broker, the telemetry line is commented out. */
+function overModules(radio: ModuleName, url: string, gateway: string, hasBroker: boolean): string {
   const { driver, module } = selectorOf(radio);
   const kind = module === undefined ? '' : `, module: ${module}`;
   return `# The serial radio module through which members communicate. All members need the same type.
@@ -360,8 +360,8 @@ function overModules(radio: ModuleName, url: string, gateway: string | null): st
 radio: { serial: { driver: ${driver}${kind}, path: /dev/ttyUSB0 } }
 
 # The MQTT broker for status, events and commands. Only the gateway member needs a network
-# connection, and it forwards telemetry for the others.${gateway === null ? ' Uncomment the next line to enable it.' : ''}
-${gateway === null ? '# ' : ''}telemetry: { mqtt: ${url}, gateway: ${gateway ?? 'p1'} }`;
+# connection, and it forwards telemetry for the others.${hasBroker ? '' : ' Uncomment the next line to enable it.'}
+${hasBroker ? '' : '# '}telemetry: { mqtt: ${url}, gateway: ${gateway} }`;
 }
 
 function accessText(access: string | null): string {

@@ -63,6 +63,7 @@ export function rough(scenario: Scenario): Scenario {
   const calm = {
     radio: 'lan',
     links: [],
+    gateway: undefined,
     stalls: null,
     copiesPerSecond: undefined,
     faults: [],

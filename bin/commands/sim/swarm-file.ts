@@ -12,13 +12,14 @@ import {
   timingWith,
   zoneSharers,
 } from '../../../firmware/config/index.ts';
-import { radioWarnings } from '../../../firmware/radio/index.ts';
+import { radioWarnings, sharedProfile } from '../../../firmware/radio/index.ts';
 import type { Battery, RadioName, Scenario } from '../../../sim/index.ts';
 import {
   allRobots,
   isJoint,
   isPassive,
   MAX_PADS,
+  memberIds,
   type PadEntry,
   type Roster,
   type Timing,
@@ -86,6 +87,7 @@ export function swarmZones(path: string, flags: ScenarioFlags, base: Scenario): 
       ...base,
       ...membersOf(config, roster),
       ...linksOf(config, flags.radio),
+      ...channelOf(config, roster),
       ...chargingOf(config, roster),
       ...timingOf(config, roster, given),
       ...(flags.radio === 'wifi' && {
@@ -193,6 +195,15 @@ function linksOf(config: SwarmConfig, asked: RadioName | undefined): Partial<Sce
   return { radio: radio!, ...(links.length > 0 && { links }) };
 }
 
+function channelOf(config: SwarmConfig, roster: Roster): Partial<Scenario> {
+  const { links, telemetry, anonymous } = config;
+  const [link, profile] = [serialLink(links), sharedProfile(config)];
+  if (!link || !profile) return {};
+  const channel = { ...profile, uart: { ...profile.uart, bitsPerSecond: link.serial.baud } };
+  const gateway = memberIds(roster).find((id) => id === telemetry?.gateway);
+  return { channel, ...(gateway && links.length === 1 && !anonymous && { gateway }) };
+}
+
 function chargingOf(config: SwarmConfig, roster: Roster): Partial<Scenario> {
   const { schedule, timeZone: _, robots = [], ...charging } = config.charging;
   const isNew = ({ id }: PadEntry) => !config.roster.pads.some((pad) => pad.id === id);
@@ -269,9 +280,10 @@ function assumptionsOf(config: SwarmConfig, scenario: Scenario): string[] {
       others.length > 0,
       'links fail independently, which is not true of two links on the same Wi-Fi network',
     ),
+    ...when(serialLink(links), 'all members are in range of the serial radio'),
     ...when(
-      serialLink(links),
-      `the serial radio has the airtime and duty cycle of the ${config.timingProfile} profile, regardless of its module settings, and all members are in range`,
+      config.telemetry?.gateway && !scenario.gateway,
+      'no reports or commands travel over the radio',
     ),
     ...when(
       config.anonymous && scenario.faults.length > 0,

@@ -1,0 +1,50 @@
+/** L8: a gateway shows a running member as online, and gets a reply to every command. */
+
+import type { Verb } from '../../src/roles/index.ts';
+import { formatDuration } from '../../src/runtime/format.ts';
+import type { Host } from '../world/host.ts';
+import type { Relayed } from '../world/observer.ts';
+import type { Swarm } from '../world/swarm.ts';
+import type { Check } from './check.ts';
+import { type Deliveries, SELF_INFLICTED } from './deliveries.ts';
+
+export class RelayedMembers implements Check {
+  readonly guarantee = 'L8';
+  private readonly swarm: Swarm;
+  private readonly deliveries: Deliveries;
+  /** By station: when the radio last lost a frame between that member and the gateway. */
+  private readonly lostAtMs: number[] = [];
+
+  constructor(swarm: Swarm, deliveries: Deliveries) {
+    this.swarm = swarm;
+    this.deliveries = deliveries;
+  }
+
+  onLost(from: number, to: number | null, _: Uint8Array, reason: string): void {
+    const { station, nowMs } = this.swarm.gateway!.host;
+    if (to === null || SELF_INFLICTED.has(reason)) return;
+    if (from === station || to === station) this.lostAtMs[from === station ? to : from] = nowMs;
+  }
+
+  onRelay(host: Host, news: Relayed): void {
+    const { silenceMs } = this.swarm.gateway!.times;
+    if (news.what === 'availability' && !news.online && this.calmMs(host) > silenceMs)
+      this.swarm.fail(
+        'L8',
+        `the gateway heard nothing for ${formatDuration(silenceMs)} from ${host.name}, which is running and in range`,
+      );
+  }
+
+  onUnanswered(host: Host, verb: Verb, sinceMs: number): void {
+    // After a restart, a member accepts no command until it has verified the gateway.
+    if (this.calmMs(host) > host.nowMs - sinceMs + this.deliveries.newsMs)
+      this.swarm.fail('L8', `${host.name} is running and in range, but did not confirm ${verb}`);
+  }
+
+  private calmMs(host: Host): number {
+    return Math.min(
+      this.deliveries.contactMs([host, this.swarm.gateway!.host], 'in-range'),
+      host.nowMs - (this.lostAtMs[host.station] ?? 0),
+    );
+  }
+}
