@@ -11,6 +11,7 @@ import { ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { type CommandConnection, openCommandConnection } from './connection.ts';
 import { deliver, EXIT_CODES, type OperatorCommand, type Reply, whyNotReady } from './deliver.ts';
+import { Progress } from './progress.ts';
 import { findTarget, type Target, targetsOf } from './targets.ts';
 
 interface Result extends Target, Reply {
@@ -39,10 +40,11 @@ export async function run(without: readonly string[], command: OperatorCommand):
     const failure = await whyNotReady(swarm);
     const before = swarm.view();
     const recipients = failure ? [] : recipientsByZone(zones, before, skipped);
+    const progress = zones.some(({ telemetry }) => telemetry?.gateway) ? new Progress(verb) : null;
     const sent = recipients.map((targets, at) =>
-      sendToZone(swarm, zones[at]!, targets, { ...command, timeoutMs }),
+      sendToZone(swarm, zones[at]!, targets, { ...command, timeoutMs }, progress),
     );
-    const results = (await Promise.all(sent)).flat();
+    const results = (await Promise.all(sent).finally(() => progress?.close())).flat();
     const { outcome, error } = failure ?? summaryOf(results, command);
     const members = results.map(({ id, outcome, error, code, warning }) => ({
       id,
@@ -92,6 +94,7 @@ async function sendToZone(
   { anonymous }: SwarmConfig,
   targets: readonly Target[],
   command: OperatorCommand & { readonly timeoutMs: number },
+  progress: Progress | null,
 ): Promise<Result[]> {
   const results: Result[] = [];
   const send = async (target: Target): Promise<Result> => {
@@ -103,12 +106,14 @@ async function sendToZone(
       command,
       resumed.map(({ id }) => id),
     );
+    progress?.finish(target.label);
     const member = memberOf(swarm.view(), target.id);
     const isSpare = anonymous && target.kind === 'robot' && hasNoTrace(member);
     return { ...target, ...reply, isExcused: isSpare || member?.looked === true };
   };
   const robots = targets.filter(({ kind }) => kind === 'robot');
   const pads = targets.filter(({ kind }) => kind !== 'robot' && PAD_ORDERS.includes(command.verb));
+  progress?.expect([...robots, ...pads].map(({ label }) => label));
   for (const group of command.verb === 'hold' ? [robots, pads] : [pads, robots])
     for (let from = 0; from < group.length; from += MAX_CONCURRENT)
       results.push(...(await Promise.all(group.slice(from, from + MAX_CONCURRENT).map(send))));
