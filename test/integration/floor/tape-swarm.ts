@@ -29,14 +29,15 @@ type TapeOptions = Parameters<typeof openTapeFloor>[0];
 
 export type TapeSwarm = Awaited<ReturnType<typeof prepareTapeSwarm>>;
 
-/** `roost` is the command, and `folder` a new directory. */
-export async function prepareTapeSwarm(roost: string, options: TapeOptions) {
+/** `roost` is the command, and `folder` a new directory, in which `init` creates the swarm. */
+export async function prepareTapeSwarm(roost: string, options: TapeOptions, init?: () => unknown) {
   const { folder } = options;
   const at = (name: string): string => join(folder, name);
   const broker = await startBroker('127.0.0.1', 0);
   mkdirSync(folder, { recursive: true });
-  const init = ['init', folder, '--board', 'johnny-five', '--broker', broker.url];
-  execFileSync(roost, init, { stdio: 'pipe' });
+  const usual = ['init', folder, '--board', 'johnny-five', '--broker', broker.url];
+  if (init) init();
+  else execFileSync(roost, usual, { stdio: 'pipe' });
   const source = readFileSync(at('motors.ts'), 'utf8');
   writeFileSync(at('motors.ts'), source.replace("'/dev/ttyACM0'", "'uno-' + process.env.ROOST_ID"));
   appendFileSync(at('motors.ts'), PROBE);
