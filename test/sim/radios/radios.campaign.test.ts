@@ -34,7 +34,7 @@ describe.each([
     ['e22', 10],
     ['e22', 1],
   ])(
-    'work as on Wi-Fi with the %s at %i %%, without a person',
+    'work as on Wi-Fi with the %s at %i percent, without a person',
     async (radio, percent) => {
       wifi ??= days({ ...fleet, radio: 'mqtt' });
       const result = await days({ ...fleet, radio, settings: `dutyPercent: ${percent}` });
