@@ -116,8 +116,8 @@ class RedundantRadio implements Radio {
     const header = redundancy?.authenticate(frame);
     const isFresh = header && this.watch!.delivered(index, header);
     if (!isFirst) return;
-    if (isFresh && this.links[index]!.radio !== this.serial?.radio)
-      this.serial?.radio.expect(frame.length);
+    const { serial } = this;
+    if (isFresh) serial?.radio.heard(frame.length, this.links[index]!.radio !== serial.radio);
     listener.onFrame(frame);
   }
 

@@ -26,9 +26,9 @@ export class ScheduledRadio implements SerialRadio {
     return this.radio.unsent;
   }
 
-  /** A peer's frame arrived over a network, so its serial copy is about to go on the air. */
-  expect(bytes: number): void {
-    this.schedule.reserve(bytes, this.options.timeline.nowMs);
+  /** Called for the first copy of a peer's frame. */
+  heard(bytes: number, isOverNetwork: boolean): void {
+    this.schedule.heard(bytes, isOverNetwork, this.options.timeline.nowMs);
   }
 
   send(frame: Uint8Array): void {
@@ -36,10 +36,10 @@ export class ScheduledRadio implements SerialRadio {
     const { nowMs } = timeline;
     const atMs = this.schedule.reserve(frame.length, nowMs);
     if (atMs === null) onUnsent('stale', frame.length);
-    else if (atMs === nowMs) this.radio.send(frame);
+    else if (atMs === nowMs) this.radio.send(frame, this.schedule.isAgreed);
     else {
       const copy = Uint8Array.from(frame);
-      timeline.at(atMs, () => this.radio.send(copy));
+      timeline.at(atMs, () => this.radio.send(copy, this.schedule.isAgreed));
     }
   }
 

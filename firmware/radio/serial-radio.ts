@@ -62,7 +62,7 @@ function openModule(serial: SerialConfig, options: OpenRadioOptions): SerialRadi
     profile,
     listener: {
       onFrame(frame) {
-        if (repeats?.(frame)) radio.send(frame);
+        if (repeats?.(frame)) radio.send(frame, true);
         listener.onFrame(frame);
       },
       onDrop: (reason, bytes) => listener.onDrop(reason, bytes),

@@ -41,9 +41,9 @@ export class SharedModule {
       get unsent() {
         return radio.unsent;
       },
-      send: (frame) => {
+      send: (frame, hasSlot) => {
         if (!this.users.includes(user)) return;
-        radio.send(frame);
+        radio.send(frame, hasSlot);
         this.handOver(frame, user);
       },
       setReports(next) {

@@ -7,7 +7,8 @@ import { ChannelSchedule } from '../../src/radio/channel-schedule.ts';
 import { DuplicateFilter, frameKey } from '../../src/radio/duplicate-filter.ts';
 import type { RadioProfile, SharedProfile } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
-import { type TransmitOptions, TransmitQueue } from '../../src/radio/transmit.ts';
+import { occasionOf, type TransmitOptions, TransmitQueue } from '../../src/radio/transmit.ts';
+import { kindIn } from '../../src/wire/frame.ts';
 import { Air } from '../air/air.ts';
 import type { DecisionSource } from '../air/decisions.ts';
 import type { Impairments } from '../air/impairments.ts';
@@ -113,18 +114,19 @@ export class Network {
       onUnsent: (bytes, reason) =>
         this.lose(station, null, bytes, reason === 'duty-cycle' ? 'over-budget' : reason),
     });
-    if (this.links.length === 1) return queue;
-    const schedule = new ChannelSchedule(profile, false);
-    this.schedules[station] = schedule;
+    const schedule = this.links.length > 1 ? new ChannelSchedule(profile, false) : null;
+    if (schedule) this.schedules[station] = schedule;
+    const send = (bytes: Uint8Array): void =>
+      queue.send(bytes, schedule?.isAgreed ? 'slot' : occasionOf(kindIn(bytes)));
     return {
       heard: (bytes) => queue.heard(bytes),
       setReports: (next) => queue.setReports(next),
       wake: () => queue.wake(),
       send: (bytes) => {
-        const atMs = schedule.reserve(bytes.length, timeline.nowMs);
+        const atMs = schedule ? schedule.reserve(bytes.length, timeline.nowMs) : timeline.nowMs;
         if (atMs === null) this.lose(station, null, bytes, 'stale');
-        else if (atMs === timeline.nowMs) queue.send(bytes);
-        else timeline.at(atMs, () => queue.send(bytes));
+        else if (atMs === timeline.nowMs) send(bytes);
+        else timeline.at(atMs, () => send(bytes));
       },
     };
   }
@@ -185,7 +187,7 @@ export class Network {
       const isShared = air === this.shared?.air;
       if (isShared && bytes === transmission.bytes) this.options.onChannelFrame(to, bytes.length);
       if (this.filters[to]?.isFirstCopy(index, bytes, timeline.nowMs) === false) return;
-      if (!isShared) this.schedules[to]?.reserve(bytes.length, timeline.nowMs);
+      this.schedules[to]?.heard(bytes.length, !isShared, timeline.nowMs);
       onHear(to, bytes, transmission);
     }
   }

@@ -16,6 +16,8 @@ const TYPICAL_BYTES = 40;
 const REPEATED_FRAMES = 3;
 
 export class ChannelSchedule {
+  /** The last frame came first over a network, so its sender keeps to the same schedule. */
+  isAgreed = false;
   private readonly profile: SharedProfile;
   private readonly isRelayed: boolean;
   private freeAtMs = Number.NEGATIVE_INFINITY;
@@ -31,6 +33,12 @@ export class ChannelSchedule {
     if (startMs - nowMs > BACKLOG_FRAMES * this.durationMs(TYPICAL_BYTES)) return null;
     this.freeAtMs = startMs + this.durationMs(bytes);
     return startMs;
+  }
+
+  /** A peer's frame has arrived. If that was over a network, its serial copy is still to come. */
+  heard(bytes: number, isOverNetwork: boolean, nowMs: number): void {
+    if (isOverNetwork) this.reserve(bytes, nowMs);
+    this.isAgreed = isOverNetwork;
   }
 
   /**

@@ -8,6 +8,7 @@
  * repeated them by then. Reports and commands are not queued. Their source is polled for one frame
  * when the channel has room (report-pace.ts), so it can update its data until then.
  */
+import type { MessageKind } from '../protocol/index.ts';
 import { DutyBudget } from './duty-budget.ts';
 import { busyMs, endToEndMs, frameAirMs, longestBusyMs, type SharedProfile } from './profile.ts';
 import { PRIORITIES, ReportPace, type ReportPoll } from './report-pace.ts';
@@ -32,13 +33,25 @@ const USUAL_FRAME_BYTES = 40;
 const FRAMES = {
   /** From the end of a frame until its answer has arrived, including a write to disk. */
   answer: 1.5,
-  /** The longest random wait of a frame that follows an unanswered one, so that two retries part. */
+  /** The longest random wait of a call, or after an unanswered frame, so that two retries part. */
   retry: 2,
   /** A frame is stale by then: it has missed its turn behind three others, and has been sent again. */
   stale: 10,
   /** The air time that reports and commands leave in the budget, for a hand-over. */
   reserve: 8,
 } as const;
+
+/**
+ * `slot`: the other members keep the channel free for the frame now. `call`: several members may send
+ * such a frame after the same event, and repeat it in step, so it always waits for a random time.
+ */
+type Occasion = 'slot' | 'call' | 'other';
+
+const CALLS: ReadonlySet<unknown> = new Set<MessageKind>(['hello', 'request', 'claim', 'stuck']);
+
+export function occasionOf(kind: unknown): Occasion {
+  return CALLS.has(kind) ? 'call' : 'other';
+}
 
 /**
  * Why a frame was not sent. `stale`: it waited too long. `too-long`: it exceeds the radio's MTU.
@@ -119,15 +132,18 @@ export class TransmitQueue {
    * Queues a coordination frame, which is sent when the module is free or else dropped. Copies the
    * bytes.
    */
-  send(frame: Uint8Array): void {
+  send(frame: Uint8Array, occasion: Occasion = 'other'): void {
     const { profile, timeline, onUnsent } = this.options;
     if (frame.length > profile.mtuBytes) {
       onUnsent(frame, 'too-long');
       return;
     }
     // Only a new frame can be an answer. One that is already waiting would collide with it.
-    if (this.mayAnswer) this.backOffMs = null;
-    this.waiting.push({ frame: frame.slice(), sinceMs: timeline.nowMs });
+    if (occasion === 'slot' || this.mayAnswer) this.backOffMs = null;
+    const { backOffMs, frameMs, fraction } = this;
+    const delayMs =
+      occasion === 'call' && backOffMs === null ? FRAMES.retry * frameMs * fraction() : 0;
+    this.waiting.push({ frame: frame.slice(), sinceMs: timeline.nowMs + delayMs });
     // Drop the oldest frame: the newest has the current state.
     if (this.waiting.length > QUEUE_FRAMES) onUnsent(this.waiting.shift()!.frame, 'queue-full');
     this.pump();
@@ -162,6 +178,12 @@ export class TransmitQueue {
     this.freeMs = overMs + this.holdOffAfter(inFlight.bytes);
     this.pace.giveWay(this.freeMs);
     this.pump();
+  }
+
+  /** Before the radio closes: sends the next frame without its random wait, if the module is free. */
+  flush(): void {
+    const next = this.waiting.shift();
+    if (next && this.options.timeline.nowMs >= this.freeMs) this.launch(next.frame);
   }
 
   /** Another member's frame of `bytes` has arrived. It may be the awaited answer, or need one. */
@@ -211,8 +233,8 @@ export class TransmitQueue {
     const { frame, sinceMs } = this.waiting[0]!;
     const isStale = timeline.nowMs - sinceMs > FRAMES.stale * frameMs;
     const answeredMs = Math.max(this.freeMs, this.heldOffMs) + FRAMES.answer * frameMs;
-    if (!isStale && backOffMs !== null && !this.isDue(Math.max(answeredMs, sinceMs) + backOffMs))
-      return false;
+    const dueMs = backOffMs === null ? sinceMs : Math.max(answeredMs, sinceMs) + backOffMs;
+    if (!isStale && !this.isDue(dueMs)) return false;
     this.waiting.shift();
     if (isStale) onUnsent(frame, 'stale');
     else if (this.launch(frame)) this.backOffMs = FRAMES.retry * frameMs * this.fraction();

@@ -251,7 +251,7 @@ export class FrameCodec {
 
   /** Opens a ROLL, which is addressed to every member that has its key. */
   private openRoll(bytes: Uint8Array, header: FrameHeader, table: KeyTable): Frame | DropReason {
-    if (kindOf(bytes[0]! & 0x3f) !== 'roll') return 'unknown-kind';
+    if (kindIn(bytes) !== 'roll') return 'unknown-kind';
     if (bytes[4] !== ZONE) return 'unknown-pad';
     const frame = this.read(bytes, header, table.administrator, this.resources.get(ZONE)!);
     if (typeof frame === 'string' || frame.message.kind !== 'roll') return frame;
@@ -264,14 +264,14 @@ export class FrameCodec {
     header: FrameHeader,
     table: KeyTable,
   ): Frame | DropReason {
-    if (kindOf(bytes[0]! & 0x3f) !== 'seat') return 'unknown-kind';
+    if (kindIn(bytes) !== 'seat') return 'unknown-kind';
     if (bytes[4] !== ZONE) return 'unknown-pad';
     return this.read(bytes, header, table.newcomer, this.resources.get(ZONE)!);
   }
 
   /** Opens a frame between the administrator and one member. */
   private openPrivately(bytes: Uint8Array, header: FrameHeader): Frame | DropReason {
-    const kind = kindOf(bytes[0]! & 0x3f);
+    const kind = kindIn(bytes);
     if (kind !== 'key' && kind !== 'keyed') return 'unknown-key';
     const resource = bytes[4]!;
     const toMember = kind === 'key';
@@ -296,7 +296,7 @@ export class FrameCodec {
     const covered = bytes.slice(0, tagAt);
     const tag = this.options.crypto.hmacSha256(key, name, covered);
     if (!hasTag(bytes, tag)) return 'forged';
-    const kind = kindOf(bytes[0]! & 0x3f)!;
+    const kind = kindIn(bytes)!;
     const resource = bytes[4]!;
     const message = this.decode(kind, covered.slice(HEADER_BYTES), resource);
     if (message === null) return 'malformed';
@@ -355,6 +355,11 @@ export function headerOf(bytes: Uint8Array): FrameHeader | null {
     boot: (bytes[6]! << 8) | bytes[7]!,
     sequence: (bytes[8]! << 16) | (bytes[9]! << 8) | bytes[10]!,
   };
+}
+
+/** The unauthenticated kind of a frame. */
+export function kindIn(frame: Uint8Array): ContentKind | null {
+  return kindOf(frame[0]! & 0x3f);
 }
 
 /** The tag at the end of a frame. */

@@ -5,8 +5,14 @@
 
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
-import { type ReportPoll, TransmitQueue, type UnsentReason } from '../../../src/radio/transmit.ts';
+import {
+  occasionOf,
+  type ReportPoll,
+  TransmitQueue,
+  type UnsentReason,
+} from '../../../src/radio/transmit.ts';
 import type { Radio, RadioListener } from '../../../src/runtime/ports.ts';
+import { kindIn } from '../../../src/wire/frame.ts';
 import type { SerialConfig } from './config.ts';
 import type { ModuleDriver } from './driver.ts';
 import { moduleOf } from './modules.ts';
@@ -20,6 +26,8 @@ const LONGEST_RETRY_MS = 5000;
 
 /** A radio that also sends telemetry reports when the channel has spare capacity. */
 export interface SerialRadio extends Radio {
+  /** `hasSlot`: the other members keep the channel free for this frame now. */
+  send(frame: Uint8Array, hasSlot?: boolean): void;
   /**
    * Sets the source of reports. It is asked for one frame at a time, and only while the link is up.
    * After it returns null, it is not asked again until `wake`.
@@ -148,8 +156,9 @@ class ModuleRadio implements SerialRadio {
     });
   }
 
-  send(frame: Uint8Array): void {
-    if (this.link.isUp && this.fits(frame)) this.queue.send(this.driver.pack(frame));
+  send(frame: Uint8Array, hasSlot?: boolean): void {
+    if (this.link.isUp && this.fits(frame))
+      this.queue.send(this.driver.pack(frame), hasSlot ? 'slot' : occasionOf(kindIn(frame)));
   }
 
   setReports(next: ReportPoll | null): void {
@@ -164,6 +173,7 @@ class ModuleRadio implements SerialRadio {
 
   close(): Promise<void> {
     this.silenceWatch?.end();
+    this.queue.flush();
     this.queue.clear();
     return this.link.close();
   }

@@ -16,9 +16,9 @@ import {
   robotsAccept,
 } from '../../../src/protocol/index.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
+import { kindIn } from '../../../src/wire/frame.ts';
 import { formatUdpAddress, type UdpAddress } from './address.ts';
 import type { MemberFrames } from './platform.ts';
-import { kindIn } from './routing.ts';
 import type { UdpSender, UdpSockets } from './sockets.ts';
 
 /** Far below the shortest slot of any timing profile. */

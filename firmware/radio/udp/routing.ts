@@ -9,8 +9,8 @@
 
 import type { MemberIndex } from '../../../src/protocol/index.ts';
 import { DuplicateFilter } from '../../../src/radio/duplicate-filter.ts';
-import { type ContentKind, kindOf } from '../../../src/wire/codec.ts';
-import { type DropReason, type Frame, headerOf } from '../../../src/wire/frame.ts';
+import type { ContentKind } from '../../../src/wire/codec.ts';
+import { type DropReason, type Frame, headerOf, kindIn } from '../../../src/wire/frame.ts';
 import { ADMINISTRATOR, NEWCOMER } from '../../../src/wire/service-frames.ts';
 import { isLoopbackHost, type UdpAddress } from './address.ts';
 import { type Introduction, introductionIn, isHeartbeat } from './heartbeat.ts';
@@ -247,10 +247,6 @@ export class UdpRouting {
     const guest = { host: at.host, port: at.port, source, kinds, untilMs };
     this.guests = [...others, ...rivals.slice(1 - MAX_GUESTS), guest];
   }
-}
-
-export function kindIn(frame: Uint8Array): ContentKind | null {
-  return kindOf(frame[0]! & 0x3f);
 }
 
 function isSame(one: UdpAddress, other: UdpAddress): boolean {
