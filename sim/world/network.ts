@@ -7,7 +7,7 @@ import { ChannelSchedule } from '../../src/radio/channel-schedule.ts';
 import { DuplicateFilter, frameKey } from '../../src/radio/duplicate-filter.ts';
 import type { RadioProfile, SharedProfile } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
-import { occasionOf, type TransmitOptions, TransmitQueue } from '../../src/radio/transmit.ts';
+import { type TransmitOptions, TransmitQueue } from '../../src/radio/transmit.ts';
 import { kindIn } from '../../src/wire/frame.ts';
 import { Air } from '../air/air.ts';
 import type { DecisionSource } from '../air/decisions.ts';
@@ -117,7 +117,7 @@ export class Network {
     const schedule = this.links.length > 1 ? new ChannelSchedule(profile, false) : null;
     if (schedule) this.schedules[station] = schedule;
     const send = (bytes: Uint8Array): void =>
-      queue.send(bytes, schedule?.isAgreed ? 'slot' : occasionOf(kindIn(bytes)));
+      queue.send(bytes, { kind: kindIn(bytes), hasSlot: schedule?.isAgreed });
     return {
       heard: (bytes) => queue.heard(bytes),
       setReports: (next) => queue.setReports(next),

@@ -33,7 +33,7 @@ const USUAL_FRAME_BYTES = 40;
 const FRAMES = {
   /** From the end of a frame until its answer has arrived, including a write to disk. */
   answer: 1.5,
-  /** The longest random wait of a call, or after an unanswered frame, so that two retries part. */
+  /** The longest random wait of a repeated call, or after an unanswered frame, so that two retries part. */
   retry: 2,
   /** A frame is stale by then: it has missed its turn behind three others, and has been sent again. */
   stale: 10,
@@ -41,17 +41,15 @@ const FRAMES = {
   reserve: 8,
 } as const;
 
-/**
- * `slot`: the other members keep the channel free for the frame now. `call`: several members may send
- * such a frame after the same event, and repeat it in step, so it always waits for a random time.
- */
-type Occasion = 'slot' | 'call' | 'other';
-
-const CALLS: ReadonlySet<unknown> = new Set<MessageKind>(['hello', 'request', 'claim', 'stuck']);
-
-export function occasionOf(kind: unknown): Occasion {
-  return CALLS.has(kind) ? 'call' : 'other';
+/** What the queue knows about a coordination frame, whose bytes are packed for the module. */
+interface Occasion {
+  readonly kind?: string | null;
+  /** The other members keep the channel free for the frame now. */
+  readonly hasSlot?: boolean | undefined;
 }
+
+/** Several members may send these after the same event, and would then repeat them in step. */
+const CALLS: ReadonlySet<unknown> = new Set<MessageKind>(['hello', 'request', 'claim', 'stuck']);
 
 /**
  * Why a frame was not sent. `stale`: it waited too long. `too-long`: it exceeds the radio's MTU.
@@ -104,6 +102,7 @@ export class TransmitQueue {
   private backOffMs: number | null = null;
   /** Another member has sent the last frame, so a new frame may be its answer. */
   private mayAnswer = false;
+  private lastKind: string | null = null;
   /** Scheduled wake-ups, the earliest last. Only a time earlier than all others is added. */
   private readonly planned: number[] = [];
   private isPumping = false;
@@ -132,17 +131,18 @@ export class TransmitQueue {
    * Queues a coordination frame, which is sent when the module is free or else dropped. Copies the
    * bytes.
    */
-  send(frame: Uint8Array, occasion: Occasion = 'other'): void {
+  send(frame: Uint8Array, { kind = null, hasSlot }: Occasion = {}): void {
     const { profile, timeline, onUnsent } = this.options;
     if (frame.length > profile.mtuBytes) {
       onUnsent(frame, 'too-long');
       return;
     }
     // Only a new frame can be an answer. One that is already waiting would collide with it.
-    if (occasion === 'slot' || this.mayAnswer) this.backOffMs = null;
+    if (hasSlot || this.mayAnswer) this.backOffMs = null;
     const { backOffMs, frameMs, fraction } = this;
-    const delayMs =
-      occasion === 'call' && backOffMs === null ? FRAMES.retry * frameMs * fraction() : 0;
+    const isRepeatedCall = !hasSlot && kind === this.lastKind && CALLS.has(kind);
+    this.lastKind = kind;
+    const delayMs = isRepeatedCall && backOffMs === null ? FRAMES.retry * frameMs * fraction() : 0;
     this.waiting.push({ frame: frame.slice(), sinceMs: timeline.nowMs + delayMs });
     // Drop the oldest frame: the newest has the current state.
     if (this.waiting.length > QUEUE_FRAMES) onUnsent(this.waiting.shift()!.frame, 'queue-full');

@@ -5,12 +5,7 @@
 
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
-import {
-  occasionOf,
-  type ReportPoll,
-  TransmitQueue,
-  type UnsentReason,
-} from '../../../src/radio/transmit.ts';
+import { type ReportPoll, TransmitQueue, type UnsentReason } from '../../../src/radio/transmit.ts';
 import type { Radio, RadioListener } from '../../../src/runtime/ports.ts';
 import { kindIn } from '../../../src/wire/frame.ts';
 import type { SerialConfig } from './config.ts';
@@ -158,7 +153,7 @@ class ModuleRadio implements SerialRadio {
 
   send(frame: Uint8Array, hasSlot?: boolean): void {
     if (this.link.isUp && this.fits(frame))
-      this.queue.send(this.driver.pack(frame), hasSlot ? 'slot' : occasionOf(kindIn(frame)));
+      this.queue.send(this.driver.pack(frame), { kind: kindIn(frame), hasSlot });
   }
 
   setReports(next: ReportPoll | null): void {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { busyMs, endToEndMs, frameAirMs, longestBusyMs } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
-import { occasionOf, reportShareOf } from '../../../src/radio/transmit.ts';
+import { reportShareOf } from '../../../src/radio/transmit.ts';
 import { frameOf, only, sourceOf, TransmitStage } from './transmit-stage.ts';
 
 const HC12 = RADIO_PROFILES.hc12;
@@ -48,17 +48,19 @@ describe('a coordination frame', () => {
     expect(stage.times).toEqual([0, 100]);
   });
 
-  test('that several members may send together waits for a random time, also after a received one', () => {
+  test('that several members may send together is repeated after a random time, also on a busy channel', () => {
     const stage = new TransmitStage({ fraction: () => 0.5 });
-    stage.queue.heard(20);
-    stage.queue.send(frameOf(1, 40), occasionOf('claim'));
-    stage.run(1000);
-    expect(stage.times).toEqual([124.18]);
+    for (const name of [1, 2]) {
+      stage.queue.heard(20);
+      stage.queue.send(frameOf(name, 40), { kind: 'claim' });
+      stage.run(1000);
+    }
+    expect(stage.times).toEqual([0, 1124.18]);
   });
 
   test('with a reserved slot waits only for the module', () => {
     const stage = new TransmitStage({ fraction: () => 0.5 });
-    for (const name of [1, 2]) stage.queue.send(frameOf(name, 40), 'slot');
+    for (const name of [1, 2]) stage.queue.send(frameOf(name, 40), { hasSlot: true });
     stage.run(1000);
     expect(stage.times).toEqual([0, BUSY_40]);
   });
