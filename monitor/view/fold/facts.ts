@@ -114,6 +114,8 @@ export interface MemberFacts {
   /** The `mono` of the last live state, if a gateway has relayed it. */
   relayedMono: number | null;
   /** When the last live state arrived that was not a gateway's repetition. */
+  newStateAtMs: number | null;
+  /** The member has written that state at this time, or later. */
   saidAtMs: number | null;
   health: HealthView;
   /** Null unless the member reports several links. */
@@ -338,6 +340,7 @@ function newMember<Kind extends MemberKind>(kind: Kind, id: string, expected: bo
     stopped: null,
     via: null,
     relayedMono: null,
+    newStateAtMs: null,
     saidAtMs: null,
     health: NO_HEALTH,
     links: null,

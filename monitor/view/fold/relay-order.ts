@@ -18,7 +18,11 @@ export function noteStateOrder(
   const before = member.relayedMono;
   member.relayedMono = via === undefined || retained ? null : (mono ?? null);
   if (before !== null && member.relayedMono === before) return 'repeated';
-  if (!retained) member.saidAtMs = atMs;
+  if (!retained) {
+    // The pieces of a relayed state can take minutes, but it was written after the one before it.
+    member.saidAtMs = via === undefined ? atMs : member.newStateAtMs;
+    member.newStateAtMs = atMs;
+  }
   return before !== null && (member.relayedMono ?? before) < before ? 'restarted' : 'new';
 }
 

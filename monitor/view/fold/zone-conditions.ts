@@ -188,7 +188,11 @@ function lostLinks(
  */
 function twoLeaders(members: readonly MemberFacts[]): [MemberFacts, MemberFacts] | null {
   const claims = members.filter((member) => member.leadsSinceMs !== null && isLive(member));
-  claims.sort((one, other) => one.leadsSinceMs! - other.leadsSinceMs!);
+  // A gateway can deliver claims in any order.
+  claims.sort(
+    (one, other) =>
+      (one.epoch ?? 0) - (other.epoch ?? 0) || one.leadsSinceMs! - other.leadsSinceMs!,
+  );
   for (const [at, newer] of claims.entries())
     for (const older of claims.slice(0, at)) {
       const saidAgain = (older.saidAtMs ?? 0) > newer.leadsSinceMs! + OUSTED_GRACE_MS;

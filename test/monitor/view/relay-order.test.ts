@@ -68,6 +68,19 @@ test.each([
   stage
     .at(40)
     .state('r1', { ...claim, mono })
-    .at(70);
+    .at(50)
+    .state('r1', { ...claim, mono: isRaised ? mono + 10_000 : mono })
+    .at(80);
   expect(stage.view.alarms.some(({ code }) => code === 'stale-leader')).toBe(isRaised);
+});
+
+test.each(['event', 'state'])("a short reign's late %s raises no alarm", (what) => {
+  const claim = { via, boot: 1, phase: 'working', leader: 'r1', epoch: 3 };
+  const stage = stageWith(claim).at(11);
+  stage.state('r2', { via, phase: 'working', leader: 'r1', epoch: 1, mono: 1000 }).at(20);
+  const reign = { via, leader: 'r2', epoch: 2, mono: 5000 };
+  if (what === 'event') stage.event('r2', 'leader', reign);
+  else stage.state('r2', { ...reign, phase: 'working' });
+  stage.at(30).state('r1', claim).at(40).state('r1', claim).at(70);
+  expect(stage.view.alarms.map(({ code }) => code)).not.toContain('stale-leader');
 });
