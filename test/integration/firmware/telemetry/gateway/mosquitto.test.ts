@@ -216,6 +216,7 @@ describe('the reports of members', () => {
       ...stateOf(),
       frames: COUNTS,
       t: expect.any(Number),
+      mono: expect.any(Number),
       via: 'p1',
     });
     member.change({ phase: 'charging', battery: 12 });
