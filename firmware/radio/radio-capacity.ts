@@ -9,7 +9,12 @@ import {
   robotsAccept,
 } from '../../src/protocol/index.ts';
 import { burstMs } from '../../src/radio/duty-budget.ts';
-import { endToEndMs, frameAirMs, type SharedProfile } from '../../src/radio/profile.ts';
+import {
+  endToEndMs,
+  frameAirMs,
+  type SharedProfile,
+  USUAL_FRAME_BYTES,
+} from '../../src/radio/profile.ts';
 import { formatDuration, formatPercent, plural } from '../../src/runtime/format.ts';
 import { padsHostedBy } from '../config/board-of.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
@@ -36,8 +41,6 @@ const USABLE = { deaf: 0.2, listening: 0.5 };
  * 50 robots). Swarms below it formed within a few minutes.
  */
 const LONGEST_INTRODUCTION_MS = 120_000;
-/** The frame size that the timing profiles assume (src/radio/timing.ts). */
-const FRAME_BYTES = 40;
 /** The frames that a robot sends in quick succession for its turn, and the frame times of a hand-over. */
 const TURN_FRAMES = 3;
 const HAND_OVER_FRAMES = 6;
@@ -48,7 +51,7 @@ export function capacityOf({ roster, timing }: SwarmConfig, profile: SharedProfi
   const { dutyCycle } = profile;
   const others = memberCount(roster) - allRobots(roster).length;
   const hasAirTime =
-    !dutyCycle || burstMs(dutyCycle) >= TURN_FRAMES * frameAirMs(profile, FRAME_BYTES);
+    !dutyCycle || burstMs(dutyCycle) >= TURN_FRAMES * frameAirMs(profile, USUAL_FRAME_BYTES);
   let robots = hasAirTime ? MAX_ROBOTS : 0;
   while (robots > 0 && introductionTimeMs(profile, robots + others) > LONGEST_INTRODUCTION_MS)
     robots -= 1;
@@ -83,7 +86,7 @@ function dutyWarnings(config: SwarmConfig, profile: SharedProfile): string[] {
   const { timing, links } = config;
   const share = profile.dutyCycle?.share ?? 1;
   const limit = `a duty cycle of ${formatPercent(share, 2)}`;
-  const airMs = frameAirMs(profile, FRAME_BYTES);
+  const airMs = frameAirMs(profile, USUAL_FRAME_BYTES);
   const other = 'choose a channel with a higher limit';
   if (profile.dutyCycle && burstMs(profile.dutyCycle) < TURN_FRAMES * airMs)
     return [`at ${limit}, a robot can wait an hour for a free pad; ${other}, or a faster radio`];

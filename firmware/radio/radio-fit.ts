@@ -7,7 +7,7 @@
  */
 
 import { memberCount, type Roster, requestNumber } from '../../src/protocol/index.ts';
-import { endToEndMs, type SharedProfile } from '../../src/radio/profile.ts';
+import { endToEndMs, type SharedProfile, USUAL_FRAME_BYTES } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
 import { formatPercent } from '../../src/runtime/format.ts';
@@ -23,8 +23,6 @@ import { driverOf } from './serial/open.ts';
 /** The number of robots that a TOKEN reports on in a large swarm. */
 const REPORTED_ROBOTS = 12;
 
-/** The frame size that the timing profiles assume (src/radio/timing.ts). */
-const FRAME_BYTES = 40;
 /** A module may be slower than its timing profile by this factor without harm. */
 const TOLERANCE = 1.25;
 /** With a lower duty cycle than this, a swarm soon runs out of air time. */
@@ -92,9 +90,9 @@ function slowModuleWarning(
   profile: SharedProfile,
 ): string | null {
   const driver = driverOf(serial, profile, STOPPED_TIMELINE);
-  const packed = driver.pack(new Uint8Array(FRAME_BYTES)).length;
+  const packed = driver.pack(new Uint8Array(USUAL_FRAME_BYTES)).length;
   const ratio =
-    endToEndMs(driver.profile, packed) / endToEndMs(RADIO_PROFILES[timing], FRAME_BYTES);
+    endToEndMs(driver.profile, packed) / endToEndMs(RADIO_PROFILES[timing], USUAL_FRAME_BYTES);
   if (ratio <= TOLERANCE) return null;
   return (
     `with these module settings, a frame takes ${ratio.toFixed(1)} times as long as the ${timing} timing profile ` +

@@ -1,7 +1,7 @@
 /** Opens the serial radio of a member, paced for the size, timing and repeaters of its swarm. */
 
 import { memberCount } from '../../src/protocol/index.ts';
-import { endToEndMs, type SharedProfile } from '../../src/radio/profile.ts';
+import { endToEndMs, type SharedProfile, USUAL_FRAME_BYTES } from '../../src/radio/profile.ts';
 import { reportShareOf } from '../../src/radio/transmit.ts';
 import { headerOf } from '../../src/wire/frame.ts';
 import { longestSilenceMs } from '../config/defaults.ts';
@@ -17,7 +17,6 @@ import {
   type RadioGroup,
 } from './transport.ts';
 
-const USUAL_FRAME_BYTES = 40;
 const WARN_EVERY_MS = 600_000;
 /** Single frames get lost, so a radio counts as deaf only after missing this many in a row. */
 const DEAF_FRAMES = 10;

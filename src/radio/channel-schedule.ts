@@ -7,11 +7,10 @@
  * or receives over the network. All see nearly the same order, so their frames follow one another.
  */
 
-import { endToEndMs, type SharedProfile } from './profile.ts';
+import { endToEndMs, type SharedProfile, USUAL_FRAME_BYTES } from './profile.ts';
 
 /** The longest backlog, in typical frames. It holds the burst of one hand-over. */
 const BACKLOG_FRAMES = 8;
-const TYPICAL_BYTES = 40;
 /** Frame times for the original, its repetition and the jitter of the hold-off. */
 const REPEATED_FRAMES = 3;
 
@@ -30,7 +29,7 @@ export class ChannelSchedule {
   /** Returns when a frame may go on the air, or null if it would be stale by then. */
   reserve(bytes: number, nowMs: number): number | null {
     const startMs = Math.max(nowMs, this.freeAtMs);
-    if (startMs - nowMs > BACKLOG_FRAMES * this.durationMs(TYPICAL_BYTES)) return null;
+    if (startMs - nowMs > BACKLOG_FRAMES * this.durationMs(USUAL_FRAME_BYTES)) return null;
     this.freeAtMs = startMs + this.durationMs(bytes);
     return startMs;
   }
@@ -47,7 +46,7 @@ export class ChannelSchedule {
    */
   retryAtMs(nowMs: number, fraction: number): number | null {
     if (nowMs >= this.freeAtMs) return null;
-    return this.freeAtMs + fraction * BACKLOG_FRAMES * this.durationMs(TYPICAL_BYTES);
+    return this.freeAtMs + fraction * BACKLOG_FRAMES * this.durationMs(USUAL_FRAME_BYTES);
   }
 
   private durationMs(bytes: number): number {

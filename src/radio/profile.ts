@@ -1,6 +1,9 @@
 /** The types that describe a kind of radio. The known radios are in profiles.ts. */
 import { type Airtime, airtimeMs, uartMs } from './airtime.ts';
 
+/** The size that defines a frame time: a TOKEN for eight robots, with a margin (docs/inside/wire.md). */
+export const USUAL_FRAME_BYTES = 40;
+
 export type RadioProfile = SwitchedProfile | SharedProfile;
 
 interface AnyProfile {

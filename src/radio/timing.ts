@@ -5,7 +5,13 @@
 
 import type { Roster, Timing } from '../protocol/index.ts';
 import { robotsAccept } from '../protocol/index.ts';
-import { endToEndMs, frameAirMs, type RadioProfile, type SharedProfile } from './profile.ts';
+import {
+  endToEndMs,
+  frameAirMs,
+  type RadioProfile,
+  type SharedProfile,
+  USUAL_FRAME_BYTES,
+} from './profile.ts';
 import { RADIO_PROFILES } from './profiles.ts';
 
 /** The properties of a swarm that affect its timing profile. */
@@ -50,8 +56,6 @@ export function withDockedLease(timing: Timing, speed = 1): Required<Timing> {
   return { ...timing, dockedLeaseMs: timing.dockedLeaseMs ?? usualMs };
 }
 
-/** A typical protocol frame: a TOKEN for eight robots, with some margin (docs/inside/wire.md). */
-const TYPICAL_BYTES = 40;
 /** The lease, in frame times. A robot renews after a third of it. */
 const LEASE_FRAMES = 120;
 /**
@@ -146,7 +150,7 @@ function withUnicast(timing: Timing, sharers: Sharers): Timing {
 
 /** The timing of any radio profile for a swarm. */
 export function timingOfRadio(radio: RadioProfile, sharers: Sharers): Timing {
-  const frameMs = endToEndMs(radio, TYPICAL_BYTES);
+  const frameMs = endToEndMs(radio, USUAL_FRAME_BYTES);
   if (radio.medium === 'switched') return paced(frameMs);
   return withinDutyCycle(shared(frameMs, sharers), radio, sharers.dutyShare);
 }
@@ -156,7 +160,7 @@ const DUTY_FOR_BEATS = 0.4;
 
 /** Slows down whatever repeats. Slots and answers still follow the speed of the medium. */
 function withinDutyCycle(timing: Timing, radio: SharedProfile, dutyShare = 1): Timing {
-  const beatMs = frameAirMs(radio, TYPICAL_BYTES) / (DUTY_FOR_BEATS * dutyShare);
+  const beatMs = frameAirMs(radio, USUAL_FRAME_BYTES) / (DUTY_FOR_BEATS * dutyShare);
   const factor = Math.ceil(beatMs / timing.beatMs);
   return {
     ...timing,

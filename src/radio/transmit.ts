@@ -10,7 +10,14 @@
  */
 import type { MessageKind } from '../protocol/index.ts';
 import { DutyBudget } from './duty-budget.ts';
-import { busyMs, endToEndMs, frameAirMs, longestBusyMs, type SharedProfile } from './profile.ts';
+import {
+  busyMs,
+  endToEndMs,
+  frameAirMs,
+  longestBusyMs,
+  type SharedProfile,
+  USUAL_FRAME_BYTES,
+} from './profile.ts';
 import { PRIORITIES, ReportPace, type ReportPoll } from './report-pace.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -25,9 +32,6 @@ export {
 
 /** Maximum queued coordination frames. A member sends one or two at a time, so more are repeats. */
 const QUEUE_FRAMES = 8;
-
-/** The frame size by which the timing profiles define a frame time (timing.ts). */
-const USUAL_FRAME_BYTES = 40;
 
 /** Durations in frame times. */
 const FRAMES = {

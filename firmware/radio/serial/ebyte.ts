@@ -4,6 +4,7 @@
  */
 
 import { type Airtime, airtimeMs } from '../../../src/radio/airtime.ts';
+import { USUAL_FRAME_BYTES } from '../../../src/radio/profile.ts';
 import { driveLine, type ModuleSetupContext, noAnswerError, useBaud } from './module-setup.ts';
 import type { OutputLine } from './port.ts';
 import type { TransparentConfig } from './transparent.ts';
@@ -19,9 +20,6 @@ export const EBYTE_BAUDS: readonly number[] = [
   1200, 2400, 4800, 9600, 19_200, 38_400, 57_600, 115_200,
 ];
 
-/** The frame size that the timing profiles assume (src/radio/timing.ts). */
-const FRAME_BYTES = 40;
-
 /**
  * Ebyte does not publish the LoRa parameters behind its air rates, so this uses the nominal rate,
  * but only if that is slower than the timing profile.
@@ -32,7 +30,9 @@ export function ebyteAirtime(
 ): Airtime {
   if (module.airRate === null) return assumed;
   const nominal: Airtime = { kind: 'bits', bitsPerSecond: module.airRate, overheadBytes: 0 };
-  return airtimeMs(nominal, FRAME_BYTES) > airtimeMs(assumed, FRAME_BYTES) ? nominal : assumed;
+  return airtimeMs(nominal, USUAL_FRAME_BYTES) > airtimeMs(assumed, USUAL_FRAME_BYTES)
+    ? nominal
+    : assumed;
 }
 
 export function unknownChannelWarning({
