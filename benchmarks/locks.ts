@@ -12,7 +12,7 @@ import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 import { type Column, comparison, markdown } from './locks/comparison.ts';
 import { GUARANTEES } from './locks/guarantees.ts';
-import { type Measured, measure, warmUp } from './locks/measure.ts';
+import { type Measured, measure } from './locks/measure.ts';
 import type { Servers } from './locks/servers.ts';
 import { SYSTEMS, type System } from './locks/systems.ts';
 
@@ -51,11 +51,7 @@ async function compare(): Promise<Column[]> {
   const turns = new Map<System, Measured[]>(SYSTEMS.map((system) => [system, []]));
   const running = new Map<System, Servers>();
   try {
-    for (const system of SYSTEMS) {
-      const servers = await system.start();
-      running.set(system, servers);
-      if (system.warmUpMs) await warmUp(system.client, servers, system.warmUpMs);
-    }
+    for (const system of SYSTEMS) running.set(system, await system.start());
     for (let round = 1; round <= ROUNDS; round += 1)
       for (const system of SYSTEMS) {
         const turn = await measure(system.client, running.get(system)!);

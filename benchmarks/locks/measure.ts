@@ -13,7 +13,10 @@ import { wireBytes } from './wire.ts';
 
 export const CLIENTS = 8;
 const SECTION_MS = 20;
-const WARM_UP_MS = 1500;
+/** Node.js and Java compile the code that runs often, which halves the time of a hand-over. */
+const WARM_UP_MS = 20_000;
+/** After a change of load, the queue takes this long to reach its steady state. */
+const LEAD_MS = 1500;
 const MEASURED_MS = 3000;
 /** Who is killed inside, while the next of them waits. */
 const VICTIMS = ['r1', 'r2'];
@@ -36,47 +39,34 @@ interface Contended extends Run {
 }
 
 /** Throws when two clients were ever inside at once. */
-export function measure(system: string, servers: Servers): Promise<Measured> {
-  return withCrew(system, servers, async (crew) => {
+export async function measure(system: string, servers: Servers): Promise<Measured> {
+  const crew = new ClientGroup(system, servers.address, CLIENTS);
+  try {
+    for (const id of crew.ids) await crew.sees(id, 'ready', 0);
     await mustBeLock(crew);
+    await warmUp(crew);
     const busy = await contend(crew, servers, 0);
     const sections = await contend(crew, servers, SECTION_MS);
     const aloneMs = await alone(crew);
     const recoveriesMs: number[] = [];
     for (const victim of VICTIMS) recoveriesMs.push(await recover(crew, victim));
-    return { busy, sections, aloneMs, recoveriesMs };
-  });
-}
-
-/** Keeps servers busy that get quicker with what they have done. */
-export function warmUp(system: string, servers: Servers, forMs: number): Promise<void> {
-  return withCrew(system, servers, async (crew) => {
-    crew.send('loop 0');
-    await sleep(forMs);
-    await rest(crew, crew.ids);
-  });
-}
-
-async function withCrew<Result>(
-  system: string,
-  servers: Servers,
-  action: (crew: ClientGroup) => Promise<Result>,
-): Promise<Result> {
-  const crew = new ClientGroup(system, servers.address, CLIENTS);
-  try {
-    for (const id of crew.ids) await crew.sees(id, 'ready', 0);
-    const result = await action(crew);
     crew.check();
-    return result;
+    return { busy, sections, aloneMs, recoveriesMs };
   } finally {
     await crew.dispose();
   }
 }
 
+async function warmUp(crew: ClientGroup): Promise<void> {
+  crew.send('loop 0');
+  await sleep(WARM_UP_MS);
+  await rest(crew, crew.ids);
+}
+
 async function contend(crew: ClientGroup, { ports }: Servers, stayMs: number): Promise<Contended> {
   const start = crew.mark();
   crew.send(`loop ${stayMs}`);
-  await sleep(WARM_UP_MS);
+  await sleep(LEAD_MS);
   const bytesBefore = wireBytes(ports);
   const fromMs = monoMs();
   await sleep(MEASURED_MS);
@@ -96,7 +86,7 @@ async function contend(crew: ClientGroup, { ports }: Servers, stayMs: number): P
 async function alone(crew: ClientGroup): Promise<number> {
   const [id] = crew.ids as [string];
   crew.send('loop 0', [id]);
-  await sleep(WARM_UP_MS / 3);
+  await sleep(LEAD_MS / 3);
   const mark = crew.mark();
   await sleep(MEASURED_MS / 4);
   const lines = crew.since(mark);

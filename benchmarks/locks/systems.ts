@@ -15,23 +15,23 @@ export interface System {
   /** As client.ts knows it. */
   readonly client: string;
   start(): Promise<Servers>;
-  /** How long its servers are kept busy before anything is measured. */
-  readonly warmUpMs?: number;
 }
-
-/** Java compiles what runs often; after this, ZooKeeper hands over twice as quickly as at first. */
-const JAVA_MS = 30_000;
 
 /** Redlock's page wants five masters; what one alone costs says what they do. */
 export const SYSTEMS: readonly System[] = [
   { name: 'Roost, MQTT', client: 'roost', start: () => startRoost(CLIENTS) },
   { name: 'Roost, UDP', client: 'roost', start: () => startRoostOverUdp(CLIENTS) },
+  {
+    name: 'Roost, UDP, waitUntilClear',
+    client: 'roost',
+    start: () => startRoostOverUdp(CLIENTS, { waitUntilClear: true }),
+  },
   { name: 'Redlock', client: 'redlock', start: () => startRedis(5) },
   { name: 'Redlock, fast retry', client: 'redlock-quick', start: () => startRedis(5) },
   { name: 'single Redis, fast retry', client: 'redlock-quick', start: () => startRedis(1) },
   { name: 'etcd', client: 'etcd', start: () => startEtcd(1) },
-  { name: 'ZooKeeper', client: 'zookeeper', start: () => startZookeeper(1), warmUpMs: JAVA_MS },
+  { name: 'ZooKeeper', client: 'zookeeper', start: () => startZookeeper(1) },
   // In production, etcd and ZooKeeper have three servers or more.
   { name: '3 etcd', client: 'etcd', start: () => startEtcd(3) },
-  { name: '3 ZooKeeper', client: 'zookeeper', start: () => startZookeeper(3), warmUpMs: JAVA_MS },
+  { name: '3 ZooKeeper', client: 'zookeeper', start: () => startZookeeper(3) },
 ];
