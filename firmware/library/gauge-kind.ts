@@ -3,6 +3,12 @@
  * may round or cache the result, so the calls must continue, and the level must stay near their results.
  */
 
+/** One call of `percentOfVolts`. */
+export interface Conversion {
+  readonly volts: number;
+  readonly level: number;
+}
+
 /** Seeding a coulomb counter takes fewer readings. */
 const MIN_READINGS = 3;
 const PAUSE_MS = 2000;

@@ -7,6 +7,7 @@ import type { WayPermit } from '../../src/roles/index.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
 import type { Timer } from '../../src/runtime/ports.ts';
 import { Docking } from './docking.ts';
+import type { Conversion } from './gauge-kind.ts';
 import { Lane, type LanePorts } from './lane.ts';
 import { Motions } from './motions.ts';
 import type { Motors } from './motors.ts';
@@ -23,7 +24,7 @@ interface DriverPorts extends LanePorts {
   /** This is a `board.program`, which no release before 0.7.0 could run. */
   readonly isProgram?: boolean;
   /** The results of `percentOfVolts`, which the driver removes. */
-  readonly voltageLevels?: number[];
+  readonly voltageLevels?: Conversion[];
   /** Absent unless Roost restarts the program. */
   readonly restarting?: RestartPorts | undefined;
 }

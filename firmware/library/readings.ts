@@ -2,14 +2,14 @@
 
 import type { RobotFields } from '../../hardware/program/messages.ts';
 import type { Clock } from '../../src/runtime/ports.ts';
-import { GaugeKind } from './gauge-kind.ts';
+import { type Conversion, GaugeKind } from './gauge-kind.ts';
 import { type Motors, type ProgramMotors, STATUS_KEYS } from './motors.ts';
 import type { Sensor } from './sensors.ts';
 
 export interface ReadingPorts {
   readonly clock: Clock;
   /** The results of `percentOfVolts` since the last reading. */
-  readonly voltageLevels: number[];
+  readonly voltageLevels: Conversion[];
   report(values: RobotFields): void;
   setProblem(key: 'alarm' | 'fault', source: string, text: string | null): void;
   logError(name: string, error: unknown): string;
@@ -23,10 +23,16 @@ export function gauge(motors: Motors, ports: ReadingPorts): Sensor {
   const read = async (): Promise<RobotFields> => {
     const battery = (await motors.battery()) ?? null;
     const before = kind;
-    if (typeof battery === 'number')
-      kind = detector.note(battery, ports.voltageLevels.splice(0), ports.clock.nowMs());
+    const calls = typeof battery === 'number' ? ports.voltageLevels.splice(0) : [];
+    const levels = calls.map(({ level }) => level);
+    if (typeof battery === 'number') kind = detector.note(battery, levels, ports.clock.nowMs());
     ports.onGaugeFailure(null);
-    return { battery, ...(kind !== before && { roostGauge: kind }) };
+    const volts = kind && calls.at(-1)?.volts;
+    return {
+      battery,
+      ...(kind !== before && { roostGauge: kind }),
+      ...(volts && { roostVolts: Number(volts.toFixed(2)) }),
+    };
   };
   const { onFailure, ...rest } = sensor('battery', read, { battery: null }, ports);
   return {

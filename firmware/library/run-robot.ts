@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { monotonicClock } from '../platform/clock.ts';
 import { clockTimer } from '../platform/timer.ts';
+import type { Conversion } from './gauge-kind.ts';
 import { FLUSH_MS } from './motions.ts';
 import { MotorDriver } from './motor-driver.ts';
 import type { Motors } from './motors.ts';
@@ -17,7 +18,7 @@ export type RunningRobot = Pick<SwarmRobot, 'report' | 'ended' | 'close'>;
 export interface Surroundings {
   readonly startedBy: StartedBy;
   /** The recent results of `percentOfVolts`. */
-  readonly voltageLevels: number[];
+  readonly voltageLevels: Conversion[];
 }
 
 /** Leads to the robot's member, in this process or in another. */

@@ -76,6 +76,8 @@ export interface BatteryBoard {
   readonly emptyVolts: number;
   readonly fullVolts: number;
   readonly capacityAh: number;
+  /** The voltage at work, five minutes after a full charge. Absent if the board file states none. */
+  readonly workingVolts?: number;
   /** A reading outside this range is a sensor fault. */
   readonly lowestVolts: number;
   readonly highestVolts: number;

@@ -38,6 +38,10 @@ interface Chemistry {
   readonly chargeEnd: { readonly volts: number; readonly cRate: number; readonly holdMs: number };
   /** The drivers' curve: at each of `RESTING_LEVELS`, the share of the range from empty to full. */
   readonly shares: readonly number[];
+  /** That share without resistance, five minutes after a full charge. Lead-acid is still lifted then. */
+  readonly freshShare: number;
+  /** The shares of the uncorrected voltage that allow a corrected level of 0 and of 100 %. */
+  readonly ceiling: Range;
   readonly typical: TypicalCell;
 }
 
@@ -77,6 +81,8 @@ export const CHEMISTRIES: Readonly<Record<ChemistryName, Chemistry>> = {
     chargeEnd: { volts: 3.9, cRate: 0.05, holdMs: 10_000 },
     // Between the common cathodes (NMC below, cobalt oxide above), and within ten points of both.
     shares: [0, 0.24, 0.33, 0.43, 0.49, 0.54, 0.6, 0.67, 0.75, 0.83, 0.91, 1],
+    freshShare: 0.98,
+    ceiling: [0, 0.57],
     typical: {
       millivolts: [[0, 3300], [5, 3550], [15, 3690], [40, 3790], [60, 3890], [80, 4030], [100, 4200]],
       working: [3.2, 3.42, 3.56, 3.7, 3.9, 4.02, 4.12], charged: 4.2, formula: [3.2, 4.15],
@@ -94,6 +100,8 @@ export const CHEMISTRIES: Readonly<Record<ChemistryName, Chemistry>> = {
     highest: 1.15,
     chargeEnd: { volts: 3.45, cRate: 0.05, holdMs: 10_000 },
     shares: [0, 0.25, 0.48, 0.58, 0.66, 0.7, 0.72, 0.74, 0.77, 0.82, 0.84, 1],
+    freshShare: 0.84,
+    ceiling: [0.1, 0.75],
     typical: {
       millivolts: [[0, 2800], [8, 3150], [20, 3240], [40, 3285], [70, 3315], [90, 3340], [100, 3400]],
       working: [2.8, 3.1, 3.19, 3.24, 3.27, 3.29, 3.33], charged: 3.6, formula: [3, 3.35],
@@ -111,6 +119,8 @@ export const CHEMISTRIES: Readonly<Record<ChemistryName, Chemistry>> = {
     highest: 1.4,
     chargeEnd: { volts: 1.35, cRate: 0.1, holdMs: 180_000 },
     shares: [0, 0.18, 0.28, 0.39, 0.46, 0.5, 0.53, 0.56, 0.59, 0.63, 0.73, 1],
+    freshShare: 0.85,
+    ceiling: [0, 0.7],
     typical: {
       millivolts: [[0, 1000], [5, 1150], [15, 1210], [50, 1260], [80, 1300], [93, 1345], [100, 1400]],
       working: [1.05, 1.13, 1.18, 1.21, 1.25, 1.3, 1.38], charged: 1.5, formula: [1.05, 1.35],
@@ -128,6 +138,8 @@ export const CHEMISTRIES: Readonly<Record<ChemistryName, Chemistry>> = {
     highest: 1.3,
     chargeEnd: { volts: 6.6, cRate: 0.03, holdMs: 900_000 },
     shares: [0, 0.07, 0.14, 0.26, 0.37, 0.47, 0.57, 0.66, 0.75, 0.84, 0.92, 1],
+    freshShare: 1.2,
+    ceiling: [-0.4, 0.8],
     typical: {
       millivolts: [[0, 1930], [100, 2130]],
       working: [1.8, 1.89, 1.95, 2.01, 2.06, 2.09, 2.11], charged: 2.4, formula: [1.833, 2.133],

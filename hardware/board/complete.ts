@@ -82,7 +82,7 @@ function contactOf(file: RobotFile['dock']): ContactBoard {
 }
 
 function batteryOf(file: RobotFile['battery']): BatteryBoard {
-  const { volts, current, emptyVolts, fullVolts, capacityAh } = file;
+  const { volts, current, emptyVolts, fullVolts, capacityAh, workingVolts } = file;
   const chemistry = chemistryLabeled(file.chemistry);
   const likely = likelyChemistries({ emptyVolts, fullVolts, chemistry });
   const highest = Math.max(...likely.map((name) => CHEMISTRIES[name].highest));
@@ -93,6 +93,7 @@ function batteryOf(file: RobotFile['battery']): BatteryBoard {
     emptyVolts,
     fullVolts,
     capacityAh,
+    ...(workingVolts !== undefined && { workingVolts }),
     lowestVolts: file.lowestVolts ?? tenths(emptyVolts * LOWEST_OF_EMPTY),
     highestVolts: file.highestVolts ?? tenths(fullVolts * highest),
   };

@@ -217,6 +217,11 @@ export const battery = z
     emptyVolts: positive('The resting voltage of the battery when it is empty.', 6.4, 60),
     fullVolts: positive('The resting voltage of the battery when it is full.', 8.3, 60),
     capacityAh: positive('The battery capacity in amp-hours.', 2.2, 1000),
+    workingVolts: positive(
+      'The voltage that the battery shows at work, five minutes after a full charge. Without a current sensor, it corrects the level for the load.',
+      7.9,
+      60,
+    ).optional(),
     lowestVolts: positive(
       'The lowest plausible battery voltage. A lower reading counts as a sensor fault. Defaults to 70 % of emptyVolts.',
       4.5,

@@ -104,6 +104,13 @@ function validateVoltageOrder(value: unknown): BoardIssue[] {
     const what = `emptyVolts (${empty}) must be less than fullVolts (${full})`;
     refuse('emptyVolts', 'fullVolts', what, "swap the values, or check the battery's datasheet");
   }
+  const working = number('workingVolts');
+  if (working !== null && empty !== null && working <= empty) {
+    const what = `workingVolts (${working}) must be greater than emptyVolts (${empty})`;
+    const fix =
+      'use the voltage of the whole battery, which the bench command calibrate work measures';
+    refuse('workingVolts', 'emptyVolts', what, fix);
+  }
   if (lowest !== null && empty !== null && lowest >= empty) {
     const what = `lowestVolts (${lowest}) must be less than emptyVolts (${empty})`;
     refuse(

@@ -25,15 +25,30 @@ export function percentOfVolts(volts: number, pack: Pack): number {
   return interpolate((volts - empty) / (full - empty), shares, RESTING_LEVELS);
 }
 
+/**
+ * The level for a voltage under load. `workingVolts` is what the battery shows at work shortly after
+ * a full charge, which reveals how much the load takes off. In case that value is too low, the
+ * uncorrected voltage still limits the level.
+ */
+export function percentAtWork(volts: number, pack: Pack, workingVolts?: number): number {
+  const uncorrected = percentOfVolts(volts, pack);
+  if (workingVolts === undefined) return uncorrected;
+  const { empty, full, freshShare, ceiling } = curveOf(pack);
+  const dropVolts = empty + freshShare * (full - empty) - workingVolts;
+  const highest = interpolate((volts - empty) / (full - empty), ceiling, [0, 100]);
+  return Math.max(uncorrected, Math.min(percentOfVolts(volts + dropVolts, pack), highest));
+}
+
 /** The level on the pack's own curve, and on that of each chemistry that it may have instead. */
 export function percentsOfVolts(
   volts: number,
   pack: Pack,
   chemistries: readonly ChemistryName[],
+  workingVolts?: number,
 ): number[] {
   const { emptyVolts, fullVolts } = pack;
   return [pack.chemistry, ...chemistries].map((chemistry) =>
-    percentOfVolts(volts, { emptyVolts, fullVolts, chemistry }),
+    percentAtWork(volts, { emptyVolts, fullVolts, chemistry }, workingVolts),
   );
 }
 
@@ -43,9 +58,13 @@ export function voltsOfPercent(percent: number, pack: Pack): number {
   return empty + interpolate(percent, RESTING_LEVELS, shares) * (full - empty);
 }
 
-function curveOf(pack: Pack): { empty: number; full: number; shares: readonly number[] } {
-  const { shares } = CHEMISTRIES[pack.chemistry ?? 'lithium-ion'];
-  if (pack.chemistry !== 'lifepo4') return { empty: pack.emptyVolts, full: pack.fullVolts, shares };
-  const cells = cellsOf(pack, 'lifepo4');
-  return { empty: cells * LIFEPO4_VOLTS[0], full: cells * LIFEPO4_VOLTS[1], shares };
+type Curve = Pick<(typeof CHEMISTRIES)[ChemistryName], 'shares' | 'freshShare' | 'ceiling'>;
+
+function curveOf(pack: Pack): Curve & { empty: number; full: number } {
+  const { shares, freshShare, ceiling } = CHEMISTRIES[pack.chemistry ?? 'lithium-ion'];
+  const [empty, full] =
+    pack.chemistry === 'lifepo4'
+      ? LIFEPO4_VOLTS.map((volts) => cellsOf(pack, 'lifepo4') * volts)
+      : [pack.emptyVolts, pack.fullVolts];
+  return { empty: empty!, full: full!, shares, freshShare, ceiling };
 }

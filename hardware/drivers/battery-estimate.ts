@@ -2,7 +2,8 @@
  * Estimates the state of charge, by counting it if the current is known.
  *
  * Without a current sensor only the voltage is used, and it is ignored while Roost runs the motors.
- * Other loads then make the estimate too low, and the charger too high.
+ * The charger then makes the estimate too high, and other loads too low, unless the owner has stated
+ * `workingVolts`.
  */
 
 import { likelyChemistries, type RatedPack } from '../board/chemistry.ts';
@@ -17,6 +18,10 @@ interface BatterySample {
   readonly atMs: number;
 }
 
+interface StatedPack extends RatedPack {
+  readonly workingVolts?: number;
+}
+
 /** The time constant that smooths the ADC steps. */
 const SMOOTH_MS = 3000;
 /**
@@ -28,13 +33,13 @@ const STEP_PERCENT = 8;
 const SAG_MS = 2000;
 
 export class BatteryEstimate {
-  private readonly pack: RatedPack;
+  private readonly pack: StatedPack;
   private readonly counter: CoulombCounter;
   private charge: number | null = null;
   private lastMs = Number.NEGATIVE_INFINITY;
   private sagUntilMs = Number.NEGATIVE_INFINITY;
 
-  constructor(pack: RatedPack) {
+  constructor(pack: StatedPack) {
     this.pack = pack;
     this.counter = new CoulombCounter(pack);
   }
@@ -55,7 +60,9 @@ export class BatteryEstimate {
   }
 
   private noteVolts(volts: number, sinceMs: number): void {
-    const shown = Math.min(...percentsOfVolts(volts, this.pack, likelyChemistries(this.pack)));
+    const { pack } = this;
+    const levels = percentsOfVolts(volts, pack, likelyChemistries(pack), pack.workingVolts);
+    const shown = Math.min(...levels);
     const before = this.charge ?? shown;
     const isStep = Math.abs(shown - before) >= STEP_PERCENT;
     this.charge = isStep ? shown : approach(before, shown, sinceMs / SMOOTH_MS);

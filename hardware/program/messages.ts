@@ -99,6 +99,8 @@ export interface RobotFields {
   readonly roostSimulated?: boolean | null;
   /** Whether `battery` is computed from a voltage, or comes from a fuel gauge. */
   readonly roostGauge?: GaugeKindName | null;
+  /** The voltage from which `battery` is computed. Only `roost bench` reads this. */
+  readonly roostVolts?: number | null;
   /** Whether the robot has moved aside to rest. Only a program that reports this gets `makeWay`. */
   readonly roostWay?: WayState | null;
 }

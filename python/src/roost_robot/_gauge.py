@@ -9,8 +9,8 @@ from __future__ import annotations
 import math
 from collections import deque
 
-# Any thread appends the results of percent_of_volts(), and the supervisor removes them.
-voltage_levels: deque[float] = deque(maxlen=256)
+# Any thread appends the volts and results of percent_of_volts(), and the supervisor removes them.
+conversions: deque[tuple[float, float]] = deque(maxlen=256)
 
 # Seeding a coulomb counter takes fewer readings.
 _MIN_READINGS = 3
@@ -23,6 +23,7 @@ _SMOOTHING_S = 600.0
 class GaugeDetector:
     def __init__(self) -> None:
         self.kind: str | None = None
+        self.volts: float | None = None
         self.read_at = -math.inf
         # The readings that followed a call, and the range of the recent results.
         self.readings = 0
@@ -35,7 +36,9 @@ class GaugeDetector:
         if level is None or read_at == self.read_at:
             return
         self.read_at = read_at
-        if results := [voltage_levels.popleft() for _ in range(len(voltage_levels))]:
+        if calls := [conversions.popleft() for _ in range(len(conversions))]:
+            self.volts = round(float(calls[-1][0]), 2)
+            results = [result for _, result in calls]
             self.note_results(min(results), max(results))
         if self.readings:
             self.has_other_source |= max(self.low - level, level - self.high) > _ROUNDING_POINTS

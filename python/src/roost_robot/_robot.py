@@ -415,6 +415,8 @@ class Robot:
             report["roostInLane"] = self.docking.in_lane
         if self.gauge.readings and report.get("roostGauge") is None:
             report["roostGauge"] = self.gauge.kind
+        if self.gauge.kind:
+            report["roostVolts"] = self.gauge.volts
         # Also sent when false: Roost recognizes a program for 0.5.0 or later by a roost* key.
         report["roostSimulated"] = self.is_simulated
         alarms = [self.docking.alarm, *(sensor.problem for sensor in self.sensors.values())]

@@ -5,9 +5,10 @@ from __future__ import annotations
 import math
 import sys
 from bisect import bisect_left
+from collections.abc import Sequence
 from functools import lru_cache
 
-from ._gauge import voltage_levels
+from ._gauge import conversions
 
 # A resting cell's millivolts at each of these levels.
 _PERCENTS = (0, 5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 100)
@@ -17,13 +18,34 @@ _MILLIVOLTS = {
     "nimh": (1050, 1113, 1148, 1186, 1211, 1225, 1236, 1246, 1256, 1270, 1306, 1400),
     "lead-acid": (1930, 1944, 1958, 1982, 2004, 2024, 2044, 2062, 2080, 2098, 2114, 2130),
 }
+# As shares of that range: a cell without resistance five minutes of work after a full charge, and
+# the uncorrected voltages that allow a corrected level of 0 and of 100 %.
+_AT_WORK = {
+    "lithium-ion": (0.98, 0, 0.57),
+    "lifepo4": (0.84, 0.1, 0.75),
+    "nimh": (0.85, 0, 0.7),
+    "lead-acid": (1.2, -0.4, 0.8),
+}
 
 
-def percent_of_volts(volts: float, chemistry: str, cells: int) -> float | None:
-    """The level of a battery with this many cells in series, or None for a disconnected sensor."""
-    curve = _curve(chemistry)
+def percent_of_volts(
+    volts: float, chemistry: str, cells: int, working_volts: float | None = None
+) -> float | None:
+    """The level of a battery with this many cells in series, or None for a disconnected sensor.
+
+    working_volts is the battery's voltage at work, five minutes after a full charge. Without it, a
+    load makes the level too low, and the robot charges early.
+    """
+    name = _standard_name(chemistry)
+    curve = _MILLIVOLTS[name]
     if cells < 1:
         raise ValueError(f"cells must be the number of cells in series, but is {cells!r}")
+    working = None if working_volts is None else 1000 * working_volts / cells
+    if working is not None and not curve[0] < working <= 1.5 * curve[-1]:
+        raise ValueError(
+            f"working_volts is {working_volts:g}, which does not fit {chemistry} with "
+            f"cells={cells}; use the voltage of the whole battery at work after a full charge"
+        )
     cell = 1000 * volts / cells
     if math.isnan(cell) or cell < curve[0] / 2:
         return None
@@ -32,16 +54,25 @@ def percent_of_volts(volts: float, chemistry: str, cells: int) -> float | None:
             f"{volts:g} V is too high for {chemistry} with cells={cells}; "
             "check the number of cells and the sensor's scale"
         )
-    cell = min(max(cell, curve[0]), curve[-1])
-    above = bisect_left(curve, cell, 1)
-    part = (cell - curve[above - 1]) / (curve[above] - curve[above - 1])
-    level = _PERCENTS[above - 1] + part * (_PERCENTS[above] - _PERCENTS[above - 1])
-    voltage_levels.append(level)
+    level = _interpolate(cell, curve, _PERCENTS)
+    if working is not None:
+        fresh, *ceiling = (curve[0] + share * (curve[-1] - curve[0]) for share in _AT_WORK[name])
+        corrected = _interpolate(cell + fresh - working, curve, _PERCENTS)
+        # A working voltage that is too low must not hide an emptying battery.
+        level = max(level, min(corrected, _interpolate(cell, ceiling, (0, 100))))
+    conversions.append((volts, level))
     return level
 
 
+def _interpolate(value: float, points: Sequence[float], levels: Sequence[float]) -> float:
+    value = min(max(value, points[0]), points[-1])
+    above = bisect_left(points, value, 1)
+    part = (value - points[above - 1]) / (points[above] - points[above - 1])
+    return levels[above - 1] + part * (levels[above] - levels[above - 1])
+
+
 @lru_cache(maxsize=None)  # so that the warning appears once
-def _curve(chemistry: str) -> tuple[int, ...]:
+def _standard_name(chemistry: str) -> str:
     if chemistry == "li-ion":
         chemistry = "lithium-ion"
     if chemistry not in _MILLIVOLTS:
@@ -51,4 +82,4 @@ def _curve(chemistry: str) -> tuple[int, ...]:
             f"{chemistry} voltage gives a rough level, so ready may come early; use a fuel gauge",
             file=sys.stderr,
         )
-    return _MILLIVOLTS[chemistry]
+    return chemistry

@@ -41,7 +41,7 @@ test('a program that converts a voltage reports that, until status() states othe
 def battery(): return round(roost.percent_of_volts(7.6, "lithium-ion", 2))
 def status(): return {"roostGauge": "fuel"} if os.path.exists("fuel") else {}`,
   );
-  await robot.shows({ roostGauge: 'voltage' });
+  await robot.shows({ roostGauge: 'voltage', roostVolts: 7.6 });
   robot.write('fuel');
   await robot.shows({ roostGauge: 'fuel' });
 });

@@ -42,6 +42,20 @@ describe.each(CHEMISTRY_NAMES)("four %s cells with the manual's voltages", (chem
     );
   });
 
+  test.each([0.3, 0.7, 1.3])(
+    'both languages agree with a working voltage at %f of the range',
+    (share) => {
+      const working = pack.emptyVolts + share * (pack.fullVolts - pack.emptyVolts);
+      const loaded = volts.map((one) => one - 0.3);
+      const output = python(
+        `[percent_of_volts(v, "${chemistry}", 4, ${working}) for v in [${loaded}]]`,
+      );
+      expect(JSON.parse(output.split('\n').pop()!)).toEqual(
+        loaded.map((one) => expect.closeTo(percentOfVolts(one, chemistry, 4, working)!, 0)),
+      );
+    },
+  );
+
   test("the library gives the driver's levels", () => {
     expect(volts.map((one) => Math.round(percentOfVolts(one, chemistry, 4)!))).toEqual(levels);
   });
@@ -53,6 +67,7 @@ test.each([
   ['7.4, "lipo", 2', /ValueError: .*use one of lithium-ion/],
   ['7.4, "nimh", 0', /ValueError: cells must be/],
   ['12.4, "lead-acid", 1', /ValueError: .*number of cells/],
+  ['7.4, "lithium-ion", 2, working_volts=3.9', /ValueError: working_volts .*whole battery/],
 ])('percent_of_volts(%s) gives no level', (values, result) => {
   expect(python(`percent_of_volts(${values})`)).toMatch(result);
 });
@@ -67,6 +82,7 @@ test('percentOfVolts() gives no level in the same cases', () => {
     null,
   ]);
   expect(() => percentOfVolts(7.4, 'lipo' as never, 2)).toThrow(/use one of lithium-ion/);
+  expect(() => percentOfVolts(7.4, 'li-ion', 2, 3.9)).toThrow(/workingVolts .*whole battery/);
   expect(() => percentOfVolts(7.4, 'nimh', 0)).toThrow(/cells must be/);
   expect(() => percentOfVolts(12.4, 'lead-acid', 1)).toThrow(/number of cells/);
 });

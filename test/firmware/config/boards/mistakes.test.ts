@@ -198,6 +198,7 @@ describe('numbers that contradict each other', () => {
       complaints('robot-uno', [
         'emptyVolts: 6.4 -> emptyVolts: 8.3',
         'capacityAh: 2.2 -> capacityAh: 2.2\n  lowestVolts: 6.4\n  highestVolts: 8.3',
+        'capacityAh: 2.2 -> capacityAh: 2.2\n  workingVolts: 3.9',
         'ratio: 3.0 -> ratio: 1.5',
         'ratio: 3.0 -> ratio: 1.7, referenceVolts: 4.8',
         'ratio: 3.0 -> ratio: 0.5',
@@ -213,6 +214,9 @@ describe('numbers that contradict each other', () => {
         b.yaml has 2 problems
         b.yaml:18:16: lowestVolts (6.4) must be less than emptyVolts (6.4); lower lowestVolts, or an empty battery will be reported as a sensor fault
         b.yaml:19:17: highestVolts (8.3) must be greater than fullVolts (8.3); raise highestVolts, or a full battery will be reported as a sensor fault
+      capacityAh: 2.2 -> capacityAh: 2.2
+        workingVolts: 3.9
+        b.yaml:18:17: workingVolts (3.9) must be greater than emptyVolts (6.4); use the voltage of the whole battery, which the bench command calibrate work measures
       ratio: 3.0 -> ratio: 1.5
         b.yaml:14:39: a full battery would put 5.54 V on the pin, which is rated for at most 5 V; use a voltage divider with a ratio of at least 1.66
       ratio: 3.0 -> ratio: 1.7, referenceVolts: 4.8
