@@ -21,6 +21,7 @@ import { highest, selection } from './series.ts';
 import { SETTLE_S, type Split, split } from './split.ts';
 import { gaugeTexts, levelTexts, partsTexts, readingsText } from './texts.ts';
 import { type Values, valuesIn } from './values.ts';
+import { workingVoltsOf } from './working-volts.ts';
 
 const MIN_DEPTH_POINTS = 10;
 /** A voltage recovers by nearly this much without a charger. */
@@ -58,6 +59,7 @@ function logOf(values: Values, clock: Clock, file: string, settings: LogSettings
     readings: samples.length,
     durationMs: Math.round(1000 * durationS),
     pack,
+    workingVolts: pack && workingVoltsOf(parts),
     parts: parts.map((part) => ({ ...extentOf(part), isUsed: used.includes(part) })),
     found: [
       readingsText(samples, columns),

@@ -68,6 +68,8 @@ export interface LogSummary extends Notes {
   readonly durationMs: number;
   /** Null for a log of percentages. */
   readonly pack: Pack | null;
+  /** The voltage at work, five minutes after a full charge; null unless the log shows it. */
+  readonly workingVolts: number | null;
   readonly parts: readonly LogPart[];
 }
 

@@ -1,7 +1,7 @@
 /** The `battery` line for a swarm file, with only what a log has shown. */
 import type { GaugeKindName } from '../../src/roles/index.ts';
 import { recordedBattery } from '../world/battery-recording.ts';
-import type { BatteryLog } from './log.ts';
+import type { BatteryLog, LogSummary } from './log.ts';
 
 interface MeasuredSetting {
   readonly gauge: GaugeKindName;
@@ -48,6 +48,7 @@ export function settingText(log: BatteryLog): string {
     lines.push(
       `The line has no charging time. To measure it, log a charge from below ${MAX_START_PERCENT} % to full.`,
     );
+  if (gauge === 'voltage') lines.push(workingVoltsText(log.summary));
   if (log.isGaugeDoubtful)
     lines.push('The log does not prove the kind of gauge. For a fuel gauge, write gauge: fuel.');
   if (gauge === 'fuel')
@@ -55,6 +56,14 @@ export function settingText(log: BatteryLog): string {
       'If the robot computes its percentage from a voltage, repeat this with --battery FILE,followsVoltage=true.',
     );
   return lines.join('\n');
+}
+
+function workingVoltsText({ pack, workingVolts: volts }: LogSummary): string {
+  if (!pack)
+    return 'To get the voltage at work (workingVolts), log the voltage, and use --battery FILE,percent=none.';
+  return volts === null
+    ? 'To get the voltage at work (workingVolts), log a discharge that starts at a full charge.'
+    : `If the log's highest discharge began at a full charge, pass working_volts=${volts} to percent_of_volts(), or ${volts} as the fourth argument of percentOfVolts(). A board file takes battery.workingVolts.`;
 }
 
 function timeText(ms: number): string {

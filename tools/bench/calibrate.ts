@@ -1,6 +1,6 @@
 /**
- * The `calibrate` and `zero` commands. Each corrects one number in the board file against a known
- * reference: a voltmeter reading, or zero current.
+ * The `calibrate` and `zero` commands. Each finds one number of the board file from a known
+ * reference: a voltmeter reading, a full battery, or zero current.
  */
 
 import type { Path } from '../../firmware/config/index.ts';
@@ -12,6 +12,7 @@ import type { RobotBench } from './boards/robot-bench.ts';
 import { type BenchContext, waitFor } from './context.ts';
 import { confirm, DONE, failed, type Outcome } from './dialog.ts';
 import { formatAmps } from './rows.ts';
+import { measureWorkingVolts, WORKING_VOLTS_START } from './working-volts.ts';
 
 /** Readings are averaged over this time, because one ADC step is 15 mV of battery voltage. */
 const LISTEN_MS = 2000;
@@ -49,6 +50,27 @@ export async function calibrate(
   const { board } = bench;
   const divider = { ...volts, ratio: result.ratio };
   bench.changeBoard({ ...board, battery: { ...board.battery, volts: divider } });
+  return DONE;
+}
+
+/** The driver ignores the voltage while Roost runs the motors, so they are no part of the work. */
+export async function calibrateWork(context: BenchContext<RobotBench>): Promise<Outcome> {
+  const { bench, dialog } = context;
+  if (bench.board.battery.current !== null)
+    return failed(
+      'this board counts the charge with a current sensor, so it needs no workingVolts',
+      'usage',
+    );
+  if (bench.readings().dock.closed)
+    return failed('the robot is on a pad; charge it fully, and then take it off', 'usage');
+  dialog.print(WORKING_VOLTS_START);
+  const volts = await measureWorkingVolts({
+    read: () => bench.readings().battery.volts,
+    wait: (ms) => waitFor(context, () => false, ms).then(() => !context.isStopped()),
+  });
+  if (volts === 'canceled') return failed('stopped before the end of the measurement', 'timeout');
+  if (volts === 'no-reading') return failed('no reading from the battery sensor', 'timeout');
+  dialog.print(`add this line under battery in the board file: workingVolts: ${volts}`);
   return DONE;
 }
 

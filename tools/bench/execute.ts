@@ -4,7 +4,7 @@ import { ConfigError, StoreError } from '../../firmware/index.ts';
 import { BoardAway } from './boards/board-session.ts';
 import type { PadBench } from './boards/pad-bench.ts';
 import type { RobotBench } from './boards/robot-bench.ts';
-import { calibrate, zero } from './calibrate.ts';
+import { calibrate, calibrateWork, zero } from './calibrate.ts';
 import type { BenchContext } from './context.ts';
 import { DONE, failed, type Outcome } from './dialog.ts';
 import { closeRelay, dockPad, openRelay, testPadDeadMan } from './pad-commands.ts';
@@ -60,6 +60,8 @@ async function dispatch(command: ExecutableCommand, context: BenchContext): Prom
       return runMotors(asRobotContext(context), command);
     case 'calibrate':
       return calibrate(asRobotContext(context), command.volts);
+    case 'calibrate-work':
+      return calibrateWork(asRobotContext(context));
     case 'relay':
       return command.closed
         ? closeRelay(asPadContext(context), command.forMs)

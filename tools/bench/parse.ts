@@ -20,7 +20,7 @@ export type BenchCommand =
   | { readonly do: 'relay'; readonly closed: false }
   | { readonly do: 'led'; readonly pattern: LedPattern }
   | { readonly do: 'calibrate'; readonly volts: number }
-  | { readonly do: 'read' | 'zero' | 'dock' | 'deadman' | 'help' }
+  | { readonly do: 'read' | 'calibrate-work' | 'zero' | 'dock' | 'deadman' | 'help' }
   | { readonly do: 'stop' }
   | { readonly do: 'quit' };
 
@@ -45,6 +45,7 @@ const OF_ROLE = {
     ['motor both forward 60 2', 'run left|right|both forward|back at PERCENT for SECONDS'],
     ['dock', 'test docking and undocking step by step'],
     ['calibrate 7.62', 'calibrate the battery voltage to a voltmeter reading'],
+    ['calibrate work', 'measure the voltage at work after a full charge'],
     ['zero', 'calibrate the zero point of the motor current sensor'],
     ['deadman', 'run the motors and time the dead-man switch'],
   ],
@@ -134,10 +135,11 @@ function motor([wheels, way, percent, ...time]: readonly string[]) {
 }
 
 function calibrate([volts, ...rest]: readonly string[]): BenchCommand | InvalidCommand {
+  if (volts === 'work' && rest.length === 0) return { do: 'calibrate-work' };
   const value = numberOf(volts?.replace(/V$/i, ''));
   if (value === null || rest.length > 0)
     return invalid(
-      'usage: calibrate VOLTS (the voltage measured at the battery, for example 7.62)',
+      'usage: calibrate VOLTS (the voltage measured at the battery, for example 7.62), or calibrate work',
     );
   return { do: 'calibrate', volts: value };
 }

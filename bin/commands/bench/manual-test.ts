@@ -4,6 +4,7 @@ import { createInterface } from 'node:readline';
 import type { RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
 import { type HarnessOptions, ProgramHarness } from '../../../tools/bench/trial/harness.ts';
 import { TurnCanceled, type Turns, type Waiting } from '../../../tools/bench/turn/turns.ts';
+import { measureWorkingVolts, WORKING_VOLTS_START } from '../../../tools/bench/working-volts.ts';
 import { EXIT, type ExitCode } from '../../errors.ts';
 import type { Operator } from './context.ts';
 
@@ -17,16 +18,20 @@ interface ManualTestOptions
 }
 
 const HELP = [
-  'approach     wait for a turn, and dock (approach p2 selects another pad)',
-  'leave        undock, or turn back if still approaching',
-  'stop         stop the motors and stay in place',
-  'wait         make way if the program can, then wait for a turn and save battery',
-  'next         wait as the next robot, which may line up',
-  'work         resume normal work',
-  'ready        resume work, and confirm that the battery has reached the level that the program needs',
-  'report       request a full status report',
-  'quit         exit (or press Ctrl-C)',
+  'approach        wait for a turn, and dock (approach p2 selects another pad)',
+  'leave           undock, or turn back if still approaching',
+  'stop            stop the motors and stay in place',
+  'wait            make way if the program can, then wait for a turn and save battery',
+  'next            wait as the next robot, which may line up',
+  'work            resume normal work',
+  'ready           resume work, and confirm that the battery has reached the level that the program needs',
+  'report          request a full status report',
+  'calibrate work  resume work after a full charge, and measure the battery voltage',
+  'quit            exit (or press Ctrl-C)',
 ];
+
+/** A program reports its voltage after a few readings of its battery. */
+const FIRST_VOLTAGE_MS = 10_000;
 
 /** Runs until `quit` or the end of input. Rejects if the program can never be reached. */
 export async function runManualTest(
@@ -61,7 +66,10 @@ export async function runManualTest(
     if (args[0] === 'quit' || args[0] === 'exit') break;
     const order = parseTypedCommand(args, pads, trial.state);
     if (args[0] === 'help') for (const row of HELP) say(row);
-    else if (typeof order === 'string') {
+    else if (args.join(' ') === 'calibrate work') {
+      const result = await calibrateWork(trial, { say, isCanceled });
+      if (result !== EXIT.done) code = result;
+    } else if (typeof order === 'string') {
       say(`! ${order}`);
       code = EXIT.usage;
     } else if (order.do !== 'approach' || (await getsTurn(trial, order.pad, { say, isCanceled }))) {
@@ -73,6 +81,44 @@ export async function runManualTest(
   }
   await trial.confirmClear().catch(() => {});
   return code;
+}
+
+/** Tells the program to work, and prints the `workingVolts` that its reports show. */
+export async function calibrateWork(
+  trial: Pick<ProgramHarness, 'state' | 'dockState' | 'send' | 'until'>,
+  { say, isCanceled }: Pick<Waiting, 'say' | 'isCanceled'>,
+): Promise<ExitCode> {
+  const fail = (text: string, code: ExitCode): ExitCode => {
+    say(`! ${text}`);
+    return code;
+  };
+  const holds = (condition: () => boolean, ms: number): Promise<boolean> =>
+    trial.until(condition, ms).catch(() => false);
+  if (trial.dockState !== 'away')
+    return fail('the robot is at a pad; charge it fully, and then type leave', EXIT.usage);
+  if (!(await holds(() => !!trial.state.roostVolts, FIRST_VOLTAGE_MS)))
+    return fail(
+      'the program reports no voltage; return percent_of_volts() or percentOfVolts() from battery(), or report roostVolts',
+      EXIT.usage,
+    );
+  say(WORKING_VOLTS_START);
+  trial.send({ do: 'work' });
+  const volts = await measureWorkingVolts({
+    read: () => (trial.state.battery === null ? null : (trial.state.roostVolts ?? null)),
+    wait: (ms) =>
+      trial
+        .until(() => false, ms)
+        .then(
+          () => !isCanceled(),
+          () => false,
+        ),
+  });
+  if (volts === 'canceled') return fail('stopped before the end of the measurement', EXIT.timeout);
+  if (volts === 'no-reading') return fail('no reading from the battery sensor', EXIT.timeout);
+  say(
+    `pass working_volts=${volts} to percent_of_volts(), or ${volts} as the fourth argument of percentOfVolts()`,
+  );
+  return EXIT.done;
 }
 
 async function getsTurn(

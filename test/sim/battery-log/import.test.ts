@@ -88,6 +88,13 @@ test('the way in which a log is saved does not change its battery', () => {
   fc.assert(property, RUNS);
 });
 
+test('a log gives the voltage after five minutes of work, if a discharge starts full', () => {
+  const workingVolts = (rows: Reading[]) =>
+    read(voltageLog(rows), { chemistry: 'lithium-ion' }).summary.workingVolts;
+  expect(workingVolts(readings())).toBeCloseTo(readings()[5]!.volts, 1);
+  expect(workingVolts(readings(200).slice(110))).toBeNull();
+});
+
 test('noise and load peaks are not charges', () => {
   const loads = fc.record({
     noise: fc.array(fc.integer({ min: -20, max: 20 }), { minLength: 37, maxLength: 37 }),

@@ -342,6 +342,17 @@ test('calibration writes one number, keeps the comments, and applies immediately
   expect(stage.bench.readings().battery.volts).toBeCloseTo(7.7, 2);
 });
 
+test('calibrate work suggests the voltage that the board reads, and changes no file', async () => {
+  const stage = await robotOnBench();
+  const file = ownFile('robot-uno.yaml');
+  const before = readFileSync(file, 'utf8');
+  const { session, said } = typingAt(stage, { file });
+  session.type('calibrate work');
+  await stage.time.pass(310_000);
+  expect(said.at(-1)).toMatch(/workingVolts: 7\.51$/);
+  expect(readFileSync(file, 'utf8')).toBe(before);
+});
+
 test('calibration rejects an implausible voltage, and a sensor without a divider', async () => {
   const stage = await robotOnBench();
   const file = ownFile('robot-uno.yaml');

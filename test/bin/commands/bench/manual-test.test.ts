@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseTypedCommand } from '../../../../bin/commands/bench/manual-test.ts';
+import { calibrateWork, parseTypedCommand } from '../../../../bin/commands/bench/manual-test.ts';
 
 const PADS = ['p1', 'p2'];
 const WAIT = { do: 'wait', pad: 'p2', ahead: 1 };
@@ -16,4 +16,22 @@ test('next is a plain wait for a robot that cannot make way', () => {
 
 test('next rejects an unknown pad', () => {
   expect(parseTypedCommand(['next', 'p3'], PADS, {})).toBe('usage: next [p1|p2]');
+});
+
+test.each([
+  ['suggests the reported voltage', { place: 'away', roostVolts: 7.9 }, 0, /working_volts=7\.9 /],
+  ['needs a program that reports a voltage', { place: 'away' }, 2, /roostVolts/],
+  ['starts no work on a pad', { place: 'docked', roostVolts: 8.3 }, 2, /type leave/],
+] as const)('calibrate work %s', async (_, state, code, text) => {
+  const [sent, said]: [object[], string[]] = [[], []];
+  const trial = {
+    state,
+    dockState: state.place,
+    send: (order: object) => void sent.push(order),
+    until: async (isSo: () => boolean) => isSo(),
+  };
+  const waiting = { say: (line: string) => void said.push(line), isCanceled: () => false };
+  expect(await calibrateWork(trial, waiting)).toBe(code);
+  expect(said.at(-1)).toMatch(text);
+  expect(sent).toEqual(code === 0 ? [{ do: 'work' }] : []);
 });
