@@ -10,15 +10,18 @@ import { RELEASES } from './releases.ts';
 const CHECKOUT = join(import.meta.dirname, '../..');
 
 /** These days were worse than with the release before, so they set no standard. */
-const FAULTY_IN_0_5_0 = [
-  'one low reading',
-  'flag guessed from rest',
-  'flag from braking',
-  'solar panel',
-  'strong solar panel with clouds',
-  'unreported pause',
-  'unreported pause at a low level',
-];
+const FAULTY: Record<string, string[]> = {
+  '0.5.0': [
+    'one low reading',
+    'flag guessed from rest',
+    'flag from braking',
+    'solar panel',
+    'strong solar panel with clouds',
+    'unreported pause',
+    'unreported pause at a low level',
+  ],
+  '0.6.0': ['voltage with long load peaks'],
+};
 
 function recorded(version: string): Record<string, Outcome> {
   return JSON.parse(RELEASES.find(({ name }) => name === version)!.text('days.json'));
@@ -27,7 +30,7 @@ function recorded(version: string): Record<string, Outcome> {
 test.each(Object.entries(PROGRAMS))('a program is served no worse: %s', async (name, program) => {
   const versions = RELEASES.map(({ reportedVersion }) => reportedVersion)
     .filter((version) => semver.gte(version, program.since))
-    .filter((version) => version !== '0.5.0' || !FAULTY_IN_0_5_0.includes(name));
+    .filter((version) => !FAULTY[version]?.includes(name));
   expect(versions).not.toEqual([]);
   const now = await runDay(CHECKOUT, program);
   const found = versions.flatMap((version) =>
@@ -36,8 +39,12 @@ test.each(Object.entries(PROGRAMS))('a program is served no worse: %s', async (n
   expect(found).toEqual([]);
 });
 
-test('the comparison finds exactly the listed faults in 0.5.0', () => {
-  const [before, after] = [recorded('0.4.0'), recorded('0.5.0')];
+test.each([
+  ['0.5.0', '0.4.0'],
+  ['0.6.0', '0.5.0'],
+])('the comparison finds exactly the listed faults in %s', (version, previous) => {
+  const [before, after] = [recorded(previous), recorded(version)];
+  const names = Object.keys(before).filter((name) => !FAULTY[previous]?.includes(name));
   const isWorse = (name: string) => regressions(after[name]!, before[name]!).length > 0;
-  expect(Object.keys(before).filter(isWorse)).toEqual(FAULTY_IN_0_5_0);
+  expect(names.filter(isWorse)).toEqual(FAULTY[version]);
 });

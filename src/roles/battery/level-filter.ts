@@ -12,6 +12,8 @@ export const LAG_SETTLES = (SAMPLES * LOAD_SETTLES) / 2;
 const DROP = { stopSettles: 14, restSettles: 4 } as const;
 /** A reading that returns from this far below the median has sagged. */
 const SAG_POINTS = 7;
+/** A load peak may last for this many samples, or ten minutes. A sample without one pays back some. */
+const PEAK = { samples: 40, payback: 4 } as const;
 const NEVER = Number.POSITIVE_INFINITY;
 
 interface Sample {
@@ -34,7 +36,10 @@ export class LevelFilter {
   hasSagged = false;
   private samples: number[];
   private median: number;
-  private last: { readonly level: number; readonly value: number };
+  private last: Pick<Sample, 'level' | 'isLoaded' | 'hidesSags'> & { readonly value: number };
+  private peakSamples = 0;
+  /** The last sample at work that was no load peak. */
+  private usual: number;
   private sampleAtMs: number;
   private restsSinceMs = Number.NEGATIVE_INFINITY;
   private lowestInSag = NEVER;
@@ -47,7 +52,9 @@ export class LevelFilter {
   constructor(level: number, settleMs: number, nowMs: number) {
     this.percent = this.median = level;
     this.samples = Array(SAMPLES).fill(level);
-    this.last = { level, value: level };
+    this.last = { level, value: level, isLoaded: false, hidesSags: false };
+    // The first work after a charge ends the charger's lift, and adds the usual load.
+    this.usual = level - 2 * MAX_RECOVERY + SAG_POINTS;
     this.settleMs = settleMs;
     this.sampleAtMs = nowMs;
   }
@@ -62,7 +69,7 @@ export class LevelFilter {
     const value = isRegained ? Math.min(level, median) : level;
     this.noteSag(sample);
     const floorAtMs = this.updateFloor(sample, nowMs);
-    this.last = { level, value };
+    this.last = { level, value, isLoaded, hidesSags };
     const maySag = hidesSags && nowMs < this.restsSinceMs + everyMs;
     this.percent = Math.min(this.floor, maySag ? median : value);
     if (maySag && median <= sample.criticalBelow + SUDDEN) this.floor = this.percent;
@@ -73,10 +80,21 @@ export class LevelFilter {
   private takeSamples(everyMs: number, nowMs: number): void {
     const count = Math.floor((nowMs - this.sampleAtMs) / everyMs) + 1;
     if (count < 1) return;
-    const added = Array(Math.min(count, SAMPLES)).fill(this.last.value);
+    const value = this.skipsPeak(count) ? this.median : this.last.value;
+    const added = Array(Math.min(count, SAMPLES)).fill(value);
     this.samples = [...this.samples, ...added].slice(-SAMPLES);
     this.median = this.samples.toSorted((a, b) => a - b)[SAMPLES >> 1]!;
     this.sampleAtMs += count * everyMs;
+  }
+
+  /** A load peak begins with a step, and may outlast the median. Even a steep curve falls gradually. */
+  private skipsPeak(count: number): boolean {
+    const { value, isLoaded, hidesSags } = this.last;
+    if (!isLoaded) return false;
+    const isPeak = hidesSags && value <= Math.min(this.usual, this.median) - SAG_POINTS;
+    if (!isPeak) this.usual = value;
+    this.peakSamples = Math.max(0, this.peakSamples + count * (isPeak ? 1 : -PEAK.payback));
+    return isPeak && this.peakSamples <= PEAK.samples;
   }
 
   private noteSag({ level, isLoaded }: Sample): void {
@@ -95,7 +113,10 @@ export class LevelFilter {
     const settleMs = Math.min(this.settleMs, SETTLE_MS);
     const [workMs, restMs] = [DROP.stopSettles * settleMs, DROP.restSettles * settleMs];
     const hasStopped = this.needsRest || this.percent <= criticalBelow;
-    if (!hasDropped && hasStopped && this.droppedAtMs < NEVER) this.stoppedAtMs = nowMs;
+    // A battery that is nearly empty cannot recover this far.
+    const wasPeak = hidesSags && level > criticalBelow + MAX_RECOVERY;
+    if (wasPeak) this.stoppedAtMs = Number.NEGATIVE_INFINITY;
+    else if (!hasDropped && hasStopped && this.droppedAtMs < NEVER) this.stoppedAtMs = nowMs;
     this.droppedAtMs = hasDropped ? Math.min(this.droppedAtMs, nowMs) : NEVER;
     // A drop that returns with the work is no load peak.
     const hasReturned = this.droppedAtMs < this.stoppedAtMs + workMs;

@@ -27,6 +27,9 @@ const sensor = ({ flows }: Rover) => ({ charging: flows });
 const voltage = ({ percent, flows, isMoving }: Rover): number =>
   percent + (flows ? 14 * Math.min(1, (105 - percent) / 25) : isMoving ? -8 : -2);
 const hasPeak = (rover: Rover): boolean => rover.isWorking && during(300, 40, 470)(rover);
+/** Every 15 minutes, the load rises in four steps of a minute each. */
+const longPeak = ({ second, isWorking }: Rover): number =>
+  isWorking ? ([10, 22, 40, 55][Math.floor((second % (15 * MINUTE)) / MINUTE) - 5] ?? 0) : 0;
 
 const isSunny = during(2 * MINUTE, 10 * HOUR);
 const isCloudless = (rover: Rover): boolean =>
@@ -57,6 +60,10 @@ export const PROGRAMS: Readonly<Record<string, Program>> = {
   'voltage with load peaks': {
     since: '0.5.0',
     reports: (rover) => reading(voltage(rover) - (hasPeak(rover) ? 24 : 0)),
+  },
+  'voltage with long load peaks': {
+    since: '0.5.0',
+    reports: (rover) => reading(voltage(rover) - longPeak(rover)),
   },
   'one low reading': {
     since: '0.3.0',

@@ -19,12 +19,54 @@ function start(first: number, isVoltage = true) {
 }
 
 describe('the filter for a voltage gauge', () => {
-  test('hides a sag of a minute, and follows a drop within two', () => {
+  test('hides a load peak of up to ten minutes, and then follows the drop', () => {
     const read = start(60);
-    expect(read(35, 60).percent).toBe(60);
+    read(60, 300);
+    expect(read(45, 240).percent).toBe(60);
     expect(read(60, 0).hasSagged).toBe(true);
     read(60, 300);
-    expect(read(35, 120).percent).toBe(35);
+    expect(read(45, 590).percent).toBe(60);
+    expect(read(45, 130).percent).toBe(45);
+  });
+
+  test.each([
+    ['a small drop', 300, 54],
+    ['the first load after a charge', 0, 25],
+  ])('follows %s within two minutes', (_, workedSeconds, level) => {
+    const read = start(60);
+    read(60, workedSeconds);
+    expect(read(level, 120).percent).toBe(level);
+  });
+
+  test('follows a steep but gradual fall', () => {
+    const read = start(90);
+    read(90, 300);
+    for (let level = 87; level >= 60; level -= 3) read(level, 15);
+    expect(read(60, 105).percent).toBe(60);
+  });
+
+  test('judges a load peak by the work before the first sag was known', () => {
+    const read = start(100);
+    const unproven = { isLoaded: true, hidesSags: false };
+    for (const level of [90, 80, 55]) read(level, 20, unproven);
+    expect(read(55, 120).percent).toBe(55);
+  });
+
+  test('follows a drop that is only briefly interrupted', () => {
+    const read = start(60);
+    read(60, 300);
+    for (let round = 0; round < 5; round += 1) {
+      read(60, 15);
+      read(45, 240);
+    }
+    expect(read(45, 0).percent).toBe(45);
+  });
+
+  test('ignores a recurring critical reading that recovers by over 20 points at rest', () => {
+    const read = start(60);
+    read(0, 45);
+    read(55, 3, REST);
+    expect(read(0, 30)).toMatchObject({ percent: 60, needsRest: false });
   });
 
   test('regains nothing at rest, unless it rises by over 20 points', () => {
