@@ -2,6 +2,7 @@
  * Decides when a robot leaves its pad: at its goal, for its program, or for the waiting robots, which
  * limit every visit. Why a charge has stopped is diagnosed in battery/charge-verdict.ts.
  */
+import type { PadIndex } from '../../protocol/index.ts';
 import {
   type ChargeProgress,
   type ChargeVerdict,
@@ -25,10 +26,11 @@ export interface Departure {
   readonly expectedAtMs: number | null;
 }
 
-/** From this many waiting robots on, the pad has no time for the slow end of a charge. */
-const LONG_QUEUE = 2;
-/** A charge tapers where it is this much slower than the visit so far, including the drive. */
-const TAPER_FACTOR = 1.02;
+/**
+ * A charge clearly tapers where it is `factor` times as slow as the visit so far, including the
+ * drive. Rates are known only for each ten points, so the taper begins `leadPoints` before that.
+ */
+const TAPER = { factor: 1.25, leadPoints: 3 } as const;
 /** Waiting robots allow a visit this long without progress. */
 const MAX_STALL_MS = 30 * 60_000;
 /** A visit lasts at least as long as this many drives, during which the pad is idle. */
@@ -78,19 +80,23 @@ function urgentWaits({ queue }: PadOutlook): boolean {
 
 /** The level at which a charge is complete. A schedule cannot raise it while another robot waits. */
 export function goalAt(situation: Situation, { pad, queue }: PadOutlook): number {
-  const { levels, targets, battery, trips } = situation;
+  const { levels, targets } = situation;
+  if (queue.length === 0) return Math.max(targets.chargeTo, needGoal(situation));
   const limit = targetPercent(levels, policyOf(levels).looksAhead ? queue.length : 0);
-  let goal = queue.length > 0 ? Math.min(targets.chargeTo, limit) : targets.chargeTo;
+  const goal = withoutTaper(situation, pad, Math.min(targets.chargeTo, limit));
+  return Math.max(goal, needGoal(situation));
+}
+
+/** Lowers `goal` to where the charge slows down, because a waiting robot would get the full current. */
+function withoutTaper({ levels, battery, trips }: Situation, pad: PadIndex, goal: number): number {
   const pointMs = (from: number, to: number, extraMs = 0): number =>
     ((battery.chargeMs(pad, from, to) ?? 0) + extraMs) / (to - from);
-  if (queue.length >= LONG_QUEUE) {
-    const midpoint = midpointOf(levels);
-    const usualMs = pointMs(levels.requestBelow, midpoint, trips.usualMs ?? 0);
-    const top = Math.min(goal, battery.limit ?? goal);
-    for (let at = top; at - 1 > midpoint && pointMs(at - 1, at) > TAPER_FACTOR * usualMs; at -= 1)
-      goal = at - 1;
-  }
-  return Math.max(goal, needGoal(situation));
+  const midpoint = midpointOf(levels);
+  const slowMs = TAPER.factor * pointMs(levels.requestBelow, midpoint, trips.usualMs ?? 0);
+  const top = Math.min(goal, battery.limit ?? goal);
+  let at = top;
+  while (at - 1 > midpoint && pointMs(at - 1, at) > slowMs) at -= 1;
+  return at === top ? goal : Math.max(at - TAPER.leadPoints, Math.floor(midpoint) + 1);
 }
 
 /** The level from which the robot has enough to leave before its goal, and for whom. */
@@ -132,7 +138,7 @@ function limitOf(
   const mayGain = hasGained || isTimed;
   const spentMs = pad.atMs - turnSinceMs;
   // A critical robot without a forecast is assumed to have a battery like this robot's.
-  const criticalMs = (lastsMs(situation, levels.criticalBelow) ?? NEVER) - spentMs;
+  const criticalMs = (lastsMs(situation, levels.criticalBelow, 'empty') ?? NEVER) - spentMs;
   const queue = pad.queue.map((waiter) =>
     waiter.lastsMs === null && waiter.urgency === MAX_URGENCY
       ? { ...waiter, lastsMs: criticalMs }
@@ -148,7 +154,9 @@ function limitOf(
   const shortestMs = Math.max(worthwhileMs ?? guessMs, MIN_TRIPS * (trips.usualMs ?? 0));
   const isCreeping = !isWorthwhile && pad.atMs - sinceMs > MAX_STALL_MS;
   // The robot's own need counts only while its visit makes progress.
-  const ownMs = mayGain && !isCreeping && !defect ? lastsMs(situation, percent) : null;
+  // It is compared with what the first waiting robot has announced (`prospectInQueue`).
+  const until = urgentWaits(pad) ? 'empty' : 'critical';
+  const ownMs = mayGain && !isCreeping && !defect ? lastsMs(situation, percent, until) : null;
   const sharedAtMs = Math.max(sinceMs + Math.min(shortestMs, MAX_STALL_MS), sharesAtMs(ownMs));
   const patientUntilMs =
     urgentWaits(pad) || defect
@@ -167,7 +175,7 @@ function limitOf(
 export function prospectInQueue(situation: Situation, pad: PadOutlook): Prospect | null {
   const { battery, levels, trips, defect } = situation;
   const { percent } = battery;
-  const ownMs = lastsMs(situation, percent);
+  const ownMs = lastsMs(situation, percent, situation.isCritical ? 'empty' : 'critical');
   if (percent === null || ownMs === null || defect) return null;
   const used = (pad.turnInMs ?? 0) / (battery.workMs(percent, percent - 1) ?? NEVER);
   const from = Math.max(percent - used, levels.criticalBelow);

@@ -130,16 +130,18 @@ export function metNeed(situation: Situation): number | undefined {
   return isUnsure || lacksCharge(situation) ? undefined : report.needPercent;
 }
 
-/** A battery is almost empty this many points above its cut-off, plus the gauge's noise. */
+/** A battery has almost reached a level this many points above it, plus the gauge's noise. */
 const LAST_POINTS = 5;
 
-/** Until a battery at `percent` has only the charge for the drive left, if the robot rests. */
+/** Until a battery at `percent` is almost critical or empty, if the robot rests until its drive. */
 export function lastsMs(
   { battery, levels, trips }: Situation,
   percent: number | null,
+  until: 'critical' | 'empty',
 ): number | null {
   if (percent === null) return null;
-  const floor = (levels.emptyAt ?? 0) + LAST_POINTS + battery.gauge.noise;
+  const level = until === 'critical' ? levels.criticalBelow : (levels.emptyAt ?? 0);
+  const floor = level + LAST_POINTS + battery.gauge.noise;
   const restMs = battery.restMs(percent, floor);
   return restMs && restMs * (1 - (trips.usualMs ?? 0) / (battery.workMs(percent, floor) ?? restMs));
 }

@@ -13,7 +13,7 @@ test.each([
   ['--pads 1', false],
   ['--pads 1 --robots 3', true],
   ['--pads 3 --robots 6', false],
-  ['--pads 3 --robots 7', true],
+  ['--pads 3 --robots 8', true],
 ])('the warning of init %s agrees with a simulated day of TurtleBots', async (options, isShort) => {
   const folder = join(cwd, `lab ${options}`);
   const { stderr } = await roostHere(

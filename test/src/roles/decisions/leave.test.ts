@@ -105,13 +105,18 @@ describe('a charge that slows down from 80 %', () => {
 
   // A drive of 2.75 minutes adds 10 % to the 27.5 points up to the midpoint.
   test.each([
-    ['continues while one robot waits', 1, 4, 0, 90],
-    ['ends there for two robots if it is 3 % slower', 2, 1.03, 0, 80],
-    ['continues if it is 1 % slower', 2, 1.01, 0, 90],
-    ['continues if the drive costs as much', 2, 1.1, 2.75, 90],
+    ['continues while no robot waits', 0, 4, 0, 90],
+    ['ends 3 points earlier for one robot if it is 26 % slower', 1, 1.26, 0, 77],
+    ['continues if it is 24 % slower', 2, 1.24, 0, 90],
+    ['continues if the drive costs as much', 2, 1.3, 2.75, 90],
   ])('%s', (_, waiting, factor, drive, goal) => {
     const change = { battery: slowsFrom(80, factor), trips: { usualMs: drive * MINUTE_MS } };
     expect(goalAt(situationAt(50, change), occupiedPad(waiting))).toBe(goal);
+  });
+
+  test('continues to the need of the next job', () => {
+    const change = { battery: slowsFrom(80, 4), report: { needPercent: 85 } };
+    expect(goalAt(situationAt(50, change), occupiedPad(1))).toBe(87);
   });
 
   test('passes the midpoint even if it slows down earlier', () => {
@@ -133,11 +138,19 @@ describe('the occupant announces', () => {
   });
 });
 
-test('a waiting robot announces the time until 5 points above empty, unless it is defective', () => {
-  const prospect = (change: Change) => prospectInQueue(situationAt(30, change), freePad());
-  expect(prospect({ levels: { emptyAt: 5 } })).toEqual({
-    lastsMs: 80 * MINUTE_MS,
-    needsMs: 60 * MINUTE_MS,
+describe('a waiting robot announces', () => {
+  const prospect = (percent: number, change: Change) =>
+    prospectInQueue(situationAt(percent, change), freePad());
+
+  test('the time until 5 points above criticalBelow', () => {
+    expect(prospect(30, {})).toEqual({ lastsMs: 60 * MINUTE_MS, needsMs: 60 * MINUTE_MS });
   });
-  expect(prospect({ defect: 'gauge' })).toBeNull();
+
+  test('the time until 5 points above empty once it is critical', () => {
+    expect(prospect(10, { levels: { emptyAt: 2 } })!.lastsMs).toBe(12 * MINUTE_MS);
+  });
+
+  test('nothing if it is defective', () => {
+    expect(prospect(30, { defect: 'gauge' })).toBeNull();
+  });
 });
