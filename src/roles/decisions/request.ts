@@ -74,7 +74,10 @@ function reviewRequest(situation: Situation, pad: PadOutlook): Wish {
     const holdsUp = isSlow && pad.before < pad.queue.length;
     return holdsUp ? { wantsPad: false, reason: 'holds-up-others' } : wishFor(reason);
   }
-  if (report.activity === 'busy' || reason === 'job') return wishFor(null);
+  if (reason === 'job') return wishFor(null);
+  // A top-up ends immediately for an urgent request, and would begin again after a withdrawal.
+  if (report.activity === 'busy')
+    return wishFor(reason === 'early' && urgencyIn(situation) === MAX_URGENCY ? reason : null);
   const wasDip = battery.percent >= demand.askedAtPercent + WORTHWHILE_PERCENT;
   // A gauge that sags under every load would otherwise keep the robot from ever charging.
   const mayWithdraw = !demand.isUnfinished && demand.withdrawals < WITHDRAWALS.free;
@@ -109,8 +112,8 @@ function isLateAt(
   if (percent > midpointOf(levels)) return false;
   const pad = queuedAt ?? bestPad(situation);
   if (!pad) return false;
-  const { waitMs } = pad;
   const isBusy = report.activity === 'busy';
+  const waitMs = isBusy ? waitWhileBusyMs(situation, pad, queuedAt !== null) : pad.waitMs;
   // A top-up starts only at a free pad, which then idles for the drive. A queue keeps it busy.
   const spareMs = battery.workMs(percent, lowAt + SPARE_POINTS);
   const missesTopUp = topsUp(levels) && spareMs !== null && Math.max(0, spareMs) < (waitMs ?? 0);
@@ -124,6 +127,22 @@ function isLateAt(
   if (workMs + restMs >= MARGIN * (waitMs + travelMs)) return false;
   // Otherwise, the robot would return at once.
   return percent <= levels.requestBelow || usedSinceVisit(situation) >= WORTHWHILE_PERCENT;
+}
+
+/**
+ * A top-up gives way after its shortest visit. A robot that has queued still counts that time, or it
+ * would withdraw as soon as the pad is free, and queue again for the next top-up.
+ */
+function waitWhileBusyMs(
+  { battery, levels }: Situation,
+  { pad, occupant, before, waitMs }: PadOutlook,
+  isQueued: boolean,
+): number | null {
+  const { requestBelow } = levels;
+  const shortestMs = battery.chargeMs(pad, requestBelow, requestBelow + WORTHWHILE_PERCENT);
+  if (shortestMs === null || before > 0) return waitMs;
+  const expectedMs = occupant?.use === 'top-up' ? shortestMs : waitMs;
+  return isQueued && expectedMs !== null ? Math.max(expectedMs, shortestMs) : expectedMs;
 }
 
 /** The longest queue counts, because a pad that the other robots avoid may have failed. */

@@ -70,7 +70,8 @@ export class HintSender {
   forecastDueMs = NEVER;
   waitingDueMs = NEVER;
   private sent: DatedForecast | null = null;
-  private awaited: readonly PadIndex[] = [];
+  private requested: readonly PadIndex[] = [];
+  private isReported = false;
   private readonly facts: Member['facts'];
   private readonly settleMs: number;
   private readonly send: (message: Message) => void;
@@ -81,13 +82,18 @@ export class HintSender {
     this.send = send;
   }
 
-  /** Reports the requested pads, once they have been heard. A turn closes the requests by itself. */
+  /**
+   * Reports the requested pads once the holder has acknowledged them, and any withdrawal, because an
+   * occupant would give way for nothing. A turn closes the requests by itself.
+   */
   waiting(pads: readonly PadIndex[], phase: Phase, nowMs: number): void {
-    if (this.awaited.length === 0 && phase !== 'waiting') return;
-    const hasWithdrawn = phase !== 'approaching' && this.awaited.some((pad) => !pads.includes(pad));
+    const hasWithdrawn =
+      phase !== 'approaching' && this.requested.some((pad) => !pads.includes(pad));
+    this.requested = pads;
+    if (!this.isReported && phase !== 'waiting' && !hasWithdrawn) return;
     if (pads.length === 0) this.waitingDueMs = NEVER;
-    else if (this.awaited.length === 0) this.waitingDueMs = nowMs + hintDelayMs(this.facts, 1);
-    this.awaited = pads;
+    else if (!this.isReported) this.waitingDueMs = nowMs + hintDelayMs(this.facts, 1);
+    this.isReported = pads.length > 0;
     if (!hasWithdrawn && nowMs < this.waitingDueMs) return;
     if (pads.length > 0) this.waitingDueMs = nowMs + waitingIntervalMs(this.facts);
     this.send({ kind: 'waiting', pads });

@@ -31,6 +31,7 @@ const COARSE = {
   battery: { gauge: { step: 25, noise: 0 } },
 };
 const TOPS_UP = { levels: { topUpBelow: 50 } };
+const TOPPING_UP = occupiedPad(0, { occupant: { robot: 1, use: 'top-up' } });
 const NEED = { report: { needPercent: 80 } };
 
 describe('a robot without a request', () => {
@@ -63,6 +64,8 @@ describe('a robot without a request', () => {
     ['gives up a job 3 points above criticalBelow', 13, BUSY, 'low'],
     ['gives up a job for which it has parked', 25, { ...BUSY, isCritical: true }, 'low'],
     ['queues during a job in time for the wait', 30, { ...BUSY, ...waits(14) }, 'early'],
+    ['continues a job while a top-up has the pad', 30, { ...BUSY, pads: [TOPPING_UP] }, 'not-needed'],
+    ['queues during a job in time for the shortest top-up', 19, { ...BUSY, pads: [TOPPING_UP] }, 'early'],
     ['continues a job while the next step of its gauge is safe', 50, COARSE, 'not-needed'],
     ['gives up a job before the step that would be critical', 25, COARSE, 'low'],
     ['charges for its next job', 79, NEED, 'job'],
@@ -109,6 +112,8 @@ describe('a queued robot', () => {
     ['withdraws after a dip', 40, { demand: { askedAtPercent: 35, withdrawals: 2 } }, 'not-needed'],
     ['withdraws at most three times', 40, { demand: { askedAtPercent: 35, withdrawals: 3 } }, 'low'],
     ['withdraws for a new job', 30, BUSY, 'not-needed'],
+    ['keeps its request during a job once a top-up has given way', 19, { ...BUSY, demand: { reason: 'early' } }, 'early'],
+    ['keeps an urgent request during a job', 22, { ...BUSY, demand: { reason: 'early' }, levels: { policy: 'urgency' } }, 'early'],
     ['withdraws when its need is gone', 70, { demand: { reason: 'job' } }, 'not-needed'],
     ['keeps a top-up at a free pad', 50, TOP_UP, 'top-up'],
     ['withdraws a top-up without a reading', null, TOP_UP, 'not-needed'],

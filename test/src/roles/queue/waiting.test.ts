@@ -111,6 +111,11 @@ describe('a waiting robot', () => {
     expect(sent(robot.wait(2 * INTERVAL_MS))).toEqual([]);
   });
 
+  test('withdraws a request that the holder has not acknowledged yet', () => {
+    const robot = occupy().body({ batteryPercent: 30 });
+    expect(sent(robot.body({ activity: 'busy' }))).toEqual([[]]);
+  });
+
   test('names both pads that it has requested', () => {
     const robot = occupy(new RobotActor({ batteryPercent: 30 }, 2)).hear(1, hold(0));
     expect(sent(robot.wait(2000))).toEqual([[0, 1]]);
