@@ -14,14 +14,13 @@ import {
 import { SHIFT_RULES, shiftWeekOf, type WeekOptions, weekOf, weekWith } from '../sim/plan/week.ts';
 import { columns } from '../sim/report/columns.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
-import { type ChargingSettings, RECOMMENDED_CHARGING } from '../src/roles/charging/levels.ts';
+import { RECOMMENDED_CHARGING } from '../src/roles/charging/levels.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
-/** From 5301 on, the first two seeds with a pad load above 100 %, and the first eight below. */
-export const OVERLOADED_SEEDS = [5311, 5314];
-const UNTUNED_SEEDS = [5301, 5302, 5303, 5304, 5305, 5306, 5307, 5308, ...OVERLOADED_SEEDS];
+/** From 5301 on, the first eight seeds with a pad load below 100 %. */
+const UNTUNED_SEEDS = [5301, 5302, 5303, 5304, 5305, 5306, 5307, 5308];
 const WEEK = { robots: 17, pads: 1, days: 7 };
 
 const SETTINGS = {
@@ -38,8 +37,8 @@ function rowOf(week: Scenario) {
 const percent = (share: number): string => (100 * share).toFixed(2);
 
 /** The week of `roost compare policies --robots 17`, with the pad protected as by `roost init`. */
-export function protectedWeek(seed: number, changes: Partial<ChargingSettings> = {}): Scenario {
-  const week = weekWith({ ...RECOMMENDED_CHARGING, ...changes }, { ...WEEK, seed });
+function protectedWeek(seed: number): Scenario {
+  const week = weekWith(RECOMMENDED_CHARGING, { ...WEEK, seed });
   return { ...week, waitUntilClear: true };
 }
 
@@ -70,18 +69,15 @@ export async function policies(): Promise<Figure[]> {
     ...DISPATCHERS.map(({ name }) => name),
   ];
   progress(`time at work (%) / empty batteries / dockings\n${columns(head, rows)}`);
-  const feasible = weeks.filter(({ limit }) => limit.hasCapacity);
   const of = (name: string, unit: string, value: (week: (typeof weeks)[number]) => number) =>
-    figure(`17 robots, enough capacity: ${name}`, unit, feasible.map(value));
-  const overloaded = weeks.filter(({ limit }) => !limit.hasCapacity);
-  const gaps = (group: string, some: typeof weeks) =>
-    DISPATCHERS.map(({ name }, at) =>
-      figure(
-        `17 robots, ${group}: gap to the ${name}`,
-        'points',
-        some.map(({ dispatchers, after }) => 100 * (dispatchers[at]!.workShare - after.workShare)),
-      ),
-    );
+    figure(`17 robots: ${name}`, unit, weeks.map(value));
+  const gaps = DISPATCHERS.map(({ name }, at) =>
+    of(
+      `gap to the ${name}`,
+      'points',
+      ({ dispatchers, after }) => 100 * (dispatchers[at]!.workShare - after.workShare),
+    ),
+  );
   return [
     of('time at work, level rule', '%', ({ before }) => 100 * before.workShare),
     of('time at work, recommended rules', '%', ({ after }) => 100 * after.workShare),
@@ -90,14 +86,13 @@ export async function policies(): Promise<Figure[]> {
       'points',
       ({ limit, after }) => 100 * (limit.workShare - after.workShare),
     ),
-    ...gaps('enough capacity', feasible),
+    ...gaps,
     of('empty batteries', 'times', ({ after }) => after.ranEmpty),
     of(
       'dockings, recommended rules relative to level rule',
       'ratio',
       ({ before, after }) => after.visits / before.visits,
     ),
-    ...gaps('overloaded', overloaded),
   ];
 }
 

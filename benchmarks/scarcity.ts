@@ -18,12 +18,10 @@ import {
   type SiteFailure,
   siteOf,
   sizeAt,
-  withLoad,
 } from '../sim/plan/sites.ts';
 import { columns } from '../sim/report/columns.ts';
 import { quantile } from '../sim/report/statistics.ts';
-import { type Scenario, timingNumbers } from '../sim/scenario/scenario.ts';
-import { OVERLOADED_SEEDS, protectedWeek } from './charging.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 
@@ -87,60 +85,6 @@ export async function sites(): Promise<Figure[]> {
   return [
     figure(`avoidable empty batteries in ${avoidable.length} runs`, 'times', [sum(avoidable)]),
   ];
-}
-
-/** The same week with a tapering charger and less idle draw, at a pad load in percent. */
-function tapered(week: Scenario, load: number): Scenario {
-  const bodies = { ...week.bodies!, restShare: 0.6 };
-  return withLoad({ ...week, bodies, battery: { chemistry: 'li-ion' } }, load / 100);
-}
-
-/** Roost and both dispatchers at several pad loads. */
-export async function loads(): Promise<Figure[]> {
-  return [80, 100, 115, 130].flatMap((load) => {
-    const weeks = SEEDS.map((seed) => tapered(protectedWeek(seed), load));
-    const own = weeks.map(resultOf);
-    return DISPATCHERS.map(({ name, variant }) => {
-      const best = weeks.map((week, at) =>
-        dispatcherRow(week, DOCKING_BUDGET * own[at]!.visits, variant),
-      );
-      progress(`load ${load} %: Roost ${cell(own)}, ${name} ${cell(best)}`);
-      const gaps = own.map(({ workShare }, at) => 100 * (best[at]!.workShare - workShare));
-      return figure(`gap to the ${name} at a load of ${load} %`, 'points', gaps);
-    });
-  });
-}
-
-function withoutCrashes(week: Scenario): Scenario {
-  return { ...week, script: week.script.filter((event) => event.do !== 'crash') };
-}
-
-/** Each variant of the week removes more of the gap's causes, for Roost and the dispatcher alike. */
-const ABLATIONS: Readonly<Record<string, (seed: number) => Scenario>> = {
-  'faster recovery': (seed) => {
-    const week = protectedWeek(seed);
-    return { ...week, timing: { ...timingNumbers(week), beatMs: 30_000, leaseMs: 180_000 } };
-  },
-  'no crashes': (seed) => withoutCrashes(protectedWeek(seed)),
-  'no crashes, small reserve': (seed) => withoutCrashes(protectedWeek(seed, { requestBelow: 15 })),
-};
-
-/** Shows where the overloaded weeks of `policies` and `loads` lose against the safe dispatcher. */
-export async function gap(): Promise<Figure[]> {
-  return Object.entries(ABLATIONS).flatMap(([ablation, weekFor]) =>
-    Object.entries({
-      'policies, overloaded': OVERLOADED_SEEDS.map(weekFor),
-      'loads, 115 %': SEEDS.map((seed) => tapered(weekFor(seed), 115)),
-    }).map(([group, weeks]) => {
-      const own = weeks.map(resultOf);
-      const safe = weeks.map((week, at) =>
-        dispatcherRow(week, DOCKING_BUDGET * own[at]!.visits, { isSafe: true }),
-      );
-      progress(`${group}, ${ablation}: Roost ${cell(own)}, safe dispatcher ${cell(safe)}`);
-      const gaps = own.map(({ workShare }, at) => 100 * (safe[at]!.workShare - workShare));
-      return figure(`${group}, ${ablation}: gap to the safe dispatcher`, 'points', gaps);
-    }),
-  );
 }
 
 /** Every combination, each with a separate seed. Every third has passive pads. */

@@ -212,6 +212,11 @@ export const chargerSettings = {
     'The time until an operator replaces an empty battery, before speed is applied. Default: 30m.',
     '8h',
   ),
+  rescuePercent: described(
+    z.number().min(1).max(100),
+    'The level of the replacement for an empty battery, in percent. Default: chargeTo.',
+    20,
+  ),
 };
 
 export function batteryIn(file: NonNullable<z.output<typeof batterySchema>>): Battery {

@@ -153,7 +153,7 @@ function figuresOf({
   ranEmpty,
   workShares,
   waitsMs,
-}: Omit<DispatchResult, 'emptied'>): WeekFigures {
+}: Pick<DispatchResult, 'ranEmpty' | 'workShares' | 'waitsMs'>): WeekFigures {
   const waits = waitsMs.length > 0 ? waitsMs : [0];
   return {
     ranEmpty,

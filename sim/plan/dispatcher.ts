@@ -21,7 +21,7 @@ import { WallClock } from '../world/wall-clock.ts';
 export interface DispatchRule {
   /** A free pad is given to a robot at or below this level. */
   readonly callBelow: number;
-  /** A robot stops working this many points above its critical level. */
+  /** A robot stops working at `requestBelow`, as in a swarm, or this far above its critical level. */
   readonly reserve: number;
   /** A docked robot makes room for an almost critical one once it has this many points more. */
   readonly lead: number;
@@ -35,14 +35,14 @@ export interface DispatchRule {
 }
 
 /** Rules that put survival before work, the most cautious first. */
-const CAUTIOUS_RULES: readonly DispatchRule[] = [35, 15, 0].flatMap((reserve) =>
+const CAUTIOUS_RULES: readonly DispatchRule[] = [35, 25, 0].flatMap((reserve) =>
   [5, 15, 35].map((lead) => ({ callBelow: 70, reserve, lead })),
 );
 
 /** The rules among which the best one for a run is chosen in hindsight. */
 export const DISPATCH_RULES: readonly DispatchRule[] = [
   ...CAUTIOUS_RULES,
-  ...[20, 10, 0].map((reserve) => ({ callBelow: 60, reserve, lead: 45, enough: 77 })),
+  ...[67, 77, 82].map((enough) => ({ callBelow: 60, reserve: 0, lead: 45, enough })),
   ...[20, 30, 40, 50, 60].flatMap((callBelow) =>
     [60, 100].map((lead) => ({ callBelow, reserve: 0, lead })),
   ),
@@ -52,6 +52,8 @@ export interface DispatchResult {
   readonly ranEmpty: number;
   /** The robots whose battery ran empty at least once. */
   readonly emptied: ReadonlySet<string>;
+  /** When a battery last fell to its critical level; null if none did. */
+  readonly criticalAtMs: number | null;
   /** By robot. */
   readonly workShares: readonly number[];
   /** For every visit, the time from `requestBelow` until the call; 0 if the call came first. */
@@ -147,6 +149,7 @@ class Dispatcher {
   private readonly pads: readonly Pad[];
   private readonly waitsMs: number[] = [];
   private readonly emptied: string[] = [];
+  private criticalAtMs: number | null = null;
 
   constructor(scenario: Scenario, rule: DispatchRule, { robots, pads }: Names) {
     this.scenario = scenario;
@@ -166,6 +169,7 @@ class Dispatcher {
     return {
       ranEmpty: emptied.length,
       emptied: new Set(emptied),
+      criticalAtMs: this.criticalAtMs,
       workShares,
       waitsMs: this.waitsMs,
     };
@@ -287,12 +291,13 @@ class Dispatcher {
     // A report may predate a call, so the model decides where the robot is.
     const { place } = body.report();
     if ((body.isEmpty ?? percent === 0) && !outages.has('empty')) this.rescue(robot);
+    if (percent <= levels.criticalBelow) this.criticalAtMs = this.schedule.nowMs;
     const isNext = robot.task === 'wait' && !isDisrupted(robot.pad!);
     if (place === 'away' && !isNext) this.release(robot);
     const { pad } = robot;
     if (pad === null) {
       if (percent <= levels.requestBelow) robot.lowSinceMs ??= this.schedule.nowMs;
-      const mustRest = has(robot, 'down') || percent <= levels.criticalBelow + this.rule.reserve;
+      const mustRest = has(robot, 'down') || percent <= this.restsAt(robot);
       this.command(robot, mustRest ? 'stop' : 'work');
     } else if (place === 'approaching') {
       if (this.rule.isSafe && has(robot, 'down')) this.command(robot, 'stop');
@@ -312,13 +317,13 @@ class Dispatcher {
     else body.command(task === 'approach' ? { do: task, pad: pad!.index } : { do: task });
   }
 
-  /** As in a swarm, a person brings a fresh battery. */
+  /** As in a swarm, a person brings another battery. */
   private rescue(robot: Robot): void {
-    const { rescueMs = RESCUE_MS, speed } = this.scenario;
+    const { rescueMs = RESCUE_MS, rescuePercent = robot.levels.chargeTo, speed } = this.scenario;
     this.emptied.push(robot.name);
     robot.outages.set('empty', 'down');
     this.schedule.after(rescueMs / speed, () => {
-      robot.body.carryAway(robot.levels.chargeTo);
+      robot.body.carryAway(rescuePercent);
       robot.outages.delete('empty');
       robot.lowSinceMs = null;
       this.update([robot]);
@@ -356,8 +361,13 @@ class Dispatcher {
     return best;
   }
 
-  private untilEmptyMs({ body, levels, ms }: Robot): number {
-    const resting = Math.min(body.batteryPercent!, levels.criticalBelow + this.rule.reserve);
+  private restsAt({ levels }: Robot): number {
+    return Math.max(levels.requestBelow, levels.criticalBelow + this.rule.reserve);
+  }
+
+  private untilEmptyMs(robot: Robot): number {
+    const { body, levels, ms } = robot;
+    const resting = Math.min(body.batteryPercent!, this.restsAt(robot));
     return (body.batteryPercent! - resting) * ms.work + (resting - (levels.emptyAt ?? 0)) * ms.rest;
   }
 

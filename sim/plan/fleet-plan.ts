@@ -137,10 +137,11 @@ function withMeanLevels(profile: DutyProfile, robots: readonly ChargingSettings[
 /** `pads` includes those that no robot fits. */
 function combine(groups: readonly Plan[], pads: number): Choice {
   const robots = groups.reduce((sum, group) => sum + group.robots, 0);
-  const perRobot = (key: 'waitMs' | 'workShare' | 'waitShare'): number =>
+  const perRobot = (key: 'waitMs' | 'workLimit' | 'workShare' | 'waitShare'): number =>
     groups.reduce((sum, group) => sum + group.robots * group[key], 0) / robots;
   return {
     pads,
+    workLimit: perRobot('workLimit'),
     waitMs: perRobot('waitMs'),
     longWaitMs: Math.max(...groups.map(({ longWaitMs }) => longWaitMs)),
     busyShare: groups.reduce((sum, group) => sum + group.pads * group.busyShare, 0) / pads,

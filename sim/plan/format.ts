@@ -63,7 +63,7 @@ function planText(plan: Plan): string {
     ...(!isEnough && plan.waitShare <= MAX_WAIT_SHARE
       ? ['The waits will grow beyond this estimate, because waiting robots also use charge.']
       : []),
-    ...(isEnough ? [] : [fixText(robots, fewestPads)]),
+    ...(isEnough ? [] : [limitText(plan), fixText(robots, fewestPads)]),
     `${plural(pads, 'pad')} can serve up to ${plural(mostRobots, 'robot')}${moreText(mostRobots - robots)}.`,
     ...(plan.windows ?? []).map(windowText),
     '',
@@ -85,6 +85,13 @@ function windowText({
   const hint = isLongEnough ? '' : ` To reach a higher level, ${fix}.`;
   const activity = park ? 'while the robots are parked' : 'if the robots keep working';
   return `Between ${from} and ${to}, the average battery level goes ${levels} ${activity}.${hint}`;
+}
+
+function limitText({ pads, workLimit }: Plan): string {
+  const supply = pads === 1 ? 'The pad supplies' : 'The pads supply';
+  return workLimit > 0
+    ? `${supply} enough charge for the robots to work at most ${percent(workLimit)} of the time.`
+    : `${supply} less charge than the robots use at rest, so batteries will run empty.`;
 }
 
 function moreText(more: number): string {

@@ -55,6 +55,8 @@ export function bodiesOf(profile: DutyProfile): Bodies {
 
 export interface Choice extends Outlook {
   readonly pads: number;
+  /** The share of time at work that the pads' power allows, whatever the rules. */
+  readonly workLimit: number;
   /** Robots lose little of their time to waiting. */
   readonly isEnough: boolean;
 }
@@ -98,6 +100,19 @@ export function reserveMs({ batteryMs, requestBelow, battery }: DutyProfile): nu
   return (batteryMs * Math.max(0, requestBelow - (battery?.emptyAt ?? 0))) / 100;
 }
 
+/**
+ * The share of time at work if docking takes no time, and a pad always delivers its full current.
+ * A robot works `ratio` hours for each hour of charging, less what it uses while it waits.
+ */
+export function workLimitOf(robots: number, pads: number, profile: DutyProfile): number {
+  const { batteryMs, chargeMs, battery } = profile;
+  const ratio = batteryMs / chargeMs;
+  const docked = Math.min(1, pads / robots);
+  const rest = Math.min(battery?.rest ?? 0, 1 - Number.EPSILON);
+  const powered = (docked * ratio - rest * (1 - docked)) / (1 - rest);
+  return Math.max(0, Math.min(ratio / (1 + ratio), powered));
+}
+
 /** The mean over the working hours, with each period of the schedule in its steady state. */
 function choiceOf(robots: number, pads: number, profile: DutyProfile): Choice {
   const periods = periodsOf(profile).map(({ levels, share }) => ({
@@ -107,12 +122,15 @@ function choiceOf(robots: number, pads: number, profile: DutyProfile): Choice {
   }));
   const mean = (key: keyof Outlook | 'spare'): number =>
     periods.reduce((sum, period) => sum + period.share * period[key], 0);
+  const workLimit = workLimitOf(robots, pads, profile);
   return {
     pads,
+    workLimit,
     waitMs: mean('waitMs'),
     longWaitMs: Math.max(...periods.map(({ longWaitMs }) => longWaitMs)),
     busyShare: mean('busyShare'),
-    workShare: mean('workShare'),
+    // The queue model assumes that waiting costs no charge.
+    workShare: Math.min(mean('workShare'), workLimit),
     waitShare: mean('waitShare'),
     isEnough: mean('waitShare') <= MAX_WAIT_SHARE && mean('spare') >= 0,
   };

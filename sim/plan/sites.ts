@@ -5,7 +5,6 @@ import { RECOMMENDED_CHARGING } from '../../src/roles/charging/index.ts';
 import type { TimedEvent } from '../faults/faults.ts';
 import { scenarioWith } from '../scenario/defaults.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { noWaitingLimit } from './compare.ts';
 import { bodiesOf } from './plan.ts';
 
 const MINUTE_MS = 60_000;
@@ -118,14 +117,7 @@ export function mixedSiteOf(site: Site): Scenario {
     ...siteOf(site, 'none'),
     forMs: 72 * HOUR_MS,
     battery: { chemistry: 'li-ion' },
+    rescuePercent: RECOMMENDED_CHARGING.criticalBelow,
     fleet: Object.fromEntries(robots),
   };
-}
-
-/** Scales the robots' working time until they need `load` of the pads' time. */
-export function withLoad(scenario: Scenario, load: number): Scenario {
-  const ratio = noWaitingLimit(scenario).padLoad / load;
-  if (Math.abs(ratio - 1) < 1e-4) return scenario;
-  const bodies = { ...scenario.bodies!, workMs: ratio * scenario.bodies!.workMs };
-  return withLoad({ ...scenario, bodies }, load);
 }

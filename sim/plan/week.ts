@@ -64,6 +64,8 @@ export function weekOf(policy: PolicyName, { seed, robots, pads, days }: WeekOpt
     timing: TIMING,
     bodies: FLEET,
     charging: { ...LEVELS, policy },
+    // A full replacement would reward an empty battery with charge that no pad has delivered.
+    rescuePercent: LEVELS.requestBelow,
     forMs: days * DAY_MS,
   });
   const weather = { ...CALM, loss: LOSS };

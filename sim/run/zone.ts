@@ -105,6 +105,7 @@ export function makeZone(
     battery: scenario.battery,
     padRates: scenario.padRates,
     rescueMs: scenario.rescueMs,
+    rescuePercent: scenario.rescuePercent,
     fleet: scenario.fleet,
     maxOvertakes: scenario.maxOvertakes,
     diskMs: DISK_MS,

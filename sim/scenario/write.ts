@@ -84,13 +84,21 @@ function fleetLines({
   fleet,
   padRates,
   rescueMs,
+  rescuePercent,
   helpMs,
   ...common
 }: Scenario): string[] {
   const starts = startMinute === undefined ? undefined : timeOfWeekText(startMinute);
   const rescue = optionalDuration(rescueMs);
   const help = optionalDuration(helpMs);
-  const shared = Object.entries({ starts, ...bodySettings(common), padRates, rescue, help });
+  const shared = Object.entries({
+    starts,
+    ...bodySettings(common),
+    padRates,
+    rescue,
+    rescuePercent,
+    help,
+  });
   const robots = Object.entries(fleet ?? {}).map(([robot, own]) => {
     const pads = own.pads?.map((pad) => `p${pad + 1}`);
     return flowText({ robot, charging: own.charging, pads, ...bodySettings(own) });

@@ -45,6 +45,8 @@ export interface FleetOptions {
   readonly makesWay?: boolean | undefined;
   /** Body time until a person finds a robot with an empty battery. Default: `RESCUE_MS`. */
   readonly rescueMs?: number | undefined;
+  /** The level of the battery that the person brings. Default: the robot's `chargeTo`. */
+  readonly rescuePercent?: number | undefined;
   /** The longest body time until the operator follows an alarm. Default: one heartbeat. */
   readonly helpMs?: number | undefined;
   /** Robots that differ from the others. `r2` is the second robot, whatever the roster calls it. */

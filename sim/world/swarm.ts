@@ -459,12 +459,13 @@ export class Swarm implements HostEnvironment {
     this.rescue(host, (this.options.rescueMs ?? RESCUE_MS) / this.options.speed);
   }
 
-  /** A person carries the robot away, gives it a fresh battery and switches it on. */
+  /** A person carries the robot away, gives it another battery and switches it on. */
   rescue(host: Host, afterMs: number): void {
     const { incarnation } = host;
     this.schedule.after(afterMs, () => {
       if (host.alive || host.incarnation !== incarnation) return;
-      if (host.body instanceof RobotBody) host.body.carryAway(host.charging.chargeTo);
+      const { rescuePercent = host.charging.chargeTo } = this.options;
+      if (host.body instanceof RobotBody) host.body.carryAway(rescuePercent);
       host.start();
     });
   }

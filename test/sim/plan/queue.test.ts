@@ -86,6 +86,17 @@ test.each([
   },
 );
 
+test('a plan promises no more work than the pads can supply', () => {
+  const levels = { requestBelow: 40, chargeTo: 90, wayMs: MINUTE_MS };
+  const turtleBot = { ...levels, batteryMs: 188 * MINUTE_MS, chargeMs: 132 * MINUTE_MS };
+  const plan = (robots: number) => planOf(robots, 2, { ...turtleBot, battery: { rest: 0.63 } });
+  // (0.4 × 188 / 132 − 0.63 × 0.6) / 0.37, and 188 / (188 + 132) for a robot with its own pad.
+  expect(plan(5).workLimit).toBeCloseTo(0.518, 3);
+  expect(plan(2).workLimit).toBeCloseTo(0.5875, 4);
+  expect(plan(6).workShare).toBeCloseTo(0.148, 3);
+  expect(plan(7).workLimit).toBe(0);
+});
+
 test('a plan names the fewest pads that are enough, and the most robots', () => {
   const profile = { batteryMs: 480 * MINUTE_MS, chargeMs: 90 * MINUTE_MS, wayMs: MINUTE_MS };
   const plan = (robots: number, pads: number) =>

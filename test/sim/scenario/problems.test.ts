@@ -155,7 +155,7 @@ script:
       storm.yaml:11:5: this gain has no effect, because hidden puts r1 and r3 out of range of each other; remove one of the two entries
       storm.yaml:12:19: r3 is listed twice; list each member only once
       storm.yaml:12:29: hidden.1.1 refers to robot r9, which does not exist; use one of r1 to r3, or set robots: 9
-      storm.yaml:13:1: unknown setting 'colour'; use one of: seed, robots, late, visitors, pads, corridors, guard, waitUntilClear, padSensors, padRelays, minimalPrograms, remembersPlace, makesWay, anonymous, radio, links, stalls, copiesPerSecond, timing, zones, for, speed, bodies, drift, charging, starts, leave, jobs, battery, padRates, rescue, program, help, fleet, queue, faults, gains, hidden, expect, script
+      storm.yaml:13:1: unknown setting 'colour'; use one of: seed, robots, late, visitors, pads, corridors, guard, waitUntilClear, padSensors, padRelays, minimalPrograms, remembersPlace, makesWay, anonymous, radio, links, stalls, copiesPerSecond, timing, zones, for, speed, bodies, drift, charging, starts, leave, jobs, battery, padRates, rescue, rescuePercent, program, help, fleet, queue, faults, gains, hidden, expect, script
       storm.yaml:15:22: script.0.crash refers to p1, which is guarded by the robots and has no controller; use a robot ID, or set guard: controller
     "
   `);

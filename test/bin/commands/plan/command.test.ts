@@ -15,6 +15,7 @@ test('reports whether there are enough pads, and how many are needed', async () 
   expect(stdout).toMatchInlineSnapshot(`
     "2 pads are not enough for 12 robots. Each pad is in use 90 % of the time.
     The average wait is 24 min, and 1 in 100 waits is longer than 1 h 37 min.
+    The pads supply enough charge for the robots to work at most 84 % of the time.
     12 robots need 3 pads.
     2 pads can serve up to 10 robots.
 
