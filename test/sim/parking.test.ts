@@ -45,6 +45,8 @@ function night(steps: Step[], parts: Partial<Scenario> = {}) {
     workedMinutes: Math.floor((workedMs() - workedByEveningMs) / MINUTE_MS),
     lowest: Math.min(...bodies().map((body) => body.batteryPercent!)),
     docked: bodies().filter(({ onPad }) => onPad !== null).length,
+    /** A run may end during a swap. */
+    arriving: bodies().filter(({ dockState }) => dockState === 'approaching').length,
     restarts: hosts.filter(({ incarnation }) => incarnation > 1).length,
   };
 }
@@ -67,7 +69,8 @@ describe('five robots that are parked at 18:00', () => {
 
   sampled(test).each(SITES)('are charged at 08:00 with %s', (_, site) => {
     const result = night([PARK], { ...UNTIL_MORNING, ...site });
-    expect(result).toMatchObject({ workedMinutes: 0, restarts: 0, docked: site.pads ?? 1 });
+    expect(result).toMatchObject({ workedMinutes: 0, restarts: 0 });
+    expect(result.docked + result.arriving).toBe(site.pads ?? 1);
     // A robot returns 10 points below `chargeTo`, and may then have to wait.
     expect(result.lowest).toBeGreaterThanOrEqual(76);
     expect(result.dockings).toBeLessThanOrEqual(20);

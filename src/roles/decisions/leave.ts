@@ -81,10 +81,19 @@ function urgentWaits({ queue }: PadOutlook): boolean {
 /** The level at which a charge is complete. A schedule cannot raise it while another robot waits. */
 export function goalAt(situation: Situation, { pad, queue }: PadOutlook): number {
   const { levels, targets } = situation;
-  if (queue.length === 0) return Math.max(targets.chargeTo, needGoal(situation));
   const limit = targetPercent(levels, policyOf(levels).looksAhead ? queue.length : 0);
-  const goal = withoutTaper(situation, pad, Math.min(targets.chargeTo, limit));
-  return Math.max(goal, needGoal(situation));
+  const goal = queue.length > 0 ? Math.min(targets.chargeTo, limit) : targets.chargeTo;
+  const shortened = skipsTaper(situation, queue.length) ? withoutTaper(situation, pad, goal) : goal;
+  return Math.max(shortened, needGoal(situation));
+}
+
+function skipsTaper({ levels, battery, demand, lastVisit }: Situation, waiting: number): boolean {
+  // A top-up may begin in the taper, and gives way anyway. A robot without a gauge does not return.
+  if (demand.reason === 'top-up' || battery.percent === null) return false;
+  // Short charges distort the time that a robot with a voltage gauge must estimate. On the first
+  // visit, any gauge may be one, whose fast rise on the charger makes the rest look like a taper.
+  const isEstimating = (battery.followsVoltage || !lastVisit) && !levels.battery?.chargeMs;
+  return waiting > (isEstimating ? 1 : 0);
 }
 
 /** Lowers `goal` to where the charge slows down, because a waiting robot would get the full current. */
@@ -144,6 +153,9 @@ function limitOf(
       ? { ...waiter, lastsMs: criticalMs }
       : waiter,
   );
+  // The pad is shared so that no robot becomes critical or, if it is too late for that, runs empty.
+  const wasCritical = (firstPercent ?? 100) <= levels.criticalBelow;
+  const until = wasCritical || urgentWaits(pad) ? 'empty' : 'critical';
   const sharesAtMs = (ownMs: number | null): number =>
     pad.atMs + timeToGiveWayMs({ spentMs, lastsMs: ownMs, swapMs: trips.usualMs ?? 0 }, queue);
   // Even the shortest visit must be worth its docking, and a jump of the gauge does not show that.
@@ -154,8 +166,6 @@ function limitOf(
   const shortestMs = Math.max(worthwhileMs ?? guessMs, MIN_TRIPS * (trips.usualMs ?? 0));
   const isCreeping = !isWorthwhile && pad.atMs - sinceMs > MAX_STALL_MS;
   // The robot's own need counts only while its visit makes progress.
-  // It is compared with what the first waiting robot has announced (`prospectInQueue`).
-  const until = urgentWaits(pad) ? 'empty' : 'critical';
   const ownMs = mayGain && !isCreeping && !defect ? lastsMs(situation, percent, until) : null;
   const sharedAtMs = Math.max(sinceMs + Math.min(shortestMs, MAX_STALL_MS), sharesAtMs(ownMs));
   const patientUntilMs =

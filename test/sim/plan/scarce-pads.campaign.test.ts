@@ -7,8 +7,8 @@ import { site } from './site.ts';
 test('eight robots rest early, and keep charging fully, after one of two pads has failed', () => {
   const { outcomes, all } = batteryDay(site(8, 2, 'dead pad'));
   expect(outcomes.ranEmpty).toBe(0);
-  expect(outcomes.dockings).toBeLessThan(42);
-  expect(Math.min(...all('dock').map(({ percent }) => percent))).toBeGreaterThan(5);
+  expect(outcomes.dockings).toBeLessThan(46);
+  expect(Math.min(...all('dock').map(({ percent }) => percent))).toBeGreaterThan(10);
 });
 
 test('a resting robot resumes work when the failed pad returns', () => {

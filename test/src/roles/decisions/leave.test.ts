@@ -10,6 +10,7 @@ import {
   type Change,
   freePad,
   LEVELS,
+  lastVisitOf,
   MINUTE_MS,
   occupiedPad,
   progressOf,
@@ -35,6 +36,8 @@ const charged = (from: number, to: number): Reading[] => [
 const WANTED = { queue: [waiter()] };
 const CRITICAL = { queue: [waiter(600, 3)] };
 const TOP_UP = { demand: { reason: 'top-up' } } as const;
+const HAS_CHARGED = { lastVisit: lastVisitOf(40) };
+const VOLTAGE = { battery: { followsVoltage: true } };
 const NEED = { report: { needPercent: 80 } };
 const WINDOW = { targets: targetsOf(LEVELS, { chargeTo: 100 }) };
 
@@ -110,12 +113,35 @@ describe('a charge that slows down from 80 %', () => {
     ['continues if it is 24 % slower', 2, 1.24, 0, 90],
     ['continues if the drive costs as much', 2, 1.3, 2.75, 90],
   ])('%s', (_, waiting, factor, drive, goal) => {
-    const change = { battery: slowsFrom(80, factor), trips: { usualMs: drive * MINUTE_MS } };
+    const change = {
+      ...HAS_CHARGED,
+      battery: slowsFrom(80, factor),
+      trips: { usualMs: drive * MINUTE_MS },
+    };
     expect(goalAt(situationAt(50, change), occupiedPad(waiting))).toBe(goal);
   });
 
+  test.each<[string, Change, waiting: number, goal: number]>([
+    ['continues during a top-up', TOP_UP, 2, 90],
+    ['continues for one robot on the first visit', { lastVisit: null }, 1, 90],
+    ['continues without a reading', { battery: { percent: null } }, 2, 90],
+    ['continues for one robot while its time is estimated', VOLTAGE, 1, 90],
+    ['ends for two robots while its time is estimated', VOLTAGE, 2, 77],
+    [
+      'ends for one robot if its time is stated',
+      { ...VOLTAGE, levels: { battery: { chargeMs: 1 } } },
+      1,
+      77,
+    ],
+  ])('%s', (_, change, waiting, goal) => {
+    const battery = { ...slowsFrom(80, 4), ...change.battery };
+    expect(
+      goalAt(situationAt(50, { ...HAS_CHARGED, ...change, battery }), occupiedPad(waiting)),
+    ).toBe(goal);
+  });
+
   test('continues to the need of the next job', () => {
-    const change = { battery: slowsFrom(80, 4), report: { needPercent: 85 } };
+    const change = { ...HAS_CHARGED, battery: slowsFrom(80, 4), report: { needPercent: 85 } };
     expect(goalAt(situationAt(50, change), occupiedPad(1))).toBe(87);
   });
 
