@@ -19,7 +19,7 @@ import { RESCUE_MS } from '../world/swarm.ts';
 import { WallClock } from '../world/wall-clock.ts';
 
 export interface DispatchRule {
-  /** A free pad is given to a robot at or below this level. */
+  /** A free pad is given to a robot at or below this level, or `requestBelow`. */
   readonly callBelow: number;
   /** A robot stops working at `requestBelow`, as in a swarm, or this far above its critical level. */
   readonly reserve: number;
@@ -355,7 +355,8 @@ class Dispatcher {
     for (const robot of this.robots) {
       const { pad, outages, body, levels } = robot;
       if (pad || outages.size > 0 || levels.pads?.includes(index) === false) continue;
-      if (body.batteryPercent! > Math.min(this.rule.callBelow, goalOf(robot) - 1)) continue;
+      const callBelow = Math.max(this.rule.callBelow, levels.requestBelow);
+      if (body.batteryPercent! > Math.min(callBelow, goalOf(robot) - 1)) continue;
       if (best === null || this.untilEmptyMs(robot) < this.untilEmptyMs(best)) best = robot;
     }
     return best;

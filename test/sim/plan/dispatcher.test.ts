@@ -16,10 +16,11 @@ const mean = (values: readonly number[]) => values.reduce((a, b) => a + b) / val
 test('the dispatcher reaches the no-waiting limit, and crashes cost it about a point', () => {
   const week = weekWith(17, 1);
   const { workShare, hasCapacity } = noWaitingLimit(week);
-  const calm = mean(dispatch({ ...week, script: [] }, RULE).workShares);
+  const rule = { ...RULE, callBelow: 40 };
+  const calm = mean(dispatch({ ...week, script: [] }, rule).workShares);
   expect(hasCapacity).toBe(true);
   expect(Math.abs(workShare - calm)).toBeLessThan(0.003);
-  expect(calm - mean(dispatch(week, RULE).workShares)).toBeCloseTo(0.01, 2);
+  expect(calm - mean(dispatch(week, rule).workShares)).toBeCloseTo(0.01, 2);
 });
 
 test('a robot without navigation does no work, unless it runs a minimal program', () => {
@@ -68,13 +69,13 @@ test.each([10_000, 120_000, 300_000])(
   (nearMs) => {
     const week = weekWith(40, 1);
     const bodies = { ...week.bodies!, driveMs: 300_000, nearMs, restShare: 0 };
-    const rule = { callBelow: 10, reserve: 0, lead: 100, isSafe: true };
+    const rule = { callBelow: 20, reserve: 0, lead: 100, isSafe: true };
     const visits = (forMs: number) =>
       dispatch({ ...week, bodies, script: [], forMs }, rule).waitsMs.length;
     const turnMs = week.forMs / (visits(2 * week.forMs) - visits(week.forMs));
-    // In the second week, every robot charges from 10 to 90 %. The dispatcher plans in whole points.
+    // In the second week, every robot charges from 20 to 90 %. The dispatcher plans in whole points.
     const pointMs = bodies.chargeMs / 70;
-    expect(Math.abs(turnMs - 80 * pointMs - nearMs)).toBeLessThan(2 * pointMs);
+    expect(Math.abs(turnMs - 70 * pointMs - nearMs)).toBeLessThan(2 * pointMs);
   },
 );
 
@@ -110,7 +111,7 @@ function secondCall(isSafe: boolean, crash?: readonly [string, number, number]):
     });
   }
   const bodies = { ...week.bodies!, differ: 0, restShare: 0 };
-  const rule = { callBelow: 10, reserve: 0, lead: 100, isSafe };
+  const rule = { callBelow: 20, reserve: 0, lead: 100, isSafe };
   const { waitsMs } = dispatch({ ...week, bodies, script, forMs: 120 * MINUTE_MS }, rule);
   return waitsMs[1]! / MINUTE_MS;
 }
