@@ -54,7 +54,7 @@ async function compare(): Promise<Column[]> {
     for (const system of SYSTEMS) running.set(system, await system.start());
     for (let round = 1; round <= ROUNDS; round += 1)
       for (const system of SYSTEMS) {
-        const turn = await measure(system.client, running.get(system)!);
+        const turn = await measure(system, running.get(system)!);
         turns.get(system)!.push(turn);
         const { medianMs, entriesPerSecond } = turn.busy;
         progress(
@@ -67,9 +67,10 @@ async function compare(): Promise<Column[]> {
   }
   return SYSTEMS.map((system) => ({
     system: system.name,
-    figures: QUANTITIES.map(([name, unit, of]) =>
-      figure(name, unit, turns.get(system)!.flatMap(of)),
-    ),
+    figures: QUANTITIES.flatMap(([name, unit, of]) => {
+      const values = turns.get(system)!.flatMap(of);
+      return values.length > 0 ? figure(name, unit, values) : [];
+    }),
   }));
 }
 

@@ -4,7 +4,7 @@ import { type Figure, short } from '../figures.ts';
 
 export interface Column {
   readonly system: string;
-  /** Those of all columns stand in the same order. */
+  /** Those of all columns stand in the same order. The last ones may be missing. */
   readonly figures: readonly Figure[];
 }
 
@@ -14,8 +14,8 @@ export function comparison([ours, ...others]: readonly [Column, ...Column[]]): s
     unit === '1' ? name : `${name}, ${unit}`,
     short(median),
     ...others.map(({ figures }) => {
-      const other = figures[at]!.median;
-      return `${short(other)} (${ratio(other / median)})`;
+      const other = figures[at]?.median;
+      return other === undefined ? '' : `${short(other)} (${ratio(other / median)})`;
     }),
   ]);
   return markdown([['', ours.system, ...others.map(({ system }) => system)], ...rows]);

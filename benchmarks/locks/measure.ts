@@ -39,8 +39,11 @@ interface Contended extends Run {
 }
 
 /** Throws when two clients were ever inside at once. */
-export async function measure(system: string, servers: Servers): Promise<Measured> {
-  const crew = new ClientGroup(system, servers.address, CLIENTS);
+export async function measure(
+  system: { readonly client: string; readonly waitsForHolder?: boolean },
+  servers: Servers,
+): Promise<Measured> {
+  const crew = new ClientGroup(system.client, servers.address, CLIENTS);
   try {
     for (const id of crew.ids) await crew.sees(id, 'ready', 0);
     await mustBeLock(crew);
@@ -49,7 +52,8 @@ export async function measure(system: string, servers: Servers): Promise<Measure
     const sections = await contend(crew, servers, SECTION_MS);
     const aloneMs = await alone(crew);
     const recoveriesMs: number[] = [];
-    for (const victim of VICTIMS) recoveriesMs.push(await recover(crew, victim));
+    for (const victim of system.waitsForHolder ? [] : VICTIMS)
+      recoveriesMs.push(await recover(crew, victim));
     crew.check();
     return { busy, sections, aloneMs, recoveriesMs };
   } finally {

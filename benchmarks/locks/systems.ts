@@ -15,6 +15,8 @@ export interface System {
   /** As client.ts knows it. */
   readonly client: string;
   start(): Promise<Servers>;
+  /** The lock stays with a killed holder by design, so there is no recovery to measure. */
+  readonly waitsForHolder?: boolean;
 }
 
 /** Redlock's page wants five masters; what one alone costs says what they do. */
@@ -25,6 +27,7 @@ export const SYSTEMS: readonly System[] = [
     name: 'Roost, UDP, waitUntilClear',
     client: 'roost',
     start: () => startRoostOverUdp(CLIENTS, { waitUntilClear: true }),
+    waitsForHolder: true,
   },
   { name: 'Redlock', client: 'redlock', start: () => startRedis(5) },
   { name: 'Redlock, fast retry', client: 'redlock-quick', start: () => startRedis(5) },
