@@ -32,14 +32,26 @@ const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b
 const mean = (values: readonly number[]): number => sum(values) / values.length;
 
 function resultOf(scenario: Scenario) {
+  const { failure, ...result } = outcomeOf(scenario);
+  if (failure) throw new Error(failure);
+  return result;
+}
+
+function outcomeOf(scenario: Scenario) {
   const { ledger, failure } = ledgerOf(nodeCrypto, scenario);
-  if (failure) throw new Error(`seed ${scenario.seed}: ${failure.promise}: ${failure.what}`);
   const { ranEmpty, waitsMs, swarm } = ledger;
   const workShares = ledger.workedMs().map((workedMs) => workedMs / scenario.forMs);
   const margins = ledger
     .robotLedgers()
     .map(({ lowestBattery }, at) => lowestBattery! - (swarm.robots[at]!.charging.emptyAt ?? 0));
-  return { workShare: mean(workShares), workShares, ranEmpty, visits: waitsMs.length, margins };
+  return {
+    workShare: mean(workShares),
+    workShares,
+    ranEmpty,
+    visits: waitsMs.length,
+    margins,
+    failure: failure && `seed ${scenario.seed}: ${failure.promise}: ${failure.what}`,
+  };
 }
 
 /** The mean time at work in percent, and the total of empty batteries. */
@@ -170,12 +182,15 @@ export async function mixed(): Promise<Figure[]> {
   ]);
 }
 
-/** Candidates for the `requestBelow` of `roost init`, with five random batteries on two pads. */
+/**
+ * Candidates for the `requestBelow` of `roost init`, with five random batteries on two pads. A
+ * violated guarantee ends a day early, so that day is reported, and counts for no candidate.
+ */
 export async function levels(): Promise<Figure[]> {
-  return [18, 25, 30, 35].map((requestBelow) => {
+  const candidates = [18, 25, 30, 35].map((requestBelow) => {
     const own = { charging: { requestBelow } };
     const days = Array.from({ length: 30 }, (_, day) =>
-      resultOf({
+      outcomeOf({
         ...siteOf(
           { seed: SEEDS[0]! + day, robots: 5, pads: 2, guard: 'controller', restShare: 0 },
           'none',
@@ -185,12 +200,19 @@ export async function levels(): Promise<Figure[]> {
         fleet: { r1: own, r2: own, r3: own, r4: own, r5: own },
       }),
     );
-    const margins = days.flatMap((day) => day.margins);
-    progress(`requestBelow ${requestBelow}: ${cell(days)}, margin p10 ${quantile(margins, 0.1)}`);
+    return { requestBelow, days };
+  });
+  const failures = candidates.flatMap(({ days }) => days.flatMap(({ failure }) => failure ?? []));
+  for (const failure of failures) progress(failure);
+  const figures = candidates.map(({ requestBelow, days }) => {
+    const whole = days.filter((_, day) => candidates.every((other) => !other.days[day]!.failure));
+    const margins = whole.flatMap((day) => day.margins);
+    progress(`requestBelow ${requestBelow}: ${cell(whole)}, margin p10 ${quantile(margins, 0.1)}`);
     return figure(
       `lowest level above the cut-off, requestBelow ${requestBelow}`,
       'points',
       margins,
     );
   });
+  return [...figures, figure('days that violate a guarantee', 'runs', [failures.length])];
 }
