@@ -54,6 +54,7 @@ test('plan prints what it found and assumed, then the verdict and the line for t
 
     To tell the robots about the battery in Monday, r1.csv, put this line in the swarm file:
       battery: { gauge: voltage, charge: 97m, work: 200m, measured: true }
+    If the log's highest discharge began at a full charge, pass working_volts=12.19 to percent_of_volts(), or 12.19 as the fourth argument of percentOfVolts(). A board file takes battery.workingVolts.
     "
   `);
 });
