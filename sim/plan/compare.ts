@@ -11,7 +11,7 @@ import type { Crypto } from '../../src/wire/crypto.ts';
 import { FleetLedger } from '../campaign/ledger.ts';
 import { columns } from '../report/columns.ts';
 import { quantile } from '../report/statistics.ts';
-import { Run } from '../run/run.ts';
+import { runObserved } from '../run/run.ts';
 import { mappingText } from '../scenario/fields.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { taperFactor } from '../world/battery-kinds.ts';
@@ -88,21 +88,12 @@ export function comparePolicies(
   };
 }
 
-/** Runs a scenario of one zone to its end. */
 export function ledgerOf(
   crypto: Crypto,
   scenario: Scenario,
 ): { ledger: FleetLedger; failure: Failure | null } {
-  const ledgers: FleetLedger[] = [];
-  const run = new Run(scenario, {
-    crypto,
-    observe: (swarm) => {
-      ledgers.push(new FleetLedger(swarm));
-      return ledgers;
-    },
-  });
-  run.advance();
-  return { ledger: ledgers[0]!, failure: run.failure };
+  const { observer, failure } = runObserved(crypto, scenario, (swarm) => new FleetLedger(swarm));
+  return { ledger: observer, failure };
 }
 
 /** Runs a week (week.ts), or another scenario of one zone. */

@@ -1,11 +1,13 @@
 /** Owners' fleets that need more charge than their pads supply, measured in a steady state. */
 import { type ChargingSettings, RECOMMENDED_CHARGING } from '../../src/roles/charging/index.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
-import { Run } from '../run/run.ts';
+import { runObserved } from '../run/run.ts';
 import { type Scenario, timingNumbers } from '../scenario/scenario.ts';
 import type { Battery } from '../world/battery-kinds.ts';
 import { robotBodyOf } from '../world/body.ts';
-import type { Failure } from '../world/failure.ts';
+import type { DownReason, Failure } from '../world/failure.ts';
+import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
 import { DISPATCH_RULES, dispatch } from './dispatcher.ts';
@@ -86,16 +88,8 @@ export interface SteadyState {
 const SAMPLE_MS = 53_000;
 
 export function steadyStateOf(crypto: Crypto, scenario: Scenario): SteadyState {
-  const watches: SteadyWatch[] = [];
-  const run = new Run(scenario, {
-    crypto,
-    observe: (swarm) => {
-      watches.push(new SteadyWatch(swarm));
-      return watches;
-    },
-  });
-  run.advance();
-  return { ...watches[0]!.result(), failure: run.failure };
+  const { observer, failure } = runObserved(crypto, scenario, (swarm) => new SteadyWatch(swarm));
+  return { ...observer.result(), failure };
 }
 
 class SteadyWatch implements Observer {
@@ -112,12 +106,12 @@ class SteadyWatch implements Observer {
     });
   }
 
-  onEvent(...[, event]: Parameters<NonNullable<Observer['onEvent']>>): void {
+  onEvent(_host: Host, event: TraceEvent): void {
     const isCritical = event.event === 'alarm' && event.code === 'battery-critical';
     if (isCritical && this.swarm.schedule.nowMs >= LEARNING_MS) this.counts.criticalAlarms += 1;
   }
 
-  onDown(...[, reason]: Parameters<NonNullable<Observer['onDown']>>): void {
+  onDown(_host: Host, reason: DownReason): void {
     if (reason === 'battery empty' && this.swarm.schedule.nowMs >= LEARNING_MS)
       this.counts.ranEmpty += 1;
   }

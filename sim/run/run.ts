@@ -7,6 +7,7 @@ import { SOMETIMES, type SometimesCounts } from '../checks/sometimes.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { EXCEPTIONS, type ExceptionCounts } from '../world/exceptions.ts';
 import type { Failure } from '../world/failure.ts';
+import type { Observer } from '../world/observer.ts';
 import { type Outcomes, sumOutcomes } from '../world/outcomes.ts';
 import { Schedule } from '../world/schedule.ts';
 import type { Swarm } from '../world/swarm.ts';
@@ -155,6 +156,24 @@ export function run(scenario: Scenario, options: RunOptions): RunResult {
   const made = new Run(scenario, options);
   made.advance();
   return made.result();
+}
+
+/** Runs a scenario of one zone to its end, and returns the observer that watched it. */
+export function runObserved<Watch extends Observer>(
+  crypto: RunOptions['crypto'],
+  scenario: Scenario,
+  watch: (swarm: Swarm) => Watch,
+): { observer: Watch; failure: Failure | null } {
+  const observers: Watch[] = [];
+  const made = new Run(scenario, {
+    crypto,
+    observe: (swarm) => {
+      observers.push(watch(swarm));
+      return observers;
+    },
+  });
+  made.advance();
+  return { observer: observers[0]!, failure: made.failure };
 }
 
 export function sumByKey(all: readonly Readonly<Record<string, number>>[]): Record<string, number> {
