@@ -46,7 +46,7 @@ export function decideLeave(
 ): Departure {
   const { battery, levels, report, demand, pads, isParked, nowMs } = situation;
   const { visit } = progress;
-  const goal = goalAt(situation, pad);
+  const goal = goalAt(situation, pad, visit.firstPercent ?? 0);
   const [early, level] = earlyLevel(situation, pad, progress, isCalled);
   const { limit, sharedAtMs } = limitOf(situation, pad, progress);
   const own = endOfCharge(progress, {
@@ -78,13 +78,16 @@ function urgentWaits({ queue }: PadOutlook): boolean {
   return queue.some(({ urgency }) => urgency === MAX_URGENCY);
 }
 
-/** The level at which a charge is complete. A schedule cannot raise it while another robot waits. */
-export function goalAt(situation: Situation, { pad, queue }: PadOutlook): number {
+/**
+ * The level at which a charge is complete. A schedule cannot raise it while another robot waits.
+ * A visit that began in the taper, at `from`, must still be worth its docking.
+ */
+export function goalAt(situation: Situation, { pad, queue }: PadOutlook, from = 0): number {
   const { levels, targets } = situation;
   const limit = targetPercent(levels, policyOf(levels).looksAhead ? queue.length : 0);
   const goal = queue.length > 0 ? Math.min(targets.chargeTo, limit) : targets.chargeTo;
   const shortened = skipsTaper(situation, queue.length) ? withoutTaper(situation, pad, goal) : goal;
-  return Math.max(shortened, needGoal(situation));
+  return Math.max(shortened, Math.min(goal, from + WORTHWHILE_PERCENT), needGoal(situation));
 }
 
 function skipsTaper({ levels, battery, demand, lastVisit }: Situation, waiting: number): boolean {
@@ -93,7 +96,8 @@ function skipsTaper({ levels, battery, demand, lastVisit }: Situation, waiting: 
   // Short charges distort the time that a robot with a voltage gauge must estimate. On the first
   // visit, any gauge may be one, whose fast rise on the charger makes the rest look like a taper.
   const isEstimating = (battery.followsVoltage || !lastVisit) && !levels.battery?.chargeMs;
-  return waiting > (isEstimating ? 1 : 0);
+  // An operator who asks for a charge expects a full one.
+  return waiting > (isEstimating || demand.command !== null ? 1 : 0);
 }
 
 /** Lowers `goal` to where the charge slows down, because a waiting robot would get the full current. */
@@ -189,7 +193,7 @@ export function prospectInQueue(situation: Situation, pad: PadOutlook): Prospect
   if (percent === null || ownMs === null || defect) return null;
   const used = (pad.turnInMs ?? 0) / (battery.workMs(percent, percent - 1) ?? NEVER);
   const from = Math.max(percent - used, levels.criticalBelow);
-  const chargeMs = battery.chargeMs(pad.pad, from, goalAt(situation, pad));
+  const chargeMs = battery.chargeMs(pad.pad, from, goalAt(situation, pad, from));
   return { lastsMs: ownMs, needsMs: chargeMs && chargeMs + (trips.usualMs ?? 0) };
 }
 

@@ -124,6 +124,8 @@ describe('a charge that slows down from 80 %', () => {
   test.each<[string, Change, waiting: number, goal: number]>([
     ['continues during a top-up', TOP_UP, 2, 90],
     ['continues for one robot on the first visit', { lastVisit: null }, 1, 90],
+    ['continues for one robot after a command', { demand: { command: 'this-turn' } }, 1, 90],
+    ['ends for two robots after a command', { demand: { command: 'this-turn' } }, 2, 77],
     ['continues without a reading', { battery: { percent: null } }, 2, 90],
     ['continues for one robot while its time is estimated', VOLTAGE, 1, 90],
     ['ends for two robots while its time is estimated', VOLTAGE, 2, 77],
@@ -143,6 +145,14 @@ describe('a charge that slows down from 80 %', () => {
   test('continues to the need of the next job', () => {
     const change = { ...HAS_CHARGED, battery: slowsFrom(80, 4), report: { needPercent: 85 } };
     expect(goalAt(situationAt(50, change), occupiedPad(1))).toBe(87);
+  });
+
+  test.each([
+    [78, 83],
+    [87, 90],
+  ])('lets a robot that docked at %i %% reach %i %%', (from, to) => {
+    const scene = { ...HAS_CHARGED, ...WANTED, battery: slowsFrom(80, 4) };
+    expect(departure([[0, from]], scene)).toMatchObject({ goal: to });
   });
 
   test('passes the midpoint even if it slows down earlier', () => {
