@@ -11,7 +11,8 @@ export {
   type ModuleName,
   selectorOf,
 } from '../radio/serial/modules.ts';
-export { DEFAULT_PROFILE, MAX_BODY_SPEED, scaledTimingText } from './defaults.ts';
+export { DEFAULT_PROFILE, DEFAULT_STATE, MAX_BODY_SPEED, scaledTimingText } from './defaults.ts';
+export { DERIVED_UDP, HUB_URL, UDP_PORT } from './hub-defaults.ts';
 export { suggestion } from './nearest.ts';
 export { inline, withoutSecrets } from './path.ts';
 export { NOTIFY_FORMATS } from './webhook-url.ts';

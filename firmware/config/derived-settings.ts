@@ -66,7 +66,7 @@ export function validateDerived(value: unknown): Finding[] {
 }
 
 function hubUrlPaths(value: unknown): Path[] {
-  return brokerUrlPaths(value).filter((path) => {
+  return [...brokerUrlPaths(value), ['bridge'], ['bridge', 'mqtt']].filter((path) => {
     const url = valueAt(value, path);
     return typeof url === 'string' && HUB.test(url);
   });

@@ -31,6 +31,11 @@ const HAS_BOARD = {
   ],
 };
 const WHOLE = { anyOf: [{ required: ['zones'] }, { required: ['zone', 'robots', 'pads'] }] };
+const WITHOUT_HUB = {
+  if: { not: { required: ['hub'] } },
+  // biome-ignore lint/suspicious/noThenProperty: this is a keyword of JSON Schema.
+  then: { required: ['key', 'radio'], properties: { telemetry: { required: ['mqtt'] } } },
+};
 
 const lists = {
   robots: robotsEntry(
@@ -56,7 +61,23 @@ const lists = {
     .meta({ ...pads.meta() }),
 };
 
-const { swarm, zone, hub, bridge, update, notify, ...ofZones } = others;
+const { swarm, zone, hub, bridge, update, notify, ...rest } = others;
+const { key, radio, telemetry } = rest;
+const { mqtt } = telemetry.unwrap().unwrap().shape;
+
+/** A hub implies these. */
+const ofZones = {
+  ...rest,
+  key: key.optional().meta({ ...key.meta() }),
+  radio: radio.optional().meta({ ...radio.meta() }),
+  telemetry: telemetry
+    .unwrap()
+    .unwrap()
+    .extend({ mqtt: mqtt.optional().meta({ ...mqtt.meta() }) })
+    .nullable()
+    .optional()
+    .meta({ ...telemetry.meta() }),
+};
 
 const fileSchema = z
   .strictObject({
@@ -84,7 +105,7 @@ const fileSchema = z
     update,
     notify,
   })
-  .meta(WHOLE);
+  .meta({ ...WHOLE, ...WITHOUT_HUB });
 
 /** The JSON Schema of swarm.yaml, as text. */
 export function schemaJson(): string {

@@ -31,6 +31,13 @@ export { schemaJson } from './file-schema.ts';
 export { findMember } from './find-member.ts';
 export { type Finding, locate, type Setting, withCause, withoutReported } from './finding.ts';
 export { isWiredBoard } from './hosted-pads.ts';
+export {
+  ADMINISTRATIVE_COMMANDS,
+  BROKER_PORT,
+  DERIVED_UDP,
+  HUB_CREDENTIALS,
+  withHubDefaults,
+} from './hub-defaults.ts';
 export { completeHubPads } from './hub-guard.ts';
 export { expandIds } from './id-range.ts';
 export {
@@ -92,6 +99,7 @@ export {
 } from './path.ts';
 export { zoneSharers } from './radio-entry.ts';
 export { resolveMemberId } from './resolve-member.ts';
+export { derivedRank } from './roster.ts';
 export { swarmSchema } from './schema.ts';
 export { boardSchemaJson, jsonSchemaText } from './schema-json.ts';
 export { secretWarnings } from './secret-warnings.ts';

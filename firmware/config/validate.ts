@@ -84,7 +84,7 @@ function sameRanks(value: unknown): Finding[] {
     membersOf(value, 'robots'),
     'rank',
     (rank, first) => `rank ${rank} is already used by ${first}`,
-    'give each robot a unique rank',
+    'remove the rank, or give each robot a unique one',
   );
 }
 

@@ -90,8 +90,8 @@ function typesetIn(value: string): Cause | null {
 }
 
 /**
- * Recognizes syntax errors that the parser describes poorly: a pasted code fence, or an indented
- * first line.
+ * Recognizes syntax errors that the parser describes poorly: a pasted code fence, an indented first
+ * line, or the space that remains of a removed `# `.
  */
 export function knownSyntaxCause(text: string): Cause | null {
   const fence = /^[ \t]*(?:```|~~~)/m.exec(text);
@@ -103,12 +103,22 @@ export function knownSyntaxCause(text: string): Cause | null {
     };
   const [first, ...others] = text.matchAll(/^([ \t]*)(?![ \t#]|---)\S/gm);
   const indent = first?.[1]?.length ?? 0;
-  if (indent === 0 || others.every(([, space]) => space!.length >= indent)) return null;
+  if (indent === 0) return straySpace(text);
+  if (others.every(([, space]) => space!.length >= indent)) return null;
   return {
     offset: first!.index,
     what: 'this line is indented more than the lines below it',
     fix: 'remove the leading spaces',
   };
+}
+
+/** One space before a setting is an indentation only below a key without a value, or below its like. */
+function straySpace(text: string): Cause | null {
+  const lines = [...text.matchAll(/^ *[^ #\n].*/gm)];
+  const at = lines.findIndex(([line]) => /^ [^ ]/.test(line));
+  if (at < 1 || !/^ \w+:/.test(lines[at]![0]) || /:\s*(?:#.*)?$/.test(lines[at - 1]![0]))
+    return null;
+  return { offset: lines[at]!.index, what: 'this setting starts with a space', fix: 'remove it' };
 }
 
 /**

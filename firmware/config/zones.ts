@@ -12,6 +12,7 @@ import { ConfigError, configError } from './config-error.ts';
 import type { ZoneSource } from './derived-settings.ts';
 import { shareNames, validateNames } from './display-names.ts';
 import { type Finding, locate, withCause } from './finding.ts';
+import { withHubDefaults } from './hub-defaults.ts';
 import { expandIds } from './id-range.ts';
 import { withListedRobots } from './identical-robots.ts';
 import { suggestion } from './nearest.ts';
@@ -67,7 +68,7 @@ export function readZones(
       EXAMPLE,
     );
   if (zones === undefined) {
-    const only = [zoneSource(source, null)];
+    const only = [zoneSource(source, null, set)];
     refuse(source, validateHub(only));
     return { zones: only, set };
   }
@@ -82,7 +83,7 @@ export function readZones(
         : [source.shown, `unknown zone '${given}'`];
     throw configError(where, what, suggestion(given, names));
   }
-  const all = withHubZone(names.map((name) => zoneSource(source, name)));
+  const all = withHubZone(names.map((name) => zoneSource(source, name, set)));
   const values = all.map(({ value }) => value);
   for (const value of values)
     for (const { transport, written } of linksIn(value))
@@ -136,13 +137,14 @@ export function readZone(
   throw configError(path, `this command works on one zone, but the file has ${zones.length}`, fix);
 }
 
-/** `name` is null for a file with a single zone. */
-export function zoneSource(source: Source, name: string | null): Source {
+/** `name` is null for a file with a single zone. `set` is not applied. */
+export function zoneSource(source: Source, name: string | null, set?: readonly string[]): Source {
   const { zones: _, ...shared } = source.value;
   const own = name === null ? {} : ((valueAt(source.value, ['zones', name]) ?? {}) as object);
   const merged = name === null ? source.value : { ...shared, zone: name, ...own };
   const zone = typeof merged.zone === 'string' ? merged.zone : '%zone';
-  const value = withName(merged, zone) as Record<string, unknown>;
+  const value = withName(withHubDefaults(merged, set), zone) as Record<string, unknown>;
+  const implied = Object.keys(value).filter((key) => !(key in merged));
   const written = new Map<unknown, readonly number[]>();
   const findings: Finding[] = [];
   const pathInZone = (path: Path): Path =>
@@ -178,7 +180,9 @@ export function zoneSource(source: Source, name: string | null): Source {
     misreadings: source.misreadings,
     typedAt: (path, options) => source.typedAt(writtenPath(path), options),
     positionOf: (path, key) =>
-      source.positionOf(writtenPath(path), key || (name !== null && path[0] === 'zone')),
+      implied.includes(String(path[0]))
+        ? source.positionOf(['hub'], true)
+        : source.positionOf(writtenPath(path), key || (name !== null && path[0] === 'zone')),
   };
 }
 

@@ -48,7 +48,7 @@ describe('init', () => {
     expect(shown(await here('check', '-c', 'orchard/swarm.yaml'))).toMatchInlineSnapshot(`
       "
       orchard/swarm.yaml is valid: swarm orchard, zone main
-        robots     r1 (rank 1), r2 (rank 2)
+        robots     r1, r2
         pad p1     guarded by its controller, waits until clear after a robot fails on it
         board r1   an Arduino Uno at /dev/ttyACM0, orchard/boards/r1.yaml
         board r2   an Arduino Uno at /dev/ttyACM0, orchard/boards/r2.yaml
@@ -78,7 +78,7 @@ describe('init', () => {
     expect(shown(await here('check'))).toMatchInlineSnapshot(`
       "
       swarm.yaml is valid: swarm grove, zone main
-        robots     r1 (rank 1)
+        robots     r1
         pad p1     guarded by its controller, waits until clear after a robot fails on it
         board r1   a Raspberry Pi, boards/r1.yaml
         board p1   a Raspberry Pi, boards/p1.yaml
@@ -109,7 +109,7 @@ describe('init', () => {
     ]);
     const { code, stdout } = await here('check');
     expect(code).toBe(0);
-    expect(stdout).toContain('  board p1   simulated\n');
+    expect(stdout).toContain('  board p1   nothing is wired to it\n');
   });
 
   test('writes nothing if a board file already exists', async () => {
@@ -136,7 +136,7 @@ describe('check', () => {
     expect(stdout.match(/^ +board .*/gm)).toMatchInlineSnapshot(`
       [
         "  board r1   an Arduino Uno at /dev/roost-r1, default wiring (robot-uno.yaml)",
-        "  board p1   simulated",
+        "  board p1   nothing is wired to it",
       ]
     `);
   });

@@ -40,7 +40,7 @@ describe('init', () => {
     expect(shown(await here('check', '-c', 'orchard/swarm.yaml'))).toMatchInlineSnapshot(`
       "
       orchard/swarm.yaml is valid: swarm orchard, zone main
-        robots     r1 (rank 1), r2 (rank 2), r3 (rank 3)
+        robots     r1, r2, r3
         pad p1     guarded by its controller, waits until clear after a robot fails on it
         boards     all simulated
         leader     elected by 2 of 3 robots; without a leader, each pad serves the robots that it can reach
@@ -70,67 +70,37 @@ describe('init', () => {
     expect(`\n${readFileSync(join(cwd, 'orchard/swarm.yaml'), 'utf8')}`).toMatchInlineSnapshot(`
       "
       # yaml-language-server: $schema=./swarm.schema.json
-      #
-      # Roost swarm file. Every member (robot or pad controller) uses the same file and the same key.
-      # After you edit this file, validate it with: roost check
+      # To see all settings, run: roost check --settings
 
       swarm: orchard
       zone: main
 
-      # The 32-byte shared key. Keep it secret (mode 0600): anyone who has it can impersonate any member.
-      # To read it from an environment variable instead, use { env: ROOST_KEY }.
-      key: { file: ./swarm.key }
-
-      # The MQTT broker through which members communicate.
-      radio: { mqtt: "mqtt://localhost:1883" }
-
-      # The MQTT broker for status, events and commands. roost monitor and roost top need it.
-      # Add homeAssistant: true for Home Assistant discovery, or vda5050: "3.0" for a VDA 5050 feed.
-      telemetry: { mqtt: "mqtt://localhost:1883" }
-
-      # The commands that members accept only if they are signed with the key, as Roost's tools do.
-      # A repair changes the members without a vote. You can add other commands, such as member or stop.
-      signedCommands: [repair]
-
-      # The timing profile of the link: lan, wifi, hc12, sik, lora-sf7, lora-sf9, xbee, mars.
-      # To override individual values, use a mapping such as { profile: lan, leaseMs: 3000 }.
-      timing: lan
-
-      # The robots. The running robot with the highest rank becomes the leader.
-      # To give a robot or pad a display name, add for example name: Rosie. Do not change its ID.
-      # These robots are simulated in real time. To speed one up, use board: { virtual: { speed: 600 } }.
-      # For a robot with an Arduino, start from roost init --board johnny-five.
+      # To add a robot, copy a line and change its ID. To speed one up, use board: { virtual: { speed: 600 } }.
       robots:
-        - { id: r1, rank: 1, board: virtual }
-        - { id: r2, rank: 2, board: virtual }
+        - { id: r1, board: virtual }
+        - { id: r2, board: virtual }
 
-      # The charging pads. The guard admits one robot at a time:
-      #   hub         the hub and one robot, or all robots if the hub is off; for a pad without hardware
-      #   controller  only the pad's controller
-      #   robots      a majority of the robots, for a pad that has no controller
-      # If a robot stops responding on a pad or on its way there, waitUntilClear
-      # keeps the others away until that robot reports or you run: roost release p1
+      # With waitUntilClear, a failed robot blocks its pad until you run roost release.
       pads:
         - { id: p1, board: virtual, guard: controller, waitUntilClear: true }
 
-      # Battery levels, in percent:
-      #   requestBelow   the robot stops working and requests a pad
-      #   topUpBelow     the robot may use a pad that no other robot needs
-      #   chargeTo       the robot leaves the pad
-      #   criticalBelow  the robot parks until its turn and raises an alarm
-      # With offDock: cable, a robot that charges away from the pads stops until you unplug it.
-      # Use offDock: onboard for a source such as a solar panel.
+      # Battery levels in percent. A robot tops up at a free pad, requests one, or parks when critical.
       charging: { requestBelow: 30, topUpBelow: 50, chargeTo: 90, criticalBelow: 10, offDock: cable }
 
-      # Your real battery. gauge is voltage if the level is computed from a voltage, and otherwise fuel.
-      # charge is the capacity divided by the charger's current: 3 Ah at 2 A is 90m.
-      # battery: { gauge: voltage, charge: 90m, measured: true }
+      # Your battery's gauge (voltage or fuel), and its time from empty to full.
+      #battery: { gauge: voltage, charge: 90m, measured: true }
 
-      # The maximum number of times that a waiting robot can be overtaken by more urgent robots.
-      queue: { maxOvertakes: 4 }
+      # Members communicate through this broker.
+      radio: { mqtt: "mqtt://localhost:1883" }
 
-      # The directory in which members store the state that must survive a restart.
-      state: ./state
+      # The broker for roost monitor, roost top and commands such as roost hold.
+      telemetry: { mqtt: "mqtt://localhost:1883" }
+
+      timing: lan
+
+      # Keep the key secret. A repair, which changes the members without a vote, must be signed with it.
+      key: { file: ./swarm.key }
+      signedCommands: [repair]
       "
     `);
   });
@@ -168,7 +138,7 @@ describe('init', () => {
     expect(shown(await here('check'))).toMatchInlineSnapshot(`
       "
       swarm.yaml is valid: swarm plum, zone main
-        robots     r1 (rank 1), r2 (rank 2), r3 (rank 3), r4 (rank 4), r5 (rank 5)
+        robots     r1, r2, r3, r4, r5
         pad p1     guarded by the robots (3 of 5 must agree), waits until clear after a robot fails on it
         pad p2     guarded by the robots (3 of 5 must agree), waits until clear after a robot fails on it
         boards     all simulated
@@ -345,7 +315,11 @@ describe('check', () => {
       ok: true,
       problems: [],
       file: join(cwd, 'swarm.yaml'),
-      robots: [{ id: 'r1', rank: 1, board: { kind: 'virtual', speed: 1 } }, {}, {}],
+      robots: [
+        { id: 'r1', rank: expect.any(Number), board: { kind: 'virtual', speed: 1 } },
+        {},
+        {},
+      ],
       pads: [{ id: 'p1', guard: 'controller', quorum: 1 }],
       leaderQuorum: 2,
       timing: { profile: 'lan', leaseMs: 2500, beatMs: 300 },

@@ -1,31 +1,27 @@
 /**
- * The settings that make a swarm use its hub. They are ordinary settings of the swarm file, so
- * members need not know what a hub is: `init` writes them, and `flash` adds those that are missing.
+ * Whether a swarm uses its hub, and what must change if it does not. Only ordinary settings of the
+ * swarm file are involved, so members need not know what a hub is.
  */
 
 import { basename, dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { parseBrokerUrl } from '../../firmware/config/choices.ts';
-import { parseSshAddress, type SwarmConfig, udpAddressesOf } from '../../firmware/config/index.ts';
+import { parseBrokerUrl, UDP_PORT } from '../../firmware/config/choices.ts';
+import {
+  ADMINISTRATIVE_COMMANDS,
+  BROKER_PORT,
+  HUB_CREDENTIALS,
+  parseSshAddress,
+  type SwarmConfig,
+  udpAddressesOf,
+} from '../../firmware/config/index.ts';
 import type { BrokerAddress } from '../../firmware/mqtt/index.ts';
 import { bracketed } from '../../src/runtime/format.ts';
 
 /** Top-level settings of a swarm file, as they are written. */
 export type Settings = Readonly<Record<string, unknown>>;
 
-export const BROKER_PORT = 8883;
-export const UDP_PORT = 7440;
-/** The value of `radio.udp` that follows each member's `ssh`. */
-export const DERIVED_UDP = `%host:${UDP_PORT}`;
 export const TOKENS_FILE = 'monitor.tokens';
 export const NOTIFY_FILE = 'notify.url';
-/** The other commands stay open to the accounts of Home Assistant and fleet managers, which cannot sign. */
-export const ADMINISTRATIVE_COMMANDS = ['repair', 'member', 'lead', 'quiesce', 'stop'] as const;
-export const CREDENTIALS = {
-  user: '%id',
-  passwordFile: './broker/passwords/%id.password',
-  caFile: './broker/ca.crt',
-} as const;
 
 /** The monitor's tokens are beside the swarm file, on the hub too. */
 export function tokensPath({ file }: Pick<SwarmConfig, 'file'>): string {
@@ -99,7 +95,7 @@ export function changedSettings(
   const wanted: Settings = {
     radio: links.length === 1 ? links[0] : links,
     telemetry: { ...telemetry, mqtt: url },
-    broker: hasGeneratedCredentials(config) ? written.broker : CREDENTIALS,
+    broker: hasGeneratedCredentials(config) ? written.broker : HUB_CREDENTIALS,
     signedCommands: [...new Set([...(config.signedCommands ?? []), ...ADMINISTRATIVE_COMMANDS])],
     update: written.update ?? { publicKey: publicKey() },
   };

@@ -3,6 +3,7 @@
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import {
   ADMINISTRATOR_ID,
+  DERIVED_UDP,
   IDENTICAL_ID,
   loadZones,
   secretWarnings,
@@ -18,7 +19,7 @@ import {
   listedRobots,
   memberIds,
 } from '../../src/protocol/index.ts';
-import { DERIVED_UDP, usesHub } from '../broker/hub-settings.ts';
+import { usesHub } from '../broker/hub-settings.ts';
 import { checkKeys } from '../keys/check-keys.ts';
 import { boardWarnings } from './board-warnings.ts';
 import { signatureWarnings } from './signature-warnings.ts';

@@ -6,6 +6,7 @@ import {
   configError,
   parseSource,
   type SwarmConfig,
+  withHubDefaults,
   withoutSecrets,
 } from '../../firmware/config/index.ts';
 import { ConfigError } from '../../firmware/index.ts';
@@ -63,7 +64,7 @@ function requireSeparatePlugs(path: string, config: SwarmConfig): void {
 function moveWith(request: MoveRequest): Move {
   const { file } = request;
   const written = writtenSettings(file);
-  const changes = changedSettings(written, request.zones[0]!, request);
+  const changes = changedSettings(withHubDefaults(written, file.set), request.zones[0]!, request);
   const entries = Object.entries(changes);
   const lines = entries.map(([key, value]) => withoutSecrets(`${key}: ${flowText(value)}`));
   const refuse = (why: string): ConfigError =>

@@ -6,6 +6,7 @@ import {
   asListed,
   boardOf,
   compileSwarm,
+  derivedRank,
   shownPath,
   simulatedAmongReal,
   slowestSpeed,
@@ -37,6 +38,7 @@ import { alignColumns, formatDuration, formatPercent } from '../../../src/runtim
 import { usesHub } from '../../../tools/broker/hub-settings.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
 import { sharedAcrossZones } from '../../../tools/flash/ssh/known-address.ts';
+import { withMissingSecrets } from '../../../tools/keys/missing-secrets.ts';
 import { requireAcceptedByLock } from '../../../tools/members/new-swarm.ts';
 import { storedRoster } from '../../../tools/members/stored-roster.ts';
 import { disableOptimizers } from '../../disable-optimizers.ts';
@@ -44,18 +46,23 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { hubAlarmRow } from '../doctor/hub-rows.ts';
 import { capacityWarnings } from '../plan/capacity-warnings.ts';
 import { chargingRows } from './charging-rows.ts';
+import { settingsText } from './settings-text.ts';
 import { zonesSummary } from './zones-summary.ts';
 
 interface Options {
   readonly config: string;
   readonly set: readonly string[];
   readonly json?: boolean;
+  readonly settings?: boolean;
   /** The path that the swarm file will have on the board. */
   readonly compileFor?: string;
 }
 
 /** Throws ConfigError. With `json`, the problems are also printed as a document. */
-export async function run({ config: path, set, json, compileFor }: Options): Promise<void> {
+export async function run(options: Options): Promise<void> {
+  const { config: path, set, json, compileFor } = options;
+  // The settings are also of use in a folder that lacks its secrets.
+  if (options.settings) return void process.stdout.write(settingsText(path, set));
   let zones: readonly SwarmConfig[];
   try {
     zones = checkedZones(path, set)
@@ -63,7 +70,8 @@ export async function run({ config: path, set, json, compileFor }: Options): Pro
       .map(withSimulatedChecked)
       .map((zone, index, all) => withAddressesChecked(zone, all.slice(0, index)));
     if (compileFor === undefined) for (const zone of zones) requireAcceptedByLock(zone);
-  } catch (error) {
+  } catch (thrown) {
+    const error = withMissingSecrets(thrown, options);
     if (json && error instanceof ConfigError) print(refusal(path, error.problems));
     throw error;
   }
@@ -294,16 +302,24 @@ function membersDocument(config: SwarmConfig): object {
   return { members: { ...rest, robots: robots.map(({ id, rank }) => ({ id, rank })) } };
 }
 
-function robotsText({ roster: { robots }, anonymous }: SwarmConfig): string {
+function robotsText({ swarm, roster: { robots }, anonymous }: SwarmConfig): string {
   return anonymous
     ? `identical, with ${robots.length} slots: ${robots[0]!.id} to ${robots.at(-1)!.id}`
-    : robots.map(({ id, rank }) => `${id} (rank ${rank})`).join(', ');
+    : robots
+        .map(({ id, rank }) => (rank === derivedRank(swarm, id) ? id : `${id} (rank ${rank})`))
+        .join(', ');
 }
 
-function boardRows({ boards }: SwarmConfig): [name: string, text: string][] {
+/** A pad with `board: virtual` has no hardware to simulate, so it serves real robots too. */
+function boardRows({ boards, roster, hub, ssh }: SwarmConfig): [name: string, text: string][] {
   const all = [...boards];
-  if (all.every(([, { kind }]) => kind === 'virtual')) return [['boards', 'all simulated']];
-  return all.map(([id, board]) => [`board ${id}`, bodyOf(board).describe(board)]);
+  const isSimulation = hub === undefined && ssh === undefined;
+  if (isSimulation && all.every(([, { kind }]) => kind === 'virtual'))
+    return [['boards', 'all simulated']];
+  return all.map(([id, board]) => {
+    const isUnwired = board.kind === 'virtual' && roster.pads.some((pad) => pad.id === id);
+    return [`board ${id}`, isUnwired ? 'nothing is wired to it' : bodyOf(board).describe(board)];
+  });
 }
 
 function telemetryDocument({ telemetry }: SwarmConfig): object | null {

@@ -9,6 +9,12 @@ export function addCheckCommand(program: Command): void {
     .option('--json', 'print the result as JSON')
     .addOption(
       new Option(
+        '--settings',
+        'print the complete settings as YAML, with the implied ones and the defaults',
+      ).conflicts('json'),
+    )
+    .addOption(
+      new Option(
         '--compile-for <path>',
         'print the cached configuration for a member of this release whose swarm file is at this path',
       ).hideHelp(),

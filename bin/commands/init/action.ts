@@ -16,12 +16,11 @@ import {
 } from '../../../firmware/config/index.ts';
 import { swarmCommand } from '../../../firmware/index.ts';
 import { hasController } from '../../../src/protocol/index.ts';
-import { CREDENTIALS, NOTIFY_FILE, TOKENS_FILE } from '../../../tools/broker/hub-settings.ts';
+import { NOTIFY_FILE, TOKENS_FILE } from '../../../tools/broker/hub-settings.ts';
 import { brokerLine } from '../../../tools/broker/mosquitto/readme.ts';
 import { guardWarnings } from '../../../tools/doctor/checked-swarm.ts';
 import { NewSecrets } from '../../../tools/hub/secrets.ts';
 import { ignoreSecrets } from '../../../tools/keys/ignore-secrets.ts';
-import { flowText } from '../../../tools/members/append-entry.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { onFile, quoted, withInvokedCommand } from '../../terminal/shell.ts';
@@ -115,7 +114,7 @@ function newSwarm(
     isCommonJs,
     broker: mosquitto === null ? (broker ?? null) : secureUrl(broker ?? SECURE_BROKER),
     access: mosquitto === null ? null : brokerLine(resolve(folder), resolve(mosquitto)),
-    ...(hasHub && { broker: hubUrl(rest, broker), access: `broker: ${flowText(CREDENTIALS)}` }),
+    ...(hasHub && { broker: hubUrl(rest, broker) }),
     ...(ssh !== undefined && parseAddresses(ssh, boardIds(rest), rest.hub ?? 'r1', hosted)),
   };
   const name = swarm ?? nameOf(folder);

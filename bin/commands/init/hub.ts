@@ -1,7 +1,7 @@
 /** What `roost init --hub` checks, adds to the swarm file, and prints. */
 
 import { randomBytes } from 'node:crypto';
-import { secureBrokerUrl } from '../../../tools/broker/hub-settings.ts';
+import { HUB_URL } from '../../../firmware/config/choices.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { onFile, withInvokedCommand } from '../../terminal/shell.ts';
 import { secureUrl } from './add-broker.ts';
@@ -22,7 +22,7 @@ export function hubUrl(options: HubOptions, given: string | undefined): string {
       `--hub must name a robot or a pad with a controller, but got '${hub}'; use, for example, --hub ${ids.at(-1)}`,
       EXIT.usage,
     );
-  if (given === undefined) return secureBrokerUrl('%hub');
+  if (given === undefined) return HUB_URL;
   if (given.startsWith('mqtts://')) return secureUrl(given);
   throw new ExitError(
     "the hub's broker uses TLS; remove --broker, or use --broker mqtts://HOST:8883",

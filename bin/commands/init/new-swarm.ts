@@ -1,23 +1,24 @@
-/** Generates the commented swarm.yaml that `roost init` writes. */
+/**
+ * Generates the swarm.yaml that `roost init` writes. It has only what an owner may want to change.
+ * A disabled setting follows its `#` without a space, so that removing that character enables it.
+ */
 
 import {
   DEFAULT_PROFILE,
+  DERIVED_UDP,
   defaultTimingOf,
+  HUB_URL,
   inline,
   isTransparent,
   MODULE_NAMES,
   type ModuleName,
   scaledTimingText,
   selectorOf,
+  UDP_PORT,
 } from '../../../firmware/config/choices.ts';
 import { type GuardName, isPassive, robotsAccept } from '../../../src/protocol/index.ts';
-import { TIMING_PROFILES, type TimingProfile } from '../../../src/radio/timing.ts';
+import type { TimingProfile } from '../../../src/radio/timing.ts';
 import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/index.ts';
-import {
-  ADMINISTRATIVE_COMMANDS,
-  DERIVED_UDP,
-  UDP_PORT,
-} from '../../../tools/broker/hub-settings.ts';
 import { flowText } from '../../../tools/members/append-entry.ts';
 import { ownProgramOf } from './own-program.ts';
 import { TURTLEBOT_CHARGING, TURTLEBOT_NOTE, turtlebotEntry } from './turtlebot4.ts';
@@ -27,9 +28,9 @@ export interface NewSwarm {
   readonly robots: number;
   readonly pads: number;
   readonly guard: GuardName;
-  /** URL of the broker. Null if none was asked for. */
+  /** URL of the broker. Null if none was asked for, and there is no hub. */
   readonly broker: string | null;
-  /** The `broker:` line with the members' credentials, or null. */
+  /** With --mosquitto: the `broker:` line with the members' credentials. */
   readonly access: string | null;
   /** MQTT, UDP, or the kind of serial radio module. */
   readonly radio: NewRadio;
@@ -76,122 +77,93 @@ export const LOCAL_BROKER = 'mqtt://localhost:1883';
 export const BOARD_ADDRESS = `%id.local:${UDP_PORT}`;
 
 export function swarmFileText(plan: NewSwarm): string {
-  const { swarm, robots, pads, guard, access, board, speed, ownSsh } = plan;
-  const named = (id: string): string =>
-    `id: ${id}${ownSsh?.has(id) ? `, ssh: ${JSON.stringify(ownSsh.get(id))}` : ''}`;
-  const computed = (factor: number) => `{ virtual: { speed: ${factor} } }`;
-  const own = ownProgramOf(plan);
-  const robotBoard = (number: number): string => {
-    if (own && (number === 1 || speed === undefined))
-      return `{ ${own.board}, leaveMs: ${PROGRAM_LEAVE_MS[speed === undefined ? 'real' : 'sample']} }`;
-    return speed === undefined ? boardText(board) : computed(speed);
-  };
-  const padBoard = boardText(hasWiredPads(plan) ? board : 'virtual');
-  const list = (count: number, line: (number: number) => string) =>
-    Array.from({ length: count }, (_, index) => `  - { ${line(index + 1)} }`).join('\n');
-  const isTurtleBot = board === 'turtlebot4';
-  const robotLines = isTurtleBot
-    ? Array.from({ length: robots }, (_, index) =>
-        turtlebotEntry(index + 1, pads, ownSsh?.get(`r${index + 1}`)),
-      ).join('\n')
-    : list(
-        robots,
-        (number) => `${named(`r${number}`)}, rank: ${number}, board: ${robotBoard(number)}`,
-      );
-  return `# yaml-language-server: $schema=./swarm.schema.json
-#
-# Roost swarm file. Every member (robot or pad controller) uses the same file and the same key.
-# After you edit this file, validate it with: roost check
+  const { swarm, hub, board } = plan;
+  const levels = board === 'turtlebot4' ? TURTLEBOT_CHARGING : RECOMMENDED_CHARGING;
+  const sections = [
+    `# yaml-language-server: $schema=./swarm.schema.json
+# To see all settings, run: roost check --settings
 
 swarm: ${inline(swarm)}
-zone: main
-${installationLines(plan)}
-# The 32-byte shared key. Keep it secret (mode 0600): anyone who has it can impersonate any member.
-# To read it from an environment variable instead, use { env: ROOST_KEY }.
+zone: main`,
+    ...addressSections(plan),
+    `# ${boardsNote(plan)}\nrobots:\n${robotLines(plan)}`,
+    `# With waitUntilClear, a failed robot blocks its pad until you run roost release.\npads:\n${padLines(plan)}`,
+    `# Battery levels in percent. A robot tops up at a free pad, requests one, or parks when critical.
+charging: ${flowText({ ...levels, offDock: 'cable' })}`,
+    board === 'turtlebot4' ? TURTLEBOT_BATTERY : MEASURED_BATTERY,
+    ...(hub === undefined ? [] : HUB_SERVICES),
+    ...linkSections(plan),
+    fixedLines(plan),
+  ];
+  return `${sections.join('\n\n')}\n`;
+}
+
+const MEASURED_BATTERY = `# Your battery's gauge (voltage or fuel), and its time from empty to full.
+#battery: { gauge: voltage, charge: 90m, measured: true }`;
+
+const TURTLEBOT_BATTERY = `# With measured: true, the robots use these values too.
+battery: { preset: turtlebot4, gauge: fuel, charge: 132m, measured: false }`;
+
+const HUB_SERVICES = [
+  `# Alarms on your phone.
+#notify: { urlFile: ./notify.url }`,
+  `# Your Home Assistant's or smart plug's broker.
+#bridge: { mqtt: "mqtt://homeassistant.local", user: roost, passwordFile: ./bridge.password }`,
+];
+
+function addressSections({ ssh, hub }: NewSwarm): string[] {
+  return [
+    ...(ssh === undefined
+      ? []
+      : [`# The boards' address. %id stands for each ID.\nssh: ${JSON.stringify(ssh)}`]),
+    ...(hub === undefined ? [] : [`# This board runs the broker and the monitor.\nhub: ${hub}`]),
+  ];
+}
+
+function memberLines(
+  { ownSsh }: NewSwarm,
+  letter: string,
+  count: number,
+  rest: (number: number) => string,
+): string {
+  const lineOf = (number: number): string => {
+    const ssh = ownSsh?.get(`${letter}${number}`);
+    const address = ssh === undefined ? '' : `, ssh: ${JSON.stringify(ssh)}`;
+    return `  - { id: ${letter}${number}${address}, ${rest(number)} }`;
+  };
+  return Array.from({ length: count }, (_, index) => lineOf(index + 1)).join('\n');
+}
+
+function robotLines(plan: NewSwarm): string {
+  const { robots, pads, board, speed, ownSsh } = plan;
+  if (board === 'turtlebot4')
+    return Array.from({ length: robots }, (_, index) =>
+      turtlebotEntry(index + 1, pads, ownSsh?.get(`r${index + 1}`)),
+    ).join('\n');
+  const own = ownProgramOf(plan);
+  return memberLines(plan, 'r', robots, (number) => {
+    if (own && (number === 1 || speed === undefined))
+      return `board: { ${own.board}, leaveMs: ${PROGRAM_LEAVE_MS[speed === undefined ? 'real' : 'sample']} }`;
+    return `board: ${speed === undefined ? boardText(board) : `{ virtual: { speed: ${speed} } }`}`;
+  });
+}
+
+function padLines(plan: NewSwarm): string {
+  const board = boardText(hasWiredPads(plan) ? plan.board : 'virtual');
+  const rest = `board: ${board}, guard: ${plan.guard}, waitUntilClear: true`;
+  return memberLines(plan, 'p', plan.pads, () => rest);
+}
+
+/** A hub implies the key, the credentials and the signed commands. */
+function fixedLines(plan: NewSwarm): string {
+  const { publicKey, access } = plan;
+  if (publicKey !== undefined)
+    return `# These two rarely change.\n${timingLines(plan)}\nupdate: ${flowText({ publicKey })}`;
+  return `${timingLines(plan)}
+
+# Keep the key secret. A repair, which changes the members without a vote, must be signed with it.
 key: { file: ./swarm.key }
-
-${linkLines(plan)}${accessText(access)}
-
-# The commands that members accept only if they are signed with the key, as Roost's tools do.
-${signatureLines(plan)}
-
-# The timing profile of the link: ${TIMING_PROFILES.join(', ')}.
-# To override individual values, use a mapping such as { profile: lan, leaseMs: 3000 }.
-${timingLines(plan)}
-
-# The robots. The running robot with the highest rank becomes the leader.
-# To give a robot or pad a display name, add for example name: Rosie. Do not change its ID.
-${boardsNote(plan)}
-robots:
-${robotLines}
-
-# The charging pads. The guard admits one robot at a time:
-#   hub         the hub and one robot, or all robots if the hub is off; for a pad without hardware
-#   controller  only the pad's controller
-#   robots      a majority of the robots, for a pad that has no controller
-# If a robot stops responding on a pad or on its way there, waitUntilClear
-# keeps the others away until that robot reports or you run: roost release p1
-pads:
-${list(pads, (number) => `${named(`p${number}`)}, board: ${padBoard}, guard: ${guard}, waitUntilClear: true`)}
-
-# Battery levels, in percent:
-#   requestBelow   the robot stops working and requests a pad
-#   topUpBelow     the robot may use a pad that no other robot needs
-#   chargeTo       the robot leaves the pad
-#   criticalBelow  the robot parks until its turn and raises an alarm${isTurtleBot ? '\n#   emptyAt        the robot switches itself off' : ''}
-# With offDock: cable, a robot that charges away from the pads stops until you unplug it.
-# Use offDock: onboard for a source such as a solar panel.
-charging: ${flowText({ ...(isTurtleBot ? TURTLEBOT_CHARGING : RECOMMENDED_CHARGING), offDock: 'cable' })}
-${isTurtleBot ? TURTLEBOT_BATTERY : MEASURED_BATTERY}
-# The maximum number of times that a waiting robot can be overtaken by more urgent robots.
-queue: { maxOvertakes: 4 }
-
-# The directory in which members store the state that must survive a restart.
-state: ./state
-`;
-}
-
-const MEASURED_BATTERY = `
-# Your real battery. gauge is voltage if the level is computed from a voltage, and otherwise fuel.
-# charge is the capacity divided by the charger's current: 3 Ah at 2 A is 90m.
-# battery: { gauge: voltage, charge: 90m, measured: true }
-`;
-
-const TURTLEBOT_BATTERY = `
-# The battery that roost sim, plan and check assume: a preset, or the path of a CSV log.
-battery: turtlebot4
-# To give the robots their gauge and their time from empty to full, use this line instead:
-# battery: { preset: turtlebot4, gauge: fuel, charge: 132m, measured: true }
-`;
-
-function installationLines({ ssh, hub }: NewSwarm): string {
-  const login = `
-# The login and address of each board. %id is replaced with the member's ID. To give one board a
-# different address, add for example ssh: pi@192.168.1.21 to its line.
-ssh: ${JSON.stringify(ssh)}
-`;
-  const services = `
-# The board on which roost flash --all installs the broker and the monitor. Keep it switched on.
-# In the broker's URL, %hub stands for the host in that board's ssh address.
-hub: ${hub}
-
-# To appear in Home Assistant, or to use a smart plug on your existing broker, name that broker:
-#bridge: { mqtt: "mqtt://homeassistant.local", user: roost, passwordFile: ./bridge.password }
-
-# To send alarms to the URL in notify.url, remove the # from the next line.
-#notify: { urlFile: ./notify.url }
-`;
-  return (ssh === undefined ? '' : login) + (hub === undefined ? '' : services);
-}
-
-function signatureLines({ publicKey }: NewSwarm): string {
-  if (publicKey === undefined)
-    return `# A repair changes the members without a vote. You can add other commands, such as member or stop.
-signedCommands: [repair]`;
-  return `signedCommands: ${flowText(ADMINISTRATIVE_COMMANDS)}
-
-# Boards accept an update over MQTT only if release.key has signed it.
-update: ${flowText({ publicKey })}`;
+signedCommands: [repair]${access === null ? '' : `\n\n# The members' accounts at the broker.\n${access}`}`;
 }
 
 /** The members that run on a board. */
@@ -217,43 +189,26 @@ function timingLines({ radio, board, speed, robots, guard, hub }: NewSwarm): str
     const pace = { speed, programLeaveMs: PROGRAM_LEAVE_MS.sample };
     return `${SCALED}\ntiming: ${scaledTimingText(profileOf(radio), sharers, pace)}`;
   }
-  if (isNetwork(radio) && board === 'turtlebot4') return 'timing: wifi';
-  if (isNetwork(radio) && (board !== 'virtual' || hub !== undefined))
-    return `${WIFI}\ntiming: wifi`;
+  if (isNetwork(radio) && (board !== 'virtual' || hub !== undefined)) return 'timing: wifi';
   return `timing: ${profileOf(radio)}`;
 }
 
 const SCALED =
   '# dockedLeaseMs is scaled to the speed of the simulated robots. Remove it for real robots.';
-const WIFI =
-  '# The wifi profile has a 30 s lease, so a brief network stall does not interrupt docking.';
 
 function boardsNote(plan: NewSwarm): string {
   const { board, speed } = plan;
   const own = ownProgramOf(plan);
-  if (own) return programNote(own.main, speed);
   if (board === 'turtlebot4') return TURTLEBOT_NOTE;
-  if (board !== 'virtual') return REAL;
-  return speed === undefined ? VIRTUAL : FAST;
+  const adding = 'To add a robot, copy a line and change its ID.';
+  if (own && speed !== undefined)
+    return `${own.main} controls r1, which clears a pad within leaveMs. Any other robots are simulated.`;
+  if (own) return `${adding} A robot must clear a pad within leaveMs.`;
+  if (board !== 'virtual') return `${adding} Its file in ./boards describes its wiring.`;
+  return speed === undefined
+    ? `${adding} To speed one up, use board: { virtual: { speed: 600 } }.`
+    : `${adding} For real time, use board: virtual.`;
 }
-
-function programNote(main: string, speed: number | undefined): string {
-  if (speed === undefined)
-    return `# Every robot runs your program, ${main}. leaveMs is the longest time that it needs to clear a pad.`;
-  return `# Your program, ${main}, controls r1. leaveMs is the longest time that r1 needs to clear a pad.
-# Any other robots are simulated, and run faster than real time.`;
-}
-
-const ARDUINO = '# For a robot with an Arduino, start from roost init --board johnny-five.';
-
-const VIRTUAL = `# These robots are simulated in real time. To speed one up, use board: { virtual: { speed: 600 } }.
-${ARDUINO}`;
-
-const FAST = `# These robots are simulated, and speed is a multiple of real time. For real time, use board: virtual.
-${ARDUINO}`;
-
-const REAL = `# The files in ./boards describe each member's wiring. %id is replaced with the member's ID.
-# For a simulated robot, use board: virtual.`;
 
 /** Roost drives the pins of these boards. */
 export function hasBoardFiles(board: NewBoard): boolean {
@@ -285,44 +240,39 @@ function isNetwork(radio: NewRadio): radio is 'mqtt' | 'udp' {
   return radio === 'mqtt' || radio === 'udp';
 }
 
-/** The settings `radio` and `telemetry`. */
-function linkLines(plan: NewSwarm): string {
-  const { radio, broker, access, guard } = plan;
+/** The settings `radio` and `telemetry`, unless the hub implies them. */
+function linkSections(plan: NewSwarm): string[] {
+  const { radio, broker, access, guard, hub } = plan;
   const url = JSON.stringify(broker ?? LOCAL_BROKER);
-  if (plan.hub !== undefined && isNetwork(radio)) return overBrokerAndUdp(plan, url);
-  if (radio === 'mqtt')
-    return `# The MQTT broker through which members communicate.\nradio: { mqtt: ${url} }\n\n${telemetryLines(url)}`;
-  if (radio === 'udp') return broker === null ? overUdp(plan, url) : overBrokerAndUdp(plan, url);
-  const gateway = plan.hub ?? (isPassive({ guard }) ? 'r1' : 'p1');
-  return overModules(radio, url, gateway, broker !== null || access !== null);
+  if (!isNetwork(radio)) {
+    const gateway = hub ?? (isPassive({ guard }) ? 'r1' : 'p1');
+    const telemetry = `telemetry: { mqtt: ${url}, gateway: ${gateway} }`;
+    const prefix = broker !== null || access !== null ? '' : '#';
+    if (broker === HUB_URL) return [`${overModules(radio)}\ntelemetry: { gateway: ${gateway} }`];
+    return [overModules(radio), `${GATEWAY_NOTE}\n${prefix}${telemetry}`];
+  }
+  if (broker === HUB_URL) return [];
+  const telemetry = `telemetry: { mqtt: ${url} }`;
+  if (radio === 'mqtt' && hub === undefined)
+    return [
+      `# Members communicate through this broker.\nradio: { mqtt: ${url} }`,
+      `${TELEMETRY_NOTE}\n${telemetry}`,
+    ];
+  if (broker === null)
+    return [
+      `${udpNote(plan)}\nradio:\n  ${udpEntry(plan, '    ')}`,
+      `${TELEMETRY_NOTE}\n#${telemetry}`,
+    ];
+  const links = `radio:\n  - mqtt: ${url}\n  - ${udpEntry(plan, '      ')}`;
+  if (hub !== undefined) return [`${links}\n${telemetry}`];
+  return [
+    `# Charging continues if either link fails.\n${udpNote(plan)}\n${links}`,
+    `${TELEMETRY_NOTE}\n${telemetry}`,
+  ];
 }
 
-function telemetryLines(url: string): string {
-  return `# The MQTT broker for status, events and commands. roost monitor and roost top need it.
-# Add homeAssistant: true for Home Assistant discovery, or vda5050: "3.0" for a VDA 5050 feed.
-telemetry: { mqtt: ${url} }`;
-}
-
-function overUdp(plan: NewSwarm, url: string): string {
-  return `# Members communicate directly over UDP, without a broker.
-${udpNote(plan)}
-radio:
-  ${udpEntry(plan, '    ')}
-
-# Charging works without a broker. Uncomment the telemetry line to use roost monitor, roost top and
-# operator commands such as roost hold.
-# telemetry: { mqtt: ${url} }`;
-}
-
-function overBrokerAndUdp(plan: NewSwarm, url: string): string {
-  return `# Members send every message over both MQTT and UDP, so charging continues if either link fails.
-${udpNote(plan)}
-radio:
-  - mqtt: ${url}
-  - ${udpEntry(plan, '      ')}
-
-${telemetryLines(url)}`;
-}
+const TELEMETRY_NOTE = '# The broker for roost monitor, roost top and commands such as roost hold.';
+const GATEWAY_NOTE = `${TELEMETRY_NOTE} Only the gateway needs a network.`;
 
 /** Simulated robots run on one machine, where each member needs its own port. */
 export function isOnOneMachine({ board, hub }: Pick<NewSwarm, 'board' | 'hub'>): boolean {
@@ -338,7 +288,7 @@ function udpNote(plan: NewSwarm): string {
   if (followsSsh(plan))
     return "# %host stands for the host in each member's ssh address, or for ID.local without one.";
   return isOnOneMachine(plan)
-    ? `# These addresses work on one machine. If each member has its own board, with its ID as the\n# hostname, use udp: "${BOARD_ADDRESS}".`
+    ? `# On one machine, each member needs its own port. If each has its own board, with its ID as the\n# hostname, use udp: "${BOARD_ADDRESS}".`
     : "# %id is replaced with the member's ID, which must be its hostname. roost flash --sd sets this up.";
 }
 
@@ -350,26 +300,11 @@ function udpEntry(plan: NewSwarm, indent: string): string {
   return ['udp:', ...lines].join('\n');
 }
 
-/** `gateway` is the member with a network. Without a broker, the telemetry line is commented out. */
-function overModules(radio: ModuleName, url: string, gateway: string, hasBroker: boolean): string {
+function overModules(radio: ModuleName): string {
   const { driver, module } = selectorOf(radio);
   const kind = module === undefined ? '' : `, module: ${module}`;
-  return `# The serial radio module through which members communicate. All members need the same type.
-# %id in the path is replaced with the member's ID. To try it without radio modules, set the path
-# to /tmp/roost/%id and run: roost ether
-radio: { serial: { driver: ${driver}${kind}, path: /dev/ttyUSB0 } }
-
-# The MQTT broker for status, events and commands. Only the gateway member needs a network
-# connection, and it forwards telemetry for the others.${hasBroker ? '' : ' Uncomment the next line to enable it.'}
-${hasBroker ? '' : '# '}telemetry: { mqtt: ${url}, gateway: ${gateway} }`;
-}
-
-function accessText(access: string | null): string {
-  if (access === null) return '';
-  return `
-
-# The credentials for the broker. %id is replaced with the member's ID.
-${access}`;
+  return `# Without modules, use the path /tmp/roost/%id and run roost ether.
+radio: { serial: { driver: ${driver}${kind}, path: /dev/ttyUSB0 } }`;
 }
 
 function profileOf(radio: NewRadio): TimingProfile {

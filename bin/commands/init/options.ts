@@ -3,6 +3,7 @@
 import { type Command, Option } from 'commander';
 import { MAX_PADS, MAX_ROBOTS } from '../../../src/protocol/index.ts';
 import { bodySpeed, brokerUrl, wholeNumber } from '../../arguments.ts';
+import { leadHelpWith } from '../../help.ts';
 import { guardOption } from '../../shared-options.ts';
 import { NEW_BOARDS, NEW_RADIOS, suitsHubGuard } from './new-swarm.ts';
 import { ROVER_LIMITS } from './own-program.ts';
@@ -15,24 +16,25 @@ function addAddresses(text: string, earlier?: string): string {
 }
 
 const HELP = `
-Existing files are never overwritten. With -c, --mosquitto adds only what is missing, such as users for new robots.
+Existing files are never overwritten. With -c, --mosquitto adds only what is missing, such as users for new robots.`;
 
-Examples:
-  roost init orchard --speed 600
-  roost init --robots 2 --board program --hub p1 --ssh pi@%id.local
-  roost init --robots 1 --board program --hub p1 --ssh r1=pi@10.0.0.5,p1=pi@10.0.0.6
-  roost init orchard --board typescript
-  roost init orchard --board johnny-five --hub p1 --ssh pi@%id.local
-  roost init orchard --radio udp
-  roost init orchard --radio udp --broker mqtt://hub.local:1883
-  roost init orchard --mosquitto orchard/broker --broker mqtts://hub.local:8883
-  roost init -c swarm.yaml --mosquitto broker`;
+const LEAD = {
+  examples: [
+    'roost init orchard --speed 600',
+    'roost init --robots 2 --board program --hub p1 --ssh pi@%id.local',
+    'roost init --robots 1 --board typescript --hub p1 --ssh r1=pi@10.0.0.5,p1=pi@10.0.0.6',
+    'roost init orchard --board johnny-five --hub p1 --ssh pi@%id.local',
+    'roost init orchard --radio udp --broker mqtt://hub.local:1883',
+    'roost init -c swarm.yaml --mosquitto broker',
+  ],
+  common: ['--robots', '--pads', '--board', '--hub', '--ssh', '--speed'],
+};
 
 /** A TurtleBot 4 spends almost half of its time on the dock. */
 const TURTLEBOTS_PER_PAD = 2;
 
 export function addInitCommand(program: Command): void {
-  program
+  const command = program
     .command('init')
     .description('create a swarm file, its schema and a key')
     .argument('[folder]', 'directory for the new files', '.')
@@ -82,7 +84,7 @@ export function addInitCommand(program: Command): void {
       'existing swarm file to generate the broker for (requires --mosquitto)',
     )
     .addHelpText('after', HELP)
-    .action(async (folder, options, command: Command) => {
+    .action(async (folder, options) => {
       const limits: Record<string, number> = {
         turtlebot4: TURTLEBOTS_PER_PAD * options.pads,
         'johnny-five': ROVER_LIMITS.robots,
@@ -93,4 +95,5 @@ export function addInitCommand(program: Command): void {
       const guard = !isChosen && suitsHubGuard(options) ? 'hub' : options.guard;
       await (await import('./action.ts')).run({ folder, ...options, robots, guard });
     });
+  leadHelpWith(command, LEAD);
 }

@@ -31,19 +31,15 @@ const INSTALL_ROSBRIDGE = [
   ...INSTALL_UNIT,
 ].map((command) => `  ${command}`);
 
-export const TURTLEBOT_NOTE = `# Replace the example poses with poses on your map, in meters and radians. To record one, put the
-# robot there and run: roost bench r1 --record p1 (or --record waitingPose)
-#   dockPoses    the pose of the robot while it is docked
-#   waitingPose  where the robot goes after charging, out of the other robots' way
-# If the robot's topics have a namespace, add for example namespace: /r1.`;
+export const TURTLEBOT_NOTE =
+  'Replace the example poses with: roost bench r1 --record p1 (or waitingPose)';
 
 export function turtlebotEntry(number: number, pads: number, ssh?: string): string {
   const poses = Array.from(
     { length: pads },
     (_, index) => `        p${index + 1}: ${flowText(exampleDockPose(index))}`,
   );
-  return `  - id: r${number}
-    rank: ${number}${ssh === undefined ? '' : `\n    ssh: ${JSON.stringify(ssh)}`}
+  return `  - id: r${number}${ssh === undefined ? '' : `\n    ssh: ${JSON.stringify(ssh)}`}
     board:
       ros2: "ws://localhost:9090"
       dockPoses:

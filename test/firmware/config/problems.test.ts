@@ -56,7 +56,7 @@ state: ''
       swarm.yaml:10:37: invalid value for robots.2.board.johnny-five: 'firmta'; did you mean 'firmata'?
       swarm.yaml:11:5: robots.3 must be a mapping, but is the string 'r3'; for example, use { id: r1, rank: 1, board: virtual }
       swarm.yaml:12:11: robots.4.id must be a string, but is the number 7; put the value in quotes: id: "7"
-      swarm.yaml:12:20: rank 1 is already used by robots.0; give each robot a unique rank
+      swarm.yaml:12:20: rank 1 is already used by robots.0; remove the rank, or give each robot a unique one
       swarm.yaml:12:30: robots.4.board must be a string or a mapping, but is the number 3; for example, use board: virtual
       swarm.yaml:14:11: the ID 'r2' is already used by robots.1; give each robot, pad and corridor a unique ID
       swarm.yaml:14:35: unknown setting 'battery' in pads.0.board.virtual; use one of: speed
@@ -297,7 +297,7 @@ describe('members', () => {
     expect(complaint(text)).toMatchInlineSnapshot(`
       "
       swarm.yaml has 3 problems
-        swarm.yaml:7:21: rank 2 is already used by robots.0; give each robot a unique rank
+        swarm.yaml:7:21: rank 2 is already used by robots.0; remove the rank, or give each robot a unique one
         swarm.yaml:10:11: the ID 'p1' is already used by pads.0; give each robot, pad and corridor a unique ID
         swarm.yaml:11:11: the ID 'r1' is already used by robots.0; give each robot, pad and corridor a unique ID
       "
@@ -435,7 +435,7 @@ describe('--set', () => {
       "
       swarm.yaml has 4 problems
         --set zone=a b: invalid value for zone: 'a b'; use 1 to 32 letters, digits, - or _
-        --set robots.1.rank=1: rank 1 is already used by robots.0; give each robot a unique rank
+        --set robots.1.rank=1: rank 1 is already used by robots.0; remove the rank, or give each robot a unique one
         --set timing.leaseMs=300: leaseMs (300) is too short for a robot that takes 500 ms to leave the pad; set leaseMs to more than 1000
         --set timing.leaseMs=300: leaseMs (300) must be greater than the heartbeat interval beatMs (300); set leaseMs to several times beatMs
       "

@@ -29,7 +29,7 @@ test.each(RELEASES)(
     const text = release
       .text('swarm.yaml')
       .replaceAll('localhost:1883', broker)
-      .replace('id: r1, rank: 1', 'id: r5, rank: 5');
+      .replace('id: r1', 'id: r5');
     writeFileSync(file, text);
     for (const name of ['swarm.key', 'swarm.master'])
       copySecret(join(release.folder, name), join(cwd, name));

@@ -177,7 +177,7 @@ test.concurrent('with --yes, a robot that cannot be added fails the command with
   const beside = lab.up(fileOf('r1', 't1'), '--yes');
   await whileRunning(beside, 'it reports the error', () => beside.log().includes(fix));
   const flash = (options: Partial<FlashCommand>) => {
-    const reporter = { ...createFlashReporter(), log: () => {}, warn: () => {} };
+    const reporter = { ...createFlashReporter({}), log: () => {}, warn: () => {} };
     const command = { all: true, ...options } as FlashCommand;
     return updateMembers({ ...terminalRun(command, context.signal), reporter }, lab.load(), []);
   };

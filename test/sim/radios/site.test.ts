@@ -55,17 +55,22 @@ describe.each(['hc12', 'e22', 'reyax', 'xbee'])('on the %s', (radio) => {
 
   test('every robot confirms ten commands for the whole fleet, at 10 % loss', async () => {
     const site = await radioSite(scratch, { radio, robots: 3 });
+    const set = ROBOTS.map((id, index) => `robots.${id}.rank=${index + 1}`);
     const confirmed: string[] = [];
-    const { failure } = play(site.scenario({ for: 32 * MINUTE_MS }), [losing(0.1)], (swarm) => {
-      for (let round = 0; round < 10; round += 1)
-        swarm.schedule.after((10 + 2 * round) * MINUTE_MS, () => {
-          for (const robot of swarm.robots)
-            robot.command(round % 2 ? 'resume' : 'park', undefined, undefined, () => {
-              confirmed.push(robot.name);
-            });
-        });
-      return [];
-    });
+    const { failure } = play(
+      site.scenario({ for: 32 * MINUTE_MS, set }),
+      [losing(0.1)],
+      (swarm) => {
+        for (let round = 0; round < 10; round += 1)
+          swarm.schedule.after((10 + 2 * round) * MINUTE_MS, () => {
+            for (const robot of swarm.robots)
+              robot.command(round % 2 ? 'resume' : 'park', undefined, undefined, () => {
+                confirmed.push(robot.name);
+              });
+          });
+        return [];
+      },
+    );
     expect(failure).toBeNull();
     expect(confirmed.toSorted()).toEqual(ROBOTS.flatMap((id) => Array(10).fill(id)));
   });

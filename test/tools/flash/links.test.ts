@@ -65,9 +65,13 @@ test.each([
     try: async () => ({ isCut: false }),
     result: async () => ({ end: 'rolled-back', reason }),
   } as unknown as Guard;
-  const trial = runTrial({ shell: shellSaying(''), id: 'r1', waitMs: 0, log() {} }, guard, {
-    ...{ release: 'a', deployment: 2, before: 'a', role: 'robot', need: null, formerPid: '7' },
-  });
+  const trial = runTrial(
+    { shell: shellSaying(''), id: 'r1', waitMs: 0, log() {}, detail() {} },
+    guard,
+    {
+      ...{ release: 'a', deployment: 2, before: 'a', role: 'robot', need: null, formerPid: '7' },
+    },
+  );
   await expect(trial).rejects.toThrow('--all');
 });
 

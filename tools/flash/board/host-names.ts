@@ -5,8 +5,8 @@
  */
 
 import { isIP } from 'node:net';
+import { DERIVED_UDP } from '../../../firmware/config/choices.ts';
 import { isLoopbackHost } from '../../../firmware/radio/index.ts';
-import { DERIVED_UDP } from '../../broker/hub-settings.ts';
 import type { BoardShell } from '../shell/board-shell.ts';
 
 export interface UdpHost {

@@ -77,7 +77,9 @@ export function namedFiles(
   { zone, config, keyText, into }: ZoneTarget,
 ): NamedFiles {
   const replacedGuards = completeHubPads(zone.value, hasOldGuard ? 'controller' : undefined);
-  const derived = deriveSettings(zone, file.set, config.hostedPads);
+  const derived = deriveSettings(zone, file.set, config.hostedPads).filter(
+    ({ path }) => path[0] !== 'bridge',
+  );
   const value = withoutBatteries(zone.value);
   const paths = new BoardPaths(dirname(config.file));
   const files: EtcFile[] = [];

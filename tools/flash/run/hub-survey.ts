@@ -2,6 +2,8 @@
 
 import { dirname } from 'node:path';
 import {
+  BROKER_PORT,
+  DERIVED_UDP,
   isDerivedAddress,
   parseSshAddress,
   type SwarmConfig,
@@ -10,8 +12,6 @@ import {
 } from '../../../firmware/config/index.ts';
 import { type BrokerAddress, shownUrl } from '../../../firmware/mqtt/index.ts';
 import {
-  BROKER_PORT,
-  DERIVED_UDP,
   type HubTarget,
   hasGeneratedCredentials,
   mainBroker,

@@ -9,15 +9,15 @@ import { roostHere } from '../../roost-here.ts';
 const cwd = scratchFolder();
 let swarms = 0;
 
-/** Enables the line that `init` has commented out. `$1` is its value. */
+/** Enables the line that `init` has disabled. `$1` is its value. */
 async function checked(board: string, battery = '$1', ofRobot = '') {
   const name = `swarm${swarms++}`;
   await roostHere(['init', name, '--board', board, '--robots', '1'], { cwd });
   const file = join(cwd, name, 'swarm.yaml');
   const text = readFileSync(file, 'utf8')
-    .replace(/^battery: .*/m, '')
+    .replace('measured: false', 'measured: true')
     .replace('id: r1,', `$& ${ofRobot}`);
-  writeFileSync(file, text.replace(/^# battery: (.*)/m, `battery: ${battery}`));
+  writeFileSync(file, text.replace(/^#?battery: (.*)/m, `battery: ${battery}`));
   const { code, stdout } = await roostHere(['check', '--json', '-c', file], { cwd });
   expect(code).toBe(0);
   return {

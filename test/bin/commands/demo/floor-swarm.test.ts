@@ -14,7 +14,7 @@ const scratch = scratchFolder();
 
 function settingsIn(file: string) {
   const { timing, charging, queue, roster } = loadSwarm(file, { env: {} });
-  return { timing, charging, queue, roster };
+  return { timing, charging, queue, pads: roster.pads, robots: roster.robots.map(({ id }) => id) };
 }
 
 test.each(['controller', 'robots'] as const)(

@@ -98,7 +98,7 @@ test('a written address does not follow ssh', async () => {
 
 test('the placeholder for the hub requires a hub', async () => {
   await init('');
-  edit(/^hub: p1/m, '');
+  edit(/^hub: p1/m, 'key: { file: swarm.key }\nradio: { mqtt: "mqtts://%hub" }');
   expect(() => load()).toThrow(/swarm.yaml:\d+:\d+.*names no hub/);
 });
 

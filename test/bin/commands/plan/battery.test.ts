@@ -141,7 +141,7 @@ test('a TurtleBot file without the setting is told which line to add', async () 
   await roost('init', 'old', '--board', 'turtlebot4');
   const config = join(cwd, 'old/swarm.yaml');
   const line = 'battery: turtlebot4';
-  writeFileSync(config, readFileSync(config, 'utf8').replace(line, ''));
+  writeFileSync(config, readFileSync(config, 'utf8').replace(/^battery: .*/m, ''));
   expect(await warnings(config)).toContain(line);
   expect((await roost('plan', '-c', config)).stderr).toContain(line);
   expect(planOf(null, { config }, () => {}).assumptions!.join()).toContain(line);

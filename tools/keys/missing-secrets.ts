@@ -1,0 +1,69 @@
+/** Names all the secrets that a copy of a swarm's folder lacks, as one from Git does. */
+
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import {
+  ADMINISTRATOR_ID,
+  keyPath,
+  loadZones,
+  type SwarmConfig,
+  shownPath,
+} from '../../firmware/config/index.ts';
+import { ConfigError } from '../../firmware/index.ts';
+import { RELEASE_KEY_FILE } from '../../firmware/update/index.ts';
+import { hasGeneratedCredentials, tokensPath, usesHub } from '../broker/hub-settings.ts';
+import { brokerUsers } from '../broker/mosquitto/users.ts';
+import { masterPathBeside } from './master.ts';
+
+/** If `error` is about one missing secret, returns an error that also names the others. */
+export function withMissingSecrets(
+  error: unknown,
+  { config, set }: { readonly config: string; readonly set: readonly string[] },
+): unknown {
+  if (!(error instanceof ConfigError)) return error;
+  const missing = missingSecrets(config, set);
+  const others = missing.filter((path) => !error.problems.some(({ where }) => where === path));
+  if (others.length === 0 || others.length === missing.length) return error;
+  const problem = {
+    where: config,
+    line: null,
+    column: null,
+    path: '',
+    what: `this folder also lacks ${others.join(', ')}`,
+    mend: 'Git ignores these secrets, so copy them all from the folder that flashed last, or see "Replace lost keys" in docs/run/keys.md',
+  };
+  return new ConfigError(config, [...error.problems, problem]);
+}
+
+function missingSecrets(path: string, set: readonly string[]): string[] {
+  try {
+    const paths = new Set(secretsOf(loadZones(path, { set })));
+    return [...paths].filter((one) => !existsSync(one)).map(shownPath);
+  } catch (error) {
+    if (error instanceof ConfigError) return [];
+    throw error;
+  }
+}
+
+function secretsOf(zones: readonly SwarmConfig[]): string[] {
+  const config = zones[0]!;
+  const { broker, bridge, notify = [], update, file } = config;
+  const keys = zones.flatMap(({ key }) =>
+    'file' in key ? keyPath(key.file, ADMINISTRATOR_ID) : [],
+  );
+  const users = hasGeneratedCredentials(config) ? brokerUsers(zones) : [{ id: ADMINISTRATOR_ID }];
+  const certificates = ['ca.crt', 'ca.key', 'server.crt', 'server.key'];
+  const ofHub = (): string[] => [
+    ...keys.map(masterPathBeside),
+    tokensPath(config),
+    ...certificates.map((name) => join(dirname(broker.caFile!), name)),
+  ];
+  return [
+    ...keys,
+    ...(update ? [join(dirname(file), RELEASE_KEY_FILE)] : []),
+    ...notify.flatMap((target) => ('urlFile' in target ? target.urlFile : [])),
+    ...(bridge?.passwordFile ? [bridge.passwordFile] : []),
+    ...(usesHub(config) ? ofHub() : []),
+    ...users.flatMap(({ id }) => (broker.passwordFile ? keyPath(broker.passwordFile, id) : [])),
+  ];
+}
