@@ -39,6 +39,7 @@ import { addSimCommand } from './commands/sim/options.ts';
 import { addTopCommand } from './commands/top/options.ts';
 import { addUpCommand } from './commands/up/options.ts';
 import { addUpdateVerifyCommand } from './commands/update-verify/options.ts';
+import { listsAllCommands, shortenHelp } from './help.ts';
 import { manualFolder } from './manual.ts';
 import { withInvokedCommand } from './terminal/shell.ts';
 import { requirePlatform } from './windows.ts';
@@ -105,7 +106,7 @@ export function buildProgram(): Command {
       process.exit();
     })
     .helpOption('-h, --help', 'print this help')
-    .addHelpText('after', helpFooter)
+    .addHelpText('after', () => helpFooter(program))
     .exitOverride()
     .hook('preAction', (_, command) => requirePlatform(command.name(), command.opts()))
     .hook('preAction', (_, command) => setInvocation(invocationOf(command)))
@@ -129,6 +130,7 @@ export function buildProgram(): Command {
   for (const command of program.commands) {
     command.showHelpAfterError(`For usage, run: roost help ${command.name()}`);
   }
+  shortenHelp(program);
   return program.showHelpAfterError('For usage, run: roost help');
 }
 
@@ -149,8 +151,13 @@ function invocationOf(command: Command): Invocation {
   return { config, set: set?.filter((one) => withoutSecrets(one) === one) };
 }
 
-function helpFooter(): string {
+function helpFooter(program: Command): string {
   const manual = manualFolder();
-  const footer = '\nTry a simulated swarm: roost demo\nCreate your own swarm: roost init';
-  return manual === null ? footer : `${footer}\nManual: ${manual}`;
+  return [
+    '',
+    ...(listsAllCommands(program) ? [] : ['List all commands: roost help --all']),
+    'Try a simulated swarm: roost demo',
+    'Create your own swarm: roost init',
+    ...(manual === null ? [] : [`Manual: ${manual}`]),
+  ].join('\n');
 }

@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { buildProgram } from '../../bin/program.ts';
 import { version } from '../../firmware/platform/manifest.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { roostHere } from './roost-here.ts';
@@ -64,8 +65,32 @@ function copyOfLaunchers(name: string) {
 }
 
 describe('usage', () => {
+  test('the short help fits 40 lines, and says how to list the other commands', async () => {
+    const { stdout } = await roostHere(['--help']);
+    expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(40);
+    expect(stdout).toMatch(/^ {2}flash\b.*roost help --all$/ms);
+    expect(stdout).not.toMatch(/^ {2}rotate\b/m);
+    expect((await roostHere(['rotat'])).stderr).toContain('rotate?');
+    expect((await roostHere(['completion', 'bash'])).stdout).toContain(' rotate ');
+  });
+
+  test.each(['init', 'flash', 'sim'])(
+    'the help of %s starts with examples and common options, and lists every option',
+    async (name) => {
+      const { stdout } = await roostHere([name, '--help']);
+      expect(stdout.match(/^\w[\w ]+:$/gm)).toEqual([
+        'Examples:',
+        'Arguments:',
+        'Common options:',
+        'Other options:',
+      ]);
+      const { options } = buildProgram().commands.find((command) => command.name() === name)!;
+      for (const { flags, hidden } of options) if (!hidden) expect(stdout).toContain(`  ${flags} `);
+    },
+  );
+
   test('help goes to stdout when asked for', async () => {
-    const { code, stdout, stderr } = await roostHere(['help']);
+    const { code, stdout, stderr } = await roostHere(['help', '--all']);
     expect([code, stderr]).toEqual([0, '']);
     for (const name of ['demo', 'robot', 'pad', 'init', 'check', 'keygen', 'doctor', 'schema']) {
       expect(stdout).toMatch(new RegExp(`^  ${name}\\b`, 'm'));

@@ -2,6 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import { duration, shard, wholeNumber } from '../../arguments.ts';
+import { leadHelpWith } from '../../help.ts';
 import { addScenarioOptions } from './scenario-options.ts';
 
 const HELP = `
@@ -11,17 +12,32 @@ fleet sizes. No key or hardware is required.
 
 With --seeds and no file, each seed also varies the number of robots, the type of pad, the speed and
 the clock drift, except for values that you set with options. --trace, --report and --shrink apply
-to the first run that fails. The exit code is 6 if a guarantee was violated.
+to the first run that fails. The exit code is 6 if a guarantee was violated.`;
 
-Examples:
-  roost sim -c swarm.yaml --radio wifi --work 6h --charge 1h --report day.html
-  roost sim --robots 12 --pads 2 --work 4h --job 20min --idle 10min
-  roost sim --seed 7 --faults all --report run.html
-  roost sim --seed 7 --faults bodies
-  roost sim --seeds 1..1000 --faults all`;
+const LEAD = {
+  examples: [
+    'roost sim -c swarm.yaml --radio wifi --work 6h --charge 1h --report day.html',
+    'roost sim --robots 12 --pads 2 --work 4h --job 20min --idle 10min',
+    'roost sim --seed 7 --faults all --report run.html',
+    'roost sim --seed 7 --faults bodies',
+    'roost sim --seeds 1..1000 --faults all',
+  ],
+  common: [
+    '--config',
+    '--robots',
+    '--pads',
+    '--battery',
+    '--work',
+    '--charge',
+    '--for',
+    '--radio',
+    '--faults',
+    '--report',
+  ],
+};
 
 export function addSimCommand(program: Command): void {
-  addScenarioOptions(
+  const command = addScenarioOptions(
     program
       .command('sim')
       .description('simulate a swarm, with optional fault injection')
@@ -53,4 +69,5 @@ export function addSimCommand(program: Command): void {
     .action(async (scenario, options) => {
       await (await import('./action.ts')).run({ scenario, ...options });
     });
+  leadHelpWith(command, LEAD);
 }
