@@ -8,6 +8,7 @@
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { shellWord } from '../../firmware/index.ts';
+import { PLAIN_SESSION } from '../flash/ssh/greeting.ts';
 
 export interface SshTarget {
   /** `user@host`, `host`, or a name of ~/.ssh/config. */
@@ -60,17 +61,18 @@ export async function writeBySsh(
   const command = argv.map(shellWord).join(' ');
   const { code, stdout, spawnError } = await run(
     options.program ?? 'ssh',
-    ['--', host, command],
+    [...PLAIN_SESSION.flatMap((one) => ['-o', one]), '--', host, command],
     text,
   );
   if (spawnError !== null) return { end: 'failed', what: `cannot run ssh: ${spawnError}` };
   if (code === 255) return { end: 'unreachable' };
   if (code !== 0) return { end: 'failed', what: `cannot write ${path} on the remote machine` };
-  if (stdout.trim() === 'exists') return { end: 'exists' };
+  // The login shell may have printed a greeting.
+  if (stdout.endsWith('exists\n')) return { end: 'exists' };
   const [mode, hash] = stdout.trim().split('\n').slice(-2);
   if (hash !== createHash('sha256').update(text).digest('hex'))
     return { end: 'failed', what: `${path} does not match the key that was sent` };
-  if (mode !== '-rw-------')
+  if (!mode?.endsWith('-rw-------'))
     return {
       end: 'failed',
       what: `${path} was written with mode ${mode}, so other users may be able to read it`,

@@ -16,7 +16,7 @@ function fakeSsh(name: string, body: string): string {
   return path;
 }
 
-const LOCAL = 'cd "$(dirname "$0")" && exec sh -c "$3"';
+const LOCAL = 'cd "$(dirname "$0")" && for last; do :; done; echo a greeting; exec sh -c "$last"';
 const write = (path: string, program: string, force = false): Promise<SshEnd> =>
   writeBySsh({ host: 'pi@robot', path }, LINE, { force, program });
 
@@ -49,7 +49,7 @@ describe('a key over ssh', () => {
     expect(statSync(join(folder, 'swarm.key')).mode & 0o777).toBe(0o600);
     expect(existsSync(join(folder, 'swarm.key.part'))).toBe(false);
     const argv = readFileSync(`${ssh}.arguments`, 'utf8');
-    expect(argv).toMatch(/^--\npi@robot\n/);
+    expect(argv).toMatch(/^--\npi@robot\n/m);
     expect(argv).not.toContain('secret');
   });
 

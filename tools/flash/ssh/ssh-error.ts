@@ -22,6 +22,10 @@ function hostOf(address: string): string {
 export const CHANGED_KEY_CAUSES =
   'A new card causes this, but so does another machine that uses the address or intercepts the connection';
 
+/** Without that permission, macOS 15 reports "No route to host". */
+const LOCAL_NETWORK =
+  ', and that your terminal may use it (System Settings > Privacy & Security > Local Network)';
+
 const KNOWN_ERRORS: readonly KnownError[] = [
   {
     pattern: /HOST IDENTIFICATION HAS CHANGED/,
@@ -55,7 +59,8 @@ const KNOWN_ERRORS: readonly KnownError[] = [
   {
     pattern: /timed out|No route to host|Network is unreachable|Host is down/,
     say: () =>
-      'the host is not responding; check that the board is on and connected to this network',
+      'the host is not responding; check that the board is on and connected to this network' +
+      (process.platform === 'darwin' ? LOCAL_NETWORK : ''),
   },
 ];
 

@@ -16,9 +16,15 @@ import {
   type CommandResult,
   errorSummary,
   type RunOptions,
-  shellCommand,
 } from '../shell/board-shell.ts';
 import { runProgram } from '../shell/run-program.ts';
+import {
+  afterGreeting,
+  markedCommand,
+  PLAIN_SESSION,
+  skippingGreeting,
+  withoutMark,
+} from './greeting.ts';
 import { type ChangedHostKey, changedHostKey, replaceHostKey } from './host-key.ts';
 import { sshError } from './ssh-error.ts';
 import {
@@ -51,6 +57,7 @@ const SETTINGS = [
   // Compression shrinks a 100 MB release to a third.
   'Compression=yes',
   'LogLevel=ERROR',
+  ...PLAIN_SESSION,
 ];
 
 /** Connects and determines how to become root on the board. Rejects with a FlashError. */
@@ -124,14 +131,16 @@ class Connection implements BoardShell {
     if (signal?.aborted) throw new FlashError('interrupted', `${address}: interrupted`);
     const { isOpen: wasOpen, isFirstAttempt } = this;
     this.isFirstAttempt = false;
-    const command = shellCommand(argv);
-    const end = await runProgram([this.program(), ...this.settings(), '--', address, command], {
+    const command = markedCommand(argv);
+    const ran = await runProgram([this.program(), ...this.settings(), '--', address, command], {
       ...more,
+      ...(more.onLine && { onLine: skippingGreeting(more.onLine) }),
       env: { ...process.env, LC_ALL: 'C' },
       signal,
       // Show stderr to the user only while connecting. Later it belongs to the command.
-      ...(wasOpen ? {} : { onStderr }),
+      ...(wasOpen ? {} : { onStderr: (text) => onStderr(withoutMark(text)) }),
     });
+    const end = { ...ran, stdout: afterGreeting(ran.stdout), stderr: afterGreeting(ran.stderr) };
     if (signal?.aborted) throw new FlashError('interrupted', `${address}: interrupted`);
     if (end.code !== SSH_FAILED) {
       this.isOpen = true;

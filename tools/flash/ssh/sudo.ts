@@ -55,7 +55,7 @@ export async function rootAccess(
   { address, isInteractive, askSecret, sudoPasswords = [] }: PromptOptions,
   send: (argv: readonly string[], first: string) => Promise<CommandResult>,
 ): Promise<RootAccess> {
-  const [user, sudo] = seen.trim().split('\n').slice(-2);
+  const [user, sudo] = seen.trim().split('\n');
   if (user === '0') return { by: 'being-root' };
   if (sudo === 'free') return { by: 'sudo' };
   const hint =

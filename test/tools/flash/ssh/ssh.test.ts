@@ -85,7 +85,7 @@ describe('root access', () => {
 
   test('is direct or through sudo, with a password if required', async () => {
     expect(sudoPrefix(await become('0\nnone\n')).argv).toEqual([]);
-    expect(sudoPrefix(await become('a greeting\n1000\nfree\n'))).toEqual({
+    expect(sudoPrefix(await become('1000\nfree\n'))).toEqual({
       argv: ['sudo', '-n'],
       first: '',
     } satisfies SudoPrefix);
