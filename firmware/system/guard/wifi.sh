@@ -69,7 +69,7 @@ disable_power_saving() {
 }
 
 scope=$(sed -n 's/^ *ROOST_WIFI *=//p' "$SETTINGS" 2>/dev/null | tail -n 1 | tr -d "\"' \r")
-case ${scope:=roost} in
+case ${scope:=all} in
   off) exit 0 ;;
   roost | all) ;;
   *)

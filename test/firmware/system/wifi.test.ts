@@ -49,6 +49,7 @@ type Situation = Partial<typeof GIVEN_UP> & { settings?: string; card?: string }
 
 const CONNECTED = { DEVICE: 'wlan0', STATE: '100 (connected)', SAVING: 'on' };
 const TRIXIE = { NAME: 'netplan-wlan0-barn', BOUND: 'wlan0', card: networkConfig(WIFI) };
+const ONLY_OWN = { settings: 'ROOST_WIFI=roost\n' };
 const UP = 'nmcli connection up uuid U1 ifname wlan0\n';
 const AWAKE = 'iw dev wlan0 set power_save off\n';
 
@@ -79,16 +80,27 @@ test.each<[string, Situation]>([
     },
   ],
   ['a network with an odd name', { ...TRIXIE, NAME: 'netplan-wlan0-a: \\c * $(iw a b c) %s' }],
-  ["the owner's profile after an opt-in", { NAME: 'home', settings: 'ROOST_WIFI="all"\r\n' }],
+  ["the owner's profile", { NAME: 'preconfigured' }],
+  [
+    "the owner's profile with the setting of 0.6.0",
+    { NAME: 'home', settings: 'ROOST_WIFI="all"\r\n' },
+  ],
+  ['a Trixie card that is limited to its own profile', { ...TRIXIE, ...ONLY_OWN }],
 ])('reconnects %s, and turns off its power saving', (_, situation) => {
   expect(check(situation).changes).toBe(UP);
   expect(check({ ...situation, ...CONNECTED }).changes).toBe(AWAKE);
 });
 
 test.each<[string, Situation]>([
-  ["the owner's profile", { NAME: 'preconfigured', card: TRIXIE.card }],
-  ["the power saving of the owner's profile", { NAME: 'home', ...CONNECTED }],
-  ['a card from Raspberry Pi Imager', { ...TRIXIE, card: 'network:\n  version: 2\n' }],
+  ["the owner's profile, if limited", { NAME: 'preconfigured', card: TRIXIE.card, ...ONLY_OWN }],
+  [
+    "the power saving of the owner's profile, if limited",
+    { NAME: 'home', ...CONNECTED, ...ONLY_OWN },
+  ],
+  [
+    'a card from Raspberry Pi Imager, if limited',
+    { ...TRIXIE, card: 'network:\n  version: 2\n', ...ONLY_OWN },
+  ],
   ['a board whose owner opted out', { settings: 'ROOST_WIFI=off\n' }],
   ['a working link', { ...CONNECTED, SAVING: 'off' }],
   ['an adapter on another network', { STATE: '100 (connected)' }],
