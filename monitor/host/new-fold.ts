@@ -65,6 +65,11 @@ export function foldOptions(
       .filter((id) => !zones.some(({ boards }) => boards.has(id))),
     names: zones.flatMap(({ names = [] }) => names),
     ...outageEffects(zones, isOnHub),
+    unbridgedPlugs: new Set(
+      zones.flatMap(({ boards }) =>
+        [...boards].flatMap(([id, board]) => (board.kind === 'plug' && board.broker ? id : [])),
+      ),
+    ),
     outlastTelemetry: new Set(zones.filter(outlastsTelemetry).map(({ zone }) => zone)),
     criticalBelow: maxOf(({ charging }) => charging.criticalBelow),
     rules: new Map(zones.map((config) => [config.zone, rulesOf(config)])),

@@ -23,6 +23,7 @@ import {
 } from '../../firmware/telemetry/index.ts';
 import { memberIds } from '../../src/protocol/index.ts';
 import { bracketed, errorMessage } from '../../src/runtime/format.ts';
+import type { BridgeStatus } from '../../src/runtime/member-state.ts';
 import { History } from '../history/history.ts';
 import { ForeignFileError, IN_MEMORY } from '../history/open.ts';
 import { Metrics } from '../metrics/metrics.ts';
@@ -70,6 +71,7 @@ interface OpenedMonitor {
   readonly url: string;
   /** Milliseconds since the monitor last ran a periodic task. */
   idleMs(): number;
+  showBridge(bridge: BridgeStatus): void;
   close(): Promise<void>;
 }
 
@@ -156,6 +158,7 @@ export async function openMonitor(options: OpenMonitorOptions): Promise<OpenedMo
     web: opened,
     url: `http://${shownHost(host)}:${opened.port}/`,
     idleMs: () => performance.now() - roundMs,
+    showBridge: (bridge) => fold.setMonitor({ bridge }),
     async close() {
       clearInterval(timer);
       await opened.close();

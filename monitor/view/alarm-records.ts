@@ -213,6 +213,16 @@ export const MONITOR_ALARMS = {
     manual:
       "A broker's certificate or CA [expires soon](../reference/monitoring.md#alarm-lifetime). Renew it; with a hub, run `roost flash --all`.",
   },
+  'bridge-down': {
+    // As for a certificate, the kind `broker-down` would announce an outage of the swarm's broker.
+    kind: 'member-silent',
+    about: 'swarm',
+    prefix: 'bridge-down',
+    graceMs: 20_000,
+    holdMs: 2000,
+    manual:
+      "The hub's [bridge](hub.md#bridge-to-your-broker) has been down for 20 s. Check your other broker, and the login in `bridge`.",
+  },
   'hostile-input': {
     kind: 'hostile-input',
     about: 'swarm',

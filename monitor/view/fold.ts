@@ -310,6 +310,7 @@ export class SwarmFold {
       broker,
       brokerLostAtMs,
       certificate,
+      bridge: this.monitor.bridge,
       thrownAway,
       nowMs,
     };

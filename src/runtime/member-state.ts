@@ -15,6 +15,8 @@ export type PublishedState = MemberStatus & {
   readonly mono?: number;
   /** In the coordinates of the robot's own map. */
   readonly at?: Position;
+  /** By pad or corridor: when the robot was admitted, on the clock of `t`. */
+  readonly admittedAtMs?: Readonly<Record<string, number>>;
   /** The gateway that relays this state. */
   readonly via?: string;
   /** Both are absent behind a gateway. */
@@ -49,6 +51,9 @@ export interface LinkStatus {
   /** Why the link is down. Null while it is up. */
   readonly reason: string | null;
 }
+
+/** The hub's link to another broker. It has no reason either until its first attempt has failed. */
+export type BridgeStatus = Pick<LinkStatus, 'up' | 'reason'>;
 
 /** Like `statusFields`, for the whole state. */
 export function stateFields<Given extends Partial<PublishedState>>(

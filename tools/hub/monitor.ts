@@ -1,7 +1,12 @@
-/** The monitor on the hub: its options, and the links that open its page with working buttons. */
+/** The monitor on the hub: its options, its bridge, and the links that open its page with working buttons. */
 
 import { isIP } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { valueAt } from '../../firmware/config/index.ts';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
+import { parseObject } from '../../src/runtime/json.ts';
+import type { BridgeStatus } from '../../src/runtime/member-state.ts';
+import { plainLines } from '../../src/runtime/plain-text.ts';
 import { hostAndPort, TOKENS_FILE } from '../broker/hub-settings.ts';
 import type { PreservedSettings } from '../flash/board/facts.ts';
 import { readInstalled } from '../flash/board/installed-board.ts';
@@ -15,7 +20,8 @@ import { MEMBER_ENV } from '../flash/etc/etc-files.ts';
 import { FlashError } from '../flash/flash-error.ts';
 import type { BoardShell } from '../flash/shell/board-shell.ts';
 import { qrPicture } from '../keys/qr.ts';
-import { runAsRoot } from './survey.ts';
+import { BRIDGE_FILE } from './bridge/plan.ts';
+import { runAsRoot, runBash } from './survey.ts';
 
 /** Options that the owner has set on the board are kept, so a private monitor stays private. */
 export function hubMonitor(
@@ -44,18 +50,53 @@ export async function startMonitor(shell: BoardShell): Promise<void> {
   }
 }
 
+const WILDCARDS = ['0.0.0.0', '::'];
+
+async function installedMonitor(shell: BoardShell) {
+  const variables = (await readInstalled(shell, MEMBER_ENV)) ?? '';
+  const options = /^ROOST_MONITOR_OPTIONS=(.*)$/m.exec(variables)?.[1] ?? '';
+  const port = Number(monitorOption(options, 'http') ?? MONITOR_PORT);
+  return { options, port, listens: monitorOption(options, 'host') ?? '127.0.0.1' };
+}
+
+/** The board asks, because the owner's computer may reach it only over SSH. */
+const GET_STATE = `exec 3<>"/dev/tcp/$0/$1" && printf "GET /api/state HTTP/1.0\\r\\nHost: localhost\\r\\n\\r\\n" >&3 && cat <&3`;
+const BRIDGE_ATTEMPTS = 15;
+export const BRIDGE_CONNECTED = 'connected';
+
+/** `BRIDGE_CONNECTED`, why the bridge is down, or null if the board has none. */
+export async function bridgeStatus(shell: BoardShell): Promise<string | null> {
+  if ((await readInstalled(shell, BRIDGE_FILE)) === null) return null;
+  const { port, listens } = await installedMonitor(shell);
+  const host = WILDCARDS.includes(listens) ? '127.0.0.1' : listens;
+  // A monitor that has just started needs a moment for its first attempt.
+  for (let attempt = 0; attempt < BRIDGE_ATTEMPTS; attempt++) {
+    const { stdout } = await runBash(shell, GET_STATE, host, port);
+    const view = parseObject(stdout.split('\r\n\r\n')[1] ?? '');
+    if (view === null) return 'the monitor is not running';
+    const bridge = valueAt(view, ['hub', 'bridge']) as BridgeStatus | undefined;
+    if (bridge?.up) return BRIDGE_CONNECTED;
+    const status = bridge ? bridge.reason : await statusOf060(shell);
+    if (status) return plainLines(status);
+    await sleep(1000);
+  }
+  return 'the other broker has not answered yet';
+}
+
+/** The monitor of release 0.6.0 writes it to a file. */
+async function statusOf060(shell: BoardShell): Promise<string> {
+  return (await runAsRoot(shell, 'cat "$ROOST_ROOT/var/lib/roost/bridge.status"')).stdout.trim();
+}
+
 /** The last link has an IP address if the board has one. */
 export async function monitorLinks(shell: BoardShell, known: string | null): Promise<string[]> {
   const name = known ?? (await networkAddress(shell)) ?? 'localhost';
-  const variables = (await readInstalled(shell, MEMBER_ENV)) ?? '';
-  const options = /^ROOST_MONITOR_OPTIONS=(.*)$/m.exec(variables)?.[1] ?? '';
+  const { options, port, listens } = await installedMonitor(shell);
   const tokens = await readInstalled(shell, monitorOption(options, 'tokens') ?? TOKENS_FILE);
   const token = /^\s*[^#\s]\S*[ \t]+(\S+)/m.exec(tokens ?? '')?.[1];
   const fragment = token === undefined ? '' : `#token=${encodeURIComponent(token)}`;
-  const port = Number(monitorOption(options, 'http') ?? MONITOR_PORT);
-  const listens = monitorOption(options, 'host') ?? '127.0.0.1';
   const address = isIP(name) !== 0 || isLoopbackHost(name) ? name : await networkAddress(shell);
-  const hosts = ['0.0.0.0', '::'].includes(listens) ? [name, address ?? name] : [listens];
+  const hosts = WILDCARDS.includes(listens) ? [name, address ?? name] : [listens];
   return [...new Set(hosts)].map((host) => `http://${hostAndPort(host, port)}/${fragment}`);
 }
 

@@ -112,7 +112,7 @@ const CONNECT = 'exec 3<>"/dev/tcp/$0/$1"';
 const LOG_IN = `${CONNECT} && printf "\\20\\14\\0\\4MQTT\\4\\2\\0\\74\\0\\0" >&3 && head -c 4 <&3 | od -An -tx1`;
 const ACCEPTED = '20 02 00 00';
 
-function runBash(
+export function runBash(
   shell: BoardShell,
   script: string,
   host: string,

@@ -11,8 +11,7 @@ import { etcOf, isHub } from '../../../tools/flash/etc/member-etc.ts';
 import { programVersion } from '../../../tools/flash/program/program-files.ts';
 import type { BoardShell } from '../../../tools/flash/shell/board-shell.ts';
 import { selectedZone } from '../../../tools/flash/swarm-file.ts';
-import { bridgeStatus } from '../../../tools/hub/bridge/status.ts';
-import { monitorLinks } from '../../../tools/hub/monitor.ts';
+import { bridgeStatus, monitorLinks } from '../../../tools/hub/monitor.ts';
 import type { FlashCommand } from './command.ts';
 import type { FlashResult } from './result.ts';
 

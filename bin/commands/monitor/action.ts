@@ -81,7 +81,7 @@ export async function run(command: MonitorCommand): Promise<void> {
   const mode =
     tokens === null ? 'read-only; commands require --tokens FILE' : 'commands require a token';
   process.stderr.write(`monitor: ${opened.url} (${mode})\n`);
-  const bridge = startBridge(config, log);
+  const bridge = startBridge(config, log, opened.showBridge);
   const service = startMonitorService({
     status: () => `${opened.url} (${mode}); ${brokerState(opened.monitor.broker)}`,
     idleMs: opened.idleMs,

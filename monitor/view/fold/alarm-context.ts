@@ -1,7 +1,7 @@
 /** The inputs of alarm evaluation: the swarm's records, its configuration and its thresholds. */
 
 import type { AlarmId } from '../alarm-records.ts';
-import type { BrokerView } from '../view.ts';
+import type { BrokerView, MonitorView } from '../view.ts';
 import type { Registry } from './registry.ts';
 
 export interface RobotRules {
@@ -48,6 +48,8 @@ export interface AlarmOptions {
   readonly brokerOutageEffects?: readonly string[];
   /** By zone. */
   readonly rules?: ReadonlyMap<string, ZoneRules>;
+  /** The pads whose smart plugs have a separate broker. */
+  readonly unbridgedPlugs?: ReadonlySet<string>;
   /** The view is read only once, so offline members get no time to reconnect. */
   readonly isSnapshot?: boolean;
 }
@@ -68,6 +70,7 @@ export interface AlarmContext extends AlarmOptions {
   /** When the connection was last lost, or when the monitor started. */
   readonly brokerLostAtMs: number;
   readonly certificate: ExpiringCertificate | null;
+  readonly bridge: MonitorView['bridge'];
   /** The reasons for which the monitor recently dropped messages. */
   readonly thrownAway: readonly string[];
   readonly nowMs: number;

@@ -6,6 +6,7 @@
 
 import { advise, FLASH_ALL } from '../../../src/protocol/fix.ts';
 import type { AlarmContext, ExpiringCertificate } from './alarm-context.ts';
+import { bridgeDown } from './bridge-conditions.ts';
 import { type Condition, condition } from './condition.ts';
 import { isUnconfirmed, type PadFacts, type RobotFacts } from './facts.ts';
 import { leftBehind } from './left-behind.ts';
@@ -59,6 +60,8 @@ export function conditionsOf(context: AlarmContext): Condition[] {
   const found: Condition[] = [];
   if (context.thrownAway.length > 0) found.push(hostileInput(context.thrownAway));
   if (context.certificate) found.push(expiringCertificate(context.certificate));
+  const bridge = bridgeDown(context);
+  if (bridge) found.push(bridge);
   const noZone = new ZoneAnalysis(null, context);
   const analyses = new Map<string | null, ZoneAnalysis>();
   for (const zone of registry.zones.values()) {

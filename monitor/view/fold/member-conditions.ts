@@ -4,6 +4,7 @@ import { alarmFix, alarmRecord, withBystanders } from '../../../src/protocol/ind
 import { type AlarmId, alarmId, REPORTED, subjectFields } from '../alarm-records.ts';
 import { formatList } from '../format.ts';
 import { ON_PAD_CODES, STRANDED_CODES } from '../members.ts';
+import { blameBridge } from './bridge-conditions.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
 import {
   isAcknowledged,
@@ -82,11 +83,15 @@ function wordingOf(member: RobotFacts | PadFacts, alarm: ListedAlarm, zone: Zone
     };
   if (member.kind === 'robots')
     return isFault ? robotFault(member, alarm, zone) : robotAlarm(member, alarm, zone);
-  if (!isFault) return padAlarm(member, alarm, zone);
+  const finding = isFault ? padFault(member, alarm, zone) : padAlarm(member, alarm, zone);
+  return alarm.code === 'plug-unavailable' ? blameBridge(finding, member, zone.context) : finding;
+}
+
+function padFault(pad: PadFacts, { reason, fix }: ListedAlarm, zone: ZoneAnalysis): Finding {
   return {
-    text: `Pad ${id} has a fault: ${alarm.reason}`,
-    fix: alarm.fix,
-    effects: zone.effectsOf([member], 'until the fault clears'),
+    text: `Pad ${pad.id} has a fault: ${reason}`,
+    fix,
+    effects: zone.effectsOf([pad], 'until the fault clears'),
   };
 }
 
@@ -109,6 +114,11 @@ function padAlarm(
   { id, text, fix, code }: ListedAlarm,
   zone: ZoneAnalysis,
 ): Finding {
+  if (code === 'state-lost')
+    return {
+      text: `${pad.id} has no stored state, as after a new card, so it waits for earlier reservations to end`,
+      fix: 'No action is needed. It admits robots again within a few minutes, but has forgotten any hold.',
+    };
   const causes = zone.obstacleAt(pad)?.causes.filter((cause) => cause !== id) ?? [];
   if (code === 'pad-blocked' && causes.length > 0)
     return {

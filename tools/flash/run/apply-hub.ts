@@ -2,11 +2,9 @@
 
 import { shownPath } from '../../../firmware/config/index.ts';
 import { hostAndPort, mainBroker } from '../../broker/hub-settings.ts';
-import { CONNECTED } from '../../hub/bridge/plan.ts';
-import { bridgeStatus } from '../../hub/bridge/status.ts';
 import { brokerFiles } from '../../hub/broker-files.ts';
 import { applyBroker, installMosquitto, removeBroker } from '../../hub/broker-service.ts';
-import { monitorLinks, startMonitor } from '../../hub/monitor.ts';
+import { BRIDGE_CONNECTED, bridgeStatus, monitorLinks, startMonitor } from '../../hub/monitor.ts';
 import { discardHubSecrets, renewHubCertificates } from '../../hub/secrets.ts';
 import { ANONYMOUS_FILE, acceptsAnonymous, canReach } from '../../hub/survey.ts';
 import { advanceClock } from '../board/board-clock.ts';
@@ -52,7 +50,7 @@ export async function applyHubStep(
     }
     case 'configure-broker':
       if (await applyBroker(shell, brokerFiles(zones, step.leaving)))
-        reporter.log(`the broker is running at ${broker.shown}`);
+        reporter.detail(`the broker is running at ${broker.shown}`);
       return [];
     case 'check-broker':
       if (await canReach(await connections.shell(step.id), broker, facts)) return [];
@@ -72,7 +70,7 @@ export async function applyHubStep(
       return monitorLinks(shell, broker.host);
     case 'check-bridge': {
       const status = await bridgeStatus(shell);
-      if (status === CONNECTED) reporter.log('the bridge is connected');
+      if (status === BRIDGE_CONNECTED) reporter.log('the bridge is connected');
       else if (status !== null)
         reporter.warn(
           `the bridge is down, and keeps trying: ${status}. The login and caFile of the other broker belong under bridge`,

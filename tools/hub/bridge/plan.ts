@@ -16,9 +16,6 @@ import type { EtcFile } from '../../flash/etc/named-files.ts';
 
 export const BRIDGE_FILE = 'roost-bridge.json';
 const CA_FILE = 'roost-bridge.crt';
-/** In the state directory: `CONNECTED`, or why the bridge is down. It is empty at first. */
-export const STATUS_FILE = 'bridge.status';
-export const CONNECTED = 'connected';
 
 export interface BridgePlan {
   readonly url: string;

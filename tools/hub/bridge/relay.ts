@@ -3,13 +3,14 @@
  * broker that the robots need, and would deliver a retained command at every reconnect.
  */
 
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { type BrokerLink, openBrokerLink, type ProbeTarget } from '../../../firmware/mqtt/index.ts';
-import { errorMessage } from '../../../src/runtime/format.ts';
+import { parseCommand } from '../../../firmware/telemetry/index.ts';
+import type { BridgeStatus } from '../../../src/runtime/member-state.ts';
 import type { Route } from '../../broker/bridge-routes.ts';
-import { BRIDGE_FILE, type BridgePlan, CONNECTED, STATUS_FILE } from './plan.ts';
+import { BRIDGE_FILE, type BridgePlan } from './plan.ts';
 
 /** All retained states arrive together, but a command that waits comes too late. */
 const BACKLOG_BYTES = { states: 16 * 1024 * 1024, commands: 64 * 1024 };
@@ -24,6 +25,7 @@ type Closable = Pick<BrokerLink, 'close'>;
 export function startBridge(
   config: SwarmConfig,
   log: Record<'info' | 'warn', (line: string) => void>,
+  onChange: (state: BridgeStatus) => void,
 ): Closable | null {
   const folder = dirname(config.file);
   if (!existsSync(join(folder, BRIDGE_FILE))) return null;
@@ -36,21 +38,13 @@ export function startBridge(
     url: config.telemetry!.urls[0]!,
     credentials: { ...hubAccount, caFile: config.broker.caFile },
   };
-  const statuses = routes.map(() => '');
-  const save = (): void => {
-    try {
-      const status = statuses.find((one) => one !== CONNECTED) ?? CONNECTED;
-      writeFileSync(join(config.state, STATUS_FILE), status);
-    } catch (error) {
-      log.warn(`bridge: ${errorMessage(error)}`);
-    }
-  };
-  save();
+  const states = routes.map((): BridgeStatus => ({ up: false, reason: null }));
+  onChange({ up: false, reason: null });
   const relays = routes.map((route, index) =>
-    relay(route, { hub, other }, (status) => {
-      statuses[index] = status;
-      log[status === CONNECTED ? 'info' : 'warn'](`bridge: ${status}`);
-      save();
+    relay(route, { hub, other }, (reason) => {
+      states[index] = { up: reason === null, reason };
+      log[reason === null ? 'info' : 'warn'](`bridge: ${reason ?? 'connected'}`);
+      onChange(states.find((one) => one.reason) ?? states.find(({ up }) => !up) ?? states[0]!);
     }),
   );
   return { close: async () => void (await Promise.all(relays.map((one) => one.close()))) };
@@ -60,7 +54,7 @@ export function startBridge(
 function relay(
   { outgoing, incoming, availability }: Route,
   brokers: Readonly<Record<'hub' | 'other', ProbeTarget>>,
-  onStatus: (status: string) => void,
+  onStatus: (failure: string | null) => void,
 ): Closable {
   const hasStates = availability !== undefined;
   const admits = incomingLimit();
@@ -80,7 +74,7 @@ function relay(
         clientName: 'roost-bridge',
         topics: outgoing,
         backlogBytes: BACKLOG_BYTES.commands,
-        onUp: () => onStatus(CONNECTED),
+        onUp: () => onStatus(null),
         onDown(reason) {
           markOffline();
           onStatus(reason);
@@ -95,7 +89,8 @@ function relay(
       onStatus(reason);
     },
     onMessage(topic, payload, isRetained) {
-      if (!isRetained && admits(payload)) hub?.publish(utf8.encode(topic), payload, false);
+      if (isRetained || !admits(payload) || freesPad(topic, payload)) return;
+      hub?.publish(utf8.encode(topic), payload, false);
     },
   });
   return {
@@ -105,6 +100,13 @@ function relay(
       await other.close();
     },
   };
+}
+
+/** A robot's `release` can also declare a pad clear, which no button does. A wrong one causes a collision. */
+function freesPad(topic: string, payload: Uint8Array): boolean {
+  if (!topic.endsWith('/cmd/release')) return false;
+  const command = parseCommand('release', payload);
+  return !('error' in command) && (command.pad !== null || command.moved !== undefined);
 }
 
 function incomingLimit(): (payload: Uint8Array) => boolean {

@@ -73,7 +73,8 @@ async function siteOf(...settings: string[]) {
   const hub = await startMosquitto({ written: { file: path('broker/mosquitto.conf'), port } });
   onTestFinished(() => hub.dispose());
   const read = (name: string) => readFileSync(path(name), 'utf8').trim();
-  const isConnected = () => read('p1/state/bridge.status') === 'connected';
+  let status = { up: false };
+  const isConnected = () => status.up;
   return {
     path,
     hub,
@@ -86,7 +87,13 @@ async function siteOf(...settings: string[]) {
       return client(url, { username, password, ca: read('lab/broker/ca.crt') }, '#');
     },
     async start() {
-      const started = startBridge(loadSwarm(path('p1/swarm.yaml')), { info() {}, warn() {} })!;
+      const started = startBridge(
+        loadSwarm(path('p1/swarm.yaml')),
+        { info() {}, warn() {} },
+        (news) => {
+          status = news;
+        },
+      )!;
       onTestFinished(() => started.close());
       await until('the bridge connects', isConnected, TIMEOUT_MS);
     },
@@ -130,6 +137,19 @@ test("the hub gets only fresh commands of the buttons, even from the bridge's ac
     await monitor.receives(`${R1}/cmd/park`, name);
   }
   expect([...monitor.seen.keys()]).toEqual([`${R1}/cmd/park`]);
+});
+
+test('a release that would free a pad is dropped, and that of the button is not', async () => {
+  const site = await siteOf();
+  const [monitor, home] = [await site.atHub('monitor'), await site.atHome()];
+  await site.start();
+  for (const payload of ['{"pad":"p1"}', '\uFEFF{"p\\u0061d":"p1"}', '{"moved":"r1"}'])
+    await home.send(`${R1}/cmd/release`, payload);
+  await home.send(`${R1}/cmd/park`, '{}');
+  await monitor.receives(`${R1}/cmd/park`, '{}');
+  expect([...monitor.seen.keys()]).toEqual([`${R1}/cmd/park`]);
+  await home.send(`${R1}/cmd/release`, '{"by":"ha","pad":null}');
+  await monitor.receives(`${R1}/cmd/release`, '{"by":"ha","pad":null}');
 });
 
 test('a retained command is dropped even if the other broker delivers it late', async () => {
