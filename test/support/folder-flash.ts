@@ -60,10 +60,10 @@ export async function flashOverShell(
     dryRun,
     waitMs,
     ...output
-  }: { dryRun: boolean; waitMs: number } & Omit<FlashReporter, 'onBytes'>,
+  }: { dryRun: boolean; waitMs: number } & Pick<FlashReporter, 'log' | 'warn'>,
 ): Promise<FlashReport> {
   const id = 'r1';
-  const reporter = { ...output, onBytes: () => {} };
+  const reporter = { ...output, detail: output.log, done: output.log, onBytes: () => {} };
   const target = {
     ...(await readBoard({ id, shell })),
     etc: etcFilesOf({ config, set: [], id }),

@@ -19,18 +19,14 @@ import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { type ArduinoPlan, arduinoPlan } from './arduino-plan.ts';
 import { createArduinoReporter } from './arduino-reporter.ts';
 import type { FlashCommand } from './command.ts';
-import { listenForInterruption } from './interruption.ts';
 import { type FlashResult, runAndReport } from './result.ts';
 
 export async function run(command: FlashCommand): Promise<void> {
-  const interruption = listenForInterruption();
-  await runAndReport(command, interruption, async () => {
+  await runAndReport(command, async ({ signal }) => {
     const plan = arduinoPlan(command);
     await refusePortInUse(plan.path);
     try {
-      return command.status
-        ? await status(plan, command)
-        : await flash(plan, command, interruption.signal);
+      return command.status ? await status(plan, command) : await flash(plan, command, signal);
     } catch (error) {
       if (error instanceof FlashError) throw error;
       // The error from opening a port is also fit to show as it is.

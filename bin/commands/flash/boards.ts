@@ -11,10 +11,8 @@ import type { SwarmFile } from '../../../tools/flash/swarm-file.ts';
 import { uninstall } from '../../../tools/flash/uninstall.ts';
 import { linksText } from '../../../tools/hub/monitor.ts';
 import type { FlashCommand } from './command.ts';
-import { listenForInterruption } from './interruption.ts';
 import { type FlashResult, runAndReport } from './result.ts';
 import { boardStatus } from './status.ts';
-import { terminalRun } from './terminal-run.ts';
 import { idOf } from './usage.ts';
 
 type OpenShell = (id: string, file: SwarmFile, signal: AbortSignal) => Promise<BoardShell>;
@@ -25,14 +23,18 @@ export function runWithShell(
   open: OpenShell,
   act: (run: ShellRun, command: FlashCommand) => Promise<FlashResult>,
 ): Promise<void> {
-  const interruption = listenForInterruption();
-  const { signal } = interruption;
-  const run: ShellRun = {
-    ...terminalRun(command, signal),
-    open: (id, file) => open(id, file, signal),
-    rotateKey: async (...args) => (await import('../rotate/action.ts')).rotateWithout(...args),
-  };
-  return runAndReport(command, interruption, () => act(run, command));
+  return runAndReport(command, (terminal) => {
+    const run: ShellRun = {
+      ...terminal,
+      open(id, file) {
+        // ssh and sudo may ask for a password.
+        terminal.reporter.clear();
+        return open(id, file, terminal.signal);
+      },
+      rotateKey: async (...args) => (await import('../rotate/action.ts')).rotateWithout(...args),
+    };
+    return act(run, command);
+  });
 }
 
 export async function oneBoard(run: ShellRun, command: FlashCommand): Promise<FlashResult> {
@@ -55,7 +57,7 @@ export async function allBoards(run: ShellRun, command: FlashCommand): Promise<F
   if (command.uninstall) return { schemaVersion: 1, members: await uninstall(run, null) };
   const { options, reporter } = run;
   const { reports: members, hub } = await flashSwarm(run, null);
-  reporter.log(summary(members));
+  reporter.detail(summary(members));
   if (hub === null) return { schemaVersion: 1, members };
   const { links, notLockedOut } = hub;
   if (links.length === 0) return { schemaVersion: 1, members, links, notLockedOut };

@@ -16,6 +16,7 @@ export interface FlashCommand extends FlashOptions {
   readonly here?: boolean | undefined;
   readonly uninstall?: boolean | undefined;
   readonly logs?: boolean | undefined;
+  readonly verbose?: boolean | undefined;
   readonly json?: boolean | undefined;
   /** Options for --sd. */
   readonly host?: string | undefined;

@@ -2,21 +2,26 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { commaSeparated, duration } from '../../arguments.ts';
+import { leadHelpWith } from '../../help.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 
 const HELP = `
-If the member does not pass its health check within --wait, the board rolls back automatically. It keeps the last two releases.
+If the member does not pass its health check within --wait, the board rolls back automatically. It keeps the last two releases.`;
 
-Examples:
-  roost flash --all
-  roost flash r3 --logs
-  roost flash r3 --ssh pi@r3.local
-  roost flash r3 --sd /media/you/bootfs --wifi barn --country DE
-  roost flash r3 --ota
-  roost flash --arduino /dev/ttyACM0`;
+const LEAD = {
+  examples: [
+    'roost flash --all',
+    'roost flash r3 --logs',
+    'roost flash r3 --ssh pi@r3.local',
+    'roost flash r3 --sd /media/you/bootfs --wifi barn --country DE',
+    'roost flash r3 --ota',
+    'roost flash --arduino /dev/ttyACM0',
+  ],
+  common: ['--all', '--dry-run', '--without', '--logs', '--status', '--rollback', '--verbose'],
+};
 
 export function addFlashCommand(program: Command): void {
-  addSwarmOptions(program.command('flash'))
+  const command = addSwarmOptions(program.command('flash'))
     .description('install or update the firmware on a board')
     .argument('[id]', 'ID of a robot or pad in the swarm file')
     .option(
@@ -101,12 +106,14 @@ export function addFlashCommand(program: Command): void {
       '--force',
       "overwrite another member's board, existing SD card settings or unknown Arduino firmware; uninstall even if that blocks a pad",
     )
+    .option('--verbose', 'print each step, with release and deployment numbers')
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
-    .action(async (id, { wait: waitMs, ...options }, command: Command) => {
+    .action(async (id, { wait: waitMs, ...options }) => {
       const user = command.getOptionValueSource('user') === 'default' ? undefined : options.user;
       await (await import('./action.ts')).run({ id, waitMs, set: [], ...options, user });
     });
+  leadHelpWith(command, LEAD);
 }
 
 function parseFirmware(text: string): string {

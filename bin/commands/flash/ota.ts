@@ -47,19 +47,15 @@ import { flashingOrder } from '../../../tools/flash/run/flashing-order.ts';
 import { selectedZone } from '../../../tools/flash/swarm-file.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
-import { listenForInterruption } from './interruption.ts';
 import { type FlashResult, runAndReport } from './result.ts';
-import { terminalRun } from './terminal-run.ts';
 
 /** How long the guard lets pip install a program's requirements, before the trial. */
 const INSTALL_MS = 30 * 60_000;
 
 export async function run(command: FlashCommand): Promise<void> {
   checkOptions(command);
-  const interruption = listenForInterruption();
-  await runAndReport(command, interruption, async () => {
-    const flashRun = terminalRun(command, interruption.signal);
-    const { reporter } = flashRun;
+  await runAndReport(command, async (flashRun) => {
+    const { reporter, signal } = flashRun;
     const { id, all = false, without = [] } = command;
     const config = selectedZone(command, { member: id });
     if (id !== undefined) requireOtaRoute(config, id);
@@ -69,9 +65,10 @@ export async function run(command: FlashCommand): Promise<void> {
       key,
       waitMs: command.waitMs,
       ...reporter,
+      log: reporter.detail,
       url: config.telemetry!.urls,
       credentials: brokerCredentials(config, ADMINISTRATOR_USER),
-      signal: interruption.signal,
+      signal,
     });
     if (command.abort) {
       const release = await abortUpdate(sending(id!));
@@ -185,7 +182,7 @@ function report(
   };
   const isStale = isOutdated(command, reporter, id, board);
   if (isStale) reporter.warn(outdatedText(id, verdict, update));
-  else reporter.log(outcomeText(id, verdict, update));
+  else reporter.done(outcomeText(id, verdict, update));
   if (hasNewSettings) reporter.log(settingsText(id, { isDryRun: command.dryRun ?? false }));
   return isStale ? { ...result, outdated: true } : result;
 }

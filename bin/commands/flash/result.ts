@@ -2,10 +2,12 @@
 
 import { errorMessage } from '../../../src/runtime/format.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { withMissingSecrets } from '../../../tools/keys/missing-secrets.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
 import { withInvokedCommand } from '../../terminal/shell.ts';
 import type { FlashCommand } from './command.ts';
-import type { Interruption } from './interruption.ts';
+import { listenForInterruption } from './interruption.ts';
+import { type TerminalRun, terminalRun } from './terminal-run.ts';
 
 const CODES: Readonly<Record<FlashError['kind'], ExitCode>> = {
   refused: EXIT.config,
@@ -20,15 +22,20 @@ export type FlashResult = Readonly<Record<string, unknown>>;
 
 /** Runs `act`, prints its result, and converts a FlashError into an ExitError. */
 export async function runAndReport(
-  { json, id }: Pick<FlashCommand, 'json' | 'id'>,
-  interruption: Interruption,
-  act: () => Promise<FlashResult>,
+  command: FlashCommand,
+  act: (run: TerminalRun) => Promise<FlashResult>,
 ): Promise<void> {
+  const { json, id } = command;
+  const interruption = listenForInterruption();
+  const run = terminalRun(command, interruption.signal);
   try {
-    const { text, ...document } = await act();
+    const { text, ...document } = await act(run);
+    run.reporter.clear();
     if (json) print(document);
     else if (typeof text === 'string') process.stdout.write(`${withInvokedCommand(text)}\n`);
-  } catch (error) {
+  } catch (thrown) {
+    const error = withMissingSecrets(thrown, command);
+    run.reporter.explainFailure();
     if (json) print(failure(id, error));
     if (!(error instanceof FlashError)) throw error;
     if (error.kind === 'interrupted') {

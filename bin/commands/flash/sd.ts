@@ -26,6 +26,7 @@ import { etcOf } from '../../../tools/flash/etc/member-etc.ts';
 import { nativeModuleProblems } from '../../../tools/flash/program/native-modules.ts';
 import { reportNotes } from '../../../tools/flash/program/notes.ts';
 import { describeProgram, planProgram } from '../../../tools/flash/program/transfer.ts';
+import type { FlashRun } from '../../../tools/flash/run/context.ts';
 import { confirmRemovals, surveyMembers } from '../../../tools/flash/run/members.ts';
 import { completeSecrets, keepSecrets } from '../../../tools/flash/run/secrets.ts';
 import { type Card, readCard } from '../../../tools/flash/sd/card.ts';
@@ -55,9 +56,7 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { quoted } from '../../terminal/shell.ts';
 import { askSecret } from './ask-secret.ts';
 import type { FlashCommand } from './command.ts';
-import { listenForInterruption } from './interruption.ts';
 import { type FlashResult, runAndReport } from './result.ts';
-import { terminalRun } from './terminal-run.ts';
 import { idOf } from './usage.ts';
 
 /** A first boot, including joining the Wi-Fi, takes longer than a restart. */
@@ -66,11 +65,10 @@ const NEEDS_NETWORK =
   'the board needs internet access on its first boot to install the Python requirements, unless they are all local wheels';
 
 export async function run(command: FlashCommand): Promise<void> {
-  const interruption = listenForInterruption();
-  await runAndReport(command, interruption, () => carryOut(command, interruption.signal));
+  await runAndReport(command, (flashRun) => carryOut(command, flashRun));
 }
 
-async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<FlashResult> {
+async function carryOut(command: FlashCommand, flashRun: FlashRun): Promise<FlashResult> {
   checkOptions(command);
   const folder = resolve(command.sd!);
   if (command.status) return statusOf(readCard(folder, command.os), command.id);
@@ -80,8 +78,7 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   completeSecrets(secrets, command);
   const checked = etcOf(command, id);
   const settings = await settingsOf(command, checked);
-  const flashRun = terminalRun(command, signal);
-  const { reporter } = flashRun;
+  const { reporter, signal } = flashRun;
   const members = await surveyMembers(flashRun, checked.zones, []);
   const isConfirmed = await confirmRemovals(flashRun, reviewMembers(members));
   if (!command.dryRun) recordPlans(members, { isConfirmed }, reporter.log);
@@ -110,10 +107,10 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
     reporter.warn(
       `the SSH address ${address} may not reach this card; set "ssh: ${cardAddress(settings)}" for ${id} in ${command.config}`,
     );
-  for (const moved of etc.moved) reporter.log(moved);
+  for (const moved of etc.moved) reporter.detail(moved);
   const isDry = command.dryRun === true;
   reportNotes([etc.program], isDry, reporter);
-  if (program.version !== null) reporter.log(describeProgram(program, isDry));
+  if (program.version !== null) reporter.detail(describeProgram(program, isDry));
   if (program.hasNewRequirements) reporter.warn(NEEDS_NETWORK);
   if (!isDry) {
     keepSecrets(secrets, flashRun);

@@ -1,5 +1,6 @@
 /** Connects a flashing run to the terminal. */
 
+import { plainLine } from '../../../src/runtime/plain-text.ts';
 import type { FlashReporter, FlashRun } from '../../../tools/flash/run/context.ts';
 import { confirmation } from '../../terminal/confirm.ts';
 import { withInvokedCommand } from '../../terminal/shell.ts';
@@ -7,17 +8,47 @@ import type { FlashCommand } from './command.ts';
 
 const REDRAW_MS = 100;
 
-export function terminalRun(options: FlashCommand, signal: AbortSignal): FlashRun {
-  return { options, signal, reporter: createFlashReporter(), confirm: confirmation(options.yes) };
+export interface TerminalReporter extends FlashReporter {
+  /** Erases the progress line, before anything else writes to the terminal. */
+  clear(): void;
+  /** Prints the details that were held back since the last board was done. */
+  explainFailure(): void;
 }
 
-/** Progress of `roost flash`, on stderr: log lines, and a progress bar on a terminal. */
-export function createFlashReporter(stream: NodeJS.WriteStream = process.stderr): FlashReporter {
-  let isCounting = false;
+export interface TerminalRun extends FlashRun {
+  readonly reporter: TerminalReporter;
+}
+
+export function terminalRun(options: FlashCommand, signal: AbortSignal): TerminalRun {
+  const reporter = createFlashReporter(options);
+  const confirm = confirmation(options.yes);
+  return {
+    options,
+    signal,
+    reporter,
+    confirm(...question) {
+      reporter.clear();
+      return confirm(...question);
+    },
+  };
+}
+
+/** Writes to stderr. On a terminal, the latest detail or a bar shows the progress in one line. */
+export function createFlashReporter(
+  { verbose, dryRun, logs }: Pick<FlashCommand, 'verbose' | 'dryRun' | 'logs'>,
+  stream: NodeJS.WriteStream = process.stderr,
+): TerminalReporter {
+  let details: string[] = [];
+  let isDrawn = false;
   let drawnAtMs = 0;
   const clear = (): void => {
-    if (isCounting) stream.write('\r\x1b[K');
-    isCounting = false;
+    if (isDrawn) stream.write('\r\x1b[K');
+    isDrawn = false;
+  };
+  const draw = (text: string): void => {
+    // A line that wraps could not be erased.
+    stream.write(`\r\x1b[K${plainLine(text).slice(0, (stream.columns || 80) - 1)}`);
+    isDrawn = true;
   };
   const line = (text: string): void => {
     clear();
@@ -25,8 +56,23 @@ export function createFlashReporter(stream: NodeJS.WriteStream = process.stderr)
     stream.write(`roost: ${text.startsWith(' ') ? text : withInvokedCommand(text)}\n`);
   };
   return {
+    clear,
     log: line,
     warn: (text) => line(`warning: ${text}`),
+    detail(text) {
+      if (verbose || dryRun) return line(text);
+      details.push(text);
+      // With --logs, the program's output arrives at any time.
+      if (stream.isTTY && !logs) draw(text.trim());
+    },
+    done(text) {
+      details = [];
+      line(text);
+    },
+    explainFailure() {
+      clear();
+      for (const text of details.splice(0)) line(text);
+    },
     onBytes(sent, total) {
       if (!stream.isTTY || total === 0) return;
       if (sent < total && performance.now() - drawnAtMs < REDRAW_MS) return;
@@ -34,8 +80,7 @@ export function createFlashReporter(stream: NodeJS.WriteStream = process.stderr)
       const share = sent / total;
       const bar = '█'.repeat(Math.round(share * 20)).padEnd(20, '·');
       const sizes = `${(sent / 1e6).toFixed(1)} of ${(total / 1e6).toFixed(1)} MB`;
-      stream.write(`\r\x1b[K${bar} ${String(Math.round(share * 100)).padStart(3)} %  ${sizes}`);
-      isCounting = true;
+      draw(`${bar} ${String(Math.round(share * 100)).padStart(3)} %  ${sizes}`);
     },
   };
 }

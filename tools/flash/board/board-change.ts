@@ -4,16 +4,20 @@ import type { Etc } from '../etc/etc-files.ts';
 import type { Separation } from '../etc/network.ts';
 import { type Facts, isHealthy, isRunning } from './facts.ts';
 
+/** As a plan, and as a result. */
 const CHANGE_TEXTS = {
-  install: 'install Roost',
-  key: 'install the new key',
-  link: 'move to the new broker or link',
-  release: 'update the firmware',
-  program: 'update the program',
-  configuration: 'update the configuration',
-  settings: 'apply levels, schedule and names without a restart',
-  start: 'start (it is stopped)',
-  restart: 'restart (it is unhealthy)',
+  install: ['install Roost', 'installed Roost VERSION'],
+  key: ['install the new key', 'installed the new key'],
+  link: ['move to the new broker or link', 'moved to the new broker or link'],
+  release: ['update the firmware', 'updated to Roost VERSION'],
+  program: ['update the program', 'updated the program'],
+  configuration: ['update the configuration', 'updated the configuration'],
+  settings: [
+    'apply levels, schedule and names without a restart',
+    'applied the levels, schedule and names without a restart',
+  ],
+  start: ['start (it is stopped)', 'started'],
+  restart: ['restart (it is unhealthy)', 'restarted'],
 } as const;
 
 export type BoardChange = keyof typeof CHANGE_TEXTS;
@@ -56,9 +60,16 @@ export function planLines(changes: ReadonlyMap<string, readonly BoardChange[]>):
   const textOf = (id: string): string =>
     changes
       .get(id)!
-      .map((change) => CHANGE_TEXTS[change])
+      .map((change) => CHANGE_TEXTS[change][0])
       .join(', ') || 'up to date';
   return [...Map.groupBy(changes.keys(), textOf)].map(
     ([text, ids]) => `${ids.join(', ')}: ${text}`,
   );
+}
+
+/** `changes` is null for a board that needed none, and empty if damaged files were replaced. */
+export function resultText(changes: readonly BoardChange[] | null, version: string): string {
+  if (changes === null) return 'up to date';
+  const texts = changes.map((change) => CHANGE_TEXTS[change][1].replace('VERSION', () => version));
+  return texts.join(', ') || 'restored its files';
 }

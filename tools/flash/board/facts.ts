@@ -124,6 +124,7 @@ const HEALTH_WORDS: Readonly<Record<string, string>> = {
   'radio=up': 'radio connected (no peers)',
   'radio=down': 'radio disconnected',
   'store=ok': 'storage OK',
+  'store=starting': 'storage starting',
   'store=trouble': 'storage failing',
   'body=ok': 'hardware OK',
   'body=lost': 'hardware or program not responding',

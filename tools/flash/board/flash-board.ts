@@ -48,7 +48,7 @@ export async function flashBoard(request: FlashRequest, plan: BoardPlan): Promis
   if (isClockBehind(facts, Date.now())) await advanceClock(shell, request);
   for (const warning of plan.warnings) request.warn(warning);
   checkBoardPlan(plan);
-  for (const line of actionLines(plan, { dryRun: false })) request.log(line);
+  for (const line of actionLines(plan, { dryRun: false })) request.detail(line);
   const report = plannedReport(plan);
   if (plan.action === 'none') return report;
   const files = [
@@ -73,7 +73,7 @@ async function flashDeployment(
   { action, program, transfer, isOtherWire }: BoardPlan,
   files: Etc['files'],
 ): Promise<Deployed> {
-  const { id, shell, guard, facts, etc, release, log } = request;
+  const { id, guard, facts, etc, release, log } = request;
   const before = facts.current?.release ?? null;
   if (action === 'release') await send(request, guard, release, transfer, before);
   if (program.hasNewRequirements)
@@ -94,12 +94,6 @@ async function flashDeployment(
   });
   if (health.lostlinks)
     request.warn(`${id} is running without full redundancy; links down: ${health.lostlinks}`);
-  // A UDP link is up as soon as its port is open, which proves little.
-  if (etc.udp !== null && health.radio === 'up')
-    log(
-      `${id} has not heard from any other member yet. This is expected for the first board; otherwise run ` +
-        shell.manualCommand('sudo -u roost roost doctor'),
-    );
   return { deployment, health };
 }
 
@@ -109,7 +103,7 @@ async function flashSettings(request: FlashRequest, files: Etc['files']): Promis
   const staging = guard.deploy(release, '--etc', etcTarStream(files));
   const staged = await beforeSwitch(request, release, staging);
   const health = await applySettings(request, guard, etc, staged);
-  request.log(settingsText(id, { isDryRun: false }));
+  request.detail(settingsText(id, { isDryRun: false }));
   return { deployment, health };
 }
 
@@ -145,7 +139,7 @@ async function send(
   await beforeSwitch(request, before, guard.bootstrap());
   const tar = releaseTar(folder, paths, (sent) => request.onBytes(Math.min(sent, bytes), bytes));
   await beforeSwitch(request, before, guard.receive(id, tar));
-  request.log(`sent and verified in ${formatSeconds(performance.now() - beganMs, 1)}`);
+  request.detail(`sent and verified in ${formatSeconds(performance.now() - beganMs, 1)}`);
 }
 
 /** Adds to any FlashError before the switch that the board still runs its previous release. */

@@ -26,6 +26,7 @@ interface TrialRequest {
   readonly id: string;
   readonly waitMs: number;
   readonly log: (line: string) => void;
+  readonly detail: (line: string) => void;
 }
 
 interface Switch {
@@ -47,12 +48,12 @@ export async function runTrial(
   guard: Guard,
   { release, deployment, before, role, need, formerPid }: Switch,
 ): Promise<Facts['health']> {
-  const { shell, id, waitMs, log } = request;
-  log(`starting deployment ${deployment} and waiting for ${id} to pass its health check`);
+  const { shell, id, waitMs, detail } = request;
+  detail(`starting deployment ${deployment} and waiting for ${id} to pass its health check`);
   const verdict = await watch(request, guard, deployment, need);
   if (verdict.end === 'good') {
     const { health } = await guard.facts();
-    log(`${id} is running ${release}: ${healthText(health)}`);
+    detail(`${id} is running ${release}: ${healthText(health)}`);
     return health;
   }
   if (verdict.end === 'rolled-back') {
@@ -97,7 +98,7 @@ async function watch(
   deployment: number,
   need: string | null,
 ): Promise<Verdict> {
-  const { shell, id, waitMs, log } = request;
+  const { shell, id, waitMs, log, detail } = request;
   const untilMs = performance.now() + waitMs + VERDICT_GRACE_MS;
   const state =
     `the board has started deployment ${deployment} and will keep it or roll it back automatically. Check the result with ` +
@@ -107,7 +108,7 @@ async function watch(
     const ran = await guard.try(deployment, {
       waitMs,
       need,
-      onLine: (line) => logIndented(log, line),
+      onLine: (line) => logIndented(detail, line),
     });
     if (ran.isCut) log(cutNotice(shell.shown));
     for (;;) {

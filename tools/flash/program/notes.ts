@@ -23,7 +23,7 @@ export interface ProgramNotes {
 }
 
 interface NoteReporter {
-  log(line: string): void;
+  detail(line: string): void;
   warn(line: string): void;
 }
 
@@ -42,7 +42,7 @@ export function reportNotes(
     const list = isCut ? `${listOf(paths, MAX_LEFT_OUT_PATHS)} (see --dry-run)` : listOf(paths);
     const line = `the program leaves out ${list}: ${explanation(reason, paths)}`;
     if (reason.isWarning) reporter.warn(line);
-    else reporter.log(line);
+    else reporter.detail(line);
   }
   for (const { reason, paths } of byReason(programs.flatMap(({ exposed }) => exposed))) {
     const list = listOf(paths, reason.isSecret ? paths.length : MAX_EXPOSED_PATHS);

@@ -8,6 +8,7 @@ import type { Manifest } from '../../../firmware/update/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
 import { clearRetained } from '../../hub/leavers.ts';
 import { recordPlans } from '../../members/adopt-plans.ts';
+import { boardChanges, resultText } from '../board/board-change.ts';
 import { type BoardPlan, type FlashReport, factsLine, planBoard } from '../board/board-plan.ts';
 import { refreshSurvey } from '../board/board-survey.ts';
 import { checkFacts } from '../board/facts.ts';
@@ -156,7 +157,7 @@ function writeSwarmFile({ session, survey, applied }: Application): void {
     );
   applied.text = survey.hub!.move!.text;
   writeAtomically(options.config, applied.text);
-  reporter.log(`updated ${options.config}`);
+  for (const line of survey.hub!.move!.lines) reporter.log(`${options.config}: set ${line}`);
 }
 
 /** Earlier steps can renew a board's secrets or affect its health, so its plan is refreshed first. */
@@ -170,7 +171,7 @@ async function flashMember(
   const { all, waitMs, force = false } = options;
   const board = await readBoard(connected);
   const { id, shell, facts, atMs } = board;
-  if (all) reporter.log(factsLine(id, shell.shown, facts));
+  if (all) reporter.detail(factsLine(id, shell.shown, facts));
   checkFacts(facts, { shell, id, nowMs: atMs, force: force || isRenamed(zone.config, board) });
   const kept = keptSettings(survey.hub, board);
   // A new value voids the settings that the member received over MQTT.
@@ -194,6 +195,14 @@ async function flashMember(
   const report = await flashBoard(request, plan);
   zone.base.recordSuccess(id);
   applied.reports.set(id, report);
+  const changes = report.verdict === 'good' ? boardChanges(facts, now, release.id) : null;
+  reporter.done(`${id}: ${resultText(changes, release.manifest.version)}`);
+  // A UDP link is up as soon as its port is open, which proves little. A rollout waits for the peers.
+  if (!all && changes !== null && etc.udp !== null && report.health.radio === 'up')
+    reporter.log(
+      `${id} has not heard from any other member yet. This is expected for the first board; otherwise run ` +
+        shell.manualCommand('sudo -u roost roost doctor'),
+    );
   return report;
 }
 

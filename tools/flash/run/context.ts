@@ -33,6 +33,10 @@ export interface FlashOptions extends SwarmFile {
 export interface FlashReporter {
   log(line: string): void;
   warn(line: string): void;
+  /** A step that the owner needs to see only on request, or if the board then fails. */
+  detail(line: string): void;
+  /** The result of one board. */
+  done(line: string): void;
   onBytes(sent: number, total: number): void;
 }
 

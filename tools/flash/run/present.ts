@@ -36,7 +36,7 @@ export async function confirmPlan(run: FlashRun, plan: FlashPlan): Promise<InZon
   }
   for (const { statement, condition } of plan.questions)
     await unlessInterrupted(run.confirm(statement, condition), run.signal);
-  for (const line of plan.overview) run.reporter.log(`plan: ${line}`);
+  for (const line of plan.overview) run.reporter.detail(`plan: ${line}`);
   return confirmed;
 }
 

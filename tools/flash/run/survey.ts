@@ -102,8 +102,8 @@ async function openZone(
   const run = { ...session, options };
   if (etc) {
     reportFiles(run, [etc]);
-    for (const line of etc.moved) run.reporter.log(line);
-    run.reporter.log(factsLine(etc.id, boards[0]!.shell.shown, boards[0]!.facts));
+    for (const line of etc.moved) run.reporter.detail(line);
+    run.reporter.detail(factsLine(etc.id, boards[0]!.shell.shown, boards[0]!.facts));
   }
   const { force = false } = options;
   for (const { id, shell, facts, atMs } of boards)

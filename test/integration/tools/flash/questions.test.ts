@@ -29,7 +29,13 @@ async function siteOf(swarm: string) {
   const warnings: string[] = [];
   const run: Omit<ShellRun, 'confirm'> = {
     options,
-    reporter: { log() {}, warn: (text) => void warnings.push(text), onBytes() {} },
+    reporter: {
+      log() {},
+      detail() {},
+      done() {},
+      warn: (text) => void warnings.push(text),
+      onBytes() {},
+    },
     signal: new AbortController().signal,
     rotateKey: async () => {},
     open: (id) =>

@@ -167,11 +167,3 @@ test('the status shows both deployments and the reason of a manual rollback', as
     board       arm64, 9.2 GB free"
   `);
 });
-
-test('a UDP member that has not heard a peer gets a notice', async () => {
-  const { file } = linkSwarm(scratch, { udp: 'farm-%id.local:7440' });
-  const lines = await flash(RUNNING.replace('radio=joined', 'radio=up'), {}, false, file);
-  expect(lines.at(-1)).toMatchInlineSnapshot(
-    `"r1 has not heard from any other member yet. This is expected for the first board; otherwise run sudo -u roost roost doctor"`,
-  );
-});

@@ -15,7 +15,7 @@ const TOKENS = 'alice correct-horse-battery-staple\n';
 function report(programs: readonly ProgramNotes[], isDryRun = false): string[] {
   const lines: string[] = [];
   reportNotes(programs, isDryRun, {
-    log: (line) => lines.push(line),
+    detail: (line) => lines.push(line),
     warn: (line) => lines.push(`warning: ${line}`),
   });
   return lines;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { HUB_CREDENTIALS } from '../../../../firmware/config/index.ts';
 import type { Manifest } from '../../../../firmware/update/index.ts';
-import { CREDENTIALS } from '../../../../tools/broker/hub-settings.ts';
 import { checkBoardPlan, planBoard } from '../../../../tools/flash/board/board-plan.ts';
 import { parseFacts } from '../../../../tools/flash/board/facts.ts';
 import type { HubSurvey } from '../../../../tools/flash/run/hub-survey.ts';
@@ -18,7 +18,7 @@ const text = JSON.stringify({
   key: { file: './swarm.key' },
   radio: link,
   telemetry: link,
-  broker: CREDENTIALS,
+  broker: HUB_CREDENTIALS,
   robots: [{ ids: 'r1..2', board: 'virtual' }],
   pads: [{ id: 'p1', board: 'virtual' }],
 });

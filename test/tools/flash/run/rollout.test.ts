@@ -83,7 +83,7 @@ function stage(given: Given) {
       };
     },
     options: { config: 'swarm.yaml', set: [], all: true, waitMs: 600_000 },
-    reporter: { log() {}, warn() {}, onBytes() {} },
+    reporter: { log() {}, detail() {}, done() {}, warn() {}, onBytes() {} },
   };
   return { request, log, alone };
 }
