@@ -21,7 +21,7 @@ export function AccessControl({ store, access }: Props) {
       </p>
     );
   }
-  const given = access.token.value !== null;
+  const given = access.hasToken.value;
   const close = () => dialog.current?.close();
   return (
     <>
@@ -45,7 +45,7 @@ interface TokenProps {
 export function TokenForm({ access, onDone, onCancel }: TokenProps) {
   const [text, setText] = useState('');
   const field = useId();
-  const given = access.token.value !== null;
+  const given = access.hasToken.value;
   return (
     <form
       onSubmit={(event) => {

@@ -1,4 +1,5 @@
 /** The page's entry point: creates the shared state and renders the shell. */
+import './older-browsers.ts';
 import { render } from 'preact';
 import { openAccess } from './access.ts';
 import { openRoute } from './route.ts';

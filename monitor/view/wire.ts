@@ -225,5 +225,8 @@ export interface CommandAnswer {
 /** The answer of `/api/output`. */
 export type { OutputLine, ProgramOutput } from '../../src/runtime/software.ts';
 
+/** The page sends its origin in this header, without which its cookie does not count. */
+export const PAGE_HEADER = 'x-roost-page';
+
 /** How many commands the monitor accepts from one token. */
 export const COMMAND_LIMIT = { burst: 20, perSecond: 2 } as const;

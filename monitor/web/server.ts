@@ -7,7 +7,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { ProgramOutput } from '../../src/runtime/software.ts';
 import { COMMAND_LIMIT } from '../view/wire.ts';
 import { checkHostAndOrigin, type HostNames } from './access.ts';
-import { answerCommand, authenticate, type CommandRoute } from './command-route.ts';
+import { answerCommand, answerSignIn, authenticate, type CommandRoute } from './command-route.ts';
 import { answerHistory, sendTrace } from './history-routes.ts';
 import { LiveSockets } from './live-sockets.ts';
 import type { WebMonitor } from './monitor-port.ts';
@@ -128,7 +128,8 @@ export async function startWeb(options: WebOptions): Promise<Web> {
     const url = URL.parse(request.url ?? '/', 'http://monitor');
     if (url === null) return send(request, response, refusal(400, 'invalid URL'));
     const isCommand = url.pathname === '/api/command';
-    const allowed = isCommand ? ['POST'] : ['GET', 'HEAD'];
+    const isSession = url.pathname === '/api/session';
+    const allowed = isCommand ? ['POST'] : isSession ? ['POST', 'DELETE'] : ['GET', 'HEAD'];
     if (!allowed.includes(request.method ?? '')) {
       const headers = { allow: allowed.join(', ') };
       return send(request, response, {
@@ -137,6 +138,7 @@ export async function startWeb(options: WebOptions): Promise<Web> {
       });
     }
     if (isCommand) return send(request, response, await answerCommand(commands, request));
+    if (isSession) return send(request, response, answerSignIn(commands, request));
     return read(url, request, response);
   };
 

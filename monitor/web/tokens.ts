@@ -3,7 +3,7 @@
  * so its timing reveals nothing.
  */
 
-import { createHash, timingSafeEqual } from 'node:crypto';
+import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
 
 /** The message is for the user at the terminal. */
 export class TokensError extends Error {}
@@ -51,6 +51,22 @@ export class Tokens {
       timingSafeEqual(known.unquotedDigest, unquotedDigest),
     );
     return exact[0]?.name ?? (loose.length === 1 ? loose[0]!.name : null);
+  }
+
+  /** A value that stands for the token `name` within `scope`. It ends with that token. */
+  sessionOf(name: string, scope: string): string {
+    const { digest } = this.known.find((known) => known.name === name)!;
+    return createHmac('sha256', digest).update(`roost session ${scope}`).digest('base64url');
+  }
+
+  /** Returns the name of the token for which one of `values` stands, or null. */
+  nameOfSession(values: readonly string[], scope: string): string | null {
+    const digests = values.map(digestOf);
+    const matching = this.known.filter(({ name }) => {
+      const expected = digestOf(this.sessionOf(name, scope));
+      return digests.some((digest) => timingSafeEqual(digest, expected));
+    });
+    return matching[0]?.name ?? null;
   }
 }
 

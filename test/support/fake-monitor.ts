@@ -23,6 +23,9 @@ import type {
   MonitorMessage,
   SeriesAnswer,
 } from '../../monitor/view/wire.ts';
+import { answerSignIn, authenticate, type CommandRoute } from '../../monitor/web/command-route.ts';
+import { send } from '../../monitor/web/response.ts';
+import { Tokens } from '../../monitor/web/tokens.ts';
 
 const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
@@ -129,11 +132,19 @@ export async function openFakeMonitor(options: FakeMonitorOptions): Promise<Fake
     }
   }
 
+  const route = {
+    tokens:
+      options.token === undefined ? null : new Tokens([{ name: 'owner', token: options.token }]),
+    attempts: { take: () => true },
+  } as unknown as CommandRoute;
+
   async function handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const url = new URL(request.url ?? '/', 'http://monitor');
     response.setHeader('content-security-policy', CONTENT_SECURITY_POLICY);
     response.setHeader('x-content-type-options', 'nosniff');
     if (url.pathname === '/api/command') return await command(request, response);
+    if (url.pathname === '/api/session')
+      return await send(request, response, answerSignIn(route, request));
     if (url.pathname === '/api/state') return json(response, 200, view);
     if (url.pathname.startsWith('/api/history/')) {
       asked.push(url);
@@ -152,7 +163,7 @@ export async function openFakeMonitor(options: FakeMonitorOptions): Promise<Fake
     let body = '';
     for await (const chunk of request) body += String(chunk);
     if (options.token === undefined) return json(response, 403, refusal('read-only'));
-    if (request.headers.authorization !== `Bearer ${options.token}`) {
+    if (typeof authenticate(route, request) !== 'string') {
       return json(response, 401, refusal('invalid token'));
     }
     const asks = JSON.parse(body) as CommandRequest;

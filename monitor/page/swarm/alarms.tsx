@@ -138,7 +138,7 @@ function Advice({ group: { cause, consequences }, store, access }: GroupProps) {
     view && loaded && store.commands.value ? loaded.answersTo([cause, ...urgent], view) : [];
   // The button for a dead robot states the whole fix.
   const isBrief =
-    access.token.value !== null &&
+    access.hasToken.value &&
     choices[0]?.[1].request?.moved &&
     (cause.kind === 'member-silent' || cause.code === 'robot-left-on-pad');
   const [effect, ...effects] = cause.effects ?? [];
@@ -157,7 +157,7 @@ function Advice({ group: { cause, consequences }, store, access }: GroupProps) {
       {!isBrief && fix}
       {loaded && choices.length > 0 && (
         <div class="alarm-answers">
-          {access.token.value === null ? (
+          {!access.hasToken.value ? (
             <loaded.TokenPrompt access={access} />
           ) : (
             <loaded.CommandButtons

@@ -20,7 +20,7 @@ export function BatteryKnowledge({ robot, store, access }: Props) {
   // The button stays after its command has worked, to keep the focus and show the outcome.
   const hasLearned = useRef(false);
   hasLearned.current ||= learned.length > 0;
-  const mayCommand = store.commands.value && access.token.value !== null && isCurrent(robot);
+  const mayCommand = store.commands.value && access.hasToken.value && isCurrent(robot);
   const setting = suggestedSetting(robot);
   return (
     <section class="battery-facts">

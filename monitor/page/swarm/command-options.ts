@@ -237,12 +237,15 @@ function canPark({ parkedBy, software }: RobotView): boolean {
   return parkedBy !== 'operator' && software?.version !== null;
 }
 
-function resumeText({ phase, held, parkedBy }: RobotView, name: string): CommandText | false {
+function resumeText(
+  { phase, held, parkedBy, isStarting }: RobotView,
+  name: string,
+): CommandText | false {
   const ended = [held && 'the hold', parkedBy === 'operator' && 'parking']
     .filter(Boolean)
     .join(' and ');
   const button = `Resume ${name}`;
-  if (phase === 'fault') {
+  if (phase === 'fault' && !isStarting) {
     const does = `${name} tries to continue, and may drive. Fix the cause of its fault first.${ended && ` This also ends ${ended}.`}`;
     return { title: 'Retry after the fault', button, does };
   }

@@ -37,7 +37,7 @@ export function Commands({ member, store, access }: Props) {
       </section>
     );
   }
-  if (access.token.value === null) {
+  if (!access.hasToken.value) {
     return (
       <section class="commands">
         <h3>Commands</h3>

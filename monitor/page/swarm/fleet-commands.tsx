@@ -23,7 +23,7 @@ export function FleetCommands({ ids, store, access }: Props) {
   const [busy, setBusy] = useState(false);
   const [outcome, setOutcome] = useState<Outcome>(null);
   const opener = useRef<HTMLElement | null>(null);
-  if (!store.commands.value || access.token.value === null) return null;
+  if (!store.commands.value || !access.hasToken.value) return null;
   const commands = fleetCommands(ids.flatMap((id) => lookup(store.view.peek()?.robots, id) ?? []));
   // The robots may have changed since the form was opened.
   const current = busy

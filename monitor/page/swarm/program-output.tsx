@@ -1,36 +1,37 @@
 /** The prints and tracebacks of a member's program, which are fetched only while they are shown. */
 import { useEffect, useState } from 'preact/hooks';
 import type { OutputLine, ProgramOutput } from '../../view/wire.ts';
-import { bearer } from '../access.ts';
+import type { Access } from '../access.ts';
 
 const POLL_MS = 1000;
 /** As many as a member keeps. */
 const MAX_LINES = 1000;
 
-interface Props<Token> {
+interface Props {
   readonly id: string;
-  readonly token: Token;
+  readonly access: Access;
 }
 
-export function OutputSection({ id, token }: Props<string | null>) {
+export function OutputSection({ id, access }: Props) {
+  const hasToken = access.hasToken.value;
   const [isOpen, setOpen] = useState(false);
   return (
     <details class="panel-more" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>Program output</summary>
-      {token === null && <p class="muted">Output can contain secrets, so it requires a token.</p>}
-      {token !== null && isOpen && <Lines key={id + token} id={id} token={token} />}
+      {!hasToken && <p class="muted">Output can contain secrets, so it requires a token.</p>}
+      {hasToken && isOpen && <Lines key={id} id={id} access={access} />}
     </details>
   );
 }
 
-function Lines({ id, token }: Props<string>) {
+function Lines({ id, access }: Props) {
   const [lines, setLines] = useState<readonly OutputLine[]>([]);
   const [problem, setProblem] = useState<string | null>(null);
   useEffect(() => {
     let isShown = true;
     const poll = async (cursor: string): Promise<void> => {
       if (!isShown) return;
-      const output = await fetchOutput({ id, token }, cursor);
+      const output = await fetchOutput({ id, access }, cursor);
       const hasFailed = typeof output === 'string';
       setProblem(hasFailed ? output : null);
       if (!hasFailed) setLines((known) => [...known, ...output.lines].slice(-MAX_LINES));
@@ -40,7 +41,7 @@ function Lines({ id, token }: Props<string>) {
     return () => {
       isShown = false;
     };
-  }, [id, token]);
+  }, [id, access]);
   return (
     <>
       {problem !== null && <p class="notice">No output: {problem}.</p>}
@@ -60,16 +61,10 @@ function Lines({ id, token }: Props<string>) {
   );
 }
 
-async function fetchOutput(
-  { id, token }: Props<string>,
-  cursor: string,
-): Promise<ProgramOutput | string> {
+async function fetchOutput({ id, access }: Props, cursor: string): Promise<ProgramOutput | string> {
   try {
-    const url = new URL(
-      `api/output?${new URLSearchParams({ member: id, cursor })}`,
-      document.baseURI,
-    );
-    const response = await fetch(url, { headers: { authorization: bearer(token) } });
+    const query = new URLSearchParams({ member: id, cursor });
+    const response = await access.request(`api/output?${query}`);
     const body = await response.json();
     return response.ok ? body : String(body.error);
   } catch {

@@ -22,7 +22,7 @@ import { freePort } from '../../../support/free-port.ts';
 import { until } from '../../../support/until.ts';
 
 const browser = chromiumForFile();
-const TOKEN = 'open sesame/1';
+const TOKEN = 'open%sesame/1';
 let monitor: FakeMonitor;
 let opened: OpenedPage;
 let page: Page;
@@ -240,6 +240,9 @@ describe('commands', () => {
 
   test('use a token from the URL, which is removed there and kept until it is forgotten', async () => {
     await passTokenInAddress();
+    await until('the cookie is set', async () => (await page.context().cookies()).length > 0);
+    // Safari does this after some weeks without a visit.
+    await page.evaluate('localStorage.clear()');
     await page.reload();
     await openPanel('r1');
     await verb('release').waitFor();
@@ -252,6 +255,17 @@ describe('commands', () => {
     monitor.show(monitor.view, false);
     expect(await textOf(dialog().locator('.commands > .muted'))).toContain('--tokens');
     expect(await dialog().locator('[data-verb]').count()).toBe(0);
+  });
+
+  test('use the token that release 0.6.0 has stored, which the cookie then replaces', async () => {
+    await page.evaluate(`localStorage.setItem('roost-token', '${TOKEN}')`);
+    await page.reload();
+    await until('the stored token is gone', () =>
+      page.evaluate("!localStorage.getItem('roost-token')"),
+    );
+    await page.reload();
+    await openPanel('r1');
+    await verb('release').waitFor();
   });
 
   test('release a pad only with a reason, which is sent with the command', async () => {
