@@ -15,6 +15,11 @@ import {
 import { bySeverity, oneLine } from '../notify/notification.ts';
 import type { MonitorLinkOptions } from '../server/ports.ts';
 import type { AlarmGroup } from '../view/alarm-groups.ts';
+import type { AlarmView } from '../view/view.ts';
+
+/** A push notification holds 4 KB in all. */
+const MAX_MESSAGE_CHARACTERS = 2000;
+const SEPARATOR = '; ';
 
 interface ProblemSensorOptions {
   readonly swarm: string;
@@ -69,13 +74,30 @@ function stateText(groups: readonly AlarmGroup[]): string {
   // Whenever this can be published, a lost broker is already back.
   const causes = bySeverity(groups).filter(({ cause }) => cause.kind !== 'broker-down');
   const first = causes[0]?.cause;
-  const more = causes.length > 1 ? ` (and ${causes.length - 1} more)` : '';
   return JSON.stringify({
     v: 1,
     problem: first !== undefined,
     severity: first?.severity ?? null,
     code: first?.code ?? null,
     count: causes.length,
-    message: first === undefined ? '' : `${oneLine(first.text)}${more}`,
+    message: messageOf(causes.map(({ cause }) => cause)),
   });
+}
+
+/** Names every alarm. Only if their texts do not fit, the later ones get just a code and a subject. */
+function messageOf(alarms: readonly AlarmView[]): string {
+  const texts = alarms.map(
+    ({ code, member, pad, zone }) => `${member ?? pad ?? zone ?? 'swarm'}: ${code}`,
+  );
+  let length = texts.join(SEPARATOR).length;
+  for (const [index, alarm] of alarms.entries()) {
+    const text = oneLine(alarm.text);
+    length += text.length - texts[index]!.length;
+    if (index > 0 && length > MAX_MESSAGE_CHARACTERS) break;
+    texts[index] = text;
+  }
+  const message = texts.join(SEPARATOR);
+  return message.length > MAX_MESSAGE_CHARACTERS
+    ? `${message.slice(0, MAX_MESSAGE_CHARACTERS)}...`
+    : message;
 }
