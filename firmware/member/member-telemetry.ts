@@ -12,6 +12,7 @@ import type { BrokerCredentials } from '../mqtt/broker-access.ts';
 import { newProbeTopic } from '../mqtt/probe.ts';
 import type { Log } from '../platform/log.ts';
 import { startInterval, systemTimers } from '../platform/timer.ts';
+import { Admissions } from '../telemetry/admissions.ts';
 import { describeCommand } from '../telemetry/command.ts';
 import { readDeployment } from '../telemetry/deployment.ts';
 import type { TelemetryExtension } from '../telemetry/extension.ts';
@@ -48,7 +49,6 @@ interface MemberTelemetryOptions extends LocalMember {
   readonly output?: OutputBuffer | null;
   /** Absent for identical robots, whose numbers never change. */
   readonly numbering?: NumberingSource;
-  readonly isProgramStarting?: () => boolean;
   /** Returns the current communication health. */
   readonly health: () => MemberHealth;
   /** Returns the status of each link. Absent if there is only one. */
@@ -66,6 +66,7 @@ export class MemberTelemetry {
   private readonly telemetry: ExtendedTelemetry | null;
   private readonly extensions: readonly TelemetryExtension[];
   private readonly stopRecheck: () => void;
+  private readonly admissions = new Admissions();
   private isPlanned = false;
   private software: Software;
   private programError: ProgramError | null = null;
@@ -103,13 +104,14 @@ export class MemberTelemetry {
     const { timeline } = this.options;
     timeline.at(timeline.nowMs + STATE_DELAY_MS, () => {
       this.isPlanned = false;
-      const { config, self, describe, counts, links } = this.options;
+      const { config, self, describe, counts, links, clock } = this.options;
       this.telemetry?.state(
         stateFields({
           v: 1,
           id: memberId(config.roster, self),
           zone: config.zone,
           ...describe(),
+          ...this.admissions.fields(clock),
           software: this.software,
           ...(this.programError && { programError: this.programError }),
           frames: counts(),
@@ -121,11 +123,8 @@ export class MemberTelemetry {
 
   /** Publishes an event. */
   note(record: TraceRecord): void {
-    if (
-      record.event === 'alarm' &&
-      PROGRAM_CODES.has(record.code) &&
-      !this.options.isProgramStarting?.()
-    ) {
+    this.admissions.note(record);
+    if (record.event === 'alarm' && PROGRAM_CODES.has(record.code)) {
       const text = String(record.reason).slice(0, MAX_ERROR_CHARACTERS);
       this.programError = { text, atMs: Math.round(this.options.clock.wallMs()) };
     }

@@ -21,6 +21,7 @@ type Fields = Unchecked<PadStatus> & Unchecked<Wait> & Unchecked<LinkStatus>;
 
 /** Overrides the fields whose changes are never worth a state of their own, on any link. */
 export const UNTRACKED_FIELDS = {
+  admittedAtMs: undefined,
   batteryFacts: undefined,
   chargeSecondsLeft: undefined,
 } satisfies Unchecked<PublishedState>;

@@ -33,6 +33,7 @@ function statusOf(pad: PadView, { view, nowMs, nameOf }: RowFrame): Part {
     return [looked ? 'faint' : 'bad', unknown ? 'No data' : 'Offline'];
   if (waking) return ['busy', 'Waking a robot'];
   if (lost.length > 0) return ['bad', `${lost.map(nameOf).join(', ')} (offline)`];
+  if (occupant?.isSinceUnknown) return ['good', nameOf(occupant.robot)];
   if (occupant)
     return [
       'good',
@@ -42,6 +43,7 @@ function statusOf(pad: PadView, { view, nowMs, nameOf }: RowFrame): Part {
   if (blocker?.isCertain) return ['bad', `Blocked by ${nameOf(blocker.robot)}`];
   if (blocker || pad.leftBehind !== undefined) return ['bad', 'May be occupied'];
   if (fault !== null) return ['bad', 'Fault'];
+  if (pad.isStarting) return ['faint', 'Starting'];
   if (online === null && !isPassive({ guard })) return ['faint', 'Unknown'];
   if (service !== 'open') return ['faint', phaseLabel(service)];
   return contact ? ['waits', 'Occupied'] : ['faint', 'Free'];

@@ -88,6 +88,8 @@ export interface KeptCharge {
   /** When the robot stopped, and when it must leave without a renewal, on the machine's clock. */
   readonly stoppedAtMs: number;
   readonly leaveAtMs: number;
+  /** On the same clock. Absent up to release 0.6.0. */
+  readonly admittedAtMs?: number | undefined;
   readonly isTopUp: boolean;
   readonly isCommanded: boolean;
   readonly batteryPercent: number | null;

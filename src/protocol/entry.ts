@@ -66,6 +66,8 @@ export class Entry {
   lastAttempt = 0;
   /** The previous incarnation began this entry. */
   isInherited = false;
+  /** Undefined before the admission, and for an entry that release 0.6.0 or earlier began. */
+  admittedAtMs: number | undefined;
   /** The acceptors that no longer have the lease of an inherited entry. */
   private endedAt: readonly MemberIndex[] = [];
   private use: PadUse = 'charge';
@@ -135,7 +137,8 @@ export class Entry {
   }
 
   /** Continues a docked entry of the previous incarnation, whose token is gone. */
-  inherit(lastAttempt: number): void {
+  inherit(lastAttempt: number, admittedAtMs: number | undefined): void {
+    this.admittedAtMs = admittedAtMs;
     this.isInherited = true;
     this.orphaned = true;
     this.docked = true;
@@ -263,7 +266,9 @@ export class Entry {
     this.untilMs = untilMs;
     this.unanswered = 0;
     this.leaveNotified = false;
-    const resumed = first && this.isInherited && { resumed: true as const };
+    if (first && !this.isInherited) this.admittedAtMs = now;
+    const stay = this.admittedAtMs !== undefined && { stayMs: Math.round(now - this.admittedAtMs) };
+    const resumed = first && this.isInherited && { resumed: true as const, ...stay };
     context.event({
       event: first ? 'enter' : 'renew',
       pad,

@@ -187,6 +187,8 @@ export type MemberEvent =
       readonly untilMs: number;
       /** The entry began before a restart, under the same fence. */
       readonly resumed?: true;
+      /** With `resumed`: the time since the first admission, if that is known. */
+      readonly stayMs?: number;
     }
   | {
       readonly event: 'exit';

@@ -245,18 +245,19 @@ export class Turn {
       attempt: entry.lastAttempt,
       stoppedAtMs: now,
       leaveAtMs,
+      ...(entry.admittedAtMs !== undefined && { admittedAtMs: entry.admittedAtMs }),
     };
     this.abandon('restart');
     context.persist(withNotes(context.durable, { charge: kept }));
   }
 
   /** Renews the lease of the previous incarnation. That needs no token, and so no place in the queue. */
-  continue({ fence, attempt }: KeptCharge): void {
+  continue({ fence, attempt, admittedAtMs }: KeptCharge): void {
     const { context, pad } = this;
     if (!context.mayRequest(pad)) return;
     this.entry = new Entry(context, pad, fence, null, 0);
     this.view.observe(fence, context.self);
-    this.entry.inherit(attempt);
+    this.entry.inherit(attempt, admittedAtMs);
     this.lost = { fence, gapMs: context.timing.beatMs };
     context.setTimer('lost', context.now + this.lost.gapMs, pad);
   }

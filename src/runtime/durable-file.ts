@@ -98,6 +98,7 @@ export const DURABLE: Shape = fields({
           attempt: WHOLE,
           stoppedAtMs: DURATION,
           leaveAtMs: DURATION,
+          admittedAtMs: maybe(DURATION),
           isTopUp: oneOf(true, false),
           isCommanded: oneOf(true, false),
           batteryPercent: orNull(WHOLE),

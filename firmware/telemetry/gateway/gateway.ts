@@ -15,6 +15,7 @@ import {
   unpackState,
 } from '../../../src/wire/report-fields.ts';
 import type { Command, Report, ServiceFrame } from '../../../src/wire/service-frames.ts';
+import { Admissions } from '../admissions.ts';
 import { type CommandOutcome, describeCommand } from '../command.ts';
 import type { BareCommand } from '../commands.ts';
 import type { TelemetryOptions } from '../telemetry.ts';
@@ -55,6 +56,7 @@ type GatewayDrop = 'report-malformed' | 'report-odd' | 'report-for-another' | 'r
 
 interface ProxiedMember {
   readonly proxy: MemberProxy;
+  readonly admissions: Admissions;
   state: PlainFields | null;
   /** When the member wrote that state, on the gateway's monotonic clock. */
   mono: number;
@@ -171,7 +173,7 @@ export class Gateway {
     from: MemberIndex,
     news: Partial<Pick<ProxiedMember, 'state' | 'mono' | 'frames' | 'release'>>,
   ): void {
-    const { roster, zone } = this.options;
+    const { roster, zone, clock } = this.options;
     const shown = Object.assign(this.shownOf(from), news);
     const { state, mono, frames, release, proxy } = shown;
     // Counts are published only as part of a state.
@@ -182,6 +184,7 @@ export class Gateway {
       id: memberId(roster, from),
       zone,
       ...state,
+      ...shown.admissions.fields(clock),
       frames,
       ...software,
       mono,
@@ -194,7 +197,9 @@ export class Gateway {
     const { event, boot, seq, ageMs, leftMs, fields } = shown;
     const mono = reportedMono - ageMs;
     const t = clock.wallMs() - Math.round(clock.monoMs() - mono);
-    this.shownOf(from).proxy.event({
+    const { proxy, admissions } = this.shownOf(from);
+    admissions.note({ ...fields, event, mono });
+    proxy.event({
       v: 1,
       t,
       mono,
@@ -213,6 +218,7 @@ export class Gateway {
     if (known) return known;
     const shown: ProxiedMember = {
       proxy: this.createProxy(from),
+      admissions: new Admissions(),
       state: null,
       mono: Number.NEGATIVE_INFINITY,
       frames: NO_FRAMES,

@@ -54,7 +54,7 @@ export function stayByLease(
   const isEntry = event.event === 'enter' && !event.resumed && !(goesOn && stay?.isWhole);
   const isOver = fence !== null && pad.released !== null && isSameFence(pad.released, fence);
   if (!isOver && (!goesOn || isEntry)) {
-    const since = { sinceMs: atMs, mono: event.mono, isWhole: isEntry };
+    const since = { sinceMs: atMs, mono: event.mono, isEntrySeen: isEntry, isWhole: isEntry };
     beginStay(registry, robot, pad, { pad: pad.id, fence, ...since, ...lease });
   }
   detectOverlap(registry, pad, atMs);
@@ -227,6 +227,7 @@ export function stayByState(
     fence: own.fence ?? null,
     sinceMs: atMs,
     mono,
+    isEntrySeen: false,
     isWhole: false,
     untilMs: null,
     leaseMs: 0,
@@ -290,13 +291,25 @@ export function occupantOf(registry: Registry, pad: PadFacts, nowMs: number) {
   }
   if (newest) {
     const { robot, stay } = newest;
-    return { robot: robot.id, sinceMs: stay.sinceMs, fence: stay.fence };
+    const { sinceMs, fence, isEntrySeen } = stay;
+    const since = isEntrySeen ? { sinceMs } : reportedSince(robot, pad, sinceMs);
+    return { robot: robot.id, ...since, fence };
   }
   // Just after the monitor starts, the pad's retained state is the only information.
   const leased = lease === undefined && pad.online === true ? pad.grants.get(pad.id) : lease;
   if (leased == null || isGone(registry, leased)) return null;
   const same = pad.occupant?.robot === leased ? pad.occupant : null;
-  return same ?? { robot: leased, sinceMs: nowMs, fence: null };
+  if (same && !same.isSinceUnknown) return same;
+  const since = reportedSince(registry.robots.get(leased), pad, same?.sinceMs ?? nowMs);
+  return { robot: leased, ...since, fence: same?.fence ?? null };
+}
+
+/** Robots up to release 0.6.0 do not report their admission. */
+function reportedSince(robot: RobotFacts | undefined, { id }: PadFacts, firstSeenMs: number) {
+  const sinceMs = robot?.admittedAtMs.get(id);
+  return sinceMs === undefined
+    ? ({ sinceMs: firstSeenMs, isSinceUnknown: true } as const)
+    : { sinceMs };
 }
 
 function isOver(

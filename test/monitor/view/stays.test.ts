@@ -70,6 +70,7 @@ test('a late monitor takes the occupant from the pad, unless the robot contradic
   expect(stage.view.pads.p1?.occupant).toEqual({
     robot: 'r1',
     sinceMs: stage.view.atMs,
+    isSinceUnknown: true,
     fence: null,
   });
   stage.online('r1').state('r1', { phase: 'waiting' }).at(1.5);
@@ -105,3 +106,23 @@ test('a restarted robot remains the occupant until the pad releases it', () => {
   stage.event('p1', 'release', { pad: 'p1', fence: [2, 3], robot: 'r1', reason: 'restarted' });
   expect(stage.view.pads.p1?.occupant).toBeNull();
 });
+
+test.each([0, -3_600_000])(
+  'a late monitor times a stay from its admission, with a clock error of %i ms',
+  (errorMs) => {
+    const stage = new Stage().at(400).online('r1', 'p1');
+    const t = stage.view.atMs + errorMs;
+    const pads = [{ pad: 'p1', holder: 'r1', occupied: true, fence: [2, 3] as const }];
+    padSays(stage, 'r1').state('r1', {
+      phase: 'charging',
+      pads,
+      t,
+      admittedAtMs: { p1: t - 300_000 },
+    });
+    expect(stage.at(401).view.pads.p1?.occupant).toEqual({
+      robot: 'r1',
+      sinceMs: stage.view.atMs - 301_000,
+      fence: [2, 3],
+    });
+  },
+);

@@ -47,6 +47,21 @@ test('a charge continues once a slow program reports, and only with a new attemp
   expect(robot.take(LEAVE)).toEqual([]);
 });
 
+test.each([
+  [{ admittedAtMs: 0 }, 13_000],
+  [{}, undefined],
+])('a charge that was kept with %j resumes with a stay of %s ms', (kept, stayMs) => {
+  const robot = start({ charge: { ...charge, ...kept } }, STARTING)
+    .wait(8000)
+    .step({ type: 'body', report: DOCKED })
+    .wait(4000)
+    .hear(3, { ...ENTRY, kind: 'admit', robot: 0, leaseMs: 180_000, attempt: ENTRY.attempt + 1 });
+  const stays = robot.outputs.flatMap((output) =>
+    output.do === 'event' && output.event.event === 'enter' ? [output.event.stayMs] : [],
+  );
+  expect(stays).toEqual([stayMs]);
+});
+
 test('a robot leaves if its pad does not answer within the docked lease', () => {
   const robot = start({ charge }, DOCKED);
   expect(robot.wait(179_000).take(LEAVE)).toEqual([]);

@@ -1,4 +1,5 @@
 /** What the gateway makes of asides: topics' objects, and counts of what it could not use. */
+import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Gateway } from '../../../../firmware/telemetry/gateway/gateway.ts';
@@ -75,6 +76,23 @@ describe('a state', () => {
       { ...own, frames: COUNTS, mono: 50_000, via: 'p1' },
     ]);
     expect(Object.keys(states[1]!)).toEqual([...Object.keys(own), 'frames', 'mono', 'via']);
+  });
+
+  it.each([
+    [{}, { p1: 998_000 }],
+    [{ resumed: true, stayMs: 60_000 }, { p1: 938_000 }],
+    [{ resumed: true }, undefined],
+  ])('has the time of an admission with %j until the exit', (fields, admittedAtMs) => {
+    const stage = new Stage();
+    const turn = { pad: 'p1', fence: [2, 3] };
+    stage.report('events', [packEvent(record('enter', { ...turn, ...fields }), 2000)]);
+    stage.state();
+    stage.report('events', [packEvent(record('exit', turn, 2), 0)]);
+    stage.state();
+    expect(stage.links[0]!.states).toEqual([
+      expect.toSatisfy((state) => isDeepStrictEqual(state.admittedAtMs, admittedAtMs)),
+      expect.not.objectContaining({ admittedAtMs: expect.anything() }),
+    ]);
   });
 
   it('of another pad is published under pads, with a separate connection per member', () => {
