@@ -5,6 +5,9 @@ import type { Readable } from 'node:stream';
 /** A program that never writes a newline must not exhaust the memory. */
 export const MAX_LINE_BYTES = 64 * 1024;
 
+/** What the output shows in place of a longer line. */
+export const LINE_OMITTED = `(a line of more than ${MAX_LINE_BYTES / 1024} KB was omitted)`;
+
 /** Further input is dropped. A program that leaves this much unread has long been hung. */
 export const MAX_UNREAD_BYTES = 1024 * 1024;
 
@@ -95,11 +98,20 @@ export class LineReader {
       return;
     }
     this.bytes += part.length;
-    if (this.bytes > MAX_LINE_BYTES) {
-      this.isTooLong = true;
-      this.parts = [];
-      this.onTooLong();
-      this.onSkipped(this.bytes);
-    } else this.parts.push(part);
+    this.parts.push(part);
+    if (this.bytes > MAX_LINE_BYTES) this.dropOverwritten();
+    if (this.bytes <= MAX_LINE_BYTES) return;
+    this.isTooLong = true;
+    this.parts = [];
+    this.onTooLong();
+    this.onSkipped(this.bytes);
+  }
+
+  /** A progress bar redraws its line after a carriage return, and only its last state matters. */
+  private dropOverwritten(): void {
+    const line = Buffer.concat(this.parts);
+    const rest = line.subarray(line.lastIndexOf(13, -2) + 1);
+    this.parts = [rest];
+    this.bytes = rest.length;
   }
 }

@@ -20,6 +20,7 @@ import type {
 } from './link.ts';
 import { StderrLog } from './stderr-log.ts';
 
+const MAX_NAME_CHARACTERS = 60;
 const RETRY_POLICY = { maxDelayMs: 60_000, settledMs: 10_000 };
 /** Time for the program to stop its motors and exit after its input has closed. */
 const END_WITHIN_MS = 2000;
@@ -90,7 +91,13 @@ export class ProcessLink implements ProgramLink {
   }
 
   private get name(): string {
-    return this.command.name ?? this.command.program.join(' ');
+    const { name, program } = this.command;
+    const line = program.join(' ');
+    // A long command would push the cause out of a message. A shell's line ends with the program.
+    return (
+      name ??
+      (line.length > MAX_NAME_CHARACTERS ? `...${line.slice(3 - MAX_NAME_CHARACTERS)}` : line)
+    );
   }
 
   private start(): void {

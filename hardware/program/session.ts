@@ -6,7 +6,7 @@
  */
 
 import type { Clock, Timer } from '../../src/runtime/ports.ts';
-import { LineReader, MAX_LINE_BYTES } from './line-reader.ts';
+import { LINE_OMITTED, LineReader, MAX_LINE_BYTES } from './line-reader.ts';
 import { forLog, type Reading, type Report, type ReportIssue } from './messages.ts';
 
 const ASK_EVERY_MS = 2000;
@@ -15,7 +15,7 @@ const MAX_UNKNOWN_KEYS = 20;
 export const ANSWER_WITHIN_MS = 4000;
 /** Cameras and machine learning take long to load on a small computer. */
 export const START_WITHIN_MS = 60_000;
-/** A program that prints while it loads gets longer. Its member has a fault meanwhile. */
+/** A program that prints while it loads gets longer. */
 export const MAX_START_MS = 600_000;
 /**
  * Timeouts count checks instead of time, so a pause of the whole machine does not blame the
@@ -186,6 +186,7 @@ export class Session<Order extends { readonly do: string }, Values> {
   }
 
   private tooLong(): void {
+    this.listener.onPrint?.(LINE_OMITTED);
     const what = `a line of more than ${MAX_LINE_BYTES} bytes`;
     this.noise({ what, fix: 'end each object with a newline' }, null);
   }

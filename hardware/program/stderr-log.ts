@@ -8,7 +8,7 @@ import { hidePossibleCredentials } from '../../src/runtime/credentials.ts';
 import { plural } from '../../src/runtime/format.ts';
 import { plainLine, plainLines } from '../../src/runtime/plain-text.ts';
 import type { Timer } from '../../src/runtime/ports.ts';
-import { LineReader, MAX_LINE_BYTES } from './line-reader.ts';
+import { LINE_OMITTED, LineReader, MAX_LINE_BYTES } from './line-reader.ts';
 import type { ProgramLinkPorts } from './link.ts';
 
 const WINDOW_MS = 60_000;
@@ -48,7 +48,10 @@ export class StderrLog {
     this.exception = null;
     return new LineReader(
       (line) => this.log(line),
-      () => this.drop(1, 0),
+      () => {
+        this.ports.onOutput?.(LINE_OMITTED, 'print');
+        this.drop(1, 0);
+      },
       (bytes) => this.drop(0, bytes),
     );
   }

@@ -1,6 +1,7 @@
 /** Keeps the newest output of a member's program, in memory only. */
 
 import { randomBytes } from 'node:crypto';
+import { stripVTControlCharacters } from 'node:util';
 import type { Clock } from '../../../src/runtime/ports.ts';
 import type { OutputKind } from '../../../src/runtime/software.ts';
 
@@ -43,7 +44,9 @@ export class OutputBuffer {
     this.clock = clock;
   }
 
-  add(line: string, kind: OutputKind): void {
+  /** Keeps a line as a terminal would show it, but without colors. */
+  add(written: string, kind: OutputKind): void {
+    const line = stripVTControlCharacters(written.slice(written.lastIndexOf('\r') + 1));
     const kept = kind === 'print' ? this.prints : this.others;
     const text =
       line.length > MAX_LINE_CHARACTERS ? `${line.slice(0, MAX_LINE_CHARACTERS)}...` : line;

@@ -1,5 +1,6 @@
 import { PassThrough } from 'node:stream';
 import { expect, onTestFinished, test } from 'vitest';
+import { OutputBuffer } from '../../../firmware/telemetry/output/buffer.ts';
 import { readInSlices } from '../../../hardware/program/line-reader.ts';
 import { ProcessLink } from '../../../hardware/program/process-link.ts';
 import {
@@ -150,4 +151,22 @@ test('reading never pauses inside a line that has arrived whole', async () => {
     await new Promise(setImmediate);
     expect(heard.at(-1)).toBe('\n');
   }
+});
+
+test('the output keeps the last state of a long progress bar, and marks a line that it omits', () => {
+  const { ports } = setUp();
+  const output = new OutputBuffer(ports.clock);
+  const reader = new StderrLog({
+    ...ports,
+    onOutput: (...line) => output.add(...line),
+  }).newReader();
+  for (let step = 1; step <= 20_000; step++)
+    reader.hear(Buffer.from(`\r\x1b[32mstep ${step}\x1b[0m`));
+  reader.hear(Buffer.from(`\n${'x'.repeat(70_000)}\nnext\n`));
+  const { lines } = output.read({ stream: '', after: 0 }, 10_000);
+  expect(lines.map(({ text }) => text)).toEqual([
+    'step 20000',
+    expect.stringContaining('omitted'),
+    'next',
+  ]);
 });
