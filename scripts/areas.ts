@@ -59,6 +59,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
   package: { integration: ['docs/*', 'processes/build'], system: ['scripts/*'] },
   hub: { system: ['machines/{first-charge,move-to-hub}'] },
   sites: { system: ['machines/{other-network,upgrade-hub,edit-program,rover}'] },
+  'normal-day': { system: ['machines/normal-day'] },
   outages: { system: ['machines/outages'] },
   installation: { system: ['machines/{sd-card,maintenance,deploy-program}'] },
   machines: { system: ['machines/*'] },

@@ -237,7 +237,6 @@ class MemberProcess implements RunningMember, ResourceListener {
       clock: { wallMs: platform.wallMs, monoMs: () => platform.clock.monoMs() },
       serial: radio.air.serial,
       commands: this.commands,
-      isProgramStarting: () => resources.report().report.isStarting === true,
       ring: radio.keys.ring,
       settings: resources.settings,
       output: resources.output,

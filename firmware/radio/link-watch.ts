@@ -40,8 +40,10 @@ interface LinkWatchOptions {
 const SILENT_FRAMES = 8;
 /** Fewer are enough if the link itself has heard nothing, not even heartbeats. */
 const CONFIRMING_FRAMES = 2;
-/** A link is lost after this many seconds of failure, which outlasts a start or a reconnect. */
+/** A link is lost after this many seconds of failure, which outlasts a reconnect. */
 const LOST_SECONDS = 10;
+/** After a boot, the first connection also waits for the Wi-Fi, and perhaps for the hub's own boot. */
+const FIRST_CONNECTION_MS = 60_000;
 /** Each relapse doubles the time that a link must work before it counts as recovered. */
 const MAX_RELAPSES = 4;
 const RELAPSE_WITHIN_MS = 600_000;
@@ -67,6 +69,7 @@ class WatchedLink {
   silence: string | null = null;
   /** Why there is no connection, or null. */
   error: string | null = CONNECTING;
+  hasConnected = false;
   /** The newest frame of each peer that the link has delivered. */
   readonly newest = new Map<MemberIndex, FrameHeader>();
   /** Rises while the link fails and falls while it works, so a link that mostly fails is lost too. */
@@ -118,12 +121,14 @@ class WatchedLink {
 export class LinkWatch {
   private readonly options: LinkWatchOptions;
   private readonly links: readonly WatchedLink[];
+  private readonly startedAtMs: number;
   private reportedBlocked = '';
   private isTicking = false;
   private isStopped = false;
 
   constructor(options: LinkWatchOptions) {
     this.options = options;
+    this.startedAtMs = options.timeline.nowMs;
     this.links = options.links.map((link) => new WatchedLink(link, options.memory));
     this.scheduleTick();
   }
@@ -170,6 +175,9 @@ export class LinkWatch {
   setConnection(index: number, error: string | null): void {
     const link = this.links[index]!;
     link.error = error;
+    // The wait for the first connection is no failure.
+    if (error === null && !link.hasConnected && link.lostReason === null) link.failedSeconds = 0;
+    link.hasConnected ||= error === null;
     link.silence = null;
     // Hearing one peer again proves nothing about a peer that is known to be missing.
     for (const path of link.paths.values())
@@ -269,6 +277,7 @@ export class LinkWatch {
     }
     link.failedSeconds = Math.min(LOST_SECONDS, link.failedSeconds + 1);
     if (lostReason !== null || link.failedSeconds < LOST_SECONDS) return false;
+    if (!link.hasConnected && nowMs - this.startedAtMs < FIRST_CONNECTION_MS) return false;
     const isRelapse = nowMs - link.recoveredAtMs < RELAPSE_WITHIN_MS;
     link.relapses = isRelapse ? Math.min(MAX_RELAPSES, link.relapses + 1) : 0;
     link.lostReason = failure;

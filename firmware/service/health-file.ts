@@ -18,8 +18,8 @@ export interface ServiceHealth {
   readonly since: number;
   /** `down`: no link. `joined`: a peer was heard since the link came up or was last checked. */
   readonly radio: 'down' | 'up' | 'joined';
-  /** `trouble`: nothing has been saved yet, or the last save failed. */
-  readonly store: 'ok' | 'trouble';
+  /** `starting`: the first save has not ended. `trouble`: the last save failed. */
+  readonly store: 'starting' | 'ok' | 'trouble';
   /** `lost`: the board does not answer. */
   readonly body: 'ok' | 'lost';
   /** How often the board or program failed while the member ran, which polling can miss. */

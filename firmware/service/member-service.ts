@@ -75,7 +75,7 @@ export class MemberService {
       id,
       since: Math.floor(Date.now() / 1000),
       radio: 'down',
-      store: 'trouble',
+      store: 'starting',
       body: 'ok',
     };
     const state = env.ROOST_STATE;

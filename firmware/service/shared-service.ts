@@ -87,6 +87,7 @@ export class SharedService {
       ...all[0]!,
       id: this.ids[0]!,
       ...(all.some(({ radio }) => radio === 'down') && { radio: 'down' }),
+      ...(all.some(({ store }) => store === 'starting') && { store: 'starting' }),
       ...(all.some(({ store }) => store === 'trouble') && { store: 'trouble' }),
       // Every release of the guard requires `body=ok`, and none would look at a new key.
       ...((stopped.length > 0 || all.some(({ body }) => body === 'lost')) && { body: 'lost' }),

@@ -26,13 +26,13 @@ export function statusLine(
   const { phase, leader, fault, alarm } = shown;
   const wait = readWait(shown.waiting);
   const parts = [
-    String(phase ?? 'starting'),
+    String(shown.isStarting ? 'waiting for the program to start' : (phase ?? 'starting')),
     ...(wait ? [waitText({ ...wait, secondsLeft: null }).label] : []),
     ...(shown.waking === true ? ['waking a robot with an empty battery'] : []),
     RADIO[health.radio],
     typeof leader === 'string' ? `leader ${leader}` : 'no leader',
     ...(health.store === 'trouble' ? ['cannot save state'] : []),
-    ...(health.body === 'lost' && !fault ? ['hardware not responding'] : []),
+    ...(health.body === 'lost' && !fault && !shown.isStarting ? ['hardware not responding'] : []),
     ...[fault, alarm].filter((text) => typeof text === 'string'),
   ];
   return parts.join('; ');

@@ -12,6 +12,7 @@ import { problemFields, withCode } from '../../src/roles/index.ts';
 import type { Clock, PadBody, Timer } from '../../src/runtime/ports.ts';
 import type { BadField, PadFields, PadOrder } from './messages.ts';
 import { joinProblems, Reported } from './reported.ts';
+import { StartLimit } from './start-limit.ts';
 
 export interface OwnPadPorts {
   readonly clock: Clock;
@@ -29,7 +30,7 @@ export class OwnPad implements PadBody {
   /** The last valid value. */
   private contact: boolean | null = null;
   private lostReason: string | null;
-  private isStarting = true;
+  private readonly start: StartLimit;
   /** Until when the role allows power. */
   private untilMs = Number.NEGATIVE_INFINITY;
   /** The deadline that was last sent to the program; null for off. */
@@ -42,6 +43,7 @@ export class OwnPad implements PadBody {
     this.ports = ports;
     this.send = send;
     this.lostReason = why;
+    this.start = new StartLimit(ports, () => this.change());
     this.powerTimer = ports.makeTimer(() => this.switch());
     this.reportTimer = ports.makeTimer(() => this.emitReport());
     this.lastReport = this.report();
@@ -55,7 +57,7 @@ export class OwnPad implements PadBody {
     return {
       // An occupied pad stays occupied until a valid report says otherwise.
       contact: isCurrent || this.contact === true ? this.contact : null,
-      ...(this.isStarting && { isStarting: true }),
+      ...(this.start.isStarting && { isStarting: true }),
       ...problemFields(
         withCode('program-unavailable', this.lostReason) ??
           withCode(
@@ -78,9 +80,15 @@ export class OwnPad implements PadBody {
     this.send({ do: 'power', on: false });
   }
 
+  /** A program is running, but has yet to report. */
+  connected(): void {
+    this.start.cancel();
+    this.switchOff();
+  }
+
   hear(values: PadFields, bad: readonly BadField[] = []): void {
     this.lostReason = null;
-    this.isStarting = false;
+    this.start.set(false);
     this.reported.update(values, bad, this.ports.clock.nowMs());
     if (values.contact !== undefined) this.contact = values.contact;
     this.switch();
@@ -90,7 +98,7 @@ export class OwnPad implements PadBody {
   /** The program is unreachable. An occupied pad stays occupied. */
   lost(reason: string): void {
     this.lostReason = reason;
-    this.isStarting = false;
+    this.start.set(false);
     this.change();
   }
 
@@ -98,6 +106,7 @@ export class OwnPad implements PadBody {
     if (!this.isOpen) return;
     this.send({ do: 'power', on: false });
     this.isOpen = false;
+    this.start.cancel();
     this.powerTimer.set(null);
     this.reportTimer.set(null);
   }

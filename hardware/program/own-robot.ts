@@ -24,6 +24,7 @@ import {
 } from './messages.ts';
 import { NamedPad } from './named-pad.ts';
 import { joinProblems, Reported } from './reported.ts';
+import { StartLimit } from './start-limit.ts';
 
 /** Persistent storage for whether the robot may be on a pad. */
 export interface PadMemory {
@@ -77,7 +78,7 @@ export class OwnRobot implements Body {
   private hasRoostKeys = false;
   /** Why the program is unreachable; null while it responds. */
   private lostReason: string | null;
-  private isStarting = true;
+  private readonly start: StartLimit;
   /** The report is still that of a program that has been replaced. */
   private awaitsSuccessor = false;
   /** The role's last command. A role starts at `work` without sending it. */
@@ -96,6 +97,7 @@ export class OwnRobot implements Body {
     this.ports = ports;
     this.send = send;
     this.lostReason = why;
+    this.start = new StartLimit(ports, () => this.change());
     this.mustUndock = ports.mustUndock ?? false;
     this.undockMs = ports.leaveMs ?? ports.maxLeaveMs;
     this.saved = ports.memory.remembered?.[0] ?? SAVED.clear;
@@ -147,7 +149,7 @@ export class OwnRobot implements Body {
       ...(roostCable !== null && { isPlugged: roostCable }),
       ...(this.hasRoostKeys && { hasRoostKeys: true }),
       ...(paused ? { paused } : {}),
-      ...(this.isStarting && { isStarting: true }),
+      ...(this.start.isStarting && { isStarting: true }),
       ...problemFields(this.fault(), this.alarm(battery)),
       ...(reach.length > 0 ? { reachMs: Object.fromEntries(reach) } : {}),
       ...(leaveMs ? { leaveMs } : {}),
@@ -189,11 +191,16 @@ export class OwnRobot implements Body {
     this.change();
   }
 
+  /** A program is running, but has yet to report. */
+  connected(): void {
+    this.start.cancel();
+  }
+
   /** The program has sent a report, or an acknowledgement (messages.ts). */
   hear(values: RobotFields, bad: readonly BadField[] = [], isAcknowledgement = false): void {
     if (this.awaitsSuccessor) this.forgetProgram();
     this.lostReason = null;
-    this.isStarting = false;
+    this.start.set(false);
     this.reported.update(values, bad, this.ports.clock.nowMs());
     if ((values.battery ?? 0) > 1) this.reportsPercent = true;
     this.hasRoostKeys ||= Object.keys(values).some((key) => key.startsWith('roost'));
@@ -213,7 +220,7 @@ export class OwnRobot implements Body {
   /** The program is unreachable. Unless it is hung, its successor will start without its state. */
   lost(reason: string, loss: ProgramLoss): void {
     this.lostReason = reason;
-    this.isStarting = loss === 'replaced';
+    this.start.set(loss === 'replaced');
     this.isSent = false;
     this.cancelPendingApproach();
     if (loss !== 'hung') this.forgetProgram();
@@ -230,6 +237,7 @@ export class OwnRobot implements Body {
 
   async close(): Promise<void> {
     this.isOpen = false;
+    this.start.cancel();
     this.timer.set(null);
   }
 

@@ -17,7 +17,7 @@ export async function openProgramPad(
 ): Promise<PadBody & ProgramBody> {
   const start = new StartupWait(ports);
   const program = await Program.open<PadOrder, PadFields>(connection, readPadLine, ports, {
-    onUp: () => pad.switchOff(),
+    onUp: () => pad.connected(),
     onReport(values, _line, bad) {
       pad.hear(values, bad);
       start.heard();

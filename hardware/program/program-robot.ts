@@ -25,6 +25,7 @@ export async function openProgramRobot(
 ): Promise<Body & ProgramBody> {
   const start = new StartupWait(ports);
   const program = await Program.open<RobotOrder, RobotFields>(connection, readRobotLine, ports, {
+    onUp: () => robot.connected(),
     onReport(values, _line, bad, isAcknowledgement) {
       robot.hear(values, bad, isAcknowledgement);
       start.heard();

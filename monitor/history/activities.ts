@@ -19,6 +19,7 @@ const BY_STATUS: ReadonlyMap<RobotStatus | null, Activity> = new Map([
   ['parked', 'parked'],
   ['stranded', 'fault'],
   ['fault', 'fault'],
+  ['starting', 'offline'],
   ['offline', 'offline'],
 ]);
 

@@ -109,6 +109,8 @@ export const readState = read.fields<MemberState>({
   contact: read.orNull(read.flag),
   fault: read.orNull(read.text),
   faultCode: read.word,
+  isStarting: read.flag,
+  admittedAtMs: byPad,
   alarm: read.orNull(read.text),
   alarmCode: read.word,
   alarmPad: read.id,

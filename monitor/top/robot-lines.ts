@@ -61,7 +61,8 @@ export function robotLine(robot: RobotView, frame: RobotFrame, paint: Paint): st
 
 function toneOf(robot: RobotView): Tone | undefined {
   const { working, phase, parkedBy } = robot;
-  if (working || (phase === 'parked' && parkedBy) || isOnCable(robot)) return 'plain';
+  if (working || (phase === 'parked' && parkedBy) || isOnCable(robot) || robot.isStarting)
+    return 'plain';
   return rowOf(PHASE_TONES, phase ?? '');
 }
 
@@ -70,6 +71,7 @@ export function statusLabel(robot: RobotView): string {
   if (unknown === 'no-data') return 'No data';
   if (unknown || online === null) return 'Unknown';
   if (!online) return 'Offline';
+  if (robot.isStarting) return 'Starting';
   if (isOnCable(robot)) return 'On cable';
   if (phase === 'parked' && isStranded(robot)) return 'Stranded';
   return standby ? 'Standby' : phaseLabel(working ? 'working' : phase);

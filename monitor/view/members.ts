@@ -114,7 +114,14 @@ export function isOffline({ online, unknown }: RobotView | PadView): boolean {
   return online === false && unknown === undefined;
 }
 
-export type RobotStatus = ReportedPhase | 'offline' | 'cable' | 'stranded' | 'standby' | 'docked';
+export type RobotStatus =
+  | ReportedPhase
+  | 'offline'
+  | 'starting'
+  | 'cable'
+  | 'stranded'
+  | 'standby'
+  | 'docked';
 
 /** The robot's phase, refined where the reported one would mislead. Null if it is unknown. */
 export function statusOf(robot: RobotView): RobotStatus | null {
@@ -125,6 +132,7 @@ export function statusOf(robot: RobotView): RobotStatus | null {
 /** The status according to the robot's last state, however old. `docked` is without a current. */
 export function reportedStatusOf(robot: RobotView): RobotStatus | null {
   const { phase, standby, working, charging } = robot;
+  if (robot.isStarting) return 'starting';
   if (isOnCable(robot)) return 'cable';
   if (phase === 'parked' && isStranded(robot)) return 'stranded';
   if (working) return 'working';

@@ -59,7 +59,7 @@ export interface Measurement {
 }
 
 /** The monitor has no use for these. */
-type IgnoredKey = 'v' | 'id' | 'forked' | 'pendingChange' | 'waitsFor' | 'isStarting';
+type IgnoredKey = 'v' | 'id' | 'forked' | 'pendingChange' | 'waitsFor';
 
 /** The fields of which the monitor demands more, or less, than `Received` does. */
 interface CheckedFields {

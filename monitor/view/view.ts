@@ -10,7 +10,7 @@
 import type { FixPart } from '../../src/protocol/fix.ts';
 import type { GuardName } from '../../src/protocol/index.ts';
 import type { BatteryFacts } from '../../src/roles/index.ts';
-import type { LinkStatus, Position } from '../../src/runtime/member-state.ts';
+import type { BridgeStatus, LinkStatus, Position } from '../../src/runtime/member-state.ts';
 import type { ProgramError, Software } from '../../src/runtime/software.ts';
 import type { Reported, ReportedPhase, ReportedService } from './telemetry.ts';
 
@@ -81,6 +81,8 @@ export interface MemberView {
   readonly fault: string | null;
   /** The stable code of `fault` (docs/run/alarms.md). Present only while there is a fault. */
   readonly faultCode?: string;
+  /** Present while the member's program is starting, which is no fault. */
+  readonly isStarting?: true;
   readonly alarm: string | null;
   /** The stable code of `alarm`. Present only while there is an alarm. */
   readonly alarmCode?: string;
@@ -192,7 +194,9 @@ export interface PadView extends MemberView {
 
 export interface OccupantView {
   readonly robot: string;
+  /** The admission, or with `isSinceUnknown`, when the monitor first saw the robot there. */
   readonly sinceMs: number;
+  readonly isSinceUnknown?: true;
   readonly fence: readonly [epoch: number, counter: number] | null;
 }
 
@@ -305,4 +309,6 @@ export interface MonitorView {
   readonly lost?: number;
   readonly historyBytes: number | null;
   readonly historySinceMs: number | null;
+  /** Present if this monitor runs the hub's bridge. */
+  readonly bridge?: BridgeStatus | undefined;
 }

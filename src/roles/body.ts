@@ -32,7 +32,10 @@ export interface WayPermit<Pad = PadIndex> {
 interface ProblemCodes {
   readonly faultCode?: AlarmCode | undefined;
   readonly alarmCode?: AlarmCode | undefined;
-  /** The fault says only that the program has yet to send its first report. */
+  /**
+   * The program has yet to send its first report, and still has time. In a report, the fault says
+   * only that. A state then has no fault.
+   */
   readonly isStarting?: boolean | undefined;
 }
 

@@ -24,7 +24,13 @@ export interface Reasons {
 }
 
 export type RoleEvent =
-  | ({ readonly event: 'body'; readonly phase: Phase; readonly battery: number | null } & Reasons)
+  | ({
+      readonly event: 'body';
+      readonly phase: Phase;
+      readonly battery: number | null;
+      /** With `fault`: the robot is only waiting for its program to start. */
+      readonly isStarting?: true;
+    } & Reasons)
   /** The reason or the position has changed. */
   | ({ readonly event: 'waiting' } & Wait)
   /** An operator powers a flat robot for `seconds`; 0 means that this has ended. */

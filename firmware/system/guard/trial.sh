@@ -262,9 +262,10 @@ wait_for_health() {
         why="$(body_name) keeps exiting or is not responding"
         break
       fi
-      why=$(unmet "$need")
-      [ "$why" = "$told" ] || [ -z "$why" ] || tell "Health check failing: $why"
-      told=$why
+      why=$(unmet "$need" failure_text)
+      awaited=$(unmet "$need" awaited_text)
+      [ "$awaited" = "$told" ] || [ -z "$awaited" ] || tell "Waiting for $awaited"
+      told=$awaited
       # A program that crashes and restarts between two looks is not healthy either.
       run=$pid
       case $need in *body=ok*) run="$pid $losses" ;; esac
@@ -283,13 +284,23 @@ wait_for_health() {
   return 1
 }
 
-# Describes the requirements in $1 that are not met. Prints nothing if all are.
+# Describes the requirements in $1 that are not met, with the function $2. Prints nothing if all are.
 unmet() {
   said=''
   for demand in $(echo "$1" | tr , ' '); do
-    has_health "$demand" || said="$said${said:+, }$(failure_text "$demand")"
+    has_health "$demand" || said="$said${said:+, }$("$2" "$demand")"
   done
   printf '%s' "$said"
+}
+
+# Until the time is up, a member may simply be starting.
+awaited_text() {
+  case $1:$(get radio "$HEALTH") in
+    radio=joined:up) echo 'another swarm member' ;;
+    radio=*) echo 'the radio to connect' ;;
+    store=*) echo 'a save to disk' ;;
+    *) echo "the $(body_name)" ;;
+  esac
 }
 
 # tools/flash/board/trial.ts matches the text for a radio without peers.

@@ -89,6 +89,8 @@ function robotErrors(dialect: Dialect, { facts, actionsFull }: StateInput): VdaE
   };
 
   if (fault !== null) addCoded(errors.fault, 'FATAL', fault, facts.faultCode ?? 'other-fault');
+  else if (facts.isStarting)
+    addCoded(errors.alarm, 'WARNING', 'the robot is starting', 'program-unavailable');
   else if (phase === 'fault')
     addCoded(errors.fault, 'FATAL', 'the robot cannot drive', 'other-fault');
   for (const { code, reason } of alarms) addCoded(errors.alarm, urgent, reason, code);

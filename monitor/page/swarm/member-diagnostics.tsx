@@ -18,7 +18,7 @@ interface Props {
 
 export function Diagnostics({ member, store, access }: Props) {
   const [isOpen, setOpen] = useState(false);
-  const mayCommand = isOpen && store.commands.value && access.token.value !== null;
+  const mayCommand = isOpen && store.commands.value && access.hasToken.value;
   return (
     <details class="panel-more" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>Protocol diagnostics</summary>

@@ -91,9 +91,7 @@ export function MemberPanel({ id, store, access }: Props) {
           props={{ store, id, kind: robot ? 'robot' : 'pad' } as const}
         />
       )}
-      {member?.software && store.commands.value && (
-        <OutputSection id={id} token={access.token.value} />
-      )}
+      {member?.software && store.commands.value && <OutputSection id={id} access={access} />}
       {member !== null && (
         <Lazy what="diagnostics" load={loadDiagnostics} props={{ member, store, access }} />
       )}

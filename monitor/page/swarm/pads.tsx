@@ -162,9 +162,11 @@ export function Occupant({ pad, store }: { readonly pad: PadView; readonly store
             <MemberLink store={store} id={occupant.robot} />
           </span>
           <RobotShort id={occupant.robot} store={store} />
-          <span class="occupant-since">
-            admitted at <Moment store={store} atMs={occupant.sinceMs} />
-          </span>
+          {!occupant.isSinceUnknown && (
+            <span class="occupant-since">
+              admitted at <Moment store={store} atMs={occupant.sinceMs} />
+            </span>
+          )}
         </p>
       )}
       {lost.map((id) => (

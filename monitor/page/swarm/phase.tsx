@@ -26,6 +26,8 @@ const SIGNS: Readonly<Record<string, string>> = {
   // A lightning bolt.
   charging: 'M7.2 .8L2 6.8h3.2L4.4 11.2L10 4.8H6.6z',
   leaving: 'M11 4.8H5.8V1.6L1 6l4.8 4.4V7.2H11z',
+  // Three dots.
+  starting: 'M1 5h2v2H1zM5 5h2v2H5zM9 5h2v2H9z',
   // A cross.
   fault:
     'M2.6 1.2L6 4.6l3.4-3.4l1.4 1.4L7.4 6l3.4 3.4l-1.4 1.4L6 7.4l-3.4 3.4l-1.4-1.4L4.6 6L1.2 2.6z',

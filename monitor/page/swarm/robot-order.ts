@@ -125,6 +125,7 @@ const PHASES: readonly string[] = [
   'parked',
   'stranded',
   'cable',
+  'starting',
   'fault',
 ] satisfies RobotStatus[];
 

@@ -86,7 +86,7 @@ export function Robots({ store, access, zone, text, phase }: Props) {
         <h2 id="robots-title">Robots</h2>
         {pager('top')}
       </div>
-      {access.token.value !== null && (
+      {access.hasToken.value && (
         <Lazy what="commands" load={loadCommands} props={{ ids, store, access }} />
       )}
       <div class="scroll">

@@ -7,6 +7,7 @@ import type { PadView, RobotView } from '../../view/view.ts';
 
 const LABELS: ReadonlyMap<string, string> = new Map<RobotStatus, string>([
   ['offline', 'Offline'],
+  ['starting', 'Starting'],
   ['standby', 'Standby'],
   ['cable', 'On cable'],
   ['stranded', 'Stranded'],
@@ -21,6 +22,7 @@ export function statusLabel(status: string | null): string {
 export function vacancyLabel(pad: PadView, robots: readonly RobotView[]): string {
   if (pad.retired) return 'Retired';
   if (!isPassive(pad) && !isCurrent(pad)) return 'Status unknown';
+  if (pad.isStarting) return 'Starting';
   if (pad.waking) return 'Powered on to wake a robot';
   if (pad.contact === true) return 'Blocked: something is on the pad';
   if (pad.leftBehind !== undefined) return 'A robot may still be on the pad';

@@ -90,7 +90,7 @@ function markOf({ atMs, from, event, pad, what }: HistoryEvent): HistoryMark | n
     const why = typeof what.reason === 'string' ? `: ${what.reason}` : '';
     return { ...base, what: 'mint', text: `${from} issues a new token${why}` };
   }
-  if (event === 'body' && what.phase === 'fault')
+  if (event === 'body' && what.phase === 'fault' && !what.isStarting)
     return { ...base, what: 'fault', text: `${from} has a fault` };
   return null;
 }

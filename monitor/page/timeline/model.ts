@@ -276,7 +276,7 @@ function eventItem(historyEvent: HistoryEvent): Item {
   const record = { v: 1, t: atMs, mono: atMs, boot: 0, seq: 0, pad, ...what, from: who, event };
   const text =
     describeEvent({ ...record, until: null } as never, false) ?? describeFields(event, what);
-  const sort = event === 'body' && what.phase === 'fault' ? 'alarm' : event;
+  const sort = event === 'body' && what.phase === 'fault' && !what.isStarting ? 'alarm' : event;
   return { of: historyEvent, atMs, who, sort, text, frame: null };
 }
 

@@ -71,7 +71,7 @@ function ownCaveat({ verb }: PlannedCommand, robot: RobotFacts): Fix | null {
     return advise`${id} cannot charge while it has a fault: ${fault}. Fix the cause, and run ${roost('resume', id)} if the fault remains.`;
   // Parking ends no hold, which may protect a repair.
   if (held && verb === 'park')
-    return advise`${id} is on hold, so it will not request a pad. To keep it charged, run ${roost('resume', id)}, then ${roost('park', id)}.`;
+    return advise`${id} is on hold too, so it stands still, and will not request a pad. When it may move again, run ${roost('resume', id)}, then ${roost('park', id)} to keep it charged.`;
   const sensor = robot.battery === null ? (['battery-sensor-failed'] as const) : [];
   return alarmCaveat(robot, 'use a pad', [...GROUNDING_CODES, ...sensor]);
 }

@@ -106,6 +106,7 @@ export interface MemberFacts {
   /** Since when the member has claimed leadership in this epoch. */
   leadsSinceMs: number | null;
   fault: string | null;
+  isStarting: boolean;
   /** The fault and the alarms of its state, and recent alarm events (take-alarms.ts). */
   alarms: readonly ListedAlarm[];
   /** The reason for a graceful stop, until the member is back online. */
@@ -148,6 +149,8 @@ export interface RobotFacts extends MemberFacts {
   /** When its parking last ended. The statistics count a wait only from then on. */
   resumedAtMs: number;
   standby: boolean;
+  /** By pad: its admissions according to its state, on the monitor's clock. */
+  admittedAtMs: ReadonlyMap<string, number>;
   runSeconds?: number | undefined;
   chargeSeconds?: number | undefined;
   batteryFacts?: BatteryFacts | undefined;
@@ -189,6 +192,8 @@ export interface ReportedStay {
   readonly sinceMs: number;
   /** The robot's clock at the first report; null if that clock is no longer comparable. */
   readonly mono: number | null;
+  /** `sinceMs` is the admission, and not just the first sign of the stay. */
+  readonly isEntrySeen: boolean;
   /** The `enter` event was seen, and the stay's length has yet to be recorded. */
   isWhole: boolean;
   /** The end of the robot's lease, on the monitor's clock; null if not reported. */
@@ -336,6 +341,7 @@ function newMember<Kind extends MemberKind>(kind: Kind, id: string, expected: bo
     leaderChangedAtMs: null,
     leadsSinceMs: null,
     fault: null,
+    isStarting: false,
     alarms: [],
     stopped: null,
     via: null,
@@ -368,6 +374,7 @@ export function newRobot(id: string, listed?: ExpectedMember): RobotFacts {
     restReason: null,
     resumedAtMs: 0,
     standby: false,
+    admittedAtMs: new Map(),
     working: false,
     stay: null,
     lastPad: null,

@@ -18,11 +18,12 @@ import {
   type ZoneFacts,
 } from './facts.ts';
 import { recordsOf } from './left-behind.ts';
+import { UPDATE_REASON } from './maintenance-steps.ts';
 import { downSinceMs, gatewayOf, RECOVERY_MS, TOGETHER_MS, wasHeard } from './presence.ts';
 import { isElsewhere } from './stays.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
-/** A docked robot that announced a restart is back within this time, even on a slow board. */
+/** A member that announced a restart is back within this time, even on a slow board. */
 const RESTART_GRACE_MS = 60_000;
 /** A stopping broker sends all last wills just before its clients notice the disconnect. */
 const BROKER_ENDS_MS = 500;
@@ -54,6 +55,7 @@ export function offlineCondition(
   const isOnPad = member.kind === 'robots' && wording.pad !== undefined;
   const staysDocked =
     isOnPad && member.parkedBy !== null && member.stopped !== null && member.place === 'docked';
+  const isExpectedBack = mayComeBack(member, context) || (!isOnPad && isUpdating(member, context));
   return condition(code, member, {
     ...wording,
     ...(behind.length > 0 && {
@@ -65,10 +67,16 @@ export function offlineCondition(
       mode: isOnPad && !staysDocked ? undefined : 'covered',
       effects: [],
     }),
-    ...(mayComeBack(member, context) && { mode: 'unconfirmed' }),
+    ...(isExpectedBack && { mode: 'unconfirmed' }),
     graceMs: graceOf(member, isOnPad, context),
     sinceMs: downSinceMs(member),
   });
+}
+
+/** A grace period would also delay the alarms that this one explains, such as a critical battery. */
+function isUpdating(member: MemberFacts, { nowMs }: AlarmContext): boolean {
+  const sinceMs = downSinceMs(member);
+  return member.stopped === UPDATE_REASON && sinceMs !== null && nowMs - sinceMs < RESTART_GRACE_MS;
 }
 
 function graceOf(
@@ -102,6 +110,11 @@ function offlineCode(member: MemberFacts): Extract<MonitorCode, `member-${string
 function describe(member: MemberFacts): { readonly state: string; readonly fix: string } {
   const { id, stopped, doubt, via } = member;
   const code = offlineCode(member);
+  if (stopped === UPDATE_REASON)
+    return {
+      state: 'was stopped for an update',
+      fix: `If ${id} does not start by itself, check its power, and flash it again.`,
+    };
   if (code === 'member-stopped')
     return { state: `was stopped (${stopped})`, fix: `Start ${id} again.` };
   const link = via === null ? 'network connection' : 'radio';

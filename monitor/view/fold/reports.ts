@@ -17,6 +17,8 @@ export const HEARING_MS = 60_000;
 /** One minute of samples at ten states a second. */
 const MAX_HEARING = 600;
 
+const JITTER_MS = 1000;
+
 const EARLY_RELEASE: SoftwareView = { version: null };
 
 export function takeCommon(
@@ -28,6 +30,7 @@ export function takeCommon(
   const { boot = null, standing = null, fault = null, via = null } = state;
   const { leader = null, epoch = null, at = member.at, health, links = null } = state;
   Object.assign(member, { boot, standing, fault, via, at, links });
+  member.isStarting = state.isStarting ?? false;
   member.pads = state.pads ?? [];
   member.roster = state.roster ?? null;
   member.history = state.history ?? null;
@@ -103,6 +106,7 @@ export function takeRobot(
   robot.chargeSeconds = state.chargeSeconds;
   robot.batteryFacts = state.batteryFacts ?? undefined;
   robot.working = state.working ?? false;
+  takeAdmissions(robot, state, retained, atMs);
   const waiting = state.waiting ?? null;
   // The age of a retained countdown is unknown.
   takeWaitReport(robot, waiting && retained ? { ...waiting, secondsLeft: null } : waiting, atMs);
@@ -112,6 +116,22 @@ export function takeRobot(
   robot.battery = battery;
   setPhase(robot, phase, atMs, !retained && robot.phase !== null);
   takeChargeEnd(robot, retained ? undefined : state.chargeSecondsLeft, atMs);
+}
+
+/** Only a live state reveals how wrong the member's clock is. Its delay must not move the time. */
+function takeAdmissions(
+  robot: RobotFacts,
+  { admittedAtMs = {}, t }: MemberState,
+  retained: boolean,
+  nowMs: number,
+): void {
+  const errorMs = retained || t === undefined ? 0 : nowMs - t;
+  const times = Object.entries(admittedAtMs).map(([pad, reportedMs]) => {
+    const atMs = Math.round(Math.min(nowMs, reportedMs + errorMs));
+    const knownMs = robot.admittedAtMs.get(pad) ?? Number.NaN;
+    return [pad, Math.abs(atMs - knownMs) < JITTER_MS ? knownMs : atMs] as const;
+  });
+  robot.admittedAtMs = new Map(times);
 }
 
 /** A gateway repeats its last state, which must not restart the countdown. */

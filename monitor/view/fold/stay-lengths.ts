@@ -76,7 +76,9 @@ export function dropOutdatedLengths(
   );
   // Any restart may bring real motors, and earlier releases report no learned times.
   const hasRestarted =
-    (state.boot ?? robot.boot) !== robot.boot || state.faultCode === 'program-unavailable';
+    (state.boot ?? robot.boot) !== robot.boot ||
+    state.isStarting ||
+    state.faultCode === 'program-unavailable';
   if (hasForgotten) dropLengths(registry, robot, Infinity);
   else if (hasRestarted) dropLengths(registry, robot);
 }

@@ -52,6 +52,7 @@ function toMemberView(member: MemberFacts, nameOf: NameOf): MemberView {
     epoch,
     fault,
     ...(faultCode !== undefined && { faultCode }),
+    ...(member.isStarting && { isStarting: true }),
     alarm: first?.reason ?? null,
     ...(first && { alarmCode: first.code, alarms }),
     ...(first?.pad !== undefined && { alarmPad: first.pad }),

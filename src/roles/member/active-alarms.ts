@@ -101,8 +101,9 @@ export class ActiveAlarms {
     if (text !== before?.reason) this.emit({ do: 'event', event: { event: 'alarm', ...alarm } });
   }
 
-  noteBody({ fault, faultCode = 'other-fault', alarm, alarmCode = 'other-alarm' }: Problems): void {
-    this.set('fault', fault == null ? null : faultCode, null, fault);
+  noteBody(problems: Problems): void {
+    const { fault, faultCode = 'other-fault', alarm, alarmCode = 'other-alarm' } = problems;
+    this.set('fault', fault == null || problems.isStarting ? null : faultCode, null, fault);
     this.set('body', alarm == null ? null : alarmCode, null, alarm);
   }
 
@@ -149,13 +150,13 @@ export class ActiveAlarms {
   /** A pad whose disk has failed admits no robot, so its state shows a fault. */
   withDiskFault(problems: Problems): Problems {
     const disk = this.active.get('disk');
-    return disk && problems.fault == null
-      ? { ...problems, fault: disk.reason, faultCode: disk.code }
+    return disk && (problems.fault == null || problems.isStarting)
+      ? { ...problems, fault: disk.reason, faultCode: disk.code, isStarting: false }
       : problems;
   }
 
   /** The fields of the state topic. */
-  describe({ fault, faultCode = 'other-fault' }: Problems) {
+  describe({ fault, faultCode = 'other-fault', isStarting }: Problems) {
     const alarms: AlarmStatus[] = TOPICS.slice(1)
       .flatMap((topic) =>
         topic === 'left' ? [...this.left.values()] : (this.active.get(topic) ?? []),
@@ -169,7 +170,8 @@ export class ActiveAlarms {
     const [first = null] = alarms;
     const about = first?.pad !== undefined && { alarmPad: first.pad };
     return {
-      ...problemFields(withCode(faultCode, fault), first),
+      ...problemFields(isStarting ? null : withCode(faultCode, fault), first),
+      ...(isStarting && { isStarting }),
       ...about,
       ...(first && { alarms }),
     };

@@ -59,8 +59,9 @@ export class CurrentState {
       step.emit({ do: 'transition', transition: `${state.name}>${next.name}` });
     }
     if (this.phase === phase && !isRetry) return;
-    const battery = this.sensors.filtered.batteryPercent;
-    const event = { event: 'body', phase: this.phase, battery, ...reasons } as const;
+    const { batteryPercent: battery, isStarting } = this.sensors.filtered;
+    const starting = isStarting && { isStarting };
+    const event = { event: 'body', phase: this.phase, battery, ...starting, ...reasons } as const;
     step.emit({ do: 'role-event', event });
   }
 

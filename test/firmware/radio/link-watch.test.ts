@@ -26,3 +26,21 @@ test.each([
     expect(watch.lost).toEqual(lost);
   },
 );
+
+test.each([
+  { connectsAtS: 55, changes: [] },
+  { connectsAtS: 65, changes: [false, true] },
+])('a first connection after $connectsAtS s reports $changes', ({ connectsAtS, changes }) => {
+  const timeline = new Schedule();
+  const seen: unknown[] = [];
+  const watch = new LinkWatch({
+    links: ['mqtt', 'udp'].map((name) => ({ name, transport: name })),
+    ...{ timing: { beatMs: 1000 } as Timing, timeline, removed: new Set<number>(), memory: null },
+    onChange: (link) => seen.push(link?.up),
+  });
+  watch.setConnection(1, null);
+  watch.setConnection(0, 'the network is unreachable');
+  timeline.at(connectsAtS * 1000, () => watch.setConnection(0, null));
+  timeline.run(100_000, () => false);
+  expect(seen).toEqual(changes);
+});

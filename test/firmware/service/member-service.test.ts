@@ -78,7 +78,7 @@ describe('a member as a service', () => {
     expect(reported()).toBe('READY=1WATCHDOG=1');
     expect(health()).toMatchObject({
       ...{ pid: `${process.pid}`, release: '0.1.0-0123456789ab', role: 'robot', id: 'r1' },
-      ...{ radio: 'down', store: 'trouble', body: 'lost' },
+      ...{ radio: 'down', store: 'starting', body: 'lost' },
     });
     member.running();
     expect(reported()).toBe('READY=1WATCHDOG=1');
@@ -127,7 +127,7 @@ describe('a member as a service', () => {
     vi.advanceTimersByTime(1000);
     const first = reported();
     expect(first).toMatchInlineSnapshot(
-      `"READY=1STATUS=working; radio connected, no other members heard yet; leader r2; cannot save state"`,
+      `"READY=1STATUS=working; radio connected, no other members heard yet; leader r2"`,
     );
     member.changed();
     vi.advanceTimersByTime(1000);
@@ -136,7 +136,7 @@ describe('a member as a service', () => {
     for (let i = 0; i < 50; i += 1) member.changed();
     vi.advanceTimersByTime(1000);
     expect(reported().slice(first.length)).toMatchInlineSnapshot(
-      `"STATUS=charging; radio connected, no other members heard yet; no leader; cannot save state; no charge flows on p1"`,
+      `"STATUS=charging; radio connected, no other members heard yet; no leader; no charge flows on p1"`,
     );
     member.close();
   });

@@ -54,7 +54,7 @@ describe.each(UNITS)('the unit of the %s', (name) => {
   });
 
   test('does not wait for the network', () => {
-    expect(one('After')).toBe('network.target');
+    expect(one('After')).toMatch(/^network\.target( roost-broker\.service)?$/);
     expect(textOf(name)).not.toMatch(/^(Wants|Requires)=/m);
   });
 });

@@ -318,3 +318,22 @@ describe('the order of evidence', () => {
     expect([body.report().isPlaceGuessed, orders]).toEqual([undefined, ['do:work']]);
   });
 });
+
+test('a program that never connects is starting for 60 s, and then has only a fault', async () => {
+  const { time, body, reports } = robot();
+  await time.pass(59_000);
+  expect(body.report()).toMatchObject({ isStarting: true, faultCode: 'program-unavailable' });
+  await time.pass(2000);
+  expect(reports.map(({ isStarting, faultCode }) => [isStarting, faultCode])).toEqual([
+    [undefined, 'program-unavailable'],
+  ]);
+});
+
+test('a program that is running keeps starting until its session gives up', async () => {
+  const { time, body } = robot();
+  body.connected();
+  await time.pass(300_000);
+  expect(body.report().isStarting).toBe(true);
+  body.lost('the program is not responding', 'hung');
+  expect(body.report().isStarting).toBeUndefined();
+});

@@ -45,6 +45,17 @@ test.each(TASKS)('%s is notified once if it is stuck for five minutes', async (_
   expect(yard.target.received).toHaveLength(1);
 });
 
+test.each(['r2', 'p1'])(
+  '%s has a minute to restart for an update before it is shown',
+  async (id) => {
+    const yard = update(new Yard(), id);
+    await yard.run(55);
+    expect(yard.stage.view.alarms).toEqual([]);
+    await yard.run(10);
+    expect(yard.stage.view.alarms).toMatchObject([{ code: 'member-stopped', member: id }]);
+  },
+);
+
 test('further steps defer an alarm for at most 30 minutes', async () => {
   const yard = new Yard().set(NEW, 'r4');
   const step = ({ stage }: Yard) => stage.event('r1', 'stop', { reason: 'update' });

@@ -154,6 +154,16 @@ test.each([
   },
 );
 
+test('a program that is starting is no fault, until it has run out of time', () => {
+  const unavailable = { fault: 'no report yet', faultCode: 'program-unavailable' } as const;
+  const robot = new RobotActor({ ...unavailable, isStarting: true }).stay(25_000);
+  expect(robot.role.describe()).toMatchObject({ isStarting: true, fault: null, alarm: null });
+  expect(codesOf(robot)).not.toContain('program-unavailable');
+  robot.body({ isStarting: undefined });
+  expect(robot.role.describe()).toMatchObject(unavailable);
+  expect(codesOf(robot)).toContain('program-unavailable');
+});
+
 test('dock-crashed outlasts a restart, and ends with a docking', () => {
   const robot = new RobotActor({ batteryPercent: 30 }, 1, undefined, 0, { dockCrashes: 3 }).admit();
   expect(robot.body({ place: 'approaching' }).role.describe().alarmCode).toBe('dock-crashed');

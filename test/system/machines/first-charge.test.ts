@@ -17,7 +17,7 @@ const commands = [...page.matchAll(/^```sh on your computer\n([^`]*)\n```$/gm)].
 );
 
 const BOARDS = ['p1', 'r1', 'r2'] as const;
-const R3 = '  - { id: r3, rank: 3, board: { program: [python3, ./drive.py], leaveMs: 10000 } }\n';
+const R3 = '  - { id: r3, board: { program: [python3, ./drive.py], leaveMs: 10000 } }\n';
 const BROKER = '-h p1.local -p 8883 --cafile broker/ca.crt';
 const REFUSED = /not authori[sz]ed/i;
 
