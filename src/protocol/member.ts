@@ -393,7 +393,10 @@ export class Member {
         break;
       case 'off-pad':
         join.leftPad(input.isGuessed ?? false);
-        for (const pad of pads) pad.reportDepartures(join);
+        for (const pad of pads) {
+          pad.reportDepartures(join);
+          pad.noteOwnAbsence(join);
+        }
         break;
       case 'present':
         this.announce(input.pads);
@@ -451,6 +454,7 @@ export class Member {
     for (const pad of pads) {
       pad.noteOwnPresent(blocked);
       pad.reportDepartures(join);
+      pad.noteOwnAbsence(join);
     }
   }
 
@@ -476,8 +480,7 @@ export class Member {
       const acceptor = pad.becomeAcceptor(cleanPads.has(pad.index));
       acceptor.begin();
       pad.reviewMandate(context.roundMs);
-      if (offPad && isRobot(roster, self))
-        acceptor.noteReport(self, { version: context.version, pads: [] });
+      pad.noteOwnAbsence(join);
     }
     if (join.becomeMember() || context.votes) election.awaitLeader();
   }

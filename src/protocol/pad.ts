@@ -310,6 +310,13 @@ export class Pad implements PadFacts {
     return [...new Set(this.missing)].filter((robot) => robot !== context.self);
   }
 
+  /** The quarantine also waits for this robot's own report, which no WELCOME carries. */
+  noteOwnAbsence({ offPad }: Join): void {
+    const { roster, self, version } = this.context;
+    if (!offPad || !isRobot(roster, self) || this.isInOwnUse) return;
+    this.acceptor?.noteReport(self, { version, pads: [] });
+  }
+
   /**
    * Releases the entries that still name this robot, if its body is clear. Each answer concerns one
    * entry that is over for good, so a late copy cannot clear a later visit.

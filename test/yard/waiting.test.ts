@@ -82,6 +82,34 @@ test('the quarantine ends when the last robot is switched on', () => {
   expect(yard.logged('enter', 'r2')).toHaveLength(1);
 });
 
+// A robot whose program has yet to report may be on the pad too.
+test('a new robot that starts on the pad ends its own quarantine by leaving', () => {
+  const yard = switchOn({ seed: 5, robots: 1, programs: true, guard: 'hub' }, ['r1']);
+  const robot = yard.host('r1');
+  robot.body = yard.swarm.makeBody(robot);
+  bodyOf(robot).carryAway(100);
+  bodyOf(robot).putOnPad(0);
+  robot.dead = false;
+  robot.start();
+  yard.run(MINUTE_MS);
+  bodyOf(robot).carryAway(30);
+  yard.run(SETTLE_MS + 3000);
+  expect(yard.logged('enter')).toHaveLength(1);
+});
+
+test('the reason is steady while only the hub is out of quarantine', () => {
+  const yard = switchOn({ seed: 5, robots: 2, programs: true, guard: 'hub' }, ['r1']);
+  yard.run(4 * MINUTE_MS);
+  yard.host('r2').crash('fault', false);
+  const robot = yard.host('r1');
+  robot.dead = false;
+  robot.start();
+  bodyOf(robot).carryAway(30);
+  yard.run(4 * MINUTE_MS);
+  expect(yard.logged('enter')).toHaveLength(1);
+  expect(reasonsOf(yard, 'r1').filter((reason) => reason === 'pad-starting')).toHaveLength(1);
+});
+
 test('an idle pad restarts with the short quarantine, although a robot is off', () => {
   const yard = open({ seed: 6, robots: 3 });
   visit(yard, yard.host('r1'));

@@ -54,6 +54,7 @@ interface Refusal {
   readonly reason: WaitReason;
   /** Another robot has a lease, which this robot may not have overheard. */
   readonly isForLease: boolean;
+  readonly isFromController: boolean;
   /** When the pad first gave this reason. */
   readonly sinceMs: number;
   readonly untilMs: number;
@@ -89,13 +90,20 @@ export class WaitStatus {
     if (kind === 'refuse' && message.reason === 'lost-disk' && !this.isController(from)) return;
     if (VOTER_KINDS.has(kind) || kind === 'enter' || this.isController(from))
       this.heardAtMs[from] = nowMs;
-    if (kind === 'refuse') this.noteRefusal(message, nowMs);
-    if (kind === 'admit') this.refusals[message.pad] = null;
+    if (kind === 'refuse') this.noteRefusal(from, message, nowMs);
+    if (kind === 'admit') this.noteAdmission(from, message.pad);
     const hasLeft = kind === 'exit' || (kind === 'docking' && message.hasLeft);
     if (hasLeft && this.refusals[message.pad]?.isForLease) this.refusals[message.pad] = null;
   }
 
-  private noteRefusal(refuse: Refuse, nowMs: number): void {
+  /** With the guard `hub`, the hub and a robot must agree, and either may be in quarantine alone. */
+  private noteAdmission(from: MemberIndex, pad: PadIndex): void {
+    const refusal = this.refusals[pad];
+    const isOtherSide = refusal?.isFromController !== this.isController(from);
+    if (refusal?.reason !== 'pad-starting' || !isOtherSide) this.refusals[pad] = null;
+  }
+
+  private noteRefusal(from: MemberIndex, refuse: Refuse, nowMs: number): void {
     const { pad, robot, attempt, waitMs } = refuse;
     // A draining pad still serves other robots.
     if (refuse.reason === 'draining' && robot !== this.member.facts.self) return;
@@ -108,7 +116,8 @@ export class WaitStatus {
       : isForLease || reason === 'pad-starting';
     const untilMs = expires ? nowMs + waitMs : NEVER;
     const sinceMs = last && last.reason === reason && nowMs < last.untilMs ? last.sinceMs : nowMs;
-    this.refusals[pad] = reason ? { reason, isForLease, sinceMs, untilMs } : null;
+    const isFromController = this.isController(from);
+    this.refusals[pad] = reason ? { reason, isForLease, isFromController, sinceMs, untilMs } : null;
   }
 
   /** `outlook` is that of the awaited pad or corridor, or null. Emits each change. */
