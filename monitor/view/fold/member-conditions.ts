@@ -25,6 +25,8 @@ import type { ZoneAnalysis } from './zone-analysis.ts';
 const JUMP_SHOWN_MS = 600_000;
 /** The robot on a pad gets this long to leave, to report that it is stuck, or to go offline. */
 const OCCUPANT_GRACE_MS = 20_000;
+/** The hub is flashed last, so its monitor starts just before the new robots get their answer. */
+const JOIN_GRACE_MS = 20_000;
 
 export function ownAlarms(member: RobotFacts | PadFacts, zone: ZoneAnalysis): Condition[] {
   // A problem has not been fixed just because its member went offline.
@@ -203,6 +205,8 @@ function robotAlarm(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): 
         ],
       };
     }
+    case 'join-incomplete':
+      return { ...plain, graceMs: zone.context.isSnapshot ? 0 : JOIN_GRACE_MS };
     case 'no-majority':
       return {
         ...plain,

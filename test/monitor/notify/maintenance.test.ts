@@ -56,6 +56,14 @@ test.each(['r2', 'p1'])(
   },
 );
 
+test('a new robot that is answered soon after the monitor starts raises no alarm', async () => {
+  const yard = new Yard().set(reporting('join-incomplete'), 'r2');
+  await yard.run(15);
+  expect(yard.stage.view.alarms).toEqual([]);
+  await yard.run(10);
+  expect(yard.stage.view.alarms).toMatchObject([{ code: 'join-incomplete' }]);
+});
+
 test('further steps defer an alarm for at most 30 minutes', async () => {
   const yard = new Yard().set(NEW, 'r4');
   const step = ({ stage }: Yard) => stage.event('r1', 'stop', { reason: 'update' });
