@@ -138,6 +138,8 @@ export class OwnRobot implements Body {
       const ms = reachMs && Object.hasOwn(reachMs, id) ? reachMs[id] : undefined;
       return ms === undefined ? [] : [[pad, ms]];
     });
+    const fault = this.fault();
+    const isStarting = this.start.isStarting || (this.awaitsSuccessor && fault === null);
     return {
       place,
       ...(this.tracker.isGuess ? { isPlaceGuessed: true } : {}),
@@ -149,8 +151,8 @@ export class OwnRobot implements Body {
       ...(roostCable !== null && { isPlugged: roostCable }),
       ...(this.hasRoostKeys && { hasRoostKeys: true }),
       ...(paused ? { paused } : {}),
-      ...(this.start.isStarting && { isStarting: true }),
-      ...problemFields(this.fault(), this.alarm(battery)),
+      ...(isStarting && { isStarting }),
+      ...problemFields(fault, this.alarm(battery)),
       ...(reach.length > 0 ? { reachMs: Object.fromEntries(reach) } : {}),
       ...(leaveMs ? { leaveMs } : {}),
       ...(activity ? { activity } : {}),
@@ -233,6 +235,7 @@ export class OwnRobot implements Body {
     if (this.lostReason === null) this.tracker.keepDocked();
     // A new program may start to work unless it is told otherwise.
     if (this.desired.do === 'approach') this.desired = { do: 'stop' };
+    this.change();
   }
 
   async close(): Promise<void> {

@@ -33,8 +33,8 @@ interface ProblemCodes {
   readonly faultCode?: AlarmCode | undefined;
   readonly alarmCode?: AlarmCode | undefined;
   /**
-   * The program has yet to send its first report, and still has time. In a report, the fault says
-   * only that. A state then has no fault.
+   * The program has yet to send its first report, and still has time. A report then has a fault that
+   * says only that, or repeats the last one of the replaced program. A state has no fault.
    */
   readonly isStarting?: boolean | undefined;
 }

@@ -74,11 +74,13 @@ export class ChargeSession {
 
   private get progress(): ChargeProgress {
     const { situation, record, failures } = this.parts;
-    const { battery, levels, nowMs } = situation;
+    const { battery, levels, report, nowMs } = situation;
     const { pad, sinceMs } = this.watch.visit!;
     const isPadKnown = failures.has(pad) || battery.hasChargedOn(pad);
     const turnSinceMs = record.start?.atMs ?? sinceMs;
-    return this.watch.progress({ turnSinceMs, isPadKnown, staleMs: levels.staleMs }, nowMs);
+    // The level stands still while an edited program starts, which says nothing about the charge.
+    const staleMs = report.isStarting ? NEVER : levels.staleMs;
+    return this.watch.progress({ turnSinceMs, isPadKnown, staleMs }, nowMs);
   }
 
   forget(): void {

@@ -77,6 +77,15 @@ test('a docked robot stays docked without a fault, also across a crash and a rol
   await printed('30 {"do":"leave"}');
 });
 
+test('a docked robot is starting, without a fault, until its new program reports', async () => {
+  const { body, replace, faults } = await sentToPad('docked');
+  await replace(SILENT);
+  expect([body.report(), faults]).toMatchObject([{ batteryPercent: 20, isStarting: true }, []]);
+  await replace(robot(30));
+  await until('the new program reports', () => body.report().batteryPercent === 30);
+  expect(body.report().isStarting).toBeUndefined();
+});
+
 test('the new program gets the command that came while it started', async () => {
   const { body, replace, printed } = await setUp(openProgramRobot, robot(20));
   const replacing = replace(robot(30));

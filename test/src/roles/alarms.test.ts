@@ -164,6 +164,12 @@ test('a program that is starting is no fault, until it has run out of time', () 
   expect(codesOf(robot)).toContain('program-unavailable');
 });
 
+test('the level of a replaced program says nothing about the charge', () => {
+  const robot = RobotActor.charging({ charging: false, isStarting: true }).stay(120_000);
+  expect(codesOf(robot)).not.toContain('no-charge');
+  expect(codesOf(robot.body({ isStarting: undefined }).stay(1000))).toContain('no-charge');
+});
+
 test('dock-crashed outlasts a restart, and ends with a docking', () => {
   const robot = new RobotActor({ batteryPercent: 30 }, 1, undefined, 0, { dockCrashes: 3 }).admit();
   expect(robot.body({ place: 'approaching' }).role.describe().alarmCode).toBe('dock-crashed');
