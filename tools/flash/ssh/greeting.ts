@@ -13,7 +13,7 @@ export const PLAIN_SESSION = ['RemoteCommand=none', 'RequestTTY=no'] as const;
 /** The command line for the login shell, which need not be a POSIX one. */
 export function markedCommand(argv: readonly string[]): string {
   const script = `echo "${MARK}"; echo "${MARK}" >&2; exec "$@"`;
-  return `exec ${shellCommand(['sh', '-c', script, 'roost', ...argv])}`;
+  return `exec ${shellCommand(['sh', '-c', script, 'sh', ...argv])}`;
 }
 
 /** Without a mark, the command has not started, and the text may say why. */
