@@ -99,5 +99,18 @@ test('flash --all needs --ssh only the first time', async () => {
   const all = ['--all', '--without', 'r2,p1', '--image', 'one'];
   await flash(...all, '--ssh', board.address.replace('127.0.0.1', '%id'));
   const again = await roost(['flash', ...all], { cwd: orchard, env: { ROOST_SSH: board.client } });
-  expect(again).toMatchObject({ code: 0, stderr: expect.stringContaining('up to date: r1') });
+  expect(again).toMatchObject({ code: 0, stderr: 'roost: r1: up to date\n' });
+});
+
+test('a single board that hears no other member over UDP names the command that finds out why', async () => {
+  release('one', { behaviour: 'alone' });
+  const { code, stderr } = await flash(
+    'r1',
+    '--image',
+    'one',
+    '--set',
+    'radio={udp: {r1: "127.0.0.1:7441", r2: "127.0.0.1:7442", p1: "127.0.0.1:7443"}}',
+  );
+  expect(code, stderr).toBe(0);
+  expect(stderr).toMatch(/^roost: r1 .* roost doctor'?$/m);
 });

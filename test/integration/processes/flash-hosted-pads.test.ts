@@ -108,7 +108,9 @@ test('a dock moves to the hub only once its own computer is off, and can move ba
   rmSync(site.path('p1/var/lib/roost'), { recursive: true });
   site.describe([P1, 'id: p2']);
   expect(await site.flash('p1')).toMatchObject({ code: 3 });
-  expect(await succeeds(site.flash('--all'))).toContain('flashed: r1, r2, p2, p1');
+  expect(await succeeds(site.flash('--all'))).toMatch(
+    /r1: .*\n.* r2: .*\n.* p2: .*\n.* p1: .*started/,
+  );
   await inUse(site, 'p1', 'p2');
 }, 600_000);
 

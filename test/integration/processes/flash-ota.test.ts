@@ -223,7 +223,9 @@ afterAll(async () => {
 
 function flash({ folder }: FakeRelease, ...args: string[]): RunningProcess {
   const argv = ['flash', 'r1', '--ota', '-c', join(laptop, 'swarm.yaml'), '--image', folder];
-  const child = run('flash', [ROOST, ...argv, '--json', ...args], { keepOutput: true });
+  const child = run('flash', [ROOST, ...argv, '--json', '--verbose', ...args], {
+    keepOutput: true,
+  });
   senders.push(child);
   return child;
 }

@@ -19,7 +19,6 @@ test('the first board passes without peers, and a release that refuses the file 
     makeFakeRelease(folder, { behaviour: 'alone' }),
   );
   expect(first).toMatchObject({ verdict: 'good', health: { radio: 'up' } });
-  expect(first.log).toMatch(/^r1 .* roost doctor$/m);
   expect(first.log).toContain('hostnamectl set-hostname farm-r1');
 
   const older = makeFakeRelease(folder, { version: '0.2.0', behaviour: 'refuses' });
