@@ -103,7 +103,7 @@ test('flash --all needs --ssh only the first time', async () => {
 });
 
 test('a single board that hears no other member over UDP names the command that finds out why', async () => {
-  release('one', { behaviour: 'alone' });
+  release('one', { behaviour: 'radio=up' });
   const { code, stderr } = await flash(
     'r1',
     '--image',

@@ -122,7 +122,7 @@ async function robotCharges(): Promise<void> {
 }
 
 test('a Python robot is deployed, edited, given dependencies, and rolled back when it breaks', async () => {
-  const first = await flashAll();
+  const first = await flashAll('--verbose');
   expect(first.code, first.stderr).toBe(0);
   expect(first.stderr).toMatch(/drive\.py.*motors\.py/);
   await robotCharges();
