@@ -244,7 +244,7 @@ export function stallTimes({
     Math.min(Math.max(ms, TIMEOUT_MS.min, staleMs), TIMEOUT_MS.max);
   const timeFor = (points: number): number => bounded(points * (pointMs ?? UNLEARNED.pointMs));
   const { gainedAtMs, noCurrentAtMs, flowedMs } = visit;
-  const noCurrentMs = pointMs === null ? bounded(UNLEARNED.noCurrentMs) : timeFor(2);
+  const noCurrentMs = pointMs === null ? UNLEARNED.noCurrentMs : timeFor(2);
   // Gauges lag, and may dip as a charger starts.
   const flatPoints = 2 * uncertainty + 3;
   const flatMs = timeFor(flatPoints);

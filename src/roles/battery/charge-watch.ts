@@ -27,7 +27,7 @@ export class ChargeWatch {
   visit: (Visit & { readonly pad: PadIndex }) | null = null;
   /** The body's alarm is `harmless` after a gain, and may mean a `pause` if it began on a pad. */
   private alarm: { text: string | null; is: 'harmless' | 'pause' | 'unclear' } | null = null;
-  /** When the pad's controller was last found unreachable; null while it responds. */
+  /** When the pad's controller or the program was last found unreachable; null while both respond. */
   private unreachableAtMs: number | null = null;
   /** The last visit if its charge stopped, and whether the next one has then stalled too. */
   private slip: (Slip & { readonly pad: PadIndex; readonly isFutile?: true }) | null = null;
@@ -92,7 +92,7 @@ export class ChargeWatch {
     this.unreachableAtMs = null;
   }
 
-  /** Time during which the pad's controller is unreachable does not count toward the timeouts. */
+  /** Time during which the pad's controller or the program is unreachable does not count toward the timeouts. */
   noteReachability(isReachable: boolean, nowMs: number): void {
     if (this.visit && this.unreachableAtMs !== null)
       this.visit = { ...this.visit, ...excludeInterval(this.visit, this.unreachableAtMs, nowMs) };

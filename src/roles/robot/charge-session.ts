@@ -74,13 +74,11 @@ export class ChargeSession {
 
   private get progress(): ChargeProgress {
     const { situation, record, failures } = this.parts;
-    const { battery, levels, report, nowMs } = situation;
+    const { battery, levels, nowMs } = situation;
     const { pad, sinceMs } = this.watch.visit!;
     const isPadKnown = failures.has(pad) || battery.hasChargedOn(pad);
     const turnSinceMs = record.start?.atMs ?? sinceMs;
-    // The level stands still while an edited program starts, which says nothing about the charge.
-    const staleMs = report.isStarting ? NEVER : levels.staleMs;
-    return this.watch.progress({ turnSinceMs, isPadKnown, staleMs }, nowMs);
+    return this.watch.progress({ turnSinceMs, isPadKnown, staleMs: levels.staleMs }, nowMs);
   }
 
   forget(): void {
@@ -118,7 +116,8 @@ export class ChargeSession {
     const { situation, member, record, demand, alarms } = this.parts;
     const { levels, nowMs } = situation;
     const outlook = situation.outlookOf(pad);
-    watch.noteReachability(!member.isRenewalOverdue(pad), nowMs);
+    // While an edited program starts, the level stands still, which says nothing about the charge.
+    watch.noteReachability(!member.isRenewalOverdue(pad) && !situation.report.isStarting, nowMs);
     if (record.isOnStandby && levels.standbyPower === false) {
       const hasLost = this.progress.lostPercent >= WORTHWHILE_PERCENT;
       if (!hasLost && goalAt(situation, outlook) <= record.goal) return mayStandBy ? null : 'done';

@@ -166,8 +166,8 @@ test('a program that is starting is no fault, until it has run out of time', () 
 
 test('the level of a replaced program says nothing about the charge', () => {
   const robot = RobotActor.charging({ charging: false, isStarting: true }).stay(120_000);
-  expect(codesOf(robot)).not.toContain('no-charge');
-  expect(codesOf(robot.body({ isStarting: undefined }).stay(1000))).toContain('no-charge');
+  expect(codesOf(robot.body({ isStarting: undefined }).stay(50_000))).not.toContain('no-charge');
+  expect(codesOf(robot.stay(20_000))).toContain('no-charge');
 });
 
 test('dock-crashed outlasts a restart, and ends with a docking', () => {
