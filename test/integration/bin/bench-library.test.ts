@@ -31,6 +31,11 @@ function projectWith(
   const cwd = join(scratch, name);
   cpSync(template, cwd, { recursive: true });
   for (const file of released) cpSync(join(RELEASED, file), join(cwd, file));
+  if (released.includes('rover.ts')) {
+    // That program runs its own member, as the swarm files of those releases said.
+    const file = join(cwd, 'swarm.yaml');
+    writeFileSync(file, readFileSync(file, 'utf8').replaceAll('program: [', 'own: true, run: ['));
+  }
   const program = readFileSync(join(cwd, 'rover.ts'), 'utf8');
   expect(program).toContain(right);
   writeFileSync(join(cwd, 'rover.ts'), program.replace(right, wrong));

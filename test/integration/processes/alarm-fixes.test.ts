@@ -46,6 +46,8 @@ async function init(swarm: Swarm, ...options: string[]): Promise<void> {
   expect(await roost([...argv, '--board', 'program'], { cwd: swarm.folder })).toMatchObject({
     code: 0,
   });
+  // The tests expect the last robot to lead.
+  writeFileSync(swarm.file, read(swarm, 'swarm.yaml').replace(/id: r(\d),/g, '$& rank: $1,'));
   cpSync(join(import.meta.dirname, 'own/file_motors.py'), join(swarm.folder, 'motors.py'));
 }
 
@@ -59,13 +61,14 @@ async function startHub(swarm: Swarm, webhook: string): Promise<string> {
   const write = (name: string, text: string) => writeFileSync(join(swarm.folder, name), text);
   await init(swarm, '--hub', 'p1', '--ssh', 'p1=pi@127.0.0.1,r1=pi@127.0.0.2,r2=pi@127.0.0.3');
   const [port, http] = [await freePort(), await freePort()];
+  const mqtt = `mqtts://127.0.0.1:${port}`;
   write('notify.url', `${webhook}/topic${new URL(read(swarm, 'notify.url')).search}`);
   write(
     'swarm.yaml',
-    read(swarm, 'swarm.yaml')
-      .replaceAll('%hub:8883', `127.0.0.1:${port}`)
-      .replace('"%host:7440"', JSON.stringify(await loopbackAddresses(swarm.members)))
-      .replace(/^# ?notify:/m, 'notify:'),
+    `${read(swarm, 'swarm.yaml').replace(/^#notify:/m, 'notify:')}
+radio: ${JSON.stringify([{ mqtt }, { udp: await loopbackAddresses(swarm.members) }])}
+telemetry: ${JSON.stringify({ mqtt })}
+`,
   );
   // A test must not resolve the boards' names.
   expect(read(swarm, 'swarm.yaml')).not.toMatch(/^[^#\n]*(\.local|%h)/m);
