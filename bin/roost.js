@@ -33,6 +33,12 @@ if (isCheckout && !existsSync(new URL('../node_modules', import.meta.url))) {
   );
   process.exit(3);
 }
+if (!isCheckout && !existsSync(BUILT)) {
+  process.stderr.write(
+    'roost: npm installed Roost from a Git URL without building it; run npm pack URL, and install the resulting file\n',
+  );
+  process.exit(3);
+}
 process.env.ROOST_COMMAND ??= typed();
 const fetchRuntime = isCheckout ? undefined : async () => (await import(FETCHER)).fetchRuntime();
 await needRuntime(fileURLToPath(import.meta.url), process.argv.slice(2), fetchRuntime);

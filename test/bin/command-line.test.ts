@@ -1,7 +1,7 @@
 // What holds for every command: how it is found, how it ends, and where its output goes.
 
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { buildProgram } from '../../bin/program.ts';
@@ -21,6 +21,13 @@ describe('bin/roost', () => {
       "roost: the dependencies of this checkout are not installed; run: (cd 'CHECKOUT' && npm ci)
       "
     `);
+  });
+
+  test('says how to install from a Git URL if npm has not built the package', async () => {
+    const { checkout } = copyOfLaunchers('unbuilt');
+    rmSync(join(checkout, 'bin/main.ts'));
+    const { status, stderr } = spawnSync(process.execPath, [join(checkout, 'bin/roost.js')]);
+    expect([status, String(stderr)]).toEqual([3, expect.stringContaining('npm pack URL')]);
   });
 
   test('runs with the node of the PATH when the pinned runtime is not installed', async () => {

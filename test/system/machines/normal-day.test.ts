@@ -75,7 +75,7 @@ test('an update with a docked robot raises no alarm, and keeps the time of its a
   const { sinceMs } = (await view()).pads.p1!.occupant!;
   // A release is identified by its files.
   await site.run(
-    `set -e; cd ~/npm/lib/node_modules/roost/dist/share/prebuilt; file=common/LICENSES; echo >>$file
+    `set -e; cd ~/npm/lib/node_modules/roost/dist/prebuilt; file=common/LICENSES; echo >>$file
      sed -i "s|.*  $file$|$(sha256sum $file)|" prebuilt.sha256`,
   );
   expect((await flash()).join('\n').match(/updated to Roost/g)).toHaveLength(3);
