@@ -48,6 +48,8 @@ const VOTER_KINDS: ReadonlySet<MessageKind> = new Set([
 
 /** Longer than a controller waits before it issues a token. */
 const SILENT_BEATS = 30;
+/** A docked robot that has restarted renews its lease once its program reports, which may take this long. */
+const RESTART_MS = 60_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
 interface Refusal {
@@ -71,6 +73,8 @@ export class WaitStatus {
   private readonly heardAtMs: number[] = [];
   /** By pad: the last answer, if it was a refusal with a lasting cause. */
   private readonly refusals: (Refusal | null)[] = [];
+  /** By pad: the docked robot, if it has restarted since its last renewal. */
+  private readonly restarts: ({ readonly robot: MemberIndex; readonly atMs: number } | null)[] = [];
   private readonly member: Member;
   private readonly timing: Timing;
   private readonly emit: (wait: Wait) => void;
@@ -92,12 +96,25 @@ export class WaitStatus {
       this.heardAtMs[from] = nowMs;
     if (kind === 'refuse') this.noteRefusal(from, message, nowMs);
     if (kind === 'admit') this.noteAdmission(from, message.pad);
+    if (kind === 'hello' && !message.offPad) this.noteHello(from, nowMs);
     const hasLeft = kind === 'exit' || (kind === 'docking' && message.hasLeft);
     if (hasLeft && this.refusals[message.pad]?.isForLease) this.refusals[message.pad] = null;
   }
 
+  private noteHello(robot: MemberIndex, nowMs: number): void {
+    for (const { index, view } of this.member.pads)
+      if (view.docked?.robot === robot) this.restarts[index] ??= { robot, atMs: nowMs };
+  }
+
+  private isOccupantStarting(pad: PadIndex, nowMs: number): boolean {
+    const restart = this.restarts[pad];
+    const { docked } = this.member.pads[pad]!.view;
+    return !!restart && docked?.robot === restart.robot && nowMs - restart.atMs < RESTART_MS;
+  }
+
   /** With the guard `hub`, the hub and a robot must agree, and either may be in quarantine alone. */
   private noteAdmission(from: MemberIndex, pad: PadIndex): void {
+    this.restarts[pad] = null;
     const refusal = this.refusals[pad];
     const isOtherSide = refusal?.isFromController !== this.isController(from);
     if (refusal?.reason !== 'pad-starting' || !isOtherSide) this.refusals[pad] = null;
@@ -159,6 +176,7 @@ export class WaitStatus {
     if (robotsAccept(entry) && member.isForked) return 'members-disagree';
     if (!isMember(roster, member.facts.self)) return 'not-a-member';
     if (this.isSilent(pad, nowMs)) return hasController(entry) ? 'pad-unreachable' : 'no-majority';
+    if (this.isOccupantStarting(pad, nowMs)) return 'queue';
     if (this.waitsForOccupant(pad)) return 'pad-blocked';
     const refusal = this.refusals[pad];
     if (refusal && refusal.reason !== 'queue' && nowMs < refusal.untilMs) return refusal.reason;

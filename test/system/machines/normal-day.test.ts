@@ -71,6 +71,9 @@ test.each(Array.from({ length: EDITS / 4 }, (_, round) => round + 1))(
 );
 
 test('an update with a docked robot raises no alarm, and keeps the time of its admission', async () => {
+  // r1 would give way to r2 during a top-up.
+  site.editSwarmFile(/topUpBelow: \d+/, 'topUpBelow: 0');
+  await flash();
   const resume = await prolong(site, 'r1', 'charge');
   const { sinceMs } = (await view()).pads.p1!.occupant!;
   // A release is identified by its files.
@@ -84,6 +87,7 @@ test('an update with a docked robot raises no alarm, and keeps the time of its a
     expect(pads.p1!.occupant).toMatchObject({ robot: 'r1' });
     expect(Math.abs(pads.p1!.occupant!.sinceMs - sinceMs)).toBeLessThan(2000);
   }
+  expect(await site.board('r2').run('journalctl -q -u roost-robot')).not.toMatch(/p1 blocked/);
   resume();
   await expectTurns(site, ...ROBOTS);
   await expectQuiet();

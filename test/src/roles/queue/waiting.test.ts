@@ -1,6 +1,11 @@
 /** The WAITING frame, and the one queue that a robot shows to its program and to operators. */
 import { describe, expect, test } from 'vitest';
-import { DOCKED_ATTEMPTS, requestNumber, type Urgency } from '../../../../src/protocol/index.ts';
+import {
+  DOCKED_ATTEMPTS,
+  NO_FENCE,
+  requestNumber,
+  type Urgency,
+} from '../../../../src/protocol/index.ts';
 import { fence, LAN } from '../../protocol/stage.ts';
 import { RobotActor } from '../stage.ts';
 
@@ -155,5 +160,26 @@ describe('a queue that moves', () => {
     const robot = passTwice(5);
     expect(position(robot)).toBe(3);
     expect(position(robot.wait(50))).toBe(2);
+  });
+});
+
+describe('a docked robot that no longer renews its lease', () => {
+  const overdue = { kind: 'refuse', pad: 0, robot: 1, attempt: 0, reason: 'occupied' } as const;
+  const hello = { kind: 'hello', nonce: 9, disk: 55, offPad: false } as const;
+
+  function reasonAfter(robot: RobotActor, ms: number): unknown {
+    const fences = { fence: NO_FENCE, highest: NO_FENCE };
+    robot.wait(ms).hear(3, { ...overdue, ...fences, waitMs: 3_000_000 });
+    return robot.role.describe().waiting?.reason;
+  }
+
+  test('is reported as silent', () => {
+    expect(reasonAfter(first(), 20_000)).toBe('occupant-silent');
+  });
+
+  test('is not reported for a minute after it has restarted', () => {
+    const robot = first().hear(1, hello);
+    expect(reasonAfter(robot, 59_000)).toBe('queue');
+    expect(reasonAfter(robot.hear(1, hello), 2000)).toBe('occupant-silent');
   });
 });
