@@ -10,6 +10,7 @@ import {
   MINUTE_MS,
   open,
   restart,
+  stall,
   switchOn,
   visit,
   type Yard,
@@ -290,3 +291,34 @@ describe('at a pad with waitUntilClear', () => {
     expect(Math.abs(Number(waitOf(yard.host('r2'))!.secondsLeft) - 121)).toBeLessThanOrEqual(2);
   });
 });
+
+test.each([
+  { guard: 'hub', waitUntilClear: true, robots: 2 },
+  { guard: 'controller', waitUntilClear: true, robots: 2 },
+  { guard: 'controller', sensorless: false, robots: 3 },
+  { guard: 'robots', waitUntilClear: true, robots: 3 },
+] as const)(
+  'a docked robot that needs 30 s to restart is not reported to those that wait: %j',
+  (options) => {
+    const yard = open({ seed: 1, programs: true, sensorless: true, ...options });
+    lineUp(yard, ['r1', 'r2']);
+    const r1 = yard.host('r1');
+    // Like a robot whose program is starting, it says HELLO and then renews nothing.
+    let isSlow = true;
+    yard.swarm.observers.push({
+      onSay(host, { kind }) {
+        if (host !== r1 || kind !== 'hello' || !isSlow) return;
+        isSlow = false;
+        yard.schedule.after(0, () => stall(yard, r1, 30_000));
+      },
+    });
+    r1.stop('update', true);
+    yard.run(3000);
+    r1.start();
+    yard.run(MINUTE_MS);
+    expect(yard.logged('enter').at(-1)).toMatchObject({ name: 'r1', event: { resumed: true } });
+    // Where robots accept, r1 is also an acceptor that has just started.
+    const reasons = reasonsOf(yard, 'r2').filter((reason) => reason !== 'pad-starting');
+    expect(new Set(reasons)).toEqual(new Set(['queue']));
+  },
+);

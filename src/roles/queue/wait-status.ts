@@ -73,8 +73,8 @@ export class WaitStatus {
   private readonly heardAtMs: number[] = [];
   /** By pad: the last answer, if it was a refusal with a lasting cause. */
   private readonly refusals: (Refusal | null)[] = [];
-  /** By pad: the docked robot, if it has restarted since its last renewal. */
-  private readonly restarts: ({ readonly robot: MemberIndex; readonly atMs: number } | null)[] = [];
+  /** By pad: when its docked robot restarted, if it has not renewed its lease since. */
+  private readonly restartedAtMs: (number | null)[] = [];
   private readonly member: Member;
   private readonly timing: Timing;
   private readonly emit: (wait: Wait) => void;
@@ -101,20 +101,15 @@ export class WaitStatus {
     if (hasLeft && this.refusals[message.pad]?.isForLease) this.refusals[message.pad] = null;
   }
 
+  /** Called before the protocol forgets the lease of the previous incarnation. */
   private noteHello(robot: MemberIndex, nowMs: number): void {
     for (const { index, view } of this.member.pads)
-      if (view.docked?.robot === robot) this.restarts[index] ??= { robot, atMs: nowMs };
-  }
-
-  private isOccupantStarting(pad: PadIndex, nowMs: number): boolean {
-    const restart = this.restarts[pad];
-    const { docked } = this.member.pads[pad]!.view;
-    return !!restart && docked?.robot === restart.robot && nowMs - restart.atMs < RESTART_MS;
+      if (view.docked?.robot === robot) this.restartedAtMs[index] ??= nowMs;
   }
 
   /** With the guard `hub`, the hub and a robot must agree, and either may be in quarantine alone. */
   private noteAdmission(from: MemberIndex, pad: PadIndex): void {
-    this.restarts[pad] = null;
+    this.restartedAtMs[pad] = null;
     const refusal = this.refusals[pad];
     const isOtherSide = refusal?.isFromController !== this.isController(from);
     if (refusal?.reason !== 'pad-starting' || !isOtherSide) this.refusals[pad] = null;
@@ -146,7 +141,7 @@ export class WaitStatus {
     }
     const { pad } = outlook;
     if (before?.pad !== pad) this.sinceMs = nowMs;
-    const reason = this.reasonAt(pad, nowMs);
+    const reason = this.allowForRestart(this.reasonAt(pad, nowMs), pad, nowMs);
     const position = outlook.before + 1;
     const secondsLeft = this.secondsLeftAt(pad, reason, nowMs);
     const isSame =
@@ -169,6 +164,12 @@ export class WaitStatus {
     return Math.ceil((refusal.untilMs - nowMs) / 1000);
   }
 
+  private allowForRestart(reason: WaitReason, pad: PadIndex, nowMs: number): WaitReason {
+    if (reason !== 'pad-blocked' && reason !== 'occupant-silent') return reason;
+    const atMs = this.restartedAtMs[pad] ?? null;
+    return atMs !== null && nowMs - atMs < RESTART_MS ? 'queue' : reason;
+  }
+
   private reasonAt(pad: PadIndex, nowMs: number): WaitReason {
     const { member } = this;
     const { roster } = member.facts;
@@ -176,7 +177,6 @@ export class WaitStatus {
     if (robotsAccept(entry) && member.isForked) return 'members-disagree';
     if (!isMember(roster, member.facts.self)) return 'not-a-member';
     if (this.isSilent(pad, nowMs)) return hasController(entry) ? 'pad-unreachable' : 'no-majority';
-    if (this.isOccupantStarting(pad, nowMs)) return 'queue';
     if (this.waitsForOccupant(pad)) return 'pad-blocked';
     const refusal = this.refusals[pad];
     if (refusal && refusal.reason !== 'queue' && nowMs < refusal.untilMs) return refusal.reason;

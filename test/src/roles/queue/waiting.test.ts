@@ -178,8 +178,8 @@ describe('a docked robot that no longer renews its lease', () => {
   });
 
   test('is not reported for a minute after it has restarted', () => {
-    const robot = first().hear(1, hello);
+    const robot = first().hear(1, hello, 2);
     expect(reasonAfter(robot, 59_000)).toBe('queue');
-    expect(reasonAfter(robot.hear(1, hello), 2000)).toBe('occupant-silent');
+    expect(reasonAfter(robot.hear(1, hello, 2), 2000)).toBe('occupant-silent');
   });
 });
