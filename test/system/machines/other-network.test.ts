@@ -86,7 +86,10 @@ test('one flash applies the new address, and robots charge while a new bridge is
   expect(output).toMatch(/warning: the bridge/);
   expect(linksIn(output)).toEqual([link]);
   await expectTurns(site, 'r1', 'r2');
-  await expectHealthy(site, link, 'r1', 'r2');
+  await poll('only the bridge has an alarm', async () => {
+    const { alarms } = await getJson<SwarmView>(site, link, '/api/state');
+    return alarms.map(({ code }) => code).join() === 'bridge-down';
+  });
   await expectWorkingPage(site, link);
 });
 
@@ -100,6 +103,7 @@ test('a client of a second Mosquitto discovers and parks a robot, but cannot adm
     'the second broker runs',
     async () => (await site.exec(`mosquitto_pub ${HOME} -t test -n`)).code === 0,
   );
+  await expectHealthy(site, link, 'r1', 'r2');
   expect(await firstAtHome('homeassistant/device/lab_r1/config')).toHaveProperty('components');
   const password = site.read('broker/passwords/monitor.password').trim();
   const atHub = site.start(
