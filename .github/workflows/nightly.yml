@@ -26,6 +26,7 @@ jobs:
           - .ci/full package
           - .ci/full hub
           - .ci/full sites
+          - .ci/full normal-day
           - .ci/full outages
           - .ci/full installation
           - .ci/full machines

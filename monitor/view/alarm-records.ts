@@ -69,7 +69,8 @@ export const MONITOR_ALARMS = {
   },
   'member-stopped': {
     ...SILENT,
-    manual: 'A member was stopped gracefully. Start or acknowledge it.',
+    manual:
+      'A member was stopped gracefully, or is not back a minute after an update. Start or acknowledge it.',
   },
   'member-no-data': {
     ...SILENT,

@@ -156,9 +156,8 @@ describe('join', () => {
   test('--ssh writes the key on another machine', async () => {
     const bin = at('bin');
     mkdirSync(bin);
-    writeFileSync(join(bin, 'ssh'), `#!/bin/sh\ncd ${cwd}/there && exec sh -c "$3" 2>/dev/null\n`, {
-      mode: 0o755,
-    });
+    const ssh = `for last; do :; done; cd '${cwd}/there' && exec sh -c "$last" 2>/dev/null`;
+    writeFileSync(join(bin, 'ssh'), `#!/bin/sh\n${ssh}\n`, { mode: 0o755 });
     mkdirSync(at('there'));
     const env = { PATH: `${bin}:${process.env.PATH}` };
     const there = (...args: string[]) => roostHere(['join', 'r2', '--ssh', ...args], { cwd, env });

@@ -42,7 +42,7 @@ test('the scheduled workflow and CONTRIBUTING.md list every area', () => {
   const { jobs } = parse(readSource('.github/workflows/nightly.yml'));
   const commands: string[] = jobs.test.strategy.matrix.command;
   expect(commands.flatMap((line) => /^\.ci\/full (.*)/.exec(line)?.[1] ?? [])).toEqual(FULL_AREAS);
-  const rows = [...readSource('CONTRIBUTING.md').matchAll(/^\| `(\w+)` \|/gm)];
+  const rows = [...readSource('CONTRIBUTING.md').matchAll(/^\| `([\w-]+)` \|/gm)];
   expect(rows.map(([, area]) => area)).toEqual(FULL_AREAS);
 });
 

@@ -150,7 +150,8 @@ describe('the redundancy alarm', () => {
     await withSwarm({ ...IDLE, radio }, async (swarm) => {
       swarm.channel!.missing.add('p1');
       await swarm.startAll();
-      await swarm.run(20 * SECOND_MS);
+      // The first connection may take a minute.
+      await swarm.run(70 * SECOND_MS);
       expect(swarm.status('p1').alarm).toBe('redundancy reduced: serial is down');
       swarm.secondBroker.setRoute(['p1'], 'cut');
       await swarm.run(20 * SECOND_MS);
