@@ -132,6 +132,7 @@ describe.concurrent('a namesake of in_lane()', () => {
     robot.send('approach');
     await undocks(robot);
     expect(robot.reports.filter(({ fault, alarm }) => fault || alarm)).toEqual([]);
+    await until('the warning has arrived', () => warnings(robot).length >= count);
     expect(warnings(robot)).toHaveLength(count);
   });
 
