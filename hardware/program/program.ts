@@ -1,6 +1,7 @@
 /** Communicates with a user's program across its restarts: one link, and a session for each run. */
 
 import { isDeepStrictEqual } from 'node:util';
+import { START_WITHIN_MS } from '../../src/roles/index.ts';
 import type { Timer } from '../../src/runtime/ports.ts';
 import type {
   ProgramConnection,
@@ -12,7 +13,7 @@ import type {
 } from './link.ts';
 import type { BadField, Reading, ReportIssue } from './messages.ts';
 import { ProcessLink } from './process-link.ts';
-import { formatIssue, Session, START_WITHIN_MS } from './session.ts';
+import { formatIssue, Session } from './session.ts';
 import { SocketLink } from './socket-link.ts';
 
 interface ProgramListener<Values> {

@@ -5,6 +5,7 @@
  * while the main loop hangs and would miss a `leave`.
  */
 
+import { START_WITHIN_MS } from '../../src/roles/index.ts';
 import type { Clock, Timer } from '../../src/runtime/ports.ts';
 import { LINE_OMITTED, LineReader, MAX_LINE_BYTES } from './line-reader.ts';
 import { forLog, type Reading, type Report, type ReportIssue } from './messages.ts';
@@ -13,8 +14,6 @@ const ASK_EVERY_MS = 2000;
 const MAX_UNKNOWN_KEYS = 20;
 /** Garbage collection and slow SD cards take a second or two. */
 export const ANSWER_WITHIN_MS = 4000;
-/** Cameras and machine learning take long to load on a small computer. */
-export const START_WITHIN_MS = 60_000;
 /** A program that prints while it loads gets longer. */
 export const MAX_START_MS = 600_000;
 /**

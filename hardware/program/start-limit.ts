@@ -1,7 +1,7 @@
 /** Whether a program is still starting, which is no fault until its time is up. */
 
+import { START_WITHIN_MS } from '../../src/roles/index.ts';
 import type { Clock, Timer } from '../../src/runtime/ports.ts';
-import { START_WITHIN_MS } from './session.ts';
 
 export class StartLimit {
   isStarting = true;

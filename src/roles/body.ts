@@ -7,6 +7,9 @@
 import type { Alarm, AlarmCode, PadIndex } from '../protocol/index.ts';
 import type { GaugeKindName } from './battery/facts.ts';
 
+/** The time for a program's first report. Cameras and machine learning take long to load. */
+export const START_WITHIN_MS = 60_000;
+
 /** The position of a robot relative to a pad. */
 export type DockState = 'away' | 'approaching' | 'docked' | 'leaving';
 

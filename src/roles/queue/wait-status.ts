@@ -19,6 +19,7 @@ import {
   robotsAccept,
   type Timing,
 } from '../../protocol/index.ts';
+import { START_WITHIN_MS } from '../body.ts';
 import type { Wait, WaitReason } from '../member/describe.ts';
 import type { PadOutlook } from './outlook.ts';
 
@@ -48,8 +49,6 @@ const VOTER_KINDS: ReadonlySet<MessageKind> = new Set([
 
 /** Longer than a controller waits before it issues a token. */
 const SILENT_BEATS = 30;
-/** A docked robot that has restarted renews its lease once its program reports, which may take this long. */
-const RESTART_MS = 60_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
 interface Refusal {
@@ -164,10 +163,11 @@ export class WaitStatus {
     return Math.ceil((refusal.untilMs - nowMs) / 1000);
   }
 
+  /** A docked robot that has restarted renews its lease only once its program reports. */
   private allowForRestart(reason: WaitReason, pad: PadIndex, nowMs: number): WaitReason {
     if (reason !== 'pad-blocked' && reason !== 'occupant-silent') return reason;
     const atMs = this.restartedAtMs[pad] ?? null;
-    return atMs !== null && nowMs - atMs < RESTART_MS ? 'queue' : reason;
+    return atMs !== null && nowMs - atMs < START_WITHIN_MS ? 'queue' : reason;
   }
 
   private reasonAt(pad: PadIndex, nowMs: number): WaitReason {

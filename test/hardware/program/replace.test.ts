@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { openProgramPad } from '../../../hardware/program/program-pad.ts';
 import { FINISH_MOVE_MS, openProgramRobot } from '../../../hardware/program/program-robot.ts';
-import { START_WITHIN_MS } from '../../../hardware/program/session.ts';
+import { START_WITHIN_MS } from '../../../src/roles/index.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
 import { HandTime } from '../hand-time.ts';

@@ -9,8 +9,8 @@ import {
   formatIssue,
   MAX_START_MS,
   Session,
-  START_WITHIN_MS,
 } from '../../../hardware/program/session.ts';
+import { START_WITHIN_MS } from '../../../src/roles/index.ts';
 import { HandTime } from '../hand-time.ts';
 
 function talk() {
