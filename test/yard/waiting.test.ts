@@ -318,7 +318,7 @@ test.each([
     yard.run(MINUTE_MS);
     expect(yard.logged('enter').at(-1)).toMatchObject({ name: 'r1', event: { resumed: true } });
     // Where robots accept, r1 is also an acceptor that has just started.
-    const reasons = reasonsOf(yard, 'r2').filter((reason) => reason !== 'pad-starting');
-    expect(new Set(reasons)).toEqual(new Set(['queue']));
+    const reasons = options.guard === 'controller' ? ['queue'] : ['queue', 'pad-starting'];
+    expect(new Set(reasonsOf(yard, 'r2'))).toEqual(new Set(reasons));
   },
 );

@@ -7,7 +7,13 @@ import type { SwarmView } from '../../../monitor/view/view.ts';
 import { poll } from './poll.ts';
 import { ADDRESSES, useSite } from './site.ts';
 import { expectTurns, prolong, recordCharges, visitsOf } from './site-charges.ts';
-import { expectHealthy, expectWorkingPage, getJson, linksIn } from './site-monitor.ts';
+import {
+  expectAlarms,
+  expectHealthy,
+  expectWorkingPage,
+  getJson,
+  linksIn,
+} from './site-monitor.ts';
 
 const BOARDS = ['p1', 'r1', 'r2'] as const;
 const PASSWORD = 'acorn-7-under-oak';
@@ -86,10 +92,7 @@ test('one flash applies the new address, and robots charge while a new bridge is
   expect(output).toMatch(/warning: the bridge/);
   expect(linksIn(output)).toEqual([link]);
   await expectTurns(site, 'r1', 'r2');
-  await poll('only the bridge has an alarm', async () => {
-    const { alarms } = await getJson<SwarmView>(site, link, '/api/state');
-    return alarms.map(({ code }) => code).join() === 'bridge-down';
-  });
+  await expectAlarms(site, link, ['bridge-down'], 'r1', 'r2');
   await expectWorkingPage(site, link);
 });
 

@@ -29,7 +29,17 @@ export async function expectWorkingPage(site: Site, link: string): Promise<void>
 }
 
 /** Waits until the page shows exactly these robots, all online, and no alarm. */
-export async function expectHealthy(site: Site, link: string, ...ids: BoardId[]): Promise<void> {
+export function expectHealthy(site: Site, link: string, ...ids: BoardId[]): Promise<void> {
+  return expectAlarms(site, link, [], ...ids);
+}
+
+/** The same, with exactly these alarms. */
+export async function expectAlarms(
+  site: Site,
+  link: string,
+  codes: readonly string[],
+  ...ids: BoardId[]
+): Promise<void> {
   const summary = async () => {
     const { robots, alarms } = await getJson<SwarmView>(site, link, '/api/state');
     return {
@@ -39,7 +49,8 @@ export async function expectHealthy(site: Site, link: string, ...ids: BoardId[])
         .sort(),
     };
   };
-  await expect
-    .poll(summary, { timeout: TIMEOUT_MS, interval: 1000 })
-    .toEqual({ alarms: [], online: ids.map((id) => [id, true]) });
+  await expect.poll(summary, { timeout: TIMEOUT_MS, interval: 1000 }).toEqual({
+    alarms: codes.map((code) => expect.objectContaining({ code })),
+    online: ids.map((id) => [id, true]),
+  });
 }
