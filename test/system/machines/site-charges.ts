@@ -50,11 +50,6 @@ def work():
     _work()
 
 
-def status():
-    # A prolonged charge ends with a jump, and the level then falls fast, as a voltage would.
-    return {"roostGauge": "fuel"} if (_data / "has-prolonged").exists() else {}
-
-
 def _advance():
     global _arrival, charge, SPEED
     with lock:
@@ -68,7 +63,6 @@ def _advance():
             _begin("charge")
         elif at == 1.0 and _is_in("charge"):
             charge = before + (charge - before) / 100
-            (_data / "has-prolonged").touch()
         elif at < 1.0 and _arrival:
             (_data / "in-charge").unlink(missing_ok=True)
             visit = dict(pad=_pad, fromMs=_arrival[0], untilMs=time.time() * 1000, gainedPercent=charge - _arrival[1])
