@@ -19,6 +19,7 @@ import { GAUGE_KINDS, VERBS, WAY_STATES } from '../../src/roles/index.ts';
 import { LEARNED } from '../../src/runtime/battery-file.ts';
 import { DURABLE } from '../../src/runtime/durable-file.ts';
 import type { Incarnation } from '../../src/runtime/incarnation.ts';
+import { assertNone, type Omitted } from './omitted.ts';
 
 const word = z.int().min(0).max(0xffffffff);
 const count = z.int().min(0);
@@ -37,6 +38,7 @@ const robot = z.object({
   rank: z.number(),
   out: z.literal(true).optional(),
   visitor: z.literal(true).optional(),
+  unlisted: z.literal(true).optional(),
   disk: word.optional(),
 });
 
@@ -50,6 +52,8 @@ const roster = z.object({
       corridor: z.literal(true).optional(),
       through: z.array(z.string()).optional(),
       waitUntilClear: z.literal(true).optional(),
+      out: z.literal(true).optional(),
+      unlisted: z.literal(true).optional(),
       addedAt: word.optional(),
     }),
   ),
@@ -101,7 +105,7 @@ const chargingNumbers = Object.fromEntries(
     name,
     (name.endsWith('Ms') ? duration : percent).optional(),
   ]),
-);
+) as Record<keyof typeof CHARGING_NUMBERS, z.ZodOptional<z.ZodNumber>>;
 const charging = z.object({
   ...chargingNumbers,
   requestBelow: percent,
@@ -166,10 +170,11 @@ const incarnation = z
     path: ['role'],
   }) satisfies z.ZodType<Incarnation>;
 
+const subject = { id: z.string(), repairs: count.optional() };
 const memberOrder = z.discriminatedUnion('how', [
-  z.object({ how: z.literal('add'), id: z.string(), place: count, rank: count }),
-  z.object({ how: z.enum(['remove', 'replace']), id: z.string() }),
-  z.object({ how: z.literal('rank'), id: z.string(), rank: count }),
+  z.object({ how: z.literal('add'), ...subject, place: count, rank: count }),
+  z.object({ how: z.enum(['remove', 'replace', 'probe', 'join']), ...subject }),
+  z.object({ how: z.literal('rank'), ...subject, rank: count }),
 ]);
 
 const input = z.discriminatedUnion('type', [
@@ -177,6 +182,7 @@ const input = z.discriminatedUnion('type', [
     type: z.literal('start'),
     levels: levelOverrides.optional(),
     offPad: z.boolean(),
+    isGuessed: z.boolean().exactOptional(),
     reason: z.string(),
   }),
   z.object({ type: z.literal('body'), report: bodyReport }),
@@ -210,6 +216,16 @@ const input = z.discriminatedUnion('type', [
   z.object({ type: z.literal('rest') }),
   z.object({ type: z.literal('new-program') }),
 ]) satisfies z.ZodType<RoleInput>;
+
+/** Frames and timers have records of their own (inputs.ts). */
+export type RecordedInput = Exclude<
+  RoleInput,
+  { type: 'message' | 'stranger' | `own-${string}` | 'tick' }
+>;
+
+// A schema drops the fields that it lacks, so the replay would differ. The compiler names them here.
+assertNone<Omitted<RecordedInput, z.output<typeof input>>>();
+assertNone<Omitted<Incarnation, z.output<typeof incarnation>>>();
 
 /** The value, or an error such as `config.timing.leaseMs: expected number, received string`. */
 type Checked<T> = { readonly value: T } | { readonly problem: string };

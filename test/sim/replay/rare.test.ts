@@ -1,6 +1,7 @@
 /** What storms seldom bring, or never: twins, commands, orderly ends, noise, a pad with a sensor. */
 import { expect, it } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
+import { type RecordedInput, validateInput } from '../../../sim/replay/shapes.ts';
 import { makeRoster } from '../../../sim/world/rosters.ts';
 import { freshDurable, memberCount } from '../../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../../src/radio/timing.ts';
@@ -32,7 +33,7 @@ function start(self: number) {
   };
 }
 
-const ROBOT: Incarnation = {
+const ROBOT: Incarnation & { role: 'robot' } = {
   ...start(0),
   role: 'robot',
   charging: { requestBelow: 35, chargeTo: 90, criticalBelow: 10 },
@@ -133,6 +134,38 @@ it('replays operator commands and a graceful stop', () => {
   rig.wait(100).driver.close();
   expect(rig.events()).toEqual(expect.arrayContaining(['reply', 'finished', 'stop', 'closed']));
   expect(replay(rig.lines)).toMatchObject({ differences: [], lives: 1 });
+});
+
+const REPAIR = { type: 'command', verb: 'member', ticket: 1 } as const;
+
+/** The compiler asks for an example of each new kind of input. */
+const INPUTS: { [Input in RecordedInput as Input['type']]: readonly Input[] } = {
+  start: [{ type: 'start', offPad: false, reason: 'again', levels: { park: true } }],
+  body: [{ type: 'body', report: { ...ROBOT.report, batteryPercent: 20, isPlugged: true } }],
+  'pad-body': [{ type: 'pad-body', report: { contact: true, fault: 'hot', alarm: null } }],
+  levels: [{ type: 'levels', levels: { requestBelow: 70 } }],
+  charging: [{ type: 'charging', charging: { requestBelow: 70, chargeTo: 95, criticalBelow: 5 } }],
+  'new-program': [{ type: 'new-program' }],
+  call: [{ type: 'call' }],
+  rest: [{ type: 'rest' }],
+  disk: [{ type: 'disk', report: { saved: 1, isSlow: true, saveMs: 3000, error: 'full' } }],
+  stop: [{ type: 'stop', reason: 'update', now: false, keepsCharge: true }],
+  command: [
+    { type: 'command', verb: 'release', ticket: 1, pad: 0, moved: 'r2' },
+    { ...REPAIR, member: { how: 'remove', id: 'r2', repairs: 0 } },
+    { ...REPAIR, member: { how: 'probe', id: 'r1' } },
+    { ...REPAIR, member: { how: 'join', id: 'r1', repairs: 0 } },
+    { ...REPAIR, member: { how: 'add', id: 'r4', place: 4, rank: 4 } },
+    { ...REPAIR, member: { how: 'rank', id: 'r2', rank: 9 } },
+  ],
+};
+
+it.each(Object.values(INPUTS).flat())('replays the input %j', (input) => {
+  const rig = new MemberRig(input.type === 'pad-body' ? PAD_INCARNATION : ROBOT).wait(100);
+  rig.driver.feed(input);
+  expect(rig.lines.map((line) => JSON.parse(line).input)).toContainEqual(input);
+  expect(validateInput(input)).toEqual({ value: input });
+  expect(replay(rig.wait(5000).lines).differences).toEqual([]);
 });
 
 it('replays noise between the records of a step', () => {
