@@ -1,5 +1,6 @@
 /** Names the robots that stand on a pad without having been admitted, for the page and the terminal. */
 import { advise, type Fix, roost } from '../../src/protocol/fix.ts';
+import { ON_PAD_CODES } from './alarm-traits.ts';
 import { waitText } from './format.ts';
 import {
   cachedPerView,
@@ -8,7 +9,6 @@ import {
   isStrandedAtPad,
   mayBeOnPad,
   memberOf,
-  ON_PAD_CODES,
 } from './members.ts';
 import type { SwarmView, WaitingView } from './view.ts';
 
@@ -24,7 +24,7 @@ export const blockers = cachedPerView((view: SwarmView): ReadonlyMap<string, Blo
   for (const robot of Object.values(view.robots)) {
     const isUnsure = mayBeOnPad(robot);
     if (((robot.place ?? 'away') === 'away' && !isUnsure) || !isCurrent(robot)) continue;
-    const alarm = robot.alarms?.find(({ code }) => ON_PAD_CODES.includes(code));
+    const alarm = robot.alarms?.find(({ code }) => ON_PAD_CODES.includes(code as never));
     const isStranded = isStrandedAtPad(robot);
     if (!alarm && !isStranded && robot.fault === null) continue;
     // A stranded robot requests only the pad at which it stands.

@@ -1,5 +1,6 @@
 /** Looks up members and their display names in the view. */
 
+import { STRANDED_CODES } from './alarm-traits.ts';
 import { isPassive } from './guards.ts';
 import type { Reported, ReportedPhase } from './telemetry.ts';
 import type { PadView, RobotView, SwarmView } from './view.ts';
@@ -72,17 +73,6 @@ export function isOnCable({ phase, charging, alarms }: ChargingReport): boolean 
 export function mayBeOnPad({ alarms }: ChargingReport): boolean {
   return !!alarms?.some(({ code }) => code === 'may-be-on-pad');
 }
-
-/** With these alarms, a robot is on a pad or in its lane without a turn, or may be. */
-export const ON_PAD_CODES: readonly string[] = [
-  'blocking-pad',
-  'docked-out-of-turn',
-  'held-on-pad',
-  'may-be-on-pad',
-];
-
-/** With these alarms, a robot can neither drive to a pad nor leave one. */
-export const STRANDED_CODES = ['navigation-unavailable', 'docking-unavailable'] as const;
 
 export function isStranded({ alarms }: Pick<ChargingReport, 'alarms'>): boolean {
   return !!alarms?.some(({ code }) => STRANDED_CODES.includes(code as never));

@@ -3,12 +3,13 @@
  * must not be sent. The page, the monitor and the terminal share these rules.
  */
 
+import { ON_PAD_CODES, UNREACHED_CODES } from './alarm-traits.ts';
 import { isPassive } from './guards.ts';
-import { isAtPadPhase, isCurrent, isStranded, memberOf, ON_PAD_CODES } from './members.ts';
+import { isAtPadPhase, isCurrent, isStranded, memberOf } from './members.ts';
 import type { MemberView, PadView, SwarmView } from './view.ts';
 
 /** A program reports a failed move as an alarm of its own, while its turn goes on. */
-const STUCK_CODES = [...ON_PAD_CODES, 'program-alarm', 'dock-missed', 'approach-timeout'];
+const STUCK_CODES = [...ON_PAD_CODES, ...UNREACHED_CODES, 'program-alarm'];
 
 type Versioned = { readonly software?: { readonly version: string | null } | null } | undefined;
 

@@ -2,6 +2,7 @@
  * Finds the members that have missed an update, for the page and the terminal. A monitor does not
  * have the owner's folder, so the member that was flashed last represents it.
  */
+import { CRASHED_CODES, UNREACHED_CODES } from './alarm-traits.ts';
 import { cachedPerView, isRemoved } from './members.ts';
 import { compareIds } from './order.ts';
 import type { MemberView, SoftwareView, SwarmView } from './view.ts';
@@ -22,12 +23,7 @@ const OLDER: Readonly<Record<Part, string>> = {
   settings: 'older settings',
 };
 
-const FAILED_MOVE_CODES: readonly string[] = [
-  'dock-crashed',
-  'dock-missed',
-  'approach-timeout',
-  'blocking-pad',
-];
+const FAILED_MOVE_CODES: readonly string[] = [...CRASHED_CODES, ...UNREACHED_CODES, 'blocking-pad'];
 /** An error casts doubt on a program for this long. */
 const SUSPECT_MS = 24 * 3_600_000;
 

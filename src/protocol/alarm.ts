@@ -17,9 +17,37 @@ import {
   UP,
 } from './fix.ts';
 
+/** What several alarms have in common. Code that treats them alike selects them with `codesWith`. */
+type AlarmTrait =
+  /** A link to the other members has failed. */
+  | 'link'
+  /** The text comes from the owner's program, or describes its error. */
+  | 'program'
+  /** The member does not vote. */
+  | 'voteless'
+  /** As after a new card, the member votes again once the swarm has accepted it. */
+  | 'new-card'
+  /** The robot is on a pad or in its lane without a turn, or may be. */
+  | 'on-pad'
+  /** The robot can neither drive to a pad nor leave one. */
+  | 'stranded'
+  /** The robot does not set off for a pad, although it could drive. */
+  | 'grounded'
+  /** Another robot that stands in the lane causes this alarm too. */
+  | 'obstructed'
+  /** The last turn failed, because the robot did not reach the contacts. */
+  | 'unreached'
+  /** The last turn failed, because the robot had a fault on its way. */
+  | 'crashed'
+  /** The last turn failed, because the battery gained nothing. The pad may be to blame. */
+  | 'no-gain'
+  /** The last turn failed, and the robot is to blame, because the pad charges others. */
+  | 'defect';
+
 export interface AlarmRecord {
   /** A `fault` is critical, and takes its member out of service. */
   readonly severity: 'warning' | 'critical' | 'fault';
+  readonly traits?: readonly AlarmTrait[];
   readonly text: string;
   /** The member's own text has numbers or details, so it is shown instead of `text`. */
   readonly isSummary?: true;
@@ -65,17 +93,20 @@ const SWARM = {
   },
   'state-lost': {
     ...WARNING,
+    traits: ['voteless', 'new-card'],
     text: '{id} has no valid stored state, so it cannot vote',
     ...LOST_STATE,
   },
   'state-restored': {
     ...WARNING,
+    traits: ['voteless'],
     text: '{id} started from an old copy of its state, such as a restored backup',
     ...LOST_STATE,
     fix: advise`Do not restore state files. ${LOST_STATE.fix}`,
   },
   'state-unverified': {
     ...WARNING,
+    traits: ['voteless', 'new-card'],
     text: '{id} cannot vote, because too few original members remain to verify that it is new',
     ...LOST_STATE,
   },
@@ -95,6 +126,7 @@ const SWARM = {
   },
   'join-incomplete': {
     ...WARNING,
+    traits: ['voteless', 'new-card'],
     text: '{id} is new, and too few members have answered it',
     fix: '{id} must reach most other members once. Move it closer to them, and start any that are off.',
   },
@@ -127,12 +159,14 @@ const SWARM = {
   },
   'link-down': {
     ...DETAILED_WARNING,
+    traits: ['link'],
     text: 'A redundant link is down, and charging continues over the others',
     ...LOST_LINK,
   },
   'all-links-down': {
     severity: 'critical',
     isSummary: true,
+    traits: ['link', 'grounded'],
     text: '{id} has no working link and cannot take part in charging',
     ...LOST_LINK,
   },
@@ -148,6 +182,7 @@ const ROBOT = {
   },
   'no-charge': {
     ...WARNING,
+    traits: ['no-gain'],
     text: '{id} got no charge on {pad}',
     details:
       'The robot saw neither current nor a gain. It avoids that pad for up to half an hour, or 12 hours while another works. `roost charge {id}` retries immediately.',
@@ -163,6 +198,7 @@ const ROBOT = {
   },
   'charger-weak': {
     ...WARNING,
+    traits: ['no-gain'],
     text: 'The battery level of {id} fell on {pad}, although current flowed',
     fix: 'The charger of {pad} delivers less than {id} uses. Fit a stronger one, or switch consumers off while {id} is docked.',
   },
@@ -181,11 +217,13 @@ const ROBOT = {
   },
   'gauge-not-rising': {
     ...WARNING,
+    traits: ['no-gain'],
     text: 'The battery level of {id} did not rise on {pad}, although current flowed',
     fix: 'The charger of {pad} may deliver no more than {id} uses. If it is strong enough, check the battery gauge of {id}.',
   },
   'gauge-stuck': {
     ...WARNING,
+    traits: ['defect'],
     text: 'The battery gauge of {id} does not move, although {pad} charges other robots',
     details: 'The robot gets only short turns, without priority, until its level changes.',
     fix: 'Check the battery gauge of {id}. If it is right, check the contacts of {id}.',
@@ -193,6 +231,7 @@ const ROBOT = {
   },
   'contacts-failed': {
     ...WARNING,
+    traits: ['defect'],
     text: 'The contacts of {id} take no charge on {pad}, which charges other robots',
     details: 'The robot retries without priority, until it is almost empty.',
     fix: advise`Clean and align the contacts of {id}, and check its fuse. Then run ${roost('charge', ID)}.`,
@@ -208,12 +247,14 @@ const ROBOT = {
   },
   'dock-missed': {
     ...WARNING,
+    traits: ['unreached', 'obstructed'],
     text: '{id} cannot dock at {pad}: it misses the contacts',
     details: 'It missed in three turns of three attempts each.',
     fix: `Check the docking aid and the dock contact of {id}. It retries automatically. ${PUT_ON_PAD}`,
   },
   'dock-crashed': {
     ...DETAILED_WARNING,
+    traits: ['crashed'],
     text: '{id} keeps failing on its way to a pad',
     details:
       'An exception, an exit of the program or another fault has ended three approaches. The alarm lasts until the robot docks, even across restarts.',
@@ -235,24 +276,28 @@ const ROBOT = {
   },
   'approach-timeout': {
     ...DETAILED_WARNING,
+    traits: ['unreached', 'obstructed'],
     text: '{id} did not reach {pad} in time',
     fix: `Clear its path. If the trip really takes that long, increase \`charging.approachMs\`. ${PUT_ON_PAD}`,
     see: 'run/supervision.md#approach-deadlines',
   },
   'blocking-pad': {
     severity: 'critical',
+    traits: ['on-pad', 'grounded', 'obstructed'],
     text: '{id} is stuck and is blocking {pad}',
     details: 'No other robot gets the pad until it reports `away`.',
     fix: advise`{id} was told to leave, but has not. Free it, or move it out of the way and run ${MOVED}.`,
   },
   'held-on-pad': {
     severity: 'critical',
+    traits: ['on-pad'],
     text: '{id} is on hold at {pad}, and blocks it',
     details: 'It started there, or was put there. It never drives off without a command.',
     fix: advise`Carry {id} out of the way, and run ${MOVED}. If it is safe for {id} to drive, you can instead run ${roost('resume', ID)}, or ${roost('release', ID)} to keep the hold.`,
   },
   'may-be-on-pad': {
     severity: 'critical',
+    traits: ['on-pad', 'grounded'],
     text: '{id} has charged without a turn, and may be on {pad} or on a cable',
     details: 'It has no dock sensor, so it stands still, and the other robots keep off.',
     fix: advise`Is {id} on a cable, away from the pads? Then run ${roost('hold', ID)}, and resume it after you unplug it. Otherwise, clear its way and run ${roost('release', ID)}, which undocks it. Or carry it out of the way, and run ${MOVED}.`,
@@ -260,11 +305,13 @@ const ROBOT = {
   },
   'docked-out-of-turn': {
     ...WARNING,
+    traits: ['on-pad'],
     text: '{id} docked at {pad} out of turn, and was told to leave',
     fix: "If this happens again, disable the robot's own return-to-dock function. With several pads, a robot can stay only if its program names the pad, as with `docked_at()`.",
   },
   'gauge-silent': {
     ...DETAILED_WARNING,
+    traits: ['grounded'],
     text: 'The battery gauge of {id} has stopped reporting',
     fix: '{id} stays parked and requests no pad until its battery level is known. Check the sensor, or the program that reads it.',
   },
@@ -427,11 +474,13 @@ const DRIVER = {
   'plug-stuck-on': { ...DETAILED_WARNING, text: 'The plug does not switch off', fix: 'Unplug it.' },
   'program-unavailable': {
     ...FAULT,
+    traits: ['program'],
     text: 'Your program has not started, has exited or is not responding',
     fix: CHECK_LOG,
   },
   'program-report-invalid': {
     ...DETAILED_WARNING,
+    traits: ['program'],
     text: "A value in your program's reports is invalid or missing",
     details: 'On a pad, this is a fault.',
     fix: 'Correct the program.',
@@ -442,9 +491,15 @@ const DRIVER = {
     text: 'Your program reports a longer `leaveMs` than the swarm file allows',
     fix: 'Raise `leaveMs` in the swarm file, or lower it in the program.',
   },
-  'program-fault': { ...FAULT, text: 'Your program reported its own `fault`', fix: CHECK_LOG },
+  'program-fault': {
+    ...FAULT,
+    traits: ['program'],
+    text: 'Your program reported its own `fault`',
+    fix: CHECK_LOG,
+  },
   'program-alarm': {
     ...DETAILED_WARNING,
+    traits: ['program'],
     text: 'Your program reported its own `alarm`, or its `getClear` handler failed',
     fix: CHECK_LOG,
   },
@@ -456,12 +511,14 @@ const DRIVER = {
   },
   'docking-unavailable': {
     ...DETAILED_WARNING,
+    traits: ['stranded'],
     text: 'A ROS 2 robot has no docking server',
     fix: 'Start the docking server or the base of {id}.',
     see: 'start/ros2.md#requirements',
   },
   'navigation-unavailable': {
     ...DETAILED_WARNING,
+    traits: ['stranded'],
     text: 'Nav2 is not running on {id}, or is not active',
     details: 'A docked robot stays, and adds `blocking-pad` if another robot needs the dock.',
     fix: 'Start Nav2 on {id}, and set its initial pose.',
@@ -469,17 +526,20 @@ const DRIVER = {
   },
   'charging-off-dock': {
     ...DETAILED_WARNING,
+    traits: ['grounded'],
     text: '{id} may be charging by cable, so Roost does not drive it',
     fix: advise`Unplug {id} when it has enough charge. If it has no cable, run ${roost('release', ID)}, or correct its ROS 2 localization. For a solar panel, set \`charging.offDock: onboard\`.`,
     see: 'run/supervision.md#charging-by-cable',
   },
   'docking-failed': {
     ...DETAILED_WARNING,
+    traits: ['obstructed'],
     text: 'Nav2 could not dock the robot',
     fix: `${CHECK_LOG} ${PUT_ON_PAD}`,
   },
   'undocking-failed': {
     ...DETAILED_WARNING,
+    traits: ['obstructed'],
     text: 'Nav2 could not leave the pad or reach the `waitingPose`',
     fix: CHECK_LOG,
   },
@@ -516,6 +576,20 @@ export interface Alarm {
 /** A code that this release does not know gets the record of `other-alarm`. */
 export function alarmRecord(code: string): AlarmRecord {
   return ALARMS[Object.hasOwn(ALARMS, code) ? (code as AlarmCode) : 'other-alarm'];
+}
+
+type TraitsOf<Row> = Row extends { readonly traits: readonly (infer Trait)[] } ? Trait : never;
+
+/** The result of `codesWith` as a type, for code that must not load the alarms' texts. */
+export type CodeWith<Trait extends AlarmTrait> = {
+  [Code in AlarmCode]: [Trait & TraitsOf<(typeof ALARMS)[Code]>] extends [never] ? never : Code;
+}[AlarmCode];
+
+/** The codes that have any of these traits. */
+export function codesWith(...wanted: AlarmTrait[]): readonly AlarmCode[] {
+  return ALARM_CODES.filter((code) =>
+    alarmRecord(code).traits?.some((one) => wanted.includes(one)),
+  );
 }
 
 export function alarmText(code: string, id: string, pad?: string): string {

@@ -23,6 +23,8 @@ export {
   alarmFix,
   alarmRecord,
   alarmText,
+  type CodeWith,
+  codesWith,
   withBystanders,
 } from './alarm.ts';
 export {

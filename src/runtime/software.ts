@@ -1,5 +1,5 @@
 /** What a member publishes about its software and its program (docs/reference/mqtt.md). */
-import type { AlarmCode } from '../protocol/index.ts';
+import { codesWith } from '../protocol/index.ts';
 
 /** Only a flashed board has more than `version`. */
 export interface Software {
@@ -29,12 +29,7 @@ export interface ProgramError {
 }
 
 /** Their texts are often the only trace of an error in the owner's program. */
-export const PROGRAM_CODES: ReadonlySet<unknown> = new Set<AlarmCode>([
-  'program-fault',
-  'program-alarm',
-  'program-unavailable',
-  'program-report-invalid',
-]);
+export const PROGRAM_CODES: ReadonlySet<unknown> = new Set(codesWith('program'));
 
 /** `error` is part of a traceback. Roost itself adds `start` and `exit`. */
 export const OUTPUT_KINDS = ['print', 'error', 'start', 'exit'] as const;

@@ -5,7 +5,6 @@
  */
 import {
   type AlarmCode,
-  alarmRecord,
   alarmText,
   isRobot,
   type MemberIndex,
@@ -66,20 +65,40 @@ function withAlarms(
   return Array.isArray(alarms) ? { ...state, alarms: alarms.filter(isFields).map(convert) } : state;
 }
 
-/** A gateway of release 0.4.0 cannot restore the texts of these alarms. */
-const LATER_CODES: readonly AlarmCode[] = [
-  'gauge-stuck',
-  'contacts-failed',
-  'charge-interrupted',
-  'cannot-make-way',
+/** Gateways restore these texts from the code. Add none, because an older gateway would not know it. */
+const RESTORED_TEXTS: readonly AlarmCode[] = [
+  'no-majority',
+  'state-lost',
+  'state-restored',
+  'state-unverified',
+  'not-a-member',
+  'members-disagree',
+  'join-incomplete',
+  'disk-slow',
+  'boot-limit',
+  'battery-critical',
+  'no-charge',
+  'charge-paused',
+  'charger-weak',
+  'gauge-not-rising',
+  'dock-missed',
+  'blocking-pad',
+  'held-on-pad',
+  'may-be-on-pad',
+  'docked-out-of-turn',
+  'gauge-biased',
+  'gauge-erratic',
+  'gauge-frozen',
+  'dock-signal-erratic',
+  'pad-blocked',
+  'robot-not-docked',
+  'lifted-off-pad',
 ];
 
 /** The first alarm's text is in `alarm`, and most others follow from the code. */
 function packAlarm(alarm: PlainFields, index: number): PlainFields {
   const { reason: _, ...rest } = alarm;
-  const code = String(alarm.code);
-  const needsText = alarmRecord(code).isSummary || LATER_CODES.includes(code as never);
-  return index > 0 && needsText ? alarm : rest;
+  return index === 0 || RESTORED_TEXTS.includes(alarm.code as never) ? rest : alarm;
 }
 
 function packPad(roster: Roster, index: PadIndex, pad: Plain): Plain {

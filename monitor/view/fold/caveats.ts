@@ -4,10 +4,11 @@
  */
 
 import { advise, type Fix, roost } from '../../../src/protocol/fix.ts';
-import type { AlarmCode } from '../../../src/protocol/index.ts';
+import { type AlarmCode, codesWith } from '../../../src/protocol/index.ts';
+import { STRANDED_CODES } from '../alarm-traits.ts';
 import { whyStaysOn } from '../blockers.ts';
 import { formatList } from '../format.ts';
-import { isOnCable, STRANDED_CODES } from '../members.ts';
+import { isOnCable } from '../members.ts';
 import type { SwarmView } from '../view.ts';
 import type { CommandRequest } from '../wire.ts';
 import type { AlarmContext } from './alarm-context.ts';
@@ -23,14 +24,7 @@ export interface PlannedCommand extends Pick<CommandRequest, 'verb' | 'member' |
 }
 
 /** With one of these alarms, a robot does not get to a pad. */
-const GROUNDING_CODES: readonly AlarmCode[] = [
-  ...STRANDED_CODES,
-  'may-be-on-pad',
-  'charging-off-dock',
-  'gauge-silent',
-  'blocking-pad',
-  'all-links-down',
-];
+const GROUNDING_CODES = codesWith('stranded', 'grounded');
 
 /** Call before the command is sent. Null if nothing is known to be in its way. */
 export function caveatOf(

@@ -1,7 +1,7 @@
 import type { MemberState } from '../telemetry.ts';
 import type { MemberFacts, ZoneFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
-import { VOTELESS_CODES } from './take-alarms.ts';
+import { NEW_CARD_CODES } from './take-alarms.ts';
 
 /** Enough to flash one board, or to wait for a docked lease between two changes of the roster. */
 export const STEP_MS = 5 * 60_000;
@@ -33,7 +33,7 @@ export function isMaintenanceStep(member: MemberFacts, state: MemberState): bool
 
 /** Call before the member's alarm with this code is listed. */
 export function isNewCard({ alarms }: MemberFacts, code: string): boolean {
-  return VOTELESS_CODES.includes(code as never) && !alarms.some((alarm) => alarm.code === code);
+  return NEW_CARD_CODES.includes(code as never) && !alarms.some((alarm) => alarm.code === code);
 }
 
 export function isInMaintenance({ maintenance }: ZoneFacts, nowMs: number): boolean {

@@ -4,12 +4,12 @@ import type { MonitorCode } from '../alarm-records.ts';
 import type { Condition } from './condition.ts';
 import { isUp } from './facts.ts';
 import { isInMaintenance, UPDATE_REASON } from './maintenance-steps.ts';
-import { alarmOf, VOTELESS_CODES } from './take-alarms.ts';
+import { alarmOf, NEW_CARD_CODES } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
 /** None of these is about safety, a blocked pad or a battery. */
 const EXPECTED: ReadonlySet<string> = new Set<AlarmCode | MonitorCode>([
-  ...VOTELESS_CODES,
+  ...NEW_CARD_CODES,
   'not-a-member',
   'no-majority',
   'no-leader',

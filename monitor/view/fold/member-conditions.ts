@@ -2,8 +2,8 @@
 import { advise, roost } from '../../../src/protocol/fix.ts';
 import { alarmFix, alarmRecord, withBystanders } from '../../../src/protocol/index.ts';
 import { type AlarmId, alarmId, REPORTED, subjectFields } from '../alarm-records.ts';
+import { ON_PAD_CODES, STRANDED_CODES } from '../alarm-traits.ts';
 import { formatList } from '../format.ts';
-import { ON_PAD_CODES, STRANDED_CODES } from '../members.ts';
 import { blameBridge } from './bridge-conditions.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
 import {
@@ -35,7 +35,7 @@ export function ownAlarms(member: RobotFacts | PadFacts, zone: ZoneAnalysis): Co
     const { id, code, from, untilMs = Number.POSITIVE_INFINITY } = alarm;
     const isOver =
       (from === 'event' && isRefuted(code, member)) ||
-      (ON_PAD_CODES.includes(code) && isAccountedFor(member, alarm.pad, zone));
+      (ON_PAD_CODES.includes(code as never) && isAccountedFor(member, alarm.pad, zone));
     const isHarmless = code === 'no-majority' && !zone.needsLeader(member);
     if (id === null || isOver || isHarmless || zone.context.nowMs >= untilMs) return [];
     const isCritical = from === 'fault' || alarmRecord(code).severity === 'critical';

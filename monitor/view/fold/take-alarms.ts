@@ -1,7 +1,13 @@
 /** Keeps the list of a member's alarms, and gives each an ID that lasts until it clears. */
-import { type AlarmCode, alarmFix, alarmRecord, alarmText } from '../../../src/protocol/index.ts';
+import {
+  type AlarmCode,
+  alarmFix,
+  alarmRecord,
+  alarmText,
+  codesWith,
+} from '../../../src/protocol/index.ts';
 import { type AlarmId, reportedAlarmId } from '../alarm-records.ts';
-import { STRANDED_CODES } from '../members.ts';
+import { STRANDED_CODES } from '../alarm-traits.ts';
 import { alarmsOf, withReleasedCode } from '../released-alarms.ts';
 import type { MemberState } from '../telemetry.ts';
 import type { ReportedAlarm } from '../view.ts';
@@ -14,7 +20,7 @@ const KEPT_MS = 24 * 3_600_000;
 /** More than a member has codes for. Anyone who may publish can invent codes. */
 const MAX_ALARMS = 32;
 
-export const LINK_CODES = ['link-down', 'all-links-down'] as const;
+export const LINK_CODES = codesWith('link');
 export const LEFT_ON_PAD = 'robot-left-on-pad';
 export const FORK_CODE = 'members-disagree';
 /** These are reported for the whole zone, together with their reason, or for their pad. */
@@ -24,22 +30,12 @@ const SHOWN_ELSEWHERE: readonly string[] = [
   'battery-critical',
   LEFT_ON_PAD,
 ] satisfies AlarmCode[];
-export const UNREACHED_CODES = ['dock-missed', 'approach-timeout'] as const;
-const NO_GAIN_CODES = ['no-charge', 'charger-weak', 'gauge-not-rising'] as const;
+const NO_GAIN_CODES = codesWith('no-gain');
 /** The pad may be to blame for the robot's failed turn. */
-export const SUSPECT_PAD_CODES = [...NO_GAIN_CODES, ...UNREACHED_CODES] as const;
-/** The robot is to blame, because the pad charges others. */
-export const DEFECT_CODES = ['gauge-stuck', 'contacts-failed'] as const;
-/** The robot's last turn ended without a charge. */
-export const FAILED_TURN_CODES = [...SUSPECT_PAD_CODES, ...DEFECT_CODES, 'dock-crashed'] as const;
-/** A new card keeps its robot from voting until the swarm has accepted it. */
-export const VOTELESS_CODES = ['state-lost', 'state-unverified', 'join-incomplete'] as const;
-export const BLOCKING_CODES = [
-  'blocking-pad',
-  'docked-out-of-turn',
-  'held-on-pad',
-  'may-be-on-pad',
-] as const;
+export const SUSPECT_PAD_CODES = codesWith('no-gain', 'unreached');
+export const DEFECT_CODES = codesWith('defect');
+export const FAILED_TURN_CODES = codesWith('no-gain', 'unreached', 'defect', 'crashed');
+export const NEW_CARD_CODES = codesWith('new-card');
 
 /** The member's alarm with one of these codes, according to its state. */
 export function alarmOf(member: MemberFacts, ...codes: AlarmCode[]): ListedAlarm | undefined {

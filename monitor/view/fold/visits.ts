@@ -2,10 +2,12 @@
  * What robots' visits show about pads. A robot drops its alarm about a pad when another pad works,
  * so the monitor keeps that alarm until a visit shows that the first one works too.
  */
+
+import { UNREACHED_CODES } from '../alarm-traits.ts';
 import { hasController } from '../guards.ts';
 import type { ListedAlarm, PadFacts, RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
-import { dropAlarms, UNREACHED_CODES } from './take-alarms.ts';
+import { dropAlarms } from './take-alarms.ts';
 import { isAsking } from './waits.ts';
 
 /** A gain of this many points is more than a gauge's noise. */

@@ -3,8 +3,9 @@
 import { advise, type Fix, roost } from '../../../src/protocol/fix.ts';
 import { waitFix } from '../../../src/runtime/reason-text.ts';
 import { type AlarmId, alarmId } from '../alarm-records.ts';
+import { STRANDED_CODES } from '../alarm-traits.ts';
 import { formatList, waitText } from '../format.ts';
-import { isAtPadPhase, isOnCable, STRANDED_CODES } from '../members.ts';
+import { isAtPadPhase, isOnCable } from '../members.ts';
 import type { WaitingView } from '../view.ts';
 import { type Condition, condition } from './condition.ts';
 import { isDown, isUnconfirmed, isUp, nameOf, type RobotFacts } from './facts.ts';

@@ -4,9 +4,10 @@
  */
 
 import { type AlarmId, alarmId } from '../alarm-records.ts';
+import { ON_PAD_CODES, STRANDED_CODES } from '../alarm-traits.ts';
 import { formatList } from '../format.ts';
 import { isPassive, robotsAccept } from '../guards.ts';
-import { isStrandedAtPad, STRANDED_CODES } from '../members.ts';
+import { isStrandedAtPad } from '../members.ts';
 import { compareIds } from '../order.ts';
 import type { AlarmContext, RobotRules, ZoneRules } from './alarm-context.ts';
 import {
@@ -21,7 +22,7 @@ import {
 } from './facts.ts';
 import { downSinceMs, wasHeard } from './presence.ts';
 import { lastOccupantOf } from './stays.ts';
-import { alarmOf, BLOCKING_CODES, deadPadOf, faultOrAlarmIds } from './take-alarms.ts';
+import { alarmOf, deadPadOf, faultOrAlarmIds } from './take-alarms.ts';
 import { obstacleOf } from './waiting.ts';
 
 export interface Obstacle {
@@ -293,7 +294,7 @@ export class ZoneAnalysis {
       const verb = isDown(robot) ? 'may be' : 'is';
       const causes = [
         alarmId('member-offline', robot),
-        ...faultOrAlarmIds(robot, ...STRANDED_CODES, ...BLOCKING_CODES),
+        ...faultOrAlarmIds(robot, ...STRANDED_CODES, ...ON_PAD_CODES),
       ];
       return { causes, text: `${robot.id} ${verb} blocking ${nameOf(pad)}`, robot };
     }
@@ -357,7 +358,7 @@ function blocks(robot: RobotFacts, pad: PadFacts): boolean {
   const isThere = pad.corridor ? robot.corridors.has(pad.id) : robot.lastPad === pad.id;
   if (isDown(robot))
     return pad.corridor ? isThere && !isAcknowledged(robot) : pad.lost.includes(robot.id);
-  const alarm = alarmOf(robot, ...BLOCKING_CODES);
+  const alarm = alarmOf(robot, ...ON_PAD_CODES);
   // A robot that does not know which pad it is on keeps the others off all of them.
   const isUnplaced = isStrandedAtPad(robot) ? !robot.ask : alarm && !alarm.pad;
   if (isUnplaced && alarm?.code === 'may-be-on-pad') return !pad.corridor && !pad.occupant;

@@ -1,11 +1,12 @@
 /** Alarm conditions of a whole zone: a fork, no leader, two leaders, lost links and mismatched keys. */
 
 import { advise, FLASH_ALL } from '../../../src/protocol/fix.ts';
-import { type AlarmCode, alarmFix, alarmText } from '../../../src/protocol/index.ts';
+import { type AlarmCode, alarmFix, alarmText, codesWith } from '../../../src/protocol/index.ts';
 import { ALL_LINKS_DOWN, alarmId, type MonitorCode } from '../alarm-records.ts';
+import { STRANDED_CODES } from '../alarm-traits.ts';
 import { formatList } from '../format.ts';
 import { isPassive, robotsAccept } from '../guards.ts';
-import { isOnCable, STRANDED_CODES } from '../members.ts';
+import { isOnCable } from '../members.ts';
 import { compareIds } from '../order.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
 import {
@@ -21,14 +22,7 @@ import {
 } from './facts.ts';
 import { BROKER_RETURNS_MS } from './offline-conditions.ts';
 import { HEARING_MS } from './reports.ts';
-import {
-  alarmOf,
-  DEFECT_CODES,
-  FORK_CODE,
-  LINK_CODES,
-  SUSPECT_PAD_CODES,
-  VOTELESS_CODES,
-} from './take-alarms.ts';
+import { alarmOf, DEFECT_CODES, FORK_CODE, LINK_CODES, SUSPECT_PAD_CODES } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
 /** How long a replaced leader may take to learn of its successor. */
@@ -116,7 +110,7 @@ function noLeader({ leader, online, members }: ZoneFacts, zone: ZoneAnalysis): C
   const needed = Math.floor(voters.length / 2) + 1 - up;
   const voteless = voters
     .filter(isUp)
-    .flatMap((one) => alarmOf(one, ...VOTELESS_CODES, 'state-restored')?.id ?? []);
+    .flatMap((one) => alarmOf(one, ...codesWith('voteless'))?.id ?? []);
   const lacksVotes = needed + voteless.length > 0;
   const fix =
     needed > 0

@@ -3,6 +3,7 @@ import {
   type Alarm,
   type AlarmCode,
   alarmText,
+  codesWith,
   type DiskReport,
   type Member,
   type MemberConfig,
@@ -44,14 +45,7 @@ type Topic = (typeof TOPICS)[number];
 /** A disk is reported after this many saves in a row that took this long. One stall is normal. */
 const SLOW_SAVES = { count: 3, ms: 2000 } as const;
 
-/** Another robot that stands in the lane causes these alarms too. */
-const OBSTRUCTED_CODES: readonly AlarmCode[] = [
-  'blocking-pad',
-  'dock-missed',
-  'approach-timeout',
-  'docking-failed',
-  'undocking-failed',
-];
+const OBSTRUCTED_CODES = codesWith('obstructed');
 /** A state must fit a radio's report, however many robots rest. */
 const MAX_BYSTANDERS = 5;
 

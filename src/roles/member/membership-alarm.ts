@@ -1,7 +1,7 @@
 /** Keeps an alarm raised for as long as a robot is not a member, or cannot vote. */
 import {
   type Alarm,
-  type AlarmCode,
+  codesWith,
   isMember,
   isRobotMember,
   type Member,
@@ -9,12 +9,7 @@ import {
 import type { ActiveAlarms } from './active-alarms.ts';
 
 /** The protocol reports each of these once, when it finds out. */
-const CAUSES: ReadonlySet<AlarmCode> = new Set([
-  'state-lost',
-  'state-restored',
-  'state-unverified',
-  'join-incomplete',
-]);
+const CAUSES = new Set(codesWith('voteless'));
 
 /** Time for the command that has started a new robot to add it, and for the robot to hear of that. */
 const ADDING_BEATS = 40;
