@@ -39,21 +39,31 @@ export interface Motors {
   readonly SIMULATED?: boolean;
 }
 
-export const STATUS_KEYS = [
-  'fault',
-  'alarm',
-  'paused',
-  'at',
-  'reachMs',
-  'activity',
-  'need',
-  'roostGauge',
-  'roostDockSensor',
-  'roostCable',
-] as const;
+/** The library reports these keys itself, from the other functions and the settings. */
+type OwnKey =
+  | 'place'
+  | 'pad'
+  | 'battery'
+  | 'charging'
+  | 'leaveMs'
+  | `roost${'InLane' | 'Working' | 'Simulated' | 'Volts' | 'Way'}`;
 
 /** The report keys that `status` may return. An omitted key counts as null. */
-export type Status = Pick<RobotFields, (typeof STATUS_KEYS)[number]>;
+export type Status = Omit<RobotFields, OwnKey>;
+
+/** A test compares these with the keys of the Python module. */
+export const STATUS_KEYS = Object.keys({
+  fault: true,
+  alarm: true,
+  paused: true,
+  at: true,
+  reachMs: true,
+  activity: true,
+  need: true,
+  roostGauge: true,
+  roostDockSensor: true,
+  roostCable: true,
+} satisfies Record<keyof Status, true>);
 
 /** Roost calls these further functions only in a `board.program`. */
 export interface ProgramMotors extends Motors {

@@ -60,7 +60,7 @@ function status(motors: ProgramMotors, ports: ReadingPorts): Sensor {
   let omitted: RobotFields = {};
   const read = async (): Promise<RobotFields> => {
     const given = (await motors.status!()) ?? {};
-    const isKnown = (key: string): boolean => STATUS_KEYS.some((known) => known === key);
+    const isKnown = (key: string): boolean => STATUS_KEYS.includes(key);
     if (typeof given !== 'object' || !Object.keys(given).every(isKnown))
       throw new TypeError(`return an object with any of the keys ${STATUS_KEYS.join(', ')}`);
     const { fault, alarm, ...values } = given;
