@@ -46,8 +46,13 @@ const scratch = mkdtempSync(join(tmpdir(), 'roost-tests-'));
 // The times of all files are kept after a complete tier or area, for finding what to shorten.
 const timesFolder = selection.isFiltered ? scratch : join(ROOT, 'node_modules/.cache/test-times');
 mkdirSync(timesFolder, { recursive: true });
-// Every process that a test starts inherits this, so stopLeftRunning finds it.
-const env: NodeJS.ProcessEnv = { ...process.env, TEST_RUN: `${scratch}/` };
+const env: NodeJS.ProcessEnv = {
+  ...process.env,
+  // Every process that a test starts inherits this, so stopLeftRunning finds it.
+  TEST_RUN: `${scratch}/`,
+  // Perl and bash warn about a locale that is not installed, and other programs translate messages.
+  LC_ALL: 'C.UTF-8',
+};
 
 /** The installed form of the current sources starts a third faster (test/bin/run-roost.ts). */
 async function layRoost(): Promise<string> {
