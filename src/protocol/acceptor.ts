@@ -84,6 +84,9 @@ interface Parts {
   readonly mandate: Mandate;
 }
 
+const STALE: Refusal = { reason: 'stale', waitMs: 0 };
+const RELEASED: Refusal = { reason: 'released', waitMs: 0 };
+
 export class Acceptor {
   lease: Lease | null = null;
   readonly quarantine: Quarantine;
@@ -338,58 +341,84 @@ export class Acceptor {
    * wait.
    */
   handleEnter(from: MemberIndex, boot: number, enter: Enter): void {
-    const { context, pad } = this;
-    const { now, timing, saves } = context;
-    const { fence, attempt } = enter;
+    const { saves } = this.context;
     if (enter.released) this.release(from, enter.released);
     const refusal = this.refusalOf(from, boot, enter);
-    const answer = { pad, robot: from, fence, attempt };
-    if (saves.haveFailed && (refusal || !this.lease || !saves.mayOvertake(this.grantSave))) {
-      // One member's disk is no fault of a pad that others still guard.
-      const fault = { reason: 'fault', waitMs: timing.beatMs * timing.idleFactor } as const;
-      if (!robotsAccept(this.entry))
-        this.answers.send({ kind: 'refuse', ...answer, ...fault, highest: NO_FENCE }, false);
-      return;
-    }
-    if (refusal) {
-      if (refusal.reason === 'released')
-        this.lease = { ...this.lease!, refusedAtMs: now, isRemoved: false };
-      if (refusal.reason === 'stale') this.keepTokensApart(fence);
-      context.event({ event: 'refuse', pad, fence, robot: from, reason: refusal.reason });
-      // A refusal also waits for the disk, because it reports the fence that the robot must exceed.
-      this.answers.send({ kind: 'refuse', ...answer, ...refusal, highest: this.highestKnown });
-      return;
-    }
-    const before = this.lease;
-    const isSameEntry = before?.robot === from && isSame(before.fence, fence);
-    context.assert(!before || isSameEntry, 'a pad has one lease at a time');
-    const docked = attempt >= DOCKED_ATTEMPTS || (before?.docked ?? false);
-    const leaseMs = attempt >= DOCKED_ATTEMPTS ? dockedLeaseOf(timing) : timing.leaseMs;
-    // Never shorten a lease: an earlier attempt may arrive after a docked one.
-    const untilMs = Math.max(now + leaseMs, before?.untilMs ?? 0);
-    const lengthMs = Math.max(leaseMs, before?.lengthMs ?? 0);
+    const isSavedRenewal = !refusal && this.lease !== null && saves.mayOvertake(this.grantSave);
+    if (saves.haveFailed && !isSavedRenewal) this.refuseWithoutDisk(from, enter);
+    else if (refusal) this.refuse(from, enter, refusal);
+    else this.admit(from, boot, enter);
+  }
+
+  private refuseWithoutDisk(robot: MemberIndex, { fence, attempt }: Enter): void {
+    // One member's disk is no fault of a pad that others still guard.
+    if (robotsAccept(this.entry)) return;
+    const answer = { pad: this.pad, robot, fence, attempt, ...this.faultRefusal };
+    this.answers.send({ kind: 'refuse', ...answer, highest: NO_FENCE }, false);
+  }
+
+  /** A fault needs an operator, so the robot can retry slowly. */
+  private get faultRefusal(): Refusal {
+    const { beatMs, idleFactor } = this.context.timing;
+    return { reason: 'fault', waitMs: beatMs * idleFactor };
+  }
+
+  private refuse(robot: MemberIndex, { fence, attempt }: Enter, refusal: Refusal): void {
+    const { context, pad } = this;
+    const { reason } = refusal;
+    if (reason === 'released')
+      this.lease = { ...this.lease!, refusedAtMs: context.now, isRemoved: false };
+    if (reason === 'stale') this.keepTokensApart(fence);
+    context.event({ event: 'refuse', pad, fence, robot, reason });
+    // A refusal also waits for the disk, because it reports the fence that the robot must exceed.
+    const answer = { pad, robot, fence, attempt, ...refusal };
+    this.answers.send({ kind: 'refuse', ...answer, highest: this.highestKnown });
+  }
+
+  private admit(robot: MemberIndex, boot: number, { fence, attempt }: Enter): void {
+    const { context, pad, block } = this;
+    const { timing } = context;
+    const isDocked = attempt >= DOCKED_ATTEMPTS;
+    const leaseMs = isDocked ? dockedLeaseOf(timing) : timing.leaseMs;
     const mark = this.isCompanion && !this.mandate.isHeld && { needsController: true as const };
-    this.lease = { fence, robot: from, boot, untilMs, lengthMs, docked, revoked: false, ...mark };
+    const before = this.lease;
+    const lease = this.grant({ fence, robot, boot, docked: isDocked, ...mark }, leaseMs);
+    this.outputLease();
+    this.view.noteLease(robot, fence, leaseMs);
+    // This pad stays closed while the robot is on it, even after the lease.
+    const reserves = isDocked && (block.sensor.isFitted || block.waitsUntilClear);
+    const answer = { pad, robot, fence, attempt };
+    const grantedMs = reserves ? reservedLeaseOf(timing) : leaseMs;
+    this.sendAdmit({ kind: 'admit', ...answer, leaseMs: grantedMs, ...mark });
+    if (lease.docked && !before?.docked) block.noteDocked(lease);
+  }
+
+  /** Begins or extends the lease, and saves it. */
+  private grant(
+    asked: Pick<Lease, 'fence' | 'robot' | 'boot' | 'docked' | 'needsController'>,
+    leaseMs: number,
+  ): Lease {
+    const { context, pad, lease: before } = this;
+    const { fence, robot } = asked;
+    const isSameEntry = before?.robot === robot && isSame(before.fence, fence);
+    context.assert(!before || isSameEntry, 'a pad has one lease at a time');
+    // Never shorten a lease: an earlier attempt may arrive after a docked one.
+    const docked = asked.docked || (before?.docked ?? false);
+    const untilMs = Math.max(context.now + leaseMs, before?.untilMs ?? 0);
+    const lengthMs = Math.max(leaseMs, before?.lengthMs ?? 0);
+    const lease = { ...asked, untilMs, lengthMs, docked, revoked: false };
+    this.lease = lease;
     this.highest = newest(this.highest, fence);
     context.setTimer('lease', untilMs, pad);
-    this.commit(fence, this.block.dockingOf(this.lease, false));
-    const isNew = !before || before.unconfirmed;
-    if (isNew) this.grantSave = saves.newestSave;
-    if (isNew) this.record.askAgain(from);
-    const hasDocked = docked && !before?.docked;
-    if (isNew || hasDocked || lengthMs > before.lengthMs) this.lengthSave = saves.newestSave;
-    if (isNew) context.event({ event: before ? 'readmit' : 'admit', pad, fence, robot: from });
-    this.outputLease();
-    this.view.noteLease(from, fence, leaseMs);
-    const reserves =
-      attempt >= DOCKED_ATTEMPTS && (this.block.sensor.isFitted || this.block.waitsUntilClear);
-    this.sendAdmit({
-      kind: 'admit',
-      ...answer,
-      leaseMs: reserves ? reservedLeaseOf(timing) : leaseMs,
-      ...mark,
-    });
-    if (hasDocked) this.block.noteDocked(this.lease);
+    this.commit(fence, this.block.dockingOf(lease, false));
+    if (!before || before.unconfirmed) {
+      this.grantSave = context.saves.newestSave;
+      this.record.askAgain(robot);
+      this.lengthSave = context.saves.newestSave;
+      context.event({ event: before ? 'readmit' : 'admit', pad, fence, robot });
+    } else if (docked !== before.docked || lengthMs > before.lengthMs)
+      this.lengthSave = context.saves.newestSave;
+    return lease;
   }
 
   /** A renewal does not wait for a slow or failed disk. It grants only what is already saved (S1). */
@@ -401,36 +430,77 @@ export class Acceptor {
     else this.answers.send(admit);
   }
 
+  /** The first reason that applies counts. */
   private refusalOf(from: MemberIndex, boot: number, enter: Enter): Refusal | null {
-    const { now, timing } = this.context;
-    const { lease, highest, quarantine } = this;
-    const { fence } = enter;
+    if (this.isRenewal(from, boot, enter))
+      return this.refusalAsAcceptor(from, enter) ?? this.refusalOfRenewal(enter);
+    return (
+      this.refusalInQuarantine() ??
+      this.refusalAsAcceptor(from, enter) ??
+      this.refusalAsHub(from, boot, enter) ??
+      this.refusalOfFence(enter) ??
+      this.refusalOfPad(from)
+    );
+  }
+
+  private isRenewal(from: MemberIndex, boot: number, { fence, attempt }: Enter): boolean {
+    const { lease } = this;
+    if (lease?.robot !== from || !isSame(lease.fence, fence)) return false;
     // A later incarnation knows the fence only if its predecessor has left the entry to it.
-    const isHeir = lease !== null && lease.boot < boot && enter.attempt >= DOCKED_ATTEMPTS;
-    const renews =
-      lease?.robot === from && (lease.boot === boot || isHeir) && isSame(lease.fence, fence);
-    if (!quarantine.isOver && !renews)
-      return { reason: 'quarantine', waitMs: quarantine.untilMs - now };
-    if (!this.mayAdmit) return { reason: 'lost-disk', waitMs: timing.beatMs };
-    if (!this.sharesRoster(from, enter)) return { reason: 'roster', waitMs: timing.slotMs };
-    if (!renews && this.mayBeRemoved(from)) return { reason: 'roster', waitMs: timing.beatMs };
+    const isHeir = lease.boot < boot && attempt >= DOCKED_ATTEMPTS;
+    return lease.boot === boot || isHeir;
+  }
+
+  private refusalInQuarantine(): Refusal | null {
+    const { isOver, untilMs } = this.quarantine;
+    return isOver ? null : { reason: 'quarantine', waitMs: untilMs - this.context.now };
+  }
+
+  /** This acceptor's answer would not count toward the robot's quorum. */
+  private refusalAsAcceptor(from: MemberIndex, enter: Enter): Refusal | null {
+    const { beatMs, slotMs } = this.context.timing;
+    if (!this.mayAdmit) return { reason: 'lost-disk', waitMs: beatMs };
+    return this.sharesRoster(from, enter) ? null : { reason: 'roster', waitMs: slotMs };
+  }
+
+  /** The robots may have admitted another robot without the hub. */
+  private refusalAsHub(from: MemberIndex, boot: number, enter: Enter): Refusal | null {
+    if (this.mayBeRemoved(from)) return { reason: 'roster', waitMs: this.context.timing.beatMs };
+    // Example: the sender's file still says `guard: controller`, so it asks only the hub.
     const isAlone = isJoint(this.entry) && !this.isRobot && enter.roster === undefined;
-    const waitMs = isAlone && !renews ? this.mandate.awaitRobotsLeases(from, boot) : 0;
-    if (waitMs > 0) return { reason: 'quarantine', waitMs };
-    const stale = { reason: 'stale', waitMs: 0 } as const;
-    if (lease?.revoked && isSame(lease.fence, fence)) return { reason: 'released', waitMs: 0 };
+    const waitMs = isAlone ? this.mandate.awaitRobotsLeases(from, boot) : 0;
+    return waitMs > 0 ? { reason: 'quarantine', waitMs } : null;
+  }
+
+  private refusalOfRenewal({ fence, attempt }: Enter): Refusal | null {
+    if (this.isRevoked(fence)) return RELEASED;
     // A newer token decides who is next. It does not evict a docked robot.
-    if (renews && enter.attempt >= DOCKED_ATTEMPTS) return null;
-    if (fence.epoch < this.newestEpoch) return stale;
-    if (fence.epoch < this.store.record.floorEpoch) return stale;
-    if (renews) return isNewer(highest, fence) ? stale : null;
-    if (!isNewer(fence, highest)) return stale;
+    if (attempt >= DOCKED_ATTEMPTS) return null;
+    return this.isOfOldEpoch(fence) || isNewer(this.highest, fence) ? STALE : null;
+  }
+
+  /** A new entry needs a fence above every earlier one. */
+  private refusalOfFence({ fence }: Enter): Refusal | null {
+    if (this.isRevoked(fence)) return RELEASED;
+    return this.isOfOldEpoch(fence) || !isNewer(fence, this.highest) ? STALE : null;
+  }
+
+  private isRevoked(fence: Fence): boolean {
+    return !!this.lease?.revoked && isSame(this.lease.fence, fence);
+  }
+
+  private isOfOldEpoch({ epoch }: Fence): boolean {
+    return epoch < this.newestEpoch || epoch < this.store.record.floorEpoch;
+  }
+
+  /** It is the robot's turn, but the pad is not free. */
+  private refusalOfPad(from: MemberIndex): Refusal | null {
+    const { context, lease } = this;
     const closed = this.services.refusalOf(this.pad, from);
     if (closed) return closed;
-    if (lease) return { reason: 'occupied', waitMs: Math.max(0, lease.untilMs - now) };
-    // A fault needs an operator, so the robot can retry slowly.
-    if (this.faulty) return { reason: 'fault', waitMs: timing.beatMs * timing.idleFactor };
-    return this.block.keepsOut(from) ? { reason: 'contact', waitMs: timing.beatMs } : null;
+    if (lease) return { reason: 'occupied', waitMs: Math.max(0, lease.untilMs - context.now) };
+    if (this.faulty) return this.faultRefusal;
+    return this.block.keepsOut(from) ? { reason: 'contact', waitMs: context.timing.beatMs } : null;
   }
 
   /**

@@ -114,7 +114,7 @@ function handleNewIncarnation(
 }
 
 function dispatchPadMessage(layers: Layers, pad: Pad, heard: Heard, message: PadMessage): void {
-  const { context, join, leader, election } = layers;
+  const { context, leader, election } = layers;
   const { from, boot } = heard;
   const { kind } = message;
   if (kind === 'mandate' || kind === 'recall') {
@@ -122,30 +122,65 @@ function dispatchPadMessage(layers: Layers, pad: Pad, heard: Heard, message: Pad
     return;
   }
   const isOwn = from === context.self;
-  const entry = context.roster.pads[pad.index]!;
   if (!isOwn) layers.presence.overhear(message);
-  const isRound = kind === 'enter' || kind === 'admit';
-  if (isRound && context.isStaggered && robotsAccept(entry))
-    for (const other of layers.pads) if (other !== pad) other.turn.entry?.giveWay();
-  if (kind === 'request') speedUpBeat(layers);
-  if (kind === 'enter') layers.removals.noteEnter(from, message);
-  // A hub and one robot have no leader, whose BEAT would show that one of them is behind.
-  if (kind === 'enter' && message.roster && isJoint(entry))
-    layers.membership.noteVersion(message.roster - 1);
-  if (kind === 'token' && message.to === context.self) join.handleLaterBoot(message.toBoot);
+  preparePadMessage(layers, pad, from, message);
   const loss = isOwn ? pad.handleOwnMessage(boot, message) : pad.handleMessage(from, boot, message);
   if (loss === 'pad-lost-disk' && kind === 'stuck') leader.handleEpochRequest(pad, message.disk);
   else if (loss) leader.replaceToken(pad, loss);
-  if (kind === 'docking') pad.reportDepartures(join, [message]);
-  if (kind === 'refuse') {
-    pad.handleRefuse(from, message);
-    layers.services.noteRefusal(message, election.isLeading);
-  }
-  const isRequest = kind === 'request' || (kind === 'enter' && !pad.acceptor?.mayAdmit);
-  if (isRequest) pad.serveAsLastResort(from, boot, election.hearsLeader);
-  // Until a robot has stored the recall, the robots could admit despite the controller's refusal.
-  if ((isRequest || kind === 'enter') && pad.service !== 'open') pad.reviewMandate(0);
+  followPadMessage(layers, pad, heard, message);
   if (!isOwn && election.isLeading) leader.noteSign(pad, from, kind);
+}
+
+/** What the other layers must know before the pad handles the message. */
+function preparePadMessage(layers: Layers, pad: Pad, from: MemberIndex, message: PadMessage): void {
+  const { context } = layers;
+  switch (message.kind) {
+    case 'request':
+      speedUpBeat(layers);
+      break;
+    case 'token':
+      if (message.to === context.self) layers.join.handleLaterBoot(message.toBoot);
+      break;
+    case 'enter':
+      giveWayToRound(layers, pad);
+      layers.removals.noteEnter(from, message);
+      // A hub and one robot have no leader, whose BEAT would show that one of them is behind.
+      if (message.roster && isJoint(context.roster.pads[pad.index]!))
+        layers.membership.noteVersion(message.roster - 1);
+      break;
+    case 'admit':
+      giveWayToRound(layers, pad);
+      break;
+  }
+}
+
+/** On a shared channel, the robots' answers for one pad would collide with an ENTER for another. */
+function giveWayToRound({ context, pads }: Layers, pad: Pad): void {
+  if (!context.isStaggered || !robotsAccept(context.roster.pads[pad.index]!)) return;
+  for (const other of pads) if (other !== pad) other.turn.entry?.giveWay();
+}
+
+/** What depends on the pad's state after the message. */
+function followPadMessage(layers: Layers, pad: Pad, heard: Heard, message: PadMessage): void {
+  const { join, election } = layers;
+  const { from, boot } = heard;
+  switch (message.kind) {
+    case 'docking':
+      pad.reportDepartures(join, [message]);
+      break;
+    case 'refuse':
+      pad.handleRefuse(from, message);
+      layers.services.noteRefusal(message, election.isLeading);
+      break;
+    case 'request':
+    case 'enter':
+      // To an acceptor that may not admit yet, an ENTER is one more request.
+      if (message.kind === 'request' || !pad.acceptor?.mayAdmit)
+        pad.serveAsLastResort(from, boot, election.hearsLeader);
+      // Until a robot has stored the recall, the robots could admit despite the controller's refusal.
+      if (pad.service !== 'open') pad.reviewMandate(0);
+      break;
+  }
 }
 
 /** A robot wants a pad: the leader leaves its idle pace, and followers expect it to. */
