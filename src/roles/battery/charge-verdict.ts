@@ -127,51 +127,167 @@ export function endOfCharge(progress: ChargeProgress, purpose: Purpose): Ending 
   return endOfStall(state, visit.maxPercent);
 }
 
-/** What it means if the level stops at `top`. */
+/** A level that has stopped rising, with the facts that several cases need. */
+interface Stall {
+  readonly state: ChargeState;
+  readonly times: ReturnType<typeof stallTimes>;
+  /** The visit's highest level, and the present one. */
+  readonly top: number;
+  readonly percent: number;
+  /** The level is above the midpoint, so leaving costs little. */
+  readonly hasEnough: boolean;
+  /** The next job needs more. */
+  readonly lacksCharge: boolean;
+  readonly mayBeFull: boolean;
+  /** A sensor reports current now. */
+  readonly flows: boolean;
+}
+
+/** What it means if the level stops at `top`. The first case that applies decides. */
 function endOfStall(state: ChargeState, top: number): Ending {
-  const { visit, levels, goal, limit, stop, lostPercent, isWanted } = state;
-  const { doubtAtMs, guessAtMs, sureAtMs, fallenAtMs, noCurrentMs, flatMs, pauseEndsAtMs } =
-    stallTimes(state);
+  const { levels, visit, lostPercent } = state;
   const percent = state.percent ?? top;
-  const hasEnough = percent > midpointOf(levels);
-  const lacksCharge = percent < state.needPercent;
-  const mayBeFull = percent > levels.requestBelow + FAR && lostPercent <= FAR;
-  const flows = visit.flowedMs === Number.POSITIVE_INFINITY;
-  if (flows && !visit.hasGained && hasFallen(state)) return ['charger-weak', fallenAtMs];
-  if (mayBeFull && limit !== null && top >= limit - SAME_LEVEL) return ['limit', guessAtMs];
-  // A charger may test a battery briefly, and then refuse it.
-  const isAlive = visit.hasGained || visit.flowedMs > (mayBeFull && !state.slip ? 0 : noCurrentMs);
-  if (!isAlive) return hasEnough && mayBeFull ? endNearFull(state, percent) : endOnDeadPad(state);
+  const stall: Stall = {
+    state,
+    times: stallTimes(state),
+    top,
+    percent,
+    hasEnough: percent > midpointOf(levels),
+    lacksCharge: percent < state.needPercent,
+    mayBeFull: percent > levels.requestBelow + FAR && lostPercent <= FAR,
+    flows: visit.flowedMs === Number.POSITIVE_INFINITY,
+  };
+  return (
+    endIfChargerIsWeak(stall) ??
+    endIfAtKnownLimit(stall) ??
+    endIfNeverCharged(stall) ??
+    endIfNearGoal(stall) ??
+    endIfGaugeIsFlat(stall) ??
+    endIfGainIsLost(stall) ??
+    endIfSinking(stall) ??
+    endIfParked(stall) ??
+    endIfAtLastStop(stall) ??
+    endIfWanted(stall) ??
+    endIfStoppedEarly(stall) ??
+    endUnexplained(stall)
+  );
+}
+
+/** Example: current flows, but the level has gone from 30 to 26 %. */
+function endIfChargerIsWeak({ state, times, flows }: Stall): Ending | null {
+  if (!flows || state.visit.hasGained) return null;
+  return hasFallen(state) ? ['charger-weak', times.fallenAtMs] : null;
+}
+
+/** Example: a worn battery has stopped at 82 % before, and does so again. */
+function endIfAtKnownLimit({ state: { limit }, times, top, mayBeFull }: Stall): Ending | null {
+  if (!mayBeFull || limit === null) return null;
+  return top >= limit - SAME_LEVEL ? ['limit', times.guessAtMs] : null;
+}
+
+/** The visit has shown neither a gain nor a lasting current. */
+function endIfNeverCharged({ state, times, percent, hasEnough, mayBeFull }: Stall): Ending | null {
+  const { visit, slip } = state;
+  // A charger may test a battery briefly, and then refuse it. That proves the pad only if it may be full.
+  const testMs = mayBeFull && !slip ? 0 : times.noCurrentMs;
+  if (visit.hasGained || visit.flowedMs > testMs) return null;
+  return hasEnough && mayBeFull ? endNearFull(state, percent) : endOnDeadPad(state);
+}
+
+/** Example: the goal is 90 %, and the level stays at 87 %. */
+function endIfNearGoal({ state, times, top, lacksCharge, mayBeFull }: Stall): Ending | null {
+  if (!mayBeFull || top < state.goal - NEAR) return null;
   // Many gauges stop just below 100, where a pause could not withhold much either.
-  if (mayBeFull && top >= goal - NEAR)
-    return ['full', lacksCharge && top < 100 - SAME_LEVEL ? sureAtMs : guessAtMs];
-  if (!visit.hasGained && !mayBeFull && visit.flowedMs >= flatMs) {
-    // A gauge that has moved down is not stuck.
-    const verdict = percent < top - 2 * state.noise ? 'charger-weak' : 'gauge-not-rising';
-    return [verdict, flows && !isWanted ? sureAtMs : guessAtMs];
-  }
-  if (lostPercent > FAR) return ['stalled', doubtAtMs];
-  const isAtStop = mayBeFull && stop !== null && Math.abs(top - stop.percent) <= SAME_LEVEL;
+  const isWorthWaiting = lacksCharge && top < 100 - SAME_LEVEL;
+  return ['full', isWorthWaiting ? times.sureAtMs : times.guessAtMs];
+}
+
+/** Example: current has flowed for ten minutes, and the gauge still shows 30 %. */
+function endIfGaugeIsFlat({ state, times, top, percent, mayBeFull, flows }: Stall): Ending | null {
+  const { visit, noise, isWanted } = state;
+  if (visit.hasGained || mayBeFull || visit.flowedMs < times.flatMs) return null;
+  // A gauge that has moved down is not stuck.
+  const verdict = percent < top - 2 * noise ? 'charger-weak' : 'gauge-not-rising';
+  return [verdict, flows && !isWanted ? times.sureAtMs : times.guessAtMs];
+}
+
+/** Example: the level reached 70 %, and is down to 55 %. */
+function endIfGainIsLost({ state, times }: Stall): Ending | null {
+  return state.lostPercent > FAR ? ['stalled', times.doubtAtMs] : null;
+}
+
+/** Example: a robot has rolled off its contacts at 50 %, and now shows 48 %. */
+function endIfSinking(stall: Stall): Ending | null {
+  const { state, times, flows } = stall;
+  const { lostPercent, seenUncertainty, isWanted } = state;
+  if (flows || lostPercent < seenUncertainty) return null;
   // On standby, a charger lets the level sink before it starts again.
-  const maySink = isAtStop || (state.isIdle && hasEnough && !lacksCharge);
+  if (isAtLastStop(stall) || restsContentedly(stall)) return null;
+  if (isWanted && !mustStay(stall)) return null;
   // A slow fall on a precise gauge shows a slip. A voltage also drops when the charger pauses.
-  const isPrecise = state.seenUncertainty <= 1;
-  const pausedUntilMs = Math.max(visit.gainedAtMs, visit.noCurrentAtMs ?? NOW) + SHORT_PAUSE_MS;
-  const waitsOut = state.isKnownToPause && !isWanted;
-  const slipMs = waitsOut ? pauseEndsAtMs : Math.min(sureAtMs, Math.max(doubtAtMs, pausedUntilMs));
-  const mustStay = hasEnough ? lacksCharge : visit.hasGained;
-  if (!flows && !maySink && lostPercent >= state.seenUncertainty && (mustStay || !isWanted))
-    return ['slipped', isPrecise && lostPercent < SAME_LEVEL && !waitsOut ? doubtAtMs : slipMs];
-  // Other parked robots wait for standby without a request, and a guess costs this one nothing.
-  if (state.isParked && hasEnough && !isWanted)
-    return ['refused', Math.max(guessAtMs, visit.gainedAtMs + CHARGER_PAUSE_MS)];
-  if (isAtStop) return ['limit', sureAtMs];
-  if (isWanted && !mustStay) return [hasEnough ? 'give-way' : 'paused', guessAtMs];
-  const isSinking = state.isUnlifted && lostPercent > 1;
-  const hasStopped = visit.noCurrentAtMs !== null || ((isPrecise || isSinking) && !flows);
-  if (hasStopped && !hasEnough && visit.hasGained) return ['slipped', slipMs];
-  // An idle robot gains nothing by leaving.
-  return [state.isIdle && hasEnough && !lacksCharge ? 'refused' : 'stalled', sureAtMs];
+  const isClearSlip = isPrecise(state) && lostPercent < SAME_LEVEL && !waitsOutPause(state);
+  return ['slipped', isClearSlip ? times.doubtAtMs : slipAtMs(stall)];
+}
+
+/** Other parked robots wait for standby without a request, and a guess costs this one nothing. */
+function endIfParked({ state, times, hasEnough }: Stall): Ending | null {
+  if (!state.isParked || !hasEnough || state.isWanted) return null;
+  return ['refused', Math.max(times.guessAtMs, state.visit.gainedAtMs + CHARGER_PAUSE_MS)];
+}
+
+/** Example: the last charge stopped at 76 %, and this one at 77 %, so that is the battery's limit. */
+function endIfAtLastStop(stall: Stall): Ending | null {
+  return isAtLastStop(stall) ? ['limit', stall.times.sureAtMs] : null;
+}
+
+/** Another robot waits, and this one loses nothing by leaving. */
+function endIfWanted(stall: Stall): Ending | null {
+  if (!stall.state.isWanted || mustStay(stall)) return null;
+  return [stall.hasEnough ? 'give-way' : 'paused', stall.times.guessAtMs];
+}
+
+/** Example: the level rose from 30 to 45 %, and then the current ended. Docking again may help. */
+function endIfStoppedEarly(stall: Stall): Ending | null {
+  const { state, hasEnough, flows } = stall;
+  const { visit, isUnlifted, lostPercent } = state;
+  if (hasEnough || !visit.hasGained) return null;
+  const isSinking = isUnlifted && lostPercent > 1;
+  const gaugeShowsStop = !flows && (isPrecise(state) || isSinking);
+  return visit.noCurrentAtMs !== null || gaugeShowsStop ? ['slipped', slipAtMs(stall)] : null;
+}
+
+function endUnexplained(stall: Stall): Ending {
+  return [restsContentedly(stall) ? 'refused' : 'stalled', stall.times.sureAtMs];
+}
+
+function isAtLastStop({ state: { stop }, top, mayBeFull }: Stall): boolean {
+  return mayBeFull && stop !== null && Math.abs(top - stop.percent) <= SAME_LEVEL;
+}
+
+/** An idle robot with enough charge gains nothing by leaving. */
+function restsContentedly({ state, hasEnough, lacksCharge }: Stall): boolean {
+  return state.isIdle && hasEnough && !lacksCharge;
+}
+
+/** The robot's job needs more, or its level is low and this pad has worked. */
+function mustStay({ state, hasEnough, lacksCharge }: Stall): boolean {
+  return hasEnough ? lacksCharge : state.visit.hasGained;
+}
+
+function isPrecise({ seenUncertainty }: ChargeState): boolean {
+  return seenUncertainty <= 1;
+}
+
+function waitsOutPause({ isKnownToPause = false, isWanted }: ChargeState): boolean {
+  return isKnownToPause && !isWanted;
+}
+
+/** When a pause no longer explains the stop as well as a slip does. */
+function slipAtMs({ state, times }: Stall): number {
+  if (waitsOutPause(state)) return times.pauseEndsAtMs;
+  const { gainedAtMs, noCurrentAtMs } = state.visit;
+  const pausedUntilMs = Math.max(gainedAtMs, noCurrentAtMs ?? NOW) + SHORT_PAUSE_MS;
+  return Math.min(times.sureAtMs, Math.max(times.doubtAtMs, pausedUntilMs));
 }
 
 /** Whether a charge has stopped a while ago, and the battery has lost most of it again. */

@@ -1,7 +1,7 @@
 /** Learns from whole charges how much work a time on the pad adds. Each result corrects that time. */
 import type { PadIndex } from '../../protocol/index.ts';
 import { SETTLE_MS } from '../charging/levels.ts';
-import type { FullLevel } from './full-level.ts';
+import type { FullLevel, Stop } from './full-level.ts';
 import { JUMP, SAME_LEVEL, SUDDEN } from './gauge.ts';
 import type { GaugeKind } from './gauge-kind.ts';
 import type { Learned } from './learned.ts';
@@ -15,6 +15,17 @@ interface Parts {
   readonly kind: GaugeKind;
   readonly rates: Rates;
   readonly settleMs: number;
+}
+
+/** A finished charge, measured against what was known of the full level before it. */
+interface Review extends Readonly<Pick<FullLevel, 'top' | 'limit' | 'stop'>> {
+  readonly cycle: Cycle;
+  /** In percent of a full battery's work. */
+  readonly gained: number;
+  readonly planned: number;
+  readonly mayBeFull: boolean;
+  /** The charge was meant to fill the battery. */
+  readonly isTest: boolean;
 }
 
 /** The time for a percent: half an hour for a usual charge at first, and at most two days in all. */
@@ -98,52 +109,88 @@ export class TimeEstimate {
   }
 
   learn(pad: PadIndex, cycle: Cycle, atMs: number): void {
-    const { full, curve } = this.parts;
-    const { from, to, expected, ms, isTimed, hasStopped } = cycle;
-    const { top, limit, stop } = full;
-    const gained = full.percentAt(to) - full.percentAt(from);
-    const planned = full.percentAt(expected) - full.percentAt(from);
-    const mayBeFull = hasStopped || full.mayBeFullAt(to);
-    if (gained < SAME_LEVEL && !mayBeFull) {
+    const review = this.review(cycle);
+    const { gained, planned, isTest, limit } = review;
+    if (gained < SAME_LEVEL && !review.mayBeFull) {
       this.isProven[pad] = false;
       this.rampMs = null;
       return;
     }
-    const isTest = expected >= top - 1;
+    const isFull = this.noteLevelReached(pad, review, atMs);
+    this.fulls = isFull && limit ? this.fulls + 1 : 0;
+    const isTooSmall = (cycle.isTimed ? planned : gained) < JUMP || cycle.ms === 0;
+    if (isTooSmall) return;
+    const isFullTest = cycle.isTimed && isTest && isFull;
+    const factor = isFullTest ? this.factorIfFull(pad, review) : this.factorOtherwise(pad, review);
+    this.correct(pad, Math.min(factor, this.boundOf(pad, cycle)));
+    this.isProven[pad] ||= isFullTest;
+  }
+
+  private review(cycle: Cycle): Review {
+    const { full } = this.parts;
+    const { from, to, expected, hasStopped } = cycle;
+    const { top, limit, stop } = full;
+    return {
+      cycle,
+      top,
+      limit,
+      stop,
+      gained: full.percentAt(to) - full.percentAt(from),
+      planned: full.percentAt(expected) - full.percentAt(from),
+      mayBeFull: hasStopped || full.mayBeFullAt(to),
+      isTest: expected >= top - 1,
+    };
+  }
+
+  /** Returns whether the battery was full. */
+  private noteLevelReached(pad: PadIndex, review: Review, atMs: number): boolean {
+    const { cycle, gained, planned, mayBeFull, isTest, stop } = review;
+    const { from, to, ms } = cycle;
     const isShort = gained < planned - 1 && planned > 2 * JUMP;
     const isStop = cycle.isSettled && (isTest || isShort) && (mayBeFull || gained >= JUMP);
     const gain = { pointMs: ms / Math.max(1, to - from), ms };
     const isLonger = isTest
-      ? hasStopped ||
-        (ms >= 2 * TAPER.span * this.percentMs(pad) &&
-          gain.pointMs > LONGER * (this.fastestMs ?? 0))
+      ? cycle.hasStopped || this.hasOutlastedTaper(pad, gain)
       : gain.pointMs > LONGER * (stop?.gain ?? gain).pointMs;
-    const isFull = full.noteResult({ from, percent: to, atMs, gain, isTest, isStop, isLonger });
-    this.fulls = isFull && limit ? this.fulls + 1 : 0;
-    if ((isTimed ? planned : gained) < JUMP || ms === 0) return;
+    return this.parts.full.noteResult({ from, percent: to, atMs, gain, isTest, isStop, isLonger });
+  }
 
-    let factor = this.slowness(pad, cycle);
-    if (isTimed && isTest && isFull) {
-      // A longer stay that has bought no more was too long. A flat curve can hide a
-      // shortfall, so a shorter stay is tried only if this one costs much work.
-      const isSame = limit
-        ? this.fulls > 1 && to > top - 1 && cycle.hasPlateau
-        : stop && to <= stop.percent + 1 && ms > LONGER ** 2 * (stop.gain?.ms ?? 0);
-      const isWasteful = isSame && factor >= 1 && 4 * this.percentMs(pad) > (curve.meanMs ?? 0);
-      if (to > top + SUDDEN) factor = LONGER;
-      else
-        factor = isWasteful
-          ? LONGER ** -1.5
-          : Math.min(isSame && !limit ? 1 / LONGER : 1, LONGER * factor);
-    } else if (isTimed && isTest && mayBeFull) factor = Math.max(1, Math.min(factor, LONGER ** 2));
-    else if (this.fulls > 1) factor = Math.min(factor, LONGER ** -2);
-    else if (isTimed && !isTest && this.isKnown) {
-      // The real taper is anything from none to the assumed one, and a near miss may be noise.
-      const mean = Math.sqrt((factor * planned) / Math.max(gained, SUDDEN));
-      factor = gained > planned - SUDDEN && to < top - 1 ? mean ** CHANGE.weight : mean;
-    }
-    this.correct(pad, Math.min(factor, this.boundOf(pad, cycle)));
-    this.isProven[pad] ||= isTimed && isTest && isFull;
+  private hasOutlastedTaper(pad: PadIndex, { ms, pointMs }: NonNullable<Stop['gain']>): boolean {
+    return ms >= 2 * TAPER.span * this.percentMs(pad) && pointMs > LONGER * (this.fastestMs ?? 0);
+  }
+
+  /** The factor on the time after a charge that was meant to fill the battery, and did. */
+  private factorIfFull(pad: PadIndex, review: Review): number {
+    const { cycle, top, limit } = review;
+    // Example: the limit seemed to be 85 %, but the battery reached 93 %, so it may take more yet.
+    if (cycle.to > top + SUDDEN) return LONGER;
+    const slowness = this.slowness(pad, cycle);
+    if (!this.hasBoughtNoMore(review)) return Math.min(1, LONGER * slowness);
+    // A flat curve can hide a shortfall, so a much shorter stay is tried only if this one costs much work.
+    const costsMuchWork = 4 * this.percentMs(pad) > (this.parts.curve.meanMs ?? 0);
+    if (slowness >= 1 && costsMuchWork) return LONGER ** -1.5;
+    return Math.min(limit ? 1 : 1 / LONGER, LONGER * slowness);
+  }
+
+  /** Example: 60 minutes ended at 88 %, and so did 100 minutes. The longer stay was too long. */
+  private hasBoughtNoMore({ cycle, top, limit, stop }: Review): boolean {
+    const { to, ms, hasPlateau } = cycle;
+    if (limit) return this.fulls > 1 && to > top - 1 && hasPlateau;
+    return stop !== null && to <= stop.percent + 1 && ms > LONGER ** 2 * (stop.gain?.ms ?? 0);
+  }
+
+  private factorOtherwise(pad: PadIndex, review: Review): number {
+    const { cycle, top, gained, planned, mayBeFull, isTest } = review;
+    const slowness = this.slowness(pad, cycle);
+    // The battery may have been full for most of the stay, so the time grows only a little.
+    if (cycle.isTimed && isTest && mayBeFull) return Math.max(1, Math.min(slowness, LONGER ** 2));
+    // Example: two charges to 80 % have both filled the battery, so the time is far too long.
+    if (this.fulls > 1) return Math.min(slowness, LONGER ** -2);
+    if (!cycle.isTimed || isTest || !this.isKnown) return slowness;
+    // The real taper is anything from none to the assumed one, and a near miss may be noise.
+    const mean = Math.sqrt((slowness * planned) / Math.max(gained, SUDDEN));
+    const isNearMiss = gained > planned - SUDDEN && cycle.to < top - 1;
+    return isNearMiss ? mean ** CHANGE.weight : mean;
   }
 
   /** The largest factor on the time. A stay that has bought little for its length was not too short. */

@@ -1,32 +1,40 @@
 /** Tracks one visit to a pad: how much charge it has delivered, and when progress last occurred. */
 import { JUMP } from './gauge.ts';
 
-export interface Visit {
-  readonly sinceMs: number;
-  readonly firstPercent: number | null;
+/** Only the steps of `updateVisit` write to a visit, and only to their own copy. */
+interface Draft {
+  sinceMs: number;
+  firstPercent: number | null;
   /** The highest level so far, first seen at `gainedAtMs`. */
-  readonly maxPercent: number | null;
-  readonly gainedAtMs: number;
+  maxPercent: number | null;
+  gainedAtMs: number;
   /** The last known level, and when the level was last at `maxPercent`. */
-  readonly percent: number | null;
-  readonly peakAtMs: number;
+  percent: number | null;
+  peakAtMs: number;
   /** The highest level while the gauge was settling, as a voltage does when the motors stop. */
-  readonly settledPercent: number | null;
+  settledPercent: number | null;
   /** The level has risen beyond `settledPercent`, which proves that the pad works. */
-  readonly hasGained: boolean;
+  hasGained: boolean;
   /** The level comes from the time on the pad, so only the reading can prove a gain. */
-  readonly isTimed: boolean;
+  isTimed: boolean;
   /** Since when a sensor has reported no current; null while current flows, or without a sensor. */
-  readonly noCurrentAtMs: number | null;
+  noCurrentAtMs: number | null;
   /** Until when a sensor reported current, relative to `sinceMs`: 0 for never, infinite for now. */
-  readonly flowedMs: number;
-  /** The body's alarm, and the highest level at the time it was raised. */
-  readonly alarm: { readonly text: string; readonly percent: number } | null;
+  flowedMs: number;
+  alarm: BodyAlarm | null;
   /** The highest level at the time that the body began to report a pause; null without a pause. */
-  readonly pausedAtPercent: number | null;
+  pausedAtPercent: number | null;
   /** The body reports a cause, a pause or an alarm, that explains a lack of current. */
-  readonly isPaused: boolean;
+  isPaused: boolean;
 }
+
+/** The body's alarm, and the highest level at the time it was raised. */
+interface BodyAlarm {
+  readonly text: string;
+  readonly percent: number;
+}
+
+export type Visit = Readonly<Draft>;
 
 /** A gain of this many percent proves that the pad works. */
 const PROOF_PERCENT = 2;
@@ -64,63 +72,93 @@ export function beginVisit(atMs: number, report: ChargeReport): Visit {
 }
 
 /** Updates the visit with one report. */
-export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): Visit {
-  const { batteryPercent, charging, paused = false, alarm: text = null } = report;
-  const isTimed = report.reading !== undefined;
-  const gained =
-    batteryPercent !== null &&
-    (isTimed || visit.isTimed || batteryPercent > (visit.maxPercent ?? -1));
-  const maxPercent = gained ? batteryPercent : visit.maxPercent;
-  const percent = maxPercent ?? 0;
-  const began = text === null ? null : { text, percent };
-  const alarm = visit.alarm?.text === text ? visit.alarm : began;
-  const pausedAtPercent = paused ? (visit.pausedAtPercent ?? percent) : null;
-  const firstPercent = visit.firstPercent ?? batteryPercent;
-  const { reading = maxPercent, isSettling = false, noise = 0 } = report;
-  const settledPercent = (isSettling ? reading : null) ?? visit.settledPercent ?? reading;
-  const hasRisen = (reading ?? 0) - (settledPercent ?? 0) >= PROOF_PERCENT + noise;
-  const hasGained = visit.hasGained || hasRisen || (reading ?? 0) - (firstPercent ?? 0) >= 2 * JUMP;
-  // If the battery has gained during an alarm or a pause, that report is not about charging.
-  const hasNoGainSince = (level: number | null = null): boolean =>
-    level !== null && percent - level < PROOF_PERCENT;
-  const hasNeverFlowed = charging === false && visit.flowedMs === 0;
+export function updateVisit(before: Visit, atMs: number, report: ChargeReport): Visit {
+  const visit: Draft = { ...before };
+  noteLevel(visit, before, atMs, report);
+  noteGain(visit, report);
+  noteCurrent(visit, atMs, report);
+  noteCauses(visit, report);
+  visit.isPaused = isPauseReported(visit, report) || isPausedByAlarm(visit, before, report);
+  if (before.isPaused && !visit.isPaused) resume(visit, before, atMs);
+  return visit;
+}
+
+function noteLevel(visit: Draft, before: Visit, atMs: number, report: ChargeReport): void {
+  const { batteryPercent } = report;
+  visit.isTimed = report.reading !== undefined;
+  if (batteryPercent !== null) {
+    visit.firstPercent ??= batteryPercent;
+    visit.percent = batteryPercent;
+    const isNewHigh = batteryPercent > (before.maxPercent ?? -1);
+    if (isNewHigh) visit.gainedAtMs = atMs;
+    // A timed level is an estimate, which may be corrected downward.
+    if (isNewHigh || visit.isTimed || before.isTimed) visit.maxPercent = batteryPercent;
+  }
+  if (isAtPeak(before) || isAtPeak(visit)) visit.peakAtMs = atMs;
+}
+
+function isAtPeak({ percent, maxPercent }: Visit): boolean {
+  return percent === maxPercent;
+}
+
+/** Example: a voltage recovers from 30 to 34 % when the motors stop, so only 36 % proves a gain. */
+function noteGain(visit: Draft, report: ChargeReport): void {
+  const { reading = visit.maxPercent, isSettling = false, noise = 0 } = report;
+  if (isSettling && reading !== null) visit.settledPercent = reading;
+  visit.settledPercent ??= reading;
+  const riseFrom = (level: number | null): number => (reading ?? 0) - (level ?? 0);
+  if (riseFrom(visit.settledPercent) >= PROOF_PERCENT + noise) visit.hasGained = true;
+  // No recovery is this large.
+  if (riseFrom(visit.firstPercent) >= 2 * JUMP) visit.hasGained = true;
+}
+
+function noteCurrent(visit: Draft, atMs: number, { charging }: ChargeReport): void {
+  visit.noCurrentAtMs = charging === false ? (visit.noCurrentAtMs ?? atMs) : null;
+  if (charging === true) visit.flowedMs = Number.POSITIVE_INFINITY;
+  else if (visit.flowedMs === Number.POSITIVE_INFINITY)
+    visit.flowedMs = Math.max(1, atMs - visit.sinceMs);
+}
+
+/** Keeps the level at which the body's alarm or pause began. */
+function noteCauses(visit: Draft, { paused = false, alarm: text = null }: ChargeReport): void {
+  const percent = visit.maxPercent ?? 0;
+  if (text === null) visit.alarm = null;
+  else if (visit.alarm?.text !== text) visit.alarm = { text, percent };
+  visit.pausedAtPercent = paused ? (visit.pausedAtPercent ?? percent) : null;
+}
+
+/** If the battery has gained during an alarm or a pause, that report is not about charging. */
+function hasGainedSince({ maxPercent }: Visit, percent: number): boolean {
+  return (maxPercent ?? 0) - percent >= PROOF_PERCENT;
+}
+
+/** Example: a hot battery reports `paused`, and its level stays at 40 %. */
+function isPauseReported(visit: Visit, { charging }: ChargeReport): boolean {
+  if (visit.pausedAtPercent === null) return false;
+  if (charging === false || !hasGainedSince(visit, visit.pausedAtPercent)) return true;
+  // A voltage that recovers at rest rises too, although no current has flowed.
+  return charging === null && !visit.hasGained;
+}
+
+/** Example: the level stops rising when the program raises the alarm "too hot". */
+function isPausedByAlarm(visit: Visit, before: Visit, report: ChargeReport): boolean {
+  const { batteryPercent, reading, charging } = report;
+  if (visit.alarm === null || charging === true) return false;
+  const hasNeverFlowed = charging === false && before.flowedMs === 0;
+  if (hasNeverFlowed && !before.hasGained) return true;
   // Without a reading, only a sensor shows that there was no gain.
-  const isSeen = (batteryPercent !== null && report.reading !== null) || hasNeverFlowed;
-  const isPaused =
-    (paused && (charging === false || hasNoGainSince(pausedAtPercent))) ||
-    // A voltage that recovers at rest rises too, although no current has flowed.
-    (paused && charging === null && !hasGained) ||
-    (alarm !== null && hasNeverFlowed && !visit.hasGained) ||
-    (charging !== true && isSeen && hasNoGainSince(alarm?.percent));
-  // After a pause, the charger gets the full timeout to start again.
-  const hasResumed = visit.isPaused && !isPaused;
-  const noCurrentAtMs = hasResumed ? atMs : (visit.noCurrentAtMs ?? atMs);
-  const known = batteryPercent ?? visit.percent;
-  const hasLost = !visit.hasGained && known !== null && known < firstPercent!;
-  return {
-    ...visit,
-    firstPercent,
-    percent: known,
-    peakAtMs: visit.percent === visit.maxPercent || known === maxPercent ? atMs : visit.peakAtMs,
-    settledPercent,
-    hasGained,
-    isTimed,
-    maxPercent,
-    gainedAtMs:
-      (maxPercent ?? -1) > (visit.maxPercent ?? -1) || hasResumed ? atMs : visit.gainedAtMs,
-    noCurrentAtMs: charging === false ? noCurrentAtMs : null,
-    flowedMs:
-      charging === true
-        ? Number.POSITIVE_INFINITY
-        : visit.flowedMs === Number.POSITIVE_INFINITY
-          ? Math.max(1, atMs - visit.sinceMs)
-          : visit.flowedMs,
-    alarm,
-    pausedAtPercent,
-    isPaused,
-    // What the battery has lost during a pause is no evidence against the pad.
-    ...(hasResumed && hasLost && { firstPercent: known, maxPercent: known, settledPercent: known }),
-  };
+  const hasReading = batteryPercent !== null && reading !== null;
+  return (hasReading || hasNeverFlowed) && !hasGainedSince(visit, visit.alarm.percent);
+}
+
+/** After a pause, the charger gets the full timeout to start again. */
+function resume(visit: Draft, before: Visit, atMs: number): void {
+  const { percent, firstPercent } = visit;
+  visit.gainedAtMs = atMs;
+  if (visit.noCurrentAtMs !== null) visit.noCurrentAtMs = atMs;
+  // What the battery has lost during a pause is no evidence against the pad.
+  if (!before.hasGained && percent !== null && percent < firstPercent!)
+    visit.firstPercent = visit.maxPercent = visit.settledPercent = percent;
 }
 
 /** Excludes the interval from `fromMs` to `toMs` from the visit's timeouts. */
@@ -136,11 +174,11 @@ export function excludeInterval(visit: Visit, fromMs: number, toMs: number): Vis
 
 /** The reading has risen during a reported pause, but only as a voltage does when the motors stop. */
 export function hasOnlyRecovered(visit: Visit): boolean {
-  const { isPaused, hasGained, pausedAtPercent, maxPercent } = visit;
+  const { isPaused, hasGained, pausedAtPercent } = visit;
   if (!isPaused || hasGained || pausedAtPercent === null) return false;
-  return (maxPercent ?? 0) - pausedAtPercent >= PROOF_PERCENT;
+  return hasGainedSince(visit, pausedAtPercent);
 }
 
-export function hasGainedDuringAlarm({ alarm, maxPercent }: Visit): boolean {
-  return alarm !== null && (maxPercent ?? 0) - alarm.percent >= PROOF_PERCENT;
+export function hasGainedDuringAlarm(visit: Visit): boolean {
+  return visit.alarm !== null && hasGainedSince(visit, visit.alarm.percent);
 }

@@ -135,6 +135,17 @@ function earlyLevel(
   return ['give-way', isTopUp && pad.queue.length > 0 ? Math.max(enough, worthwhile, need) : NEVER];
 }
 
+/** A visit to a pad for which other robots wait. */
+interface Contest {
+  readonly situation: Situation;
+  readonly pad: PadOutlook;
+  readonly progress: ChargeProgress;
+  readonly times: ReturnType<typeof stallTimes>;
+  readonly percent: number | null;
+  /** The visit has shown a gain, or is timed and cannot show one. */
+  readonly mayGain: boolean;
+}
+
 /** When the waiting robots end the visit, whatever the gauge says, and when if it keeps charging. */
 function limitOf(
   situation: Situation,
@@ -142,14 +153,57 @@ function limitOf(
   progress: ChargeProgress,
 ): { limit: Ending; sharedAtMs: number } {
   if (pad.queue.length === 0) return { limit: ['share', NEVER], sharedAtMs: NEVER };
-  const { battery, levels, trips, defect } = situation;
-  const { visit, turnSinceMs, seenUncertainty } = progress;
-  const { isTimed, firstPercent, hasGained, isPaused, sinceMs } = visit;
+  const { battery, defect } = situation;
+  const { visit, seenUncertainty } = progress;
   const uncertainty = defect ? battery.gauge.step : seenUncertainty;
-  const { doubtAtMs, fallenAtMs } = stallTimes({ ...progress, uncertainty });
-  const percent = isTimed ? visit.percent : battery.percent;
-  const mayGain = hasGained || isTimed;
-  const spentMs = pad.atMs - turnSinceMs;
+  const contest: Contest = {
+    situation,
+    pad,
+    progress,
+    times: stallTimes({ ...progress, uncertainty }),
+    percent: visit.isTimed ? visit.percent : battery.percent,
+    mayGain: visit.hasGained || visit.isTimed,
+  };
+  const sharedAtMs = Math.max(
+    visit.sinceMs + shortestVisitMs(contest),
+    giveWayAtMs(contest, ownClaimMs(contest)),
+  );
+  const stalledAtMs = endOfPatience(contest);
+  const reason = reasonToLeave(contest, { isStalled: stalledAtMs <= sharedAtMs });
+  return { limit: [reason, Math.min(sharedAtMs, stalledAtMs)], sharedAtMs };
+}
+
+function isWorthwhile({ percent, progress }: Contest): boolean {
+  return (percent ?? 0) >= (progress.visit.firstPercent ?? 0) + WORTHWHILE_PERCENT;
+}
+
+/** Even the shortest visit must be worth its docking, and a jump of the gauge does not show that. */
+function shortestVisitMs(contest: Contest): number {
+  const { situation, pad, progress, times, mayGain } = contest;
+  const { battery, trips } = situation;
+  const { firstPercent, sinceMs } = progress.visit;
+  const from = firstPercent ?? 0;
+  const knownMs = mayGain ? battery.chargeMs(pad.pad, from, from + WORTHWHILE_PERCENT) : null;
+  const guessMs = mayGain && isWorthwhile(contest) ? 0 : times.fallenAtMs - sinceMs;
+  return Math.min(MAX_STALL_MS, Math.max(knownMs ?? guessMs, MIN_TRIPS * (trips.usualMs ?? 0)));
+}
+
+/** How long this robot would last if it left. That counts only while its visit makes progress. */
+function ownClaimMs(contest: Contest): number | null {
+  const { situation, pad, progress, percent, mayGain } = contest;
+  const { firstPercent, sinceMs } = progress.visit;
+  // Example: a weak charger has added two points in 40 minutes.
+  const isCreeping = !isWorthwhile(contest) && pad.atMs - sinceMs > MAX_STALL_MS;
+  if (!mayGain || isCreeping || situation.defect) return null;
+  // The pad is shared so that no robot becomes critical or, if it is too late for that, runs empty.
+  const wasCritical = (firstPercent ?? 100) <= situation.levels.criticalBelow;
+  return lastsMs(situation, percent, wasCritical || urgentWaits(pad) ? 'empty' : 'critical');
+}
+
+/** When the waiting robots need the pad more than this one, which would last for `ownMs`. */
+function giveWayAtMs({ situation, pad, progress }: Contest, ownMs: number | null): number {
+  const { levels, trips } = situation;
+  const spentMs = pad.atMs - progress.turnSinceMs;
   // A critical robot without a forecast is assumed to have a battery like this robot's.
   const criticalMs = (lastsMs(situation, levels.criticalBelow, 'empty') ?? NEVER) - spentMs;
   const queue = pad.queue.map((waiter) =>
@@ -157,32 +211,29 @@ function limitOf(
       ? { ...waiter, lastsMs: criticalMs }
       : waiter,
   );
-  // The pad is shared so that no robot becomes critical or, if it is too late for that, runs empty.
-  const wasCritical = (firstPercent ?? 100) <= levels.criticalBelow;
-  const until = wasCritical || urgentWaits(pad) ? 'empty' : 'critical';
-  const sharesAtMs = (ownMs: number | null): number =>
-    pad.atMs + timeToGiveWayMs({ spentMs, lastsMs: ownMs, swapMs: trips.usualMs ?? 0 }, queue);
-  // Even the shortest visit must be worth its docking, and a jump of the gauge does not show that.
-  const worthwhile = (firstPercent ?? 0) + WORTHWHILE_PERCENT;
-  const worthwhileMs = mayGain ? battery.chargeMs(pad.pad, firstPercent ?? 0, worthwhile) : null;
-  const isWorthwhile = (percent ?? 0) >= worthwhile;
-  const guessMs = mayGain && isWorthwhile ? 0 : fallenAtMs - sinceMs;
-  const shortestMs = Math.max(worthwhileMs ?? guessMs, MIN_TRIPS * (trips.usualMs ?? 0));
-  const isCreeping = !isWorthwhile && pad.atMs - sinceMs > MAX_STALL_MS;
-  // The robot's own need counts only while its visit makes progress.
-  const ownMs = mayGain && !isCreeping && !defect ? lastsMs(situation, percent, until) : null;
-  const sharedAtMs = Math.max(sinceMs + Math.min(shortestMs, MAX_STALL_MS), sharesAtMs(ownMs));
-  const patientUntilMs =
-    urgentWaits(pad) || defect
-      ? doubtAtMs
-      : Math.min(visit.gainedAtMs + MAX_STALL_MS, sharesAtMs(null));
-  const stalledAtMs = isTimed ? NEVER : Math.max(doubtAtMs, patientUntilMs);
-  const atMs = Math.min(sharedAtMs, stalledAtMs);
-  const mayHideGain = progress.isCoarse || (percent ?? 0) > (firstPercent ?? 0);
-  const mayHaveGained = mayGain || (mayHideGain && atMs < stalledAtMs);
-  const hasEnough = atMs === stalledAtMs && (percent ?? 0) > midpointOf(levels);
-  const reason = hasEnough ? 'give-way' : mayHaveGained ? 'share' : 'stalled';
-  return { limit: [isPaused ? 'paused' : reason, atMs], sharedAtMs };
+  return pad.atMs + timeToGiveWayMs({ spentMs, lastsMs: ownMs, swapMs: trips.usualMs ?? 0 }, queue);
+}
+
+/** When a visit without further progress ends. Example: a charger pauses, and a robot at 30 % waits. */
+function endOfPatience(contest: Contest): number {
+  const { situation, pad, progress, times } = contest;
+  const { isTimed, gainedAtMs } = progress.visit;
+  if (isTimed) return NEVER;
+  if (urgentWaits(pad) || situation.defect) return times.doubtAtMs;
+  return Math.max(times.doubtAtMs, Math.min(gainedAtMs + MAX_STALL_MS, giveWayAtMs(contest, null)));
+}
+
+/** `isStalled`: the patience ends no later than the robot's share of the pad. */
+function reasonToLeave(contest: Contest, { isStalled }: { isStalled: boolean }): ChargeVerdict {
+  const { situation, progress, mayGain } = contest;
+  const { isPaused, firstPercent } = progress.visit;
+  const percent = contest.percent ?? 0;
+  if (isPaused) return 'paused';
+  if (isStalled && percent > midpointOf(situation.levels)) return 'give-way';
+  if (mayGain) return 'share';
+  // Example: a gauge with steps of 20 points shows no gain after a short visit, so no pad is blamed.
+  const mayHideGain = progress.isCoarse || percent > (firstPercent ?? 0);
+  return mayHideGain && !isStalled ? 'share' : 'stalled';
 }
 
 /** What a waiting robot tells the others; null if it knows nothing that would help them. */
