@@ -9,6 +9,7 @@ import {
   type PadIndex,
   padsInUse,
 } from '../../protocol/index.ts';
+import type { BodyReport } from '../body.ts';
 import type { View } from '../member/step.ts';
 import { feelsContacts } from '../whereabouts.ts';
 import type { Turn } from './robot-state.ts';
@@ -61,27 +62,41 @@ export class Occupancy {
 
   /** `boundFor` is the pad that the body was sent to, if any. */
   update({ raw, filtered, mayBeDocked, wasDocked }: Sensors, boundFor: PadIndex | null): void {
-    this.isUnsure = !!raw.isPlaceGuessed && raw.place === 'leaving';
-    this.hasFeltContacts ||= feelsContacts(raw);
-    this.hasKnownPosition ||= raw.fault === null || raw.place === 'away' || feelsContacts(raw);
-    this.isUnderWay = filtered.place !== 'away' && !raw.isPlaceGuessed && this.hasKnownPosition;
-    this.isStranded = !!raw.isStranded;
-    this.hasBeenAway ||= raw.place === 'away' && !raw.isPlaceGuessed;
-    const isInFront = raw.place === 'leaving' && this.isStranded && this.hasBeenAway;
-    if (isInFront || (raw.place === 'docked' && !this.reportedDocked)) this.arrivedAt = boundFor;
-    this.reportedDocked = raw.place === 'docked';
-    const isOnPad = (mayBeDocked || wasDocked) && this.hasKnownPosition && !raw.isPlaceGuessed;
-    if (!isOnPad) this.pad = null;
-    else if (raw.place === 'docked' && raw.pad !== undefined && this.pads.includes(raw.pad))
-      this.pad = raw.pad;
-    else if (raw.place === 'leaving' && raw.reachablePad !== undefined) this.pad = raw.reachablePad;
-    else if (!this.isReportedOnPad) this.pad = this.arrivedAt ?? this.onlyPad;
+    this.noteEvidence(raw);
+    const isBelieved = this.hasKnownPosition && !raw.isPlaceGuessed;
+    this.isUnderWay = isBelieved && filtered.place !== 'away';
+    this.noteArrival(raw, boundFor);
+    const isOnPad = isBelieved && (mayBeDocked || wasDocked);
+    this.pad = isOnPad ? this.padUnder(raw) : null;
     this.isReportedOnPad = isOnPad;
     // No sensor can rule out its own lane for a body that is leaving an unknown pad.
     const mayBeInAnyLane = raw.place === 'leaving' && this.pad === null;
-    this.isOffContacts =
-      raw.place !== 'docked' &&
-      (this.isStranded || raw.reachablePad !== undefined || mayBeInAnyLane);
+    const isStuck = this.isStranded || raw.reachablePad !== undefined;
+    this.isOffContacts = raw.place !== 'docked' && (isStuck || mayBeInAnyLane);
+  }
+
+  private noteEvidence(raw: BodyReport): void {
+    const { place, isPlaceGuessed = false } = raw;
+    this.isUnsure = isPlaceGuessed && place === 'leaving';
+    this.isStranded = !!raw.isStranded;
+    if (feelsContacts(raw)) this.hasFeltContacts = this.hasKnownPosition = true;
+    if (raw.fault === null || place === 'away') this.hasKnownPosition = true;
+    if (place === 'away' && !isPlaceGuessed) this.hasBeenAway = true;
+  }
+
+  private noteArrival({ place }: BodyReport, boundFor: PadIndex | null): void {
+    const hasDocked = place === 'docked' && !this.reportedDocked;
+    // Example: navigation fails just before the contacts, so the body blocks the pad it was sent to.
+    const isInFront = place === 'leaving' && this.isStranded && this.hasBeenAway;
+    if (hasDocked || isInFront) this.arrivedAt = boundFor;
+    this.reportedDocked = place === 'docked';
+  }
+
+  /** What the body states counts before what follows from its last drive. */
+  private padUnder({ place, pad, reachablePad }: BodyReport): PadIndex | null {
+    if (place === 'docked' && pad !== undefined && this.pads.includes(pad)) return pad;
+    if (place === 'leaving' && reachablePad !== undefined) return reachablePad;
+    return this.isReportedOnPad ? this.pad : (this.arrivedAt ?? this.onlyPad);
   }
 
   /** Blocks the pads that the body may be on, although it reports none (dock-doubt.ts). */

@@ -1,4 +1,5 @@
 /** What an operator's commands do to a robot. */
+import type { PadIndex } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
 import { needOf } from '../decisions/request.ts';
 import { isFull } from '../decisions/situation.ts';
@@ -36,73 +37,99 @@ function whyNotRelease({ isStranded, place, alarm, reachablePad }: BodyReport): 
 }
 
 export function commandsOf(parts: Parts): OrderedRobot['commands'] {
-  const { current, machine, situation, sensors, demand, hold, parking, cable, doubt, motion } =
-    parts;
   return {
-    charge() {
-      const { fault, alarm } = situation.report;
-      if (current.stopping !== null) return 'the robot is stopping';
-      if (current.phase === 'fault') return `the robot has a fault: ${fault}`;
-      if (sensors.hasNoLevel)
-        return `the robot cannot charge without a battery level: ${alarm ?? 'its gauge is silent'}`;
-      if (isFull(situation)) return 'the battery is full';
-      const isUnderWay = isAtPad(current.state) || current.request !== null;
-      if (isUnderWay && demand.isTopUp) demand.update({ reason: 'command' });
-      demand.update({ command: isAtPad(current.state) ? 'this-turn' : 'standing' });
-      return null;
-    },
-
-    cancel() {
-      const { request, state } = current;
-      const { reason, isUnfinished } = demand.current;
-      demand.update({ command: null });
-      // A robot on hold waits only because of the command.
-      const pad = isAtPad(state) ? state.turn.pad : hold.isOn ? undefined : request?.pad;
-      const isOptional = reason === 'command' || reason === 'top-up';
-      if (
-        pad !== undefined &&
-        (isUnfinished || !isOptional || needOf(situation, situation.outlookOf(pad)))
-      ) {
-        if (isOptional) demand.update({ reason: 'low' });
-        return 'the battery needs this charge, so the request cannot be canceled';
-      }
-      if (request) machine.giveUp(request);
-      else machine.leave('released');
-      return null;
-    },
-
-    release() {
-      if (isAtPad(current.state)) machine.leave('released');
-      else if (situation.report.isPlugged) return 'the robot reports a cable; unplug it';
-      else if (doubt.isOpen && (hold.isOn || current.phase === 'fault'))
-        return 'the robot is on hold or has a fault, so it cannot undock; resume it first';
-      else if (doubt.isOpen) doubt.undock();
-      // A shutdown holds and releases every robot, which says nothing about a cable.
-      else if (cable.isAttached && !hold.isOn) cable.dismiss(situation.report, situation.nowMs);
-      else if (!machine.endStay()) return whyNotRelease(situation.report);
-      return null;
-    },
-
-    // A turn that has begun continues on hold.
-    hold(lasts) {
-      hold.begin(lasts, situation.nowMs);
-      if (lasts) doubt.deny();
-      const command = isAtPad(current.state) && demand.current.command ? 'this-turn' : null;
-      demand.update({ command, isUnfinished: false });
-    },
-
+    charge: () => charge(parts),
+    cancel: () => cancel(parts),
+    release: () => release(parts),
+    hold: (lasts) => putOnHold(parts, lasts),
     // A hold stays in effect, because its robot may be on a workbench.
-    park() {
-      parking.command(true);
-    },
-
-    resume() {
-      // A repair during the night must not send the robot to work.
-      if (current.phase === 'fault') motion.acknowledgeFault();
-      else if (!hold.isOn) parking.endWindow();
-      hold.end();
-      doubt.forgetAnswer();
-      parking.command(false);
-    },
+    park: () => void parts.parking.command(true),
+    resume: () => resume(parts),
   };
+}
+
+/** The reason for a refusal, or null if the robot obeys. */
+type Refusal = string | null;
+
+function whyNotCharge({ current, situation, sensors }: Parts): Refusal {
+  const { fault, alarm } = situation.report;
+  if (current.stopping !== null) return 'the robot is stopping';
+  if (current.phase === 'fault') return `the robot has a fault: ${fault}`;
+  if (sensors.hasNoLevel)
+    return `the robot cannot charge without a battery level: ${alarm ?? 'its gauge is silent'}`;
+  return isFull(situation) ? 'the battery is full' : null;
+}
+
+function charge(parts: Parts): Refusal {
+  const refusal = whyNotCharge(parts);
+  if (refusal !== null) return refusal;
+  const { current, demand } = parts;
+  const isUnderWay = isAtPad(current.state) || current.request !== null;
+  if (isUnderWay && demand.isTopUp) demand.update({ reason: 'command' });
+  demand.update({ command: isAtPad(current.state) ? 'this-turn' : 'standing' });
+  return null;
+}
+
+function cancel(parts: Parts): Refusal {
+  const { current, machine, demand } = parts;
+  const { request } = current;
+  const { reason, isUnfinished } = demand.current;
+  demand.update({ command: null });
+  const isOptional = reason === 'command' || reason === 'top-up';
+  const pad = padOfOwnWish(parts);
+  if (pad !== undefined && (isUnfinished || !isOptional || needsCharge(parts, pad))) {
+    // Example: the robot was sent to charge at 50 %, and has sunk to 30 % in the queue.
+    if (isOptional) demand.update({ reason: 'low' });
+    return 'the battery needs this charge, so the request cannot be canceled';
+  }
+  if (request) machine.giveUp(request);
+  else machine.leave('released');
+  return null;
+}
+
+/** The pad that the robot uses or awaits. A robot on hold waits only because of the command. */
+function padOfOwnWish({ current: { state, request }, hold }: Parts): PadIndex | undefined {
+  if (isAtPad(state)) return state.turn.pad;
+  return hold.isOn ? undefined : request?.pad;
+}
+
+function needsCharge({ situation }: Parts, pad: PadIndex): boolean {
+  return !!needOf(situation, situation.outlookOf(pad));
+}
+
+function release(parts: Parts): Refusal {
+  const { current, machine, situation, hold, cable, doubt } = parts;
+  const { report, nowMs } = situation;
+  if (isAtPad(current.state)) machine.leave('released');
+  else if (report.isPlugged) return 'the robot reports a cable; unplug it';
+  else if (doubt.isOpen) return undockInDoubt(parts);
+  // A shutdown holds and releases every robot, which says nothing about a cable.
+  else if (cable.isAttached && !hold.isOn) cable.dismiss(report, nowMs);
+  else if (!machine.endStay()) return whyNotRelease(report);
+  return null;
+}
+
+/** The robot does not know whether it is on a pad, and the operator's `release` says that it is. */
+function undockInDoubt({ current, hold, doubt }: Parts): Refusal {
+  if (hold.isOn || current.phase === 'fault')
+    return 'the robot is on hold or has a fault, so it cannot undock; resume it first';
+  doubt.undock();
+  return null;
+}
+
+/** A turn that has begun continues on hold. */
+function putOnHold({ current, situation, demand, hold, doubt }: Parts, lasts: boolean): undefined {
+  hold.begin(lasts, situation.nowMs);
+  if (lasts) doubt.deny();
+  const command = isAtPad(current.state) && demand.current.command ? 'this-turn' : null;
+  demand.update({ command, isUnfinished: false });
+}
+
+function resume({ current, hold, parking, doubt, motion }: Parts): undefined {
+  // A repair during the night must not send the robot to work.
+  if (current.phase === 'fault') motion.acknowledgeFault();
+  else if (!hold.isOn) parking.endWindow();
+  hold.end();
+  doubt.forgetAnswer();
+  parking.command(false);
 }

@@ -99,34 +99,15 @@ export class Sensors {
     criticalBelow: number,
   ): void {
     const { estimator, place, charging, settleMs } = this;
-    const wasInDoubt = this.raw.place === 'docked' && place.value !== 'docked';
-    // A body that starts a new approach has been away, however briefly.
-    if (this.raw.place === 'away' && report.place === 'approaching') this.wasDocked = false;
-    const wasAwayByGuess = this.raw.place === 'away' && !!this.raw.isPlaceGuessed;
-    if (report.place === 'docked' && this.raw.place !== 'docked')
-      this.hasDockedUnbidden =
-        this.raw.place === 'approaching' && lastCommand !== 'approach' && lastCommand !== 'stop';
-    // Putting a robot on its contacts may end its fault, and the next command depends on them.
-    const isRecoveredOnPad = report.place === 'docked' && !!this.raw.fault && !report.fault;
+    const { raw: before } = this;
+    const wasInDoubt = before.place === 'docked' && place.value !== 'docked';
     this.raw = report;
-    // A body that skips `leaving` has still left the contacts.
-    if (lastCommand === 'leave' && place.value === 'docked' && report.place === 'away')
-      place.update('leaving', 0, nowMs);
-    place.update(
-      report.place,
-      isRecoveredOnPad ? 0 : this.shareFor(report.place, lastCommand, isLeaseEnding) * settleMs,
-      nowMs,
-    );
+    this.noteArrival(before, lastCommand);
+    this.debouncePlace(before, lastCommand, isLeaseEnding, nowMs);
     const isDocked = place.value === 'docked';
     if (isDocked) this.falseDockings = 0;
     else if (wasInDoubt && report.place !== 'docked') this.falseDockings += 1;
-    if (this.wasDocked || wasInDoubt) this.mayBounceUntilMs = nowMs + CLEAR_SHARE * settleMs;
-    // `leaving` confirms an unconfirmed `docked`, and refutes an `away` that is recent or a guess.
-    const isOnContacts =
-      report.place === 'leaving' && (wasInDoubt || wasAwayByGuess || nowMs < this.mayBounceUntilMs);
-    // A body that cannot get away from a pad blocks it, even if it never reached the contacts.
-    this.wasDocked ||= !!report.isStranded || report.reachablePad !== undefined;
-    this.wasDocked = isDocked || isOnContacts || (this.wasDocked && place.value === 'leaving');
+    this.trackContacts(before, wasInDoubt, nowMs);
     const isMeasured = isDocked && report.charging !== null && charging.value !== null;
     charging.update(report.charging, isMeasured ? SIGNAL_SHARE * settleMs : 0, nowMs);
     estimator.read({ ...report, place: place.value }, lastCommand, nowMs, criticalBelow);
@@ -138,6 +119,44 @@ export class Sensors {
       batteryPercent: estimator.percent,
       ...(this.parking.isOn && WITHOUT_JOBS),
     };
+  }
+
+  private noteArrival(before: BodyReport, lastCommand: BodyCommand['do']): void {
+    if (this.raw.place !== 'docked' || before.place === 'docked') return;
+    const wasSent = lastCommand === 'approach' || lastCommand === 'stop';
+    this.hasDockedUnbidden = before.place === 'approaching' && !wasSent;
+  }
+
+  private debouncePlace(
+    before: BodyReport,
+    lastCommand: BodyCommand['do'],
+    isLeaseEnding: boolean,
+    nowMs: number,
+  ): void {
+    const { raw, place, settleMs } = this;
+    // A body that skips `leaving` has still left the contacts.
+    if (lastCommand === 'leave' && place.value === 'docked' && raw.place === 'away')
+      place.update('leaving', 0, nowMs);
+    // Putting a robot on its contacts may end its fault, and the next command depends on them.
+    const isRecoveredOnPad = raw.place === 'docked' && !!before.fault && !raw.fault;
+    const share = isRecoveredOnPad ? 0 : this.shareFor(raw.place, lastCommand, isLeaseEnding);
+    place.update(raw.place, share * settleMs, nowMs);
+  }
+
+  /** Updates `wasDocked`. `wasInDoubt`: the last report was a `docked` that had yet to be accepted. */
+  private trackContacts(before: BodyReport, wasInDoubt: boolean, nowMs: number): void {
+    const { raw, place, settleMs } = this;
+    // A body that starts a new approach has been away, however briefly.
+    if (before.place === 'away' && raw.place === 'approaching') this.wasDocked = false;
+    if (this.wasDocked || wasInDoubt) this.mayBounceUntilMs = nowMs + CLEAR_SHARE * settleMs;
+    // Example: a contact bounces during undocking, so the body reports `away`, then `leaving` again.
+    const wasAwayByGuess = before.place === 'away' && !!before.isPlaceGuessed;
+    const mayHaveBeenDocked = wasInDoubt || wasAwayByGuess || nowMs < this.mayBounceUntilMs;
+    const isOnContacts = place.value === 'docked' || (raw.place === 'leaving' && mayHaveBeenDocked);
+    // A body that cannot get away from a pad blocks it, even if it never reached the contacts.
+    const isStuck = !!raw.isStranded || raw.reachablePad !== undefined;
+    const isStillLeaving = place.value === 'leaving' && (this.wasDocked || isStuck);
+    this.wasDocked = isOnContacts || isStillLeaving;
   }
 
   private shareFor(
