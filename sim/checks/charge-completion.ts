@@ -5,13 +5,11 @@
  */
 
 import {
-  DOCKED_ATTEMPTS,
   dockedLeaseOf,
   isCorridor,
   type Message,
   type RefuseReason,
   renewAfterMs,
-  useOfAttempt,
 } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
@@ -86,8 +84,7 @@ export class ChargeCompletion implements Check {
       this.renewals.delete(this.swarm.memberAt(message.robot)!);
     if (message.kind !== 'enter' || isCorridor(this.swarm.roster, message.pad)) return;
     // An ENTER states the use only once the robot has docked.
-    if (message.attempt >= DOCKED_ATTEMPTS)
-      this.toppingUp[useOfAttempt(message.attempt) === 'charge' ? 'delete' : 'add'](host);
+    if (message.isDocked) this.toppingUp[message.use ? 'add' : 'delete'](host);
   }
 
   onEvent(host: Host, event: TraceEvent): void {

@@ -33,7 +33,8 @@ export class RosterAgreement implements Check {
   }
 
   onSay(host: Host, message: Message): void {
-    if (message.kind === 'have' && message.agreed !== 0) this.noteAgreed(host);
+    if (message.kind === 'have' && (message.agreed !== 0 || message.proposal !== undefined))
+      this.noteAgreed(host);
     if (message.kind !== 'change') return;
     const { version, change, made } = message;
     if (!made) {

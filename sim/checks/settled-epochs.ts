@@ -6,7 +6,6 @@
  */
 import {
   compareFences,
-  DOCKED_ATTEMPTS,
   type Fence,
   type History,
   historyName,
@@ -126,9 +125,7 @@ export class SettledEpochs implements Check {
   }
 
   private isDockedRenewal(message: Message): boolean {
-    return (
-      (message.kind === 'enter' || message.kind === 'admit') && message.attempt >= DOCKED_ATTEMPTS
-    );
+    return (message.kind === 'enter' || message.kind === 'admit') && !!message.isDocked;
   }
 
   /**

@@ -3,11 +3,9 @@
  * told of it. It reads true positions and frames, and never a member's own record.
  */
 import {
-  DOCKED_ATTEMPTS,
   type Fence,
   type History,
   isAcceptor,
-  isGuess,
   isJoint,
   isRobot,
   isSame,
@@ -281,7 +279,7 @@ export class Stays implements Observer {
     if (!stay) return;
     const { roster } = this.swarm;
     const named = kind === 'present' ? message.pads : kind === 'enter' ? [message.pad] : [];
-    const isClaim = kind === 'present' || (kind === 'enter' && message.attempt >= DOCKED_ATTEMPTS);
+    const isClaim = kind === 'present' || (kind === 'enter' && message.isDocked);
     if (isClaim && !stay.grant && !named.includes(stay.pad))
       stay.isMistaken ||= named.some((pad) => roster.pads[pad]);
     // The robot has corrected its false report.
@@ -298,8 +296,7 @@ export class Stays implements Observer {
     const offer = this.offerOf(admit);
     const notice = offer?.acceptors.get(acceptor);
     if (!notice) return;
-    const isMarked =
-      !!notice.isMarked && !!admit.needsController && admit.attempt < DOCKED_ATTEMPTS;
+    const isMarked = !!notice.isMarked && !!admit.needsController && !admit.isDocked;
     offer!.acceptors.set(acceptor, { ...notice, save: null, isMarked });
     this.renewedAtMs.set(`${acceptor.name} ${admit.robot}/${admit.pad}`, acceptor.nowMs);
   }
@@ -310,7 +307,7 @@ export class Stays implements Observer {
     if (message.kind === 'welcome') this.noteAnswer(delivery, message);
     else if (message.kind === 'present') {
       const stay = this.stays.get(from);
-      if (!stay || !message.pads.includes(stay.pad) || isGuess(swarm.roster, message.pads)) return;
+      if (!stay || !message.pads.includes(stay.pad) || message.isGuess) return;
       const isCurrent = sentAtMs >= stay.sinceMs && sentAtMs > (this.erasureOf(stay)?.atMs ?? 0);
       if (isCurrent && !stay.grant?.isLive) this.tell(stay, to);
     } else if (message.kind === 'admit') {

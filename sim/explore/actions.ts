@@ -93,7 +93,8 @@ export function messageText(message: Message, roster: Roster): string {
   const parts = [message.kind.toUpperCase()];
   if ('epoch' in message) parts.push(`epoch ${message.epoch}`);
   if ('fence' in message) parts.push(fenceText(message.fence));
-  if ('attempt' in message) parts.push(`attempt ${message.attempt}`);
+  if ('attempt' in message)
+    parts.push(`${message.isDocked ? 'docked ' : ''}attempt ${message.attempt}`);
   if ('version' in message) parts.push(`version ${message.version}`);
   if (message.kind === 'refuse') parts.push(message.reason);
   if (message.kind === 'admit' && message.needsController) parts.push('without a mandate');

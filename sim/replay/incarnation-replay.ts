@@ -9,6 +9,7 @@ import { type MemberIndex, memberId, type Roster } from '../../src/protocol/inde
 import { Driver, type DriverPorts } from '../../src/runtime/driver.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
 import { createRole, type Incarnation } from '../../src/runtime/incarnation.ts';
+import { isObject } from '../../src/runtime/json.ts';
 import { INDEX_FIELDS, type TraceEvent, traceRecord } from '../../src/runtime/trace.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import { FrameCodec, MAX_FRAME_BYTES } from '../../src/wire/frame.ts';
@@ -17,6 +18,7 @@ import type { ServiceFrameKind } from '../../src/wire/service-frames.ts';
 import { jsonRoundTrip, matchesRecord, type UnstampedRecord, withoutStamp } from './compare.ts';
 import { inputOf, serviceFrameOf, withDefaults } from './inputs.ts';
 import type { Line } from './line.ts';
+import { withNamedFields } from './older-messages.ts';
 import { isOwnServiceFrame } from './service-frames.ts';
 
 /** A point where the code deviates from the trace. */
@@ -114,7 +116,8 @@ export class IncarnationReplay {
       this.handleExtraOutput(got);
       return;
     }
-    if (!matchesRecord(this.translateIds(withoutStamp(next.record)), got)) {
+    const expected = this.translateIds(withoutStamp(next.record));
+    if (!matchesRecord(this.withNamedFields(expected), this.withNamedFields(got))) {
       this.differ(next, got);
       return;
     }
@@ -123,6 +126,13 @@ export class IncarnationReplay {
     else if (this.at > 1) this.outputs += 1;
     // A closed member emits nothing more.
     if (got.event !== 'closed') this.replayOwnerActions();
+  }
+
+  private withNamedFields(record: UnstampedRecord): UnstampedRecord {
+    const { message, input } = record;
+    if (isObject(input)) return { ...record, input: this.withNamedFields(input) };
+    const padCount = this.incarnation.config.roster.pads.length;
+    return message ? { ...record, message: withNamedFields(message, padCount) } : record;
   }
 
   /**

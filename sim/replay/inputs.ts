@@ -10,6 +10,7 @@ import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { decodeBody, encodeBody } from '../../src/wire/codec.ts';
 import type { Frame } from '../../src/wire/frame.ts';
 import type { Line } from './line.ts';
+import { withNamedFields } from './older-messages.ts';
 import { isOwnServiceFrame, readServiceFrame, withBytes } from './service-frames.ts';
 import { validateInput } from './shapes.ts';
 import { TraceError } from './trace-error.ts';
@@ -98,7 +99,7 @@ function frameOf(roster: Roster, line: Line): Frame {
   if (event === 'rx') needNumber(line, 'at');
   if (!isMessage(roster, message))
     throw incompleteRecordError(line, 'message: not a valid message in this wire format version');
-  return { ...header, message, tag: NO_TAG };
+  return { ...header, message: withNamedFields(message, roster.pads.length), tag: NO_TAG };
 }
 
 /** Whether the value is a valid wire message, as decided by the codec. */
@@ -113,7 +114,7 @@ function isMessage(roster: Roster, value: unknown): value is Message {
       members: Math.max(memberCount(roster), MAX_ROBOTS),
       pads: roster.pads.length,
     };
-    return decodeBody(message.kind, encodeBody(message), pad, bounds) !== null;
+    return decodeBody(message.kind, encodeBody(message, bounds), pad, bounds) !== null;
   } catch {
     // The value lacks the fields of its message kind.
     return false;

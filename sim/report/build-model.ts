@@ -13,6 +13,7 @@ import type {
 } from '../../viewer/model.ts';
 import type { Span } from '../../viewer/span.ts';
 import { StringTable } from '../../viewer/string-table.ts';
+import { withNamedFields } from '../replay/older-messages.ts';
 import type { Failure } from '../world/failure.ts';
 import { deliveryOutcomeOf, HEARD } from './delivery-outcomes.ts';
 import { describeMessage } from './describe-message.ts';
@@ -129,7 +130,11 @@ function frameColumns(
     kind: frames.map(({ kind }) => kinds.indexOf(kind)),
     bytes: frames.map(({ bytes }) => bytes),
     words: frames.map(({ message }) =>
-      strings.indexOf(message ? describeMessage(message, participants) : ''),
+      strings.indexOf(
+        message
+          ? describeMessage(withNamedFields(message, participants.pads.length), participants)
+          : '',
+      ),
     ),
     sentMs: frames.map(({ sentMs }) => exact(sentMs)),
     seenSent: frames.map(({ seenSent }) => (seenSent ? 1 : 0)),

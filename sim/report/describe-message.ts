@@ -1,15 +1,13 @@
 /** Describes the content of a protocol message in a phrase that follows its kind. */
 import {
+  type Attempt,
   type Change,
-  countOfAttempt,
-  DOCKED_ATTEMPTS,
   type Fence,
   isControllerFence,
   isSame,
   type LeaseReport,
   type Message,
   NO_FENCE,
-  useOfAttempt,
 } from '../../src/protocol/index.ts';
 import { formatUrgency } from '../../viewer/describe-event.ts';
 import type { Participants } from './participants.ts';
@@ -43,9 +41,9 @@ export function describeMessage(message: Message, participants: Participants): s
         ? `token of ${pad}, fencing token ${fence}: the next robot is not accepting it`
         : `${pad} has lost its disk and needs a newer epoch`;
     case 'enter':
-      return `${pad}, fencing token ${fence}, ${describeAttempt(message.attempt)}${released(message.released)}`;
+      return `${pad}, fencing token ${fence}, ${describeAttempt(message)}${released(message.released)}`;
     case 'admit':
-      return `${participants.nameOf(message.robot)} to ${pad}, fencing token ${fence}, ${describeAttempt(message.attempt)}, for ${formatDuration(message.leaseMs)}${message.needsController ? ', only with the hub' : ''}`;
+      return `${participants.nameOf(message.robot)} to ${pad}, fencing token ${fence}, ${describeAttempt(message)}, for ${formatDuration(message.leaseMs)}${message.needsController ? ', only with the hub' : ''}`;
     case 'refuse':
       return `${participants.nameOf(message.robot)} at ${pad}: ${message.reason}, fencing token ${fence}, highest ${show(message.highest)}, retry in ${formatDuration(message.waitMs)}`;
     case 'exit':
@@ -76,7 +74,7 @@ export function describeMessage(message: Message, participants: Participants): s
     case 'change':
       return `${message.made ? 'committed' : 'proposed'} in epoch ${message.epoch}: version ${message.version} of the member list, ${describeChange(message, participants)}`;
     case 'have':
-      return `version ${message.version} of the member list${message.agreed === 0 ? '' : ', agrees to the next version'}`;
+      return `version ${message.version} of the member list${message.agreed === 0 && message.proposal === undefined ? '' : ', agrees to the next version'}`;
     case 'history':
       return `version ${message.version} of the member list is named ${message.name.toString(16)}${message.conflict === 'none' ? '' : ', hears a conflicting list'}`;
     case 'copy':
@@ -104,8 +102,7 @@ export function describeMessage(message: Message, participants: Participants): s
     case 'present': {
       if (message.pads.length === 0) return 'not on a pad';
       const known = message.pads.flatMap((pad) => participants.pads[pad] ?? []);
-      // A number that is no pad marks a guess, or a robot in front of the pad.
-      const where = known.length < message.pads.length ? 'on or near' : 'on';
+      const where = message.isGuess || message.isInFront ? 'on or near' : 'on';
       return `${where} ${known.join(' or ') || 'a pad'} without a lease`;
     }
     case 'closed': {
@@ -134,13 +131,9 @@ function describeIssuer(fence: Fence): string {
   return isControllerFence(fence) ? ', issued by its controller' : '';
 }
 
-function describeAttempt(attempt: number): string {
-  const use = useOfAttempt(attempt);
-  const notes = [
-    ...(attempt >= DOCKED_ATTEMPTS ? ['docked'] : []),
-    ...(use === 'charge' ? [] : [use]),
-  ];
-  return `attempt ${countOfAttempt(attempt)}${notes.length > 0 ? ` (${notes.join(', ')})` : ''}`;
+function describeAttempt({ attempt, isDocked, use }: Attempt): string {
+  const notes = [...(isDocked ? ['docked'] : []), ...(use ? [use] : [])];
+  return `attempt ${attempt}${notes.length > 0 ? ` (${notes.join(', ')})` : ''}`;
 }
 
 /** From here on a duration is easier to read in seconds. */

@@ -11,6 +11,7 @@
 
 import { AcceptorStore } from './acceptor-store.ts';
 import { AdmissionAnswers } from './admission-answers.ts';
+import { attemptOf } from './attempt.ts';
 import { Block, type PresentReport } from './block.ts';
 import type { Context } from './context.ts';
 import { type Docking, isStray, type Removal } from './durable.ts';
@@ -25,16 +26,10 @@ import {
 } from './fence.ts';
 import { isRepaired } from './history.ts';
 import type { Mandate } from './mandate.ts';
-import {
-  type Admit,
-  DOCKED_ATTEMPTS,
-  type Enter,
-  type LeaseReport,
-  type Refuse,
-} from './message.ts';
+import type { Admit, Enter, LeaseReport, Refuse } from './message.ts';
 import { OccupancyRecord } from './occupancy-record.ts';
 import { isJoint, isPassive, robotsAccept, rosterMark } from './pad-guards.ts';
-import { isGuess, type Presence } from './presence.ts';
+import type { Presence } from './presence.ts';
 import { Quarantine } from './quarantine.ts';
 import { releaseOf } from './releases.ts';
 import { type Occupant, Revocation } from './revocation.ts';
@@ -290,7 +285,7 @@ export class Acceptor {
   noteReport(robot: MemberIndex, report: LeaseReport | undefined): void {
     const { pad, context } = this;
     const pads = report?.pads ?? [];
-    const isEvidence = releaseOf(context, robot) !== 'current' && !isGuess(context.roster, pads);
+    const isEvidence = releaseOf(context, robot) !== 'current' && !report?.isGuess;
     if (pads.includes(pad)) this.block.noteClaim(robot);
     else if (isEvidence) this.noteOlderRobotAway(robot);
     this.quarantine.noteReport(robot, report);
@@ -350,10 +345,14 @@ export class Acceptor {
     else this.admit(from, boot, enter);
   }
 
-  private refuseWithoutDisk(robot: MemberIndex, { fence, attempt }: Enter): void {
+  private answerTo(robot: MemberIndex, enter: Enter): Omit<Admit, 'kind' | 'leaseMs'> {
+    return { pad: this.pad, robot, fence: enter.fence, ...attemptOf(enter) };
+  }
+
+  private refuseWithoutDisk(robot: MemberIndex, enter: Enter): void {
     // One member's disk is no fault of a pad that others still guard.
     if (robotsAccept(this.entry)) return;
-    const answer = { pad: this.pad, robot, fence, attempt, ...this.faultRefusal };
+    const answer = { ...this.answerTo(robot, enter), ...this.faultRefusal };
     this.answers.send({ kind: 'refuse', ...answer, highest: NO_FENCE }, false);
   }
 
@@ -363,22 +362,23 @@ export class Acceptor {
     return { reason: 'fault', waitMs: beatMs * idleFactor };
   }
 
-  private refuse(robot: MemberIndex, { fence, attempt }: Enter, refusal: Refusal): void {
+  private refuse(robot: MemberIndex, enter: Enter, refusal: Refusal): void {
     const { context, pad } = this;
+    const { fence } = enter;
     const { reason } = refusal;
     if (reason === 'released')
       this.lease = { ...this.lease!, refusedAtMs: context.now, isRemoved: false };
     if (reason === 'stale') this.keepTokensApart(fence);
     context.event({ event: 'refuse', pad, fence, robot, reason });
     // A refusal also waits for the disk, because it reports the fence that the robot must exceed.
-    const answer = { pad, robot, fence, attempt, ...refusal };
+    const answer = { ...this.answerTo(robot, enter), ...refusal };
     this.answers.send({ kind: 'refuse', ...answer, highest: this.highestKnown });
   }
 
-  private admit(robot: MemberIndex, boot: number, { fence, attempt }: Enter): void {
-    const { context, pad, block } = this;
+  private admit(robot: MemberIndex, boot: number, enter: Enter): void {
+    const { context, block } = this;
     const { timing } = context;
-    const isDocked = attempt >= DOCKED_ATTEMPTS;
+    const { fence, isDocked = false } = enter;
     const leaseMs = isDocked ? dockedLeaseOf(timing) : timing.leaseMs;
     const mark = this.isCompanion && !this.mandate.isHeld && { needsController: true as const };
     const before = this.lease;
@@ -387,9 +387,8 @@ export class Acceptor {
     this.view.noteLease(robot, fence, leaseMs);
     // This pad stays closed while the robot is on it, even after the lease.
     const reserves = isDocked && (block.sensor.isFitted || block.waitsUntilClear);
-    const answer = { pad, robot, fence, attempt };
     const grantedMs = reserves ? reservedLeaseOf(timing) : leaseMs;
-    this.sendAdmit({ kind: 'admit', ...answer, leaseMs: grantedMs, ...mark });
+    this.sendAdmit({ kind: 'admit', ...this.answerTo(robot, enter), leaseMs: grantedMs, ...mark });
     if (lease.docked && !before?.docked) block.noteDocked(lease);
   }
 
@@ -443,11 +442,11 @@ export class Acceptor {
     );
   }
 
-  private isRenewal(from: MemberIndex, boot: number, { fence, attempt }: Enter): boolean {
+  private isRenewal(from: MemberIndex, boot: number, { fence, isDocked }: Enter): boolean {
     const { lease } = this;
     if (lease?.robot !== from || !isSame(lease.fence, fence)) return false;
     // A later incarnation knows the fence only if its predecessor has left the entry to it.
-    const isHeir = lease.boot < boot && attempt >= DOCKED_ATTEMPTS;
+    const isHeir = lease.boot < boot && !!isDocked;
     return lease.boot === boot || isHeir;
   }
 
@@ -472,10 +471,10 @@ export class Acceptor {
     return waitMs > 0 ? { reason: 'quarantine', waitMs } : null;
   }
 
-  private refusalOfRenewal({ fence, attempt }: Enter): Refusal | null {
+  private refusalOfRenewal({ fence, isDocked }: Enter): Refusal | null {
     if (this.isRevoked(fence)) return RELEASED;
     // A newer token decides who is next. It does not evict a docked robot.
-    if (attempt >= DOCKED_ATTEMPTS) return null;
+    if (isDocked) return null;
     return this.isOfOldEpoch(fence) || isNewer(this.highest, fence) ? STALE : null;
   }
 
@@ -536,7 +535,7 @@ export class Acceptor {
   overhear(from: MemberIndex, answer: Admit | Refuse): void {
     if (answer.kind === 'admit') this.answers.overhear(from, answer);
     else if (answer.attempt === 0) this.answers.overhearAnnouncement(from);
-    if (answer.kind === 'admit' && answer.attempt >= DOCKED_ATTEMPTS) this.overhearRenewal(answer);
+    if (answer.kind === 'admit' && answer.isDocked) this.overhearRenewal(answer);
   }
 
   private overhearRenewal({ robot, fence, leaseMs }: Admit): void {

@@ -3,6 +3,7 @@
  * ENTER, so the answers are staggered (docs/protocol.md, "Staggered answers").
  */
 
+import { packAttempt } from './attempt.ts';
 import { AnswerCounter, type Context, WAVE } from './context.ts';
 import { NO_FENCE } from './fence.ts';
 import type { Admit, Refuse } from './message.ts';
@@ -39,7 +40,7 @@ export class AdmissionAnswers {
     }
     const robots = memberCount(roster) - roster.pads.length;
     const after = (robotOrder(roster, self) - robotOrder(roster, to) + robots) % robots;
-    const position = this.positionOf((after + message.attempt - 2) % (robots - 1));
+    const position = this.positionOf((after + packAttempt(message) - 2) % (robots - 1));
     const needed = smallestQuorum(roster, pad);
     // Only the answers of a crowd are worth omitting, because each ADMIT extends the lease.
     const subject = needed > 1 ? this.subjectOf(message) : undefined;

@@ -7,10 +7,11 @@
 import type { Context } from './context.ts';
 import { type Docking, isStray } from './durable.ts';
 import { isSame } from './fence.ts';
+import type { BlockedPads } from './message.ts';
 import type { OccupancyRecord } from './occupancy-record.ts';
 import { isPassive } from './pad-guards.ts';
 import { PadSensor } from './pad-sensor.ts';
-import { isGuess, isInFront, type Presence } from './presence.ts';
+import type { Presence } from './presence.ts';
 import { releaseOf } from './releases.ts';
 import { type MemberIndex, type PadIndex, robotMembers } from './roster.ts';
 
@@ -25,7 +26,7 @@ export interface PresentReport {
   readonly boot: number;
   /** Null for this member's own. */
   readonly sequence: number | null;
-  readonly pads: readonly PadIndex[];
+  readonly blocked: BlockedPads;
 }
 
 export class Block {
@@ -88,16 +89,17 @@ export class Block {
     );
   }
 
-  notePresent({ robot, boot, sequence, pads }: PresentReport, lease: Leased | null): void {
-    const { context, record, sensor } = this;
-    if (isGuess(context.roster, pads)) return;
+  notePresent({ robot, boot, sequence, blocked }: PresentReport, lease: Leased | null): void {
+    const { record, sensor } = this;
+    const { pads, isGuess, isInFront = false } = blocked;
+    if (isGuess) return;
     if (!pads.includes(this.pad)) {
       // A robot also withdraws its PRESENT when it gets a lease, which must be recorded first.
       if (lease?.robot !== robot || lease.docked || this.recordsGrants)
         record.notePresent({ robot, boot, hasLeft: true }, sequence);
       return;
     }
-    const isInLane = this.waitsUntilClear && isInFront(context.roster, pads);
+    const isInLane = this.waitsUntilClear && isInFront;
     const felt = this.feel(!isInLane);
     // A robot that names only this pad may have left the contacts before this member heard of it.
     const isCertain = this.waitsUntilClear && pads.length === 1;

@@ -262,13 +262,13 @@ function dispatchZoneMessage(layers: Layers, heard: Heard, message: ZoneMessage)
       layers.removals.handleAnswer(from, message);
       break;
     case 'present': {
-      const left = presence.handlePresent(heard, message.pads);
+      const left = presence.handlePresent(heard, message);
       if (!left) break;
       for (const pad of left) pads[pad]?.view.noteCleared();
       // An alarm could not name a robot that the roster lacks, so it only blocks while it is heard.
       if (!isRobot(context.roster, from)) break;
       for (const { acceptor } of pads)
-        acceptor?.notePresent({ robot: from, boot, sequence: heard.sequence, pads: message.pads });
+        acceptor?.notePresent({ robot: from, boot, sequence: heard.sequence, blocked: message });
       for (const pad of left) pads[pad]?.acceptor?.record.askAgain(from);
       break;
     }

@@ -83,7 +83,7 @@ export interface ListedMember {
 export interface KeptCharge {
   readonly pad: PadIndex;
   readonly fence: Fence;
-  /** The entry's last attempt. No number is reused, so an old ADMIT cannot count (S1). */
+  /** The entry's last attempt (`packAttempt`). No number is reused, so an old ADMIT cannot count (S1). */
   readonly attempt: number;
   /** When the robot stopped, and when it must leave without a renewal, on the machine's clock. */
   readonly stoppedAtMs: number;

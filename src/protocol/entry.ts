@@ -5,22 +5,17 @@
  * ends at the attempt's send time plus the lease, shortened by the drift bound (Gray & Cheriton
  * 1989; S1). ADMITs of different attempts never combine (docs/protocol.md, "Admission").
  */
+import type { PadUse } from './attempt.ts';
 import type { Context } from './context.ts';
 import { type Fence, isSame } from './fence.ts';
-import {
-  type Admit,
-  attemptWithUse,
-  DOCKED_ATTEMPTS,
-  type PadUse,
-  type Refuse,
-} from './message.ts';
+import type { Admit, Refuse } from './message.ts';
 import { acceptorCount, canAdmit, rosterMark } from './pad-guards.ts';
 import type { Group, MemberIndex, PadIndex } from './roster.ts';
 import type { ExitReason } from './step.ts';
 import { timerKey } from './timers.ts';
 import { beliefMs, dockedLeaseOf, reservedLeaseOf } from './timing.ts';
 
-interface Attempt {
+interface SentAttempt {
   readonly number: number;
   readonly sentAtMs: number;
   /** For each acceptor that refused, how long to wait before asking again. */
@@ -62,7 +57,7 @@ export class Entry {
   revoked = false;
   /** The previous entry of this token, which each ENTER reports as over. */
   private readonly released: Fence | null;
-  private attempts: Attempt[] = [];
+  private attempts: SentAttempt[] = [];
   lastAttempt = 0;
   /** The previous incarnation began this entry. */
   isInherited = false;
@@ -130,7 +125,6 @@ export class Entry {
     this.use = use;
     if (!this.docked && timing.dockedLeaseMs !== undefined) {
       this.docked = true;
-      this.lastAttempt += DOCKED_ATTEMPTS;
       isNews ||= this.orphaned || dockedLeaseOf(timing) > timing.leaseMs;
     }
     if (this.mayRenew && isNews) this.sendEnter();
@@ -152,7 +146,7 @@ export class Entry {
     return !this.isQuorum({ has: (one) => !this.endedAt.includes(one) }, this.attempts.at(-1));
   }
 
-  private isQuorum(group: Group, attempt: Attempt | undefined): boolean {
+  private isQuorum(group: Group, attempt: SentAttempt | undefined): boolean {
     return canAdmit(this.context.roster, this.pad, group, attempt?.needsController);
   }
 
@@ -179,9 +173,8 @@ export class Entry {
     const { timing, now } = context;
     this.lastAttempt += 1;
     this.unanswered += 1;
-    const attempt = attemptWithUse(this.lastAttempt, this.use);
     this.attempts.push({
-      number: attempt,
+      number: this.lastAttempt,
       sentAtMs: now,
       refusals: new Map(),
       answeredBy: new Set(),
@@ -193,7 +186,9 @@ export class Entry {
       kind: 'enter',
       pad,
       fence: this.fence,
-      attempt,
+      attempt: this.lastAttempt,
+      ...(this.docked && { isDocked: true }),
+      ...(this.use !== 'charge' && { use: this.use }),
       released: this.released,
       ...this.rosterField(),
     });
@@ -237,7 +232,7 @@ export class Entry {
     return timing.retryMs + (acceptorCount(roster, this.pad) + (isStaggered ? -1 : 3)) * frameMs;
   }
 
-  private noteAnswer(attempt: Attempt, from: MemberIndex): void {
+  private noteAnswer(attempt: SentAttempt, from: MemberIndex): void {
     if (this.isQuorum(attempt.answeredBy.add(from), attempt))
       this.answeredAtMs = this.context.quietMs;
   }

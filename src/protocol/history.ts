@@ -47,9 +47,9 @@ export function historyName(history: History, version = history.length): number 
   return hash >>> 0;
 }
 
-/** Names a proposal together with the history that it extends. No epoch is this high. */
+/** Names a proposal together with the history that it extends, in 31 bits. */
 export function proposalName(history: History, proposal: CommittedChange): number {
-  return ((historyName([...history, proposal]) ^ proposal.epoch) | (1 << 31)) >>> 0;
+  return (historyName([...history, proposal]) ^ proposal.epoch) & 0x7fffffff;
 }
 
 export function isSameChange(one: RosterChange, other: RosterChange): boolean {

@@ -27,6 +27,7 @@ export {
   codesWith,
   withBystanders,
 } from './alarm.ts';
+export { type Attempt, type PadUse, packAttempt, unpackAttempt } from './attempt.ts';
 export {
   applyChange,
   type CommittedChange,
@@ -51,12 +52,12 @@ export { lastResortMs } from './last-resort.ts';
 export { Member } from './member.ts';
 export {
   type Admit,
+  type BlockedPads,
   type Change,
   CONFLICTS,
-  countOfAttempt,
-  DOCKED_ATTEMPTS,
   type Enter,
   type Forecast,
+  type Have,
   type Hello,
   type Hold,
   isPadMessage,
@@ -64,13 +65,11 @@ export {
   type Message,
   type MessageKind,
   type PadKnowledge,
-  type PadUse,
   type Refuse,
   type RefuseReason,
   type Request,
   type RosterState,
   type TokenPass,
-  useOfAttempt,
   type WelcomeAnswer,
   WHEREABOUTS,
   type Whereabouts,
@@ -88,7 +87,7 @@ export {
   robotsAccept,
   smallestQuorum,
 } from './pad-guards.ts';
-export { asGuess, asInFront, isGuess } from './presence.ts';
+export { isSameBlock, NOT_BLOCKING } from './presence.ts';
 export {
   bootOf,
   enqueue,

@@ -12,7 +12,6 @@ import { type Durable, withBoot } from './durable.ts';
 import type { Hello, Welcome, WelcomeAnswer } from './message.ts';
 import { isAcceptor, robotsAccept } from './pad-guards.ts';
 import { answerTo, hasWitnesses, isWitness, MAX_BOOT, recordPeer, witnessQuorum } from './peers.ts';
-import { asGuess } from './presence.ts';
 import { markedNonce } from './releases.ts';
 import {
   isMember,
@@ -300,7 +299,7 @@ export class Join {
     }
     const pads = this.offPad ? leased : all;
     // The report may arrive after a later grant, so it must not count as a departure.
-    const leases = { version, pads: asGuess(roster, pads) };
+    const leases = { version, pads, isGuess: true as const };
     if (answers.length > 0) this.send({ kind: 'welcome', answers, ...(reports && { leases }) });
     if (pendingAnswers.size > 0)
       this.rounds.schedule('welcome', context.now + context.timing.slotMs);

@@ -28,11 +28,12 @@ import { Join } from './join.ts';
 import { Leader } from './leader.ts';
 import { maxBackOffMs } from './majority-tracker.ts';
 import { Membership } from './membership.ts';
+import type { BlockedPads } from './message.ts';
 import { beginStay, OwnStay } from './own-stay.ts';
 import { Pad, type PadFacts } from './pad.ts';
 import { hasController, isAcceptor, isJoint, isPassive, robotsAccept } from './pad-guards.ts';
 import { MAX_BOOT } from './peers.ts';
-import { isGuess, Presence } from './presence.ts';
+import { Presence } from './presence.ts';
 import { Removals } from './removals.ts';
 import { RollCall } from './roll-call.ts';
 import { isRobot, type MemberIndex, outranks, type PadIndex, robotCount } from './roster.ts';
@@ -399,7 +400,7 @@ export class Member {
         }
         break;
       case 'present':
-        this.announce(input.pads);
+        this.announce(input.blocked);
         break;
       case 'contact':
         pads[input.pad]?.acceptor?.noteSensors(input.contact, input.faulty, input.hasSensor);
@@ -446,10 +447,10 @@ export class Member {
     }
   }
 
-  private announce(blocked: readonly PadIndex[]): void {
+  private announce(blocked: BlockedPads): void {
     const { context, join, presence, pads } = this.layers;
     const wasClear = join.hasBeenClear && !pads.some((pad) => pad.isInOwnUse);
-    if (wasClear && blocked.length > 0 && !isGuess(context.roster, blocked)) beginStay(context);
+    if (wasClear && blocked.pads.length > 0 && !blocked.isGuess) beginStay(context);
     presence.announce(blocked);
     for (const pad of pads) {
       pad.noteOwnPresent(blocked);

@@ -410,9 +410,10 @@ export class Membership {
     this.sendHave();
   }
 
-  private sendHave(agreed = 0, name: 'have' | 'agree' = 'have'): void {
+  private sendHave(agreement: Partial<Pick<Have, 'agreed' | 'proposal'>> = {}): void {
     const { context } = this;
-    const have: Have = { kind: 'have', version: context.version, agreed };
+    const have: Have = { kind: 'have', version: context.version, agreed: 0, ...agreement };
+    const name = have.proposal === undefined ? 'have' : 'agree';
     context.answer({ name, position: context.self, durable: true }, have);
   }
 
@@ -421,13 +422,13 @@ export class Membership {
    * Older releases know only the epoch.
    */
   private sendAgreement(proposer: MemberIndex, proposal: CommittedChange): void {
-    if (releaseOf(this.context, proposer) !== 'current') this.sendHave(proposal.epoch);
-    this.sendHave(proposalName(this.context.history, proposal), 'agree');
+    if (releaseOf(this.context, proposer) !== 'current') this.sendHave({ agreed: proposal.epoch });
+    this.sendHave({ proposal: proposalName(this.context.history, proposal) });
   }
 
   private isAgreement(from: MemberIndex, have: Have, proposal: CommittedChange): boolean {
     if (have.agreed === proposal.epoch) return releaseOf(this.context, from) !== 'current';
-    return have.agreed === proposalName(this.context.history, proposal);
+    return have.proposal === proposalName(this.context.history, proposal);
   }
 
   handleHave(from: MemberIndex, have: Have): void {
@@ -439,7 +440,8 @@ export class Membership {
     if (this.forks.isDisputed) return;
     if (this.noteHaving(from)) this.advanceChange();
     const { agreed } = context.durable;
-    if (have.agreed === 0 && agreed?.change.place === from) this.sendProposal();
+    const hasAgreed = have.agreed !== 0 || have.proposal !== undefined;
+    if (!hasAgreed && agreed?.change.place === from) this.sendProposal();
     if (agreed && this.isAgreement(from, have, agreed)) this.noteAgreed(from);
   }
 

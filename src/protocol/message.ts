@@ -4,6 +4,7 @@
  * A message does not name its sender. The enclosing frame identifies and authenticates the sender
  * (docs/inside/wire.md).
  */
+import type { Attempt } from './attempt.ts';
 import type { CommittedChange, RosterChange } from './changes.ts';
 import type { Docking, Removal } from './durable.ts';
 import type { Fence } from './fence.ts';
@@ -35,12 +36,19 @@ export interface WelcomeAnswer {
   readonly otherDisk: boolean;
 }
 
-/** A robot's report to an acceptor that has just started (quarantine.ts). */
-export interface LeaseReport {
+export interface BlockedPads {
+  /** The robot is on one of these. */
+  readonly pads: readonly PadIndex[];
+  /** A guess neither adds its robot to a pad's record nor clears it. */
+  readonly isGuess?: true;
+  /** The robot blocks the pad, but is not on its contacts. */
+  readonly isInFront?: true;
+}
+
+/** Tells an acceptor that has just started which pads a robot leases or is on (quarantine.ts). */
+export interface LeaseReport extends BlockedPads {
   /** The robot's version of the roster. */
   readonly version: number;
-  /** The pads that the robot has a lease for, or may still stand on. */
-  readonly pads: readonly PadIndex[];
 }
 
 export interface Welcome {
@@ -101,50 +109,20 @@ export interface Stuck {
   readonly disk: number;
 }
 
-/**
- * A docked robot numbers its attempts from here on, which asks for the docked lease. Older releases
- * would drop an ENTER with one more field, but they answer any attempt with the ordinary lease.
- */
-export const DOCKED_ATTEMPTS = 2 ** 30;
-
-/**
- * Why a docked robot is on the pad. One that tops up gives way to a waiting robot soon, and one
- * that stands by, fully charged, gives way immediately.
- */
-const PAD_USES = ['charge', 'top-up', 'standby'] as const;
-export type PadUse = (typeof PAD_USES)[number];
-/** The use is a hint in two bits of the attempt number, which older releases only repeat. */
-const USE_ATTEMPTS = 2 ** 28;
-
-export function attemptWithUse(attempt: number, use: PadUse): number {
-  return attempt + PAD_USES.indexOf(use) * USE_ATTEMPTS;
-}
-
-export function useOfAttempt(attempt: number): PadUse {
-  return PAD_USES[Math.floor((attempt % DOCKED_ATTEMPTS) / USE_ATTEMPTS)] ?? 'charge';
-}
-
-/** The position of an attempt within its entry, without the marks for docking and use. */
-export function countOfAttempt(attempt: number): number {
-  return attempt % USE_ATTEMPTS;
-}
-
-export interface Enter {
+export interface Enter extends Attempt {
   readonly kind: 'enter';
   readonly pad: PadIndex;
   readonly fence: Fence;
-  readonly attempt: number;
   readonly released: Fence | null;
   /** Where robots accept, the roster by which the sender counts its quorum (`rosterMark`). */
   readonly roster?: number;
 }
 
-export interface Admit {
+export interface Admit extends Attempt {
   readonly kind: 'admit';
   readonly pad: PadIndex;
   readonly robot: MemberIndex;
   readonly fence: Fence;
-  readonly attempt: number;
   readonly leaseMs: number;
   /** The sender has no mandate, so its grant counts only together with the controller's. */
   readonly needsController?: true;
@@ -162,12 +140,11 @@ export type RefuseReason =
   | 'draining' // the pad is draining, and serves only robots that were already waiting
   | 'released'; // an operator revoked this entry; also sent unsolicited, as attempt 0
 
-export interface Refuse {
+export interface Refuse extends Attempt {
   readonly kind: 'refuse';
   readonly pad: PadIndex;
   readonly robot: MemberIndex;
   readonly fence: Fence;
-  readonly attempt: number;
   readonly reason: RefuseReason;
   readonly highest: Fence;
   /** How long to wait before asking again. */
@@ -279,6 +256,8 @@ export interface Change {
 /** The sender's stored roster state. A member with a newer version answers with CHANGE. */
 export interface Have extends RosterState {
   readonly kind: 'have';
+  /** The sender agrees to the proposal with this name. For older releases, `agreed` says that. */
+  readonly proposal?: number;
 }
 
 /** A conflict is `settled` if one of the histories prevails, and `open` if it needs an operator. */
@@ -319,9 +298,8 @@ export interface ClosedPads {
 /**
  * The sender's body is on one of these pads without a lease. Empty once it has left (presence.ts).
  */
-interface Present {
+interface Present extends BlockedPads {
   readonly kind: 'present';
-  readonly pads: readonly PadIndex[];
 }
 
 /** An acceptor passes on a person's statement. */

@@ -2,7 +2,7 @@
 import type { Context } from './context.ts';
 import { type Docking, isStray } from './durable.ts';
 import { type Fence, isSame } from './fence.ts';
-import { DOCKED_ATTEMPTS, type PadMessage } from './message.ts';
+import type { PadMessage } from './message.ts';
 import { dockingIntervalMs } from './occupancy-record.ts';
 import { isRobot, type PadIndex } from './roster.ts';
 
@@ -29,8 +29,8 @@ export class OverheardDockings {
     const { kind } = message;
     if (kind === 'docking') this.noteAnnounced(message);
     if (kind === 'admit') {
-      const { robot, fence, attempt } = message;
-      if (attempt >= DOCKED_ATTEMPTS) this.missing = NONE;
+      const { robot, fence, isDocked } = message;
+      if (isDocked) this.missing = NONE;
       this.witness({ robot, boot: context.boots[robot] ?? 0, fence, hasLeft: false });
     }
     if (!this.witnessed && this.missing.length === 0) return;

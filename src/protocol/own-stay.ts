@@ -60,7 +60,7 @@ export class OwnStay {
     this.refutedBy = answer;
     if (notesOf(context.durable).refuted?.includes(id)) return;
     // An acceptor that has cleared the robot records it again. Each PRESENT may provoke a MOVED.
-    if (presence.announced.length > 0) presence.repeat();
+    if (presence.announced.pads.length > 0) presence.repeat();
     this.remember('refuted', id);
   }
 
@@ -78,7 +78,7 @@ export class OwnStay {
     if (stay.boot > boot) return false;
     if (turn?.pad === left) return stay.boot < boot || !isNewer(turn.fence, fence);
     // After a restart, a robot that cannot name its pad announces them all.
-    if (turn && !this.presence.announced.includes(left)) return false;
+    if (turn && !this.presence.announced.pads.includes(left)) return false;
     return stay.boot < boot || sequence !== null;
   }
 }

@@ -13,6 +13,7 @@ import type { Join } from './join.ts';
 import { LastResort } from './last-resort.ts';
 import { Mandate, type Stance } from './mandate.ts';
 import type {
+  BlockedPads,
   Hold,
   MandateNotice,
   PadMessage,
@@ -195,7 +196,7 @@ export class Pad implements PadFacts {
         return this.handleStuck(message);
       case 'enter':
         view.noteEnter(from, message.fence);
-        view.noteUse(message.fence, message.attempt);
+        view.noteUse(message.fence, message.use);
         token.noteArrival(from, message.fence);
         // A controller with a new disk admits no token until it has an epoch of its own.
         if (acceptor?.mayAdmit && this.lastResort && !context.saves.haveFailed)
@@ -339,9 +340,9 @@ export class Pad implements PadFacts {
     }
   }
 
-  noteOwnPresent(pads: readonly PadIndex[]): void {
+  noteOwnPresent(blocked: BlockedPads): void {
     const { self: robot, durable } = this.context;
-    this.acceptor?.notePresent({ robot, boot: durable.boot, sequence: null, pads });
+    this.acceptor?.notePresent({ robot, boot: durable.boot, sequence: null, blocked });
   }
 
   private isOfThisProcess({ boot, fence }: Docking): boolean {

@@ -5,15 +5,14 @@
  * robots hold back, so no safety property depends on it.
  */
 import type { Context } from './context.ts';
-import { DOCKED_ATTEMPTS, type PadMessage } from './message.ts';
-import { MAX_PADS, type MemberIndex, type PadIndex, type Roster } from './roster.ts';
+import type { BlockedPads, PadMessage } from './message.ts';
+import type { MemberIndex, PadIndex } from './roster.ts';
 import type { Heard } from './step.ts';
 import { dockedLeaseOf, renewAfterMs } from './timing.ts';
 
 interface Claim {
   readonly robot: MemberIndex;
-  /** The robot stands on one of these; empty once it has left. */
-  readonly pads: readonly PadIndex[];
+  readonly blocked: BlockedPads;
 }
 
 interface Sighting extends Claim {
@@ -24,7 +23,7 @@ interface Sighting extends Claim {
 
 /** This robot's own announcement. */
 interface Announcement {
-  readonly pads: readonly PadIndex[];
+  readonly blocked: BlockedPads;
   readonly sentAtMs: number;
   readonly gapMs: number;
   /** Until this time, another member may still believe that this robot is on a pad. */
@@ -34,26 +33,12 @@ interface Announcement {
 /** A robot holds back until it has missed this many announcements. */
 const MISSED_ANNOUNCEMENTS = 2.5;
 
-/** Wire format 1 has no room for a flag, but older releases ignore a pad that their zone lacks. */
-const GUESS: PadIndex = MAX_PADS - 1;
-const IN_FRONT: PadIndex = MAX_PADS - 2;
+export const NOT_BLOCKING: BlockedPads = { pads: [] };
 
-/** Marks a list of pads as a guess, which neither adds its robot to a record nor clears it. */
-export function asGuess(roster: Roster, pads: readonly PadIndex[]): readonly PadIndex[] {
-  return roster.pads[GUESS] ? pads : [...pads, GUESS];
-}
-
-export function isGuess(roster: Roster, pads: readonly PadIndex[]): boolean {
-  return !roster.pads[GUESS] && pads.includes(GUESS);
-}
-
-/** Marks the list of a robot that blocks a pad, but is not on its contacts. */
-export function asInFront(roster: Roster, pads: readonly PadIndex[]): readonly PadIndex[] {
-  return roster.pads[IN_FRONT] || pads.length === 0 ? pads : [...pads, IN_FRONT];
-}
-
-export function isInFront(roster: Roster, pads: readonly PadIndex[]): boolean {
-  return !roster.pads[IN_FRONT] && pads.includes(IN_FRONT);
+export function isSameBlock(one: BlockedPads, other: BlockedPads): boolean {
+  if (one === other) return true;
+  const isSameKind = one.isGuess === other.isGuess && one.isInFront === other.isInFront;
+  return isSameKind && one.pads.join() === other.pads.join();
 }
 
 export class Presence {
@@ -65,42 +50,41 @@ export class Presence {
     this.context = context;
   }
 
-  /**
-   * Announces that this robot is on one of `pads` without a lease, or on none if `pads` is empty.
-   */
-  announce(pads: readonly PadIndex[]): void {
+  /** Announces that this robot is on one of the pads without a lease, or on none. */
+  announce(blocked: BlockedPads): void {
     const { now, timing } = this.context;
     const { rememberedUntilMs = now } = this.own ?? {};
-    this.send({ pads, sentAtMs: now, gapMs: timing.beatMs, rememberedUntilMs });
+    this.send({ blocked, sentAtMs: now, gapMs: timing.beatMs, rememberedUntilMs });
   }
 
   /** This robot's announcement, which may be a guess. */
-  get announced(): readonly PadIndex[] {
-    return this.own?.pads ?? [];
+  get announced(): BlockedPads {
+    return this.own?.blocked ?? NOT_BLOCKING;
   }
 
   /** Sends this robot's announcement once more, even if it is on no pad, and returns it. */
-  repeat(): readonly PadIndex[] {
-    const pads = this.announced;
-    this.context.send({ kind: 'present', pads });
-    return pads;
+  repeat(): BlockedPads {
+    this.context.send({ kind: 'present', ...this.announced });
+    return this.announced;
   }
 
   onTimer(): void {
     const { own, context } = this;
     if (!own) return;
-    const maxGapMs = own.pads.length > 0 ? this.intervalMs : Number.POSITIVE_INFINITY;
-    if (own.pads.length === 0 && context.now >= own.rememberedUntilMs) this.own = null;
+    const hasLeft = own.blocked.pads.length === 0;
+    const maxGapMs = hasLeft ? Number.POSITIVE_INFINITY : this.intervalMs;
+    if (hasLeft && context.now >= own.rememberedUntilMs) this.own = null;
     else this.send({ ...own, gapMs: Math.min(2 * own.gapMs, maxGapMs) });
   }
 
   private send(own: Announcement): void {
     const { context } = this;
     const { now, timing } = context;
-    const { pads, gapMs } = own;
-    const rememberedUntilMs = pads.length > 0 ? now + dockedLeaseOf(timing) : own.rememberedUntilMs;
-    this.own = { pads, gapMs, rememberedUntilMs, sentAtMs: now };
-    context.send({ kind: 'present', pads });
+    const { blocked, gapMs } = own;
+    const rememberedUntilMs =
+      blocked.pads.length > 0 ? now + dockedLeaseOf(timing) : own.rememberedUntilMs;
+    this.own = { blocked, gapMs, rememberedUntilMs, sentAtMs: now };
+    context.send({ kind: 'present', ...blocked });
     context.setTimer('present', now + gapMs);
   }
 
@@ -114,10 +98,11 @@ export class Presence {
     const { own, context } = this;
     if (!own) return;
     const { now, timing, timers } = context;
-    const isOnItsWay = message.kind === 'enter' && message.attempt < DOCKED_ATTEMPTS;
+    const isOnItsWay = message.kind === 'enter' && !message.isDocked;
+    const { pads } = own.blocked;
     const isMissed =
-      own.pads.length > 0
-        ? own.pads.includes(message.pad) && (isOnItsWay || message.kind === 'request')
+      pads.length > 0
+        ? pads.includes(message.pad) && (isOnItsWay || message.kind === 'request')
         : message.kind === 'refuse' && message.reason === 'contact';
     // The acceptors answer first.
     const atMs = Math.max(now + context.answersMs, own.sentAtMs + timing.beatMs);
@@ -127,15 +112,15 @@ export class Presence {
   /** Handles PRESENT. Returns the pads that the sender has left, or null for an outdated frame. */
   handlePresent(
     { from: robot, boot, sequence }: Heard,
-    pads: readonly PadIndex[],
+    blocked: BlockedPads,
   ): readonly PadIndex[] | null {
     const { context } = this;
     const last = this.sightings.find((each) => each.robot === robot);
     if (last?.boot === boot && last.sequence > sequence) return null;
     const others = this.sightings.filter((each) => each !== last);
-    this.sightings = [...others, { robot, pads, boot, sequence, atMs: context.now }];
+    this.sightings = [...others, { robot, blocked, boot, sequence, atMs: context.now }];
     context.news += 1;
-    return last?.pads.filter((pad) => !pads.includes(pad)) ?? [];
+    return last?.blocked.pads.filter((pad) => !blocked.pads.includes(pad)) ?? [];
   }
 
   /** A robot has restarted and is not on any pad. */
@@ -164,24 +149,25 @@ export class Presence {
   occupantOf(pad: PadIndex): MemberIndex | null {
     const { roster } = this.context;
     const isOnlyPad = (each: PadIndex): boolean => each === pad || !roster.pads[each];
-    return this.current(pad).find(({ pads }) => pads.every(isOnlyPad))?.robot ?? null;
+    return this.current(pad).find(({ blocked }) => blocked.pads.every(isOnlyPad))?.robot ?? null;
   }
 
   /** Whether `robot` is announcing exactly this pad, and may be what has closed its contact. */
   isOnContacts(pad: PadIndex, robot: MemberIndex): boolean {
-    return this.current(pad).some((seen) => seen.robot === robot && seen.pads.length === 1);
+    const seen = this.current(pad).find((each) => each.robot === robot)?.blocked;
+    return seen?.pads.length === 1 && !seen.isInFront;
   }
 
   private current(pad: PadIndex): readonly Claim[] {
     if (this.sightings.length === 0 && !this.own) return this.sightings;
     const recent = this.on(pad, MISSED_ANNOUNCEMENTS * this.intervalMs);
-    return recent.filter(({ pads }) => !isGuess(this.context.roster, pads));
+    return recent.filter(({ blocked }) => !blocked.isGuess);
   }
 
   private on(pad: PadIndex, withinMs: number): readonly Claim[] {
     const { self, now } = this.context;
     const heard = this.sightings.filter(({ atMs }) => now - atMs < withinMs);
-    const own = { robot: self, pads: this.announced };
-    return [...heard, own].filter(({ pads }) => pads.includes(pad));
+    const own = { robot: self, blocked: this.announced };
+    return [...heard, own].filter(({ blocked }) => blocked.pads.includes(pad));
   }
 }

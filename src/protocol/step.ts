@@ -6,10 +6,11 @@
  */
 
 import type { Alarm } from './alarm.ts';
+import type { PadUse } from './attempt.ts';
 import type { RosterChange } from './changes.ts';
 import type { Durable, KeptCharge } from './durable.ts';
 import type { Fence } from './fence.ts';
-import type { Hello, Message, PadUse, RefuseReason, Whereabouts } from './message.ts';
+import type { BlockedPads, Hello, Message, RefuseReason, Whereabouts } from './message.ts';
 import type { Urgency } from './queue.ts';
 import type { MemberIndex, PadIndex } from './roster.ts';
 import type { DiskReport } from './saves.ts';
@@ -69,7 +70,7 @@ export type MemberInput =
   /** The body has left the pad that it was on when the process started. */
   | { readonly type: 'off-pad'; readonly isGuessed?: boolean }
   /** The body is on one of these pads without a lease. Empty once it has left. */
-  | { readonly type: 'present'; readonly pads: readonly PadIndex[] }
+  | { readonly type: 'present'; readonly blocked: BlockedPads }
   /** The pad's sensor readings. `contact` is null without a contact sensor. */
   | {
       readonly type: 'contact';

@@ -7,6 +7,7 @@
  * or without the token.
  */
 
+import { packAttempt, unpackAttempt } from './attempt.ts';
 import type { Context } from './context.ts';
 import { type KeptCharge, withNotes } from './durable.ts';
 import { Entry, UNANSWERED_LEASES } from './entry.ts';
@@ -242,7 +243,7 @@ export class Turn {
     const kept = {
       ...charge,
       fence: entry.fence,
-      attempt: entry.lastAttempt,
+      attempt: packAttempt({ attempt: entry.lastAttempt, isDocked: true }),
       stoppedAtMs: now,
       leaveAtMs,
       ...(entry.admittedAtMs !== undefined && { admittedAtMs: entry.admittedAtMs }),
@@ -257,7 +258,7 @@ export class Turn {
     if (!context.mayRequest(pad)) return;
     this.entry = new Entry(context, pad, fence, null, 0);
     this.view.observe(fence, context.self);
-    this.entry.inherit(attempt, admittedAtMs);
+    this.entry.inherit(unpackAttempt(attempt).attempt, admittedAtMs);
     this.lost = { fence, gapMs: context.timing.beatMs };
     context.setTimer('lost', context.now + this.lost.gapMs, pad);
   }

@@ -5,17 +5,10 @@
  * A view may be out of date, so no safety property depends on it. It tells a holder which robot to
  * serve, a leader what to mint, and a robot which pad to wait for.
  */
+import type { PadUse } from './attempt.ts';
 import type { Context } from './context.ts';
 import { compareFences, type Fence, isNewer, isSame, NO_FENCE } from './fence.ts';
-import {
-  type Admit,
-  type PadKnowledge,
-  type PadUse,
-  type Refuse,
-  type RefuseReason,
-  type TokenPass,
-  useOfAttempt,
-} from './message.ts';
+import type { Admit, PadKnowledge, Refuse, RefuseReason, TokenPass } from './message.ts';
 import {
   bootOf,
   incarnationOf,
@@ -158,9 +151,8 @@ export class View {
     return this.announced && isSame(this.announced.fence, fence) ? this.announced.use : 'charge';
   }
 
-  /** Records the use that an attempt of an ENTER or ADMIT announces. */
-  noteUse(fence: Fence, attempt: number): void {
-    const use = useOfAttempt(attempt);
+  /** Records the use that an ENTER or ADMIT announces. */
+  noteUse(fence: Fence, use: PadUse = 'charge'): void {
     const { announced } = this;
     const before = announced && isSame(announced.fence, fence) ? announced.use : 'charge';
     if (use === before) return;
@@ -256,8 +248,8 @@ export class View {
     this.noteInside(fence);
   }
 
-  noteAdmit({ robot, fence, attempt, leaseMs }: Admit): void {
-    this.noteUse(fence, attempt);
+  noteAdmit({ robot, fence, use, leaseMs }: Admit): void {
+    this.noteUse(fence, use);
     this.observe(fence, robot);
     this.noteLease(robot, fence, leaseMs);
     this.noteInside(fence);

@@ -12,9 +12,11 @@ import {
   type Message,
   type MessageKind,
   type PadKnowledge,
+  packAttempt,
   type RefuseReason,
   type RosterState,
   type Urgency,
+  unpackAttempt,
   WHEREABOUTS,
 } from '../protocol/index.ts';
 import { packChange, unpackChange } from './change-fields.ts';
@@ -29,6 +31,7 @@ import {
   MAX_BOOT,
   Malformed,
 } from './fields.ts';
+import { packAgreement, packBlocked, unpackAgreement, unpackBlocked } from './marks.ts';
 import {
   packLastServed,
   packMembers,
@@ -161,14 +164,14 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
     number: 8,
     write: (m) => [
       ...fenceFields(m.fence),
-      m.attempt,
+      packAttempt(m),
       earlierField(m.fence, m.released),
       ...(m.roster === undefined ? [] : [m.roster]),
     ],
     read: (f, _, pad) => {
       const fence = f.fence();
-      const attempt = f.uint();
-      const enter = { kind: 'enter', pad, fence, attempt, released: f.earlier(fence) } as const;
+      const attempt = unpackAttempt(f.uint());
+      const enter = { kind: 'enter', pad, fence, ...attempt, released: f.earlier(fence) } as const;
       if (f.left === 0) return enter;
       const roster = f.uint();
       if (roster === 0) throw new Malformed();
@@ -180,7 +183,7 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
     write: (m) => [
       m.robot,
       ...fenceFields(m.fence),
-      m.attempt,
+      packAttempt(m),
       m.leaseMs,
       ...(m.needsController ? [1] : []),
     ],
@@ -189,7 +192,7 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
       pad,
       robot: f.index(bounds.robots),
       fence: f.fence(),
-      attempt: f.uint(),
+      ...unpackAttempt(f.uint()),
       leaseMs: f.uint(),
       ...(f.left > 0 && f.flag() && { needsController: true }),
     }),
@@ -199,7 +202,7 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
     write: (m) => [
       m.robot,
       ...fenceFields(m.fence),
-      m.attempt,
+      packAttempt(m),
       REFUSE_REASONS.indexOf(m.reason),
       ...fenceFields(m.highest),
       Math.ceil(m.waitMs),
@@ -209,7 +212,7 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
       pad,
       robot: f.index(bounds.robots),
       fence: f.fence(),
-      attempt: f.uint(),
+      ...unpackAttempt(f.uint()),
       reason: REFUSE_REASONS[f.index(REFUSE_REASONS.length)]!,
       highest: f.fence(),
       waitMs: f.uint(),
@@ -313,8 +316,8 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
   },
   have: {
     number: 31,
-    write: (m) => [m.version, m.agreed],
-    read: (f) => ({ kind: 'have', version: f.uint(), agreed: f.uint() }),
+    write: (m) => [m.version, packAgreement(m)],
+    read: (f) => ({ kind: 'have', version: f.uint(), ...unpackAgreement(f.uint()) }),
   },
   history: {
     number: 36,
@@ -368,8 +371,11 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
   },
   present: {
     number: 33,
-    write: (m) => [packMembers(m.pads)],
-    read: (f) => ({ kind: 'present', pads: unpackMembers(f.bytes(), MAX_PADS) }),
+    write: (m, { pads }) => [packMembers(packBlocked(m, pads))],
+    read: (f, { pads }) => ({
+      kind: 'present',
+      ...unpackBlocked(unpackMembers(f.bytes(), MAX_PADS), pads),
+    }),
   },
   docking: {
     number: 35,
@@ -461,8 +467,8 @@ export function kindOf(number: number): ContentKind | null {
   return KINDS.get(number) ?? null;
 }
 
-export function encodeBody(message: Content): Uint8Array {
-  return encoder.encode(WRITERS.get(message.kind)!(message));
+export function encodeBody(message: Content, bounds: Bounds): Uint8Array {
+  return encoder.encode(WRITERS.get(message.kind)!(message, bounds));
 }
 
 /** Decodes a body. Returns null if it is malformed, and never throws. */
@@ -477,7 +483,7 @@ export function decodeBody(
     const message = READERS.get(kind)!(fields, bounds, pad);
     fields.end();
     // A packed list or an optional field may have several encodings, of which one is canonical.
-    return fields.equals(WRITERS.get(kind)!(message)) ? message : null;
+    return fields.equals(WRITERS.get(kind)!(message, bounds)) ? message : null;
   } catch {
     return null;
   }

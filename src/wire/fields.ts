@@ -141,6 +141,6 @@ export interface Bounds {
 export interface Codec<M> {
   /** The kind's number on the wire, 0..63. Numbers are never reused. */
   readonly number: number;
-  write(message: M): Field[];
+  write(message: M, bounds: Pick<Bounds, 'pads'>): Field[];
   read(fields: FieldReader, bounds: Bounds, pad: number): M;
 }

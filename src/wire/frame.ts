@@ -201,7 +201,7 @@ export class FrameCodec {
     key: Uint8Array,
     name: Uint8Array,
   ): Uint8Array | null {
-    const body = encodeBody(message);
+    const body = encodeBody(message, this.bounds);
     const length = HEADER_BYTES + body.length + TAG_BYTES;
     if (length > MAX_FRAME_BYTES) return null;
     const covered = new Uint8Array(length - TAG_BYTES);

@@ -4,13 +4,15 @@
  */
 import { type LeaseReport, MAX_PADS, type Message, type WelcomeAnswer } from '../protocol/index.ts';
 import { type Codec, MAX_BOOT, Malformed } from './fields.ts';
+import { packBlocked, unpackBlocked } from './marks.ts';
 
 /** The report's nonce is this plus the version of the roster. Its boot has one bit for each pad. */
 const REPORT_NONCE = 0xc1ea0000;
 const MAX_VERSION = 0xfff;
 
-function asAnswer({ version, pads }: LeaseReport): WelcomeAnswer {
-  const boot = pads.reduce((bits, pad) => bits | (1 << pad), 0);
+function asAnswer(leases: LeaseReport, padCount: number): WelcomeAnswer {
+  const { version } = leases;
+  const boot = packBlocked(leases, padCount).reduce((bits, pad) => bits | (1 << pad), 0);
   return { to: 0, nonce: REPORT_NONCE + Math.min(version, MAX_VERSION), boot, otherDisk: false };
 }
 
@@ -20,8 +22,8 @@ function isReport({ to, nonce, otherDisk }: WelcomeAnswer): boolean {
 
 export const WELCOME_CODEC: Codec<Extract<Message, { kind: 'welcome' }>> = {
   number: 2,
-  write: ({ answers, leases }) =>
-    (leases ? [...answers, asAnswer(leases)] : answers).flatMap((answer) => [
+  write: ({ answers, leases }, { pads }) =>
+    (leases ? [...answers, asAnswer(leases, pads)] : answers).flatMap((answer) => [
       answer.to,
       answer.nonce,
       answer.boot,
@@ -40,7 +42,7 @@ export const WELCOME_CODEC: Codec<Extract<Message, { kind: 'welcome' }>> = {
     if (!last || answers.length < 2 || !isReport(last)) return { kind: 'welcome', answers };
     if (last.boot >= 2 ** MAX_PADS) throw new Malformed();
     const pads = [...Array(MAX_PADS).keys()].filter((pad) => last.boot & (1 << pad));
-    const leases = { version: last.nonce - REPORT_NONCE, pads };
+    const leases = { version: last.nonce - REPORT_NONCE, ...unpackBlocked(pads, bounds.pads) };
     return { kind: 'welcome', answers: answers.slice(0, -1), leases };
   },
 };

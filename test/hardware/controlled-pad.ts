@@ -1,6 +1,6 @@
 /** A pad's body under its real controller, with a scripted robot that asks for leases. */
 
-import { DOCKED_ATTEMPTS, type Fence, type Message } from '../../src/protocol/index.ts';
+import type { Attempt, Fence, Message } from '../../src/protocol/index.ts';
 import { LAN_TIMING, withDockedLease } from '../../src/radio/timing.ts';
 import { PadController } from '../../src/roles/pad/pad.ts';
 import type { RoleInput } from '../../src/roles/role.ts';
@@ -19,6 +19,7 @@ export class ControlledPad {
   private readonly role: PadController;
   private reportsRead: number;
   private attempt = 0;
+  private isDocked = false;
 
   /** Resolves when the quarantine is over. */
   static async start(pad: PadUnderTest): Promise<ControlledPad> {
@@ -39,17 +40,17 @@ export class ControlledPad {
   /** The first robot is admitted, drives onto the contacts and gets the docked lease. */
   async dock(): Promise<void> {
     this.attempt = 1;
-    this.enter(0, FENCE, this.attempt);
+    this.enter(0, FENCE, { attempt: 1 });
     this.pad.hands!.setContact(true);
     await this.pass(500);
-    this.attempt += DOCKED_ATTEMPTS;
+    this.isDocked = true;
     this.renew();
     await this.pass(500);
   }
 
   renew(): void {
     this.attempt += 1;
-    this.enter(0, FENCE, this.attempt);
+    this.enter(0, FENCE, { attempt: this.attempt, ...(this.isDocked && { isDocked: true }) });
   }
 
   /** Time passes, and the docked robot renews its lease. */
@@ -62,7 +63,7 @@ export class ControlledPad {
 
   /** The second robot asks for the pad, in a frame that also ends the lease of the first. */
   handOver(attempt = 1): void {
-    this.enter(1, fence(5, 12), attempt, FENCE);
+    this.enter(1, fence(5, 12), { attempt }, FENCE);
   }
 
   /** An operator has put a flat robot on the pad. */
@@ -84,8 +85,8 @@ export class ControlledPad {
     }
   }
 
-  private enter(from: number, asked: Fence, attempt: number, released: Fence | null = null): void {
-    const message: Message = { kind: 'enter', pad: 0, fence: asked, attempt, released };
+  private enter(from: number, asked: Fence, attempt: Attempt, released: Fence | null = null): void {
+    const message: Message = { kind: 'enter', pad: 0, fence: asked, ...attempt, released };
     this.step({ type: 'message', from, boot: 1, sequence: 1, message, proven: true });
   }
 

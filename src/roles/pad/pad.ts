@@ -7,7 +7,6 @@
  */
 
 import {
-  DOCKED_ATTEMPTS,
   type Durable,
   isCorridor,
   Member,
@@ -219,7 +218,7 @@ export class PadController implements Role {
     const { from, message } = heard;
     this.queues.heard(heard, this.nowMs);
     if (message.kind === 'enter' && message.pad === this.pad)
-      this.dockedRobot = message.attempt >= DOCKED_ATTEMPTS ? from : null;
+      this.dockedRobot = message.isDocked ? from : null;
   }
 
   private noteReport(report: PadReport): void {

@@ -1,6 +1,5 @@
 /** Builds the outlook of each pad from the overheard queues, the forecasts and the robot's failures. */
 import {
-  DOCKED_ATTEMPTS,
   dockedLeaseOf,
   type Enter,
   type Fence,
@@ -72,8 +71,8 @@ export class Lookout {
     this.spells = [];
   }
 
-  noteEnter(robot: MemberIndex, { attempt }: Enter): void {
-    if (attempt < DOCKED_ATTEMPTS) return;
+  noteEnter(robot: MemberIndex, { isDocked }: Enter): void {
+    if (!isDocked) return;
     // A forecast from before a visit would make a charged robot seem urgent in its next queue.
     if (this.heard[robot]?.forecast.charging === false) this.heard[robot] = undefined;
   }

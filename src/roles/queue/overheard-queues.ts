@@ -10,7 +10,6 @@ import {
   type Admit,
   canAdmit,
   compareFences,
-  DOCKED_ATTEMPTS,
   type Enter,
   enqueue,
   type Fence,
@@ -327,8 +326,7 @@ export class OverheardQueues {
     if (message.kind === 'request') queue.noteRequest(from, message.urgency, NEVER, nowMs);
     else if (message.kind === 'admit') this.noteAdmit(from, message, nowMs);
     else if (message.kind === 'exit') queue.noteExit(from, message.fence, nowMs);
-    else if (message.kind === 'enter' && message.attempt >= DOCKED_ATTEMPTS)
-      this.noteServed(from, message.pad);
+    else if (message.kind === 'enter' && message.isDocked) this.noteServed(from, message.pad);
     else if (!('fence' in message) || compareFences(message.fence, view.fence) < 0) return;
     else if (message.kind === 'token') queue.noteToken(message, view.heard, nowMs);
     else if (message.kind === 'hold') queue.noteHold(from, message, nowMs);

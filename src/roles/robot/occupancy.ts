@@ -1,11 +1,11 @@
 /** Tracks which pad a robot's body is on, and which pads it must therefore announce as blocked. */
 import {
-  asGuess,
-  asInFront,
+  type BlockedPads,
   isCorridor,
-  isGuess,
+  isSameBlock,
   type Member,
   type MemberInput,
+  NOT_BLOCKING,
   type PadIndex,
   padsInUse,
 } from '../../protocol/index.ts';
@@ -35,7 +35,7 @@ export class Occupancy {
   private hasBeenAway = false;
   /** The body's destination when it first reported `docked`. A later turn does not change this. */
   private arrivedAt: PadIndex | null = null;
-  private announced = NONE;
+  private announced = NOT_BLOCKING;
   /** The body was at a pad before the start. Its program reports `away`, but may have forgotten. */
   isUnsure = false;
   /** A sensor has reported closed contacts since the start. */
@@ -116,7 +116,7 @@ export class Occupancy {
 
   /** The robot is keeping the others away, because its body may be in a lane. */
   get blocksLane(): boolean {
-    return this.isUnderWay && !this.isOnPad && this.announced.length > 0;
+    return this.isUnderWay && !this.isOnPad && this.announced.pads.length > 0;
   }
 
   /** A pad whose record still names this robot. */
@@ -129,31 +129,33 @@ export class Occupancy {
    * `isOverdue` means that the body has not obeyed `leave`.
    */
   takeAnnouncement(turn: Turn | null, isOverdue: boolean): MemberInput | null {
-    const pads = this.announcement(turn, isOverdue);
-    const { announced } = this;
-    if (pads.length === announced.length && pads.every((pad, at) => pad === announced[at]))
-      return null;
-    this.announced = pads;
-    return { type: 'present', pads };
+    const blocked = this.announcement(turn, isOverdue);
+    if (isSameBlock(blocked, this.announced)) return null;
+    this.announced = blocked;
+    return { type: 'present', blocked };
   }
 
-  private announcement(turn: Turn | null, isOverdue: boolean): readonly PadIndex[] {
+  private announcement(turn: Turn | null, isOverdue: boolean): BlockedPads {
     const { roster } = this.member.facts;
-    if (this.isUnsure && !this.isOnPad) return asGuess(roster, this.pads);
+    if (this.isUnsure && !this.isOnPad) return { pads: this.pads, isGuess: true };
     const hasLane = (pad: PadIndex): boolean => !!roster.pads[pad]?.waitUntilClear;
     // Without renewals, a pad with a lane takes a `release` for this robot's removal.
     const isRenewed = turn?.lease === 'live' && !this.member.isLeaseInDoubt(turn.pad);
     const isLeased = turn !== null && (hasLane(turn.pad) ? isRenewed : turn.lease !== 'over');
     if (this.isOnPad) {
       // A stranded robot announces itself anyway, so that the others choose another pad.
-      if (isLeased && this.pad === turn.pad && !this.isStranded) return NONE;
-      return this.isOffContacts ? asInFront(roster, this.blocked) : this.blocked;
+      if (isLeased && this.pad === turn.pad && !this.isStranded) return NOT_BLOCKING;
+      return this.isOffContacts ? inFrontOf(this.blocked) : { pads: this.blocked };
     }
-    if (!this.isUnderWay || isLeased) return NONE;
+    if (!this.isUnderWay || isLeased) return NOT_BLOCKING;
     // An announcement is withdrawn only once the body is clear.
-    const announced = isGuess(roster, this.announced) ? NONE : this.announced.filter(hasLane);
+    const announced = this.announced.isGuess ? NONE : this.announced.pads.filter(hasLane);
     const unknown = isOverdue ? this.pads : NONE;
     const near = announced.length > 0 ? announced : turn ? [turn.pad] : unknown;
-    return asInFront(roster, near.filter(hasLane));
+    return inFrontOf(near.filter(hasLane));
   }
+}
+
+function inFrontOf(pads: readonly PadIndex[]): BlockedPads {
+  return pads.length > 0 ? { pads, isInFront: true } : NOT_BLOCKING;
 }

@@ -4,7 +4,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'n
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { useOfAttempt } from '../../../src/protocol/index.ts';
+import { type Attempt, packAttempt, unpackAttempt } from '../../../src/protocol/index.ts';
 import { installMember } from '../../released/install-member.ts';
 import { RELEASES, type Release } from '../../released/releases.ts';
 import { startMosquitto } from '../../support/mosquitto.ts';
@@ -100,9 +100,11 @@ async function freezeDocked(swarm: Swarm, robot: string): Promise<void> {
 }
 
 function isAdmitFor(line: TraceLine, use: string): boolean {
-  const { sender, message } = line as { sender?: string; message?: { attempt: number } };
+  const { sender, message } = line as { sender?: string; message?: Attempt };
   const isFromPeer = line.from === 'r1' && line.event === 'rx' && sender !== 'r1';
-  return isFromPeer && line.kind === 'admit' && useOfAttempt(message!.attempt) === use;
+  if (!isFromPeer || line.kind !== 'admit') return false;
+  // An earlier release records the packed number.
+  return (unpackAttempt(packAttempt(message!)).use ?? 'charge') === use;
 }
 
 /** Registers the tests of a mixed swarm for each release. */

@@ -37,7 +37,7 @@ export const FEW_ROBOTS: readonly Mutant[] = [
     rule: "the next epoch voids a leader's token and a controller's that meet",
     endangers: 'S2',
     file: 'src/protocol/acceptor.ts',
-    find: "      if (refusal.reason === 'stale') this.keepTokensApart(fence);\n",
+    find: "    if (reason === 'stale') this.keepTokensApart(fence);\n",
     replace: '',
     hunt: null,
   },

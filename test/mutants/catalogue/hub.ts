@@ -51,7 +51,7 @@ export const HUB: readonly Mutant[] = [
     rule: 'the hub admits no robot whose line is deleted, unless it knows of the removal',
     endangers: 'S1',
     file: 'src/protocol/acceptor.ts',
-    find: 'if (!renews && this.mayBeRemoved(from))',
+    find: 'if (this.mayBeRemoved(from))',
     replace: 'if (false as boolean)',
     hunt: null,
     test: [ADMISSION, 'although both have missed its removal'],

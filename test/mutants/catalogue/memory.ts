@@ -7,8 +7,8 @@ export const MEMORY: readonly Mutant[] = [
     rule: '3: the highest fence is on disk before the admission leaves (S3)',
     endangers: 'S3',
     file: 'src/protocol/acceptor.ts',
-    find: '    this.commit(fence, this.block.dockingOf(this.lease, false));\n    const isNew',
-    replace: '    const isNew',
+    find: '    this.commit(fence, this.block.dockingOf(lease, false));\n',
+    replace: '',
     hunt: within(5, only('crash')),
   },
   {

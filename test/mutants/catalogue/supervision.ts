@@ -41,8 +41,8 @@ export const SUPERVISION: readonly Mutant[] = [
     rule: 'a robot that is stranded in front of a pad keeps the others away',
     endangers: 'S8',
     file: 'src/roles/robot/sensors.ts',
-    find: 'this.wasDocked ||= !!report.isStranded',
-    replace: 'this.wasDocked ||= false',
+    find: 'isStuck = !!raw.isStranded',
+    replace: 'isStuck = false',
     hunt: within(3, stranded(3300)),
   },
   {

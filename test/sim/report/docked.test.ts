@@ -7,7 +7,7 @@ import { leasesOf } from '../../../sim/report/leases.ts';
 import { participantsOf } from '../../../sim/report/participants.ts';
 import { renderReport } from '../../../sim/report/report.ts';
 import { tokenStepsOf } from '../../../sim/report/token.ts';
-import { DOCKED_ATTEMPTS, MAX_PADS, type Message, NO_FENCE } from '../../../src/protocol/index.ts';
+import { type Message, NO_FENCE } from '../../../src/protocol/index.ts';
 import { brokenInput, fence, fenced, ROBOTS, TraceWriter } from './sample.ts';
 
 const cast = participantsOf(ROBOTS, ['p1', 'p2'], []);
@@ -51,7 +51,7 @@ describe('the outcomes', () => {
   });
 });
 
-const entry = { pad: 0, fence: fence(1, 2), attempt: DOCKED_ATTEMPTS + 7 };
+const entry = { pad: 0, fence: fence(1, 2), attempt: 7, isDocked: true } as const;
 const token = { pad: 0, to: 1, toBoot: 1, released: null, lastServed: [], queue: [] };
 
 test.each<[Message]>([
@@ -75,8 +75,8 @@ test.each<[Message]>([
   expect(describeMessage(message, cast)).toMatchSnapshot();
 });
 
-test('a marker in PRESENT is not listed as a pad', () => {
-  const text = describeMessage({ kind: 'present', pads: [0, MAX_PADS - 1] }, cast);
+test('a guess in PRESENT is described as uncertain', () => {
+  const text = describeMessage({ kind: 'present', pads: [0], isGuess: true }, cast);
   expect(text).toContain('on or near p1 without a lease');
 });
 

@@ -1,6 +1,6 @@
 /** The docked lease: what an acceptor grants and keeps on disk, and what a robot relies on. */
 import { describe, expect, it } from 'vitest';
-import { DOCKED_ATTEMPTS, type Enter, type Message } from '../../../src/protocol/message.ts';
+import type { Enter, Message } from '../../../src/protocol/message.ts';
 import { beliefMs } from '../../../src/protocol/timing.ts';
 import { Actor, fence, LAN, type StageOptions } from './stage.ts';
 
@@ -16,7 +16,7 @@ const enter = (attempt: number, at = ENTRY): Enter => ({
   attempt,
   released: null,
 });
-const docked = (attempt = 2) => enter(DOCKED_ATTEMPTS + attempt);
+const docked = (attempt = 2): Enter => ({ ...enter(attempt), isDocked: true });
 /** Of the answers to ENTERs, without what the pad says unasked. */
 const reasons = (pad: Actor) =>
   pad
@@ -142,7 +142,7 @@ describe('a robot', () => {
     const robot = holding();
     admit(robot, PAD, LAN.leaseMs, robot.messages('enter')[0]!);
     const [asked] = robot.step({ type: 'docked', pad: 0 }).messages('enter');
-    expect(asked!.attempt).toBe(DOCKED_ATTEMPTS + 2);
+    expect(asked).toMatchObject({ attempt: 2, isDocked: true });
     expect(admit(robot, PAD, DOCKED_MS, asked!).wait(9999).messages('enter')).toEqual([]);
     expect(robot.wait(1).messages('enter')).toHaveLength(1);
   });

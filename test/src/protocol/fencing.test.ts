@@ -1,6 +1,6 @@
 /** Leases and epochs that have been overtaken give nobody the pad. */
 import { describe, expect, it } from 'vitest';
-import { DOCKED_ATTEMPTS, type Enter } from '../../../src/protocol/message.ts';
+import type { Enter } from '../../../src/protocol/message.ts';
 import { beliefMs } from '../../../src/protocol/timing.ts';
 import { Actor, fence, LAN } from './stage.ts';
 
@@ -14,6 +14,7 @@ const enter = (attempt: number, at = fence(5, 11)): Enter => ({
   attempt,
   released: null,
 });
+const docked = (attempt: number): Enter => ({ ...enter(attempt), isDocked: true });
 
 /** The acceptor's answer to an ENTER of r1: `admit`, or the reason for the refusal. */
 function answerTo(pad: Actor, asked: Enter): string[] {
@@ -36,15 +37,15 @@ describe('an acceptor', () => {
   });
 
   it('does not renew a docked lease from a restored backup, even in a new epoch', () => {
-    const { disk: backup } = Actor.ready(PAD, { timing }).hear(0, enter(DOCKED_ATTEMPTS + 1));
+    const { disk: backup } = Actor.ready(PAD, { timing }).hear(0, docked(1));
     const pad = new Actor(PAD, { timing, durable: backup }).wait(LAN.beatMs * 2);
     const { nonce } = pad.messages('hello')[0]!;
-    expect(answerTo(pad, enter(DOCKED_ATTEMPTS + 2))).toEqual(['admit']);
+    expect(answerTo(pad, docked(2))).toEqual(['admit']);
     // r2 remembers a later boot of this controller than the disk does.
     pad.hear(1, { kind: 'welcome', answers: [{ to: PAD, nonce, boot: 9, otherDisk: true }] });
     pad.hear(2, { kind: 'coordinator', epoch: 6, disk: pad.disk.disk });
     expect(pad.pad().acceptor!.mayAdmit).toBe(true);
-    expect(answerTo(pad, enter(DOCKED_ATTEMPTS + 3))).toEqual(['released']);
+    expect(answerTo(pad, docked(3))).toEqual(['released']);
   });
 
   it('with an empty disk does not take its first epoch from a replaced leader', () => {

@@ -62,7 +62,10 @@ describe.each([
 });
 
 test('a robot that guards the pad refuses others while it is on the pad itself', () => {
-  const robot = Actor.ready(2, { guard: 'robots' }).step({ type: 'present', pads: [0] });
+  const robot = Actor.ready(2, { guard: 'robots' }).step({
+    type: 'present',
+    blocked: { pads: [0] },
+  });
   expect(answer(robot, 1, 1)).toBe('contact');
 });
 
@@ -76,7 +79,8 @@ test.each([
 });
 
 describe('a robot that is on a pad', () => {
-  const standing = () => Actor.ready(0, { timing }).step({ type: 'present', pads: [0] });
+  const standing = () =>
+    Actor.ready(0, { timing }).step({ type: 'present', blocked: { pads: [0] } });
 
   test('announces itself at the docked renewal rate, and sooner if a robot approaches', () => {
     const robot = standing().wait(60_000);
@@ -86,13 +90,15 @@ describe('a robot that is on a pad', () => {
   });
 
   test('repeats that it has left for as long as others may remember it', () => {
-    const robot = standing().step({ type: 'present', pads: [] });
+    const robot = standing().step({ type: 'present', blocked: { pads: [] } });
     expect(robot.wait(2 * DOCKED_LEASE_MS).messages('present').length).toBeGreaterThan(8);
     expect(robot.wait(2 * DOCKED_LEASE_MS).messages('present')).toEqual([]);
   });
 
   test('corrects an acceptor that still refuses others after it has left', () => {
-    const robot = standing().step({ type: 'present', pads: [] }).wait(60_000);
+    const robot = standing()
+      .step({ type: 'present', blocked: { pads: [] } })
+      .wait(60_000);
     robot.take();
     const refusal = { kind: 'refuse', pad: 0, robot: 1, attempt: 1, waitMs: 300 } as const;
     robot.hear(3, { ...refusal, reason: 'contact', fence: fence(5, 1), highest: fence(5, 0) });

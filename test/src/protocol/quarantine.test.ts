@@ -7,8 +7,6 @@ import { Actor, fence, LAN, type StageOptions } from './stage.ts';
 const PAD = 3;
 const DOCKED_MS = 180_000;
 const timing = { ...LAN, dockedLeaseMs: DOCKED_MS };
-/** The bit that keeps a lease report out of occupancy records (docs/inside/wire.md). */
-const MARKS = [11];
 const CLEAR: LeaseReport = { version: 0, pads: [] };
 
 /** The quarantine of a pad with a new disk, after these answers of r1, r2 and so on. */
@@ -69,7 +67,7 @@ describe('a robot', () => {
 
   function reportOf(robot: Actor) {
     robot.hear(PAD, { kind: 'hello', nonce: 9, disk: 55, offPad: false }).wait(LAN.slotMs);
-    return robot.messages('welcome')[0]!.leases?.pads.slice(0, -MARKS.length);
+    return robot.messages('welcome')[0]!.leases?.pads;
   }
 
   it('reports the pad that it is on, and every pad while it may stand on one after a restart', () => {
@@ -83,7 +81,7 @@ describe('a robot', () => {
     robot.step({ type: 'off-pad' }).wait(LAN.slotMs);
     expect(robot.messages('welcome').at(-1)).toMatchObject({
       answers: [{ to: PAD, nonce: 9 }],
-      leases: { pads: MARKS },
+      leases: { pads: [], isGuess: true },
     });
   });
 

@@ -116,7 +116,7 @@ describe('a robot', () => {
   });
 
   test('stores each stay', () => {
-    const robot = Actor.ready(0, { timing }).step({ type: 'present', pads: [0] });
+    const robot = Actor.ready(0, { timing }).step({ type: 'present', blocked: { pads: [0] } });
     expect(notesOf(robot.disk).stay).toEqual({ boot: robot.disk.boot });
   });
 

@@ -132,7 +132,7 @@ describe('when two sides of a fork use the same version and epoch', () => {
   const repaired = (): Actor =>
     Actor.ready(0, { timing: PASSIVE.timing }).hear(1, { ...made(REMOVE), forced: true });
   const agreementsOf = (robot: Actor): number[] =>
-    robot.messages('have').map(({ agreed }) => agreed);
+    robot.messages('have').map(({ agreed, proposal }) => proposal ?? agreed);
 
   function withAgreement(): Actor {
     const robot = repaired().hear(1, proposal(RANK));

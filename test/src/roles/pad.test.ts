@@ -1,11 +1,11 @@
 /** A pad controller: power only under a live lease and on contact, an alarm for strangers. */
 import { describe, expect, it } from 'vitest';
-import { DOCKED_ATTEMPTS, type Message, quarantineMs } from '../../../src/protocol/index.ts';
+import { type Enter, type Message, quarantineMs } from '../../../src/protocol/index.ts';
 import { fence, LAN } from '../protocol/stage.ts';
 import { ALARM, OCCUPIED_WITHOUT_LEASE } from './alarms.ts';
 import { padActor } from './stage.ts';
 
-const enter = (counter: number, attempt = 1): Message => ({
+const enter = (counter: number, attempt = 1): Enter => ({
   kind: 'enter',
   pad: 0,
   fence: fence(5, counter),
@@ -157,10 +157,7 @@ describe("an alarm from the pad's board", () => {
     ['standby', true, 0],
     ['standby', false, 1],
   ] as const)('during a %s, about no current: %s, is raised %d times', (use, isNoLoad, times) => {
-    const pad = ready(false).hear(
-      0,
-      enter(10, 1 + { charge: 0, 'top-up': 2 ** 28, standby: 2 ** 29 }[use]),
-    );
+    const pad = ready(false).hear(0, { ...enter(10), ...(use !== 'charge' && { use }) });
     pad.step({ type: 'pad-body', report: { contact: true, fault: null, alarm: 'look', isNoLoad } });
     expect(pad.take(/alarm/)).toHaveLength(times);
   });
@@ -187,7 +184,7 @@ describe('a lease without contact', () => {
   function renew(pad: ReturnType<typeof ready>, forMs: number, first = 2): number {
     let attempt = first;
     for (let endMs = pad.now + forMs; pad.now < endMs; attempt += 1)
-      pad.wait(Math.min(1000, endMs - pad.now)).hear(0, enter(10, DOCKED_ATTEMPTS + attempt));
+      pad.wait(Math.min(1000, endMs - pad.now)).hear(0, { ...enter(10, attempt), isDocked: true });
     return attempt;
   }
 

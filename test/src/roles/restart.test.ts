@@ -1,7 +1,7 @@
 /** A robot starts with what its previous incarnation has stored. */
 import { expect, test } from 'vitest';
 import { DockStateTracker } from '../../../hardware/program/dock-state-tracker.ts';
-import { DOCKED_ATTEMPTS, type notesOf } from '../../../src/protocol/index.ts';
+import type { notesOf } from '../../../src/protocol/index.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import { Robot } from '../../../src/roles/robot/robot.ts';
 import { fence, LAN, rosterOf, settled } from '../protocol/stage.ts';
@@ -9,9 +9,11 @@ import { AWAY, RoleActor } from './stage.ts';
 
 const DOCKED: BodyReport = { ...AWAY, place: 'docked' };
 const STARTING: BodyReport = { ...DOCKED, batteryPercent: null, fault: 'no program yet' };
-const ENTRY = { pad: 0, fence: fence(5, 11), attempt: DOCKED_ATTEMPTS + 7 };
+const ENTRY = { pad: 0, fence: fence(5, 11) };
 const charge = {
   ...ENTRY,
+  // Every release stores the seventh attempt of a docked robot like this.
+  attempt: 2 ** 30 + 7,
   stoppedAtMs: 0,
   leaveAtMs: 181_000,
   isTopUp: false,
@@ -39,10 +41,17 @@ test('a charge continues once a slow program reports, and only with a new attemp
     .wait(8000)
     .step({ type: 'body', report: DOCKED })
     .wait(4000);
-  const admit = { ...ENTRY, kind: 'admit', robot: 0, leaseMs: 180_000 } as const;
-  robot.hear(3, admit).hear(3, { ...admit, attempt: DOCKED_ATTEMPTS + 1 });
+  const admit = {
+    ...ENTRY,
+    kind: 'admit',
+    attempt: 7,
+    isDocked: true,
+    robot: 0,
+    leaseMs: 180_000,
+  } as const;
+  robot.hear(3, admit).hear(3, { ...admit, attempt: 1 });
   expect(robot.role.describe().phase).toBe('parked');
-  robot.hear(3, { ...admit, attempt: ENTRY.attempt + 1 });
+  robot.hear(3, { ...admit, attempt: 8 });
   expect(robot.role.describe().phase).toBe('charging');
   expect(robot.take(LEAVE)).toEqual([]);
 });
@@ -55,7 +64,14 @@ test.each([
     .wait(8000)
     .step({ type: 'body', report: DOCKED })
     .wait(4000)
-    .hear(3, { ...ENTRY, kind: 'admit', robot: 0, leaseMs: 180_000, attempt: ENTRY.attempt + 1 });
+    .hear(3, {
+      ...ENTRY,
+      kind: 'admit',
+      isDocked: true,
+      robot: 0,
+      leaseMs: 180_000,
+      attempt: 8,
+    });
   const stays = robot.outputs.flatMap((output) =>
     output.do === 'event' && output.event.event === 'enter' ? [output.event.stayMs] : [],
   );
@@ -115,7 +131,7 @@ test('a robot requests again after an interrupted charge on a pad that it no lon
     kind: 'admit',
     robot: 0,
     leaseMs: 180_000,
-    attempt: ENTRY.attempt + 1,
+    attempt: 8,
   });
   while (robot.role.describe().phase === 'charging' && robot.now < 200_000) robot.wait(50);
   robot.step({ type: 'body', report: { ...AWAY, place: 'leaving' } });

@@ -27,15 +27,15 @@ function messagesAbout(count: number): Message[] {
 test.each([
   [1, 2],
   [2, 1],
-  [12, 1],
+  [10, 1],
 ])('a message about %i pads is read by a member that knows %i', (sent, pads) => {
   const bounds = { robots: 64, served: 3, members: 64, pads };
   for (const message of messagesAbout(sent))
-    expect(decodeBody(message.kind, encodeBody(message), 255, bounds)).toEqual(message);
+    expect(decodeBody(message.kind, encodeBody(message, bounds), 255, bounds)).toEqual(message);
 });
 
 test('a message about more pads than a zone can have is malformed', () => {
   const bounds = { robots: 64, served: 3, members: 64, pads: 12 };
   for (const message of messagesAbout(13))
-    expect(decodeBody(message.kind, encodeBody(message), 255, bounds)).toBeNull();
+    expect(decodeBody(message.kind, encodeBody(message, bounds), 255, bounds)).toBeNull();
 });

@@ -30,6 +30,7 @@ export const uint = (max = MAX_UINT): fc.Arbitrary<number> =>
     ),
   );
 const boot = uint(MAX_BOOT);
+const attempt = uint(2 ** 28 - 1);
 const robot = fc.nat({ max: BOUNDS.robots - 1 });
 const member = fc.nat({ max: BOUNDS.members - 1 });
 const pad = fc.nat({ max: BOUNDS.pads - 1 });
@@ -136,18 +137,18 @@ export const MESSAGES: { readonly [K in MessageKind]: fc.Arbitrary<Of<K>> } = {
   passed: of('passed', { pad, fence }),
   stuck: of('stuck', { pad, fence, disk: uint() }),
   enter: fc
-    .tuple(pad, uint(), fenceAndReleased, fc.option(uint(), { nil: undefined }))
+    .tuple(pad, attempt, fenceAndReleased, fc.option(uint(), { nil: undefined }))
     .map(([p, attempt, fences, version]) => {
       const enter = { kind: 'enter' as const, pad: p, attempt, ...fences };
       return !version ? enter : { ...enter, roster: version };
     }),
   admit: fc.oneof(
-    of('admit', { pad, robot, fence, attempt: uint(), leaseMs: uint() }),
+    of('admit', { pad, robot, fence, attempt, leaseMs: uint() }),
     of('admit', {
       pad,
       robot,
       fence,
-      attempt: uint(),
+      attempt,
       leaseMs: uint(),
       needsController: fc.constant(true as const),
     }),
@@ -156,7 +157,7 @@ export const MESSAGES: { readonly [K in MessageKind]: fc.Arbitrary<Of<K>> } = {
     pad,
     robot,
     fence,
-    attempt: uint(),
+    attempt,
     reason,
     highest: fence,
     waitMs: uint(),
@@ -186,7 +187,7 @@ export const MESSAGES: { readonly [K in MessageKind]: fc.Arbitrary<Of<K>> } = {
       })),
   ),
   change: of('change', { version: uint(), epoch: uint(), made: fc.boolean(), change }),
-  have: of('have', { version: uint(), agreed: uint() }),
+  have: of('have', { version: uint(), agreed: uint(2 ** 31 - 1) }),
   history: of('history', {
     version: uint(),
     name: uint(),

@@ -15,7 +15,7 @@ const encoder = new Encoder({ useRecords: false, tagUint8Array: false });
 
 /** The fields that the body of a message consists of. */
 function fieldsOf(message: Message): unknown[] {
-  return encoder.decode(encodeBody(message)) as unknown[];
+  return encoder.decode(encodeBody(message, BOUNDS)) as unknown[];
 }
 
 function decodeFields(kind: MessageKind, fields: unknown): Content | null {
@@ -171,7 +171,7 @@ describe.each(KINDS)('%s', (kind) => {
   it('round-trips', () => {
     fc.assert(
       fc.property(MESSAGES[kind] as fc.Arbitrary<Message>, (said) => {
-        const heard = decodeBody(kind, encodeBody(said), padOfMessage(said), BOUNDS);
+        const heard = decodeBody(kind, encodeBody(said, BOUNDS), padOfMessage(said), BOUNDS);
         expect(heard).toEqual(said);
       }),
       { numRuns: 200 },
@@ -287,7 +287,7 @@ describe('a body', () => {
   });
 
   it('that is malicious does not affect the next one', () => {
-    const good = encodeBody(EXAMPLES.claim);
+    const good = encodeBody(EXAMPLES.claim, BOUNDS);
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
         decodeBody('claim', Uint8Array.of(0x84, ...bytes), 0, BOUNDS);
@@ -298,7 +298,7 @@ describe('a body', () => {
   });
 
   it("decodes to bytes that do not change when the radio's buffer is reused", () => {
-    const body = encodeBody(EXAMPLES.token);
+    const body = encodeBody(EXAMPLES.token, BOUNDS);
     const heard = decodeBody('token', body, 0, BOUNDS);
     body.fill(0xff);
     expect(heard).toEqual(EXAMPLES.token);

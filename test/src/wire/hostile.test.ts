@@ -32,7 +32,7 @@ const SEEDS: readonly Message[] = [
 ];
 const FRAMES = SEEDS.map((message) => ours.seal({ source: 2, boot: 1, sequence: 9 }, message)!);
 // A copy: cbor-x gives Buffers, whose slice() is a view.
-const BODIES = SEEDS.map((message) => Uint8Array.from(encodeBody(message)));
+const BODIES = SEEDS.map((message) => Uint8Array.from(encodeBody(message, BOUNDS)));
 
 function randomBytes(random: RandomState, length: number): Uint8Array {
   const bytes = new Uint8Array(length);

@@ -13,18 +13,22 @@ test('every lease report round-trips', () => {
   fc.assert(
     fc.property(report, (leases) => {
       const welcome: Message = { kind: 'welcome', answers, leases };
-      expect(decodeBody('welcome', encodeBody(welcome), 0, BOUNDS)).toEqual(welcome);
+      expect(decodeBody('welcome', encodeBody(welcome, BOUNDS), 0, BOUNDS)).toEqual(welcome);
     }),
   );
 });
 
 test('a lease report is encoded like an answer to an unused nonce', () => {
   const asAnswer = { to: 0, nonce: 0xc1ea0002, boot: 0b101, otherDisk: false };
-  const bytes = [...encodeBody({ kind: 'welcome', answers, leases: { version: 2, pads: [0, 2] } })];
-  expect(bytes).toEqual([...encodeBody({ kind: 'welcome', answers: [...answers, asAnswer] })]);
+  const bytes = [
+    ...encodeBody({ kind: 'welcome', answers, leases: { version: 2, pads: [0, 2] } }, BOUNDS),
+  ];
+  expect(bytes).toEqual([
+    ...encodeBody({ kind: 'welcome', answers: [...answers, asAnswer] }, BOUNDS),
+  ]);
 });
 
 test('a lease report with an out-of-range pad is malformed', () => {
-  const body = encodeBody({ kind: 'welcome', answers, leases: { version: 0, pads: [12] } });
+  const body = encodeBody({ kind: 'welcome', answers, leases: { version: 0, pads: [12] } }, BOUNDS);
   expect(decodeBody('welcome', body, 0, BOUNDS)).toBeNull();
 });

@@ -24,7 +24,7 @@ describe('a roster change that adds a robot', () => {
     ...{ kind: 'change', version: 1, epoch: 2, made: true },
     change: { do: 'add', place: 4, id, rank: 9, disk: 77 },
   });
-  const received = (id: string) => decodeBody('change', encodeBody(adding(id)), 0, BOUNDS);
+  const received = (id: string) => decodeBody('change', encodeBody(adding(id), BOUNDS), 0, BOUNDS);
 
   it('is read when the id is a valid name', () => {
     expect(received('r-4')).toEqual(adding('r-4'));
@@ -32,7 +32,7 @@ describe('a roster change that adds a robot', () => {
 
   it('keeps the mark of a repair', () => {
     const forced: Change = { ...adding('r4'), forced: true };
-    expect(decodeBody('change', encodeBody(forced), 0, BOUNDS)).toEqual(forced);
+    expect(decodeBody('change', encodeBody(forced, BOUNDS), 0, BOUNDS)).toEqual(forced);
   });
 
   // The empty id marks a vacant slot in a roster.

@@ -58,7 +58,7 @@ describe('a body', () => {
     fc.assert(
       fc.property(serviceFrame, (each) => {
         expect(kindOf(kindNumber(each.kind))).toBe(each.kind);
-        const decoded = decodeBody(each.kind, encodeBody(each), 0xff, BOUNDS);
+        const decoded = decodeBody(each.kind, encodeBody(each, BOUNDS), 0xff, BOUNDS);
         expect(shown(decoded!)).toEqual(shown(each));
       }),
       { numRuns: 500 },

@@ -61,7 +61,7 @@ describe('a body', () => {
   it('round-trips', () => {
     fc.assert(
       fc.property(fc.oneof(ofRobot, ofPad), (said) => {
-        expect(decodeBody('seat', encodeBody(said), 0xff, BOUNDS)).toEqual(said);
+        expect(decodeBody('seat', encodeBody(said, BOUNDS), 0xff, BOUNDS)).toEqual(said);
       }),
     );
   });
@@ -78,7 +78,7 @@ describe('a body', () => {
       { given: Array.from({ length: MAX_GRANTS + 1 }, (_, slot) => ({ ...first, place: slot })) },
     ];
     for (const change of invalid) {
-      const body = encodeBody({ ...message, ...change });
+      const body = encodeBody({ ...message, ...change }, BOUNDS);
       expect([change, decodeBody('seat', body, 0xff, BOUNDS)]).toEqual([change, null]);
     }
   });

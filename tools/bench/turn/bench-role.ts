@@ -4,17 +4,17 @@
  */
 
 import {
-  asGuess,
-  asInFront,
+  type BlockedPads,
   corridorsTo,
-  DOCKED_ATTEMPTS,
   dockedLeaseOf,
   isCorridor,
   isRetired,
+  isSameBlock,
   Member,
   type MemberIndex,
   type MemberInput,
   type Message,
+  NOT_BLOCKING,
   notesOf,
   type Output,
   type PadIndex,
@@ -59,7 +59,7 @@ export class BenchRole implements Role {
   /** By pad: the robot whose renewals report it docked, even if the pad does not answer them. */
   private readonly docked = new Map<PadIndex, MemberIndex>();
   private requested: PadIndex | null = null;
-  private announced: readonly PadIndex[] = [];
+  private announced = NOT_BLOCKING;
   private offPad: 'no' | 'guessed' | 'known' = 'no';
   private isFinished = false;
   private nowMs = 0;
@@ -171,8 +171,7 @@ export class BenchRole implements Role {
     if (from === this.member.facts.self) return;
     this.hearsSwarm = true;
     this.waitStatus.observe(from, message, this.nowMs);
-    if (message.kind === 'enter' && message.attempt >= DOCKED_ATTEMPTS)
-      docked.set(message.pad, from);
+    if (message.kind === 'enter' && message.isDocked) docked.set(message.pad, from);
     const isDeparture = message.kind === 'exit' || (message.kind === 'token' && !!message.released);
     if (isDeparture && docked.get(message.pad) === from) docked.delete(message.pad);
     if (message.kind === 'admit' && message.robot !== docked.get(message.pad))
@@ -243,16 +242,14 @@ export class BenchRole implements Role {
 
   /** Keeps the others away from the pads at which the robot may be without a lease. */
   private announce(): void {
-    const { roster } = this.member.facts;
     const { place, isPlaceGuessed } = this.position ?? {};
-    let pads: readonly PadIndex[] = this.visited.filter(
-      (pad) => !this.isClear && this.leases.get(pad) !== 'live',
-    );
+    const pads = this.visited.filter((pad) => !this.isClear && this.leases.get(pad) !== 'live');
+    let blocked: BlockedPads = { pads };
     if (pads.length > 0 && place !== 'docked')
-      pads = isPlaceGuessed ? asGuess(roster, pads) : asInFront(roster, pads);
-    if (pads.join() === this.announced.join()) return;
-    this.announced = pads;
-    this.submit({ type: 'present', pads });
+      blocked = isPlaceGuessed ? { pads, isGuess: true } : { pads, isInFront: true };
+    if (isSameBlock(blocked, this.announced)) return;
+    this.announced = blocked;
+    this.submit({ type: 'present', blocked });
   }
 
   /** A pad that the robot has not cleared stays unreleased. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { DOCKED_ATTEMPTS, Member, type Message } from '../../../../src/protocol/index.ts';
+import { Member, type Message } from '../../../../src/protocol/index.ts';
 import { Lookout } from '../../../../src/roles/queue/lookout.ts';
 import { OverheardQueues } from '../../../../src/roles/queue/overheard-queues.ts';
 import { fence, LAN, settled } from '../../protocol/stage.ts';
@@ -35,9 +35,9 @@ class Listener {
   }
 
   /** r2 gets or renews a lease, by default a docked one. */
-  admit(counter: number, attempt = DOCKED_ATTEMPTS): this {
-    const entry = { pad: 0, fence: fence(5, counter), attempt };
-    const leaseMs = attempt < DOCKED_ATTEMPTS ? LAN.leaseMs : 60 * MINUTE_MS;
+  admit(counter: number, isDocked = true): this {
+    const entry = { pad: 0, fence: fence(5, counter), attempt: 1, ...(isDocked && { isDocked }) };
+    const leaseMs = isDocked ? 60 * MINUTE_MS : LAN.leaseMs;
     return this.hear(1, { kind: 'enter', ...entry, released: null }).hear(3, {
       kind: 'admit',
       ...entry,
@@ -60,7 +60,7 @@ const queued = () =>
   new Listener().admit(5).hear(2, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 });
 
 test('a turn is timed from its admission to its end, across renewals', () => {
-  const listener = new Listener().after(1).admit(5, 1).after(2).admit(5).after(28);
+  const listener = new Listener().after(1).admit(5, false).after(2).admit(5).after(28);
   expect(listener.lookout.turnMs).toBeNull();
   expect(listener.admit(7).lookout.turnMs).toBe(30 * MINUTE_MS);
   expect(listener.after(30).exit(7).lookout.turnMs).toBe(30 * MINUTE_MS);
@@ -68,7 +68,7 @@ test('a turn is timed from its admission to its end, across renewals', () => {
 
 test('a turn without a docking does not count as a short visit', () => {
   const listener = new Listener().admit(5).after(30).exit(5);
-  for (const counter of [6, 7, 8]) listener.admit(counter, 1).after(1).exit(counter);
+  for (const counter of [6, 7, 8]) listener.admit(counter, false).after(1).exit(counter);
   expect(listener.lookout.turnMs).toBe(30 * MINUTE_MS);
 });
 

@@ -1,17 +1,12 @@
 /** The WAITING frame, and the one queue that a robot shows to its program and to operators. */
 import { describe, expect, test } from 'vitest';
-import {
-  DOCKED_ATTEMPTS,
-  NO_FENCE,
-  requestNumber,
-  type Urgency,
-} from '../../../../src/protocol/index.ts';
+import { NO_FENCE, requestNumber, type Urgency } from '../../../../src/protocol/index.ts';
 import { fence, LAN } from '../../protocol/stage.ts';
 import { RobotActor } from '../stage.ts';
 
 /** 16 beats for each of three robots. */
 const INTERVAL_MS = 3 * 16 * LAN.beatMs;
-const ENTRY = { pad: 0, fence: fence(5, 100), attempt: DOCKED_ATTEMPTS };
+const ENTRY = { pad: 0, fence: fence(5, 100), attempt: 2, isDocked: true } as const;
 const request = (urgency: Urgency = 0) =>
   ({ kind: 'request', pad: 0, epoch: 5, n: 1, urgency }) as const;
 const waiting = (...pads: number[]) => ({ kind: 'waiting', pads }) as const;

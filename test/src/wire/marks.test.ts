@@ -1,0 +1,49 @@
+/** The expected values are those of docs/inside/wire.md. */
+import { decode, Encoder } from 'cbor-x';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { Message } from '../../../src/protocol/index.ts';
+import { decodeBody, encodeBody } from '../../../src/wire/codec.ts';
+import { BOUNDS, uint } from './arbitraries.ts';
+
+const ENTER = { kind: 'enter', pad: 0, fence: { epoch: 5, counter: 9 }, released: null } as const;
+const answers = [{ to: 1, nonce: 7, boot: 3, otherDisk: false }];
+
+function fieldsOf(message: Message, bounds = BOUNDS): unknown[] {
+  const fields: unknown[] = decode(encodeBody(message, bounds));
+  return fields.map((field) => (field instanceof Uint8Array ? [...field] : field));
+}
+
+test.each<[Message, unknown[]]>([
+  [{ ...ENTER, attempt: 3, isDocked: true }, [5, 9, 2 ** 30 + 3, 0]],
+  [{ ...ENTER, attempt: 3, isDocked: true, use: 'top-up' }, [5, 9, 2 ** 30 + 2 ** 28 + 3, 0]],
+  [{ ...ENTER, attempt: 3, use: 'standby' }, [5, 9, 2 ** 29 + 3, 0]],
+  [{ kind: 'present', pads: [0], isGuess: true }, [[1, 0b1000]]],
+  [{ kind: 'present', pads: [1], isInFront: true }, [[2, 0b100]]],
+  [{ kind: 'have', version: 2, agreed: 0, proposal: 77 }, [2, 2 ** 31 + 77]],
+  [
+    { kind: 'welcome', answers, leases: { version: 2, pads: [], isGuess: true } },
+    [1, 7, 3, 0, 0, 0xc1ea0002, 2 ** 11, 0],
+  ],
+])('%j has the fields that older releases read', (message, fields) => {
+  expect(fieldsOf(message)).toEqual(fields);
+  expect(decodeBody(message.kind, encodeBody(message, BOUNDS), 0, BOUNDS)).toEqual(message);
+});
+
+test('a zone of twelve pads has no marks, so no mark names a real pad', () => {
+  const bounds = { ...BOUNDS, pads: 12 };
+  const marked = { kind: 'present', pads: [0], isGuess: true, isInFront: true } as const;
+  expect(fieldsOf(marked, bounds)).toEqual([[1]]);
+  const real = { kind: 'present', pads: [10, 11] } as const;
+  expect(decodeBody('present', encodeBody(real, bounds), 0, bounds)).toEqual(real);
+});
+
+test('every attempt number is accepted, and is encoded again unchanged', () => {
+  const encoder = new Encoder();
+  fc.assert(
+    fc.property(uint(), (packed) => {
+      const enter = decodeBody('enter', encoder.encode([5, 9, packed, 0]), 0, BOUNDS);
+      expect(fieldsOf(enter as Message)).toEqual([5, 9, packed, 0]);
+    }),
+  );
+});
