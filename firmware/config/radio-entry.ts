@@ -94,7 +94,7 @@ export function zoneSharers({
   return {
     ...sharersOf(roster),
     relayed: relays.length > 0,
-    ...(links.some((link) => transportOf(link).isUnicast) && { unicastPeers }),
+    ...(links.some((link) => transportOf(link).unicast) && { unicastPeers }),
     // With a network, the swarm does not depend on the radio's air time.
     ...(links.length === 1 && { dutyShare: transportOf(links[0]!).dutyShare?.(links[0]!) }),
   };

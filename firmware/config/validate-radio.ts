@@ -139,7 +139,7 @@ function networkRepeaters(value: unknown, title: string): Finding[] {
 
 /** Identical robots have no id until they have talked to each other, and so no address. */
 export function validateIdenticalRobotLinks(swarm: unknown): Finding[] {
-  const unicast = linksIn(swarm).filter(({ transport }) => transport.isUnicast);
+  const unicast = linksIn(swarm).filter(({ transport }) => transport.unicast);
   return unicast.map(({ path, transport }) => ({
     path,
     atKey: true,

@@ -223,7 +223,7 @@ function sharersIn(value: unknown): Sharers {
   const passive = guards.some(robotsAccept);
   const relayed = membersOf(value, 'pads').some(({ member }) => member.relay === true);
   const robots = membersOf(value, 'robots').length;
-  if (!linksIn(value).some(({ transport }) => transport.isUnicast))
+  if (!linksIn(value).some(({ transport }) => transport.unicast))
     return { robots, passive, relayed };
   const controllers = guards.filter(hasController).length;
   return { robots, passive, relayed, unicastPeers: robots + controllers - 1 };

@@ -1,25 +1,27 @@
 /** Entry point for opening and describing the transports that carry frames. */
 
 export { longestSilenceMs } from '../config/defaults.ts';
+export { bindProblem, memberAddresses, portText, unicastTransport } from './member-addresses.ts';
 export { openRadio } from './open-radio.ts';
 export { capacityText } from './radio-capacity.ts';
 export { radioCapacity, radioWarnings, sharedProfile } from './radio-fit.ts';
 export type { SerialConfig } from './serial/config.ts';
 export { portConflictOf } from './serial/silence-watch.ts';
+export type { Transport } from './transport.ts';
 export {
   linksIn,
   radioBrokerUrl,
   radioBrokerUrls,
   radioDevice,
   transportOf,
+  type WrittenLink,
 } from './transports.ts';
 export {
-  formatUdpAddress,
+  formatAddress,
   isLoopbackHost,
   literalIp,
   parseUdpAddress,
   type UdpAddress,
-  udpAddressOf,
 } from './udp/address.ts';
 export { type LookUpHosts, lookUpHosts } from './udp/lookup.ts';
 export { loopbackToListenOn } from './udp/resolver.ts';

@@ -167,6 +167,6 @@ function labelOf(link: LinkConfig): LinkLabel {
   return {
     name: transport.isRepeatable ? transport.describe(link) : transport.name,
     transport: transport.name,
-    isUnicast: transport.isUnicast,
+    isUnicast: transport.unicast !== undefined,
   };
 }

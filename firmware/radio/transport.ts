@@ -22,6 +22,7 @@ import type { Platform } from '../member/platform.ts';
 import type { BrokerCredentials } from '../mqtt/broker-url.ts';
 import type { LinkMemory, LinkWatch } from './link-watch.ts';
 import type { SerialRadio } from './serial/open.ts';
+import type { UdpAddress } from './udp/address.ts';
 import type { MemberFrames } from './udp/platform.ts';
 
 /** In an address of a link, this stands for the host of each member's `ssh`. */
@@ -43,11 +44,11 @@ export interface Transport<Config = LinkConfigs[keyof LinkConfigs]> {
   /** The share of time that a member may transmit, as far as the link's settings determine it. */
   dutyShare?(link: Config): number;
   /**
-   * Whether each frame is sent to every peer separately, at an address that follows from its ID.
+   * Present if each frame is sent to every peer separately, at an address that follows from its ID.
    * The timing then grows with the zone, one peer may be unreachable while others are not, and
    * identical robots cannot use the transport.
    */
-  readonly isUnicast?: boolean;
+  readonly unicast?: Unicast<Config>;
   /** Whether `radio` may list several links of this transport. */
   readonly isRepeatable?: boolean;
   /** The value to use if `written` depends on the members' boards. The zone may be invalid. */
@@ -67,6 +68,15 @@ export interface Transport<Config = LinkConfigs[keyof LinkConfigs]> {
   device?(radio: Config): RadioDevice;
   /** Imports the implementation, which then opens synchronously. */
   load(radio: Config): Promise<RadioOpener>;
+}
+
+export type MemberAddress = UdpAddress;
+
+/** What `flash`, `up` and `member add` need. The file has one address with `%id`, or one by ID. */
+interface Unicast<Config> {
+  addressOf(link: Config, id: string): MemberAddress | null;
+  /** Opens the port as a member does, and closes it. Resolves with the error code, or null. */
+  bindError(loopback: string | null, port: number): Promise<string | null>;
 }
 
 export interface ZoneBoards {

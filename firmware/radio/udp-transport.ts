@@ -2,6 +2,7 @@
 
 import type { LinkConfigs } from '../config/swarm-config.ts';
 import type { Transport } from './transport.ts';
+import { udpAddressOf } from './udp/address.ts';
 import { deriveAddresses, keepOwnAddresses } from './udp/file-rules.ts';
 import { udpWarnings, validateUdp } from './udp/validation.ts';
 
@@ -19,7 +20,18 @@ export const udpTransport: Transport<LinkConfigs['udp']> = {
   title: 'UDP',
   example: '{ udp: "%id.local:7440" }',
   isSharedChannel: false,
-  isUnicast: true,
+  unicast: {
+    addressOf: udpAddressOf,
+    async bindError(loopback, port) {
+      const { openUdpSockets } = await import('./udp/sockets.ts');
+      try {
+        await (await openUdpSockets({ loopback, port, onDatagram() {}, onError() {} })).close();
+        return null;
+      } catch (error) {
+        return (error as NodeJS.ErrnoException).code ?? String(error);
+      }
+    },
+  },
   derive: deriveAddresses,
   narrowToZone: keepOwnAddresses,
   settings: ({ z }) => ({

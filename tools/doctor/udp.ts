@@ -10,20 +10,23 @@ import { hostname, networkInterfaces } from 'node:os';
 import { membersOnBoard, type SwarmConfig } from '../../firmware/config/index.ts';
 import { swarmCommand } from '../../firmware/index.ts';
 import {
+  bindProblem,
   isLoopbackHost,
   type LookUpHosts,
   literalIp,
   lookUpHosts,
   loopbackToListenOn,
+  memberAddresses,
   openUdpSockets,
+  portText,
   type UdpAddress,
+  unicastTransport,
 } from '../../firmware/radio/index.ts';
 import { memberCount, memberId } from '../../src/protocol/index.ts';
 import { formatSeconds } from '../../src/runtime/format.ts';
 import { textOf } from './board/files.ts';
 import { codecOf } from './radio-echo.ts';
 import { failed, ok, type Row, warn } from './row.ts';
-import { udpAddresses, udpBindError, udpBindProblem, udpPortText } from './udp-port.ts';
 import type { MemberProcess } from './who-runs.ts';
 
 /** An absent `.local` name fails after 5 s. */
@@ -61,7 +64,8 @@ interface Finding {
 
 /** Throws ConfigError if the member's key is unreadable. */
 export async function udpRow(config: SwarmConfig, test: UdpTest): Promise<Row> {
-  const members = await resolve(udpAddresses(config), test.lookUp ?? lookUpHosts);
+  const transport = unicastTransport(config)!;
+  const members = await resolve(memberAddresses(config), test.lookUp ?? lookUpHosts);
   const self = members.find(({ id, ip }) => id === test.id && !(test.isBystander && isRemote(ip)));
   const loopbackOf = (member: Member) =>
     loopbackToListenOn({
@@ -75,14 +79,14 @@ export async function udpRow(config: SwarmConfig, test: UdpTest): Promise<Row> {
   const free: Member[] = [];
   const running: Member[] = [];
   for (const member of local) {
-    const code = await udpBindError(loopbackOf(member), member.port);
+    const code = await transport.unicast!.bindError(loopbackOf(member), member.port);
     if (code === null) free.push(member);
     else if (code === 'EADDRINUSE' && isHeldBy(await test.processOf(member.id), member.port))
       running.push(member);
     else
       return failed(
         'radio',
-        `${udpBindProblem(loopbackOf(member), member.port, code)}, so ${member.id} cannot listen`,
+        `${portText(transport, loopbackOf(member), member.port)} ${bindProblem(code)}, so ${member.id} cannot listen`,
         `stop the program that uses the port, or give ${member.id} another port (1024 or higher) in radio.udp`,
       );
   }
@@ -272,6 +276,6 @@ async function listen(
     };
   return {
     text: `received no frames in ${formatSeconds(forMs, 0)}`,
-    fix: `start another member, allow ${udpPortText(null, port)} in the firewall, and turn off client isolation in the access point`,
+    fix: `start another member, allow UDP port ${port} in the firewall, and turn off client isolation in the access point`,
   };
 }

@@ -22,7 +22,14 @@ import {
 } from '../../firmware/config/index.ts';
 import { commandFor } from '../../firmware/index.ts';
 import { checkStoredMembers, storedStates } from '../../firmware/member/index.ts';
-import { formatUdpAddress, isLoopbackHost, linksIn } from '../../firmware/radio/index.ts';
+import {
+  formatAddress,
+  isLoopbackHost,
+  linksIn,
+  memberAddresses,
+  unicastTransport,
+  type WrittenLink,
+} from '../../firmware/radio/index.ts';
 import {
   allRobots,
   hasController,
@@ -30,7 +37,6 @@ import {
   memberIds,
   NAME_PATTERN,
 } from '../../src/protocol/index.ts';
-import { udpAddresses } from '../doctor/udp-port.ts';
 import { appendEntry, appendPair, flowText } from './append-entry.ts';
 import { BOM, loadEdited, parsed, readEditable, write } from './edit-file.ts';
 
@@ -40,8 +46,8 @@ interface AddressRequest {
   /** All zones, because they may share a machine. */
   readonly zones: readonly SwarmConfig[];
   readonly zone: SwarmConfig;
-  /** The zone's `radio.udp` as it is written. */
-  readonly udp: unknown;
+  /** The zone's link that gives each member an address. */
+  readonly link: WrittenLink | undefined;
   readonly id: string;
   /** False for a pad without a controller. */
   readonly hasProcess: boolean;
@@ -57,7 +63,7 @@ export interface Newcomer {
   /** The board as YAML, instead of the copied one. */
   readonly board?: string | undefined;
   readonly rank?: number | undefined;
-  /** Its `host:port`, if the file lists UDP addresses by member. */
+  /** Its `host:port`, if the file lists addresses by member. */
   readonly address?: string | undefined;
 }
 
@@ -69,7 +75,7 @@ export interface AddedMember {
   readonly like: string;
   /** The new entry as one line of YAML, without passwords. */
   readonly entry: string;
-  /** The UDP address that was written, or null. */
+  /** The address that was written, or null. */
   readonly address: string | null;
   readonly warnings: readonly string[];
 }
@@ -90,13 +96,13 @@ export function addToFile(path: string, set: readonly string[], newcomer: Newcom
   const entry = entryFor(asListed(before), written, sibling, newcomer);
   const hasProcess = hasController(writtenGuard(entry));
   const given = newcomer.address;
-  const udp = linksIn(value).find(({ transport }) => transport.name === 'udp')?.written;
+  const link = linksIn(value).find(({ transport }) => transport.unicast);
   // A hosted pad takes the next free port of its board.
   const isOnHub = isJoint(writtenGuard(entry)) && written.some((pad) => pad.id === before.hub);
   const isDerived = ('ssh' in entry || isOnHub) && given === undefined;
   const address = isDerived
     ? null
-    : newUdpAddress({ path, zones: all, zone: before, udp, id, hasProcess, given });
+    : newAddress({ path, zones: all, zone: before, link, id, hasProcess, given });
   const listed = editedText(path, listPath(path, before, key, all.length), entry);
   const text = address === null ? listed : withAddress(path, listed, before, id, address);
   const after = loadEdited(path, before, text, id).find(({ zone }) => zone === before.zone)!;
@@ -262,16 +268,16 @@ function editedText(path: string, list: readonly string[], entry: MemberSettings
 function withAddress(
   path: string,
   text: string,
-  { zone }: SwarmConfig,
+  before: SwarmConfig,
   id: string,
   address: string,
 ): string {
   const mark = text.startsWith(BOM) ? BOM : '';
   const body = text.slice(mark.length);
   const expected = parsed(body, path);
-  const at = [['zones', zone], []].flatMap((root) =>
+  const at = [['zones', before.zone], []].flatMap((root) =>
     linksIn(valueAt(expected, root)).flatMap((link) =>
-      link.transport.name === 'udp' ? [[...root, ...link.path]] : [],
+      link.transport.unicast ? [[...root, ...link.path]] : [],
     ),
   )[0];
   const edited = at === undefined ? null : appendPair(body, at, id, address);
@@ -281,7 +287,7 @@ function withAddress(
   }
   throw configError(
     path,
-    'radio.udp uses a YAML anchor, alias or merge key, so it cannot be edited safely',
+    `radio.${unicastTransport(before)!.name} uses a YAML anchor, alias or merge key, so it cannot be edited safely`,
     'list the addresses explicitly, then repeat this command',
   );
 }
@@ -302,32 +308,35 @@ function requireOwnPlug(path: string, { boards }: SwarmConfig, id: string): void
 }
 
 /** Null if the file needs no address for the member. Throws ConfigError. */
-function newUdpAddress(request: AddressRequest): string | null {
-  const { path, zones, zone, udp, id, hasProcess, given } = request;
-  if (typeof udp !== 'object' || !hasProcess) {
+function newAddress(request: AddressRequest): string | null {
+  const { path, zones, zone, link, id, hasProcess, given } = request;
+  const written = link?.written;
+  if (typeof written !== 'object' || !hasProcess) {
     if (given === undefined) return null;
     const why = !hasProcess
       ? `${id} has no controller`
-      : udp === undefined
-        ? `${path} has no UDP link`
-        : `all members have the address ${udp}`;
+      : link === undefined
+        ? `${path} has no link with addresses`
+        : `all members have the address ${written}`;
     throw configError(
       '--address',
       `${id} does not need an address, because ${why}`,
-      isDerivedAddress(udp) ? `omit --address, and add ssh to the line of ${id}` : 'omit --address',
+      isDerivedAddress(written)
+        ? `omit --address, and add ssh to the line of ${id}`
+        : 'omit --address',
     );
   }
   if (given !== undefined) return given;
-  const [other, { host, port }] = [...udpAddresses(zone)].at(-1)!;
+  const [other, { host, port }] = [...memberAddresses(zone)].at(-1)!;
   if (isLoopbackHost(host)) {
-    const ports = zones.flatMap((each) => [...udpAddresses(each).values()].map((at) => at.port));
-    return formatUdpAddress({ host, port: Math.max(...ports) + 1 });
+    const ports = zones.flatMap((each) => [...memberAddresses(each).values()].map((at) => at.port));
+    return formatAddress({ host, port: Math.max(...ports) + 1 });
   }
   if (host.startsWith(`${other.toLowerCase()}.`))
-    return formatUdpAddress({ host: id + host.slice(other.length), port });
+    return formatAddress({ host: id + host.slice(other.length), port });
   throw configError(
     path,
-    `radio.udp lists an address for each member, so ${id} needs one`,
+    `radio.${link!.transport.name} lists an address for each member, so ${id} needs one`,
     `add --address HOST:${port}`,
   );
 }

@@ -9,10 +9,9 @@ import {
   shownPath,
 } from '../../firmware/config/index.ts';
 import { commandFor, quoted, swarmCommand } from '../../firmware/index.ts';
-import { isLoopbackHost } from '../../firmware/radio/index.ts';
+import { isLoopbackHost, memberAddresses } from '../../firmware/radio/index.ts';
 import { hasController, memberOf, padOf } from '../../src/protocol/index.ts';
 import { formatDuration } from '../../src/runtime/format.ts';
-import { udpAddresses } from '../doctor/udp-port.ts';
 import { flashingOrder } from '../flash/run/flashing-order.ts';
 import { knownAddress } from '../flash/ssh/known-address.ts';
 
@@ -114,11 +113,11 @@ function robotSteps(situation: Situation): Step[] {
   return [telemetry, { why, commands: [add] }];
 }
 
-/** Over UDP, the robot must run at the address that the file gives it. */
+/** The robot must run at any address that the file gives it. */
 function startStep(situation: Situation): Step {
   const { path, config, id } = situation;
   const here = startHere(situation, 'robot');
-  const host = udpAddresses(config).get(id)?.host;
+  const host = memberAddresses(config).get(id)?.host;
   const isKnown = knownAddress(config, id) !== null;
   const flash = (at: string) =>
     commandFor('flash', id, isKnown ? '' : `--ssh pi@${at}`, { config: path });
@@ -132,7 +131,7 @@ function startStep(situation: Situation): Step {
 }
 
 function isOnLoopback({ config }: Situation): boolean {
-  return [...udpAddresses(config).values()].some(({ host }) => isLoopbackHost(host));
+  return [...memberAddresses(config).values()].some(({ host }) => isLoopbackHost(host));
 }
 
 function padSteps(situation: Situation, pad: number): Step[] {

@@ -6,7 +6,7 @@ import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { UserError } from '../../firmware/index.ts';
 import type { BrokerAddress } from '../../firmware/mqtt/index.ts';
 import { brokerCredentials, MONITOR_USER } from '../../firmware/mqtt/index.ts';
-import { radioBrokerUrls } from '../../firmware/radio/index.ts';
+import { radioBrokerUrls, transportOf } from '../../firmware/radio/index.ts';
 import { brokerUrlsOf } from '../broker/urls.ts';
 import { brokerRow } from '../doctor/broker.ts';
 import { mqtt5Finding } from '../doctor/broker-features.ts';
@@ -45,8 +45,8 @@ export async function readyBrokers(
   const isBlind = isAllDown(nodeUrls);
   for (const { zone, links } of zones) {
     const urls = radioBrokerUrls(links);
-    // A swarm with redundant links or UDP is built to run without any one broker.
-    const needsTelemetry = links.length === 1 && links[0]!.udp === undefined;
+    // A swarm with redundant or direct links is built to run without any one broker.
+    const needsTelemetry = links.length === 1 && !transportOf(links[0]!).unicast;
     const lacking = [
       ...(needBroker.has(zone) && isAllDown(urls) ? urls : []),
       ...(needsTelemetry && isBlind ? nodeUrls : []),

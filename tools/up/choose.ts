@@ -13,10 +13,18 @@ import {
   shownPath,
 } from '../../firmware/config/index.ts';
 import { commandFor, idWithOptions, onFile, pathArgument } from '../../firmware/index.ts';
-import { isLoopbackHost, literalIp, radioDevice } from '../../firmware/radio/index.ts';
+import {
+  bindProblem,
+  isLoopbackHost,
+  literalIp,
+  memberAddresses,
+  portText,
+  radioDevice,
+  type Transport,
+  unicastTransport,
+} from '../../firmware/radio/index.ts';
 import { hasController, listedPads, listedRobots } from '../../src/protocol/index.ts';
 import { mayOpen } from '../doctor/may-open.ts';
-import { udpAddresses, udpBindError, udpBindProblem, udpPortText } from '../doctor/udp-port.ts';
 import { whoRuns } from '../doctor/who-runs.ts';
 import type { Launched } from './launch.ts';
 import { runCommandOf } from './run-command.ts';
@@ -49,8 +57,8 @@ export interface Machine {
   readonly hasPins: boolean;
   /** Describes the process that runs this member, or returns null. */
   whoRuns(state: string, id: string): Promise<string | null>;
-  /** The error code if the UDP port cannot be opened, or null. */
-  udpBindError(loopback: string | null, port: number): Promise<string | null>;
+  /** The error code if the port cannot be opened, or null. */
+  bindError(transport: Transport, loopback: string | null, port: number): Promise<string | null>;
 }
 
 const HERE: Machine = {
@@ -63,7 +71,7 @@ const HERE: Machine = {
     const running = await whoRuns(state, id);
     return running && (running.pid === null ? 'another process' : `process ${running.pid}`);
   },
-  udpBindError,
+  bindError: ({ unicast }, loopback, port) => unicast!.bindError(loopback, port),
 };
 
 interface Candidate extends Launched {
@@ -187,8 +195,8 @@ interface Port {
   readonly shown: string;
   /** The roost command that simulates the device. */
   readonly standIn?: string | undefined;
-  /** Set for a UDP port. `loopback` is null for all addresses. */
-  readonly udp?: readonly [loopback: string | null, port: number];
+  /** Set for a network port. `loopback` is null for all addresses. */
+  readonly socket?: readonly [transport: Transport, loopback: string | null, port: number];
 }
 
 function boardPorts({ slot, config }: Candidate): Port[] {
@@ -206,12 +214,13 @@ function linkPorts({ slot, config }: Candidate): Port[] {
     .map(({ path, standIn }): Port => {
       return { what: 'radio', path: path.replaceAll('%id', slot), shown: path, standIn };
     });
-  const address = udpAddresses(config).get(slot);
+  const address = memberAddresses(config).get(slot);
   if (address === undefined) return ports;
   const { host, port } = address;
   const loopback = isLoopbackHost(host) ? literalIp(host) : null;
-  const shown = udpPortText(loopback, port);
-  return [...ports, { what: 'radio', path: shown, shown, udp: [loopback, port] }];
+  const socket = [unicastTransport(config)!, loopback, port] as const;
+  const shown = portText(...socket);
+  return [...ports, { what: 'radio', path: shown, shown, socket }];
 }
 
 /**
@@ -221,7 +230,7 @@ function linkPorts({ slot, config }: Candidate): Port[] {
 function sharedPorts(candidates: readonly Candidate[], { file, ids }: StartRequest) {
   const uses = candidates.flatMap((candidate) =>
     [...boardPorts(candidate), ...linkPorts(candidate)]
-      .filter(({ udp }) => ids.length === 0 || udp !== undefined)
+      .filter(({ socket }) => ids.length === 0 || socket !== undefined)
       .map(({ path }) => ({ path, id: candidate.id })),
   );
   const shared = new Map<string, string>();
@@ -256,13 +265,16 @@ async function obstacle(
 }
 
 async function portProblem(
-  { what, path, shown, standIn, udp }: Port,
+  { what, path, shown, standIn, socket }: Port,
   { file }: StartRequest,
   machine: Machine,
 ): Promise<string | null> {
-  if (udp !== undefined) {
-    const code = await machine.udpBindError(...udp);
-    return code && `${udpBindProblem(...udp, code)}; free it, or change the port in radio.udp`;
+  if (socket !== undefined) {
+    const code = await machine.bindError(...socket);
+    return (
+      code &&
+      `${shown} ${bindProblem(code)}; free it, or change the port in radio.${socket[0].name}`
+    );
   }
   if (path === PINS)
     return machine.hasPins

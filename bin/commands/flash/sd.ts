@@ -100,7 +100,7 @@ async function carryOut(command: FlashCommand, flashRun: FlashRun): Promise<Flas
   for (const problem of nativeModuleProblems(etc.program, target)) reporter.warn(problem);
   const misnamed = hostnameProblem(etc, settings.host);
   if (misnamed !== null)
-    reporter.warn(`${misnamed}; change radio.udp or --host so that they match`);
+    reporter.warn(`${misnamed}; change its address in radio, or --host so that they match`);
   const zone = etc.zones[0]!;
   const address = sshAddressOf(zone, id);
   if (address !== null && !reachesCard(address, settings))
@@ -155,8 +155,11 @@ function checkOptions(command: FlashCommand): void {
     );
 }
 
-async function settingsOf(command: FlashCommand, { id, udp, zones }: Etc): Promise<CardSettings> {
-  const login = defaultLogin(id, sshAddressOf(zones[0]!, id), udp?.host);
+async function settingsOf(
+  command: FlashCommand,
+  { id, address, zones }: Etc,
+): Promise<CardSettings> {
+  const login = defaultLogin(id, sshAddressOf(zones[0]!, id), address?.host);
   return {
     host: checkHost(command.host ?? login.host),
     user: checkUser(command.user ?? login.user),

@@ -25,7 +25,7 @@ export function udpAddressOf({ udp }: LinkConfigs['udp'], id: string): UdpAddres
   return address !== null && 'host' in address ? address : null;
 }
 
-export function formatUdpAddress({ host, port }: UdpAddress): string {
+export function formatAddress({ host, port }: UdpAddress): string {
   return `${bracketed(host)}:${port}`;
 }
 

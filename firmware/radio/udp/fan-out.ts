@@ -17,7 +17,7 @@ import {
 } from '../../../src/protocol/index.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { kindIn } from '../../../src/wire/frame.ts';
-import { formatUdpAddress, type UdpAddress } from './address.ts';
+import { formatAddress, type UdpAddress } from './address.ts';
 import type { MemberFrames } from './platform.ts';
 import type { UdpSender, UdpSockets } from './sockets.ts';
 
@@ -69,7 +69,7 @@ export class UdpFanOut {
     const before = this.destinations;
     this.destinations = new Map();
     for (const target of targets) {
-      const key = formatUdpAddress(target);
+      const key = formatAddress(target);
       const same = this.destinations.get(key);
       // A silent member's old address may now belong to another member.
       if (same?.isActive) continue;
@@ -136,7 +136,7 @@ export class UdpFanOut {
 
   private sendToGuests(frame: Uint8Array, guests: readonly UdpAddress[]): void {
     for (const guest of guests)
-      if (!this.destinations.has(formatUdpAddress(guest))) this.sockets.send(frame, guest);
+      if (!this.destinations.has(formatAddress(guest))) this.sockets.send(frame, guest);
   }
 
   /** Null if all members get the frame immediately. */

@@ -4,7 +4,7 @@ import { bracketed } from '../../../src/runtime/format.ts';
 import { boardOf } from '../../config/board-of.ts';
 import { isMapping } from '../../config/path.ts';
 import { SSH_HOST, type ZoneBoards } from '../transport.ts';
-import { formatUdpAddress, isLoopbackHost, parseUdpAddress } from './address.ts';
+import { formatAddress, isLoopbackHost, parseUdpAddress } from './address.ts';
 import { membersIn } from './validation.ts';
 
 /** Zones may share one list of addresses. Members of other zones must not be reported as unknown. */
@@ -48,7 +48,7 @@ function withHostedPads(
     let { port } = board;
     while (taken.some((one) => 'host' in one && one.host === board.host && one.port === port))
       port += 1;
-    addresses[pad] = formatUdpAddress({ host: board.host, port });
+    addresses[pad] = formatAddress({ host: board.host, port });
   }
   return missing.length > 0 ? addresses : undefined;
 }

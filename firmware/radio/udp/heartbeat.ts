@@ -9,7 +9,7 @@ import type { MemberIndex } from '../../../src/protocol/index.ts';
 import type { Content } from '../../../src/wire/codec.ts';
 import { MAX_SEQUENCE } from '../../../src/wire/frame.ts';
 import type { Report } from '../../../src/wire/service-frames.ts';
-import { formatUdpAddress, literalIp, parseUdpAddress, type UdpAddress } from './address.ts';
+import { formatAddress, literalIp, parseUdpAddress, type UdpAddress } from './address.ts';
 
 const NUMBER = MAX_SEQUENCE + 1;
 
@@ -20,7 +20,7 @@ export interface Introduction {
 
 /** The body is empty, or a member's index followed by its address as text. */
 export function heartbeatOf(peer: Introduction | undefined): Report {
-  const body = peer ? [peer.member, ...Buffer.from(formatUdpAddress(peer.address))] : [];
+  const body = peer ? [peer.member, ...Buffer.from(formatAddress(peer.address))] : [];
   return { kind: 'report', number: NUMBER, part: 0, parts: 1, bytes: Uint8Array.from(body) };
 }
 

@@ -19,7 +19,7 @@ import type { Radio } from '../../../src/runtime/ports.ts';
 import type { LinkConfigs } from '../../config/swarm-config.ts';
 import { removedMembers } from '../removed-members.ts';
 import { localMembers, type OpenRadioOptions } from '../transport.ts';
-import { formatUdpAddress, type UdpAddress, udpAddressOf } from './address.ts';
+import { formatAddress, type UdpAddress, udpAddressOf } from './address.ts';
 import { UdpFanOut } from './fan-out.ts';
 import { heartbeatOf } from './heartbeat.ts';
 import { lookUpHosts } from './lookup.ts';
@@ -322,7 +322,7 @@ function heartbeatMs(members: number): number {
 }
 
 function bindFailure(error: NodeJS.ErrnoException, loopback: string | null, port: number): string {
-  const at = loopback === null ? `port ${port}` : formatUdpAddress({ host: loopback, port });
+  const at = loopback === null ? `port ${port}` : formatAddress({ host: loopback, port });
   if (error.code === 'EADDRINUSE')
     return `UDP ${at} is in use; stop the program that uses it, or give this member another port`;
   if (error.code === 'EACCES') return `UDP ${at} requires root privileges; use port 1024 or higher`;

@@ -8,7 +8,7 @@
  */
 
 import { createSocket, type Socket } from 'node:dgram';
-import { formatUdpAddress, type UdpAddress } from './address.ts';
+import { formatAddress, type UdpAddress } from './address.ts';
 
 /** Holds a few dozen frames. Anything queued behind them would arrive too late. */
 const SEND_BUFFER_BYTES = 16_384;
@@ -59,7 +59,7 @@ export async function openUdpSockets(options: UdpSocketOptions): Promise<UdpSock
 
   function send(socket: Socket | null, datagram: Uint8Array, to: UdpAddress, onSent?: OnSent) {
     if (isClosed) return true;
-    if (socket === null) onSent?.(new Error(`no socket can reach ${formatUdpAddress(to)}`));
+    if (socket === null) onSent?.(new Error(`no socket can reach ${formatAddress(to)}`));
     else if (socket.getSendQueueCount() > 0) return false;
     else socket.send(datagram, to.port, to.host, onSent);
     return true;

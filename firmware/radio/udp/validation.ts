@@ -7,7 +7,7 @@ import { invalidValue, isMapping, type Path, pathText, valueAt } from '../../con
 import { writtenGuard } from '../../config/written-guard.ts';
 import {
   EXAMPLE_PORT,
-  formatUdpAddress,
+  formatAddress,
   isLoopbackHost,
   literalIp,
   parseUdpAddress,
@@ -125,13 +125,13 @@ function sharedAddresses(entries: readonly MemberAddress[], linkPath: Path): Fin
   const findings: Finding[] = [];
   for (const entry of entries) {
     const { id, host, port, path } = entry;
-    const key = formatUdpAddress({ host: literalIp(host) ?? host.replace(/\.$/, ''), port });
+    const key = formatAddress({ host: literalIp(host) ?? host.replace(/\.$/, ''), port });
     const owner = owners.get(key);
     if (owner === undefined) {
       owners.set(key, entry);
       continue;
     }
-    const what = `${owner.id} and ${id} have the same UDP address, ${formatUdpAddress(entry)}`;
+    const what = `${owner.id} and ${id} have the same UDP address, ${formatAddress(entry)}`;
     if (path !== linkPath) {
       const fix = 'give each member its own host or port';
       findings.push({ path, also: [owner.path], what, fix });

@@ -154,7 +154,7 @@ describe('member add', () => {
     [FIXED, ['--address', '10.0.0.1:7440'], 'the same UDP address'],
     [FIXED, ['--address', '10.0.0.9'], 'the port is missing'],
     [UDP, ['--address', '10.0.0.9:7440'], 'omit --address'],
-    [HUB, ['--address', '10.0.0.9:7440'], 'no UDP link'],
+    [HUB, ['--address', '10.0.0.9:7440'], 'no link with addresses'],
   ])('leaves %j unchanged for %j', async (radio, args, message) => {
     const { roost, file } = linkSwarm(scratch, radio);
     const before = readFileSync(file, 'utf8');

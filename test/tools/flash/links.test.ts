@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Guard } from '../../../tools/flash/board/guard.ts';
-import { warnOfHostNames, warnOfUdpAddress } from '../../../tools/flash/board/host-names.ts';
+import { warnOfAddress, warnOfHostNames } from '../../../tools/flash/board/host-names.ts';
 import { runTrial } from '../../../tools/flash/board/trial.ts';
 import { etcFilesOf } from '../../../tools/flash/etc/etc-files.ts';
 import { makeRelease } from '../../support/fake-release.ts';
@@ -88,7 +88,7 @@ describe('host names', () => {
     expect(await warnings([HUB, UDP], 'raspberrypi\navahi-daemon\n')).toMatchInlineSnapshot(`
       [
         "other members expect r1 at r1.local, but its board has the hostname raspberrypi; put the board's address in its ssh setting and use udp: "%host:7440" in radio, or run sudo hostnamectl set-hostname r1 and reboot the board",
-        "pi@r1 has no working avahi-daemon, which is required for the .local names in radio.udp; run sudo apt install avahi-daemon, or use IP addresses",
+        "pi@r1 has no working avahi-daemon, which is required for the .local names in radio; run sudo apt install avahi-daemon, or use IP addresses",
       ]
     `);
   });
@@ -124,9 +124,9 @@ test.each([
   async (_, host, resolved, warnings) => {
     const lines: string[] = [];
     const shell = shellSaying(`10.0.0.4 fd00::4\n${resolved}\n`);
-    await warnOfUdpAddress(
+    await warnOfAddress(
       { shell, warn: (line) => lines.push(line) },
-      { id: 'r1', udp: { host, usesMdns: false } },
+      { id: 'r1', address: { host, usesMdns: false } },
     );
     expect(lines).toHaveLength(warnings);
   },

@@ -17,7 +17,7 @@ const PC: Machine = {
   mayOpen: () => true,
   hasPins: false,
   whoRuns: async () => null,
-  udpBindError: async () => null,
+  bindError: async () => null,
 };
 
 async function choose(
@@ -159,8 +159,9 @@ test('a member starts while one of its links is usable', async () => {
   expect(plugged).toMatchObject({ ids, lostLinks: [], needsBroker: false });
   const withUdp = withRadio(`[${SERIAL}, ${LOOPBACK}]`);
   expect(await choose(withUdp)).toMatchObject({ ids, lostLinks, needsBroker: false });
-  const udpBindError = async (_: unknown, port: number) => (port === 7442 ? 'EADDRINUSE' : null);
-  expect(await choose(withUdp, { udpBindError })).toMatchObject({
+  const bindError = async (_: unknown, __: unknown, port: number) =>
+    port === 7442 ? 'EADDRINUSE' : null;
+  expect(await choose(withUdp, { bindError })).toMatchObject({
     ids: ['r1'],
     leftOut: { p1: expect.stringMatching(/radio not found at .*127.0.0.1:7442 is in use/) },
   });

@@ -13,7 +13,7 @@ import type { EtcVersions } from './board-change.ts';
 import { type BoardSurvey, leastAction } from './board-plan.ts';
 import type { Facts } from './facts.ts';
 import type { Guard } from './guard.ts';
-import { warnOfHostNames, warnOfUdpAddress } from './host-names.ts';
+import { warnOfAddress, warnOfHostNames } from './host-names.ts';
 import { isTracked } from './installed-board.ts';
 import { warnOfSystem } from './system-needs.ts';
 
@@ -39,7 +39,7 @@ export async function surveyBoard(target: BoardTarget): Promise<BoardSurvey> {
   await warnOfDevices(collector, etc.devices, facts.groups);
   await warnOfSystem(collector, etc.needs);
   await warnOfHostNames(collector, etc);
-  if (etc.zones[0]!.hub !== undefined) await warnOfUdpAddress(collector, etc);
+  if (etc.zones[0]!.hub !== undefined) await warnOfAddress(collector, etc);
   const programHashes = facts.program ? await guard.programHashes() : null;
   const leak = leakWarning(etc.id, etc.program, programHashes);
   if (leak !== null) warnings.push(leak);

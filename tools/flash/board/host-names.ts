@@ -1,5 +1,5 @@
 /**
- * Over UDP, members find each other by name. A name in `.local` works only if the board has that
+ * Over a direct link, members find each other by name. A name in `.local` works only if the board has that
  * hostname and every board speaks mDNS. These are only warnings, because a DNS server or a hosts
  * file may provide the names.
  */
@@ -9,10 +9,10 @@ import { DERIVED_UDP } from '../../../firmware/config/choices.ts';
 import { isLoopbackHost } from '../../../firmware/radio/index.ts';
 import type { BoardShell } from '../shell/board-shell.ts';
 
-export interface UdpHost {
+export interface MemberHost {
   readonly id: string;
-  /** The member's host on the UDP link, and whether any member has a `.local` name. */
-  readonly udp: { readonly host: string; readonly usesMdns: boolean } | null;
+  /** The member's host on a direct link, and whether any member has a `.local` name. */
+  readonly address: { readonly host: string; readonly usesMdns: boolean } | null;
 }
 
 const FOLLOW_SSH = `put the board's address in its ssh setting and use udp: "${DERIVED_UDP}" in radio`;
@@ -24,39 +24,39 @@ export function mdnsHostname(name: string | undefined): string | null {
 }
 
 /** Describes why the others would not find the member on a board with this hostname, or is null. */
-export function hostnameProblem({ id, udp }: UdpHost, actual: string): string | null {
-  const wanted = mdnsHostname(udp?.host);
+export function hostnameProblem({ id, address }: MemberHost, actual: string): string | null {
+  const wanted = mdnsHostname(address?.host);
   if (wanted === null || wanted.toLowerCase() === actual.split('.')[0]!.toLowerCase()) return null;
-  return `other members expect ${id} at ${udp!.host}, but its board has the hostname ${actual}`;
+  return `other members expect ${id} at ${address!.host}, but its board has the hostname ${actual}`;
 }
 
 export async function warnOfHostNames(
   { shell, warn }: { readonly shell: BoardShell; readonly warn: (line: string) => void },
-  etc: UdpHost,
+  etc: MemberHost,
 ): Promise<void> {
-  if (!etc.udp?.usesMdns) return;
+  if (!etc.address?.usesMdns) return;
   const { code, stdout } = await shell.run(SCRIPT, { asRoot: true });
   if (code !== 0) return;
   const [hostname = '', missing] = stdout.trim().split('\n');
   const problem = hostnameProblem(etc, hostname);
   if (problem !== null) {
-    const rename = `sudo hostnamectl set-hostname ${mdnsHostname(etc.udp.host)}`;
+    const rename = `sudo hostnamectl set-hostname ${mdnsHostname(etc.address.host)}`;
     warn(`${problem}; ${FOLLOW_SSH}, or run ${shell.manualCommand(rename)} and reboot the board`);
   }
   if (missing !== undefined)
     warn(
-      `${shell.shown} has no working ${missing}, which is required for the .local names in radio.udp; ` +
+      `${shell.shown} has no working ${missing}, which is required for the .local names in radio; ` +
         `run ${shell.manualCommand('sudo apt install avahi-daemon')}, or use IP addresses`,
     );
 }
 
-/** Beside a hub, UDP that has never worked raises no alarm, so a wrong address would go unnoticed. */
-export async function warnOfUdpAddress(
+/** Beside a hub, a link that has never worked raises no alarm, so a wrong address would go unnoticed. */
+export async function warnOfAddress(
   { shell, warn }: { readonly shell: BoardShell; readonly warn: (line: string) => void },
-  { id, udp }: UdpHost,
+  { id, address }: MemberHost,
 ): Promise<void> {
-  if (udp === null || mdnsHostname(udp.host) !== null || /%/.test(udp.host)) return;
-  const { host } = udp;
+  if (address === null || mdnsHostname(address.host) !== null || /%/.test(address.host)) return;
+  const { host } = address;
   const lookup = isIP(host) === 0 ? 'timeout 10 getent ahosts "$1" | cut -d " " -f 1' : 'echo "$1"';
   const { stdout } = await shell.run(`echo $(hostname -I); ${lookup}`, {
     args: [host],

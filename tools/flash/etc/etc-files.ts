@@ -29,16 +29,21 @@ import {
   simulatedAmongReal,
   valueAt,
 } from '../../../firmware/config/index.ts';
-import { isLoopbackHost, radioBrokerUrls, radioDevice } from '../../../firmware/radio/index.ts';
+import {
+  isLoopbackHost,
+  memberAddresses,
+  radioBrokerUrls,
+  radioDevice,
+  unicastTransport,
+} from '../../../firmware/radio/index.ts';
 import { withoutLiveSettings } from '../../../firmware/update/index.ts';
 import { hasController, isRobot, type MemberIndex, memberId } from '../../../src/protocol/index.ts';
 import { usesHub } from '../../broker/hub-settings.ts';
 import { brokerUrlsOf } from '../../broker/urls.ts';
 import { signatureWarnings } from '../../doctor/signature-warnings.ts';
-import { udpAddresses } from '../../doctor/udp-port.ts';
 import { bridgeFiles } from '../../hub/bridge/plan.ts';
 import { boardLockText } from '../../members/plan.ts';
-import { mdnsHostname, type UdpHost } from '../board/host-names.ts';
+import { type MemberHost, mdnsHostname } from '../board/host-names.ts';
 import { type SystemNeeds, systemNeedsOf } from '../board/system-needs.ts';
 import type { SecretSources } from '../program/private-files.ts';
 import { NO_PROGRAM, type Program, programOf } from '../program/program-files.ts';
@@ -58,7 +63,7 @@ export const MEMBER_ENV = 'member.env';
 export const TRACKED = 'ROOST_TRACKED';
 export const SWARM_FILE = 'swarm.yaml';
 
-export interface Etc extends UdpHost {
+export interface Etc extends MemberHost {
   readonly role: 'robot' | 'pad';
   /** The zones that the member may be in, beginning with the one in which it starts. */
   readonly zones: readonly SwarmConfig[];
@@ -143,7 +148,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
       ...new Set([
         ...stays.flatMap(({ warning }) => warning ?? []),
         ...configs.flatMap(localBrokers),
-        ...configs.flatMap(localUdpAddresses),
+        ...configs.flatMap(loopbackAddresses),
         ...configs.flatMap(signatureWarnings),
         ...(role === 'robot' ? cableWarnings(config, id, text) : []),
         ...simulatedAmongReal(configs),
@@ -155,7 +160,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
     fixedDigest,
     devices,
     needs: systemNeedsOf(boardToFlash(config, id), devices),
-    udp: udpOf(config, id),
+    address: addressOf(config, id),
   };
 }
 
@@ -329,19 +334,20 @@ function localBrokers({ links, telemetry }: SwarmConfig): string[] {
       ];
 }
 
-function localUdpAddresses(config: SwarmConfig): string[] {
-  const ids = [...udpAddresses(config)].flatMap(([id, { host }]) =>
+function loopbackAddresses(config: SwarmConfig): string[] {
+  const ids = [...memberAddresses(config)].flatMap(([id, { host }]) =>
     isLoopbackHost(host) ? id : [],
   );
   if (ids.length === 0) return [];
+  const { name, example } = unicastTransport(config)!;
   return [
-    `radio.udp gives ${ids.join(', ')} a loopback address, which no other board can reach; ` +
-      `use udp: "%id.local:7440", or each board's network address`,
+    `radio.${name} gives ${ids.join(', ')} a loopback address, which no other board can reach; ` +
+      `use ${example}, or each board's network address`,
   ];
 }
 
-function udpOf(config: SwarmConfig, id: string): Etc['udp'] {
-  const addresses = udpAddresses(config);
+function addressOf(config: SwarmConfig, id: string): Etc['address'] {
+  const addresses = memberAddresses(config);
   const own = addresses.get(id);
   if (own === undefined) return null;
   const usesMdns = [...addresses.values()].some(({ host }) => mdnsHostname(host) !== null);

@@ -9,7 +9,7 @@ import {
   parseSource,
   valueAt,
 } from '../../../firmware/config/index.ts';
-import { linksIn } from '../../../firmware/radio/index.ts';
+import { linksIn, type Transport } from '../../../firmware/radio/index.ts';
 import { SWARM_FILE } from './etc-files.ts';
 
 export interface Network {
@@ -41,9 +41,7 @@ export async function networkOf(id: string, read: ReadEtc): Promise<Network | nu
   return {
     namespace: typeof key === 'string' ? null : Buffer.from(key.ring.namespace).toString('hex'),
     ...(typeof key !== 'string' && { keyId: key.ring.sendingId }),
-    links: linksIn(swarm).flatMap(({ transport, written }) =>
-      endpoints(transport.name, written, id),
-    ),
+    links: linksIn(swarm).flatMap(({ transport, written }) => endpoints(transport, written, id)),
     ...(valueAt(swarm, ['hub']) !== undefined && {
       hub: String(valueAt(swarm, ['hub'])),
       hubUrl: String(valueAt(swarm, ['telemetry', 'mqtt'])),
@@ -63,7 +61,7 @@ export function separations(one: Network | null, other: Network | null): Separat
   if (one === null || other === null) return [];
   const found: Separation[] = [];
   if (one.namespace && other.namespace && one.namespace !== other.namespace) found.push('key');
-  // A common UDP link does not count beside a hub, because the network may block it.
+  // A common direct link does not count beside a hub, because the network may block it.
   const hasNewAccess = other.hubAccess !== undefined && other.hubAccess !== one.hubAccess;
   if (hasNewAccess || !one.links.some((link) => other.links.includes(link))) found.push('link');
   return found;
@@ -85,15 +83,15 @@ function parsed(text: string): unknown {
 }
 
 /** Omits credentials and device paths, which do not change who is at the other end. */
-function endpoints(transport: string, written: unknown, id: string): string[] {
+function endpoints(transport: Transport, written: unknown, id: string): string[] {
   // The first hosted pad turns a template into a list, in which the member keeps its address.
-  if (transport === 'udp' && typeof written === 'string')
+  if (transport.unicast && typeof written === 'string')
     return endpoints(transport, { [id]: written.replaceAll('%id', id) }, id);
   if (typeof written === 'string') {
     const url = parseBrokerUrl(written);
-    return [`${transport} ${typeof url === 'string' ? written : `${url.host}:${url.port}`}`];
+    return [`${transport.name} ${typeof url === 'string' ? written : `${url.host}:${url.port}`}`];
   }
   const entries = Object.entries(isMapping(written) ? written : {});
   const texts = entries.filter(([name]) => name !== 'path').map((entry) => JSON.stringify(entry));
-  return transport === 'udp' ? texts : [`${transport} ${texts.sort().join()}`];
+  return transport.unicast ? texts : [`${transport.name} ${texts.sort().join()}`];
 }

@@ -197,8 +197,8 @@ async function flashMember(
   applied.reports.set(id, report);
   const changes = report.verdict === 'good' ? boardChanges(facts, now, release.id) : null;
   reporter.done(`${id}: ${resultText(changes, release.manifest.version)}`);
-  // A UDP link is up as soon as its port is open, which proves little. A rollout waits for the peers.
-  if (!all && changes !== null && etc.udp !== null && report.health.radio === 'up')
+  // A direct link is up as soon as its port is open, which proves little. A rollout waits for the peers.
+  if (!all && changes !== null && etc.address !== null && report.health.radio === 'up')
     reporter.log(
       `${id} has not heard from any other member yet. This is expected for the first board; otherwise run ` +
         shell.manualCommand('sudo -u roost roost doctor'),

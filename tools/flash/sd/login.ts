@@ -7,12 +7,12 @@ import { type CardSettings, canCreateUser } from './settings.ts';
 
 type Login = Pick<CardSettings, 'host' | 'user'>;
 
-export function defaultLogin(id: string, address: string | null, udpHost?: string): Login {
+export function defaultLogin(id: string, address: string | null, linkHost?: string): Login {
   const { user, host } = parseSshAddress(address ?? '') ?? {};
   // Many routers publish a board's hostname in their own domain.
   const label = host === undefined || isIP(host) ? undefined : host.split('.')[0];
   return {
-    host: (mdnsHostname(host) ?? mdnsHostname(udpHost) ?? label ?? id).replaceAll('_', '-'),
+    host: (mdnsHostname(host) ?? mdnsHostname(linkHost) ?? label ?? id).replaceAll('_', '-'),
     user: user && canCreateUser(user) ? user : 'roost-admin',
   };
 }

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { describe, expect, test } from 'vitest';
 import {
-  formatUdpAddress,
+  formatAddress,
   isLoopbackHost,
   parseUdpAddress,
   udpAddressOf,
@@ -55,7 +55,7 @@ describe('a UDP address', () => {
       const address = parseUdpAddress(parts.join(''));
       if (!('host' in address)) continue;
       accepted += 1;
-      expect(parseUdpAddress(formatUdpAddress(address))).toEqual(address);
+      expect(parseUdpAddress(formatAddress(address))).toEqual(address);
       expect(address.port >= 1 && address.port <= 65_535).toBe(true);
       if (isIP(address.host.split('%')[0]!) === 0) expect(address.host).toMatch(/^\w[a-z\d.-]*$/);
     }
