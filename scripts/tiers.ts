@@ -1,6 +1,7 @@
 /** The tiers of tests: what a file needs in order to run, and with which options it runs. */
 
 import { existsSync, globSync, readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { TestUserConfig } from 'vitest/config';
 import { testsUsing } from './affected.ts';
@@ -68,6 +69,9 @@ export const BOARDS: string[] = [
 ];
 const MACHINES = ['test/system/machines/**/*.test.ts'];
 
+/** Each worker runs up to two swarms of real processes, and a core carries four. */
+const SWARM_WORKERS = Math.min(2 * availableParallelism(), 8);
+
 const UNIT_OPTIONS = {
   env: { ...FROM_SOURCES, ROOST_PART: 'unit' },
   // No unit test runs long enough for TurboFan, or has enough garbage for several threads.
@@ -106,14 +110,20 @@ export const GROUPS: readonly Group[] = [
       exclude: PROCESSES,
       testTimeout: 600_000,
       isolate: false,
-      maxWorkers: 5,
+      maxConcurrency: 2,
+      maxWorkers: SWARM_WORKERS,
     },
   },
   {
     name: 'processes',
     tier: 'integration',
     order: 1,
-    options: { include: PROCESSES, testTimeout: 600_000, maxConcurrency: 3, maxWorkers: 5 },
+    options: {
+      include: PROCESSES,
+      testTimeout: 600_000,
+      maxConcurrency: 2,
+      maxWorkers: SWARM_WORKERS,
+    },
   },
   {
     name: 'system',

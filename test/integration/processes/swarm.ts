@@ -72,6 +72,16 @@ interface StartOptions {
   readonly set?: readonly string[];
 }
 
+/** A process that has yet to trace its boot. `since` is a place in the traces. */
+interface Start {
+  readonly child: RunningProcess;
+  readonly since: number;
+  readonly atMs: number;
+}
+
+/** A member that has not booted by then counts as hanging, so the deadlines run. */
+const START_TIMEOUT_MS = 120_000;
+
 /** CLOCK_MONOTONIC in milliseconds, as the traces have it. */
 export function monoMs(): number {
   const [seconds, nanoseconds] = process.hrtime();
@@ -94,6 +104,7 @@ export class Swarm {
   private readonly traces = new Traces<TraceLine>();
   private readonly cleanups: (() => unknown)[] = [];
   private hasEnded = false;
+  private starts: Start[] = [];
 
   constructor(options: SwarmOptions, mosquitto: Mosquitto | null) {
     this.options = {
@@ -247,8 +258,18 @@ export class Swarm {
     if (this.channel) prioritize(child);
     this.processes.set(id, child);
     this.all.push(child);
+    this.starts.push({ child, since: this.mark(), atMs: monoMs() });
     return child;
   }
+
+  readonly isStarting = (): boolean => {
+    this.starts = this.starts.filter(({ child, since, atMs }) => {
+      const isBoot = ({ event, from }: TraceLine) => event === 'boot' && from === child.id;
+      const isPending = child.isAlive() && monoMs() - atMs < START_TIMEOUT_MS;
+      return isPending && !this.lines().slice(since).some(isBoot);
+    });
+    return this.starts.length > 0;
+  };
 
   /** Runs `cleanup` when the swarm is disposed, whether the test has passed or failed. */
   defer(cleanup: () => unknown): void {
@@ -264,7 +285,7 @@ export class Swarm {
 
   /** Waits for a condition, as long as for any other progress of the swarm. */
   until(what: string, condition: () => boolean | Promise<boolean>): Promise<void> {
-    return until(what, condition, this.waitTimeoutMs);
+    return until(what, condition, this.waitTimeoutMs, this.isStarting);
   }
 
   /** Starts everybody, by their ids or all. */
@@ -312,7 +333,7 @@ export class Swarm {
     since = this.mark(),
     withinMs = this.waitTimeoutMs,
   ): Promise<TraceLine> {
-    return this.traces.line(what, matches, since, withinMs);
+    return this.traces.line(what, matches, since, withinMs, this.isStarting);
   }
 
   /** Waits until there were so many entries after the mark, by each of these robots. */
@@ -332,7 +353,8 @@ export class Swarm {
       }
       return robots.every((robot) => (counts.get(robot) ?? 0) >= count);
     };
-    await until(`${count} entries each of ${robots.join()}`, look, withinMs).catch((error) => {
+    const what = `${count} entries each of ${robots.join()}`;
+    await until(what, look, withinMs, this.isStarting).catch((error) => {
       throw new Error(`${error.message}; so far ${JSON.stringify(Object.fromEntries(counts))}`);
     });
   }
@@ -491,6 +513,7 @@ export const PATIENT =
 
 /** Below the timeout of a test: vitest abandons a test that times out, and its swarm would keep running. */
 const SCENARIO_TIMEOUT_MS = 285_000;
+const TICK_MS = 500;
 
 /** Runs a scenario on a swarm, and stops every process of it, also when the scenario fails or hangs. */
 export async function withSwarm(
@@ -501,10 +524,13 @@ export async function withSwarm(
   const patient = { timing: defaultTiming(options), waitTimeoutMs: 60_000, ...options };
   const swarm = new Swarm(patient, needsBroker ? await startMosquitto() : null);
   const overdue = Promise.withResolvers<never>();
-  const timer = setTimeout(
-    () => overdue.reject(new Error(`the scenario did not finish within ${timeoutMs} ms`)),
-    timeoutMs,
-  );
+  let leftMs = timeoutMs;
+  let startsLeftMs = START_TIMEOUT_MS;
+  const timer = setInterval(() => {
+    if (startsLeftMs > 0 && swarm.isStarting()) startsLeftMs -= TICK_MS;
+    else leftMs -= TICK_MS;
+    if (leftMs < 0) overdue.reject(new Error(`the scenario did not finish within ${timeoutMs} ms`));
+  }, TICK_MS);
   try {
     await swarm.open();
     await Promise.race([scenario(swarm), overdue.promise]);
@@ -515,7 +541,7 @@ export async function withSwarm(
     console.error(`the run is kept in ${swarm.keep()}`);
     throw error;
   } finally {
-    clearTimeout(timer);
+    clearInterval(timer);
     await swarm.dispose();
   }
 }

@@ -29,6 +29,7 @@ export class Traces<Line> {
     matches: (line: Line) => boolean,
     since: number,
     withinMs: number,
+    isStarting?: () => boolean,
   ): Promise<Line> {
     let at = since;
     let found: Line | undefined;
@@ -40,6 +41,7 @@ export class Traces<Line> {
         return found !== undefined;
       },
       withinMs,
+      isStarting,
     );
     return found!;
   }
