@@ -4,7 +4,7 @@
  */
 
 import { randomUUID } from 'node:crypto';
-import { realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type FileLayer, systemFiles } from './files.ts';
 
@@ -48,6 +48,8 @@ export function writeAtomically(path: string, text: string, newMode = 0o644): vo
   const draft = `${target}.${randomUUID().slice(0, 8)}.next`;
   try {
     writeFileSync(draft, text, { mode: found === undefined ? newMode : found.mode & 0o777 });
+    // The umask has reduced that mode.
+    if (found !== undefined) chmodSync(draft, found.mode & 0o777);
     renameSync(draft, target);
   } finally {
     rmSync(draft, { force: true });

@@ -3,7 +3,7 @@
  * comments, order and formatting are preserved.
  */
 
-import { readFile, realpath, stat } from 'node:fs/promises';
+import { chmod, readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { isScalar, parseDocument } from 'yaml';
 import {
@@ -58,6 +58,8 @@ export async function writeBoardNumber(
     const mark = bytesBefore.subarray(0, UTF8_MARK.length).equals(UTF8_MARK) ? UTF8_MARK : [];
     const bytes = Uint8Array.from([...mark, ...new TextEncoder().encode(text)]);
     await replaceFile(dirname(target), basename(target), bytes, files, mode & 0o777);
+    // The umask has reduced that mode.
+    await chmod(target, mode & 0o777);
   } catch (error) {
     if (typeof (error as NodeJS.ErrnoException).code !== 'string') throw error;
     throw new StoreError(describeFileError('change', shown, error));

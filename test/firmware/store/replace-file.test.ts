@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import {
+  chmodSync,
   closeSync,
   constants,
   lstatSync,
@@ -22,6 +23,16 @@ test('a file keeps its mode, and its neighbours are left alone', () => {
   writeAtomically(path, 'new');
   expect([readFileSync(path, 'utf8'), lstatSync(path).mode & 0o777]).toEqual(['new', 0o600]);
   expect(readFileSync(`${path}.next`, 'utf8')).toBe('mine');
+});
+
+test('a replaced file keeps its mode under a strict umask', () => {
+  const umask = process.umask(0o077);
+  onTestFinished(() => void process.umask(umask));
+  const path = join(folder, 'swarm.yaml');
+  writeFileSync(path, 'old');
+  chmodSync(path, 0o664);
+  writeAtomically(path, 'new');
+  expect([readFileSync(path, 'utf8'), lstatSync(path).mode & 0o777]).toEqual(['new', 0o664]);
 });
 
 test('writing to a symlink updates its target', () => {

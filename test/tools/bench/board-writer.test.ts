@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { readBoardFile } from '../../../firmware/config/board-file.ts';
 import { ConfigError } from '../../../firmware/config/config-error.ts';
 import { shippedBoardFile } from '../../../firmware/config/default-boards.ts';
@@ -68,6 +68,8 @@ test('a value is written in any layout of the file', async () => {
 });
 
 test('the file keeps its permissions, and a link to it stays a link', async () => {
+  const umask = process.umask(0o077);
+  onTestFinished(() => void process.umask(umask));
   chmodSync(file, 0o640);
   const link = join(home, 'link.yaml');
   symlinkSync('r1.yaml', link);
