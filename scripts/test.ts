@@ -42,6 +42,8 @@ if (toProvision.length > 0) {
   if (status !== 0 && !selection.isFiltered) process.exit(1);
 }
 
+// Tests create files that other users must be able to read.
+process.umask(0o022);
 const scratch = mkdtempSync(join(tmpdir(), 'roost-tests-'));
 // The times of all files are kept after a complete tier or area, for finding what to shorten.
 const timesFolder = selection.isFiltered ? scratch : join(ROOT, 'node_modules/.cache/test-times');

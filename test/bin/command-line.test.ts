@@ -156,14 +156,14 @@ describe('errors', () => {
   });
 
   test('name the command as it was invoked, except in JSON', async () => {
-    const env = { ROOST_COMMAND: LAUNCHER };
+    const env = { ROOST_COMMAND: '/opt/bin/roost' };
     const args = ['check', '-c', 'none.yaml', '--json'];
     const { stdout, stderr } = await roostHere(args, { cwd: folder, env });
-    expect(stderr).toContain(` ${LAUNCHER} init`);
+    expect(stderr).toContain(' /opt/bin/roost init');
     expect(stdout).toContain(' roost init');
     const help = await roostHere(['help', 'sim'], { cwd: folder, env });
     expect(help.stdout).toMatch(/^Usage: roost sim /);
-    expect(help.stdout).toContain(`\n  ${LAUNCHER} sim --seed 7`);
+    expect(help.stdout).toContain('\n  /opt/bin/roost sim --seed 7');
   });
 
   test('a failed write to stdout exits with 1', () => {
