@@ -135,7 +135,7 @@ export const ADMISSION: readonly Mutant[] = [
     endangers: 'S6',
     file: 'src/protocol/acceptor.ts',
     find: '    if (this.faulty)',
-    replace: '    if (this.faulty && now < 0)',
+    replace: '    if (this.faulty && context.now < 0)',
     hunt: within(5, { ...only('pad-fault'), speed: 600 }),
   },
   {

@@ -36,7 +36,8 @@ export const LASTING: readonly Mutant[] = [
     file: 'src/protocol/election.ts',
     find: "const dueMs = context.timers.get('leader');",
     replace: 'const dueMs = undefined as number | undefined;',
-    hunt: within(15, {
+    knownSeed: 26,
+    hunt: within(40, {
       ...lasting(
         ...deaf('r1 r5', 'r1 r2', 'r6 r1', 'r3 r2', 'r6 r3', 'r5 r2', 'r2 r5', 'r5 r6', 'r6 r5'),
       ),

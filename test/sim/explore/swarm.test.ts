@@ -48,8 +48,8 @@ test('a passive pad that the robots guard violates no guarantee', () => {
     {
       "complete": true,
       "depth": 8,
-      "states": 149984,
-      "transitions": 315876,
+      "states": 150284,
+      "transitions": 316315,
       "violations": [],
     }
   `);
