@@ -25,6 +25,7 @@ import { HEARING_MS } from './reports.ts';
 import { alarmOf, DEFECT_CODES, FORK_CODE, LINK_CODES, SUSPECT_PAD_CODES } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
+const VOTELESS_CODES = codesWith('voteless');
 /** How long a replaced leader may take to learn of its successor. */
 const OUSTED_GRACE_MS = 2000;
 /** A member reports a link as down until it has worked for 10 s. */
@@ -108,9 +109,7 @@ function noLeader({ leader, online, members }: ZoneFacts, zone: ZoneAnalysis): C
   if (!zone.robots.some((robot) => isUp(robot) && zone.needsLeader(robot))) return null;
   const count = `${up} of ${voters.length} robots ${up === 1 ? 'is' : 'are'} online`;
   const needed = Math.floor(voters.length / 2) + 1 - up;
-  const voteless = voters
-    .filter(isUp)
-    .flatMap((one) => alarmOf(one, ...codesWith('voteless'))?.id ?? []);
+  const voteless = voters.filter(isUp).flatMap((one) => alarmOf(one, ...VOTELESS_CODES)?.id ?? []);
   const lacksVotes = needed + voteless.length > 0;
   const fix =
     needed > 0
