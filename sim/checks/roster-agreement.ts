@@ -6,6 +6,7 @@
  */
 import {
   type History,
+  hasAgreed,
   isPassive,
   type MemberIndex,
   type Message,
@@ -33,8 +34,7 @@ export class RosterAgreement implements Check {
   }
 
   onSay(host: Host, message: Message): void {
-    if (message.kind === 'have' && (message.agreed !== 0 || message.proposal !== undefined))
-      this.noteAgreed(host);
+    if (message.kind === 'have' && hasAgreed(message)) this.noteAgreed(host);
     if (message.kind !== 'change') return;
     const { version, change, made } = message;
     if (!made) {

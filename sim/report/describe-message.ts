@@ -3,6 +3,7 @@ import {
   type Attempt,
   type Change,
   type Fence,
+  hasAgreed,
   isControllerFence,
   isSame,
   type LeaseReport,
@@ -74,7 +75,7 @@ export function describeMessage(message: Message, participants: Participants): s
     case 'change':
       return `${message.made ? 'committed' : 'proposed'} in epoch ${message.epoch}: version ${message.version} of the member list, ${describeChange(message, participants)}`;
     case 'have':
-      return `version ${message.version} of the member list${message.agreed === 0 && message.proposal === undefined ? '' : ', agrees to the next version'}`;
+      return `version ${message.version} of the member list${hasAgreed(message) ? ', agrees to the next version' : ''}`;
     case 'history':
       return `version ${message.version} of the member list is named ${message.name.toString(16)}${message.conflict === 'none' ? '' : ', hears a conflicting list'}`;
     case 'copy':

@@ -60,6 +60,7 @@ export {
   type Have,
   type Hello,
   type Hold,
+  hasAgreed,
   isPadMessage,
   type LeaseReport,
   type Message,

@@ -33,6 +33,7 @@ import type { Leader } from './leader.ts';
 import {
   type Change,
   type Have,
+  hasAgreed,
   isPadMessage,
   type Message,
   type MessageKind,
@@ -440,8 +441,7 @@ export class Membership {
     if (this.forks.isDisputed) return;
     if (this.noteHaving(from)) this.advanceChange();
     const { agreed } = context.durable;
-    const hasAgreed = have.agreed !== 0 || have.proposal !== undefined;
-    if (!hasAgreed && agreed?.change.place === from) this.sendProposal();
+    if (!hasAgreed(have) && agreed?.change.place === from) this.sendProposal();
     if (agreed && this.isAgreement(from, have, agreed)) this.noteAgreed(from);
   }
 

@@ -260,6 +260,11 @@ export interface Have extends RosterState {
   readonly proposal?: number;
 }
 
+/** Whether the sender agrees to any proposal. */
+export function hasAgreed({ agreed, proposal }: Have): boolean {
+  return agreed !== 0 || proposal !== undefined;
+}
+
 /** A conflict is `settled` if one of the histories prevails, and `open` if it needs an operator. */
 export const CONFLICTS = ['none', 'settled', 'open'] as const;
 type Conflict = (typeof CONFLICTS)[number];
