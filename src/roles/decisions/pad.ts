@@ -129,7 +129,11 @@ function secondPad(situation: Situation, { pad, second }: Awaited): PadOutlook |
   const isImpatient = isCritical || usedPercent >= WORTHWHILE_PERCENT;
   // A pad that looks free may still be broken, which is not worth a place in a second queue.
   const mayProbe = !kept || isCritical;
-  const sooner = usable.filter((other) => stayersAt(other) < ahead && (mayProbe || other.occupant));
+  // A top-up gives way only at the midpoint, so an empty pad is sooner than that too.
+  const isBehindTopUp = !kept && first.occupant?.use === 'top-up';
+  const isSooner = (other: PadOutlook): boolean =>
+    stayersAt(other) < ahead || (isBehindTopUp && visitsAhead(other) === 0);
+  const sooner = usable.filter((other) => isSooner(other) && (mayProbe || other.occupant));
   if (isImpatient) return bestOf(situation, sooner);
   // Otherwise, only a pad that no robot needs counts. The robots ahead get time to request it first.
   const isLeftOver = ({ atMs, spareSinceMs }: PadOutlook): boolean =>

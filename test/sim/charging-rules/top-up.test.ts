@@ -65,6 +65,20 @@ describe('a top-up', () => {
     expect([pad === null, c.pad, a.pad === null]).toEqual([false, pad, false]);
   });
 
+  it('keeps no robot waiting once another pad is free', () => {
+    const { run, a, b, c } = openSite({ topUpBelow: 70 }, { pads: 2 });
+    a.setLevel(33);
+    run(50);
+    const { pad } = a;
+    b.setLevel(40);
+    run(2);
+    c.setLevel(30);
+    run(12);
+    expect([a.pad, c.pad]).toEqual([null, pad]);
+    run(50);
+    expect(b.levelsAt('leave')).toEqual([90]);
+  });
+
   it('raises no alarm, and is not repeated, if the battery takes nothing', () => {
     const { run, a, alarms } = openSite({ topUpBelow: 85 });
     a.capacity = 75;

@@ -77,6 +77,14 @@ describe('a queued robot', () => {
     expect(next({ ...numbered(occupiedPad(before), other), ...change })).toMatchObject({ pad: 0, second });
   });
 
+  test.each([
+    ['also requests a free pad', freePad(), 1],
+    ['ignores another top-up', usedFor('top-up'), null],
+    ['ignores a pad that has failed it', SUSPECT, null],
+  ])('that waits for a top-up %s', (_, other, second) => {
+    expect(next(numbered(usedFor('top-up'), other))).toMatchObject({ pad: 0, second });
+  });
+
   test('withdraws from a broken pad only if another one works, and keeps its second queue', () => {
     expect(next(numbered(BROKEN, BROKEN))?.pad).toBe(0);
     expect(next(numbered(BROKEN, occupiedPad()))).toBeNull();
