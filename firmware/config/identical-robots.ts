@@ -1,6 +1,6 @@
 /**
  * `robots: 12`: a count instead of a list, for identical robots. Each robot draws one of the slots
- * robot-1, robot-2, ... at its first start, and keeps it (docs/run/identical-robots.md).
+ * robot-1, robot-2, ... at its first start, and keeps it (docs/reference/large-sites.md).
  *
  * The count is expanded to a list before validation, so all other code handles only lists.
  */

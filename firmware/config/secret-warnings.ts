@@ -32,7 +32,7 @@ function passphrase(bytes: Uint8Array, where: string): string[] {
   if (!isPassphrase(bytes)) return [];
   return [
     `${where}: the key is a passphrase, which is easier to guess than a random key; ` +
-      `replace it (see docs/run/keys.md). To print the current key as hex digits, run: od -An -v -tx1 ${quoted(where)}`,
+      `replace it (see docs/run/fleet.md). To print the current key as hex digits, run: od -An -v -tx1 ${quoted(where)}`,
   ];
 }
 

@@ -166,7 +166,7 @@ export function addedPads(value: unknown, { anonymous = false } = {}): Finding[]
     if (anonymous)
       return refuse(
         'a pad cannot be added to a running swarm of identical robots',
-        'remove addedAfter and start a new swarm (see docs/run/operating.md)',
+        'remove addedAfter and start a new swarm (see docs/run/fleet.md)',
       );
     if (initialPads.length === 0)
       return refuse(
@@ -182,7 +182,7 @@ export function addedPads(value: unknown, { anonymous = false } = {}): Finding[]
     if (isPassive(writtenGuard(member)) && !hasPassive)
       return refuse(
         'a pad with guard: robots cannot be added to a zone that started without such a pad',
-        'give the pad a controller, or start a new swarm (see docs/run/operating.md)',
+        'give the pad a controller, or start a new swarm (see docs/run/fleet.md)',
       );
     if (others.length + pads.length <= MAX_ROBOTS) return [];
     return refuse(

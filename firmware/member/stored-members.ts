@@ -124,7 +124,7 @@ function contradictionOf(config: Swarm, durable: Durable, states: States): Contr
   if (config.anonymous)
     return {
       what: 'the number of robots or the list of pads has changed',
-      fix: 'restore them, or start a new swarm (docs/run/operating.md)',
+      fix: 'restore them, or start a new swarm (docs/run/fleet.md)',
     };
   const index = memberOf(roster, id);
   if (index === null)

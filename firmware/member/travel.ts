@@ -1,5 +1,5 @@
 /**
- * Moves a robot between the zones of one swarm file (docs/run/zones.md). The current zone is saved
+ * Moves a robot between the zones of one swarm file (docs/reference/large-sites.md). The current zone is saved
  * on disk, so that the robot resumes there after a power cut.
  */
 

@@ -1,6 +1,6 @@
 /**
  * Writes the member's health to a small file, so that a new firmware can be checked without a
- * broker. The guard rolls back firmware that does not become healthy (docs/run/board.md).
+ * broker. The guard rolls back firmware that does not become healthy (docs/reference/services.md).
  *
  * Each line is `KEY=VALUE`, for shell scripts. The file is replaced atomically but not flushed,
  * because it is in /run and describes only this process.

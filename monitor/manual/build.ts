@@ -33,7 +33,7 @@ export function renderPage(path: string, markdown: string): string {
 <link rel="stylesheet" href="${top}manual.css">
 <nav><a href="${top}../">Swarm</a> <a href="${top}index.html">Manual</a> <small>r3 and p1 are examples</small></nav>
 <main>
-${withUniqueRows(body)}</main>
+${body}</main>
 </html>
 `;
 }
@@ -75,11 +75,6 @@ function rendererOf(path: string): RendererObject {
       return `<table><thead><tr>${head}</tr></thead><tbody>\n${lines.join('')}</tbody></table>\n`;
     },
   };
-}
-
-/** A code that both the monitor and members raise has two rows. The last one has the fix. */
-function withUniqueRows(html: string): string {
-  return html.replace(/<tr id="[^"]+">/g, (tag, at) => (html.lastIndexOf(tag) > at ? '<tr>' : tag));
 }
 
 function servedPath(path: string): string {

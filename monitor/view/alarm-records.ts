@@ -120,7 +120,6 @@ export const MONITOR_ALARMS = {
     // A robot is parked for a moment between two requests, and after its start.
     graceMs: 5000,
     holdMs: 3000,
-    manual: 'A robot at or below `criticalBelow` is waiting or parked.',
   },
   'pad-not-charging': {
     ...REPORTED_CRITICAL,
@@ -154,7 +153,7 @@ export const MONITOR_ALARMS = {
     prefix: 'pads-overloaded',
     // Longer than a robot's visit to a failed pad, which seems to work meanwhile.
     holdMs: 30 * 60_000,
-    manual: 'For 5 minutes, the robots have needed more pads than are working. Repair or add pads.',
+    manual: 'For 5 minutes, the robots have needed more pads than are working. Fix or add pads.',
   },
   'queue-stalled': {
     kind: 'token-old',
@@ -172,7 +171,6 @@ export const MONITOR_ALARMS = {
   },
   'no-majority': {
     ...LEADERLESS,
-    manual: 'Too few robots are online to elect a leader, which keeps a robot from charging.',
   },
   'no-leader': {
     ...LEADERLESS,
@@ -182,7 +180,6 @@ export const MONITOR_ALARMS = {
   'two-leaders': {
     ...RIVALS,
     severity: 'critical',
-    manual: 'Two members claim to have won the same election.',
   },
   'stale-leader': {
     ...RIVALS,

@@ -42,7 +42,7 @@ interface Watch {
   mayKeepPad: boolean;
 }
 
-/** The approach deadline of docs/reference/charging-rules.md, duplicated to catch changes. */
+/** The approach deadline of docs/run/supervision.md, duplicated to catch changes. */
 const DOCKING_MS = 10_000;
 const TRIP_FACTOR = 10;
 const FIRST_TRIPS = 3;

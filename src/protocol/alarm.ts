@@ -71,7 +71,7 @@ const LOST_STATE = {
 } as const;
 const LOST_LINK = {
   fix: 'Run `sudo roost doctor` on an affected member to test each link.',
-  see: 'run/redundancy.md#when-a-link-is-lost',
+  see: 'run/troubleshooting.md#a-link-is-down',
 } as const;
 const CHECK_LOG = 'Check {id} and its log.';
 const MOVED = roost('release', PAD, ID);
@@ -89,7 +89,7 @@ const SWARM = {
     ...DETAILED_WARNING,
     text: 'Two leaders were elected in one epoch',
     fix: 'Stop the swarm, check for cloned members and restored state files, then start a new swarm.',
-    see: 'run/operating.md#a-new-swarm',
+    see: 'run/fleet.md#a-new-swarm',
   },
   'state-lost': {
     ...WARNING,
@@ -122,7 +122,7 @@ const SWARM = {
     details:
       'Members were changed while others were switched off. Only pads with guard: controller admit robots.',
     fix: advise`Switch on all robots, and run ${FLASH_ALL} or ${UP}.`,
-    see: 'run/routine.md#when-roost-asks-you-to-confirm-a-repair',
+    see: 'run/fleet.md#when-roost-asks-you-to-confirm-a-repair',
   },
   'join-incomplete': {
     ...WARNING,
@@ -301,7 +301,7 @@ const ROBOT = {
     text: '{id} has charged without a turn, and may be on {pad} or on a cable',
     details: 'It has no dock sensor, so it stands still, and the other robots keep off.',
     fix: advise`Is {id} on a cable, away from the pads? Then run ${roost('hold', ID)}, and resume it after you unplug it. Otherwise, clear its way and run ${roost('release', ID)}, which undocks it. Or carry it out of the way, and run ${MOVED}.`,
-    see: 'run/supervision.md#robots-without-a-dock-sensor',
+    see: 'run/cables.md#robots-without-a-dock-sensor',
   },
   'docked-out-of-turn': {
     ...WARNING,
@@ -384,7 +384,7 @@ const BOARD = {
     ...FAULT,
     text: 'More than 0.3 A flowed for 2 s with the relay open',
     fix: '**Unplug the charger**, because the relay may be welded. If the reading remains, calibrate the sensor.',
-    see: 'start/bench.md#acs712',
+    see: 'start/hardware.md#acs712',
   },
   'relay-not-closing': {
     ...FAULT,
@@ -522,14 +522,14 @@ const DRIVER = {
     text: 'Nav2 is not running on {id}, or is not active',
     details: 'A docked robot stays, and adds `blocking-pad` if another robot needs the dock.',
     fix: 'Start Nav2 on {id}, and set its initial pose.',
-    see: 'start/ros2.md#when-nav2-is-unavailable',
+    see: 'reference/ros2.md#when-nav2-is-unavailable',
   },
   'charging-off-dock': {
     ...DETAILED_WARNING,
     traits: ['grounded'],
     text: '{id} may be charging by cable, so Roost does not drive it',
     fix: advise`Unplug {id} when it has enough charge. If it has no cable, run ${roost('release', ID)}, or correct its ROS 2 localization. For a solar panel, set \`charging.offDock: onboard\`.`,
-    see: 'run/supervision.md#charging-by-cable',
+    see: 'run/cables.md',
   },
   'docking-failed': {
     ...DETAILED_WARNING,

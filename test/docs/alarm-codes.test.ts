@@ -16,10 +16,9 @@ function sources(pattern: string): string {
   return files.map(read).join('\n');
 }
 
-test('docs/run/alarms.md has a row for every code, and for no other', () => {
+test('docs/run/alarms.md has one row for every code, and for no other', () => {
   const rows = read('docs/run/alarms.md').matchAll(/^\| `([a-z-]+)` \|/gm);
-  const documented = new Set([...rows].map(([, code]) => code));
-  expect([...documented].sort()).toEqual(CODES.toSorted());
+  expect([...rows].map(([, code]) => code).sort()).toEqual(CODES.toSorted());
 });
 
 test('every code is a keyword that the monitor accepts', () => {

@@ -3,15 +3,16 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { buildProgram } from '../../bin/program.ts';
 import { MONITOR_ALARMS, type MonitorAlarmRecord } from '../../monitor/view/alarm-records.ts';
 import { commandLine, partsOf } from '../../src/protocol/fix.ts';
-import { ALARM_GROUPS, type AlarmRecord } from '../../src/protocol/index.ts';
+import { ALARM_GROUPS, alarmRecord } from '../../src/protocol/index.ts';
 import { TRANSITIONS } from '../../src/roles/index.ts';
+
+const DOCS = join(import.meta.dirname, '../../docs');
 
 /** Replaces what stands between `<!-- generated: NAME -->` and `<!-- end -->`. */
 async function expectGenerated(page: string, parts: Readonly<Record<string, readonly string[]>>) {
-  const file = join(import.meta.dirname, '../../docs', page);
+  const file = join(DOCS, page);
   const found: string[] = [];
   const text = readFileSync(file, 'utf8').replace(
     /<!-- generated: (.+) -->\n[\s\S]*?<!-- end -->/g,
@@ -38,7 +39,7 @@ test('the state diagram shows the transition table', async () => {
       const before = states.filter(([, after]) => after.includes(state as never));
       return `| \`${state}\` | ${list(before.map(([name]) => name))} | ${list(next)} |`;
     });
-  await expectGenerated('reference/charging-rules.md', {
+  await expectGenerated('inside/charging-rules.md', {
     states: [
       ...['```mermaid', 'stateDiagram-v2', '    [*] --> working', ...arrows, '```', ''],
       ...['| Other state | Can follow | Can lead to |', '| --- | --- | --- |', ...rows],
@@ -46,35 +47,39 @@ test('the state diagram shows the transition table', async () => {
   });
 });
 
-test('the tables of alarms show the record of each code', async () => {
-  const tables = Object.entries(ALARM_GROUPS).map(([group, records]) => {
-    const rows = Object.entries<AlarmRecord>(records).map(([code, record]) => {
-      const { severity, text, details, fix, see } = record;
-      const advice = partsOf(fix).map((part) =>
-        typeof part === 'string' ? part : `\`${commandLine(part)}\``,
-      );
-      const words = [`${text}.`, details, advice.join(''), see && `[More](../${see})`]
-        .filter(Boolean)
-        .join(' ');
-      const id = group === 'pad' ? 'p1' : 'r3';
-      return `| \`${code}\` | ${severity} | ${words.replaceAll('{id}', id).replaceAll(/\{pad(Id)?\}/g, 'p1')} |`;
-    });
-    return [group, ['| Code | Severity | Meaning and fix |', '| --- | --- | --- |', ...rows]];
-  });
-  const rows = Object.entries<MonitorAlarmRecord>(MONITOR_ALARMS).flatMap(
-    ([code, { kind, manual }]) => (manual ? `| \`${code}\` | \`${kind}\` | ${manual} |` : []),
+function rowOf(code: string): string {
+  const manual = (MONITOR_ALARMS as Record<string, MonitorAlarmRecord>)[code]?.manual;
+  if (manual) return `| \`${code}\` | ${manual} |`;
+  const { severity, text, details, fix, see } = alarmRecord(code);
+  const advice = partsOf(fix).map((part) =>
+    typeof part === 'string' ? part : `\`${commandLine(part)}\``,
   );
-  const monitor = ['| Code | Kind | Meaning and fix |', '| --- | --- | --- |', ...rows];
-  await expectGenerated('run/alarms.md', { ...Object.fromEntries(tables), monitor });
+  const label = { warning: '', critical: '**Critical.**', fault: '**Fault.**' }[severity];
+  const more = see && `[More](../${see})`;
+  const words = [label, `${text}.`, details, advice.join(''), more].filter(Boolean);
+  const id = code in ALARM_GROUPS.pad ? 'p1' : 'r3';
+  return `| \`${code}\` | ${words
+    .join(' ')
+    .replaceAll('{id}', id)
+    .replaceAll(/\{pad(Id)?\}/g, 'p1')} |`;
+}
+
+// The page groups the codes: each marker lists those of its table.
+test('the tables of alarms show the record of each code', async () => {
+  const page = readFileSync(join(DOCS, 'run/alarms.md'), 'utf8');
+  const tables = [...page.matchAll(/<!-- generated: (.+) -->/g)].map(([, codes]) => [
+    codes,
+    ['| Code | Meaning and fix |', '| --- | --- |', ...codes!.split(' ').map(rowOf)],
+  ]);
+  await expectGenerated('run/alarms.md', Object.fromEntries(tables));
 });
 
-test('the list of commands shows the description of each command', async () => {
-  const program = buildProgram();
-  const rows = program
-    .createHelp()
-    .visibleCommands(program)
-    .map((command) => `| \`${command.name()}\` | ${command.description()} |`);
-  await expectGenerated('reference/commands.md', {
-    commands: ['| Command | Use it to |', '| --- | --- |', ...rows.sort()],
+test("the table of kinds lists the monitor's codes", async () => {
+  const byKind = Map.groupBy(Object.entries(MONITOR_ALARMS), ([, { kind }]) => kind);
+  const rows = [...byKind].map(
+    ([kind, alarms]) => `| \`${kind}\` | ${alarms.map(([code]) => `\`${code}\``).join(', ')} |`,
+  );
+  await expectGenerated('reference/monitoring.md', {
+    kinds: ['| Kind | Codes |', '| --- | --- |', ...rows],
   });
 });

@@ -36,7 +36,9 @@ test('each page of the path ends with a link to the next', () => {
 });
 
 test.each(PATH)('%s needs neither a checkout nor protocol terms', (page) => {
-  expect(read(page)).not.toMatch(/bin\/roost|npm (ci|run|start)|[ "`]examples\//);
+  // The first step builds the package.
+  const text = page === PATH[0] ? read(page).replace('npm ci', '') : read(page);
+  expect(text).not.toMatch(/bin\/roost|npm (ci|run|start)|[ "`]examples\//);
   expect(read(page)).not.toMatch(/\b(token(?!=)|lease|vote|epoch)/i);
 });
 
@@ -50,4 +52,9 @@ test('no guide names a release of Roost, because upgrading has its own page', ()
       ?.some((number) => releases.includes(number)),
   );
   expect(naming).toEqual([]);
+});
+
+test("the README's robot is the example that is type-checked and run", () => {
+  const [, code] = /^```ts\n([\s\S]*?)\n```$/m.exec(read('../README.md'))!;
+  expect(code).toBe(read('../examples/minimal.ts'));
 });

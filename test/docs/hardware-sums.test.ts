@@ -12,7 +12,7 @@ import { sensorRules } from '../../tools/flash/sd/system-setup.ts';
 const root = join(import.meta.dirname, '../..');
 const read = (file: string) => readFileSync(join(root, file), 'utf8');
 const circuits = read('docs/reference/circuits.md');
-const calibration = read('docs/start/bench.md');
+const calibration = read('docs/start/hardware.md');
 const board = (name: string) => parse(read(`hardware/boards/${name}.yaml`));
 
 test('the timer of a Raspberry Pi outlasts the pulses and ends within 2.5 s, whichever chip it is', () => {

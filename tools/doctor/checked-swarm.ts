@@ -49,7 +49,7 @@ export function warningsOf(config: SwarmConfig): string[] {
 
 /**
  * Without a pad controller that remembers slots, the robot count must not be exceeded
- * (docs/run/identical-robots.md).
+ * (docs/reference/large-sites.md).
  */
 function slotWarnings({ roster, anonymous }: SwarmConfig): string[] {
   if (!anonymous || roster.pads.some(hasController)) return [];

@@ -66,7 +66,7 @@ export function openAdministrator(
     throw configError(
       shownPath(path),
       `this is the key file of the member ${loaded.member}, not the administrator's`,
-      'run this command on the machine that has the administrator\'s key file; if that is lost, see "Replace lost keys" in docs/run/keys.md',
+      'run this command on the machine that has the administrator\'s key file; if that is lost, see "Replace lost keys" in docs/run/fleet.md',
     );
   };
   let file = load();

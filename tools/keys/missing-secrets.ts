@@ -30,7 +30,7 @@ export function withMissingSecrets(
     column: null,
     path: '',
     what: `this folder also lacks ${others.join(', ')}`,
-    mend: 'Git ignores these secrets, so copy them all from the folder that flashed last, or see "Replace lost keys" in docs/run/keys.md',
+    mend: 'Git ignores these secrets, so copy them all from the folder that flashed last, or see "Replace lost keys" in docs/run/fleet.md',
   };
   return new ConfigError(config, [...error.problems, problem]);
 }

@@ -16,6 +16,6 @@ export function requirePerMemberKeys(
   throw configError(
     shownPath(file),
     'identical robots share one key file, so they cannot get individual keys or a new key while running',
-    'to change the key, generate a new one and reflash all members with empty state directories (docs/run/identical-robots.md)',
+    'to change the key, generate a new one and reflash all members with empty state directories (docs/reference/large-sites.md)',
   );
 }

@@ -165,8 +165,8 @@ function validateNewcomer(path: string, config: SwarmConfig, newcomer: Newcomer)
       path,
       `cannot add a named ${role} to a swarm of identical robots`,
       role === 'robot'
-        ? 'turn the new robot on, and it takes a free slot automatically. Adding slots requires a new swarm (docs/run/operating.md)'
-        : 'adding a pad requires a new swarm (docs/run/operating.md)',
+        ? 'turn the new robot on, and it takes a free slot automatically. Adding slots requires a new swarm (docs/run/fleet.md)'
+        : 'adding a pad requires a new swarm (docs/run/fleet.md)',
     );
   // A forgotten --pad would add a robot, and ids cannot be reused.
   const stem = (name: string) => name.replace(/\d+$/, '');

@@ -81,6 +81,6 @@ function refuse({ file }: SwarmConfig, obstacle: Obstacle | null): void {
   throw configError(
     shownPath(file),
     `${obstacle.reason}, which the deployed swarm cannot accept`,
-    `${obstacle.fix ?? 'undo the edit'}, or follow "A new swarm" in docs/run/operating.md. Nothing was changed`,
+    `${obstacle.fix ?? 'undo the edit'}, or follow "A new swarm" in docs/run/fleet.md. Nothing was changed`,
   );
 }

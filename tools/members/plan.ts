@@ -156,7 +156,7 @@ function planFrom(
   );
   const boards = local?.deployed ? local.members : local?.boards;
   if (typeof renumbered === 'string')
-    warnings.push(`${renumbered}, which requires a new swarm (see docs/run/operating.md)`);
+    warnings.push(`${renumbered}, which requires a new swarm (see docs/run/fleet.md)`);
   return {
     config,
     steps: [

@@ -147,7 +147,7 @@ function candidatesOf(config: SwarmConfig, { file, set }: StartRequest): Candida
   };
   /**
    * Each identical robot gets its own state folder and draws its own slot
-   * (docs/run/identical-robots.md).
+   * (docs/reference/large-sites.md).
    */
   const alike = (slot: string, index: number): Candidate => {
     const id = `board-${index + 1}`;

@@ -149,7 +149,7 @@ async function openAnyBody(
 export function fullText({ roster }: SwarmConfig): string {
   return (
     `all ${roster.robots.length} robot slots are taken, so this robot cannot join or charge; ` +
-    'remove it, or give the swarm more slots and new state (docs/run/identical-robots.md)'
+    'remove it, or give the swarm more slots and new state (docs/reference/large-sites.md)'
   );
 }
 

@@ -1,5 +1,5 @@
 /**
- * Unicast UDP as a radio: each frame is one datagram to every other member (docs/run/udp.md).
+ * Unicast UDP as a radio: each frame is one datagram to every other member (docs/reference/without-hub.md).
  *
  * Idle members send no protocol frames, so the link adds heartbeats. They tell peers of a new
  * address, and distinguish a quiet network from a broken one.

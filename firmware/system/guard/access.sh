@@ -1,4 +1,4 @@
-# What the user's program may use (docs/run/board.md). A deployment's roost-access.list is checked against this board
+# What the user's program may use (docs/reference/services.md). A deployment's roost-access.list is checked against this board
 # before the switch, and becomes the drop-in roost-access.conf beside it.
 #
 # The member's units link to that drop-in through `current`, and systemd ignores a dangling link. So grants switch and

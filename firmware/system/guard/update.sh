@@ -1,4 +1,4 @@
-# An update that the member has received over MQTT (docs/run/update-over-mqtt.md). The member is nobody's confidant: what lies in its
+# An update that the member has received over MQTT (docs/reference/update-over-mqtt.md). The member is nobody's confidant: what lies in its
 # folder is copied to where it can't reach it, without links and devices, and only then looked at.
 #
 # What comes of it stands in update-result, which the member reads and tells: order, phase, deployment, reason. While the

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Checks the Wi-Fi once, for roost-wifi.service (docs/run/board.md).
+# Checks the Wi-Fi once, for roost-wifi.service (docs/reference/services.md).
 #
 # After one failed handshake, NetworkManager assumes that the password is wrong and stops trying, whatever its retry
 # settings are. Only an explicit activation clears that. This script edits no profile, and activates one only on an idle

@@ -1,6 +1,6 @@
 /**
  * The VDA 5050 status feed of one robot: connection and state for a fleet tool, and the few instant
- * actions that apply to charging. It is not a compliant implementation (docs/run/vda5050.md).
+ * actions that apply to charging. It is not a compliant implementation (docs/reference/vda5050.md).
  *
  * The feed has its own connection, because a connection has only one last will and the member's
  * telemetry already uses one.

@@ -121,7 +121,7 @@ function expiringCertificate(certificate: ExpiringCertificate): Condition {
     text: `The ${isAuthority ? 'CA certificate' : 'certificate'} of ${broker} is only valid until ${lastDay}`,
     fix: hasHub
       ? advise`To renew it, run ${FLASH_ALL} on your computer.`
-      : 'Renew the certificate, and restart the broker (docs/run/broker.md).',
+      : 'Renew the certificate, and restart the broker (docs/reference/without-hub.md).',
     effects: ['After that date, robots and pads cannot connect to this broker'],
   });
 }
@@ -129,6 +129,6 @@ function expiringCertificate(certificate: ExpiringCertificate): Condition {
 function hostileInput(reasons: readonly string[]): Condition {
   return condition('hostile-input', null, {
     text: `Invalid messages are being published on this swarm's topics (${reasons.join(', ')})`,
-    fix: 'After an update, install the same version on all robots, pads and the monitor. Otherwise, check which clients may publish to the broker (docs/run/broker.md).',
+    fix: 'After an update, install the same version on all robots, pads and the monitor. Otherwise, check which clients may publish to the broker (docs/reference/without-hub.md).',
   });
 }

@@ -50,7 +50,7 @@ export function zoneConditions(zone: ZoneFacts, analysis: ZoneAnalysis): Conditi
         member: inOneEpoch ? null : one.id,
         text: `${one.id} and ${other.id} both claim to be the leader${analysis.where}`,
         fix: inOneEpoch
-          ? 'Stop the swarm, check for cloned members and restored state files, then start a new swarm (docs/run/operating.md, A new swarm).'
+          ? 'Stop the swarm, check for cloned members and restored state files, then start a new swarm (docs/run/fleet.md, A new swarm).'
           : `${one.id} cannot hear the other robots. Check its radio. Pads are still used by one robot at a time.`,
         causes: inOneEpoch ? [] : [...analysis.radioCauses, alarmId('radio-silent', one)],
       }),

@@ -1,7 +1,7 @@
 /**
  * One member's durable record of which disk holds which roster slot, and the SEAT message that
  * shares it. Identical robots have no configured ids, so they draw slots (allocator.ts;
- * docs/run/identical-robots.md).
+ * docs/reference/large-sites.md).
  *
  * A disk is identified by 32 random bits. It claims one slot at a time and numbers its claims
  * (`turn`), so a later turn proves that it has abandoned the earlier slot. A member that grants a

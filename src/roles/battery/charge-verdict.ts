@@ -1,5 +1,5 @@
 /**
- * Diagnoses when a charge is over, and why (docs/reference/charging-rules.md).
+ * Diagnoses when a charge is over, and why (docs/inside/charging-rules.md).
  * The robot leaves on a guess only if that helps, and blames a part only on evidence against it.
  */
 

@@ -1,5 +1,5 @@
 /**
- * How robots share a pad that cannot keep all of them at work (docs/reference/charging-rules.md). Every swap
+ * How robots share a pad that cannot keep all of them at work (docs/inside/charging-rules.md). Every swap
  * leaves the pad idle, so resting comes first, and a charge is cut short only if that is not enough.
  */
 import type { Prospect } from '../queue/outlook.ts';

@@ -1,4 +1,4 @@
-/** From the swarm file and the program to the commands (docs/run/supervision.md, "Charging by cable"). */
+/** From the swarm file and the program to the commands (docs/run/cables.md). */
 import { describe, expect, test } from 'vitest';
 import { withoutLiveSettings } from '../../../firmware/update/live-settings.ts';
 import type { RobotFields } from '../../../hardware/program/messages.ts';

@@ -1,4 +1,4 @@
-/** docs/run/supervision.md, "Robots without a dock sensor". r1 has none, and r2 is the next robot. */
+/** docs/run/cables.md, "Robots without a dock sensor". r1 has none, and r2 is the next robot. */
 import { describe, expect, test } from 'vitest';
 import { ownRobotPorts } from '../../../firmware/body/context.ts';
 import type { MakeBody } from '../../../firmware/body/open-body.ts';

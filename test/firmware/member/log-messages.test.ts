@@ -28,7 +28,7 @@ test('an overdue stop reports how long it has waited', () => {
 
 test('a robot without a free slot reports the number of slots', () => {
   expect(fullText(swarmOf('r1', 'r2'))).toMatchInlineSnapshot(
-    `"all 2 robot slots are taken, so this robot cannot join or charge; remove it, or give the swarm more slots and new state (docs/run/identical-robots.md)"`,
+    `"all 2 robot slots are taken, so this robot cannot join or charge; remove it, or give the swarm more slots and new state (docs/reference/large-sites.md)"`,
   );
 });
 

@@ -251,7 +251,7 @@ describe('the administrator', () => {
     write('swarm.master', newMasterText());
     write('swarm.key', file());
     expect(complaint(open)).toMatchInlineSnapshot(
-      `"swarm.key: this is the key file of the member r1, not the administrator's; run this command on the machine that has the administrator's key file; if that is lost, see "Replace lost keys" in docs/run/keys.md"`,
+      `"swarm.key: this is the key file of the member r1, not the administrator's; run this command on the machine that has the administrator's key file; if that is lost, see "Replace lost keys" in docs/run/fleet.md"`,
     );
     const zone = { ...zoneIn(folder), key: { env: 'ROOST_KEY' } };
     expect(

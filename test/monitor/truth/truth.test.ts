@@ -20,7 +20,7 @@ import { CASES, type Case, NOT_SINGLE } from './cases.ts';
 import { MonitoredRun } from './monitored-run.ts';
 
 const MINUTE_MS = 60_000;
-const PAGE = join(import.meta.dirname, '../../../docs/inside/verification.md');
+const PAGE = join(import.meta.dirname, 'first-notifications.md');
 const TABLE = /(?<=<!-- generated: notifications -->\n)[\s\S]*?(?=<!-- end -->)/;
 /** Heartbeats are most of a run's cost. */
 const TIMING = WHOLE ? 'timing: wifi' : 'timing: { profile: wifi, beatMs: 1200 }';

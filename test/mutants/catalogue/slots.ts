@@ -1,4 +1,4 @@
-/** Mutants of slot allocation for identical robots (docs/run/identical-robots.md). */
+/** Mutants of slot allocation for identical robots (docs/reference/large-sites.md). */
 import { type Mutant, within } from '../mutant.ts';
 
 /** Pads without controllers, which would otherwise mask what the robots forget. */

@@ -1,4 +1,4 @@
-/** The recipes of docs/run/board.md for a user's program, under real systemd. */
+/** The recipes of docs/reference/services.md for a user's program, under real systemd. */
 
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -10,7 +10,10 @@ import { makeMachine } from './machine.ts';
 import { poll } from './poll.ts';
 import { realRelease } from './release.ts';
 
-const MANUAL = readFileSync(join(import.meta.dirname, '../../../docs/run/board.md'), 'utf8');
+const MANUAL = readFileSync(
+  join(import.meta.dirname, '../../../docs/reference/services.md'),
+  'utf8',
+);
 const scratch = scratchFolder();
 const board = makeMachine({ name: 'access', network: 'own' });
 let release: string;

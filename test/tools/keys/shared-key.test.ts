@@ -10,7 +10,7 @@ test('the shared key of identical robots cannot be rotated, unlike the keys of o
   expect(complaint(withLines({ robots: 'robots: 3' }))).toBe('nothing');
   const alike = loadSwarm(`${folder}/swarm.yaml`, { env: {} });
   expect(normalize(thrownBy(() => requirePerMemberKeys(alike, [2])))).toMatchInlineSnapshot(
-    `"ConfigError: <scratch>/swarm.yaml: identical robots share one key file, so they cannot get individual keys or a new key while running; to change the key, generate a new one and reflash all members with empty state directories (docs/run/identical-robots.md)"`,
+    `"ConfigError: <scratch>/swarm.yaml: identical robots share one key file, so they cannot get individual keys or a new key while running; to change the key, generate a new one and reflash all members with empty state directories (docs/reference/large-sites.md)"`,
   );
   requirePerMemberKeys(alike, [3]);
   expect(complaint(withLines({}))).toBe('nothing');

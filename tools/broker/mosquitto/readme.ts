@@ -111,7 +111,7 @@ export function readmeText(options: ReadmeOptions): string {
   const { folder, hosts, config } = options;
   const here = quoted(folder);
   return `This directory configures Mosquitto 2 for the swarm ${config.swarm}, with TLS, a user for each member,
-and an access list. For details, see docs/run/broker.md in the Roost manual.
+and an access list. For details, see docs/reference/without-hub.md in the Roost manual.
 
 1. To try the broker on this machine, run this command as the owner of this directory:
 

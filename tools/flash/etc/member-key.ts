@@ -42,7 +42,7 @@ export function boardKey(
     copied.member === id
       ? null
       : `${id} gets a copy of the shared swarm key, so it cannot take part in key rotation; to give it its own key, run ` +
-        'roost keygen --master and flash again (see docs/run/keys.md)';
+        'roost keygen --master and flash again (see docs/reference/without-hub.md)';
   return { text: `${formatKeyFile(copied)}\n`, warning };
 }
 

@@ -335,7 +335,7 @@ async function awaitBoardInfo(
   throw new FlashError(
     'refused',
     `${id} does not accept updates over MQTT; add update.publicKey to the swarm file, allow the update topics on the broker ` +
-      '(see docs/run/broker.md), and flash the board over SSH once',
+      '(see docs/reference/without-hub.md), and flash the board over SSH once',
   );
 }
 
@@ -388,7 +388,7 @@ async function sendUntilAnswered(
   throw new FlashError(
     'time-out',
     `${id} did not respond to the update request; check that it was started with update.publicKey in its swarm file, and ` +
-      'that the broker lets it read the update topics (see docs/run/broker.md)',
+      'that the broker lets it read the update topics (see docs/reference/without-hub.md)',
   );
 }
 

@@ -113,7 +113,7 @@ async function replaceKey(
   const stillValid = `the key on ${removed.join(', ')} is still valid`;
   const obstacle = rotationObstacle(config, allZones(options));
   if (obstacle !== null) {
-    reporter.warn(`${stillValid}, because ${obstacle}; to replace it, see docs/run/keys.md`);
+    reporter.warn(`${stillValid}, because ${obstacle}; to replace it, see docs/run/fleet.md`);
     return true;
   }
   if (options.without?.length) {

@@ -222,7 +222,7 @@ async function compareNetworks(installed: Network | null, etc: Etc): Promise<Sep
   if (etc.zones[0]!.hub !== undefined && hasNewerKey(installed, wanted))
     throw new FlashError(
       'refused',
-      `this folder has an older swarm key than ${id}; copy the folder that flashed last, or see "Replace lost keys" in docs/run/keys.md. No board was changed`,
+      `this folder has an older swarm key than ${id}; copy the folder that flashed last, or see "Replace lost keys" in docs/run/fleet.md. No board was changed`,
     );
   return separations(installed, wanted);
 }

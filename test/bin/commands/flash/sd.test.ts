@@ -73,7 +73,7 @@ describe('roost flash --sd', () => {
     const written = await flash('r1', ...given(card), ...wifi);
     expect(written).toMatchObject({ code: 0 });
     expect(normalized(written.stderr + written.stdout, card)).toMatchInlineSnapshot(`
-      "roost: warning: r1 gets a copy of the shared swarm key, so it cannot take part in key rotation; to give it its own key, run roost keygen --master and flash again (see docs/run/keys.md)
+      "roost: warning: r1 gets a copy of the shared swarm key, so it cannot take part in key rotation; to give it its own key, run roost keygen --master and flash again (see docs/reference/without-hub.md)
       roost: wrote and verified 7 files (N kB)
       The card is ready for r1. Keep it safe: until the first boot, anyone who reads it can copy the key of r1.
         1. Eject the card and insert it into the board. Power up the board within range of the Wi-Fi network Anna's barn.

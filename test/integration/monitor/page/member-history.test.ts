@@ -87,7 +87,9 @@ test('without a history, no pad claims zero charges, and a panel gives the reaso
 });
 
 test('an alarm opens its row of the manual, and its fix opens the section that it cites', async () => {
-  const alarms = [alarmOf({ code: 'no-charge', mend: 'See docs/run/history.md#retention.' })];
+  const alarms = [
+    alarmOf({ code: 'no-charge', mend: 'See docs/reference/monitoring.md#history.' }),
+  ];
   const alarmed = await openFakeMonitor({ view: { ...fakeSwarm({ robots: 2 }), alarms } });
   onTestFinished(() => alarmed.close());
   const { page, problems, close } = await openPage(browser(), alarmed.url, { width: 390 });

@@ -1,4 +1,4 @@
-/** The level away from a pad, as docs/reference/charging-rules.md describes it. */
+/** The level that a robot takes from its gauge while it is away from a pad. */
 import { describe, expect, test } from 'vitest';
 import { LevelFilter } from '../../../../src/roles/battery/level-filter.ts';
 import { SETTLE_MS } from '../../../../src/roles/charging/levels.ts';

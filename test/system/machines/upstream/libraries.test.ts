@@ -39,7 +39,7 @@ test("a program reaches another user's Fast DDS node through a discovery server"
   await lab.run('g++ -o /usr/local/bin/dds-node dds-node.cpp -lfastdds -lfastcdr; useradd ros');
   await lab.start('discovery', '--uid ros fast-discovery-server -i 0 -l 127.0.0.1 -p 11811');
   await lab.start('echo', `--uid ros env ${server} dds-node echo`);
-  const transport = fromManual('run/board.md', /FASTDDS_\w+=\w+/);
+  const transport = fromManual('reference/services.md', /FASTDDS_\w+=\w+/);
   await expectDeployedCharge(
     lab,
     `program: [env, "${server}", ${transport}, python3, ./dds_robot.py], allow: { devices: [netlink] }`,

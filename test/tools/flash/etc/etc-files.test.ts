@@ -97,7 +97,7 @@ describe('the files of a member', () => {
   test('include the shared key, with a warning, if there is no master key', () => {
     const etc = swarm().of('r1');
     expect(etc.warnings.join()).toMatchInlineSnapshot(
-      `"r1 gets a copy of the shared swarm key, so it cannot take part in key rotation; to give it its own key, run roost keygen --master and flash again (see docs/run/keys.md)"`,
+      `"r1 gets a copy of the shared swarm key, so it cannot take part in key rotation; to give it its own key, run roost keygen --master and flash again (see docs/reference/without-hub.md)"`,
     );
     expect(loadStartKeys(onBoard(etc), 'r1', {})).toMatchObject({ kek: null });
   });

@@ -22,6 +22,6 @@ test('abortUpdate refuses a member that is online but has no update topics', asy
     timing: { connectMs: 50_000, presentMs: 1 },
   });
   expect(normalize(await rejectionOf(aborted))).toMatchInlineSnapshot(
-    `"FlashError: r1 does not accept updates over MQTT; add update.publicKey to the swarm file, allow the update topics on the broker (see docs/run/broker.md), and flash the board over SSH once"`,
+    `"FlashError: r1 does not accept updates over MQTT; add update.publicKey to the swarm file, allow the update topics on the broker (see docs/reference/without-hub.md), and flash the board over SSH once"`,
   );
 });
