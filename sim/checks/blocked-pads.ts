@@ -99,7 +99,7 @@ export class BlockedPads implements Check {
 
   onReport(host: Host): void {
     const watch = this.watches.get(host);
-    if (!watch || robotBodyOf(host)!.dockState !== 'away') return;
+    if (!watch || robotBodyOf(host)!.dockState !== 'away' || isJammedOnItsWay(host)) return;
     watch.blockage = null;
     watch.isNamed = false;
     watch.mayKeepPad = false;
@@ -137,7 +137,7 @@ export class BlockedPads implements Check {
     const isFree = isResponsive(host) && !waitsForCorridor(this.swarm, host, watch.command);
     // stranded-robots.ts checks a body that has noticed the loss of its navigation.
     const isExcused = host.program?.isLost || body.isStranded;
-    const kind = isFree && !isExcused ? blockageOf(body, watch) : null;
+    const kind = isFree && !isExcused ? blockageOf(host, watch) : null;
     if (kind !== watch.blockage?.kind) watch.blockage = kind && { kind, sinceMs: nowMs };
     if (!watch.blockage || watch.isNamed) return;
     const boundMs = this.boundMs(body, watch, watch.blockage.kind);
@@ -147,7 +147,8 @@ export class BlockedPads implements Check {
     if (fault) watch.blockage = { ...watch.blockage, sinceMs: nowMs };
     if (fault || isCharging(host) || alarms.some(({ code }) => BLOCKAGE_CODES.includes(code)))
       return;
-    const { id } = this.swarm.roster.pads[body.pad]!;
+    const { id } =
+      this.swarm.roster.pads[body.dockState === 'away' ? (watch.turn?.pad ?? body.pad) : body.pad]!;
     this.swarm.fail(
       'L5',
       `${host.name} ${kind} and blocked ${id} for ${formatDuration(boundMs)} without raising an alarm`,
@@ -169,8 +170,14 @@ export class BlockedPads implements Check {
   }
 }
 
-function blockageOf({ dockState, onPad }: RobotBody, { command, turn }: Watch): Blockage | null {
-  if (dockState === 'away') return null;
+/** A body that is jammed before the lane is in no robot's way, but its turn keeps the pad. */
+export function isJammedOnItsWay(host: Host): boolean {
+  return !!robotBodyOf(host)?.defects.isJammed && host.role?.describe().phase === 'approaching';
+}
+
+function blockageOf(host: Host, { command, turn }: Watch): Blockage | null {
+  const { dockState, onPad } = robotBodyOf(host)!;
+  if (dockState === 'away') return isJammedOnItsWay(host) ? 'failed to arrive' : null;
   if (command === 'leave') return 'failed to leave';
   if (onPad !== null) return turn === null ? 'docked out of turn' : null;
   return turn === null ? null : 'failed to arrive';

@@ -12,6 +12,7 @@ import { ledRobots, serves } from '../faults/servable.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
+import { isJammedOnItsWay } from './blocked-pads.ts';
 import type { Check } from './check.ts';
 import type { Deliveries } from './deliveries.ts';
 import { controllerTokenMs, resumesWithinMs } from './resumption.ts';
@@ -130,11 +131,16 @@ export class EmptyPads implements Check {
       );
   }
 
-  /** A robot at another pad may not know which one it blocks, so it counts for all. */
+  /**
+   * A robot at another pad may not know which one it blocks, so it counts for all. L5 checks that a
+   * jammed robot gives up its turn.
+   */
   private isIdle(host: Host, pad: number): boolean {
     const { swarm } = this;
     const isAtPad = (robot: Host): boolean =>
-      (robotBodyOf(robot)?.dockState ?? 'away') !== 'away' || !!robot.program?.seemsDocked;
+      (robotBodyOf(robot)?.dockState ?? 'away') !== 'away' ||
+      !!robot.program?.seemsDocked ||
+      isJammedOnItsWay(robot);
     const isOpen = ({ role }: Host): boolean =>
       (role?.describe().pads[pad]?.service ?? 'open') === 'open';
     return (

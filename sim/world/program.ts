@@ -79,6 +79,8 @@ export class MinimalProgram implements Program {
   private forgotten: DockState | null;
   /** What the program reports until then. */
   private readonly assumed: DockState;
+  /** A statement has stopped the body on a pad where a person put it, and no sensor objects. */
+  private isMisinformed = false;
   private readonly ports: ProgramPorts;
 
   constructor(ports: ProgramPorts, remembersPlace: boolean) {
@@ -92,6 +94,10 @@ export class MinimalProgram implements Program {
   }
 
   get isLost(): boolean {
+    return this.isMisinformed || this.hasForgottenPad;
+  }
+
+  private get hasForgottenPad(): boolean {
     return this.forgotten !== null && this.forgotten !== 'away' && this.assumed === 'away';
   }
 
@@ -106,7 +112,8 @@ export class MinimalProgram implements Program {
 
   hear(report: BodyReport): void {
     if (this.ports.body.dockState !== this.forgotten) this.forgotten = null;
-    const isAssumed = this.isLost || (this.forgotten !== null && this.assumed !== 'away');
+    this.isMisinformed &&= report.place === 'leaving';
+    const isAssumed = this.hasForgottenPad || (this.forgotten !== null && this.assumed !== 'away');
     const reported = isAssumed ? this.assumed : report.place;
     const { disk } = this.ports;
     if (!disk.hasFailed) disk.programPlace = reported === 'approaching' ? 'leaving' : reported;
@@ -118,6 +125,8 @@ export class MinimalProgram implements Program {
     const { schedule, body, pads, act } = this.ports;
     if (order.do === 'report') return;
     body.command(commandOf(order, pads));
+    if (order.do === 'stop' && order.moved)
+      this.isMisinformed = body.isUnbidden && body.dockState === 'leaving';
     if (order.do !== 'approach' && order.do !== 'leave') return;
     this.forgotten = null;
     this.isUnsure = false;

@@ -160,6 +160,18 @@ export const SUPERVISION: readonly Mutant[] = [
     }),
   },
   {
+    name: 'jammed-robot-keeps-its-turn',
+    rule: 'a robot that never sets out gives up its turn',
+    endangers: 'L5',
+    file: 'src/roles/robot/move-deadline.ts',
+    find: 'approachLimitMs(tripMs, this.timeouts);\n    this.dueMs = nowMs + this.limitMs;',
+    replace: '0;',
+    hunt: within(3, {
+      ...scripted([{ do: 'jam', atMs: 100, member: 'r1', forMs: 600_000 }]),
+      charging: { ...LEVELS, approachMs: 1000 },
+    }),
+  },
+  {
     name: 'late-departure-not-named',
     rule: 'a robot that does not leave is named in an alarm',
     endangers: 'L5',
