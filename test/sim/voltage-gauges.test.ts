@@ -7,7 +7,7 @@ import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { StopHolds } from '../../sim/checks/stop-holds.ts';
 import { decodeLearned } from '../../src/runtime/battery-file.ts';
 import { sampled } from '../support/campaign.ts';
-import { batteryDay } from './battery-day.ts';
+import { batteryDay, PACK } from './battery-day.ts';
 
 /** The robot has no failure, and works about as much as with an exact gauge. */
 function expectHealthy(result: ReturnType<typeof tryGauge>): void {
@@ -125,3 +125,33 @@ sampled(describe).each([false, true])('with a charging flag: %s', (sensor) => {
     expect(alarms).toEqual([]);
   });
 });
+
+test.each([
+  ['nimh', 0.05, [1.15, 1.38, 1.55]],
+  ['nimh', 0.2, [1.15, 1.38, 1.55]],
+  ['lifepo4', 0.05, [3.2, 3.39, 3.65]],
+] as const)(
+  'a %s voltage is recognized although its sag leaves no time for work (settling: %d)',
+  (chemistry, settling, [emptyVolts, fullVolts, chargerVolts]) => {
+    const volts = { emptyVolts, fullVolts, chargerVolts, liftVolts: 0.12, peakVolts: 0 };
+    const sagVolts = (fullVolts - emptyVolts) / 4;
+    const { all } = batteryDay({
+      robots: 3,
+      forMs: 40 * 60_000,
+      charging: { requestBelow: 30, topUpBelow: 50, chargeTo: 90, criticalBelow: 10 },
+      battery: {
+        ...PACK,
+        ...volts,
+        chemistry,
+        gauge: 'voltage',
+        sensor: false,
+        sagVolts,
+        settling,
+      },
+      script: [{ do: 'set-batteries', atMs: 0, percent: 25 }],
+    });
+    // Each robot may make one short visit before it charges by time.
+    expect(all('dock').length).toBeLessThanOrEqual(7);
+    expect(Math.max(...all('leave').map(({ percent }) => percent))).toBeGreaterThan(32);
+  },
+);

@@ -87,7 +87,10 @@ export class GaugeKind {
     if (hasSlowed && drop >= SUDDEN + 2 * noise && maxStep < SUDDEN) this.offset ??= drop;
   }
 
-  learnAfterCharge({ charge, mirrorsRise }: Settling, { to, isReal, hasLevelled }: Fall): void {
+  learnAfterCharge(
+    { charge, mirrorsRise, recovery }: Settling,
+    { to, isReal, hasLevelled }: Fall,
+  ): void {
     const { step, noise } = this.gauge;
     const { from, peak, sudden, hasSlowed, hasClimbed, hasPlateau } = charge;
     const drop = Math.round(peak - to);
@@ -96,7 +99,9 @@ export class GaugeKind {
     const hasSagged = isReal && step === 1 && this.sags >= PROVING_SAGS;
     const hasDropped = hasSagged || (drop >= minDrop && drop > step);
     const isShaped = hasLevelled || (hasSlowed && (hasClimbed || hasPlateau));
-    const mayBeFast = !isReal && (charge.jumps > 2 || !isShaped);
+    // A robot whose sag sends it straight back to the queue never works long enough to seem real.
+    const hasRecovered = recovery >= SAME_LEVEL + 2 * noise;
+    const mayBeFast = !isReal && !hasRecovered && (charge.jumps > 2 || !isShaped);
     const wasBelievable =
       (!this.offset && this.fromBody !== 'voltage') || (drop < SAME_LEVEL && sudden < SUDDEN);
     if (hasDropped && mirrorsRise && !mayBeFast) this.offset = Math.max(drop, SUDDEN);

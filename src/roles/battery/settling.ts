@@ -54,6 +54,9 @@ export class Settling {
   private fall: { readonly to: number; readonly ms: number; readonly pointMs: number };
   /** The part of the fall that came in jumps. */
   private jumped = 0;
+  /** The most that the reading has risen again in small steps, as a voltage does when its load ends. */
+  recovery = 0;
+  private rise: { readonly from: number; readonly to: number } | null = null;
   private readonly curve: WorkCurve;
 
   constructor(
@@ -151,6 +154,10 @@ export class Settling {
     const isOver = this.fall.to < 100 && ms > this.quietMs;
     if (drop > 0 && !isOver) this.fall = { to: reading, ms, pointMs: (ms - this.fall.ms) / drop };
     if (drop >= JUMP && !isOver) this.jumped += drop;
+    const { rise } = this;
+    const goesOn = rise && !isDriving && reading >= rise.to && reading < rise.to + SUDDEN;
+    this.rise = { from: goesOn ? rise.from : reading, to: reading };
+    this.recovery = Math.max(this.recovery, reading - this.rise.from);
   }
 
   /** A gauge that rises gradually also falls gradually, so a sudden drop is a battery swap. */
