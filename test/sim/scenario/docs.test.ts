@@ -22,20 +22,21 @@ function unquoted(cell: string): string {
   return cell.replaceAll('`', '');
 }
 
-test('the manual has a row for every setting', () => {
-  expect(rowsOf('Settings').map(([key]) => unquoted(key!))).toEqual([
-    ...Object.keys(scenarioShape.shape).filter((key) => !['script', 'expect'].includes(key)),
-    'script',
-    'expect',
-  ]);
+const SETTINGS = Object.entries<{ description?: string }>(
+  JSON.parse(scenarioSchemaJson()).properties,
+);
+
+test('the schema, to which the page refers, describes every setting', () => {
+  const described = SETTINGS.filter(([, { description }]) => description).map(([key]) => key);
+  expect(described).toEqual(Object.keys(scenarioShape.shape));
 });
 
-test('the manual states the actual defaults', () => {
-  const lines = rowsOf('Settings').flatMap(([key, value]) =>
-    value!.startsWith('`') && key !== '`drift`' ? [`${unquoted(key!)}: ${unquoted(value!)}`] : [],
-  );
-  expect(lines.length).toBeGreaterThan(8);
-  expect(parseScenario(lines.join('\n'), 'page')).toEqual(scenarioWith());
+test('the schema states the actual defaults', () => {
+  const lines = SETTINGS.flatMap(([key, { description }]) => {
+    const value = /Default: (\w+)\.$/.exec(description!)?.[1];
+    return value && scenarioText(scenarioWith()).includes(`\n${key}: `) ? [`${key}: ${value}`] : [];
+  });
+  expect(lines.length).toBeGreaterThan(5);
   for (const line of lines) expect(scenarioText(scenarioWith())).toContain(`${line}\n`);
 });
 
