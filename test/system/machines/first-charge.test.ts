@@ -11,7 +11,11 @@ import { ADDRESSES, type BoardId, NOTIFY_URL, useSite } from './site.ts';
 import { expectTurns, prolong, recordCharges, visitsOf } from './site-charges.ts';
 import { expectHealthy, expectWorkingPage, getJson, linksIn, pressResume } from './site-monitor.ts';
 
-const page = readFileSync(join(import.meta.dirname, '../../../docs/start/first-charge.md'), 'utf8');
+const readStep = (name: string) =>
+  readFileSync(join(import.meta.dirname, '../../../docs/start', name), 'utf8');
+const page = readStep('first-charge.md');
+/** The first step has built the package, which the site already has. */
+const [install] = /^npm install -g .*/m.exec(readStep('floor.md'))!;
 const commands = [...page.matchAll(/^```sh on your computer\n([^`]*)\n```$/gm)].flatMap(
   ([, text]) => text!.split('\n'),
 );
@@ -55,13 +59,13 @@ async function holds(id: BoardId, file: string): Promise<boolean> {
   return (await site.board(id).exec(search, { input: secret })).stdout !== '';
 }
 
-test('the page has three commands', () => {
-  expect(commands.flatMap((line) => line.split(/[;&|]+/))).toHaveLength(3);
+test('the page has two commands', () => {
+  expect(commands.flatMap((line) => line.split(/[;&|]+/))).toHaveLength(2);
   expect(page).not.toMatch(/^```(?!sh on your computer$)(sh|conf)/m);
 });
 
 test('both robots charge in turn after the owner has followed the page', async () => {
-  for (const command of commands.slice(0, -1)) await runCleanly(command);
+  for (const command of [install, ...commands.slice(0, -1)]) await runCleanly(command);
   site.editSwarmFile(/^#(?= ?notify:)/m, '');
   site.write('notify.url', `${NOTIFY_URL}\n`);
   await runCleanly(/`(roost [^`]+)` sends a test/.exec(page)![1]!);

@@ -94,7 +94,7 @@ test('an alarm opens its row of the manual, and its fix opens the section that i
   onTestFinished(() => alarmed.close());
   const { page, problems, close } = await openPage(browser(), alarmed.url, { width: 390 });
   onTestFinished(close);
-  for (const [index, id] of ['retention', 'no-charge'].entries()) {
+  for (const [index, id] of ['history', 'no-charge'].entries()) {
     await page.goto(alarmed.url);
     await page.locator('.alarm-advice a').nth(index).click();
     expect(await page.locator(':target').getAttribute('id')).toBe(id);
