@@ -8,6 +8,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { expect, test } from 'vitest';
+import manifest from '../../../package.json' with { type: 'json' };
 import { cleanEnvironment, run } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
@@ -31,8 +32,7 @@ function blocksOf(page: string): Block[] {
 }
 
 /** What stays has begun when it tells of an event, with its time; and it ends well. */
-function scriptOf(page: string): string {
-  const blocks = blocksOf(page);
+function scriptOf(page: string, blocks: readonly Block[] = blocksOf(page)): string {
   const lines = blocks.map(({ text, stays }) =>
     stays
       ? `(exec ${text.trim()}) >said 2>&1 &\nuntil grep -q '^[0-9]' said; do kill -0 $!; sleep 0.2; done`
@@ -61,11 +61,11 @@ const ALONE = [
 ];
 const isAllowed = spawnSync(ALONE[0]!, [...ALONE.slice(1), 'true']).status === 0;
 
-async function follow(pages: readonly string[], timeoutS: number): Promise<void> {
+async function follow(scripts: readonly string[], timeoutS: number): Promise<void> {
   const cwd = freshCheckout();
   // `timeout` leads a process group of its own, which takes what a failed script left running.
   const cleanup = `trap '[ $? = 0 ] || kill -KILL -$PPID' EXIT`;
-  const script = [cleanup, 'set -ex', ...pages.map(scriptOf)].join('\n');
+  const script = [cleanup, 'set -ex', ...scripts].join('\n');
   const limit = ['timeout', '--signal=KILL', `${timeoutS}`];
   const [command, ...args] = [...(isAllowed ? ALONE : []), ...limit, 'sh', '-c', script];
   const PATH = [join(root, 'bin'), cleanEnvironment().PATH].join(delimiter);
@@ -81,9 +81,20 @@ const manual = [...new Set([...index.matchAll(/\]\(([\w/-]+\.md)\)/g)].map(([, p
   .map((page) => `docs/${page}`)
   .filter((page) => blocksOf(page).length > 0);
 
-test('the commands of the README work', () => follow(['README.md'], 590), 600_000);
+// The gate runs the README's other two commands.
+test("the README's demo starts, and ends on Ctrl-C", () => {
+  const [, args] = /^npm start -- ([^#]+)/m.exec(readFileSync(join(root, 'README.md'), 'utf8'))!;
+  // A signal to npm alone would not reach its script.
+  const text = `${manifest.scripts.start} ${args}`;
+  return follow([scriptOf('README.md', [{ text, stays: true }])], 590);
+}, 600_000);
 
 test('the commands of the manual work', () => {
-  expect(manual.length).toBeGreaterThan(8);
-  return follow(manual, 890);
+  expect(manual).toEqual(
+    expect.arrayContaining(['docs/start/simulate.md', 'docs/reference/without-hub.md']),
+  );
+  return follow(
+    manual.map((page) => scriptOf(page)),
+    890,
+  );
 }, 900_000);
