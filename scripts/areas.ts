@@ -68,6 +68,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
     integration: ['{tools/flash,firmware/system,firmware/update}/**/*', 'processes/flash-*'],
     system: ['{firmware,released,tools}/**/*'],
   },
+  rovers: { integration: ['floor/{tape,radio}'] },
   floor: { integration: ['floor/*'] },
   python: { integration: ['python/*'] },
   processes: { integration: REST },

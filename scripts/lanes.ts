@@ -27,6 +27,8 @@ type Lanes = Record<'campaigns' | 'emulators' | 'processes' | 'machines', Job[]>
 
 function laneOf(area: string, tier: Tier): keyof Lanes {
   if (tier === 'campaigns') return 'campaigns';
+  // A starved chip falls behind the floor's physics, so its rover leaves the tape.
+  if (area === 'rovers') return 'emulators';
   if (tier === 'system' && EMULATING_AREAS.includes(area)) return 'emulators';
   // Integration tests start many processes at once, so their areas share one lane.
   return AREAS[area]!.integration ? 'processes' : 'machines';

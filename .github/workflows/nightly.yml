@@ -32,6 +32,7 @@ jobs:
           - .ci/full machines
           - .ci/full upstream
           - .ci/full flash
+          - .ci/full rovers
           - .ci/full floor
           - .ci/full python
           - .ci/full processes

@@ -12,9 +12,10 @@ test('every tier of every area runs once, even if the area is named twice', () =
   expect(planned.sort()).toEqual(all.sort());
 });
 
-test('only campaigns have a low priority, and all integration tests share a lane', () => {
-  const lanes = Object.values(planLanes(FULL_AREAS));
-  for (const { tiers, niceness } of lanes.flat())
+test('only campaigns have a low priority, and the integration tests that run beside others share a lane', () => {
+  const { emulators, ...others } = planLanes(FULL_AREAS);
+  const lanes = Object.values(others);
+  for (const { tiers, niceness } of [...emulators, ...lanes.flat()])
     for (const tier of tiers) expect(niceness > 0).toBe(tier === 'campaigns');
   expect(
     lanes.filter((jobs) => jobs.some(({ tiers }) => tiers.includes('integration'))),
@@ -33,7 +34,7 @@ test('only campaigns run while chips are emulated in real time', async () => {
   });
   const shared = overlaps.filter((jobs) => jobs.length > 1).flat();
   expect(shared).toContain('hub system');
-  expect(shared.filter((job) => /^(bench|hardware) .*system/.test(job))).toEqual([]);
+  expect(shared.filter((job) => /^(bench|hardware) .*system|^rovers/.test(job))).toEqual([]);
 });
 
 test('a lane continues after a failure, and a crash or an empty area counts as one', async () => {
