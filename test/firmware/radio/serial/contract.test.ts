@@ -4,6 +4,7 @@ import { realTimeline } from '../../../../firmware/platform/timeline.ts';
 import type { SerialConfig } from '../../../../firmware/radio/serial/config.ts';
 import { openSerialRadio } from '../../../../firmware/radio/serial/open.ts';
 import type { SharedProfile } from '../../../../src/radio/profile.ts';
+import type { Timeline } from '../../../../src/radio/timeline.ts';
 import type { Radio, RadioListener } from '../../../../src/runtime/ports.ts';
 import { type Air, radioContract } from '../../../contracts/radio.ts';
 import { FakeReyax, FakeXbee } from './fake-commanded.ts';
@@ -28,16 +29,34 @@ const QUICK: SharedProfile = {
 
 const AT = { path: '/dev/ttyFAKE', baud: 1_000_000 };
 
+/**
+ * Real time without the machine's stalls. At this speed, the transmit queue would drop a frame as
+ * stale after a stall of 10 ms.
+ */
+function steadyClock() {
+  const MAX_STEP_MS = 1.5;
+  let [lastMs, steadyMs] = [performance.now(), 0];
+  const nowMs = () => {
+    const realMs = performance.now();
+    steadyMs += Math.min(realMs - lastMs, MAX_STEP_MS);
+    lastMs = realMs;
+    return steadyMs;
+  };
+  const ticks = setInterval(nowMs, 1);
+  return { nowMs, close: () => clearInterval(ticks) };
+}
+
 function airOf(config: SerialConfig, makeModule: () => FakeModule): Air {
   const plugs: FakePlug[] = [];
-  const timeline = realTimeline();
+  const clock = steadyClock();
+  const timeline = realTimeline(clock);
   return {
     open(listener) {
       const module = makeModule();
       module.baud = config.baud;
       const plug = new FakePlug(module);
       plugs.push(plug);
-      return paced(listener, (own) =>
+      return paced(listener, timeline, (own) =>
         openSerialRadio({
           config,
           profile: QUICK,
@@ -55,7 +74,10 @@ function airOf(config: SerialConfig, makeModule: () => FakeModule): Air {
     restore: async () => {
       for (const plug of plugs) plug.plug();
     },
-    dispose: async () => timeline.close(),
+    async dispose() {
+      timeline.close();
+      clock.close();
+    },
   };
 }
 
@@ -63,10 +85,14 @@ function airOf(config: SerialConfig, makeModule: () => FakeModule): Air {
  * The suite hands over fifty frames at once; a slow radio keeps eight of them. So while the link is up,
  * what comes in a burst is handed over one at a time, as the protocol does.
  */
-function paced(listener: RadioListener, open: (listener: RadioListener) => Radio): Radio {
+function paced(
+  listener: RadioListener,
+  timeline: Timeline,
+  open: (listener: RadioListener) => Radio,
+): Radio {
   const burst: Uint8Array[] = [];
   let isUp = false;
-  let timer: NodeJS.Timeout | null = null;
+  let isPausing = false;
   const radio = open({
     ...listener,
     onLink(up, reason) {
@@ -77,19 +103,21 @@ function paced(listener: RadioListener, open: (listener: RadioListener) => Radio
   });
   const next = () => {
     const frame = burst.shift();
-    if (frame === undefined) {
-      timer = null;
-      return;
-    }
+    isPausing = false;
+    if (frame === undefined) return;
     radio.send(frame);
-    timer = setTimeout(next, 3);
+    pause();
+  };
+  const pause = () => {
+    if (!isPausing) timeline.at(timeline.nowMs + 3, next);
+    isPausing = true;
   };
   return {
     mtuBytes: radio.mtuBytes,
     send(frame) {
-      if (isUp && timer !== null) burst.push(frame);
+      if (isUp && isPausing) burst.push(frame);
       else radio.send(frame);
-      timer ??= setTimeout(next, 3);
+      pause();
     },
     close() {
       burst.length = 0;
