@@ -4,7 +4,10 @@ import { matchesGlob } from 'node:path';
 import { SLOW_UNIT_PATTERNS, type Tier } from './tiers.ts';
 
 /** Patterns by tier. They omit `.test.ts`, and are relative to the tier's directory or to `test`. */
-type Area = Readonly<Partial<Record<Tier, readonly string[]>>>;
+type Area = Readonly<Partial<Record<Tier, readonly string[]>>> & {
+  /** Its tests in this tier emulate chips, which need a whole core to keep up with real time. */
+  readonly emulatesIn?: Tier;
+};
 
 const REST = ['**/*'];
 
@@ -46,6 +49,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
   bench: {
     integration: ['bin/bench-turn'],
     system: ['boards/bench-turn', 'machines/remote-bench'],
+    emulatesIn: 'system',
   },
   hardware: {
     campaigns: ['{hardware,emulators,firmware/radio}/**/*'],
@@ -54,6 +58,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
       'processes/{serial,gateway,doctor-radio,nav2-and-plugs}',
     ],
     system: ['{boards,bin,hardware,emulators}/**/*'],
+    emulatesIn: 'system',
   },
   simulations: { campaigns: REST },
   package: { integration: ['docs/*', 'processes/build'], system: ['scripts/*'] },
@@ -68,7 +73,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
     integration: ['{tools/flash,firmware/system,firmware/update}/**/*', 'processes/flash-*'],
     system: ['{firmware,released,tools}/**/*'],
   },
-  rovers: { integration: ['floor/{tape,radio}'] },
+  rovers: { integration: ['floor/{tape,radio}'], emulatesIn: 'integration' },
   floor: { integration: ['floor/*'] },
   python: { integration: ['python/*'] },
   processes: { integration: REST },

@@ -1,8 +1,7 @@
 /** Which parts of `.ci/full` run side by side, and the summary of their results. */
 
-import { globSync } from 'node:fs';
-import { AREAS, areaOf } from './areas.ts';
-import { BOARDS, ROOT, TIERS, type Tier } from './tiers.ts';
+import { AREAS } from './areas.ts';
+import { TIERS, type Tier } from './tiers.ts';
 
 /** Some tiers of an area, which one `npm test` runs. */
 export interface Job {
@@ -21,15 +20,11 @@ export interface Ended {
 /** A fifth of a normal process's share. With much less, vitest's workers could fail to start in time. */
 const CAMPAIGN_NICENESS = 7;
 
-const EMULATING_AREAS = globSync(BOARDS, { cwd: ROOT }).map((file) => areaOf(file, 'system'));
-
 type Lanes = Record<'campaigns' | 'emulators' | 'processes' | 'machines', Job[]>;
 
 function laneOf(area: string, tier: Tier): keyof Lanes {
   if (tier === 'campaigns') return 'campaigns';
-  // A starved chip falls behind the floor's physics, so its rover leaves the tape.
-  if (area === 'rovers') return 'emulators';
-  if (tier === 'system' && EMULATING_AREAS.includes(area)) return 'emulators';
+  if (tier === AREAS[area]!.emulatesIn) return 'emulators';
   // Integration tests start many processes at once, so their areas share one lane.
   return AREAS[area]!.integration ? 'processes' : 'machines';
 }

@@ -1,13 +1,15 @@
+import { globSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { AREAS, areasNamed, FULL_AREAS } from '../../scripts/areas.ts';
+import { AREAS, areaOf, areasNamed, FULL_AREAS } from '../../scripts/areas.ts';
 import { type Job, planLanes, runLanes, summarize } from '../../scripts/lanes.ts';
+import { BOARDS, ROOT, TIERS } from '../../scripts/tiers.ts';
 
 test('every tier of every area runs once, even if the area is named twice', () => {
   const jobs = Object.values(planLanes(areasNamed(['hub', 'full']))).flat();
   const planned = jobs.flatMap(({ area, tiers }) => tiers.map((tier) => `${area} ${tier}`));
   const all = FULL_AREAS.flatMap((area) =>
-    Object.keys(AREAS[area]!).map((tier) => `${area} ${tier}`),
+    TIERS.filter((tier) => tier in AREAS[area]!).map((tier) => `${area} ${tier}`),
   );
   expect(planned.sort()).toEqual(all.sort());
 });
@@ -20,6 +22,11 @@ test('only campaigns have a low priority, and the integration tests that run bes
   expect(
     lanes.filter((jobs) => jobs.some(({ tiers }) => tiers.includes('integration'))),
   ).toHaveLength(1);
+});
+
+test('every area with a test of an emulated board declares that', () => {
+  const areas = globSync(BOARDS, { cwd: ROOT }).map((file) => areaOf(file, 'system')!);
+  expect(new Set(areas.map((area) => AREAS[area]!.emulatesIn))).toEqual(new Set(['system']));
 });
 
 test('only campaigns run while chips are emulated in real time', async () => {
