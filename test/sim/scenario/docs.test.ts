@@ -7,7 +7,6 @@ import { ALL_FAULTS, EVENT_NAMES, FAULT_NAMES, FAULTS } from '../../../sim/fault
 import { parseScenario, readScenario } from '../../../sim/file/read.ts';
 import { scenarioSchemaJson, scenarioShape } from '../../../sim/file/schema.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
-import { scenarioText } from '../../../sim/scenario/write.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const page = readFileSync(join(root, 'docs/inside/scenarios.md'), 'utf8');
@@ -33,11 +32,12 @@ test('the schema, to which the page refers, describes every setting', () => {
 
 test('the schema states the actual defaults', () => {
   const lines = SETTINGS.flatMap(([key, { description }]) => {
-    const value = /Default: (\w+)\.$/.exec(description!)?.[1];
-    return value && scenarioText(scenarioWith()).includes(`\n${key}: `) ? [`${key}: ${value}`] : [];
+    const value = /Default: (\w+)(?:\.$|\. |, or )/.exec(description!)?.[1];
+    // The other settings have no value in a scenario that omits them.
+    return value && (key === 'for' || key in scenarioWith()) ? [`${key}: ${value}`] : [];
   });
-  expect(lines.length).toBeGreaterThan(5);
-  for (const line of lines) expect(scenarioText(scenarioWith())).toContain(`${line}\n`);
+  expect(lines.length).toBeGreaterThan(8);
+  expect(parseScenario(lines.join('\n'), 'schema')).toEqual(scenarioWith());
 });
 
 test('the page lists every fault, with those of `all` in the first row', () => {
