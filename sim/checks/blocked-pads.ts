@@ -35,7 +35,12 @@ interface Watch {
   tripsBefore: number;
   slowestTripMs: number;
   turnsWithoutDocking: number;
-  blockage: { readonly kind: Blockage; readonly sinceMs: number } | null;
+  /** With `isUnaware`, the robot's program cannot know that it blocks the pad. */
+  blockage: {
+    readonly kind: Blockage;
+    readonly isUnaware: boolean;
+    readonly sinceMs: number;
+  } | null;
   /** An alarm has named the robot since it last charged or was clear of the pads. */
   isNamed: boolean;
   /** The robot has started on a pad in need of its charge or after an update, and is still there. */
@@ -99,7 +104,7 @@ export class BlockedPads implements Check {
 
   onReport(host: Host): void {
     const watch = this.watches.get(host);
-    if (!watch || robotBodyOf(host)!.dockState !== 'away' || isJammedOnItsWay(host)) return;
+    if (!watch || robotBodyOf(host)!.dockState !== 'away' || isJammedOnItsWay(host, watch)) return;
     watch.blockage = null;
     watch.isNamed = false;
     watch.mayKeepPad = false;
@@ -126,6 +131,10 @@ export class BlockedPads implements Check {
     watch.isNamed = false;
   }
 
+  awaitsJammedRobot(): boolean {
+    return [...this.watches].some(([host, watch]) => isJammedOnItsWay(host, watch));
+  }
+
   private poll(): void {
     for (const [host, watch] of this.watches) this.check(host, watch);
     this.swarm.schedule.after(this.swarm.options.timing.beatMs, () => this.poll());
@@ -136,9 +145,10 @@ export class BlockedPads implements Check {
     const { nowMs } = this.swarm.schedule;
     const isFree = isResponsive(host) && !waitsForCorridor(this.swarm, host, watch.command);
     // stranded-robots.ts checks a body that has noticed the loss of its navigation.
-    const isExcused = host.program?.isLost || body.isStranded;
-    const kind = isFree && !isExcused ? blockageOf(host, watch) : null;
-    if (kind !== watch.blockage?.kind) watch.blockage = kind && { kind, sinceMs: nowMs };
+    const kind = isFree && !body.isStranded ? blockageOf(host, watch) : null;
+    const isUnaware = !!host.program?.isLost;
+    if (kind !== watch.blockage?.kind || isUnaware !== watch.blockage.isUnaware)
+      watch.blockage = kind && { kind, isUnaware, sinceMs: nowMs };
     if (!watch.blockage || watch.isNamed) return;
     const boundMs = this.boundMs(body, watch, watch.blockage.kind);
     if (nowMs <= Math.max(watch.blockage.sinceMs, host.awakeSinceMs) + boundMs) return;
@@ -147,6 +157,11 @@ export class BlockedPads implements Check {
     if (fault) watch.blockage = { ...watch.blockage, sinceMs: nowMs };
     if (fault || isCharging(host) || alarms.some(({ code }) => BLOCKAGE_CODES.includes(code)))
       return;
+    if (isUnaware) {
+      this.swarm.countException('blocks-unaware');
+      watch.blockage = { ...watch.blockage, sinceMs: Number.POSITIVE_INFINITY };
+      return;
+    }
     const { id } =
       this.swarm.roster.pads[body.dockState === 'away' ? (watch.turn?.pad ?? body.pad) : body.pad]!;
     this.swarm.fail(
@@ -171,13 +186,14 @@ export class BlockedPads implements Check {
 }
 
 /** A body that is jammed before the lane is in no robot's way, but its turn keeps the pad. */
-export function isJammedOnItsWay(host: Host): boolean {
-  return !!robotBodyOf(host)?.defects.isJammed && host.role?.describe().phase === 'approaching';
+function isJammedOnItsWay(host: Host, { command, turn }: Watch): boolean {
+  return robotBodyOf(host)!.defects.isJammed && turn !== null && command === 'approach';
 }
 
-function blockageOf(host: Host, { command, turn }: Watch): Blockage | null {
+function blockageOf(host: Host, watch: Watch): Blockage | null {
+  const { command, turn } = watch;
   const { dockState, onPad } = robotBodyOf(host)!;
-  if (dockState === 'away') return isJammedOnItsWay(host) ? 'failed to arrive' : null;
+  if (dockState === 'away') return isJammedOnItsWay(host, watch) ? 'failed to arrive' : null;
   if (command === 'leave') return 'failed to leave';
   if (onPad !== null) return turn === null ? 'docked out of turn' : null;
   return turn === null ? null : 'failed to arrive';

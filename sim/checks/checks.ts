@@ -86,21 +86,22 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
     new SettledEpochs(swarm, stays),
     new ConfirmedHolds(swarm, stays),
   );
+  const blockedPads = swarm.options.imperfectBodies ? new BlockedPads(swarm) : null;
   if (options.clocksWithinBound) swarm.observers.push(new ClearFloor(swarm, deliveries, stays));
   if (options.clocksWithinBound && options.faultsAreNoted) {
     swarm.observers.push(new NoticedForks(swarm, deliveries));
     if (swarm.options.imperfectBodies) swarm.observers.push(new StrandedRobots(swarm, deliveries));
     if (!options.undisturbed && mayStayBlocked(swarm))
-      swarm.observers.push(new EmptyPads(swarm, deliveries));
+      swarm.observers.push(new EmptyPads(swarm, deliveries, blockedPads));
   }
   if (options.faultsAreNoted) swarm.observers.push(new FirstCharge(swarm));
   if (swarm.gateway) swarm.observers.push(new RelayedMembers(swarm, deliveries));
   if (swarm.options.anonymous) swarm.observers.push(new SlotOwnership(swarm));
-  if (swarm.options.imperfectBodies)
+  if (blockedPads)
     swarm.observers.push(
       new OccupiedPads(swarm, deliveries, stays),
       new StopHolds(swarm),
-      new BlockedPads(swarm),
+      blockedPads,
       checks.charged,
     );
   return checks;

@@ -12,7 +12,7 @@ import { ledRobots, serves } from '../faults/servable.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { isJammedOnItsWay } from './blocked-pads.ts';
+import type { BlockedPads } from './blocked-pads.ts';
 import type { Check } from './check.ts';
 import type { Deliveries } from './deliveries.ts';
 import { controllerTokenMs, resumesWithinMs } from './resumption.ts';
@@ -28,18 +28,26 @@ interface Departure {
   heardBy: readonly Host[] | null;
 }
 
+/** A robot waits for an empty pad without an alarm. */
+interface Wait {
+  sinceMs: number;
+  /** Another robot has the turn, and is jammed. L5 checks that it gives the turn up. */
+  readonly isBehindJam: boolean;
+}
+
 export class EmptyPads implements Check {
   readonly guarantee = 'L7';
   private readonly swarm: Swarm;
   private readonly deliveries: Deliveries;
-  /** By robot: since when it has been waiting for an empty pad without an alarm. */
-  private readonly waitingSinceMs = new Map<Host, number>();
+  private readonly blockedPads: BlockedPads | null;
+  private readonly waits = new Map<Host, Wait>();
   /** By robot: its last departure, if it could notice that. */
   private readonly departures = new Map<Host, Departure>();
   /** By acceptor: releases since a robot last docked. */
   private readonly releases = new Map<Host, number>();
 
-  constructor(swarm: Swarm, deliveries: Deliveries) {
+  constructor(swarm: Swarm, deliveries: Deliveries, blockedPads: BlockedPads | null) {
+    this.blockedPads = blockedPads;
     this.swarm = swarm;
     this.deliveries = deliveries;
     this.poll();
@@ -47,12 +55,12 @@ export class EmptyPads implements Check {
 
   onDock(): void {
     this.releases.clear();
-    this.waitingSinceMs.clear();
+    this.waits.clear();
   }
 
   onMove(host: Host): void {
     // A short approach may fall between two polls.
-    if (robotBodyOf(host)?.dockState === 'approaching') this.waitingSinceMs.clear();
+    if (robotBodyOf(host)?.dockState === 'approaching') this.waits.clear();
     this.departures.delete(host);
     if (!knowsItIsClear(host)) return;
     this.departures.set(host, {
@@ -110,37 +118,38 @@ export class EmptyPads implements Check {
   }
 
   private check(host: Host): void {
-    const { swarm, deliveries, waitingSinceMs } = this;
+    const { swarm, deliveries, waits } = this;
     const { nowMs } = swarm.schedule;
     const id = host.role?.describe().waiting?.pad;
     const pad = id === undefined ? null : swarm.padIndexOf(id);
     if (pad === null || !this.isIdle(host, pad) || this.isExcused(pad) || swarm.members.isSplit) {
-      waitingSinceMs.delete(host);
+      waits.delete(host);
       return;
     }
-    if (!waitingSinceMs.has(host)) waitingSinceMs.set(host, nowMs);
+    const isBehindJam = !!this.blockedPads?.awaitsJammedRobot();
+    if (waits.get(host)?.isBehindJam !== isBehindJam)
+      waits.set(host, { sinceMs: nowMs, isBehindJam });
+    const wait = waits.get(host)!;
     const { timing, robots } = swarm.options;
     const boundMs = resumesWithinMs(timing, robots) + controllerTokenMs(swarm);
-    if (
-      Math.min(nowMs - waitingSinceMs.get(host)!, deliveries.padContactMs(host, pad, 'in-range')) >
-      boundMs
-    )
-      swarm.fail(
-        'L7',
-        `${host.name} waited ${formatDuration(boundMs)} for the empty pad ${id}, and no true alarm said how to free it`,
-      );
+    const contactMs = deliveries.padContactMs(host, pad, 'in-range');
+    if (Math.min(nowMs - wait.sinceMs, contactMs) <= boundMs) return;
+    if (isBehindJam) {
+      swarm.countException('jammed-on-its-way');
+      wait.sinceMs = Number.POSITIVE_INFINITY;
+      return;
+    }
+    swarm.fail(
+      'L7',
+      `${host.name} waited ${formatDuration(boundMs)} for the empty pad ${id}, and no true alarm said how to free it`,
+    );
   }
 
-  /**
-   * A robot at another pad may not know which one it blocks, so it counts for all. L5 checks that a
-   * jammed robot gives up its turn.
-   */
+  /** A robot at another pad may not know which one it blocks, so it counts for all. */
   private isIdle(host: Host, pad: number): boolean {
     const { swarm } = this;
     const isAtPad = (robot: Host): boolean =>
-      (robotBodyOf(robot)?.dockState ?? 'away') !== 'away' ||
-      !!robot.program?.seemsDocked ||
-      isJammedOnItsWay(robot);
+      (robotBodyOf(robot)?.dockState ?? 'away') !== 'away' || !!robot.program?.seemsDocked;
     const isOpen = ({ role }: Host): boolean =>
       (role?.describe().pads[pad]?.service ?? 'open') === 'open';
     return (

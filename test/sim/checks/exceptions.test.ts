@@ -56,6 +56,11 @@ test('S1 counts the lease of a running robot whose pad is released during an out
   expect(exceptions['released-lease']).toBe(1);
 });
 
+test('L5 counts a robot that stands on a pad without knowing that, once', () => {
+  const events = [`${IS_PUT[0]}, for: 20s`, IS_PUT[1]!];
+  expect(play(events, { minimalPrograms: true }).exceptions['blocks-unaware']).toBe(1);
+});
+
 test('S2 counts an epoch that the only voter repeats from a backup, while the pad stays exclusive', () => {
   const restore = [
     '20s, back-up: r1',
@@ -68,20 +73,14 @@ test('S2 counts an epoch that the only voter repeats from a backup, while the pa
   expect(outcomes).toMatchObject({ dockings: 1, sentToOccupiedPad: 0 });
 });
 
-test('S5 counts the promises of a new disk that hears only witnesses with new disks', () => {
-  const file = new URL('../regressions/a-witness-answers-after-a-restart.yaml', import.meta.url);
-  const result = run(parseScenario(readFileSync(file, 'utf8'), 'disks.yaml'), {
-    crypto: nodeCrypto,
-  });
-  expect(result.exceptions['disk-forgotten']).toBeGreaterThan(0);
-});
-
-test('L3 counts a wait in which one robot is full and the other busy', () => {
-  const file = new URL('../regressions/one-full-and-one-busy.yaml', import.meta.url);
-  const result = run(parseScenario(readFileSync(file, 'utf8'), 'busy.yaml'), {
-    crypto: nodeCrypto,
-  });
-  expect(result.exceptions['already-charged']).toBeGreaterThan(0);
+test.each([
+  ['disk-forgotten', 'a-witness-answers-after-a-restart'],
+  ['already-charged', 'one-full-and-one-busy'],
+  ['jammed-on-its-way', 'jammed-before-the-lane'],
+] as const)('%s is counted in the regression %s', (name, script) => {
+  const file = new URL(`../regressions/${script}.yaml`, import.meta.url);
+  const result = run(parseScenario(readFileSync(file, 'utf8'), script), { crypto: nodeCrypto });
+  expect(result.exceptions[name]).toBeGreaterThan(0);
 });
 
 test.each([
