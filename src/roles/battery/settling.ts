@@ -54,7 +54,10 @@ export class Settling {
   private fall: { readonly to: number; readonly ms: number; readonly pointMs: number };
   /** The part of the fall that came in jumps. */
   private jumped = 0;
-  /** The most that the reading has risen again in small steps, as a voltage does when its load ends. */
+  /**
+   * The most that the reading has risen again in small steps, as a voltage does when its load ends.
+   * The filter's sags are brief dips below a steady level, which does not exist yet.
+   */
   recovery = 0;
   private rise: { readonly from: number; readonly to: number } | null = null;
   private readonly curve: WorkCurve;
