@@ -70,6 +70,7 @@ export {
   type RefuseReason,
   type Request,
   type RosterState,
+  STATEMENT_AGES,
   type TokenPass,
   type WelcomeAnswer,
   WHEREABOUTS,

@@ -307,9 +307,14 @@ interface Present extends BlockedPads {
   readonly kind: 'present';
 }
 
+/** The exclusive upper bound of a statement's age in milliseconds, which is about 25 days. */
+export const STATEMENT_AGES = 2 ** 31;
+
 /** An acceptor passes on a person's statement. */
-interface Moved extends Removal {
+export interface Moved extends Removal {
   readonly kind: 'moved';
+  /** How long ago the person made it; null if the acceptor has restarted since. */
+  readonly ageMs: number | null;
 }
 
 /** A robot is `clear`, a sensor shows it on the `contacts` or in the `lane`, or it has come back. */

@@ -5,7 +5,7 @@
 import type { Context } from './context.ts';
 import { notesOf, type Removal, type Stay, withNotes } from './durable.ts';
 import { isNewer } from './fence.ts';
-import type { Whereabouts } from './message.ts';
+import type { Moved, Whereabouts } from './message.ts';
 import type { Presence } from './presence.ts';
 
 /** The time in which a body reports whether its sensors agree with a statement. */
@@ -20,6 +20,11 @@ export function beginStay(context: Context, turn?: Stay['turn']): void {
   context.persist(withNotes(context.durable, { stay, refuted: undefined, accepted: undefined }));
 }
 
+/** A statement of unknown age may be older than anything that the robot has done. */
+export function madeAtMsOf(ageMs: number | null, nowMs: number): number {
+  return ageMs === null ? Number.NEGATIVE_INFINITY : nowMs - ageMs;
+}
+
 export class OwnStay {
   private refutedBy: Whereabouts['answer'] = 'contacts';
   private readonly context: Context;
@@ -31,7 +36,7 @@ export class OwnStay {
   }
 
   /** Handles MOVED. Returns the answer that was sent, or null if the role has to ask the body. */
-  handleMoved(removal: Removal): Whereabouts | null {
+  handleMoved(removal: Moved): Whereabouts | null {
     const { context } = this;
     const { id, robot } = removal;
     if (robot !== context.self) return null;
@@ -41,8 +46,8 @@ export class OwnStay {
     // The robot may have set out again, and lost power before it had stored that stay.
     if (accepted?.includes(id)) return this.answer(id, 'clear');
     if (!this.isAboutThisStay(removal)) return this.answer(id, 'later-stay');
-    const isBeforeStart = removal.boot < context.durable.boot;
-    context.output({ do: 'moved', id, pad: removal.left, isBeforeStart });
+    const madeAtMs = madeAtMsOf(removal.ageMs, context.now);
+    context.output({ do: 'moved', id, pad: removal.left, madeAtMs });
     return null;
   }
 

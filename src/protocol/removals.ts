@@ -6,8 +6,14 @@ import type { Context } from './context.ts';
 import { isStray, notesOf, type Removal, withNotes } from './durable.ts';
 import { isNewer } from './fence.ts';
 import type { Join } from './join.ts';
-import type { Enter, MessageKind, Whereabouts } from './message.ts';
-import { BODY_ANSWER_MS, type OwnStay } from './own-stay.ts';
+import {
+  type Enter,
+  type MessageKind,
+  type Moved,
+  STATEMENT_AGES,
+  type Whereabouts,
+} from './message.ts';
+import { BODY_ANSWER_MS, madeAtMsOf, type OwnStay } from './own-stay.ts';
 import type { Pad } from './pad.ts';
 import type { Presence } from './presence.ts';
 import { isCorridor, isRobot, type MemberIndex, type PadIndex, robotOrder } from './roster.ts';
@@ -42,6 +48,8 @@ interface Parts {
 
 export class Removals {
   private inquiries: readonly Inquiry[] = [];
+  /** By robot: when the stored statement was made. A restart loses that, as it resets the clock. */
+  private readonly madeAtMs = new Map<MemberIndex, number>();
   private readonly parts: Parts;
 
   constructor(parts: Parts) {
@@ -63,7 +71,7 @@ export class Removals {
       this.conclude(inquiry, 'felt');
       return;
     }
-    this.store(removal);
+    this.store(removal, 0);
     this.inquiries = [...this.inquiries, inquiry];
     if (sighting !== 'reporting') this.conclude(inquiry, sighting);
     // Every release answers HELLO, which tells an older robot from one that is off.
@@ -90,12 +98,12 @@ export class Removals {
   }
 
   /** Handles another acceptor's MOVED. */
-  overhear(removal: Removal): void {
+  overhear(removal: Moved): void {
     const { context, pads } = this.parts;
     context.cancelAnswer('moved', removal.left);
     if (removal.robot === context.self) return;
     // The member that took the command may be off when the robot returns.
-    if (pads[removal.left]?.acceptor) this.store(removal);
+    if (pads[removal.left]?.acceptor) this.store(removal, removal.ageMs);
     this.clearOtherPads(removal);
   }
 
@@ -110,7 +118,7 @@ export class Removals {
     const { roster, self } = context;
     const position = isRobot(roster, self) ? robotOrder(roster, self) : 0;
     const options = { name: 'moved', pad: removal.left, position, durable: false } as const;
-    context.answer(options, { kind: 'moved', ...removal });
+    context.answer(options, this.messageOf(removal));
   }
 
   /** A robot before 0.7.0 never answers, but its next turn shows that the stay is over. */
@@ -134,9 +142,16 @@ export class Removals {
 
   private send(removal: Removal): void {
     const { context, stay } = this.parts;
-    context.send({ kind: 'moved', ...removal });
-    const answer = stay.handleMoved(removal);
+    const message = this.messageOf(removal);
+    context.send(message);
+    const answer = stay.handleMoved(message);
     if (answer) this.handleAnswer(context.self, answer);
+  }
+
+  private messageOf(removal: Removal): Moved {
+    const madeAtMs = this.madeAtMs.get(removal.robot) ?? Number.NEGATIVE_INFINITY;
+    const ageMs = Math.floor(this.parts.context.now - madeAtMs);
+    return { kind: 'moved', ...removal, ageMs: ageMs < STATEMENT_AGES ? ageMs : null };
   }
 
   private end(inquiry: Inquiry, result: RemovalResult): void {
@@ -176,10 +191,11 @@ export class Removals {
   }
 
   /** Keeps only the newest statement about each robot. */
-  private store(removal: Removal): void {
+  private store(removal: Removal, ageMs: number | null): void {
     const { context } = this.parts;
     const { id, robot, boot, left, fence, sequence } = removal;
     if (this.stored.some((each) => each.robot === robot && each.id === id)) return;
+    this.madeAtMs.set(robot, madeAtMsOf(ageMs, context.now));
     const others = this.stored.filter((each) => each.robot !== robot);
     const removals = [...others, { id, robot, boot, left, fence, sequence }];
     context.persist(withNotes(context.durable, { removals }));

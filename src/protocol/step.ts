@@ -266,8 +266,8 @@ type Notice =
       readonly do: 'moved';
       readonly id: number;
       readonly pad: PadIndex;
-      /** The pad had not heard this process when it took the statement. */
-      readonly isBeforeStart: boolean;
+      /** When the person made the statement, on this member's clock. */
+      readonly madeAtMs: number;
     }
   | { readonly do: 'named'; readonly pad: PadIndex }
   | { readonly do: 'entered'; readonly pad: PadIndex; readonly untilMs: number }

@@ -15,6 +15,7 @@ import {
   packAttempt,
   type RefuseReason,
   type RosterState,
+  STATEMENT_AGES,
   type Urgency,
   unpackAttempt,
   WHEREABOUTS,
@@ -414,6 +415,7 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
       m.boot,
       ...fenceFields(m.fence),
       indexOrNullField(m.sequence),
+      indexOrNullField(m.ageMs),
     ],
     read: (f, bounds) => ({
       kind: 'moved',
@@ -423,6 +425,7 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
       boot: f.uint(MAX_BOOT),
       fence: f.fence(),
       sequence: f.indexOrNull(SEQUENCES),
+      ageMs: f.indexOrNull(STATEMENT_AGES),
     }),
   },
   whereabouts: {

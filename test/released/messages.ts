@@ -137,6 +137,7 @@ export const MESSAGES: Readonly<Record<string, readonly [FrameHeader, Content]>>
       boot: 2,
       fence: { epoch: 3, counter: 4 },
       sequence: 9,
+      ageMs: 1500,
     },
   ],
   mandate: [HEADER, { kind: 'mandate', pad: 0, history: 7 }],

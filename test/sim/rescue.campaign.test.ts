@@ -1,5 +1,6 @@
 /** A person helps a robot (docs/run/supervision.md, "When you help a robot"). True positions decide. */
 import { describe, expect, test } from 'vitest';
+import { LinkCuts } from '../../sim/faults/cuts.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { ProgramKind } from '../../sim/world/fleet.ts';
 import type { Host } from '../../sim/world/host.ts';
@@ -198,6 +199,22 @@ describe.each(GUARDS)('with guard: %s', (guard) => {
     expect(floor.press(0)).toBe('ok');
     floor.callOthers();
     expect([...floor.used].sort()).toEqual([0, 1]);
+  });
+
+  test('an early statement that arrives during the departure does not stop it in the lane', () => {
+    const floor = makeFloor(guard, { sensors: ['contacts'] }, 1);
+    const { swarm, r1, body, run } = floor;
+    floor.dock(r1);
+    const cuts = new LinkCuts(swarm.network, swarm.hosts.length + 1);
+    const reconnect = cuts.cut((from, to) => from === r1.station || to === r1.station);
+    run(MINUTE_MS);
+    floor.press(0);
+    r1.command('release');
+    floor.runUntil(() => body.dockState === 'leaving', 50);
+    reconnect();
+    run(MINUTE_MS);
+    floor.callOthers();
+    expect([body.dockState, floor.sentOnto, [...floor.used]]).toEqual(['away', [], [0]]);
   });
 
   test('the statement does not clear another robot', () => {

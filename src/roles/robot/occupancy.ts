@@ -19,6 +19,11 @@ type MemberView = View<Member, 'facts' | 'pads' | 'isLeaseInDoubt'>;
 
 const NONE: readonly PadIndex[] = [];
 
+interface Sign {
+  readonly atMs: number;
+  readonly place: 'contacts' | 'lane';
+}
+
 export class Occupancy {
   /** The pad that the body is on or is leaving; null if none or unknown. */
   pad: PadIndex | null = null;
@@ -38,8 +43,9 @@ export class Occupancy {
   private announced = NOT_BLOCKING;
   /** The body was at a pad before the start. Its program reports `away`, but may have forgotten. */
   isUnsure = false;
-  /** A sensor has reported closed contacts since the start. */
-  hasFeltContacts = false;
+  /** When the body last set out for a pad, or its contacts closed or opened. */
+  lastSign: Sign = { atMs: Number.NEGATIVE_INFINITY, place: 'lane' };
+  private sensed: Sign['place'] | null = null;
   private readonly member: MemberView;
 
   /** `keptPad` is the pad on which the previous incarnation left the body, if known. */
@@ -61,8 +67,10 @@ export class Occupancy {
   }
 
   /** `boundFor` is the pad that the body was sent to, if any. */
-  update({ raw, filtered, mayBeDocked, wasDocked }: Sensors, boundFor: PadIndex | null): void {
+  update(sensors: Sensors, boundFor: PadIndex | null, nowMs: number): void {
+    const { raw, filtered, mayBeDocked, wasDocked } = sensors;
     this.noteEvidence(raw);
+    this.noteSign(raw, nowMs);
     const isBelieved = this.hasKnownPosition && !raw.isPlaceGuessed;
     this.isUnderWay = isBelieved && filtered.place !== 'away';
     this.noteArrival(raw, boundFor);
@@ -79,9 +87,18 @@ export class Occupancy {
     const { place, isPlaceGuessed = false } = raw;
     this.isUnsure = isPlaceGuessed && place === 'leaving';
     this.isStranded = !!raw.isStranded;
-    if (feelsContacts(raw)) this.hasFeltContacts = this.hasKnownPosition = true;
+    if (feelsContacts(raw)) this.hasKnownPosition = true;
     if (raw.fault === null || place === 'away') this.hasKnownPosition = true;
     if (place === 'away' && !isPlaceGuessed) this.hasBeenAway = true;
+  }
+
+  /** Only changes count, because a report that stays the same may be a program's memory. */
+  private noteSign(raw: BodyReport, atMs: number): void {
+    const isApproaching = raw.place === 'approaching' && !raw.isPlaceGuessed;
+    const sensed = feelsContacts(raw) ? 'contacts' : isApproaching ? 'lane' : null;
+    const place = sensed ?? (this.sensed === 'contacts' ? 'contacts' : null);
+    if (place && sensed !== this.sensed) this.lastSign = { atMs, place };
+    this.sensed = sensed;
   }
 
   private noteArrival({ place }: BodyReport, boundFor: PadIndex | null): void {

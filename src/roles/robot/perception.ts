@@ -96,7 +96,7 @@ export class Perception {
     const isLeaseEnding = current.turn?.lease === 'ending' && !isCarried;
     const { criticalBelow } = situation.levels;
     sensors.update(raw, motion.lastCommand.do, isLeaseEnding, step.nowMs, criticalBelow);
-    occupancy.update(sensors, isCarried ? null : motion.boundFor);
+    occupancy.update(sensors, isCarried ? null : motion.boundFor, step.nowMs);
     if (sensors.filtered.place === 'docked') route.standsOn(occupancy.pad);
     motion.noteReport(before);
   }

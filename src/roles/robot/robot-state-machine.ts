@@ -767,7 +767,7 @@ export class RobotStateMachine {
   }
 
   /** A person states that they have carried the body away. Its sensors may still disagree. */
-  private onMoved({ id, pad, isBeforeStart }: Notice & { do: 'moved' }): void {
+  private onMoved({ id, pad, madeAtMs }: Notice & { do: 'moved' }): void {
     const { inquiry, motion, occupancy } = this.parts;
     const { state, report } = this;
     const namesItsPad = feelsContacts(report) && report.pad === occupancy.pad;
@@ -776,9 +776,10 @@ export class RobotStateMachine {
       this.submit({ type: 'whereabouts', id, answer: 'clear' });
       return;
     }
-    // The contacts have closed after the statement, although the body may have left them since.
-    if (isBeforeStart && occupancy.hasFeltContacts && !inquiry.isBodyAway) {
-      this.submit({ type: 'whereabouts', id, answer: 'contacts' });
+    // Newer evidence refutes the statement, although no sensor may object to it now.
+    const { atMs, place } = occupancy.lastSign;
+    if (atMs > madeAtMs && !inquiry.isBodyAway) {
+      this.submit({ type: 'whereabouts', id, answer: place });
       return;
     }
     if (!inquiry.open(id)) return;

@@ -195,6 +195,7 @@ describe('descriptions', () => {
       boot: 2,
       fence: { epoch: 3, counter: 4 },
       sequence: 9,
+      ageMs: 1500,
     },
     mandate: { kind: 'mandate', pad: 0, history: 7 },
     recall: { kind: 'recall', pad: 0, id: 7 },

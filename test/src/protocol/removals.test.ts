@@ -9,7 +9,8 @@ const present = (...pads: number[]): Message => ({ kind: 'present', pads });
 const enter = (pad: number, counter: number): Message => ({
   ...{ kind: 'enter', pad, fence: fence(5, counter), attempt: 1, released: null },
 });
-const ABOUT_R1 = { id: 7, robot: 0, left: 0, boot: 1, fence: fence(5, 4), sequence: null };
+const STAY = { boot: 1, fence: fence(5, 4), sequence: null };
+const ABOUT_R1 = { id: 7, robot: 0, left: 0, ...STAY, ageMs: 0 };
 
 function resultsOf({ outputs }: Actor): string[] {
   return outputs.flatMap((output) => (output.do === 'removal-ended' ? output.result : []));
@@ -72,6 +73,16 @@ describe('an acceptor', () => {
     expect(pad.hear(0, present(0), 2).messages('moved')).toMatchObject([{ robot: 0, boot: 1 }]);
     pad.hear(0, enter(1, 9), 2);
     expect(pad.hear(0, present(0), 2).messages('moved')).toEqual([]);
+  });
+
+  test("tells the statement's age, which a restart makes unknown", () => {
+    const pad = pressed().wait(60_000);
+    const restarted = Actor.ready(PAD, { timing, pads: 2, durable: pad.disk });
+    const ages = [pad, restarted].map((actor) => {
+      actor.take();
+      return actor.hear(0, present(0), 2).messages('moved')[0]!.ageMs;
+    });
+    expect(ages).toEqual([60_000, null]);
   });
 
   test.each([

@@ -50,7 +50,7 @@ function randomLife(seed: number): string[] {
   for (let step = 1; step <= (notes ? 10 : 150); step += 1) {
     if (seed % 4 === 0 && navigation.happens(0.2)) robot.body(navigation.pick(NAVIGATION));
     const held = { pad: 0, fence: fence(5, 10 * step) };
-    const stay = { boot: 9, fence: fence(9, 0), sequence: 1 };
+    const stay = { boot: 9, fence: fence(9, 0), sequence: 1, ageMs: 0 };
     if (seed % 3 === 0 && person.happens(0.1))
       robot.hear(3, { kind: 'moved', id: step, robot: 0, left: 0, ...stay });
     random.pick<() => unknown>([

@@ -372,20 +372,38 @@ describe('a robot that a person has put on its pad', () => {
     expect(robot.wait(LAN.leaseMs + 1000).take(/"leave"/)).toEqual([]);
   });
 
-  // Reduced from seed 564 of `--mix owners --faults everything`.
-  it('refutes a statement from before its start, even after it has left the contacts', () => {
-    const robot = new RobotActor({ place: 'docked' }).body({ place: 'leaving' });
-    robot.take();
-    robot.hear(3, {
-      kind: 'moved',
-      id: 7,
-      robot: 0,
-      left: 0,
-      boot: 0,
-      fence: fence(5, 1),
-      sequence: null,
+  describe('a late statement that it was moved', () => {
+    function reaction(robot: RobotActor, ageMs: number | null): string[] {
+      robot.take();
+      const stay = { boot: 9, fence: fence(9, 9), sequence: 1 };
+      robot.hear(3, { kind: 'moved', id: 7, robot: 0, left: 0, ...stay, ageMs });
+      return robot.take(/whereabouts|moved/).map((line) => /answer=\w+|moved/.exec(line)![0]);
+    }
+
+    // Reduced from seeds 564 and 920800072 of `--mix owners --faults everything`.
+    it.each([
+      [null, 'answer=contacts'],
+      [300, 'answer=contacts'],
+      [100, 'moved'],
+    ])('is %s ms old, 200 ms after the contacts have opened: %s', (ageMs, expected) => {
+      const robot = new RobotActor({ place: 'docked' }).wait(500).body({ place: 'leaving' });
+      expect(reaction(robot.wait(200), ageMs)).toEqual([expected]);
     });
-    expect(robot.take(/whereabouts|moved/)).toEqual([expect.stringContaining('answer=contacts')]);
+
+    it.each([
+      [300, 'answer=lane'],
+      [100, 'moved'],
+    ])('is %s ms old, 200 ms after a body without a sensor has set out: %s', (ageMs, expected) => {
+      const robot = new RobotActor({ batteryPercent: 70 }).command('charge').admit();
+      robot.body({ place: 'approaching' }).wait(100);
+      robot.body({ place: 'docked', isPlaceRemembered: true }).wait(100);
+      expect(reaction(robot, ageMs)).toEqual([expected]);
+    });
+
+    it('still reaches a body that has reported the contacts all along', () => {
+      const robot = new RobotActor({ place: 'docked' }).command('hold').wait(500);
+      expect(reaction(robot, 300)).toEqual(['moved']);
+    });
   });
 
   it('does not wait for a turn after its start if the pad is on hold', () => {

@@ -213,6 +213,7 @@ export const MESSAGES: { readonly [K in MessageKind]: fc.Arbitrary<Of<K>> } = {
     boot: uint(0xffff),
     fence,
     sequence: fc.option(uint(2 ** 24 - 1)),
+    ageMs: fc.option(uint(2 ** 31 - 1)),
   }),
   mandate: of('mandate', { pad, history: uint() }),
   recall: of('recall', { pad, id: uint() }),
