@@ -16,6 +16,8 @@ import { SEED } from '../../support/seed.ts';
 import { prepareTapeSwarm } from './tape-swarm.ts';
 
 const PAGE = readFileSync(join(import.meta.dirname, '../../../docs/run/gateway.md'), 'utf8');
+/** The first rover then works for about 7 minutes until its second charge. */
+const SPEED = 400;
 const scratch = scratchFolder();
 
 test('rovers charge over serial radios, and the page shows and parks them', async () => {
@@ -33,7 +35,7 @@ test('rovers charge over serial radios, and the page shows and parks them', asyn
   const [ether, up, park] = commands.splice(-3).map((line) => line.split(' ').slice(1));
   const PATH = [dirname(ROOST), process.env.PATH].join(delimiter);
   const env = { ...cleanEnvironment(), PATH };
-  const swarm = await prepareTapeSwarm(ROOST, { folder, seed: SEED, speed: 200 }, () =>
+  const swarm = await prepareTapeSwarm(ROOST, { folder, seed: SEED, speed: SPEED }, () =>
     execFileSync('sh', ['-ec', commands.join('\n')], { cwd: folder, env, stdio: 'pipe' }),
   );
   onTestFinished(() => swarm.close(), 120_000);
