@@ -1,7 +1,7 @@
 /** A failed hub, with the real ntfy, the real commands and the files of `roost init --hub`. */
 
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
@@ -116,6 +116,9 @@ test("the hub's monitor leaves its message behind when it is killed, but not whe
 
   const first = await monitor(hub);
   await untilScheduled(ntfy, 1);
+  // ntfy lists the message before the monitor has its answer.
+  const saved = () => globSync('**/monitor-ntfy-*.json', { cwd: hub });
+  await until('the monitor has saved its state', () => saved().length > 0);
   await killAll([first]);
   await stop(await monitor(laptop));
   expect(await aboutHub(ntfy)).toEqual([expect.stringContaining(ifHubIsOff(laptop))]);
