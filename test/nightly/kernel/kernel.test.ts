@@ -170,7 +170,13 @@ describe("Wi-Fi from a Trixie card's network-config", () => {
       nmcli connection up netplan-wlan0-barn`);
   });
 
-  test('recovers from a failed handshake only if Roost wrote the card', async () => {
+  test('recovers from a failed handshake, whoever wrote the card', async () => {
+    await failHandshake();
+    await vm.waitFor(ONLINE);
+  });
+
+  test('recovers with ROOST_WIFI=roost only if Roost wrote the card', async () => {
+    await vm.run('echo ROOST_WIFI=roost >/etc/default/roost-wifi');
     await failHandshake();
     await vm.run(`sleep 60; ! ${ONLINE}`);
     await vm.run(`install -D /root/network-config ${MARKED}`);
