@@ -84,10 +84,11 @@ async function stopInTurn(swarm: FloorSwarm): Promise<string[][]> {
 
 describe.concurrent('the floor', { timeout: 25 * 60_000 }, () => {
   test('five rovers share two docks through each kind of mishap, and end parked', async () => {
-    const shift = await onFloor({ seed: SEED, pads: 2 }, (swarm) =>
-      runShift(swarm, { seed: SEED, charges: 10 }),
-    );
-    expect(shift).toMatchObject({
+    const { shift, logs } = await onFloor({ seed: SEED, pads: 2 }, async (swarm) => ({
+      shift: await runShift(swarm, { seed: SEED, charges: 10 }),
+      logs: swarm.logs(),
+    }));
+    expect(shift, logs).toMatchObject({
       failures: [],
       visits: [],
       isParked: true,

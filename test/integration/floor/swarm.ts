@@ -1,6 +1,6 @@
 /** The swarm of `roost demo --floor`, with members that a test can switch off and disconnect. */
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connectAsync } from 'mqtt';
@@ -113,6 +113,7 @@ async function startSwarm(options: FloorOptions, folder: string) {
         '{}',
       ),
     watch: watcherOf(floor),
+    logs: () => ids.map((id) => readFileSync(join(folder, 'logs', `${id}.log`), 'utf8')).join(''),
     async close() {
       clearInterval(watching);
       await Promise.all([...ids.map(swarm.switchOff), link.close(), operator.endAsync()]);
