@@ -96,6 +96,8 @@ const CASES: Record<string, Case> = {
       '3m, charge-robot: r1',
       '195s, stick: r1, both: true',
       '196s, ignore-alarms: all',
+      // After a restart, the robot no longer knows that it set out after the statement.
+      '200s, crash: r1, for: 5s',
     ],
     { guard: 'robots', program: '{ sensors: [] }' },
   ],
