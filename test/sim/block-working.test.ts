@@ -1,8 +1,6 @@
 /** A pad with `waitUntilClear` and its lane are occupied from the grant. S10 judges every approach. */
 import { describe, expect, test } from 'vitest';
-import { LinkCuts } from '../../sim/faults/cuts.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
-import type { Host } from '../../sim/world/host.ts';
 import { WIFI_TIMING } from '../../src/radio/timing.ts';
 import { sampled } from '../support/campaign.ts';
 import { DRIVE_MS, EXPIRY_MS, makeLab, phaseOf } from './lab.ts';
@@ -14,13 +12,10 @@ const LEFT = 'robot-left-on-pad';
 function makeFloor(options: Parameters<typeof makeLab>[0]) {
   const hardware = { waitUntilClear: true, padRelays: false, minimalPrograms: true };
   const lab = makeLab({ timing: WIFI_TIMING, ...hardware, ...options });
-  const { swarm, r1, r2, run } = lab;
-  const cuts = new LinkCuts(swarm.network, swarm.hosts.length + 1);
+  const { r1, r2, run } = lab;
   return {
     ...lab,
-    cuts,
     body: robotBodyOf(r1)!,
-    cutOff: ({ station }: Host) => cuts.cut((from, to) => from === station || to === station),
     setOut(): void {
       r1.command('charge');
       run(15_000);

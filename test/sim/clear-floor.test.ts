@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import { ClearFloor } from '../../sim/checks/clear-floor.ts';
 import { Stays } from '../../sim/checks/stays.ts';
-import { LinkCuts } from '../../sim/faults/cuts.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
 import { WIFI_TIMING } from '../../src/radio/timing.ts';
@@ -20,11 +19,8 @@ function makeFloor(options: Parameters<typeof makeLab>[0]) {
     ...options,
   });
   const { swarm } = lab;
-  const cuts = new LinkCuts(swarm.network, swarm.hosts.length + 1);
   return {
     ...lab,
-    /** Returns the function that restores the link. */
-    cutOff: ({ station }: Host) => cuts.cut((from, to) => from === station || to === station),
     /** Sends r2 to charge, and returns the robots that are on a pad afterward. */
     sendNext(forMs = EXPIRY_MS + DRIVE_MS): string[] {
       lab.r2.command('charge');

@@ -1,6 +1,5 @@
 /** The guard `hub`, with the files of `roost init` and real-life durations. True positions decide. */
 import { describe, expect, test } from 'vitest';
-import { LinkCuts } from '../../sim/faults/cuts.ts';
 import { orderFor } from '../../sim/faults/membership.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
@@ -19,7 +18,6 @@ function makeSite(options: Parameters<typeof makeLab>[0] = {}) {
     ...options,
   });
   const { swarm, run } = lab;
-  const cuts = new LinkCuts(swarm.network, swarm.hosts.length + 1);
   const hub = swarm.padControllers;
   const switchOff = (...hosts: Host[]) => {
     for (const host of hosts) host.crash('switched off', false);
@@ -33,7 +31,6 @@ function makeSite(options: Parameters<typeof makeLab>[0] = {}) {
     hub,
     switchOff,
     switchOn,
-    cutOff: ({ station }: Host) => cuts.cut((from, to) => from === station || to === station),
     /** Whether the robot, which needs a pad from now on, is sent within this time. */
     isSent(robot: Host, withinMs = MINUTE_MS): boolean {
       lab.moves.length = 0;

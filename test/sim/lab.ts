@@ -1,5 +1,6 @@
 /** Three robots in real time with the default leases, which charge only on command. */
 import { expect } from 'vitest';
+import { LinkCuts } from '../../sim/faults/cuts.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
 import { makeStage, type StageOptions } from './stage.ts';
@@ -35,6 +36,7 @@ export function makeLab({
     expect(swarm.failure).toBeNull();
   };
   const carryAway = (robot: Host, percent = 60): void => robotBodyOf(robot)!.carryAway(percent);
+  const cuts = new LinkCuts(swarm.network, swarm.hosts.length + 1);
   run(10);
   for (const robot of swarm.robots) carryAway(robot);
   run(10_000);
@@ -47,6 +49,9 @@ export function makeLab({
     raised,
     run,
     carryAway,
+    cuts,
+    /** Returns the function that restores the links. */
+    cutOff: ({ station }: Host) => cuts.cut((from, to) => from === station || to === station),
     alarms: () => swarm.processes.flatMap(({ role }) => role?.describe().alarms ?? []),
     dock(robot: Host): void {
       robot.command('charge');

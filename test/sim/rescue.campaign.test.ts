@@ -1,6 +1,5 @@
 /** A person helps a robot (docs/run/supervision.md, "When you help a robot"). True positions decide. */
 import { describe, expect, test } from 'vitest';
-import { LinkCuts } from '../../sim/faults/cuts.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { ProgramKind } from '../../sim/world/fleet.ts';
 import type { Host } from '../../sim/world/host.ts';
@@ -203,10 +202,9 @@ describe.each(GUARDS)('with guard: %s', (guard) => {
 
   test('an early statement that arrives during the departure does not stop it in the lane', () => {
     const floor = makeFloor(guard, { sensors: ['contacts'] }, 1);
-    const { swarm, r1, body, run } = floor;
+    const { r1, body, run } = floor;
     floor.dock(r1);
-    const cuts = new LinkCuts(swarm.network, swarm.hosts.length + 1);
-    const reconnect = cuts.cut((from, to) => from === r1.station || to === r1.station);
+    const reconnect = floor.cutOff(r1);
     run(MINUTE_MS);
     floor.press(0);
     r1.command('release');
