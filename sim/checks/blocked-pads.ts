@@ -39,6 +39,7 @@ interface Watch {
   blockage: {
     readonly kind: Blockage;
     readonly isUnaware: boolean;
+    /** Infinite once the blockage has been counted as an exception, so that it counts only once. */
     readonly sinceMs: number;
   } | null;
   /** An alarm has named the robot since it last charged or was clear of the pads. */

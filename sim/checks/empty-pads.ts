@@ -30,6 +30,7 @@ interface Departure {
 
 /** A robot waits for an empty pad without an alarm. */
 interface Wait {
+  /** Infinite once the wait has been counted as an exception, so that it counts only once. */
   sinceMs: number;
   /** Another robot has the turn, and is jammed. L5 checks that it gives the turn up. */
   readonly isBehindJam: boolean;

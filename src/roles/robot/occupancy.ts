@@ -8,6 +8,7 @@ import {
   NOT_BLOCKING,
   type PadIndex,
   padsInUse,
+  type Whereabouts,
 } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
 import type { View } from '../member/step.ts';
@@ -21,7 +22,7 @@ const NONE: readonly PadIndex[] = [];
 
 interface Sign {
   readonly atMs: number;
-  readonly place: 'contacts' | 'lane';
+  readonly place: Extract<Whereabouts['answer'], 'contacts' | 'lane'>;
 }
 
 export class Occupancy {
@@ -45,6 +46,7 @@ export class Occupancy {
   isUnsure = false;
   /** When the body last set out for a pad, or its contacts closed or opened. */
   lastSign: Sign = { atMs: Number.NEGATIVE_INFINITY, place: 'lane' };
+  /** Unlike `reportedDocked`, this ignores a stored pad and a `docked` that no sensor confirms. */
   private sensed: Sign['place'] | null = null;
   private readonly member: MemberView;
 
