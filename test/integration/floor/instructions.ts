@@ -76,6 +76,10 @@ const ACTIONS: readonly Phrase[] = [
   [/^Disconnect r1 with the command below/, (site) => site.setLink('r1', 'down')],
   [/^Let r1 reconnect/, (site) => site.setLink('r1', 'up')],
   [/^Switch r1 off/, (site) => site.switchOff('r1')],
+  [
+    /^wait until the monitor shows it as offline/,
+    (site) => within(site, PATIENCE_MINUTES, () => site.view?.robots.r1?.online === false),
+  ],
   [/^Switch r1 on, and let it start/, restart],
   [/^Switch r1 on/, (site) => site.switchOn('r1')],
   [
