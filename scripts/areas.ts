@@ -5,8 +5,8 @@ import { SLOW_UNIT_PATTERNS, type Tier } from './tiers.ts';
 
 /** Patterns by tier. They omit `.test.ts`, and are relative to the tier's directory or to `test`. */
 type Area = Readonly<Partial<Record<Tier, readonly string[]>>> & {
-  /** Its tests in this tier emulate chips, which need a whole core to keep up with real time. */
-  readonly emulatesIn?: Tier;
+  /** Its tests in this tier emulate chips or many floors, which fall behind real time under load. */
+  readonly runsAloneIn?: Tier;
 };
 
 const REST = ['**/*'];
@@ -49,7 +49,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
   bench: {
     integration: ['bin/bench-turn'],
     system: ['boards/bench-turn', 'machines/remote-bench'],
-    emulatesIn: 'system',
+    runsAloneIn: 'system',
   },
   hardware: {
     campaigns: ['{hardware,emulators,firmware/radio}/**/*'],
@@ -58,7 +58,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
       'processes/{serial,gateway,doctor-radio,nav2-and-plugs}',
     ],
     system: ['{boards,bin,hardware,emulators}/**/*'],
-    emulatesIn: 'system',
+    runsAloneIn: 'system',
   },
   simulations: { campaigns: REST },
   package: { integration: ['docs/*', 'processes/build'], system: ['scripts/*'] },
@@ -73,8 +73,8 @@ export const AREAS: Readonly<Record<string, Area>> = {
     integration: ['{tools/flash,firmware/system,firmware/update}/**/*', 'processes/flash-*'],
     system: ['{firmware,released,tools}/**/*'],
   },
-  rovers: { integration: ['floor/{tape,radio}'], emulatesIn: 'integration' },
-  floor: { integration: ['floor/*'] },
+  rovers: { integration: ['floor/{tape,radio}'], runsAloneIn: 'integration' },
+  floor: { integration: ['floor/*'], runsAloneIn: 'integration' },
   python: { integration: ['python/*'] },
   processes: { integration: REST },
   kernel: { nightly: ['kernel/*'] },

@@ -20,17 +20,17 @@ export interface Ended {
 /** A fifth of a normal process's share. With much less, vitest's workers could fail to start in time. */
 const CAMPAIGN_NICENESS = 7;
 
-type Lanes = Record<'campaigns' | 'emulators' | 'processes' | 'machines', Job[]>;
+type Lanes = Record<'campaigns' | 'alone' | 'processes' | 'machines', Job[]>;
 
 function laneOf(area: string, tier: Tier): keyof Lanes {
   if (tier === 'campaigns') return 'campaigns';
-  if (tier === AREAS[area]!.emulatesIn) return 'emulators';
+  if (tier === AREAS[area]!.runsAloneIn) return 'alone';
   // Integration tests start many processes at once, so their areas share one lane.
   return AREAS[area]!.integration ? 'processes' : 'machines';
 }
 
 export function planLanes(areas: readonly string[]): Lanes {
-  const lanes: Lanes = { campaigns: [], emulators: [], processes: [], machines: [] };
+  const lanes: Lanes = { campaigns: [], alone: [], processes: [], machines: [] };
   for (const area of areas) {
     const used = TIERS.filter((tier) => AREAS[area]![tier]);
     for (const [lane, tiers] of Map.groupBy(used, (tier) => laneOf(area, tier)))
@@ -46,7 +46,7 @@ export async function runLanes(lanes: Lanes, run: (job: Job) => Promise<Ended>):
     for (const job of jobs) ended.push(await run(job));
   };
   const campaigns = runLane(lanes.campaigns);
-  await runLane(lanes.emulators);
+  await runLane(lanes.alone);
   await Promise.all([campaigns, runLane(lanes.processes), runLane(lanes.machines)]);
   return ended;
 }

@@ -15,9 +15,9 @@ test('every tier of every area runs once, even if the area is named twice', () =
 });
 
 test('only campaigns have a low priority, and the integration tests that run beside others share a lane', () => {
-  const { emulators, ...others } = planLanes(FULL_AREAS);
+  const { alone, ...others } = planLanes(FULL_AREAS);
   const lanes = Object.values(others);
-  for (const { tiers, niceness } of [...emulators, ...lanes.flat()])
+  for (const { tiers, niceness } of [...alone, ...lanes.flat()])
     for (const tier of tiers) expect(niceness > 0).toBe(tier === 'campaigns');
   expect(
     lanes.filter((jobs) => jobs.some(({ tiers }) => tiers.includes('integration'))),
@@ -26,10 +26,10 @@ test('only campaigns have a low priority, and the integration tests that run bes
 
 test('every area with a test of an emulated board declares that', () => {
   const areas = globSync(BOARDS, { cwd: ROOT }).map((file) => areaOf(file, 'system')!);
-  expect(new Set(areas.map((area) => AREAS[area]!.emulatesIn))).toEqual(new Set(['system']));
+  expect(new Set(areas.map((area) => AREAS[area]!.runsAloneIn))).toEqual(new Set(['system']));
 });
 
-test('only campaigns run while chips are emulated in real time', async () => {
+test('only campaigns run beside emulated chips and floors', async () => {
   const running = new Set<Job>();
   const overlaps: string[][] = [];
   await runLanes(planLanes(FULL_AREAS), async (job) => {
@@ -41,7 +41,7 @@ test('only campaigns run while chips are emulated in real time', async () => {
   });
   const shared = overlaps.filter((jobs) => jobs.length > 1).flat();
   expect(shared).toContain('hub system');
-  expect(shared.filter((job) => /^(bench|hardware) .*system|^rovers/.test(job))).toEqual([]);
+  expect(shared.filter((job) => /^(bench|hardware) .*system|^rovers|^floor/.test(job))).toEqual([]);
 });
 
 test('a lane continues after a failure, and a crash or an empty area counts as one', async () => {
