@@ -58,8 +58,8 @@ async function settle(swarm: Swarm): Promise<void> {
     swarm.process('r1').send(word);
     await swarm.line(`r1: ${event}`, (line) => line.event === event && line.from === 'r1', since);
   }
-  // Until the slow beat has begun, and the runtime has compiled what it will.
-  await sleep(5000);
+  // Until the slow beat has begun. A member also uses about 200 ms once, in its first half minute.
+  await sleep(35_000);
 }
 
 interface Ear {
