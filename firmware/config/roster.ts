@@ -38,12 +38,12 @@ export function rosterOf({ swarm, robots, pads, corridors = [] }: SwarmFile): Ro
   };
 }
 
-function padOf({ id, guard, through, waitUntilClear }: Pad): PadEntry {
+function padOf({ id, guard, through }: Pad): PadEntry {
   return {
     id,
     guard: guard ?? DEFAULT_GUARD,
     ...(through ? { through } : {}),
-    ...(waitUntilClear && { waitUntilClear }),
+    waitUntilClear: true,
   };
 }
 

@@ -94,12 +94,16 @@ const pad = z
       }),
     waitUntilClear: z
       .boolean()
+      .refine((waits) => waits, {
+        error:
+          'every pad waits until a failed robot is out of the way, and this cannot be turned off; remove the setting',
+      })
       .optional()
       .meta({
-        description:
-          'If a robot stops responding on the pad or on its way there, other robots ' +
-          'wait until that robot reports or an operator releases the pad. Defaults to false.',
+        description: 'Has no effect, because every pad waits until it is clear.',
         examples: [true],
+        const: true,
+        deprecated: true,
       }),
     through: z
       .array(name('The ID of a corridor.', 'way-1'))

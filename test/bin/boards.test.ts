@@ -49,7 +49,7 @@ describe('init', () => {
       "
       orchard/swarm.yaml is valid: swarm orchard, zone main
         robots     r1, r2
-        pad p1     guarded by its controller, waits until clear after a robot fails on it
+        pad p1     guarded by its controller
         board r1   an Arduino Uno at /dev/ttyACM0, orchard/boards/r1.yaml
         board r2   an Arduino Uno at /dev/ttyACM0, orchard/boards/r2.yaml
         board p1   an Arduino Uno at /dev/ttyACM0, orchard/boards/p1.yaml
@@ -57,7 +57,7 @@ describe('init', () => {
         timing     wifi: heartbeat 300 ms, slot 25 ms
         lease      30 s, including 3 s to leave the pad; maximum clock drift 0.1 %
         docked     3 min lease, so charging continues through shorter outages
-        recovery   at most 3 min 6 s to free a pad after its robot fails, unless the pad waits until clear
+        recovery   at most 3 min 6 s to end the turn of a failed robot; its pad stays closed until that robot is out of the way
         charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883
@@ -79,14 +79,14 @@ describe('init', () => {
       "
       swarm.yaml is valid: swarm grove, zone main
         robots     r1
-        pad p1     guarded by its controller, waits until clear after a robot fails on it
+        pad p1     guarded by its controller
         board r1   a Raspberry Pi, boards/r1.yaml
         board p1   a Raspberry Pi, boards/p1.yaml
         leader     elected by 1 of 1 robots; without a leader, each pad serves the robots that it can reach
         timing     wifi: heartbeat 300 ms, slot 25 ms
         lease      30 s, including 3 s to leave the pad; maximum clock drift 0.1 %
         docked     3 min lease, so charging continues through shorter outages
-        recovery   at most 3 min 6 s to free a pad after its robot fails, unless the pad waits until clear
+        recovery   at most 3 min 6 s to end the turn of a failed robot; its pad stays closed until that robot is out of the way
         charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883

@@ -41,13 +41,13 @@ describe('init', () => {
       "
       orchard/swarm.yaml is valid: swarm orchard, zone main
         robots     r1, r2, r3
-        pad p1     guarded by its controller, waits until clear after a robot fails on it
+        pad p1     guarded by its controller
         boards     all simulated
         leader     elected by 2 of 3 robots; without a leader, each pad serves the robots that it can reach
         timing     lan: heartbeat 300 ms, slot 25 ms
         lease      2 s, including 500 ms to leave the pad; maximum clock drift 0.1 %
         docked     3 min lease, so charging continues through shorter outages
-        recovery   at most 3 min 6 s to free a pad after its robot fails, unless the pad waits until clear
+        recovery   at most 3 min 6 s to end the turn of a failed robot; its pad stays closed until that robot is out of the way
         charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883
@@ -80,9 +80,9 @@ describe('init', () => {
         - { id: r1, board: virtual }
         - { id: r2, board: virtual }
 
-      # With waitUntilClear, a failed robot blocks its pad until you run roost release.
+      # A failed robot closes its pad until it reports, or you state that you have moved it.
       pads:
-        - { id: p1, board: virtual, guard: controller, waitUntilClear: true }
+        - { id: p1, board: virtual, guard: controller }
 
       # Battery levels in percent. A robot tops up at a free pad, requests one, or parks when critical.
       charging: { requestBelow: 30, topUpBelow: 50, chargeTo: 90, criticalBelow: 10, offDock: cable }
@@ -139,14 +139,14 @@ describe('init', () => {
       "
       swarm.yaml is valid: swarm plum, zone main
         robots     r1, r2, r3, r4, r5
-        pad p1     guarded by the robots (3 of 5 must agree), waits until clear after a robot fails on it
-        pad p2     guarded by the robots (3 of 5 must agree), waits until clear after a robot fails on it
+        pad p1     guarded by the robots (3 of 5 must agree)
+        pad p2     guarded by the robots (3 of 5 must agree)
         boards     all simulated
         leader     elected by 3 of 5 robots, so 2 may fail; without a majority, no robot is admitted to p1, p2
         timing     lan: heartbeat 300 ms, slot 25 ms
         lease      2 s, including 500 ms to leave the pad; maximum clock drift 0.1 %
         docked     3 min lease, so charging continues through shorter outages
-        recovery   at most 3 min 6 s to free a pad after its robot fails, unless the pad waits until clear
+        recovery   at most 3 min 6 s to end the turn of a failed robot; its pad stays closed until that robot is out of the way
         charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://hub:1884

@@ -205,7 +205,7 @@ function entryFor(
 ): MemberSettings {
   const board = given === undefined ? (sibling.board ?? 'virtual') : parseBoard(given);
   if (role === 'pad') {
-    const { through, waitUntilClear } = sibling;
+    const { through } = sibling;
     // Only a controller can guard a pad with hardware.
     const guard = isJoint(writtenGuard(sibling)) && isWiredBoard(board) ? undefined : sibling.guard;
     const addedAfter = memberIds(config.roster).at(-1);
@@ -217,7 +217,6 @@ function entryFor(
       board,
       ...(guard ? { guard } : {}),
       ...(through ? { through } : {}),
-      ...(waitUntilClear ? { waitUntilClear } : {}),
     };
   }
   // A robot of the same kind has the same battery and fits the same pads.

@@ -202,15 +202,12 @@ function summary(config: SwarmConfig): string {
   };
   const rows: [name: string, text: string][] = [
     ['robots', robotsText(asListed(config))],
-    ...roster.pads.map(
-      ({ id, guard, corridor, through, waitUntilClear }, pad): [string, string] => {
-        const host = boardOf(config, id);
-        const who = guards[guard](pad, host === id ? '' : ` on the board of ${host}`);
-        const way = through ? `, reached through ${through.join(' and ')}` : '';
-        const wait = waitUntilClear ? ', waits until clear after a robot fails on it' : '';
-        return [`${corridor ? 'corridor' : 'pad'} ${id}`, `${who}${way}${wait}`];
-      },
-    ),
+    ...roster.pads.map(({ id, guard, corridor, through }, pad): [string, string] => {
+      const host = boardOf(config, id);
+      const who = guards[guard](pad, host === id ? '' : ` on the board of ${host}`);
+      const way = through ? `, reached through ${through.join(' and ')}` : '';
+      return [`${corridor ? 'corridor' : 'pad'} ${id}`, `${who}${way}`];
+    }),
     ...nameRows(config),
     ...memberRows(config),
     ...boardRows(config),
@@ -410,12 +407,11 @@ function dockedText(timing: Timing): string {
 }
 
 function recoveryText(config: SwarmConfig): string {
-  const mayWait = config.roster.pads.some(({ waitUntilClear }) => waitUntilClear);
-  return `at most ${formatDuration(recoveryMs(config), Math.ceil)} to free a pad after its robot fails${mayWait ? ', unless the pad waits until clear' : ''}`;
+  return `at most ${formatDuration(recoveryMs(config), Math.ceil)} to end the turn of a failed robot; its pad stays closed until that robot is out of the way`;
 }
 
 /**
- * The time from the death of a docked robot to the next admission
+ * The time from the death of a docked robot until its lease no longer delays the next admission
  * (docs/protocol.md, "Recovery (L3)").
  */
 function recoveryMs({ timing, roster }: SwarmConfig): number {

@@ -33,9 +33,7 @@ function withDefaults(zone: Settings, config: SwarmConfig): Settings {
   const homeAssistant = config.telemetry?.homeAssistant;
   return {
     ...zone,
-    pads: (zone.pads as Settings[]).map((pad) => {
-      return { ...pad, ...writtenGuard(pad), waitUntilClear: pad.waitUntilClear ?? false };
-    }),
+    pads: (zone.pads as Settings[]).map((pad) => ({ ...pad, ...writtenGuard(pad) })),
     charging: { requestBelow, chargeTo, criticalBelow, ...(charging as Settings | undefined) },
     timing: isMapping(timing) ? { profile: config.timingProfile, ...timing } : config.timingProfile,
     ...(homeAssistant && { telemetry: { ...(telemetry as Settings), homeAssistant } }),

@@ -35,7 +35,7 @@ export function floorProgram(floor: Floor, robot: string, command: string): stri
   ]);
 }
 
-/** The timing, the pads' protection and the levels are those that `roost init` writes. */
+/** The timing and the levels are those that `roost init` writes. */
 export function floorSwarmFile(floor: Floor, { command, leaveMs, guard, url }: FloorSwarm): string {
   const { homes, docks } = floor.room.layout;
   return stringify({
@@ -54,7 +54,6 @@ export function floorSwarmFile(floor: Floor, { command, leaveMs, guard, url }: F
       id,
       board: 'virtual',
       guard,
-      waitUntilClear: true,
       place: [x, DOCK.depth + ROBOT_RADIUS],
       lane: { to: [x, LANE.length], width: LANE.width },
     })),

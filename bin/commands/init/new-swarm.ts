@@ -87,7 +87,7 @@ swarm: ${inline(swarm)}
 zone: main`,
     ...addressSections(plan),
     `# ${boardsNote(plan)}\nrobots:\n${robotLines(plan)}`,
-    `# With waitUntilClear, a failed robot blocks its pad until you run roost release.\npads:\n${padLines(plan)}`,
+    `# A failed robot closes its pad until it reports, or you state that you have moved it.\npads:\n${padLines(plan)}`,
     `# Battery levels in percent. A robot tops up at a free pad, requests one, or parks when critical.
 charging: ${flowText({ ...levels, offDock: 'cable' })}`,
     board === 'turtlebot4' ? TURTLEBOT_BATTERY : MEASURED_BATTERY,
@@ -150,7 +150,7 @@ function robotLines(plan: NewSwarm): string {
 
 function padLines(plan: NewSwarm): string {
   const board = boardText(hasWiredPads(plan) ? plan.board : 'virtual');
-  const rest = `board: ${board}, guard: ${plan.guard}, waitUntilClear: true`;
+  const rest = `board: ${board}, guard: ${plan.guard}`;
   return memberLines(plan, 'p', plan.pads, () => rest);
 }
 

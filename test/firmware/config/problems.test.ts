@@ -529,3 +529,14 @@ test('problems are machine-readable', () => {
     `);
   }
 });
+
+test('waitUntilClear can be stated, but not turned off', () => {
+  const pads = (value: boolean) =>
+    withLines({ pads: `pads: [{ id: p1, board: virtual, waitUntilClear: ${value} }]` });
+  expect(complaint(pads(true))).toBe('nothing');
+  expect(complaint(pads(false))).toMatchInlineSnapshot(`
+    "
+    swarm.yaml:8:50: pads.0.waitUntilClear: every pad waits until a failed robot is out of the way, and this cannot be turned off; remove the setting
+    "
+  `);
+});
