@@ -24,3 +24,8 @@ export function feelsContacts(report: BodyReport): boolean {
   const { place, isPlaceGuessed, isPlaceRemembered, hasContact } = report;
   return place === 'docked' && !isPlaceGuessed && (!isPlaceRemembered || !!hasContact);
 }
+
+/** Whether a sensor would show that a docked robot has been carried away. */
+export function sensesPad(report: BodyReport): boolean {
+  return feelsContacts(report) || report.charging !== null;
+}

@@ -1,6 +1,7 @@
 /**
  * Timeouts for a robot's moves: an overdue approach is aborted, and an overdue leave is repeated.
  */
+import type { Situation } from '../decisions/situation.ts';
 
 /** Time for the docking maneuver itself, however near the pad is. */
 const DOCKING_MS = 10_000;
@@ -10,6 +11,8 @@ const LONG_TRIP_FACTOR = 3;
 const UNKNOWN_TRIP_MS = 10 * 60_000;
 /** Timeouts double a derived limit up to this, in case the robot is only slow. */
 export const MAX_DOUBLED_MS = 30 * 60_000;
+/** After this many timeouts, a robot with a critical battery gets that time once, whoever waits. */
+const LAST_CHANCE_AFTER = 3;
 /** Lets a body with its own timeout report the cause first. */
 const LEAVE_MARGIN_MS = 500;
 const MAX_REPEAT_MS = 60_000;
@@ -23,8 +26,11 @@ export class MoveDeadline {
   repeats = 0;
   /** Consecutive approaches that timed out. */
   private timeouts = 0;
-  /** The approach time that remained when the body docked. */
-  private restMs = 0;
+  private lastChance: 'unused' | 'running' | 'used' = 'unused';
+  /** When the current approach began, and its limit without more time for a slow robot. */
+  private approach = { sinceMs: 0, limitMs: 0 };
+  /** The approach time that had passed when the body docked. */
+  private spentMs = 0;
   /** The current `leave` has already been extended by `awaitClear`. */
   private isExtended = false;
   private readonly approachMs: number | undefined;
@@ -35,19 +41,43 @@ export class MoveDeadline {
   }
 
   beginApproach(tripMs: number | null, nowMs: number): void {
-    this.limitMs = this.approachMs ?? approachLimitMs(tripMs, this.timeouts);
-    this.dueMs = nowMs + this.limitMs;
+    this.approach = { sinceMs: nowMs, limitMs: this.approachMs ?? approachLimitMs(tripMs) };
+    this.allow(this.approach.limitMs);
+  }
+
+  /**
+   * A slow robot looks like a jammed one, so more time must not cost the others their charge. The
+   * only exception keeps a slow robot from running empty at a pad that always has a queue.
+   */
+  isApproachOver(
+    { isCritical, nowMs }: Pick<Situation, 'isCritical' | 'nowMs'>,
+    othersWait: boolean,
+  ): boolean {
+    if (this.dueMs === null || this.approachMs !== undefined) return this.isOver(nowMs);
+    const { limitMs } = this.approach;
+    if (isCritical && this.timeouts >= LAST_CHANCE_AFTER && this.lastChance === 'unused')
+      this.lastChance = 'running';
+    const doubledMs = othersWait ? 0 : Math.min(limitMs * 2 ** this.timeouts, MAX_DOUBLED_MS);
+    this.allow(Math.max(limitMs, this.lastChance === 'running' ? MAX_DOUBLED_MS : doubledMs));
+    return this.isOver(nowMs);
+  }
+
+  private allow(limitMs: number): void {
+    this.limitMs = limitMs;
+    this.dueMs = this.approach.sinceMs + limitMs;
   }
 
   arrived(nowMs: number): void {
-    this.restMs = this.dueMs === null ? this.limitMs : this.dueMs - nowMs;
+    this.spentMs = this.dueMs === null ? 0 : nowMs - this.approach.sinceMs;
     this.timeouts = 0;
+    this.lastChance = 'unused';
     this.cleared();
   }
 
   /** The docking did not last. A flickering dock signal must not give a stuck body more time. */
   resumeApproach(nowMs: number): void {
-    this.dueMs = nowMs + Math.max(0, this.restMs);
+    this.approach = { sinceMs: nowMs - this.spentMs, limitMs: this.limitMs };
+    this.allow(this.limitMs);
   }
 
   beginLeave(leaveMs: number, nowMs: number): void {
@@ -76,6 +106,7 @@ export class MoveDeadline {
 
   noteTimeout(): void {
     this.timeouts += 1;
+    if (this.lastChance === 'running') this.lastChance = 'used';
   }
 
   noteRepeat(): void {
@@ -93,14 +124,13 @@ export class MoveDeadline {
   }
 }
 
-/** `tripMs` is the reported or slowest recent trip. `timeouts` counts consecutive timeouts. */
-function approachLimitMs(tripMs: number | null, timeouts: number): number {
+/** `tripMs` is the reported or slowest recent trip. */
+function approachLimitMs(tripMs: number | null): number {
   const allowedMs =
     tripMs === null
       ? UNKNOWN_TRIP_MS
       : Math.min(SHORT_TRIP_FACTOR * tripMs, Math.max(UNKNOWN_TRIP_MS, LONG_TRIP_FACTOR * tripMs));
-  const limitMs = DOCKING_MS + allowedMs;
-  return Math.max(limitMs, Math.min(limitMs * 2 ** timeouts, MAX_DOUBLED_MS));
+  return DOCKING_MS + allowedMs;
 }
 
 /** The timeout of a `leave` that has been repeated `repeats` times. */

@@ -152,8 +152,8 @@ export const SUPERVISION: readonly Mutant[] = [
     rule: 'a robot that does not arrive is called off and named',
     endangers: 'L5',
     file: 'src/roles/robot/move-deadline.ts',
-    find: 'approachLimitMs(tripMs, this.timeouts);\n    this.dueMs = nowMs + this.limitMs;',
-    replace: '0;',
+    find: 'this.dueMs = this.approach.sinceMs + limitMs;',
+    replace: '',
     hunt: within(3, {
       ...scripted([{ do: 'stick', atMs: 100, member: 'r1', both: false, forMs: null }]),
       charging: { ...LEVELS, approachMs: 1000 },
@@ -164,8 +164,8 @@ export const SUPERVISION: readonly Mutant[] = [
     rule: 'a robot that never sets out gives up its turn',
     endangers: 'L5',
     file: 'src/roles/robot/move-deadline.ts',
-    find: 'approachLimitMs(tripMs, this.timeouts);\n    this.dueMs = nowMs + this.limitMs;',
-    replace: '0;',
+    find: 'this.dueMs = this.approach.sinceMs + limitMs;',
+    replace: '',
     hunt: within(3, {
       ...scripted([{ do: 'jam', atMs: 100, member: 'r1', forMs: 600_000 }]),
       charging: { ...LEVELS, approachMs: 1000 },
