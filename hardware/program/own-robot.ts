@@ -130,9 +130,11 @@ export class OwnRobot implements Body {
     const { leaveMs, reachMs } = this.reported.values;
     const { roostSimulated, roostGauge, roostWay, roostCable = null } = this.reported.values;
     const { current } = this;
-    const isUnsensed = !this.reported.values.roostDockSensor;
     const { battery = null, charging = null, paused, activity, need } = current;
     const { place } = this.tracker;
+    // After an update, the tracker keeps `docked` against the program's `away`.
+    const isOverruled = place === 'docked' && current.place === 'away';
+    const isUnsensed = isOverruled || !this.reported.values.roostDockSensor;
     const { pad } = this.namedPad;
     const reach = this.ports.pads.flatMap((id, pad) => {
       const ms = reachMs && Object.hasOwn(reachMs, id) ? reachMs[id] : undefined;
