@@ -42,6 +42,7 @@ import { addUpdateVerifyCommand } from './commands/update-verify/options.ts';
 import { listsAllCommands, shortenHelp } from './help.ts';
 import { manualFolder } from './manual.ts';
 import { withInvokedCommand } from './terminal/shell.ts';
+import { addTrialOptions } from './trial-options.ts';
 import { requirePlatform } from './windows.ts';
 
 /** Grouped and ordered as the help lists them. */
@@ -128,6 +129,7 @@ export function buildProgram(): Command {
   }
   program.helpCommand('help [command]', 'print help for a command');
   for (const command of program.commands) {
+    addTrialOptions(command);
     command.showHelpAfterError(`For usage, run: roost help ${command.name()}`);
   }
   shortenHelp(program);

@@ -66,8 +66,7 @@ export async function acquireIdentity(
   // Uses the real path, so that a link to the folder cannot bypass the lock.
   const folder = realpathSync(stateFolder);
   const pidPath = join(folder, `${id}.pid`);
-  const name = createHash('sha256').update(`${folder}\0${id}`).digest('hex').slice(0, 32);
-  const address = platform === 'linux' ? `\0roost-${name}` : await socketFilePath(name);
+  const address = await lockAddress(`${folder}\0${id}`, platform);
 
   const server = createServer((socket) => socket.destroy());
   await new Promise<void>((resolve, reject) => {
@@ -95,8 +94,11 @@ export async function acquireIdentity(
   };
 }
 
-/** Uses the temporary folder, because socket paths are limited to about 100 characters. */
-async function socketFilePath(name: string): Promise<string> {
+/** The socket address for a key. It is free unless a live process listens there. */
+export async function lockAddress(key: string, platform = process.platform): Promise<string> {
+  const name = createHash('sha256').update(key).digest('hex').slice(0, 32);
+  if (platform === 'linux') return `\0roost-${name}`;
+  // Socket paths are limited to about 100 characters.
   const path = join(tmpdir(), `roost-${name}`);
   const isHeld = await new Promise<boolean>((resolve) => {
     const socket = connect(path, () => resolve(true));

@@ -10,6 +10,7 @@ import type { BoardConfig, SwarmConfig } from '../../firmware/config/index.ts';
 import { configError, shownPath, writeNewKey } from '../../firmware/config/index.ts';
 import { onFile, quoted } from '../../firmware/index.ts';
 import { type OwnBroker, startBroker } from './broker.ts';
+import { announceTrial, forgetRealSwarm } from './running-trial.ts';
 
 interface Trial {
   /** Overrides, as `--set` takes them. */
@@ -31,9 +32,7 @@ export async function prepareTrial(file: string, zones: readonly SwarmConfig[]):
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   const key = join(folder, 'swarm.key');
   writeNewKey(key);
-  // These variables would override the settings below, also in the members' processes.
-  delete process.env.ROOST_KEY;
-  delete process.env.ROOST_STATE;
+  forgetRealSwarm();
   const broker = await startBroker('127.0.0.1', 0);
   const settings = {
     swarm: zones[0]!.swarm === 'trial' ? 'trial-2' : 'trial',
@@ -44,7 +43,9 @@ export async function prepareTrial(file: string, zones: readonly SwarmConfig[]):
     broker: {},
   };
   const set = Object.entries(settings).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
-  return { set, broker };
+  if (await announceTrial(file, set)) return { set, broker };
+  await broker.close();
+  throw configError(shownPath(zones[0]!.file), 'a trial is already running', 'stop it first');
 }
 
 /** A smart plug or a ROS robot would obey the trial over the network, while the real swarm uses it. */

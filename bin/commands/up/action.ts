@@ -105,7 +105,7 @@ async function planMembers(
 async function asTrial(file: string, zones: readonly SwarmConfig[], given: readonly string[]) {
   const trial = await prepareTrial(file, zones);
   say(
-    `running a private trial on this computer; to run the swarm on its boards, use: roost flash --all${onFile(file)}`,
+    `running a private trial on this computer; add --trial to commands for it. To run the swarm on its boards, stop the trial and use: roost flash --all${onFile(file)}`,
   );
   const set = [...given, ...trial.set];
   return { set, zones: loadZones(file, { set }), ears: [trial.broker] };

@@ -9,6 +9,7 @@ If the swarm file uses a broker on this machine and none is running, this
 command starts one. Members that crash are restarted automatically. Members
 that you have added to the file or deleted from it join or leave the swarm.
 If the file names a hub, this command runs a private trial that no board hears.
+Other commands then require --trial, or --no-trial for the real robots.
 
 Examples:
   roost up -c orchard/swarm.yaml
