@@ -1,13 +1,14 @@
-/** `npm run promised` compares the list of public names with the code. `--write` adds new names. */
+/** `npm run promised` compares the list of public names with the code. `--write` updates the list. */
 
-import { addToList, compareWithCode, describeDifferences, readList } from './promised/list.ts';
+import { compareWithCode, describeDifferences, readList, updateList } from './promised/list.ts';
 
-const { removed, unlisted } = await compareWithCode(readList());
-const isWriting = process.argv.includes('--write');
-if (isWriting) {
-  addToList(unlisted);
-  console.log(`added ${unlisted.length} names`);
+const differences = await compareWithCode(readList());
+if (process.argv.includes('--write')) {
+  updateList(differences);
+  for (const line of differences.removed) console.log(`removed ${line}`);
+  console.log(`added ${differences.unlisted.length} names`);
+} else {
+  const problems = describeDifferences(differences);
+  process.stdout.write(problems || 'the list matches the code\n');
+  process.exitCode = problems === '' ? 0 : 1;
 }
-const problems = describeDifferences({ removed, unlisted: isWriting ? [] : unlisted });
-process.stdout.write(problems || 'the list matches the code\n');
-process.exitCode = problems === '' ? 0 : 1;

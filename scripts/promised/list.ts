@@ -50,8 +50,9 @@ export function isDeclared(line: string, declared: ReadonlySet<string>): boolean
   });
 }
 
-export function addToList(lines: readonly string[]): void {
-  writeFileSync(FILE, `${[...readList(), ...lines].sort().join('\n')}\n`);
+export function updateList({ removed, unlisted }: Differences): void {
+  const kept = readList().filter((line) => !removed.includes(line));
+  writeFileSync(FILE, `${[...kept, ...unlisted].sort().join('\n')}\n`);
 }
 
 /** Empty if the list and the code agree. */
@@ -62,7 +63,7 @@ export function describeDifferences({ removed, unlisted }: Differences): string 
     section(
       'These names are in scripts/promised/list.txt, but no longer in the code:',
       removed,
-      'Restore them. Delete a line from the list only if no release had it.',
+      'Restore them, or name them in the changelog and run: npm run promised -- --write',
     ) +
     section(
       'These public names are missing from scripts/promised/list.txt:',

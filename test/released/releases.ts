@@ -2,6 +2,7 @@
 
 import { chmodSync, cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import semver from 'semver';
 import { unpacked } from './packed.ts';
 
 export interface Release {
@@ -18,6 +19,7 @@ export interface Release {
 
 const HERE = import.meta.dirname;
 
+/** What each of these has stored must open. */
 export const RELEASES: readonly Release[] = readdirSync(HERE)
   .filter((name) => existsSync(join(HERE, name, 'reported-version')))
   .map((name) => {
@@ -31,6 +33,11 @@ export const RELEASES: readonly Release[] = readdirSync(HERE)
       files: (path) => readdirSync(join(folder, path)),
     };
   });
+
+/** Programs and mixed swarms are compared with this release only. */
+export const LATEST_RELEASE: Release = RELEASES.reduce((latest, release) =>
+  semver.gt(release.reportedVersion, latest.reportedVersion) ? release : latest,
+);
 
 /** Copies secrets with the mode that git does not keep. */
 export function copySecret(from: string, to: string): void {
