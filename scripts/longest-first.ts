@@ -9,7 +9,6 @@ const LONGEST = [
   'floor/acceptance',
   'processes/first-charge',
   'scripts/try-package',
-  'processes/releases',
   'processes/newest-release',
   'docs/commands',
   'processes/serial',

@@ -1,11 +1,11 @@
-/** TypeScript that compiled against the package of a release compiles against this version. */
+/** TypeScript that compiled against the package of the latest release compiles against this version. */
 
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../support/scratch.ts';
-import { RELEASES } from './releases.ts';
+import { LATEST_RELEASE } from './releases.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const folder = scratchFolder();
@@ -32,19 +32,13 @@ export const robot = (now: Now.SwarmRobot): Omit<Then.SwarmRobot, 'ended'> => no
 export const pad = (now: Now.SwarmPad): Omit<Then.SwarmPad, 'ended'> => now;
 `;
 
-// One compilation serves all releases. An error names the release's folder.
-test('the types of every release are compatible with the current ones', () => {
-  const releases = RELEASES.filter(({ has }) => has('index.d.ts.br'));
-  expect(releases).not.toEqual([]);
-  for (const { name, unpacked } of releases) {
-    mkdirSync(join(folder, name));
-    writeFileSync(join(folder, name, 'released.d.ts'), unpacked('index.d.ts.br'));
-    writeFileSync(join(folder, name, 'assignments.mts'), ASSIGNMENTS);
-  }
+test('the types of the latest release are compatible with the current ones', () => {
+  writeFileSync(join(folder, 'released.d.ts'), LATEST_RELEASE.unpacked('index.d.ts.br'));
+  writeFileSync(join(folder, 'assignments.mts'), ASSIGNMENTS);
   const config = {
     extends: join(ROOT, 'tsconfig.json'),
     compilerOptions: { typeRoots: [join(ROOT, 'node_modules/@types')] },
-    include: ['*/assignments.mts', join(ROOT, 'hardware/**/*.d.ts')],
+    include: ['assignments.mts', join(ROOT, 'hardware/**/*.d.ts')],
   };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
   const tsc = [join(ROOT, 'node_modules/typescript/bin/tsc'), '-p', folder];

@@ -2,10 +2,11 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { NEWEST_RELEASE, testReleases } from './release-suite.ts';
+import { LATEST_RELEASE } from '../../released/releases.ts';
+import { testReleases } from './release-suite.ts';
 import { withSwarm } from './swarm.ts';
 
-testReleases([NEWEST_RELEASE]);
+testReleases([LATEST_RELEASE]);
 
 test.concurrent('a robot refuses the state of a later version and exits, and the others continue', async () => {
   await withSwarm({ name: 'later-state', robots: 3 }, async (swarm) => {

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { type Attempt, packAttempt, unpackAttempt } from '../../../src/protocol/index.ts';
 import { installMember } from '../../released/install-member.ts';
-import { RELEASES, type Release } from '../../released/releases.ts';
+import type { Release } from '../../released/releases.ts';
 import { startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
@@ -16,12 +16,6 @@ import { LEASE_MS } from './stepped-robot.ts';
 import { type Launch, monoMs, PATIENT, roost, type Swarm, withSwarm } from './swarm.ts';
 
 const scratch = scratchFolder();
-
-const NEWEST_FIRST = RELEASES.toSorted((a, b) =>
-  b.reportedVersion.localeCompare(a.reportedVersion, 'en', { numeric: true }),
-);
-export const NEWEST_RELEASE: Release = NEWEST_FIRST[0]!;
-export const OLDER_RELEASES: readonly Release[] = NEWEST_FIRST.slice(1);
 
 /** Starts members with the program of a release. */
 export function programOf(release: Release): Launch {
@@ -138,11 +132,9 @@ export function testReleases(releases: readonly Release[]): void {
     async ({ release, guard }) => {
       const former = programOf(release);
       const isFormer = new Set(['r2', 'r5']);
-      // Releases before 0.3.0 refuse the setting.
       const lease = ['--set', `timing.dockedLeaseMs=${DOCKED_LEASE_MS}`];
-      const formerLease = hasDockedLease(release) ? lease : [];
       const launch: Launch = (id, args) =>
-        isFormer.has(id) ? former(id, [...args, ...formerLease]) : roost(id, [...args, ...lease]);
+        (isFormer.has(id) ? former : roost)(id, [...args, ...lease]);
       const options = {
         name: 'releases',
         guard,

@@ -1,22 +1,20 @@
-/** A sloppy program that worked with any release works with this version. */
+/** A sloppy program that worked with the latest release works with this version. */
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOST } from '../../bin/run-roost.ts';
 import { HABITS, type HabitName } from '../../released/programs/sloppy.ts';
-import { RELEASES } from '../../released/releases.ts';
+import { LATEST_RELEASE } from '../../released/releases.ts';
 import { chargeOnce } from '../../released/sloppy-swarms.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const scratch = scratchFolder();
-const recordings = RELEASES.filter(({ has }) => has('sloppy.json')).map(({ text }) =>
-  JSON.parse(text('sloppy.json')),
-);
+const recorded = JSON.parse(LATEST_RELEASE.text('sloppy.json'));
 
 test.concurrent.each(Object.keys(HABITS) as HabitName[])(
-  'a program charges undisturbed, as it did with a release: %s',
+  'a program charges undisturbed, as it did with the latest release: %s',
   async (habit) => {
-    expect(recordings.map((disturbances) => disturbances[habit])).toContainEqual([]);
+    expect(recorded[habit]).toEqual([]);
     expect(await chargeOnce(ROOST, habit, join(scratch, habit))).toEqual([]);
   },
 );

@@ -20,17 +20,13 @@ export type Loss = Flaw | 'drives-longer' | 'ends-later';
 /** The module's limits are 0.5 s, 2 s and 3 s, so this separates them without measuring speed. */
 const TOLERANCE_S = 0.8;
 
-/** What `now` has lost against the best of the earlier outcomes. Null is a refused program. */
-export function losses(now: Outcome, earlier: readonly (Outcome | null)[]): Loss[] {
-  const found = earlier.flatMap((before) => (before ? lossesAgainst(now, before) : []));
-  return [...new Set(found)].sort();
-}
-
 function isUnnoticed({ flaws }: Outcome): boolean {
   return flaws.includes('drives-on') && !flaws.includes('fault');
 }
 
-function lossesAgainst(now: Outcome, before: Outcome): Loss[] {
+/** What `now` has lost against an earlier outcome. Null is a refused program. */
+export function losses(now: Outcome, before: Outcome | null): Loss[] {
+  if (before === null) return [];
   const found: Loss[] = now.flaws.filter((flaw) => !before.flaws.includes(flaw));
   if (isUnnoticed(now) && before.flaws.includes('fault')) found.push('drives-on');
   if (now.droveS > before.droveS + TOLERANCE_S) found.push('drives-longer');

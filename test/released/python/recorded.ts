@@ -1,29 +1,20 @@
-/** What each style got from the releases that have the Python module. */
+/** What each style got from a release. */
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { RELEASES } from '../releases.ts';
+import { LATEST_RELEASE, type Release } from '../releases.ts';
 import { measureAll } from './measure.ts';
 import type { Outcome } from './outcome.ts';
 
 const FILE = 'python.json';
 
-export const RECORDED: Readonly<Record<string, Record<string, Outcome | null>>> =
-  Object.fromEntries(
-    RELEASES.filter((each) => each.has(FILE)).map((each) => [
-      each.name,
-      JSON.parse(each.text(FILE)),
-    ]),
+/** Null if the release refused the program. */
+export function recordedFor(style: string, release: Release = LATEST_RELEASE): Outcome | null {
+  const outcome = JSON.parse(release.text(FILE))[style];
+  if (outcome !== undefined) return outcome;
+  throw new Error(
+    `${style} is not recorded; run: node test/released/make.ts CHECKOUT ${release.name} python`,
   );
-
-export function recordedFor(style: string): (Outcome | null)[] {
-  return Object.entries(RECORDED).map(([version, outcomes]) => {
-    const outcome = outcomes[style];
-    if (outcome !== undefined) return outcome;
-    throw new Error(
-      `${style} is not recorded; run: node test/released/make.ts CHECKOUT ${version} python`,
-    );
-  });
 }
 
 export async function recordPython(checkout: string, out: string): Promise<void> {

@@ -1,9 +1,9 @@
-/** Prints each style's outcome in the releases and in this checkout: `node table.ts [STYLE...]`. */
+/** Prints each style's outcome in the latest release and here: `node table.ts [STYLE...]`. */
 
 import { join } from 'node:path';
 import { measureAll } from './measure.ts';
 import { losses, type Outcome } from './outcome.ts';
-import { RECORDED, recordedFor } from './recorded.ts';
+import { recordedFor } from './recorded.ts';
 
 const cell = (outcome: Outcome | null) =>
   outcome
@@ -13,11 +13,11 @@ const print = (cells: readonly string[]) => console.log(`| ${cells.join(' | ')} 
 
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : undefined;
 const outcomes = await measureAll(join(import.meta.dirname, '../../..'), chosen);
-const heads = ['Style', ...Object.keys(RECORDED), 'Checkout', 'Worse'];
+const heads = ['Style', 'Release', 'Checkout', 'Worse'];
 console.log('Seconds of driving after the stop, and in parentheses until the next move.\n');
 print(heads);
 print(heads.map(() => '---'));
 for (const [name, now] of Object.entries(outcomes)) {
   const earlier = recordedFor(name);
-  print([name, ...earlier.map(cell), cell(now), now ? losses(now, earlier).join(' ') : 'refused']);
+  print([name, cell(earlier), cell(now), now ? losses(now, earlier).join(' ') : 'refused']);
 }
