@@ -82,14 +82,13 @@ export class AcceptorStore {
   }
 
   /**
-   * A pad that waits until it is clear keeps an entry for each incarnation, because a restarted
-   * robot may release a new grant without knowing where its body is.
+   * Each incarnation has its own entry, because a restarted robot may release a new grant without
+   * knowing where its body is.
    */
   private replaces(docking: Docking, stored: Docking): boolean {
     const isSameRobot = stored.robot === docking.robot;
     if (isStray(docking) || isStray(stored))
       return isSameRobot && isStray(docking) === isStray(stored);
-    if (!this.context.roster.pads[this.pad]!.waitUntilClear) return true;
     return isSameRobot && (stored.boot === docking.boot || isSame(stored.fence, docking.fence));
   }
 
@@ -171,6 +170,6 @@ export class AcceptorStore {
 }
 
 function isEqual(one: Docking, other: Docking): boolean {
-  const keys = ['robot', 'boot', 'hasLeft', 'isUnfelt'] as const;
+  const keys = ['robot', 'boot', 'hasLeft'] as const;
   return isSame(one.fence, other.fence) && keys.every((key) => one[key] === other[key]);
 }

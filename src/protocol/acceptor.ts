@@ -192,12 +192,7 @@ export class Acceptor {
 
   noteSensors(contact: boolean | null, faulty: boolean, hasSensor = false): void {
     this.faulty = faulty;
-    this.block.noteSensor(contact, hasSensor, this.lease);
-  }
-
-  /** Returns the robots that must be asked where they are. */
-  onSensorTimer(): readonly MemberIndex[] {
-    return this.block.onSensorTimer(this.lease);
+    this.block.noteSensor(contact, hasSensor);
   }
 
   notePresent(present: PresentReport): void {
@@ -205,14 +200,13 @@ export class Acceptor {
   }
 
   /** Handles DOCKING. A robot that still reports to this acceptor has not left. */
-  noteDocking(docking: Docking): void {
-    const { lease, block } = this;
-    const isLeased = lease?.robot === docking.robot && isSame(lease.fence, docking.fence);
-    if (docking.hasLeft && isLeased && block.waitsUntilClear) {
+  noteDocking({ robot, boot, fence, hasLeft }: Docking): void {
+    const { lease } = this;
+    if (hasLeft && lease?.robot === robot && isSame(lease.fence, fence)) {
       if (!this.isOverdue(lease)) return;
       this.endRemovedLease(lease);
     }
-    block.merge(docking);
+    this.record.merge({ robot, boot, fence, hasLeft });
   }
 
   /** The recorded occupants that neither renew a lease nor, if they had none, announce themselves. */
@@ -286,8 +280,7 @@ export class Acceptor {
     const { pad, context } = this;
     const pads = report?.pads ?? [];
     const isEvidence = releaseOf(context, robot) !== 'current' && !report?.isGuess;
-    if (pads.includes(pad)) this.block.noteClaim(robot);
-    else if (isEvidence) this.noteOlderRobotAway(robot);
+    if (isEvidence && !pads.includes(pad)) this.noteOlderRobotAway(robot);
     this.quarantine.noteReport(robot, report);
     this.trackQuarantine();
   }
@@ -386,8 +379,7 @@ export class Acceptor {
     this.outputLease();
     this.view.noteLease(robot, fence, leaseMs);
     // This pad stays closed while the robot is on it, even after the lease.
-    const reserves = isDocked && (block.sensor.isFitted || block.waitsUntilClear);
-    const grantedMs = reserves ? reservedLeaseOf(timing) : leaseMs;
+    const grantedMs = isDocked ? reservedLeaseOf(timing) : leaseMs;
     this.sendAdmit({ kind: 'admit', ...this.answerTo(robot, enter), leaseMs: grantedMs, ...mark });
     if (lease.docked && !before?.docked) block.noteDocked(lease);
   }
@@ -632,7 +624,6 @@ export class Acceptor {
     if (longLease || docking) this.commit(NO_FENCE, docking);
     if (reason === 'lease-over' && this.isGone(lease))
       this.record.clear(({ robot }) => robot === lease.robot);
-    this.block.clearBySensor(null);
     if (this.leftBehind) this.record.hurry();
     context.cancelAnswer('admit', pad);
     this.highest = newest(this.highest, lease.fence);
@@ -688,18 +679,6 @@ export class Acceptor {
     return { robot: holder, fence: inside };
   }
 
-  /**
-   * An operator releases the pad. A robot that still renews its lease is sent off. For one that does
-   * not, the command confirms that it has been removed.
-   */
-  releasePad(): void {
-    const { lease, leftBehind } = this;
-    if (!leftBehind || lease?.docked) this.revoke();
-    const isOverdue = lease !== null && this.isOverdue(lease);
-    if (leftBehind || isOverdue) this.block.clearByOperator(isOverdue ? undefined : lease?.robot);
-    if (isOverdue) this.clearRemoved(lease);
-  }
-
   /** How this pad knows of a robot that a person says they have moved. */
   sightingOf(robot: MemberIndex): 'felt' | 'reporting' | 'silent' | 'absent' {
     const { lease, block, presence, record, occupant, context } = this;
@@ -749,9 +728,24 @@ export class Acceptor {
     const { occupant } = this;
     if (occupant?.robot !== robot || isNewer(occupant.fence, fence)) return;
     this.revoke();
-    if (!isRemoved || this.lease?.robot !== robot) return;
-    this.lease = { ...this.lease, isRemoved };
+    if (isRemoved) this.markRemoved(robot);
+  }
+
+  private markRemoved(robot: MemberIndex): void {
+    if (this.lease?.robot !== robot) return;
+    this.lease = { ...this.lease, isRemoved: true };
     if (this.isOverdue(this.lease)) this.clearRemoved(this.lease);
+  }
+
+  /** Applies a statement that does not identify the stay here, unless the robot contradicts it. */
+  clearIfSilent(removal: Removal, madeAtMs: number): void {
+    const { lease, presence, block, pad, context } = this;
+    const { robot } = removal;
+    const hasRenewed = lease?.robot === robot && lease.untilMs - lease.lengthMs > madeAtMs;
+    const isHeard = robot === context.self || hasRenewed || presence.isOn(pad, robot);
+    if (isHeard || block.feels(robot)) return;
+    this.clearStay({ ...removal, ...this.stayOf(robot) });
+    this.markRemoved(robot);
   }
 
   /** Nothing has contradicted an operator's statement that the robot was removed. */
@@ -762,7 +756,7 @@ export class Acceptor {
   private clearRemoved(lease: Lease): void {
     this.record.clear(({ robot }) => robot === lease.robot);
     // The robot would have stayed beyond its lease anyway, so waiting for its end protects nothing.
-    if (this.block.waitsUntilClear) this.endRemovedLease(lease);
+    this.endRemovedLease(lease);
   }
 
   /** An ordinary lease runs out within seconds, and its robot may just have stopped renewing it. */
@@ -777,7 +771,7 @@ export class Acceptor {
     const silentMs = context.now - (refusedAtMs ?? untilMs - lengthMs);
     return (
       silentMs > OVERDUE_AFTER * context.renewAfterMs(lengthMs, pad) &&
-      !this.block.isClaimedBy(robot)
+      !this.presence.isOn(pad, robot)
     );
   }
 

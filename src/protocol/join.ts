@@ -14,6 +14,7 @@ import { isAcceptor, robotsAccept } from './pad-guards.ts';
 import { answerTo, hasWitnesses, isWitness, MAX_BOOT, recordPeer, witnessQuorum } from './peers.ts';
 import { markedNonce } from './releases.ts';
 import {
+  isCorridor,
   isMember,
   isRobot,
   isRobotMember,
@@ -82,6 +83,8 @@ export class Join {
   offPad = false;
   /** Since the process started, the body has been clear by more than a restarted program's guess. */
   hasBeenClear = false;
+  /** Since the process started, the body has been on a pad's contacts, and thus in no corridor. */
+  hasDocked = false;
   /** The disk existed before this process started, and has not yet been exposed as a backup. */
   private mayBeBackup: boolean;
   /** Peers that cannot revoke the join: they confirmed this disk, or an earlier process knew them. */
@@ -143,10 +146,10 @@ export class Join {
    * Whether this process may release the entries of earlier ones. With another disk, it first gives a
    * duplicate process time to answer (S1).
    */
-  get mayReleaseEarlierEntries(): boolean {
-    const { durable, now, timing } = this.context;
+  mayReleaseEarlierEntries(pad: PadIndex): boolean {
+    const { durable, now, timing, roster } = this.context;
     const isUnique = durable.standing === 'member' || now >= this.startedAtMs + timing.stableMs;
-    return this.hasBeenClear && isUnique;
+    return isUnique && (this.hasBeenClear || (this.hasDocked && isCorridor(roster, pad)));
   }
 
   /** `askAll` also asks peers that have already answered, to test whether any is reachable. */

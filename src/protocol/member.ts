@@ -36,7 +36,14 @@ import { MAX_BOOT } from './peers.ts';
 import { Presence } from './presence.ts';
 import { Removals } from './removals.ts';
 import { RollCall } from './roll-call.ts';
-import { isRobot, type MemberIndex, outranks, type PadIndex, robotCount } from './roster.ts';
+import {
+  corridorsTo,
+  isRobot,
+  type MemberIndex,
+  outranks,
+  type PadIndex,
+  robotCount,
+} from './roster.ts';
 import { Services } from './service.ts';
 import type { MemberInput, Output } from './step.ts';
 import { parseTimerKey, type ZoneTimer } from './timers.ts';
@@ -245,11 +252,12 @@ export class Member {
     return this.layers.pads[pad]?.isTurnedAway ?? false;
   }
 
-  /** The pad is blocked, recently reported that it is unusable, or did not answer this robot. */
+  /** The pad or its route is blocked, or it recently reported that it is unusable or did not answer. */
   isOutOfOrder(pad: PadIndex): boolean {
     const { context, pads } = this.layers;
-    if (context.roster.pads[pad]?.waitUntilClear && pads[pad]!.leftRobot !== null) return true;
-    return this.layers.pads[pad]?.view.isOutOfOrder || this.isOccupied(pad);
+    const route = [pad, ...corridorsTo(context.roster, pad)];
+    if (route.some((each) => (pads[each]?.leftRobot ?? null) !== null)) return true;
+    return pads[pad]?.view.isOutOfOrder || this.isOccupied(pad);
   }
 
   /**
@@ -369,6 +377,7 @@ export class Member {
         pads[input.pad]?.turn.cancel();
         break;
       case 'docked':
+        join.hasDocked = true;
         pads[input.pad]?.turn.entry?.dock(input.use);
         break;
       case 'leave':
@@ -406,7 +415,7 @@ export class Member {
         pads[input.pad]?.acceptor?.noteSensors(input.contact, input.faulty, input.hasSensor);
         break;
       case 'release':
-        pads[input.pad]?.acceptor?.releasePad();
+        pads[input.pad]?.acceptor?.revoke();
         break;
       case 'moved':
         removals.begin(input.pad, input.robot, input.ticket);
@@ -450,7 +459,9 @@ export class Member {
   private announce(blocked: BlockedPads): void {
     const { context, join, presence, pads } = this.layers;
     const wasClear = join.hasBeenClear && !pads.some((pad) => pad.isInOwnUse);
-    if (wasClear && blocked.pads.length > 0 && !blocked.isGuess) beginStay(context);
+    const isBlocking = blocked.pads.length > 0 && !blocked.isGuess;
+    if (wasClear && isBlocking) beginStay(context);
+    join.hasDocked ||= isBlocking && !blocked.isInFront;
     presence.announce(blocked);
     for (const pad of pads) {
       pad.noteOwnPresent(blocked);
@@ -574,10 +585,9 @@ export class Member {
         leader.onHolderTimer(pad);
         continue;
       }
-      if (parsed.timer === 'docking' || parsed.timer === 'sensor') {
-        const robots =
-          parsed.timer === 'docking' ? pad.onDockingTimer(join) : pad.acceptor?.onSensorTimer();
-        if (robots?.length) join.introduce(robots);
+      if (parsed.timer === 'docking') {
+        const robots = pad.onDockingTimer(join);
+        if (robots.length > 0) join.introduce(robots);
         continue;
       }
       const needs = pad.onTimer(parsed.timer);

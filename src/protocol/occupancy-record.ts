@@ -110,15 +110,6 @@ export class OccupancyRecord {
     this.schedule(0);
   }
 
-  /** Records whether the pad's sensor feels the robot. */
-  noteFelt(robot: MemberIndex, isFelt: boolean): void {
-    for (const { isUnfelt = false, ...docking } of this.occupants)
-      if (docking.robot === robot && isUnfelt === isFelt) {
-        this.store.setDocking(isFelt ? docking : { ...docking, isUnfelt: true });
-        this.askAgain(robot);
-      }
-  }
-
   /** Records a PRESENT. Its sequence number orders it; this member's own has none. */
   notePresent(present: Omit<Docking, 'fence'>, sequence: number | null): void {
     const { robot, boot, hasLeft } = present;

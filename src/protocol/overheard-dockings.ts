@@ -70,9 +70,7 @@ export class OverheardDockings {
   }
 
   private witness(docking: Docking): void {
-    const { roster, self } = this.context;
-    const isNeeded = roster.pads[this.pad]!.waitUntilClear && docking.robot !== self;
-    this.witnessed = isNeeded ? docking : null;
+    this.witnessed = docking.robot === this.context.self ? null : docking;
   }
 
   private isControllerStarting(message: PadMessage): boolean {

@@ -7,6 +7,7 @@ import { notesOf, type Removal, type Stay, withNotes } from './durable.ts';
 import { isNewer } from './fence.ts';
 import type { Moved, Whereabouts } from './message.ts';
 import type { Presence } from './presence.ts';
+import { corridorsTo, isCorridor } from './roster.ts';
 
 /** The time in which a body reports whether its sensors agree with a statement. */
 export const BODY_ANSWER_MS = 1000;
@@ -77,10 +78,12 @@ export class OwnStay {
   }
 
   private isAboutThisStay({ boot, left, fence, sequence }: Removal): boolean {
-    const { stay } = notesOf(this.context.durable);
+    const { durable, roster } = this.context;
+    const { stay } = notesOf(durable);
     if (!stay) return true;
     const { turn } = stay;
     if (stay.boot > boot) return false;
+    if (isCorridor(roster, left)) return !turn || corridorsTo(roster, turn.pad).includes(left);
     if (turn?.pad === left) return stay.boot < boot || !isNewer(turn.fence, fence);
     // After a restart, a robot that cannot name its pad announces them all.
     if (turn && !this.presence.announced.pads.includes(left)) return false;

@@ -293,9 +293,8 @@ export class Pad implements PadFacts {
 
   /** A robot that was refused because of this occupant need not wait for the end of its lease. */
   private noteCleared({ fence }: Docking): void {
-    const { view, turn, context, index, acceptor } = this;
+    const { view, turn, context, acceptor } = this;
     view.noteCleared();
-    if (!context.roster.pads[index]!.waitUntilClear) return;
     if (!acceptor?.lease && view.docked && isSame(view.docked.fence, fence))
       view.noteOutside(fence);
     if (turn.entry?.untilMs === null) turn.entry.sendEnterBy(context.now + context.answersMs);
@@ -330,7 +329,7 @@ export class Pad implements PadFacts {
       const { robot, fence, hasLeft } = docking;
       const isOpen = turn.entry !== null && isSame(turn.entry.fence, fence);
       if (robot !== self || hasLeft || isOpen) continue;
-      if (!join.mayReleaseEarlierEntries && !this.isOfThisProcess(docking)) continue;
+      if (!join.mayReleaseEarlierEntries(pad) && !this.isOfThisProcess(docking)) continue;
       if (isStray(docking)) this.noteOwnPresent(presence.repeat());
       else {
         context.send({ kind: 'exit', pad, fence });
@@ -450,9 +449,7 @@ export class Pad implements PadFacts {
    * Handles one of this pad's timers; `holder` belongs to the leader. Returns any problem that the
    * member must act on.
    */
-  onTimer(
-    timer: Exclude<PadTimer, 'holder' | 'docking' | 'sensor'>,
-  ): TokenLoss | 'no-answer' | null {
+  onTimer(timer: Exclude<PadTimer, 'holder' | 'docking'>): TokenLoss | 'no-answer' | null {
     const { turn, acceptor } = this;
     switch (timer) {
       case 'request':

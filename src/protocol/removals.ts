@@ -16,7 +16,14 @@ import {
 import { BODY_ANSWER_MS, madeAtMsOf, type OwnStay } from './own-stay.ts';
 import type { Pad } from './pad.ts';
 import type { Presence } from './presence.ts';
-import { isCorridor, isRobot, type MemberIndex, type PadIndex, robotOrder } from './roster.ts';
+import {
+  corridorsTo,
+  isCorridor,
+  isRobot,
+  type MemberIndex,
+  type PadIndex,
+  robotOrder,
+} from './roster.ts';
 import type { RemovalResult } from './step.ts';
 
 /** How often a new statement is sent, and the shortest time between two copies. */
@@ -105,6 +112,9 @@ export class Removals {
     // The member that took the command may be off when the robot returns.
     if (pads[removal.left]?.acceptor) this.store(removal, removal.ageMs);
     this.clearOtherPads(removal);
+    // A repetition for a robot that has returned may be older than that robot's next turn.
+    if (removal.ageMs !== null && removal.ageMs < context.timing.leaseMs)
+      this.clearRoute(removal, madeAtMsOf(removal.ageMs, context.now));
   }
 
   /** Repeats the statement for a robot that is back, or that has missed it. */
@@ -169,6 +179,7 @@ export class Removals {
     if (result === 'silent') {
       acceptor?.clearStay(removal);
       this.clearOtherPads(removal);
+      this.clearRoute(removal, this.madeAtMs.get(robot)!);
     }
     if (result === 'silent' || result === 'unanswered')
       acceptor?.revokeStay(removal, result === 'silent');
@@ -188,6 +199,16 @@ export class Removals {
             isStray(each) &&
             each.fence.counter === sequence,
         );
+  }
+
+  /** A robot on its way occupies a pad and its corridors, and one statement clears them all. */
+  private clearRoute(removal: Removal, madeAtMs: number): void {
+    const { context, pads } = this.parts;
+    const { left } = removal;
+    const leadsTo = (way: PadIndex, pad: PadIndex): boolean =>
+      corridorsTo(context.roster, pad).includes(way);
+    for (const { acceptor, index } of pads)
+      if (leadsTo(index, left) || leadsTo(left, index)) acceptor?.clearIfSilent(removal, madeAtMs);
   }
 
   /** Keeps only the newest statement about each robot. */

@@ -65,7 +65,6 @@ export type PadTimer =
   | 'overdue'
   | 'revoke'
   | 'docking'
-  | 'sensor'
   | 'epoch'
   // mandate.ts
   | 'mandate'

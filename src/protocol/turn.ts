@@ -40,7 +40,7 @@ export class Turn {
    * robot releases no fence, because acceptors take a later one as the end of this entry too.
    */
   unreleased: Fence | null = null;
-  /** On a pad that records each grant, the first entry of this process. */
+  /** The first entry of this process. */
   firstFence: Fence | null = null;
   /** The pad's promise for the last admitted entry, which outlasts its lease. */
   isReserved = false;
@@ -156,9 +156,7 @@ export class Turn {
 
   /** The lease has run out. That moves no body, so the token goes on without the release. */
   expire(): void {
-    const { entry, context, pad } = this;
-    // The acceptors of a corridor remember no occupant beyond its lease.
-    if (entry && !isCorridor(context.roster, pad)) this.unreleased = entry.fence;
+    if (this.entry) this.unreleased = this.entry.fence;
     this.leave('lease-over');
   }
 
@@ -332,7 +330,7 @@ export class Turn {
     context.clearTimer('request', pad);
     this.requests.noteAnswer();
     const fence = token.advance();
-    if (context.roster.pads[pad]!.waitUntilClear) this.firstFence ??= fence;
+    this.firstFence ??= fence;
     this.entry = new Entry(context, pad, fence, token.held!.released, view.silence.waitedMs);
     view.noteOwnEntry(fence);
     this.entry.sendEnter();

@@ -32,9 +32,6 @@ const REASON_BY_REFUSAL: Readonly<Partial<Record<RefuseReason, WaitReason>>> = {
   draining: 'pad-out-of-service',
 };
 
-/** Reasons that may expire after a known time. */
-const TIMED: ReadonlySet<WaitReason> = new Set(['pad-starting', 'occupant-silent']);
-
 /** Message kinds that robots send as acceptors or voters. */
 const VOTER_KINDS: ReadonlySet<MessageKind> = new Set([
   'admit',
@@ -122,9 +119,7 @@ export class WaitStatus {
     const isForLease = refuse.reason === 'occupied';
     const isOverdue = isForLease && (attempt === 0 || last?.reason === 'occupant-silent');
     const reason = isOverdue ? 'occupant-silent' : REASON_BY_REFUSAL[refuse.reason];
-    const expires = isOverdue
-      ? !this.waitsUntilClear(pad)
-      : isForLease || reason === 'pad-starting';
+    const expires = !isOverdue && (isForLease || reason === 'pad-starting');
     const untilMs = expires ? nowMs + waitMs : NEVER;
     const sinceMs = last && last.reason === reason && nowMs < last.untilMs ? last.sinceMs : nowMs;
     const isFromController = this.isController(from);
@@ -156,10 +151,10 @@ export class WaitStatus {
   /** Null unless time alone is known to end the wait. */
   private secondsLeftAt(pad: PadIndex, reason: WaitReason, nowMs: number): number | null {
     const refusal = this.refusals[pad];
-    if (!refusal || !TIMED.has(reason) || refusal.untilMs === NEVER) return null;
+    if (!refusal || reason !== 'pad-starting' || refusal.untilMs === NEVER) return null;
     // A quarantine hides a recorded occupant, which the pad announces once per renewal interval.
     const intervalMs = this.member.facts.renewAfterMs(dockedLeaseOf(this.timing), pad);
-    if (this.waitsUntilClear(pad) && nowMs - refusal.sinceMs < 2 * intervalMs) return null;
+    if (nowMs - refusal.sinceMs < 2 * intervalMs) return null;
     return Math.ceil((refusal.untilMs - nowMs) / 1000);
   }
 
@@ -186,11 +181,7 @@ export class WaitStatus {
   /** The pad's record keeps this robot out, for no known time. */
   private waitsForOccupant(pad: PadIndex): boolean {
     const { pads, facts } = this.member;
-    return this.waitsUntilClear(pad) && pads[pad]!.missing.some((robot) => robot !== facts.self);
-  }
-
-  private waitsUntilClear(pad: PadIndex): boolean {
-    return this.member.facts.roster.pads[pad]!.waitUntilClear ?? false;
+    return pads[pad]!.missing.some((robot) => robot !== facts.self);
   }
 
   /** Whether too few of the pad's acceptors were heard recently to admit a robot. */

@@ -24,6 +24,10 @@ export class CorridorRoute {
   private readonly held = new Set<PadIndex>();
   /** The held corridors whose lease is no longer being renewed. */
   private readonly ending = new Set<PadIndex>();
+  /** The corridors whose lease has ended on the way. They stay closed until the body is through. */
+  private readonly expired = new Set<PadIndex>();
+  /** The body has docked, and has not been given its corridors since. */
+  private isBeyond = false;
   /** The corridor that the robot is waiting for. */
   asked: PadIndex | null = null;
   /** The command to send once all required corridors are held. */
@@ -53,7 +57,7 @@ export class CorridorRoute {
     const setsOut =
       command.do === 'approach' ||
       (command.do === 'leave' &&
-        (place === 'docked' || (place === 'approaching' && this.drivesIn)));
+        (place === 'docked' || this.isBeyond || (place === 'approaching' && this.drivesIn)));
     if (setsOut && this.corridors.length > 0) this.waiting = command;
     else this.drivesIn = false;
     return this.waiting === null;
@@ -65,7 +69,8 @@ export class CorridorRoute {
   }
 
   /** Takes a notice about a corridor. Returns whether the body must turn back. */
-  note({ do: news, pad }: Notice): boolean {
+  note(notice: Notice): boolean {
+    const { do: news, pad } = notice;
     if (news === 'entered') {
       this.held.add(pad);
       this.asked = null;
@@ -73,13 +78,15 @@ export class CorridorRoute {
     else if (news === 'exited') {
       this.held.delete(pad);
       this.ending.delete(pad);
+      if (notice.reason === 'lease-over') this.expired.add(pad);
     }
     return news === 'must-leave' && this.isUnderWay;
   }
 
   /** Whether `settle` may have anything to do. Most sites have no corridor. */
   get isInUse(): boolean {
-    return this.corridors.length + this.held.size > 0 || (this.asked ?? this.bound) !== null;
+    const known = this.corridors.length + this.held.size + this.expired.size;
+    return known > 0 || (this.asked ?? this.bound) !== null;
   }
 
   /**
@@ -90,6 +97,11 @@ export class CorridorRoute {
     if (this.ended) return;
     const { place } = this.sensors.filtered;
     if (isMoving(place) || place === this.bound) this.bound = null;
+    if (!this.isUnderWay) {
+      this.isBeyond = place === 'docked';
+      for (const pad of this.expired) yield { type: 'vacated', pad };
+      this.expired.clear();
+    }
     const needed = this.waiting !== null || this.isUnderWay ? this.corridors : [];
     for (const pad of this.held)
       if (!needed.includes(pad) || (this.ending.has(pad) && !this.isUnderWay))
@@ -106,7 +118,7 @@ export class CorridorRoute {
     if (missing !== null) yield { type: 'want', pad: missing, urgency: 0 };
   }
 
-  /** The same on shutdown. Corridors that the body may still be in are left to expire. */
+  /** The same on shutdown. Corridors that the body may still be in stay closed. */
   *end(): Generator<MemberInput> {
     this.waiting = null;
     yield* this.settle();
@@ -118,6 +130,7 @@ export class CorridorRoute {
     const { waiting } = this;
     if (!waiting || this.ended || !this.corridors.every((pad) => this.held.has(pad))) return null;
     this.waiting = null;
+    this.isBeyond = false;
     this.drivesIn = waiting.do === 'approach';
     this.bound = this.drivesIn ? 'docked' : 'away';
     return waiting;

@@ -155,12 +155,9 @@ export class Occupancy {
   }
 
   private announcement(turn: Turn | null, isOverdue: boolean): BlockedPads {
-    const { roster } = this.member.facts;
     if (this.isUnsure && !this.isOnPad) return { pads: this.pads, isGuess: true };
-    const hasLane = (pad: PadIndex): boolean => !!roster.pads[pad]?.waitUntilClear;
-    // Without renewals, a pad with a lane takes a `release` for this robot's removal.
-    const isRenewed = turn?.lease === 'live' && !this.member.isLeaseInDoubt(turn.pad);
-    const isLeased = turn !== null && (hasLane(turn.pad) ? isRenewed : turn.lease !== 'over');
+    // Without renewals, a pad would believe a person who states that this robot has been moved.
+    const isLeased = turn?.lease === 'live' && !this.member.isLeaseInDoubt(turn.pad);
     if (this.isOnPad) {
       // A stranded robot announces itself anyway, so that the others choose another pad.
       if (isLeased && this.pad === turn.pad && !this.isStranded) return NOT_BLOCKING;
@@ -168,10 +165,9 @@ export class Occupancy {
     }
     if (!this.isUnderWay || isLeased) return NOT_BLOCKING;
     // An announcement is withdrawn only once the body is clear.
-    const announced = this.announced.isGuess ? NONE : this.announced.pads.filter(hasLane);
+    const announced = this.announced.isGuess ? NONE : this.announced.pads;
     const unknown = isOverdue ? this.pads : NONE;
-    const near = announced.length > 0 ? announced : turn ? [turn.pad] : unknown;
-    return inFrontOf(near.filter(hasLane));
+    return inFrontOf(announced.length > 0 ? announced : turn ? [turn.pad] : unknown);
   }
 }
 
