@@ -1,7 +1,7 @@
 /**
  * Shuts down a whole swarm gracefully. First all robots are held, then those on pads leave, and
  * only then do members stop: the other robots, the leader, the pads, and finally the gateway.
- * A parked robot stays on a pad that keeps the others out.
+ * A parked robot stays on its pad, which keeps the others out.
  *
  * Each step is a command to the member itself. Every member that is not known to be offline is
  * asked, since a broker may have lost or withheld its status. A member counts as stopped only when
@@ -27,8 +27,6 @@ export interface ShutdownPlan {
   readonly robots: readonly string[];
   /** Only pads with a controller. */
   readonly pads: readonly string[];
-  /** The pads with the setting of that name. */
-  readonly waitUntilClear?: readonly string[];
   /** The member that forwards the others' telemetry and commands, or null if there is none. */
   readonly gateway: string | null;
   /** The time allowed for robots to leave their pads, and for each group to stop. */
@@ -66,7 +64,7 @@ export class Shutdown {
     const { robots, pads, gateway } = plan;
     const absent = [...robots, ...pads].filter((id) => !this.mayRun(id));
     const asked = robots.filter((id) => this.mayRun(id));
-    const answers = await this.all(asked, (id) => this.quiesce(id));
+    const answers = await this.all(asked, (id) => ports.command('quiesce', id));
     const up = asked.filter((id) => !this.isMissing(id, answers.get(id)!));
     if (up.length > 0) {
       const held = up.filter((id) => answers.get(id)!.ok);
@@ -91,13 +89,6 @@ export class Shutdown {
     return { stopped: this.stopped, absent: [...absent, ...this.missing], left: this.left };
   }
 
-  /** Earlier releases refuse `quiesce`, but their `hold` also ends with a restart. */
-  private async quiesce(id: string): Promise<CommandResult> {
-    const answer = await this.ports.command('quiesce', id);
-    const isUnknown = answer.outcome === 'refused' && answer.code === undefined;
-    return isUnknown ? this.ports.command('hold', id) : answer;
-  }
-
   /** Polls until all robots are off the pads, since one may be admitted just as it is held. */
   private async clearPads(robots: readonly string[]): Promise<void> {
     const { plan, ports } = this;
@@ -120,17 +111,10 @@ export class Shutdown {
     }
   }
 
-  /**
-   * The robot decides when it stops. One that surely cannot stay must leave earlier, while the
-   * members that guard its way still run.
-   */
+  /** Any other robot must leave first, while the members that guard its way still run. */
   private mayStayDocked(id: string): boolean {
     const robot = this.robot(id);
-    if (!robot?.parkedBy || robot.phase !== 'charging') return false;
-    const { pads, waitUntilClear = [] } = this.plan;
-    const sensing = pads.filter((pad) => typeof this.ports.view().pads[pad]?.contact === 'boolean');
-    // The view may not know the robot's pad yet.
-    return [...sensing, ...waitUntilClear].some((pad) => pad === (robot.pad ?? pad));
+    return !!robot?.parkedBy && robot.phase === 'charging';
   }
 
   private async stop(members: readonly string[]): Promise<void> {

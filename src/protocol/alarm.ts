@@ -177,7 +177,7 @@ const ROBOT = {
     severity: 'critical',
     text: '{id} has a critically low battery',
     details:
-      'It parks below `criticalBelow`. If it is waiting, `roost release {padId}` frees a pad. After a failed turn, `roost charge {id}` retries immediately. After a hold, run `roost resume {id}`.',
+      'It parks below `criticalBelow`. If it is waiting, `roost release {padId}` ends the current turn. After a failed turn, `roost charge {id}` retries immediately. After a hold, run `roost resume {id}`.',
     fix: 'Charge {id} by hand if it does not get a pad soon.',
   },
   'no-charge': {
@@ -300,7 +300,7 @@ const ROBOT = {
     traits: ['on-pad', 'grounded'],
     text: '{id} has charged without a turn, and may be on {pad} or on a cable',
     details: 'It has no dock sensor, so it stands still, and the other robots keep off.',
-    fix: advise`Is {id} on a cable, away from the pads? Then run ${roost('hold', ID)}, and resume it after you unplug it. Otherwise, clear its way and run ${roost('release', ID)}, which undocks it. Or carry it out of the way, and run ${MOVED}.`,
+    fix: advise`If {id} is on a cable away from the pads, or you have carried it out of the way, run ${MOVED}. If it is on a pad, clear its way and run ${roost('release', ID)}, which undocks it.`,
     see: 'run/cables.md#robots-without-a-dock-sensor',
   },
   'docked-out-of-turn': {
@@ -354,7 +354,7 @@ const CONTROLLER = {
     isSummary: true,
     text: 'A robot stopped responding during its turn, and may still be on {pad} or in front of it',
     details:
-      'With `waitUntilClear`, this includes a robot on its way to the pad, and the other robots wait without a time limit. For a pad without a controller, the leader reports this.',
+      'This includes a robot in the lane or in a corridor. The other robots wait without a time limit. Without a controller, the leader reports this.',
     fix: advise`Switch that robot on. Or move it out of the way, and run ${roost('release', PAD)} with \`--moved\` and its ID.`,
     see: 'run/supervision.md#a-robot-that-never-left',
   },

@@ -72,7 +72,6 @@ function planOf(
     pads: listedPads(roster)
       .filter(hasController)
       .map(({ id }) => id),
-    waitUntilClear: roster.pads.filter((pad) => pad.waitUntilClear).map(({ id }) => id),
     gateway: telemetry?.gateway ?? null,
     timeoutMs: patience ?? TIMEOUT_MS,
   };

@@ -5,8 +5,7 @@ import { duration } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 
 const HELP = `
-Robots leave their pads first, but a parked robot stays on a pad that has a
-contact sensor or waitUntilClear.
+Robots leave their pads first, but a parked or disabled robot stays where it is.
 
 Members that run as systemd services stay stopped until you start the service
 or reboot the board. If some members do not stop, the command lists them and

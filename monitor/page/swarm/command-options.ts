@@ -180,11 +180,6 @@ function offered(texts: Partial<Record<PageCommandName, CommandText | false>>): 
 /** The answers to the alarm `may-be-on-pad`. */
 function placeAnswers(robot: RobotView, name: string): readonly CommandOption[] {
   return offered({
-    hold: {
-      title: 'Confirm cable',
-      button: `Put ${name} on hold`,
-      does: `Confirms that ${name} is away from the pads, so that other robots use them again. Resume ${name} after you unplug it.`,
-    },
     release: !robot.held &&
       robot.phase !== 'fault' && {
         title: 'Leave the pad',

@@ -3,7 +3,7 @@
  * on a cable, but it may also have been put on a pad, or have failed to leave one.
  *
  * Chargers pause and finish, so the end of a lasting current does not show that the pad is clear.
- * Only an operator's answer does, or an undocking after which no current flows.
+ * Only a person's statement that names the robot does, or an undocking after which no current flows.
  */
 
 import { type Member, type PadIndex, padsInUse } from '../../protocol/index.ts';
@@ -53,7 +53,7 @@ export class DockDoubt {
   /** When the same report must be applied again. */
   dueMs = NEVER;
   private doubt: Doubt | null = null;
-  /** An operator has answered that the present charge does not come from a pad. */
+  /** A person has stated that the present charge does not come from a pad. */
   private isDenied = false;
   private wasLeaving = false;
   private mayBeFull = true;
@@ -98,12 +98,7 @@ export class DockDoubt {
     return padsInUse(this.parts.member.facts.roster);
   }
 
-  /** The operator's answer that the robot is on no pad. It lasts for this charge and this hold. */
-  deny(): void {
-    if (this.needsAnswer) this.dismiss();
-  }
-
-  /** The same for a statement that the operator has volunteered. */
+  /** A person states that the robot is on no pad. That lasts for this charge, or until `resume`. */
   dismiss(): void {
     this.doubt = null;
     this.isDenied = true;
@@ -117,7 +112,7 @@ export class DockDoubt {
     this.dueMs = this.parts.situation.nowMs;
   }
 
-  /** The hold has ended, and with it the answer. */
+  /** The robot has been resumed, so it may have been put anywhere since the statement. */
   forgetAnswer(): void {
     if (this.isDenied || this.doubt) this.dueMs = this.parts.situation.nowMs;
     this.isDenied = false;

@@ -155,7 +155,7 @@ export function mayOutstayLease(facts: Facts): boolean {
   const { current, member, record, session, sensors } = facts;
   if (current.state.name !== 'charging' || !couldCharge(facts)) return false;
   const { pad } = current.state.turn;
-  if (!member.facts.roster.pads[pad]!.waitUntilClear || !member.isReserved(pad)) return false;
+  if (!member.isReserved(pad)) return false;
   if (record.isOnStandby || member.isTurnedAway(pad)) return false;
   return sensors.filtered.charging ?? !session.isStalling;
 }

@@ -31,7 +31,7 @@ interface Parts {
   readonly membershipAlarm: Pick<MembershipAlarm, 'take'>;
   readonly hold: View<Hold, 'lasts'>;
   readonly parking: View<Parking, 'by'>;
-  readonly doubt: View<DockDoubt, 'pads'>;
+  readonly doubt: View<DockDoubt, 'isOpen'>;
   readonly dockingAlarms: View<DockingAlarms, 'crashes'>;
 }
 
@@ -79,7 +79,7 @@ export class ProtocolPort {
     const flags = {
       held: hold.lasts,
       parked: parking.by === 'operator',
-      mayBeDocked: doubt.pads.length > 0,
+      mayBeDocked: doubt.isOpen,
     };
     const inputs: MemberInput[] = [];
     for (const name of FLAGS)

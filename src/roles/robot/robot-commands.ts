@@ -26,7 +26,7 @@ interface Parts {
   readonly hold: View<Hold, 'isOn' | 'begin' | 'end'>;
   readonly parking: Pick<Parking, 'command' | 'endWindow'>;
   readonly cable: View<Cable, 'isAttached' | 'dismiss'>;
-  readonly doubt: View<DockDoubt, 'isOpen' | 'undock' | 'deny' | 'forgetAnswer'>;
+  readonly doubt: View<DockDoubt, 'isOpen' | 'undock' | 'forgetAnswer'>;
   readonly motion: Pick<RobotMotion, 'acknowledgeFault'>;
 }
 
@@ -118,9 +118,8 @@ function undockInDoubt({ current, hold, doubt }: Parts): Refusal {
 }
 
 /** A turn that has begun continues on hold. */
-function putOnHold({ current, situation, demand, hold, doubt }: Parts, lasts: boolean): undefined {
-  hold.begin(lasts, situation.nowMs);
-  if (lasts) doubt.deny();
+function putOnHold({ current, demand, hold }: Parts, lasts: boolean): undefined {
+  hold.begin(lasts);
   const command = isAtPad(current.state) && demand.current.command ? 'this-turn' : null;
   demand.update({ command, isUnfinished: false });
 }

@@ -9,6 +9,7 @@ import { Operator } from './operator.ts';
 import { MINUTE_MS, type SwarmOptions, type VirtualSwarm, withSwarm } from './virtual-swarm.ts';
 
 const QUESTION = 'may-be-on-pad';
+const MOVED = { moved: 'r1' };
 
 /** Like the Python module without docked(): its place follows from its last move. */
 class BlindRobot {
@@ -55,7 +56,7 @@ interface Floor {
   readonly r2: BlindRobot;
   /** These let 20 s pass afterward. */
   change(state: Partial<BlindRobot>): Promise<void>;
-  send(verb: string, id: string): Promise<string>;
+  send(verb: string, id: string, fields?: object): Promise<string>;
   /** r1 asks the operator, and r2 does not dock although it wants to. */
   expectBlocked(): Promise<void>;
   expectFree(): Promise<void>;
@@ -82,8 +83,8 @@ async function onFloor(
   };
   await withSwarm({ ...settings, ...options }, async (swarm) => {
     const operator = new Operator(swarm);
-    const send = async (verb: string, id: string): Promise<string> => {
-      const { status } = await operator.command(id, verb);
+    const send = async (verb: string, id: string, fields?: object): Promise<string> => {
+      const { status } = await operator.command(id, verb, fields);
       await swarm.run(20_000);
       return status;
     };
@@ -155,6 +156,10 @@ describe('a robot that is put on the dock', () => {
     ['resume', 'r1'],
     ['quiesce', 'r1'],
     ['charge', 'r1'],
+    ['hold', 'r1'],
+    ['park', 'r1'],
+    ['cancel', 'r1'],
+    ['relearn', 'r1'],
   ])('stays protected after %s %s', (verb, id) =>
     onFloor({ start: { isOnPad: true } }, async (floor) => {
       await floor.expectBlocked();
@@ -220,10 +225,10 @@ describe('a robot that is put on the dock', () => {
 describe('a robot on a cable', () => {
   const PLUGGED = { fields: { charging: true } };
 
-  test('frees the pads after hold, and stands still until it is unplugged', () =>
+  test('frees the pads once it is declared moved, and stands still until it is unplugged', () =>
     onFloor({ start: PLUGGED }, async ({ swarm, r1, ...floor }) => {
       await floor.expectBlocked();
-      await floor.send('hold', 'r1');
+      await floor.send('release', 'p1', MOVED);
       await floor.expectFree();
       expect([r1.command, swarm.status('r1').alarmCode]).toEqual(['stop', 'charging-off-dock']);
       await floor.change({ fields: {} });
@@ -232,7 +237,7 @@ describe('a robot on a cable', () => {
 
   test.each(['resume', 'a new charge'])('asks again after %s', (event) =>
     onFloor({ start: PLUGGED }, async (floor) => {
-      await floor.send('hold', 'r1');
+      await floor.send('release', 'p1', MOVED);
       await (event === 'resume' ? floor.send(event, 'r1') : floor.change({ fields: {} }));
       await floor.change({ isOnPad: true });
       await floor.expectBlocked();
@@ -306,6 +311,14 @@ describe('a current that outlasts the undocking', () => {
     }),
   );
 
+  test('keeps the pad through a restart before the alarm', () =>
+    afterUndocking({ isBlocked: true }, async ({ swarm, r1, ...floor }) => {
+      swarm.crash('r1');
+      Object.assign(r1, { battery: 100 });
+      await swarm.start('r1');
+      await floor.expectBlocked();
+    }));
+
   test('only delays the departure if the reading lags', () =>
     afterUndocking({ fields: { charging: true } }, async ({ swarm, r1 }) => {
       r1.fields = {};
@@ -314,11 +327,11 @@ describe('a current that outlasts the undocking', () => {
       expect(swarm.lines({ event: 'alarm' })).toEqual([]);
     }));
 
-  test('counts as a cable after hold', () =>
+  test('counts as a cable once the robot is declared moved', () =>
     afterUndocking({ fields: { charging: true } }, async ({ swarm, r1, ...floor }) => {
       await floor.expectBlocked();
       const mark = swarm.mark();
-      await floor.send('hold', 'r1');
+      await floor.send('release', 'p1', MOVED);
       await floor.expectFree();
       expect(swarm.lines({ from: 'r1', phase: 'working' }, mark)).toEqual([]);
       expect(r1.command).toBe('stop');

@@ -78,15 +78,12 @@ test('a shutdown stops the leader and the pad last, and the next start needs no 
 });
 
 test.each([
-  [
-    'stays on a pad that waits until it is clear, on standby',
-    { batteries: [95, 95, 95], waitUntilClear: true },
-  ],
-  ['stays on such a pad during a top-up', { batteries: [60, 95, 95], waitUntilClear: true }],
-  ['stays on such a pad while others wait', { waitUntilClear: true }],
-  ['stays on such a pad without a controller', { waitUntilClear: true, guard: 'robots' }],
-  ['leaves any other pad, also through a corridor', { waitUntilClear: false, corridor: true }],
-] as const)('in a shutdown, a parked robot %s', async (_what, options) => {
+  ['on standby', { batteries: [95, 95, 95] }],
+  ['during a top-up', { batteries: [60, 95, 95] }],
+  ['while others wait', {}],
+  ['without a controller', { guard: 'robots' }],
+  ['behind a corridor', { corridor: true }],
+] as const)('in a shutdown, a parked robot stays on its pad %s', async (_what, options) => {
   await withSwarm({ ...OPTIONS, ...options }, async (swarm) => {
     const operator = new Operator(swarm);
     await swarm.startAll();
@@ -96,9 +93,9 @@ test.each([
     const startMs = swarm.nowMs;
 
     expect((await shutDown(swarm)).left).toEqual({});
-    expect(swarm.nowMs - startMs).toBeLessThan(options.waitUntilClear ? 5000 : MINUTE_MS);
+    expect(swarm.nowMs - startMs).toBeLessThan(5000);
     const places = swarm.robots.map((id) => operator.json(topicOf(id, 'state')).at(-1)!.place);
-    expect(places.sort()).toEqual(['away', 'away', options.waitUntilClear ? 'docked' : 'away']);
+    expect(places.sort()).toEqual(['away', 'away', 'docked']);
 
     await swarm.startAll();
     await swarm.run(1000);
@@ -145,7 +142,6 @@ async function shutDown(swarm: VirtualSwarm): Promise<ShutdownResult> {
     {
       robots,
       pads: swarm.members.filter((id) => !robots.includes(id)),
-      waitUntilClear: config.roster.pads.filter((pad) => pad.waitUntilClear).map(({ id }) => id),
       gateway: null,
       timeoutMs: MINUTE_MS,
     },

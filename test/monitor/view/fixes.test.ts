@@ -38,7 +38,7 @@ test.each<[string, string, SentState, SentState?]>([
   ['contacts-failed', 'charge r1', alarm('contacts-failed')],
   ['dock-crashed', 'charge r1', alarm('dock-crashed')],
   ['charging-off-dock', 'release r1', CABLE],
-  ['may-be-on-pad', 'hold r1,release r1,release p1', alarm('may-be-on-pad')],
+  ['may-be-on-pad', 'release p1,release r1', alarm('may-be-on-pad')],
   [
     'held-on-pad',
     'release p1,resume r1,release r1',
@@ -81,7 +81,7 @@ describe('a warning names the fix', () => {
     ['is parked', /^$/, () => stageWith({ parkedBy: 'operator' })],
     ['has a fault', /fault remains/, () => stageWith(FAULT)],
     ['is plugged in', /Unplug r1/, () => stageWith(CABLE)],
-    ['may be on a pad', /roost hold r1/, () => stageWith(alarm('may-be-on-pad'))],
+    ['may be on a pad', /roost release r1/, () => stageWith(alarm('may-be-on-pad'))],
     ['cannot navigate', /Start Nav2/, () => stageWith(alarm('navigation-unavailable'))],
     ['has no level', /Check the sensor/, () => stageWith(alarm('gauge-silent'))],
     ['has no link', /roost doctor/, () => stageWith(alarm('all-links-down'))],

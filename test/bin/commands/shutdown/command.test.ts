@@ -19,8 +19,6 @@ class Stage {
   readonly asked: string[] = [];
   readonly reported: string[] = [];
   nowMs = 0;
-  /** A robot of an earlier release. */
-  older: string | null = null;
   /** A member that refuses the sender's signature. */
   foreign: string | null = null;
   /** Overrides for members that have not gone offline. */
@@ -59,7 +57,6 @@ class Stage {
           this.asked.push(`${verb} ${member}`);
           if (this.deaf.has(member)) return SILENT;
           if (member === this.foreign) return WRONG_KEY;
-          if (verb === 'quiesce' && member === this.older) return { ...SILENT, outcome: 'refused' };
           if (verb === 'release') this.clearAtMs = this.nowMs + 500;
           if (verb === 'stop') this.offline.add(member);
           return OK;
@@ -93,13 +90,6 @@ describe('a swarm is shut down', () => {
     `);
   });
 
-  it('with hold for a robot that refuses quiesce, but not for one that is silent', async () => {
-    const stage = new Stage(['r3']);
-    stage.older = 'r1';
-    await stage.run();
-    expect(stage.asked.filter((line) => line.startsWith('hold'))).toEqual(['hold r1']);
-  });
-
   it('without a hold or a wait for a docked robot that refuses the signature', async () => {
     const stage = new Stage();
     stage.foreign = 'r2';
@@ -107,19 +97,12 @@ describe('a swarm is shut down', () => {
     expect(stage.asked.filter((line) => line.endsWith('r2'))).toEqual(['quiesce r2', 'stop r2']);
   });
 
-  it.each([
-    [true, false],
-    [null, true],
-  ])(
-    'with a parked robot on a pad whose contact is %s, which is released: %s',
-    async (contact, isReleased) => {
-      const stage = new Stage();
-      stage.shown.r2 = { parkedBy: 'operator' };
-      stage.shown.p1 = { contact };
-      await stage.run();
-      expect(stage.asked.includes('release r2')).toBe(isReleased);
-    },
-  );
+  it('without releasing a parked robot', async () => {
+    const stage = new Stage();
+    stage.shown.r2 = { parkedBy: 'operator' };
+    await stage.run();
+    expect(stage.asked).not.toContain('release r2');
+  });
 
   it('without the absent members', async () => {
     const end = await new Stage([], ['r1', 'p1']).run();
