@@ -291,9 +291,9 @@ const ROBOT = {
   'held-on-pad': {
     severity: 'critical',
     traits: ['on-pad'],
-    text: '{id} is on hold at {pad}, and blocks it',
-    details: 'It started there, or was put there. It never drives off without a command.',
-    fix: advise`Carry {id} out of the way, and run ${MOVED}. If it is safe for {id} to drive, you can instead run ${roost('resume', ID)}, or ${roost('release', ID)} to keep the hold.`,
+    text: '{id} is on hold or disabled, and blocks {pad}',
+    details: 'It was disabled there, started there or was put there, and stands still.',
+    fix: advise`Carry {id} out of the way, and run ${MOVED}. If it is safe for {id} to drive, you can instead run ${roost('resume', ID)}.`,
   },
   'may-be-on-pad': {
     severity: 'critical',

@@ -101,8 +101,6 @@ export interface Docking {
   readonly boot: number;
   readonly fence: Fence;
   readonly hasLeft: boolean;
-  /** The robot may be where the pad's sensor cannot feel it. This is stored, but never sent. */
-  readonly isUnfelt?: true | undefined;
 }
 
 export type Visit = Pick<Docking, 'boot' | 'fence'>;
@@ -135,6 +133,8 @@ export interface Stay {
 export interface Notes {
   /** An operator has put this robot on hold. */
   readonly held?: true | undefined;
+  /** An operator has taken this robot out of service. It is also `held` and `parked`. */
+  readonly disabled?: true | undefined;
   /** An operator has parked this robot. */
   readonly parked?: true | undefined;
   /** This robot has charged without a turn, and may still be on a pad. */

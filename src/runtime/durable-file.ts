@@ -23,7 +23,6 @@ const DOCKING = fields({
   boot: WHOLE,
   fence: FENCE,
   hasLeft: oneOf(true, false),
-  isUnfelt: maybe(oneOf(true)),
 });
 const REMOVAL = fields({
   id: WHOLE,
@@ -79,6 +78,7 @@ export const DURABLE: Shape = fields({
     fields({
       savedInBoot: WHOLE,
       held: maybe(oneOf(true)),
+      disabled: maybe(oneOf(true)),
       parked: maybe(oneOf(true)),
       mayBeDocked: maybe(oneOf(true)),
       dockCrashes: maybe(WHOLE),

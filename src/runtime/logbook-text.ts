@@ -165,6 +165,8 @@ const COMMANDS: Readonly<Record<OrderName | 'looked', string>> = {
   travel: 'sent to another zone',
   cancel: 'charge request canceled',
   park: 'parked',
+  disable: 'disabled',
+  enable: 'returned to service',
   quiesce: 'put on hold for a shutdown',
   relearn: 'told to relearn its battery',
   looked: 'acknowledged as offline',

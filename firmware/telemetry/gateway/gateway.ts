@@ -107,10 +107,7 @@ export class Gateway {
 
   /** Sends a command over the radio, and calls `done` once. */
   ask(to: MemberIndex, command: BareCommand, done: CommandDone): void {
-    // A member of an earlier release gets a plain release instead of `moved`.
-    const { moved: _, ...plain } = command;
-    const order = this.shown.get(to)?.release ? command : plain;
-    this.pendingCommands.ask(to, memberId(this.options.roster, to), order, done);
+    this.pendingCommands.ask(to, memberId(this.options.roster, to), command, done);
   }
 
   /** Publishes `offline` for all members and disconnects, within half a second. */

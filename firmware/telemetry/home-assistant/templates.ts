@@ -36,8 +36,10 @@ export const CHARGING =
   `{{ {true: 'ON', false: 'OFF'}.get(phase == '${'charging' satisfies Phase}' and not ${get('standby')}` +
   ' if flows is none and phase else flows) }}';
 
-/** ON while an operator or the schedule has parked the robot, in any phase. */
-export const PARKED = `{{ 'ON' if ${get('parkedBy')} else 'OFF' }}`;
+/** A field that is absent unless it applies, as ON or OFF. */
+export function isPresent(name: StateKey): string {
+  return `{{ 'ON' if ${get(name)} else 'OFF' }}`;
+}
 
 /** ON if there is a fault or an alarm. */
 export const PROBLEM = `{{ 'ON' if ${get('fault')} or ${get('alarm')} else 'OFF' }}`;

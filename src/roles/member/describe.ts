@@ -38,7 +38,7 @@ export interface PadStatus {
   readonly lease?: string | null;
   /** On a robot, with `guard: hub`: whether it lacks the mandate to admit while the hub is off. */
   readonly needsController?: boolean;
-  /** With `waitUntilClear`, the robots that this acceptor knows to have left or been removed. */
+  /** The robots that this acceptor knows to have left or been removed. */
   readonly cleared?: readonly string[];
 }
 
@@ -95,6 +95,8 @@ type RobotStatus = {
   readonly place?: DockState;
   readonly charging?: boolean | null;
   readonly held?: boolean;
+  /** The robot is out of service, and stands still. It also counts as held and parked. */
+  readonly disabled?: boolean;
   /** The learned times to use up a full battery at work, and to charge an empty one. */
   readonly runSeconds?: number;
   readonly chargeSeconds?: number;
@@ -182,10 +184,9 @@ export function describeMember(
       occupied: view.inside !== null || view.docked !== null,
       ...(durable.closures ? { service } : {}),
       ...(isCompanion(index) && { needsController: member.needsController(index) }),
-      ...(acceptor && !isCompanion(index) && { lease: name(acceptor.lease?.robot) }),
       ...(acceptor &&
-        !isCompanion(index) &&
-        roster.pads[index]!.waitUntilClear && {
+        !isCompanion(index) && {
+          lease: name(acceptor.lease?.robot),
           cleared: acceptor.record.cleared.flatMap((robot) => robotAt(roster, robot)?.id ?? []),
         }),
     })),

@@ -15,6 +15,7 @@ import {
   type Member,
   type MemberInput,
   memberId,
+  notesOf,
   type PadIndex,
   type RecallEnded,
   type Service,
@@ -27,6 +28,8 @@ interface Order {
   readonly needs?: 'change' | 'zone';
   /** The command's effect must survive a restart, so its reply waits for the disk. */
   readonly isStored?: true;
+  /** The command may set a robot in motion, so a disabled robot refuses it. */
+  readonly drives?: true;
   /** Executes the command for a robot. Without it, firmware/telemetry/commands.ts executes it. */
   readonly robot?: (robot: OrderedRobot, change: MemberOrder | undefined) => Answer;
   readonly pad?: (member: Member, pad: PadIndex) => Answer;
@@ -41,6 +44,7 @@ type Answer = MemberInput | string | null | undefined;
 
 const TABLE = {
   charge: {
+    drives: true,
     robot: ({ commands }) => commands.charge(),
     pad: () => BARE_CONTACTS,
     help: 'send a robot to charge, or power a pad to wake a robot with an empty battery',
@@ -51,9 +55,10 @@ const TABLE = {
   },
   release: {
     isStored: true,
+    drives: true,
     robot: ({ commands }) => commands.release(),
     pad: (member, pad) => whyNotTakePad(member, pad) ?? { type: 'release', pad },
-    help: 'end the current charging session of a robot or pad',
+    help: 'end the current turn of a robot or pad, or state that you have moved a robot',
     result: { robot: 'is leaving its pad', pad: 'is being released' },
   },
   hold: {
@@ -68,15 +73,29 @@ const TABLE = {
   },
   park: {
     isStored: true,
+    drives: true,
     robot: ({ commands }) => commands.park(),
     help: 'stop a robot from working, and keep it charged',
     result: { robot: 'is parked: it stops working, and is kept charged until you resume it' },
   },
-  resume: {
+  disable: {
+    isStored: true,
+    robot: ({ commands }) => commands.disable(),
+    help: 'take a robot out of service: it stops, and stands still until you resume it',
+    result: { robot: 'is disabled, and stands still until you resume it by name' },
+  },
+  /** A separate command, so that a `resume` to every robot moves none that a person works on. */
+  enable: {
     isStored: true,
     robot: ({ commands }) => commands.resume(),
+    result: { robot: 'is back in service' },
+  },
+  resume: {
+    isStored: true,
+    drives: true,
+    robot: ({ commands }) => commands.resume(),
     pad: (member, pad) => setService('open', member, pad),
-    help: "end a hold or parking, or acknowledge a robot's fault",
+    help: "end a hold or parking, acknowledge a robot's fault, or return a disabled one to service",
     result: {
       robot: 'has resumed and will request a pad when it needs one',
       pad: 'is back in service',
@@ -159,6 +178,7 @@ export interface OrderedRobot extends OrderedPad {
     /** A hold that `lasts` survives restarts. */
     hold(lasts: boolean): undefined;
     park(): undefined;
+    disable(): string | undefined;
     resume(): undefined;
   };
 }
@@ -167,10 +187,15 @@ export interface OrderedRobot extends OrderedPad {
 export type Outcome = string | null | undefined;
 
 export function executeRobotCommand(robot: OrderedRobot, given: CommandInput): Outcome {
-  const { verb, pad } = given;
-  return pad === undefined
-    ? applyAnswer(robot, ORDERS[verb].robot!(robot, given.member))
-    : executePadCommand(robot, given, pad);
+  if (given.pad !== undefined) return executePadCommand(robot, given, given.pad);
+  const order = ORDERS[given.verb];
+  const { roster, self, durable } = robot.member.facts;
+  if (order.drives && notesOf(durable).disabled) return disabledText(memberId(roster, self));
+  return applyAnswer(robot, order.robot!(robot, given.member));
+}
+
+export function disabledText(id: string): string {
+  return `${id} is disabled, and keeps standing still; to return it to service, run roost resume ${id}, or send enable`;
 }
 
 export function executePadCommand(
@@ -230,12 +255,13 @@ export function whyNotTakePad(member: Member, pad: PadIndex): string | null {
   const reason = whyNotAsk(member, pad);
   if (reason !== null) return reason;
   const { acceptor } = member.pads[pad]!;
-  if (acceptor?.occupant || acceptor?.leftBehind) return null;
+  const { occupant, leftBehind, record } = acceptor ?? {};
+  if (occupant && occupant.robot !== leftBehind?.robot) return null;
   const id = member.padId(pad);
-  const [blocker] = acceptor?.record.occupants ?? [];
+  const blocker = leftBehind ?? record?.occupants[0];
   if (!blocker) return `${id} is already free`;
   const robot = memberId(member.facts.roster, blocker.robot);
-  return `${robot} still reports that it blocks ${id}; if you have moved it away, run roost release ${id} --moved ${robot}`;
+  return `${robot} may still be in the way, so ${id} stays closed; once you have moved it, run roost release ${id} --moved ${robot}`;
 }
 
 function setService(service: Service, member: Member, pad: PadIndex): Answer {

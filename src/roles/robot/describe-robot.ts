@@ -17,7 +17,7 @@ interface Parts {
   readonly member: Member;
   readonly current: StateView;
   readonly situation: View<LiveSituation, 'report' | 'battery' | 'levels' | 'outlookOf'>;
-  readonly hold: View<Hold, 'isOn'>;
+  readonly hold: View<Hold, 'isOn' | 'isDisabled'>;
   readonly parking: View<Parking, 'by'>;
   readonly record: View<TurnRecord, 'isOnStandby'>;
   readonly session: View<ChargeSession, 'waitsFor' | 'plan'>;
@@ -40,6 +40,7 @@ export function describeRobot(parts: Parts, nowMs: number): MemberStatus {
     charging,
     ...alarms.describe(situation.report),
     held: hold.isOn,
+    ...(hold.isDisabled && { disabled: true }),
     ...describeBattery(parts, nowMs),
     ...(request && restReason && { restReason }),
     ...(parking.by && { parkedBy: parking.by }),

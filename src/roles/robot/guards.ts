@@ -5,12 +5,14 @@ import type { BodyReport } from '../body.ts';
 import { mayClaim } from '../decisions/pad.ts';
 import { isFull, type Situation } from '../decisions/situation.ts';
 import type { View } from '../member/step.ts';
+import { sensesPad } from '../whereabouts.ts';
 import type { Cable } from './cable.ts';
 import type { ChargeSession } from './charge-session.ts';
 import type { StateView } from './current-state.ts';
 import type { DockDoubt } from './dock-doubt.ts';
 import type { DockingAlarms } from './docking-alarms.ts';
 import type { Hold } from './hold.ts';
+import type { SituationView } from './live-situation.ts';
 import type { Occupancy } from './occupancy.ts';
 import { type Departing, isFree, isQueued, type Staying, type Stray } from './robot-state.ts';
 import type { Sensors } from './sensors.ts';
@@ -19,12 +21,12 @@ import type { TurnRecord } from './turn-record.ts';
 /** All that the guards read. Nothing can be changed through it. */
 export interface Facts {
   readonly current: StateView;
-  readonly situation: Situation;
+  readonly situation: SituationView;
   readonly member: Readonly<Omit<Member, 'step' | 'layers'>>;
   readonly sensors: View<Sensors, 'filtered' | 'hasNoLevel' | 'hasDockedUnbidden'>;
   readonly cable: View<Cable, 'isAttached' | 'mayBeAttached'>;
   readonly doubt: View<DockDoubt, 'isOpen'>;
-  readonly hold: View<Hold, 'isOn' | 'lasts'>;
+  readonly hold: View<Hold, 'isOn' | 'lasts' | 'isDisabled'>;
   readonly occupancy: View<Occupancy, 'pad'>;
   readonly record: View<TurnRecord, 'isOnStandby'>;
   readonly session: View<ChargeSession, 'hasGained' | 'isStalling' | 'hasEnough'>;
@@ -129,6 +131,12 @@ export function mayStayWithoutTurn(facts: Facts, { dockedPercent }: Stray): bool
   return charging !== false && batteryPercent > dockedPercent - SAME_LEVEL;
 }
 
+/** A robot without a turn stays where it is. One that is only on hold works away from the pads. */
+export function mustStay({ hold, situation, sensors }: Facts): boolean {
+  const isAtPad = sensors.filtered.place !== 'away';
+  return hold.isDisabled || (hold.isOn && isAtPad && situation.demand.command === null);
+}
+
 /** A robot on hold never drives off a pad that it was put on, except on command. */
 export function mustStayPlaced(facts: Facts, reason?: LeaveReason): boolean {
   const { hold, situation, sensors } = facts;
@@ -141,6 +149,11 @@ export function mustStayPlaced(facts: Facts, reason?: LeaveReason): boolean {
 export function isOutOfReach(report: BodyReport, pad: PadIndex): boolean {
   const { isStranded = false, place, reachablePad } = report;
   return isStranded && reachablePad !== pad && place !== 'approaching';
+}
+
+/** Another robot waits for a pad or a corridor, and may be able to use the one of this robot. */
+export function othersWait({ member, situation }: Facts): boolean {
+  return member.pads.some(({ index }) => situation.outlookOf(index).queue.length > 0);
 }
 
 /** Neither the robot nor its pad is needed. */
@@ -162,9 +175,11 @@ export function mayOutstayLease(facts: Facts): boolean {
 
 /** The charge of the previous incarnation can still continue. */
 export function mayContinue(facts: Facts, { charge, untilMs, hasAsked }: Staying): boolean {
-  const { situation, member, sensors, occupancy } = facts;
-  if (!couldCharge(facts) || occupancy.pad !== charge?.pad) return false;
+  const { situation, member, sensors, occupancy, hold } = facts;
+  if (hold.isDisabled || !couldCharge(facts) || occupancy.pad !== charge?.pad) return false;
   if (sensors.hasNoLevel || situation.nowMs >= untilMs) return false;
+  // The robot may have been carried away meanwhile. Its other sensors start no later than its gauge.
+  if (sensors.filtered.batteryPercent !== null && !sensesPad(sensors.filtered)) return false;
   return !hasAsked || member.isContinuing(charge.pad);
 }
 

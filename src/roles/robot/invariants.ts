@@ -17,7 +17,7 @@ interface Parts {
   readonly motion: View<RobotMotion, 'lastCommand' | 'boundFor'>;
   readonly session: View<ChargeSession, 'plan'>;
   readonly record: View<TurnRecord, 'start'>;
-  readonly hold: View<Hold, 'isOn' | 'lasts'>;
+  readonly hold: View<Hold, 'isOn' | 'lasts' | 'isDisabled'>;
 }
 
 export function assertInvariants(parts: Parts): void {
@@ -59,6 +59,8 @@ function assertBody({ step, current: { state, turn }, sensors, motion }: Parts):
 
 function assertRecords({ step, current: { state }, session, record, hold }: Parts): void {
   step.assert(hold.isOn || !hold.lasts, 'a saved hold is in effect');
+  const isStill = state.name === 'staying' || state.name === 'fault';
+  step.assert(isStill || !hold.isDisabled, 'a disabled robot stands still');
   step.assert(!session.plan || state.name === 'charging', 'only a charging robot plans to leave');
   if (isAtPad(state)) step.assert(record.start !== null, 'each turn is recorded');
   if (isFree(state)) step.assert(record.start === null, 'the record of a turn ends with the turn');

@@ -21,7 +21,7 @@ interface Parts {
   readonly current: StateView;
   readonly situation: SituationView;
   readonly sensors: View<Sensors, 'hasNoLevel'>;
-  readonly machine: Pick<RobotStateMachine, 'giveUp' | 'leave' | 'endStay'>;
+  readonly machine: Pick<RobotStateMachine, 'giveUp' | 'leave' | 'endStay' | 'disable'>;
   readonly demand: View<DemandRecord, 'current' | 'isTopUp' | 'update'>;
   readonly hold: View<Hold, 'isOn' | 'begin' | 'end'>;
   readonly parking: Pick<Parking, 'command' | 'endWindow'>;
@@ -44,6 +44,7 @@ export function commandsOf(parts: Parts): OrderedRobot['commands'] {
     hold: (lasts) => putOnHold(parts, lasts),
     // A hold stays in effect, because its robot may be on a workbench.
     park: () => void parts.parking.command(true),
+    disable: () => parts.machine.disable(),
     resume: () => resume(parts),
   };
 }

@@ -187,8 +187,8 @@ export class RobotMotion {
     this.deadline.cleared();
   }
 
-  /** Stops a body that has reported a fault. */
-  fail(nowMs: number): void {
+  /** Stops the body wherever it is, even in the middle of a move. */
+  halt(nowMs: number): void {
     this.turnBack(nowMs);
     this.drive({ do: 'stop' });
   }

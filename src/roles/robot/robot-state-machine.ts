@@ -24,7 +24,7 @@ import type { ActiveAlarms } from '../member/active-alarms.ts';
 import type { Step, View } from '../member/step.ts';
 import { aheadAt, type PadOutlook, works } from '../queue/outlook.ts';
 import type { Reasons } from '../role.ts';
-import { feelsContacts } from '../whereabouts.ts';
+import { feelsContacts, sensesPad } from '../whereabouts.ts';
 import type { Announcer } from './announcer.ts';
 import type { ChargeSession } from './charge-session.ts';
 import type { CorridorRoute } from './corridor-route.ts';
@@ -34,9 +34,11 @@ import type { DockDoubt } from './dock-doubt.ts';
 import type { DockingAlarms } from './docking-alarms.ts';
 import type { Facts } from './guards.ts';
 import * as guards from './guards.ts';
+import type { Hold } from './hold.ts';
 import type { Inquiry } from './inquiry.ts';
 import type { LiveSituation, SituationView } from './live-situation.ts';
 import type { Occupancy } from './occupancy.ts';
+import type { Parking } from './parking.ts';
 import type { Notice, ProtocolPort } from './protocol-port.ts';
 import type { RobotMotion } from './robot-motion.ts';
 import {
@@ -68,6 +70,8 @@ interface Parts extends Facts {
   readonly situation: SituationView & Pick<LiveSituation, 'noteNews'>;
   readonly member: Member;
   readonly doubt: Facts['doubt'] & View<DockDoubt, 'withholdsAway' | 'mustUndock'>;
+  readonly hold: Facts['hold'] & Pick<Hold, 'disable'>;
+  readonly parking: Pick<Parking, 'command'>;
   readonly current: CurrentState;
   readonly port: ProtocolPort;
   readonly motion: RobotMotion;
@@ -186,7 +190,7 @@ export class RobotStateMachine {
     const { state, nowMs } = this;
     const { motion, session } = this.parts;
     if (state.name === 'stray') return state.untilMs > nowMs ? state.untilMs : null;
-    if (state.name === 'staying') return state.charge && state.untilMs;
+    if (state.name === 'staying') return state.charge ? state.untilMs : motion.clearAtMs(nowMs);
     if (state.name === 'charging') return session.plan?.dueMs ?? null;
     if (isFree(state)) return this.plannedAtMs;
     return motion.clearAtMs(nowMs) ?? (isQueued(state) ? this.plannedAtMs : motion.deadline.dueMs);
@@ -239,14 +243,17 @@ export class RobotStateMachine {
     const { member, occupancy, motion } = this.parts;
     const isClear = motion.isClear(this.nowMs);
     for (const { index: pad } of member.pads) {
+      // The route releases corridors.
+      if (isCorridor(member.facts.roster, pad)) continue;
       const hasLeft = isClear || (this.report.place === 'docked' && (occupancy.pad ?? pad) !== pad);
       if (hasLeft && member.isUnreleased(pad)) this.submit({ type: 'vacated', pad });
     }
   }
 
   private announce(): void {
-    const { occupancy, motion } = this.parts;
-    this.submit(occupancy.takeAnnouncement(this.current.turn, motion.deadline.repeats > 0));
+    const { occupancy, motion, hold } = this.parts;
+    const isOverdue = motion.deadline.repeats > 0 || hold.isDisabled;
+    this.submit(occupancy.takeAnnouncement(this.current.turn, isOverdue));
   }
 
   private act(): void {
@@ -585,7 +592,7 @@ export class RobotStateMachine {
     else if (name === 'charging') this.slip(turn);
     else if (guards.isOutOfReach(this.report, turn.pad)) this.leave('fault');
     else if (motion.hasMissed || motion.hasBackedOut) this.retry(turn);
-    else if (motion.deadline.isOver(this.nowMs)) {
+    else if (motion.deadline.isApproachOver(situation, guards.othersWait(this.parts))) {
       dockingAlarms.noteTimeout(turn.pad, motion.deadline.limitMs);
       motion.deadline.noteTimeout();
       session.noteFailedApproach(turn.pad);
@@ -748,6 +755,40 @@ export class RobotStateMachine {
     this.cancel(request?.second, request?.pad);
   }
 
+  /**
+   * Takes the robot out of service. Its turn ends without a release, so a pad that the body may be
+   * near stays closed until the body is known to be clear.
+   */
+  disable(): undefined {
+    const { state, request } = this.current;
+    const { hold, parking, demand, record, session, motion } = this.parts;
+    const pad = leasedTurnOf(state)?.pad;
+    hold.disable();
+    // Whatever knows only holds and parking, as after a rollback, must not send the robot to work.
+    parking.command(true);
+    this.saveNotes();
+    if (isAtPad(state)) session.end();
+    record.end(this.report, this.nowMs);
+    demand.update({ command: null, isUnfinished: false });
+    motion.halt(this.nowMs);
+    motion.cleared();
+    // Only the turn tells which lane the body is in.
+    this.setLease('over');
+    this.announce();
+    if (state.name === 'staying') this.withoutCharge(state);
+    const staying = {
+      name: 'staying',
+      charge: null,
+      untilMs: this.nowMs,
+      hasAsked: false,
+    } as const;
+    this.change(state.name === 'fault' ? { ...state, turn: null, resumes: staying } : staying);
+    if (pad !== undefined) this.submit({ type: 'outstay', pad });
+    // A charge that has outlasted its lease is asking for a new one.
+    else if (isAtPad(state)) this.cancel(state.turn.pad);
+    this.cancel(request?.second, request?.pad);
+  }
+
   /** Lets a body stay that has been helped onto a pad while it was leaving, or had a fault. */
   private acceptHelp({ turn }: Departing): void {
     const { motion, occupancy, record, alarms, member, graceMs } = this.parts;
@@ -768,7 +809,7 @@ export class RobotStateMachine {
 
   /** A person states that they have carried the body away. Its sensors may still disagree. */
   private onMoved({ id, pad, madeAtMs }: Notice & { do: 'moved' }): void {
-    const { inquiry, motion, occupancy } = this.parts;
+    const { inquiry, motion, occupancy, hold } = this.parts;
     const { state, report } = this;
     const namesItsPad = feelsContacts(report) && report.pad === occupancy.pad;
     if (namesItsPad && report.pad !== pad) {
@@ -782,8 +823,10 @@ export class RobotStateMachine {
       this.submit({ type: 'whereabouts', id, answer: place });
       return;
     }
+    // The person has put the robot somewhere, perhaps on a workbench.
+    if (hold.lasts) this.disable();
     if (!inquiry.open(id)) return;
-    if (state.name === 'approaching') this.endTurn(state, 'released');
+    if (this.state.name === 'approaching') this.endTurn(this.state, 'released');
     else if (inquiry.isBodyAway) return;
     motion.noteMoved(this.nowMs);
   }
@@ -844,10 +887,10 @@ export class RobotStateMachine {
 
   /** Keeps the body where it is for as long as there is a reason. Returns whether there is. */
   private stay(given: Staying): boolean {
-    const { motion, occupancy, alarms } = this.parts;
+    const { member, motion, occupancy, alarms } = this.parts;
     const staying = guards.mayContinue(this.parts, given) ? given : this.withoutCharge(given);
     const { charge, hasAsked } = staying;
-    if (!charge && (this.report.place === 'away' || !this.isHeld || this.demand.command !== null)) {
+    if (!charge && !guards.mustStay(this.parts)) {
       alarms.set('pad', null);
       this.leaveAfterStart();
       return false;
@@ -857,8 +900,11 @@ export class RobotStateMachine {
     this.announce();
     if (this.current.stopping !== null) this.finish();
     else if (!charge) {
-      const pad = occupancy.pad ?? occupancy.recordedPad;
-      alarms.set('pad', occupancy.isUnsure && pad === null ? null : 'held-on-pad', pad);
+      const unreleased = member.pads.find(({ index }) => member.isUnreleased(index));
+      const pad = occupancy.pad ?? occupancy.recordedPad ?? unreleased?.index ?? null;
+      const isInTheWay = this.report.place !== 'away' && (!occupancy.isUnsure || pad !== null);
+      alarms.set('pad', isInTheWay ? 'held-on-pad' : null, pad);
+      this.stopIfCritical(null);
     } else if (!hasAsked && this.report.batteryPercent !== null) {
       this.change({ ...staying, hasAsked: true });
       this.submit({ type: 'continue', charge });
@@ -932,7 +978,7 @@ export class RobotStateMachine {
     const resumes = staying?.hasAsked ? this.withoutCharge(staying) : staying;
     const reason = state.name === 'leaving' || state.name === 'stranded' ? state.reason : 'fault';
     this.change({ name: 'fault', turn: this.current.turn, reason, resumes });
-    motion.fail(this.nowMs);
+    motion.halt(this.nowMs);
     this.cancel(request?.second, request?.pad);
     if (state.name === 'approaching') dockingAlarms.noteCrash(this.report);
     this.saveNotes();
@@ -940,13 +986,14 @@ export class RobotStateMachine {
 
   /** The fault has cleared. A charge that it interrupted continues without undocking. */
   private onRecovery(state: Departing, isOnPadSinceStart: boolean): void {
-    const { motion, occupancy, record, demand } = this.parts;
+    const { motion, occupancy, record, demand, hold } = this.parts;
     const { turn, reason, resumes, isHelped } = state;
     const isDocked = this.report.place === 'docked';
     const isOnItsPad = isDocked && occupancy.pad === turn?.pad;
     const mayCharge =
       turn?.lease === 'live' && reason === 'fault' && this.current.stopping === null;
-    if (isHelped && !resumes && guards.mayAcceptHelp(this.parts)) this.acceptHelp(state);
+    if (resumes && hold.isDisabled) this.stay(resumes);
+    else if (isHelped && !resumes && guards.mayAcceptHelp(this.parts)) this.acceptHelp(state);
     else if (isOnItsPad && mayCharge) {
       // A lease that a stranded robot has taken for its power has begun no visit.
       if (!record.start) record.begin(this.report, 'rest', this.nowMs);
@@ -984,7 +1031,10 @@ export class RobotStateMachine {
     this.current.stop(reason);
     const mayStay = keepsCharge && state.name === 'charging' && member.isReserved(state.turn.pad);
     const keeps =
-      mayStay && state.turn.lease === 'live' && !member.isRenewalOverdue(state.turn.pad);
+      mayStay &&
+      sensesPad(this.report) &&
+      state.turn.lease === 'live' &&
+      !member.isRenewalOverdue(state.turn.pad);
     if (keeps) {
       const isCommanded = this.demand.command !== null;
       const batteryPercent =

@@ -56,7 +56,7 @@ export interface Stray {
   readonly untilMs: number;
 }
 
-/** The body stays where it is: to continue a charge after a start, or because it is on hold. */
+/** The body stays where it is: to continue a charge after a start, on hold, or while disabled. */
 export interface Staying {
   readonly name: 'staying';
   /** Null once the charge cannot continue. */
@@ -75,13 +75,13 @@ export type Phase = Exclude<StateName, 'stray' | 'staying' | 'stranded'>;
 /** The states that may follow each state. A change of a state's data is not a transition. */
 export const TRANSITIONS: Readonly<Record<StateName, readonly StateName[]>> = {
   working: ['requesting', 'parked', 'stray', 'staying', 'leaving', 'fault'],
-  parked: ['requesting', 'working', 'stray', 'leaving', 'fault'],
-  requesting: ['waiting', 'approaching', 'working', 'parked', 'stray', 'fault'],
-  waiting: ['approaching', 'working', 'parked', 'stray', 'fault'],
-  approaching: ['charging', 'leaving', 'stray', 'fault'],
+  parked: ['requesting', 'working', 'stray', 'staying', 'leaving', 'fault'],
+  requesting: ['waiting', 'approaching', 'working', 'parked', 'stray', 'staying', 'fault'],
+  waiting: ['approaching', 'working', 'parked', 'stray', 'staying', 'fault'],
+  approaching: ['charging', 'leaving', 'stray', 'staying', 'fault'],
   charging: ['leaving', 'approaching', 'staying', 'fault'],
-  leaving: ['working', 'parked', 'requesting', 'charging', 'stray', 'stranded', 'fault'],
-  stranded: ['leaving', 'approaching', 'fault'],
+  leaving: ['working', 'parked', 'requesting', 'charging', 'stray', 'staying', 'stranded', 'fault'],
+  stranded: ['leaving', 'approaching', 'staying', 'fault'],
   stray: [
     'charging',
     'staying',
@@ -94,7 +94,7 @@ export const TRANSITIONS: Readonly<Record<StateName, readonly StateName[]>> = {
     'fault',
   ],
   staying: ['charging', 'leaving', 'parked', 'stray', 'fault'],
-  fault: ['working', 'parked', 'leaving', 'charging', 'stray'],
+  fault: ['working', 'parked', 'leaving', 'charging', 'stray', 'staying'],
 };
 
 /** The state that gives the robot its public phase. */

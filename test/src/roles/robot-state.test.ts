@@ -44,6 +44,7 @@ function randomLife(seed: number): string[] {
   const random = new RandomStream(seed, 'life');
   const navigation = new RandomStream(seed, 'navigation');
   const person = new RandomStream(seed, 'person');
+  const mechanic = new RandomStream(seed, 'mechanic');
   const notes = seed < 300 ? undefined : random.pick([{ held: true }, { charge: KEPT }] as const);
   const report = { ...(notes && { place: 'docked' as const }), ...random.pick(REPORTS) };
   const robot = new RobotActor(report, 1 + (seed % 2), undefined, 0, notes);
@@ -53,6 +54,8 @@ function randomLife(seed: number): string[] {
     const stay = { boot: 9, fence: fence(9, 0), sequence: 1, ageMs: 0 };
     if (seed % 3 === 0 && person.happens(0.1))
       robot.hear(3, { kind: 'moved', id: step, robot: 0, left: 0, ...stay });
+    if (seed % 5 === 0 && mechanic.happens(0.1)) robot.command('disable');
+    if (mechanic.happens(0.2) && robot.role.describe().disabled) robot.command('enable');
     random.pick<() => unknown>([
       ...Array(4).fill(() => robot.body(random.pick(REPORTS))),
       () => robot.command(random.pick(['charge', 'cancel', 'release', 'hold', 'resume', 'resume'])),

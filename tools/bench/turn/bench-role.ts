@@ -160,6 +160,7 @@ export class BenchRole implements Role {
       ...(position && { place: position.place }),
       charging: null,
       held: notesOf(member.facts.durable).held ?? false,
+      ...(notesOf(member.facts.durable).disabled && { disabled: true }),
       ...this.alarms.describe({ fault: null, alarm: null }),
       ...(wait && { waiting: { ...wait, pad: member.padId(wait.pad) } }),
       ...describeMember(member, (pad) => this.queueAt(pad)),
@@ -270,11 +271,13 @@ export class BenchRole implements Role {
       charge: refuse,
       cancel: refuse,
       release: refuse,
+      disable: refuse,
       hold: (lasts: boolean) =>
         lasts ? submit({ type: 'note', name: 'held', isOn: true }) : undefined,
       park: () => submit({ type: 'note', name: 'parked', isOn: true }),
       resume(): undefined {
-        for (const name of ['held', 'parked'] as const) submit({ type: 'note', name, isOn: false });
+        for (const name of ['held', 'disabled', 'parked'] as const)
+          submit({ type: 'note', name, isOn: false });
       },
     };
     const robot = { member: this.member, submit, commands, relearn: () => undefined };

@@ -13,12 +13,32 @@ export interface Headline {
 }
 
 export function headlineOf(id: string, state: MemberStatus): Headline {
-  const { phase, place, held, parkedBy, standby, leader, fault, alarms = [], pads } = state;
+  const {
+    phase,
+    place,
+    held,
+    disabled,
+    parkedBy,
+    standby,
+    leader,
+    fault,
+    alarms = [],
+    pads,
+  } = state;
   const isInCharge = (pad: string): boolean => pad === id || leader === id;
   const services = pads.map(({ pad, service }) => isInCharge(pad) && service);
   return {
     alarms: [...(fault ? ['fault'] : []), ...alarms.map(({ code, pad }) => `${code} ${pad}`)],
-    rest: JSON.stringify([phase, place, held, parkedBy, standby, leader === id, services]),
+    rest: JSON.stringify([
+      phase,
+      place,
+      held,
+      disabled,
+      parkedBy,
+      standby,
+      leader === id,
+      services,
+    ]),
   };
 }
 

@@ -111,7 +111,7 @@ describe('a zone', () => {
     expect(zone.dropped).toEqual([]);
   });
 
-  it('moved reaches only a member that has reported its version since its start', async () => {
+  it('moved is passed on, whether or not a member has reported its version since its start', async () => {
     const zone = new Zone();
     const release = async () => {
       const [link] = zone.links;
@@ -137,7 +137,7 @@ describe('a zone', () => {
     zone.add(R3);
     zone.schedule.run(25_000);
     expect(await release()).toEqual([
-      `${R3} release`,
+      `${R3} release r1`,
       expect.not.objectContaining({ software: expect.anything() }),
     ]);
   });
