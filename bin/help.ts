@@ -3,7 +3,7 @@
 import { type Command, Help } from 'commander';
 
 const COMMON_COMMANDS: readonly string[] = [
-  ...['top', 'logs', 'charge', 'release', 'hold', 'park', 'resume', 'doctor'],
+  ...['top', 'logs', 'charge', 'release', 'hold', 'park', 'disable', 'resume', 'doctor'],
   ...['init', 'check', 'flash', 'bench'],
   ...['demo', 'plan', 'sim'],
 ];

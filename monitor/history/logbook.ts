@@ -20,7 +20,7 @@ import type { Severity, SwarmView } from '../view/view.ts';
 import type { HistoryCommand } from '../view/wire.ts';
 import { MAINTENANCE_TEXTS, type MaintenanceCode } from './maintenance.ts';
 import type { Statements } from './rows.ts';
-import type { SpellKind } from './spells.ts';
+import { DISABLED, type SpellKind } from './spells.ts';
 
 interface LogbookQuery {
   readonly statements: Statements;
@@ -181,6 +181,7 @@ function spellText(query: LogbookQuery, row: SpellRow): string {
         Object.hasOwn(query.view.pads, query.member) ? 'accepts no requests' : 'requests no pad'
       }`;
     case 'parked':
+      if (reason === DISABLED) return `out of service${length}`;
       return `parked${reason === null ? '' : ` ${parkedByText(reason)}`}${length}${battery === null ? '' : `, starting${batteryText(battery)}`}`;
     case 'offline':
       return `offline${length}${battery === null ? '' : `, last seen${batteryText(battery)}`}`;

@@ -28,6 +28,8 @@ const INSERT =
 const END = 'UPDATE spells SET until_ms = at_ms + ? WHERE id = ?';
 const NOTE = 'UPDATE spells SET notes = ? WHERE id = ?';
 const HOLD: Spell = { kind: 'hold' };
+/** The reason of a `parked` spell in which the robot is out of service. */
+export const DISABLED = 'disabled';
 
 export class SpellRecorder {
   private readonly rows: RowQueue;
@@ -74,7 +76,8 @@ export class SpellRecorder {
     const battery = member && 'battery' in member ? member.battery : null;
     this.set(this.activities, id, member && activityOf(member), battery, atMs);
     if (member && 'restReason' in member) this.noteRest(id, member.restReason);
-    const reason = member && 'battery' in member ? member.parkedBy : undefined;
+    const robot = member && 'battery' in member ? member : undefined;
+    const reason = robot?.disabled ? DISABLED : robot?.parkedBy;
     this.set(this.parkings, id, reason ? { kind: 'parked', reason } : null, battery, atMs);
     const isHeld = member !== null && isOnHold(member);
     if (isHeld !== null) this.set(this.holds, id, isHeld ? HOLD : null, battery, atMs);
@@ -125,7 +128,7 @@ function activityOf(member: RobotView | PadView): Activity | null {
 
 /** Null until a state has described the member. */
 function isOnHold(member: RobotView | PadView): boolean | null {
-  if (!('queue' in member)) return member.phase === null ? null : member.held;
+  if (!('queue' in member)) return member.phase === null ? null : member.held && !member.disabled;
   if (member.service !== 'open') return true;
   return (isPassive(member) ? member.fence : member.phase) === null ? null : false;
 }

@@ -110,10 +110,8 @@ function rulesOf({ charging, roster, timing, telemetry, relays }: SwarmConfig): 
     charging,
     robots: new Map(robots),
     corridors: new Map(listedPads(roster).map(({ id, through = [] }) => [id, through])),
-    leaseMs: timing.leaseMs,
     dockedLeaseMs: dockedLeaseOf(timing),
     gateway: telemetry?.gateway ?? null,
-    waitUntilClear: roster.pads.flatMap(({ id, waitUntilClear }) => (waitUntilClear ? id : [])),
     repeaters: relays,
   };
 }

@@ -116,6 +116,7 @@ export const readState = read.fields<MemberState>({
   alarmPad: read.id,
   alarms: read.list(alarm, MAX_ALARMS),
   held: read.flag,
+  disabled: read.flag,
   parkedBy: read.word,
   standby: read.flag,
   runSeconds: read.count,

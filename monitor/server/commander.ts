@@ -12,7 +12,7 @@ import {
 import { parseObject } from '../../src/runtime/json.ts';
 import { isPassive } from '../view/guards.ts';
 import { memberOf } from '../view/members.ts';
-import { acceptsMoved, leaderOf } from '../view/moved.ts';
+import { leaderOf } from '../view/moved.ts';
 import type { SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import type { MonitorPorts } from './ports.ts';
@@ -76,6 +76,8 @@ export class Commander {
   async send(request: MemberCommand, by: string, view: SwarmView): Promise<CommandResult> {
     const target = targetOf(request, view);
     if ('error' in target) return failed('unknown', target.error);
+    const hazard = whyUnsafe(request, target.who, view);
+    if (hazard !== null) return failed('refused', hazard);
     if (this.waiting.size >= (this.options.maxPending ?? MAX_PENDING)) {
       return failed(
         'unknown',
@@ -90,7 +92,7 @@ export class Commander {
       by,
       ...(request.reason === null ? {} : { reason: request.reason }),
       ...(target.pad === null ? {} : { pad: target.pad }),
-      ...(request.moved && acceptsMoved(recipient) && { moved: request.moved }),
+      ...(request.moved && { moved: request.moved }),
     };
     // All attempts share one timeout.
     const failure = Promise.withResolvers<string>();
@@ -154,6 +156,20 @@ export class Commander {
     const error = 'the monitor stopped before the reply arrived';
     for (const { fail } of this.waiting.values()) fail(error);
   }
+}
+
+/** A swarm upgrades one board at a time, and a guard of 0.7.0 clears silent robots on any `release`. */
+function whyUnsafe(
+  { verb, member: id, moved }: MemberCommand,
+  guard: string,
+  view: SwarmView,
+): string | null {
+  const pad = memberOf(view, id);
+  if (verb !== 'release' || moved || !pad || !('queue' in pad) || pad.waking) return null;
+  const robot = pad.leftBehind ?? pad.occupant?.robot ?? pad.lost[0];
+  const version = memberOf(view, guard)?.software?.version ?? '0.0.0';
+  if (robot === undefined || !/^0\.[0-7]\./.test(version)) return null;
+  return `${id} stays closed, because ${guard} may run a release before 0.8.0, which could send the next robot onto ${robot}; to end its turn, run roost release ${robot}, or move it out of the way and run roost release ${id} --moved ${robot}`;
 }
 
 function outdatedText(id: string, { verb }: MemberCommand, view: SwarmView): string {

@@ -12,7 +12,6 @@ import type { History } from '../history/history.ts';
 import type { Queries } from '../history/queries.ts';
 import { LostEvents } from '../ingest/lost-events.ts';
 import { whyOutdated } from '../view/alarm-actions.ts';
-import { guardOf, honorsMoved } from '../view/moved.ts';
 import type { Measurement, Telemetry } from '../view/telemetry.ts';
 import type { SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
@@ -227,21 +226,11 @@ export class Monitor {
       const stateT = this.recorder.stateTimeOf(member);
       const publish = (topic: Uint8Array, payload: Uint8Array): boolean =>
         this.publishCommand(Buffer.from(topic).toString(), payload, { retain: true });
-      const result = acknowledge(view, member, { atMs: this.wallMs(), by, stateT }, { publish });
-      if (result.ok) this.passOnStatement(request, by, view);
-      return result;
+      return acknowledge(view, member, { atMs: this.wallMs(), by, stateT }, { publish });
     }
     const caveat = this.options.fold.caveatOf(request);
     const result = await this.commander.send(request, by, view);
     return result.ok && caveat ? { ...result, warning: fixText(caveat) } : result;
-  }
-
-  /** A pad without a record does not wait for the robot, but must tell it when it returns. */
-  private passOnStatement({ moved, reason }: CommandRequest, by: string, view: SwarmView): void {
-    if (moved === undefined) return;
-    const pad = Object.values(view.pads).find(({ lost }) => lost.includes(moved));
-    if (pad && honorsMoved(guardOf(pad, view)))
-      void this.commander.send({ verb: 'release', member: pad.id, moved, reason }, by, view);
   }
 
   async close(): Promise<void> {

@@ -71,6 +71,7 @@ export function statusLabel(robot: RobotView): string {
   if (unknown === 'no-data') return 'No data';
   if (unknown || online === null) return 'Unknown';
   if (!online) return 'Offline';
+  if (robot.disabled) return 'Disabled';
   if (robot.isStarting) return 'Starting';
   if (isOnCable(robot)) return 'On cable';
   if (phase === 'parked' && isStranded(robot)) return 'Stranded';
@@ -102,7 +103,8 @@ function restOf(robot: RobotView, { view, nowMs, nameOf, padCells }: RobotFrame)
         `  ${problem ?? withNames(reported.hint ?? '', nameOf)}`,
       ],
     ];
-  const marks = [robot.held && 'Held', robot.parkedBy && 'Parked'].filter(Boolean).join(', ');
+  const stops = robot.disabled ? [] : [robot.held && 'Held', robot.parkedBy && 'Parked'];
+  const marks = stops.filter(Boolean).join(', ');
   // The marks use the padding of the last column, so that one of them fits 80 columns.
   return [gauge, ['plain', `${cells.join(' ').trimEnd()} ${marks}`.trimEnd()]];
 }

@@ -150,7 +150,7 @@ export class SwarmFold {
         if (measurement) figures.noteMeasurement(measurement, this.nowMs);
         break;
     }
-    if (member.kind === 'robots') settleWaiting(registry, member, this.nowMs, this.options.rules);
+    if (member.kind === 'robots') settleWaiting(registry, member, this.nowMs);
     return measurement;
   }
 
@@ -269,7 +269,7 @@ export class SwarmFold {
       if (pad.guests.size > 0 || pad.occupant) registry.dirtyPads.add(pad);
     }
     for (const robot of registry.robots.values())
-      if (robot.waiting?.secondsLeft) settleWaiting(registry, robot, nowMs, this.options.rules);
+      if (robot.waiting?.secondsLeft) settleWaiting(registry, robot, nowMs);
     if (nowMs - this.refreshedAtMs >= REFRESH_MS) {
       this.refreshedAtMs = nowMs;
       for (const pad of registry.pads.values())

@@ -115,6 +115,8 @@ export interface RobotView extends MemberView {
   readonly place: Reported<'place'> | null;
   readonly charging: boolean | null;
   readonly held: boolean;
+  /** Present while the robot is out of service. It then also counts as held and parked. */
+  readonly disabled?: true;
   /** `operator` or `schedule`. Present in any phase while the robot has been told to park. */
   readonly parkedBy?: Reported<'parkedBy'>;
   /** `long-wait` or `outage`. Present while the robot has stopped working to save its battery. */

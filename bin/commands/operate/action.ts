@@ -4,13 +4,13 @@ import { loadZones, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { commandFor } from '../../../firmware/index.ts';
 import { defaultReplyTimeout } from '../../../monitor/host/reply-timeout.ts';
 import { formatList } from '../../../monitor/view/format.ts';
+import { resumeVerbOf } from '../../../monitor/view/members.ts';
 import { ORDERS } from '../../../src/roles/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { openCommandConnection } from './connection.ts';
 import { deliver, EXIT_CODES, type OperatorCommand, type Reply, whyNotReady } from './deliver.ts';
-import { findMovedRobot, releasePad } from './release-pad.ts';
-import { findTarget, type Target, targetsOf } from './targets.ts';
+import { findMovedRobot, findTarget, type Target, targetsOf } from './targets.ts';
 
 export async function run(typed: string, command: OperatorCommand): Promise<void> {
   const { verb } = command;
@@ -27,9 +27,10 @@ export async function run(typed: string, command: OperatorCommand): Promise<void
     members: involvedMembers(zones, target),
   });
   try {
-    const send = verb === 'release' && kind !== 'robot' ? releasePad : deliver;
+    const failure = await whyNotReady(swarm);
+    const sent = verb === 'resume' ? resumeVerbOf(swarm.view().robots[target.id]) : verb;
     const reply =
-      (await whyNotReady(swarm)) ?? (await send(swarm, target, { ...command, moved, timeoutMs }));
+      failure ?? (await deliver(swarm, target, { ...command, verb: sent, moved, timeoutMs }));
     printReply(target, reply, { ...command, accepted });
   } finally {
     await swarm.close();
@@ -79,8 +80,8 @@ function involvedMembers(zones: readonly SwarmConfig[], { id }: Target): string[
 function mismatchMessage({ id, kind }: Target, { verb }: OperatorCommand): string {
   if (verb === 'charge')
     return `${id} has no controller to switch its power (guard: robots); specify the robot that should charge instead`;
-  if (verb === 'park')
-    return `${id} is a pad, and only a robot can be parked; to take it out of service, run: ${commandFor('hold', id)}`;
+  if (verb === 'park' || verb === 'disable')
+    return `${id} is a pad, and ${verb} applies only to robots; to take it out of service, run: ${commandFor('hold', id)}`;
   return kind === 'robot'
     ? `${id} is a robot, and only a pad can be drained; to keep it off the pads, run: ${commandFor('hold', id)}`
     : `${id} is a pad, and ${verb} applies only to robots`;

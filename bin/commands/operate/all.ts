@@ -15,7 +15,7 @@ import { Progress } from './progress.ts';
 import { findTarget, type Target, targetsOf } from './targets.ts';
 
 interface Result extends Target, Reply {
-  /** Its absence is no failure: it is acknowledged, or a slot that no identical robot has drawn. */
+  /** It is no failure: the member is disabled, acknowledged, or a slot that no robot has drawn. */
   readonly isExcused: boolean;
 }
 
@@ -109,7 +109,8 @@ async function sendToZone(
     progress?.finish(target.label);
     const member = memberOf(swarm.view(), target.id);
     const isSpare = anonymous && target.kind === 'robot' && hasNoTrace(member);
-    return { ...target, ...reply, isExcused: isSpare || member?.looked === true };
+    const staysDisabled = reply.outcome === 'refused' && !!swarm.view().robots[target.id]?.disabled;
+    return { ...target, ...reply, isExcused: isSpare || staysDisabled || member?.looked === true };
   };
   const robots = targets.filter(({ kind }) => kind === 'robot');
   const pads = targets.filter(({ kind }) => kind !== 'robot' && PAD_ORDERS.includes(command.verb));
@@ -139,15 +140,15 @@ function printResults(results: readonly Result[], { verb }: OperatorCommand): vo
   }
 }
 
-/** Such a robot may be on a workbench, and must not drive off with the others in the morning. */
+/** Such a hold has its own reason, and should not end with the others in the morning. */
 function noteEarlierHolds(
   members: readonly Target[],
   before: SwarmView,
   { config }: OperatorCommand,
 ): void {
-  const held = members.filter(
-    ({ id }) => before.robots[id]?.held ?? (before.pads[id]?.service ?? 'open') !== 'open',
-  );
+  const held = members
+    .filter(({ id }) => !before.robots[id]?.disabled)
+    .filter(({ id }) => before.robots[id]?.held ?? (before.pads[id]?.service ?? 'open') !== 'open');
   if (held.length === 0 || held.length === members.length) return;
   const ids = held.map(({ id }) => id).join(',');
   say(

@@ -19,9 +19,9 @@ Exit codes:
   5  the member did not reply in time`;
 
 const RELEASE_HELP = `
-After you have carried r1 away from p1, run: roost release p1 --moved r1
-The next robot may then start driving. Without --moved, a terminal asks first if a robot that is
-offline may be on the pad. Declining gives exit code 2.
+A pad or corridor stays closed until its robot reports that it has left. After you have carried r1
+away from p1, run: roost release p1 --moved r1
+The next robot may then start driving.
 `;
 
 const ACKNOWLEDGE_HELP = `
@@ -47,7 +47,10 @@ function addVerb(program: Command, verb: OperatorVerb): void {
     .description(help!)
     .argument(takesAll ? '[id]' : '<id>', `ID or name of a ${kinds.join(' or ')}`)
     .option('--reason <text>', 'reason to record in the logbook', reasonText);
-  if (verb === 'release') addReleaseOptions(command);
+  if (verb === 'release')
+    command
+      .option('--moved <robot>', 'state that you have moved this robot out of the way')
+      .option('--yes', 'has no effect, because this command asks no question');
   if (takesAll)
     command
       .option('--all', `${verb} every ${kinds.join(' and ')}`)
@@ -66,12 +69,6 @@ function addVerb(program: Command, verb: OperatorVerb): void {
       if (all) await (await import('./all.ts')).run(without, order);
       else await (await import('./action.ts')).run(id, order);
     });
-}
-
-function addReleaseOptions(command: Command): void {
-  command
-    .option('--moved <robot>', 'state that you have moved this robot clear of the pad and its lane')
-    .option('--yes', 'confirm that the robot is out of the way, instead of being asked');
 }
 
 function addReplyOptions(command: Command): Command {

@@ -6,6 +6,7 @@ import {
   resolveMemberId,
   type SwarmConfig,
 } from '../../../firmware/config/index.ts';
+import { commandFor } from '../../../firmware/index.ts';
 import { allRobots, isPassive } from '../../../src/protocol/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
@@ -15,6 +16,11 @@ export interface Target {
   readonly kind: 'robot' | 'pad' | 'bare pad';
   /** `r1`, or `Rosie (r1)`. */
   readonly label: string;
+}
+
+interface FileOptions {
+  readonly config: string;
+  readonly set: readonly string[];
 }
 
 export function targetsOf(zone: SwarmConfig): Target[] {
@@ -34,11 +40,47 @@ export function targetsOf(zone: SwarmConfig): Target[] {
 export function findTarget(
   zones: readonly SwarmConfig[],
   typed: string,
-  { config, set }: { readonly config: string; readonly set: readonly string[] },
+  { config, set }: FileOptions,
 ): Target {
   const id = resolveMemberId(config, typed, set);
   const target = zones.flatMap(targetsOf).find((one) => one.id === id);
   if (target) return target;
   findMember(loadSwarm(config, { set, member: id }), id);
   throw new ExitError(`${id} is not in the selected zone; omit --set zone`, EXIT.config);
+}
+
+/** The ID of the robot that `--moved` names. Throws if it is not a robot of the pad's zone. */
+export function findMovedRobot(
+  zones: readonly SwarmConfig[],
+  target: Target,
+  command: FileOptions & { readonly moved?: string | undefined },
+): string | undefined {
+  if (command.moved === undefined) return undefined;
+  const membersWith = ({ id }: Target): Target[] =>
+    zones
+      .map(targetsOf)
+      .filter((all) => all.some((one) => one.id === id))
+      .flat();
+  if (target.kind === 'robot') {
+    const pad = membersWith(target).find(({ kind }) => kind !== 'robot')?.id ?? 'PAD';
+    const example = commandFor('release', pad, `--moved ${target.id}`);
+    throw new ExitError(
+      `${target.id} is a robot, and --moved applies only to pads; specify the pad that it has blocked, as in: ${example}`,
+      EXIT.usage,
+    );
+  }
+  if (command.moved.trim() === '')
+    throw new ExitError('--moved is empty; specify the robot that you have moved', EXIT.usage);
+  const { id, kind } = findTarget(zones, command.moved, command);
+  if (kind !== 'robot')
+    throw new ExitError(
+      `${id} is a pad; after --moved, specify the robot that you have moved`,
+      EXIT.usage,
+    );
+  if (!membersWith(target).some((one) => one.id === id))
+    throw new ExitError(
+      `${id} is not in the zone of ${target.id}; specify a pad of its zone`,
+      EXIT.usage,
+    );
+  return id;
 }

@@ -14,7 +14,6 @@ import {
   namesOf,
   reportedStatusOf,
 } from '../../view/members.ts';
-import { guardOf, honorsMoved } from '../../view/moved.ts';
 import type { AlarmView, PadView, RobotView, SwarmView } from '../../view/view.ts';
 import type { CommandRequest } from '../../view/wire.ts';
 
@@ -44,7 +43,9 @@ export function commandsTo(member: RobotView | PadView, nameOf: NameOf): readonl
       ? []
       : [isPad ? dismissCommand(member) : acknowledgeCommand(member)];
   if (isPad) return member.retired ? [] : padCommands(member, nameOf);
-  return robotCommands(member, nameOf(member.id));
+  const name = nameOf(member.id);
+  if (member.disabled) return [enableCommand(name)];
+  return [...robotCommands(member, name), disableCommand(name)];
 }
 
 /** The buttons for the fixes of these alarms, of which the first is the cause. */
@@ -77,23 +78,18 @@ function actionText(
 ): CommandText | undefined {
   const nameOf = namesOf(view);
   const member = memberOf(view, id)!;
-  if (moved && (verb === 'looked' || member.online !== false)) {
-    const place = 'corridor' in member && member.corridor ? 'out of the corridor' : 'off the pad';
-    const isFinal = verb === 'looked' || ('queue' in member && honorsMoved(guardOf(member, view)));
-    return removalText(nameOf(moved), place, isFinal);
-  }
+  if (moved) return member.online === false ? undefined : removalText(nameOf(moved), member);
   const text = commandsTo(member, nameOf).find(([one]) => one === verb)?.[1];
   return text && id !== subject ? { ...text, title: `${nameOf(id)}: ${text.title}` } : text;
 }
 
-function removalText(robot: string, place: string, isFinal: boolean): CommandText {
+function removalText(robot: string, from: RobotView | PadView): CommandText {
+  const place = 'corridor' in from && from.corridor ? 'out of the corridor' : 'off the pad';
   return {
     title: `I have moved ${robot} ${place}`,
     button: 'Yes, the way is clear',
     does: `The next robot may drive there now. Are ${robot} and everything else out of its way?`,
-    done: isFinal
-      ? 'Confirmed.'
-      : 'Confirmed. If this button is still here in a minute, press it again.',
+    done: 'Confirmed.',
     needsReason: true,
   };
 }
@@ -134,7 +130,7 @@ export function fleetCommands(listed: readonly RobotView[]): FleetCommand[] {
     'Skipped because their release cannot park',
     running.filter(({ software }) => software?.version === null),
   );
-  const skipped = note('Skipped because of a hold or a fault', inRepair);
+  const skipped = note('Skipped because disabled, on hold or faulty', inRepair);
   return [
     command(
       'park',
@@ -177,6 +173,16 @@ function offered(texts: Partial<Record<PageCommandName, CommandText | false>>): 
   );
 }
 
+function disableCommand(name: string): CommandOption {
+  const does = `${name} stops where it is, and stands still until you return it to service, even after a restart. It keeps a pad closed while it may be in the way. This is no emergency stop.`;
+  return ['disable', { title: 'Take out of service', button: `Disable ${name}`, does }];
+}
+
+function enableCommand(name: string): CommandOption {
+  const does = `${name} may drive immediately. First check that it is on the floor and unplugged, and that its way is clear.`;
+  return ['enable', { title: 'Return to service', button: `Return ${name} to service`, does }];
+}
+
 /** The answers to the alarm `may-be-on-pad`. */
 function placeAnswers(robot: RobotView, name: string): readonly CommandOption[] {
   return offered({
@@ -210,7 +216,7 @@ function robotCommands(robot: RobotView, name: string): readonly CommandOption[]
     hold: !robot.held && {
       title: 'Stop automatic charging',
       button: `Put ${name} on hold`,
-      does: `${name} stops requesting pads until you resume it, even after a restart. It parks when its battery is nearly empty.`,
+      does: `${name} stops requesting pads until you resume it, even after a restart. It keeps working, and parks when its battery is nearly empty.`,
     },
   });
 }
@@ -297,33 +303,21 @@ function padCommands(pad: PadView, nameOf: NameOf): readonly CommandOption[] {
 /** The command that switches the pad's power off or on, if one applies now. */
 function powerCommands(pad: PadView, nameOf: NameOf): readonly CommandOption[] {
   const { id, name = id, occupant, waking, guard, corridor, service } = pad;
-  if (occupant && pad.lost.includes(occupant.robot)) return [clearCommand(pad, nameOf)];
+  const removal = (moved: string): CommandOption => [
+    'release',
+    { ...removalText(nameOf(moved), pad), request: { moved } },
+  ];
+  if (occupant && pad.lost.includes(occupant.robot)) return [removal(occupant.robot)];
   if (occupant) return [['release', releaseText(pad, nameOf(occupant.robot))]];
   if (waking) {
     const does = `Switches ${name} off, so that it can admit the next robot. First check that the pad is clear.`;
     return [['release', { title: 'Stop waking', button: `Switch ${name} off`, does }]];
   }
-  const release = pad.leftBehind === undefined ? [] : [clearCommand(pad, nameOf)];
+  const release = pad.leftBehind ? [removal(pad.leftBehind)] : [];
   if (!hasController({ guard }) || corridor || service === 'held') return release;
   if (pad.fault !== null || pad.contact === false) return release;
   const does = `Put the robot on the contacts of ${name} first. The pad switches its power on for up to 10 minutes so that the robot can boot, and admits no other robot meanwhile. Do not touch the contacts.`;
   return [...release, ['charge', { title: 'Wake a robot', button: `Switch ${name} on`, does }]];
-}
-
-function clearCommand(pad: PadView, nameOf: NameOf): CommandOption {
-  const { id, name = id, occupant, leftBehind } = pad;
-  const robot = occupant?.robot ?? leftBehind;
-  const does = `Confirms that ${name} is clear. First move ${robot ? nameOf(robot) : 'the robot'} out of the way, or the next robot could collide with it.`;
-  return [
-    'release',
-    {
-      title: 'Confirm the pad is clear',
-      button: `Release ${name}`,
-      does,
-      needsReason: true,
-      request: robot ? { moved: robot } : {},
-    },
-  ];
 }
 
 function releaseText({ id, name = id, guard, corridor }: PadView, robot: string): CommandText {
@@ -331,7 +325,7 @@ function releaseText({ id, name = id, guard, corridor }: PadView, robot: string)
   return {
     title: `End the turn of ${robot}`,
     button: `Release ${name} from ${robot}`,
-    does: `Stops renewing the lease of ${robot}${power}. The next robot is admitted when ${robot} has left or its lease has expired. First check that ${robot} is out of the way, or the next robot could collide with it.`,
+    does: `Stops renewing the lease of ${robot}${power}. ${robot} drives off, and the next robot is admitted once it has left.`,
     needsReason: true,
   };
 }

@@ -42,8 +42,9 @@ export function MemberMarks({ member, store }: Props) {
       ))}
       {!isAway && standing === 'joining' && <span class="mark">Joining</span>}
       {standing === 'outsider' && <span class="mark">Stored state lost</span>}
-      {!isPad && member.held && <span class="mark">On hold</span>}
-      {!isPad && member.parkedBy && (
+      {!isPad && member.disabled && <span class="mark warn">Disabled</span>}
+      {!isPad && member.held && !member.disabled && <span class="mark">On hold</span>}
+      {!isPad && member.parkedBy && !member.disabled && (
         <span class="mark">{`Parked ${parkedByText(member.parkedBy)}`}</span>
       )}
       {isPad && member.waking && <span class="mark warn">Waking a robot</span>}

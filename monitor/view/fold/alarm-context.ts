@@ -18,12 +18,9 @@ export interface ZoneRules {
   readonly robots: ReadonlyMap<string, RobotRules>;
   /** By pad: the corridors that lead to it. */
   readonly corridors: ReadonlyMap<string, readonly string[]>;
-  readonly leaseMs: number;
   readonly dockedLeaseMs: number;
   /** The member that publishes the telemetry of the others, or null. */
   readonly gateway: string | null;
-  /** The pads that admit no robot while another may still be on them. */
-  readonly waitUntilClear?: readonly string[];
   /** The pads that repeat frames. */
   readonly repeaters: readonly string[];
 }

@@ -43,6 +43,7 @@ export function caveatOf(
     case 'charge':
     case 'park':
     case 'resume':
+    case 'enable':
       return ownCaveat(command, member) ?? noPadCaveat(command, member, zone);
     case 'release':
       return isOnCable(member)
@@ -59,13 +60,13 @@ function ownCaveat({ verb }: PlannedCommand, robot: RobotFacts): Fix | null {
   const { id, fault, held } = robot;
   if (!robot.member)
     return advise`${id} is not a member of the swarm, so it gets no turn. To add it, run ${roost('member add', id)}.`;
-  if (fault !== null && verb === 'resume')
+  if (fault !== null && (verb === 'resume' || verb === 'enable'))
     return `${id} tries to continue, but cannot charge if its fault remains: ${fault}`;
   if (fault !== null)
     return advise`${id} cannot charge while it has a fault: ${fault}. Fix the cause, and run ${roost('resume', id)} if the fault remains.`;
   // Parking ends no hold, which may protect a repair.
   if (held && verb === 'park')
-    return advise`${id} is on hold too, so it stands still, and will not request a pad. When it may move again, run ${roost('resume', id)}, then ${roost('park', id)} to keep it charged.`;
+    return advise`${id} is on hold too, so it will not request a pad. When it may use one again, run ${roost('resume', id)}, then ${roost('park', id)} to keep it charged.`;
   const sensor = robot.battery === null ? (['battery-sensor-failed'] as const) : [];
   return alarmCaveat(robot, 'use a pad', [...GROUNDING_CODES, ...sensor]);
 }
@@ -108,9 +109,7 @@ function padCaveat({ verb, moved }: PlannedCommand, pad: PadFacts, zone: ZoneAna
   if (!robot || !isDown(robot) || moved !== undefined) return null;
   if (verb === 'hold') return `${robot.id} is offline, so it may stay on ${id}.`;
   if (verb !== 'release') return null;
-  return zone.waitsUntilClear(pad)
-    ? advise`${robot.id} is offline. If you have moved it away, and ${id} stays closed, run ${roost('release', id, robot.id)}.`
-    : `${robot.id} is offline, so ${id} stays reserved until its lease expires.`;
+  return advise`${robot.id} is offline, so ${id} stays closed. Once you have moved ${robot.id} out of the way, run ${roost('release', id, robot.id)}.`;
 }
 
 /** The fix of the obstacle's alarm, which may not have been raised yet. */

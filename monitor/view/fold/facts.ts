@@ -143,6 +143,7 @@ export interface RobotFacts extends MemberFacts {
   place: Reported<'place'> | null;
   charging: boolean | null;
   held: boolean;
+  disabled: boolean;
   parkedBy: Reported<'parkedBy'> | null;
   /** As reported, so it may be anything. */
   restReason: unknown;
@@ -370,6 +371,7 @@ export function newRobot(id: string, listed?: ExpectedMember): RobotFacts {
     place: null,
     charging: null,
     held: false,
+    disabled: false,
     parkedBy: null,
     restReason: null,
     resumedAtMs: 0,

@@ -20,7 +20,7 @@ import {
   type ZoneFacts,
 } from './facts.ts';
 import type { Registry } from './registry.ts';
-import { setLastPad } from './stays.ts';
+import { noteElsewhere } from './stays.ts';
 import { LEFT_ON_PAD } from './take-alarms.ts';
 import { isGuard } from './token.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
@@ -79,7 +79,7 @@ export function recordsOf(registry: Registry, pad: PadFacts): [guard: string, Pa
 export function forgetCleared(registry: Registry, pad: PadFacts): void {
   for (const id of pad.lastOn) {
     const robot = registry.robots.get(id);
-    if (robot && isDown(robot) && hasCleared(registry, pad, id)) setLastPad(registry, robot, null);
+    if (robot && isDown(robot) && hasCleared(registry, pad, id)) noteElsewhere(registry, robot);
   }
 }
 
@@ -113,19 +113,19 @@ export function leftBehind(pad: PadFacts, zone: ZoneAnalysis): Condition | null 
   const { id } = pad;
   const { robot, reporter } = pad.leftBehind;
   const facts = zone.context.registry.robots.get(robot ?? '');
-  // The robot's own alarm came first, and already names the pad.
-  const isKnown = facts !== undefined && pad.lastOn.has(facts.id);
+  // The robot's own alarm came first, and already names the pad or a corridor that leads to it.
+  const isKnown =
+    facts !== undefined &&
+    (pad.lastOn.has(facts.id) || (isDown(facts) && facts.corridors.size > 0));
   const isDisputed =
     facts !== undefined &&
     isLive(facts) &&
     !isKnown &&
     (facts.place === 'away' || facts.stay !== null);
   return condition(LEFT_ON_PAD, pad, {
-    text: `${robot ?? 'A robot'} may still be on pad ${id} or in front of it`,
+    text: `${robot ?? 'A robot'} may still be ${pad.corridor ? `in corridor ${id}` : `on pad ${id} or in front of it`}`,
     fix: advise`Switch ${robot ?? 'that robot'} on, or move it out of the way and run ${roost('release', id, robot)}.`,
-    effects: zone.waitsUntilClear(pad)
-      ? zone.effectsOf([pad], 'until it is clear', facts)
-      : [`Robots prefer other pads, but may still be sent to ${id}`],
+    effects: zone.effectsOf([pad], 'until it is clear', facts),
     causes: [
       ...(isKnown ? [alarmId('member-offline', facts)] : []),
       ...(isDown(pad) ? [alarmId('member-offline', pad)] : []),

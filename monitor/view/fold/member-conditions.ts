@@ -17,7 +17,7 @@ import {
   type RobotFacts,
 } from './facts.ts';
 import { isAccountedFor } from './left-behind.ts';
-import { earlierReleaseHint, padToTell, removalAdvice } from './removal-advice.ts';
+import { padToTell, removalAdvice } from './removal-advice.ts';
 import { alarmOf, FAILED_TURN_CODES, faultOrAlarmIds } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
@@ -174,9 +174,7 @@ function robotAlarm(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): 
         alarm.code === 'docked-out-of-turn' ? undefined : (pad ?? padToTell(robot, zone));
       return {
         ...plain,
-        ...(told && {
-          fix: advise`${alarmFix(alarm.code, id, told.id)}${earlierReleaseHint(robot, told, zone)}`,
-        }),
+        ...(told && { fix: alarmFix(alarm.code, id, told.id) }),
         effects: zone.effectsOf(zone.blockedBy(robot), `while ${id} is in the way`, robot),
         causes: [
           ...faultOrAlarmIds(robot),

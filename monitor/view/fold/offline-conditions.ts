@@ -177,7 +177,7 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Finding {
       fix: advise`${restart} If it does not come back, move it out of the way${afterRemoval(robot, pad, zone)}.`,
       effects: [
         ...zone.effectsOf(blocked, `while ${id} is in the way`, robot),
-        ...leaseEffect(robot, pad, zone),
+        `${pad.id} admits no other robot until ${id} reports, or you state that you have moved it`,
         ...hedge,
       ],
     };
@@ -214,51 +214,12 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Finding {
   };
 }
 
-/** A pad without a record does not report a release, so only an acknowledgment tells the monitor. */
-function afterRemoval(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): Fix {
+/** Unless a running guard reports the release, only an acknowledgment tells the monitor. */
+function afterRemoval(robot: RobotFacts, pad: PadFacts, { context }: ZoneAnalysis): Fix {
   const release = roost('release', pad.id, robot.id);
-  if (recordsGrants(pad, zone)) return advise` and run ${release}`;
-  if (pad.leftBehind || mayWait(robot, pad, zone))
-    return advise`, run ${release}, and ${acknowledgeHint(robot)}`;
-  return advise` and run ${roost('acknowledge', robot.id, robot.id)}`;
-}
-
-function recordsGrants(pad: PadFacts, { context }: ZoneAnalysis): boolean {
-  return recordsOf(context.registry, pad).length > 0;
-}
-
-/** Whether the pad will stay closed when the lease of this robot expires. */
-function mayWait(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): boolean {
-  // A sensor frees the pad of a robot that it has felt.
-  if (recordsGrants(pad, zone)) return !pad.contact;
-  const isDocked = pad.occupant?.robot === robot.id && mayBeDocked(robot);
-  return isDocked && pad.contact === null && zone.waitsUntilClear(pad);
-}
-
-function mayBeDocked({ phase }: RobotFacts): boolean {
-  return phase === 'charging' || phase === null;
-}
-
-/** Whether the pad still keeps other robots away. */
-function leaseEffect(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): string[] {
-  const { id, stopped } = robot;
-  const { rules } = zone;
-  if (mayWait(robot, pad, zone) || (pad.leftBehind && zone.waitsUntilClear(pad)))
-    return [`${pad.id} admits no other robot until ${id} reports or you release the pad`];
-  if (pad.occupant?.robot === id && !recordsGrants(pad, zone)) {
-    const leaseMs = mayBeDocked(robot) ? rules?.dockedLeaseMs : rules?.leaseMs;
-    const when =
-      leaseMs === undefined ? '' : `, about ${formatWholeSeconds(leaseMs)} after the last renewal`;
-    return [`${pad.id} stays reserved until the lease of ${id} expires${when}`];
-  }
-  if (pad.corridor)
-    return ['Roost cannot detect a robot in a corridor, so the next one may be sent in'];
-  if (isDown(pad) || pad.isBehindGateway || stopped !== null) return [];
-  if (pad.contact === null)
-    return [
-      `${pad.id} has no contact sensor, so the next robot may be sent there although ${id} is in the way`,
-    ];
-  return [`${pad.id} detects ${pad.contact ? 'something' : 'nothing'} on its contacts`];
+  return recordsOf(context.registry, pad).length > 0
+    ? advise` and run ${release}`
+    : advise`, run ${release}, and ${acknowledgeHint(robot)}`;
 }
 
 export function outageCondition({ id, outage }: ZoneFacts, zone: ZoneAnalysis): Condition | null {

@@ -1,9 +1,7 @@
 /** The advice for a running robot that keeps a pad closed, which gives its alarm a button. */
 
 import { advise, type Fix, roost } from '../../../src/protocol/fix.ts';
-import { isPassive } from '../guards.ts';
-import { honorsMoved } from '../moved.ts';
-import { isDown, type MemberFacts, type PadFacts, type RobotFacts } from './facts.ts';
+import { isDown, type PadFacts, type RobotFacts } from './facts.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
 /** The pad to tell that the robot was moved. Any pad passes that on to a running robot. */
@@ -21,19 +19,5 @@ export function removalAdvice(robot: RobotFacts, zone: ZoneAnalysis): Fix {
   const pad = isAway ? undefined : padToTell(robot, zone);
   if (!pad) return '';
   const release = roost('release', pad.id, robot.id);
-  return advise` To free the pad, you can also move ${robot.id} out of the way and run ${release}.${earlierReleaseHint(robot, pad, zone)}`;
-}
-
-/** The member that receives the statement for this pad. */
-function guardOf(pad: PadFacts, { zone, context }: ZoneAnalysis): MemberFacts | undefined {
-  if (!isPassive(pad)) return pad;
-  return context.registry.robots.get(pad.deputy ?? zone?.leader ?? '');
-}
-
-/** Empty if the statement reaches the running robot. */
-export function earlierReleaseHint(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): string {
-  const earlier = [robot, guardOf(pad, zone)].find((member) => member && !honorsMoved(member));
-  return earlier
-    ? ` ${earlier.id} runs an older release, so switch ${robot.id} off and wait a minute before you release the pad.`
-    : '';
+  return advise` To free the pad, you can also move ${robot.id} out of the way and run ${release}.`;
 }

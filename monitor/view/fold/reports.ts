@@ -101,6 +101,7 @@ export function takeRobot(
   const { phase = null, battery = null, place = null, charging = null, held = false } = state;
   Object.assign(robot, { place, charging, held, standby: state.standby ?? false });
   if (robot.parkedBy && !state.parkedBy) robot.resumedAtMs = atMs;
+  robot.disabled = state.disabled ?? false;
   robot.parkedBy = state.parkedBy ?? null;
   robot.runSeconds = state.runSeconds;
   robot.chargeSeconds = state.chargeSeconds;

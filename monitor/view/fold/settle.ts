@@ -1,6 +1,5 @@
 /** Recomputes the derived values of the pads and zones that are marked dirty. */
 import { isPassive } from '../guards.ts';
-import { honorsMoved } from '../moved.ts';
 import type { OccupantView } from '../view.ts';
 import {
   compareFences,
@@ -54,7 +53,6 @@ function settleDeputies(registry: Registry, { members, leader }: ZoneFacts): voi
     const guards = (robot: MemberFacts): boolean =>
       robot.member &&
       isUp(robot) &&
-      honorsMoved(robot) &&
       robot.pads.some((one) => one.pad === pad.id && one.lease !== undefined);
     const deputy = leader === null ? ([...members].find(guards)?.id ?? null) : null;
     if (deputy !== pad.deputy) registry.touch(pad);

@@ -76,6 +76,7 @@ export function toRobotView(robot: RobotFacts, nameOf: NameOf): RobotView {
     place,
     charging,
     held,
+    ...(robot.disabled && { disabled: true }),
     ...(robot.parkedBy !== null && { parkedBy: robot.parkedBy }),
     ...(noteOf('restReason', robot.restReason) && { restReason: String(robot.restReason) }),
     ...(robot.standby && phase === 'charging' && { standby: true }),

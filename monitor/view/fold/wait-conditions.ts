@@ -58,6 +58,8 @@ function causesOfLowBattery(robot: RobotFacts, zone: ZoneAnalysis): AlarmId[] {
 
 function batteryAdvice(robot: RobotFacts, isWaiting: boolean, zone: ZoneAnalysis): Fix {
   const { id, waiting, held } = robot;
+  if (robot.disabled)
+    return advise`${id} is disabled. Charge it by hand, switch it off, or run ${roost('resume', id)}.`;
   if (held) return advise`${id} is on hold and does not request a pad. Run ${roost('resume', id)}.`;
   const byHand = `Charge ${id} by hand if it does not get a charge soon.`;
   const defect = alarmOf(robot, ...OWN_CAUSES);

@@ -5,7 +5,6 @@
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
 import type { ReportedPhase } from '../telemetry.ts';
 import type { WaitingView } from '../view.ts';
-import type { AlarmOptions } from './alarm-context.ts';
 import type { PadFacts, RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
 
@@ -25,13 +24,8 @@ export function takeWaitReport(robot: RobotFacts, report: WaitReport | null, atM
 }
 
 /** Updates the displayed wait reason from the robot's other facts and the time. */
-export function settleWaiting(
-  registry: Registry,
-  robot: RobotFacts,
-  nowMs: number,
-  rules: AlarmOptions['rules'],
-): void {
-  const waiting = waitingOf(robot, nowMs, rules?.get(robot.zone ?? '')?.waitUntilClear);
+export function settleWaiting(registry: Registry, robot: RobotFacts, nowMs: number): void {
+  const waiting = waitingOf(robot, nowMs);
   if (isSame(waiting, robot.waiting)) return;
   for (const each of [robot.waiting, waiting]) {
     const pad = each && registry.pads.get(each.pad);
@@ -41,19 +35,12 @@ export function settleWaiting(
   registry.touch(robot);
 }
 
-function waitingOf(
-  robot: RobotFacts,
-  nowMs: number,
-  waitUntilClear: readonly string[] = [],
-): WaitingView | null {
+function waitingOf(robot: RobotFacts, nowMs: number): WaitingView | null {
   const { waitReport, online, phase, stay } = robot;
   if (waitReport === null || online === false) return null;
   // Events may be ahead of the state.
   if (NOT_WAITING.has(phase) || stay?.pad === waitReport.pad) return null;
   const { pad, reason, position, secondsLeft = null, atMs } = waitReport;
-  // Releases before 0.6.0 count down a lease whose end does not free the pad.
-  if (reason === 'occupant-silent' && waitUntilClear.includes(pad))
-    return { pad, reason, position, secondsLeft: null };
   const elapsed = Math.floor((nowMs - atMs) / 1000);
   return { pad, reason, position, secondsLeft: secondsLeft && Math.max(0, secondsLeft - elapsed) };
 }

@@ -166,10 +166,6 @@ export class ZoneAnalysis {
     ];
   }
 
-  waitsUntilClear({ id }: PadFacts): boolean {
-    return this.rules?.waitUntilClear?.includes(id) ?? false;
-  }
-
   rulesOf({ id }: RobotFacts): RobotRules {
     const { rules, context } = this;
     const { criticalBelow } = context;

@@ -1,7 +1,6 @@
 /** `--all`, `--moved`, `acknowledge` and display names, against scripted members. */
 
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import * as terminal from '../../../bin/terminal/confirm.ts';
+import { describe, expect, test } from 'vitest';
 import { QuirkyBroker } from '../../support/quirky-broker.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { absentBroker, linkSwarm } from '../../tools/link-swarm.ts';
@@ -16,7 +15,7 @@ async function openLab() {
     const [, id] = /\/([\w-]+)\/cmd\/\w+$/.exec(topic) ?? [];
     if (id === undefined) return;
     const { transaction, moved } = JSON.parse(String(payload));
-    sent.push(moved ? `${id} moved ${moved}` : id);
+    sent.push(moved ? `${id} moved ${moved}` : topic.endsWith('/enable') ? `${id} enable` : id);
     if (answers[id] !== null)
       broker.publish(
         `${topic}/reply`,
@@ -62,7 +61,7 @@ test.each([
   'hold r1 --all',
   'resume r1 --without r2',
   'charge --all',
-
+  'disable p1',
   'acknowledge way',
 ])('%s is a usage error', async (line) => {
   expect((await (await openLab()).roost(line)).code).toBe(2);
@@ -85,7 +84,7 @@ test('releasing a pad warns that a robot with a fault keeps blocking it', async 
 });
 
 describe('the release of a pad', () => {
-  const CURRENT = { software: { version: '0.7.0' } };
+  const CURRENT = { software: { version: '0.8.0' } };
   /** r1 has the lease, and r2 is left in the record. */
   const CROWDED = {
     ...CURRENT,
@@ -93,17 +92,6 @@ describe('the release of a pad', () => {
     alarm: 'left',
     alarms: [{ code: 'robot-left-on-pad', robot: 'r2' }],
   };
-
-  /** Returns the questions that the terminal is asked. */
-  function answerWith(consent: 'yes' | 'no'): string[] {
-    const asked: string[] = [];
-    const spy = vi.spyOn(terminal, 'confirmation').mockReturnValue(async (statement) => {
-      asked.push(statement);
-      return consent;
-    });
-    onTestFinished(() => spy.mockRestore());
-    return asked;
-  }
 
   async function openCrowdedLab(pad: object = CROWDED) {
     const lab = await openLab();
@@ -118,41 +106,27 @@ describe('the release of a pad', () => {
     expect([code, JSON.parse(stdout).moved, sent]).toEqual([0, ['r1'], ['p1 moved r1']]);
   });
 
-  test('with --moved is refused if a pad of 0.6.0 would also clear another robot', async () => {
-    const { roost, sent } = await openCrowdedLab({ ...CROWDED, software: { version: '0.6.0' } });
-    expect([(await roost('release p1 --moved r2')).code, sent]).toEqual([3, []]);
-  });
-
-  test('with --moved needs --yes for a healthy robot in its turn', async () => {
+  test('with --moved needs no confirmation for a robot that claims to be charging', async () => {
     const { roost, report, sent } = await openLab();
     report('p1', 'online', CURRENT);
-    report('r1', 'online', { phase: 'approaching' });
-    expect([(await roost('release p1 --moved r1')).code, sent]).toEqual([3, []]);
-    expect([(await roost('release p1 --moved r1 --yes')).code, sent]).toEqual([0, ['p1 moved r1']]);
+    report('r1', 'online', { phase: 'charging' });
+    expect([(await roost('release p1 --moved r1')).code, sent]).toEqual([0, ['p1 moved r1']]);
   });
 
-  test.each([
-    ['yes', 0, ['p1 moved r1', 'p1 moved r2']],
-    ['no', 2, []],
-  ] as const)(
-    'asks about offline robots, and the answer %s exits with %i',
-    async (consent, code, expected) => {
-      const { roost, sent } = await openCrowdedLab();
-      const asked = answerWith(consent);
-      expect([(await roost('release p1')).code, sent]).toEqual([code, expected]);
-      expect(asked).toEqual([expect.stringContaining('r1 and r2 are offline')]);
-    },
-  );
+  test.each(['release p1', 'release p1 --yes'])('%s names no robot, and the fix', async (line) => {
+    const { roost, sent } = await openCrowdedLab();
+    const { stderr } = await roost(line);
+    expect([sent, stderr]).toEqual([['p1'], expect.stringMatching(/stays closed.*--moved r1/)]);
+  });
 
-  test('stays plain without a terminal, and asks nothing about a running robot', async () => {
-    const { roost, report, sent } = await openCrowdedLab();
-    expect(await roost('release p1')).toMatchObject({
-      code: 0,
-      stdout: expect.stringMatching(/^p1 (is|has) /),
-    });
-    for (const id of ['r1', 'r2']) report(id, 'online');
-    answerWith('no');
-    expect([(await roost('release p1')).code, sent]).toEqual([0, ['p1', 'p1']]);
+  test('is not sent to a pad of 0.7.0, which would clear the robots', async () => {
+    const { roost, sent } = await openCrowdedLab({ ...CROWDED, software: { version: '0.7.0' } });
+    const { code, stderr } = await roost('release p1');
+    expect([code, sent, stderr]).toEqual([
+      3,
+      [],
+      expect.stringMatching(/stays closed.*--moved r2/),
+    ]);
   });
 });
 
@@ -198,6 +172,20 @@ describe('--all', () => {
       stderr: expect.stringContaining('skipped Rosie'),
     });
   });
+});
+
+test('only a resume that names a disabled robot ends that, and --all succeeds without it', async () => {
+  const { roost, report, answers, sent } = await openLab();
+  report('r1', 'online', { held: true, disabled: true });
+  answers.r1 = { status: 'error', error: 'REASON' };
+  expect(await roost('resume --all')).toMatchObject({
+    code: 0,
+    stdout: 'Resumed: p1, p2, r2, r3\n',
+    stderr: expect.stringContaining('REASON'),
+  });
+  answers.r1 = {};
+  expect((await roost('resume Rosie')).code).toBe(0);
+  expect(sent.filter((line) => line.startsWith('r1'))).toEqual(['r1', 'r1 enable']);
 });
 
 describe('acknowledge', () => {

@@ -8,7 +8,7 @@ import type { LogbookAnswer } from '../../../monitor/view/logbook.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import type { CommandAnswer } from '../../../monitor/view/wire.ts';
 import { ROOST, roost } from '../../bin/run-roost.ts';
-import { RELEASES } from '../../released/releases.ts';
+import { LATEST_RELEASE } from '../../released/releases.ts';
 import { axeFindings, launchChromium, openPage, picture, textOf } from '../../support/browser.ts';
 import { freePort } from '../../support/free-port.ts';
 import { loopbackAddresses } from '../../support/udp-ports.ts';
@@ -205,7 +205,7 @@ test.for(['controller', 'robots'] as const)(
       await swarm.kill('r2');
       rmSync(join(swarm.folder, 'r2.docked'));
       await swarm.until('r2 is lost', async () => (await api.view()).pads.p1!.lost.length > 0);
-      const release = ['release', 'p1', '--yes', '--json', '--patience', '1min'];
+      const release = ['release', 'p1', '--moved', 'r2', '--json', '--patience', '1min'];
       const { stdout } = await roost(release, { cwd: swarm.folder });
       expect(JSON.parse(stdout)).toMatchObject({ ok: true, moved: ['r2'] });
       await reaches('r3', 'charging');
@@ -214,52 +214,39 @@ test.for(['controller', 'robots'] as const)(
   },
 );
 
-test.for(RELEASES)(
-  'the buttons for a dead robot free the pad in a swarm of $name',
-  async (release) => {
-    const waits = release.unpacked('roost.mjs.br').includes('waitUntilClear');
-    const options = {
-      pad: waits ? ', waitUntilClear: true' : '',
-      timing: PATIENT.replace(' }', ', dockedLeaseMs: 10000 }'),
-      speed: 20,
-    };
-    // The suite makes robots of 0.1.0 request a pad at 87 %.
-    const battery = (): number => (release.name === 'ca32704' ? 89.5 : 60);
-    // Early releases need a majority for every turn.
-    await withSwarm(
-      { ...OPTIONS, ...options, robots: 3, battery, launch: programOf(release) },
-      async (swarm) => {
-        const api = apiOf(await startMonitor(swarm));
-        swarm.startAll();
-        const phaseOf = async (id: string) => (await api.view()).robots[id]?.phase;
-        for (const id of swarm.robots)
-          await swarm.until(`${id} works`, async () => (await phaseOf(id)) === 'working');
-        await api.send({ verb: 'charge', member: 'r2' });
-        await swarm.until('r2 charges', async () => (await phaseOf('r2')) === 'charging');
-        // These releases record a robot only once it has the docked lease.
-        if (waits)
-          await swarm.line(
-            'r2 renews',
-            ({ event, until, mono }) => event === 'renew' && until! - mono > 6000,
-            0,
-          );
-        await swarm.kill('r2');
-        await swarm.until('the lease has expired', async () => {
-          const { pads, alarms } = await api.view();
-          const awaited = waits ? 'robot-left-on-pad' : 'member-offline';
-          return pads.p1!.occupant === null && alarms.some(({ code }) => code === awaited);
-        });
+test('the buttons for a dead robot free the pad in a swarm of the latest release', async () => {
+  const options = {
+    pad: ', waitUntilClear: true',
+    timing: PATIENT.replace(' }', ', dockedLeaseMs: 10000 }'),
+    speed: 20,
+  };
+  await withSwarm(
+    { ...OPTIONS, ...options, robots: 3, battery: () => 60, launch: programOf(LATEST_RELEASE) },
+    async (swarm) => {
+      const api = apiOf(await startMonitor(swarm));
+      swarm.startAll();
+      const phaseOf = async (id: string) => (await api.view()).robots[id]?.phase;
+      for (const id of swarm.robots)
+        await swarm.until(`${id} works`, async () => (await phaseOf(id)) === 'working');
+      await api.send({ verb: 'charge', member: 'r2' });
+      await swarm.until('r2 charges', async () => (await phaseOf('r2')) === 'charging');
+      await swarm.kill('r2');
+      await swarm.until('the lease has expired', async () => {
+        const { pads, alarms } = await api.view();
+        return (
+          pads.p1!.occupant === null && alarms.some(({ code }) => code === 'robot-left-on-pad')
+        );
+      });
 
-        const view = await api.view();
-        const buttons = answersTo(view.alarms, view).map(([, text]) => text);
-        expect(buttons[0]).toMatchObject({ title: 'I have moved r2 off the pad' });
-        expect(await api.send(buttons[0]!.request)).toMatchObject({ ok: true });
-        await api.send({ verb: 'charge', member: 'r1' });
-        await swarm.until('r1 charges', async () => (await phaseOf('r1')) === 'charging');
-      },
-    );
-  },
-);
+      const view = await api.view();
+      const buttons = answersTo(view.alarms, view).map(([, text]) => text);
+      expect(buttons[0]).toMatchObject({ title: 'I have moved r2 off the pad' });
+      expect(await api.send(buttons[0]!.request)).toMatchObject({ ok: true });
+      await api.send({ verb: 'charge', member: 'r1' });
+      await swarm.until('r1 charges', async () => (await phaseOf('r1')) === 'charging');
+    },
+  );
+});
 
 const PRELUDE = `
 import { existsSync, writeFileSync } from 'node:fs';

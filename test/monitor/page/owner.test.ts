@@ -38,17 +38,18 @@ const topOf = (swarm: SwarmView): string =>
   ).lines.join('\n');
 
 test.each<[string, string, Partial<RobotView>]>([
-  ['working', 'charge park hold', {}],
-  ['waiting', 'park hold', WAITING],
-  ['charging', 'release park hold', { phase: 'charging' }],
-  ['undocking', 'park hold', { phase: 'leaving', place: 'docked' }],
-  ['on hold', 'resume charge park', { held: true }],
-  ['parked', 'resume charge hold', { phase: 'parked', parkedBy: 'operator' }],
-  ['faulty', 'resume park hold', { phase: 'fault' }],
-  ['stranded', 'park hold', STRANDED],
-  ['on a cable', 'release park hold', CABLE],
+  ['working', 'charge park hold disable', {}],
+  ['waiting', 'park hold disable', WAITING],
+  ['charging', 'release park hold disable', { phase: 'charging' }],
+  ['undocking', 'park hold disable', { phase: 'leaving', place: 'docked' }],
+  ['on hold', 'resume charge park disable', { held: true }],
+  ['parked', 'resume charge hold disable', { phase: 'parked', parkedBy: 'operator' }],
+  ['faulty', 'resume park hold disable', { phase: 'fault' }],
+  ['stranded', 'park hold disable', STRANDED],
+  ['on a cable', 'release park hold disable', CABLE],
+  ['disabled', 'enable', { phase: 'parked', held: true, parkedBy: 'operator', disabled: true }],
   ['unheard', 'looked', { online: null, heardAtMs: null }],
-  ['running 0.4.0', 'charge hold', { software: { version: null } }],
+  ['running 0.4.0', 'charge hold disable', { software: { version: null } }],
 ])('a robot that is %s offers: %s', (_what, verbs, change) => {
   expect(verbsOf(robot('r1', change))).toBe(verbs);
 });

@@ -26,21 +26,6 @@ describe('a command', () => {
     ]);
   });
 
-  it.each([
-    ['0.7.0', [{ moved: 'r1' }]],
-    ['0.6.0', []],
-  ])('that acknowledges a moved robot tells a pad of %s: %j', async (version, expected) => {
-    const stage = new MonitorStage();
-    stage.hear('pads/p1/state', { t: stage.nowMs, software: { version } });
-    stage.event('r1', 'enter', { pad: 'p1', fence: [1, 1], until: 1000 });
-    stage.hear('robots/r1/availability', 'offline');
-    await stage.wait(3000);
-    const request = { verb: 'looked', member: 'r1', moved: 'r1', reason: null } as const;
-    expect(await stage.monitor.command(request, 'alice')).toMatchObject({ ok: true });
-    const sent = stage.publishedOn('roost/orchard/pads/p1/cmd/release');
-    expect(sent.map(({ text }) => JSON.parse(text))).toMatchObject(expected);
-  });
-
   it('ignores malformed replies, and those of other members or transactions', async () => {
     const stage = new MonitorStage();
     const answer = stage.monitor.command(CHARGE, 'alice');

@@ -1,7 +1,7 @@
 /** An owner carries a robot away and presses its button once. The monitor then agrees with the pads. */
 import { describe, expect, test } from 'vitest';
 import { answersTo } from '../../../monitor/page/swarm/command-options.ts';
-import { guardOf } from '../../../monitor/view/moved.ts';
+import { leaderOf } from '../../../monitor/view/moved.ts';
 import { parseScenario } from '../../../sim/file/read.ts';
 import { MonitoredRun } from './monitored-run.ts';
 
@@ -44,7 +44,8 @@ async function press(run: MonitoredRun): Promise<string | null> {
   );
   expect(requests).toMatchObject([{ verb: 'release', moved: 'r1' }]);
   const pad = view.pads[requests[0]!.member!]!;
-  const host = run.swarm.hosts.find(({ name }) => name === guardOf(pad, view)!.id)!;
+  const guard = pad.guard === 'robots' ? (pad.deputy ?? leaderOf(pad, view)) : pad.id;
+  const host = run.swarm.hosts.find(({ name }) => name === guard)!;
   const index = run.swarm.roster.pads.findIndex(({ id }) => id === pad.id);
   let reply: string | null = 'no reply';
   const keep = (error: string | null = null): void => {

@@ -42,7 +42,7 @@ test('a robot that is stuck on the pad is shown as the cause of the waits', () =
       - r3 is queued for p1 and still working
       > r2 is waiting for pad p1 with only 5 % battery left
       > Pad p1 admits no robot while something is on its contacts
-      fix: r1 was told to leave, but has not. Free it, or move it out of the way and run "roost release p1 --moved r1". r1 runs an older release, so switch r1 off and wait a minute before you release the pad."
+      fix: r1 was told to leave, but has not. Free it, or move it out of the way and run "roost release p1 --moved r1"."
   `);
   // Switching it off does not free the pad.
   expect(roots(stage.offline('r1').at(210))).toEqual(['member-silent:r1']);
@@ -57,7 +57,7 @@ test('a robot that breaks down on the pad is shown as the cause of the waits', (
       - r2 is waiting for p1
       - r3 is queued for p1 and still working
       > r2 is waiting for pad p1 with only 5 % battery left
-      fix: Check r1 and its log. If the fault remains after you fix the cause, run "roost resume r1". To free the pad, you can also move r1 out of the way and run "roost release p1 --moved r1". r1 runs an older release, so switch r1 off and wait a minute before you release the pad."
+      fix: Check r1 and its log. If the fault remains after you fix the cause, run "roost resume r1". To free the pad, you can also move r1 out of the way and run "roost release p1 --moved r1"."
   `);
 });
 

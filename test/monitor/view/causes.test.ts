@@ -188,8 +188,9 @@ test('the broker is the only link, and fails for five minutes', async () => {
     expect(swarm.status('p1').power).toBe(false);
     swarm.broker.setRoute(hosts, 'up');
     await swarm.run(3 * MINUTE_MS);
-    // The monitor may reconnect before the robot that it last saw on the pad.
-    const roots = watcher.roots.filter((root) => root.slice(1) !== 'robot-unheard:p1');
+    // The monitor and the pad may reconnect before the robot that they last saw on the pad.
+    const early = ['robot-unheard:p1', 'member-alarm:p1:robot-left-on-pad'];
+    const roots = watcher.roots.filter((root) => !early.includes(root.slice(1)));
     expect(roots).toEqual(once('broker-down'));
     expect(watcher.alarms).toBe('');
   });

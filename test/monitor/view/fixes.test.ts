@@ -22,6 +22,8 @@ const leftOnPad = (robot: string): SentState => ({
   alarms: [{ code: 'robot-left-on-pad', pad: 'p1', robot }],
 });
 
+const DISABLED = { held: true, disabled: true, parkedBy: 'operator' };
+
 function stageWith(r1: SentState, p1: SentState = {}): Stage {
   const stage = new Stage()
     .online('r1', 'r2', 'r3', 'p1')
@@ -39,11 +41,13 @@ test.each<[string, string, SentState, SentState?]>([
   ['dock-crashed', 'charge r1', alarm('dock-crashed')],
   ['charging-off-dock', 'release r1', CABLE],
   ['may-be-on-pad', 'release p1,release r1', alarm('may-be-on-pad')],
+  ['held-on-pad', 'release p1,resume r1', { ...alarm('held-on-pad'), held: true, place: 'docked' }],
   [
     'held-on-pad',
-    'release p1,resume r1,release r1',
-    { ...alarm('held-on-pad'), held: true, place: 'docked' },
+    'release p1,enable r1',
+    { ...alarm('held-on-pad'), ...DISABLED, place: 'docked' },
   ],
+  ['battery-critical', 'enable r1', { battery: 5, ...DISABLED }],
   ['battery-critical', 'resume r1', { battery: 5, held: true }],
   ['pad-out-of-service', 'resume p1', { battery: 5 }, HELD_PAD],
   ['pad-blocked', 'charge p1', {}, { ...alarm('pad-blocked'), contact: true }],
@@ -58,10 +62,11 @@ test.each<[string, string, SentState, SentState?]>([
 });
 
 test.each<[string, (stage: Stage) => Stage]>([
-  ['another robot has the pad', (stage) => stage.enter('r2', 'p1', [2, 5])],
-  ['the robot has a new turn', (stage) => stage.enter('r1', 'p1', [2, 5])],
+  [
+    'the robot has a new turn',
+    (stage) => stage.enter('r1', 'p1', [2, 5]).state('r1', { ...WORKING, phase: 'approaching' }),
+  ],
   ['another robot was left there', (stage) => stage.state('p1', leftOnPad('r2')).at(66)],
-  ['the pad is waking a robot', (stage) => stage.state('p1', { ...leftOnPad('r1'), waking: true })],
   [
     'the alarm was raised again',
     (stage) => stage.state('p1', LED).at(70).offline('r1').state('p1', leftOnPad('r1')).at(73),
@@ -122,32 +127,6 @@ test('a missing majority is shown only once a robot has no pad with a controller
   stage.state('p1', HELD_PAD);
   expect(codes(65)).toContain('no-majority');
 });
-
-test.each([
-  [[], 107],
-  [['p1'], null],
-])(
-  "with waitUntilClear on %j, an older robot's countdown is shown as %s",
-  (waitUntilClear, secondsLeft) => {
-    const charging = { requestBelow: 30, criticalBelow: 10 };
-    const rules = {
-      charging,
-      robots: new Map(),
-      corridors: new Map(),
-      leaseMs: 30_000,
-      dockedLeaseMs: 180_000,
-      gateway: null,
-      repeaters: [],
-      waitUntilClear,
-    };
-    const waiting = { pad: 'p1', reason: 'occupant-silent', position: 1, secondsLeft: 107 };
-    const stage = new Stage({ rules: new Map([['east', rules]]) }).state('r1', {
-      phase: 'waiting',
-      waiting,
-    });
-    expect(stage.view.robots.r1!.waiting).toMatchObject({ secondsLeft });
-  },
-);
 
 test('a link puts its card first, and a confirmation closes when the alarm names another robot', async () => {
   const stage = stageWith(FAULT, leftOnPad('r2'));

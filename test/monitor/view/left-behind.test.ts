@@ -41,7 +41,7 @@ test("the pad's alarm follows the robot's, and outlasts an acknowledgment", () =
     { id: 'member-silent:r1', mend: expect.stringContaining('roost release p1') },
   ]);
   expect(roots(stage)[0]!.effects).toContain(
-    'p1 admits no other robot until r1 reports or you release the pad',
+    'p1 admits no other robot until r1 reports, or you state that you have moved it',
   );
   stage.feed({ what: 'looked', id: 'r1', atMs: START_MS }).at(22);
   expect(stage.view.alarms).toMatchObject([{ code: CODE, severity: 'critical', pad: 'p1' }]);
@@ -90,13 +90,13 @@ test("a robot that starts on hold on a pad explains the pad's own alarm", () => 
   ]);
 });
 
-test("a robot that may be on a pad explains the pad's alarm, and offers both answers", () => {
+test("a robot that may be on a pad explains the pad's alarm, and offers no hold", () => {
   const stage = running()
     .state('r1', { held: false, alarm: 'unsure', alarms: [{ code: 'may-be-on-pad' }] })
     .state('p1', { alarm: 'blocked', alarms: [{ code: 'pad-blocked' }] });
   expect(roots(stage.at(1))).toMatchObject([{ code: 'may-be-on-pad', member: 'r1' }]);
   const verbs = commandsTo(stage.view.robots.r1!, String).map(([verb]) => verb);
-  expect(verbs).toEqual(['hold', 'release']);
+  expect(verbs).toEqual(['release', 'disable']);
 });
 
 test('a docked robot that restarts raises an alarm only if it does not return', () => {

@@ -8,12 +8,13 @@ import type { CommandRequest } from '../../../monitor/view/wire.ts';
 import type { SentState } from '../../support/states.ts';
 import { Stage, THREE_AND_A_BARE_PAD, THREE_AND_A_PAD } from './stage.ts';
 
-const CURRENT = { leader: 'r3', epoch: 2, software: { version: '0.7.0' } };
-const EARLIER = { software: { version: '0.6.0' } };
+const CURRENT = { leader: 'r3', epoch: 2, software: { version: '0.8.0' } };
+const EARLIER = { software: { version: '0.7.0' } };
 const WORKING = { ...CURRENT, phase: 'working', place: 'away', battery: 60 };
 const FAULT = { phase: 'fault', fault: 'TEXT', place: 'leaving' };
 const TWO_PADS = [...THREE_AND_A_PAD, { ...THREE_AND_A_PAD[3]!, id: 'p2' }];
 const PRESS = { verb: 'release', member: 'p1', moved: 'r1', reason: null } as const;
+const PLAIN = { verb: 'release', member: 'p1', reason: null } as const;
 
 const alarm = (code: string, pad?: string): SentState => ({
   phase: 'parked',
@@ -75,7 +76,6 @@ describe.each([
       .state('r1', { ...WORKING, ...state })
       .at(65);
     expect(stage.view.alarms[0]!.mend).toContain('"roost release p1 --moved r1"');
-    expect(stage.view.alarms[0]!.mend).not.toContain('older release');
     expect(presses(stage)).toMatchObject([{ verb: 'release', member: 'p1', moved: 'r1' }]);
     expect(whyOutdated(presses(stage)[0]!, stage.view)).toBeNull();
     expect(await sentFor(stage)).toEqual(['p1 - r1']);
@@ -102,36 +102,29 @@ test.each<[string, (stage: Stage) => Stage]>([
     'another robot was left there',
     (stage) => stage.offline('r1').state('p1', record('p1', [], 'r2')),
   ],
-])('the statement is sent although %s, unless the pad runs 0.6.0', (_, change) => {
-  const stage = change(running()).at(21);
-  expect(whyOutdated(PRESS, stage.view)).toBeNull();
-  const { leftBehind } = stage.view.pads.p1!;
-  stage.state('p1', { ...record('p1', [], leftBehind ?? undefined), ...EARLIER });
-  expect(whyOutdated(PRESS, stage.view)).not.toBeNull();
-});
+])(
+  'the statement is sent although %s, but a plain release only to a current pad',
+  async (_, change) => {
+    const stage = change(running()).at(21);
+    expect([await sentFor(stage), await sentFor(stage, PLAIN)]).toEqual([['p1 - r1'], ['p1 - -']]);
+    const { leftBehind } = stage.view.pads.p1!;
+    stage.state('p1', { ...record('p1', [], leftBehind ?? undefined), ...EARLIER });
+    expect([await sentFor(stage), await sentFor(stage, PLAIN)]).toEqual([['p1 - r1'], []]);
+  },
+);
 
 test.each(['approaching', 'charging', 'leaving'])(
-  'a late press does not stop a healthy robot that is %s, unless it is on hold',
+  "an old alarm's button does not stop a healthy robot that is %s, but a new statement does",
   (phase) => {
     const stage = running()
       .state('p1', record('p1', [], 'r1'))
       .at(90);
     const [old] = presses(stage);
     stage.enter('r1', 'p1', [2, 5]).state('r1', { ...WORKING, phase, place: 'docked' });
-    for (const request of [old!, PRESS]) expect(whyOutdated(request, stage.view)).not.toBeNull();
-    stage.state('r1', { ...WORKING, phase, place: 'docked', held: true });
+    expect(whyOutdated(old!, stage.view)).not.toBeNull();
     expect(whyOutdated(PRESS, stage.view)).toBeNull();
   },
 );
-
-test.each(['r1', 'p1'])('the advice to switch off remains if %s runs 0.6.0', (id) => {
-  const stage = running();
-  stage.state('r1', { ...WORKING, ...FAULT, ...(id === 'r1' && EARLIER) });
-  stage.state('p1', { ...record('p1'), ...(id === 'p1' && EARLIER) });
-  expect(stage.at(65).view.alarms[0]!.mend).toContain(
-    `${id} runs an older release, so switch r1 off`,
-  );
-});
 
 test('two offline robots in one record have a button each, until the pad has cleared them', () => {
   const stage = running().enter('r1', 'p1', [2, 5]).offline('r1');
@@ -168,7 +161,7 @@ test('a press concerns one pad, and another that still waits gets its own button
   expect(presses(stage)).toMatchObject([{ member: 'p2', moved: 'r1' }]);
 });
 
-test('without a leader, only the statement goes to a guarding robot of 0.7.0', async () => {
+test('without a leader, only the statement goes to a guarding robot', async () => {
   const stage = running(THREE_AND_A_BARE_PAD);
   const guard = { ...WORKING, ...record('p1') };
   for (const id of ['r1', 'r2', 'r3']) stage.state(id, guard);
@@ -178,7 +171,7 @@ test('without a leader, only the statement goes to a guarding robot of 0.7.0', a
     .offline('r3')
     .state('r2', { ...guard, leader: null });
   expect(await sentFor(stage.at(30))).toEqual(['r2 p1 r1']);
-  expect(await sentFor(stage, { verb: 'release', member: 'p1', reason: null })).toEqual([]);
-  for (const unfit of [EARLIER, { pads: [{ pad: 'p1' }] }])
-    expect(await sentFor(stage.state('r2', { ...guard, leader: null, ...unfit }))).toEqual([]);
+  expect(await sentFor(stage, PLAIN)).toEqual([]);
+  stage.state('r2', { ...guard, leader: null, pads: [{ pad: 'p1' }] });
+  expect(await sentFor(stage)).toEqual([]);
 });
