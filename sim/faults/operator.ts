@@ -2,6 +2,7 @@
  * A simulated operator, who takes pads out of service, chooses a leader and shuts the swarm down.
  * Commands can be lost, so the operator repeats essential ones until they take effect.
  */
+import type { Verb } from '../../src/roles/index.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import { Attendant } from './attendant.ts';
@@ -38,7 +39,7 @@ export class Operator {
   endRestoredStop(host: Host): void {
     if (host.lostDisks === 0 || !isSuspended(host)) return;
     if (!this.restored.has(host)) this.swarm.countException('stop-restored');
-    host.command('resume');
+    host.command(namedResume(host));
   }
 
   get isAway(): boolean {
@@ -53,10 +54,11 @@ export class Operator {
     };
   }
 
-  /** Holds or parks the robot. Returns the function that resumes it. */
-  suspend(robot: Host, verb: 'hold' | 'park'): () => void {
-    robot.command(verb);
-    return () => this.insist((confirm) => robot.command('resume', undefined, undefined, confirm));
+  /** Returns the function that resumes the robot. Parking ends as with `resume --all`. */
+  suspend(robot: Host, verb: 'hold' | 'park' | 'disable'): () => void {
+    robot.command(verb, undefined, undefined, verb === 'disable' ? () => {} : undefined);
+    const resumeVerb = (): Verb => (verb === 'park' ? 'resume' : namedResume(robot));
+    return () => this.insist((done) => robot.command(resumeVerb(), undefined, undefined, done));
   }
 
   /** Commands the pad's controller or, for a passive pad, the robots. Only the leader obeys. */
@@ -199,6 +201,11 @@ export class Operator {
   private later(act: () => void): void {
     this.swarm.schedule.after(POLL_BEATS * this.swarm.options.timing.beatMs, act);
   }
+}
+
+/** What `roost resume ID` sends. A held robot is disabled once it is declared moved. */
+function namedResume({ role }: Host): Verb {
+  return role?.describe().disabled ? 'enable' : 'resume';
 }
 
 function isUp({ alive, disk }: Host): boolean {
