@@ -46,6 +46,7 @@ import type { ReleaseReason } from './step.ts';
 import { dockedLeaseOf, quarantineMs, reservedLeaseOf } from './timing.ts';
 import { passTimeoutMs } from './token.ts';
 import type { View } from './view.ts';
+import { Wake } from './wake.ts';
 
 interface Lease extends Occupant {
   /** The boot number of the robot that holds the lease. */
@@ -86,6 +87,7 @@ export class Acceptor {
   lease: Lease | null = null;
   readonly quarantine: Quarantine;
   readonly record: OccupancyRecord;
+  readonly wake: Wake;
   /** An operator's hold reached this acceptor itself, which has to send the occupant away. */
   enforcesHold = false;
   /** A docked lease that only other acceptors renew, because it began before this one could admit. */
@@ -128,6 +130,7 @@ export class Acceptor {
     this.store = new AcceptorStore(context, pad);
     this.record = new OccupancyRecord(context, pad, this.store);
     this.block = new Block(context, presence, pad, this.record);
+    this.wake = new Wake(context, pad, this.record);
     const { timing, now } = context;
     const { record, restoredDocked, isEmpty } = this.store;
     this.highest = record.ceiling;
@@ -196,6 +199,7 @@ export class Acceptor {
   }
 
   notePresent(present: PresentReport): void {
+    this.wake.notePresent(present.robot, present.blocked);
     this.block.notePresent(present, this.lease);
   }
 
@@ -206,7 +210,7 @@ export class Acceptor {
       if (!this.isOverdue(lease)) return;
       this.endRemovedLease(lease);
     }
-    this.record.merge({ robot, boot, fence, hasLeft });
+    this.wake.merge({ robot, boot, fence, hasLeft });
   }
 
   /** The recorded occupants that neither renew a lease nor, if they had none, announce themselves. */
@@ -216,7 +220,7 @@ export class Acceptor {
     return this.record.occupants.filter(
       (each) =>
         !(isRenewed && each.robot === lease.robot) &&
-        !(isStray(each) && presence.isOn(pad, each.robot)),
+        !(isStray(each) && (presence.isOn(pad, each.robot) || this.wake.awaitsAnswer(each))),
     );
   }
 
@@ -225,10 +229,11 @@ export class Acceptor {
     return this.missing.find(({ robot }) => robot !== this.lease?.robot) ?? null;
   }
 
-  /** The missing robots that need an operator. */
+  /** The missing robots that need an operator. One that is being woken has time to start. */
   get unaccounted(): readonly MemberIndex[] {
     return this.missing
       .filter((each) => each.robot !== this.lease?.robot && this.block.needsOperator(each))
+      .filter((each) => !(this.block.contact && this.wake.hasRecorded(each)))
       .map(({ robot }) => robot);
   }
 
@@ -281,6 +286,7 @@ export class Acceptor {
     const pads = report?.pads ?? [];
     const isEvidence = releaseOf(context, robot) !== 'current' && !report?.isGuess;
     if (isEvidence && !pads.includes(pad)) this.noteOlderRobotAway(robot);
+    this.wake.noteAnswer(robot);
     this.quarantine.noteReport(robot, report);
     this.trackQuarantine();
   }

@@ -32,7 +32,7 @@ export interface PresentReport {
 
 export class Block {
   /** Something is on the contacts; null if the pad cannot tell. */
-  private contact: boolean | null = null;
+  contact: boolean | null = null;
   /** `contact` comes from a sensor that also detects a switched-off robot. */
   private hasSensor = false;
   private readonly context: Context;

@@ -414,6 +414,10 @@ export class Member {
       case 'contact':
         pads[input.pad]?.acceptor?.noteSensors(input.contact, input.faulty, input.hasSensor);
         break;
+      case 'wake':
+        pads[input.pad]?.acceptor?.wake.begin();
+        join.introduce('all');
+        break;
       case 'release':
         pads[input.pad]?.acceptor?.revoke();
         break;

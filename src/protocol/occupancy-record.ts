@@ -200,6 +200,6 @@ export class OccupancyRecord {
   }
 }
 
-function isSameEntry(one: Docking, other: Docking): boolean {
+export function isSameEntry(one: Docking, other: Docking): boolean {
   return one.robot === other.robot && compare(one, other) === 0;
 }

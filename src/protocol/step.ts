@@ -64,7 +64,7 @@ export type MemberInput =
   /** Stores an operator's lasting command, or its end. */
   | {
       readonly type: 'note';
-      readonly name: 'held' | 'parked' | 'mayBeDocked';
+      readonly name: 'held' | 'disabled' | 'parked' | 'mayBeDocked';
       readonly isOn: boolean;
     }
   /** The body has left the pad that it was on when the process started. */
@@ -81,6 +81,8 @@ export type MemberInput =
       /** `contact` comes from a sensor that also detects a switched-off robot. */
       readonly hasSensor?: boolean;
     }
+  /** An operator has put a switched-off robot on the pad. */
+  | { readonly type: 'wake'; readonly pad: PadIndex }
   /** Saves the note `dockCrashes`. */
   | { readonly type: 'dock-crashes'; readonly count: number }
   /** An operator revokes the pad's current entry. */

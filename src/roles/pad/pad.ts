@@ -237,9 +237,8 @@ export class PadController implements Role {
       return 'the command names a different pad; send it to that pad';
     if (this.stopped) return 'the pad is stopping';
     if (verb === 'charge') return this.wake();
-    if (this.wakeUntilMs !== null && moved !== undefined)
-      return 'the pad is waking a robot, so it was not released';
-    if (this.wakeUntilMs !== null && (verb === 'release' || verb === 'hold')) {
+    const endsWake = verb === 'hold' || (verb === 'release' && moved === undefined);
+    if (this.wakeUntilMs !== null && endsWake) {
       this.setWake(null);
       if (verb === 'release') return null;
     }
@@ -261,6 +260,7 @@ export class PadController implements Role {
     }
     if (report.contact === false)
       return `no robot is on ${id}; put the robot on its contacts first`;
+    this.submit({ type: 'wake', pad });
     this.setWake(this.nowMs + WAKE_MS);
     return null;
   }
@@ -308,6 +308,7 @@ export class PadController implements Role {
         break;
       case 'removal-ended':
         this.steps.emit(removalReply(this.member, output));
+        if (this.member.pads[this.pad]!.acceptor?.record.occupants.length === 0) this.setWake(null);
         break;
       case 'recall-ended':
         this.steps.emit(recallReply(this.member, output));
