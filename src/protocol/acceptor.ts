@@ -435,6 +435,8 @@ export class Acceptor {
       this.refusalInQuarantine() ??
       this.refusalAsAcceptor(from, enter) ??
       this.refusalAsHub(from, boot, enter) ??
+      // A withdrawn entry asks whether the pad is free, and takes `stale` for a yes.
+      (isSame(enter.fence, this.highest) ? this.refusalOfPad(from) : null) ??
       this.refusalOfFence(enter) ??
       this.refusalOfPad(from)
     );
@@ -525,8 +527,10 @@ export class Acceptor {
    * controller's token, the robot may hold another token of the same epoch, and the two would then
    * share fences. Advancing the epoch voids both (S2).
    */
-  private keepTokensApart({ epoch }: Fence): void {
-    if (epoch === this.highest.epoch && isControllerFence(this.highest)) this.raiseEpoch(epoch + 1);
+  private keepTokensApart(fence: Fence): void {
+    const { highest } = this;
+    const mayBeOther = fence.epoch === highest.epoch && !isSame(fence, highest);
+    if (mayBeOther && isControllerFence(highest)) this.raiseEpoch(fence.epoch + 1);
   }
 
   /** Records another acceptor's answer, which may make our own unnecessary. */

@@ -55,6 +55,15 @@ export class Entry {
   isReserved = false;
   /** An operator has revoked this entry. */
   revoked = false;
+  /**
+   * The robot has released this entry, because only a minority granted it. Its ENTERs now only ask
+   * whether a quorum would grant the next one (docs/protocol.md, "Grants without a quorum").
+   */
+  isWithdrawn = false;
+  /** When an acceptor first recorded this entry; null before that. */
+  private recordedAtMs: number | null = null;
+  /** A robot has granted this entry without a mandate. */
+  private needsController = false;
   /** The previous entry of this token, which each ENTER reports as over. */
   private readonly released: Fence | null;
   private attempts: SentAttempt[] = [];
@@ -103,6 +112,28 @@ export class Entry {
   get hasTimedOut(): boolean {
     const maxMs = UNANSWERED_LEASES * this.context.timing.leaseMs;
     return this.untilMs === null && this.waitedMs >= maxMs;
+  }
+
+  /** How long some acceptor has had this entry on record without the robot being admitted. */
+  get unconfirmedMs(): number {
+    const { recordedAtMs, untilMs, isInherited, isWithdrawn, context } = this;
+    const isOpen = untilMs === null && !isInherited && !isWithdrawn;
+    return isOpen && recordedAtMs !== null ? context.quietMs - recordedAtMs : 0;
+  }
+
+  withdraw(): void {
+    this.context.assert(this.untilMs === null, 'a robot withdraws an entry only before admission');
+    this.isWithdrawn = true;
+    this.forgetAnswers();
+    this.sendExit();
+  }
+
+  /** Counts an acceptor that would grant the next entry. Returns true if a quorum would. */
+  noteWilling(from: MemberIndex, number: number): boolean {
+    const attempt = this.attempts.findLast((candidate) => candidate.number === number);
+    if (!attempt) return false;
+    this.noteAnswer(attempt, from);
+    return this.isQuorum(attempt.grantsMs.set(from, 0), attempt);
   }
 
   get mayRenew(): boolean {
@@ -179,7 +210,7 @@ export class Entry {
       refusals: new Map(),
       answeredBy: new Set(),
       grantsMs: new Map(),
-      needsController: false,
+      needsController: this.isWithdrawn && this.needsController,
     });
     if (this.attempts.length > ATTEMPTS_KEPT) this.attempts.shift();
     context.send({
@@ -244,7 +275,8 @@ export class Entry {
     const attempt = this.attempts.findLast((candidate) => candidate.number === admit.attempt);
     if (!isSame(admit.fence, this.fence) || !attempt || attempt.grantsMs.has(from)) return false;
     const grants = attempt.grantsMs.set(from, admit.leaseMs);
-    if (admit.needsController) attempt.needsController = true;
+    if (admit.needsController) attempt.needsController = this.needsController = true;
+    else this.recordedAtMs ??= context.quietMs;
     this.noteAnswer(attempt, from);
     if (!this.isQuorum(grants, attempt)) return false;
     const isGranted = (test: (ms: number) => boolean): boolean =>
@@ -310,7 +342,10 @@ export class Entry {
     if (admitsIn(-1)) return;
     const waitMs = [...attempt.refusals.values()].sort((a, b) => a - b).find(admitsIn);
     if (waitMs === undefined) return;
-    this.retryIn(Math.min(Math.max(waitMs, 1), timing.leaseMs));
+    // An entry on record must be withdrawn in time.
+    const maxWaitMs =
+      this.recordedAtMs === null || this.isWithdrawn ? timing.leaseMs : timing.beatMs;
+    this.retryIn(Math.min(Math.max(waitMs, 1), maxWaitMs));
   }
 
   /**

@@ -208,6 +208,7 @@ export class Pad implements PadFacts {
         view.noteAdmit(message);
         token.noteArrival(message.robot, message.fence);
         acceptor?.overhear(from, message);
+        if (!message.needsController && !message.isDocked) this.repeatRecall();
         turn.requests.noteAnswer();
         turn.handleAdmit(from, message);
         return null;
@@ -254,6 +255,13 @@ export class Pad implements PadFacts {
   /** The controller announces its mandate again, and a robot checks whether an ending one is over. */
   reviewMandate(inMs: number): void {
     if (isJoint(this.entry) && (this.lastResort || this.mandate.isEnding)) this.mandate.hurry(inMs);
+  }
+
+  /** A recall ends with its first confirmation, so a robot that was off still has the mandate. */
+  private repeatRecall(): void {
+    if (!this.lastResort || !isJoint(this.entry) || this.service === 'open') return;
+    this.mandate.assumeGranted();
+    this.reviewMandate(0);
   }
 
   private onMandateTimer(): void {

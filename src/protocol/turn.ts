@@ -27,6 +27,9 @@ import type { View } from './view.ts';
 /** A robot keeps its turn through this many lost leases. More would let a bad link block the pad. */
 const MAX_RESUMES = 2;
 
+/** A minority's grant is withdrawn after this many beats. It doubles if the others are only slow. */
+const WITHDRAW_BEATS = 8;
+
 /** A pad that refuses for one of these reasons wants its occupant to leave. */
 const DISMISSALS: readonly Refuse['reason'][] = ['released', 'held', 'draining', 'fault'];
 
@@ -44,6 +47,10 @@ export class Turn {
   firstFence: Fence | null = null;
   /** The pad's promise for the last admitted entry, which outlasts its lease. */
   isReserved = false;
+  /** No quorum has been available since the last withdrawal, so a new entry begins withdrawn. */
+  private lacksQuorum = false;
+  /** How often a quorum has seemed available after a withdrawal, and has not admitted the robot. */
+  private retries = 0;
   /** A finished docked entry whose lease may still be live at an acceptor that missed the EXIT. */
   private exited: { readonly fence: Fence; readonly untilMs: number } | null = null;
   /** The token that the previous incarnation held, and the time until its loss is reported again. */
@@ -333,6 +340,7 @@ export class Turn {
     this.firstFence ??= fence;
     this.entry = new Entry(context, pad, fence, token.held!.released, view.silence.waitedMs);
     view.noteOwnEntry(fence);
+    if (this.lacksQuorum && !this.unreleased) this.entry.withdraw();
     this.entry.sendEnter();
   }
 
@@ -424,6 +432,13 @@ export class Turn {
     if (exited && isNewer(admit.fence, exited.fence) && !robotsAccept(context.roster.pads[pad]!))
       this.exited = null;
     if (!entry || admit.robot !== context.self) return;
+    if (entry.isWithdrawn) {
+      if (!isSame(admit.fence, entry.fence)) return;
+      // The acceptor has missed the EXIT.
+      entry.sendExit();
+      this.noteWilling(entry, from, admit.attempt, entry.fence);
+      return;
+    }
     // The acceptor has missed the PRESENT, or runs an older release.
     if (entry.untilMs === null && this.presence.isOccupied(pad)) return;
     const isFirst = entry.noteAdmit(from, admit);
@@ -432,6 +447,8 @@ export class Turn {
     context.assert(entry.untilMs! > context.now, 'a new lease ends in the future');
     // The new lease covers the body, and its release will report the departure.
     this.unreleased = null;
+    this.lacksQuorum = false;
+    this.retries = 0;
     this.view.endSilence();
     if (!isCorridor(context.roster, pad)) beginStay(context, { pad, fence: entry.fence });
     context.output({ do: 'entered', pad, untilMs: entry.untilMs! });
@@ -455,9 +472,17 @@ export class Turn {
     }
     if (highest.epoch > entry.fence.epoch) return true;
     if (entry.untilMs !== null || !token.held) return false;
-    if (reason === 'stale') this.enterBeyond(entry, highest);
-    else entry.noteRefusal(from, refuse);
+    if (reason !== 'stale') entry.noteRefusal(from, refuse);
+    else if (entry.isWithdrawn) this.noteWilling(entry, from, refuse.attempt, highest);
+    else this.enterBeyond(entry, highest);
     return false;
+  }
+
+  private noteWilling(entry: Entry, from: MemberIndex, attempt: number, highest: Fence): void {
+    if (!entry.noteWilling(from, attempt)) return;
+    this.lacksQuorum = false;
+    this.retries += 1;
+    this.enterBeyond(entry, highest);
   }
 
   /** The acceptor has seen later fences in this epoch, so enter again above them. */
@@ -485,8 +510,18 @@ export class Turn {
       this.yieldTurn(entry);
       return false;
     }
+    this.withdrawWithoutQuorum(entry);
     entry.sendEnter();
     return hasTimedOut;
+  }
+
+  /** Otherwise a robot that runs empty while it waits would close the pad without having set out. */
+  private withdrawWithoutQuorum(entry: Entry): void {
+    const { timing, answersMs } = this.context;
+    const patienceMs = (WITHDRAW_BEATS * timing.beatMs + 4 * answersMs) * 2 ** this.retries;
+    if (entry.unconfirmedMs < patienceMs || this.unreleased) return;
+    this.lacksQuorum = true;
+    entry.withdraw();
   }
 
   /**
@@ -513,6 +548,8 @@ export class Turn {
     const { context, view, token, pad } = this;
     const { times } = view.silence;
     view.noteSilence();
+    this.lacksQuorum ||= entry.unconfirmedMs > 0;
+    this.retries = 0;
     this.endEntry(entry, 'done');
     const others = context.present;
     if (others.length > 0) token.handOver(others[times % others.length]!);
