@@ -167,6 +167,7 @@ function followPadMessage(layers: Layers, pad: Pad, heard: Heard, message: PadMe
   switch (message.kind) {
     case 'docking':
       pad.reportDepartures(join, [message]);
+      layers.removals.noteDocking(message);
       break;
     case 'refuse':
       pad.handleRefuse(from, message);

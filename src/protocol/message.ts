@@ -158,7 +158,7 @@ interface Exit {
 }
 
 /** An acceptor reports a robot that may be on the pad although its lease expired, or has left it. */
-interface DockingNotice extends Docking {
+export interface DockingNotice extends Docking {
   readonly kind: 'docking';
   readonly pad: PadIndex;
 }

@@ -2,19 +2,23 @@
  * An acceptor's side of "I have moved it": it stores a person's statement until the robot has
  * answered it (docs/protocol.md, "A person's statement"). own-stay.ts is the robot's side.
  */
+import type { Acceptor } from './acceptor.ts';
 import type { Context } from './context.ts';
 import { isStray, notesOf, type Removal, withNotes } from './durable.ts';
 import { isNewer } from './fence.ts';
 import type { Join } from './join.ts';
 import {
+  type DockingNotice,
   type Enter,
   type MessageKind,
   type Moved,
   STATEMENT_AGES,
   type Whereabouts,
 } from './message.ts';
+import { dockingIntervalMs } from './occupancy-record.ts';
 import { BODY_ANSWER_MS, madeAtMsOf, type OwnStay } from './own-stay.ts';
 import type { Pad } from './pad.ts';
+import { robotsAccept } from './pad-guards.ts';
 import type { Presence } from './presence.ts';
 import {
   corridorsTo,
@@ -33,6 +37,7 @@ const IDS = 2 ** 16;
 /** A robot sends one of these after its start, and for as long as it blocks a pad. */
 const SIGNS: ReadonlySet<MessageKind> = new Set(['hello', 'welcome', 'present']);
 const NONE: readonly Removal[] = [];
+const NEVER = Number.POSITIVE_INFINITY;
 
 /** A new statement, while this member repeats it. */
 interface Inquiry {
@@ -57,6 +62,14 @@ export class Removals {
   private inquiries: readonly Inquiry[] = [];
   /** By robot: when the stored statement was made. A restart loses that, as it resets the clock. */
   private readonly madeAtMs = new Map<MemberIndex, number>();
+  /** By robot: whether this process has received a frame from it. */
+  private readonly hasHeard: boolean[] = [];
+  /**
+   * The statements about robots that may have been admitted while this member was off. Other members
+   * have until `reportsDueMs` to report those stays, which counts from the first that is heard.
+   */
+  private early: readonly Removal[] = NONE;
+  private reportsDueMs = NEVER;
   private readonly parts: Parts;
 
   constructor(parts: Parts) {
@@ -71,8 +84,8 @@ export class Removals {
   begin(pad: PadIndex, robot: MemberIndex, ticket: number): void {
     const { context, join, pads } = this.parts;
     const acceptor = pads[pad]!.acceptor!;
-    const sighting = acceptor.sightingOf(robot);
     const removal = { id: context.uint32() % IDS, robot, left: pad, ...acceptor.stayOf(robot) };
+    const sighting = this.sightingFor(removal);
     const inquiry = { removal, ticket, copies: 0, dueMs: context.now, isHeard: false };
     if (sighting === 'felt') {
       this.conclude(inquiry, 'felt');
@@ -84,6 +97,27 @@ export class Removals {
     // Every release answers HELLO, which tells an older robot from one that is off.
     else if (robot !== context.self) join.introduce([robot]);
     this.onTimer();
+  }
+
+  private sightingFor(removal: Removal): ReturnType<Acceptor['sightingOf']> {
+    const { context, pads } = this.parts;
+    const { robot, left } = removal;
+    const acceptor = pads[left]!.acceptor!;
+    const sighting = acceptor.sightingOf(robot);
+    const mayHaveMissedIt = robotsAccept(context.roster.pads[left]!) && !this.hasHeard[robot];
+    if (sighting !== 'absent' || !mayHaveMissedIt || robot === context.self) return sighting;
+    this.early = [...this.early, removal];
+    this.reportsDueMs = NEVER;
+    return acceptor.occupant || acceptor.record.occupants.length > 0 ? 'absent' : 'silent';
+  }
+
+  /** Applies an early statement to the stay that another member reports. */
+  noteDocking({ pad, robot, boot, hasLeft }: DockingNotice): void {
+    const { context, pads } = this.parts;
+    if (hasLeft || context.now > this.reportsDueMs || this.hasHeard[robot]) return;
+    // A robot that has started since may have come back to the pad.
+    const removal = this.early.find((each) => each.robot === robot && each.boot >= boot);
+    if (removal?.left === pad) pads[pad]!.acceptor?.clearIfSilent(removal, context.now);
   }
 
   onTimer(): void {
@@ -120,6 +154,8 @@ export class Removals {
   /** Repeats the statement for a robot that is back, or that has missed it. */
   noteHeard(robot: MemberIndex, kind: MessageKind): void {
     const { context } = this.parts;
+    this.hasHeard[robot] = true;
+    if (this.early.length > 0) this.awaitReports(kind);
     const removal = this.stored.find((each) => each.robot === robot);
     if (!removal) return;
     const open = this.inquiries.filter((each) => each.removal.robot === robot);
@@ -129,6 +165,14 @@ export class Removals {
     const position = isRobot(roster, self) ? robotOrder(roster, self) : 0;
     const options = { name: 'moved', pad: removal.left, position, durable: false } as const;
     context.answer(options, this.messageOf(removal));
+  }
+
+  private awaitReports(kind: MessageKind): void {
+    const { context } = this.parts;
+    const dueMs = context.now + 2 * dockingIntervalMs(context, this.early[0]!.left);
+    this.reportsDueMs = Math.min(this.reportsDueMs, dueMs);
+    // The robot may be running out of this member's range, and may have begun another stay.
+    if (kind === 'admit' || context.now > this.reportsDueMs) this.early = NONE;
   }
 
   /** A robot before 0.7.0 never answers, but its next turn shows that the stay is over. */
@@ -204,11 +248,16 @@ export class Removals {
   /** A robot on its way occupies a pad and its corridors, and one statement clears them all. */
   private clearRoute(removal: Removal, madeAtMs: number): void {
     const { context, pads } = this.parts;
-    const { left } = removal;
+    const { left, robot, fence } = removal;
     const leadsTo = (way: PadIndex, pad: PadIndex): boolean =>
       corridorsTo(context.roster, pad).includes(way);
-    for (const { acceptor, index } of pads)
-      if (leadsTo(index, left) || leadsTo(left, index)) acceptor?.clearIfSilent(removal, madeAtMs);
+    for (const { acceptor, index } of pads) {
+      if (!acceptor) continue;
+      // The member that took the statement may have been off during that stay.
+      const isMissed = index === left && isNewer(acceptor.stayOf(robot).fence, fence);
+      if (isMissed || leadsTo(index, left) || leadsTo(left, index))
+        acceptor.clearIfSilent(removal, madeAtMs);
+    }
   }
 
   /** Keeps only the newest statement about each robot. */
