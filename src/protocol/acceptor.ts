@@ -750,11 +750,12 @@ export class Acceptor {
   /** Applies a statement that does not identify the stay here, unless the robot contradicts it. */
   clearIfSilent(removal: Removal, madeAtMs: number): void {
     const { lease, presence, block, pad, context } = this;
-    const { robot } = removal;
-    const hasRenewed = lease?.robot === robot && lease.untilMs - lease.lengthMs > madeAtMs;
-    const isHeard = robot === context.self || hasRenewed || presence.isOn(pad, robot);
+    const { robot, boot } = removal;
+    const isLater =
+      lease?.robot === robot && (lease.boot > boot || lease.untilMs - lease.lengthMs > madeAtMs);
+    const isHeard = robot === context.self || isLater || presence.isOn(pad, robot);
     if (isHeard || block.feels(robot)) return;
-    this.clearStay({ ...removal, ...this.stayOf(robot) });
+    this.clearStay({ ...removal, ...this.stayOf(robot), boot });
     this.markRemoved(robot);
   }
 

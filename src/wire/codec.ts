@@ -32,7 +32,13 @@ import {
   MAX_BOOT,
   Malformed,
 } from './fields.ts';
-import { packAgreement, packBlocked, unpackAgreement, unpackBlocked } from './marks.ts';
+import {
+  BLOCKED_BITS,
+  packAgreement,
+  packBlocked,
+  unpackAgreement,
+  unpackBlocked,
+} from './marks.ts';
 import {
   packLastServed,
   packMembers,
@@ -375,7 +381,7 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
     write: (m, { pads }) => [packMembers(packBlocked(m, pads))],
     read: (f, { pads }) => ({
       kind: 'present',
-      ...unpackBlocked(unpackMembers(f.bytes(), MAX_PADS), pads),
+      ...unpackBlocked(unpackMembers(f.bytes(), BLOCKED_BITS), pads),
     }),
   },
   docking: {

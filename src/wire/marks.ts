@@ -4,25 +4,24 @@
  */
 import { type BlockedPads, type Have, MAX_PADS, type PadIndex } from '../protocol/index.ts';
 
-/** Older releases ignore a pad that their zone lacks. */
+/** A mark is a pad that the zone lacks. A zone that has that pad sends it `MARKS` bits higher. */
 const GUESS: PadIndex = MAX_PADS - 1;
 const IN_FRONT: PadIndex = MAX_PADS - 2;
+const MARKS = 2;
+export const BLOCKED_BITS = MAX_PADS + MARKS;
 
-/** A zone that has such a pad cannot send that mark, so receivers assume the worse case. */
 export function packBlocked(blocked: BlockedPads, padCount: number): readonly PadIndex[] {
-  return [
-    ...blocked.pads,
-    ...(blocked.isInFront && IN_FRONT >= padCount ? [IN_FRONT] : []),
-    ...(blocked.isGuess && GUESS >= padCount ? [GUESS] : []),
-  ];
+  const marks = [...(blocked.isInFront ? [IN_FRONT] : []), ...(blocked.isGuess ? [GUESS] : [])];
+  return [...blocked.pads, ...marks.map((mark) => (mark < padCount ? mark + MARKS : mark))];
 }
 
 export function unpackBlocked(packed: readonly PadIndex[], padCount: number): BlockedPads {
-  const marks = [GUESS, IN_FRONT].filter((mark) => mark >= padCount && packed.includes(mark));
+  const has = (mark: PadIndex): boolean =>
+    packed.includes(mark + MARKS) || (mark >= padCount && packed.includes(mark));
   return {
-    pads: packed.filter((pad) => !marks.includes(pad)),
-    ...(marks.includes(GUESS) && { isGuess: true }),
-    ...(marks.includes(IN_FRONT) && { isInFront: true }),
+    pads: packed.filter((pad) => pad < Math.max(IN_FRONT, padCount)),
+    ...(has(GUESS) && { isGuess: true }),
+    ...(has(IN_FRONT) && { isInFront: true }),
   };
 }
 

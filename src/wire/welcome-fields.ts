@@ -12,7 +12,9 @@ const MAX_VERSION = 0xfff;
 
 function asAnswer(leases: LeaseReport, padCount: number): WelcomeAnswer {
   const { version } = leases;
-  const boot = packBlocked(leases, padCount).reduce((bits, pad) => bits | (1 << pad), 0);
+  // A report has one bit for each pad, and no room for a mark beyond them.
+  const packed = packBlocked(leases, padCount).filter((pad) => pad < MAX_PADS);
+  const boot = packed.reduce((bits, pad) => bits | (1 << pad), 0);
   return { to: 0, nonce: REPORT_NONCE + Math.min(version, MAX_VERSION), boot, otherDisk: false };
 }
 

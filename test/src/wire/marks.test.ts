@@ -30,12 +30,24 @@ test.each<[Message, unknown[]]>([
   expect(decodeBody(message.kind, encodeBody(message, BOUNDS), 0, BOUNDS)).toEqual(message);
 });
 
-test('a zone of twelve pads has no marks, so no mark names a real pad', () => {
-  const bounds = { ...BOUNDS, pads: 12 };
-  const marked = { kind: 'present', pads: [0], isGuess: true, isInFront: true } as const;
-  expect(fieldsOf(marked, bounds)).toEqual([[1]]);
-  const real = { kind: 'present', pads: [10, 11] } as const;
-  expect(decodeBody('present', encodeBody(real, bounds), 0, bounds)).toEqual(real);
+test.each([10, 11, 12])('a zone of %i pads keeps its marks and its last pads apart', (pads) => {
+  const bounds = { ...BOUNDS, pads };
+  for (const marks of [
+    {},
+    { isGuess: true },
+    { isInFront: true },
+    { isGuess: true, isInFront: true },
+  ]) {
+    const message = { kind: 'present', pads: [pads - 2, pads - 1], ...marks } as Message;
+    expect(decodeBody('present', encodeBody(message, bounds), 0, bounds)).toEqual(message);
+  }
+});
+
+test('the lease report of a zone with twelve pads has no bit beyond them', () => {
+  const leases = { version: 0, pads: [11], isGuess: true } as const;
+  expect(fieldsOf({ kind: 'welcome', answers, leases }, { ...BOUNDS, pads: 12 }).at(-2)).toBe(
+    2 ** 11,
+  );
 });
 
 test('every attempt number is accepted, and is encoded again unchanged', () => {
