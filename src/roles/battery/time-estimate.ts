@@ -149,9 +149,11 @@ export class TimeEstimate {
     const isShort = gained < planned - 1 && planned > 2 * JUMP;
     const isStop = cycle.isSettled && (isTest || isShort) && (mayBeFull || gained >= JUMP);
     const gain = { pointMs: ms / Math.max(1, to - from), ms };
+    // Two short charges may end at one level by chance, so the pace must differ by more than noise.
+    const duePoints = ms / (stop?.gain ?? gain).pointMs;
     const isLonger = isTest
       ? cycle.hasStopped || this.hasOutlastedTaper(pad, gain)
-      : gain.pointMs > LONGER * (stop?.gain ?? gain).pointMs;
+      : duePoints > Math.max(LONGER * (to - from), to - from + JUMP);
     return this.parts.full.noteResult({ from, percent: to, atMs, gain, isTest, isStop, isLonger });
   }
 
