@@ -22,6 +22,8 @@ export class ChargeTimer {
   peak: number;
   flows = false;
   flowedMs = 0;
+  /** The time does not count during a reported pause, even if the reading stays high. */
+  isPaused = false;
   /** No stop has split the charge. */
   isWhole = true;
   /** The largest rise of the reading without a steady moment, and the largest single one. */
@@ -80,7 +82,7 @@ export class ChargeTimer {
     this.offset = offset;
     const hasStopped = !this.flows && nowMs >= this.stopsAtMs;
     const hasFlowed = this.flows;
-    if (hasFlowed) this.flowedMs += nowMs - this.flowedAtMs;
+    if (hasFlowed && !this.isPaused) this.flowedMs += nowMs - this.flowedAtMs;
     if (level !== null) this.follow(level, nowMs);
     const { from, to } = this.run;
     const lift = Math.max(SAME_LEVEL, offset / 3);

@@ -112,7 +112,7 @@ const NOW = Number.NEGATIVE_INFINITY;
 export function endOfCharge(progress: ChargeProgress, purpose: Purpose): Ending {
   const state = { ...progress, ...purpose };
   const { percent, visit, goal, isWanted } = state;
-  const isOverstated = hasOnlyRecovered(visit) && visit.pausedAtPercent! < goal;
+  const isOverstated = hasOnlyRecovered(visit, goal);
   if (!isOverstated && percent !== null && percent >= goal) return ['full', NOW];
   const { doubtAtMs } = stallTimes(state);
   // A robot without a gauge stays until an operator or a waiting robot ends the visit.

@@ -33,8 +33,10 @@ export function timedLevel(charge: Charge, nowMs: number): TimedLevel {
   // The last millisecond may be lost to rounding.
   while (percent + 1 <= time.top && leftMs(percent + 1) < 1) percent += 1;
   const most = ceilingOf(charge);
-  if (percent > most && timer.flows)
-    return { percent: most, isRunning: true, isOver: false, dueMs: nowMs + time.percentMs(pad) };
+  if ((percent > most || timer.isPaused) && timer.flows) {
+    const dueMs = nowMs + time.percentMs(pad);
+    return { percent: Math.min(percent, most), isRunning: true, isOver: false, dueMs };
+  }
   const isOver = leftMs(percent + 1) < 1 || (!!time.statedMs && hasEndedNearFull(charge, percent));
   const nextAtMs = isOver ? NEVER : nowMs + leftMs(percent + 1);
   return { percent, isRunning: true, isOver, dueMs: timer.flows ? nextAtMs : timer.stopsAtMs };

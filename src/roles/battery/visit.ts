@@ -8,6 +8,8 @@ interface Draft {
   /** The highest level so far, first seen at `gainedAtMs`. */
   maxPercent: number | null;
   gainedAtMs: number;
+  /** The highest reading so far. Unlike a timed level, it does not rise by itself. */
+  maxReading: number;
   /** The last known level, and when the level was last at `maxPercent`. */
   percent: number | null;
   peakAtMs: number;
@@ -22,13 +24,13 @@ interface Draft {
   /** Until when a sensor reported current, relative to `sinceMs`: 0 for never, infinite for now. */
   flowedMs: number;
   alarm: BodyAlarm | null;
-  /** The highest level at the time that the body began to report a pause; null without a pause. */
+  /** The highest reading at the time that the body began to report a pause; null without a pause. */
   pausedAtPercent: number | null;
   /** The body reports a cause, a pause or an alarm, that explains a lack of current. */
   isPaused: boolean;
 }
 
-/** The body's alarm, and the highest level at the time it was raised. */
+/** The body's alarm, and the highest reading at the time it was raised. */
 interface BodyAlarm {
   readonly text: string;
   readonly percent: number;
@@ -56,6 +58,7 @@ export function beginVisit(atMs: number, report: ChargeReport): Visit {
     sinceMs: atMs,
     firstPercent: batteryPercent,
     maxPercent: batteryPercent,
+    maxReading: 0,
     gainedAtMs: atMs,
     noCurrentAtMs: null,
     percent: batteryPercent,
@@ -86,6 +89,7 @@ export function updateVisit(before: Visit, atMs: number, report: ChargeReport): 
 function noteLevel(visit: Draft, before: Visit, atMs: number, report: ChargeReport): void {
   const { batteryPercent } = report;
   visit.isTimed = report.reading !== undefined;
+  visit.maxReading = Math.max(visit.maxReading, (visit.isTimed ? report.reading : batteryPercent) ?? 0);
   if (batteryPercent !== null) {
     visit.firstPercent ??= batteryPercent;
     visit.percent = batteryPercent;
@@ -119,25 +123,26 @@ function noteCurrent(visit: Draft, atMs: number, { charging }: ChargeReport): vo
     visit.flowedMs = Math.max(1, atMs - visit.sinceMs);
 }
 
-/** Keeps the level at which the body's alarm or pause began. */
+/** Keeps the reading at which the body's alarm or pause began. */
 function noteCauses(visit: Draft, { paused = false, alarm: text = null }: ChargeReport): void {
-  const percent = visit.maxPercent ?? 0;
+  const percent = visit.maxReading;
   if (text === null) visit.alarm = null;
   else if (visit.alarm?.text !== text) visit.alarm = { text, percent };
   visit.pausedAtPercent = paused ? (visit.pausedAtPercent ?? percent) : null;
 }
 
-/** If the battery has gained during an alarm or a pause, that report is not about charging. */
-function hasGainedSince({ maxPercent }: Visit, percent: number): boolean {
-  return (maxPercent ?? 0) - percent >= PROOF_PERCENT;
+/**
+ * If the battery has gained during an alarm or a pause, that report is not about charging. A rise
+ * alone does not show that, because a voltage recovers at rest although no current has flowed.
+ */
+function hasGainedSince(visit: Visit, percent: number, charging: boolean | null = null): boolean {
+  return (visit.hasGained || !!charging) && visit.maxReading - percent >= PROOF_PERCENT;
 }
 
 /** Example: a hot battery reports `paused`, and its level stays at 40 %. */
 function isPauseReported(visit: Visit, { charging }: ChargeReport): boolean {
   if (visit.pausedAtPercent === null) return false;
-  if (charging === false || !hasGainedSince(visit, visit.pausedAtPercent)) return true;
-  // A voltage that recovers at rest rises too, although no current has flowed.
-  return charging === null && !visit.hasGained;
+  return charging === false || !hasGainedSince(visit, visit.pausedAtPercent, charging);
 }
 
 /** Example: the level stops rising when the program raises the alarm "too hot". */
@@ -145,7 +150,6 @@ function isPausedByAlarm(visit: Visit, before: Visit, report: ChargeReport): boo
   const { batteryPercent, reading, charging } = report;
   if (visit.alarm === null || charging === true) return false;
   const hasNeverFlowed = charging === false && before.flowedMs === 0;
-  if (hasNeverFlowed && !before.hasGained) return true;
   // Without a reading, only a sensor shows that there was no gain.
   const hasReading = batteryPercent !== null && reading !== null;
   return (hasReading || hasNeverFlowed) && !hasGainedSince(visit, visit.alarm.percent);
@@ -172,11 +176,11 @@ export function excludeInterval(visit: Visit, fromMs: number, toMs: number): Vis
   };
 }
 
-/** The reading has risen during a reported pause, but only as a voltage does when the motors stop. */
-export function hasOnlyRecovered(visit: Visit): boolean {
-  const { isPaused, hasGained, pausedAtPercent } = visit;
-  if (!isPaused || hasGained || pausedAtPercent === null) return false;
-  return hasGainedSince(visit, pausedAtPercent);
+/** A pause began below `goal`, and the reading has only risen as a voltage does when the motors stop. */
+export function hasOnlyRecovered(visit: Visit, goal: number): boolean {
+  const percent = visit.pausedAtPercent ?? visit.alarm?.percent ?? goal;
+  const hasRisen = percent < goal && visit.maxReading - percent >= PROOF_PERCENT;
+  return visit.isPaused && !visit.hasGained && hasRisen;
 }
 
 export function hasGainedDuringAlarm(visit: Visit): boolean {
