@@ -4,6 +4,7 @@
  */
 
 import { type AlarmCode, dockedLeaseOf, isCorridor } from '../../src/protocol/index.ts';
+import { isCritical, withReserve } from '../../src/roles/charging/index.ts';
 import type { BodyCommand } from '../../src/roles/index.ts';
 import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -54,6 +55,8 @@ const TRIP_FACTOR = 10;
 const FIRST_TRIPS = 3;
 const FIRST_TRIPS_MS = 12_000;
 const UNKNOWN_TRIP_MS = 10 * 60_000;
+/** After this many timeouts, a robot with a critical battery may keep others waiting for longer. */
+const LAST_CHANCE_AFTER = 3;
 /** For slow clocks, and for travel times that the role estimates generously. */
 const MARGIN = 2;
 /** A robot that has docked without a command gets this long to obtain the turn. */
@@ -132,8 +135,17 @@ export class BlockedPads implements Check {
     watch.isNamed = false;
   }
 
-  awaitsJammedRobot(): boolean {
-    return [...this.watches].some(([host, watch]) => isJammedOnItsWay(host, watch));
+  /** A jammed robot has the turn, and may still keep it. It gets more time only if it `isUnaware` of a queue. */
+  awaitsJammedRobot(isUnaware: (jammed: Host) => boolean): boolean {
+    return [...this.watches].some(([host, watch]) => {
+      if (!isJammedOnItsWay(host, watch)) return false;
+      const { nowMs } = this.swarm.schedule;
+      const spentMs = nowMs - Math.max(watch.blockage?.sinceMs ?? nowMs, host.awakeSinceMs);
+      if (spentMs <= this.approachBoundMs(watch, 0) || isUnaware(host)) return true;
+      const percent = Number(host.role!.describe().battery);
+      const isLastChance = watch.turnsWithoutDocking > LAST_CHANCE_AFTER;
+      return isLastChance && isCritical(percent, withReserve(host.charging), true);
+    });
   }
 
   private poll(): void {
@@ -173,16 +185,19 @@ export class BlockedPads implements Check {
 
   private boundMs(body: RobotBody, watch: Watch, kind: Blockage): number {
     const { charging, timing } = this.swarm.options;
-    const { settleMs = 0, approachMs } = charging;
+    const { settleMs = 0 } = charging;
     if (kind === 'failed to leave') return MARGIN * (settleMs + body.undockMs + REACTION_MS);
     const keptMs = watch.mayKeepPad ? 2 * dockedLeaseOf(timing) : 0;
     if (kind === 'docked out of turn')
       return MARGIN * (settleMs + CLAIM_BEATS * timing.beatMs + keptMs);
-    const { tripsBefore: trips, slowestTripMs, turnsWithoutDocking } = watch;
+    return this.approachBoundMs(watch, Math.max(0, watch.turnsWithoutDocking - 1));
+  }
+
+  private approachBoundMs({ tripsBefore: trips, slowestTripMs }: Watch, doublings: number): number {
     const tripMs = Math.max(slowestTripMs, trips < FIRST_TRIPS ? FIRST_TRIPS_MS : 0);
     const tripsMs = trips === 0 ? UNKNOWN_TRIP_MS : TRIP_FACTOR * tripMs;
-    const derivedMs = (DOCKING_MS + tripsMs) * 2 ** Math.max(0, turnsWithoutDocking - 1);
-    return MARGIN * (approachMs ?? derivedMs) + REACTION_MS;
+    const derivedMs = (DOCKING_MS + tripsMs) * 2 ** doublings;
+    return MARGIN * (this.swarm.options.charging.approachMs ?? derivedMs) + REACTION_MS;
   }
 }
 

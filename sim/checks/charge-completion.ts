@@ -21,6 +21,8 @@ import type { Deliveries } from './deliveries.ts';
 import { isBusy, mayWithdraw } from './optional-charges.ts';
 
 const MAX_INTERRUPTIONS = 3;
+/** A charge is complete within this many points of its goal (docs/inside/simulator.md). */
+const COMPLETE_WITHIN = 10;
 /** These script events never excuse repeated interruptions. */
 const ROUTINE = ['heal', 'settle', 'back-up', 'lead', 'remove-sensor', 'step-wall-clock'];
 /** An operator, a defect or a roster change can end a lease although its renewals arrive. */
@@ -44,7 +46,9 @@ export class ChargeCompletion implements Check {
   private watched: (host: Host) => boolean;
   private readonly streaks = new Map<Host, number>();
   private readonly deliveries: Deliveries;
-  private readonly dockedAtMs = new Map<Host, number>();
+  private readonly dockings = new Map<Host, { atMs: number; percent: number }>();
+  /** Robots whose last charge would have been complete without a slowdown that they cannot see. */
+  private readonly slowed = new Set<Host>();
   /** By robot: the last renewal of its docked lease that all acceptors have heard. */
   private readonly renewals = new Map<Host, Renewal>();
   /** Robots that set off although their lease had time left, or could have been renewed. */
@@ -76,7 +80,9 @@ export class ChargeCompletion implements Check {
   }
 
   onDock(host: Host): void {
-    this.dockedAtMs.set(host, this.swarm.schedule.nowMs);
+    const percent = robotBodyOf(host)?.batteryPercent ?? 0;
+    this.dockings.set(host, { atMs: this.swarm.schedule.nowMs, percent });
+    this.slowed.delete(host);
   }
 
   onSay(host: Host, message: Message): void {
@@ -102,16 +108,28 @@ export class ChargeCompletion implements Check {
     // A robot that was put on a pad can leave it without an exit, and approach again later.
     if (robotBodyOf(host)?.onPad === null) return;
     const { nowMs } = host;
-    const dockedMs = nowMs - (this.dockedAtMs.get(host) ?? nowMs);
+    const dockedMs = nowMs - (this.dockings.get(host)?.atMs ?? nowMs);
     if (Math.min(dockedMs, this.contactMs(host, pad)) > this.swarm.options.timing.leaseMs)
       this.renewals.set(host, { pad, atMs: nowMs });
   }
 
   private noteDeparture(host: Host): void {
     const renewal = this.renewals.get(host);
+    if (this.wasSlowed(host)) this.slowed.add(host);
     // A renewal that arrives from now on is too late to save the charge.
     this.forget(host);
     if (renewal && this.covers(host, renewal)) this.covered.add(host);
+  }
+
+  /** A robot with a voltage gauge charges by time, and a current sensor shows only on or off. */
+  private wasSlowed(host: Host): boolean {
+    const [body, docking] = [robotBodyOf(host), this.dockings.get(host)];
+    if (!docking || body?.battery?.kind.gauge !== 'voltage') return false;
+    const { nowMs } = this.swarm.schedule;
+    const [stayMs, lostMs] = [nowMs - docking.atMs, body.battery.lostMs(nowMs)];
+    const gain = ((body.batteryPercent! - docking.percent) * stayMs) / (stayMs - lostMs);
+    const goal = (host.charging.chargeTo * body.fullAt) / 100;
+    return lostMs > 0 && docking.percent + gain >= goal - COMPLETE_WITHIN;
   }
 
   /** A robot needs up to one ordinary lease to renew after an outage, and to leave. */
@@ -140,7 +158,7 @@ export class ChargeCompletion implements Check {
   private forget(host: Host): void {
     this.covered.delete(host);
     this.renewals.delete(host);
-    this.dockedAtMs.delete(host);
+    this.dockings.delete(host);
   }
 
   onDown(host: Host): void {
@@ -150,6 +168,11 @@ export class ChargeCompletion implements Check {
 
   onChargeEnd(host: Host, cause: Interruption | null): void {
     const { swarm, streaks } = this;
+    // Such a charge shows nothing about the robot, so it neither extends a series nor ends one.
+    if (cause === 'misjudged' && this.slowed.has(host) && !this.readsEnough(host)) {
+      swarm.countException('hidden-slowdown');
+      return;
+    }
     const isExcused = cause === 'misjudged' && this.readsEnough(host);
     if (isExcused) swarm.countException('formula-reads-high');
     const streak =

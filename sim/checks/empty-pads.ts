@@ -32,7 +32,7 @@ interface Departure {
 interface Wait {
   /** Infinite once the wait has been counted as an exception, so that it counts only once. */
   sinceMs: number;
-  /** Another robot has the turn, and is jammed. L5 checks that it gives the turn up. */
+  /** Another robot has the turn, and is jammed, but its deadline has not passed. */
   readonly isBehindJam: boolean;
 }
 
@@ -127,7 +127,9 @@ export class EmptyPads implements Check {
       waits.delete(host);
       return;
     }
-    const isBehindJam = !!this.blockedPads?.awaitsJammedRobot();
+    const isBehindJam = !!this.blockedPads?.awaitsJammedRobot(
+      (jammed) => deliveries.contactMs([host, jammed], 'lossless') < deliveries.newsMs,
+    );
     if (waits.get(host)?.isBehindJam !== isBehindJam)
       waits.set(host, { sinceMs: nowMs, isBehindJam });
     const wait = waits.get(host)!;

@@ -121,6 +121,13 @@ export class SimulatedBattery {
     return kind.charger === 'slowing' && disturbance !== null && nowMs >= disturbance.fromMs;
   }
 
+  /** The time at the full current that the present charge has lost to that. */
+  lostMs(nowMs: number): number {
+    if (!this.hasSlowed(nowMs)) return 0;
+    const { fromMs, toMs } = this.disturbance!;
+    return (Math.min(nowMs, toMs) - fromMs) * (1 - DISTURBANCES.slowing.share);
+  }
+
   /** The share of its current that the charger delivers now. It is disturbed once per charge. */
   private chargerShare(nowMs: number): number {
     const { charger = 'steady' } = this.kind;

@@ -21,8 +21,9 @@ export const EXCEPTIONS = {
   'gauge-reads-high': 'L4: a top-up was not resumed, because the gauge hid a low battery',
   'formula-reads-high':
     "L4: a charge ended early, because the reading under load met the job's need",
+  'hidden-slowdown': 'L4: a timed charge fell short, because a voltage hid that the charger slowed',
   'blocks-unaware': 'L5: a robot blocked a pad without an alarm, because it could not know that',
-  'jammed-on-its-way': 'L7: a robot waited for an empty pad while a jammed robot had the turn',
+  'jammed-on-its-way': "L7: a robot waited for an empty pad until a jammed robot's deadline",
 } as const;
 
 export type ExceptionName = keyof typeof EXCEPTIONS;
