@@ -203,9 +203,11 @@ export class TimeEstimate {
     const gain = Math.max(1, to - from);
     const pointMs = ms / gain;
     const hasFallen = !!last && ms < LONGER * last.ms && to < last.to - JUMP;
-    const hasSlowed = isRising || hasFallen || to < full.highest - 2 * JUMP;
-    // A cold battery's voltage also reads lower, so one poor result slows the pace only a little.
-    const slowedMs = kind.followsVoltage ? fastestMs * LONGER ** 2 : pointMs;
+    const isPoor = (level = 100): boolean => level < full.highest - 2 * JUMP;
+    const hasSlowed = isRising || hasFallen || isPoor(to);
+    // A cold battery's voltage also reads lower, so only a second poor result shows the new pace.
+    const isRepeated = isPoor(to) && isPoor(last?.to);
+    const slowedMs = kind.followsVoltage && !isRepeated ? fastestMs * LONGER ** 2 : pointMs;
     this.fastestMs = Math.min(pointMs, hasSlowed ? slowedMs : fastestMs);
     this.last = cycle;
     const points = Math.min(REACH.factor * gain, gain + REACH.points);

@@ -89,7 +89,10 @@ export function updateVisit(before: Visit, atMs: number, report: ChargeReport): 
 function noteLevel(visit: Draft, before: Visit, atMs: number, report: ChargeReport): void {
   const { batteryPercent } = report;
   visit.isTimed = report.reading !== undefined;
-  visit.maxReading = Math.max(visit.maxReading, (visit.isTimed ? report.reading : batteryPercent) ?? 0);
+  visit.maxReading = Math.max(
+    visit.maxReading,
+    (visit.isTimed ? report.reading : batteryPercent) ?? 0,
+  );
   if (batteryPercent !== null) {
     visit.firstPercent ??= batteryPercent;
     visit.percent = batteryPercent;
