@@ -414,7 +414,6 @@ export function movesContract(name: string, worldOf: (program: Sloppiness) => Op
           {
             run,
             guard: 'robots',
-            waitUntilClear: true,
             charging: { offDock: 'cable' },
             ...options,
           },

@@ -168,7 +168,7 @@ export function wayContract(name: string, worldOf: (program: Sloppiness) => Open
           expect(program.calls).toEqual([]);
           await rule(swarm, program);
         };
-        return play({ run, guard: 'robots', waitUntilClear: true }, worldOf(program));
+        return play({ run, guard: 'robots' }, worldOf(program));
       });
   });
 }

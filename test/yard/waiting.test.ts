@@ -207,8 +207,8 @@ test('a robot reports that it is waiting for a corridor', () => {
   expect(waitOf(yard.host('r1'))).toMatchObject({ pad: 'w1', reason: 'pad-unreachable' });
 });
 
-describe('at a pad with waitUntilClear', () => {
-  const INIT = { programs: true, sensorless: true, waitUntilClear: true } as const;
+describe('at a pad without a sensor', () => {
+  const INIT = { programs: true, sensorless: true } as const;
 
   /** The docked robot dies while all others wait. */
   function withDeadOccupant(options: YardOptions, dead: string): Yard {
@@ -293,10 +293,10 @@ describe('at a pad with waitUntilClear', () => {
 });
 
 test.each([
-  { guard: 'hub', waitUntilClear: true, robots: 2 },
-  { guard: 'controller', waitUntilClear: true, robots: 2 },
+  { guard: 'hub', robots: 2 },
+  { guard: 'controller', robots: 2 },
   { guard: 'controller', sensorless: false, robots: 3 },
-  { guard: 'robots', waitUntilClear: true, robots: 3 },
+  { guard: 'robots', robots: 3 },
 ] as const)(
   'a docked robot that needs 30 s to restart is not reported to those that wait: %j',
   (options) => {

@@ -27,7 +27,6 @@ export interface YardOptions
   readonly programs?: boolean;
   /** The pads cannot detect a robot on their contacts. */
   readonly sensorless?: boolean;
-  readonly waitUntilClear?: boolean;
   /** The duration of a charge, if not an hour. */
   readonly chargeMs?: number;
 }

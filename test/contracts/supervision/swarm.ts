@@ -27,7 +27,6 @@ export interface SwarmOptions {
   /** `contact` is a controller with a contact sensor. */
   readonly guard?: 'controller' | 'contact' | 'robots';
   readonly pads?: number;
-  readonly waitUntilClear?: boolean;
   /** How much time passes before the scenario begins. */
   readonly startMs?: number;
   readonly openSecondWorld?: OpenWorld;
@@ -144,9 +143,7 @@ export class Swarm {
   constructor(options: SwarmOptions) {
     const guard = options.guard === 'robots' ? 'robots' : 'controller';
     this.options = options;
-    const roster = rosterOf({ robots: 2, pads: options.pads ?? 1, guard });
-    const waits = options.waitUntilClear && { waitUntilClear: true as const };
-    this.roster = { ...roster, pads: roster.pads.map((pad) => ({ ...pad, ...waits })) };
+    this.roster = rosterOf({ robots: 2, pads: options.pads ?? 1, guard });
     const poweredUntilMs = guard === 'robots' ? Number.POSITIVE_INFINITY : 0;
     this.pads = this.roster.pads.map(() => ({ poweredUntilMs, hasContact: false }));
   }

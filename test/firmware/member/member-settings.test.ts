@@ -55,7 +55,7 @@ test.each([true, false])(
   async (isUpdate) => {
     vi.stubEnv('ROOST_HEALTH', join(scratch, 'health'));
     onTestFinished(() => void vi.unstubAllEnvs());
-    await withSwarm({ batteries: [34], waitUntilClear: true }, async (swarm) => {
+    await withSwarm({ batteries: [34] }, async (swarm) => {
       await swarm.startAll();
       await swarm.nextCharge();
       await swarm.run(MINUTE_MS);
@@ -74,7 +74,7 @@ test.each([true, false])(
 test('a charge continues while the robot and then its pad are updated', async () => {
   vi.stubEnv('ROOST_HEALTH', join(scratch, 'health'));
   onTestFinished(() => void vi.unstubAllEnvs());
-  await withSwarm({ batteries: [34, 34], waitUntilClear: true }, async (swarm) => {
+  await withSwarm({ batteries: [34, 34] }, async (swarm) => {
     await swarm.startAll();
     const { from } = await swarm.nextCharge();
     for (const id of swarm.members) {
@@ -160,7 +160,7 @@ test.each([true, false])(
     vi.stubEnv('ROOST_HEALTH', join(scratch, 'health'));
     onTestFinished(() => void vi.unstubAllEnvs());
     const set = ['charging.schedule=[{ from: "00:00", to: "24:00", park: true }]'];
-    await withSwarm({ batteries: [34], waitUntilClear: true, set }, async (swarm) => {
+    await withSwarm({ batteries: [34], set }, async (swarm) => {
       await swarm.startAll();
       await swarm.nextCharge();
       await swarm.run(MINUTE_MS);

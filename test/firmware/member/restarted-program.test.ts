@@ -45,7 +45,6 @@ test.for(['repaired', 'switched off and released'] as const)(
       batteries: [60, 60, 90],
       bodies: { r1: r1.makeBody, r2: r2.makeBody },
       telemetry: true,
-      waitUntilClear: true,
       expectedAlarms: ['program-unavailable', 'program-fault', 'robot-left-on-pad'] as const,
     };
     await withSwarm(options, async (swarm) => {

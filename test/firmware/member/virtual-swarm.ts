@@ -43,7 +43,6 @@ export interface SwarmOptions {
   readonly guard?: GuardName;
   /** The number of pads: p1, p2 and so on. */
   readonly pads?: number;
-  readonly waitUntilClear?: boolean;
   /** Puts all pads behind the corridor `way`, which robots guard. */
   readonly corridor?: boolean;
   /** Uses SiK modules as the radio instead of MQTT. */
@@ -301,8 +300,7 @@ function swarmFile(options: SwarmOptions): string {
   );
   const extras = `${repeater ? ', relay: true' : ''}${options.corridor ? ', through: [way]' : ''}`;
   const pads = padIds(options).map(
-    (id) =>
-      `{ id: ${id}, board: virtual, guard: ${guard}${extras}${options.waitUntilClear ? ', waitUntilClear: true' : ''} }`,
+    (id) => `{ id: ${id}, board: virtual, guard: ${guard}${extras} }`,
   );
   return [
     'swarm: virtual',

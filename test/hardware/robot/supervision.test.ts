@@ -65,7 +65,7 @@ describe("supervision of the Arduino body: a person's hands and a loose contact"
       swarm.declareMoved(r1);
       await charges(swarm, r2);
     };
-    return play({ percent: LOW_PERCENT, waitUntilClear: true, run }, openArduinoWorld);
+    return play({ percent: LOW_PERCENT, run }, openArduinoWorld);
   });
 
   test.each([

@@ -66,7 +66,7 @@ export function shareDock(
       close: () => body.close(),
     };
   };
-  const settings = { charging: TURTLEBOT_CHARGING, waitUntilClear: true, openSecondWorld: open };
+  const settings = { charging: TURTLEBOT_CHARGING, openSecondWorld: open };
   return play(
     { ...settings, startMs: 0, run: (swarm) => run(swarm, robots[0]!, robots[1]!) },
     open,

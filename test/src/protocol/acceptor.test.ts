@@ -38,7 +38,7 @@ describe('refuses', () => {
     ['occupied', 'while a lease of another fence is live', leased, 1, enter(5, 11)],
     ['occupied', 'the robot itself under another fence', leased, 0, enter(5, 11)],
     ['stale', 'a fence below the one that is in', leased, 1, enter(5, 9)],
-    ['stale', 'the same fence from another robot', leased, 1, enter(5, 10)],
+    ['occupied', 'the same fence from another robot', leased, 1, enter(5, 10)],
     ['stale', 'an older epoch', () => leased().hear(1, enter(6, 1)), 1, enter(5, 99)],
     [
       'stale',
@@ -140,16 +140,17 @@ describe('renews', () => {
       ]);
     }
     expect(pad.wait(1999).take()).toEqual([]);
-    expect(pad.wait(1).take()).toEqual([
+    expect(pad.wait(1).take(/lease|docking/)).toEqual([
       '* release pad=0 fence=(5,10) robot=0 reason=lease-over',
       '- lease pad=0 lease=-',
+      '> docking pad=0 robot=0 boot=1 fence=(5,10) hasLeft=false',
     ]);
   });
 
   it('no lease from another incarnation of the robot', () => {
     const pad = leased();
     pad.hear(0, enter(5, 10, { attempt: 2 }), 2);
-    expect(pad.messages('refuse')).toMatchObject([{ reason: 'stale' }]);
+    expect(pad.messages('refuse')).toMatchObject([{ reason: 'occupied' }]);
   });
 });
 
@@ -263,7 +264,7 @@ describe('after a restart', () => {
   });
 
   it('the acceptor refuses every fence that it may have admitted before (S3)', () => {
-    const former = leased();
+    const former = leased().hear(0, { kind: 'exit', pad: 0, fence: fence(5, 10) });
     const again = Actor.ready(PAD, { durable: former.disk });
     again.hear(1, enter(5, 11));
     const [refusal] = again.messages('refuse');
@@ -272,20 +273,17 @@ describe('after a restart', () => {
     expect(again.messages('admit')).toMatchObject([{ fence: fence(5, 75) }]);
   });
 
-  it('the state was saved before the ADMIT that needs it, and rarely afterwards', () => {
+  it('the state was saved before the ADMIT of each entry, and not for a renewal', () => {
     const pad = Actor.ready(PAD);
-    let saves = 0;
-    for (let counter = 1; counter <= 640; counter += 1) {
+    for (let counter = 1; counter <= 200; counter += 1) {
       pad.hear(0, enter(5, counter, { released: counter > 1 ? fence(5, counter - 1) : null }));
       const outputs = pad.outputs.map((output) => output.do);
-      if (outputs.includes('persist')) {
-        saves += 1;
-        expect(outputs.indexOf('persist')).toBeLessThan(outputs.lastIndexOf('send'));
-      }
+      expect(outputs).toContain('persist');
+      expect(outputs.lastIndexOf('persist')).toBeLessThan(outputs.lastIndexOf('send'));
       expect(pad.disk.acceptors[0]!.ceiling.counter).toBeGreaterThanOrEqual(counter);
       pad.outputs = [];
+      expect(pad.hear(0, enter(5, counter, { attempt: 2 })).take(/^disk/)).toEqual([]);
     }
-    expect(saves).toBeLessThanOrEqual(11);
   });
 });
 

@@ -1,7 +1,7 @@
 /** The docked lease: what an acceptor grants and keeps on disk, and what a robot relies on. */
 import { describe, expect, it } from 'vitest';
 import type { Enter, Message } from '../../../src/protocol/message.ts';
-import { beliefMs } from '../../../src/protocol/timing.ts';
+import { beliefMs, reservedLeaseOf } from '../../../src/protocol/timing.ts';
 import { Actor, fence, LAN, type StageOptions } from './stage.ts';
 
 const PAD = 3;
@@ -31,7 +31,7 @@ function granting(self = PAD, options: StageOptions = {}): Actor {
     .hear(0, docked());
   expect(acceptor.messages('admit').map(({ leaseMs }) => leaseMs)).toEqual([
     LAN.leaseMs,
-    DOCKED_MS,
+    reservedLeaseOf(timing),
   ]);
   return acceptor;
 }
@@ -42,12 +42,7 @@ describe('a docked lease', () => {
       .hear(0, enter(1))
       .wait(DOCKED_MS - 1);
     expect(reasons(pad.hear(1, enter(1, fence(5, 13))))).toEqual(['occupied']);
-    expect(
-      pad
-        .wait(1)
-        .hear(1, enter(2, fence(5, 13)))
-        .messages('admit'),
-    ).toHaveLength(1);
+    expect(reasons(pad.wait(1).hear(1, enter(2, fence(5, 13))))).toEqual(['contact']);
   });
 
   it('is renewed under a newer token, whose holder has to wait', () => {
@@ -156,7 +151,7 @@ describe('a robot', () => {
     admit(robot, 1, LAN.leaseMs, asked!);
     expect(leftMs()).toBeCloseTo(beliefMs(LAN.leaseMs, LAN.drift));
     admit(robot, 2, DOCKED_MS, asked!);
-    expect(leftMs()).toBeCloseTo(beliefMs(DOCKED_MS, LAN.drift));
+    expect(leftMs()).toBeCloseTo(beliefMs(reservedLeaseOf(timing), LAN.drift));
   });
 
   it('keeps its turn twice when its lease is not renewed, and then lets the next robot go', () => {

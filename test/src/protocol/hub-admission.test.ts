@@ -165,7 +165,7 @@ it('a robot that learns that its disk is a backup stops using the mandate on it'
 
 describe('a robot whose line is deleted', () => {
   it('is not admitted by a hub with a new disk, although both have missed its removal', () => {
-    const swarm = new HubSwarm({ robots: 3, waitUntilClear: true }).stop(R2);
+    const swarm = new HubSwarm({ robots: 3 }).stop(R2);
     swarm.step(R3, { type: 'change', change: { do: 'remove', place: R2 } }).wait(10_000);
     swarm.stop(swarm.hub).dock(R1).away = [R1, R3];
     swarm.start(swarm.hub, { disk: freshDurable(7), unlisted: R2 }).start(R2);

@@ -20,7 +20,6 @@ export const [R1, R2, R3] = [0, 1, 2];
 interface SwarmOptions {
   readonly robots: number;
   readonly guard?: GuardName;
-  readonly waitUntilClear?: boolean;
   readonly visitors?: number;
 }
 
@@ -69,8 +68,8 @@ export class HubSwarm {
   /** Starts or restarts a member. Its disk and its swarm file stay unless they are given. */
   start(self: MemberIndex, options: StartOptions = {}): this {
     const { guard = this.guards[self] ?? 'hub', disk = this.disks[self]!, offPad = true } = options;
-    const { robots, visitors = 0, waitUntilClear } = this.options;
-    const pads = [{ id: 'p1', guard, ...(waitUntilClear && { waitUntilClear }) }];
+    const { robots, visitors = 0 } = this.options;
+    const pads = [{ id: 'p1', guard }];
     const first = rosterOf({ robots, visitors });
     const listed = first.robots.map((robot, index) =>
       index === options.unlisted ? { ...robot, unlisted: true as const } : robot,

@@ -40,7 +40,7 @@ describe('the hub gives its mandate', () => {
   });
 
   it('only while no occupant is missing', () => {
-    const swarm = new HubSwarm({ robots: 2, waitUntilClear: true }).dock(R1);
+    const swarm = new HubSwarm({ robots: 2 }).dock(R1);
     swarm.stop(R1).wait(K + 1000);
     expect(grantsWithin(swarm, 2 * K)).toBe(false);
     expect(grantsWithin(swarm.start(R1), 5000)).toBe(true);
@@ -61,7 +61,7 @@ describe('the hub gives its mandate', () => {
     expect(grantsWithin(swarm, K - 5000)).toBe(false);
     expect(swarm.member(swarm.hub).facts.version).toBe(1);
     expect(swarm.admitted).toEqual([R1]);
-    swarm.wait(10_000).step(swarm.hub, { type: 'release', pad: 0 });
+    swarm.wait(10_000).step(swarm.hub, { type: 'moved', pad: 0, robot: R1, ticket: 1 });
     expect(grantsWithin(swarm, 1000)).toBe(true);
   });
 });
@@ -153,8 +153,8 @@ describe('when its file returns to the guard controller,', () => {
     swarm.member(member).facts.roster.pads[0]!.guard;
 
   /** The hub was out of range when r1 docked, and now r1 is off. */
-  function withUnknownOccupant(waitUntilClear: boolean): HubSwarm {
-    const swarm = new HubSwarm({ robots: 2, waitUntilClear });
+  function withUnknownOccupant(): HubSwarm {
+    const swarm = new HubSwarm({ robots: 2 });
     swarm.away = [swarm.hub];
     swarm.dock(R1).away = [R1];
     swarm.loses = ({ message }, to) => message.kind === 'docking' && to === swarm.hub;
@@ -162,13 +162,13 @@ describe('when its file returns to the guard controller,', () => {
   }
 
   it('a robot keeps the guard hub while it knows of a lease', () => {
-    const swarm = withUnknownOccupant(false).start(R2, { guard: 'controller' });
+    const swarm = withUnknownOccupant().start(R2, { guard: 'controller' });
     expect(swarm.want(R2).admissionMs(R2, K - 1000)).toBeNull();
     expect([guardOf(swarm, R2), swarm.admitted]).toEqual(['hub', [R1]]);
   });
 
   it('a robot keeps the guard hub while it knows of an occupant', () => {
-    const swarm = withUnknownOccupant(true).stop(R1).start(R2, { guard: 'controller' });
+    const swarm = withUnknownOccupant().stop(R1).start(R2, { guard: 'controller' });
     expect(swarm.want(R2).admissionMs(R2, 3 * K)).toBeNull();
     swarm.away = [];
     expect(swarm.start(R1).admissionMs(R2, K)).not.toBeNull();
@@ -211,7 +211,7 @@ describe('a robot with the guard controller waits for a lease that the hub does 
       (disk: Durable) => ({ ...disk, boot: disk.boot + 1 }),
     ],
   ])('although it has %s', (_, change) => {
-    const swarm = new HubSwarm({ robots: 2, waitUntilClear: true });
+    const swarm = new HubSwarm({ robots: 2 });
     swarm.away = [swarm.hub];
     swarm.dock(R1).away = [R1];
     swarm.start(R2, { disk: change(swarm.disks[R2]!), guard: 'controller' });

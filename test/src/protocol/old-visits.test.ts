@@ -7,7 +7,7 @@ import { fence } from './stage.ts';
 describe.each(GUARD_NAMES)('with the guard %s,', (guard) => {
   /** r1 has docked once in each of its boots, and has left. */
   function afterVisits(boots: number) {
-    const swarm = new HubSwarm({ robots: 3, guard, waitUntilClear: true });
+    const swarm = new HubSwarm({ robots: 3, guard });
     const visits: { boot: number; fence: Fence }[] = [];
     for (let visit = 0; visit < boots; visit += 1) {
       const { boot, message } = swarm.start(R1).wait(5000).dock(R1).sent(R1, 'enter').at(-1)!;

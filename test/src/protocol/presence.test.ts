@@ -35,21 +35,17 @@ describe.each([
     expect(answer(open().hear(0, present(0)), 0, 1)).toBe('admit');
   });
 
-  test('waits a docked lease for an occupant that fell silent', () => {
+  test('keeps waiting for an occupant that fell silent', () => {
     const acceptor = open().hear(0, present(0));
-    acceptor.now += DOCKED_LEASE_MS - 1;
+    acceptor.now += 100 * DOCKED_LEASE_MS;
     expect(answer(acceptor, 1, 1)).toBe('contact');
-    acceptor.now += 1;
-    expect(answer(acceptor, 1, 2)).toBe('admit');
   });
 
-  test.each([
-    [true, 'admit'],
-    [false, 'contact'],
-  ])('hears that the occupant has restarted with offPad %s', (offPad, expected) => {
+  test.each([true, false])('waits for the report of a restarted occupant, offPad %s', (offPad) => {
     const acceptor = open().hear(0, present(0));
     acceptor.hear(0, { kind: 'hello', nonce: 1, disk: 100, offPad }, 2);
-    expect(answer(acceptor, 1, 1)).toBe(expected);
+    expect(answer(acceptor, 1, 1)).toBe('contact');
+    expect(answer(acceptor.hear(0, present(), 2), 1, 2)).toBe('admit');
   });
 
   test('ignores an announcement that was overtaken', () => {

@@ -74,7 +74,7 @@ describe('the controller', () => {
     pad.wait(1);
     expect(pad.take(/release/)).toContain('* release pad=0 fence=(4,8) robot=0 reason=lease-over');
     pad.hear(1, enter(5, 2, 2));
-    expect(pad.take(/admit pad/)[0]).toBe('* admit pad=0 fence=(5,2) robot=1');
+    expect(pad.messages('refuse')).toMatchObject([{ reason: 'contact' }]);
   });
 
   it('admits the next robot as soon as the occupant leaves', () => {

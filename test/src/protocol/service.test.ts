@@ -108,7 +108,7 @@ describe('a draining pad', () => {
   });
 
   it('continues with the same robots after a restart', () => {
-    const pad = restarted(draining()).hear(2, enter(70));
+    const pad = restarted(draining()).hear(0, exit(5)).hear(2, enter(70));
     expect(pad.messages('refuse')).toMatchObject([{ reason: 'draining' }]);
     expect(pad.hear(1, enter(80)).messages('admit')).toHaveLength(1);
   });

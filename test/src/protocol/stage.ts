@@ -17,6 +17,8 @@ export interface StageOptions {
   readonly robots?: number;
   readonly guard?: 'controller' | 'robots';
   readonly pads?: number;
+  /** Puts the pads behind the corridor `w1`, whose index follows theirs. */
+  readonly corridor?: boolean;
   /** Robots that only pass through: their places follow those of the pads. */
   readonly visitors?: number;
   readonly timing?: Timing;
@@ -34,12 +36,17 @@ export function rosterOf(options: StageOptions): Roster {
     rank: 100 + index,
     visitor: true as const,
   }));
+  const way = options.corridor ? [{ id: 'w1', guard, corridor: true as const }] : [];
+  const through = options.corridor && { through: ['w1'] };
   return {
     robots: Array.from({ length: robots }, (_, index) => ({
       id: `r${index + 1}`,
       rank: index + 1,
     })),
-    pads: Array.from({ length: pads }, (_, index) => ({ id: `p${index + 1}`, guard })),
+    pads: [
+      ...Array.from({ length: pads }, (_, index) => ({ id: `p${index + 1}`, guard, ...through })),
+      ...way,
+    ],
     ...(visitors === 0 ? {} : { later }),
   };
 }

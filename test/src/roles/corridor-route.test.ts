@@ -127,7 +127,7 @@ describe('a lease that is not renewed', () => {
     walk.be('approaching');
     walk.exit(W2);
     expect(walk.leave()).toEqual([]);
-    expect(walk.be('docked')).toEqual([]);
+    expect(walk.be('docked')).toEqual(['vacated w2']);
     expect(walk.enter(W2)).toEqual(['drive leave']);
   });
 
@@ -138,7 +138,7 @@ describe('a lease that is not renewed', () => {
     expect(walk.mustLeave(W1)).toEqual(['leave w1', 'cancel w2', 'want w1']);
   });
 
-  it('is requested again if it expires before the robot is out', () => {
+  it('is requested again if it expires on the way, and released only once the robot is out', () => {
     const walk = Walk.docked();
     walk.leave();
     walk.enter(W1);
@@ -146,7 +146,7 @@ describe('a lease that is not renewed', () => {
     walk.be('leaving');
     // It waits for nobody, so it may keep the other one.
     expect(walk.exit(W1)).toEqual(['want w1']);
-    expect(walk.be('away')).toEqual(['leave w2', 'cancel w1']);
+    expect(walk.be('away')).toEqual(['vacated w1', 'leave w2', 'cancel w1']);
   });
 });
 
