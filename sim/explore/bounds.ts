@@ -40,8 +40,8 @@ export interface Bounds {
   readonly otherGuards?: number;
   /** With the guard `hub`: commands that hold or reopen the pad, 0 to 127. Default: 0. */
   readonly holds?: number;
-  /** The pad waits until it is clear, docking is a separate step, and S10 is checked. Needs `dockedLeaseMs`. */
-  readonly waitUntilClear?: boolean;
+  /** Docking is a step of its own, and does not follow the admission immediately. Needs `dockedLeaseMs`. */
+  readonly hasLane?: boolean;
   /** How long a lease lasts, in milliseconds; the leader beats every 300 ms. */
   readonly leaseMs: number;
   /** If set, an admitted robot docks, and asks for a lease of this length. */

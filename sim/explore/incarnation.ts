@@ -32,7 +32,7 @@ export interface Lasting {
   readonly disk: Durable;
   /** An earlier incarnation has left the body on the pad. */
   readonly onPad: boolean;
-  /** The body was admitted to a pad that waits until it is clear, and has not left since. */
+  /** The body was admitted, and has not left since. */
   readonly stays: boolean;
   /** The robot has received proof of a fork, and must grant no new lease before this time. */
   readonly blockedUntilMs: number;
@@ -58,6 +58,7 @@ export class Incarnation implements Lasting {
   blockedUntilMs: number;
   readonly guard: GuardName;
   admittedBy: readonly number[];
+  private readonly hasLane: boolean;
   /** Null unless the search is about the guard `hub`. */
   private readonly watch: HubWatch | null;
   /** The newest state is on disk, so promises may be sent. */
@@ -78,6 +79,7 @@ export class Incarnation implements Lasting {
     this.blockedUntilMs = blockedUntilMs;
     this.guard = guard;
     this.admittedBy = admittedBy;
+    this.hasLane = bounds.hasLane ?? false;
     this.watch = bounds.guard === 'hub' ? new HubWatch(member, bounds) : null;
   }
 
@@ -127,12 +129,12 @@ export class Incarnation implements Lasting {
           if (output.do === 'send' && output.durable && !this.isSaved) continue;
           const fact = watch?.factOf(output) ?? factOf(self, side, output);
           if (fact) facts.push(fact);
-          if (fact?.kind === 'entered-by' && member.facts.roster.pads[PAD]!.waitUntilClear)
+          if (fact?.kind === 'entered-by')
             this.admittedBy = sortedSet([...this.admittedBy, ...fact.disks]);
           if (fact?.kind === 'admitted' && nowMs < this.blockedUntilMs) facts.push(BROKEN.fork);
           if (output.do === 'entered') {
-            if (member.facts.roster.pads[PAD]!.waitUntilClear) this.stays = true;
-            else inputs.push({ type: 'docked', pad: PAD });
+            this.stays = true;
+            if (!this.hasLane) inputs.push({ type: 'docked', pad: PAD });
           }
           if (output.do === 'prove') {
             this.believed[output.peer] = Math.max(this.believed[output.peer] ?? 0, output.boot);

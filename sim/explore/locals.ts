@@ -254,10 +254,10 @@ export class Locals {
   #precompute(member: Member | null, { self, onPad, stays, disk, admittedBy }: Local): void {
     const turn = member?.layers.pads[PAD]?.turn;
     const isRobot = member?.facts.roster.robots[self] !== undefined;
-    const hasLane = this.#configs[self]!.roster.pads[PAD]!.waitUntilClear;
+    const { hasLane } = this.#bounds;
     const canLeave = turn?.entry?.untilMs || turn?.unreleased;
     // A restarted robot may request the pad without knowing that its body is in the lane.
-    const canWant = isRobot && (hasLane || !onPad) && !turn?.want && !turn?.entry;
+    const canWant = isRobot && !turn?.want && !turn?.entry;
     const canRelease = member && whyNotTakePad(member, PAD) === null;
     const service = isRobot ? undefined : member?.pads[PAD]?.service;
     this.can.push(

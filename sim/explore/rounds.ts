@@ -20,12 +20,12 @@ const FAULTLESS: Bounds = {
   freezes: 0,
 };
 
-const PROTECTED: Bounds = { ...FAULTLESS, waitUntilClear: true, leaseMs: 20, dockedLeaseMs: 900 };
+const WITH_LANE: Bounds = { ...FAULTLESS, hasLane: true, leaseMs: 20, dockedLeaseMs: 900 };
 
-const STALLED: Bounds = { ...PROTECTED, start: 'stalled', requests: 1, crashes: 1 };
+const STALLED: Bounds = { ...WITH_LANE, start: 'stalled', requests: 1, crashes: 1 };
 /** Whole turns, in which a wait outlasts a lease and the replacement of the token. */
 const TURNS: Bounds = {
-  ...PROTECTED,
+  ...WITH_LANE,
   leaseMs: 2410,
   dockedLeaseMs: 9000,
   crashes: 1,
@@ -43,7 +43,7 @@ const HUB_WAITS: Bounds = { ...HUB, robots: 2, dockedLeaseMs: 9000, waits: 2, de
 const WITHOUT_HUB: Bounds = { ...HUB_WAITS, start: 'without-hub', requests: 1 };
 const WITH_HUB: Bounds = { ...WITHOUT_HUB, start: 'with-hub' };
 const REMOVED: Bounds = { ...WITHOUT_HUB, robots: 3, start: 'removed' };
-const LANE = { waitUntilClear: true } as const;
+const LANE = { hasLane: true } as const;
 
 /** Deep enough for anything without time-outs: the search ends by itself. */
 const TO_THE_END = 100;
@@ -52,7 +52,6 @@ function round(name: string, depth: number, bounds: Bounds): Round {
   return { name, bounds, depth };
 }
 
-/** The occupancy record would hide a violation of S1, so most faults are tried without it too. */
 const HUB_ROUNDS: readonly Round[] = [
   round('hub-order', TO_THE_END, { ...HUB, robots: 2, requests: 4 }),
   round('hub-frames', 9, { ...HUB, losses: 1, timeOuts: 1, freezes: 1 }),
@@ -66,11 +65,10 @@ const HUB_ROUNDS: readonly Round[] = [
   }),
   round('hub-two-tokens', 8, { ...HUB, start: 'two-tokens', losses: 1, timeOuts: 1 }),
   round('hub-waits', 5, { ...HUB_WAITS, robots: 3, crashes: 1 }),
-  round('hub-restarts', 6, { ...WITHOUT_HUB, crashes: 2 }),
   round('hub-lane', 6, { ...HUB_WAITS, ...LANE, crashes: 1 }),
-  round('hub-lane-restarts', 6, { ...WITHOUT_HUB, ...LANE, crashes: 2 }),
+  round('hub-restarts', 6, { ...WITHOUT_HUB, ...LANE, crashes: 2 }),
   round('hub-lane-frames', 9, {
-    ...PROTECTED,
+    ...WITH_LANE,
     guard: 'hub',
     robots: 2,
     start: 'stalled',
@@ -87,8 +85,7 @@ const HUB_ROUNDS: readonly Round[] = [
   round('hub-remove', 5, { ...WITH_HUB, ...LANE, robots: 3, changes: 2 }),
   round('hub-repairs', 5, { ...WITH_HUB, repairs: 2 }),
   round('hub-adopt', 6, { ...WITH_HUB, ...LANE, start: 'adopting', otherGuards: 3 }),
-  round('hub-return', 5, { ...WITHOUT_HUB, otherGuards: 3 }),
-  round('hub-lane-return', 5, { ...WITHOUT_HUB, ...LANE, otherGuards: 3 }),
+  round('hub-return', 5, { ...WITHOUT_HUB, ...LANE, otherGuards: 3 }),
   round('hub-holds', 12, { ...HUB, robots: 2, requests: 1, losses: 1, holds: 3 }),
   round('hub-hold-waits', 6, { ...HUB_WAITS, requests: 1, holds: 2, crashes: 1, otherGuards: 1 }),
 ];
@@ -146,13 +143,13 @@ export const ROUNDS: readonly Round[] = [
   },
   {
     name: 'occupied',
-    bounds: { ...PROTECTED, start: 'occupied', requests: 1, crashes: 1, timeOuts: 2 },
+    bounds: { ...WITH_LANE, start: 'occupied', requests: 1, crashes: 1, timeOuts: 2 },
     depth: 10,
   },
   {
     name: 'occupied-passive',
     bounds: {
-      ...PROTECTED,
+      ...WITH_LANE,
       start: 'occupied',
       guard: 'robots',
       requests: 1,
@@ -183,7 +180,7 @@ export const ROUNDS: readonly Round[] = [
   },
   {
     name: 'failed-saves',
-    bounds: { ...PROTECTED, robots: 2, failedDisks: 1, crashes: 1, timeOuts: 1 },
+    bounds: { ...WITH_LANE, robots: 2, failedDisks: 1, crashes: 1, timeOuts: 1 },
     depth: 12,
   },
   {

@@ -114,9 +114,7 @@ export class SwarmModel implements Model {
         id: `r${robot + 1}`,
         rank: robot + 1,
       })),
-      pads: [
-        { id: 'p1', guard: bounds.guard, ...(bounds.waitUntilClear && { waitUntilClear: true }) },
-      ],
+      pads: [{ id: 'p1', guard: bounds.guard }],
     };
     this.members = bounds.robots + Number(hasController(bounds));
     const { roster } = this;
@@ -193,9 +191,10 @@ export class SwarmModel implements Model {
     return 'S5: a robot relies on a docked lease that is on no disk';
   }
 
-  /** Checks S10. After a release, the operator is responsible for the pad being clear. */
+  /** Checks S10. A repair gives up the robots' records, so it does not hold for a passive pad then. */
   #floorViolation(state: Int32Array): string | null {
-    if (remainingBudget(state[AT.more]!, RELEASE) < this.bounds.releases) return null;
+    const isPassive = this.bounds.guard === 'robots';
+    if (isPassive && this.#positions(state).some(({ side }) => side)) return null;
     let bodies = 0;
     let recorded = 0;
     for (let member = 0; member < this.members; member += 1) {

@@ -164,7 +164,7 @@ class WarmUp {
     const { locals } = this.#model;
     this.#step(0, ACTION.want);
     this.#runUntil(() => this.#inFlight.length === 0 && locals.untilMs[this.#members[0]!]! > 0);
-    if (this.#model.bounds.waitUntilClear) this.#step(0, ACTION.dock);
+    if (this.#model.bounds.hasLane) this.#step(0, ACTION.dock);
     this.#runUntil(() => this.#inFlight.length === 0);
   }
 
