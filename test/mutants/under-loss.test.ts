@@ -23,7 +23,6 @@ const SITE = {
   speed: 1,
   timing: 'wifi',
   for: '20m',
-  waitUntilClear: true,
   padSensors: false,
   padRelays: false,
   minimalPrograms: true,
@@ -59,7 +58,6 @@ const CASES: Record<string, Case> = {
       '90s, crash: p1, for: 5s',
       '96s, charge-robot: r2',
     ],
-    { waitUntilClear: false },
   ],
   'presence-not-recorded': [[...PUT_ON_PAD, '2m, switch-off: r1']],
   'presence-not-announced': [PUT_ON_PAD],
@@ -78,14 +76,11 @@ const CASES: Record<string, Case> = {
     ],
   ],
   'robot-clears-another': [[...DIES_ON_ITS_WAY, '2m, carry: r3, pad: p1', '3m, release-robot: r3']],
-  'sensor-clears-unfelt-robot': [DIES_ON_ITS_WAY, { padSensors: true }],
-  'sensor-ignores-answer': [
+  'open-sensor-clears': [
     [SETS_OUT, '82s, release-robot: r1', '85.8s, switch-off: r1'],
     { padSensors: true, leave: '4s' },
   ],
-  'release-ignores-objection': [
-    [...STUCK, '40s, release-pad: p1', '3m, release-pad: p1', '180.1s, switch-off: r1'],
-  ],
+  'plain-release-clears': [[...DIES_ON_ITS_WAY, '36s, ignore-alarms: all', '3m, release-pad: p1']],
   'statement-clears-a-later-stay': [
     [
       SETS_OUT,

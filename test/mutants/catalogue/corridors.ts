@@ -39,4 +39,25 @@ export const WAY: readonly Mutant[] = [
     replace: 'if (setsOut && this.corridors.length > 9) this.waiting = command;',
     hunt: within(3, RING),
   },
+  {
+    name: 'corridor-forgets',
+    rule: 'a corridor records a robot from the grant, as a pad does',
+    endangers: 'S10',
+    file: 'src/protocol/block.ts',
+    find: 'const isRecorded =',
+    replace:
+      'if (this.context.roster.pads[this.pad]!.corridor) return null;\n    const isRecorded =',
+    hunt: null,
+    test: ['test/src/protocol/block.test.ts', 'guards a corridor'],
+  },
+  {
+    name: 'expired-corridor-released-early',
+    rule: 'a robot releases an expired corridor lease only once its body is through',
+    endangers: 'S10',
+    file: 'src/roles/robot/corridor-route.ts',
+    find: "if (!this.isUnderWay) {\n      this.isBeyond = place === 'docked';",
+    replace: "{\n      if (!this.isUnderWay) this.isBeyond = place === 'docked';",
+    hunt: null,
+    test: ['test/src/roles/corridor-route.test.ts', 'released only once the robot is out'],
+  },
 ];

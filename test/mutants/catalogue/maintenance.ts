@@ -6,12 +6,12 @@ const RESTARTS = 'test/sim/maintenance.test.ts';
 export const MAINTENANCE: readonly Mutant[] = [
   {
     name: 'left-robot-ignored',
-    rule: 'with waitUntilClear, a pad admits no robot while another may still be on it',
+    rule: 'a pad admits no robot while another may still be on it',
     endangers: 'S10',
     file: 'src/protocol/block.ts',
-    find: 'this.waitsUntilClear && others.length > 0',
+    find: 'record.occupants.some(({ robot }) => robot !== asking)',
     replace: 'false',
-    hunt: within(10, { ...PASSIVE, ...only('dead-on-pad'), speed: 60, waitUntilClear: true }),
+    hunt: within(10, { ...PASSIVE, ...only('dead-on-pad'), speed: 60 }),
   },
   {
     name: 'left-robot-not-asked',

@@ -4,6 +4,7 @@ import { type Mutant, within } from '../mutant.ts';
 const FLOOR = 'test/sim/clear-floor.test.ts';
 const REMOVALS = 'test/src/protocol/removals.test.ts';
 const RESCUE = 'test/sim/rescue.campaign.test.ts';
+const RULE = 'test/src/protocol/block.test.ts';
 const BLOCK = 'test/sim/block-working.test.ts';
 
 const PEOPLE = within(60, {
@@ -11,7 +12,6 @@ const PEOPLE = within(60, {
   speed: 10,
   forMs: 1_200_000,
   faults: ['people'],
-  waitUntilClear: true,
   padSensors: false,
   padRelays: false,
   minimalPrograms: true,
@@ -23,7 +23,7 @@ export const OCCUPANCY: readonly Mutant[] = [
     rule: 'a robot releases an expired entry only once its body is clear',
     endangers: 'S10',
     file: 'src/protocol/turn.ts',
-    find: 'if (entry && !isCorridor(context.roster, pad)) this.unreleased = entry.fence;',
+    find: 'if (this.entry) this.unreleased = this.entry.fence;',
     replace: '',
     hunt: null,
   },
@@ -106,33 +106,33 @@ export const OCCUPANCY: readonly Mutant[] = [
   },
   {
     name: 'robot-clears-another',
-    rule: 'with waitUntilClear, a robot that claims the pad clears no other robot',
+    rule: 'a robot that claims the pad clears no other robot',
     endangers: 'S10',
     file: 'src/protocol/block.ts',
-    find: 'const felt = this.feel(!isInLane);',
-    replace: 'const felt = this.feel(!isInLane); record.clear((each) => each.robot !== robot);',
+    find: 'if (!isElsewhere) ',
+    replace: 'record.clear((each) => each.robot !== robot); if (!isElsewhere) ',
     hunt: null,
     test: [BLOCK, 'does not clear the record of a silent one'],
   },
   {
-    name: 'sensor-clears-unfelt-robot',
-    rule: 'a sensor clears only a robot that it has felt',
-    endangers: 'S10',
-    file: 'src/protocol/pad-sensor.ts',
-    find: 'this.isOpen && !isUnfelt',
-    replace: 'this.isOpen',
-    hunt: null,
-    test: [BLOCK, 'a robot that dies on its way'],
-  },
-  {
-    name: 'release-ignores-objection',
-    rule: 'a release does not clear a robot that still announces itself',
+    name: 'open-sensor-clears',
+    rule: 'a contact sensor that is open clears no robot',
     endangers: 'S10',
     file: 'src/protocol/block.ts',
-    find: 'this.waitsUntilClear && this.presence.isOn(this.pad, robot)',
-    replace: 'false',
+    find: 'this.hasSensor = hasSensor;',
+    replace: 'this.hasSensor = hasSensor; if (contact === false) this.record.clear(() => true);',
     hunt: null,
-    test: [BLOCK, 'a release leaves a robot'],
+    test: [RULE, 'a sensor that opens'],
+  },
+  {
+    name: 'plain-release-clears',
+    rule: 'a release that names no robot clears none',
+    endangers: 'S10',
+    file: 'src/protocol/member.ts',
+    find: 'acceptor?.revoke();',
+    replace: 'acceptor?.revoke(); pads[input.pad]?.acceptor?.record.clear(() => true);',
+    hunt: null,
+    test: [RULE, 'a release that names no robot'],
   },
   {
     name: 'statement-clears-a-later-stay',

@@ -7,9 +7,9 @@ export const ORDER: readonly Mutant[] = [
     rule: '9.1: every entry takes a new fence',
     endangers: 'L1',
     file: 'src/protocol/turn.ts',
-    find: '    const fence = token.advance();\n    if (context.roster.pads[pad]!.waitUntilClear) this.firstFence ??= fence;\n    this.entry = new Entry(context, pad, fence, token.held!.released, view.silence.waitedMs);\n',
+    find: '    const fence = token.advance();\n    this.firstFence ??= fence;\n    this.entry = new Entry(context, pad, fence, token.held!.released, view.silence.waitedMs);\n',
     replace:
-      '    const fence = token.held!.released ? token.held!.fence : token.advance();\n    if (context.roster.pads[pad]!.waitUntilClear) this.firstFence ??= fence;\n    this.entry = new Entry(context, pad, fence, null);\n',
+      '    const fence = token.held!.released ? token.held!.fence : token.advance();\n    this.firstFence ??= fence;\n    this.entry = new Entry(context, pad, fence, null);\n',
     hunt: within(10, { ...only('crash'), ...HARDY, robots: 3, speed: 600 }),
   },
   {
