@@ -36,17 +36,11 @@ function rowOf(week: Scenario) {
 
 const percent = (share: number): string => (100 * share).toFixed(2);
 
-/** The week of `roost compare policies --robots 17`, with the pad protected as by `roost init`. */
-function protectedWeek(seed: number): Scenario {
-  const week = weekWith(RECOMMENDED_CHARGING, { ...WEEK, seed });
-  return { ...week, waitUntilClear: true };
-}
-
-/** That week with and without top-ups, and under both dispatchers. */
+/** The week of `roost compare policies --robots 17` with and without top-ups, and under both dispatchers. */
 export async function policies(): Promise<Figure[]> {
   const weeks = UNTUNED_SEEDS.map((seed) => {
-    const week = protectedWeek(seed);
-    const before = rowOf({ ...weekOf('level', { ...WEEK, seed }), waitUntilClear: true });
+    const week = weekWith(RECOMMENDED_CHARGING, { ...WEEK, seed });
+    const before = rowOf(weekOf('level', { ...WEEK, seed }));
     const dispatchers = DISPATCHERS.map(({ variant }) =>
       dispatcherRow(week, DOCKING_BUDGET * before.visits, variant),
     );

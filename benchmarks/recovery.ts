@@ -1,10 +1,10 @@
 /**
  * Measures how long a waiting robot needs to get the pad after other members were killed with
- * SIGKILL. Leases last 2 s, except in one case with a longer docked lease. The robots move
- * instantly and act only on command, so every run of a case starts the same way.
+ * SIGKILL. The robots move instantly and act only on command, so every run of a case starts the
+ * same way.
  *
- * Targets: three heartbeats plus one election if the pad was empty, the lease's end plus 0.2 s if
- * the robot on the pad was killed, and no delay if that robot restarts.
+ * Targets: three heartbeats plus one election if the pad was empty, and no delay if the robot on
+ * the pad restarts.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -32,7 +32,6 @@ export async function recovery(): Promise<Figure[]> {
       await killIdle(swarm, times, 'after kill -9 of the idle holder', [HOLDER]);
       await killIdle(swarm, times, 'after kill -9 of the leader', [LEADER]);
       await killIdle(swarm, times, 'after kill -9 of leader and idle holder', [HOLDER, LEADER]);
-      await killInside(swarm, times, 'lease');
       progress(`recovery ${run}/${RUNS}`);
     }
     check(swarm);
@@ -44,20 +43,6 @@ export async function recovery(): Promise<Figure[]> {
     for (let run = 1; run <= RUNS; run += 1) {
       await restartInside(swarm, times);
       progress(`restart ${run}/${RUNS}`);
-    }
-    check(swarm);
-  });
-  // Short enough to wait for: the time past its end does not depend on its length.
-  const docked = {
-    name: 'docked',
-    robots: ROBOTS,
-    timing: '{ profile: lan, dockedLeaseMs: 6000 }',
-  };
-  await withContenders('told', docked, async (swarm) => {
-    swarm.startAll();
-    for (let run = 1; run <= RUNS; run += 1) {
-      await killInside(swarm, times, 'docked lease');
-      progress(`docked ${run}/${RUNS}`);
     }
     check(swarm);
   });
@@ -132,25 +117,6 @@ async function killIdle(
   const killedAtMs = monoMs();
   await swarm.kill(...victims);
   note(times, name, (await enter(swarm, NEXT)) - killedAtMs);
-  await leave(swarm, NEXT);
-}
-
-/** The robot on the pad is killed while another one waits. */
-async function killInside(swarm: Swarm, times: Times, lease: string): Promise<void> {
-  await settle(swarm);
-  await enter(swarm, HOLDER);
-  const next = enter(swarm, NEXT);
-  await sleep(200 + Math.random() * 800);
-  await swarm.kill(HOLDER);
-  const enteredAtMs = await next;
-  const until = swarm
-    .lines()
-    .findLast(({ from, event }) => from === HOLDER && (event === 'enter' || event === 'renew'))!;
-  note(
-    times,
-    `after kill -9 on the pad, from the expiry of the ${lease}`,
-    enteredAtMs - until.until!,
-  );
   await leave(swarm, NEXT);
 }
 

@@ -10,14 +10,22 @@ export interface Column {
 
 /** A row for each figure: medians, and in brackets how many times that of the first system. */
 export function comparison([ours, ...others]: readonly [Column, ...Column[]]): string {
-  const rows = ours.figures.map(({ name, unit, median }, at) => [
-    unit === '1' ? name : `${name}, ${unit}`,
-    short(median),
-    ...others.map(({ figures }) => {
-      const other = figures[at]?.median;
-      return other === undefined ? '' : `${short(other)} (${ratio(other / median)})`;
-    }),
-  ]);
+  const longest = others.reduce(
+    (all, { figures }) => (figures.length > all.length ? figures : all),
+    ours.figures,
+  );
+  const rows = longest.map(({ name, unit }, at) => {
+    const own = ours.figures[at]?.median;
+    return [
+      unit === '1' ? name : `${name}, ${unit}`,
+      own === undefined ? '' : short(own),
+      ...others.map(({ figures }) => {
+        const other = figures[at]?.median;
+        if (other === undefined) return '';
+        return own === undefined ? short(other) : `${short(other)} (${ratio(other / own)})`;
+      }),
+    ];
+  });
   return markdown([['', ours.system, ...others.map(({ system }) => system)], ...rows]);
 }
 

@@ -36,14 +36,10 @@ export async function startRoost(robots: number): Promise<Servers> {
   };
 }
 
-/** The same without a broker. `roost init` sets `waitUntilClear`, which adds two saves to a hand-over. */
-export async function startRoostOverUdp(
-  robots: number,
-  { waitUntilClear = false } = {},
-): Promise<Servers> {
-  const pad = waitUntilClear ? ', waitUntilClear: true' : '';
+/** The same without a broker. */
+export async function startRoostOverUdp(robots: number): Promise<Servers> {
   const swarm = new Swarm(
-    { name: 'locks', speed: 6000, robots, pad, radio: await udpRadioOf(robots) },
+    { name: 'locks', speed: 6000, robots, radio: await udpRadioOf(robots) },
     null,
   );
   swarm.start('p1');

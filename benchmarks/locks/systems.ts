@@ -21,12 +21,11 @@ export interface System {
 
 /** Redlock's page wants five masters; what one alone costs says what they do. */
 export const SYSTEMS: readonly System[] = [
-  { name: 'Roost, MQTT', client: 'roost', start: () => startRoost(CLIENTS) },
-  { name: 'Roost, UDP', client: 'roost', start: () => startRoostOverUdp(CLIENTS) },
+  { name: 'Roost, MQTT', client: 'roost', start: () => startRoost(CLIENTS), waitsForHolder: true },
   {
-    name: 'Roost, UDP, waitUntilClear',
+    name: 'Roost, UDP',
     client: 'roost',
-    start: () => startRoostOverUdp(CLIENTS, { waitUntilClear: true }),
+    start: () => startRoostOverUdp(CLIENTS),
     waitsForHolder: true,
   },
   { name: 'Redlock', client: 'redlock', start: () => startRedis(5) },
