@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { FROZEN_ON_PAD, type TraceLine } from './judge.ts';
+import { isLeftOnPad } from './attendant.ts';
+import { byTime, FROZEN_ON_PAD, type TraceLine } from './judge.ts';
 import { type Swarm, withSwarm } from './swarm.ts';
 
 /** A robot falls asleep while it charges. On a busy machine it may have left by then: another does. */
@@ -14,16 +15,15 @@ async function freezeInside(swarm: Swarm): Promise<{ sleeper: string; asleep: nu
   }
 }
 
-/** Freezes a charging robot until another has entered. Returns the reason with which the thawed robot exits. */
-async function sleepThroughLease(swarm: Swarm, moment: 'occupied' | 'any'): Promise<string> {
+/** Freezes a charging robot until its pad reports it. Returns the reason with which the thawed robot exits. */
+async function sleepThroughLease(swarm: Swarm): Promise<string> {
   const { sleeper, asleep } = await freezeInside(swarm);
-  const isNext = ({ event, from }: TraceLine) => event === 'enter' && from !== sleeper;
-  const exitOf = (robot: string) => (line: TraceLine) =>
-    line.event === 'exit' && line.from === robot;
-  const next = await swarm.line('another robot enters', isNext, asleep);
-  if (moment === 'any') await swarm.line(`${next.from} leaves`, exitOf(next.from), asleep);
+  await swarm.line('the pad reports it', isLeftOnPad, asleep);
+  const entries = swarm.lines().filter(({ event }) => event === 'enter');
+  expect(byTime(entries).at(-1)!.from).toBe(sleeper);
   swarm.thaw(sleeper);
-  const exit = await swarm.line(`${sleeper} leaves`, exitOf(sleeper), asleep);
+  const leaves = ({ event, from }: TraceLine) => event === 'exit' && from === sleeper;
+  const exit = await swarm.line(`${sleeper} leaves`, leaves, asleep);
   await swarm.entries(1, swarm.busy, asleep);
   return exit.reason!;
 }
@@ -42,12 +42,9 @@ test.concurrent.each(['controller', 'robots'] as const)(
     await withSwarm(options, async (swarm) => {
       swarm.startAll();
       await swarm.entries(1);
-      // The robot on the pad sleeps through its lease: once awake while another one is there, once while nobody is.
-      for (const moment of ['occupied', 'any'] as const) {
-        // If the signal arrives just as the charge ends, the robot reports that end instead.
-        const endsByLease = async () => (await sleepThroughLease(swarm, moment)) === 'lease-over';
-        await swarm.until('a thawed robot exits with lease-over', endsByLease);
-      }
+      // If the signal arrives just as the charge ends, the robot reports that end instead.
+      const endsByLease = async () => (await sleepThroughLease(swarm)) === 'lease-over';
+      await swarm.until('a thawed robot exits with lease-over', endsByLease);
 
       // The leader sleeps until there is another.
       await swarm.leads(leader);

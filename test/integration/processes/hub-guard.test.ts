@@ -35,7 +35,11 @@ test('a charge outlasts the hub, both robots continue without it, and so do the 
     await swarm.entries(2);
 
     swarm.start('p1');
+    // If r2 died during its own turn, the pad would stay closed.
+    const finishAgain = swarm.holdCharge('r1');
+    await swarm.line('r1 renews', ({ event, from }) => event === 'renew' && from === 'r1');
     await swarm.kill('r2');
+    finishAgain();
     await swarm.entries(2, ['r1']);
   }));
 

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
+import { continueWithout } from './attendant.ts';
 import { type Swarm, withSwarm } from './swarm.ts';
 
-/** The swarm goes on without these, and with them when they are back. */
+/** The swarm continues without these once they are out of the way, and with them when they are back. */
 async function killAndRestart(swarm: Swarm, ...ids: string[]): Promise<void> {
   const before = swarm.mark();
   await swarm.kill(...ids);
-  await swarm.entries(1, swarm.busyBut(...ids), before);
+  await continueWithout(swarm, ids, before);
   const again = swarm.mark();
   for (const id of ids) swarm.start(id);
   await swarm.entries(1, swarm.busy, again);
@@ -15,7 +16,7 @@ test.concurrent.each(['controller', 'robots'] as const)(
   'charging continues after kill -9 of the token holder, the occupant or the leader, with guard: %s',
   async (guard) => {
     // Two robots that never charge leave the pad free now and then, so that the token can rest.
-    const options = { name: `kill-${guard}`, guard, tireless: ['r4', 'r5'] };
+    const options = { name: `kill-${guard}`, guard, tireless: ['r4', 'r5'], telemetry: true };
     await withSwarm(options, async (swarm) => {
       swarm.startAll();
       await swarm.entries(1);

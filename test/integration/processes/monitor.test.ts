@@ -7,6 +7,7 @@ import type { Page } from 'playwright-core';
 import { expect, type TestContext, test } from 'vitest';
 import { chromiumForFile, openPage, picture } from '../../support/browser.ts';
 import { until } from '../../support/until.ts';
+import { continueWithout } from './attendant.ts';
 import type { TraceLine } from './judge.ts';
 import { look, startMonitor, TOKEN, wronglyShown } from './monitored.ts';
 import { monoMs, PATIENT, type Swarm, type SwarmOptions, withSwarm } from './swarm.ts';
@@ -81,15 +82,14 @@ async function isShown({ swarm, page }: Stage, context: TestContext): Promise<vo
   await attach(context, page, 'monitor-eight-processes');
 }
 
-/** It appears as an alarm, and then as the next entry; when the robot is back the alarm goes. */
+/** It appears as an alarm, and once the robot is moved as the next entry; when the robot is back the alarm goes. */
 async function aKillOnThePad({ swarm, page }: Stage, context: TestContext): Promise<void> {
   const inside = await swarm.someoneInside();
   const killed = swarm.mark();
   await swarm.kill(inside);
   await alarmOf(page, inside).first().waitFor();
   await attach(context, page, 'monitor-killed-on-the-pad');
-  const isNext = ({ event, from }: TraceLine) => event === 'enter' && from !== inside;
-  await swarm.line('somebody else enters', isNext, killed);
+  await continueWithout(swarm, [inside], killed);
   await soon('it is shown on the pad', async () => {
     const { occupant } = await look(page);
     return occupant !== null && occupant !== inside;

@@ -75,7 +75,7 @@ radio: ${link}
 telemetry: ${link}
 timing: wifi
 robots: [${robots.join(', ')}]
-pads: [{ id: p1, board: virtual, waitUntilClear: true }]
+pads: [{ id: p1, board: virtual }]
 `,
   );
   await roost('keygen', 'swarm.key');

@@ -1,4 +1,4 @@
-/** A pad that waits until it is clear, in a swarm with members of former releases. */
+/** A pad that keeps a silent occupant, in a swarm with members of former releases. */
 
 import { expect, test } from 'vitest';
 import { RELEASES } from '../../released/releases.ts';
@@ -12,9 +12,6 @@ const OPTIONS = {
   telemetry: true,
   traceFrames: true,
 };
-
-/** Releases before 0.4.0 refuse the setting. */
-const current: Launch = (id, args) => roost(id, [...args, '--set', 'pads.p1.waitUntilClear=true']);
 
 async function dockFirstRobot(swarm: Swarm): Promise<void> {
   swarm.holdCharge('r1');
@@ -35,7 +32,7 @@ test.concurrent.each(RELEASES)(
   'a robot of $name waits until a silent occupant has left',
   async (release) => {
     const former = programOf(release);
-    const launch: Launch = (id, args) => (id === 'r2' ? former : current)(id, args);
+    const launch: Launch = (id, args) => (id === 'r2' ? former : roost)(id, args);
     await withSwarm({ ...OPTIONS, launch }, async (swarm) => {
       await dockFirstRobot(swarm);
       const mark = swarm.mark();
@@ -55,7 +52,7 @@ test.concurrent.each(RELEASES)(
   'a robot leaves if a controller of $name falls silent',
   async (release) => {
     const former = programOf(release);
-    const launch: Launch = (id, args) => (id === 'p1' ? former : current)(id, args);
+    const launch: Launch = (id, args) => (id === 'p1' ? former : roost)(id, args);
     await withSwarm({ ...OPTIONS, launch }, async (swarm) => {
       await dockFirstRobot(swarm);
       const mark = swarm.mark();
@@ -70,7 +67,7 @@ test.concurrent.each(RELEASES.filter(hasDockedLease))(
   'members of $name respect a held robot that only guesses its place',
   async (release) => {
     const former = programOf(release);
-    const launch: Launch = (id, args) => (id === 'r1' ? current : former)(id, args);
+    const launch: Launch = (id, args) => (id === 'r1' ? roost : former)(id, args);
     await withSwarm({ ...OPTIONS, launch }, async (swarm) => {
       await dockFirstRobot(swarm);
       const client = await swarm.connect();

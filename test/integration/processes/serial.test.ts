@@ -6,8 +6,21 @@
  */
 
 import { expect, test } from 'vitest';
-import { compare } from './judge.ts';
-import { withSwarm } from './swarm.ts';
+import { isLeftOnPad } from './attendant.ts';
+import { byTime } from './judge.ts';
+import { type Swarm, withSwarm } from './swarm.ts';
+
+/** Silences a robot on the pad, which then admits no other robot and reports this one. */
+async function silenceOnPad(swarm: Swarm, id: string, silence: () => unknown): Promise<void> {
+  const finishCharge = swarm.holdCharge(id);
+  await swarm.line(`${id} renews`, ({ event, from }) => event === 'renew' && from === id);
+  const entry = swarm.entryOf(id);
+  await silence();
+  finishCharge();
+  await swarm.line(`the pad reports ${id}`, isLeftOnPad, entry);
+  const entries = swarm.lines().filter(({ event }) => event === 'enter');
+  expect(byTime(entries).at(-1)!.from).toBe(id);
+}
 
 test.concurrent.each([
   [5, 'transparent', 'hc12'],
@@ -29,29 +42,15 @@ test.concurrent.each([
       swarm.startAll();
       await swarm.entries(1, swarm.busy, 0);
 
-      const killed = await swarm.someoneInside();
-      await swarm.kill(killed);
-      await swarm.entries(1, swarm.busyBut(killed));
-      swarm.start(killed);
+      await silenceOnPad(swarm, 'r1', () => swarm.kill('r1'));
+      swarm.start('r1');
 
       await swarm.ether.send('loss 20');
       await swarm.entries(1);
       await swarm.ether.send('loss 0');
 
-      const unplugged = await swarm.someoneInside();
-      await swarm.ether.send(`unplug ${unplugged}`);
-      const deaf = swarm.mark();
-      await swarm.entries(1, swarm.busyBut(unplugged));
-      // A robot without a radio stays off the pad. Only a grant from before the first other entry can have reached it.
-      const entries = swarm
-        .lines()
-        .slice(deaf)
-        .filter(({ event }) => event === 'enter');
-      const granted = entries.sort((a, b) => compare(a.fence!, b.fence!)).map(({ from }) => from);
-      expect(granted.slice(granted.findIndex((robot) => robot !== unplugged))).not.toContain(
-        unplugged,
-      );
-      await swarm.ether.send(`plug ${unplugged}`);
+      await silenceOnPad(swarm, 'r2', () => swarm.ether.send('unplug r2'));
+      await swarm.ether.send('plug r2');
 
       await swarm.ether.send('jam 7s');
       await swarm.entries(1);

@@ -244,7 +244,6 @@ test('starts a swarm that was shut down', async () => {
 
 test('a docked robot keeps its charge while --monitor restarts it', async () => {
   edit('speed: 1500, battery: 40', 'speed: 1, battery: 20');
-  edit('id: p1,', 'id: p1, waitUntilClear: true,');
   await flash();
   const charging = () => ['r3', 'r4'].find((id) => states.get(id)?.phase === 'charging');
   await poll('a robot charges', () => charging() !== undefined);
