@@ -7,7 +7,7 @@ export const INJECTED_FAULTS = {
   delay: 'frames are delayed and reordered',
   freeze: 'the robot on the pad freezes temporarily, then resumes without noticing the pause',
   partition: 'the robot on the pad and some other members are temporarily cut off from the rest',
-  crash: 'the robot on the pad crashes permanently',
+  crash: 'the robot on the pad crashes permanently, and a person removes it',
   restart: 'the robot on the pad crashes and restarts, losing its in-memory state',
   'coordinator-crash':
     "the coordinator (the central queue, Roost's leader, or otherwise a waiting robot) crashes permanently",

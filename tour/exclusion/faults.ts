@@ -109,6 +109,7 @@ function injectFault(
       return () => group.thaw(holder);
     case 'crash':
       contest.crash(holder);
+      group.reportMoved?.(holder);
       return null;
     case 'restart':
       contest.crash(holder);

@@ -1,7 +1,7 @@
 /**
- * The clock drift experiment. A lease ends on two clocks: the pad's, which then admits the next
- * robot, and the robot's, which must have left by then. The pad's may be fast by a fraction rho and
- * the robot's slow by as much, so the robot leaves early by about 2 rho of the lease.
+ * The clock drift experiment. A lease ends on two clocks: the pad's, which then cuts the power, and
+ * the robot's, which must have left by then. The pad's may be fast by a fraction rho and the robot's
+ * slow by as much, so the robot leaves early by about 2 rho of the lease.
  */
 
 import { columns } from '../../sim/report/columns.ts';
@@ -22,12 +22,11 @@ interface Lease {
 
 const ROBOTS = 3;
 const SLOW = 0;
-const NEXT = 1;
 
 /**
  * A robot with the slowest allowed clock enters the pad and freezes, so it does not renew its
- * lease. The next robot waits, and all other clocks are the fastest allowed. Returns how long both
- * believed that they held the pad, in true milliseconds. A negative result is the gap between them.
+ * lease. All other clocks are the fastest allowed. Returns how long the robot relied on the lease
+ * after the pad had ended it, in true milliseconds. A negative result is the margin.
  */
 export function overlapMs(
   crypto: Crypto,
@@ -36,30 +35,30 @@ export function overlapMs(
 ): number {
   const world = worldOf(ROBOTS, seed, { leaseMs, drift: believedDrift });
   const { schedule } = world;
-  const enteredMs: number[] = [];
-  const leftMs: number[] = [];
+  let leftMs: number | undefined;
+  let endedMs: number | undefined;
   const listener = {
-    onEnter(robot: number): void {
-      enteredMs[robot] ??= schedule.nowMs;
-      if (robot === SLOW) schedule.after(0, () => group.freeze(SLOW));
-    },
-    onExit(robot: number): void {
-      leftMs[robot] ??= schedule.nowMs;
+    onEnter: () => schedule.after(0, () => group.freeze(SLOW)),
+    onExit(): void {
+      leftMs ??= schedule.nowMs;
     },
   };
   const group = roostGroup(crypto, world, listener, {
-    prepare({ hosts }) {
+    prepare({ hosts, observers }) {
+      observers.push({
+        onEvent(_, { event }) {
+          if (event === 'release') endedMs ??= schedule.nowMs;
+        },
+      });
       for (const { index, clock } of hosts) clock.setRate(index === SLOW ? 1 - drift : 1 + drift);
     },
   });
   // A pad that has just started admits no robot for one lease.
   schedule.after(2 * leaseMs, () => group.request(SLOW));
-  schedule.after(2.1 * leaseMs, () => group.request(NEXT));
   schedule.run(4 * leaseMs);
-  const [endMs, nextMs] = [leftMs[SLOW], enteredMs[NEXT]];
-  if (endMs === undefined || nextMs === undefined)
-    throw new RangeError(`no second robot entered the pad with a lease of ${leaseMs} ms`);
-  return endMs - nextMs;
+  if (leftMs === undefined || endedMs === undefined)
+    throw new RangeError(`no lease of ${leaseMs} ms was granted and ended`);
+  return leftMs - endedMs;
 }
 
 const LEASES_MS = [2000, 15_000, 60_000];
@@ -84,6 +83,6 @@ export const drift: Experiment = {
       'overlap without guard',
       'overlap with guard',
     ];
-    return `Overlap of two consecutive leases, in milliseconds (a negative value is a gap):\n\n${columns(head, rows)}`;
+    return `Time that a robot relies on a lease after the pad has ended it, in milliseconds (a negative value is a margin):\n\n${columns(head, rows)}`;
   },
 };

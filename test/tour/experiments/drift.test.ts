@@ -4,11 +4,11 @@ import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { overlapMs } from '../../../tour/experiments/drift.ts';
 import { sampled } from '../../support/campaign.ts';
 
-/** Frames between the end of a lease and the next robot's entry take no longer. */
+/** The request, from which the robot times its lease, takes no longer to reach the pad. */
 const FRAMES_MS = 5;
 
 sampled(test).each([1, 2, 3, 4, 5, 6])(
-  'the guard time is just long enough to prevent overlapping leases (seed %i)',
+  'the guard time is just long enough for a lease to end first on the robot (seed %i)',
   (seed) => {
     const random = new RandomStream(seed, 'leases');
     const leaseMs = 2000 + random.below(30_000);

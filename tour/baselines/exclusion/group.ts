@@ -19,6 +19,8 @@ export interface ExclusionGroup {
   /** The robot leaves the pad. */
   release(robot: number): void;
   crash(station: number): void;
+  /** A person reports that a crashed robot is out of the way. No textbook algorithm has this input. */
+  reportMoved?(robot: number): void;
   /** Restarts a crashed station. */
   start(station: number): void;
   freeze(station: number): void;

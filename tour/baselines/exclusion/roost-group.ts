@@ -57,6 +57,8 @@ export function roostGroup(
     request: (robot) => setBattery(robot, EMPTY),
     release: (robot) => setBattery(robot, FULL),
     crash: (station) => host(station).crash('compared', false),
+    reportMoved: (robot) =>
+      host(world.robots).command('release', undefined, { moved: host(robot).name }),
     start: (station) => host(station).start(),
     freeze: (station) => host(station).freeze(),
     thaw: (station) => host(station).thaw(),
