@@ -54,12 +54,10 @@ export function chosenNumbering(file: FileFacts, sources: NumberSources): KnownN
     !(lock && isRenumberedBy(lock, members, listed, file.hasTelemetry));
   const known = combinedNumbering(sources, fits);
   if (known === null || known.isGiven || lock || file.hasDamagedLock) return known;
-  // No tool has ever numbered this swarm, so none will add or remove members for it. As in earlier
-  // releases, the owner may restart all members with an edit that could not work otherwise.
+  // Without a lock, too few robots may be left to confirm a removal, so the file's order applies.
   const isSure =
     sources.swarm || [sources.own, sources.others].some((one) => one && !one.isDoubtful);
-  const hasNewcomer = listed.some(({ id, added }) => !added && !has(known.members, id));
-  return !isSure || hasNewcomer || losesMajority(listed, known.members) ? null : known;
+  return !isSure || losesMajority(listed, known.members) ? null : known;
 }
 
 /** Whether a tool has replaced `known` on purpose, because robots could not charge with it. */

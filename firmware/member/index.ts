@@ -14,6 +14,7 @@ export { askNumbering, NO_ANSWER, type SwarmAnswer } from './ask-numbering.ts';
 export { type MemberEnd, type RunningMember, startMember } from './member.ts';
 export { MemberGroup } from './member-group.ts';
 export { systemPlatform } from './platform.ts';
+export { saveLock } from './save-lock.ts';
 export { loadStartConfig } from './start-config.ts';
 export {
   checkScope,

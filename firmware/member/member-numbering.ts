@@ -1,37 +1,59 @@
-/** The numbering that a running member reports, which follows the state that it saves. */
+/** The numbering that a running member reports and records, which follows the state that it saves. */
 
 import { type Durable, type MemberIndex, memberId } from '../../src/protocol/index.ts';
 import type { StateStore } from '../../src/runtime/durable-file.ts';
+import { errorMessage } from '../../src/runtime/format.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
 import { storedNumbering, withListedMembers } from '../config/stored-numbering.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
+import type { Log } from '../platform/log.ts';
+import { systemDisk } from '../store/disk.ts';
 import type { NumberingReport, NumberingSource } from '../telemetry/numbering-report.ts';
 import type { MemberResources } from './resources.ts';
+import { lockOwnNumbers } from './save-lock.ts';
 
 interface MemberNumberingOptions {
   readonly config: SwarmConfig;
   readonly self: MemberIndex;
   readonly resources: MemberResources;
+  readonly log: Log;
 }
 
 export class MemberNumbering implements NumberingSource {
   readonly ring: () => KeyRing;
   private readonly options: MemberNumberingOptions;
   private durable: Durable;
+  private mayLackLock: boolean;
 
   constructor(options: MemberNumberingOptions, ring: () => KeyRing) {
     this.options = options;
     this.ring = ring;
-    this.durable = options.resources.durable;
+    const { durable, platform, settings } = options.resources;
+    this.durable = durable;
+    // Flashing writes the lock of a board, and of a hub's file, whose trial must leave none.
+    const isFlashed = settings.configuration !== null || options.config.hub !== undefined;
+    this.mayLackLock = !isFlashed && platform.disk === systemDisk;
   }
 
   watch(store: StateStore): StateStore {
     return {
       save: (durable) => {
         this.durable = durable;
+        // Until the member has joined, its numbers are only a guess.
+        if (this.mayLackLock && durable.standing === 'member') this.writeLock();
         return store.save(durable);
       },
     };
+  }
+
+  private writeLock(): void {
+    const { config, self, log } = this.options;
+    this.mayLackLock = false;
+    try {
+      lockOwnNumbers(config, memberId(config.roster, self), this.durable);
+    } catch (error) {
+      log.warn(`cannot write members.lock: ${errorMessage(error)}`);
+    }
   }
 
   version(): number {

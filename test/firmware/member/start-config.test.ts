@@ -14,6 +14,7 @@ import { compiledPath } from '../../../firmware/config/compiled.ts';
 import { compileSwarm, loadSwarm, lockText, numberingOf } from '../../../firmware/config/index.ts';
 import { readState } from '../../../firmware/config/stored-numbering.ts';
 import { loadStartConfig } from '../../../firmware/member/index.ts';
+import { lockOwnNumbers } from '../../../firmware/member/save-lock.ts';
 import { withNumbering } from '../../../firmware/member/stored-members.ts';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { systemDisk } from '../../../firmware/store/disk.ts';
@@ -210,6 +211,39 @@ describe('a member with a new card', () => {
   });
 });
 
+test.each([
+  ['r0 r1 r2 p1', 'r1 r2 p1 r0'],
+  ['r1 r2 r3 p1', 'r1 r2 p1 r3'],
+  ['r1 r2 p0 p1', 'r1 r2 p1 p0'],
+])('without a lock, a new line in %s takes no number from a member', async (edited, order) => {
+  const machine = newMachine('r1 r2 p1');
+  await machine.start('r1');
+  machine.edit(edited);
+  for (const id of edited.split(' ')) expect(await machine.start(id), id).toBe(order);
+});
+
+describe('a member that has joined', () => {
+  const lockAs = (machine: Machine, id: string) =>
+    lockOwnNumbers(machine.load(), id, machine.stored(id)!);
+
+  test('writes a lock that numbers a new robot on another computer', async () => {
+    const [machine, card] = [newMachine('r1 r2 p1'), newMachine('r0 r1 r2 p1')];
+    await machine.start('r1');
+    lockAs(machine, 'r1');
+    cpSync(machine.lock, card.lock);
+    expect(await card.start('r0')).toBe('r1 r2 p1 r0');
+  });
+
+  test.each(['intact', 'damaged'])('keeps a lock that is %s', async (kind) => {
+    const text = kind === 'intact' ? otherLock('r2 r1 p1') : '<<<<<<< HEAD\n';
+    const machine = newMachine('r1 r2 p1');
+    await machine.start('r1');
+    writeFileSync(machine.lock, text);
+    lockAs(machine, 'r1');
+    expect(readFileSync(machine.lock, 'utf8')).toBe(text);
+  });
+});
+
 describe('the order of the lines applies', () => {
   test('after the state directory is deleted, although the lock remains', async () => {
     const machine = await afterUp('r1 r2 p1', 'r1');
@@ -219,17 +253,14 @@ describe('the order of the lines applies', () => {
     expect(await machine.start('r3')).toBe('r3 r2 p1');
   });
 
-  test.each(['r1 r2 r3 r4 p1', 'r1 r2 r3 p9', 'r2 p1'])(
-    'to %s in a swarm that no tool has numbered, until the edit is undone',
-    async (edited) => {
-      const machine = newMachine('r1 r2 r3 p1');
-      await machine.start('r2');
-      machine.edit(edited);
-      expect(await machine.start('r2')).toBe(edited);
-      machine.edit('r1 r2 r3 p1');
-      expect(await machine.start('r2')).toBe('r1 r2 r3 p1');
-    },
-  );
+  test('if most robots are deleted in a swarm without a lock, until the edit is undone', async () => {
+    const machine = newMachine('r1 r2 r3 p1');
+    await machine.start('r2');
+    machine.edit('r2 p1');
+    expect(await machine.start('r2')).toBe('r2 p1');
+    machine.edit('r1 r2 r3 p1');
+    expect(await machine.start('r2')).toBe('r1 r2 r3 p1');
+  });
 
   test.each(['r2 r1 p1 w1', 'r1 r2 r3 p1'])(
     'when flash starts a new swarm with %s, until the board is rolled back',
