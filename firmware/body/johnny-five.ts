@@ -7,12 +7,14 @@ import { basename } from 'node:path';
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
 import { MODELS } from '../../hardware/board/pins.ts';
 import type { Connection } from '../../hardware/link/connection.ts';
+import { listedRobots, memberId } from '../../src/protocol/index.ts';
+import { configError } from '../config/config-error.ts';
 import { isShippedBoard } from '../config/default-boards.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
 import { shownPath } from '../config/shown-path.ts';
-import type { WiredBoardConfig } from '../config/swarm-config.ts';
+import { isWired, type SwarmConfig, type WiredBoardConfig } from '../config/swarm-config.ts';
 import { BoardError } from '../platform/board-error.ts';
-import { type BodyContext, portsOf } from './context.ts';
+import { type BodyContext, portsOf, usablePads } from './context.ts';
 import type { BodyKind } from './kind.ts';
 
 /** The device of a Raspberry Pi's pins. */
@@ -87,6 +89,7 @@ export const johnnyFiveBody: BodyKind<WiredBoardConfig> = {
     board.kind === 'gpio' ? { path: GPIO_DEVICE } : { path: board.port, standIn: 'board' },
   ],
   async openRobot(board, context, onReport) {
+    requireOwnPad(context.config, memberId(context.config.roster, context.self));
     const connection = await connectionOf(board, context);
     context.onBoard?.(false);
     const { openRobotBody } = await import('../../hardware/robot-body.ts');
@@ -101,6 +104,29 @@ export const johnnyFiveBody: BodyKind<WiredBoardConfig> = {
     return openPadBody(connection, board.board as PadBoard, portsOf(context, onReport));
   },
 };
+
+export const OWN_PAD_FIX =
+  'give each shuttle a pad that no other robot uses, as in pads: [p1], or use a program that leaves the lane, as with roost init --board johnny-five';
+
+/** A shuttle only drives forward and back, so it never leaves the way to its pad to another robot. */
+export function isSharingShuttle(config: SwarmConfig, id: string): boolean {
+  const { boards, roster } = config;
+  if (!isWired(boards.get(id)!)) return false;
+  const own = usablePads(config, id);
+  return listedRobots(roster).some(
+    (other) =>
+      other.id !== id &&
+      boards.get(other.id)?.kind !== 'virtual' &&
+      usablePads(config, other.id).some((pad) => own.includes(pad)),
+  );
+}
+
+/** Throws ConfigError. The file itself stays valid, so that its other members and the tools run. */
+export function requireOwnPad(config: SwarmConfig, robot: string): void {
+  if (!isSharingShuttle(config, robot)) return;
+  const what = `${robot} cannot steer, so it would collide with another robot that uses its pad`;
+  throw configError(shownPath(config.file), what, OWN_PAD_FIX);
+}
 
 /**
  * Rejects with BoardError if the GPIO package is missing, since waiting would not help. A missing

@@ -6,8 +6,7 @@ import type {
   ScheduleWindow,
 } from '../../src/roles/charging/index.ts';
 
-export interface ChargingConfig
-  extends Omit<ChargingSettings, 'pads' | 'battery' | 'staleMs' | 'predatesCables'> {
+export interface ChargingConfig extends Omit<ChargingSettings, 'pads' | 'battery' | 'staleMs'> {
   readonly schedule?: readonly ScheduleWindow[] | undefined;
   /** The IANA time zone of the schedule. Absent means that each board uses its own. */
   readonly timeZone?: string | undefined;

@@ -14,12 +14,26 @@ import { timeZoneSchema } from './time-zone-entry.ts';
 /** Enough for several shifts on each day of the week. */
 const MAX_WINDOWS = 50;
 
+/** A level between 0 and 1 was meant as a fraction, and would let a battery run empty. */
+export function levelSchema(max: number): z.ZodNumber {
+  const error = ({ input }: { readonly input: unknown }): string => {
+    const percent = Number((Number(input) * 100).toPrecision(6));
+    return `levels are percentages, so ${input} is less than 1 %; for ${percent} %, use ${percent}`;
+  };
+  return z
+    .number()
+    .min(0)
+    .max(max)
+    .refine((level) => level <= 0 || level >= 1, { error });
+}
+
 function numbersIn<S extends Scope>(scope: S) {
   const schemas = Object.entries(CHARGING_NUMBERS)
     .filter(([, setting]) => setting.scope === scope)
     .map(([name, { min, max, text, example }]) => {
       const meta = { description: text, examples: [example] };
-      return [name, z.number().min(min).max(max).meta(meta).optional()];
+      const schema = name.endsWith('Ms') ? z.number().min(min).max(max) : levelSchema(max);
+      return [name, schema.meta(meta).optional()];
     });
   return Object.fromEntries(schemas) as Record<NameIn<S>, z.ZodOptional<z.ZodNumber>>;
 }
@@ -32,7 +46,7 @@ const offDock = z
   .meta({
     description:
       'Where a charging current away from the pads comes from: a cable, for which the robot stops, ' +
-      'or an onboard source such as a solar panel, with which it keeps working.',
+      'or an onboard source such as a solar panel, with which it keeps working. Defaults to cable.',
     examples: ['cable'],
   });
 

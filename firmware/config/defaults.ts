@@ -10,7 +10,7 @@ import {
 import { type ChargingSettings, SETTLE_MS } from '../../src/roles/charging/index.ts';
 import { virtualUndockMs } from '../../src/roles/index.ts';
 import type { ChargingConfig } from './charging-config.ts';
-import { isWired, type SwarmConfig } from './swarm-config.ts';
+import type { SwarmConfig } from './swarm-config.ts';
 
 export const DEFAULT_PROFILE: TimingProfile = 'lan';
 export const DEFAULT_STATE = './state';
@@ -44,24 +44,10 @@ export function robotCharging(config: SwarmConfig, id: string): ChargingSettings
     ...shared,
     ...withoutUndefined(own),
     ...(battery && { battery }),
-    ...(predatesCables(config) && { predatesCables: true }),
     ...(pads && {
       pads: roster.pads.flatMap((pad, index) => (pads.includes(pad.id) ? [index] : [])),
     }),
   };
-}
-
-/** Whether the swarm uses none of the settings that 0.5.0 added. A board's copy may lack two of them. */
-export function predatesCables(
-  config: SwarmConfig,
-  { batteries, hub }: { readonly batteries?: unknown; readonly hub?: unknown } = config,
-): boolean {
-  const { ssh, signedCommands, charging, boards } = config;
-  const parks = charging.schedule?.some(({ park }) => park !== undefined);
-  const hasChemistry = [...boards.values()].some(
-    (board) => isWired(board) && 'battery' in board.board && board.board.battery?.chemistry,
-  );
-  return !(batteries || hub || ssh || signedCommands || parks || hasChemistry);
 }
 
 /**

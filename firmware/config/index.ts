@@ -14,14 +14,13 @@ export {
 export { parseBoard, readBoardFile } from './board-file.ts';
 export { boardOf, membersOnBoard, PADS_VARIABLE, padsHostedBy } from './board-of.ts';
 export type { ChargingConfig } from './charging-config.ts';
-export { robotChargingSchema } from './charging-entry.ts';
+export { levelSchema, robotChargingSchema } from './charging-entry.ts';
 export { compileSwarm } from './compile.ts';
 export { hashOfFile } from './compiled.ts';
 export { configError, type Problem, problemText } from './config-error.ts';
 export { type BoardRole, isShippedBoard, shippedBoardFile } from './default-boards.ts';
 export {
   chargingOf,
-  predatesCables,
   robotCharging,
   slowestSpeed,
   timingWith,
@@ -155,7 +154,7 @@ export {
   textOf,
 } from './text/read-file.ts';
 export { validateTimes } from './validate.ts';
-export { chargingFractions, validateCharging } from './validate-charging.ts';
+export { validateCharging } from './validate-charging.ts';
 export { misleadingValues, simulatedAmongReal } from './warnings.ts';
 export { type NotifyFormat, parseWebhookUrl } from './webhook-url.ts';
 export { writtenGuard } from './written-guard.ts';

@@ -288,14 +288,12 @@ export const swarmSchema = z.strictObject({
   radio: radioSchema,
   telemetry: telemetrySchema,
   signedCommands: z
-    .array(
-      z.enum(SIGNED_NAMES).meta({ description: 'A command, or repair.', examples: ['repair'] }),
-    )
+    .array(z.enum(SIGNED_NAMES).meta({ description: 'A command.', examples: ['stop'] }))
     .optional()
     .meta({
       description:
-        'The commands that members accept only if they are signed with the swarm key. repair stands for all membership changes without a vote. Defaults to none.',
-      examples: [['repair']],
+        'The commands that members accept only if they are signed with the swarm key. A repair, which changes the members without a vote, always needs a signature.',
+      examples: [['stop']],
     }),
   broker: brokerSchema.optional(),
   update: updateSchema.optional(),

@@ -35,10 +35,7 @@ export function validateCharging(
   value: unknown,
   robots: readonly Path[] = robotLayers(value),
 ): Finding[] {
-  const findings = firstContradictions(value, robots);
-  // A fraction written for a percentage is the likely cause.
-  const fractions = findings.length > 0 ? chargingFractions(value, robots) : [];
-  return [...(fractions.length > 0 ? fractions : findings), ...windowMistakes(value)];
+  return [...firstContradictions(value, robots), ...windowMistakes(value)];
 }
 
 /** A mistake in the swarm's levels would otherwise be repeated for each robot and window. */
@@ -124,26 +121,6 @@ function windowMistakes(value: unknown): Finding[] {
   });
 }
 
-/** Finds charging levels between 0 and 1, which were probably meant as fractions. */
-export function chargingFractions(
-  value: unknown,
-  robots: readonly Path[] = robotLayers(value),
-): Finding[] {
-  return allLayers(value, robots).flatMap((layer) =>
-    Object.keys(Object(valueAt(value, layer))).flatMap((key): Finding[] => {
-      const share = [...LEVELS, 'emptyAt'].includes(key)
-        ? (levelAt(value, layer, key as Level) ?? 0)
-        : 0;
-      if (share <= 0 || share >= 1) return [];
-      const percent = Number((share * 100).toPrecision(6));
-      const what = `${key} is ${share} percent, because levels are percentages and not fractions`;
-      return [
-        { path: [...layer, key], what, fix: `for ${percent} percent, use ${key}: ${percent}` },
-      ];
-    }),
-  );
-}
-
 /** Valid settings that have no effect. */
 export function chargingWarnings(value: unknown): Finding[] {
   return [...ineffectiveLevels(value), ...hiddenWindows(value), ...unusedPads(value)];
@@ -153,7 +130,8 @@ function ineffectiveLevels(value: unknown): Finding[] {
   const robots = membersAt(value, 'robots').map(({ path }): Path => [...path, 'charging']);
   const requestBelowOf = (layer: Path): number => merged(value, [SWARM, layer])[1].percent;
   const lowest = Math.min(...robots.map(requestBelowOf));
-  return allLayers(value, robots).flatMap((layer): Finding[] => {
+  const layers = [SWARM, ...robots, ...windowsOf(value).map(({ path }) => path)];
+  return layers.flatMap((layer): Finding[] => {
     const requestBelow = levelAt(value, layer, 'requestBelow');
     if (isWindow(layer) && requestBelow !== undefined && requestBelow < lowest) {
       const what = `requestBelow (${requestBelow}) has no effect, because a window cannot lower it below the regular level (${lowest})`;
@@ -164,8 +142,7 @@ function ineffectiveLevels(value: unknown): Finding[] {
     const floor = robots.includes(layer)
       ? requestBelowOf(layer)
       : Math.max(lowest, isWindow(layer) ? (requestBelow ?? 0) : 0);
-    // 0 switches top-ups off, and a fraction has its own warning.
-    if (topUpBelow < 1 || topUpBelow > floor) return [];
+    if (topUpBelow === 0 || topUpBelow > floor) return [];
     const what = `topUpBelow (${topUpBelow}) has no effect, because it is not above requestBelow (${floor})`;
     const fix = 'raise topUpBelow, or set it to 0 to disable top-ups';
     return [{ path: [...layer, 'topUpBelow'], also: [[...SWARM, 'requestBelow']], what, fix }];
@@ -232,10 +209,6 @@ function robotLayers(value: unknown): Path[] {
   return membersAt(value, 'robots')
     .map(({ path }): Path => [...path, 'charging'])
     .filter((path) => isMapping(valueAt(value, path)));
-}
-
-function allLayers(value: unknown, robots: readonly Path[]): Path[] {
-  return [SWARM, ...robots, ...windowsOf(value).map(({ path }) => path)];
 }
 
 /** Empty unless the whole schedule matches its schema. */

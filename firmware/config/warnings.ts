@@ -1,7 +1,4 @@
-/**
- * Settings that are probably mistakes. A release accepted each of them, so they are warnings and
- * keep their meaning.
- */
+/** Settings that are valid and safe, but probably mistakes. */
 
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -15,9 +12,8 @@ import { type Locations, matches } from './locations.ts';
 import { HOME, looksLikeKey, membersAt, type Path, pathText, valueAt } from './path.ts';
 import { radioPathsIn, transportWarnings } from './radio-entry.ts';
 import type { Source } from './source.ts';
-import { type BoardConfig, isWired, type SwarmConfig } from './swarm-config.ts';
+import type { BoardConfig, SwarmConfig } from './swarm-config.ts';
 import { invertedOffset } from './time-zone-entry.ts';
-import { chargingFractions } from './validate-charging.ts';
 import { hasSmallUnit, thousandsDotHint } from './written-number.ts';
 
 const SECRET_FILES: readonly Path[] = [
@@ -31,11 +27,9 @@ const MIN_PLAUSIBLE_MS = { approachMs: 1000, settleMs: 100 };
 export function warningsIn(value: unknown, config: SwarmConfig, locations: Locations): Finding[] {
   return [
     ...pathsIn(value).flatMap((path) => homeAsFolder(value, path, locations)),
-    ...chargingFractions(value),
     ...chargingSeconds(config),
     ...rawPasswords(value),
     ...inheritedNames(value),
-    ...corridorsWithoutSensors(config),
     ...transportWarnings(value),
     ...BODIES.flatMap((body) => body.warnings?.(config) ?? []),
   ];
@@ -133,25 +127,6 @@ function chargingSeconds({ charging, roster, boards }: SwarmConfig): Finding[] {
     const hint = `for ${ms} seconds, use ${key}: ${Math.round(ms * 1000)}`;
     return [{ path: ['charging', key], what, fix: hint }];
   });
-}
-
-/** A robot that is denied its corridor stays docked after its turn, on any pad of the zone. */
-function corridorsWithoutSensors({ roster, fileRoster = roster, boards }: SwarmConfig): Finding[] {
-  const isSimulated = listedRobots(roster).every(({ id }) => boards.get(id)?.kind === 'virtual');
-  if (isSimulated || !roster.pads.some(({ corridor }) => corridor)) return [];
-  return fileRoster.pads.flatMap(({ id, corridor }, index) => {
-    const board = boards.get(id);
-    if (corridor || !board || mayHaveSensor(board)) return [];
-    const what = `pad ${id} has no contact sensor, so it cannot detect a robot that stays docked while it waits for a corridor`;
-    const fix = 'use a board file with a contact, or a pad program that reports one';
-    return [{ path: ['pads', index, 'board'], what, fix }];
-  });
-}
-
-/** A program reveals its sensors only when it runs. */
-function mayHaveSensor(config: BoardConfig): boolean {
-  if (isWired(config)) return 'contact' in config.board && config.board.contact !== null;
-  return config.kind !== 'virtual' && config.kind !== 'plug';
 }
 
 function rawPasswords(value: unknown): Finding[] {

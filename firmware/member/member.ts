@@ -30,7 +30,7 @@ import { MemberEvents } from './member-events.ts';
 import { MemberNumbering } from './member-numbering.ts';
 import { MemberRadio } from './member-radio.ts';
 import { MemberTelemetry } from './member-telemetry.ts';
-import { assertionLogger, assumedSourceText } from './report-events.ts';
+import { assertionLogger } from './report-events.ts';
 import {
   type MemberResources,
   openResources,
@@ -208,7 +208,6 @@ class MemberProcess implements RunningMember, ResourceListener {
         },
         onDuplicateIdentity: (reason) => void this.close({ how: 'twin', reason }),
         onAssertionFailed: assertionLogger(log),
-        onSourceAssumed: (source) => log.warn(assumedSourceText(source)),
         onFailed: (error) => this.onFailed(error),
         onLearned: (learned) => resources.battery?.save(learned),
       },

@@ -1,7 +1,6 @@
 /** Logs the member events that matter to an owner. Epochs and fences appear only in traces. */
 
 import type { Roster } from '../../src/protocol/index.ts';
-import type { OffDockSource } from '../../src/roles/charging/index.ts';
 import {
   chargeText,
   NOTABLE_WAIT_MS,
@@ -178,14 +177,6 @@ export function assertionLogger(log: Log): (assumption: string) => void {
       `internal error: Roost assumed that ${assumption}. The member continues; please report this as a bug [assertion-failed]`,
     );
   };
-}
-
-export function assumedSourceText(source: OffDockSource): string {
-  const action = source === 'cable' ? 'stops for a cable' : 'keeps driving';
-  return (
-    `the robot reports a charge away from the pads, and ${action}; in the swarm file, set ` +
-    'charging.offDock to cable if it can be plugged in, or to onboard for a source such as a solar panel'
-  );
 }
 
 function logWait(log: Log, record: TraceRecord): void {

@@ -131,7 +131,7 @@ const EXPIRED =
   'the signature has expired, or was made before the member restarted; sign and send the command again';
 const REPLAYED = 'this signed command was already received; to repeat it, sign it again';
 const UNSIGNED =
-  "the setting signedCommands requires a signature for this command; send it with Roost 0.5.0 or later, from a folder that has the swarm's key";
+  "this command requires a signature, because it is a repair or signedCommands names it; send it from a folder that has the swarm's key";
 const WRONG =
   "the signature does not match the member's key; send the command from the folder that has this swarm's key, and give any other swarm on this broker a different name";
 

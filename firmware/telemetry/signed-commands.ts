@@ -1,31 +1,16 @@
-/** The names in the setting `signedCommands`, and the commands that each one covers. */
+/** Which commands a member accepts only with a signature. */
 
 import { ORDER_NAMES, type OrderName } from '../../src/roles/member/orders.ts';
 import { memberOrderOf } from './member-order.ts';
 
-interface Covered {
-  readonly verb: OrderName;
-  readonly change?: string;
-}
+/** The names in the setting `signedCommands`. Stating `repair` changes nothing. */
+export const SIGNED_NAMES = ['repair', ...ORDER_NAMES] as const;
+export type SignedName = (typeof SIGNED_NAMES)[number];
 
-/** Sets of commands that have a name besides the names of single commands. */
-const GROUPS = {
-  repair: ({ change }) => change !== undefined && memberOrderOf(change)?.repairs !== undefined,
-} satisfies Record<string, (order: Covered) => boolean>;
-
-type GroupName = keyof typeof GROUPS;
-export type SignedName = OrderName | GroupName;
-
-export const SIGNED_NAMES: readonly SignedName[] = [
-  ...(Object.keys(GROUPS) as GroupName[]),
-  ...ORDER_NAMES,
-];
-
+/** A repair needs no vote, so it alone could split the robots that guard a pad into two groups. */
 export function mustBeSigned(
   { signedCommands = [] }: { readonly signedCommands?: readonly SignedName[] | undefined },
-  order: Covered,
+  { verb, change = '' }: { readonly verb: OrderName; readonly change?: string },
 ): boolean {
-  return signedCommands.some((name) =>
-    Object.hasOwn(GROUPS, name) ? GROUPS[name as GroupName](order) : name === order.verb,
-  );
+  return signedCommands.includes(verb) || memberOrderOf(change)?.repairs !== undefined;
 }

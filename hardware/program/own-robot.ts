@@ -75,7 +75,6 @@ export class OwnRobot implements Body {
   private reported = new Reported<RobotFields>();
   /** A battery above 1 proves that the program reports percent. */
   private reportsPercent = false;
-  private hasRoostKeys = false;
   /** Why the program is unreachable; null while it responds. */
   private lostReason: string | null;
   private readonly start: StartLimit;
@@ -151,7 +150,6 @@ export class OwnRobot implements Body {
       batteryPercent: battery === null ? null : Math.round(battery),
       charging,
       ...(roostCable !== null && { isPlugged: roostCable }),
-      ...(this.hasRoostKeys && { hasRoostKeys: true }),
       ...(paused ? { paused } : {}),
       ...(isStarting && { isStarting }),
       ...problemFields(fault, this.alarm(battery)),
@@ -207,7 +205,6 @@ export class OwnRobot implements Body {
     this.start.set(false);
     this.reported.update(values, bad, this.ports.clock.nowMs());
     if ((values.battery ?? 0) > 1) this.reportsPercent = true;
-    this.hasRoostKeys ||= Object.keys(values).some((key) => key.startsWith('roost'));
     // An empty answer confirms the last place. A bad place leaves the pad reserved.
     const isEmpty = Object.keys(values).length === 0 && bad.length === 0 && !isAcknowledgement;
     const place = isEmpty ? this.tracker.ignored : values.place;

@@ -43,11 +43,10 @@ export class StandsStill implements Check {
   onStart(host: Host): void {
     if (!robotBodyOf(host)) return;
     const parkedAtMs = host.hasStoredPark ? Number.NEGATIVE_INFINITY : NEVER;
-    const { offDock } = host.charging;
-    // With the setting, a robot must also recognize the cable on which it starts.
-    const awaySinceMs = offDock === 'cable' ? Number.NEGATIVE_INFINITY : NEVER;
-    const cable = { pluggedAtMs: NEVER, awaySinceMs, mayDoubt: offDock === 'onboard' };
-    this.known.set(host, { ...cable, command: null, parkedAtMs });
+    // A robot must also recognize the cable on which it starts.
+    const cable = { pluggedAtMs: NEVER, awaySinceMs: Number.NEGATIVE_INFINITY };
+    const mayDoubt = host.charging.offDock === 'onboard';
+    this.known.set(host, { ...cable, mayDoubt, command: null, parkedAtMs });
   }
 
   onEvent(host: Host, { event }: TraceEvent): void {
@@ -105,9 +104,8 @@ export class StandsStill implements Check {
     else if (pluggedAtMs > awaySinceMs + settledMs) fail('it was on a cable');
   }
 
-  /** Without the setting, the drop of a reading can refute the cable before a rise is due. */
   private isChargerTooSlow(host: Host, pluggedAtMs: number): boolean {
-    const mayRefute = !host.charging.offDock || host.nowMs >= pluggedAtMs + RISE_WITHIN_MS;
-    return mayRefute && !!robotBodyOf(host)!.battery?.hasSlowed(host.nowMs);
+    const isRiseDue = host.nowMs >= pluggedAtMs + RISE_WITHIN_MS;
+    return isRiseDue && !!robotBodyOf(host)!.battery?.hasSlowed(host.nowMs);
   }
 }

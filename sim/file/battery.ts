@@ -1,7 +1,7 @@
 /** The settings of a scenario file that describe batteries and chargers. */
 
 import * as z from 'zod';
-import { GAUGE_NAMES } from '../../firmware/config/index.ts';
+import { GAUGE_NAMES, levelSchema } from '../../firmware/config/index.ts';
 import { CHEMISTRY_NAMES } from '../../hardware/board/chemistry.ts';
 import { GAUGE_KINDS } from '../../src/roles/index.ts';
 import { parseTime } from '../../src/runtime/duration.ts';
@@ -127,7 +127,7 @@ export const batterySchema = described(
         80,
       ),
       emptyAt: described(
-        z.number().min(0).max(40),
+        levelSchema(40),
         'The level, in percent, at which the robot switches itself off. Default: charging.emptyAt.',
         12,
       ),

@@ -6,7 +6,6 @@
 import { dirname } from 'node:path';
 import type { Setting } from '../../firmware/config/index.ts';
 import {
-  chargingFractions,
   chargingOf,
   checkAgainst,
   type FileHints,
@@ -31,7 +30,7 @@ import { fleetIn } from './fleet.ts';
 import { type ScenarioFile, scenarioShape } from './schema.ts';
 import { readScript } from './script.ts';
 import { stallsIn } from './stalls.ts';
-import { robotLevelPaths, timingIn, validateScenario } from './validation.ts';
+import { timingIn, validateScenario } from './validation.ts';
 
 /** A command-line setting that overrides the file's. */
 export interface OptionSetting extends Setting {
@@ -54,12 +53,9 @@ export function readScenario(
 ): Scenario {
   const source = readSource(path, SCENARIO_FILE);
   const scenario = scenarioOf(source, options);
-  const levels = robotLevelPaths(source.value);
-  const batteries = [['battery'], ...levels.map((path) => path.with(-1, 'battery'))];
   const warnings = [
     ...source.suspects,
     ...source.misreadings,
-    ...locate(chargingFractions(source.value, [...levels, ...batteries]), source, options),
     ...locate(misleadingValues(source, options), source, options),
   ];
   for (const warning of warnings) onWarning(problemText(warning));

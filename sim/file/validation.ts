@@ -64,7 +64,7 @@ export function validateScenario(
 }
 
 /** Where the file has levels of single robots. */
-export function robotLevelPaths(value: unknown): Path[] {
+function robotLevelPaths(value: unknown): Path[] {
   const fleet = valueAt(value, ['fleet']);
   return Array.isArray(fleet) ? fleet.map((_, index) => ['fleet', index, 'charging']) : [];
 }

@@ -76,7 +76,6 @@ const bodyReport = z.object({
   place: z.enum(['away', 'approaching', 'docked', 'leaving']),
   pad: count.optional(),
   isPlugged: z.boolean().optional(),
-  hasRoostKeys: z.boolean().optional(),
   isSimulated: z.boolean().optional(),
   isPlaceGuessed: z.boolean().optional(),
   isPlaceRemembered: z.boolean().optional(),
@@ -115,7 +114,6 @@ const charging = z.object({
   policy: z.enum(POLICY_NAMES).optional(),
   standbyPower: z.boolean().optional(),
   offDock: z.enum(OFF_DOCK_SOURCES).optional(),
-  predatesCables: z.boolean().optional(),
   battery: z
     .object({ gauge: z.enum(GAUGE_KINDS).optional(), chargeMs: duration.optional() })
     .optional(),

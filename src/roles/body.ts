@@ -83,8 +83,6 @@ export interface BodyReport extends ProblemCodes {
   readonly charging: boolean | null;
   /** Whether a cable is plugged in, if the body knows. It then outweighs `charging`. */
   readonly isPlugged?: boolean | undefined;
-  /** The program has sent a key that starts with `roost`, so it was written for 0.5.0 or later. */
-  readonly hasRoostKeys?: boolean | undefined;
   /** The battery temporarily accepts no charge, for example while cooling down. */
   readonly paused?: boolean | undefined;
   /** A human-readable reason why the robot cannot drive, or null. */

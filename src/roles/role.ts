@@ -3,7 +3,7 @@ import type { MemberInput, Output, PadIndex } from '../protocol/index.ts';
 import type { ChargeVerdict } from './battery/charge-verdict.ts';
 import type { Learned } from './battery/learned.ts';
 import type { BodyCommand, BodyReport, PadCommand, PadReport } from './body.ts';
-import type { ChargingSettings, LevelOverrides, OffDockSource } from './charging/levels.ts';
+import type { ChargingSettings, LevelOverrides } from './charging/levels.ts';
 import type { PadReason } from './decisions/pad.ts';
 import type { RestReason } from './decisions/rest.ts';
 import type { RequestReason } from './decisions/situation.ts';
@@ -82,8 +82,6 @@ export type RoleOutput =
   | { readonly do: 'role-event'; readonly event: RoleEvent }
   /** A charge is over. The robot's next incarnation should start with this knowledge. */
   | { readonly do: 'remember'; readonly learned: Learned }
-  /** The setting `offDock` is missing, and has mattered for the first time since the start. */
-  | { readonly do: 'assume-source'; readonly source: OffDockSource }
   /** A robot has changed its state, for example `waiting>approaching`. */
   | { readonly do: 'transition'; readonly transition: string }
   /** The reply to a command. `error` is the human-readable reason for a refusal, or null. */

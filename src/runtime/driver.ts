@@ -16,7 +16,6 @@ import {
   type Message,
   type Roster,
 } from '../protocol/index.ts';
-import type { OffDockSource } from '../roles/charging/index.ts';
 import type { Learned, Role, RoleInput, RoleOutput } from '../roles/index.ts';
 import type { Frame } from '../wire/frame.ts';
 import type { Link, Received } from '../wire/link.ts';
@@ -56,8 +55,6 @@ interface DriverListener {
   onDuplicateIdentity(reason: string): void;
   /** A bug has broken an assumption of the role or the protocol. The driver continues. */
   onAssertionFailed(assumption: string): void;
-  /** The robot has had to assume what a current away from the pads means. */
-  onSourceAssumed?(source: OffDockSource): void;
   /**
    * A bug has caused an endless loop. The driver has closed, and has stopped the motors or the
    * power. Without this callback, it throws the error.
@@ -379,9 +376,6 @@ export class Driver {
         break;
       case 'transition':
         this.listener.onTransition?.(output.transition);
-        break;
-      case 'assume-source':
-        this.listener.onSourceAssumed?.(output.source);
         break;
       case 'remember':
         this.listener.onLearned?.(output.learned);

@@ -27,7 +27,7 @@ describe('init', () => {
   test('writes a separate board file for each member', async () => {
     const outcome = await here('init', 'orchard', '--board', 'uno', '--robots', '2');
     expect(outcome.stderr).toMatchInlineSnapshot(`
-      "roost: wrote orchard/swarm.yaml, orchard/swarm.schema.json, orchard/swarm.key, orchard/boards/r1.yaml, orchard/boards/r2.yaml, orchard/boards/board-robot.schema.json, orchard/boards/p1.yaml, orchard/boards/board-pad.schema.json, orchard/.gitignore
+      "roost: wrote orchard/swarm.yaml, orchard/swarm.schema.json, orchard/swarm.key, orchard/boards/r1.yaml, orchard/boards/r2.yaml, orchard/boards/board-robot.schema.json, orchard/boards/p1.yaml, orchard/boards/p2.yaml, orchard/boards/board-pad.schema.json, orchard/.gitignore
       "
     `);
     const boards = join(cwd, 'orchard/boards');
@@ -35,42 +35,62 @@ describe('init', () => {
       'board-pad.schema.json',
       'board-robot.schema.json',
       'p1.yaml',
+      'p2.yaml',
       'r1.yaml',
       'r2.yaml',
     ]);
     const robot = readFileSync(join(boards, 'r2.yaml'), 'utf8');
-    const shipped = parse(readFileSync(shippedBoardFile('robot-uno.yaml'), 'utf8'));
-    expect(shipped.drive).toMatchObject({ leaveMs: 800, clearMs: 200 });
-    expect(parse(robot)).toEqual({
-      ...shipped,
-      drive: { ...shipped.drive, leaveMs: 3000, clearMs: 1700 },
-    });
+    expect(robot).toBe(readFileSync(shippedBoardFile('robot-uno.yaml'), 'utf8'));
     expect(shown(await here('check', '-c', 'orchard/swarm.yaml'))).toMatchInlineSnapshot(`
       "
       orchard/swarm.yaml is valid: swarm orchard, zone main
         robots     r1, r2
         pad p1     guarded by its controller
+        pad p2     guarded by its controller
         board r1   an Arduino Uno at /dev/ttyACM0, orchard/boards/r1.yaml
         board r2   an Arduino Uno at /dev/ttyACM0, orchard/boards/r2.yaml
         board p1   an Arduino Uno at /dev/ttyACM0, orchard/boards/p1.yaml
+        board p2   an Arduino Uno at /dev/ttyACM0, orchard/boards/p2.yaml
         leader     elected by 2 of 2 robots; without a leader, each pad serves the robots that it can reach
         timing     wifi: heartbeat 300 ms, slot 25 ms
-        lease      30 s, including 3 s to leave the pad; maximum clock drift 0.1 %
+        lease      30 s, including 800 ms to leave the pad; maximum clock drift 0.1 %
         docked     3 min lease, so charging continues through shorter outages
         recovery   at most 3 min 6 s to end the turn of a failed robot; its pad stays closed until that robot is out of the way
         charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
+        per robot  r1: uses only p1
+        per robot  r2: uses only p2
         radio      mqtt://localhost:1883
         telemetry  mqtt://localhost:1883
         commands   repair must be signed
         key        orchard/swarm.key
         state      orchard/state
-      warning: r1, r2 and p1 use the same port /dev/ttyACM0, which works only if they run on separate computers; on one computer, give each a different port, using %id in the path or a name from /dev/serial/by-id
-      warning: r1 and r2 cannot steer, so the next robot at the same pad can run into the last one; give each its own track, or use a program that leaves the lane, as with roost init --board johnny-five
+      warning: r1, r2, p1 and p2 use the same port /dev/ttyACM0, which works only if they run on separate computers; on one computer, give each a different port, using %id in the path or a name from /dev/serial/by-id
       warning: the motors of r1 and r2 will keep running if the process crashes or freezes; install Roost's firmware on the Arduino, and set deadMan: firmware in the board file
       exit 0
       "
     `);
+  });
+
+  test.each([
+    [[], { r1: ['p1'] }],
+    [['--pads', '2'], { r1: ['p1'], r2: ['p2'] }],
+    [['--robots', '2'], { r1: ['p1'], r2: ['p2'] }],
+  ])('with %j, each shuttle gets its own pad', async (options, pads) => {
+    await here('init', '--board', 'pi', ...options);
+    const { robots } = parse(readFileSync(join(cwd, 'swarm.yaml'), 'utf8'));
+    expect(robots).toMatchObject(Object.entries(pads).map(([id, pads]) => ({ id, pads })));
+  });
+
+  test('refuses more shuttles than pads, and writes nothing', async () => {
+    const outcome = await here('init', '--board', 'uno', '--robots', '3', '--pads', '2');
+    expect(shown(outcome)).toMatchInlineSnapshot(`
+      "
+      roost: --board uno builds shuttles, which cannot steer, so each needs its own pad; use as many --pads as --robots, or --board johnny-five for rovers that share one
+      exit 2
+      "
+    `);
+    expect(readdirSync(cwd)).toEqual([]);
   });
 
   test('--board pi writes Raspberry Pi board files', async () => {
@@ -84,11 +104,12 @@ describe('init', () => {
         board p1   a Raspberry Pi, boards/p1.yaml
         leader     elected by 1 of 1 robots; without a leader, each pad serves the robots that it can reach
         timing     wifi: heartbeat 300 ms, slot 25 ms
-        lease      30 s, including 3 s to leave the pad; maximum clock drift 0.1 %
+        lease      30 s, including 800 ms to leave the pad; maximum clock drift 0.1 %
         docked     3 min lease, so charging continues through shorter outages
         recovery   at most 3 min 6 s to end the turn of a failed robot; its pad stays closed until that robot is out of the way
         charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
+        per robot  r1: uses only p1
         radio      mqtt://localhost:1883
         telemetry  mqtt://localhost:1883
         commands   repair must be signed
@@ -101,12 +122,7 @@ describe('init', () => {
 
   test('writes no board file for a pad without a controller', async () => {
     await here('init', '.', '--swarm', 'grove', '--board', 'uno-ina219', '--guard', 'robots');
-    expect(readdirSync(join(cwd, 'boards')).sort()).toEqual([
-      'board-robot.schema.json',
-      'r1.yaml',
-      'r2.yaml',
-      'r3.yaml',
-    ]);
+    expect(readdirSync(join(cwd, 'boards')).sort()).toEqual(['board-robot.schema.json', 'r1.yaml']);
     const { code, stdout } = await here('check');
     expect(code).toBe(0);
     expect(stdout).toContain('  board p1   nothing is wired to it\n');

@@ -80,7 +80,7 @@ describe('init', () => {
         - { id: r1, board: virtual }
         - { id: r2, board: virtual }
 
-      # A failed robot closes its pad until it reports, or you state that you have moved it.
+      # A failed robot closes its pad.
       pads:
         - { id: p1, board: virtual, guard: controller }
 
@@ -98,9 +98,8 @@ describe('init', () => {
 
       timing: lan
 
-      # Keep the key secret. A repair, which changes the members without a vote, must be signed with it.
+      # Keep the key secret. Anyone who has it can act as any member.
       key: { file: ./swarm.key }
-      signedCommands: [repair]
       "
     `);
   });

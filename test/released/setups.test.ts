@@ -3,12 +3,16 @@
 import { mkdirSync, mkdtempSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { ConfigError } from '../../firmware/config/config-error.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { RELEASES } from './releases.ts';
 import { resolveSetup, SETUPS, writeSetup } from './setups.ts';
 
 const CHECKOUT = join(import.meta.dirname, '../..');
 const folder = realpathSync(scratchFolder());
+
+/** These let a battery run empty, so they are refused. */
+const UNSAFE = ['a critical level below 1 percent', 'all levels below 1 percent'];
 
 const records = RELEASES.map(({ name, text }) => {
   const lines = text('setups.ndjson').trimEnd().split('\n');
@@ -32,6 +36,8 @@ describe.each(records)('a setup that ran with $name', ({ recorded }) => {
     mkdirSync(state, { recursive: true });
     writeFileSync(join(state, 'r1.state'), '');
 
-    expect(await resolveSetup(CHECKOUT, root, SETUPS[name]!)).toMatchObject(resolved);
+    const now = resolveSetup(CHECKOUT, root, SETUPS[name]!);
+    if (UNSAFE.includes(name)) await expect(now).rejects.toThrow(ConfigError);
+    else expect(await now).toMatchObject(resolved);
   });
 });

@@ -1,9 +1,8 @@
 /** Warnings about boards that are valid but risky, for `roost check`. */
 
-import { bodyOf, usablePads } from '../../firmware/body/index.ts';
+import { bodyOf, isSharingShuttle, OWN_PAD_FIX } from '../../firmware/body/index.ts';
 import { isWired, type SwarmConfig } from '../../firmware/config/index.ts';
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
-import { allRobots } from '../../src/protocol/index.ts';
 
 export function boardWarnings(config: SwarmConfig): string[] {
   const { boards } = config;
@@ -19,7 +18,11 @@ export function boardWarnings(config: SwarmConfig): string[] {
       members.length > 1 ? [samePort(port, namesOf(members))] : [],
     ),
     ...new Set([...boards.values()].flatMap((board) => bodyOf(board).localWarnings?.(board) ?? [])),
-    ...shuttleWarnings(config, real),
+    ...about(
+      real,
+      ({ id, board }) => 'drive' in board && isSharingShuttle(config, id),
+      willNotStart,
+    ),
     ...about(real, hasNoStop, runsOn),
     ...about(real, hasBlindRelay, weldedUnseen),
   ];
@@ -32,10 +35,10 @@ interface Member {
 
 function about(
   members: readonly Member[],
-  is: (board: RobotBoard | PadBoard) => boolean,
+  is: (member: Member) => boolean,
   format: (names: string) => string,
 ): string[] {
-  const found = members.filter(({ board }) => is(board));
+  const found = members.filter(is);
   return found.length === 0 ? [] : [format(namesOf(found))];
 }
 
@@ -47,27 +50,11 @@ function samePort(port: string, names: string): string {
   );
 }
 
-/** The built-in robot only drives forward and back, so it never leaves the line to its pad. */
-function shuttleWarnings(config: SwarmConfig, members: readonly Member[]): string[] {
-  const padsOf = (id: string): string[] => usablePads(config, id);
-  const sharing = members.filter(
-    ({ id, board }) =>
-      'drive' in board &&
-      allRobots(config.roster).some(
-        (other) =>
-          other.id !== id &&
-          config.boards.get(other.id)?.kind !== 'virtual' &&
-          padsOf(other.id).some((pad) => padsOf(id).includes(pad)),
-      ),
-  );
-  if (sharing.length === 0) return [];
-  return [
-    `${namesOf(sharing)} cannot steer, so the next robot at the same pad can run into the last one; ` +
-      'give each its own track, or use a program that leaves the lane, as with roost init --board johnny-five',
-  ];
+function willNotStart(names: string): string {
+  return `${names} will not start, because a shuttle cannot steer around another robot that uses its pad; ${OWN_PAD_FIX}`;
 }
 
-function hasNoStop(board: RobotBoard | PadBoard): boolean {
+function hasNoStop({ board }: Member): boolean {
   return 'drive' in board && board.deadMan.kind === 'none';
 }
 
@@ -78,7 +65,7 @@ function runsOn(names: string): string {
   );
 }
 
-function hasBlindRelay(board: RobotBoard | PadBoard): boolean {
+function hasBlindRelay({ board }: Member): boolean {
   return 'relay' in board && board.relay.feedback === null && board.current === null;
 }
 

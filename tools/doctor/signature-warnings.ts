@@ -2,7 +2,6 @@
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { buttonCommands, mustBeSigned, VDA_COMMANDS } from '../../firmware/telemetry/index.ts';
-import { robotsAccept } from '../../src/protocol/index.ts';
 import type { OrderName } from '../../src/roles/index.ts';
 
 export function signatureWarnings(config: SwarmConfig): string[] {
@@ -11,21 +10,9 @@ export function signatureWarnings(config: SwarmConfig): string[] {
   if (telemetry === null) return [];
   const buttons = [...buttonCommands('robots'), ...buttonCommands('pads')];
   return [
-    ...unsignedRepairs(config),
     ...unsignedParking(config),
     ...(telemetry.homeAssistant ? lockedOut(config, "Home Assistant's buttons", buttons) : []),
     ...(telemetry.vda5050 ? lockedOut(config, 'VDA 5050 actions', VDA_COMMANDS) : []),
-  ];
-}
-
-/** A controller admits one robot whatever the membership is, but guarding robots rely on it. */
-function unsignedRepairs({ roster, signedCommands = [] }: SwarmConfig): string[] {
-  const guarded = roster.pads.filter((pad) => robotsAccept(pad) && !pad.unlisted);
-  const repair = { verb: 'member', change: 'repair 0 remove r1' } as const;
-  if (guarded.length === 0 || mustBeSigned({ signedCommands }, repair)) return [];
-  return [
-    `any client that may publish commands can force a membership change without the key, which could put two robots on ${guarded.map(({ id }) => id).join(' or ')}; ` +
-      `update all members to 0.5.0 or later, then set signedCommands: [${[...signedCommands, 'repair'].join(', ')}]`,
   ];
 }
 

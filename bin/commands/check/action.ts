@@ -46,7 +46,7 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { hubAlarmRow } from '../doctor/hub-rows.ts';
 import { capacityWarnings } from '../plan/capacity-warnings.ts';
 import { chargingRows } from './charging-rows.ts';
-import { settingsText } from './settings-text.ts';
+import { settingsText, signedNames } from './settings-text.ts';
 import { zonesSummary } from './zones-summary.ts';
 
 interface Options {
@@ -175,7 +175,7 @@ function document(config: SwarmConfig): object {
     links,
     radioCapacity: radioCapacity(config) ?? undefined,
     telemetry: telemetryDocument(config),
-    signedCommands: config.signedCommands ?? [],
+    signedCommands: signedNames(config),
     broker: config.broker,
     notify: notifyTexts(config),
     warnings: warningsOf(config),
@@ -186,9 +186,9 @@ function document(config: SwarmConfig): object {
   };
 }
 
-function signedRows({ telemetry, signedCommands = [] }: SwarmConfig): [string, string][] {
-  if (telemetry === null || signedCommands.length === 0) return [];
-  return [['commands', `${signedCommands.join(', ')} must be signed`]];
+function signedRows(config: SwarmConfig): [string, string][] {
+  if (config.telemetry === null) return [];
+  return [['commands', `${signedNames(config).join(', ')} must be signed`]];
 }
 
 function summary(config: SwarmConfig): string {

@@ -28,19 +28,30 @@ export function settingsText(path: string, set: readonly string[]): string {
 }
 
 function withDefaults(zone: Settings, config: SwarmConfig): Settings {
-  const { requestBelow, chargeTo, criticalBelow } = config.charging;
+  const { requestBelow, chargeTo, criticalBelow, offDock = 'cable' } = config.charging;
   const { telemetry, charging, timing } = zone;
   const homeAssistant = config.telemetry?.homeAssistant;
   return {
     ...zone,
     pads: (zone.pads as Settings[]).map((pad) => ({ ...pad, ...writtenGuard(pad) })),
-    charging: { requestBelow, chargeTo, criticalBelow, ...(charging as Settings | undefined) },
+    charging: {
+      requestBelow,
+      chargeTo,
+      criticalBelow,
+      offDock,
+      ...(charging as Settings | undefined),
+    },
     timing: isMapping(timing) ? { profile: config.timingProfile, ...timing } : config.timingProfile,
     ...(homeAssistant && { telemetry: { ...(telemetry as Settings), homeAssistant } }),
-    signedCommands: config.signedCommands ?? [],
+    signedCommands: signedNames(config),
     queue: config.queue,
     state: zone.state ?? DEFAULT_STATE,
   };
+}
+
+/** A repair must be signed, whatever the file states. */
+export function signedNames({ signedCommands = [] }: SwarmConfig): string[] {
+  return [...new Set(['repair', ...signedCommands])];
 }
 
 /** Each setting, member and link gets one line, as in the file of `roost init`. */

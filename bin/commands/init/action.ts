@@ -65,9 +65,6 @@ type NewFile = [path: string, write: (path: string) => void];
 
 const NAME = /^[A-Za-z0-9_-]{1,32}$/;
 
-const CLEARING =
-  "leaveMs: 3000\n  clearMs: 1700 # about 30 cm at 0.18 m/s; it must cover the robot's length";
-
 const SECURE_BROKER = 'mqtts://localhost:8883';
 
 export function run({ config, mosquitto, ...options }: Options): Promise<void> | undefined {
@@ -105,6 +102,12 @@ function newSwarm(
     const hint = 'remove --speed or --board';
     throw new ExitError(`--speed applies only to simulated robots; ${hint}`, EXIT.usage);
   }
+  if (hasBoardFiles(rest.board) && rest.robots > rest.pads)
+    throw new ExitError(
+      `--board ${rest.board} builds shuttles, which cannot steer, so each needs its own pad; ` +
+        `use as many --pads as --robots, or --board johnny-five for rovers that share one`,
+      EXIT.usage,
+    );
   const hasHub = rest.hub !== undefined;
   const hosted = hubPads(rest);
   // Pads share a board by having its address, so the file needs addresses.
@@ -196,16 +199,10 @@ function newSwarm(
  */
 function boardFiles({ board, robots, pads, guard }: Plan) {
   if (!hasBoardFiles(board)) return [];
-  // The shipped files are also the defaults of existing swarms, so only their copies change.
-  const copyOf = (name: string) => () =>
-    readFileSync(shippedBoardFile(name), 'utf8').replace(
-      /leaveMs: \d+\n {2}clearMs: \d+/,
-      CLEARING,
-    );
   const members = (letter: string, count: number, name: string) =>
     Array.from({ length: count }, (_, index): [string, () => string] => [
       `${letter}${index + 1}.yaml`,
-      copyOf(name),
+      () => readFileSync(shippedBoardFile(name), 'utf8'),
     ]);
   const schema = (role: BoardRole): [string, () => string] => [
     `board-${role}.schema.json`,

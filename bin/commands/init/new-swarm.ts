@@ -87,7 +87,7 @@ swarm: ${inline(swarm)}
 zone: main`,
     ...addressSections(plan),
     `# ${boardsNote(plan)}\nrobots:\n${robotLines(plan)}`,
-    `# A failed robot closes its pad until it reports, or you state that you have moved it.\npads:\n${padLines(plan)}`,
+    `# A failed robot closes its pad.\npads:\n${padLines(plan)}`,
     `# Battery levels in percent. A robot tops up at a free pad, requests one, or parks when critical.
 charging: ${flowText({ ...levels, offDock: 'cable' })}`,
     board === 'turtlebot4' ? TURTLEBOT_BATTERY : MEASURED_BATTERY,
@@ -144,6 +144,7 @@ function robotLines(plan: NewSwarm): string {
   return memberLines(plan, 'r', robots, (number) => {
     if (own && (number === 1 || speed === undefined))
       return `board: { ${own.board}, leaveMs: ${PROGRAM_LEAVE_MS[speed === undefined ? 'real' : 'sample']} }`;
+    if (hasBoardFiles(board)) return `pads: [p${number}], board: ${boardText(board)}`;
     return `board: ${speed === undefined ? boardText(board) : `{ virtual: { speed: ${speed} } }`}`;
   });
 }
@@ -161,9 +162,8 @@ function fixedLines(plan: NewSwarm): string {
     return `# These two rarely change.\n${timingLines(plan)}\nupdate: ${flowText({ publicKey })}`;
   return `${timingLines(plan)}
 
-# Keep the key secret. A repair, which changes the members without a vote, must be signed with it.
-key: { file: ./swarm.key }
-signedCommands: [repair]${access === null ? '' : `\n\n# The members' accounts at the broker.\n${access}`}`;
+# Keep the key secret. Anyone who has it can act as any member.
+key: { file: ./swarm.key }${access === null ? '' : `\n\n# The members' accounts at the broker.\n${access}`}`;
 }
 
 /** The members that run on a board. */
@@ -204,7 +204,8 @@ function boardsNote(plan: NewSwarm): string {
   if (own && speed !== undefined)
     return `${own.main} controls r1, which clears a pad within leaveMs. Any other robots are simulated.`;
   if (own) return `${adding} A robot must clear a pad within leaveMs.`;
-  if (board !== 'virtual') return `${adding} Its file in ./boards describes its wiring.`;
+  if (board !== 'virtual')
+    return 'Each shuttle needs its own pad. Its file in ./boards describes its wiring.';
   return speed === undefined
     ? `${adding} To speed one up, use board: { virtual: { speed: 600 } }.`
     : `${adding} For real time, use board: virtual.`;

@@ -5,7 +5,7 @@ import { MAX_PADS, MAX_ROBOTS } from '../../../src/protocol/index.ts';
 import { bodySpeed, brokerUrl, wholeNumber } from '../../arguments.ts';
 import { leadHelpWith } from '../../help.ts';
 import { guardOption } from '../../shared-options.ts';
-import { NEW_BOARDS, NEW_RADIOS, suitsHubGuard } from './new-swarm.ts';
+import { hasBoardFiles, NEW_BOARDS, NEW_RADIOS, suitsHubGuard } from './new-swarm.ts';
 import { ROVER_LIMITS } from './own-program.ts';
 
 /** A later template overrides earlier values, as scripts expect, unless they name their members. */
@@ -41,11 +41,16 @@ export function addInitCommand(program: Command): void {
     .option('--swarm <name>', 'name of the swarm (default: the directory name)')
     .option(
       '--robots <number>',
-      `number of robots; ${TURTLEBOTS_PER_PAD} for johnny-five, and for TurtleBots with one pad`,
+      `number of robots; ${TURTLEBOTS_PER_PAD} for johnny-five, and for TurtleBots with one pad; one per pad for shuttles`,
       wholeNumber(1, MAX_ROBOTS),
       3,
     )
-    .option('--pads <number>', 'number of charging pads', wholeNumber(1, MAX_PADS), 1)
+    .option(
+      '--pads <number>',
+      'number of charging pads; one per robot for shuttles',
+      wholeNumber(1, MAX_PADS),
+      1,
+    )
     .addOption(guardOption('; with --hub p1, unwired pads get hub'))
     .addOption(
       new Option(
@@ -89,11 +94,15 @@ export function addInitCommand(program: Command): void {
         turtlebot4: TURTLEBOTS_PER_PAD * options.pads,
         'johnny-five': ROVER_LIMITS.robots,
       };
-      const limit = command.getOptionValueSource('robots') === 'default' && limits[options.board];
-      const robots = Math.min(options.robots, limit || MAX_ROBOTS);
-      const isChosen = command.getOptionValueSource('guard') !== 'default';
-      const guard = !isChosen && suitsHubGuard(options) ? 'hub' : options.guard;
-      await (await import('./action.ts')).run({ folder, ...options, robots, guard });
+      const isDefault = (name: string): boolean => command.getOptionValueSource(name) === 'default';
+      const hasShuttles = hasBoardFiles(options.board);
+      const usual = hasShuttles
+        ? options.pads
+        : Math.min(options.robots, limits[options.board] ?? MAX_ROBOTS);
+      const robots = isDefault('robots') ? usual : options.robots;
+      const pads = hasShuttles && isDefault('pads') ? Math.min(robots, MAX_PADS) : options.pads;
+      const guard = isDefault('guard') && suitsHubGuard(options) ? 'hub' : options.guard;
+      await (await import('./action.ts')).run({ folder, ...options, robots, pads, guard });
     });
   leadHelpWith(command, LEAD);
 }

@@ -6,11 +6,9 @@ import {
   type BatteryField,
   type BatterySetting,
   batteryEntries,
-  chargingFractions,
   chemistryNamed,
   configError,
   describe,
-  isMapping,
   isWholeBattery,
   type SwarmConfig,
   shownPath,
@@ -61,18 +59,14 @@ export function batteryWarnings(zone: SwarmConfig | null, option: string | undef
   return [...new Set(layers.flatMap(warningsOf))];
 }
 
-function warningsOf({ where, value, entries }: Layer): string[] {
+function warningsOf({ where, entries }: Layer): string[] {
   const properties = Object.fromEntries(entries);
-  const fractions = chargingFractions({ charging: properties }).map(
-    ({ what, fix }) => `${what}; ${isMapping(value) ? fix : fix.replace(': ', '=')}`,
-  );
-  const ignored = entries
+  return entries
     .filter(([key, given]) => given !== '' && !Object.is(given, properties[key]))
     .map(
       ([key, given]) =>
-        `'${given}' is ignored, because ${key} is set to ${properties[key]} later in the list; correct or remove it`,
+        `${where}: '${given}' is ignored, because ${key} is set to ${properties[key]} later in the list; correct or remove it`,
     );
-  return [...fractions, ...ignored].map((text) => `${where}: ${text}`);
 }
 
 /** The total size of the logs that the zone names. A pipe may never end. Throws ConfigError. */

@@ -81,10 +81,8 @@ export interface ChargingSettings extends NumbersIn<Scope> {
   readonly policy?: PolicyName | undefined;
   /** Whether a pad stays on under a robot on standby. Defaults to true. */
   readonly standbyPower?: boolean | undefined;
-  /** Where a current away from the pads comes from, if the owner has stated it. */
+  /** Where a current away from the pads comes from. Defaults to `cable`. */
   readonly offDock?: OffDockSource | undefined;
-  /** The swarm file uses nothing from 0.5.0, the first release that stopped robots for a cable. */
-  readonly predatesCables?: boolean | undefined;
   readonly battery?: StatedBattery | undefined;
   /** The body's `staleMs`. A shorter stall may be a hung body, so it says nothing about the pad. */
   readonly staleMs?: number | undefined;

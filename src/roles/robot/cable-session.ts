@@ -3,15 +3,12 @@
 import type { Estimator, Mark } from '../battery/estimator.ts';
 import { JUMP, LOAD_SETTLES, SUDDEN } from '../battery/gauge.ts';
 import type { BodyReport } from '../body.ts';
-import { type ChargingSettings, SETTLE_MS } from '../charging/levels.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 /** A cable adds this many points beyond the gauge's uncertainty, at a rate that fills a battery in 12 hours. */
 const RISE = { points: 2, pointMs: 7 * 60_000 } as const;
-/** The loss that refutes a cable. A charger lets a battery that it has filled sink further. */
-const LOSS = { unconfirmed: 2, confirmed: 10 } as const;
-/** At first, a small loss may be noise that the robot has not learned yet. */
-const NOISE_SETTLES = 100;
+/** The loss that refutes a cable. A charger lets a battery that it has filled sink a little. */
+const LOSS_POINTS = 10;
 /** Within this many points of the battery's limit, a charger slows down, and then switches off. */
 const FULL_POINTS = 5;
 /** A current that ends within this time came from braking, and has filled no battery. */
@@ -32,13 +29,10 @@ export class CableSession {
   private isConfirmed = false;
   private readonly estimator: Estimator;
   private readonly settleMs: number;
-  /** The owner has ruled out a solar panel, so a sinking reading suggests a charger that slows down. */
-  private readonly isStated: boolean;
 
-  constructor(estimator: Estimator, settings: ChargingSettings, nowMs: number) {
+  constructor(estimator: Estimator, settleMs: number, nowMs: number) {
     this.estimator = estimator;
-    this.settleMs = settings.settleMs ?? SETTLE_MS;
-    this.isStated = settings.offDock === 'cable';
+    this.settleMs = settleMs;
     this.sinceMs = nowMs;
   }
 
@@ -78,7 +72,7 @@ export class CableSession {
     const dropped = this.drop.from - this.percent;
     const isQuick = this.isConfirmed
       ? continues || dropped > suddenPoints
-      : this.isStated && dropped > suddenPoints + 2 * gauge.noise;
+      : dropped > suddenPoints + 2 * gauge.noise;
     if (!isQuick || this.offSinceMs !== NEVER) return;
     this.isConfirmed = true;
     this.peak -= dropped;
@@ -95,9 +89,8 @@ export class CableSession {
       const isUnclear = charging === null || (this.isFull && !this.wasBrief);
       return isUnclear && lost < 1 ? NEVER : offSinceMs + settleMs;
     }
-    if (lost >= LOSS.confirmed) return sinceMs;
+    if (lost >= LOSS_POINTS) return sinceMs;
     if (this.isConfirmed || !from) return NEVER;
-    if (lost >= LOSS.unconfirmed && !this.isStated) return sinceMs + NOISE_SETTLES * settleMs;
     return paused ? NEVER : from.atMs + (RISE.points + 2 * uncertainty - 1) * RISE.pointMs;
   }
 }

@@ -6,7 +6,7 @@
 import { type Charge, ChargeDetector } from '../battery/charge-detector.ts';
 import type { Estimator } from '../battery/estimator.ts';
 import type { BodyReport } from '../body.ts';
-import { type ChargingSettings, type OffDockSource, SETTLE_MS } from '../charging/levels.ts';
+import { type ChargingSettings, SETTLE_MS } from '../charging/levels.ts';
 import { CableSession } from './cable-session.ts';
 import type { Sensors } from './sensors.ts';
 
@@ -21,22 +21,11 @@ const ALARM_SETTLES = 2;
 /** How long a running program may take to report its current: at most, and after its first level. */
 const FIRST_READING_SETTLES = { max: 100, afterLevel: 3 } as const;
 
-/**
- * What a current away from the pads means. Without the setting, 0.4.0 let the robot work and 0.5.0
- * stopped it, so a setup gets the behavior of the release that it was written for.
- */
-function offDockSource(settings: ChargingSettings, report: BodyReport): OffDockSource {
-  const isOld = settings.predatesCables && !report.hasRoostKeys;
-  return settings.offDock ?? (isOld ? 'onboard' : 'cable');
-}
-
 export class Cable {
   /** `charging` has been off away from the pads, and is not refuted. This survives restarts. */
   isSignalTrusted: boolean;
   /** When `update` must be called again with the same report. */
   dueMs = NEVER;
-  /** What the robot took its first current away from the pads for, if no setting stated that. */
-  assumed: OffDockSource | null = null;
   private isPlugged = false;
   private charge: Charge | 'unread' = 'no';
   private session: CableSession | null = null;
@@ -47,16 +36,16 @@ export class Cable {
   private worksChargingSinceMs = NEVER;
   private readonly detector: ChargeDetector;
   private readonly estimator: Estimator;
-  private readonly settings: ChargingSettings;
+  /** The owner has stated that a current away from the pads comes from the robot itself. */
+  private readonly hasOnboardSource: boolean;
   private readonly settleMs: number;
 
   constructor(estimator: Estimator, settings: ChargingSettings, isSignalTrusted: boolean) {
     this.estimator = estimator;
-    this.settings = settings;
+    this.hasOnboardSource = settings.offDock === 'onboard';
     this.settleMs = settings.settleMs ?? SETTLE_MS;
     this.isSignalTrusted = isSignalTrusted;
-    // Programs for earlier releases may report nothing before their first task.
-    const awaitsReading = isSignalTrusted && settings.offDock === 'cable';
+    const awaitsReading = isSignalTrusted && !this.hasOnboardSource;
     this.unreadUntilMs = awaitsReading ? NEVER : Number.NEGATIVE_INFINITY;
     this.detector = new ChargeDetector(this.settleMs);
   }
@@ -78,9 +67,9 @@ export class Cable {
     return !this.isSignalTrusted && this.distrustedUntilMs !== null;
   }
 
-  /** What seems to be a cable may be a pad (dock-doubt.ts). No file before 0.6.0 has the setting. */
+  /** What seems to be a cable may be a pad (dock-doubt.ts). */
   mayBePad({ isPlaceRemembered = false }: BodyReport): boolean {
-    return isPlaceRemembered && this.settings.offDock === 'cable';
+    return isPlaceRemembered && !this.hasOnboardSource;
   }
 
   update(
@@ -88,26 +77,23 @@ export class Cable {
     isWorking: boolean,
     nowMs: number,
   ): void {
-    const { settings } = this;
     this.dueMs = NEVER;
     this.isPlugged = !!report.isPlugged;
     // A docking that is not confirmed yet may or may not explain the charge.
     if (raw.place === 'docked' && !wasDocked) return;
     this.judgeSignal(report.place === 'away' ? report.charging : null, isWorking, nowMs);
     const charge = this.readCharge(report, wasDocked, nowMs);
-    const isInferred = report.isPlugged === undefined || this.mayBePad(report);
-    const source = isInferred ? offDockSource(settings, report) : null;
-    if (charge === 'steady' && !settings.offDock) this.assumed ??= source;
-    if (
-      charge === null ||
-      source !== 'cable' ||
-      (charge === 'unread' && report.isPlugged !== undefined)
-    ) {
+    const isInferred =
+      report.isPlugged === undefined
+        ? !this.hasOnboardSource
+        : this.mayBePad(report) && charge !== 'unread';
+    if (charge === null || !isInferred) {
       this.end();
       return;
     }
     this.charge = charge;
-    if (charge === 'steady') this.session ??= new CableSession(this.estimator, settings, nowMs);
+    if (charge === 'steady')
+      this.session ??= new CableSession(this.estimator, this.settleMs, nowMs);
     if (this.session) this.follow(this.session, report, nowMs);
   }
 
@@ -128,13 +114,12 @@ export class Cable {
       this.dueMs = this.unreadUntilMs;
       return 'unread';
     }
-    const isStated = this.settings.offDock === 'cable' && this.distrustedUntilMs === null;
     if (wasDocked && this.mayBePad(report)) {
       // A current that outlasts the undocking counts, because the robot may not have moved.
       detector.update({ ...report, charging: false }, nowMs);
       return null;
     }
-    if (wasDocked || report.isPlugged || !(this.isSignalTrusted || isStated)) {
+    if (wasDocked || report.isPlugged || this.isSignalRefuted) {
       detector.reset();
       return null;
     }

@@ -104,13 +104,11 @@ export class Perception {
   private explainCurrent(): void {
     const { step, sensors, cable, doubt, occupancy, motion } = this.parts;
     const raw = this.report;
-    const { assumed } = cable;
     // The battery level refutes a stuck signal after a departure as it does anywhere else.
     const seen = doubt.withholdsAway
       ? { raw, filtered: { ...sensors.filtered, place: raw.place }, wasDocked: false }
       : sensors;
     cable.update(seen, motion.isWorking, step.nowMs);
-    if (cable.assumed && !assumed) step.emit({ do: 'assume-source', source: cable.assumed });
     doubt.update(raw);
     occupancy.suspect(doubt.pads);
   }

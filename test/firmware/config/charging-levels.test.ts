@@ -152,7 +152,6 @@ test('a mistake in a range or in the shared levels is reported once, at its line
 
 test.each([
   ['charging.topUpBelow=30'],
-  ['charging.topUpBelow=0.6'],
   ['robots.r1.charging={ requestBelow: 50, topUpBelow: 45 }'],
   ['robots.r1.pads=[p1]', 'robots.r2.pads=[p1]'],
   [window(`${NIGHT}, requestBelow: 5`)],

@@ -84,11 +84,11 @@ test('an error that a # causes names it', () => {
     );
 });
 
-test('a scenario warns about a split number, and about a fraction as the cut-off level', () => {
-  writeFileSync(path, 'pads: 3\npadRates: [1,1, 1]\nbattery: { emptyAt: 0.12 }');
+test('a scenario warns about a split number', () => {
+  writeFileSync(path, 'pads: 3\npadRates: [1,1, 1]');
   const warnings: string[] = [];
   readScenario(path, [], (text) => warnings.push(text));
-  expect(warnings.join('\n')).toMatch(/the comma in 1,1.*\n.*use emptyAt: 12/);
+  expect(warnings.join('\n')).toMatch(/the comma in 1,1/);
 });
 
 test('a warning never repeats the text, and quoting always removes the warning', () => {

@@ -48,19 +48,6 @@ const withPlugLease = (timing: string): Setup => ({
     timing,
   },
 });
-const withCorridor = (board: string, files = {}, robot = '{ own: true, leaveMs: 900 }'): Setup => ({
-  settings: {
-    robots: `[{ id: r1, board: ${robot} }]`,
-    pads: `[{ id: p1, board: ${board}, through: [way] }]`,
-    corridors: '[{ id: way, guard: controller }]',
-    timing: 'wifi',
-  },
-  files,
-});
-const withWiredCorridor = (contact: string): Setup =>
-  withCorridor('{ johnny-five: firmata, port: /dev/null, file: ./pad.yaml }', {
-    'pad.yaml': `board: pad\nmodel: uno\nrelay: { pin: D8, closed: high, feedback: { pin: D9, closed: low, pullUp: true } }\ndeadMan: { firmware: { timeoutMs: 2000 } }\n${contact}`,
-  });
 const withZone = (name: string): Setup => ({ settings: { zone: null, zones: `{ ${name}: {} }` } });
 
 test.each<[string, Setup]>([
@@ -76,7 +63,6 @@ test.each<[string, Setup]>([
     'a password that ends with a space',
     'a password with a no-break space',
     'an @ in the fragment of a URL',
-    'a critical level below 1 percent',
     'an HC-12 in FU4 at 9600 baud',
     'a SiK radio at 10 dBm',
     'an E32 on channel 80',
@@ -100,9 +86,6 @@ test.each<[string, Setup]>([
       },
     },
   ],
-  ['a virtual pad behind a corridor', withCorridor('virtual')],
-  ['a plug behind a corridor', withCorridor('{ plug: shelly, topic: barn }')],
-  ['a wired pad without a contact behind a corridor', withWiredCorridor('')],
   ['a zone named constructor', withZone('constructor')],
 ])('warns about %s', (_, setup) => {
   const warnings = check(setup);
@@ -121,12 +104,6 @@ test.each<[string, Setup]>([
   ['two outlets of one plug', withPlugs('topic: barn, outlet: 2')],
   ['a lease of 10 s for a plug', withPlugLease('{ leaseMs: 10000 }')],
   ['a script that exists', withBoard('{ program: [node, ./drive.js] }', { 'drive.js': '' })],
-  [
-    'a contact behind a corridor',
-    withWiredCorridor('contact: { pin: D2, closed: low, pullUp: true }'),
-  ],
-  ['a pad program behind a corridor', withCorridor('{ socket: ./p1.sock }')],
-  ['a corridor for simulated robots', withCorridor('virtual', {}, '{ virtual: { speed: 60 } }')],
   ['a zone number in quotes', withZone('"01"')],
   ['a plain zone number', withZone('1')],
 ])('does not warn about %s', (_, setup) => {

@@ -7,7 +7,6 @@ import { ScriptedProgram } from './scripted-program.ts';
 import { MINUTE_MS, type VirtualSwarm, withSwarm } from './virtual-swarm.ts';
 
 const [CABLE, ONBOARD] = ['charging.offDock=cable', 'charging.offDock=onboard'];
-const SIGNED = 'signedCommands=[repair]';
 
 async function withRobot(
   set: string[],
@@ -15,9 +14,14 @@ async function withRobot(
   scenario: (swarm: VirtualSwarm, program: ScriptedProgram) => Promise<void>,
 ) {
   // dock-doubt.test.ts has the robots that cannot tell a cable from a pad.
-  const extraFields = { ...fields, ...(set.includes(CABLE) && { roostDockSensor: true }) };
+  const extraFields = { roostDockSensor: true, ...fields };
   const program = Object.assign(new ScriptedProgram(), { pointMs: MINUTE_MS, extraFields });
-  const expectedAlarms = ['charging-off-dock', 'program-unavailable', 'program-fault'] as const;
+  const expectedAlarms = [
+    'charging-off-dock',
+    'program-unavailable',
+    'program-fault',
+    'may-be-on-pad',
+  ] as const;
   const bodies = { r1: program.makeBody };
   const options = { batteries: [50], telemetry: true, set, bodies, expectedAlarms };
   await withSwarm(options, async (swarm) => {
@@ -30,28 +34,19 @@ async function withRobot(
 const commands = ({ orders }: ScriptedProgram) => [...new Set(orders.map((order) => order.do))];
 
 // biome-ignore format: one case per line
-test.each<[string, string, number, string[], RobotFields]>([
-  ['nothing new in 0.5.0', 'work', 1, [], {}],
-  ['signedCommands', 'stop', 1, [SIGNED], {}],
-  ['a battery', 'stop', 1, ['robots.0.battery=rover'], {}],
-  ['ssh', 'stop', 1, ['ssh=pi@127.0.0.1'], {}],
-  ['park in a schedule', 'stop', 1, ['charging.schedule=[{from: "01:00", to: "02:00", park: false}]'], {}],
-  ['roostWorking', 'stop', 1, [], { roostWorking: false }],
-  ['roostSimulated', 'stop', 1, [], { roostSimulated: false }],
-  ['offDock: cable', 'stop', 0, [CABLE], {}],
-  ['offDock: onboard', 'work', 0, [SIGNED, ONBOARD], { roostWorking: true }],
-  ["the robot's own offDock", 'work', 0, [CABLE, 'robots.0.charging.offDock=onboard'], {}],
-  ['roostCable: false', 'work', 0, [CABLE], { roostCable: false }],
-])('with %s, a current away from the pads leads to %s and %i warnings', (_, command, warnings, set, fields) =>
+test.each<[string, string, string[], RobotFields]>([
+  ['no setting', 'stop', [], {}],
+  ['offDock: cable', 'stop', [CABLE], {}],
+  ['offDock: onboard', 'work', [ONBOARD], {}],
+  ["the robot's own offDock", 'work', [CABLE, 'robots.0.charging.offDock=onboard'], {}],
+  ['roostCable: false', 'work', [], { roostCable: false }],
+])('with %s, a current away from the pads leads to %s', (_, command, set, fields) =>
   withRobot(set, { ...fields, charging: false }, async (swarm, program) => {
-    const logged = () => swarm.log.filter(({ message }) => message.includes('charging.offDock'));
-    expect(logged()).toEqual([]);
     for (const charging of [true, false, true]) {
       program.extraFields = { charging };
       await swarm.run(10_000);
       expect(program.orders.at(-1)?.do).toBe(charging ? command : 'work');
     }
-    expect(logged()).toHaveLength(warnings);
   }));
 
 test("a robot's own offDock takes a restart, unlike its levels", () => {
@@ -61,10 +56,20 @@ test("a robot's own offDock takes a restart, unlike its levels", () => {
 });
 
 describe('a robot that starts on a cable', () => {
-  test('stands still at its very first start, with offDock: cable', () =>
-    withRobot([CABLE], { charging: true }, async (_, program) => {
+  test('stands still at its very first start', () =>
+    withRobot([], { charging: true }, async (_, program) => {
       expect(commands(program)).toEqual(['stop']);
     }));
+
+  test('stands still at a low level, without a dock sensor', () =>
+    withRobot(
+      [],
+      { roostDockSensor: null, battery: 25, charging: true },
+      async (swarm, program) => {
+        await swarm.run(MINUTE_MS);
+        expect(commands(program)).toEqual(['stop']);
+      },
+    ));
 
   test.each([
     ['anything', 8000, null],
@@ -72,7 +77,7 @@ describe('a robot that starts on a cable', () => {
     ['its sensors', MINUTE_MS, { battery: null }],
     ['its current', 5000, {}],
   ])('stands still if its program does not report %s for %i ms', (_, delayMs, early) =>
-    withRobot([early ? CABLE : SIGNED], { charging: false }, async (swarm, program) => {
+    withRobot([], { charging: false }, async (swarm, program) => {
       swarm.crash('r1');
       Object.assign(program, { isSilent: early === null, extraFields: early, battery: 20 });
       await swarm.start('r1');
@@ -88,9 +93,9 @@ describe('a robot that starts on a cable', () => {
 });
 
 test.each([{}, { battery: null }])(
-  'without offDock, a first report with %j delays no work',
+  'with offDock: onboard, a first report with %j delays no work',
   (early) =>
-    withRobot([SIGNED], { charging: false }, async (swarm, program) => {
+    withRobot([ONBOARD], { charging: false }, async (swarm, program) => {
       swarm.crash('r1');
       program.extraFields = early;
       await swarm.start('r1');
@@ -100,7 +105,7 @@ test.each([{}, { battery: null }])(
 );
 
 test('a robot whose current sensor was removed works after ten seconds', () =>
-  withRobot([CABLE], { charging: false }, async (swarm, program) => {
+  withRobot([], { charging: false }, async (swarm, program) => {
     swarm.crash('r1');
     program.extraFields = {};
     await swarm.start('r1');

@@ -21,7 +21,6 @@ test.each<[string, string[], object]>([
     expect(validateIncarnation(incarnation)).toHaveProperty('value.charging', {
       ...LEVELS,
       ...times,
-      predatesCables: true,
     });
   });
 });

@@ -273,12 +273,12 @@ describe('a member', () => {
   });
 
   test.each<[SwarmConfig['signedCommands'], string, object, boolean]>([
-    [[], 'member', REPAIR, true],
-    [['repair'], 'member', REPAIR, false],
-    [['repair'], 'member', { change: '  repair  7 replace r2 ' }, false],
-    [['repair'], 'member', { change: 'repair 0 add r3 3 3' }, false],
-    [['repair'], 'member', { change: 'repair 2 join r1' }, false],
-    [['repair'], 'member', { change: 'remove repair' }, true],
+    [[], 'member', REPAIR, false],
+    [['stop'], 'member', REPAIR, false],
+    [[], 'member', { change: '  repair  7 replace r2 ' }, false],
+    [[], 'member', { change: 'repair 0 add r3 3 3' }, false],
+    [[], 'member', { change: 'repair 2 join r1' }, false],
+    [[], 'member', { change: 'remove repair' }, true],
     [['repair'], 'stop', {}, true],
     [['member'], 'member', REPAIR, false],
     [['member'], 'member', { change: 'remove r2' }, false],

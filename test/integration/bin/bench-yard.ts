@@ -156,8 +156,8 @@ export class Yard {
     return stdout;
   }
 
-  start(id: string): void {
-    const args = [id.startsWith('r') ? 'robot' : 'pad', id, '--trace', `${id}.trace`];
+  start(id: string, ...options: string[]): void {
+    const args = [id.startsWith('r') ? 'robot' : 'pad', id, '--trace', `${id}.trace`, ...options];
     this.members.set(id, this.spawn([...(id === 'r1' ? [ROOST] : this.others), ...args]));
   }
 

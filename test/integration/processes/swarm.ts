@@ -249,6 +249,9 @@ export class Swarm {
     if (options.broker) set.push(`radio.mqtt=${options.broker}`);
     if (options.broker && this.options.telemetry) set.push(`telemetry.mqtt=${options.broker}`);
     if (options.state) set.push(`state=${options.state}`);
+    // Shuttles refuse to share a pad. Only the emulator moves them out of each other's way.
+    if (this.options.boards !== null && this.robots.includes(id))
+      for (const other of this.robots) if (other !== id) set.push(`robots.${other}.board=virtual`);
     const role = this.robots.includes(id) || !id.startsWith('p') ? 'robot' : 'pad';
     const child = this.options.launch(id, [
       ...[role, id, '-c', this.file, '--trace', trace],

@@ -83,19 +83,6 @@ test.each([
   expect(result.exceptions[name]).toBeGreaterThan(0);
 });
 
-test.each([
-  [', offDock: cable', 0],
-  ['', 1],
-])(
-  'with the setting "%s", S9 counts %i drives after a charger has slowed down',
-  (setting, count) => {
-    const file = new URL('../regressions/cable-charger-slows-after-a-start.yaml', import.meta.url);
-    const text = readFileSync(file, 'utf8').replace(', offDock: cable', setting);
-    const { failure, exceptions } = run(parseScenario(text, 'cable.yaml'), { crypto: nodeCrypto });
-    expect([failure, exceptions['slow-charger']]).toEqual([null, count]);
-  },
-);
-
 test('the manual lists exactly the exceptions that the simulator counts', () => {
   const page = readFileSync(new URL('../../../docs/inside/simulator.md', import.meta.url), 'utf8');
   const listed = [...page.matchAll(/^\| `([a-z-]+)` \| [SL]\d+ \|/gm)].map(([, name]) => name);

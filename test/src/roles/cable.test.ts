@@ -6,7 +6,7 @@ import { RobotActor } from './stage.ts';
 
 const MINUTE_MS = 60_000;
 
-function start(report: Partial<BodyReport>, learned?: Learned, offDock?: 'cable'): RobotActor {
+function start(report: Partial<BodyReport>, learned?: Learned, offDock?: 'onboard'): RobotActor {
   return new RobotActor(
     { charging: false, ...report },
     1,
@@ -40,7 +40,7 @@ function drift(robot: RobotActor, to: number, pointMs = 10_000): RobotActor {
 
 describe('a robot on a cable', () => {
   test('stays if the first change of its reading is the drop when the charger slows down', () => {
-    const robot = start({ batteryPercent: 94, charging: true }, undefined, 'cable').wait(MINUTE_MS);
+    const robot = start({ batteryPercent: 94, charging: true }).wait(MINUTE_MS);
     robot.body({ batteryPercent: 72 }).wait(MINUTE_MS);
     expect([commands(robot).includes('work'), isOnCable(robot)]).toEqual([false, true]);
   });
@@ -101,15 +101,15 @@ describe('a robot on a cable', () => {
     ['point by point', (robot: RobotActor) => drift(robot, 52, 1000)],
     ['at once', (robot: RobotActor) => robot.body({ batteryPercent: 52 })],
   ])('stays when a slower charger lowers the reading %s, before a clear rise', (_, lower) => {
-    const robot = start({ batteryPercent: 70 }, undefined, 'cable');
+    const robot = start({ batteryPercent: 70 });
     drift(robot, 62, MINUTE_MS).body({ charging: true });
     lower(drift(robot, 64, 3 * MINUTE_MS).wait(MINUTE_MS)).wait(30 * MINUTE_MS);
     expect(commands(robot)).toEqual(['stop']);
     expect(commands(drift(robot, 42, MINUTE_MS))).toEqual(['stop', 'work']);
   });
 
-  test('waits 21 minutes for a rise if it starts on a stated cable, although its reading sinks', () => {
-    const robot = start({ batteryPercent: 80, charging: true }, undefined, 'cable');
+  test('waits 21 minutes for a rise if it starts on a cable, although its reading sinks', () => {
+    const robot = start({ batteryPercent: 80, charging: true });
     expect(commands(drift(robot, 76, 5 * MINUTE_MS))).toEqual(['stop']);
     expect(commands(robot.wait(2 * MINUTE_MS))).toEqual(['stop', 'work']);
   });
@@ -143,8 +143,9 @@ describe('a robot on a cable', () => {
 });
 
 describe('a robot that reports a charge without a cable', () => {
-  test('works and docks without delay if it always does', () => {
-    const robot = drift(start({ batteryPercent: 41, charging: true }), 30).admit();
+  test('works and docks without delay with offDock: onboard', () => {
+    const robot = start({ batteryPercent: 41, charging: true }, undefined, 'onboard');
+    drift(robot, 30).admit();
     expect(commands(robot)).toEqual(['wait', 'approach']);
   });
 
@@ -177,9 +178,7 @@ describe('a robot that reports a charge without a cable', () => {
   });
 
   test.each<[string, (robot: RobotActor) => RobotActor]>([
-    ['it has lost two points in five minutes', (robot) => drift(robot, 59, 2.5 * MINUTE_MS)],
-    ['a cloud has lowered its reading', (robot) => drift(robot.wait(5 * MINUTE_MS), 54, 1000)],
-    ['a quick loss of ten points', (robot) => drift(robot, 51, 1000)],
+    ['a loss of ten points', (robot) => drift(robot, 51, MINUTE_MS)],
     ['a slow rise for 21 minutes', (robot) => drift(robot, 63, 10.5 * MINUTE_MS)],
     ['a rise and a loss of ten points', (robot) => drift(drift(robot, 80), 70, MINUTE_MS)],
     ['an operator has released it', (robot) => robot.command('release')],
@@ -192,12 +191,6 @@ describe('a robot that reports a charge without a cable', () => {
 
   test('works after 21 minutes if the sun comes out just after a charge', () => {
     expect(commands(plugged(91).wait(21 * MINUTE_MS))).toEqual(['stop', 'work']);
-  });
-
-  test('is not stopped after a cloud if it has started in the sun', () => {
-    const robot = drift(start({ batteryPercent: 61, charging: true }), 68, MINUTE_MS);
-    robot.body({ charging: false }).wait(MINUTE_MS).body({ charging: true }).wait(MINUTE_MS);
-    expect(commands(robot)).toEqual([]);
   });
 
   test('recognizes a cable again after a day without that report', () => {

@@ -100,7 +100,7 @@ export class RobotActor extends RoleActor<Robot> {
     settleMs = 0,
     notes?: ReturnType<typeof notesOf>,
     learned?: ConstructorParameters<typeof Robot>[5],
-    offDock?: 'cable',
+    offDock?: 'onboard',
   ) {
     const full = { ...AWAY, ...report };
     const durable = settled(rosterOf({ pads }));

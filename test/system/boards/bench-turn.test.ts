@@ -40,7 +40,8 @@ test.for(['on the pad', 'halfway'])(
 
     await yard.traces('r2', /"reason":"occupant-silent"/);
     expect(yard.read('r2.at')).toBe('');
-    yard.start('r1');
+    // A shuttle does not start while its file has another real robot for its pad.
+    yard.start('r1', '--set', 'robots.r2.board=virtual');
     await yard.reaches('r2', 'p1');
     expect(speeds().findLast(Boolean), 'r1 has backed off').toBeLessThan(0);
     await yard.until('r1 has saved that it is clear', () => yard.read('state/r1.pad') === '\0');

@@ -7,7 +7,7 @@
  */
 
 import { createHash } from 'node:crypto';
-import { bodyOf } from '../../../firmware/body/index.ts';
+import { bodyOf, requireOwnPad } from '../../../firmware/body/index.ts';
 import { parseBrokerUrl } from '../../../firmware/config/choices.ts';
 import {
   applySettings,
@@ -21,13 +21,10 @@ import {
   PADS_VARIABLE,
   padsHostedBy,
   parseSource,
-  predatesCables,
   readZones,
-  robotCharging,
   type SwarmConfig,
   shownPath,
   simulatedAmongReal,
-  valueAt,
 } from '../../../firmware/config/index.ts';
 import {
   isLoopbackHost,
@@ -106,6 +103,8 @@ export function etcFilesOf(request: EtcRequest): Etc {
   const stays = memberZones(request, config);
   const { files, text, changes } = stays.length === 1 ? stays[0]!.named : mergeZones(stays);
   const configs = stays.map((stay) => stay.config);
+  if (role === 'robot' && !request.isInspection)
+    for (const one of configs) requireOwnPad(one, memberId(one.roster, memberToFlash(one, id)));
   const hasPassword = configs
     .flatMap((one) => [...brokerUrlsOf(one), ...boardUrls(one)])
     .map((url) => parseBrokerUrl(url))
@@ -150,7 +149,6 @@ export function etcFilesOf(request: EtcRequest): Etc {
         ...configs.flatMap(localBrokers),
         ...configs.flatMap(loopbackAddresses),
         ...configs.flatMap(signatureWarnings),
-        ...(role === 'robot' ? cableWarnings(config, id, text) : []),
         ...simulatedAmongReal(configs),
         ...program.warnings,
       ]),
@@ -162,17 +160,6 @@ export function etcFilesOf(request: EtcRequest): Etc {
     needs: systemNeedsOf(boardToFlash(config, id), devices),
     address: addressOf(config, id),
   };
-}
-
-/** The board's copy of the swarm file may lack the only settings that imply a cable. */
-function cableWarnings(config: SwarmConfig, id: string, copy: string): string[] {
-  if (robotCharging(config, id).offDock || predatesCables(config)) return [];
-  const { value } = parseSource(copy, SWARM_FILE);
-  const batteries = value.battery ?? valueAt(value, ['zones', config.zone, 'battery']);
-  if (!predatesCables(config, { batteries, hub: value.hub })) return [];
-  return [
-    'a flashed robot may keep driving with a charging cable plugged in; in the swarm file, set charging.offDock to cable, or to onboard for a source such as a solar panel',
-  ];
 }
 
 /** Identical robots are all flashed as `robot`, because their slots are not known yet. */

@@ -176,7 +176,6 @@ test.each([
 });
 
 test.each([
-  ['emptyAt=0.12', 'for 12 percent, use emptyAt=12'],
   ['step=2,5,rover', "'5' is ignored"],
   ['rover,turtlebot4', "'rover' is ignored"],
 ])('the battery %s is accepted with a warning by plan, sim and check', async (battery, warning) => {

@@ -289,7 +289,7 @@ describe('warnings', () => {
   ])('a shuttle that shares its pad with %s gets a warning', (_, other, names) => {
     put('r1.yaml', shippedText('robot-uno-ina219'));
     expect(boardWarnings(load({ robots: robots(SHUTTLE, other) }))).toEqual([
-      expect.stringMatching(`^${names} cannot steer`),
+      expect.stringMatching(`^${names} will not start`),
     ]);
   });
 

@@ -180,10 +180,11 @@ describe('local paths that do not exist on the board', () => {
     mkdirSync(boards);
     const shipped = join(import.meta.dirname, '../../../../hardware/boards/robot-uno.yaml');
     copyFileSync(shipped, join(boards, 'r1.yaml'));
-    const etc = of('r1');
+    // These shuttles share pads, so they can only be inspected.
+    const etc = of('r1', { isInspection: true });
     expect(etc.files.map(({ path }) => path)).toContain('files/r1.yaml');
     expect(etc.devices).toEqual(['/dev/ttyACM0']);
-    expect(of('r4').devices).toEqual(['/dev/gpiochip0']);
+    expect(of('r4', { isInspection: true }).devices).toEqual(['/dev/gpiochip0']);
     expect(onBoard(etc).boards.get('r3')).toMatchObject({ kind: 'firmata' });
   });
 
@@ -261,7 +262,8 @@ describe('warnings and refusals', () => {
 });
 
 describe('identical robots', () => {
-  const robots = '  { count: 12, board: { johnny-five: gpio, file: "./boards/%id.yaml" } }';
+  // Only one, because shuttles do not share a pad.
+  const robots = '  { count: 1, board: { johnny-five: gpio, file: "./boards/%id.yaml" } }';
   const alike = () => {
     const made = swarm({ robots, lines: BROKER, master: true });
     mkdirSync(join(made.folder, 'boards'));
@@ -295,11 +297,11 @@ describe('identical robots', () => {
   test('cannot be flashed by the name of a slot', () => {
     expect(
       normalize(
-        thrownBy(() => alike().of('robot-3')),
+        thrownBy(() => alike().of('robot-1')),
         CASE_FOLDER,
       ),
     ).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>/<case>/orchard/swarm.yaml: cannot flash a board as robot-3, because identical robots choose their slots at run time; flash every robot with the ID robot"`,
+      `"ConfigError: <scratch>/<case>/orchard/swarm.yaml: cannot flash a board as robot-1, because identical robots choose their slots at run time; flash every robot with the ID robot"`,
     );
   });
 });

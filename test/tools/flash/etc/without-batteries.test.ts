@@ -78,18 +78,6 @@ test.each([
   expect(copy).not.toMatch(/battery|\*kind/);
 });
 
-test.each([
-  ['battery: rover', true],
-  ['battery: rover\ncharging: { offDock: cable }', false],
-  ['battery: rover\nsignedCommands: [repair]', false],
-  ['', false],
-])('with %j, flashing asks for charging.offDock: %s', (lines, asks) => {
-  const config = join(folder, 'swarm.yaml');
-  writeFileSync(config, `${HEAD}zone: main\nrobots: [{ id: r1, board: virtual }]\n${lines}`);
-  const { warnings } = etcFilesOf({ config, set: [], id: 'r1', env: {} });
-  expect(warnings.some((text) => text.includes('charging.offDock'))).toBe(asks);
-});
-
 const MEASURED = 'missing.csv,gauge=voltage,charge=90.5m,measured=true';
 const REAL = '{ program: [rover] }';
 const TWO = `${HEAD}zone: main\nrobots: [{ ids: r1..2, board: ${REAL} }]\n`;
@@ -100,16 +88,14 @@ test.each([
   ['--set', 'r1', TWO, [`robots.r1.battery=${MEASURED}`]],
   ['identical robots', 'robot', `${HEAD}zone: main\nrobots: { count: 2, board: ${REAL} }\nbattery: ${MEASURED}`, []],
   ["a visitor's zones", 'r1', `${LAYOUTS[3]!.replace(/«.*?»/gs, '').replaceAll('r1, board: virtual', `r1, board: ${REAL}`)}\nbattery: ${MEASURED}`, []],
-])('the measured battery of %s reaches the board, and implies a cable there', (_, id, text, set) => {
+])('the measured battery of %s reaches the board', (_, id, text, set) => {
   const { copy } = flashed(text, set, id);
   const config = join(folder, 'swarm.yaml');
-  expect(etcFilesOf({ config, set, id, env: {} }).warnings.join()).not.toContain('offDock');
   expect(copy).not.toContain('missing.csv');
   writeFileSync(config, copy);
   for (const zone of loadZones(config, { env: {} })) {
     const charging = robotCharging(zone, zone.anonymous ? 'robot-2' : id);
     expect(charging.battery).toEqual({ gauge: 'voltage', chargeMs: 5_430_000 });
-    expect(charging.predatesCables).toBeUndefined();
   }
 });
 
