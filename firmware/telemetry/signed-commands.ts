@@ -7,10 +7,17 @@ import { memberOrderOf } from './member-order.ts';
 export const SIGNED_NAMES = ['repair', ...ORDER_NAMES] as const;
 export type SignedName = (typeof SIGNED_NAMES)[number];
 
+/** Commands that do all that another one does, and would otherwise bypass its protection. */
+const INCLUDED: Partial<Record<OrderName, readonly OrderName[]>> = {
+  disable: ['hold', 'park'],
+  enable: ['resume'],
+};
+
 /** A repair needs no vote, so it alone could split the robots that guard a pad into two groups. */
 export function mustBeSigned(
   { signedCommands = [] }: { readonly signedCommands?: readonly SignedName[] | undefined },
   { verb, change = '' }: { readonly verb: OrderName; readonly change?: string },
 ): boolean {
-  return signedCommands.includes(verb) || memberOrderOf(change)?.repairs !== undefined;
+  const isNamed = [verb, ...(INCLUDED[verb] ?? [])].some((name) => signedCommands.includes(name));
+  return isNamed || memberOrderOf(change)?.repairs !== undefined;
 }

@@ -61,7 +61,7 @@ export class StandsStill implements Check {
     const known = this.known.get(host);
     if (!known || pad !== undefined) return;
     if (verb === 'park') known.parkedAtMs = Math.min(known.parkedAtMs, host.nowMs);
-    if (verb === 'resume') known.parkedAtMs = NEVER;
+    if (verb === 'resume' || verb === 'enable') known.parkedAtMs = NEVER;
     known.mayDoubt ||= verb === 'release' && robotBodyOf(host)!.isPlugged;
   }
 
