@@ -95,6 +95,8 @@ export class PadController implements Role {
   private lease: Lease = null;
   /** The end of an operator's request to power a flat robot; null without one. */
   private wakeUntilMs: number | null = null;
+  /** The wake concerns a robot of this swarm, so it ends when that robot has gone. */
+  private hasWakeFoundRobot = false;
   private readonly power: PadPower;
   private readonly alarms: ActiveAlarms;
   /** The leaseholder that has not made contact, and when that becomes an alarm. */
@@ -196,8 +198,7 @@ export class PadController implements Role {
         this.submit(input);
         if (type === 'start') this.submitContact();
     }
-    // Once the woken robot is admitted, only its lease may keep the power on.
-    if (this.lease) this.setWake(null);
+    if (this.wakeUntilMs !== null) this.reviewWake();
     this.switchPower();
     this.updateAlarms();
     if (this.steps.hasOutputs) this.assertInvariants();
@@ -261,8 +262,18 @@ export class PadController implements Role {
     if (report.contact === false)
       return `no robot is on ${id}; put the robot on its contacts first`;
     this.submit({ type: 'wake', pad });
+    this.hasWakeFoundRobot = false;
     this.setWake(this.nowMs + WAKE_MS);
     return null;
+  }
+
+  private reviewWake(): void {
+    const { member, pad, lease } = this;
+    const { acceptor } = member.pads[pad]!;
+    this.hasWakeFoundRobot ||= !!acceptor?.leftBehind || member.isOccupied(pad);
+    const hasGone = this.hasWakeFoundRobot && acceptor?.record.occupants.length === 0;
+    // Once the woken robot is admitted, only its lease may keep the power on.
+    if (lease || hasGone) this.setWake(null);
   }
 
   private setWake(untilMs: number | null): void {
@@ -308,7 +319,7 @@ export class PadController implements Role {
         break;
       case 'removal-ended':
         this.steps.emit(removalReply(this.member, output));
-        if (this.member.pads[this.pad]!.acceptor?.record.occupants.length === 0) this.setWake(null);
+        this.hasWakeFoundRobot = true;
         break;
       case 'recall-ended':
         this.steps.emit(recallReply(this.member, output));
