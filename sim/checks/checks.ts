@@ -1,6 +1,5 @@
 /** Installs all checks on a swarm. */
 
-import { hasPrograms } from '../world/fleet.ts';
 import type { Swarm } from '../world/swarm.ts';
 import { BlockedPads } from './blocked-pads.ts';
 import { BoundedOvertaking } from './bounded-overtaking.ts';
@@ -91,8 +90,7 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
   if (options.clocksWithinBound && options.faultsAreNoted) {
     swarm.observers.push(new NoticedForks(swarm, deliveries));
     if (swarm.options.imperfectBodies) swarm.observers.push(new StrandedRobots(swarm, deliveries));
-    if (!options.undisturbed && mayStayBlocked(swarm))
-      swarm.observers.push(new EmptyPads(swarm, deliveries, blockedPads));
+    if (!options.undisturbed) swarm.observers.push(new EmptyPads(swarm, deliveries, blockedPads));
   }
   if (options.faultsAreNoted) swarm.observers.push(new FirstCharge(swarm));
   if (swarm.gateway) swarm.observers.push(new RelayedMembers(swarm, deliveries));
@@ -105,11 +103,6 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
       checks.charged,
     );
   return checks;
-}
-
-/** Otherwise the end of a lease frees a pad, which L3 checks. */
-function mayStayBlocked({ options, roster }: Swarm): boolean {
-  return hasPrograms(options) || roster.pads.some((pad) => pad.waitUntilClear);
 }
 
 /** Classifies a failure by the code of its guarantee. */

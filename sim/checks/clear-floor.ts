@@ -83,11 +83,10 @@ export class ClearFloor implements Check {
   }
 
   private exceptionFor(sent: Host, stay: Stay): ExceptionName | null {
-    const { swarm, stays } = this;
+    const { stays } = this;
     const { robot, pad, grant } = stay;
     const admission = stays.grantOf(sent, pad);
     if (!admission || this.felt.get(sent.index)?.includes(stay)) return null;
-    if (!swarm.roster.pads[pad]!.waitUntilClear) return 'unprotected-pad';
     if (this.wasKnown(sent, admission, stay)) return null;
     if (stay.isMistaken && !grant) return 'false-place';
     if (this.keepsQuiet(stay)) return null;

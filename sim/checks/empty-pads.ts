@@ -17,7 +17,7 @@ import type { Check } from './check.ts';
 import type { Deliveries } from './deliveries.ts';
 import { controllerTokenMs, resumesWithinMs } from './resumption.ts';
 
-/** After this many releases without a docking, the alarm's advice counts as futile. */
+/** After this many statements without a docking, the alarm's advice counts as futile. */
 const MAX_RELEASES = 20;
 
 interface Departure {
@@ -44,7 +44,7 @@ export class EmptyPads implements Check {
   private readonly waits = new Map<Host, Wait>();
   /** By robot: its last departure, if it could notice that. */
   private readonly departures = new Map<Host, Departure>();
-  /** By acceptor: releases since a robot last docked. */
+  /** By acceptor: `release --moved` commands since a robot last docked. */
   private readonly releases = new Map<Host, number>();
 
   constructor(swarm: Swarm, deliveries: Deliveries, blockedPads: BlockedPads | null) {
@@ -71,7 +71,7 @@ export class EmptyPads implements Check {
     });
   }
 
-  /** A prompt operator would hide a false alarm by releasing the pad. */
+  /** A prompt operator would hide a false alarm by following it. */
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'renew') this.departures.delete(host);
     if (event.event === 'admit') this.departures.delete(this.swarm.memberAt(event.robot)!);
@@ -93,8 +93,8 @@ export class EmptyPads implements Check {
     if (robotBodyOf(host)!.defects.dockInverted) this.departures.delete(host);
   }
 
-  onCommand(host: Host, verb: Verb): void {
-    if (verb === 'release') this.releases.set(host, (this.releases.get(host) ?? 0) + 1);
+  onCommand(host: Host, _verb: Verb, _pad?: number, moved?: string): void {
+    if (moved !== undefined) this.releases.set(host, (this.releases.get(host) ?? 0) + 1);
   }
 
   private departureOf(robot: Host, { history }: Host): Departure | undefined {

@@ -49,12 +49,7 @@ export class MutualExclusion implements Check {
 
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'exit') this.beliefs[event.pad]?.delete(host.index);
-    if (
-      event.event === 'exit' &&
-      this.swarm.roster.pads[event.pad]!.waitUntilClear &&
-      isCharging(host)
-    )
-      this.stayers.add(host);
+    if (event.event === 'exit' && isCharging(host)) this.stayers.add(host);
     if (event.event === 'admit') this.checkContacts(host, event.pad, event.robot);
     if (event.event === 'release' && event.reason === 'restarted')
       this.checkRestarted(host, event.pad, event.robot, event.fence);

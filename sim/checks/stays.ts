@@ -3,6 +3,7 @@
  * told of it. It reads true positions and frames, and never a member's own record.
  */
 import {
+  corridorsTo,
   type Fence,
   type History,
   isAcceptor,
@@ -11,7 +12,6 @@ import {
   isSame,
   type Message,
   padOf,
-  renewAfterMs,
   robotsAccept,
   rosterAfter,
 } from '../../src/protocol/index.ts';
@@ -30,8 +30,6 @@ export interface Notice {
   readonly lostDisks: number;
   /** The number of the member's save that has to complete. An ADMIT needs none, as it is a promise. */
   readonly save: number | null;
-  /** Another member sent the report, so it is no sign of life from the robot. */
-  readonly isRelayed?: boolean;
   /** A robot without the mandate has granted the entry, and leaves its record to the hub. */
   readonly isMarked?: boolean;
 }
@@ -44,7 +42,7 @@ export interface Grant {
   /** The robots that have overheard it, each with its incarnation. */
   readonly witnesses: Map<Host, number>;
   isLive: boolean;
-  /** Set by a release. Tells whether that may have ended the lease without the robot's consent. */
+  /** Set by a statement. Tells whether that may have ended the lease without the robot's consent. */
   isReleased?: () => boolean;
 }
 
@@ -70,7 +68,7 @@ interface Erasure {
   readonly atMs: number;
 }
 
-/** A person's statement that a robot was moved. It erases nothing if the robot can contradict it. */
+/** A false statement that a robot was moved. It erases nothing if the robot can contradict it. */
 interface Statement extends Erasure {
   readonly isRefuted: () => boolean;
 }
@@ -88,8 +86,6 @@ export class Stays implements Observer {
   private readonly grants = new Map<string, Grant>();
   private readonly erasures = new Map<string, Erasure>();
   private readonly statements = new Map<string, Statement>();
-  /** By acceptor, robot and pad. */
-  private readonly renewedAtMs = new Map<string, number>();
   /** By robot: the pad of its last command, if that was `approach`. */
   private readonly sentTo = new Map<Host, number>();
   private readonly faultySinceStart = new Set<Host>();
@@ -97,9 +93,7 @@ export class Stays implements Observer {
   constructor(swarm: Swarm, deliveries: Deliveries) {
     this.swarm = swarm;
     this.deliveries = deliveries;
-    deliveries.listen(['present', 'docking', 'admit', 'stuck', 'welcome'], (one) =>
-      this.noteDelivery(one),
-    );
+    deliveries.listen(['present', 'docking', 'admit', 'stuck'], (one) => this.noteDelivery(one));
   }
 
   of(robot: Host): Stay | undefined {
@@ -115,11 +109,9 @@ export class Stays implements Observer {
     return this.grants.get(keyOf(robot, pad));
   }
 
-  /** A person has declared the robot gone during its last lease, on a pad that waits until it is clear. */
+  /** A person has declared the robot moved during its last lease, and it could not object. */
   wasReleased(robot: Host, pad: number): boolean {
-    return (
-      !!this.swarm.roster.pads[pad]!.waitUntilClear && !!this.grantOf(robot, pad)?.isReleased?.()
-    );
+    return !!this.grantOf(robot, pad)?.isReleased?.();
   }
 
   /** The last erasure that concerns this stay. */
@@ -168,28 +160,6 @@ export class Stays implements Observer {
             isMistaken: before !== undefined || (this.sentTo.get(robot) ?? pad) !== pad,
           };
     this.stays.set(robot, stay);
-  }
-
-  /** A sensor may clear a robot that it has felt. */
-  onUndock(robot: Host): void {
-    const stay = this.stays.get(robot);
-    if (!stay) return;
-    const controller = this.swarm.acceptorsOf(stay.pad)[0]!;
-    if (this.swarm.hasSensor(controller.index) && this.isKnownTo(stay, controller))
-      this.erase(robot, stay.pad, 'left-the-sensor');
-  }
-
-  /** The sensor is no excuse once the robot has answered that it still has the pad. */
-  private noteAnswer(
-    { from, to, sentAtMs }: Delivery,
-    { answers, leases }: Message & { kind: 'welcome' },
-  ): void {
-    const stay = this.stays.get(from);
-    if (!stay?.grant?.isLive || !leases?.pads.includes(stay.pad)) return;
-    const erasure = this.erasureOf(stay);
-    if (erasure?.exception !== 'left-the-sensor' || sentAtMs <= erasure.atMs) return;
-    const isOpen = this.swarm.robots.every(({ body }) => body?.onPad !== stay.pad);
-    if (isOpen && answers.some((answer) => answer.to === to.index)) this.tell(stay, to);
   }
 
   onDrive(robot: Host, command: BodyCommand): void {
@@ -298,14 +268,12 @@ export class Stays implements Observer {
     if (!notice) return;
     const isMarked = !!notice.isMarked && !!admit.needsController && !admit.isDocked;
     offer!.acceptors.set(acceptor, { ...notice, save: null, isMarked });
-    this.renewedAtMs.set(`${acceptor.name} ${admit.robot}/${admit.pad}`, acceptor.nowMs);
   }
 
   private noteDelivery(delivery: Delivery): void {
     const { swarm } = this;
     const { from, to, message, sentAtMs } = delivery;
-    if (message.kind === 'welcome') this.noteAnswer(delivery, message);
-    else if (message.kind === 'present') {
+    if (message.kind === 'present') {
       const stay = this.stays.get(from);
       if (!stay || !message.pads.includes(stay.pad) || message.isGuess) return;
       const isCurrent = sentAtMs >= stay.sinceMs && sentAtMs > (this.erasureOf(stay)?.atMs ?? 0);
@@ -317,8 +285,7 @@ export class Stays implements Observer {
     } else if (message.kind === 'docking') {
       const stay = this.stays.get(swarm.memberAt(message.robot)!);
       if (!stay?.grant || stay.pad !== message.pad || this.erasureOf(stay)) return;
-      if (!to.isRobot && isSame(stay.grant.fence, message.fence))
-        this.tell(stay, to, { isRelayed: true });
+      if (!to.isRobot && isSame(stay.grant.fence, message.fence)) this.tell(stay, to);
     } else if (message.kind === 'stuck' && message.disk !== 0)
       for (const stay of this.at(message.pad))
         if (to !== stay.robot && stay.grant?.witnesses.get(to) === to.incarnation)
@@ -326,11 +293,11 @@ export class Stays implements Observer {
   }
 
   /** Only an acceptor keeps a record, and only of the robots in its roster. */
-  private tell({ notices, robot, pad }: Stay, member: Host, { isRelayed = false } = {}): void {
+  private tell({ notices, robot, pad }: Stay, member: Host): void {
     const roster = rosterAfter(member.config.roster, member.history);
     if (!isRobot(roster, robot.index) || !isAcceptor(roster, member.index, pad)) return;
     const { disk, incarnation } = member;
-    const notice = { ...noticeAt(member, null), isRelayed };
+    const notice = noticeAt(member, null);
     // The member handles the frame after this call, and saves it only if it is news.
     this.swarm.schedule.after(0, () => {
       if (member.incarnation !== incarnation) return;
@@ -339,33 +306,19 @@ export class Stays implements Observer {
     });
   }
 
-  /** A person who releases a pad states that the robots which it no longer hears are gone. */
+  /** Only a statement that names a robot may erase it. One covers a pad and its corridors. */
   onCommand(host: Host, verb: Verb, given?: number, moved?: string): void {
-    const { roster, options, robots } = this.swarm;
-    const pad = padOf(roster, host.index) ?? given;
-    if (verb !== 'release' || pad === undefined) return;
-    if (moved !== undefined) {
-      const robot = this.swarm.hostOf(moved);
-      if (robot) this.noteStatement(host, robot, pad);
-      return;
-    }
-    if (host.isRobot && host.role?.describe().leader !== host.name) return;
-    const intervalMs = renewAfterMs(options.timing.leaseMs, options.timing);
-    for (const robot of robots) {
-      const renewedAtMs = this.renewedAtMs.get(`${host.name} ${robot.index}/${pad}`) ?? 0;
-      const grant = this.grantOf(robot, pad);
-      const stay = this.stays.get(robot);
-      const notices = (stay?.pad === pad && stay.notices.get(host)) || [];
-      const announcedAtMs = notices.findLast(({ isRelayed }) => !isRelayed)?.atMs ?? 0;
-      const heardAtMs = grant?.isLive ? renewedAtMs : announcedAtMs;
-      if (heardAtMs > Math.max(host.nowMs - intervalMs, host.awakeSinceMs, robot.awakeSinceMs))
-        continue;
-      if (grant) grant.isReleased = () => true;
-      this.erase(robot, pad, 'placed-or-released');
-    }
+    const { roster } = this.swarm;
+    const named = padOf(roster, host.index) ?? given;
+    const robot = this.swarm.hostOf(moved ?? '');
+    if (verb !== 'release' || named === undefined || !robot) return;
+    const leadsTo = (way: number, pad: number): boolean => corridorsTo(roster, pad).includes(way);
+    for (const pad of roster.pads.keys())
+      if (pad === named || leadsTo(pad, named) || leadsTo(named, pad))
+        this.noteStatement(host, robot, pad);
   }
 
-  /** The statement concerns only this robot, whose sensors outrank it if its answer gets through. */
+  /** The robot's sensors outrank a false statement if its answer gets through. */
   private noteStatement(host: Host, robot: Host, pad: number): void {
     const { deliveries, swarm } = this;
     const atMs = host.nowMs;
@@ -381,6 +334,7 @@ export class Stays implements Observer {
     const grant = this.grantOf(robot, pad);
     const wasReleased = grant?.isReleased;
     if (grant) grant.isReleased = () => !isHeard() || !!wasReleased?.();
+    if (!this.stays.has(robot)) return;
     const before = this.statements.get(keyOf(robot, pad));
     if (
       before &&
@@ -388,7 +342,7 @@ export class Stays implements Observer {
       before.atMs > (this.erasures.get(keyOf(robot, pad))?.atMs ?? 0)
     )
       this.erasures.set(keyOf(robot, pad), before);
-    this.statements.set(keyOf(robot, pad), { exception: 'placed-or-released', atMs, isRefuted });
+    this.statements.set(keyOf(robot, pad), { exception: 'false-statement', atMs, isRefuted });
   }
 
   private erase(robot: Host, pad: number, exception: ExceptionName): void {

@@ -2,7 +2,8 @@
  * The part of the simulated operator that follows alarms about pads.
  *
  * With `helpMs`, the person comes late, does what the alarm says, and presses its button once.
- * Without it, the person watches a terminal, and repeats `release` while an empty pad needs it.
+ * Without it, the person watches a terminal, and repeats `release --moved` while an alarm
+ * names a robot that is out of the way.
  */
 import type { AlarmCode } from '../../src/protocol/index.ts';
 import { robotBodyOf } from '../world/body.ts';
@@ -65,18 +66,17 @@ export class Attendant {
     });
   }
 
-  /** While the alarm lasts, releases the pad if its robot is gone and cannot report that. */
+  /** While the alarm lasts, declares its robot moved if that is gone and cannot report it. */
   private inspect(reporter: Host, pad: number): void {
     const { swarm, desk } = this;
-    const mayReport = (robot: Host): boolean => this.mayReport(robot, reporter);
     this.afterBeats(1, () => {
       const robot = swarm.leftRobotOf(reporter, pad);
       if (!robot) return;
       // The named robot hears the alarm's question, and must leave by itself.
       if (!desk.isAway) this.removeLostRobots(robot);
-      if (!desk.isAway && !mayReport(robot) && swarm.robotsInTheWay(pad).every(mayReport)) {
+      if (!desk.isAway && isClear(robot) && !this.mayReport(robot, reporter)) {
         swarm.outcomes.noteRelease(pad);
-        reporter.command('release', pad);
+        reporter.command('release', pad, { moved: robot.name });
       }
       this.inspect(reporter, pad);
     });
@@ -186,11 +186,11 @@ export class Attendant {
     const errs = (): boolean => !this.isCalm && this.random.happens(MISTAKE_SHARE);
     const press = (): void => {
       // The monitor refuses the button of an alarm that has ended. Sensors must do without that.
-      if (robotBodyOf(robot)!.dockState === 'away' || robot.sensesPad) desk.reportMoved(pad, robot);
+      if (isClear(robot) || robot.sensesPad) desk.reportMoved(pad, robot);
     };
     swarm.outcomes.noteRelease(pad);
     const isPremature = robot.sensesPad && robot.body!.onPad !== null && errs();
-    if (!isPremature && robotBodyOf(robot)!.dockState !== 'away') carryAway(robot);
+    if (!isPremature && !isClear(robot)) carryAway(robot);
     if (isPremature || !errs()) press();
     else swarm.schedule.after(this.delayMs(), press);
     if (errs()) swarm.schedule.after(this.random.pick([SOONEST ** 2, 1]) * this.delayMs(), press);
@@ -222,6 +222,10 @@ function hasAlarm({ role }: Host, codes: readonly AlarmCode[]): boolean {
 function isFaultyAtPad({ role, isRobot }: Host): boolean {
   const state = isRobot ? role?.describe() : undefined;
   return !!state?.fault && state.place !== 'away';
+}
+
+function isClear(robot: Host): boolean {
+  return (robotBodyOf(robot)?.dockState ?? 'away') === 'away';
 }
 
 function carryAway(robot: Host): void {

@@ -73,7 +73,7 @@ export const PEOPLE_EVENTS = {
     apply: (it, effects) => effects.host(it.robot)?.command('release'),
   }),
   'ignore-alarms': event({
-    target: everybody('The operator is away, and releases no pad that an alarm names.'),
+    target: everybody('The operator is away, and follows no alarm.'),
     fields: { for: lasting },
     describe: () => 'the operator ignores alarms',
     apply: (it, effects) => effects.endAfter(effects.operator.goAway(), it.forMs),

@@ -106,7 +106,8 @@ function complete(file: ScenarioFile, script: readonly ScenarioEvent[], folder: 
   const { timing, charging, queue, faults, bodies, stalls, for: forText, ...plain } = others;
   // The simulated wall clock shows local time, whatever the time zone.
   const { schedule, timeZone: _, ...levels } = chargingOf(charging);
-  const given = Object.entries(plain).filter(([, part]) => part !== undefined);
+  const { waitUntilClear: _hasNoEffect, ...settings } = plain;
+  const given = Object.entries(settings).filter(([, part]) => part !== undefined);
   const names = (typeof faults === 'string' ? [faults] : (faults ?? [])).filter(
     (name): name is FaultName | 'all' => name !== 'none',
   );

@@ -111,11 +111,15 @@ const settings = {
     }),
   waitUntilClear: z
     .boolean()
+    .refine((waits) => waits, {
+      error:
+        'every pad waits until a failed robot is out of the way, and this cannot be turned off; remove the setting',
+    })
     .optional()
     .meta({
-      description:
-        'Whether pads admit no other robot while one that went down there may still be on them. Default: false.',
+      description: 'Has no effect, because every pad waits until it is clear.',
       examples: [true],
+      const: true,
     }),
   padSensors: z
     .boolean()

@@ -63,7 +63,6 @@ export function overloadedSiteOf(fleet: OverloadedFleet, seed: number, hours: nu
     ...site,
     charging,
     forMs: hours * HOUR_MS,
-    waitUntilClear: true,
     // Nothing fails, so the heartbeat only costs simulation time.
     timing: { ...timingNumbers(site), beatMs: 4 * MINUTE_MS, leaseMs: 12 * MINUTE_MS },
     bodies: { ...bodiesOf(profile), restShare },

@@ -91,7 +91,6 @@ export function faultySiteOf(
   return {
     ...siteOf(site, 'none'),
     forMs: atMs + 20 * HOUR_MS,
-    waitUntilClear: true,
     battery: { chemistry: 'li-ion', sensor },
     script: [{ ...ROBOT_DEFECTS[defect], member: 'r1', atMs }],
   };

@@ -51,7 +51,6 @@ const roster = z.object({
       guard: z.enum(GUARD_NAMES),
       corridor: z.literal(true).optional(),
       through: z.array(z.string()).optional(),
-      waitUntilClear: z.literal(true).optional(),
       out: z.literal(true).optional(),
       unlisted: z.literal(true).optional(),
       addedAt: word.optional(),

@@ -63,9 +63,9 @@ const GUARANTEES: Readonly<Record<string, GuaranteeText>> = {
     look: 'The "Faults" lane shows when the cause began. Check the phases of the robot after that.',
   },
   S10: {
-    name: 'a protected pad is clear before a robot is sent',
+    name: 'the way is clear before a robot is sent',
     meaning:
-      'On a pad with a sensor or waitUntilClear, no robot is sent while another one is in the way, even if that robot is off.',
+      'No robot is sent to a pad or into a corridor while another one is in the way, even if that robot is off.',
     look: 'The "Faults" lane shows what happened to the robot on the pad. Look for the frame that wrongly reported its departure.',
   },
   L1: {

@@ -80,7 +80,6 @@ export function makeZone(
     roster: scenario.roster,
     corridors: scenario.corridors,
     guard: scenario.guard,
-    waitUntilClear: scenario.waitUntilClear,
     padSensors: scenario.padSensors,
     padRelays: scenario.padRelays,
     minimalPrograms: scenario.minimalPrograms,

@@ -9,7 +9,6 @@ import type { Scenario } from './scenario.ts';
 const SHARES = [0, 0, 0.05, 0.1, 0.25, 0.6] as const;
 /** Half of the seeds have the hardware of docs/start/first-charge.md. */
 export const FIRST_CHARGE = {
-  waitUntilClear: true,
   padSensors: false,
   padRelays: false,
   minimalPrograms: true,

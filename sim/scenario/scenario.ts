@@ -56,8 +56,6 @@ export interface Scenario extends FleetOptions {
   readonly roster?: Roster | undefined;
   /** The name of the only zone. A file cannot express it. */
   readonly zone?: string | undefined;
-  /** Sets `waitUntilClear` on every pad. A `roster` has its own settings. */
-  readonly waitUntilClear?: boolean | undefined;
   /** Robots are identical and get their slots at run time. Spare slots cover lost disks. */
   readonly anonymous: boolean;
   readonly radio: RadioName;

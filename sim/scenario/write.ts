@@ -53,7 +53,6 @@ function settings(scenario: Scenario): string[] {
     `pads: ${scenario.pads}`,
     ...(scenario.corridors === 0 ? [] : [`corridors: ${scenario.corridors}`]),
     `guard: ${scenario.guard}`,
-    ...(scenario.waitUntilClear ? ['waitUntilClear: true'] : []),
     ...(
       ['padSensors', 'padRelays', 'minimalPrograms', 'remembersPlace', 'makesWay'] as const
     ).flatMap((key) => (scenario[key] === undefined ? [] : `${key}: ${scenario[key]}`)),

@@ -1,14 +1,13 @@
 /** The cases in which a check lets a run continue. docs/inside/simulator.md lists the same names. */
 
 export const EXCEPTIONS = {
-  'placed-or-released':
-    'S10: a robot came without a turn, or a person released its pad, and it could not report that',
+  'placed-or-released': 'S10: a robot came without a turn, and could not report that',
+  'false-statement':
+    'S10: a person declared a robot moved that was still in the way, and it could not object',
   'false-place': 'S10: a robot reported a false place',
   'record-lost': "S10: the pad's records were destroyed or out of reach",
   'no-dock-signal': 'S10: a robot was put on the pad, and its program cannot detect that',
-  'left-the-sensor': "S10: a robot left the pad's sensor but not its lane, and could not answer",
-  'unprotected-pad': 'S10: the pad lacks waitUntilClear, and no sensor detected the robot',
-  'released-lease': 'S1: a person released the pad of a running robot that it could not hear',
+  'released-lease': 'S1: a person declared a running robot moved, and the pad could not hear it',
   'split-swarm': 'S1: separately repaired robots each admitted one to a pad without a controller',
   'admitted-in-place': 'S1: a pad admitted the robot that was already on its contacts',
   'only-voter-restored': 'S2: the only voting robot repeated an epoch after a backup was restored',

@@ -34,10 +34,6 @@ export function makeRoster(robots: number, pads: number, guard: GuardName, corri
   };
 }
 
-export function withWaitingPads(roster: Roster): Roster {
-  return { ...roster, pads: roster.pads.map((pad) => ({ ...pad, waitUntilClear: true })) };
-}
-
 export function withOldGuard(roster: Roster): Roster {
   const pads = roster.pads.map((pad) =>
     isJoint(pad) ? { ...pad, guard: 'controller' as const } : pad,

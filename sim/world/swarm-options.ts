@@ -23,8 +23,6 @@ export interface SwarmOptions extends FleetOptions {
   readonly corridors?: number;
   /** Who admits robots to the pads or, if there are corridors, to the corridors. */
   readonly guard: GuardName;
-  /** Sets `waitUntilClear` on every pad. A `roster` has its own settings. */
-  readonly waitUntilClear?: boolean | undefined;
   /** Robots are identical and get their slots at run time. Some slots are spare (`spareSlots`). */
   readonly anonymous: boolean;
   readonly radio: RadioProfile;

@@ -5,6 +5,7 @@
 
 import {
   controllerOf,
+  corridorsTo,
   hasController,
   isCorridor,
   isJoint,
@@ -45,7 +46,7 @@ import { bodyOptionsOf, undockMsOf, withMeasuredBattery, withSettleTime } from '
 import { RadioGateway } from './radio-gateway.ts';
 import { RandomStream } from './random-stream.ts';
 import { PadRelay } from './relay.ts';
-import { appendRobots, makeRoster, spareSlots, withWaitingPads } from './rosters.ts';
+import { appendRobots, makeRoster, spareSlots } from './rosters.ts';
 import type { Schedule } from './schedule.ts';
 import { ScheduleFeed } from './schedule-feed.ts';
 import type { SwarmOptions } from './swarm-options.ts';
@@ -115,8 +116,7 @@ export class Swarm implements HostEnvironment {
     const { seed, robots, pads, guard, timing, drift, maxOvertakes, speed } = options;
     const { corridors = 0, late = 0, visitors = 0 } = options;
     const plain = makeRoster(robots - late - visitors, pads, guard, corridors);
-    const settled = options.waitUntilClear ? withWaitingPads(plain) : plain;
-    const first = options.roster ?? appendRobots(settled, visitors, 'visitor');
+    const first = options.roster ?? appendRobots(plain, visitors, 'visitor');
     this.roster = options.roster ?? appendRobots(first, late, 'out');
     this.frames = this.framesFor(this.roster);
     this.codec = this.frames.codec;
@@ -309,7 +309,7 @@ export class Swarm implements HostEnvironment {
       ...bodyOptionsOf(options, profile, host, wallClock),
       imperfect: options.imperfectBodies ?? false,
       makesWay: options.makesWay ?? false,
-      hasLane: this.roster.pads.some((pad) => pad.waitUntilClear),
+      hasLane: true,
     };
     return new RobotBody(host, model, {
       onDrive: (command) => {
@@ -398,11 +398,12 @@ export class Swarm implements HostEnvironment {
     return this.robots.some((robot) => robot !== host && robot.body?.onPad === pad);
   }
 
-  /** The robot is on the pad or, if that has `waitUntilClear`, in its lane. */
+  /** The robot is on the pad or in its lane, or in the corridor. */
   isInTheWay(robot: Host, pad: number): boolean {
     const body = robotBodyOf(robot);
-    if (!body?.isInTheWay(pad)) return false;
-    return !!this.roster.pads[pad]!.waitUntilClear || body.onPad === pad;
+    if (!body?.isInTheWay(body.pad)) return false;
+    const isInCorridor = body.onPad === null && corridorsTo(this.roster, body.pad).includes(pad);
+    return body.pad === pad || isInCorridor;
   }
 
   robotsInTheWay(pad: number, except?: Host): Host[] {

@@ -1,4 +1,4 @@
-/** A pad with `waitUntilClear` and its lane are occupied from the grant. S10 judges every approach. */
+/** A pad and its lane are occupied from the grant. S10 judges every approach. */
 import { describe, expect, test } from 'vitest';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import { WIFI_TIMING } from '../../src/radio/timing.ts';
@@ -10,7 +10,7 @@ const LEASE_MS = 35_000;
 const LEFT = 'robot-left-on-pad';
 
 function makeFloor(options: Parameters<typeof makeLab>[0]) {
-  const hardware = { waitUntilClear: true, padRelays: false, minimalPrograms: true };
+  const hardware = { padRelays: false, minimalPrograms: true };
   const lab = makeLab({ timing: WIFI_TIMING, ...hardware, ...options });
   const { r1, r2, run } = lab;
   return {
@@ -92,25 +92,25 @@ sampled(describe, 2).each(PADS)('on a pad with %s,', (_, options) => {
     );
   });
 
-  test('a robot that dies on its way raises one alarm, and a release sends the next within 3 s', () => {
+  test('a robot that dies on its way raises one alarm, and a statement sends the next within 3 s', () => {
     const floor = makeFloor(options);
     floor.setOut();
     floor.r1.crash('battery empty', false);
     expect([floor.isNextSent(), floor.raised]).toEqual([false, [LEFT]]);
     floor.carryAway(floor.r1);
-    floor.release();
+    floor.declareMoved(floor.r1);
     expect([floor.isNextSent(3000), floor.alarms()]).toEqual([true, []]);
   });
 
   sampled(test).each([30_000, 100_000, EXPIRY_MS])(
-    'a release %i ms after a docked robot has died sends the next within 3 s',
+    'a statement %i ms after a docked robot has died sends the next within 3 s',
     (afterMs) => {
       const floor = makeFloor(options);
       floor.dock(floor.r1);
       floor.r1.crash('switched off', false);
       expect(floor.isNextSent(afterMs)).toBe(false);
       floor.carryAway(floor.r1);
-      floor.release();
+      floor.declareMoved(floor.r1);
       expect(floor.isNextSent(3000)).toBe(true);
     },
   );
@@ -180,16 +180,6 @@ sampled(describe, 2).each(PADS)('on a pad with %s,', (_, options) => {
   });
 });
 
-test.each(['controller', 'robots'] as const)(
-  'without waitUntilClear, the guard %s sends the next robot when the lease of a dead one ends',
-  (guard) => {
-    const floor = makeFloor({ guard, waitUntilClear: false });
-    floor.setOut();
-    floor.r1.crash('switched off', false);
-    expect([floor.isNextSent(LEASE_MS), floor.raised]).toEqual([true, []]);
-  },
-);
-
 test('a release leaves a robot in the record while it announces that it is in the way', () => {
   const floor = makeFloor({});
   floor.setOut();
@@ -241,22 +231,26 @@ test.each([false, true])(
   },
 );
 
-test('a sensor frees the pad of a robot that is switched off and immediately carried away', () => {
+test('an open sensor does not clear a robot that is switched off', () => {
   const floor = makeFloor({ hasSensor: true });
   floor.dock(floor.r1);
   floor.r1.crash('switched off', false);
   floor.carryAway(floor.r1);
-  expect([floor.isNextSent(), floor.raised]).toEqual([true, []]);
+  expect([floor.isNextSent(), floor.raised]).toEqual([false, [LEFT]]);
+  floor.declareMoved(floor.r1);
+  expect(floor.isNextSent(3000)).toBe(true);
 });
 
-test('a sensor frees the pad of a felt robot that was carried away during a power cut', () => {
+test('a sensor that opens during a power cut does not clear a robot', () => {
   const floor = makeFloor({ hasSensor: true });
   const [pad] = floor.swarm.padControllers;
   floor.dock(floor.r1);
   for (const host of [floor.r1, pad!]) host.crash('switched off', false);
   floor.carryAway(floor.r1);
   pad!.start();
-  expect([floor.isNextSent(), floor.raised]).toEqual([true, []]);
+  expect([floor.isNextSent(), floor.raised]).toEqual([false, [LEFT]]);
+  floor.declareMoved(floor.r1);
+  expect(floor.isNextSent(3000)).toBe(true);
 });
 
 test.each([60_000, EXPIRY_MS])(

@@ -13,7 +13,6 @@ const MINUTE_MS = 60_000;
 function makeFloor(options: Parameters<typeof makeLab>[0]) {
   const lab = makeLab({
     timing: WIFI_TIMING,
-    waitUntilClear: true,
     padRelays: false,
     minimalPrograms: true,
     ...options,
@@ -35,7 +34,9 @@ const levelOf = (robot: Host) => robotBodyOf(robot)!.batteryPercent!;
 
 sampled(describe).each(GUARDS)('with the guard %s', (guard) => {
   test('a robot that is put on the pad and switched off keeps it closed through a power cut', () => {
-    const { swarm, r1, run, reboot, sendNext, carryAway, release, alarms } = makeFloor({ guard });
+    const { swarm, r1, run, reboot, sendNext, carryAway, declareMoved, alarms } = makeFloor({
+      guard,
+    });
     robotBodyOf(r1)!.setDefects({ driveFault: true });
     robotBodyOf(r1)!.putOnPad(0);
     run(5000);
@@ -44,73 +45,71 @@ sampled(describe).each(GUARDS)('with the guard %s', (guard) => {
     expect(sendNext()).toEqual(['r1']);
     expect(alarms()).toMatchObject([{ code: 'robot-left-on-pad', robot: 'r1' }]);
     carryAway(r1);
-    release();
+    declareMoved(r1);
     expect(sendNext(DRIVE_MS)).toEqual(['r2']);
   });
 
-  describe.each([true, false])('and waitUntilClear: %s', (waitUntilClear) => {
-    function withHeldRobot() {
-      const floor = makeFloor({ guard, waitUntilClear });
-      floor.dock(floor.r1);
-      floor.r1.command('hold');
-      floor.reboot(floor.r1);
-      return floor;
-    }
+  function withHeldRobot() {
+    const floor = makeFloor({ guard });
+    floor.dock(floor.r1);
+    floor.r1.command('hold');
+    floor.reboot(floor.r1);
+    return floor;
+  }
 
-    test('a held robot that forgot its place keeps the pad closed until the pad is released', () => {
-      const { r1, sendNext, carryAway, release, moves, alarms } = withHeldRobot();
-      expect(sendNext(2 * EXPIRY_MS)).toEqual(['r1']);
-      expect(alarms().map(({ code }) => code)).toContain('held-on-pad');
-      carryAway(r1);
-      release();
-      expect(sendNext(DRIVE_MS)).toEqual(['r2']);
-      expect([moves, alarms()]).toEqual([['r2 approach'], []]);
-    });
+  test('a held robot that forgot its place keeps the pad closed until it is declared moved', () => {
+    const { r1, sendNext, carryAway, declareMoved, moves, alarms } = withHeldRobot();
+    expect(sendNext(2 * EXPIRY_MS)).toEqual(['r1']);
+    expect(alarms().map(({ code }) => code)).toContain('held-on-pad');
+    carryAway(r1);
+    declareMoved(r1);
+    expect(sendNext(DRIVE_MS)).toEqual(['r2']);
+    expect([moves, alarms()]).toEqual([['r2 approach'], []]);
+  });
 
-    test.each(['hold', 'fault'])('a robot with a %s on the workbench blocks no pad', (cause) => {
-      const floor = makeFloor({ guard, waitUntilClear });
-      const { r1, run } = floor;
-      floor.dock(r1);
-      if (cause === 'hold') r1.command('hold');
-      else robotBodyOf(r1)!.setDefects({ driveFault: true });
-      run(1000);
-      r1.crash('switched off', false);
-      floor.carryAway(r1);
-      run(EXPIRY_MS);
-      floor.release();
+  test.each(['hold', 'fault'])('a robot with a %s on the workbench blocks no pad', (cause) => {
+    const floor = makeFloor({ guard });
+    const { r1, run } = floor;
+    floor.dock(r1);
+    if (cause === 'hold') r1.command('hold');
+    else robotBodyOf(r1)!.setDefects({ driveFault: true });
+    run(1000);
+    r1.crash('switched off', false);
+    floor.carryAway(r1);
+    run(EXPIRY_MS);
+    floor.declareMoved(r1);
+    r1.start();
+    run(5000);
+    expect(floor.sendNext(DRIVE_MS)).toEqual(['r2']);
+    expect(floor.moves).toEqual(['r2 approach']);
+  });
+
+  test.each(['failed', 'new'])(
+    'a robot that reboots on the pad with a %s card leaves first',
+    (card) => {
+      const { r1, dock, sendNext, moves } = makeFloor({ guard });
+      const repair = card === 'failed' ? r1.disk.fail('full') : () => r1.loseDisk();
+      dock(r1);
+      r1.crash('fault', false);
+      repair();
       r1.start();
-      run(5000);
-      expect(floor.sendNext(DRIVE_MS)).toEqual(['r2']);
-      expect(floor.moves).toEqual(['r2 approach']);
-    });
+      expect(sendNext()).toEqual(['r2']);
+      expect(moves).toEqual(['r1 leave', 'r2 approach']);
+    },
+  );
 
-    test.each(['failed', 'new'])(
-      'a robot that reboots on the pad with a %s card leaves first',
-      (card) => {
-        const { r1, dock, sendNext, moves } = makeFloor({ guard, waitUntilClear });
-        const repair = card === 'failed' ? r1.disk.fail('full') : () => r1.loseDisk();
-        dock(r1);
-        r1.crash('fault', false);
-        repair();
-        r1.start();
-        expect(sendNext()).toEqual(['r2']);
-        expect(moves).toEqual(['r1 leave', 'r2 approach']);
-      },
-    );
+  test('a robot stays docked through a slow update', () => {
+    const { r1, dock, sendNext } = makeFloor({ guard });
+    dock(r1);
+    r1.stop('update', true);
+    expect(sendNext()).toEqual(['r1']);
+  });
 
-    test('a robot stays docked through a slow update only if the pad waits for it', () => {
-      const { r1, dock, sendNext } = makeFloor({ guard, waitUntilClear });
-      dock(r1);
-      r1.stop('update', true);
-      expect(sendNext()).toEqual([waitUntilClear ? 'r1' : 'r2']);
-    });
-
-    test('a robot that loses its link stays only if the pad waits for it', () => {
-      const { r1, dock, cutOff, sendNext } = makeFloor({ guard, waitUntilClear });
-      dock(r1);
-      cutOff(r1);
-      expect(sendNext()).toEqual([waitUntilClear ? 'r1' : 'r2']);
-    });
+  test('a robot that loses its link stays docked', () => {
+    const { r1, dock, cutOff, sendNext } = makeFloor({ guard });
+    dock(r1);
+    cutOff(r1);
+    expect(sendNext()).toEqual(['r1']);
   });
 
   test.each(['new', 'restored'])(
@@ -250,9 +249,9 @@ test('a passive pad stays closed after all of its running guards got a new card 
 });
 
 test.each(['hold', 'fault'])(
-  'an alarm asks for a release if the leader is on the workbench with a %s, but still recorded',
+  'an alarm asks for a statement if the leader is on the workbench with a %s, but still recorded',
   (cause) => {
-    const { r1, dock, run, carryAway, alarms, release, sendNext, moves } = makeFloor({
+    const { r1, dock, run, carryAway, alarms, declareMoved, sendNext, moves } = makeFloor({
       guard: 'robots',
     });
     dock(r1);
@@ -268,7 +267,7 @@ test.each(['hold', 'fault'])(
     expect(alarms()).toContainEqual(
       expect.objectContaining({ code: 'robot-left-on-pad', robot: 'r1' }),
     );
-    release();
+    declareMoved(r1);
     expect([sendNext(DRIVE_MS), moves, alarms()]).toEqual([['r2'], ['r2 approach'], []]);
   },
 );

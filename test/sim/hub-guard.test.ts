@@ -13,7 +13,6 @@ function makeSite(options: Parameters<typeof makeLab>[0] = {}) {
   const lab = makeLab({
     timing: WIFI_TIMING,
     guard: 'hub',
-    waitUntilClear: true,
     program: { sensors: ['contacts'] },
     ...options,
   });

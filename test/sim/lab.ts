@@ -70,6 +70,15 @@ export function makeLab({
     release(pad = 0): void {
       for (const host of swarm.processes) host.command('release', pad);
     },
+    /** Sends `release --moved` to the pad's controller, or else to a robot that guards it. */
+    declareMoved({ name }: Host, pad = 0): void {
+      const guards = swarm.acceptorsOf(pad).filter(({ alive }) => alive);
+      const taker =
+        guards.find(({ isRobot }) => !isRobot) ??
+        guards.find((host) => host.role!.describe().leader === host.name) ??
+        guards[0]!;
+      taker.command('release', pad, { moved: name });
+    },
   };
 }
 

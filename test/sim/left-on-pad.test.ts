@@ -6,19 +6,19 @@ import { LinkCuts } from '../../sim/faults/cuts.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
 import { sampled } from '../support/campaign.ts';
-import { DRIVE_MS, EXPIRY_MS, GUARDS, makeLab, phaseOf } from './lab.ts';
+import { DRIVE_MS, EXPIRY_MS, GUARDS, makeLab } from './lab.ts';
 
 const ALARM = { code: 'robot-left-on-pad', robot: 'r1', pad: 'p1' };
 
 function switchOff(options: Parameters<typeof makeLab>[0]) {
-  const lab = makeLab({ waitUntilClear: true, ...options });
+  const lab = makeLab(options);
   lab.dock(lab.r1);
   lab.r1.crash('fault', false);
   return { ...lab, others: lab.swarm.processes.filter(({ alive }) => alive) };
 }
 
 sampled(describe).each(GUARDS)('guard %s', (guard) => {
-  test('others wait through power cuts, until an operator releases the pad', () => {
+  test('others wait through power cuts, until an operator declares the robot moved', () => {
     const lab = switchOff({ guard });
     for (const waitMs of [EXPIRY_MS, DRIVE_MS]) {
       lab.reboot(...lab.others);
@@ -28,7 +28,7 @@ sampled(describe).each(GUARDS)('guard %s', (guard) => {
       expect(lab.r2.role!.describe().waiting).toMatchObject({ reason: 'pad-blocked' });
     }
     lab.carryAway(lab.r1);
-    lab.release();
+    lab.declareMoved(lab.r1);
     lab.reboot(...lab.others);
     expect(lab.alarms()).toEqual([]);
     lab.dock(lab.r2);
@@ -51,7 +51,7 @@ sampled(describe).each(GUARDS)('guard %s', (guard) => {
   });
 
   test('the pad asks a robot that left during an outage, and needs no operator', () => {
-    const lab = makeLab({ guard, waitUntilClear: true });
+    const lab = makeLab({ guard });
     lab.dock(lab.r1);
     lab.r1.command('hold');
     lab.swarm.air.impairments = { ...CALM, loss: 1 };
@@ -63,28 +63,14 @@ sampled(describe).each(GUARDS)('guard %s', (guard) => {
     lab.dock(lab.r2);
   });
 
-  test.each([
-    [0, [ALARM]],
-    [30_000, []],
-  ])(
-    'a release counts as removal only if the robot is overdue (after %i ms)',
-    (afterMs, alarms) => {
-      const lab = switchOff({ guard });
-      lab.run(afterMs);
-      lab.release();
-      lab.reboot(...lab.others);
-      lab.run(EXPIRY_MS);
-      expect(lab.alarms()).toMatchObject(alarms);
-    },
-  );
-
-  test('without waitUntilClear, the only pad is used, and a docking clears the alarm', () => {
-    const lab = switchOff({ guard, waitUntilClear: false });
+  test.each([0, 30_000, EXPIRY_MS])('a plain release after %i ms clears no robot', (afterMs) => {
+    const lab = switchOff({ guard });
+    lab.run(afterMs);
+    lab.release();
+    lab.reboot(...lab.others);
+    lab.r2.command('charge');
     lab.run(EXPIRY_MS);
-    expect(lab.alarms()).toMatchObject([ALARM]);
-    lab.carryAway(lab.r1);
-    lab.dock(lab.r2);
-    expect(lab.alarms()).toEqual([]);
+    expect([lab.alarms(), lab.moves]).toMatchObject([[ALARM], []]);
   });
 
   test('the alarm is raised once while the leader replaces the token', () => {
@@ -95,7 +81,7 @@ sampled(describe).each(GUARDS)('guard %s', (guard) => {
   });
 
   test('a robot that already waits for the pad moves to another one', () => {
-    const lab = switchOff({ guard, pads: 2, waitUntilClear: false });
+    const lab = switchOff({ guard, pads: 2 });
     const other = 1 - lab.r1.body!.onPad!;
     lab.dock(lab.r2);
     for (const host of lab.others) host.command('drain', other);
@@ -107,8 +93,8 @@ sampled(describe).each(GUARDS)('guard %s', (guard) => {
     expect(lab.moves).toEqual([]);
   });
 
-  test.each([true, false])('robots prefer a busy pad (waitUntilClear %s)', (waitUntilClear) => {
-    const lab = switchOff({ guard, pads: 2, waitUntilClear });
+  test('robots prefer a busy pad', () => {
+    const lab = switchOff({ guard, pads: 2 });
     lab.run(EXPIRY_MS);
     lab.dock(lab.r2);
     lab.r3.command('charge');
@@ -118,22 +104,16 @@ sampled(describe).each(GUARDS)('guard %s', (guard) => {
   });
 });
 
-test('a contact sensor clears the alarm when the robot is removed', () => {
+test('when a contact sensor opens, the alarm lasts until the robot is declared moved', () => {
   const lab = switchOff({ hasSensor: true });
   lab.run(EXPIRY_MS);
   expect(lab.alarms()).toMatchObject([{ code: 'pad-blocked' }, ALARM]);
   lab.carryAway(lab.r1);
+  lab.run(EXPIRY_MS);
+  expect(lab.alarms()).toMatchObject([ALARM]);
+  lab.declareMoved(lab.r1);
   expect(lab.alarms()).toEqual([]);
   lab.dock(lab.r2);
-});
-
-test('a contact sensor that shows a clear pad at the expiry prevents the alarm', () => {
-  const lab = switchOff({ hasSensor: true });
-  lab.carryAway(lab.r1);
-  lab.r2.command('charge');
-  lab.run(EXPIRY_MS + DRIVE_MS);
-  expect(phaseOf(lab.r2)).toBe('charging');
-  expect(lab.raised).not.toContain(ALARM.code);
 });
 
 test('a plug that measures no load does not show that the pad is clear', () => {
@@ -144,14 +124,15 @@ test('a plug that measures no load does not show that the pad is clear', () => {
   expect(lab.alarms()).toMatchObject([ALARM]);
 });
 
-test('a robot that missed the release of a passive pad learns of it', () => {
+test('a robot that missed a statement at a passive pad learns of it', () => {
   const lab = switchOff({ guard: 'robots', robots: 5 });
   const highest = lab.swarm.robots.at(-1)!;
   lab.run(EXPIRY_MS);
   highest.crash('fault', false);
   lab.run(20_000);
   expect(lab.alarms()).toMatchObject([ALARM]);
-  lab.release();
+  lab.carryAway(lab.r1);
+  lab.declareMoved(lab.r1);
   lab.reboot(highest);
   expect(highest.role!.describe().leader).toBe(highest.name);
   expect(lab.alarms()).toEqual([]);
@@ -168,7 +149,7 @@ test.each([
   ['running', false],
   ['switched off', true],
 ])('a guard that is added again learns of a departure while it was out and %s', (_, isOff) => {
-  const lab = makeLab({ guard: 'robots', waitUntilClear: true });
+  const lab = makeLab({ guard: 'robots' });
   const { r1, r2, r3 } = lab;
   lab.dock(r1);
   r3.command('member', undefined, { how: 'remove', id: 'r2' });
@@ -185,7 +166,7 @@ test.each([
 });
 
 test('a guard that missed a whole visit does not believe one that missed only its end', () => {
-  const lab = makeLab({ guard: 'robots', waitUntilClear: true, robots: 5 });
+  const lab = makeLab({ guard: 'robots', robots: 5 });
   const change = (how: 'add' | 'remove', place: number, rank = 0) => {
     const order = { id: `r${place + 1}`, how, place, rank };
     for (const robot of lab.swarm.robots) robot.command('member', undefined, order);
@@ -208,7 +189,7 @@ test.each([
   ['has left', false, []],
   ['is still there', true, [ALARM.code]],
 ])('the leader hears late of a robot without a turn that %s', (_, stays, alarms) => {
-  const lab = makeLab({ guard: 'robots', waitUntilClear: true, robots: 5 });
+  const lab = makeLab({ guard: 'robots', robots: 5 });
   const { r1, r2, swarm } = lab;
   const cuts = new LinkCuts(swarm.air, swarm.hosts.length);
   const separate = (...hosts: Host[]) => {

@@ -15,7 +15,7 @@ sampled(describe).each(GUARDS)('an update of a docked robot, with guard %s', (gu
   }
 
   test.each(['r1', 'r3'] as const)('%s keeps charging, and the waiting robot follows', (id) => {
-    const lab = makeLab({ guard, hasSensor: true, waitUntilClear: guard !== 'controller' });
+    const lab = makeLab({ guard, hasSensor: true });
     lab.dock(lab[id]);
     lab.r2.command('charge');
     lab.swarm.observers.push({ onPadCommand: (_, { on }) => on || lab.moves.push('power off') });
@@ -31,7 +31,7 @@ sampled(describe).each(GUARDS)('an update of a docked robot, with guard %s', (gu
   });
 
   test('the charge continues if all other members restart too', () => {
-    const lab = makeLab({ guard, pads: 2, waitUntilClear: true });
+    const lab = makeLab({ guard, pads: 2 });
     lab.dock(lab.r3);
     lab.r3.stop('update', true);
     lab.run(1000);
@@ -41,7 +41,7 @@ sampled(describe).each(GUARDS)('an update of a docked robot, with guard %s', (gu
   });
 
   test('a lone robot replaces the token that it lost', () => {
-    const lab = makeLab({ guard, robots: 1, waitUntilClear: true });
+    const lab = makeLab({ guard, robots: 1 });
     lab.dock(lab.r1);
     update(lab, lab.r1);
     expect(phaseOf(lab.r1)).toBe('charging');
@@ -53,7 +53,7 @@ sampled(describe).each(GUARDS)('an update of a docked robot, with guard %s', (gu
   });
 
   test('a robot that returns after its lease undocks before the next one is admitted', () => {
-    const lab = makeLab({ guard, waitUntilClear: true });
+    const lab = makeLab({ guard });
     lab.dock(lab.r1);
     lab.r2.command('charge');
     update(lab, lab.r1, EXPIRY_MS);
@@ -63,7 +63,7 @@ sampled(describe).each(GUARDS)('an update of a docked robot, with guard %s', (gu
 
   // Reduced from seed 55135 of `--faults all,updates`.
   test('a robot that restarts out of range leaves before its previous lease ends', () => {
-    const lab = makeLab({ guard, hasSensor: true, waitUntilClear: guard !== 'controller' });
+    const lab = makeLab({ guard, hasSensor: true });
     lab.dock(lab.r1);
     lab.r2.command('charge');
     for (const { index } of lab.swarm.processes.slice(1)) lab.swarm.air.setLink(0, index, false);
@@ -71,12 +71,12 @@ sampled(describe).each(GUARDS)('an update of a docked robot, with guard %s', (gu
     lab.run(80_000);
     expect(lab.moves[0]).toBe('r1 leave');
     lab.run(EXPIRY_MS);
-    // Without a sensor, the acceptors cannot learn of the departure.
-    expect(lab.moves.includes('r2 approach')).toBe(guard === 'controller');
+    // The acceptors cannot learn of the departure.
+    expect(lab.moves).not.toContain('r2 approach');
   });
 
   test('a later crash does not reuse the kept lease', () => {
-    const lab = makeLab({ guard, waitUntilClear: true });
+    const lab = makeLab({ guard });
     lab.dock(lab.r1);
     update(lab, lab.r1);
     lab.reboot(lab.r1);

@@ -24,7 +24,6 @@ function night(steps: Step[], parts: Partial<Scenario> = {}) {
   const site = {
     charging: RECOMMENDED_CHARGING,
     battery: BATTERY,
-    waitUntilClear: true,
     minimalPrograms: true,
   };
   const { log } = batteryDay(
@@ -111,11 +110,8 @@ describe('a parked robot', () => {
     expect(night([PARK, shutDown, startAt(121)]).since(119)).not.toContain('leave');
   });
 
-  test.each([
-    [true, 1],
-    [false, 0],
-  ])('is shut down on the pad only if that keeps the others out: %s', (waitUntilClear, docked) => {
-    expect(night([PARK, shutDown], { waitUntilClear, padSensors: false }).docked).toBe(docked);
+  test('is shut down on the pad, also without a sensor', () => {
+    expect(night([PARK, shutDown], { padSensors: false }).docked).toBe(1);
   });
 
   test('stands still while it is also on hold', () => {

@@ -14,7 +14,6 @@ const MINUTE_MS = 60_000;
 function makeFloor(guard: Guard, program: ProgramKind, pads = 2) {
   const lab = makeLab({
     timing: WIFI_TIMING,
-    waitUntilClear: true,
     padRelays: false,
     guard,
     program,
@@ -281,7 +280,7 @@ describe.each(GUARDS)('with guard: %s', (guard) => {
   });
 
   test('a robot on hold that drives onto a dock by itself leaves it again', () => {
-    const floor = makeLab({ waitUntilClear: true, guard });
+    const floor = makeLab({ guard });
     const { r1, run } = floor;
     const body = robotBodyOf(r1)!;
     floor.carryAway(r1, 88);

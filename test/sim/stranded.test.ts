@@ -60,12 +60,12 @@ const RESTART = 'at: 50s, crash: r1, for: 10s';
 const NIGHTS: [string, string[], Record<string, string>?][] = [
   ['a restart', [RESTART]],
   ['a contact sensor', []],
-  ['no sensor', [], { padSensors: 'false', waitUntilClear: 'true' }],
+  ['no sensor', [], { padSensors: 'false' }],
   ['a passive pad', [RESTART], { guard: 'robots' }],
   [
     'a restart and two pads without sensors',
     [RESTART, 'at: 80s, crash: r1, for: 1s'],
-    { pads: '2', padSensors: 'false', waitUntilClear: 'true' },
+    { pads: '2', padSensors: 'false' },
   ],
   ['an update', ['at: 50s, update: r1, for: 2s']],
   ['a restart of the pad', ['at: 50s, crash: p1, for: 20s']],
@@ -185,7 +185,7 @@ const OCCUPANTS: [string, string[], Record<string, string>][] = [
   [
     'the pad remembers',
     ['at: 3s, carry: r2, pad: p1', `at: 3.2s, ${SWITCH_OFF}`],
-    { padSensors: 'false', waitUntilClear: 'true' },
+    { padSensors: 'false' },
   ],
 ];
 

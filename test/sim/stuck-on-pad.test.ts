@@ -50,7 +50,7 @@ const ENDINGS: Readonly<Record<string, (lab: Lab) => void>> = {
 sampled(describe).each(GUARDS)('a stuck robot on a pad guarded by %s', (guard) => {
   /** `releases` lists the frames in which r1 releases a fence. */
   function stick(afterMs = DRIVE_MS): Lab & { releases: string[] } {
-    const lab = makeLab({ guard, waitUntilClear: true });
+    const lab = makeLab({ guard });
     lab.r1.command('charge');
     lab.run(afterMs);
     robotBodyOf(lab.r1)!.setDefects({ stuck: 'both' });

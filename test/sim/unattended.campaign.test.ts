@@ -31,7 +31,6 @@ test.each([
       speed: 1,
       radio: 'wifi',
       for: `${HOURS}h`,
-      waitUntilClear: true,
       padSensors: false,
       padRelays: false,
       minimalPrograms: true,

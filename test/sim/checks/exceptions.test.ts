@@ -11,7 +11,6 @@ const SITE = {
   speed: 1,
   timing: 'wifi',
   for: '6m',
-  waitUntilClear: true,
   padSensors: false,
   padRelays: false,
 };
@@ -31,7 +30,7 @@ function play(events: readonly string[], settings = {}) {
 
 test.each([
   ['placed-or-released', IS_PUT, {}],
-  ['placed-or-released', [DOCKS, '20s, switch-off: r1', '90s, release-pad: p1'], {}],
+  ['false-statement', [DOCKS, '20s, switch-off: r1', '90s, release-pad: p1, moved: r1'], {}],
   ['false-place', ['5s, swap-pads: r1, pad: p1, with: p2', DOCKS], { pads: 2 }],
   [
     'record-lost',
@@ -39,20 +38,19 @@ test.each([
     {},
   ],
   ['no-dock-signal', [`${IS_PUT[0]}, for: 20s`, IS_PUT[1]!], { minimalPrograms: true }],
-  [
-    'left-the-sensor',
-    [DOCKS, '59s, partition: [r1]', '1m, release-robot: r1', '60.75s, switch-off: r1'],
-    { padSensors: true, leave: '1s' },
-  ],
-  ['unprotected-pad', IS_PUT, { waitUntilClear: false }],
 ] as const)('S10 counts %s after %j', (name, events, settings) => {
   const { exceptions, outcomes } = play(events, settings);
   expect(outcomes.sentToOccupiedPad).toBeGreaterThan(0);
   expect(exceptions[name]).toBe(outcomes.sentToOccupiedPad);
 });
 
-test('S1 counts the lease of a running robot whose pad is released during an outage', () => {
-  const { exceptions } = play([DOCKS, '1m, partition: [r1]', '90s, release-pad: p1']);
+test('a plain release needs no exception, because it sends no robot onto a silent one', () => {
+  const { situations, outcomes } = play([DOCKS, '20s, switch-off: r1', '90s, release-pad: p1']);
+  expect([outcomes.sentToOccupiedPad, Math.max(...Object.values(situations))]).toEqual([0, 0]);
+});
+
+test('S1 counts the lease of a running robot that is declared moved during an outage', () => {
+  const { exceptions } = play([DOCKS, '1m, partition: [r1]', '90s, release-pad: p1, moved: r1']);
   expect(exceptions['released-lease']).toBe(1);
 });
 
@@ -76,6 +74,7 @@ test('S2 counts an epoch that the only voter repeats from a backup, while the pa
 test.each([
   ['disk-forgotten', 'a-witness-answers-after-a-restart'],
   ['already-charged', 'one-full-and-one-busy'],
+  ['hidden-slowdown', 'a-voltage-hides-a-slowing-charger'],
   ['jammed-on-its-way', 'jammed-before-the-lane'],
 ] as const)('%s is counted in the regression %s', (name, script) => {
   const file = new URL(`../regressions/${script}.yaml`, import.meta.url);
@@ -95,7 +94,7 @@ test.each([
   ['a robot reboots on the pad', 0, [DOCKS, '50s, crash: r1, for: 30s'], {}],
   ['a dead robot is removed', 1, IS_REMOVED, {}],
   ['several robots ask for one release', 1, IS_REMOVED, { robots: 5, guard: 'robots' }],
-  ['a sensor detects the removal', 0, IS_REMOVED, { padSensors: true }],
+  ['a sensor detects the removal', 1, IS_REMOVED, { padSensors: true }],
   [
     'a robot is on the sensor unaware',
     1,

@@ -6,13 +6,13 @@ import { DRIVE_MS, makeLab } from '../lab.ts';
 
 test.each([
   ['reports its contacts', 'r1', ['contacts'], true, undefined],
-  ['has no sensor', 'r1', [], true, 'placed-or-released'],
-  ['is off', 'r1', ['contacts'], false, 'placed-or-released'],
+  ['has no sensor', 'r1', [], true, 'false-statement'],
+  ['is off', 'r1', ['contacts'], false, 'false-statement'],
   ['is off', 'r2', ['contacts'], false, undefined],
 ] as const)(
   'if the docked r1 %s, a statement about %s has the right effect on S10',
   (_, moved, sensors, isRunning, exception) => {
-    const lab = makeLab({ robots: 2, waitUntilClear: true, program: { sensors } });
+    const lab = makeLab({ robots: 2, program: { sensors } });
     const { swarm, r1 } = lab;
     const deliveries = new Deliveries(swarm);
     const stays = new Stays(swarm, deliveries);

@@ -12,7 +12,6 @@ function play(events: readonly object[], settings = {}) {
     speed: 10,
     timing: 'wifi',
     for: '2m',
-    waitUntilClear: true,
     padSensors: false,
     padRelays: false,
     program: { sensors: ['contacts'] },

@@ -4,7 +4,6 @@ robots: 3
 for: 25m
 speed: 1
 timing: wifi
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: true

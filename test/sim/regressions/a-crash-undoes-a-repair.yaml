@@ -6,7 +6,6 @@ robots: 2
 late: 1
 pads: 2
 guard: robots
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: true

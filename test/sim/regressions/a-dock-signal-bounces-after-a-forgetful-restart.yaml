@@ -5,7 +5,6 @@ seed: 18
 robots: 7
 pads: 3
 guard: robots
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: true

@@ -5,7 +5,6 @@ robots: 2
 speed: 30
 timing: wifi
 for: 30s
-waitUntilClear: true
 padSensors: false
 padRelays: false
 program: { sensors: [contacts] }

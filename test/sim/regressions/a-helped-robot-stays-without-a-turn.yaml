@@ -6,7 +6,6 @@ pads: 2
 speed: 30
 timing: wifi
 for: 60s
-waitUntilClear: true
 padSensors: false
 padRelays: false
 program: { sensors: [contacts] }

@@ -5,7 +5,6 @@ seed: 800600048
 robots: 4
 pads: 2
 guard: robots
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: false

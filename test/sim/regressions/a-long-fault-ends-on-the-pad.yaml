@@ -5,7 +5,6 @@ seed: 760754
 robots: 3
 pads: 1
 guard: hub
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: true

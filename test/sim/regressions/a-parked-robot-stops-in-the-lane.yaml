@@ -1,6 +1,5 @@
 # A false dock signal makes r1 announce the pad, and it stops on its way there without a turn.
 robots: 2
-waitUntilClear: true
 padSensors: false
 speed: 1
 for: 10m

@@ -3,7 +3,6 @@
 
 seed: 1
 robots: 3
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: true

@@ -5,7 +5,6 @@ seed: 1
 robots: 2
 speed: 60
 for: 3m
-waitUntilClear: true
 minimalPrograms: true
 script:
   - { at: 1s, set-batteries: all, to: 90 }

@@ -6,7 +6,6 @@ robots: 5
 visitors: 2
 pads: 1
 guard: robots
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: true

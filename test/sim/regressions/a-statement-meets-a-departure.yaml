@@ -5,7 +5,6 @@ seed: 920800072
 robots: 5
 pads: 1
 guard: hub
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: true

@@ -5,7 +5,6 @@ seed: 5
 robots: 1
 pads: 2
 guard: robots
-waitUntilClear: true
 for: 500s
 bodies: { drive: 4m, rest: 0.5 }
 script:

@@ -6,7 +6,6 @@ robots: 2
 timing: wifi
 speed: 1
 for: 5m
-waitUntilClear: true
 padSensors: false
 script:
   - { at: 1s, set-batteries: all, to: 50 }

@@ -2,7 +2,6 @@
 robots: 2
 late: 1
 guard: robots
-waitUntilClear: true
 speed: 1
 for: 10m
 script:

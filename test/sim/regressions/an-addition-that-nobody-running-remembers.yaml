@@ -5,7 +5,6 @@ seed: 1
 robots: 4
 late: 1
 guard: controller
-waitUntilClear: true
 radio: lan
 for: 200s
 speed: 600

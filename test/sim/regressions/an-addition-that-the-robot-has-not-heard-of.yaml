@@ -4,7 +4,6 @@
 seed: 1
 robots: 4
 guard: controller
-waitUntilClear: true
 radio: lan
 for: 300s
 speed: 600

@@ -4,7 +4,6 @@ robots: 2
 late: 1
 pads: 1
 guard: robots
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: true

@@ -5,7 +5,6 @@ seed: 800400027
 robots: 9
 pads: 1
 guard: controller
-waitUntilClear: true
 padSensors: false
 padRelays: true
 minimalPrograms: false

@@ -5,7 +5,6 @@ seed: 800700237
 robots: 4
 pads: 1
 guard: robots
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: false

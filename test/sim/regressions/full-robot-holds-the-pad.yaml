@@ -5,7 +5,6 @@ robots: 4
 visitors: 2
 pads: 1
 guard: robots
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: true

@@ -2,7 +2,6 @@
 robots: 2
 for: 15m
 speed: 10
-waitUntilClear: true
 script:
   - { at: 0s, set-batteries: all, to: 60 }
   - { at: 1s, jam: r1, for: 14m }

@@ -6,7 +6,6 @@ robots: 4
 late: 2
 pads: 2
 guard: controller
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: false

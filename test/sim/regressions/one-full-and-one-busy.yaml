@@ -4,7 +4,6 @@ seed: 580577
 robots: 2
 pads: 2
 guard: robots
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: false

@@ -7,7 +7,6 @@ late: 2
 visitors: 1
 pads: 1
 guard: controller
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: true

@@ -1,7 +1,6 @@
 # The leader missed the grant, and is the only guard that can ask r1 whether it has left.
 robots: 5
 guard: robots
-waitUntilClear: true
 speed: 1
 for: 6m
 seed: 1

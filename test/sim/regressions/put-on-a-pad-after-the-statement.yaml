@@ -4,7 +4,6 @@ seed: 881064
 robots: 4
 pads: 2
 guard: controller
-waitUntilClear: true
 minimalPrograms: true
 makesWay: true
 timing: { beatMs: 300, idleFactor: 4, slotMs: 25, retryMs: 60, staggerMs: 0, leaseMs: 3000, stableMs: 3000, drift: 0.001, dockedLeaseMs: 18000 }

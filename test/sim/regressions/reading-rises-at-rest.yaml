@@ -4,7 +4,6 @@ robots: 5
 late: 2
 pads: 1
 guard: controller
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: true

@@ -6,7 +6,6 @@ robots: 6
 visitors: 2
 pads: 3
 guard: controller
-waitUntilClear: true
 padSensors: true
 padRelays: true
 minimalPrograms: true

@@ -6,7 +6,6 @@ speed: 1
 timing: wifi
 for: 12m
 leave: 10s
-waitUntilClear: true
 padSensors: true
 script:
   - { at: 1s, set-batteries: all, to: 60 }

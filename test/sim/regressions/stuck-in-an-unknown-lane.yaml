@@ -4,7 +4,6 @@ seed: 602100
 robots: 6
 pads: 3
 guard: controller
-waitUntilClear: true
 padSensors: true
 padRelays: true
 minimalPrograms: false

@@ -3,7 +3,6 @@ robots: 2
 for: 6m
 speed: 1
 timing: wifi
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: true

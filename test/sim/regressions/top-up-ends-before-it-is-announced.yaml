@@ -5,7 +5,6 @@ seed: 800200187
 robots: 3
 pads: 1
 guard: robots
-waitUntilClear: true
 padSensors: false
 padRelays: false
 minimalPrograms: true

@@ -3,7 +3,6 @@ robots: 1
 for: 10m
 speed: 1
 timing: wifi
-waitUntilClear: true
 script:
   - { at: 1s, set-batteries: all, to: 100 }
   - { at: 10s, stick: r1 }

@@ -8,7 +8,6 @@ import { DRIVE_MS, makeLab } from '../lab.ts';
 function makeFloor(program: ProgramKind, pads = 1) {
   const lab = makeLab({
     timing: WIFI_TIMING,
-    waitUntilClear: true,
     padRelays: false,
     program,
     pads,
