@@ -116,6 +116,9 @@ export class WaitStatus {
     // A draining pad still serves other robots.
     if (refuse.reason === 'draining' && robot !== this.member.facts.self) return;
     const last = this.refusals[pad];
+    // `stale` is the answer of an acceptor that would grant a withdrawn entry's successor.
+    const isOtherSide = last?.isFromController !== this.isController(from);
+    if (refuse.reason === 'stale' && last?.reason === 'pad-starting' && isOtherSide) return;
     const isForLease = refuse.reason === 'occupied';
     const isOverdue = isForLease && (attempt === 0 || last?.reason === 'occupant-silent');
     const reason = isOverdue ? 'occupant-silent' : REASON_BY_REFUSAL[refuse.reason];
