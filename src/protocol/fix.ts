@@ -64,10 +64,9 @@ export function commandLine(part: FixCommand): string {
   return ['roost', command, ...words].filter(Boolean).join(' ');
 }
 
-/** For `acknowledge`, `moved` only labels the button. */
-export function optionsOf({ command, all, moved }: FixCommand): string {
+export function optionsOf({ all, moved }: FixCommand): string {
   if (all) return '--all';
-  return moved && command === 'release' ? `--moved ${moved}` : '';
+  return moved ? `--moved ${moved}` : '';
 }
 
 export function fixText(fix: Fix, lineOf = commandLine): string {

@@ -42,8 +42,6 @@ export interface PadEntry {
   readonly corridor?: true | undefined;
   /** The ids of the corridors that lead to this pad. Absent if there are none. */
   readonly through?: readonly string[] | undefined;
-  /** Admit no other robot while one whose docked lease expired may still be on the pad. */
-  readonly waitUntilClear?: true | undefined;
   /** The roster index of a pad that was added later. Absent for an initial pad. */
   readonly addedAt?: MemberIndex | undefined;
 }
