@@ -1,7 +1,15 @@
 /** Serving a minority and long leases must not make a pad unsafe. */
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../sim/world/random-stream.ts';
-import { bodyOf, connect, expectToCharge, MINUTE_MS, open, watchPads } from './yard.ts';
+import {
+  bodyOf,
+  connect,
+  expectToCharge,
+  MINUTE_MS,
+  open,
+  removeRobot,
+  watchPads,
+} from './yard.ts';
 
 test.each([{ seed: 17, robots: 5 }] as const)(
   'a minority of $robots robots cannot dock at a pad without a controller',
@@ -39,7 +47,7 @@ test.each([{ seed: 19, robots: 3 }] as const)(
     bodyOf(host('r2')).carryAway(30);
     run(5 * MINUTE_MS);
     expect([swarm.givesCharge(0), seen.docked]).toEqual([false, []]);
-    bodyOf(host('r1')).carryAway(80);
+    removeRobot(stage, 'r1');
     run(2 * MINUTE_MS);
     expect([swarm.failure, seen.docked]).toEqual([null, ['r2']]);
   },
@@ -89,7 +97,14 @@ test.each([false, true])(
     bodyOf(host('r2')).carryAway(30);
     host('p1').loseDisk();
     host('p1').start();
-    run(6 * MINUTE_MS);
+    run(170_000);
+    const reasons = yard.logged('refuse', 'p1').map(({ event }) => event.reason);
+    expect(new Set(reasons)).toEqual(new Set(['quarantine']));
+    host('r1').crash('fault', false);
+    run(3 * MINUTE_MS);
+    expect(bodyOf(host('r2')).onPad).toBeNull();
+    removeRobot(yard, 'r1');
+    run(2 * MINUTE_MS);
     expect([swarm.failure, bodyOf(host('r2')).onPad]).toEqual([null, 0]);
   },
 );
@@ -110,6 +125,7 @@ test('two changes of the roster do not outrun a docked lease that robots have gr
     }
     return yard.schedule.nowMs;
   });
+  removeRobot(yard, 'r1', 'r2');
   run(2 * MINUTE_MS);
   expect([swarm.failure, bodyOf(host('r3')).onPad]).toEqual([null, 0]);
   expect(addedAtMs[1]! - addedAtMs[0]!).toBeGreaterThan(2 * MINUTE_MS);

@@ -99,19 +99,18 @@ const CASES = LONG_OUTAGES.flatMap((options) =>
 /** Shorter than an hour to save time, but long enough that an outage interrupts its first half. */
 const CHARGE_MS = 20 * MINUTE_MS;
 
+// The robot stays beyond its lease and gives up the token, so the order may change.
 test.each(CASES)(
-  'an outage outlasts the docked lease: the charge resumes first: %j',
+  'an outage outlasts the docked lease: the charge resumes, and all robots are served: %j',
   ({ line, reversed, ...options }) => {
     const yard = open({ ...options, chargeMs: CHARGE_MS });
     lineUp(yard, line);
-    const seen = watchPads(yard);
     const { hosts } = yard.swarm;
     outage(yard, 6 * MINUTE_MS, reversed ? hosts.toReversed() : hosts);
-    yard.run(2 * CHARGE_MS);
+    yard.run(3 * CHARGE_MS);
     expect(yard.swarm.failure).toBeNull();
-    expect(seen.docked).toEqual(line);
-    const reasons = yard.logged('exit', line[0]).map(({ event }) => event.reason);
-    expect(reasons).toEqual(['not-renewed', 'done']);
+    const exits = line.map((name) => yard.logged('exit', name).map(({ event }) => event.reason));
+    expect(exits).toEqual([['lease-over', 'done'], ['done'], ['done']]);
   },
 );
 
@@ -198,7 +197,9 @@ test.each(['p1 is off for ten minutes', 'p1 loses its disk', 'p1 has a fault', '
     }
     yard.run(70 * MINUTE_MS);
     expect(yard.swarm.failure).toBeNull();
-    expect(yard.swarm.outcomes.total).toMatchObject({ dockings: 2, chargesCompleted: 1 });
+    // A new disk refuses the robot only for a docked lease, through which it stays.
+    const dockings = what === 'p1 loses its disk' ? 1 : 2;
+    expect(yard.swarm.outcomes.total).toMatchObject({ dockings, chargesCompleted: 1 });
     expect(bodyOf(robot).batteryPercent).toBeGreaterThan(85);
   },
 );

@@ -90,7 +90,11 @@ test('a restored pad waits for the docked lease that its backup does not know of
     for (const name of ['r2', 'r3']) restart(yard, host(name), 0);
     bodyOf(host('r2')).carryAway(30);
   });
-  yard.run(6 * MINUTE_MS);
+  yard.run(170_000);
+  expect(yard.logged('enter', 'r2')).toEqual([]);
+  // No member remembers r1, so only the quarantine has protected it.
+  bodyOf(host('r1')).carryAway(80);
+  yard.run(3 * MINUTE_MS);
   expect([swarm.failure, bodyOf(host('r2')).onPad]).toEqual([null, 0]);
 });
 

@@ -9,6 +9,7 @@ import {
   lineUp,
   MINUTE_MS,
   open,
+  removeRobot,
   restart,
   stall,
   switchOn,
@@ -138,7 +139,7 @@ const OBSTACLES: Readonly<Record<string, (yard: Yard) => () => void>> = {
     expectToCharge(yard, yard.host('r4'));
     yard.host('r4').crash('fault', false);
     yard.run(3 * MINUTE_MS);
-    return () => bodyOf(yard.host('r4')).carryAway(80);
+    return () => removeRobot(yard, 'r4');
   },
 };
 
@@ -184,19 +185,16 @@ test.each([
   { guard: 'controller', off: ['r1', 'r3', 'r4', 'r5'] },
   { guard: 'robots', off: ['r1'] },
 ] as const)(
-  'the docked robot dies, and those who wait count down its lease: %j',
+  'the docked robot dies, and those who wait report it until it is removed: %j',
   ({ guard, off }) => {
     const yard = open({ seed: 10, robots: 5, guard });
     lineUp(yard, ['r1', 'r2']);
     for (const name of off) yard.host(name).crash('fault', false);
-    bodyOf(yard.host('r1')).carryAway(80);
     yard.run(MINUTE_MS);
-    expect(Math.abs(Number(waitOf(yard.host('r2'))!.secondsLeft) - 115)).toBeLessThanOrEqual(8);
-    yard.run(3 * MINUTE_MS);
-    expect(new Set(reasonsOf(yard, 'r2'))).toEqual(new Set(['queue', 'occupant-silent']));
-    expect(
-      yard.logged('enter', 'r2')[0]!.atMs - yard.logged('renew', 'r1').at(-1)!.atMs,
-    ).toBeLessThan(190_000);
+    expect(waitOf(yard.host('r2'))).toEqual({ pad: 'p1', reason: 'occupant-silent', position: 1 });
+    removeRobot(yard, 'r1', guard === 'robots' ? 'r5' : 'p1');
+    yard.run(MINUTE_MS);
+    expect(yard.logged('enter', 'r2')).toHaveLength(1);
   },
 );
 

@@ -165,6 +165,12 @@ export function lineUp({ run, host }: Yard, names: readonly string[]): void {
   }
 }
 
+/** A person carries the robot away, and states that to a guard of the first pad. */
+export function removeRobot({ host }: Yard, name: string, guard = 'p1'): void {
+  bodyOf(host(name)).carryAway(80);
+  host(guard).command('release', 0, { moved: name });
+}
+
 export function restart({ run }: Stage, member: Host, afterMs: number): void {
   member.crash('fault', false);
   run(afterMs);

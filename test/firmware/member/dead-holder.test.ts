@@ -8,25 +8,27 @@ const RECOVERY_MS = 15 * SECOND_MS;
 const DOCKED_LEASE_MS = 180 * SECOND_MS;
 const WIFI_LEASE_MS = 30 * SECOND_MS;
 
-/** Kills r1, and returns how long `next` then takes to enter the pad that r1 had. */
-async function timeToEnter(swarm: VirtualSwarm, pad: string, next: string): Promise<number> {
+/** Kills r1, and returns how long it takes until the token that r1 had is replaced. */
+async function timeToReplace(swarm: VirtualSwarm, pad: string): Promise<number> {
   const [since, crashedAtMs] = [swarm.mark(), swarm.nowMs];
   swarm.crash('r1');
-  const entry = await swarm.line({ event: 'enter', from: next, pad }, since);
-  return entry.mono - crashedAtMs;
+  const mint = await swarm.line({ event: 'mint', pad }, since);
+  // The new token does not clear r1.
+  await swarm.line({ event: 'refuse', reason: 'contact', pad }, since);
+  return mint.mono - crashedAtMs;
 }
 
 test.each([
   { timing: 'wifi', afterMs: 5 * SECOND_MS, leaseMs: WIFI_LEASE_MS },
   { timing: 'wifi', afterMs: 2 * MINUTE_MS, leaseMs: DOCKED_LEASE_MS },
   { timing: 'lan', afterMs: 2 * MINUTE_MS, leaseMs: DOCKED_LEASE_MS },
-])('the leader, as the only waiting robot, follows a dead holder in time: %j', async (variant) => {
+])('the leader, as the only waiting robot, replaces a dead holder in time: %j', async (variant) => {
   const set = [`timing=${variant.timing}`];
   await withSwarm({ batteries: [20, 90, 34], guard: 'robots', set }, async (swarm) => {
     await swarm.startAll();
     await swarm.run(variant.afterMs);
     expect(swarm.status('r3')).toMatchObject({ leader: 'r3', waiting: { position: 1 } });
-    expect(await timeToEnter(swarm, 'p1', 'r3')).toBeLessThan(variant.leaseMs + RECOVERY_MS);
+    expect(await timeToReplace(swarm, 'p1')).toBeLessThan(variant.leaseMs + RECOVERY_MS);
   });
 });
 
@@ -44,11 +46,11 @@ test('renewals on other pads do not extend the wait', async () => {
     await swarm.start('r3');
     await swarm.run(2 * MINUTE_MS);
     expect(swarm.status('r4')).toMatchObject({ leader: 'r4', waiting: { position: 1 } });
-    expect(await timeToEnter(swarm, 'p1', 'r4')).toBeLessThan(DOCKED_LEASE_MS + RECOVERY_MS);
+    expect(await timeToReplace(swarm, 'p1')).toBeLessThan(DOCKED_LEASE_MS + RECOVERY_MS);
   });
 });
 
-test('the leader gets through a corridor in which a robot died', async () => {
+test('the leader replaces the token of a corridor in which a robot died', async () => {
   const pads = ['p1', 'p2'].map((id) => `{ id: ${id}, board: virtual, through: [way] }`);
   const set = ['timing=wifi', `pads=[${pads}]`, 'corridors=[{ id: way }]'];
   await withSwarm({ batteries: [20, 30, 31], set }, async (swarm) => {
@@ -56,6 +58,6 @@ test('the leader gets through a corridor in which a robot died', async () => {
     await swarm.startOn('p2', 'p2');
     await swarm.run(2 * SECOND_MS);
     expect(swarm.lines({ event: 'enter', pad: 'way' })).toMatchObject([{ from: 'r1' }]);
-    expect(await timeToEnter(swarm, 'way', 'r3')).toBeLessThan(WIFI_LEASE_MS + RECOVERY_MS);
+    expect(await timeToReplace(swarm, 'way')).toBeLessThan(WIFI_LEASE_MS + RECOVERY_MS);
   });
 });

@@ -37,7 +37,7 @@ class Program {
   }
 }
 
-test.for(['repaired', 'switched off and released'] as const)(
+test.for(['repaired', 'switched off and moved'] as const)(
   'a robot whose restarted program has a fault blocks its pad until it is %s',
   async (fix) => {
     const [r1, r2] = [new Program(), new Program()];
@@ -67,8 +67,9 @@ test.for(['repaired', 'switched off and released'] as const)(
       else {
         swarm.crash('r1');
         await swarm.run(MINUTE_MS);
+        await send('release', 'p1', MINUTE_MS);
         expect(r2.hasDocked).toBe(false);
-        await send('release', 'p1', 0);
+        await operator.command('p1', 'release', { moved: 'r1' });
       }
       await swarm.run(15_000);
       expect(r2.hasDocked).toBe(true);

@@ -208,4 +208,14 @@ export const ADMISSION: readonly Mutant[] = [
       ],
     }),
   },
+  {
+    name: 'withdrawn-entry-admitted',
+    rule: 'a robot counts no ADMIT for an entry that it has withdrawn',
+    endangers: 'S10',
+    file: 'src/protocol/turn.ts',
+    find: '    if (entry.isWithdrawn) {\n',
+    replace: '    if (false) {\n',
+    hunt: null,
+    test: ['test/src/protocol/block.test.ts', 'an entry that it has withdrawn'],
+  },
 ];

@@ -173,7 +173,7 @@ export const DOCKED: readonly Mutant[] = [
     find: '        acceptor?.announceOverdue();\n',
     replace: '',
     hunt: null,
-    test: ['test/yard/waiting.test.ts', 'count down its lease'],
+    test: ['test/yard/waiting.test.ts', 'report it until it is removed'],
   },
   {
     name: 'leader-gives-up-a-docked-robot',
@@ -213,7 +213,7 @@ export const DOCKED: readonly Mutant[] = [
     find: 'const MAX_RESUMES = 2;',
     replace: 'const MAX_RESUMES = 0;',
     hunt: null,
-    test: ['test/yard/outage.test.ts', 'the charge resumes first'],
+    test: ['test/yard/outage.test.ts', 'while a robot drives'],
   },
   {
     name: 'turn-kept-for-ever',
@@ -243,7 +243,7 @@ export const DOCKED: readonly Mutant[] = [
     find: 'view.putHolderFirst();',
     replace: 'if (holder !== null) view.noteLastServed(holder);',
     hunt: null,
-    test: ['test/yard/outage.test.ts', 'the charge resumes first'],
+    test: ['test/yard/outage.test.ts', 'while a robot drives'],
   },
   {
     name: 'no-time-to-reconnect',

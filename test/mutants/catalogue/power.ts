@@ -41,4 +41,14 @@ export const POWER: readonly Mutant[] = [
     replace: "&& fault !== '' ?",
     hunt: within(10, { ...only('pad-fault'), speed: 600 }),
   },
+  {
+    name: 'wake-not-recorded',
+    rule: 'a pad records the robots that it may be waking',
+    endangers: 'S10',
+    file: 'src/protocol/member.ts',
+    find: 'pads[input.pad]?.acceptor?.wake.begin();',
+    replace: '',
+    hunt: null,
+    test: ['test/sim/waking.test.ts', 'a robot that does not start outlasts'],
+  },
 ];

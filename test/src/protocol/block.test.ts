@@ -51,3 +51,30 @@ describe.each<[string, number, number, StageOptions]>([
     expect(answer(happen(blocked()))).toBe('admit');
   });
 });
+
+test('a robot is not admitted under an entry that it has withdrawn', () => {
+  const robot = Actor.ready(R1, { guard: 'robots' }).step({ type: 'want', pad: 0, urgency: 0 });
+  const token = { fence: fence(5, 10), released: null, lastServed: [0, 0, 0], queue: [] };
+  robot.hear(R2, { kind: 'token', pad: 0, to: R1, toBoot: 1, ...token });
+  // Only its own acceptor grants the entry.
+  const { fence: withdrawn } = robot.pad().entry!;
+  const refusal = { reason: 'quarantine', highest: fence(5, 0), waitMs: 60_000 } as const;
+  const answer = () => ({
+    pad: 0,
+    robot: R1,
+    fence: withdrawn,
+    attempt: robot.pad().entry!.lastAttempt,
+  });
+  for (let beat = 0; beat < 12; beat += 1)
+    robot.hear(R2, { kind: 'refuse', ...answer(), ...refusal }).wait(LAN.beatMs);
+  expect(robot.messages('exit')).toContainEqual({ kind: 'exit', pad: 0, fence: withdrawn });
+
+  // These two have missed the EXIT.
+  const admit = { kind: 'admit', ...answer(), leaseMs: LAN.leaseMs } as const;
+  expect(
+    robot
+      .hear(R2, admit)
+      .hear(R3, admit)
+      .take(/^- entered/),
+  ).toEqual([]);
+});

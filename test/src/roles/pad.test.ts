@@ -316,7 +316,7 @@ describe('a command', () => {
     expect(pad.take(/power|phase/)).toEqual([]);
     expect(pad.role.describe()).toMatchObject({ phase: 'leased' });
     pad.wait(1).step(release);
-    expect(pad.take(/reply/)).toEqual(['reply 4 p1 is already free']);
+    expect(pad.take(/reply/)).toEqual([expect.stringContaining('--moved r1')]);
   });
 
   it('to release gives power to the next robot', () => {

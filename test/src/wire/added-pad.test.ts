@@ -36,6 +36,8 @@ test.each([
 
 test('a message about more pads than a zone can have is malformed', () => {
   const bounds = { robots: 64, served: 3, members: 64, pads: 12 };
-  for (const message of messagesAbout(13))
+  // PRESENT uses two more bits for its marks. A lease report cannot encode such a pad at all.
+  const messages = messagesAbout(13).filter(({ kind }) => kind !== 'present' && kind !== 'welcome');
+  for (const message of [...messages, messagesAbout(15).at(-1)!])
     expect(decodeBody(message.kind, encodeBody(message, bounds), 255, bounds)).toBeNull();
 });

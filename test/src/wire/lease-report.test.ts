@@ -29,6 +29,7 @@ test('a lease report is encoded like an answer to an unused nonce', () => {
 });
 
 test('a lease report with an out-of-range pad is malformed', () => {
-  const body = encodeBody({ kind: 'welcome', answers, leases: { version: 0, pads: [12] } }, BOUNDS);
+  const asAnswer = { to: 0, nonce: 0xc1ea0000, boot: 1 << 12, otherDisk: false };
+  const body = encodeBody({ kind: 'welcome', answers: [...answers, asAnswer] }, BOUNDS);
   expect(decodeBody('welcome', body, 0, BOUNDS)).toBeNull();
 });
