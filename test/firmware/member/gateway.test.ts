@@ -80,6 +80,8 @@ describe('robots that hear only the pad', () => {
       await swarm.startAll();
       await swarm.leads('r3');
       await swarm.eachEnters();
+      // A robot that crashes during its turn closes the pad.
+      await swarm.nextCharge(['r1', 'r2']);
       swarm.crash('r3');
       await swarm.leads('r2');
       await swarm.eachEnters(['r1', 'r2']);

@@ -15,8 +15,9 @@ const isMinorityEntry = ({ event, from }: TraceLine) =>
   event === 'enter' && MINORITY.includes(from);
 
 sampled(describe).each(['controller', 'robots'] as const)('with a pad guarded by %s', (guard) => {
-  test('the majority continues when the leader and the charging robot fall silent', async () => {
-    await withSwarm({ ...FIVE_ROBOTS, guard }, async (swarm) => {
+  test('the majority elects a leader, and waits for a charging robot that has fallen silent', async () => {
+    const expectedAlarms = ['robot-left-on-pad'] as const;
+    await withSwarm({ ...FIVE_ROBOTS, guard, expectedAlarms }, async (swarm) => {
       await swarm.startAll();
       await swarm.eachEnters();
       await swarm.leads('r5');
@@ -26,9 +27,9 @@ sampled(describe).each(['controller', 'robots'] as const)('with a pad guarded by
 
       const exit = await swarm.line({ event: 'exit', from: 'r1' }, silent);
       expect(exit.reason).toBe('not-renewed');
-      await swarm.eachEnters(MAJORITY, silent);
-      expect(MAJORITY).toContain(swarm.leader());
-      expect(swarm.lines(isMinorityEntry, silent)).toEqual([]);
+      await swarm.leads('r4');
+      await swarm.run(10_000);
+      expect(swarm.lines({ event: 'enter' }, silent)).toEqual([]);
 
       const healed = swarm.mark();
       swarm.broker.setRoute(MINORITY, 'up');

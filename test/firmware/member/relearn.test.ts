@@ -64,7 +64,7 @@ test('a robot on a cable stands still after relearn, and after the next restart'
     const moves = () => program.orders.filter((order) => order.do !== 'stop');
     await swarm.startAll();
     for (const charging of [false, true]) {
-      program.extraFields = { charging, roostWorking: false };
+      program.extraFields = { charging, roostDockSensor: true };
       await swarm.run(20_000);
     }
     program.orders = [];

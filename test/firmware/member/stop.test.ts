@@ -46,7 +46,7 @@ test('a robot that is stopped on the pad leaves and releases it first', async ()
   });
 });
 
-test('a second stop does not wait for the robot to leave, so the pad waits for the lease', async () => {
+test('a second stop does not wait for the robot to leave, so the pad waits for its return', async () => {
   await withSwarm(TWO_WANT_THE_PAD, async (swarm) => {
     await swarm.startAll();
     const entry = await swarm.nextCharge();
@@ -66,6 +66,9 @@ test('a second stop does not wait for the robot to leave, so the pad waits for t
     expect(release).toMatchObject({ robot, reason: 'lease-over' });
     const lease = swarm.lines(({ from, until }) => from === robot && until !== undefined).at(-1)!;
     expect(release.mono).toBeGreaterThanOrEqual(lease.until!);
+    await swarm.run(MINUTE_MS);
+    expect(swarm.lines({ event: 'enter' }, since)).toEqual([]);
+    await swarm.start(robot, [`robots.${robot}.board.virtual.battery=90`]);
     await swarm.eachEnters([otherThan(robot)], since);
   });
 });
