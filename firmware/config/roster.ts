@@ -39,12 +39,7 @@ export function rosterOf({ swarm, robots, pads, corridors = [] }: SwarmFile): Ro
 }
 
 function padOf({ id, guard, through }: Pad): PadEntry {
-  return {
-    id,
-    guard: guard ?? DEFAULT_GUARD,
-    ...(through ? { through } : {}),
-    waitUntilClear: true,
-  };
+  return { id, guard: guard ?? DEFAULT_GUARD, ...(through ? { through } : {}) };
 }
 
 /**
