@@ -5,7 +5,12 @@
 
 import { type MemberIndex, memberCount, memberId, rollCallMs } from '../../src/protocol/index.ts';
 import type { ChargingSettings } from '../../src/roles/charging/index.ts';
-import type { MemberStatus, Role, RoleInput } from '../../src/roles/index.ts';
+import {
+  disabledText,
+  type MemberStatus,
+  type Role,
+  type RoleInput,
+} from '../../src/roles/index.ts';
 import { Driver } from '../../src/runtime/driver.ts';
 import { Health } from '../../src/runtime/health.ts';
 import { createRole, type Incarnation } from '../../src/runtime/incarnation.ts';
@@ -220,7 +225,11 @@ class MemberProcess implements RunningMember, ResourceListener {
     const id = memberId(config.roster, self);
     return new Commands(config.roster, {
       feed: (input) => this.feed(input),
-      prepareTravel: prepareTravel ?? (async () => `${id} cannot travel to other zones`),
+      prepareTravel: async (zone) => {
+        // Each zone has its own stored state, in which the robot is not disabled.
+        if (this.describe().disabled) return disabledText(id);
+        return prepareTravel ? prepareTravel(zone) : `${id} cannot travel to other zones`;
+      },
       end: (end) => this.endOnCommand(end),
     });
   }

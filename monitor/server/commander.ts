@@ -167,8 +167,8 @@ function whyUnsafe(
   const pad = memberOf(view, id);
   if (verb !== 'release' || moved || !pad || !('queue' in pad) || pad.waking) return null;
   const robot = pad.leftBehind ?? pad.occupant?.robot ?? pad.lost[0];
-  const version = memberOf(view, guard)?.software?.version ?? '0.0.0';
-  if (robot === undefined || !/^0\.[0-7]\./.test(version)) return null;
+  const version = memberOf(view, guard)?.software?.version;
+  if (robot === undefined || (version && !/^0\.[1-7]\./.test(version))) return null;
   return `${id} stays closed, because ${guard} may run a release before 0.8.0, which could send the next robot onto ${robot}; to end its turn, run roost release ${robot}, or move it out of the way and run roost release ${id} --moved ${robot}`;
 }
 

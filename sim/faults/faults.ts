@@ -36,6 +36,7 @@ import { OPERATOR_EVENTS, OPERATOR_FAULTS } from './operator-actions.ts';
 import { PEOPLE_EVENTS, PEOPLE_FAULTS } from './people.ts';
 import { PROCESS_EVENTS, PROCESS_FAULTS } from './processes.ts';
 import { REPAIR_EVENTS, REPAIR_FAULTS } from './repairs.ts';
+import { SERVICE_EVENTS, SERVICE_FAULTS } from './service.ts';
 import { SITE_EVENTS, SITE_FAULTS } from './site.ts';
 import { UNTOLERATED_FAULTS } from './untolerated.ts';
 import { UPDATE_EVENTS, UPDATE_FAULTS } from './updates.ts';
@@ -60,6 +61,7 @@ const ALL = {
   ...PEOPLE_FAULTS,
   ...REPAIR_FAULTS,
   ...HUB_FAULTS,
+  ...SERVICE_FAULTS,
   everything: {
     description: 'each seed draws its own mix of all tolerated faults, and its own hardware',
     // `withDrawnFaults` replaces this fault before the run starts.
@@ -111,6 +113,7 @@ const EVENTS = {
   ...PEOPLE_EVENTS,
   ...REPAIR_EVENTS,
   ...HUB_EVENTS,
+  ...SERVICE_EVENTS,
 };
 
 /**

@@ -24,7 +24,7 @@ import type { ActiveAlarms } from '../member/active-alarms.ts';
 import type { Step, View } from '../member/step.ts';
 import { aheadAt, type PadOutlook, works } from '../queue/outlook.ts';
 import type { Reasons } from '../role.ts';
-import { feelsContacts, sensesPad } from '../whereabouts.ts';
+import { feelsContacts } from '../whereabouts.ts';
 import type { Announcer } from './announcer.ts';
 import type { ChargeSession } from './charge-session.ts';
 import type { CorridorRoute } from './corridor-route.ts';
@@ -1031,10 +1031,7 @@ export class RobotStateMachine {
     this.current.stop(reason);
     const mayStay = keepsCharge && state.name === 'charging' && member.isReserved(state.turn.pad);
     const keeps =
-      mayStay &&
-      sensesPad(this.report) &&
-      state.turn.lease === 'live' &&
-      !member.isRenewalOverdue(state.turn.pad);
+      mayStay && state.turn.lease === 'live' && !member.isRenewalOverdue(state.turn.pad);
     if (keeps) {
       const isCommanded = this.demand.command !== null;
       const batteryPercent =

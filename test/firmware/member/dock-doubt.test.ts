@@ -71,8 +71,6 @@ async function onFloor(
     batteries: [60, 60],
     bodies: { r1: r1.makeBody, r2: r2.makeBody },
     telemetry: true,
-    waitUntilClear: true,
-    set: ['charging.offDock=cable'],
     expectedAlarms: [
       QUESTION,
       'charging-off-dock',
@@ -158,6 +156,7 @@ describe('a robot that is put on the dock', () => {
     ['charge', 'r1'],
     ['hold', 'r1'],
     ['park', 'r1'],
+    ['disable', 'r1'],
     ['cancel', 'r1'],
     ['relearn', 'r1'],
   ])('stays protected after %s %s', (verb, id) =>
@@ -264,12 +263,11 @@ describe('a robot on a cable', () => {
       expect([swarm.status('r1').alarmCode, r2.undockings]).toEqual([QUESTION, 0]);
     }));
 
-  test.each<[string, RobotFields, Partial<SwarmOptions>]>([
-    ['a dock sensor', { roostDockSensor: true }, {}],
-    ['roostCable', { roostCable: true }, {}],
-    ['a file of 0.5.0', { roostWorking: true }, { set: [] }],
-  ])('blocks nothing with %s', (_, fields, options) =>
-    onFloor(options, async ({ r1, ...floor }) => {
+  test.each<[string, RobotFields]>([
+    ['a dock sensor', { roostDockSensor: true }],
+    ['roostCable', { roostCable: true }],
+  ])('blocks nothing with %s', (_, fields) =>
+    onFloor({}, async ({ r1, ...floor }) => {
       await floor.change({ fields: { ...fields, charging: true } });
       await floor.expectFree();
       expect(r1.command).toBe('stop');

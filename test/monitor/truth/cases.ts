@@ -177,6 +177,8 @@ export const CASES: readonly Case[] = [
   row('carry: r2', null),
   row('hold-robot: r2', null, SHORT),
   row('park-robot: r2', null, LONG),
+  row('disable-robot: r2', 'held-on-pad r2', SHORT),
+  row('disable-robot: r2', null, { ...SHORT, ...WORKING }),
   row('plug-in: r2', 'charging-off-dock r2', {
     ...SHORT,
     ...WORKING,
