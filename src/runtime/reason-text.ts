@@ -51,12 +51,12 @@ const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText<Fix>>> = {
   }),
   'occupant-silent': (pad) => ({
     label: `robot on ${pad} not responding`,
-    hint: advise`The robot on ${pad} no longer renews its lease. Switch it on, or move it out of the way and run ${roost('release', pad)}.`,
+    hint: advise`The robot on ${pad} no longer renews its lease. Switch it on, or move it out of the way and run ${roost('release', pad)} with --moved and its ID.`,
     needsAction: false,
   }),
   'pad-blocked': (pad) => ({
     label: `${pad} blocked`,
-    hint: advise`Something may be on ${pad} without a lease. Remove it, unless it is a robot with an empty battery that is being woken. If ${pad} has no contact sensor, then run ${roost('release', pad)}.`,
+    hint: advise`Something may be on ${pad} without a lease. Remove it, unless it is a robot with an empty battery that is being woken. For a robot, then run ${roost('release', pad)} with --moved and its ID.`,
     needsAction: true,
   }),
   'pad-fault': (pad) => ({

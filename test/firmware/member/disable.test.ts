@@ -72,6 +72,7 @@ function onFloor(options: Partial<SwarmOptions>, scenario: (floor: Floor) => Pro
     bodies: { r1: r1.makeBody, r2: r2.makeBody },
     telemetry: true,
     set: ['timing.leaseMs=30000'],
+    expectedExits: ['fault'] as const,
     expectedAlarms: [
       'held-on-pad',
       'battery-critical',
