@@ -46,8 +46,12 @@ export function whyStaysOn(view: SwarmView, id: string): Fix | null {
   const pad = memberOf(view, id);
   if (!pad || !('queue' in pad)) return null;
   const robot = memberOf(view, (pad.occupant ?? blockers(view).get(id))?.robot ?? null);
-  if (!robot || !isCurrent(robot) || (robot.fault === null && !isStranded(robot))) return null;
-  const cause = robot.fault === null ? 'cannot navigate' : 'has a fault';
+  if (!robot || !isCurrent(robot)) return null;
+  const cause =
+    ('disabled' in robot && 'is disabled') ||
+    (robot.fault !== null && 'has a fault') ||
+    (isStranded(robot) && 'cannot navigate');
+  if (!cause) return null;
   return advise`${robot.id} ${cause}, so it cannot leave. Move it out of the way, and run ${roost('release', id, robot.id)}.`;
 }
 

@@ -192,7 +192,9 @@ test('Home Assistant may send only the commands of its buttons', async () => {
     ORDER_NAMES.map((verb) => `${BASE}/${member}/cmd/${verb}`),
   );
   expect(await passes('homeassistant', topics, `${BASE}/robots/r2/cmd/hold`)).toEqual(
-    ['charge', 'release', 'hold', 'park', 'resume'].map((verb) => `${BASE}/robots/r1/cmd/${verb}`),
+    ['charge', 'release', 'hold', 'park', 'disable', 'enable', 'resume'].map(
+      (verb) => `${BASE}/robots/r1/cmd/${verb}`,
+    ),
   );
 });
 

@@ -56,6 +56,13 @@ describe('commands', () => {
     );
   });
 
+  test('a disabled robot has one entry, and none for its hold or parking', async () => {
+    const stage = connected();
+    await remain(stage, 3, { phase: 'parked', held: true, disabled: true, parkedBy: 'operator' });
+    await remain(stage, 1, { phase: 'working' });
+    expect(texts(stage, 'r1')).toEqual(['out of service for 3 min']);
+  });
+
   test('the attempts at a signed command are one entry, and a replay is another', async () => {
     const stage = connected();
     const attempt = (challenge: string, reply: object) => {

@@ -1,5 +1,6 @@
 /** Real members in virtual time: each problem has one root alarm, whose statements are true. */
 import { expect, test } from 'vitest';
+import { answersTo } from '../../../monitor/page/swarm/command-options.ts';
 import { Operator } from '../../firmware/member/operator.ts';
 import {
   MINUTE_MS,
@@ -145,6 +146,13 @@ test('a robot dies in a corridor', async () => {
     await swarm.run(3 * MINUTE_MS);
     expect(watcher.alarms).toMatchSnapshot();
     expect(watcher.roots).toEqual([`+member-silent:${from}`]);
+
+    const view = watcher.fold.view();
+    const buttons = answersTo(view.alarms, view).map(([, { request }]) => request);
+    expect(buttons).toMatchObject([{ verb: 'release', member: 'way', moved: from }]);
+    await new Operator(swarm).command(swarm.leader()!, 'release', { pad: 'way', moved: from });
+    await swarm.run(10 * SECOND_MS);
+    expect(watcher.fold.view().alarms).toMatchObject([{ member: from, severity: 'warning' }]);
   });
 });
 

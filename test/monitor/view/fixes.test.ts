@@ -109,6 +109,8 @@ describe('a warning names the fix', () => {
     expect(caveat(stageWith({ ...FAULT, place: 'docked' }), 'hold', 'p1')).toContain(
       'cannot leave',
     );
+    const disabled = stageWith({ ...alarm('held-on-pad'), ...DISABLED, place: 'docked' });
+    expect(caveat(disabled, 'release', 'p1')).toContain('--moved r1');
   });
 });
 

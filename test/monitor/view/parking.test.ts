@@ -92,6 +92,7 @@ test.each([
   [{ ...PARKED, phase: 'charging' }, /Charging.* Parked$/],
   [{ ...LED, phase: 'parked', battery: 4 }, /<bad>Parked/],
   [ON_CABLE, /<plain>On cable/],
+  [{ ...PARKED, held: true, disabled: true }, /<plain>Disabled(?!.*(Held|Parked))/],
 ])('in 80 columns, roost top shows %j as %s', (state, pattern) => {
   const { view } = stageWith({ ...state, software: { version: '1.0.0' } }).at(1);
   const { robots, atMs } = view;

@@ -1,8 +1,38 @@
-/** A robot that a person has parked or plugged in stands still, and still ends up charged. */
+/** A robot that a person has parked, plugged in or disabled stands still, and ends up charged. */
 
 import { expect } from 'vitest';
-import { charges, LOW_PERCENT, type Scenario } from '../scenario.ts';
+import { charges, LOW_PERCENT, type Scenario, standsStill } from '../scenario.ts';
+import type { Swarm } from '../swarm.ts';
 import { MINUTE_MS, SECOND_MS } from '../time.ts';
+
+/** `begin` brings r1 into the situation in which it is disabled. */
+function disabledWhile(situation: string, begin: (swarm: Swarm) => Promise<void>): Scenario {
+  return {
+    title: `a robot that is disabled while it ${situation} stands still until enable`,
+    async run(swarm) {
+      const { r1 } = swarm;
+      await begin(swarm);
+      swarm.order(r1, 'disable');
+      const { pad } = r1.truth;
+      await standsStill(swarm, 2 * MINUTE_MS);
+      expect(r1.truth.pad).toBe(pad);
+      swarm.order(r1, 'enable');
+      await swarm.pass(MINUTE_MS);
+      swarm.order(r1, 'charge');
+      await charges(swarm, r1);
+    },
+  };
+}
+
+function drives(swarm: Swarm, verb: 'charge' | 'release'): Promise<void> {
+  swarm.order(swarm.r1, verb);
+  return swarm.until('r1 drives', MINUTE_MS, () => swarm.r1.truth.isDriving);
+}
+
+async function dock(swarm: Swarm): Promise<void> {
+  swarm.order(swarm.r1, 'charge');
+  await charges(swarm, swarm.r1);
+}
 
 export const PEOPLE: readonly Scenario[] = [
   {
@@ -46,4 +76,8 @@ export const PEOPLE: readonly Scenario[] = [
       await swarm.until('r1 works', MINUTE_MS, () => r1.commandsSince(nowMs).includes('work'));
     },
   },
+  disabledWhile('works', (swarm) => swarm.pass(10 * SECOND_MS)),
+  disabledWhile('approaches', (swarm) => drives(swarm, 'charge')),
+  disabledWhile('charges', dock),
+  disabledWhile('undocks', (swarm) => dock(swarm).then(() => drives(swarm, 'release'))),
 ];

@@ -160,7 +160,15 @@ test('each button sends its command with Home Assistant as the sender', async ()
     await home.publishAsync(command_topic, payload_press!, { qos: qos!, retain: retain! });
   }
   await until('all are obeyed', () => obeyed.length === buttons.length);
-  expect(obeyed.map(({ verb }) => verb)).toEqual(['charge', 'release', 'hold', 'park', 'resume']);
+  expect(obeyed.map(({ verb }) => verb)).toEqual([
+    'charge',
+    'release',
+    'hold',
+    'park',
+    'resume',
+    'disable',
+    'enable',
+  ]);
   expect(new Set(obeyed.map(({ by }) => by))).toEqual(new Set(['Home Assistant']));
   await until('all are answered', () => replies().length === buttons.length);
   expect(replies().map(({ text }) => JSON.parse(text).status)).toEqual(buttons.map(() => 'ok'));
