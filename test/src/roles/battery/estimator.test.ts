@@ -352,6 +352,20 @@ describe('a charge that the gauge did not show', () => {
     expect(limits).toEqual([null, 80, null]);
   });
 
+  test('sets no limit when two short charges end at one level by chance', () => {
+    const { estimate, full } = new EstimatorRig(30).estimator;
+    const flags = { hasStopped: false, hasPlateau: false, isRising: false };
+    for (const [from, minutes] of [
+      [48, 12],
+      [42, 24],
+    ] as const) {
+      const ms = minutes * MINUTE_MS;
+      const cycle = { from, to: 60, expected: 90, ms, climbMs: ms, isTimed: true, isSettled: true };
+      estimate.learn(0, { ...cycle, ...flags }, 0);
+    }
+    expect([full.stop?.percent, full.limit]).toEqual([60, null]);
+  });
+
   test('blames the pad for no gain, unless the battery may be full', () => {
     expect(charge(new EstimatorRig(30), { to: 30 })).toBe(false);
     expect(charge(new EstimatorRig(80), { from: 80, to: 80 })).toBeNull();
