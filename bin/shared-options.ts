@@ -2,7 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import { GUARD_NAMES } from '../src/protocol/pad-guards.ts';
-import { collect } from './arguments.ts';
+import { collect, commaSeparated } from './arguments.ts';
 
 export const GUARDS = GUARD_NAMES;
 
@@ -16,4 +16,19 @@ export function addSwarmOptions(command: Command): Command {
   return command
     .option('-c, --config <file>', 'path to the swarm file', 'swarm.yaml')
     .option('--set <path=value>', 'override a setting (repeatable)', collect);
+}
+
+/** Adds the statements that a repair needs (docs/run/fleet.md). */
+export function addRepairOptions(command: Command): Command {
+  return command
+    .option(
+      '--switched-off <ids>',
+      'state that these robots are switched off, not just out of range (comma-separated)',
+      commaSeparated,
+    )
+    .option(
+      '--erased <ids>',
+      'state that the old SD cards of these robots are erased (comma-separated)',
+      commaSeparated,
+    );
 }

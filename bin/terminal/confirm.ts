@@ -2,24 +2,29 @@
 
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
-import type { Confirm } from '../../tools/members/ask-leader.ts';
+import { type Answers, type Confirm, isAnswered } from '../../tools/confirm.ts';
 
-/** `yes` is the option --yes. An empty answer and the end of input both mean no. */
+/** An empty answer, the end of input and a missing terminal all mean no. */
 export function confirmation(
-  yes = false,
+  answers: Answers = {},
   terminal: {
     readonly stdin: Readable & { readonly isTTY?: boolean };
     readonly stderr: Writable & { readonly isTTY?: boolean };
   } = process,
 ): Confirm {
-  return async (statement) => {
-    const { stdin: input, stderr: output } = terminal;
-    if (yes) return 'yes';
-    if (!input.isTTY || !output.isTTY) return 'unasked';
-    output.write(`roost: ${statement}. Continue? [y/N] `);
+  const { stdin: input, stderr: output } = terminal;
+  /** A later step finds the answer that a plan obtained about the same facts. */
+  const typed = new Map<string, boolean>();
+  return async (question) => {
+    if (isAnswered(question, answers)) return true;
+    if (!input.isTTY || !output.isTTY) return false;
+    const key = JSON.stringify(question.facts ?? null);
+    if (question.facts && typed.has(key)) return typed.get(key)!;
+    output.write(`roost: ${question.statement}. Continue? [y/N] `);
     const line = await nextLine(input);
     if (line === null) output.write('\n');
-    return /^y(es)?$/i.test(line?.trim() ?? '') ? 'yes' : 'no';
+    typed.set(key, /^y(es)?$/i.test(line?.trim() ?? ''));
+    return typed.get(key)!;
   };
 }
 

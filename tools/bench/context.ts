@@ -1,6 +1,7 @@
 /** The context shared by all bench commands, and a way to wait for a condition. */
 
 import type { Clock, Timer } from '../../src/runtime/ports.ts';
+import type { Answers } from '../confirm.ts';
 import type { BoardFileRef } from './board-file.ts';
 import type { PadBench } from './boards/pad-bench.ts';
 import type { RobotBench } from './boards/robot-bench.ts';
@@ -11,8 +12,7 @@ export interface BenchContext<Bench = RobotBench | PadBench> {
   readonly bench: Bench;
   readonly dialog: Dialog;
   readonly file: BoardFileRef;
-  /** Skips the confirmation before motors or the relay are switched on (--yes). */
-  readonly skipConfirmation: boolean;
+  readonly answers: Answers;
   /** Absent for a pad. */
   readonly turns?: WiredTurns;
   readonly clock: Clock;

@@ -1,5 +1,6 @@
 /** How bench commands interact with the operator: on a panel, over a pipe, or as JSON. */
 
+import { type Answers, isAnswered, type PhysicalFacts, unconfirmedText } from '../confirm.ts';
 import type { BenchReadings } from './boards/readings.ts';
 
 export interface Dialog {
@@ -23,12 +24,13 @@ export function failed(text: string, why: Failure): Outcome {
   return { ok: false, text, why };
 }
 
-/** Asks for confirmation, unless --yes was given. Returns a failure if declined, else null. */
+/** Asks for confirmation, unless an option has given it. Returns a failure if declined, else null. */
 export async function confirm(
-  { dialog, skipConfirmation }: { readonly dialog: Dialog; readonly skipConfirmation: boolean },
-  question: string,
+  { dialog, answers }: { readonly dialog: Dialog; readonly answers: Answers },
+  statement: string,
+  facts: PhysicalFacts = {},
 ): Promise<Outcome | null> {
-  if (skipConfirmation) return null;
-  const answer = (await dialog.ask(`${question} Type yes: `)).trim().toLowerCase();
-  return answer === 'yes' ? null : failed('canceled because you did not type yes', 'usage');
+  if (isAnswered({ statement, facts }, answers)) return null;
+  if ((await dialog.ask(`${statement} Type yes: `)).trim().toLowerCase() === 'yes') return null;
+  return failed(unconfirmedText({ statement: 'you did not type yes', facts }), 'usage');
 }

@@ -32,7 +32,7 @@ export function robotDocking(board: RobotBoard, now: RobotReadings): Step<RobotR
       ? { act: { do: 'nothing' } }
       : {
           act: { do: 'approach' },
-          confirm: `The robot will drive forward at ${speedPercent} % for up to ${approachMs / 1000} s. Is the path clear?`,
+          confirm: `The robot will drive forward at ${speedPercent} % for up to ${approachMs / 1000} s, so clear its path. Continue?`,
         }),
     expect: {
       what: `contact at ${board.dock.pin} closed`,
@@ -55,7 +55,7 @@ export function robotDocking(board: RobotBoard, now: RobotReadings): Step<RobotR
   }
   steps.push({
     title: 'reverse until clear of the pad',
-    confirm: `The robot will reverse for up to ${leaveMs / 1000} s. Is the path clear?`,
+    confirm: `The robot will reverse for up to ${leaveMs / 1000} s, so clear its path. Continue?`,
     act: { do: 'leave' },
     expect: {
       what: 'dock contact open',

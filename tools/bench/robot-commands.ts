@@ -12,14 +12,13 @@ import { runSteps, type StepDriver } from './steps.ts';
 
 type RobotContext = BenchContext<RobotBench>;
 
-const MOTORS_WILL_TURN = 'The motors will run. Are the wheels off the ground?';
 /** The dead-man test fails after twice the dead-man's timeout plus this margin. */
 const DEAD_MAN_MARGIN_MS = 1000;
 /** Allowance for the serial line, the firmware's report and a busy computer. */
 const LATE_MS = 300;
 
 export async function runMotors(context: RobotContext, command: MotorCommand): Promise<Outcome> {
-  const refusal = await confirm(context, MOTORS_WILL_TURN);
+  const refusal = await confirmWheelsRaised(context);
   if (refusal !== null) return refusal;
   const { wheels, drive, speedPercent, forMs } = command;
   const { pwm } = context.bench.board.drive[wheels === 'both' ? 'left' : wheels];
@@ -29,6 +28,11 @@ export async function runMotors(context: RobotContext, command: MotorCommand): P
   if (end.how !== 'time') return moveFailure(end, context);
   context.dialog.print(`motors off after ${formatSeconds(end.afterMs, 2)}`);
   return DONE;
+}
+
+function confirmWheelsRaised(context: RobotContext): Promise<Outcome | null> {
+  const facts = { wheelsRaised: [context.file.id] };
+  return confirm(context, 'The motors will run. Are the wheels off the ground?', facts);
 }
 
 export async function dockRobot(context: RobotContext): Promise<Outcome> {
@@ -51,7 +55,7 @@ async function takeTurn(context: RobotContext): Promise<void> {
     say: context.dialog.print,
     confirm: async (statement) => {
       for (const line of `${statement}.`.split('\n')) context.dialog.print(line);
-      return (await confirm(context, 'Continue?')) === null;
+      return (await confirm({ ...context, answers: {} }, 'Continue?')) === null;
     },
     isCanceled: context.isStopped,
   });
@@ -90,7 +94,7 @@ export async function testRobotDeadMan(context: RobotContext): Promise<Outcome> 
       'usage',
     );
   }
-  const refusal = await confirm(context, MOTORS_WILL_TURN);
+  const refusal = await confirmWheelsRaised(context);
   if (refusal !== null) return refusal;
   const { timeoutMs } = deadMan;
   const end = await bench.move({

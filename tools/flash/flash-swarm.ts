@@ -10,7 +10,7 @@ import { Connections } from './run/connections.ts';
 import type { ShellRun } from './run/context.ts';
 import { loadAll, loadOne, type Targets } from './run/load.ts';
 import { planFlash } from './run/plan.ts';
-import { confirmPlan, printSteps, remembering } from './run/present.ts';
+import { confirmPlan, printSteps } from './run/present.ts';
 import { withProgress } from './run/progress.ts';
 import { type Session, surveySwarm } from './run/survey.ts';
 import type { BoardShell } from './shell/board-shell.ts';
@@ -31,7 +31,7 @@ export interface FlashOutcome {
 /** `id` is null for all boards. Rejects with a FlashError, a ConfigError or a UserError. */
 export async function flashSwarm(request: ShellRun, id: string | null): Promise<FlashOutcome> {
   const options = { ...request.options, ...readSwarmFile(request.options), all: id === null };
-  const run = { ...request, options, confirm: remembering(request.confirm) };
+  const run = { ...request, options };
   using secrets = new NewSecrets();
   const targets = id === null ? loadAll(run, secrets) : loadOne(run, id, secrets);
   await using packages = openReleaseSource(options, run.reporter);
@@ -58,7 +58,7 @@ async function converge(
   const { options, ids } = targets.zones[0]!;
   const { survey, opened } = await surveySwarm(session, targets, lockedOut);
   const plan = planFlash(survey, options);
-  const confirmed = await confirmPlan(session, plan).catch((error: unknown) => {
+  await confirmPlan(session, plan).catch((error: unknown) => {
     throw withProgress(error, options, { ids });
   });
   const applied: Applied = { text: textOf(options), reports: new Map(), links: [] };
@@ -67,7 +67,7 @@ async function converge(
     return applied;
   }
   for (const step of plan.steps) {
-    const lockout = await applyStep({ session, survey, opened, confirmed, applied }, step);
+    const lockout = await applyStep({ session, survey, opened, applied }, step);
     if (lockout === null) continue;
     // The second plan deletes the accounts, and stores the new key in each board's configuration.
     const { reports } = await converge(session, { ...targets, zones: [lockout.zone] }, lockout.ids);

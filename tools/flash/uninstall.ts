@@ -1,7 +1,7 @@
 /** Removes Roost from boards. It keeps their state and data, and leaves no pad blocked. */
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { swarmCommand, UserError } from '../../firmware/index.ts';
+import { commandFor, swarmCommand } from '../../firmware/index.ts';
 import { listedRobots } from '../../src/protocol/index.ts';
 import { hasBroker, removeBroker } from '../hub/broker-service.ts';
 import { runAsRoot } from '../hub/survey.ts';
@@ -122,9 +122,7 @@ async function confirmUninstall(
   }
   const statement = `uninstalling deletes Roost, its settings and the deployed program from ${ids.join(', ')}. A docked robot leaves its pad first. ${KEPT}`;
   if (options.dryRun || options.yes) reporter.log(statement);
-  if (options.dryRun) return;
-  const consent = await confirmOrCancel(run, statement);
-  if (consent === 'unasked') throw new UserError(`${statement}. To confirm, add --yes`, 'usage');
+  else await confirmOrCancel(run, statement);
 }
 
 /** Only a running robot can report that its pad is clear, so a refusal starts the robots again. */
@@ -146,7 +144,8 @@ async function stopRobots(
       blocking.push(member);
   }
   if (blocking.length === 0) return;
-  const problem = `${blocking.join(', ')} may still be on a pad; move the robot away, and run roost release for that pad`;
+  const releases = blocking.map((id) => commandFor('release', 'PAD', `--moved ${id}`));
+  const problem = `${blocking.join(', ')} may still be on a pad; move the robot away, and run ${releases.join(' and ')}`;
   if (options.force) return reporter.warn(problem);
   for (const { shell, facts } of robots)
     if (isRunning(facts.health)) await runAsRoot(shell, 'systemctl start roost-robot.service');

@@ -1,77 +1,53 @@
 /** Shows the plans for a swarm's zones, asks about removals, and records the result. */
 
 import { UserError } from '../../firmware/index.ts';
+import { saveLock } from '../../firmware/member/index.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
-import type { Confirm } from './ask-leader.ts';
-import { type MembersPlan, saveLock } from './plan.ts';
+import { type Confirm, unconfirmedText } from '../confirm.ts';
+import type { MembersPlan } from './plan.ts';
 
-/**
- * Load the swarm file again afterward. Rejects, and records nothing, if the owner declines. If the
- * owner cannot be asked, the removal comes up again in the next plan.
- */
+/** Load the swarm file again afterward. Rejects, and records nothing, unless removals are confirmed. */
 export async function adoptPlans(
   plans: readonly MembersPlan[],
   confirm: Confirm,
   say: (line: string) => void,
 ): Promise<void> {
-  recordPlans(
-    plans,
-    { isConfirmed: await confirmMembers(reviewMembers(plans), confirm, say) },
-    say,
-  );
+  await confirmMembers(reviewMembers(plans), confirm, say);
+  recordPlans(plans, say);
 }
 
 /** What the owner sees of the plans. */
 export interface MembersReview {
   readonly lines: readonly string[];
   readonly removed: readonly string[];
-  readonly removesPad: boolean;
 }
 
 export function reviewMembers(plans: readonly MembersPlan[]): MembersReview {
-  const removed = plans.flatMap((plan) => plan.removed);
-  const removesPad = plans.some(({ lock }) =>
-    lock.members.some(({ id, kind }) => kind === 'pad' && removed.includes(id)),
-  );
-  return { lines: planLines(plans), removed, removesPad };
+  return { lines: planLines(plans), removed: plans.flatMap((plan) => plan.removed) };
 }
 
-/** Resolves to false if the owner cannot be asked, and rejects if the owner declines. */
+/** Rejects with a UserError unless the owner confirms the removals. */
 export async function confirmMembers(
-  { lines, removed, removesPad }: MembersReview,
+  { lines, removed }: MembersReview,
   confirm: Confirm,
   say: (line: string) => void,
-): Promise<boolean> {
+): Promise<void> {
   for (const line of lines) say(line);
   const ids = removed.join(', ');
-  const consent =
-    removed.length === 0
-      ? 'yes'
-      : await confirm(
-          `the swarm file no longer lists ${ids}, which will be removed from the swarm`,
-        );
-  if (consent === 'no')
+  const question = {
+    statement: `the swarm file no longer lists ${ids}, which will be removed from the swarm`,
+  };
+  if (removed.length > 0 && !(await confirm(question)))
     throw new UserError(
-      `canceled; nothing was changed. To keep ${ids}, restore the deleted lines`,
+      `${unconfirmedText(question)}. To keep ${ids}, restore the deleted lines. Nothing was changed`,
       'config',
     );
-  const isConfirmed = consent === 'yes';
-  if (!isConfirmed)
-    say(
-      `warning: not removing ${ids}${removesPad ? ', but robots use only the pads in the file' : ''}; confirm with --yes, or restore the deleted lines`,
-    );
-  return isConfirmed;
 }
 
-export function recordPlans(
-  plans: readonly MembersPlan[],
-  { isConfirmed }: { readonly isConfirmed: boolean },
-  say: (line: string) => void,
-): void {
-  for (const { config, lock, unconfirmed } of plans) {
-    const members = isConfirmed ? lock.members : unconfirmed;
+export function recordPlans(plans: readonly MembersPlan[], say: (line: string) => void): void {
+  for (const plan of plans) {
     try {
-      saveLock({ config, lock: { ...lock, members } });
+      saveLock(plan);
     } catch (error) {
       say(
         `warning: cannot record the members, so keep their lines in order: ${errorMessage(error)}`,

@@ -8,6 +8,7 @@ import { memberOrderText } from '../../firmware/telemetry/index.ts';
 import type { Roster } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import type { ReceivedReply } from '../../src/runtime/command-sender.ts';
+import { type Confirm, unconfirmedText } from '../confirm.ts';
 import { POLL_INTERVAL_MS, type PollingClock, REAL_TIME } from '../polling.ts';
 import { forkedText } from './histories.ts';
 import { awaitAgreement, isForked, joinHistories } from './join-histories.ts';
@@ -23,41 +24,25 @@ export interface ZoneClient {
   readonly rollCallMs: number;
   readonly states: ZoneStates;
   readonly witnesses?: Witnesses;
-  readonly warn?: (text: string) => void;
   /** Resolves when a node of a broker cluster has accepted the connection, or all have failed. */
   triedAllNodes?(): Promise<void>;
   /** Sends the command to a robot. Resolves to null if the robot does not answer. */
   ask(id: string, change: string): Promise<ReceivedReply | null>;
 }
 
-/** `no` stops the work. With `unasked`, there is no terminal, and a script's other work continues. */
-export type Consent = 'yes' | 'no' | 'unasked';
-
-/** Asks the owner to confirm a statement. */
-export type Confirm = (statement: string, condition?: string) => Promise<Consent>;
-
-/** One answer holds for all statements with the same `condition`. */
-export interface Question {
-  readonly statement: string;
-  readonly condition: string;
-}
-
-/** Null for a repair that is safe in any case. */
-export function repairQuestion({ order, condition }: Repair): Question | null {
-  const statement = `too few robots can agree to ${order.how} ${order.id}. To do it anyway, ${condition}`;
-  return condition === null ? null : { statement, condition };
-}
-
 type Outcome =
   | { readonly done: true; readonly version: number; readonly robots: readonly string[] }
-  /** `isRefused`: the leader has rejected this change, so waiting would not help. */
-  | { readonly done: false; readonly why: string; readonly isRefused?: true };
+  | {
+      readonly done: false;
+      readonly why: string;
+      /** `refused`: the leader has rejected this change, so waiting would not help. */
+      readonly code?: 'refused' | 'unconfirmed';
+    };
 
 /** A robot logs each refusal. */
 const RETRY_MS = 400;
 /** The states of all running robots arrive within this time. */
 export const GATHER_MS = 1500;
-const DECLINED = 'you did not confirm the repair';
 /** Transient errors, which another leader or a retry can resolve. */
 const TRANSIENT_ERROR =
   /does not lead|no robot leads now|another change is under way|still starting/;
@@ -67,7 +52,7 @@ export async function changeMembers(
   zone: ZoneClient,
   order: MemberOrder,
   timeoutMs: number,
-  confirm: Confirm = async () => 'unasked',
+  confirm: Confirm = async () => false,
   isObsolete: () => boolean = () => false,
 ): Promise<Outcome> {
   const { states } = zone;
@@ -83,7 +68,6 @@ export async function changeMembers(
   let askedLeader: string | null = null;
   /** The roster version when a robot first accepted the command. */
   let askedAt: number | null = null;
-  const answers = new Map<string | null, Consent>([[null, 'yes']]);
   /** The roster version of the last roll call. The first one per version adds to the timeout. */
   let calledAt: number | null = null;
   /** Even a short timeout allows one attempt at a repair. */
@@ -107,22 +91,14 @@ export async function changeMembers(
       isRepairDue = true;
       continue;
     } else if (nowMs() >= repairAtMs) {
-      const { condition } = repair;
-      const statement = repairQuestion(repair)?.statement ?? '';
+      const { question } = repair;
       const leftMs = endMs - nowMs();
-      if (!answers.has(condition)) answers.set(condition, await confirm(statement, condition!));
-      endMs = nowMs() + leftMs;
-      if (answers.get(condition) === 'unasked' && !repair.needsConsent) {
-        zone.warn?.(`warning: ${statement}`);
-        answers.set(condition, 'yes');
+      if (question !== null && !(await confirm(question))) {
+        const pending = askedLeader === null ? '' : `; ${why}`;
+        return { done: false, why: unconfirmedText(question) + pending, code: 'unconfirmed' };
       }
-      const consent = answers.get(condition);
-      if (consent === 'no')
-        return { done: false, why: askedLeader === null ? DECLINED : `${DECLINED}; ${why}` };
-      const forced: ReceivedReply =
-        consent === 'yes'
-          ? await force(zone, repair)
-          : { error: `${statement}. Confirm this with --yes` };
+      endMs = nowMs() + leftMs;
+      const forced = await force(zone, repair);
       // No retry can fix a refused signature.
       if (forced.code !== undefined) return { done: false, why: forced.error! };
       whyNotRepaired = forced.error;
@@ -137,10 +113,8 @@ export async function changeMembers(
       }
     }
     const leader = leaderOf(states);
-    if (leader === null || leader === askedLeader) continue;
     // The leader keeps trying to find a majority, so it gets no change that the owner may decline.
-    if (repair && (repair.absent.includes(leader) || answers.get(repair.condition) !== 'unasked'))
-      continue;
+    if (repair !== null || leader === null || leader === askedLeader) continue;
     // The leader may have missed the frames that announced the robot's disk.
     if ((order.how === 'add' || order.how === 'replace') && states.has(order.id) && !isAnnounced) {
       isAnnounced = true;
@@ -154,7 +128,7 @@ export async function changeMembers(
       askedAt ??= version;
       why = `a majority of the robots has not agreed yet; the leader ${leader} will keep trying`;
     } else if (askedAt === null && !TRANSIENT_ERROR.test(answer.error))
-      return { done: false, why: answer.error, isRefused: true };
+      return { done: false, why: answer.error, code: 'refused' };
     else {
       why = answer.error;
       await sleep(RETRY_MS);

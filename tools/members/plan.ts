@@ -1,26 +1,21 @@
 /** Compares a swarm file with the members that the swarm has had, and records the new numbering. */
 
-import { existsSync, mkdirSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync } from 'node:fs';
 import {
   agreed,
   asListed,
   combinedNumbering,
   extended,
   isCompatible,
-  isDriven,
   isPassiveMember,
   type KnownNumbering,
   lockKey,
-  lockPath,
   lockText,
   MEMBERS_LOCK,
   type Numbering,
-  needsFileOrder,
   numberingInText,
   numberingOf,
   numberingOfStates,
-  ORIGIN_FILE,
   originOf,
   parseLock,
   readLocks,
@@ -36,7 +31,6 @@ import {
   type SwarmAnswer,
   storedStates,
 } from '../../firmware/member/index.ts';
-import { writeAtomically } from '../../firmware/store/index.ts';
 import type { Durable } from '../../src/protocol/index.ts';
 import { requireNumbers } from './ask-swarm.ts';
 
@@ -54,8 +48,6 @@ export interface MembersPlan {
   /** The members whose lines are gone, and whose removal has yet to be confirmed. */
   readonly removed: readonly string[];
   readonly lock: ZoneLock;
-  /** The numbering to record if the owner does not confirm the removals. */
-  readonly unconfirmed: Numbering;
 }
 
 /** What the swarm has reported, and whether the command starts only some of its members. */
@@ -166,10 +158,6 @@ function planFrom(
     ],
     warnings,
     removed: removed.map(({ id }) => id),
-    unconfirmed:
-      !deploys && fallsBackToFile(config, known, removed)
-        ? numberingOf(fileRoster)
-        : members.map((one) => (removed.includes(one) ? { ...one, unlisted: undefined } : one)),
     lock: {
       members,
       files: local?.files ?? [],
@@ -178,41 +166,6 @@ function planFrom(
       ...(reranked.length > 0 && { reranked: reranked.map(({ id }) => id) }),
     },
   };
-}
-
-/** A new numbering is safe only if the deleted robots ran on this machine, and so are stopped. */
-function fallsBackToFile(config: SwarmConfig, known: Numbering, removed: Numbering): boolean {
-  const ids = removed.filter(isDriven).map(({ id }) => id);
-  return (
-    needsFileOrder(numberingOf(asListed(config).roster), known) &&
-    storedStates(config, undefined, ids).size === ids.length
-  );
-}
-
-/**
- * Records the numbering beside the swarm file, or in the state directory if that folder is
- * read-only. A configuration that is loaded afterward uses it.
- */
-export function saveLock({ config, lock }: Pick<MembersPlan, 'config' | 'lock'>): void {
-  if (config.anonymous) return;
-  const found = readLocks(config);
-  const keys = found.intact.flatMap((zones) => Object.keys(zones));
-  const zones = Object.fromEntries(keys.map((key) => [key, zoneLocks(found, key)[0]!]));
-  const text = lockText({ ...zones, [lockKey(config)]: lock });
-  const inState = (name: string): string => {
-    mkdirSync(config.state, { recursive: true, mode: 0o700 });
-    return join(config.state, name);
-  };
-  if (lock.origin === originOf(config)) writeFileSync(inState(ORIGIN_FILE), `${lock.origin}\n`);
-  try {
-    writeAtomically(lockPath(config), text);
-  } catch {
-    writeAtomically(inState(MEMBERS_LOCK), text);
-    return;
-  }
-  const earlier = join(config.state, MEMBERS_LOCK);
-  if (existsSync(earlier) && realpathSync(earlier) !== realpathSync(lockPath(config)))
-    rmSync(earlier);
 }
 
 /** The `members.lock` of a board that may be in these zones; null if none has been deployed. */

@@ -2,6 +2,7 @@
 import { swarmCommand } from '../../firmware/index.ts';
 import { majority, type Roster, robotsAccept } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
+import type { Question } from '../confirm.ts';
 import { isListed, knowsMore, relationTo } from './histories.ts';
 import { NO_WITNESSES, newestRoster, type Witnesses, type ZoneStates } from './zone-states.ts';
 
@@ -12,9 +13,7 @@ export interface Repair {
   /** The members that do not run. */
   readonly absent: readonly string[];
   /** What the owner must confirm; null if the repair is safe in any case. */
-  readonly condition: string | null;
-  /** Whether a script must pass --yes. Otherwise it gets the condition as a warning. */
-  readonly needsConsent: boolean;
+  readonly question: Question | null;
   /** Why the repair is known to fork the swarm, and the fix. No consent overrides it. */
   readonly refusal: string | null;
 }
@@ -65,30 +64,27 @@ export function repairFor(
   const listed = informed.filter((member) => isListed(first, member));
   const deleted = informed.filter((member) => !listed.includes(member));
   const robotsGuard = first.pads.some(robotsAccept);
-  const mayFormMajority = members.length - voters.length >= majority(members.length);
   return {
     by: isCurrent && listed.length === 0 ? by! : null,
     order: { ...order, repairs: newest.version },
     absent,
-    condition: conditionOf(
+    question: repairQuestion(
+      order,
       [...new Set([...absent, ...deleted])],
       robotsGuard ? blank : [],
       deleted,
     ),
-    // Release 0.4.0 asked only in these cases, and its scripts must keep working.
-    needsConsent:
-      absent.some((robot) => robot !== id) ||
-      (mayFormMajority && (absent.length > 0 || robotsGuard)),
     refusal: listed.length > 0 ? refusalOf(listed, by!) : null,
   };
 }
 
 /** Each part is something that the owner can see on the robots. */
-function conditionOf(
+export function repairQuestion(
+  { how, id }: Pick<MemberOrder, 'how' | 'id'>,
   missing: readonly string[],
-  newCards: readonly string[],
-  informed: readonly string[],
-): string | null {
+  newCards: readonly string[] = [],
+  informed: readonly string[] = [],
+): Question | null {
   const parts: string[] = [];
   if (missing.length > 0)
     parts.push(
@@ -98,7 +94,11 @@ function conditionOf(
     parts.push(`the old SD card of ${robot} must be out of every robot, and erased`);
   if (informed.length > 0)
     parts.push(`changes to the members known only to ${informed.join(', ')} will be lost`);
-  return parts.join('; ') || null;
+  if (parts.length === 0) return null;
+  return {
+    statement: `too few robots can agree to ${how} ${id}. To do it anyway, ${parts.join('; ')}`,
+    facts: { switchedOff: missing.toSorted(), erased: newCards.toSorted() },
+  };
 }
 
 function refusalOf(informed: readonly string[], by: string): string {

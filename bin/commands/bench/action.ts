@@ -23,11 +23,12 @@ import { BoardAway } from '../../../tools/bench/boards/board-session.ts';
 import { isCommandName, parseBench, type Role } from '../../../tools/bench/parse.ts';
 import { isFlashed, joinObstacle } from '../../../tools/bench/turn/membership.ts';
 import { NO_TURNS, TurnCanceled } from '../../../tools/bench/turn/turns.ts';
+import { FACT_OPTIONS, type PhysicalFacts } from '../../../tools/confirm.ts';
 import { knownAddress } from '../../../tools/flash/ssh/known-address.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
 import { onFile } from '../../terminal/shell.ts';
-import type { BenchOptions, Operator, TestContext } from './context.ts';
-import { confirmWithoutTurn, joinSwarm } from './join.ts';
+import { BENCH_FACTS, type BenchOptions, type Operator, type TestContext } from './context.ts';
+import { confirmWithoutSwarm, joinSwarm } from './join.ts';
 import { Lifetime } from './lifetime.ts';
 import { LocalOperator } from './operator.ts';
 import { benchProgram, type CheckResult } from './program.ts';
@@ -76,12 +77,21 @@ function planOf(given: BenchOptions): Plan {
   const id = resolveMemberId(file, given.id, set);
   const config = loadSwarm(file, { set, member: id });
   const role = isRobot(config.roster, findMember(config, id)) ? 'robot' : 'pad';
-  const options = { ...given, id, config: file };
+  const options = { ...given, ...statedFacts(given, file, id), id, config: file };
   const mode = modeOf(options, asListed(config), role);
   const operator = relay
     ? new RelayedOperator(relay === 'terminal', process)
     : new LocalOperator(options, service ? null : asListed(config));
   return { options, config, role, mode, service, operator };
+}
+
+/** Throws ExitError for a statement about another robot than the one under test. */
+function statedFacts(given: BenchOptions, file: string, id: string): PhysicalFacts {
+  const facts = BENCH_FACTS.filter((fact) => given[fact] !== undefined);
+  for (const fact of facts)
+    if (resolveMemberId(file, given[fact]!.join(), given.set) !== id)
+      throw usageError(`${FACT_OPTIONS[fact]} must name the robot under test, which is ${id}`);
+  return Object.fromEntries(facts.map((fact) => [fact, [id]]));
 }
 
 /** Only a person is offered the board, because a script may expect simulated motors. */
@@ -117,7 +127,7 @@ async function benchHere({
     );
   const test = { ...options, config: asListed(config), operator, turns: NO_TURNS };
   const obstacle = mode.mayDock ? joinObstacle(config, id, isInstalled) : null;
-  if (obstacle !== null) await confirmWithoutTurn(test, obstacle);
+  if (obstacle !== null) await confirmWithoutSwarm(test, obstacle);
   const resumeService = isInstalled ? await pauseService(service) : null;
   if (service && !isWired(config.boards.get(id)!)) becomeServiceUser(service);
   const identity = await acquireIdentity(config.state, id);

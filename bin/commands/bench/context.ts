@@ -5,14 +5,16 @@ import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import type { Pose } from '../../../hardware/ros2/board.ts';
 import type { SavedPose } from '../../../tools/bench/record/save-pose.ts';
 import type { Turns } from '../../../tools/bench/turn/turns.ts';
+import type { Answers } from '../../../tools/confirm.ts';
 
-export interface BenchOptions {
+export const BENCH_FACTS = ['withoutTurn', 'wheelsRaised', 'docked'] as const;
+
+export interface BenchOptions extends Answers {
   readonly id: string;
   /** A single command. Empty for the panel. */
   readonly args: readonly string[];
   readonly config: string;
   readonly set: readonly string[];
-  readonly yes?: boolean | undefined;
   readonly json?: boolean | undefined;
   /** Tests a robot's own program with every case that a swarm can produce. */
   readonly check?: boolean | undefined;

@@ -49,11 +49,6 @@ export class Lifetime {
     this.closers.push(() => Promise.race([close(), sleep(CLOSE_WITHIN_MS)]));
   }
 
-  /** Like `onEnd`, for a step that waits for the operator. Another interruption skips it. */
-  askOnEnd(ask: () => Promise<void>): void {
-    this.closers.push(() => Promise.race([ask(), this.interruption.promise]).catch(() => {}));
-  }
-
   /** Waits for the work or an interruption, and then cleans up. */
   async run<Result>(work: () => Promise<Result>): Promise<Result | ExitCode> {
     try {

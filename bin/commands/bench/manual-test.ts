@@ -3,7 +3,12 @@
 import { createInterface } from 'node:readline';
 import type { RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
 import { type HarnessOptions, ProgramHarness } from '../../../tools/bench/trial/harness.ts';
-import { TurnCanceled, type Turns, type Waiting } from '../../../tools/bench/turn/turns.ts';
+import {
+  TurnCanceled,
+  type Turns,
+  TurnUnconfirmed,
+  type Waiting,
+} from '../../../tools/bench/turn/turns.ts';
 import { measureWorkingVolts, WORKING_VOLTS_START } from '../../../tools/bench/working-volts.ts';
 import { EXIT, type ExitCode } from '../../errors.ts';
 import type { Operator } from './context.ts';
@@ -72,7 +77,10 @@ export async function runManualTest(
     } else if (typeof order === 'string') {
       say(`! ${order}`);
       code = EXIT.usage;
-    } else if (order.do !== 'approach' || (await getsTurn(trial, order.pad, { say, isCanceled }))) {
+    } else if (
+      order.do !== 'approach' ||
+      (await getsTurn(trial, order.pad, operator, { say, isCanceled }))
+    ) {
       say(`> ${JSON.stringify(order)}`);
       trial.sendAndEcho(order);
       // The turn lasts until the robot is clear again.
@@ -124,6 +132,7 @@ export async function calibrateWork(
 async function getsTurn(
   trial: ProgramHarness,
   pad: string,
+  { isPresent }: Pick<Operator, 'isPresent'>,
   waiting: Pick<Waiting, 'say' | 'isCanceled'>,
 ): Promise<boolean> {
   try {
@@ -131,6 +140,8 @@ async function getsTurn(
     return true;
   } catch (error) {
     if (!(error instanceof TurnCanceled)) throw error;
+    // A script's next commands would assume that the robot has docked.
+    if (error instanceof TurnUnconfirmed && !isPresent) throw error;
     waiting.say(`! ${error.message}`);
     return false;
   }

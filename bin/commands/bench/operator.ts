@@ -36,9 +36,9 @@ export class LocalOperator implements Operator {
   async confirm(statement: string): Promise<boolean> {
     const { commands } = this;
     if (commands) process.stdin.unpipe(commands);
-    const consent = await confirmation()(statement);
+    const isConfirmed = await confirmation()({ statement });
     if (commands) process.stdin.pipe(commands);
-    return consent === 'yes';
+    return isConfirmed;
   }
 
   async savePose(pad: string | null, pose: Pose): Promise<SavedPose> {

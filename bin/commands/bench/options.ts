@@ -1,6 +1,7 @@
 /** Arguments, options and help of `roost bench`. */
 
 import { type Command, Option } from 'commander';
+import { commaSeparated } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 
 const HELP = `
@@ -13,7 +14,7 @@ the program's replies. With --check, the robot drives to the pad and back automa
 clear its path first.
 
 In a running swarm, the robot waits for its turn at the pad. If no pad answers, the bench asks
-at a terminal, and otherwise drives without a turn.
+at a terminal, and otherwise drives only with --without-turn.
 
 For --record, drive the robot to the pose first. A TurtleBot 4 undocks and docks again.
 
@@ -33,10 +34,18 @@ export function addBenchCommand(program: Command): void {
       '[command...]',
       'run this command and exit (default: open an interactive panel, or read commands from a pipe)',
     )
+    .option('--yes', 'do not ask before docking, closing the relay or changing the board file')
     .option(
-      '--yes',
-      'do not ask before running the motors, closing the relay or changing the board file',
+      '--without-turn <id>',
+      'state that the pad is free, so this robot may drive there if it cannot get a turn',
+      commaSeparated,
     )
+    .option(
+      '--wheels-raised <id>',
+      "state that this robot's wheels are off the ground",
+      commaSeparated,
+    )
+    .option('--docked <id>', 'with --record: state that this robot is on the dock', commaSeparated)
     .option('--json', 'print the readings as JSON every second, or once with the read command')
     .option('--check', "run automated checks on a ROS 2 robot or a robot's own program")
     .option(

@@ -97,7 +97,7 @@ export async function recordPose(options: Options): Promise<ExitCode> {
 }
 
 async function measure(options: Options): Promise<Measurement> {
-  const { id, board, pad, yes: isSure = false, turns, onEnd } = options;
+  const { id, board, pad, docked, turns, onEnd } = options;
   const { store } = openMemory(options);
   const clock = monotonicClock();
   const link = new RobotLink(board, {
@@ -114,7 +114,7 @@ async function measure(options: Options): Promise<Measurement> {
     turns.report({ place: now === 'inside' ? 'docked' : 'leaving', pad, batteryPercent: null });
     await store.save(Uint8Array.of(SAVED_ZONES.indexOf(now)));
   };
-  const recording = { link, isSure, remember, say };
+  const recording = { link, isSure: docked !== undefined, remember, say };
   try {
     if (pad === null)
       return await measureWaitingPose({ ...recording, configured: board.waitingPose });

@@ -7,19 +7,20 @@ import { boardOf, type SwarmConfig, shownPath } from '../../../firmware/config/i
 import { commandFor } from '../../../firmware/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
 import { plainLines } from '../../../src/runtime/plain-text.ts';
+import { FACT_OPTIONS } from '../../../tools/confirm.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 import type { BoardShell } from '../../../tools/flash/shell/board-shell.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { openShell } from '../flash/open-shell.ts';
-import type { BenchOptions, Operator } from './context.ts';
+import { BENCH_FACTS, type BenchOptions, type Operator } from './context.ts';
 import { Lifetime } from './lifetime.ts';
 import { HEARTBEAT_MS, parseRelayLine, type RelayMessage, relayLine, SILENCE_MS } from './relay.ts';
 
 const NEEDS_FLASH = 90;
-/** A release without --ssh would drive without a turn. */
+/** A release that lacks this option would drive without a turn, and without asking. */
 const RUN_BENCH = `roost="$ROOST_ROOT/opt/roost/current/release/bin/roost"
-"$roost" bench --help 2>/dev/null </dev/null | grep -q -e --ssh || exit ${NEEDS_FLASH}
+"$roost" bench --help 2>/dev/null </dev/null | grep -q -e --without-turn || exit ${NEEDS_FLASH}
 cd / && ROOST_COMMAND=roost exec "$roost" bench -c "$ROOST_ROOT/etc/roost/swarm.yaml" "$@" 2>&1`;
 
 /** Resolves with the exit code of the bench on the board. */
@@ -51,6 +52,7 @@ function boardArguments(options: BenchOptions, { isPresent }: Operator): string[
     `--relay=${isPresent ? 'terminal' : 'script'}`,
     ...(record === undefined ? [] : [record === true ? '--record' : `--record=${record}`]),
     ...(['check', 'json', 'yes'] as const).flatMap((name) => (options[name] ? `--${name}` : [])),
+    ...BENCH_FACTS.flatMap((fact) => (options[fact] ? `${FACT_OPTIONS[fact]}=${id}` : [])),
     ...set.map((setting) => `--set=${setting}`),
     '--',
     id,

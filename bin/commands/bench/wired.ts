@@ -31,7 +31,7 @@ export async function benchWired(
 
 /** Rejects if the board is unreachable or cannot be driven from this machine. */
 async function openBench(test: TestContext, role: Role, board: WiredBoardConfig): Promise<Bench> {
-  const { id, config, yes = false, operator, onEnd } = test;
+  const { id, config, operator, onEnd } = test;
   let notice = (text: string): void => void process.stderr.write(`bench: ${text}\n`);
   const clock = monotonicClock();
   const ports: LinkPorts = {
@@ -52,7 +52,7 @@ async function openBench(test: TestContext, role: Role, board: WiredBoardConfig)
     context: {
       bench,
       file: { id, role, file: board.file, swarmFile: config.file },
-      skipConfirmation: yes,
+      answers: test,
       ...(bench.role === 'robot' && { turns: followRobot(test, bench) }),
       clock,
       makeTimer: ports.makeTimer,

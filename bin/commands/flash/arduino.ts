@@ -3,7 +3,6 @@
  * firmware before and after.
  */
 
-import { createInterface } from 'node:readline/promises';
 import { describe, type Identity } from '../../../hardware/link/identity.ts';
 import { holderOf, type PortHolder } from '../../../hardware/serial/port-holder.ts';
 import { openBoardPort } from '../../../tools/flash/arduino/port.ts';
@@ -16,6 +15,7 @@ import {
 } from '../../../tools/flash/arduino/program.ts';
 import { ProgrammerError } from '../../../tools/flash/arduino/programmer-error.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { confirmation } from '../../terminal/confirm.ts';
 import { type ArduinoPlan, arduinoPlan } from './arduino-plan.ts';
 import { createArduinoReporter } from './arduino-reporter.ts';
 import type { FlashCommand } from './command.ts';
@@ -85,7 +85,7 @@ async function flash(
       dryRun: command.dryRun ?? false,
       force: command.force ?? false,
       openPort: openBoardPort,
-      confirm: () => confirm(`Overwrite it with ${title}?`),
+      confirm: () => confirmation()({ statement: `${title} will overwrite this firmware` }),
       onFound: (found) => reporter.log(`${path}: ${describeFirmware(found)}`),
       onProgress(next, doneBytes, ofBytes) {
         step = next;
@@ -155,14 +155,4 @@ export function stateAfter(step: Step): string {
     case 'ask':
       return 'the firmware was written but not verified; run the same command again';
   }
-}
-
-/** Returns false if there is no terminal to ask on. */
-async function confirm(question: string): Promise<boolean> {
-  if (!process.stdin.isTTY || !process.stderr.isTTY) return false;
-  const talk = createInterface({ input: process.stdin, output: process.stderr });
-  // Ctrl-C counts as no.
-  const reply = await talk.question(`${question} [y/N] `).catch(() => 'no');
-  talk.close();
-  return /^y(es)?$/i.test(reply.trim());
 }

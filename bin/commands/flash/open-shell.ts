@@ -26,11 +26,12 @@ export async function openShell(
     sudoPasswords,
     async confirmHostKey({ name, fingerprint }) {
       // --yes does not apply, because flashing sends keys to the machine that responds.
-      const answer = confirmation()(
-        `the SSH host key of ${name} has changed to ${fingerprint}.\n${CHANGED_KEY_CAUSES}.\n` +
+      const answer = confirmation()({
+        statement:
+          `the SSH host key of ${name} has changed to ${fingerprint}.\n${CHANGED_KEY_CAUSES}.\n` +
           'Accept the new key only if you have replaced or rewritten the card of this board',
-      );
-      return (await (signal ? unlessInterrupted(answer, signal) : answer)) === 'yes';
+      });
+      return await (signal ? unlessInterrupted(answer, signal) : answer);
     },
     onStderr: (text) => process.stderr.write(text),
     signal,

@@ -3,7 +3,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { commaSeparated, duration } from '../../arguments.ts';
 import { leadHelpWith } from '../../help.ts';
-import { addSwarmOptions } from '../../shared-options.ts';
+import { addRepairOptions, addSwarmOptions } from '../../shared-options.ts';
 
 const HELP = `
 If the member does not pass its health check within --wait, the board rolls back automatically. It keeps the last two releases.`;
@@ -38,7 +38,7 @@ export function addFlashCommand(program: Command): void {
     .option('--dry-run', 'show what would be done without changing anything')
     .option(
       '--yes',
-      'confirm removals, repairs, uninstalling, and undoing newer changes on the boards',
+      'confirm removals, uninstalling, doubtful program files, and undoing newer changes on the boards',
     )
     .addOption(
       new Option('--logs', "follow the program's output after the update, until Ctrl-C").conflicts([
@@ -113,7 +113,7 @@ export function addFlashCommand(program: Command): void {
       const user = command.getOptionValueSource('user') === 'default' ? undefined : options.user;
       await (await import('./action.ts')).run({ id, waitMs, set: [], ...options, user });
     });
-  leadHelpWith(command, LEAD);
+  leadHelpWith(addRepairOptions(command), LEAD);
 }
 
 function parseFirmware(text: string): string {

@@ -80,8 +80,8 @@ async function carryOut(command: FlashCommand, flashRun: FlashRun): Promise<Flas
   const settings = await settingsOf(command, checked);
   const { reporter, signal } = flashRun;
   const members = await surveyMembers(flashRun, checked.zones, []);
-  const isConfirmed = await confirmRemovals(flashRun, reviewMembers(members));
-  if (!command.dryRun) recordPlans(members, { isConfirmed }, reporter.log);
+  await confirmRemovals(flashRun, reviewMembers(members));
+  if (!command.dryRun) recordPlans(members, reporter.log);
   const etc = etcOf(command, id, undefined, checked.program);
   const program = planProgram(etc.program, null);
   const request: CardRequest = {

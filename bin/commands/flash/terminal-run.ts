@@ -21,14 +21,14 @@ export interface TerminalRun extends FlashRun {
 
 export function terminalRun(options: FlashCommand, signal: AbortSignal): TerminalRun {
   const reporter = createFlashReporter(options);
-  const confirm = confirmation(options.yes);
+  const confirm = confirmation(options);
   return {
     options,
     signal,
     reporter,
-    confirm(...question) {
+    confirm(question) {
       reporter.clear();
-      return confirm(...question);
+      return confirm(question);
     },
   };
 }

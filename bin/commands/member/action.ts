@@ -15,6 +15,7 @@ import { commandFor } from '../../../firmware/index.ts';
 import { isJoint, listedRobots, memberOf, padOf, robotAt } from '../../../src/protocol/index.ts';
 import type { MemberOrder } from '../../../src/roles/index.ts';
 import { plainLine } from '../../../src/runtime/plain-text.ts';
+import type { Answers } from '../../../tools/confirm.ts';
 import { addToFile } from '../../../tools/members/add-to-file.ts';
 import { changeMembers } from '../../../tools/members/ask-leader.ts';
 import { loadRunningSwarm } from '../../../tools/members/ask-swarm.ts';
@@ -27,7 +28,7 @@ import { withInvokedCommand } from '../../terminal/shell.ts';
 
 type How = Exclude<MemberOrder['how'], 'probe' | 'join'>;
 
-interface ChangeMemberCommand {
+interface ChangeMemberCommand extends Answers {
   readonly config: string;
   readonly set: readonly string[];
   readonly how: How;
@@ -39,7 +40,6 @@ interface ChangeMemberCommand {
   readonly address?: string | undefined;
   /** Timeout in milliseconds. */
   readonly patience: number;
-  readonly yes?: boolean | undefined;
   readonly json?: boolean | undefined;
 }
 
@@ -164,7 +164,7 @@ async function changeRoster(command: ChangeMemberCommand): Promise<void> {
     conversation,
     order,
     timeoutMs,
-    confirmation(command.yes),
+    confirmation(command),
   ).finally(() => conversation.close());
   const result = outcome.done ? outcome : { done: false, why: outcome.why };
   if (json) printJson({ schemaVersion: 1, id, ...result });

@@ -1,8 +1,8 @@
 /** Arguments, options and help of `roost member`. */
 
-import { Argument, type Command } from 'commander';
+import { Argument, type Command, Option } from 'commander';
 import { duration, wholeNumber } from '../../arguments.ts';
-import { addSwarmOptions } from '../../shared-options.ts';
+import { addRepairOptions, addSwarmOptions } from '../../shared-options.ts';
 
 const OPERATIONS = ['add', 'remove', 'replace', 'rank', 'relearn'] as const;
 const DEFAULT_TIMEOUT_MS = 30_000;
@@ -18,7 +18,7 @@ Examples:
   roost member relearn r3    make r3 forget what it has learned about its battery`;
 
 export function addMemberCommand(program: Command): void {
-  addSwarmOptions(program.command('member'))
+  addRepairOptions(addSwarmOptions(program.command('member')))
     .description('add, remove, replace or re-rank a member, or relearn a battery')
     .addArgument(new Argument('<how>', 'change to make').choices(OPERATIONS))
     .argument('<id>', 'ID of the robot or pad')
@@ -42,7 +42,12 @@ export function addMemberCommand(program: Command): void {
       'how long to wait for a reply, or for a majority to agree (default: 30s)',
       duration('30s or 2min'),
     )
-    .option('--yes', 'confirm the conditions of a repair, if too few robots can agree')
+    .addOption(
+      new Option(
+        '--yes',
+        'confirms nothing: a repair needs the options that name robots',
+      ).hideHelp(),
+    )
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
     .action(async (how, id, rank, { patience: timeoutMs = DEFAULT_TIMEOUT_MS, ...options }) => {

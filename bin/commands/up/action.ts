@@ -5,16 +5,17 @@ import { availableMemory } from 'node:process';
 import { bodyOf } from '../../../firmware/body/index.ts';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { loadZones, resolveMemberId, shownPath } from '../../../firmware/config/index.ts';
+import { storedStates } from '../../../firmware/member/index.ts';
 import { transportOf } from '../../../firmware/radio/index.ts';
 import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
 import { isPassive, listedRobots } from '../../../src/protocol/index.ts';
+import { type Answers, type Confirm, isAnswered } from '../../../tools/confirm.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
 import { adoptPlans } from '../../../tools/members/adopt-plans.ts';
-import type { Confirm } from '../../../tools/members/ask-leader.ts';
 import { askSwarm } from '../../../tools/members/ask-swarm.ts';
-import { planForStates } from '../../../tools/members/plan.ts';
-import { failureText, reconcileMembers } from '../../../tools/members/reconcile.ts';
-import { assumingConsent, replacesLocalRobots } from '../../../tools/members/unattended.ts';
+import { type MembersPlan, planForStates } from '../../../tools/members/plan.ts';
+import { failureText, isUnconfirmed, reconcileMembers } from '../../../tools/members/reconcile.ts';
+import { repairQuestion } from '../../../tools/members/repair.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
 import { readyBrokers } from '../../../tools/up/brokers.ts';
 import { type Choice, chooseMembers } from '../../../tools/up/choose.ts';
@@ -26,7 +27,7 @@ import { onFile } from '../../terminal/shell.ts';
 import { openPage } from './page.ts';
 import { endWith, runSwarm } from './run-swarm.ts';
 
-interface UpCommand {
+interface UpCommand extends Answers {
   readonly config: string;
   readonly set: readonly string[];
   /** The members to start. Empty means all. */
@@ -36,24 +37,17 @@ interface UpCommand {
   readonly logs?: string | undefined;
   /** Port of the monitor page. No page is served by default. */
   readonly http?: number | undefined;
-  readonly yes?: boolean | undefined;
   readonly json?: boolean | undefined;
 }
 
 /** The memory of one member, excluding shared pages. */
 const MEMBER_BYTES = 70e6;
 
-export async function run({
-  config: file,
-  yes = false,
-  forMs,
-  json,
-  ...command
-}: UpCommand): Promise<void> {
+export async function run({ config: file, forMs, json, ...command }: UpCommand): Promise<void> {
   const ids = command.ids.map((id) => resolveMemberId(file, id, command.set));
   const written = loadZones(file, { set: command.set });
   const isTrial = written.some(({ hub }) => hub !== undefined);
-  if (!isTrial) await planMembers(written, { isPartial: ids.length > 0, yes });
+  const answers = isTrial ? command : await planMembers(written, command);
   const checked = checkedZones(file, command.set);
   for (const warning of checked.flatMap(warningsOf)) say(`warning: ${warning}`);
   const { set, zones, ears } = await (isTrial ? asTrial : withTelemetry)(
@@ -80,7 +74,7 @@ export async function run({
   const started = here.map(({ id }) => id);
   let failure: ExitError | null = null;
   const onStart = async (report: (text: string) => void, stop: () => void): Promise<void> => {
-    if (!isTrial) failure = await updateMembers({ zones, started, yes, report, stop });
+    if (!isTrial) failure = await updateMembers({ zones, started, answers, report, stop });
   };
   const end = await runSwarm({ zones, members: here, awaited, logs, note, forMs, json, onStart });
   await page?.close();
@@ -88,18 +82,42 @@ export async function run({
   endWith(end, json, { fields: { leftOut: Object.fromEntries(leftOut) }, failure });
 }
 
+/** Resolves to the command's answers, with those that the owner has typed. */
 async function planMembers(
   zones: readonly SwarmConfig[],
-  { isPartial, yes }: { readonly isPartial: boolean; readonly yes: boolean },
-): Promise<void> {
+  command: Answers & Pick<UpCommand, 'ids'>,
+): Promise<Answers> {
+  const isPartial = command.ids.length > 0;
   const plans = await Promise.all(
     zones.map(async (zone) =>
       planForStates(zone, { answer: await askSwarm(zone, { isPartial }), isPartial }),
     ),
   );
-  const isReplacement = (): boolean =>
-    plans.every((plan) => plan.removed.length === 0 || replacesLocalRobots(plan));
-  await adoptPlans(plans, assumingConsent(confirmation(yes), isReplacement, say), say);
+  const confirm = confirmation(command);
+  await adoptPlans(plans, confirm, say);
+  const switchedOff = [...(command.switchedOff ?? [])];
+  // Once the members run, the screen has the keyboard, so a repair must be confirmed now.
+  for (const gone of plans.map(lostMajority)) {
+    const question = repairQuestion({ how: 'remove', id: gone.join(', ') }, gone);
+    if (question !== null && (await confirm(question))) switchedOff.push(...gone);
+  }
+  return { ...command, switchedOff };
+}
+
+/** The deleted robots that ran on this machine, if the others here are too few to remove them. */
+function lostMajority({ config, lock, removed }: MembersPlan): string[] {
+  const robots = lock.members.filter(
+    ({ id, kind, unlisted }) => kind === 'robot' && (!unlisted || removed.includes(id)),
+  );
+  const local = [
+    ...storedStates(
+      config,
+      undefined,
+      robots.map(({ id }) => id),
+    ).keys(),
+  ];
+  const gone = local.filter((id) => removed.includes(id));
+  return 2 * gone.length >= local.length ? gone : [];
 }
 
 async function asTrial(file: string, zones: readonly SwarmConfig[], given: readonly string[]) {
@@ -174,20 +192,19 @@ function needMemory(members: number): void {
 interface UpRun {
   readonly zones: readonly SwarmConfig[];
   readonly started: readonly string[];
-  readonly yes: boolean;
+  readonly answers: Answers;
   readonly report: (text: string) => void;
   /** Stops the members. */
   readonly stop: () => void;
 }
 
 /**
- * Resolves to the error to exit with if `--yes` has left robots unable to charge. The members keep
- * running as long as any robot can use them.
+ * Resolves to the error to exit with if a repair is unconfirmed, or `--yes` has left robots unable to
+ * charge. The members keep running as long as any robot can use them.
  */
 async function updateMembers(run: UpRun): Promise<ExitError | null> {
-  const { started, yes, report } = run;
-  // The screen has the keyboard by now, so only --yes can confirm a repair.
-  const confirm: Confirm = async () => (yes ? 'yes' : 'unasked');
+  const { started, answers, report } = run;
+  const confirm: Confirm = async (question) => isAnswered(question, answers);
   const zones = run.zones.filter(({ boards }) => started.some((id) => boards.has(id)));
   const failures: string[] = [];
   let isUseless = true;
@@ -195,13 +212,13 @@ async function updateMembers(run: UpRun): Promise<ExitError | null> {
     const result = await reconcileMembers(zone, { started, confirm, say: report });
     const { problems, stranded } = result;
     isUseless &&= listedRobots(zone.roster).every(({ id }) => stranded.includes(id));
-    if (stranded.length === 0) for (const { text } of problems) report(`warning: ${text}`);
-    else {
+    if (isUnconfirmed(result) || (stranded.length > 0 && answers.yes)) {
       failures.push(failureText(result));
-      report(`${yes ? 'error' : 'warning'}: ${failureText(result)}`);
-    }
+      report(`error: ${failureText(result)}`);
+    } else if (stranded.length > 0) report(`warning: ${failureText(result)}`);
+    else for (const { text } of problems) report(`warning: ${text}`);
   }
-  if (!yes || failures.length === 0) return null;
+  if (failures.length === 0) return null;
   if (isUseless) run.stop();
   return new ExitError(failures.join('\n'), EXIT.timeout);
 }

@@ -2,7 +2,7 @@
 
 import type { Command } from 'commander';
 import { duration, wholeNumber } from '../../arguments.ts';
-import { addSwarmOptions } from '../../shared-options.ts';
+import { addRepairOptions, addSwarmOptions } from '../../shared-options.ts';
 
 const HELP = `
 If the swarm file uses a broker on this machine and none is running, this
@@ -17,7 +17,7 @@ Examples:
   roost up p1 r1 --for 10m`;
 
 export function addUpCommand(program: Command): void {
-  addSwarmOptions(program.command('up'))
+  addRepairOptions(addSwarmOptions(program.command('up')))
     .description('start and supervise the members that can run on this machine')
     .argument('[ids...]', 'IDs of the robots and pads to start; omit to start all')
     .option(
@@ -31,7 +31,7 @@ export function addUpCommand(program: Command): void {
       'also serve the monitor page on this port; 0 picks a free port',
       wholeNumber(0, 65_535),
     )
-    .option('--yes', 'confirm the removal of members, and repairs')
+    .option('--yes', 'confirm the removal of members')
     .option('--json', 'print only the final summary, as JSON')
     .addHelpText('after', HELP)
     .action(async (ids, { for: forMs, ...options }) => {

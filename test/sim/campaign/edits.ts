@@ -24,8 +24,9 @@ import {
   robotAt,
   rollCallMs,
 } from '../../../src/protocol/index.ts';
+import type { Confirm } from '../../../tools/confirm.ts';
 import { adoptPlans } from '../../../tools/members/adopt-plans.ts';
-import { type Confirm, changeMembers, GATHER_MS } from '../../../tools/members/ask-leader.ts';
+import { changeMembers, GATHER_MS } from '../../../tools/members/ask-leader.ts';
 import { type BoardFiles, boardLockText, planForBoards } from '../../../tools/members/plan.ts';
 import { type Reconciled, reconcileMembers } from '../../../tools/members/reconcile.ts';
 import type { MemberProblem } from '../../../tools/members/remaining.ts';
@@ -53,7 +54,7 @@ const FIXED_BY_TOOL: readonly AlarmCode[] = [
   'state-restored',
   'state-unverified',
 ];
-const YES: Confirm = async () => 'yes';
+const YES: Confirm = async () => true;
 
 /** What a campaign must reach, besides every kind of edit. */
 export const SITUATIONS = [

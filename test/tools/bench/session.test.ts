@@ -9,6 +9,7 @@ import type { RobotBoard } from '../../../hardware/board/board.ts';
 import type { PadBench } from '../../../tools/bench/boards/pad-bench.ts';
 import type { RobotBench } from '../../../tools/bench/boards/robot-bench.ts';
 import { Session } from '../../../tools/bench/session.ts';
+import type { Answers } from '../../../tools/confirm.ts';
 import { STANDARD } from '../../hardware/fake-arduino.ts';
 import { PAD_UNO } from '../../hardware/pad/boards.ts';
 import { normalize } from '../../support/messages.ts';
@@ -34,13 +35,14 @@ interface Typing {
 
 interface TypingOptions {
   readonly isSure?: boolean;
+  readonly answers?: Answers;
   /** The board file; a shipped one without it. */
   readonly file?: string;
 }
 
 function typingAt(
   { bench, time }: BenchStage<RobotBench | PadBench>,
-  { isSure = false, file }: TypingOptions = {},
+  { isSure = false, answers = {}, file }: TypingOptions = {},
 ): Typing {
   const folder = mkdtempSync(join(scratch, 'bench'));
   const said: string[] = [];
@@ -54,7 +56,7 @@ function typingAt(
         file: file ?? shippedBoardFile(`${role}-uno.yaml`),
         swarmFile: join(folder, 'swarm.yaml'),
       },
-      skipConfirmation: isSure,
+      answers: isSure ? { yes: true, wheelsRaised: ['m1'] } : answers,
       clock: time,
       makeTimer: time.makeTimer,
     },
@@ -90,14 +92,14 @@ function typingAt(
 /** The first character of a line tells a question (?) from a failure (!). */
 const kindsOf = (lines: readonly string[]): string[] => lines.map((line) => line[0]!);
 
-test('the motors run only after a yes', async () => {
+test('the motors run only after a typed yes, which --yes does not replace', async () => {
   const stage = await robotOnBench();
-  const { type } = typingAt(stage);
+  const { type } = typingAt(stage, { answers: { yes: true } });
   for (const answer of ['no', 'y', '']) {
     expect(await type('motor both forward 60 1', answer)).toMatchInlineSnapshot(`
       [
         "? The motors will run. Are the wheels off the ground? Type yes: ",
-        "! canceled because you did not type yes",
+        "! not confirmed: you did not type yes. To confirm, add --wheels-raised m1",
       ]
     `);
   }
@@ -144,7 +146,7 @@ test("the session's result is its first failure", async () => {
         file: join(folder, 'x.yaml'),
         swarmFile: join(folder, 's.yaml'),
       },
-      skipConfirmation: false,
+      answers: {},
       clock: stage.time,
       makeTimer: stage.time.makeTimer,
     },
@@ -193,7 +195,7 @@ test('docking stops the motors if it finds no pad', async () => {
     [
       "1/4 check that the LED is blinking fast",
       "2/4 drive forward until the dock contact closes",
-      "? The robot will drive forward at 60 % for up to 15 s. Is the path clear? Type yes: ",
+      "? The robot will drive forward at 60 % for up to 15 s, so clear its path. Continue? Type yes: ",
       "    motors off after 15.02 s",
       "! timed out after 0.5 s waiting for: contact at D2 closed",
     ]

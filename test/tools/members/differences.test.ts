@@ -6,7 +6,6 @@ import { changeLine, nextChange, type Wanted } from '../../../tools/members/diff
 import { isTemporary } from '../../../tools/members/ranks.ts';
 import { remainingProblems, strandedRobots } from '../../../tools/members/remaining.ts';
 import { repairFor } from '../../../tools/members/repair.ts';
-import { isSafeUnconfirmed } from '../../../tools/members/unattended.ts';
 import type { ShownState } from '../../../tools/members/zone-states.ts';
 
 /** `r1:5` is the robot r1 with rank 5. */
@@ -130,18 +129,3 @@ test.each([
   swarm.apply();
   expect([swarm.codes(), swarm.stranded()]).toEqual([['unconfirmed'], stranded]);
 });
-
-test.each([
-  ['controller', 't1:3 r2:2', [], true],
-  ['robots', 't1:3 r2:2', [], false],
-  ['robots', 't1:3 r2:2', ['r1'], true],
-  ['hub', 't1:3 r2:2', [], false],
-  ['controller', 't1:3 r1:1 r2:2', [], false],
-] as const)(
-  'with guard: %s, the file %s and %j on this machine, a repair is safe unconfirmed: %s',
-  (guard, after, local, isSafe) => {
-    const { wanted, states } = edited('r1:1 r2:2', after, { guard, off: ['r1'] });
-    const repair = repairFor(nextChange(wanted, states)!, states, wanted.roster)!;
-    expect(isSafeUnconfirmed(repair, wanted.roster, local)).toBe(isSafe);
-  },
-);

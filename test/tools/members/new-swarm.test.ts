@@ -5,12 +5,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadSwarm, lockText, numberingOf } from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
-import { NO_ANSWER } from '../../../firmware/member/index.ts';
+import { NO_ANSWER, saveLock } from '../../../firmware/member/index.ts';
 import {
   requireAcceptedByBoards,
   requireAcceptedByLock,
 } from '../../../tools/members/new-swarm.ts';
-import { saveLock } from '../../../tools/members/plan.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const scratch = scratchFolder();

@@ -33,12 +33,12 @@ function newLab() {
   const cwd = mkdtempSync(join(scratch, 'lab-'));
   const file = join(cwd, 'swarm.yaml');
   const load = () => loadSwarm(file, { env: {} });
-  const apply = async (text: string, boards: BoardFiles[] | 'up' = [], yes = true) => {
+  const apply = async (text: string, boards: BoardFiles[] | 'up' = []) => {
     writeFileSync(file, text);
     const plan = boards === 'up' ? planForStates(load()) : planForBoards(load(), boards);
     await adoptPlans(
       [plan],
-      async () => (yes ? 'yes' : 'unasked'),
+      async () => true,
       () => {},
     );
     return plan;
@@ -61,13 +61,12 @@ test('no sequence of edits changes the number of a member', async () => {
   }
 });
 
-test('the plan names each change, and repeats an unconfirmed one', async () => {
+test('the plan names each change once', async () => {
   const lab = newLab();
   const [old, edited] = [swarmText('r1 r2 p1 p2'), swarmText('r3 r2 p2')];
   await lab.apply(old);
   const removals = ['remove robot r1', 'remove pad p1'];
-  expect((await lab.apply(edited, [], false)).steps).toEqual([...removals, 'add robot r3']);
-  expect((await lab.apply(edited)).steps).toEqual(removals);
+  expect((await lab.apply(edited)).steps).toEqual([...removals, 'add robot r3']);
   expect(await lab.apply(edited)).toMatchObject({ steps: [], warnings: [] });
   expect(await lab.apply(old)).toMatchObject({
     steps: ['remove robot r3', 'add robot r1 again', 'add pad p1 again'],
@@ -110,13 +109,6 @@ test('the order of the file still applies where numbering would stop a robot fro
   await lab.apply(swarmText('r1 r2 p1', 'robots'));
   await lab.apply(swarmText('r1 r2 r3 p1', 'robots').replace(TELEMETRY, ''));
   expect(lab.order()).toBe('r1 r2 r3 p1');
-  await lab.apply(swarmText('r1 p1', 'robots'), [], false);
-  expect(lab.order()).toBe('r1 r2 r3 p1');
-
-  const bench = newLab();
-  cpSync(join(RELEASES[0]!.folder, 'killed'), join(bench.cwd, 'state'), { recursive: true });
-  await bench.apply(swarmText('r1 p1 p2', 'robots'), 'up', false);
-  expect(bench.order()).toBe('r1 p1 p2');
 });
 
 test.each(RELEASES)(
@@ -184,7 +176,7 @@ test('a declined removal stops the command, and records no part of the plan', as
   writeFileSync(join(lab.cwd, 'swarm.yaml'), swarmText('r1 r3 p1'));
   const adopted = adoptPlans(
     [planForBoards(lab.load(), [])],
-    async () => 'no',
+    async () => false,
     () => {},
   );
   await expect(adopted).rejects.toMatchObject({ about: 'config' });

@@ -5,6 +5,7 @@ import { memberOrderOf, memberOrderText } from '../../../firmware/telemetry/memb
 import { makeRoster } from '../../../sim/world/rosters.ts';
 import type { Roster } from '../../../src/protocol/index.ts';
 import { plainOf } from '../../../src/wire/report.ts';
+import { isAnswered } from '../../../tools/confirm.ts';
 import { changeMembers, GATHER_MS } from '../../../tools/members/ask-leader.ts';
 import { differences, nextChange } from '../../../tools/members/differences.ts';
 import { repairFor } from '../../../tools/members/repair.ts';
@@ -32,34 +33,30 @@ test.each([
   expect(repairFor({ how, id: 'r1' }, statesOf(robots), makeRoster(3, 1, 'robots'))).toBeNull();
 });
 
-// The last column is what release 0.4.0 required of a script.
 test.each([
-  ['cv', 'replace', 'controller', [], [], false],
-  ['ccv', 'replace', 'controller', [], [], false],
-  ['ccc', 'replace', 'controller', [], [], false],
-  ['cv', 'replace', 'robots', [], ['r1'], false],
-  ['-v', 'remove', 'robots', ['r1'], [], false],
-  ['-v', 'remove', 'controller', ['r1'], [], false],
-  ['ccv', 'replace', 'robots', [], ['r1', 'r2'], true],
-  ['c-v', 'replace', 'controller', ['r2'], [], true],
-  ['c-v', 'replace', 'robots', ['r2'], ['r1'], true],
-  ['-cv', 'remove', 'controller', ['r1'], [], true],
-  ['v-v', 'remove', 'controller', ['r2'], [], true],
-  ['--v', 'remove', 'robots', ['r1', 'r2'], [], true],
-  ['cv', 'replace', 'hub', [], ['r1'], false],
-  ['-v', 'remove', 'hub', ['r1'], [], false],
-  ['cc', 'replace', 'hub', [], ['r1', 'r2'], true],
-  ['c-v', 'replace', 'hub', ['r2'], ['r1'], true],
+  ['cv', 'replace', 'controller', [], []],
+  ['ccv', 'replace', 'controller', [], []],
+  ['ccc', 'replace', 'controller', [], []],
+  ['cv', 'replace', 'robots', [], ['r1']],
+  ['-v', 'remove', 'robots', ['r1'], []],
+  ['-v', 'remove', 'controller', ['r1'], []],
+  ['ccv', 'replace', 'robots', [], ['r1', 'r2']],
+  ['c-v', 'replace', 'controller', ['r2'], []],
+  ['c-v', 'replace', 'robots', ['r2'], ['r1']],
+  ['-cv', 'remove', 'controller', ['r1'], []],
+  ['v-v', 'remove', 'controller', ['r2'], []],
+  ['--v', 'remove', 'robots', ['r1', 'r2'], []],
+  ['cv', 'replace', 'hub', [], ['r1']],
+  ['-v', 'remove', 'hub', ['r1'], []],
+  ['cc', 'replace', 'hub', [], ['r1', 'r2']],
+  ['c-v', 'replace', 'hub', ['r2'], ['r1']],
 ] as const)(
   'with robots %s, to %s r1 under guard %s, %j must be off and the old cards of %j erased',
-  (robots, how, guard, off, cards, needsConsent) => {
+  (robots, how, guard, off, cards) => {
     const roster = makeRoster(robots.length, 1, guard);
     const repair = repairFor({ how, id: 'r1' }, statesOf(robots), roster)!;
-    const parts = repair.condition?.split('; ') ?? [];
-    const named = (words: string) =>
-      parts.filter((part) => part.includes(words)).flatMap((part) => part.match(/r\d/g)!);
-    expect([named('switched off'), named('old SD card')]).toEqual([off, cards]);
-    expect(repair).toMatchObject({ needsConsent, refusal: null });
+    const facts = off.length + cards.length > 0 ? { switchedOff: off, erased: cards } : undefined;
+    expect([repair.question?.facts, repair.refusal]).toEqual([facts, null]);
     expect(memberOrderOf(memberOrderText(repair.order))).toEqual(repair.order);
   },
 );
@@ -67,7 +64,6 @@ test.each([
 /** A zone whose robots make every repair that they are sent. */
 function obedientZone(states: Map<string, ShownState>, roster: Roster, witnesses = NO_WITNESSES) {
   const repairs: string[] = [];
-  const warnings: string[] = [];
   const ask = async (id: string, change: string) => {
     if (!states.has(id)) return null;
     if (change.startsWith('repair')) {
@@ -76,29 +72,22 @@ function obedientZone(states: Map<string, ShownState>, roster: Roster, witnesses
     }
     return { error: null };
   };
-  const warn = (text: string) => void warnings.push(text);
-  return { zone: { roster, states, witnesses, ask, warn, rollCallMs: 0 }, repairs, warnings };
+  return { zone: { roster, states, witnesses, ask, rollCallMs: 0 }, repairs };
 }
 
 const REMOVE_R1 = { how: 'remove', id: 'r1' } as const;
 const PAIR = makeRoster(2, 1, 'robots');
 
 test.concurrent.each([
-  ['yes', true, 0],
-  ['no', false, 0],
-  ['unasked', true, 1],
-] as const)(
-  'with the consent "%s", removing the switched-off one of two robots is done: %s',
-  async (consent, done, warningCount) => {
-    const { zone, repairs, warnings } = obedientZone(statesOf('-v'), PAIR);
-    const outcome = await changeMembers(zone, REMOVE_R1, 0, async () => consent);
-    expect([outcome.done, repairs.length, warnings.length]).toEqual([
-      done,
-      Number(done),
-      warningCount,
-    ]);
-  },
-);
+  [{}, false],
+  [{ yes: true }, false],
+  [{ switchedOff: ['r2'] }, false],
+  [{ switchedOff: ['r1'] }, true],
+])('with %j, a script removes the absent r1 of two robots: %s', async (answers, done) => {
+  const { zone, repairs } = obedientZone(statesOf('-v'), PAIR);
+  const outcome = await changeMembers(zone, REMOVE_R1, 0, async (one) => isAnswered(one, answers));
+  expect([outcome.done, repairs.length]).toEqual([done, Number(done)]);
+});
 
 describe('a repair that another member knows to be a fork', () => {
   const stateWith = (roster: NamedRoster): ShownState => ({ leader: null, epoch: 0, roster });
@@ -110,7 +99,7 @@ describe('a repair that another member knows to be a fork', () => {
 
   test.concurrent('is refused despite consent, without a question', async () => {
     const { zone, repairs } = obedientZone(statesOf('-v'), PAIR, offline('r1', withoutR2));
-    const confirm = vi.fn(async () => 'yes' as const);
+    const confirm = vi.fn(async () => true);
     const outcome = await changeMembers(zone, REMOVE_R1, 0, confirm);
     expect(outcome).toEqual({ done: false, why: expect.stringMatching(/Switch on r1.*its line/) });
     expect([repairs, confirm.mock.calls]).toEqual([[], []]);
@@ -132,13 +121,13 @@ describe('a repair that another member knows to be a fork', () => {
     expect(repairFor(REMOVE_R1, statesOf('-v'), file, offline('r1', withoutR2))).toMatchObject({
       by: 'r2',
       refusal: null,
-      condition: expect.stringContaining('known only to r1 will be lost'),
+      question: { statement: expect.stringContaining('known only to r1 will be lost') },
     });
   });
 
   test('is not inferred from a robot of an earlier swarm that the file does not list', () => {
     const repair = repairFor(REMOVE_R1, statesOf('-v'), PAIR, offline('r9', withoutR2));
-    expect(repair).toMatchObject({ by: 'r2', refusal: null, needsConsent: false });
+    expect(repair).toMatchObject({ by: 'r2', refusal: null });
   });
 
   test.concurrent('is made if the robot catches up when it is probed', async () => {
@@ -153,14 +142,14 @@ describe('a repair that another member knows to be a fork', () => {
       if (repairs.length === 0) states.set('r2', stateWith(ranked));
       return zone.ask(id, change);
     };
-    await changeMembers({ ...zone, ask }, REMOVE_R1, 0, async () => 'yes');
+    await changeMembers({ ...zone, ask }, REMOVE_R1, 0, async () => true);
     expect(repairs).toEqual(['repair 1 remove r1']);
   });
 });
 
 test('a change during a fork fails immediately, and names the commands that end it', async () => {
   const { zone, repairs } = obedientZone(statesOf('vv', { forked: true }), PAIR);
-  const outcome = await changeMembers(zone, REMOVE_R1, Number.POSITIVE_INFINITY, async () => 'yes');
+  const outcome = await changeMembers(zone, REMOVE_R1, Number.POSITIVE_INFINITY, async () => true);
   expect(outcome).toEqual({ done: false, why: expect.stringContaining('flash --all or roost up') });
   expect(repairs).toEqual([]);
 });
@@ -187,9 +176,9 @@ test('a removed robot is not taken for the leader, whatever its epoch', () => {
 });
 
 test.concurrent.each([
-  ['the owner cannot be asked', 'unasked', { r3: { error: null } }, '--yes'],
-  ['a missing robot answers', 'yes', { r2: { error: null }, r3: { error: null } }, 'r2 is still'],
-  ['a robot runs an older release', 'yes', { r3: { error: 'invalid' } }, 'update it'],
+  ['the owner cannot be asked', false, { r3: { error: null } }, '--switched-off r1,r2'],
+  ['a missing robot answers', true, { r2: { error: null }, r3: { error: null } }, 'r2 is still'],
+  ['a robot runs an older release', true, { r3: { error: 'invalid' } }, 'update it'],
 ] as const)('nothing is forced if %s', async (_, consent, answers, why) => {
   const asked: string[] = [];
   const ask = async (id: string, change: string) => {
@@ -198,7 +187,7 @@ test.concurrent.each([
   };
   const zone = { roster: makeRoster(3, 1, 'robots'), states: statesOf('--v'), ask, rollCallMs: 0 };
   const outcome = await changeMembers(zone, { how: 'remove', id: 'r1' }, 0, async () => consent);
-  expect(outcome).toEqual({ done: false, why: expect.stringContaining(why) });
+  expect(outcome).toMatchObject({ done: false, why: expect.stringContaining(why) });
   expect(asked.filter((change) => change.startsWith('repair'))).toEqual([]);
 });
 
@@ -222,28 +211,14 @@ test('an addition is recognized behind a gateway, which drops derived ranks', as
   expect(outcome).toMatchObject({ done: true });
 });
 
-test.concurrent.each([
-  ['no', Number.POSITIVE_INFINITY, []],
-  ['unasked', 0, ['remove r1']],
-] as const)(
-  'with the consent "%s" and %d ms, a leader without a majority is sent %j',
-  async (consent, timeoutMs, sent) => {
-    const asked: string[] = [];
-    const ask = async (_: string, change: string) => {
-      asked.push(change);
-      return { error: null };
-    };
-    const states = statesOf('--v', { leader: 'r3' });
-    const zone = { roster: makeRoster(3, 1, 'robots'), states, ask, rollCallMs: 0 };
-    const outcome = await changeMembers(
-      zone,
-      { how: 'remove', id: 'r1' },
-      timeoutMs,
-      async () => consent,
-    );
-    expect({ done: outcome.done, asked }).toEqual({ done: false, asked: sent });
-  },
-);
+test.concurrent('a leader without a majority is sent no unconfirmed change', async () => {
+  const ask = vi.fn(async () => ({ error: null }));
+  const states = statesOf('--v', { leader: 'r3' });
+  const zone = { roster: makeRoster(3, 1, 'robots'), states, ask, rollCallMs: 0 };
+  const outcome = await changeMembers(zone, REMOVE_R1, Number.POSITIVE_INFINITY);
+  expect(outcome).toMatchObject({ done: false, code: 'unconfirmed' });
+  expect(ask).not.toHaveBeenCalled();
+});
 
 test.concurrent('a repair is awaited if its roll call takes longer than the timeout', async () => {
   const states = statesOf('-v');
@@ -253,5 +228,5 @@ test.concurrent('a repair is awaited if its roll call takes longer than the time
     return states.has(id) ? { error: null } : null;
   };
   const zone = { roster: makeRoster(2, 1, 'robots'), states, ask, rollCallMs: 600_000 };
-  expect(await changeMembers(zone, { how: 'remove', id: 'r1' }, 0)).toMatchObject({ done: true });
+  expect(await changeMembers(zone, REMOVE_R1, 0, async () => true)).toMatchObject({ done: true });
 });

@@ -94,7 +94,7 @@ async function readDocked(recording: Recording): Promise<Estimate> {
   const { pose, method } = await readStanding(recording);
   if (!isSure && !(await link.until(BATTERY_MS, () => link.isCharging === true)))
     throw new RecordingError(
-      `the robot reports neither charging nor ${link.named('dock_status')}: drive it onto the dock, or add --yes if it is there. On a TurtleBot 4, check that the base is running`,
+      `the robot reports neither charging nor ${link.named('dock_status')}: drive it onto the dock, or add --docked with its ID if it is there. On a TurtleBot 4, check that the base is running`,
     );
   await recording.remember('inside');
   // The robot stays docked, so the swarm must know that before the bench exits.

@@ -16,18 +16,21 @@ import { memberId, type PadIndex, type Roster } from '../../../src/protocol/inde
 import type { BodyReport, WaitReason } from '../../../src/roles/index.ts';
 import type { Body } from '../../../src/runtime/ports.ts';
 import { waitSentence, waitText } from '../../../src/runtime/reason-text.ts';
+import type { Answers } from '../../confirm.ts';
 import { BenchRole } from './bench-role.ts';
 import {
+  confirmWithoutTurn,
   TurnCanceled,
   type Turns,
   type Waiting,
   type Whereabouts,
-  withoutTurnQuestion,
-  withoutTurnWarning,
 } from './turns.ts';
 
 interface Options extends ZoneMembership, Omit<Waiting, 'isCanceled'> {
-  /** The operator is at a terminal, and has not passed --yes. */
+  /** The ID on the command line. An identical robot may have another slot. */
+  readonly testedId: string;
+  readonly answers: Answers;
+  /** The operator is at a terminal, and has not passed --without-turn. */
   readonly mayAsk: boolean;
   /** The member has stopped before the bench, for example in a shutdown. */
   onEnded(end: MemberEnd): void;
@@ -208,10 +211,9 @@ export class SwarmTurns implements Turns {
     obstacle: string,
     { say, confirm }: Waiting,
   ): Promise<void> {
-    const { id } = this;
-    if (!this.options.mayAsk) say(withoutTurnWarning(id, obstacle));
-    else if (!(await confirm(withoutTurnQuestion(id, obstacle))))
-      throw new TurnCanceled(`canceled; ${id} was not sent to the pad`);
+    const { testedId, answers, mayAsk } = this.options;
+    const ask = async (statement: string): Promise<boolean> => mayAsk && (await confirm(statement));
+    await confirmWithoutTurn(testedId, obstacle, { answers, say, confirm: ask });
     for (const pad of pads) this.waived.add(pad);
   }
 

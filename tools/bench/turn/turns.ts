@@ -1,5 +1,6 @@
 /** How a test gets a pad before it drives there, and reports where the robot is. */
 
+import { type Answers, isAnswered, unconfirmedText } from '../../confirm.ts';
 import type { Position } from './bench-role.ts';
 
 export interface Whereabouts extends Omit<Position, 'pad'> {
@@ -15,8 +16,11 @@ export interface Waiting {
   isCanceled(): boolean;
 }
 
-/** The operator has canceled the wait, or has declined to drive without a turn. */
+/** The operator has canceled the wait. */
 export class TurnCanceled extends Error {}
+
+/** No turn comes, and the operator has not stated that the pad is free. */
+export class TurnUnconfirmed extends TurnCanceled {}
 
 export interface Turns {
   /** The robot's previous process may have left it at a pad. */
@@ -39,10 +43,18 @@ export const NO_TURNS: Turns = {
   onLost() {},
 };
 
-export function withoutTurnQuestion(id: string, obstacle: string): string {
-  return `${id} cannot get a turn, because ${obstacle}.\nMake sure that no other robot is on the pad or on its way there, and that the path is clear`;
-}
-
-export function withoutTurnWarning(id: string, obstacle: string): string {
-  return `warning: ${id} may drive without a turn, because ${obstacle}`;
+/** Rejects with TurnCanceled unless the operator states that this robot may drive without a turn. */
+export async function confirmWithoutTurn(
+  id: string,
+  obstacle: string,
+  { answers, say, confirm }: { readonly answers: Answers } & Omit<Waiting, 'isCanceled'>,
+): Promise<void> {
+  const question = {
+    statement: `${id} cannot get a turn, because ${obstacle}.\nMake sure that no other robot is on the pad or on its way there, and that the path is clear`,
+    facts: { withoutTurn: [id] },
+  };
+  if (isAnswered(question, answers))
+    say(`warning: ${id} may drive without a turn, because ${obstacle}`);
+  else if (!(await confirm(question.statement)))
+    throw new TurnUnconfirmed(unconfirmedText(question));
 }

@@ -126,15 +126,14 @@ export class DeploymentBase {
       return { id, installed, newer, difference };
     });
     const review = this.review(() => `${UPDATE_FOLDER}; --ssh with --dry-run shows the lines`);
-    this.accept({ isConfirmed: review !== null && (await confirmUndo(this.run, review)) });
+    if (review !== null) await confirmUndo(this.run, review);
+    this.accept();
   }
 
-  /** Bases the folder on the surveyed versions. Newer ones count only if the owner gave them up. */
-  accept({ isConfirmed }: { readonly isConfirmed: boolean }): void {
-    for (const { id, installed, previous = new Map(), newer } of this.findings) {
-      const kept = [...installed].filter(([part]) => isConfirmed || !newer.includes(part));
-      this.accepted.set(id, [previous, new Map(kept)]);
-    }
+  /** Bases the folder on the surveyed versions, once the owner has given up the newer ones. */
+  accept(): void {
+    for (const { id, installed, previous = new Map() } of this.findings)
+      this.accepted.set(id, [previous, installed]);
   }
 
   /** Call this before a board changes, because it may complete an interrupted flashing by itself. */

@@ -11,8 +11,8 @@ export interface UndoReview {
 
 const MAX_DIFFERENCES = 3;
 
-/** Resolves to false if the owner was not asked. Rejects with a UserError if the owner declines. */
-export async function confirmUndo(run: FlashRun, { ahead, fix }: UndoReview): Promise<boolean> {
+/** Rejects with a UserError unless the owner confirms. A dry run does not ask. */
+export async function confirmUndo(run: FlashRun, { ahead, fix }: UndoReview): Promise<void> {
   const { options, reporter } = run;
   const idsOf = (boards: UndoReview['ahead']): string => boards.map(({ id }) => id).join(', ');
   const groups = [...Map.groupBy(ahead, ({ difference }) => difference.join('\n')).values()];
@@ -22,9 +22,6 @@ export async function confirmUndo(run: FlashRun, { ahead, fix }: UndoReview): Pr
     for (const line of group[0]!.difference) reporter.log(`  ${line}`);
   }
   reporter.log(`to keep the changes, ${fix}`);
-  if (options.dryRun) return false;
-  const consent = await confirmOrCancel(run, `flashing will undo the changes on ${idsOf(ahead)}`);
-  if (consent === 'unasked')
-    reporter.warn('undoing the changes, because there is no terminal to ask on');
-  return consent === 'yes';
+  if (!options.dryRun)
+    await confirmOrCancel(run, `flashing will undo the changes on ${idsOf(ahead)}`);
 }

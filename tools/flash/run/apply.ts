@@ -29,7 +29,7 @@ import { isRenamed } from './moving-pads.ts';
 import { withProgress } from './progress.ts';
 import { rollOut } from './rollout.ts';
 import { keepSecrets } from './secrets.ts';
-import type { InZone, Review, Step } from './steps.ts';
+import type { InZone, Step } from './steps.ts';
 import type { OpenZone, Session, Surveyed } from './survey.ts';
 
 /** What the steps have achieved so far. */
@@ -44,7 +44,6 @@ export interface Applied {
 
 interface Application extends Surveyed {
   readonly session: Session;
-  readonly confirmed: readonly InZone<Review>[];
   readonly applied: Applied;
 }
 
@@ -138,13 +137,10 @@ function currentConfig({ options, etc }: ZoneTarget): SwarmConfig {
   return selectedZone(options, { member: etc?.id });
 }
 
-function recordMembers({ session, opened, confirmed }: Application, zone: number): void {
+function recordMembers({ session, opened }: Application, zone: number): void {
   const { base, members } = opened[zone]!;
-  const answerTo = (kind: Review['kind']) => ({
-    isConfirmed: confirmed.some((review) => review.zone === zone && review.kind === kind),
-  });
-  base.accept(answerTo('undo'));
-  recordPlans(members, answerTo('members'), session.reporter.log);
+  base.accept();
+  recordPlans(members, session.reporter.log);
 }
 
 function writeSwarmFile({ session, survey, applied }: Application): void {

@@ -2,12 +2,12 @@
 
 import { addAbortListener } from 'node:events';
 import { UserError } from '../../../firmware/index.ts';
-import type { Confirm, Consent } from '../../members/ask-leader.ts';
+import { type Answers, type Confirm, unconfirmedText } from '../../confirm.ts';
 import { FlashError } from '../flash-error.ts';
 import type { BoardShell } from '../shell/board-shell.ts';
 import type { SwarmFile } from '../swarm-file.ts';
 
-export interface FlashOptions extends SwarmFile {
+export interface FlashOptions extends SwarmFile, Answers {
   /** `%id` stands for the member's ID. */
   readonly ssh?: string | undefined;
   /** A package from `roost build` (.deb or .tar.gz). By default one is built. */
@@ -16,8 +16,6 @@ export interface FlashOptions extends SwarmFile {
   /** With --all: ids to skip. */
   readonly without?: readonly string[] | undefined;
   readonly dryRun?: boolean | undefined;
-  /** Confirms removals and repairs. */
-  readonly yes?: boolean | undefined;
   readonly rollback?: boolean | undefined;
   readonly status?: boolean | undefined;
   readonly waitMs: number;
@@ -66,12 +64,11 @@ export async function unlessInterrupted<T>(work: Promise<T>, signal: AbortSignal
   return await Promise.race([work, promise]);
 }
 
-/** Asks before the first change. Rejects with a UserError if the owner declines. */
+/** Asks before the first change. Rejects with a UserError unless the owner confirms. */
 export async function confirmOrCancel(
   { confirm, signal }: FlashRun,
   statement: string,
-): Promise<Exclude<Consent, 'no'>> {
-  const consent = await unlessInterrupted(confirm(statement), signal);
-  if (consent === 'no') throw new UserError('canceled; nothing was changed', 'config');
-  return consent;
+): Promise<void> {
+  if (!(await unlessInterrupted(confirm({ statement }), signal)))
+    throw new UserError(`${unconfirmedText({ statement })}. Nothing was changed`, 'config');
 }

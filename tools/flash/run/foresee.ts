@@ -4,7 +4,7 @@
  */
 
 import type { SwarmConfig, ZoneLock } from '../../../firmware/config/index.ts';
-import { type Question, repairQuestion } from '../../members/ask-leader.ts';
+import type { Question } from '../../confirm.ts';
 import { listedVoters, nextChange, wantedOf } from '../../members/differences.ts';
 import { repairFor } from '../../members/repair.ts';
 import { newestRoster, type Witnesses, type ZoneStates } from '../../members/zone-states.ts';
@@ -46,7 +46,7 @@ export function foreseeQuestions(
     (id) => Object.hasOwn(newest.robots, id) && !states.has(id) && !replaced.includes(id),
   );
   return [
-    repair?.refusal === null ? repairQuestion(repair) : null,
+    repair?.refusal === null ? repair.question : null,
     locksOut ? lockoutQuestion(roster, unaware) : null,
   ].filter((question) => question !== null);
 }

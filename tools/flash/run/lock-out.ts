@@ -13,9 +13,9 @@ import {
 } from '../../../src/protocol/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
 import { newPassword } from '../../broker/mosquitto/passwords.ts';
+import { type Question, unconfirmedText } from '../../confirm.ts';
 import { awaitDepartures, leavers } from '../../hub/leavers.ts';
 import { passwordPath } from '../../hub/secrets.ts';
-import type { Question } from '../../members/ask-leader.ts';
 import { wantedOf } from '../../members/differences.ts';
 import { localLock } from '../../members/plan.ts';
 import { openZoneConnection } from '../../members/zone-connection.ts';
@@ -66,29 +66,24 @@ export async function lockOut(
 export function lockoutQuestion(roster: Roster, unaware: readonly string[]): Question | null {
   if (!listedPads(roster).some(robotsAccept) || unaware.length === 0) return null;
   const ids = unaware.join(', ');
-  const condition = `Erase or replace the SD card of ${ids} before the next start`;
-  return { statement: `${riskText(ids)}. ${condition}`, condition };
-}
-
-function riskText(ids: string): string {
-  return `once locked out, ${ids} cannot learn of the removal, and could drive onto an occupied pad that has no controller`;
+  return {
+    statement: `once locked out, ${ids} cannot learn of the removal, and could drive onto an occupied pad that has no controller. Erase or replace the SD card of ${ids} before the next start`,
+    facts: { erased: unaware },
+  };
 }
 
 async function mayStayUnaware(
-  { options, reporter, confirm, signal }: FlashRun,
+  { reporter, confirm, signal }: FlashRun,
   { roster }: SwarmConfig,
   unaware: readonly string[],
 ): Promise<boolean> {
   const question = lockoutQuestion(roster, unaware);
-  if (question === null) return true;
+  if (question === null || (await unlessInterrupted(confirm(question), signal))) return true;
   const ids = unaware.join(', ');
-  const consent = await unlessInterrupted(confirm(question.statement, question.condition), signal);
-  if (consent !== 'yes')
-    reporter.warn(
-      `not locking out ${ids}: ${riskText(ids)}; switch on ${ids}, and run this command again`,
-    );
-  else if (options.yes) reporter.warn(question.statement);
-  return consent === 'yes';
+  reporter.warn(
+    `not locking out ${ids}; ${unconfirmedText(question)}, or else switch on ${ids}, and run this command again`,
+  );
+  return false;
 }
 
 function rotationObstacle(

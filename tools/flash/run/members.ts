@@ -6,7 +6,7 @@ import { confirmMembers, type MembersReview } from '../../members/adopt-plans.ts
 import { askSwarm } from '../../members/ask-swarm.ts';
 import { type ReachedBoard, requireAcceptedByBoards } from '../../members/new-swarm.ts';
 import { type MembersPlan, planForBoards } from '../../members/plan.ts';
-import { failureText, reconcileMembers } from '../../members/reconcile.ts';
+import { failureText, isUnconfirmed, reconcileMembers } from '../../members/reconcile.ts';
 import { hasState, readInstalled } from '../board/installed-board.ts';
 import { SWARM_FILE } from '../etc/etc-files.ts';
 import { FlashError } from '../flash-error.ts';
@@ -35,20 +35,19 @@ export async function surveyMembers(
   return unlessInterrupted(Promise.all(planning), signal);
 }
 
-/** Prints the changes, and resolves to whether the removals are confirmed. A dry run does not ask. */
+/** Prints the changes, and rejects unless the removals are confirmed. A dry run does not ask. */
 export async function confirmRemovals(
   { options, reporter, confirm, signal }: FlashRun,
   review: MembersReview,
-): Promise<boolean> {
+): Promise<void> {
   if (!options.dryRun)
     return unlessInterrupted(confirmMembers(review, confirm, reporter.log), signal);
   for (const line of review.lines) reporter.log(line);
-  return false;
 }
 
 /**
  * Adds, removes and repairs members. The boards are flashed by now, so a problem is a warning, unless
- * `--all --yes` has left robots unable to charge.
+ * a repair is unconfirmed, or `--all --yes` has left robots unable to charge.
  */
 export async function updateMembers(
   { options, reporter, confirm, signal }: FlashRun,
@@ -59,7 +58,8 @@ export async function updateMembers(
   try {
     const result = await unlessInterrupted(reconcileMembers(zone, request), signal);
     const { problems, stranded } = result;
-    if (stranded.length > 0 && options.all && options.yes && !options.without?.length)
+    const isWhole = options.all && options.yes && !options.without?.length;
+    if (isUnconfirmed(result) || (stranded.length > 0 && isWhole))
       throw new FlashError('time-out', `the boards are flashed, but ${failureText(result)}`);
     if (stranded.length > 0) reporter.warn(failureText(result));
     else for (const { text } of problems) reporter.warn(text);

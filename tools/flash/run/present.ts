@@ -1,6 +1,5 @@
 /** Shows a plan to the owner: as questions, or as a dry run. */
 
-import type { Confirm, Consent } from '../../members/ask-leader.ts';
 import { confirmUndo } from '../base/undo.ts';
 import {
   actionLines,
@@ -16,37 +15,21 @@ import {
   unlessInterrupted,
 } from './context.ts';
 import { confirmRemovals } from './members.ts';
-import type { FlashPlan, InZone, Review } from './steps.ts';
+import type { FlashPlan, Review } from './steps.ts';
 
-/** Asks about each condition once, so that a step finds the answer that the plan obtained. */
-export function remembering(confirm: Confirm): Confirm {
-  const answers = new Map<string, Consent>();
-  return async (statement, condition) => {
-    if (condition === undefined) return confirm(statement);
-    if (!answers.has(condition)) answers.set(condition, await confirm(statement));
-    return answers.get(condition)!;
-  };
-}
-
-/** Resolves to the confirmed reviews. Rejects with a UserError if the owner declines one. */
-export async function confirmPlan(run: FlashRun, plan: FlashPlan): Promise<InZone<Review>[]> {
-  const confirmed: InZone<Review>[] = [];
-  for (const review of plan.reviews) {
-    if (await confirmReview(run, review)) confirmed.push(review);
-  }
-  for (const { statement, condition } of plan.questions)
-    await unlessInterrupted(run.confirm(statement, condition), run.signal);
+/** Rejects with a UserError unless the owner confirms every review. */
+export async function confirmPlan(run: FlashRun, plan: FlashPlan): Promise<void> {
+  for (const review of plan.reviews) await confirmReview(run, review);
+  for (const question of plan.questions) await unlessInterrupted(run.confirm(question), run.signal);
   for (const line of plan.overview) run.reporter.detail(`plan: ${line}`);
-  return confirmed;
 }
 
-async function confirmReview(run: FlashRun, review: Review): Promise<boolean> {
+async function confirmReview(run: FlashRun, review: Review): Promise<void> {
   if (review.kind === 'undo') return confirmUndo(run, review);
   if (review.kind === 'members') return confirmRemovals(run, review);
-  const { options, reporter } = run;
-  const consent = options.dryRun ? 'unasked' : await confirmOrCancel(run, review.statement);
-  if (consent === 'unasked' || options.yes) reporter.warn(review.statement);
-  return consent === 'yes';
+  const { dryRun, yes } = run.options;
+  if (dryRun || yes) run.reporter.warn(review.statement);
+  else await confirmOrCancel(run, review.statement);
 }
 
 /** Prints what the overview leaves out, and returns the reports of a dry run. */

@@ -84,7 +84,7 @@ export async function surveySwarm(
     const text = hub?.move?.text ?? zone.options.text;
     const options = { ...zone.options, text, plannedLock: plannedLockOf(opened) };
     const survey = await surveyZone(session, { ...zone, options }, hub).catch(failIn(zone));
-    const isAsked = !options.yes && !options.dryRun && lockedOut.length === 0;
+    const isAsked = !options.dryRun && lockedOut.length === 0;
     const running = isAsked
       ? await unlessInterrupted(readRunning(zone), session.signal)
       : undefined;

@@ -26,6 +26,9 @@ test.each([
   ['r1 relay close', 2],
   ['r1 stop', 2],
   ['r1 --save', 2],
+  ['r1 dock', 2],
+  ['r1 dock --yes', 2],
+  ['r1 dock --without-turn r2', 2],
   ['r1 --ssh read', 2],
 ])('roost bench %s is refused with exit code %i', async (line, expected) => {
   vi.stubEnv('ROOST_SSH', 'false');

@@ -59,7 +59,7 @@ describe('roost member', () => {
     expect(await changeMembers(refused, REMOVE, Number.POSITIVE_INFINITY)).toEqual({
       done: false,
       why: 'r3 is not a robot in this swarm',
-      isRefused: true,
+      code: 'refused',
     });
   });
 

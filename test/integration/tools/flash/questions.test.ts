@@ -8,11 +8,12 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { saveLock } from '../../../../firmware/member/index.ts';
 import { flashSwarm } from '../../../../tools/flash/flash-swarm.ts';
 import type { ShellRun } from '../../../../tools/flash/run/context.ts';
 import { openSshShell } from '../../../../tools/flash/ssh/ssh-shell.ts';
 import { selectedZones } from '../../../../tools/flash/swarm-file.ts';
-import { planForBoards, saveLock } from '../../../../tools/members/plan.ts';
+import { planForBoards } from '../../../../tools/members/plan.ts';
 import { recordedSite } from '../../../support/recorded-site.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
@@ -63,7 +64,7 @@ async function siteWithRemoval() {
 
 async function installedSite() {
   const { site, flash } = await siteOf(ZONES.replace(/ +east.*/, ''));
-  await flash(async () => 'no');
+  await flash(async () => false);
   site.takeChanges();
   return { site, flash };
 }
@@ -73,7 +74,7 @@ test('declining a removal in the last zone leaves all boards and files unchanged
   const files = () =>
     ['swarm.yaml', 'members.lock'].map((name) => readFileSync(join(site.folder, name), 'utf8'));
   const before = files();
-  await expect(flash(async () => 'no')).rejects.toMatchObject({ name: 'UserError' });
+  await expect(flash(async () => false)).rejects.toMatchObject({ name: 'UserError' });
   expect(site.takeChanges()).toEqual([]);
   expect(files()).toEqual(before);
 });
@@ -82,7 +83,7 @@ test('the move to a hub does not overwrite an edit made during a question', asyn
   const { site, flash } = await siteWithRemoval();
   const flashing = flash(async () => {
     site.edit(/$/, '# edited\n');
-    return 'yes';
+    return true;
   });
   await expect(flashing).rejects.toMatchObject({
     kind: 'refused',
@@ -95,7 +96,7 @@ test("another broker in telemetry is replaced only with the owner's consent", as
   const { site, flash } = await installedSite();
   const url = `mqtt://127.0.0.1:${site.port}`;
   site.edit(/^telemetry: .*/m, `telemetry: { mqtt: "${url}" }`);
-  await expect(flash(async (text) => (text.includes(url) ? 'no' : 'yes'))).rejects.toMatchObject({
+  await expect(flash(async ({ statement }) => !statement.includes(url))).rejects.toMatchObject({
     name: 'UserError',
   });
   expect(readFileSync(site.file, 'utf8')).toContain(url);
@@ -109,10 +110,10 @@ test.each(['roost-broker/mosquitto.conf', 'systemd/system/roost-broker.service']
     const isEdited = (path: string) => readFileSync(path, 'utf8').includes('# mine');
     const file = site.path('p1/etc', name);
     appendFileSync(file, '# mine\n');
-    await expect(flash(async () => 'no')).rejects.toMatchObject({ name: 'UserError' });
+    await expect(flash(async () => false)).rejects.toMatchObject({ name: 'UserError' });
     expect(isEdited(file)).toBe(true);
-    await flash(async () => 'yes');
-    await flash(async () => 'no');
+    await flash(async () => true);
+    await flash(async () => false);
     expect(isEdited(file)).toBe(false);
     expect(globSync(site.path('p1/var/backups/roost-broker/*/*')).filter(isEdited)).toHaveLength(1);
   },
@@ -124,7 +125,7 @@ test("the broker's files are in conf.d, unless that is private", async () => {
   expect(folder()).toContain('/etc/mosquitto/conf.d/');
   chmodSync(site.path('p1/etc/mosquitto/conf.d'), 0o700);
   site.edit('id: r1', 'ids: r1..2');
-  await flash(async () => 'yes');
+  await flash(async () => true);
   expect(folder()).not.toContain('/etc/mosquitto/');
 });
 
@@ -137,15 +138,15 @@ test('a bare board without Python is refused, but a dry run only warns', async (
   writeFileSync(site.path('bin/python3'), '#!/bin/sh\n[ "$1" != -V ] || echo no-python\n', {
     mode: 0o755,
   });
-  await flash(async () => 'no', { dryRun: true });
+  await flash(async () => false, { dryRun: true });
   expect(warnings).toContainEqual(expect.stringContaining('requires python3'));
-  await expect(flash(async () => 'no')).rejects.toThrow('requires python3');
+  await expect(flash(async () => false)).rejects.toThrow('requires python3');
   expect(site.takeChanges()).toEqual([]);
 });
 
 test('with --set hub=, all zones are flashed, and a later robot gets its password', async () => {
   const { site, flash } = await siteOf(ZONES.replace('hub: p1', '').replace('r2..3', 'r2..2'));
-  const flashAll = () => flash(async () => 'yes', { set: ['hub=p1'] });
+  const flashAll = () => flash(async () => true, { set: ['hub=p1'] });
   await flashAll();
   // The file must stay valid without the option.
   expect(selectedZones({ config: site.file, set: [] })).toHaveLength(2);

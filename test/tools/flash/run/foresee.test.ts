@@ -1,8 +1,7 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { lockKey } from '../../../../firmware/config/index.ts';
 import { parseFacts } from '../../../../tools/flash/board/facts.ts';
 import { foreseeQuestions } from '../../../../tools/flash/run/foresee.ts';
-import { remembering } from '../../../../tools/flash/run/present.ts';
 import { selectedZone } from '../../../../tools/flash/swarm-file.ts';
 import { planForBoards } from '../../../../tools/members/plan.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
@@ -10,7 +9,7 @@ import { scratchFolder } from '../../../support/scratch.ts';
 const file = { config: `${scratchFolder()}/swarm.yaml`, set: [] };
 const words = (text: string) => text.split(' ').filter(Boolean);
 
-/** The conditions to confirm when the robots `before` become `after`. */
+/** The facts to confirm when the robots `before` become `after`. */
 function conditions({
   before = 'r1 r2',
   after = 'r1',
@@ -39,17 +38,20 @@ function conditions({
     facts: parseFacts(words(blank).includes(id) ? '' : `id=${id}`),
   }));
   return foreseeQuestions({ config, lock, states }, boards, { locksOut: true }).map(
-    ({ condition }) => condition,
+    ({ facts }) => facts,
   );
 }
 
+const OFF = { switchedOff: ['r2'] };
+const ERASED = { erased: ['r2'] };
+
 test.each([
-  ['one of two robots is dead', {}, [/^r2 must be switched off/]],
+  ['one of two robots is dead', {}, [OFF]],
   ['the removed robot runs', { running: 'r1 r2', guard: 'robots' }, []],
   ['flashing restores a majority', { before: 'r1 r2 r3', after: 'r1 r2' }, []],
-  ['the pad has no controller', { guard: 'robots' }, [/^r2 must be/, /SD card of r2/]],
-  ['a card is new', { after: 'r1 r2', blank: 'r2', guard: 'robots' }, [/old SD card of r2/]],
-  ['a card is new at a hub', { after: 'r1 r2', blank: 'r2', guard: 'hub' }, [/old SD card of r2/]],
+  ['the pad has no controller', { guard: 'robots' }, [OFF, ERASED]],
+  ['a card is new', { after: 'r1 r2', blank: 'r2', guard: 'robots' }, [ERASED]],
+  ['a card is new at a hub', { after: 'r1 r2', blank: 'r2', guard: 'hub' }, [ERASED]],
   [
     'r2 was only uninstalled',
     { after: 'r1 r2', blank: 'r2', guard: 'hub', hasKeptState: true },
@@ -58,12 +60,5 @@ test.each([
   ['a controller guards against the old card', { after: 'r1 r2', blank: 'r2' }, []],
   ['no member reports', { running: '' }, []],
 ])('the plan foresees the questions if %s', (_, swarm, expected) => {
-  expect(conditions(swarm)).toEqual(expected.map((one) => expect.stringMatching(one)));
-});
-
-test('an answer holds for its condition, but not for another one', async () => {
-  const confirm = remembering(vi.fn().mockResolvedValueOnce('yes').mockResolvedValue('no'));
-  expect(await confirm('add r3', 'r2 is off')).toBe('yes');
-  expect(await confirm('remove r2', 'r2 is off')).toBe('yes');
-  expect(await confirm('remove r2', 'r1 and r2 are off')).toBe('no');
+  expect(conditions(swarm)).toMatchObject(expected);
 });
