@@ -1,5 +1,6 @@
 /**
- * S10: no robot is sent to a pad while another body is in the way.
+ * S10: no robot is sent to a pad while another body is in the way, nor into a corridor in which an
+ * admitted one stands.
  *
  * Every such approach either fails the run or is counted under one named exception. It fails if an
  * acceptor that it needed had been told of that body, or if a member kept to itself what it knew.
@@ -7,8 +8,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
   canAdmit,
+  corridorsTo,
   dockedLeaseOf,
   type History,
+  isCorridor,
   type Message,
   renewAfterMs,
   robotMembers,
@@ -65,21 +68,34 @@ export class ClearFloor implements Check {
   }
 
   onDrive(host: Host, command: BodyCommand): void {
-    if (command.do !== 'approach') return;
+    if (command.do === 'approach') this.judge(host, command.pad);
+    const leftPad = command.do === 'leave' ? host.body!.onPad : null;
+    const pad = command.do === 'approach' ? command.pad : leftPad;
+    if (pad === null) return;
+    // corridors.ts judges a robot that enters without a lease.
+    for (const corridor of corridorsTo(this.swarm.roster, pad))
+      if (this.stays.grantOf(host, corridor)?.isLive) this.judge(host, corridor);
+  }
+
+  private judge(sent: Host, pad: number): void {
     const { swarm, stays } = this;
-    const { pad } = command;
-    const others = swarm.robotsInTheWay(pad, host);
-    const exceptions = others.map((other) => {
-      const exception = this.exceptionFor(host, stays.of(other)!);
-      const where = other.body!.onPad === null ? 'in front of' : 'on';
-      if (exception === null)
-        swarm.fail(
-          'S10',
-          `${host.name} was sent to ${swarm.roster.pads[pad]!.id} while ${other.name} was ${where} that pad`,
-        );
+    const others = stays
+      .at(pad)
+      .filter(({ robot }) => robot !== sent && swarm.isInTheWay(robot, pad));
+    const exceptions = others.map((stay) => {
+      const exception = this.exceptionFor(sent, stay);
+      if (exception === null) swarm.fail('S10', `${sent.name} was sent ${this.describe(stay)}`);
       return exception;
     });
-    if (exceptions[0]) swarm.countException(exceptions[0], stays.of(others[0]!));
+    if (exceptions[0]) swarm.countException(exceptions[0], others[0]);
+  }
+
+  private describe({ robot, pad }: Stay): string {
+    const { roster } = this.swarm;
+    const { id } = roster.pads[pad]!;
+    if (isCorridor(roster, pad)) return `into corridor ${id} while ${robot.name} was in it`;
+    const where = robot.body!.onPad === null ? 'in front of' : 'on';
+    return `to ${id} while ${robot.name} was ${where} that pad`;
   }
 
   private exceptionFor(sent: Host, stay: Stay): ExceptionName | null {

@@ -1,6 +1,6 @@
 /**
  * S1 for corridors: a robot enters a corridor only with a lease, and meets no other robot there.
- * Robots whose process was not in control of the body are excused.
+ * S10 judges the meetings with a robot whose process is not in control of the body.
  */
 import { corridorsTo } from '../../src/protocol/index.ts';
 import type { DockState } from '../../src/roles/index.ts';

@@ -4,7 +4,7 @@
  * operator has followed it.
  */
 
-import { type History, hasController } from '../../src/protocol/index.ts';
+import { corridorsTo, type History, hasController } from '../../src/protocol/index.ts';
 import type { Verb } from '../../src/roles/index.ts';
 import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -123,7 +123,12 @@ export class EmptyPads implements Check {
     const { nowMs } = swarm.schedule;
     const id = host.role?.describe().waiting?.pad;
     const pad = id === undefined ? null : swarm.padIndexOf(id);
-    if (pad === null || !this.isIdle(host, pad) || this.isExcused(pad) || swarm.members.isSplit) {
+    const isOwed = (one: number): boolean => this.isIdle(host, one) && !this.isExcused(one);
+    if (
+      pad === null ||
+      ![pad, ...corridorsTo(swarm.roster, pad)].every(isOwed) ||
+      swarm.members.isSplit
+    ) {
       waits.delete(host);
       return;
     }

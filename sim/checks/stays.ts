@@ -7,6 +7,7 @@ import {
   type Fence,
   type History,
   isAcceptor,
+  isCorridor,
   isJoint,
   isRobot,
   isSame,
@@ -81,6 +82,8 @@ export class Stays implements Observer {
   private readonly swarm: Swarm;
   private readonly deliveries: Deliveries;
   private readonly stays = new Map<Host, Stay>();
+  /** By moving body: one stay for each corridor to which it has been admitted. */
+  private readonly passages = new Map<Host, Stay[]>();
   /** By robot and pad. An offer is a grant that has no quorum yet. */
   private readonly offers = new Map<string, Grant[]>();
   private readonly grants = new Map<string, Grant>();
@@ -101,7 +104,11 @@ export class Stays implements Observer {
   }
 
   at(pad: number): Stay[] {
-    return [...this.stays.values()].filter((stay) => stay.pad === pad);
+    return this.swarm.robots.flatMap((robot) => this.find(robot, pad) ?? []);
+  }
+
+  private find(robot: Host, pad: number): Stay | undefined {
+    return [this.of(robot), ...(this.passages.get(robot) ?? [])].find((stay) => stay?.pad === pad);
   }
 
   /** The robot's last admission to the pad. */
@@ -139,27 +146,19 @@ export class Stays implements Observer {
 
   onMove(robot: Host): void {
     const { dockState, pad } = robotBodyOf(robot)!;
-    if (dockState === 'away') {
-      this.stays.delete(robot);
-      return;
+    if (dockState === 'away' || dockState === 'docked') this.passages.delete(robot);
+    else {
+      this.passages.set(robot, this.passages.get(robot) ?? []);
+      for (const corridor of corridorsTo(this.swarm.roster, pad)) this.cover(robot, corridor);
     }
     const before = this.stays.get(robot);
-    const isSent = dockState === 'approaching' && this.sentTo.get(robot) === pad;
-    const stay: Stay =
-      before?.pad === pad
-        ? before
-        : {
-            robot,
-            pad,
-            sinceMs: robot.nowMs,
-            grant: isSent ? (this.grantOf(robot, pad) ?? null) : null,
-            notices: new Map(),
-            silentWitnesses: new Set(),
-            hasReportedAway: false,
-            reportsDocked: false,
-            isMistaken: before !== undefined || (this.sentTo.get(robot) ?? pad) !== pad,
-          };
-    this.stays.set(robot, stay);
+    if (dockState === 'away') this.stays.delete(robot);
+    else if (before?.pad !== pad) {
+      const isSent = dockState === 'approaching' && this.sentTo.get(robot) === pad;
+      const grant = isSent ? (this.grantOf(robot, pad) ?? null) : null;
+      const isMistaken = before !== undefined || (this.sentTo.get(robot) ?? pad) !== pad;
+      this.stays.set(robot, { ...beginStay(robot, pad, grant), isMistaken });
+    }
   }
 
   onDrive(robot: Host, command: BodyCommand): void {
@@ -184,6 +183,8 @@ export class Stays implements Observer {
 
   onReport(robot: Host, { place, fault }: BodyReport): void {
     if (fault === null) this.faultySinceStart.delete(robot);
+    for (const passage of this.passages.get(robot) ?? [])
+      passage.hasReportedAway ||= place === 'away' || place === 'docked';
     const stay = this.stays.get(robot);
     if (!stay) return;
     stay.reportsDocked = place === 'docked';
@@ -205,12 +206,18 @@ export class Stays implements Observer {
         isCompanion && host.role?.describe().pads[event.pad]?.needsController !== false;
       if (!offer?.acceptors.has(host)) offer?.acceptors.set(host, { ...notice, isMarked });
     } else if (event.event === 'exit') this.endGrant(host, event.pad);
+    else if (event.event === 'wake' && event.seconds > 0) this.noteWake(host, event.pad);
     else if (event.event === 'enter') {
       const grant = this.offerOf({ ...event, robot: host.index })!;
       grant.isLive = true;
       this.grants.set(keyOf(host, event.pad), grant);
       if (!host.program?.isLost) this.cover(host, event.pad);
     }
+  }
+
+  /** A person who wakes a robot tells the pad that one is there. A running one reports by itself. */
+  private noteWake(controller: Host, pad: number): void {
+    for (const stay of this.at(pad)) if (!stay.robot.alive) this.tell(stay, controller);
   }
 
   private offerOf(entry: { robot: number; pad: number; fence: Fence }): Grant | undefined {
@@ -233,9 +240,11 @@ export class Stays implements Observer {
 
   /** A robot withdraws its PRESENT once a lease covers its body. */
   private cover(robot: Host, pad: number): void {
-    const stay = this.stays.get(robot);
+    const stay = this.find(robot, pad);
     const grant = this.grantOf(robot, pad);
-    if (stay?.pad !== pad || !grant || stay.grant === grant) return;
+    if (!stay && grant?.isLive && isCorridor(this.swarm.roster, pad))
+      this.passages.get(robot)?.push(beginStay(robot, pad, grant));
+    if (!stay || !grant || stay.grant === grant) return;
     stay.grant = grant;
     stay.notices.clear();
   }
@@ -244,7 +253,9 @@ export class Stays implements Observer {
     const { kind } = message;
     if (kind === 'admit') this.notePromise(host, message);
     if (kind === 'docking')
-      this.stays.get(this.swarm.memberAt(message.robot)!)?.silentWitnesses.delete(host);
+      this.find(this.swarm.memberAt(message.robot)!, message.pad)?.silentWitnesses.delete(host);
+    for (const { hasReportedAway, pad } of this.passages.get(host) ?? [])
+      if (hasReportedAway && mayReportDeparture(message, pad)) this.erase(host, pad, 'false-place');
     const stay = this.stays.get(host);
     if (!stay) return;
     const { roster } = this.swarm;
@@ -283,8 +294,8 @@ export class Stays implements Observer {
       if (to.isRobot && !robotsAccept(swarm.roster.pads[message.pad]!))
         this.offerOf(message)?.witnesses.set(to, to.incarnation);
     } else if (message.kind === 'docking') {
-      const stay = this.stays.get(swarm.memberAt(message.robot)!);
-      if (!stay?.grant || stay.pad !== message.pad || this.erasureOf(stay)) return;
+      const stay = this.find(swarm.memberAt(message.robot)!, message.pad);
+      if (!stay?.grant || this.erasureOf(stay)) return;
       if (!to.isRobot && isSame(stay.grant.fence, message.fence)) this.tell(stay, to);
     } else if (message.kind === 'stuck' && message.disk !== 0)
       for (const stay of this.at(message.pad))
@@ -348,6 +359,20 @@ export class Stays implements Observer {
   private erase(robot: Host, pad: number, exception: ExceptionName): void {
     this.erasures.set(keyOf(robot, pad), { exception, atMs: robot.nowMs });
   }
+}
+
+function beginStay(robot: Host, pad: number, grant: Grant | null): Stay {
+  return {
+    robot,
+    pad,
+    sinceMs: robot.nowMs,
+    grant,
+    notices: new Map(),
+    silentWitnesses: new Set(),
+    hasReportedAway: false,
+    reportsDocked: false,
+    isMistaken: false,
+  };
 }
 
 export function isKept(member: Host, { lostDisks, save }: Notice): boolean {

@@ -2,6 +2,7 @@
 
 import { everybody, lasting, optional, pad, robot } from '../scenario/fields.ts';
 import type { Host } from '../world/host.ts';
+import { RandomStream } from '../world/random-stream.ts';
 import type { AIR_EVENTS } from './air.ts';
 import {
   type FaultContext,
@@ -66,6 +67,19 @@ export const PEOPLE_EVENTS = {
     describe: (it) => `an operator tells ${it.robot} to charge`,
     apply: (it, effects) => effects.host(it.robot)?.command('charge'),
   }),
+  'charge-pad': event({
+    target: pad(
+      'An operator tells this pad to wake a robot, and releases it if that takes too long.',
+    ),
+    fields: { for: lasting },
+    describe: (it) => `an operator tells ${it.pad} to wake a robot`,
+    apply(it, effects) {
+      const controller = effects.host(it.pad);
+      controller?.command('charge');
+      const isWaking = (): boolean => !!controller?.role?.describe().waking;
+      effects.endAfter(() => isWaking() && controller!.command('release'), it.forMs);
+    },
+  }),
   'release-robot': event({
     target: robot('An operator sends this robot off its pad.'),
     fields: {},
@@ -97,13 +111,14 @@ type Context = FaultContext<Injected>;
 const VISIT_SHARE = 0.3;
 const MISHAP_SHARE = 0.3;
 const MOVE_MISHAP_SHARE = 0.3;
+const WAKE_SHARE = 0.03;
 const MAX_ACTIONS = 5;
 const FAILED_CARD_SHARE = 0.25;
 
 export const PEOPLE_FAULTS = {
   people: {
     description:
-      'people carry robots on and off pads, plug them in, switch them off, hold, park, release, update and retire them, and follow alarms late',
+      'people carry robots on and off pads, plug them in, switch them off, hold, park, release, wake, update and retire them, and follow alarms late',
     trigger(context) {
       const { operator, swarm } = context.effects;
       const isPrompt = swarm.options.helpMs === undefined;
@@ -112,6 +127,8 @@ export const PEOPLE_FAULTS = {
       if (context.random.happens(VISIT_SHARE)) attendTo(context, pickRobot(context));
       else if (context.random.happens(MISHAP_SHARE)) interruptCharge(context);
       else if (context.random.happens(MOVE_MISHAP_SHARE)) interruptMove(context);
+      const random = new RandomStream(swarm.seed, `wake ${swarm.schedule.nowMs}`);
+      if (random.happens(WAKE_SHARE)) wakeFlatRobot({ ...context, random });
     },
     isOptIn: true,
     inBodyTime: true,
@@ -166,6 +183,24 @@ function interruptMove(context: Context): void {
   });
   afterNextMove(context, (member) => {
     random.pick([switchOff, abandonStuck, cutOffStuck, carryOff])(context, member);
+    for (const { name } of others.slice(0, 2)) inject(context, { do: 'charge-robot', robot: name });
+  });
+}
+
+/** A person puts a robot that is off on a pad and wakes it there, while others need that pad. */
+function wakeFlatRobot(context: Context): void {
+  const { effects, beatMs } = context;
+  const { heals, swarm } = effects;
+  const [host, ...others] = shuffled(context, swarm.robots) as [Host, ...Host[]];
+  const pad = randomPad(context);
+  const index = swarm.padIndexOf(pad);
+  if (!effects.host(pad)?.alive) return;
+  inject(context, { do: 'switch-off', member: host.name, forMs: beatMs + aWhile(context) });
+  swarm.schedule.after(beatMs, () => {
+    const isFree = effects.host(pad)!.role?.describe().phase === 'free';
+    if (heals !== effects.heals || host.alive || !isFree || swarm.isTaken(index, host)) return;
+    inject(context, { do: 'carry', robot: host.name, pad });
+    inject(context, { do: 'charge-pad', pad, forMs: aWhile(context) });
     for (const { name } of others.slice(0, 2)) inject(context, { do: 'charge-robot', robot: name });
   });
 }

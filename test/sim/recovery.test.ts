@@ -83,6 +83,13 @@ function waitOf({ schedule, swarm, tally, run }: Stage, host: Host, limitMs: num
   return schedule.nowMs - startMs;
 }
 
+/** The pad stays closed for `lateMs`, until a person declares `dead` moved. Returns the whole wait. */
+function waitForPerson(stage: Stage, dead: Host, next: Host, lateMs: number): number {
+  expect(waitOf(stage, next, lateMs)).toBe(Number.POSITIVE_INFINITY);
+  stage.swarm.padControllers[0]!.command('release', 0, { moved: dead.name });
+  return lateMs + waitOf(stage, next, lateMs);
+}
+
 sampled(describe, 2).each(RUNS)(
   'on $radio, admissions resume in time (from seed $seeds.0)',
   ({ radio, seeds }) => {
@@ -186,7 +193,7 @@ sampled(describe, 2).each(RUNS)(
       expect(ms).toBeLessThanOrEqual(bound);
     });
 
-    test('after a robot crashes on the pad: its lease and one exchange', () => {
+    test('after a robot crashes on the pad and is declared moved: its lease and one exchange', () => {
       const bound = leaseMs + 8 * slotMs;
       const ms = worst((seed) => {
         const stage = settled(seed);
@@ -197,13 +204,13 @@ sampled(describe, 2).each(RUNS)(
         body(second).become({ batteryPercent: 20 });
         stage.run(scaled(400));
         first.crash('fault', false);
-        return waitOf(stage, second, scaled(10_000));
+        return waitForPerson(stage, first, second, leaseMs);
       });
       report('robot on the pad', ms, bound);
       expect(ms).toBeLessThanOrEqual(bound);
     });
 
-    test('after a docked robot crashes: its docked lease, the time to reconnect, and two mints', () => {
+    test('after a docked robot crashes and is declared moved: its docked lease, the time to reconnect, and two mints', () => {
       const mintMs = 2 * slotMs + answersMs;
       const bound = 180_000 + 19 * beatMs + slotMs + 2 * mintMs + 3 * slotMs;
       const ms = worst((seed) => {
@@ -214,10 +221,9 @@ sampled(describe, 2).each(RUNS)(
         body(second).become({ batteryPercent: 20 });
         stage.run(10_000 + seed * 100);
         first.crash('fault', false);
-        return waitOf(stage, second, 300_000);
+        return waitForPerson(stage, first, second, 180_000);
       });
       report('docked robot', ms, bound);
-      expect(ms).toBeGreaterThan(170_000);
       expect(ms).toBeLessThanOrEqual(bound);
     });
 

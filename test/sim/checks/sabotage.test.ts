@@ -1,4 +1,4 @@
-/** The whole chain from a rule that is broken to the promise that is: acceptors that forget a live lease. */
+/** The whole chain from a rule that is broken to the promise that is: acceptors that forget a live lease and its robot. */
 import { expect, test } from 'vitest';
 import type { Host } from '../../../sim/world/host.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
@@ -29,7 +29,12 @@ function greedyBody(host: Host) {
 /** What a pad's role and its protocol keep to themselves. */
 interface Inside {
   lease: unknown;
-  readonly member: { readonly layers: { readonly pads: { acceptor: { lease: unknown } }[] } };
+  readonly member: { readonly layers: { readonly pads: { acceptor: Forgetful }[] } };
+}
+
+interface Forgetful {
+  lease: unknown;
+  readonly record: { clear(isCleared: () => boolean): void };
 }
 
 function swarm(forgets: boolean) {
@@ -42,6 +47,7 @@ function swarm(forgets: boolean) {
     if (holder && robots.every(({ frozen }) => !frozen)) holder.freeze();
     // If only the acceptor forgot, an assertion would end the run before the check.
     if (forgets) for (const part of [pad, acceptor]) part.lease = null;
+    if (forgets) acceptor.record.clear(() => true);
     stage.schedule.after(100, strike);
   };
   stage.schedule.after(4000, strike);
@@ -53,9 +59,9 @@ test('a second robot comes onto the pad, and S1 is violated', () => {
   expect(swarm(true).swarm.failure?.promise).toBe('S1');
 });
 
-test('without sabotage, the next robot waits for the lease of the frozen one', () => {
+test('without sabotage, the next robot waits for the frozen one', () => {
   const { swarm: kept, tally } = swarm(false);
   expect(kept.failure).toBeNull();
   expect(kept.robots.some(({ frozen }) => frozen)).toBe(true);
-  expect(tally.entriesOf.filter((entries) => entries > 0).length).toBeGreaterThan(1);
+  expect(tally.entriesOf.filter((entries) => entries > 0).length).toBe(1);
 });

@@ -54,6 +54,30 @@ test.each([
   },
 );
 
+test.each([
+  ['comes late', {}],
+  ['watches a terminal', { help: undefined }],
+])('a person who %s reopens a corridor in which a robot has died', (_, person) => {
+  const stop = [
+    { at: '12.5s', 'switch-off': 'r1' },
+    NEXT,
+    ...('help' in person ? [{ at: '50s', carry: 'r1' }] : []),
+  ];
+  const { releases, docked } = play([CHARGES, ...stop], { pads: 2, corridors: 1, ...person });
+  expect([[...new Set(releases)], docked]).toEqual([['r1'], ['r2']]);
+});
+
+test('a robot that is woken in vain keeps the others away until it is declared moved', () => {
+  const events = [
+    { at: '5s', 'switch-off': 'r1' },
+    { at: '6s', carry: 'r1', pad: 'p1' },
+    { at: '7s', 'charge-pad': 'p1', for: '5s' },
+    { at: '15s', crash: 'p1', for: '1s' },
+  ];
+  const { releases, docked, outcomes } = play([...events, NEXT], { for: '3m' });
+  expect([releases.at(-1), docked, outcomes.sentToOccupiedPad]).toEqual(['r1', ['r1', 'r2'], 0]);
+});
+
 test('a robot that cannot dock is put on the free pad', () => {
   const { docked } = play([{ at: '5s', misalign: 'r1' }, CHARGES], { for: '8m' });
   expect(docked[0]).toBe('r1');

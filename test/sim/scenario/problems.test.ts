@@ -105,7 +105,7 @@ expect: S1
       storm.yaml:23:24: invalid value for script.5.freeze: 'robot2'; use the ID of a robot (r1, r2, ...), a pad (p1, p2, ...) or a corridor (w1, w2, ...)
       storm.yaml:23:41: unknown setting 'torn' in script.5; use one of: at, freeze, for
       storm.yaml:24:5: script.6 must be a mapping, but is the string 'crash r2'; use the form - { at: 10s, crash: r2, for: 3s }
-      storm.yaml:25:5: script.7 has no event name; add one of: crash, lose-disk, freeze, deafen, mute, slow-air, partition, weather, replay, slow, drift, step, exhaust, slow-disk, slow-disks, read-only-disk, full-disk, break-pad, lose-gauge, miss-dock, die-on-pad, release-pad, hold-pad, drain-pad, lead, shut-down, update, new-program, change-members, travel, router-restart, pad-coverage, switch-off, remove-sensor, back-up, restore, stick, jam, ignore-leave, ignore-stop, misalign, slip-off, loosen-contacts, swap-pads, self-dock, put-on-pad, drive-off, flicker-dock, flicker-charging, offset-gauge, jump-gauge, freeze-gauge, blank-gauge, pause-charge, drive-fault, lose-navigation, heal, settle, link-down, link-freeze, step-wall-clock, dead-charger, weak-charger, slow-charger, block-approach, set-batteries, swap-battery, carry, hold-robot, park-robot, plug-in, charge-robot, release-robot, ignore-alarms, repair, reconcile, old-guard, lose, double, delay, flip, cut, merge
+      storm.yaml:25:5: script.7 has no event name; add one of: crash, lose-disk, freeze, deafen, mute, slow-air, partition, weather, replay, slow, drift, step, exhaust, slow-disk, slow-disks, read-only-disk, full-disk, break-pad, lose-gauge, miss-dock, die-on-pad, release-pad, hold-pad, drain-pad, lead, shut-down, update, new-program, change-members, travel, router-restart, pad-coverage, switch-off, remove-sensor, back-up, restore, stick, jam, ignore-leave, ignore-stop, misalign, slip-off, loosen-contacts, swap-pads, self-dock, put-on-pad, drive-off, flicker-dock, flicker-charging, offset-gauge, jump-gauge, freeze-gauge, blank-gauge, pause-charge, drive-fault, lose-navigation, heal, settle, link-down, link-freeze, step-wall-clock, dead-charger, weak-charger, slow-charger, block-approach, set-batteries, swap-battery, carry, hold-robot, park-robot, plug-in, charge-robot, charge-pad, release-robot, ignore-alarms, repair, reconcile, old-guard, lose, double, delay, flip, cut, merge
       storm.yaml:26:13: invalid value for script.8.lose: 'r2/3'; use a frame name from a trace: sender/boot/sequence, for example r2/3/17
       storm.yaml:27:7: script.9.at is not allowed, because a frame fault occurs when the frame is sent; remove it
       storm.yaml:27:33: invalid value for script.9.to: 'all'; use the ID of a robot (r1, r2, ...), a pad (p1, p2, ...) or a corridor (w1, w2, ...)
@@ -384,6 +384,15 @@ test('a cut that separates no members is rejected', () => {
   const some = '{ at: 1s, partition: [r1, r2, r3, r4, r5] }';
   expect(ofScript(some)).toBe('nothing');
   expect(complaint(`guard: robots\nscript: [${some}]\n`)).toMatch(/^\nstorm\.yaml:2:31: /);
+});
+
+test('waitUntilClear can be stated, but not turned off', () => {
+  expect(complaint('waitUntilClear: true\n')).toBe('nothing');
+  expect(complaint('waitUntilClear: false\n')).toMatchInlineSnapshot(`
+    "
+    storm.yaml:1:17: waitUntilClear: every pad waits until a failed robot is out of the way, and this cannot be turned off; remove the setting
+    "
+  `);
 });
 
 test('an impossible membership change is rejected', () => {
