@@ -9,6 +9,7 @@ import { ClosedPads } from './closed-pads.ts';
 import { ConfirmedHolds } from './confirmed-holds.ts';
 import { FreeCorridors } from './corridors.ts';
 import { Deliveries } from './deliveries.ts';
+import { DisabledRobots } from './disabled-robots.ts';
 import { DurableVotes } from './durable-votes.ts';
 import { EmptyPads } from './empty-pads.ts';
 import { EpochUniqueness } from './epoch-uniqueness.ts';
@@ -73,6 +74,7 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
     new RosterAgreement(swarm),
     new ClosedPads(swarm),
     new StandsStill(swarm),
+    new DisabledRobots(swarm),
     checks.served,
     checks.overtaking,
     checks.resumption,

@@ -107,7 +107,9 @@ describe('a parked robot', () => {
   });
 
   test('does not move during a quick restart', () => {
-    expect(night([PARK, shutDown, startAt(121)]).since(119)).not.toContain('leave');
+    // A robot without a sensor undocks after a restart.
+    const sensing = { minimalPrograms: false, program: { sensors: ['contacts'] } } as const;
+    expect(night([PARK, shutDown, startAt(121)], sensing).since(119)).not.toContain('leave');
   });
 
   test('is shut down on the pad, also without a sensor', () => {
