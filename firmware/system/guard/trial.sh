@@ -404,6 +404,8 @@ verdict_back() {
   echo "rolled-back $number $(plain "$1")" | replace "$RESULT"
   if [ -n "$from" ]; then
     tell "Rolled back to deployment $from (release $(release_of "$from")): $(plain "$1")"
+    replaced=$(replaced_key "$number" "$from")
+    [ -z "$replaced" ] || tell "The $replaced was not replaced on this board; fix the cause, and flash it again"
   else
     tell "Stopped deployment $number (no previous deployment to roll back to): $(plain "$1")"
   fi
@@ -411,6 +413,41 @@ verdict_back() {
   [ -z "$from" ] || start_members || tell "Cannot start deployment $from; see journalctl -u $(member_unit)"
   rm -f "$TRIAL"
   settle
+}
+
+# The namespace and the number of the key in use, for each key file in folder $1 whose name matches $2.
+swarm_keys() {
+  find "$1/" -type f -name "$2" -size -64 -exec \
+    sed -n 's/^roost-key-.* namespace=\([0-9a-f]*\) .*sending=\([0-9]*\) .*/\1 \2/p' {} + 2>/dev/null || true
+}
+
+release_keys() {
+  grep -s -v '^ *#' "$1/swarm.yaml" | sed 's/ #.*//' | grep -o 'ed25519:[A-Za-z0-9+/]*' || true
+}
+
+access_tokens() {
+  grep -s -v '^ *#' "$1/monitor.tokens" | awk 'NF { print $2 }'
+}
+
+# What a return from deployment $1 to $2 would make valid again. Prints nothing if no key was replaced in between.
+replaced_key() {
+  # Undoing a rollback returns to the newer keys.
+  [ "$2" -lt "$1" ] || return 0
+  new=$DEPLOYMENTS/$1/etc
+  old=$DEPLOYMENTS/$2/etc
+  # A member uses the newest key of a namespace, which after a rotation is in its state.
+  if ! {
+    swarm_keys "$new" '*' | sed 's/^/new /'
+    swarm_keys "$STATE" '*.keys' | sed 's/^/kept /'
+    swarm_keys "$old" '*' | sed 's/^/old /'
+  } | awk '$1 == "new" { new[$2] = $3 } $1 == "kept" { kept[$2] = $3 }
+    $1 == "old" && (!($2 in new) || ($3 < new[$2] && kept[$2] < new[$2])) { exit 1 }'; then
+    echo 'swarm key'
+  elif release_keys "$old" | grep -qvxF -e "$(release_keys "$new")"; then
+    echo 'release key'
+  elif [ -f "$new/monitor.tokens" ] && access_tokens "$old" | grep -qvxF -e "$(access_tokens "$new")"; then
+    echo 'access token'
+  fi
 }
 
 run_rollback() {
@@ -430,6 +467,9 @@ run_rollback() {
   [ -n "${number:+$before}" ] || die 'cannot roll back: this board has no previous deployment'
   is_whole "$RELEASES/$(release_of "$before")" "$(release_of "$before")" ||
     die "cannot roll back: the previous release $(release_of "$before") is corrupted; flash the board instead"
+  replaced=$(replaced_key "$number" "$before")
+  [ -z "$replaced" ] ||
+    die "cannot roll back: that would restore a replaced $replaced; flash the earlier settings, program or release instead"
   stop_members
   echo "$reason" | replace "$DEPLOYMENTS/$number/rolled-back"
   rm -f "$DEPLOYMENTS/$before/rolled-back"
@@ -465,7 +505,7 @@ run_crashed() {
   esac
   before=$(number_of "$PREVIOUS")
   # Only once, and not to what was given up before: else two bad ones would take turns for ever.
-  if [ -n "$before" ] && [ -z "$(bad_of "$before")" ]; then
+  if [ -n "$before" ] && [ -z "$(bad_of "$before")$(replaced_key "$(number_of "$CURRENT")" "$before")" ]; then
     run_rollback "service keeps crashing ($(ended "$unit"))$(journal_hint "$unit")"
     return
   fi

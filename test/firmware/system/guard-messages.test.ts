@@ -11,6 +11,7 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
+  readlinkSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
@@ -240,4 +241,57 @@ test('a bare board has no status and no rollback, and keeps a directory that is 
   const board = boardWith({ 'etc/roost/notes': '' });
   const commands = ['status', 'run_rollback', 'link_own "$ROOT/etc/roost" /opt/roost/current/etc'];
   expect(outputs(board, commands)).toMatchSnapshot();
+});
+
+describe('a rollback restores no replaced key', () => {
+  const key = (namespace: string, sending: number) =>
+    `roost-key-1 swarm=farm zone=main namespace=${namespace} kek=k sending=${sending} key=${sending},k,0, sum=s\n`;
+  const update = (publicKey: string) => `update: { publicKey: "ed25519:${publicKey}=" }\n`;
+  const boardOf = (name: string, before: string, now: string, kept = '') =>
+    deployedBoard({
+      [`opt/roost/deployments/1/etc/${name}`]: before,
+      [`opt/roost/deployments/2/etc/${name}`]: now,
+      'var/lib/roost/r1.keys': kept,
+    });
+  /** The exit code of a command, and the deployment that runs afterward. */
+  const after = (board: GuardBoard, command: string) => [
+    board.call(`${FAKES}Result=exit-code\n${command}`).code,
+    readlinkSync(join(board.root, 'opt/roost/current')).at(-1),
+  ];
+
+  test.each<[string, Parameters<typeof boardOf>]>([
+    ['a new swarm key', ['keys/r1.key', key('aa', 1), key('bb', 1), key('aa', 2)]],
+    ['a rotation that the member missed', ['swarm.key', key('aa', 9), key('aa', 10), key('aa', 9)]],
+    ['a new release key', ['swarm.yaml', update('AAA'), `# ${update('AAA')}${update('BBB')}`]],
+    ['a deleted release key', ['swarm.yaml', update('AAA'), '']],
+    ['a new access token', ['monitor.tokens', 'anna 1\nben 2\n', 'anna 1\nben 3\n']],
+  ])('after %s, neither a command nor a crash loop rolls back', (_, files) => {
+    const board = boardOf(...files);
+    expect([after(board, 'run_rollback'), after(board, 'run_crashed')]).toEqual([
+      [1, '2'],
+      [0, '2'],
+    ]);
+  });
+
+  test.each<[string, Parameters<typeof boardOf>]>([
+    ['an update with the same key', ['swarm.key', key('aa', 1), key('aa', 1)]],
+    [
+      'a rotation that the member received',
+      ['swarm.key', key('aa', 1), key('aa', 2), key('aa', 2)],
+    ],
+    ['a first release key', ['swarm.yaml', '', update('AAA')]],
+    ['another access token', ['monitor.tokens', 'anna 1\n', 'anna 1\nben 2\n']],
+  ])('after %s, a crash loop rolls back, and a command undoes that', (_, files) => {
+    const board = boardOf(...files);
+    expect([after(board, 'run_crashed'), after(board, 'run_rollback')]).toEqual([
+      [0, '1'],
+      [0, '2'],
+    ]);
+  });
+
+  test('a new key that fails its health check is reported as not installed', () => {
+    const board = boardOf('swarm.key', key('aa', 1), key('bb', 1));
+    const fail = 'echo deployment=2 >"$TRIAL"; number=2 from=1; verdict_back "radio disconnected"';
+    expect(outputs(board, ['run_rollback', fail])).toMatchSnapshot();
+  });
 });
