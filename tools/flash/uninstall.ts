@@ -29,11 +29,16 @@ const KEPT =
 const STOP_ROBOT = `systemctl stop roost-robot.service
 cat "$ROOST_ROOT/var/lib/roost/$1.pad" "$ROOST_ROOT"/var/lib/roost/*/"$1.pad" | od -An -tu1`;
 
-/** A card from --sd has the Debian package. The guard goes last, so that a second run can finish. */
+/**
+ * A card from --sd has the Debian package. ID.keys holds the keys from rotations. The guard goes last,
+ * so that a second run can finish.
+ */
 const REMOVE = `trap "" HUP PIPE
 set -e
 [ ! -d "$ROOST_ROOT/usr/lib/roost/release" ] || dpkg -r roost
 "$ROOST_ROOT/opt/roost/guard/slots" remove
+[ ! -d "$ROOST_ROOT/var/lib/roost" ] ||
+  find "$ROOST_ROOT/var/lib/roost/" -maxdepth 2 -type f -name "*.keys*" -delete
 for part in deployments releases ""; do rm -rf "$ROOST_ROOT/opt/roost/$part"; done
 sync`;
 

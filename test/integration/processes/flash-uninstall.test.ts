@@ -24,7 +24,7 @@ test('nothing is removed without consent, from the wrong board, or from a robot 
   const site = await installedSite();
   writeFileSync(site.path('r2/var/lib/roost/r2.pad'), Buffer.of(1));
   for (const [options, code] of [
-    ['r1', 2],
+    ['r1', 3],
     ['r1 --yes --dry-run', 0],
     ['r1 --yes --status', 2],
     ['r1 --yes --ota', 2],
@@ -42,10 +42,12 @@ test('nothing is removed without consent, from the wrong board, or from a robot 
   expect(site.installed()).toEqual(['r1', 'p1']);
 });
 
-test('a retired robot and then the whole swarm are uninstalled, and keep their state', async () => {
+test('a retired robot and then the whole swarm are uninstalled, and keep their state but no keys', async () => {
   const site = await installedSite();
   const state = site.path('r2/var/lib/roost/r2.pad');
   writeFileSync(state, Buffer.of(0));
+  const keys = ['r2.keys', 'r2.keys.damaged-1'].map((name) => site.path('r2/var/lib/roost', name));
+  for (const path of keys) writeFileSync(path, 'rotated');
   site.edit('ids: r1..2', 'id: r1');
   for (const verdict of ['uninstalled', 'unchanged']) {
     const { stdout } = await site.flash('r2 --uninstall --yes --json --ssh r2@127.0.0.1');
@@ -54,5 +56,5 @@ test('a retired robot and then the whole swarm are uninstalled, and keep their s
   expect(await site.flash('--all --uninstall --yes')).toMatchObject({ code: 0 });
   expect(site.installed()).toEqual([]);
   expect(readdirSync(site.path('p1/etc'), { recursive: true }).join()).not.toContain('roost');
-  expect(existsSync(state)).toBe(true);
+  expect([state, ...keys].filter(existsSync)).toEqual([state]);
 });
