@@ -4,7 +4,7 @@
 
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { parseDocument } from 'yaml';
+import { isMap, isSeq, parseDocument } from 'yaml';
 import {
   completeHubPads,
   configError,
@@ -81,6 +81,8 @@ export function namedFiles(
     ({ path }) => path[0] !== 'bridge',
   );
   const value = withoutBatteries(zone.value);
+  // A file with several zones is written from these values.
+  for (const pad of Array.isArray(value.pads) ? value.pads : []) pad.waitUntilClear = true;
   const paths = new BoardPaths(dirname(config.file));
   const files: EtcFile[] = [];
   const changes: Change[] = [];
@@ -154,15 +156,29 @@ export function namedFiles(
     if (at !== null) add(at, who, contentOf(board.file), { isSecret: false });
   }
   // With the old guard, the pads' lines need the settings that `guard: hub` implies.
-  const text =
+  const text = withWaitingPads(
     zone.isWritten && !hasOldGuard && replacedGuards.length === 0
       ? changedText(file, [...derived, ...changes])
-      : newText(value, changes);
+      : newText(value, changes),
+  );
   const battery = ownBattery(config, id);
   if (!battery) return { files, text, changes, value };
   const document = parseDocument(text);
   document.set('battery', document.createNode(battery, { flow: true }));
   return { files, text: String(document), changes, value: { ...value, battery } };
+}
+
+/**
+ * A downgrade keeps the board's swarm file, and without `waitUntilClear`, release 0.7.0 would admit the
+ * next robot while a dead one is on the pad.
+ */
+function withWaitingPads(text: string): string {
+  const document = parseDocument(text);
+  const pads = document.get('pads');
+  const lines = isSeq(pads) ? pads.items.filter(isMap) : [];
+  const omitting = lines.filter((pad) => !pad.has('waitUntilClear'));
+  for (const pad of omitting) pad.set('waitUntilClear', true);
+  return omitting.length === 0 ? text : document.toString({ lineWidth: 0 });
 }
 
 /** A board gets only what its robot uses, so that no other change to `battery` restarts it. */
