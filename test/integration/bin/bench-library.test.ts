@@ -14,7 +14,7 @@ import { until } from '../../support/until.ts';
 const scratch = scratchFolder();
 const template = join(scratch, 'template');
 const RELEASED = join(import.meta.dirname, '../../released/programs/generated');
-const CHECK = ['bench', 'r1', '--check', '--json'];
+const CHECK = ['bench', 'r1', '--check', '--json', '--without-turn', 'r1'];
 
 beforeAll(async () => {
   expect(await roost(['init', template, '--board', 'typescript'])).toMatchObject({ code: 0 });
@@ -114,7 +114,13 @@ robot.onStop(`;
     'pads=[{ id: p1, board: virtual }, { id: p2, board: virtual }]',
     'robots.r1.pads=[p2]',
   ];
-  const args = ['bench', 'r1', ...set.flatMap((setting) => ['--set', setting])];
+  const args = [
+    'bench',
+    'r1',
+    '--without-turn',
+    'r1',
+    ...set.flatMap((setting) => ['--set', setting]),
+  ];
   const bench = spawn(ROOST, args, { cwd, env: cleanEnvironment() });
   onTestFinished(() => void bench.kill('SIGTERM'));
   let output = '';

@@ -29,7 +29,7 @@ test("bench --record replaces init's example with the pose of a docked TurtleBot
   onTestFinished(() => server.close().then(() => robot.end()));
   const address = `robots.r1.board.ros2=ws://127.0.0.1:${port}`;
   const record = (...args: string[]) =>
-    roost(['bench', 'r1', '--set', address, '--record', ...args], { cwd });
+    roost(['bench', 'r1', '--without-turn', 'r1', '--set', address, '--record', ...args], { cwd });
 
   for (const args of [[], ['p3'], ['p1', '--check']]) expect((await record(...args)).code).toBe(2);
   const { code, stdout } = await record('p2', '--json');
@@ -56,6 +56,9 @@ test("bench --record replaces init's example with the pose of a docked TurtleBot
   const answer = (text: string) =>
     run('sh', ['-c', `echo ${text} | script -qec '${command}' /dev/null`], { cwd, env });
   expect(await answer('n')).toMatchObject({ code: 2 });
+  const script = (option: string) => run('sh', ['-c', `${command} ${option}`], { cwd, env });
+  expect(await script('--yes')).toMatchObject({ code: 2 });
+  expect(await script('--without-turn r1')).toMatchObject({ code: 0 });
   expect(await answer('y')).toMatchObject({ code: 0 });
   expect(loadSwarm(config.file).boards.get('r1')).toMatchObject({ dockPoses: { p1: DOCK_POSE } });
 });

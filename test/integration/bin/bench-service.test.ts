@@ -67,7 +67,7 @@ pads: [{ id: p1, board: { johnny-five: firmata, port: ${root}/unplugged } }]`,
 }
 
 test.each(['SIGHUP', 'SIGKILL'] as const)('the service restarts after %s', async (signal) => {
-  const { root, child, words } = bench(['r1']);
+  const { root, child, words } = bench(['r1', '--without-turn', 'r1']);
   await until('the program has started', () => words('started').length > 0, WITHIN_MS);
   expect(words('started')).toEqual([`${root}/var/lib/roost-data`]);
   child.kill(signal);
@@ -104,7 +104,8 @@ test.each([
   ['ros2', 'r1 --record', true],
   ['wired', 'r1 dock', true],
   ['wired', 'r1', true],
-  ['program', 'r1 --check --yes', false],
+  ['program', 'r1 --check --yes', true],
+  ['program', 'r1 --check --without-turn r1', false],
   ['ros2', 'r1 --record waitingPose', false],
   ['wired', 'r1 read', false],
   ['wired', 'r1 --json', false],

@@ -18,7 +18,6 @@ import {
 } from './bench-yard.ts';
 
 const PASSIVE: YardOptions = { init: ['--guard', 'robots'], members: ['r1', 'r2'] };
-const TIMED: YardOptions = { edit: [', waitUntilClear: true', ''] };
 const OLDER: YardOptions = { release: '0.5.0' };
 const WAITS = 'r1 is waiting for p1';
 const NO_TURN = 'without a turn';
@@ -46,14 +45,13 @@ describe.concurrent('while r2 charges', () => {
   test.for<[string, YardOptions]>([
     ['the files of init', {}],
     ['a passive pad', PASSIVE],
-    ['no waitUntilClear', TIMED],
     ['members of 0.5.0', OLDER],
     ['a library program', { board: LIBRARY_BOARD }],
   ])('the check waits, and frees the pad afterward, with %s', async ([, options], context) => {
     const yard = await openYard(context, options);
     await yard.dockR2();
     await yard.stop('r1');
-    const bench = yard.bench('--check', '--yes');
+    const bench = yard.bench('--check', '--without-turn', 'r1');
     await bench.shows(WAITS);
     await awaitRenewals(yard);
     expect(yard.read('r1.visited')).toBe('');
@@ -158,7 +156,7 @@ describe.concurrent('r2 stays away until r1 is clear', () => {
   test.for<[string, (bench: Started) => unknown, YardOptions]>([
     ['quit', (bench) => bench.type('quit'), {}],
     ['SIGHUP, on a passive pad', send('SIGHUP'), PASSIVE],
-    ['a closed stdout, without waitUntilClear', closeStdout, TIMED],
+    ['a closed stdout', closeStdout, {}],
     ['SIGKILL', send('SIGKILL'), {}],
   ])('after a session on the pad ends with %s', async ([, end, options], context) => {
     const yard = await withoutR1(context, options);
@@ -198,17 +196,16 @@ describe.concurrent('r2 stays away until r1 is clear', () => {
     await yard.reaches('r2', 'p1');
   });
 
-  test('without waitUntilClear, until the owner has moved r1 away', async (context) => {
-    const yard = await withoutR1(context, TIMED);
-    const bench = await dockManually(yard, yard.benchOnTerminal());
-    bench.child.stdin.write('\x03');
-    await bench.shows('[y/N]');
-    yard.write('r2.battery', '25');
-    await yard.traces('r2', /"phase":"waiting"/);
+  test('after a session, until the owner states that r1 was moved', async (context) => {
+    const yard = await withoutR1(context);
+    const bench = await dockManually(yard);
+    bench.type('quit');
+    await bench.shows('roost release p1 --moved r1');
+    await bench.code;
+    await yard.keepsR2Out();
     yard.write('r1.at', '');
-    bench.type('y');
+    await yard.command('release', 'p1', '--moved', 'r1');
     await yard.reaches('r2', 'p1');
-    expect(await bench.code).toBe(0);
   });
 });
 
@@ -250,10 +247,7 @@ describe.concurrent('with a free pad', () => {
 
   test('the turn includes the corridor', async (context) => {
     const yard = await withoutR1(context, {
-      edit: [
-        'waitUntilClear: true }',
-        'through: [way] }\ncorridors: [{ id: way, guard: controller }]',
-      ],
+      edit: [/(id: p1,.*) \}/, '$1, through: [way] }\ncorridors: [{ id: way, guard: controller }]'],
       members: ['p1', 'way', 'r1', 'r2'],
     });
     const bench = await dockManually(yard);
@@ -268,14 +262,16 @@ describe.concurrent('with a free pad', () => {
     ['the controller is off', (yard) => yard.stop('p1')],
     ['the pad is on hold', (yard) => yard.command('hold', 'p1')],
     ['the key is missing', (yard) => rmSync(join(yard.folder, 'swarm.key'))],
-  ])('a person is asked, and a script continues, if %s', async ([, prepare], context) => {
+  ])('a person is asked, and a script must name the robot, if %s', async ([, prepare], context) => {
     const yard = await withoutR1(context);
     await prepare(yard);
     const asking = yard.benchOnTerminal('--check');
     await asking.shows('[y/N]');
     asking.type('n');
     expect([await asking.code, yard.read('r1.visited')]).toEqual([2, '']);
-    const script = yard.bench('--check');
+    const unasked = yard.bench('--check', '--yes');
+    expect([await unasked.code, yard.read('r1.visited')]).toEqual([2, '']);
+    const script = yard.bench('--check', '--without-turn', 'r1');
     expect([await script.code, yard.read('r1.visited')]).toEqual([0, 'p1']);
     expect(script.output()).toContain(NO_TURN);
   });
@@ -300,7 +296,8 @@ describe.concurrent('with a free pad', () => {
     const yard = await withoutR1(context);
     const state = join(yard.folder, 'state/r1.state');
     rmSync(state);
-    expect([await yard.bench('--check').code, existsSync(state)]).toEqual([0, false]);
+    const { code } = yard.bench('--check', '--without-turn', 'r1');
+    expect([await code, existsSync(state)]).toEqual([0, false]);
   });
 
   test('leaveMs is written after a yes, but not for --yes', async (context) => {

@@ -120,6 +120,7 @@ export class Yard {
       );
       this.others = [process.execPath, installed];
       this.edit(', offDock: cable', '');
+      this.edit('id: p1,', 'id: p1, waitUntilClear: true,');
     }
     for (const id of members) this.start(id);
     for (const id of members.filter((member) => member.startsWith('r')))

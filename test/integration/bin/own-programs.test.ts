@@ -44,7 +44,9 @@ function read(name: string): string {
   return existsSync(join(cwd, name)) ? readFileSync(join(cwd, name), 'utf8') : '';
 }
 
-test.each(['robot r1', 'pad p1', 'bench r1', 'bench r1 --check', 'up'])(
+const BENCH = 'bench r1 --without-turn r1';
+
+test.each(['robot r1', 'pad p1', BENCH, `${BENCH} --check`, 'up'])(
   'roost %s exits with code 3 if the socket path is a file, and keeps the file',
   async (line) => {
     await writeSwarm({ socket: './drive.sh' });
@@ -56,7 +58,7 @@ test.each(['robot r1', 'pad p1', 'bench r1', 'bench r1 --check', 'up'])(
 
 test('roost bench hides the key from the program', async () => {
   await writeSwarm(PROGRAM);
-  expect(await roost(['bench', 'r1'], { cwd, env })).toMatchObject({ code: 0 });
+  expect(await roost(BENCH.split(' '), { cwd, env })).toMatchObject({ code: 0 });
   expect(read('r1.env')).toBe('front\n');
 });
 

@@ -41,7 +41,8 @@ test.each(RELEASES)(
     const states = () => storedStates(loadSwarm(file, { env: {} }));
     const before = states();
 
-    const child = spawn(ROOST, ['up', '--yes'], { cwd, env: cleanEnvironment() });
+    const up = ['up', '--yes', '--switched-off', 'r1', '--erased', 'r4'];
+    const child = spawn(ROOST, up, { cwd, env: cleanEnvironment() });
     const ended = once(child, 'close');
     let output = '';
     for (const stream of [child.stdout, child.stderr])

@@ -89,7 +89,7 @@ describe('during a drive', () => {
 
 test('the bench accepts the rover', async () => {
   const swarm = await prepare(HEALTHY);
-  const bench = swarm.start('bench', 'r1', '--check', '--yes', '--json');
+  const bench = swarm.start('bench', 'r1', '--check', '--without-turn', 'r1', '--json');
   await bench.ended;
   expect(JSON.parse(bench.output().join('')), bench.log()).toMatchObject({
     mistakes: [],

@@ -310,7 +310,14 @@ describe('the installed npm package', () => {
   test('supplies the Python module to a generated program', () => {
     expect(run(['init', 'rover', '--board', 'program']).status).toBe(0);
     const options = ['-c', 'rover/swarm.yaml', '--set', 'robots.r1.board.leaveMs=9000'];
-    const { status, stdout, stderr } = run(['bench', 'r1', '--check', ...options]);
+    const { status, stdout, stderr } = run([
+      'bench',
+      'r1',
+      '--check',
+      '--without-turn',
+      'r1',
+      ...options,
+    ]);
     expect(status, stdout + stderr).toBe(0);
   });
 

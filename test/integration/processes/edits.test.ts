@@ -40,6 +40,7 @@ async function openLab({ onTestFinished }: TestContext) {
   const runs: RunningProcess[] = [];
   const states = new Map<string, ShownState>();
   const charged = new Set<string>();
+  const everListed = new Set<string>();
   onTestFinished(async ({ task }) => {
     if (task.result?.state === 'fail') console.error(runs.map((one) => one.log()).join('\n'));
     await killAll(runs);
@@ -67,6 +68,12 @@ async function openLab({ onTestFinished }: TestContext) {
       charged.clear();
       runs.push(run('up', [ROOST, 'up', '-c', file, ...options]));
       return runs.at(-1)!;
+    },
+    /** Only `up` runs robots here, and no old card is kept, so these statements are true. */
+    consentTo({ robots }: Lines): string[] {
+      for (const { id } of robots) everListed.add(id);
+      const ids = [...everListed].join();
+      return ['--yes', '--switched-off', ids, '--erased', ids];
     },
     replaceCard(id: string): void {
       const state = join(folder, 'state');
@@ -107,7 +114,7 @@ async function stop(up: RunningProcess): Promise<number | null> {
 
 async function take(lab: Lab, { file, newCards, interruption }: Step) {
   for (const id of newCards) lab.replaceCard(id);
-  const up = lab.up(file, '--yes');
+  const up = lab.up(file, ...lab.consentTo(file));
   await whileRunning(up, 'a robot reports', () => lab.states.size > 0);
   const initial = lab.load().roster.robots.map(({ id }) => id);
   let interruptAtMs = Number.POSITIVE_INFINITY;
@@ -138,20 +145,26 @@ test.concurrent.for([
   ['robots', 'r1 r2', 't1 r2'],
   ['robots', 'r1 r2', 't1 t2'],
 ] as const)(
-  'without --yes and a terminal, robots charge with guard: %s after %s become %s',
+  'a script must name the absent robots with guard: %s after %s become %s',
   { timeout: 2 * STEP_LIMIT_MS },
   async ([guard, ...files], context) => {
     const lab = await openLab(context);
-    let log = '';
-    for (const ids of files) {
-      const robots = ids.split(' ').map((id, at) => ({ id, rank: at + 1 }));
-      const file = { robots, pads: [{ id: 'p1', guard }] };
-      const up = lab.up(file);
+    const [before, after] = files.map((ids) => ({
+      robots: ids.split(' ').map((id, at) => ({ id, rank: at + 1 })),
+      pads: [{ id: 'p1', guard }],
+    })) as [Lines, Lines];
+    const charge = async (file: Lines, ...options: string[]) => {
+      const up = lab.up(file, ...options);
       await untilAllCharge(lab, file, up);
       context.expect(await stop(up)).toBe(0);
-      log = up.log();
-    }
-    context.expect(log).toContain('Continuing without --yes');
+    };
+    await charge(before);
+    context.expect((await lab.up(after).ended).code).toBe(3);
+    const unnamed = lab.up(after, '--yes');
+    const isRefused = (): boolean => unnamed.log().includes('add --switched-off r1');
+    await until('up names the option', isRefused, STEP_LIMIT_MS);
+    context.expect(await stop(unnamed)).toBe(5);
+    await charge(after, '--switched-off', 'r1,r2');
   },
 );
 
@@ -186,12 +199,12 @@ test.concurrent('with --yes, a robot that cannot be added fails the command with
   expect(beside.isAlive()).toBe(true);
   expect(await stop(beside)).toBe(5);
 
-  const alone = lab.up(fileOf('t1'), '--yes');
+  const alone = lab.up(fileOf('t1'), '--yes', '--switched-off', 'r1');
   expect((await alone.ended).code).toBe(5);
   expect(alone.log()).toContain(fix);
 
   await stop(r1);
-  const fixed = lab.up(fileOf('t1'), '--yes');
+  const fixed = lab.up(fileOf('t1'), '--switched-off', 'r1');
   await untilAllCharge(lab, fileOf('t1'), fixed);
   expect(await stop(fixed)).toBe(0);
 });

@@ -153,19 +153,20 @@ test('an old copy shows the difference, and changes nothing unless the owner agr
   expect(await decline('anna', 'r2')).toMatch(/requestBelow: 35.*- 1: SPEED=1/s);
 });
 
-test('without a terminal, and with --yes, an old copy warns and continues', async () => {
+test('without a terminal, an old copy undoes changes only with --yes', async () => {
   await flashQuietly('anna', 'r1');
   copy('anna', 'ben');
   edit('anna/swarm.yaml', '30', '35');
   expect(await flashQuietly('anna', 'r1')).toContain('without a restart');
   const { args, ...options } = invocation('ben', 'r1 --json');
   const { code, stdout, stderr } = await roost(args, options);
-  expect([code, JSON.parse(stdout).verdict]).toEqual([0, 'good']);
-  expect(stderr).toMatch(/warning: .*old copy.*requestBelow: 35/s);
-
-  const { screen } = await flash('anna', 'r1 --yes');
-  expect([screen.includes('old copy'), screen.includes(QUESTION)]).toEqual([true, false]);
+  expect([code, JSON.parse(stdout).verdict]).toEqual([3, 'refused']);
+  expect(stderr).toMatch(/warning: .*old copy.*requestBelow: 35.*--yes/s);
   expect(read(etc('r1', 'swarm.yaml'))).toContain('35');
+
+  const { screen } = await flash('ben', 'r1 --yes');
+  expect([screen.includes('old copy'), screen.includes(QUESTION)]).toEqual([true, false]);
+  expect(read(etc('r1', 'swarm.yaml'))).not.toContain('35');
 });
 
 test('a declined removal records nothing, even after the first question was confirmed', async () => {

@@ -108,7 +108,7 @@ test('all boards are installed, updated and given a new key', async () => {
   await site.flash('--all --yes');
   rmSync(join(site.folder, 'members.lock'));
   await site.flash('--all --dry-run');
-  await site.flash('--all');
+  await site.flash('--all --yes');
   await site.matches('all-boards');
 });
 
@@ -127,7 +127,7 @@ test('a swarm moves to a hub, gains a robot, and moves to another hub', async ()
   await site.flash('--all');
   site.edit('hub: r2', 'hub: p1');
   site.edit(R2, '');
-  await site.flash('--all --json');
+  await site.flash('--all --yes --json');
   await site.matches('hub');
 });
 

@@ -280,7 +280,8 @@ test.concurrent('bench --check docks and undocks a TurtleBot 4', {
   await withTurtleBots(async ({ file }, [r1], addresses) => {
     // A busy machine must not fail the check of the time to leave.
     const set = [...addresses, 'robots.r1.board.leaveMs=60000'].flatMap((one) => ['--set', one]);
-    const { code, stdout } = await roost(['bench', 'r1', '--check', '--json', '-c', file, ...set]);
+    const check = ['bench', 'r1', '--check', '--without-turn', 'r1'];
+    const { code, stdout } = await roost([...check, '--json', '-c', file, ...set]);
     expect([code, JSON.parse(stdout)]).toMatchObject([0, { ok: true, mistakes: [] }]);
     expect(r1.goals.map(({ action }) => action)).toEqual([
       '/navigate_to_pose',

@@ -61,7 +61,7 @@ test('a repair needs the key, also after a rotation', { timeout: 600_000 }, asyn
   await until('r1 replies', () => latest.has('r1/cmd/member/reply'), PATIENCE_MS);
   expect(JSON.parse(latest.get('r1/cmd/member/reply')!).code).toBe('signature-required');
 
-  const remove = ['member', 'remove', 'r2', '--yes', '--patience', '2min'];
+  const remove = ['member', 'remove', 'r2', '--switched-off', 'r2', '--patience', '2min'];
   const keyless = await run(...remove, '-c', 'keyless/swarm.yaml');
   expect(keyless.stderr).toMatch(/must be signed.*keyless\/swarm\.key/);
   const foreign = await run(...remove, '-c', 'other/swarm.yaml');

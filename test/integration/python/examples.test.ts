@@ -9,6 +9,7 @@ import { scratchFolder } from '../../support/scratch.ts';
 import { BLOCKING, PythonProgram, ROOT } from './program.ts';
 
 const scratch = scratchFolder();
+const CHECK = ['bench', 'r1', '--check', '--without-turn', 'r1'];
 const read = (path: string) => readFileSync(join(ROOT, path), 'utf8');
 const RELEASED = 'test/released/programs/generated';
 
@@ -32,7 +33,7 @@ test.concurrent.for<[string, Record<string, string>]>([
   const cwd = join(scratch, name.replace(/\W/g, '-'));
   await roost(['init', cwd, '--swarm', 'yard', '--board', 'program'], { cwd: scratch });
   for (const [file, text] of Object.entries(files)) writeFileSync(join(cwd, file), text);
-  const { code, stdout, stderr } = await roost(['bench', 'r1', '--check'], { cwd });
+  const { code, stdout, stderr } = await roost(CHECK, { cwd });
   expect(code, stdout + stderr).toBe(0);
 });
 
@@ -46,10 +47,9 @@ test.concurrent.for<[code: string, exitCode: number, finding: string]>([
   const cwd = join(scratch, mistake.replace(/\W/g, '-'));
   await roost(['init', cwd, '--swarm', 'yard', '--board', 'program'], { cwd: scratch });
   appendFileSync(join(cwd, 'motors.py'), mistake);
-  const { code, stdout } = await roost(
-    ['bench', 'r1', '--check', '--set', 'robots.r1.board.leaveMs=3000'],
-    { cwd },
-  );
+  const { code, stdout } = await roost([...CHECK, '--set', 'robots.r1.board.leaveMs=3000'], {
+    cwd,
+  });
   expect([code, stdout]).toEqual([exitCode, expect.stringContaining(finding)]);
 });
 
@@ -58,7 +58,7 @@ test('the bench names the line at which a cancellation cuts work()', async () =>
   await roost(['init', cwd, '--swarm', 'yard', '--board', 'program'], { cwd: scratch });
   const line = read('examples/motors.py').split('\n').length;
   appendFileSync(join(cwd, 'motors.py'), 'def work(): time.sleep(1000)');
-  const { code, stderr } = await roost(['bench', 'r1', '--check'], { cwd });
+  const { code, stderr } = await roost(CHECK, { cwd });
   const advice = new RegExp(`motors\\.py:${line}\\b.*finally.*uninterrupted`);
   expect([code, stderr]).toEqual([0, expect.stringMatching(advice)]);
 });

@@ -223,7 +223,8 @@ test('SIGINT, SIGHUP and a crash stop the motors, also without a dead-man switch
     ['SIGUSR2', 1],
   ] as const) {
     const before = boards.lines().length;
-    const run = new Run(ROOST, ['bench', 'r1', '--yes', '-c', swarm], {
+    const stated = ['--without-turn', 'r1', '--wheels-raised', 'r1'];
+    const run = new Run(ROOST, ['bench', 'r1', ...stated, '-c', swarm], {
       NODE_OPTIONS: `--import=${CRASH}`,
     });
     run.type('motor both back 60 10');

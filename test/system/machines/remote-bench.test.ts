@@ -48,7 +48,10 @@ test("the check waits for r2, and saves leaveMs in the owner's file", async () =
 
 test("a script without --ssh stays on the owner's computer, and another member's board is refused", async () => {
   const before = await site.fingerprints('r1', 'r2');
-  expect((await site.run('roost bench r1 </dev/null')).stderr).toContain('add --ssh');
+  expect(await site.exec('roost bench r1 </dev/null')).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('add --ssh'),
+  });
   expect(await site.exec(`${CHECK} pi@r2.local`)).toMatchObject({ code: 3 });
   expect(await site.fingerprints('r1', 'r2')).toEqual(before);
 });
