@@ -66,8 +66,12 @@ function onBoard({ files }: Etc) {
 const BROKER =
   'radio: { mqtt: "mqtts://hub" }\nbroker: { user: "%id", passwordFile: "./broker/%id.password", caFile: ./broker/ca.crt }';
 
+/** Release 0.7.0 needs this setting, and a downgrade keeps the swarm file of the board. */
+const withWaitingPads = (swarm: string): string =>
+  swarm.replaceAll(/(id: p\d.*) \}/g, '$1, waitUntilClear: true }');
+
 describe('the files of a member', () => {
-  test('are the unchanged swarm file, its key and password, and the settings of its units', () => {
+  test('are the swarm file with waiting pads, its key and password, and the settings of its units', () => {
     const { of, file } = swarm({ lines: BROKER, master: true });
     const etc = of('r2');
     expect(etc.files.map(({ path, isSecret }) => [path, isSecret])).toEqual([
@@ -77,7 +81,7 @@ describe('the files of a member', () => {
       ['swarm.yaml', false],
       ['member.env', false],
     ]);
-    expect(text(etc, 'swarm.yaml')).toBe(readFileSync(file, 'utf8'));
+    expect(text(etc, 'swarm.yaml')).toBe(withWaitingPads(readFileSync(file, 'utf8')));
     expect(text(etc, 'member.env')).toBe(
       `ROOST_ROLE=robot\nROOST_ID=r2\nROOST_MONITOR=no\nROOST_TRACKED=yes\nROOST_FIXED=${etc.fixedDigest}\nROOST_CONFIGURATION=${etc.digest}\n`,
     );
@@ -144,7 +148,7 @@ describe('local paths that do not exist on the board', () => {
     writeFileSync(given.file, before);
     const etc = given.of('r1');
     expect(text(etc, 'swarm.yaml')).toBe(
-      before
+      withWaitingPads(before)
         .replace("'../keys of mine/%id.key'", '"./files/%id.key"')
         .replace('../secret/%id/word', '"./files/%id-word"')
         .replace(`"${out}/ca.crt"`, '"./files/ca.crt"'),
