@@ -115,29 +115,17 @@ sampled(describe, 2).each(PADS)('on a pad with %s,', (_, options) => {
     },
   );
 
-  sampled(test).each(['every member', 'only the next robot'])(
-    'a docked robot that was released during an outage keeps the next away once it reaches %s',
-    (reached) => {
-      const floor = makeFloor(options);
-      const { r1, r2, run } = floor;
-      floor.dock(r1);
-      const restore = floor.cutOff(r1);
-      run(40_000);
-      floor.release();
-      run(20_000);
-      if (reached === 'only the next robot')
-        floor.cuts.cut((...link) => link.includes(r1.station) && !link.includes(r2.station));
-      restore();
-      run(20_000);
-      expect([floor.isNextSent(), floor.body.dockState]).toEqual([false, 'docked']);
-      r1.command('release');
-      if (reached === 'every member') expect(floor.isNextSent(15_000)).toBe(true);
-      const isReadmittedOnSensor = reached === 'every member' && 'hasSensor' in options;
-      expect(floor.swarm.exceptions).toEqual(
-        isReadmittedOnSensor ? { 'admitted-in-place': 1 } : {},
-      );
-    },
-  );
+  test('a docked robot that was released during an outage keeps the next away until it has left', () => {
+    const floor = makeFloor(options);
+    floor.dock(floor.r1);
+    const restore = floor.cutOff(floor.r1);
+    floor.run(40_000);
+    floor.release();
+    expect(floor.isNextSent(20_000)).toBe(false);
+    restore();
+    floor.run(DRIVE_MS);
+    expect([floor.moves, floor.swarm.exceptions]).toEqual([['r1 leave', 'r2 approach'], {}]);
+  });
 
   test('a robot that reboots on its way leaves, and frees the pad without a person', () => {
     const floor = makeFloor(options);
@@ -328,7 +316,7 @@ test('a controller writes its state three times in a turn', () => {
 });
 
 test('a parked robot that restarts with its controller stays, and later leaves without an alarm', () => {
-  const { swarm, r1, run, dock, raised, moves } = makeFloor({});
+  const { swarm, r1, run, dock, raised, moves } = makeFloor({ program: { sensors: ['contacts'] } });
   const [pad] = swarm.padControllers;
   dock(r1);
   r1.command('park');

@@ -185,7 +185,7 @@ sampled(describe).each(GUARDS)('with the guard %s', (guard) => {
       run(5000);
       carryAway(r1);
       r1.start();
-      expect(sendNext(25 * MINUTE_MS)).toEqual(['r2']);
+      expect(sendNext(2 * DRIVE_MS)).toEqual(['r2']);
     },
   );
 

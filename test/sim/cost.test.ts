@@ -74,7 +74,8 @@ function costOfRest(robots: number): { beats: number; frames: number } {
 sampled(test).each([100, 1000])(
   'a contended entry costs at most 4.2 frames without loss (%i entries)',
   (entries) => {
-    const cost = costOfEntries(0, 1.2 * entries);
+    // Each entry also waits for the pad to save its grant.
+    const cost = costOfEntries(0, 1.6 * entries);
     if (entries === 1000) console.log('frames per contended entry, no loss:', cost.text);
     expect(cost.entries).toBeGreaterThan(entries);
     expect(cost.framesPerEntry).toBeLessThanOrEqual(4.2);

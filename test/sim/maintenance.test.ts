@@ -117,10 +117,8 @@ describe('a hold', () => {
 
   test.each<[string, Verb[], number, boolean]>([
     ['of a shutdown ends', ['quiesce', 'quiesce'], 1000, false],
-    ["of an earlier release's shutdown ends", ['hold'], 60_000, false],
     ['before a shutdown lasts', ['hold', 'quiesce'], 1000, true],
-    ["before an earlier release's shutdown lasts", ['hold', 'hold'], 1000, true],
-    ['long before a bare stop lasts', ['hold'], 11 * 60_000, true],
+    ['before a bare stop lasts', ['hold'], 60_000, true],
   ])('%s', (_, verbs, beforeStopMs, held) => {
     const lab = makeLab();
     for (const verb of verbs) lab.r1.command(verb);

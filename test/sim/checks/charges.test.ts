@@ -23,17 +23,21 @@ test('an outage within the docked lease interrupts nothing', () => {
   expect(outcomes).toMatchObject({ dockings: 1, chargesCompleted: 1, chargesInterrupted: 0 });
 });
 
+// The prompt operator does not wait for a robot that has left during the outage to report that.
 test.each([
-  [{ do: 'router-restart', atMs: 20_000, forMs: 30_000 }, 'not-renewed'],
-  [{ do: 'crash', atMs: 20_000, member: 'r1', forMs: 1000, torn: false }, 'robot-down'],
-] as const)('an interruption is counted with its cause, and is no failure: %j', (event, cause) => {
-  const { failure, outcomes } = runWith(event);
-  expect(failure).toBeNull();
-  const counts = { dockings: 2, chargesCompleted: 1, chargesInterrupted: 1, ranEmpty: 0 };
-  const signals = { falseReady: 0, falseAlarms: 0, sentToOccupiedPad: 0, personNeeded: 0 };
-  expect(outcomes).toMatchObject({ ...counts, ...signals });
-  expect(outcomes.interruptions).toEqual({ [cause]: 1 });
-});
+  [{ do: 'router-restart', atMs: 20_000, forMs: 30_000 }, 'lease-over', 1],
+  [{ do: 'crash', atMs: 20_000, member: 'r1', forMs: 1000, torn: false }, 'robot-down', 0],
+] as const)(
+  'an interruption is counted with its cause, and is no failure: %j',
+  (event, cause, personNeeded) => {
+    const { failure, outcomes } = runWith(event);
+    expect(failure).toBeNull();
+    const counts = { dockings: 2, chargesCompleted: 1, chargesInterrupted: 1, ranEmpty: 0 };
+    const signals = { falseReady: 0, falseAlarms: 0, sentToOccupiedPad: 0, personNeeded };
+    expect(outcomes).toMatchObject({ ...counts, ...signals });
+    expect(outcomes.interruptions).toEqual({ [cause]: 1 });
+  },
+);
 
 test('Wi-Fi without a docked lease fails, although no robot is ever in danger', () => {
   const timing = { ...LAN_TIMING, dockedLeaseMs: LAN_TIMING.leaseMs };
@@ -41,7 +45,7 @@ test('Wi-Fi without a docked lease fails, although no robot is ever in danger', 
   const { failure } = run(scenario, { crypto: nodeCrypto });
   expect(failure?.promise).toBe('L4');
   expect(failure?.what.replace(/r\d/, 'ROBOT')).toMatchInlineSnapshot(
-    `"3 consecutive charges of ROBOT were interrupted (reason: lease-over)"`,
+    `"3 consecutive charges of ROBOT were interrupted (reason: not-renewed)"`,
   );
 });
 

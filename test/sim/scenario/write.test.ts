@@ -83,7 +83,7 @@ test('a scenario is written as readable YAML', () => {
     drift: 0.001
     charging: { requestBelow: 35, chargeTo: 90, criticalBelow: 10 }
     queue: { maxOvertakes: 4 }
-    faults: [all, upkeep, lasting, majority-down, drift-beyond, change-members, travel, router-restart, pad-coverage, most-off, no-contact-sensor, restored-backup, bodies, links, charging-rules, batteries, disks, updates, people, repairs, hub-outage, guard-changes, everything]
+    faults: [all, upkeep, lasting, majority-down, drift-beyond, change-members, travel, router-restart, pad-coverage, most-off, no-contact-sensor, restored-backup, bodies, links, charging-rules, batteries, disks, updates, people, repairs, hub-outage, guard-changes, disable-robot, everything]
     gains:
       - { from: r1, to: r2, gainDb: -20 }
     hidden:
