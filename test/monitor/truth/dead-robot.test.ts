@@ -1,4 +1,4 @@
-/** What the owner sees of a robot that dies during its turn at a pad with `waitUntilClear`. */
+/** What the owner sees of a robot that dies during its turn. */
 import { expect, test } from 'vitest';
 import { answersTo } from '../../../monitor/page/swarm/command-options.ts';
 import { parseScenario } from '../../../sim/file/read.ts';
@@ -15,7 +15,7 @@ function start(guard: string, ...events: string[]): MonitoredRun {
     ...events,
   ];
   const site = `robots: 3\nguard: ${guard}\nradio: wifi\ntiming: wifi\nspeed: 1\nfor: 20m`;
-  const kit = 'waitUntilClear: true\npadSensors: false\npadRelays: false\nminimalPrograms: true';
+  const kit = 'padSensors: false\npadRelays: false\nminimalPrograms: true';
   const text = `${site}\n${kit}\nscript: [{ ${script.join(' }, { ')} }]`;
   return new MonitoredRun(parseScenario(text, 'dead-robot.yaml'));
 }

@@ -28,7 +28,7 @@ async function morning(
     `at: 90s, switch-off: r1, for: ${offFor}`,
     ...['r2', 'r3'].map((id) => `at: 90s, crash: ${id}, for: 13s`),
   ];
-  const site = `robots: 3\nguard: ${guard}\nwaitUntilClear: true\nradio: wifi\nspeed: 1\nfor: 2h`;
+  const site = `robots: 3\nguard: ${guard}\nradio: wifi\nspeed: 1\nfor: 2h`;
   const run = new MonitoredRun(
     parseScenario(`${site}\nscript: [{ ${script.join(' }, { ')} }]`, 'morning'),
   );

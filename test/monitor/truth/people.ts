@@ -66,7 +66,7 @@ function factFor({ code, member, pad }: AlarmView): string {
 /** Returns the monitor's mistakes in three hours. */
 export async function judgePeople(seed: number, site: string): Promise<string[]> {
   const settings = [
-    `seed: ${seed}\nrobots: 3\n${site}\nwaitUntilClear: true\nfaults: [people]`,
+    `seed: ${seed}\nrobots: 3\n${site}\nfaults: [people]`,
     'radio: wifi\nspeed: 1\nfor: 24h\nbodies: { work: 90m, charge: 10m }',
     'timing: { profile: wifi, beatMs: 1200 }',
   ];

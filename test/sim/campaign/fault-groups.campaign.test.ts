@@ -24,3 +24,6 @@ test.each(FAULT_NAMES.filter((name) => FAULTS[name].isOptIn && isRarelyPlayed(na
   'four seeds that add %s to the usual faults break no guarantee',
   (name) => expectGuarantees({ mix: 'large', faults: ['all', name] }, seedBlock(SEEDS)),
 );
+
+test('ten seeds of all faults in a swarm with a corridor break no guarantee', () =>
+  expectGuarantees({ mix: 'owners', faults: ['everything'], corridors: 1 }, seedBlock(10)));

@@ -12,7 +12,7 @@
     occupied-refused old-boot-dropped parked>requesting parked>working quarantine-refused
     released-minted released-refused renewed-after-mint replay-dropped requesting>approaching
     requesting>waiting restart-frees-pad robot-empty split-vote stale-refused take-over
-    thawed-holder-out thawed-turned-away token-repeated token-stuck torn-state unprotected-pad
+    thawed-holder-out thawed-turned-away token-repeated token-stuck torn-state
     waiting>approaching working>leaving working>parked working>requesting wrong-suspicion
 --mix large --faults bodies:
   seeds: 11 12 16 18 22 24 25 30 31 33
@@ -109,7 +109,7 @@
     requesting>fault requesting>parked requesting>stray requesting>waiting requesting>working
     restart-frees-pad robot-empty split-vote stale-refused stranded>leaving stray>charging
     stray>fault stray>leaving stray>working take-over token-repeated token-stuck torn-state
-    unprotected-pad waiting>approaching waiting>fault waiting>parked waiting>stray waiting>working
+    waiting>approaching waiting>fault waiting>parked waiting>stray waiting>working
     working>fault working>leaving working>parked working>requesting working>stray wrong-suspicion
 --mix large --faults all,charging-rules:
   seeds: 3 9 10 12 14 16 17

@@ -9,12 +9,14 @@ import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 export interface Storm {
   readonly mix: Mix;
   readonly faults: readonly (FaultName | 'all')[];
+  readonly corridors?: number;
 }
 
 export const COMMIT: string | null = commitOf(join(import.meta.dirname, '../../..'));
 
-export function nameOf({ mix, faults }: Storm): string {
-  return `--mix ${mix} --faults ${faults.join(',')}`;
+export function nameOf({ mix, faults, corridors }: Storm): string {
+  const name = `--mix ${mix} --faults ${faults.join(',')}`;
+  return corridors ? `${name} --corridors ${corridors}` : name;
 }
 
 export function commandOf(storm: Storm, seed: number | '{seed}'): string {
@@ -23,7 +25,7 @@ export function commandOf(storm: Storm, seed: number | '{seed}'): string {
 
 export function taskOf(storm: Storm): SeedTask {
   return {
-    scenario: scenarioWith({ faults: faultsOf(storm.faults) }),
+    scenario: scenarioWith({ faults: faultsOf(storm.faults), corridors: storm.corridors ?? 0 }),
     given: [],
     mix: storm.mix,
     commit: COMMIT,
