@@ -8,8 +8,9 @@ import { planOf } from '../../bin/commands/sim/plan.ts';
 import { ConfigError } from '../../firmware/config/config-error.ts';
 import { isMapping, loadZones } from '../../firmware/config/index.ts';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
-import type { FaultName } from '../../sim/index.ts';
-import { type RunResult, run } from '../../sim/run/run.ts';
+import { parseScenario } from '../../sim/file/read.ts';
+import type { FaultName, Scenario } from '../../sim/index.ts';
+import { run } from '../../sim/run/run.ts';
 import { RandomStream } from '../../sim/world/random-stream.ts';
 import { roostHere } from '../bin/roost-here.ts';
 
@@ -18,8 +19,6 @@ const MINUTE_MS = 60_000;
 const DUTY = { for: 20 * MINUTE_MS, work: 12 * MINUTE_MS, charge: 2 * MINUTE_MS, drive: 10_000 };
 /** The probabilities with which a seed removes each setting. */
 const SHARES = [0.3, 0.6, 1] as const;
-/** These destroy no record and move no robot, so Roost knows of every robot that is in the way. */
-const DEATHS: readonly FaultName[] = ['dead-on-pad', 'crash', 'power-loss', 'freeze', 'partition'];
 
 type Setting = readonly [mapping: Record<string, unknown>, key: string];
 
@@ -57,9 +56,23 @@ function omitSettings(file: string, seed: number): string {
 }
 
 /** No pad has a sensor, which would hide a robot that the protocol has forgotten. */
-function storm(config: string, seed: number, faults: readonly FaultName[]): RunResult {
+function scenarioOf(config: string, seed: number, faults: readonly FaultName[]): Scenario {
   const { scenario } = planOf(null, { config, seed, faults, ...DUTY }, () => {});
-  return run({ ...scenario, padSensors: false }, { crypto: nodeCrypto });
+  return { ...scenario, padSensors: false };
+}
+
+/** A storm's faults rarely outlast a docked lease, so here r1 stays off during its turn. */
+function withLastingDeath(scenario: Scenario): Scenario {
+  const { robots, seed } = scenario;
+  const seconds = 65 + new RandomStream(seed, 'death').below(25);
+  const script = [
+    { at: '0s', 'ignore-alarms': 'all' },
+    { at: '0s', 'set-batteries': 'all', to: 75 },
+    { at: '60s', 'charge-robot': 'r1' },
+    { at: `${seconds}s`, 'switch-off': 'r1', for: '1h' },
+  ];
+  const scripted = parseScenario(JSON.stringify({ robots, for: '2h', script }), 'death.yaml');
+  return { ...scenario, script: scripted.script };
 }
 
 export async function expectSafeWithOmissions(
@@ -68,14 +81,17 @@ export async function expectSafeWithOmissions(
   seed: number,
 ): Promise<void> {
   const cwd = mkdtempSync(join(scratch, 'swarm-'));
-  const { code, stderr } = await roostHere(['init', ...options.split(' ')], { cwd });
+  // The default name is that of the folder, and would make the ranks random.
+  const args = ['init', '--swarm', 'orchard', ...options.split(' ')];
+  const { code, stderr } = await roostHere(args, { cwd });
   expect(code, stderr).toBe(0);
   const file = join(cwd, 'swarm.yaml');
   const text = omitSettings(file, seed);
 
-  const { failure, outcomes, entries } = storm(file, seed, DEATHS);
-  expect([failure, outcomes.sentToOccupiedPad], text).toEqual([null, 0]);
-  expect(entries, text).toBeGreaterThan(0);
-  // Here, S10 fails the run unless Roost could not have known of the robot (sim/world/exceptions.ts).
-  expect(storm(file, seed, ['everything']).failure, text).toBeNull();
+  const death = run(withLastingDeath(scenarioOf(file, seed, [])), { crypto: nodeCrypto });
+  expect([death.failure, death.outcomes.sentToOccupiedPad], text).toEqual([null, 0]);
+  expect(death.entries, text).toBeGreaterThan(0);
+  // S10 fails this run unless Roost could not have known of the robot (sim/world/exceptions.ts).
+  const storm = run(scenarioOf(file, seed, ['everything']), { crypto: nodeCrypto });
+  expect(storm.failure, text).toBeNull();
 }
