@@ -67,7 +67,8 @@ const searched = FOUND_BY.filter(
 
 test.each(searched)('%s is found by the round %s: %s, %i steps', async (...row) => {
   const [name, round, promise, length] = row;
-  const { code, stdout, stderr } = await run(process.execPath, [PROGRAM, name, round]);
+  const variant = promise === 'S1' ? ['no-record'] : [];
+  const { code, stdout, stderr } = await run(process.execPath, [PROGRAM, name, round, ...variant]);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
   const found = JSON.parse(stdout) as Found;
   expect([found.promise?.split(':')[0], found.length]).toEqual([promise, length]);
@@ -86,6 +87,16 @@ test('a mutant that changes nothing is not found', async () => {
   const { stdout } = await run(process.execPath, [PROGRAM, CONTROL.name, 'order']);
   expect(JSON.parse(stdout)).toMatchObject({ promise: null, length: 0 });
 });
+
+const EXCLUSION_ROUNDS = searched.filter((row) => row[2] === 'S1').map(([, round]) => round);
+
+test.each([...new Set(EXCLUSION_ROUNDS)])(
+  'S1 holds in the round %s without the occupancy record',
+  async (round) => {
+    const { stdout } = await run(process.execPath, [PROGRAM, CONTROL.name, round, 'no-record']);
+    expect(JSON.parse(stdout)).toMatchObject({ promise: null, length: 0 });
+  },
+);
 
 test('the table names only existing mutants and rounds', () => {
   const names = MUTANTS.map(({ name }) => name);

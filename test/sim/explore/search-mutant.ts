@@ -2,7 +2,9 @@
  * Searches one round with one rule of the core broken, in a process of its own, and prints what was
  * found as JSON. With ROOST_WHOLE=1 it also shrinks that path with random detours, and random walks.
  *
- * node test/sim/explore/search-mutant.ts MUTANT ROUND
+ * node test/sim/explore/search-mutant.ts MUTANT ROUND [no-record]
+ *
+ * The occupancy record would hide a violation of S1, so `no-record` disables it, and with it S10.
  */
 import type { SwarmModel } from '../../../sim/explore/swarm-model.ts';
 import { register } from '../../mutants/apply.ts';
@@ -27,9 +29,11 @@ const WAYS = WHOLE ? 10 : 0;
 /** A detour may spend what the way needs; then another one is tried. */
 const TRIES = 2000;
 
-const [, , name, roundName] = process.argv;
+const [, , name, roundName, variant] = process.argv;
 const mutant = mutantNamed(name);
 register(mutant);
+const hasRecord = variant !== 'no-record';
+if (!hasRecord) register(mutantNamed('left-robot-ignored'));
 
 // Only from here on may the core be loaded.
 const { nextFraction } = await import('../../../src/protocol/index.ts');
@@ -65,6 +69,13 @@ function withDetours(
 }
 
 const model = warmedUpModel(round.bounds);
+if (!hasRecord) {
+  const violation = model.violation.bind(model);
+  model.violation = (state) => {
+    const broken = violation(state);
+    return broken?.startsWith('S10') ? null : broken;
+  };
+}
 const { violations, states } = search(model, { maxDepth: round.depth, stopAtFirst: true });
 const path = violations[0]?.path ?? [];
 const way: WalkStep[] = [];
