@@ -35,8 +35,13 @@ const MAJORITY = 3;
 const STAY_MS = 1000;
 const CUT_MS = 20_000;
 
-/** Runs under full load, with a partition that starts at a random time and later heals. */
-export function cutInTwo(contender: Contender, seed: number, padIn: Half): Outcome {
+/** Runs under full load, with a partition that starts during a visit and later heals. */
+export function cutInTwo(
+  contender: Contender,
+  seed: number,
+  padIn: Half,
+  occupantIn: Half = padIn,
+): Outcome {
   const world = worldOf(ROBOTS, seed);
   const { schedule } = world;
   const contest = new ExclusionRun(contender, world, {
@@ -48,7 +53,13 @@ export function cutInTwo(contender: Contender, seed: number, padIn: Half): Outco
     if (station === ROBOTS) return padIn;
     return station < MAJORITY ? 'majority' : 'minority';
   };
-  schedule.run(10_000 + new RandomStream(seed, 'cut').between(0, ROBOTS * STAY_MS));
+  const random = new RandomStream(seed, 'cut');
+  schedule.run(10_000 + random.between(0, ROBOTS * STAY_MS));
+  const before = contest.entries.length;
+  const hasEntered = (): boolean =>
+    contest.entries.length > before && halfOf(contest.entries.at(-1)!.robot) === occupantIn;
+  schedule.run(schedule.nowMs + CUT_MS, hasEntered);
+  schedule.run(schedule.nowMs + random.between(0.2, 0.8) * STAY_MS);
   const cutAtMs = schedule.nowMs;
   const heal = new LinkCuts(contest.group.air, ROBOTS + 1).cut(
     (from, to) => halfOf(from) !== halfOf(to),
@@ -97,7 +108,7 @@ export const partitions: Experiment = {
     });
     const head = ['algorithm', 'pad side', ...HALVES, 'safe', 'recovery time'];
     const halves = `${MAJORITY} and ${ROBOTS - MAJORITY} robots`;
-    return `Entries on each side during a ${timeText(CUT_MS)} partition into groups of ${halves}:\n\n${columns(head, rows)}`;
+    return `Entries on each side during a ${timeText(CUT_MS)} partition into groups of ${halves}, with the pad and its occupant on one side:\n\n${columns(head, rows)}`;
   },
 };
 

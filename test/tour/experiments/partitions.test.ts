@@ -49,8 +49,16 @@ sampled(describe).each([11, 12, 13])('in a partition (seed %i)', (seed) => {
     }
   });
 
+  test('Roost admits no robot while the occupant is cut off from its guards', () => {
+    for (const baseline of [roost!, guardedByRobots!]) {
+      const { visits, allServedMs } = cutInTwo(baseline, seed, 'majority', 'minority');
+      expect(visits).toEqual({ majority: 0, minority: 0 });
+      expect(allServedMs).toBeLessThan(10_000);
+    }
+  });
+
   test('without a controller the majority continues, wherever the pad is', () => {
-    const { visits, safe, allServedMs } = cutInTwo(guardedByRobots!, seed, 'minority');
+    const { visits, safe, allServedMs } = cutInTwo(guardedByRobots!, seed, 'minority', 'majority');
     expect(safe).toBe(true);
     expect(visits.majority).toBeGreaterThan(15);
     expect(visits.minority).toBeLessThan(2);
