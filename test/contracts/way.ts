@@ -113,6 +113,10 @@ const RULES: Readonly<Record<string, Rule>> = {
     (swarm) => swarm.order(swarm.r1, 'hold'),
     (swarm) => swarm.order(swarm.r1, 'resume'),
   ),
+  'disable stops the robot where it is': stopsHere(
+    (swarm) => swarm.order(swarm.r1, 'disable'),
+    (swarm) => swarm.order(swarm.r1, 'enable'),
+  ),
   'a failure raises one alarm until a retry succeeds': failsAndRecovers(
     { ...MOVE, succeeds: false },
     12 * SECOND_MS,

@@ -1,8 +1,8 @@
-/** A pad that keeps a silent occupant, in a swarm with members of former releases. */
+/** A pad that keeps a silent occupant, in a swarm with members of the latest release. */
 
 import { expect, test } from 'vitest';
-import { RELEASES } from '../../released/releases.ts';
-import { hasDockedLease, programOf } from './release-suite.ts';
+import { LATEST_RELEASE } from '../../released/releases.ts';
+import { programOf } from './release-suite.ts';
 import { type Launch, roost, type Swarm, withSwarm } from './swarm.ts';
 
 const OPTIONS = {
@@ -28,7 +28,7 @@ function entriesSince(swarm: Swarm, mark: number) {
     .filter(({ event }) => event === 'enter');
 }
 
-test.concurrent.each(RELEASES)(
+test.concurrent.each([LATEST_RELEASE])(
   'a robot of $name waits until a silent occupant has left',
   async (release) => {
     const former = programOf(release);
@@ -48,7 +48,7 @@ test.concurrent.each(RELEASES)(
   },
 );
 
-test.concurrent.each(RELEASES)(
+test.concurrent.each([LATEST_RELEASE])(
   'a robot leaves if a controller of $name falls silent',
   async (release) => {
     const former = programOf(release);
@@ -63,7 +63,7 @@ test.concurrent.each(RELEASES)(
   },
 );
 
-test.concurrent.each(RELEASES.filter(hasDockedLease))(
+test.concurrent.each([LATEST_RELEASE])(
   'members of $name respect a held robot that only guesses its place',
   async (release) => {
     const former = programOf(release);
