@@ -5,7 +5,7 @@ import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/index.ts';
-import { saveLock } from '../../../firmware/member/index.ts';
+import { saveLock, storedStates } from '../../../firmware/member/index.ts';
 import { localLock, planForBoards } from '../../../tools/members/plan.ts';
 import { ROOST, roost, run } from '../../bin/run-roost.ts';
 import { freePort } from '../../support/free-port.ts';
@@ -82,4 +82,34 @@ test.each([
   child.stdin.write(keys);
   expect(await ended).toBe(code);
   expect(stored()).toEqual(before);
+});
+
+test('roost up asks about a repair before its screen takes the keyboard', async () => {
+  const cwd = await newSwarm('--robots', '2', '--broker', `mqtt://127.0.0.1:${await freePort()}`);
+  const file = join(cwd, 'swarm.yaml');
+  const states = () => storedStates(loadSwarm(file, { env: {} }));
+  let screen = '';
+  const up = () => {
+    const child = spawn('script', onTerminal(100, 'up'), { cwd });
+    onTestFinished(() => void child.kill('SIGKILL'));
+    child.stdout.setEncoding('utf8').on('data', (chunk) => {
+      screen += chunk;
+    });
+    return { keys: child.stdin, ended: new Promise((resolve) => child.once('close', resolve)) };
+  };
+  const first = up();
+  const votes = (id: string): boolean => states().get(id)?.standing === 'member';
+  await until('both robots vote', () => votes('r1') && votes('r2'), 60_000);
+  first.keys.write('q');
+  await first.ended;
+
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/.*id: r2.*\n/, ''));
+  const second = up();
+  for (const question of ['no longer lists r2', 'r2 must be switched off']) {
+    await until(question, () => screen.includes(question), 60_000);
+    second.keys.write('y\r');
+  }
+  await until('r2 is removed', () => states().get('r1')!.changes?.length === 1, 60_000);
+  second.keys.write('q');
+  expect(await second.ended).toBe(0);
 });
