@@ -105,7 +105,7 @@ function padCaveat({ verb, moved }: PlannedCommand, pad: PadFacts, zone: ZoneAna
     if (!obstacle || obstacle.closed) return null;
     return advise`${id} cannot serve robots yet: ${obstacle.text}. ${fixFor(obstacle, zone)}`;
   }
-  const robot = zone.context.registry.robots.get(occupant?.robot ?? '');
+  const robot = zone.context.registry.robots.get(occupant?.robot ?? pad.lost[0] ?? '');
   if (!robot || !isDown(robot) || moved !== undefined) return null;
   if (verb === 'hold') return `${robot.id} is offline, so it may stay on ${id}.`;
   if (verb !== 'release') return null;

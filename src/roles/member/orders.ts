@@ -255,8 +255,9 @@ export function whyNotTakePad(member: Member, pad: PadIndex): string | null {
   const reason = whyNotAsk(member, pad);
   if (reason !== null) return reason;
   const { acceptor } = member.pads[pad]!;
-  const { occupant, leftBehind, record } = acceptor ?? {};
-  if (occupant && occupant.robot !== leftBehind?.robot) return null;
+  const { occupant, lease, leftBehind, record } = acceptor ?? {};
+  // While a robot is left there, an entry without a lease is only being refused.
+  if (leftBehind ? lease : occupant) return null;
   const id = member.padId(pad);
   const blocker = leftBehind ?? record?.occupants[0];
   if (!blocker) return `${id} is already free`;
