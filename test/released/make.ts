@@ -28,6 +28,7 @@ import { startMosquitto } from '../support/mosquitto.ts';
 import { until } from '../support/until.ts';
 import { bundleMember } from './bundle-member.ts';
 import { framesOf } from './frames.ts';
+import { initFolders } from './init.ts';
 import {
   recordDays,
   recordMotors,
@@ -37,7 +38,7 @@ import {
   recordUpdateCheck,
   recordUserSwarms,
 } from './make-parts.ts';
-import { bundleCore } from './mixed/core.ts';
+import { bundleCore, initFiles } from './mixed/core.ts';
 import { packed } from './packed.ts';
 import { recordPython } from './python/recorded.ts';
 
@@ -276,9 +277,13 @@ const recording = { checkout: release, out, scratch };
 const PARTS: Readonly<Record<string, () => unknown>> = {
   names: () => recordNames(recording),
   member: async () => writeFileSync(join(out, 'roost.mjs.br'), packed(await bundleMember(release))),
-  core: async () =>
-    writeFileSync(join(out, 'core.mjs.br'), packed(await bundleCore(release, scratch))),
+  core: async () => {
+    const core = await bundleCore(release, scratch, initFiles(release, scratch));
+    writeFileSync(join(out, 'core.mjs.br'), packed(core));
+  },
   frames: async () => writeFileSync(join(out, 'frames.txt'), await framesOf(release)),
+  init: () =>
+    writeFileSync(join(out, 'init.json.br'), packed(JSON.stringify(initFolders(release, scratch)))),
   board,
   'update-check': () => recordUpdateCheck(recording),
   simulated: () => simulated('change-members', 'travel'),

@@ -75,8 +75,7 @@ function reboot(place: DockState, offMs: number, restartsAt = place): Case {
 function release(place: DockState, afterMs: number): Case {
   return (site) => {
     die(site, place, afterMs);
-    site.r1.place = 'away';
-    site.releasePad();
+    site.remove(site.r1);
   };
 }
 
@@ -149,8 +148,8 @@ export const FORGETFUL_CASES: Readonly<Record<string, Case>> = Object.fromEntrie
   ]),
 );
 
-export function outcomeOf(cores: readonly Core[], happen: Case): Outcome {
-  const site = new Site(cores);
+export function outcomeOf(cores: readonly Core[], happen: Case, file?: string): Outcome {
+  const site = new Site(cores, file);
   happen(site);
   site.r2.command('charge');
   const seconds = site.secondsUntil(site.r2, 'approaching');

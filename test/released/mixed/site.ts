@@ -1,5 +1,5 @@
 /**
- * Three robots and a pad without a sensor, in virtual time. Each member runs its own release, and
+ * Three robots and pads without sensors, in virtual time. Each member runs its own release, and
  * shares only the bytes of its frames and of its state file with the others.
  */
 
@@ -18,7 +18,7 @@ import type {
   Verb,
 } from '../../../src/roles/index.ts';
 import type { Link } from '../../../src/wire/link.ts';
-import type { Core, Guard } from './core.ts';
+import type { Core } from './core.ts';
 
 const ROBOTS = 3;
 const FRAME_MS = 2;
@@ -41,6 +41,8 @@ export class Machine {
   core: Core;
   /** Where the body really is. */
   place: DockState = 'away';
+  /** The pad that it was last sent to. */
+  pad = 0;
   /** From its next start, the robot runs a program that reports `away` until it is told to move. */
   isForgetful = false;
   private hasForgotten = false;
@@ -68,7 +70,7 @@ export class Machine {
 
   start(): void {
     const { core, self, site, stored: durable } = this;
-    const { roster, timing, queue, charging } = core.settings[site.guard];
+    const { roster, timing, queue, charging } = core.settings[site.file]!;
     const isRobot = self < ROBOTS;
     this.hasForgotten = this.isForgetful;
     const adapter = this.isForgetful ? this.openAdapter() : null;
@@ -95,8 +97,22 @@ export class Machine {
     this.trip = null;
   }
 
-  command(verb: Verb, pad?: number): void {
-    this.step({ type: 'command', verb, ticket: 1, pad });
+  /** Asks the member to stop as a board's guard does for an update, during which it keeps a charge. */
+  stopForUpdate(): void {
+    const keepsCharge = !this.process?.adapter?.mustUndock;
+    this.step({ type: 'stop', reason: 'update', now: false, keepsCharge });
+  }
+
+  get isRunning(): boolean {
+    return this.process !== null;
+  }
+
+  get isLeader(): boolean {
+    return this.process?.role.describe().leader === `r${this.self + 1}`;
+  }
+
+  command(verb: Verb, pad?: number, moved?: string): void {
+    this.step({ type: 'command', verb, ticket: 1, pad, moved });
   }
 
   hear(frame: Uint8Array): void {
@@ -115,13 +131,13 @@ export class Machine {
         clock: this.site.clock,
         makeTimer: (fire) => this.makeTimer(fire),
         onReport: (report) => this.after(0, () => this.step({ type: 'body', report })),
-        pads: ['p1'],
+        pads: this.site.pads,
         memory: { remembered: this.padFile, store: { save } },
         leaveMs: LEAVE_MS,
         maxLeaveMs: LEAVE_MS,
         crossingMs: 0,
       },
-      (command) => this.drive(command.do),
+      (command) => this.drive(command),
       'the program is starting',
     );
   }
@@ -155,7 +171,8 @@ export class Machine {
     if (output.do === 'prove') link.prove(output.peer, output.boot, output.sequence);
     if (output.do === 'persist') this.save(process, output.durable);
     if (output.do === 'body' && adapter) adapter.command(output.command);
-    else if (output.do === 'body') this.drive(output.command.do);
+    else if (output.do === 'body') this.drive(output.command);
+    if (output.do === 'finished') this.after(0, () => this.crash());
     if (output.do !== 'send') return;
     const { message } = output;
     const own = { from: this.self, boot: process.boot, sequence: 0, message, proven: true };
@@ -182,14 +199,18 @@ export class Machine {
     else this.step({ type: 'body', report });
   }
 
-  private drive(command: string): void {
+  private drive({ do: command, pad }: { readonly do: string; readonly pad?: unknown }): void {
     this.after(1, () => this.sendReport());
     if (command === 'stop') this.trip = null;
     if (command !== 'approach' && command !== 'leave') return;
     this.hasForgotten = false;
     const trip = { ...TRIPS[command] };
     if (this.place === trip.after || this.trip?.after === trip.after) return;
-    if (command === 'approach') this.site.noteApproach(this);
+    if (command === 'approach') {
+      // A program is told the pad's ID, and a body its index.
+      this.pad = typeof pad === 'number' ? pad : this.site.pads.indexOf(pad as string);
+      this.site.noteApproach(this);
+    }
     this.place = trip.during;
     this.trip = trip;
     this.after(trip.takesMs, () => {
@@ -204,7 +225,9 @@ export class Machine {
 export class Site {
   readonly schedule = new Schedule();
   readonly clock = new DriftingClock(this.schedule, 1, 0);
-  readonly guard: Guard;
+  /** The name of the swarm file in the cores' settings. */
+  readonly file: string;
+  readonly pads: readonly string[];
   readonly machines: readonly Machine[];
   readonly r1: Machine;
   readonly r2: Machine;
@@ -213,8 +236,9 @@ export class Site {
   isLost: (message: Message, from: Machine, to: Machine) => boolean = () => false;
 
   /** Starts r1 to r3 and, with a fourth core, the pad's controller. */
-  constructor(cores: readonly Core[]) {
-    this.guard = cores.length > ROBOTS ? 'controller' : 'robots';
+  constructor(cores: readonly Core[], file = cores.length > ROBOTS ? 'controller' : 'robots') {
+    this.file = file;
+    this.pads = cores[0]!.settings[file]!.roster.pads.map(({ id }) => id);
     this.machines = cores.map((core, self) => new Machine(this, self, core));
     this.r1 = this.machines[0]!;
     this.r2 = this.machines[1]!;
@@ -248,13 +272,30 @@ export class Site {
     this.run(40_000);
   }
 
-  /** The controller, or else the leader. */
+  /** Updates a board as `roost flash` does, with a restart that takes a few seconds. */
+  update(machine: Machine, core: Core): void {
+    machine.stopForUpdate();
+    this.run(60_000, () => !machine.isRunning);
+    if (machine.isRunning)
+      throw new Error(`member ${this.machines.indexOf(machine)} does not stop`);
+    this.run(5000);
+    machine.core = core;
+    machine.start();
+    this.run(40_000);
+  }
+
+  /** The controller, or else the robot with the highest rank. */
   get mainGuard(): Machine {
     return this.machines.at(-1)!;
   }
 
-  releasePad(): void {
-    this.mainGuard.command('release', this.guard === 'robots' ? 0 : undefined);
+  /** A person carries the robot away, and states that to the pad's controller or to the leader. */
+  remove(robot: Machine): void {
+    robot.place = 'away';
+    const id = `r${this.machines.indexOf(robot) + 1}`;
+    const controller = this.machines[ROBOTS];
+    if (controller) controller.command('release', undefined, id);
+    else this.machines.find(({ isLeader }) => isLeader)!.command('release', robot.pad, id);
   }
 
   broadcast(from: Machine, message: Message, frame: Uint8Array): void {
@@ -264,6 +305,8 @@ export class Site {
   }
 
   noteApproach(robot: Machine): void {
-    this.hasCollision ||= this.machines.some((other) => other !== robot && other.place !== 'away');
+    this.hasCollision ||= this.machines.some(
+      (other) => other !== robot && other.place !== 'away' && other.pad === robot.pad,
+    );
   }
 }
