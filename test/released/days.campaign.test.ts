@@ -8,12 +8,18 @@ import { LATEST_RELEASE, RELEASES } from './releases.ts';
 
 const CHECKOUT = join(import.meta.dirname, '../..');
 
+/** Without a dock sensor, these cannot tell their cable from a pad, which `offDock: cable` reports. */
+const INTENDED: Readonly<Record<string, Partial<Outcome>>> = {
+  cable: { alarms: ['may-be-on-pad'] },
+  'cable overnight': { alarms: ['may-be-on-pad'] },
+};
+
 function recorded(version: string): Record<string, Outcome> {
   return JSON.parse(RELEASES.find(({ name }) => name === version)!.text('days.json'));
 }
 
 test.each(Object.entries(PROGRAMS))('a program is served no worse: %s', async (name, program) => {
-  const before = recorded(LATEST_RELEASE.name)[name]!;
+  const before = { ...recorded(LATEST_RELEASE.name)[name]!, ...INTENDED[name] };
   expect(regressions(await runDay(CHECKOUT, program), before)).toEqual([]);
 });
 

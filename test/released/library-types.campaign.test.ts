@@ -21,7 +21,9 @@ export const view = (now: Kinds<Now.SwarmView>): Kinds<Then.SwarmView> => now;
 export const state = (now: Kinds<Now.MemberState>): Kinds<Then.MemberState> => now;
 export const event = (now: Kinds<Now.MemberEvent>): Kinds<Then.MemberEvent> => now;
 export const reply = (now: Kinds<Now.CommandReply>): Kinds<Then.CommandReply> => now;
-export const summary = (now: Kinds<Now.SimulationSummary>): Kinds<Then.SimulationSummary> => now;
+// A counter goes with its cause. The list of public names has each of them.
+type Summary = Omit<Then.SimulationSummary, 'exceptions' | 'situations'>;
+export const summary = (now: Kinds<Now.SimulationSummary>): Kinds<Summary> => now;
 export const verb = (then: Then.CommandVerb): Now.CommandVerb => then;
 export const end = (then: Then.JoinEnd): Now.JoinEnd => then;
 export const robotOptions = (then: Then.JoinRobotOptions): Now.JoinRobotOptions => then;

@@ -61,7 +61,7 @@ function newMachine(ids: string) {
   const adopt = async (plan: MembersPlan): Promise<MembersPlan> => {
     await adoptPlans(
       [plan],
-      async () => 'yes',
+      async () => true,
       () => {},
     );
     return plan;

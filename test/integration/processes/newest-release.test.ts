@@ -12,7 +12,11 @@ test.concurrent('a robot refuses the state of a later version and exits, and the
   await withSwarm({ name: 'later-state', robots: 3 }, async (swarm) => {
     swarm.startAll();
     await swarm.entries(1);
+    // If r1 died during its own turn, the pad would stay closed.
+    const finish = swarm.holdCharge('r2');
+    await swarm.line('r2 renews', ({ event, from }) => event === 'renew' && from === 'r2');
     await swarm.kill('r1');
+    finish();
     const state = swarm.stateFile('r1');
     const text = readFileSync(state, 'utf8');
     const later = text.replace('roost-state 1', 'roost-state 2');

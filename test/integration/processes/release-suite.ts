@@ -10,7 +10,8 @@ import type { Release } from '../../released/releases.ts';
 import { startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
-import { FROZEN_ON_PAD, type TraceLine } from './judge.ts';
+import { isLeftOnPad } from './attendant.ts';
+import { byTime, FROZEN_ON_PAD, type TraceLine } from './judge.ts';
 import { run } from './run.ts';
 import { LEASE_MS } from './stepped-robot.ts';
 import { type Launch, monoMs, PATIENT, roost, type Swarm, withSwarm } from './swarm.ts';
@@ -93,6 +94,13 @@ async function freezeDocked(swarm: Swarm, robot: string): Promise<void> {
   }
 }
 
+/** Waits until the pad reports the frozen robot, after which no other may have entered. */
+async function expectClosedBy(swarm: Swarm, robot: string, since: number): Promise<void> {
+  await swarm.line(`the pad reports ${robot}`, isLeftOnPad, since);
+  const entries = swarm.lines().filter(({ event }) => event === 'enter');
+  expect(byTime(entries).at(-1)!.from).toBe(robot);
+}
+
 function isAdmitFor(line: TraceLine, use: string): boolean {
   const { sender, message } = line as { sender?: string; message?: Attempt };
   const isFromPeer = line.from === 'r1' && line.event === 'rx' && sender !== 'r1';
@@ -132,9 +140,10 @@ export function testReleases(releases: readonly Release[]): void {
     async ({ release, guard }) => {
       const former = programOf(release);
       const isFormer = new Set(['r2', 'r5']);
-      const lease = ['--set', `timing.dockedLeaseMs=${DOCKED_LEASE_MS}`];
+      const settings = [`timing.dockedLeaseMs=${DOCKED_LEASE_MS}`, 'pads.p1.waitUntilClear=true'];
+      const set = settings.flatMap((setting) => ['--set', setting]);
       const launch: Launch = (id, args) =>
-        (isFormer.has(id) ? former : roost)(id, [...args, ...lease]);
+        (isFormer.has(id) ? former : roost)(id, [...args, ...set]);
       const options = {
         name: 'releases',
         guard,
@@ -154,26 +163,28 @@ export function testReleases(releases: readonly Release[]): void {
         await lead(swarm, 'r5');
 
         // An old leader gives a silent robot up after the ordinary lease, and old robots ask to enter.
+        const frozen = swarm.mark();
         await freezeDocked(swarm, 'r1');
-        await allServed(['r2', 'r5']);
+        await expectClosedBy(swarm, 'r1', frozen);
         swarm.thaw('r1');
+        await allServed(['r2', 'r5']);
 
         await lead(swarm, 'r3');
         const isCharging = ({ from, phase }: TraceLine) => from === 'r2' && phase === 'charging';
         await swarm.line('the old robot r2 is docked', isCharging);
         await swarm.kill('r2');
-        await allServed(['r1', 'r3']);
         // It comes back updated.
         isFormer.delete('r2');
         swarm.start('r2');
         await allServed();
 
         // An acceptor is rolled back under a docked lease, and must respect what its state says.
+        const rolledBack = swarm.mark();
         await freezeDocked(swarm, 'r1');
         await swarm.kill(acceptor);
         isFormer.add(acceptor);
         swarm.start(acceptor);
-        await allServed(swarm.busyBut('r1'));
+        await expectClosedBy(swarm, 'r1', rolledBack);
         await swarm.kill('r1');
         isFormer.add('r1');
         swarm.start('r1');

@@ -52,7 +52,7 @@ export async function runDay(checkout: string, program: Program): Promise<Outcom
   const links = rovers.map((each) => connect(code, each));
   const site = new Site(
     code,
-    program.since,
+    program,
     links.map(({ open }) => open),
   );
   let [worked, workedFirst, pulled, lowest] = [0, 0, 0, 100];

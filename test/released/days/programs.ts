@@ -11,6 +11,8 @@ export interface Program extends Traits {
   /** Another robot, with an exact gauge, starts at this level and shares the pad. */
   readonly rivalAt?: number;
   readonly seconds?: number;
+  /** The changelog's upgrade step for a robot that reports a current away from the pads. */
+  readonly offDock?: 'onboard';
 }
 
 /** A value from -1 to 1 that changes every five seconds. */
@@ -34,9 +36,10 @@ const longPeak = ({ second, isWorking }: Rover): number =>
 const isSunny = during(2 * MINUTE, 10 * HOUR);
 const isCloudless = (rover: Rover): boolean =>
   isSunny(rover) && during(0, 40 * MINUTE, 50 * MINUTE)(rover);
-const solar = (shines: (rover: Rover) => boolean, rate: number): Traits => ({
-  extra: (rover) => (shines(rover) ? rate : 0),
-  reports: (rover) => ({ charging: rover.flows || shines(rover) }),
+const solar = (shines: (rover: Rover) => boolean, rate: number) => ({
+  offDock: 'onboard' as const,
+  extra: (rover: Rover) => (shines(rover) ? rate : 0),
+  reports: (rover: Rover) => ({ charging: rover.flows || shines(rover) }),
 });
 const braking = (rover: Rover) => ({
   charging: rover.flows || during(30, 4, 7 * MINUTE)(rover),
@@ -77,13 +80,15 @@ export const PROGRAMS: Readonly<Record<string, Program>> = {
   'always busy': { since: '0.3.0', reports: () => ({ activity: 'busy' }) },
 
   'true flag': { since: '0.3.0', rivalAt: 60, reports: sensor },
-  'flag always on': { since: '0.3.0', reports: () => ({ charging: true }) },
+  'flag always on': { since: '0.3.0', offDock: 'onboard', reports: () => ({ charging: true }) },
   'lagging flag': {
     since: '0.3.0',
+    offDock: 'onboard',
     reports: ({ second, flowedAt }) => ({ charging: second < flowedAt + 90 }),
   },
   'flag guessed from rest': {
     since: '0.3.0',
+    offDock: 'onboard',
     startsAt: 33,
     rivalAt: 12,
     reports: ({ isMoving }) => ({ charging: !isMoving }),

@@ -10,6 +10,7 @@ import semver from 'semver';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import type { OwnRobot, OwnRobotPorts } from '../../../hardware/program/own-robot.ts';
 import type { Role, RoleInput, RoleOutput } from '../../../src/roles/index.ts';
+import type { Program } from './programs.ts';
 
 export type Code = typeof import('../../../firmware/config/load.ts') &
   typeof import('../../../firmware/config/defaults.ts') &
@@ -38,7 +39,7 @@ interface Member {
 }
 
 /** The settings that `roost init` wrote at the time, with a slower heartbeat to save CPU time. */
-function swarmFile(since: string, robots: number): string {
+function swarmFile({ since, offDock }: Program, robots: number): string {
   return JSON.stringify({
     swarm: 'yard',
     zone: 'main',
@@ -46,7 +47,7 @@ function swarmFile(since: string, robots: number): string {
     radio: { mqtt: 'mqtt://127.0.0.1:1883' },
     ...(semver.gte(since, '0.5.0') && { signedCommands: ['repair'] }),
     timing: { profile: 'wifi', beatMs: 5000, leaseMs: 60_000 },
-    charging: { requestBelow: 30, topUpBelow: 50, chargeTo: 90, criticalBelow: 10 },
+    charging: { requestBelow: 30, topUpBelow: 50, chargeTo: 90, criticalBelow: 10, offDock },
     robots: Array.from({ length: robots }, (_, index) => ({
       id: `r${index + 1}`,
       rank: index + 1,
@@ -88,9 +89,8 @@ export class Site {
   private readonly timers: { dueMs: () => number | null; fire: () => void }[] = [];
   private readonly code: Code;
 
-  /** `since` is the release that wrote the swarm file. */
-  constructor(code: Code, since: string, robots: readonly OpenBody[]) {
-    const config = loadConfig(code, swarmFile(since, robots.length));
+  constructor(code: Code, program: Program, robots: readonly OpenBody[]) {
+    const config = loadConfig(code, swarmFile(program, robots.length));
     this.code = code;
     this.members = [...robots, null].map((open, self) => this.start(config, self, open));
   }
