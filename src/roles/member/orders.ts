@@ -58,7 +58,7 @@ const TABLE = {
     drives: true,
     robot: ({ commands }) => commands.release(),
     pad: (member, pad) => whyNotTakePad(member, pad) ?? { type: 'release', pad },
-    help: 'end the current turn of a robot or pad, or state that you have moved a robot',
+    help: 'end the current turn of a robot or pad',
     result: { robot: 'is leaving its pad', pad: 'is being released' },
   },
   hold: {
@@ -81,7 +81,7 @@ const TABLE = {
   disable: {
     isStored: true,
     robot: ({ commands }) => commands.disable(),
-    help: 'take a robot out of service: it stops, and stands still until you resume it',
+    help: 'take a robot out of service, so that it stands still',
     result: { robot: 'is disabled, and stands still until you resume it by name' },
   },
   /** A separate command, so that a `resume` to every robot moves none that a person works on. */
@@ -95,7 +95,7 @@ const TABLE = {
     drives: true,
     robot: ({ commands }) => commands.resume(),
     pad: (member, pad) => setService('open', member, pad),
-    help: "end a hold or parking, acknowledge a robot's fault, or return a disabled one to service",
+    help: "end hold, park or disable, or acknowledge a robot's fault",
     result: {
       robot: 'has resumed and will request a pad when it needs one',
       pad: 'is back in service',

@@ -237,7 +237,9 @@ test('the reply means that a power cut cannot undo it, nor can the end of a sche
     const window = 'charging.schedule=[{ from: "00:00", to: "00:01", park: true }]';
     await swarm.start('r1', ['charging.timeZone=UTC', window]);
     await swarm.run(2 * MINUTE_MS);
-    expect(r1.odometer).toBe(odometer);
+    await send('resume', 'r1');
+    await swarm.run(1000);
+    expect([r1.odometer, swarm.status('r1').disabled]).toEqual([odometer, true]);
   }));
 
 test.each([
