@@ -186,6 +186,7 @@ export const CASES: readonly Case[] = [
   }),
   row('charge-robot: r2', null, WORKING),
   row('release-robot: r2', null),
+  row('charge-pad: p1', null, SHORT),
   row('ignore-alarms: all', null, SHORT),
   row('lead: r2', null),
   row('shut-down: all', null, SHORT),
