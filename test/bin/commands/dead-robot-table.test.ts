@@ -45,9 +45,8 @@ function commandLines(targets: readonly string[]): string[] {
 type Message = readonly [recipient: string, verb: string, payload: object];
 
 /** What a script, the page or Home Assistant can publish without naming a moved robot. */
-function messages(swarm: VirtualSwarm, pads: readonly string[]): Message[] {
+function messages(running: readonly string[], pads: readonly string[]): Message[] {
   const payloads = { change: { change: 'remove r1' }, zone: { zone: 'east' } };
-  const running = swarm.members.filter((id) => id !== 'r1');
   // The removal of r1 comes last, so that the other commands meet a member.
   const verbs = ORDER_NAMES.toSorted((a, b) => Number(a === 'member') - Number(b === 'member'));
   return verbs.flatMap((verb) =>
@@ -60,7 +59,7 @@ function messages(swarm: VirtualSwarm, pads: readonly string[]): Message[] {
 }
 
 /** Connects the command line to the swarm's broker. Virtual time passes only while it is connected. */
-function connect(swarm: VirtualSwarm): (line: string) => Promise<Outcome> {
+function connect(swarm: VirtualSwarm, set: readonly string[]): (line: string) => Promise<Outcome> {
   const { wallMs } = swarm.machine('r2').platform();
   let isConnected = false;
   lab.watch = (zones, _, options = {}): SwarmWatch => {
@@ -98,7 +97,7 @@ function connect(swarm: VirtualSwarm): (line: string) => Promise<Outcome> {
   return async (line) => {
     let outcome: Outcome | undefined;
     const args = [...line.split(' '), '-c', swarm.config.file, '--patience', '2min'];
-    void roostHere(args).then((result) => {
+    void roostHere([...args, ...set.flatMap((setting) => ['--set', setting])]).then((result) => {
       outcome = result;
     });
     while (!outcome) {
@@ -129,12 +128,20 @@ sampled(test).each(CASES)(
     const corridor = place === 'in a corridor';
     // The second pad is free, so that only the corridor keeps the next robot out.
     const [blocked, pads] = corridor ? ['way', ['p1', 'p2', 'way']] : ['p1', ['p1']];
-    const options = { batteries: [60, 60, 60], guard, corridor, pads: corridor ? 2 : 1 };
+    // Robots may guard a corridor, but not the pads behind it. A hub leaves its corridor to them.
+    const hasController = corridor && guard === 'controller';
+    const options = {
+      ...{ batteries: [60, 60, 60], corridor, pads: corridor ? 2 : 1 },
+      guard: corridor && guard === 'robots' ? 'controller' : guard,
+      set: hasController ? ['corridors=[{ id: way, guard: controller }]'] : [],
+    } as const;
     const expectedAlarms = ['robot-left-on-pad', 'no-majority'] as const;
     await withSwarm({ ...options, telemetry: true, expectedAlarms }, async (swarm) => {
       const operator = new Operator(swarm);
-      const roost = connect(swarm);
-      await swarm.startAll();
+      const roost = connect(swarm, options.set);
+      const members = [...swarm.members, ...(hasController ? ['way'] : [])];
+      const running = members.filter((id) => id !== 'r1');
+      for (const id of members) await swarm.start(id);
       await swarm.leads('r3');
       await operator.command('r1', 'charge');
       const deadPlace = place === 'on the contacts' ? 'docked' : 'approaching';
@@ -146,13 +153,11 @@ sampled(test).each(CASES)(
       /** Undoes whatever else would keep r2 out, and gives it time to get in. */
       const expectClosed = async (after: string, forMs = 2000): Promise<void> => {
         await swarm.run(200);
-        for (const id of swarm.members)
-          if (id !== 'r1' && operator.availability(id) === 'offline') await swarm.start(id);
-        await swarm.until('all are online', () =>
-          swarm.members.every((id) => id === 'r1' || operator.availability(id) === 'online'),
-        );
+        const isOnline = (id: string): boolean => operator.availability(id) === 'online';
+        for (const id of running) if (!isOnline(id)) await swarm.start(id);
+        await swarm.until('all are online', () => running.every(isOnline));
         for (const pad of pads)
-          if (swarm.members.includes(pad)) await operator.command(pad, 'resume');
+          if (members.includes(pad)) await operator.command(pad, 'resume');
           else for (const id of ['r2', 'r3']) await operator.command(id, 'resume', { pad });
         for (const id of ['r2', 'r3']) await operator.command(id, 'enable');
         await operator.command('r2', 'charge');
@@ -169,7 +174,7 @@ sampled(test).each(CASES)(
       await expectClosed('the commands', 4 * MINUTE_MS);
       expect((await roost(`release ${blocked}`)).stderr).toMatch(/stays closed.*--moved r1/);
 
-      for (const [id, verb, payload] of messages(swarm, pads)) {
+      for (const [id, verb, payload] of messages(running, pads)) {
         await operator.command(id, verb, payload);
         await expectClosed(`${verb} ${JSON.stringify(payload)} to ${id}`, 500);
       }
@@ -178,10 +183,7 @@ sampled(test).each(CASES)(
       expect(await roost(`release ${blocked} --moved r1`)).toMatchObject({ code: 0 });
       await swarm.until('r2 docks', () => swarm.status('r2').place === 'docked');
       await swarm.run(MINUTE_MS);
-      const alarms = swarm.members.flatMap((id) =>
-        id === 'r1' ? [] : (swarm.status(id).alarms ?? []),
-      );
-      expect(alarms).toEqual([]);
+      expect(running.flatMap((id) => swarm.status(id).alarms ?? [])).toEqual([]);
     });
   },
   5 * MINUTE_MS,

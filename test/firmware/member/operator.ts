@@ -66,5 +66,5 @@ export class Operator {
 }
 
 export function topicOf(id: string, leaf: string): string {
-  return `roost/virtual/${id.startsWith('p') ? 'pads' : 'robots'}/${id}/${leaf}`;
+  return `roost/virtual/${/^(p|way)/.test(id) ? 'pads' : 'robots'}/${id}/${leaf}`;
 }
