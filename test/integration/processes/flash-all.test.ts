@@ -54,7 +54,7 @@ beforeAll(async () => {
     join(scratch, 'swarm.yaml'),
     `swarm: orchard\nzone: main\nkey: { file: ./swarm.key }\nradio: { mqtt: "${mosquitto.url}" }\n` +
       `timing: ${STEPPED_TIMING}\ncharging: ${STEPPED_CHARGING}\n` +
-      `robots:\n${robots.join('')}pads:\n  - { id: p1, board: { virtual: {} } }\n`,
+      `robots:\n${robots.join('')}pads:\n  - { id: p1, board: { virtual: {} }, waitUntilClear: true }\n`,
   );
   writeNewSecret(join(scratch, 'swarm.key'), newKeyText());
   writeNewSecret(join(scratch, 'swarm.master'), newMasterText());
