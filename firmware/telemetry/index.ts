@@ -17,7 +17,7 @@ export {
 export { memberOrderText } from './member-order.ts';
 export type { ListenAddress } from './metrics.ts';
 export { OutputClient } from './output/client.ts';
-export { mustBeSigned } from './signed-commands.ts';
+export { mustBeSigned, type SignedName } from './signed-commands.ts';
 export { STATE_EXPIRY_MS, STATE_REFRESH_MS } from './state-publisher.ts';
 export { telemetryUrls } from './telemetry-url.ts';
 export {

@@ -11,6 +11,7 @@ import {
   withoutSecrets,
   writtenGuard,
 } from '../../../firmware/config/index.ts';
+import type { SignedName } from '../../../firmware/telemetry/index.ts';
 import { flowText } from '../../../tools/members/append-entry.ts';
 
 type Settings = Record<string, unknown>;
@@ -50,8 +51,8 @@ function withDefaults(zone: Settings, config: SwarmConfig): Settings {
 }
 
 /** A repair must be signed, whatever the file states. */
-export function signedNames({ signedCommands = [] }: SwarmConfig): string[] {
-  return [...new Set(['repair', ...signedCommands])];
+export function signedNames({ signedCommands = [] }: SwarmConfig): SignedName[] {
+  return [...new Set<SignedName>(['repair', ...signedCommands])];
 }
 
 /** Each setting, member and link gets one line, as in the file of `roost init`. */

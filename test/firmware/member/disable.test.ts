@@ -65,7 +65,7 @@ interface Floor {
   reach(robot: Rover, position: number): Promise<void>;
 }
 
-function onFloor(options: Partial<SwarmOptions>, scenario: (floor: Floor) => Promise<void>) {
+async function onFloor(options: Partial<SwarmOptions>, scenario: (floor: Floor) => Promise<void>) {
   const [r1, r2] = [new Rover(), new Rover()];
   const settings = {
     batteries: [60, 60],
@@ -81,7 +81,7 @@ function onFloor(options: Partial<SwarmOptions>, scenario: (floor: Floor) => Pro
       'no-majority',
     ] as const,
   };
-  return withSwarm({ ...settings, ...options }, async (swarm) => {
+  await withSwarm({ ...settings, ...options }, async (swarm) => {
     const operator = new Operator(swarm);
     await swarm.startAll();
     await swarm.run(5000);

@@ -149,10 +149,11 @@ test.concurrent.for([
   { timeout: 2 * STEP_LIMIT_MS },
   async ([guard, ...files], context) => {
     const lab = await openLab(context);
-    const [before, after] = files.map((ids) => ({
+    const linesOf = (ids: string) => ({
       robots: ids.split(' ').map((id, at) => ({ id, rank: at + 1 })),
       pads: [{ id: 'p1', guard }],
-    })) as [Lines, Lines];
+    });
+    const [before, after] = [linesOf(files[0]), linesOf(files[1])];
     const charge = async (file: Lines, ...options: string[]) => {
       const up = lab.up(file, ...options);
       await untilAllCharge(lab, file, up);

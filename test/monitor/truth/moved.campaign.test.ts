@@ -30,7 +30,7 @@ function start(site: string, events: readonly string[]): MonitoredRun {
   ];
   const text = [
     `${site}\nradio: wifi\ntiming: wifi\nspeed: 1\nfor: 20m`,
-    'waitUntilClear: true\npadSensors: false\npadRelays: false\nprogram: { sensors: [contacts] }',
+    'padSensors: false\npadRelays: false\nprogram: { sensors: [contacts] }',
     `script: [{ ${[...script, 'at: 320s, charge-robot: r2'].join(' }, { ')} }]`,
   ];
   return new MonitoredRun(parseScenario(text.join('\n'), 'moved.yaml'));

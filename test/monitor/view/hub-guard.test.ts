@@ -21,7 +21,7 @@ function doctor(swarm: VirtualSwarm, running = swarm.robots): string {
 }
 
 test('a robot’s state has no lease, from which earlier monitors infer a pad without a controller', () =>
-  withSwarm({ ...OPTIONS, waitUntilClear: true }, async (swarm) => {
+  withSwarm(OPTIONS, async (swarm) => {
     await swarm.startAll();
     await swarm.run(MINUTE_MS);
     expect(Object.keys(swarm.status('r1').pads[0]!)).not.toContain('lease');

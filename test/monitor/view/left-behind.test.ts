@@ -17,7 +17,6 @@ const RULES = {
   dockedLeaseMs: 10_000,
   gateway: null,
   repeaters: [],
-  waitUntilClear: ['p1'],
 };
 
 function left(robots: Record<string, string>): SentState {

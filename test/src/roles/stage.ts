@@ -2,6 +2,7 @@
 import type { Enter, Fence, Message, notesOf, Output } from '../../../src/protocol/index.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import type { PolicyName } from '../../../src/roles/charging/policy.ts';
+import type { Verb } from '../../../src/roles/member/orders.ts';
 import { PadController } from '../../../src/roles/pad/pad.ts';
 import { Robot } from '../../../src/roles/robot/robot.ts';
 import type { Role, RoleInput, RoleOutput } from '../../../src/roles/role.ts';
@@ -129,7 +130,7 @@ export class RobotActor extends RoleActor<Robot> {
     return this.step({ type: 'body', report: this.report });
   }
 
-  command(verb: 'charge' | 'cancel' | 'release' | 'hold' | 'park' | 'resume', ticket = 1): this {
+  command(verb: Verb, ticket = 1): this {
     return this.step({ type: 'command', verb, ticket });
   }
 
