@@ -6,7 +6,7 @@ import type { Context } from './context.ts';
 import { type Docking, isStray } from './durable.ts';
 import type { BlockedPads } from './message.ts';
 import { dockingIntervalMs, isSameEntry, type OccupancyRecord } from './occupancy-record.ts';
-import { isMember, isRobot, type MemberIndex, memberCount, type PadIndex } from './roster.ts';
+import { type MemberIndex, memberCount, type PadIndex, robotAt } from './roster.ts';
 
 export class Wake {
   /** The robots that it could be, each with its entry. That is null if it had its own already. */
@@ -27,8 +27,11 @@ export class Wake {
     const { context, pad } = this;
     const { roster, now } = context;
     this.answersDueMs = now + dockingIntervalMs(context, pad);
-    for (let robot = 0; robot < memberCount(roster); robot += 1)
-      if (isRobot(roster, robot) && isMember(roster, robot)) this.suspect(robot);
+    for (let robot = 0; robot < memberCount(roster); robot += 1) {
+      const entry = robotAt(roster, robot);
+      // Only a robot that has been removed and has lost its line is gone for good.
+      if (entry && !(entry.out && entry.unlisted)) this.suspect(robot);
+    }
   }
 
   private suspect(robot: MemberIndex): void {
