@@ -38,11 +38,13 @@ describe('keys', () => {
       administrator(swarm, 'rotate');
       await swarm.entries(1);
 
+      // If r4 were shut out during its own turn, the pad would stay closed.
+      const finishCharge = swarm.holdCharge('r1');
+      await swarm.line('r1 renews', ({ event, from }) => event === 'renew' && from === 'r1');
       // The highest rank, so that it leads when it is shut out.
       administrator(swarm, 'revoke', 'r4');
       const others = swarm.busyBut('r4');
       const revoked = swarm.mark();
-      await swarm.entries(1, others, revoked);
       // r4 is still running and sending.
       await swarm.line('r4 sends', ({ event, from }) => event === 'tx' && from === 'r4', revoked);
       for (const id of [...others, 'p1']) {
@@ -50,6 +52,8 @@ describe('keys', () => {
           event === 'drop' && from === id && (reason === 'revoked' || reason === 'unknown-key');
         await swarm.line(`${id} rejects r4`, drops, revoked);
       }
+      finishCharge();
+      await swarm.entries(1, others, revoked);
       expect(framesOf(swarm, 'r4', revoked, 'rx')).toEqual([]);
 
       // Whoever was given the new key comes back after kill -9; the revoked one does not.
