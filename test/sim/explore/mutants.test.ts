@@ -54,8 +54,8 @@ const FOUND_BY: readonly (readonly [string, string, string, number])[] = [
   ['added-robot-no-quarantine', 'hub-add-by-force', 'S1', 3],
   ['mandate-beside-former-lease', 'hub-repairs', 'S1', 3],
   ['returning-robot-drops-hub-guard', 'hub-return', 'S1', 4],
-  ['returning-robot-forgets-occupant', 'hub-return', 'S10', 4],
-  ['mandate-ignored', 'hub-holds', 'S6', 7],
+  ['returning-robot-forgets-occupant', 'hub-return', 'S10', 5],
+  ['mandate-ignored', 'hub-holds', 'S10', 6],
   ['late-mandate-overrides-recall', 'hub-holds', 'S6', 10],
   ['hold-confirmed-without-recall', 'hub-hold-waits', 'S6', 3],
 ];
