@@ -34,6 +34,17 @@ function makeSite(guard: (typeof GUARDS)[number]) {
   };
 }
 
+test('a robot stops working while it waits for a corridor', () => {
+  const { swarm, r1, body, run } = makeSite('controller');
+  const commands: string[] = [];
+  swarm.observers.push({ onDrive: (host, command) => host === r1 && commands.push(command.do) });
+  swarm.acceptorsOf(CORRIDOR)[0]!.crash('fault', false);
+  r1.command('charge');
+  run(EXPIRY_MS);
+  expect([phaseOf(r1), body.dockState]).toEqual(['approaching', 'away']);
+  expect(commands.at(-1)).toBe('stop');
+});
+
 describe.each(GUARDS)('a corridor with the guard %s', (guard) => {
   test.each(['pad', 'corridor'])('stays closed until one statement for the %s', (named) => {
     const site = makeSite(guard);

@@ -198,6 +198,8 @@ export class RobotMotion {
     this.deadline.cancel();
     this.mustRepeatStop = false;
     if (this.parts.route.admit(command)) this.send(command);
+    // A blocked corridor may keep the robot waiting, and it must not work until it is empty.
+    else if (command.do === 'approach') this.send({ do: 'stop' });
   }
 
   /** Sends a command that has waited for its corridors, or whose permit to make way has changed. */
