@@ -62,7 +62,7 @@ async function start(checkout: string, rig: Rig, style: Style) {
     const robot: Robot = new library.Robot(getClear);
     const open = (ports: OwnRobotPorts) =>
       (body = robot.createBody((say) => new code.OwnRobot(ports, say, 'no report yet')));
-    site = new Site(code, '0.5.0', [open]);
+    site = new Site(code, { since: '0.5.0' }, [open]);
     const { promise: ended, resolve } = Promise.withResolvers<'closed'>();
     // Each style closes away from the pad, where a member leaves the swarm immediately.
     return robot.joined({ ended, close: async () => resolve('closed') });
