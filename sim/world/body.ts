@@ -225,7 +225,7 @@ export class RobotBody implements SimulatedBody {
   setDefects(change: Partial<Defects>): void {
     this.defects = { ...this.defects, ...change };
     if ('pause' in change) this.model.setPower(this.takesCharge, this.owner.nowMs);
-    if (change.isJammed && this.currentDockState() === 'approaching') this.stopShortOfLane();
+    if (change.isJammed) this.stopShortOfLane();
     const { navigationLoss: loss } = this.defects;
     this.lostNavigation = loss && (this.lostNavigation ?? new LostNavigation(loss));
     if ((this.isHeld || change.navigationLoss) && !this.isHalted) this.steer();
@@ -237,7 +237,8 @@ export class RobotBody implements SimulatedBody {
   /** A body that stops before the lane is in no robot's way, so its true state is `away`. */
   private stopShortOfLane(): void {
     const { nowMs } = this.owner;
-    if (!this.model.hasReachedLane(nowMs)) this.model.command({ do: 'leave' }, nowMs);
+    const isShort = this.currentDockState() === 'approaching' && !this.model.hasReachedLane(nowMs);
+    if (isShort) this.model.command({ do: 'leave' }, nowMs);
   }
 
   /** Switches the power of the contacts under the body. By default, only its charger has changed. */
@@ -298,9 +299,11 @@ export class RobotBody implements SimulatedBody {
     this.drive(command);
   }
 
-  /** Tells the observers of a command that a program carries out with its own moves. */
+  /** Notes a command that a program carries out with its own moves. */
   announce(command: BodyCommand): void {
     this.listener?.onDrive(command);
+    // A robot that a person has put down may set out again just before their statement stops it.
+    if (command.do === 'stop' && command.moved) this.stopShortOfLane();
   }
 
   drive(command: BodyCommand): void {
