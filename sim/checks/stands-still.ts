@@ -8,6 +8,7 @@ import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
+import { waitsForCorridor } from './corridors.ts';
 import { isResponsive } from './mutual-exclusion.ts';
 
 /** What one incarnation has been told. */
@@ -97,7 +98,9 @@ export class StandsStill implements Check {
         'S9',
         `${host.name} was commanded to ${command ?? 'work'}, although ${cause}`,
       );
-    if ((command ?? 'work') === 'work' && hasLasted(parkedAtMs)) fail('it was parked');
+    // A robot that has started on a pad gets no command until it has its corridors.
+    const works = command === null ? !waitsForCorridor(this.swarm, host, null) : command === 'work';
+    if (works && hasLasted(parkedAtMs)) fail('it was parked');
     if (mayDoubt || !hasLasted(pluggedAtMs)) return;
     known.mayDoubt = this.isChargerTooSlow(host, pluggedAtMs);
     if (known.mayDoubt) this.swarm.countException('slow-charger');
