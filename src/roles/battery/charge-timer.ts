@@ -78,6 +78,10 @@ export class ChargeTimer {
     return this.flowedAtMs - this.plateau.atMs;
   }
 
+  notePause(isPaused: boolean): void {
+    this.isPaused = isPaused;
+  }
+
   update({ level, charging, offset }: Sample, nowMs: number): void {
     this.offset = offset;
     const hasStopped = !this.flows && nowMs >= this.stopsAtMs;

@@ -63,7 +63,7 @@ export class ChargeWatch {
       noise: estimator.gauge.noise + (estimator.cycle.timer?.mayBeRecovery ? SUDDEN : 0),
     });
     this.visit = { ...this.visit, ...visit };
-    if (estimator.cycle.timer) estimator.cycle.timer.isPaused = visit.isPaused;
+    estimator.cycle.timer?.notePause(visit.isPaused);
     if (this.slip && visit.hasGained) {
       this.isKnownToPause = !!this.slip.isFutile;
       this.slip = null;
