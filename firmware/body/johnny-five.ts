@@ -7,12 +7,11 @@ import { basename } from 'node:path';
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
 import { MODELS } from '../../hardware/board/pins.ts';
 import type { Connection } from '../../hardware/link/connection.ts';
-import { listedRobots, memberId } from '../../src/protocol/index.ts';
-import { configError } from '../config/config-error.ts';
+import { listedRobots } from '../../src/protocol/index.ts';
 import { isShippedBoard } from '../config/default-boards.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
 import { shownPath } from '../config/shown-path.ts';
-import { isWired, type SwarmConfig, type WiredBoardConfig } from '../config/swarm-config.ts';
+import type { SwarmConfig, WiredBoardConfig } from '../config/swarm-config.ts';
 import { BoardError } from '../platform/board-error.ts';
 import { type BodyContext, portsOf, usablePads } from './context.ts';
 import type { BodyKind } from './kind.ts';
@@ -78,6 +77,7 @@ export const johnnyFiveBody: BodyKind<WiredBoardConfig> = {
     const wiring = { file, board: board! };
     return kind === 'gpio' ? { kind, ...wiring } : { kind, port: port!, ...wiring };
   },
+  hazard: (config, id) => (sharesPad(config, id) ? SHARED_PAD : null),
   describe(config) {
     const { file, board } = config;
     const wiring = isShippedBoard(file) ? `default wiring (${basename(file)})` : shownPath(file);
@@ -89,7 +89,6 @@ export const johnnyFiveBody: BodyKind<WiredBoardConfig> = {
     board.kind === 'gpio' ? { path: GPIO_DEVICE } : { path: board.port, standIn: 'board' },
   ],
   async openRobot(board, context, onReport) {
-    requireOwnPad(context.config, memberId(context.config.roster, context.self));
     const connection = await connectionOf(board, context);
     context.onBoard?.(false);
     const { openRobotBody } = await import('../../hardware/robot-body.ts');
@@ -105,13 +104,14 @@ export const johnnyFiveBody: BodyKind<WiredBoardConfig> = {
   },
 };
 
-export const OWN_PAD_FIX =
-  'give each shuttle a pad that no other robot uses, as in pads: [p1], or use a program that leaves the lane, as with roost init --board johnny-five';
+const SHARED_PAD = {
+  what: 'a shuttle cannot steer around another robot that uses its pad',
+  fix: 'give each shuttle a pad that no other robot uses, as in pads: [p1], or use a program that leaves the lane, as with roost init --board johnny-five',
+};
 
 /** A shuttle only drives forward and back, so it never leaves the way to its pad to another robot. */
-export function isSharingShuttle(config: SwarmConfig, id: string): boolean {
+function sharesPad(config: SwarmConfig, id: string): boolean {
   const { boards, roster } = config;
-  if (!isWired(boards.get(id)!)) return false;
   const own = usablePads(config, id);
   return listedRobots(roster).some(
     (other) =>
@@ -119,13 +119,6 @@ export function isSharingShuttle(config: SwarmConfig, id: string): boolean {
       boards.get(other.id)?.kind !== 'virtual' &&
       usablePads(config, other.id).some((pad) => own.includes(pad)),
   );
-}
-
-/** Throws ConfigError. The file itself stays valid, so that its other members and the tools run. */
-export function requireOwnPad(config: SwarmConfig, robot: string): void {
-  if (!isSharingShuttle(config, robot)) return;
-  const what = `${robot} cannot steer, so it would collide with another robot that uses its pad`;
-  throw configError(shownPath(config.file), what, OWN_PAD_FIX);
 }
 
 /**

@@ -51,6 +51,8 @@ export interface BodyKind<Config extends BoardConfig = BoardConfig, Written = un
   resolve(entry: Written, context: ResolveContext): Config;
   /** Valid settings that are probably mistakes. */
   warnings?(config: SwarmConfig): Finding[];
+  /** Why this robot must neither start nor be flashed, or null. */
+  hazard?(config: SwarmConfig, id: string): Pick<Finding, 'what' | 'fix'> | null;
 
   /** One line for `roost check`. */
   describe(board: Config): string;

@@ -3,9 +3,12 @@
  * so the packages of other drivers need not be installed.
  */
 
-import { isRobot } from '../../src/protocol/index.ts';
+import { isRobot, memberId } from '../../src/protocol/index.ts';
 import type { BodyReport, PadReport, RoleInput } from '../../src/roles/index.ts';
 import type { Body, PadBody } from '../../src/runtime/ports.ts';
+import { configError } from '../config/config-error.ts';
+import { shownPath } from '../config/shown-path.ts';
+import type { SwarmConfig } from '../config/swarm-config.ts';
 import type { MonotonicClock } from '../platform/clock.ts';
 import { bodyOf } from './bodies.ts';
 import { type BodyContext, boardOf } from './context.ts';
@@ -31,11 +34,20 @@ export function openBody(
   return openRobot(context, (report) => feed({ type: 'body', report }));
 }
 
+/** Throws ConfigError. The file itself stays valid, so that its other members and the tools run. */
+export function requireNoHazard(config: SwarmConfig, id: string): void {
+  const hazard = bodyOf(config.boards.get(id)!).hazard?.(config, id);
+  if (!hazard) return;
+  const what = `${id} will not start, because ${hazard.what}`;
+  throw configError(shownPath(config.file), what, hazard.fix);
+}
+
 /** Rejects with BoardError if this machine lacks what the board needs. */
-export function openRobot(
+export async function openRobot(
   context: BodyContext,
   onReport: (report: BodyReport) => void,
 ): Promise<Body> {
+  requireNoHazard(context.config, memberId(context.config.roster, context.self));
   const board = boardOf(context);
   // The schema offers a robot only the bodies that have `openRobot`.
   return bodyOf(board).openRobot!(board, context, onReport);

@@ -1,6 +1,8 @@
 /** The body `board: { ros2: URL }`: Nav2 drives the robot, through rosbridge. */
 
+import { isDeepStrictEqual } from 'node:util';
 import { CLEARANCE_METERS, defaultRos2LeaveMs } from '../../hardware/ros2/board.ts';
+import { exampleDockPose } from '../../hardware/ros2/example-poses.ts';
 import { listedRobots, memberId } from '../../src/protocol/index.ts';
 import { robotCharging } from '../config/defaults.ts';
 import type { Finding } from '../config/finding.ts';
@@ -142,6 +144,18 @@ export const ros2Body: BodyKind<Ros2BoardConfig, EntryOf<typeof schema> & { leav
     );
   },
   warnings: sharedWaitingPoses,
+  hazard(config, id) {
+    const { dockPoses = {} } = config.boards.get(id) as Ros2BoardConfig;
+    const examples = config.roster.pads.filter((pad, index) =>
+      isDeepStrictEqual(dockPoses[pad.id], exampleDockPose(index)),
+    );
+    const pad = examples.find((one) => usablePads(config, id).includes(one.id))?.id;
+    if (pad === undefined) return null;
+    return {
+      what: `the dock pose of ${pad} is an example of roost init`,
+      fix: `run roost bench ROBOT --record ${pad}, or if the dock is exactly there, change its x to 0.001`,
+    };
+  },
   defaultLeaveMs: (entry) => defaultRos2LeaveMs('waitingPose' in entry),
   resolve: (entry, { withId }) => ({
     kind: 'ros2',

@@ -1,8 +1,9 @@
 /** Warnings about boards that are valid but risky, for `roost check`. */
 
-import { bodyOf, isSharingShuttle, OWN_PAD_FIX } from '../../firmware/body/index.ts';
+import { bodyOf } from '../../firmware/body/index.ts';
 import { isWired, type SwarmConfig } from '../../firmware/config/index.ts';
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
+import { listedRobots } from '../../src/protocol/index.ts';
 
 export function boardWarnings(config: SwarmConfig): string[] {
   const { boards } = config;
@@ -18,11 +19,7 @@ export function boardWarnings(config: SwarmConfig): string[] {
       members.length > 1 ? [samePort(port, namesOf(members))] : [],
     ),
     ...new Set([...boards.values()].flatMap((board) => bodyOf(board).localWarnings?.(board) ?? [])),
-    ...about(
-      real,
-      ({ id, board }) => 'drive' in board && isSharingShuttle(config, id),
-      willNotStart,
-    ),
+    ...hazards(config),
     ...about(real, hasNoStop, runsOn),
     ...about(real, hasBlindRelay, weldedUnseen),
   ];
@@ -50,8 +47,14 @@ function samePort(port: string, names: string): string {
   );
 }
 
-function willNotStart(names: string): string {
-  return `${names} will not start, because a shuttle cannot steer around another robot that uses its pad; ${OWN_PAD_FIX}`;
+function hazards(config: SwarmConfig): string[] {
+  const found = listedRobots(config.roster).flatMap(({ id }) => {
+    const hazard = bodyOf(config.boards.get(id)!).hazard?.(config, id);
+    return hazard ? [{ id, text: `${hazard.what}; ${hazard.fix}` }] : [];
+  });
+  return [...Map.groupBy(found, ({ text }) => text)].map(
+    ([text, robots]) => `${namesOf(robots)} will not start, because ${text}`,
+  );
 }
 
 function hasNoStop({ board }: Member): boolean {

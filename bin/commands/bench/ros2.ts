@@ -1,13 +1,11 @@
 /** `roost bench --check` for a ROS 2 robot. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isDeepStrictEqual } from 'node:util';
 import { openPadMemory, openRobot, usablePads } from '../../../firmware/body/index.ts';
 import { findMember, shownPath } from '../../../firmware/config/index.ts';
 import { monotonicClock } from '../../../firmware/index.ts';
 import type { Ros2Board } from '../../../hardware/ros2/board.ts';
 import type { BodyReport } from '../../../src/roles/index.ts';
-import { exampleDockPose } from '../../../tools/bench/record/example-poses.ts';
 import { checkRos2Robot } from '../../../tools/bench/trial/ros2-check.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say as notify } from '../../terminal/say.ts';
@@ -51,8 +49,6 @@ export async function benchRos2(options: TestContext): Promise<CheckResult> {
   const usesDatabase = Object.hasOwn(board.docks, padId!);
   const record = `roost bench ${id} --record ${padId}${onFile(shownPath(config.file))}`;
   const recordCommand = usesDatabase ? null : withInvokedCommand(record);
-  if (isDeepStrictEqual(board.dockPoses?.[padId!], exampleDockPose(pad)))
-    notify(`warning: ${padId} has the example pose of roost init; to replace it, run ${record}`);
   const takeTurn = (): Promise<void> => turns.take([padId!]);
   turns.onLost(() => body.command({ do: 'leave' }));
   const verdict = await checkRos2Robot({ body, pad, clock, sleep, say, recordCommand, takeTurn });

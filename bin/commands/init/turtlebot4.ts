@@ -3,8 +3,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { sshDestination } from '../../../firmware/config/index.ts';
+import { exampleDockPose, exampleWaitingPose } from '../../../hardware/ros2/example-poses.ts';
 import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/index.ts';
-import { exampleDockPose, exampleWaitingPose } from '../../../tools/bench/record/example-poses.ts';
 import { flowText } from '../../../tools/members/append-entry.ts';
 import { onFile, quoted } from '../../terminal/shell.ts';
 import { exampleFile } from './example-file.ts';
@@ -65,7 +65,7 @@ function recordingSteps(config: string): string[] {
   ];
 }
 
-/** The poses are recorded before flashing, because a flashed robot would drive to the examples. */
+/** The poses are recorded before flashing, because flash refuses the examples. */
 export function turtlebotHubSteps(swarmFile: string, ssh: string): string[] {
   const login = quoted(sshDestination(ssh.replaceAll('%id', 'r1')));
   return [

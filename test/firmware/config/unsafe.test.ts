@@ -3,6 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { turtlebotEntry } from '../../../bin/commands/init/turtlebot4.ts';
 import { openRobot } from '../../../firmware/body/index.ts';
 import { ConfigError } from '../../../firmware/config/config-error.ts';
 import { loadSwarm, writeNewKey } from '../../../firmware/config/index.ts';
@@ -15,6 +16,7 @@ import { withLines } from './complaint.ts';
 const folder = scratchFolder();
 const empty = scratchFolder();
 const file = join(folder, 'swarm.yaml');
+const flash = (id: string) => () => etcFilesOf({ config: file, set: [], id, env: {} });
 
 function refusedPaths(load: () => unknown): string[] {
   try {
@@ -75,7 +77,6 @@ describe('a level between 0 and 1', () => {
 
 describe('a shuttle that shares its pad', () => {
   const SHUTTLE = '{ johnny-five: firmata, port: ./%id.port }';
-  const flash = (id: string) => () => etcFilesOf({ config: file, set: [], id, env: {} });
 
   test.each([
     ['other shuttles', 'r1', `[{ ids: r1..3, board: ${SHUTTLE} }]`],
@@ -91,5 +92,37 @@ describe('a shuttle that shares its pad', () => {
     await expect(openRobot(context, () => {})).rejects.toThrow(/cannot steer/);
     expect(flash(id)).toThrow(/cannot steer/);
     expect(flash('p1')).not.toThrow();
+  });
+});
+
+describe('a ROS 2 robot with the dock poses of init', () => {
+  function write(name: string, entry: string): void {
+    writeNewKey(join(folder, name));
+    const pads = 'pads: [{ ids: p1..2, board: virtual }]';
+    const lines = { key: `key: { file: ./${name} }`, robots: `robots:\n${entry}`, pads };
+    expect(refusedWith(lines)).toEqual([]);
+  }
+  const ENTRY = turtlebotEntry(1, 2);
+  const WITH_P1 = ENTRY.replace('p1: { x: 0,', 'p1: { x: 0.001,');
+
+  test.each([
+    ['p1', ENTRY],
+    ['p2', WITH_P1],
+  ])('neither starts nor is flashed until %s is recorded', async (pad, entry) => {
+    write(`${pad}.key`, entry);
+    expect(flash('r1')).toThrow(`--record ${pad}`);
+    expect(flash('p1')).not.toThrow();
+    const config = loadSwarm(file, { env: {} });
+    const onBoard = () => expect.unreachable('the driver was opened');
+    const context = { config, self: 0, clock: { nowMs: () => 0 }, onNotice: () => {}, onBoard };
+    await expect(openRobot(context, () => {})).rejects.toThrow(`--record ${pad}`);
+  });
+
+  test.each([
+    ['has recorded both', WITH_P1.replace('p2: { x: 0,', 'p2: { x: 3,')],
+    ['uses only the recorded one', `${WITH_P1}\n    pads: [p1]`],
+  ])('is flashed if it %s', (name, entry) => {
+    write(`${name.length}.key`, entry);
+    expect(flash('r1')).not.toThrow();
   });
 });

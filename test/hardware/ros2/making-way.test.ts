@@ -1,8 +1,8 @@
 // A resting robot drives to its waiting pose, judged by its true position.
 
 import { describe, expect, test } from 'vitest';
+import { exampleWaitingPose } from '../../../hardware/ros2/example-poses.ts';
 import { metersBetween, type Point } from '../../../hardware/ros2/nav2.ts';
-import { exampleWaitingPose } from '../../../tools/bench/record/example-poses.ts';
 import { sampled } from '../../support/campaign.ts';
 import type { Nav2Robot } from './nav2-robot.ts';
 import { shareDock } from './shared-dock.ts';

@@ -19,7 +19,7 @@ const BOARDS = {
   program: '{ program: [./drive] }',
   socket: '{ socket: ./r1.sock }',
   library: 'own',
-  ros2: `{ ros2: "ws://127.0.0.1:${await freePort()}", leaveMs: 900, dockPoses: { p1: { x: 0, y: 0, yaw: 0 } }, waitingPose: { x: 5, y: 5, yaw: 0 } }`,
+  ros2: `{ ros2: "ws://127.0.0.1:${await freePort()}", leaveMs: 900, dockPoses: { p1: { x: 1, y: 0, yaw: 0 } }, waitingPose: { x: 5, y: 5, yaw: 0 } }`,
   wired: `{ johnny-five: firmata, port: ${scratch}/unplugged }`,
 } as const;
 

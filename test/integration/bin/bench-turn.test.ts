@@ -125,7 +125,7 @@ describe.concurrent('while r2 charges', () => {
     const server = await serveRobot(robot, port);
     context.onTestFinished(() => server.close().then(() => robot.end()));
     const poses =
-      'dockPoses: { p1: { x: 0, y: 0, yaw: 0 } }, waitingPose: { x: -1.5, y: 1, yaw: 0 }';
+      'dockPoses: { p1: { x: 0.001, y: 0, yaw: 0 } }, waitingPose: { x: -1.5, y: 1, yaw: 0 }';
     const yard = await withoutR1(context, {
       board: `{ ros2: "ws://127.0.0.1:${port}", leaveMs: 60000, ${poses} }`,
     });

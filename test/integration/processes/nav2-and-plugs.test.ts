@@ -8,8 +8,8 @@ import { expect, test } from 'vitest';
 import { writeNewKey } from '../../../firmware/config/key.ts';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
 import { clockTimer } from '../../../firmware/platform/timer.ts';
+import { exampleWaitingPose } from '../../../hardware/ros2/example-poses.ts';
 import { metersBetween } from '../../../hardware/ros2/nav2.ts';
-import { exampleWaitingPose } from '../../../tools/bench/record/example-poses.ts';
 import { ROOST, roost } from '../../bin/run-roost.ts';
 import { type PlugDouble, Shelly, Tasmota } from '../../hardware/plug/plug-double.ts';
 import { Nav2Robot } from '../../hardware/ros2/nav2-robot.ts';
@@ -195,7 +195,9 @@ async function withTurtleBots(
 ): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'roost-turtlebot-'));
   await roost(['init', folder, '--board', 'turtlebot4', '--robots', '2']);
-  const yaml = readFileSync(join(folder, 'swarm.yaml'), 'utf8');
+  const written = readFileSync(join(folder, 'swarm.yaml'), 'utf8');
+  // The dock of these robots is exactly at the example pose.
+  const yaml = written.replaceAll('p1: { x: 0,', 'p1: { x: 0.001,');
   rmSync(folder, { recursive: true });
   await withSwarm(yaml, async (stage) => {
     const robots: [TurtleBot4, TurtleBot4] = [

@@ -7,7 +7,7 @@
  */
 
 import { createHash } from 'node:crypto';
-import { bodyOf, requireOwnPad } from '../../../firmware/body/index.ts';
+import { bodyOf, requireNoHazard } from '../../../firmware/body/index.ts';
 import { parseBrokerUrl } from '../../../firmware/config/choices.ts';
 import {
   applySettings,
@@ -104,7 +104,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
   const { files, text, changes } = stays.length === 1 ? stays[0]!.named : mergeZones(stays);
   const configs = stays.map((stay) => stay.config);
   if (role === 'robot' && !request.isInspection)
-    for (const one of configs) requireOwnPad(one, memberId(one.roster, memberToFlash(one, id)));
+    for (const one of configs) requireNoHazard(one, memberId(one.roster, memberToFlash(one, id)));
   const hasPassword = configs
     .flatMap((one) => [...brokerUrlsOf(one), ...boardUrls(one)])
     .map((url) => parseBrokerUrl(url))

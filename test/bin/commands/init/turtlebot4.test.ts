@@ -8,6 +8,8 @@ import { loadSwarm } from '../../../../firmware/config/load.ts';
 import { warningsOf } from '../../../../tools/doctor/checked-swarm.ts';
 import { roost } from '../../run-roost.ts';
 
+const EXAMPLE_POSE = expect.stringMatching(/^r1 and r2 will not start.* --record p1/);
+
 async function init(...options: string[]) {
   const cwd = mkdtempSync(join(tmpdir(), 'roost-init-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
@@ -21,7 +23,7 @@ test('the file has a pose for each pad, and levels above the power-off at 12 %',
   const { config, stdout } = await init('--pads', '2');
   expect(config.boards.get('r2')).toMatchObject({ kind: 'ros2', dockPoses: { p1: {}, p2: {} } });
   expect(config.charging).toMatchObject({ emptyAt: 12, criticalBelow: 20 });
-  expect(warningsOf(config)).toEqual([]);
+  expect(warningsOf(config)).toEqual([EXAMPLE_POSE]);
   expect(stdout).toContain('roost pad p1');
 });
 
@@ -40,6 +42,7 @@ test('with a hub, the poses are recorded through a tunnel before flashing', () =
 
 test('init and check recommend a controller if two robots guard the pad', async () => {
   const { config, stderr } = await init('--guard', 'robots');
-  expect(warningsOf(config)).toEqual([expect.stringContaining('guard: controller')]);
-  expect(stderr).toContain(warningsOf(config)[0]);
+  expect(warningsOf(config)).toHaveLength(2);
+  const warning = warningsOf(config).find((one) => one.includes('guard: controller'));
+  expect(stderr).toContain(warning);
 });

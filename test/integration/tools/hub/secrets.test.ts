@@ -41,6 +41,8 @@ test.each([
 ])('init --hub with %s writes files that can be flashed without a warning', async (options) => {
   const lab = await init(...HUB, ...options.split(' '));
   expect(lab.code, lab.stderr).toBe(0);
+  // A TurtleBot 4 is flashed only after its dock pose has been recorded.
+  lab.edit(/p1: \{ x: 0,/g, 'p1: { x: 4,');
   const [config] = loadZones(lab.file);
   expect(config!.warnings).toBeUndefined();
   expect(['r2', config!.hub!].flatMap((id) => lab.etc(id).warnings)).toEqual([]);

@@ -1,6 +1,6 @@
 /** The poses that `roost init` writes, and that a recording may replace for every robot. */
 
-import type { Pose } from '../../../hardware/ros2/board.ts';
+import type { Pose } from './board.ts';
 
 export function exampleDockPose(padIndex: number): Pose {
   return { x: 0, y: 2 * padIndex, yaw: 0 };
