@@ -1,14 +1,14 @@
 /**
  * The file ID.pad: one byte, 1 while the robot may be on a pad and 0 once it is clear. A ROS 2
- * robot also saves 2 and 3, and a program's robot 4 after a person has moved it. A file in any other condition counts as 1, because a wrong 0 would let
- * a second robot onto the pad.
+ * robot also saves 2, 3 and 5, and a program's robot 4 after a person has moved it. A file in any
+ * other condition counts as 1, because a wrong 0 would let a second robot onto the pad.
  */
 
 import { lstatSync, statSync } from 'node:fs';
 import type { FileStore } from './file-store.ts';
 import { keepDamaged } from './unreadable.ts';
 
-const HIGHEST_VALUE = 4;
+const HIGHEST_VALUE = 5;
 
 /** The byte, or null if there is no file. Replaces an unusable file, and warns about it. */
 export function loadPadFile(store: FileStore, warn: (message: string) => void): Uint8Array | null {

@@ -12,7 +12,7 @@ export type Evidence =
   | 'slipped'
   /** The robot is charging, and nothing contradicts a dock. */
   | 'charging'
-  /** The robot is charging, and the pose that would tell a dock from a cable may still arrive. */
+  /** The robot is charging, and has no pose that would tell a dock from a cable. */
   | 'unlocated'
   /** The robot is charging away from every dock. */
   | 'cable'
@@ -39,8 +39,6 @@ const NEW_POSE_METERS = 0.2;
 const CONFIRM_MS = 900;
 /** The dock status may lag this far behind the result of a goal. */
 const STATUS_LAG_MS = 3000;
-/** A robot that does not use AMCL never reports a pose, and must not block its dock forever. */
-const POSE_WAIT_MS = 60_000;
 
 interface DockDistance {
   readonly pad: string;
@@ -60,8 +58,6 @@ export class Locator {
   private readonly offDock: OffDockSource;
   private readonly chargeDetector = new ChargeDetector();
   private charge: 'unread' | 'no' | 'started' | 'steady' = 'unread';
-  private firstReadingMs: number | null = null;
-  private awaitsPose = true;
   private status: { value: 'docked' | 'slipped' | null; fromMs: number } | null = null;
   private confirmed: 'docked' | 'slipped' | null = null;
   private ignoreStatusUntilMs = Number.NEGATIVE_INFINITY;
@@ -144,8 +140,6 @@ export class Locator {
 
   noteBattery(reading: BatteryReading, nowMs: number): void {
     this.charge = this.chargeDetector.update(reading, nowMs);
-    this.firstReadingMs ??= nowMs;
-    this.awaitsPose = nowMs < this.firstReadingMs + POSE_WAIT_MS;
     this.sinceDocking.hasStoppedCharging ||= reading.charging !== true;
   }
 
@@ -216,7 +210,7 @@ export class Locator {
     if (detectDocking ?? this.pad !== null) return this.isChargeSteady ? 'docked' : 'charging';
     if (dockPoses === undefined) return 'charging';
     if (this.isOffDock(meters)) return 'cable';
-    return meters === undefined && this.awaitsPose ? 'unlocated' : 'charging';
+    return meters === undefined ? 'unlocated' : 'charging';
   }
 
   private isOffDock(meters = 0): boolean {

@@ -32,9 +32,10 @@ import type { Way } from './way.ts';
 
 /**
  * Where the robot is relative to the docks. `staging`: outside, but in the next robot's way.
- * `perhaps`: it may be partly in a dock. `unknown`: nothing was ever saved.
+ * `perhaps`: it may be partly in a dock. `unknown`: nothing was ever saved. `unlocated`: it has
+ * charged since then without a pose, in a dock or on a cable. A full battery ends the charge on both.
  */
-export type Zone = 'unknown' | 'clear' | 'staging' | 'perhaps' | 'inside';
+export type Zone = 'unknown' | 'clear' | 'staging' | 'perhaps' | 'inside' | 'unlocated';
 
 export type Request =
   | { readonly do: 'drive'; readonly drive: Drive }
@@ -85,12 +86,13 @@ const FAILURE_PAUSE_MS = 2000;
 const ON_CABLE =
   'the robot is charging away from every dock, so Roost does not drive it: unplug its cable, or correct its localization or dockPoses';
 const UNLOCATED =
-  'the robot is charging, but has no amcl_pose, so Roost assumes within a minute that it is docked: if it is on a cable, unplug it or set its initial pose';
+  'the robot has charged without an amcl_pose, so it may be docked or on a cable: set its initial pose, or move it away from the docks and state that with roost release PAD --moved ROBOT';
 
 /** Where a robot without saved state is. Otherwise, an undocking has to show it. */
 const FIRST_ZONES: Partial<Record<Evidence, Zone>> = {
   docked: 'inside',
   charging: 'inside',
+  unlocated: 'unlocated',
   'at-dock': 'perhaps',
   slipped: 'clear',
   outside: 'clear',
@@ -98,6 +100,7 @@ const FIRST_ZONES: Partial<Record<Evidence, Zone>> = {
   cable: 'clear',
 };
 
+const CHARGES: readonly Evidence[] = ['docked', 'charging', 'unlocated'];
 const OPEN_CONTACTS: readonly Evidence[] = ['slipped', 'at-dock', 'outside', 'discharging'];
 
 export class Nav2Motion {
@@ -181,9 +184,10 @@ export class Nav2Motion {
   }
 
   get alarm(): Alarm | null {
-    const { evidence, isChargeSteady, servers } = this.robot();
-    if (this.mayBeOnCable && isChargeSteady)
-      return withCode('charging-off-dock', evidence === 'cable' ? ON_CABLE : UNLOCATED);
+    const { isChargeSteady, servers } = this.robot();
+    if (this.zone === 'unlocated')
+      return servers.outage ?? withCode('charging-off-dock', UNLOCATED);
+    if (this.mayBeOnCable && isChargeSteady) return withCode('charging-off-dock', ON_CABLE);
     return (
       servers.outage ??
       withCode('undocking-failed', this.leavingAlarm) ??
@@ -319,7 +323,7 @@ export class Nav2Motion {
     this.planWay(robot);
     const request = this.goal && this.supervise(this.goal, nowMs, robot);
     if (request !== null) return request;
-    if (this.goal !== null || !robot.isReady || this.mayBeOnCable) return this.remember();
+    if (this.goal !== null || !robot.isReady || robot.evidence === 'cable') return this.remember();
     if (this.wish === 'clear' && this.mustCancelDockings) {
       this.mustCancelDockings = false;
       return { do: 'cancel-all', scope: 'docking' };
@@ -343,9 +347,7 @@ export class Nav2Motion {
   private get hasContact(): boolean {
     const { isSensing, contact, evidence } = this.robot();
     if (!isSensing) return false;
-    return (
-      contact ?? (evidence === 'docked' || (evidence === 'charging' && this.zone === 'inside'))
-    );
+    return contact ?? (this.zone === 'inside' ? CHARGES.includes(evidence) : evidence === 'docked');
   }
 
   /** The robot is on the contacts, and could not return to them. */
@@ -355,7 +357,7 @@ export class Nav2Motion {
       return false;
     // The last dock status of a base that has stopped may be outdated.
     if (contact !== null) return contact && (servers.canDock || this.isAtDockedPose);
-    return this.isAtDockedPose || evidence === 'docked' || evidence === 'charging';
+    return this.isAtDockedPose || CHARGES.includes(evidence);
   }
 
   /** The pad on which a base could dock without Nav2, perhaps after turning around. */
@@ -381,13 +383,13 @@ export class Nav2Motion {
     const { evidence } = this.robot();
     // A docking may reach the contacts before the pose shows it.
     if (this.goal?.drive === 'dock' && this.zone !== 'clear') return false;
-    return evidence === 'cable' || (evidence === 'unlocated' && this.zone === 'unknown');
+    return evidence === 'cable' || this.zone === 'unlocated';
   }
 
   /** Corrects the remembered position with what the robot reports. */
   private locate({ evidence, isChargeSteady, contact, seesDock, isReady }: RobotState): void {
-    if (this.zone === 'unknown' && this.goal === null) {
-      this.zone = FIRST_ZONES[evidence] ?? 'unknown';
+    if ((this.zone === 'unknown' || this.zone === 'unlocated') && this.goal === null) {
+      this.zone = FIRST_ZONES[evidence] ?? this.zone;
       this.isAtDockedPose = this.zone === 'inside' || this.zone === 'perhaps';
     }
     const isOutside = this.zone === 'clear' || this.zone === 'staging';
@@ -478,6 +480,8 @@ export class Nav2Motion {
       this.mustCheckNavigation = false;
       return { do: 'check-navigation' };
     }
+    // Checked last, because a Nav2 that is down explains the missing pose.
+    if (this.zone === 'unlocated') return null;
     // A base does not report how far it has come.
     if (drive === 'dock' && docking === CREATE3) this.zone = 'perhaps';
     this.goal = new ActiveGoal(drive, this.board, robot, nowMs);

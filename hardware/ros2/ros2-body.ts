@@ -75,8 +75,8 @@ const RESUBSCRIBE_EVERY_MS = 15_000;
 const BATTERY_SILENT_MS = 90_000;
 /** Time for Nav2 to stop the robot when this process ends. */
 const STOP_MS = 1000;
-/** The saved byte is the index. Other readers take every value but 0 as "in a dock". */
-export const SAVED_ZONES = ['clear', 'perhaps', 'inside', 'staging'] as const;
+/** The saved byte is the index. A program's robot takes 0 and 4 as "not in a dock". */
+export const SAVED_ZONES = ['clear', 'perhaps', 'inside', 'staging', null, 'unlocated'] as const;
 const BATTERY_STATE = 'sensor_msgs/msg/BatteryState';
 /** The robot's pose on its map, from Nav2's localization. */
 const POSE = { topic: 'amcl_pose', type: 'geometry_msgs/msg/PoseWithCovarianceStamped' } as const;

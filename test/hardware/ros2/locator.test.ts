@@ -106,7 +106,7 @@ describe('a robot on a cable', () => {
     const prepare = (robot: Nav2Robot) => plugIn(Object.assign(robot, { isLocalized: false }));
     const on = await openStage({ ...options, remembered: null, prepare });
     on.body.command({ do: 'leave' });
-    await on.pass(20_000);
+    await on.pass(600_000);
     expect(on.body.report()).toMatchObject({ place: 'leaving', alarmCode: 'charging-off-dock' });
     on.robot.isLocalized = true;
     on.robot.moveTo(FAR);
@@ -114,12 +114,35 @@ describe('a robot on a cable', () => {
     expect(actions(on)).toEqual([]);
   });
 
-  test('is not assumed for long if the robot never reports a pose', async () => {
+  test('that never reports a pose stands still when it is full and after a restart, until it is declared moved', async () => {
     const prepare = (robot: Nav2Robot) => plugIn(Object.assign(robot, { isLocalized: false }));
+    const first = await openStage({ ...options, remembered: null, prepare });
+    await first.pass(5000);
+    first.robot.batteryFields = { power_supply_status: 4, percentage: 1 };
+    await first.kill();
+    const remembered = Uint8Array.of(first.saved.at(-1)!);
+    const on = await openStage({ ...options, prepare: () => {}, remembered, after: first });
+    on.body.command({ do: 'leave' });
+    await on.pass(600_000);
+    // It could just as well be on its dock, so that stays closed.
+    expect(on.body.report()).toMatchObject({ place: 'leaving', alarmCode: 'charging-off-dock' });
+    expect(on.body.report().isPlaceGuessed).toBeUndefined();
+    on.body.command({ do: 'stop', moved: true });
+    await reach(on, 'away');
+    expect([actions(on), on.body.report().alarm]).toEqual([[], null]);
+  });
+
+  test('is ruled out by a late pose at the dock', async () => {
+    const prepare = (robot: Nav2Robot) =>
+      Object.assign(robot, { where: 'docked', position: DOCK_POSE, isLocalized: false });
     const on = await openStage({ ...options, remembered: null, prepare });
     on.body.command({ do: 'leave' });
-    await on.pass(120_000);
-    expect(on.body.report()).toMatchObject({ place: 'away', alarm: null });
+    await on.pass(600_000);
+    expect(actions(on)).toEqual([]);
+    on.robot.isLocalized = true;
+    on.robot.moveTo(DOCK_POSE);
+    await reach(on, 'away');
+    expect(on.robot.where).toBe('away');
   });
 
   test('is not assumed for a driver that reports charging while the level falls', async () => {
