@@ -68,7 +68,7 @@ async function releaseIfDocked(site: Site, args: string): Promise<void> {
 }
 
 const ACTIONS: readonly Phrase[] = [
-  [/^(?:run )?`roost (.+?)`/i, (site, args) => site.roost(args)],
+  [/^(?:run )?`roost (.+?)`(?: to \[.+?\]\(.+?\))?/i, (site, args) => site.roost(args)],
   [/^Once r1 charges/, untilLevelRises],
   [/^If that is r1, run `roost (.+?)`/, releaseIfDocked],
   [/^Once r1 stands still/, (site) => within(site, PATIENCE_MINUTES, () => site.r1.isStill)],
