@@ -20,23 +20,23 @@ export const HUB_URL = `mqtts://%hub:${BROKER_PORT}`;
 /**
  * Completes a zone as written, which may be invalid. `set` are the values of --set, which apply later.
  *
- * A zone with both `key` and `radio` is complete without these settings. Its boards may still use
- * another broker, so only `flash --all` can move it to the hub (tools/hub/move.ts).
+ * A zone with both `key` and `radio` gets only `signedCommands`. Its boards may still use another
+ * broker, so only `flash --all` can move it to the hub (tools/hub/move.ts).
  */
 export function withHubDefaults(zone: Settings, set: readonly string[] = []): Settings {
   const isSet = (name: string): boolean =>
     set.some((one) => one.trim().split(/[.=\s]/)[0] === name);
-  const isComplete = 'key' in zone && ('radio' in zone || isSet('radio'));
-  if (typeof zone.hub !== 'string' || isComplete) return zone;
+  if (typeof zone.hub !== 'string') return zone;
+  const signed = { signedCommands: [...ADMINISTRATIVE_COMMANDS], ...zone };
+  if ('key' in zone && ('radio' in zone || isSet('radio'))) return { ...zone, ...signed };
   const { telemetry = {} } = zone;
   const url = isMapping(telemetry) && typeof telemetry.mqtt === 'string' ? telemetry.mqtt : HUB_URL;
   const defaults = {
     ...(!isSet('key') && { key: { file: './swarm.key' } }),
     radio: [{ mqtt: url }, { udp: DERIVED_UDP }],
     broker: { ...HUB_CREDENTIALS },
-    signedCommands: [...ADMINISTRATIVE_COMMANDS],
   };
-  const completed = { ...zone, ...defaults, ...zone };
+  const completed = { ...zone, ...defaults, ...signed };
   return isMapping(telemetry)
     ? { ...completed, telemetry: { mqtt: url, ...telemetry } }
     : completed;

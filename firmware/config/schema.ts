@@ -280,8 +280,8 @@ export const swarmSchema = z.strictObject({
     }),
   ssh: swarmSshSchema,
   hub: name(
-    'The member on whose board roost flash installs the broker and the monitor. It implies key, radio, ' +
-      'telemetry, broker and signedCommands, unless the file states both key and radio.',
+    'The member on whose board roost flash installs the broker and the monitor. It implies signedCommands, ' +
+      'and also key, radio, telemetry and broker, unless the file states both key and radio.',
     'p1',
   ).optional(),
   bridge: bridgeSchema,

@@ -96,7 +96,7 @@ test('--set changes an implied setting as it does a written one', async () => {
   expect(load(text, ...set)).toEqual(load(text + WRITTEN_OUT, ...set));
 });
 
-test('a file with key and radio keeps its meaning, although it names a hub', async () => {
+test('a file with key and radio gets only signedCommands from its hub', async () => {
   const text = `${(await init(PROGRAM)).replace(/^update:.*\n/m, '')}key: { file: ./swarm.key }\n`;
   const radio = 'radio: { mqtt: "mqtt://old" }';
   for (const config of [load(text + radio), load(text, 'radio.mqtt=mqtt://old')]) {
@@ -105,8 +105,15 @@ test('a file with key and radio keeps its meaning, although it names a hub', asy
       telemetry: null,
       broker: { user: null },
     });
-    expect(config.signedCommands).toBeUndefined();
+    expect(config.signedCommands).toEqual(ADMINISTRATIVE);
   }
+  expect(load(`${text + radio}\nsignedCommands: []`).signedCommands).toEqual([]);
+  const { files } = etcOf(
+    { config: path('swarm.yaml'), text: text + radio, set: [], waitMs: 0 },
+    'r1',
+  );
+  const onBoard = parse(String(files.find((file) => file.path === 'swarm.yaml')!.content));
+  expect([onBoard.radio, onBoard.signedCommands]).toEqual([{ mqtt: 'mqtt://old' }, ADMINISTRATIVE]);
 });
 
 test('every zone gets the implied settings', () => {
