@@ -41,6 +41,10 @@ export class ExitError extends Error {
   }
 }
 
+export function usageError(message: string): ExitError {
+  return new ExitError(message, EXIT.usage);
+}
+
 /** System error codes for network failures. */
 const UNREACHABLE: ReadonlySet<string> = new Set([
   'ECONNREFUSED',

@@ -16,7 +16,6 @@ export { boardOf, membersOnBoard, PADS_VARIABLE, padsHostedBy } from './board-of
 export type { ChargingConfig } from './charging-config.ts';
 export { levelSchema, robotChargingSchema } from './charging-entry.ts';
 export { compileSwarm } from './compile.ts';
-export { hashOfFile } from './compiled.ts';
 export { configError, type Problem, problemText } from './config-error.ts';
 export { type BoardRole, isShippedBoard, shippedBoardFile } from './default-boards.ts';
 export {
@@ -56,14 +55,13 @@ export {
   writeNewSecret,
 } from './key.ts';
 export { formatKeyFile, type KeyFile, parseKeyFile, withSum } from './key-text.ts';
-export { combinedNumbering, needsFileOrder } from './known-numbering.ts';
+export { combinedNumbering } from './known-numbering.ts';
 export { type LoadOptions, loadSwarm, loadZones } from './load.ts';
 export {
   lockKey,
   lockPath,
   lockText,
   MEMBERS_LOCK,
-  ORIGIN_FILE,
   originOf,
   parseLock,
   readLocks,
@@ -76,10 +74,8 @@ export {
   agreed,
   extended,
   isCompatible,
-  isDriven,
   isPassiveMember,
   type KnownNumbering,
-  type NumberedMember,
   type Numbering,
   numberingOf,
   type Obstacle,

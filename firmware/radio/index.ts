@@ -20,7 +20,6 @@ export {
   formatAddress,
   isLoopbackHost,
   literalIp,
-  parseUdpAddress,
   type UdpAddress,
 } from './udp/address.ts';
 export { type LookUpHosts, lookUpHosts } from './udp/lookup.ts';

@@ -15,8 +15,6 @@ import { LINK, Links } from './links.ts';
 import { Stalls } from './stalls.ts';
 import type { AirListener, Sending, Transmission } from './transmission.ts';
 
-export type { AirListener, LossReason, Transmission, UnsentReason } from './transmission.ts';
-
 interface AirOptions {
   readonly profile: RadioProfile;
   /** Number of stations, which are numbered from 0. */

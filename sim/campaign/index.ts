@@ -1,6 +1,5 @@
 /** Entry point for running many seeds, summarizing them and shrinking a failure. */
 
-export { EXCEPTION_NAMES } from '../world/exceptions.ts';
 export {
   type FleetFigures,
   fleetFigures,
@@ -17,7 +16,6 @@ export {
   describeExceptions,
   formatShare,
   NO_OUTCOMES,
-  outcomeFigures,
   outcomeWarning,
   verdictText,
 } from './outcomes.ts';

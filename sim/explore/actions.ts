@@ -1,5 +1,6 @@
 /** The transitions of the model, each packed into one integer, and the formatting of messages. */
-import { type Fence, type Message, memberId, type Roster } from '../../src/protocol/index.ts';
+import { type Message, memberId, type Roster } from '../../src/protocol/index.ts';
+import { formatFence } from '../checks/check.ts';
 
 /**
  * `tick` to `dock` apply to one member, and `pass` advances the time. A frame reaches all other
@@ -92,7 +93,7 @@ export function receiverOf(copy: number): number {
 export function messageText(message: Message, roster: Roster): string {
   const parts = [message.kind.toUpperCase()];
   if ('epoch' in message) parts.push(`epoch ${message.epoch}`);
-  if ('fence' in message) parts.push(fenceText(message.fence));
+  if ('fence' in message) parts.push(formatFence(message.fence));
   if ('attempt' in message)
     parts.push(`${message.isDocked ? 'docked ' : ''}attempt ${message.attempt}`);
   if ('version' in message) parts.push(`version ${message.version}`);
@@ -117,8 +118,4 @@ function addresseeOf(message: Message): number | null {
     default:
       return null;
   }
-}
-
-function fenceText(fence: Fence): string {
-  return `(${fence.epoch},${fence.counter})`;
 }

@@ -11,11 +11,12 @@ import {
   NO_FENCE,
 } from '../../src/protocol/index.ts';
 import { formatUrgency } from '../../viewer/describe-event.ts';
+import { formatFence } from '../checks/check.ts';
 import type { Participants } from './participants.ts';
 
 export function describeMessage(message: Message, participants: Participants): string {
   const pad = 'pad' in message ? (participants.pads[message.pad] ?? `pad ${message.pad}`) : '';
-  const fence = 'fence' in message ? show(message.fence) : '';
+  const fence = 'fence' in message ? formatFence(message.fence) : '';
   switch (message.kind) {
     case 'hello':
       return message.offPad ? 'after starting, not on a pad' : 'after starting';
@@ -46,7 +47,7 @@ export function describeMessage(message: Message, participants: Participants): s
     case 'admit':
       return `${participants.nameOf(message.robot)} to ${pad}, fencing token ${fence}, ${describeAttempt(message)}, for ${formatDuration(message.leaseMs)}${message.needsController ? ', only with the hub' : ''}`;
     case 'refuse':
-      return `${participants.nameOf(message.robot)} at ${pad}: ${message.reason}, fencing token ${fence}, highest ${show(message.highest)}, retry in ${formatDuration(message.waitMs)}`;
+      return `${participants.nameOf(message.robot)} at ${pad}: ${message.reason}, fencing token ${fence}, highest ${formatFence(message.highest)}, retry in ${formatDuration(message.waitMs)}`;
     case 'exit':
       return `from ${pad}, fencing token ${fence}`;
     case 'election':
@@ -69,7 +70,7 @@ export function describeMessage(message: Message, participants: Participants): s
           // A pad that the BEAT leaves out, as while its holder is docked, has no fence.
           isSame(newest, NO_FENCE)
             ? ''
-            : `, ${participants.pads[index]}: ${show(newest)} ${holder === null ? 'with no holder' : `held by ${participants.nameOf(holder)}`}`,
+            : `, ${participants.pads[index]}: ${formatFence(newest)} ${holder === null ? 'with no holder' : `held by ${participants.nameOf(holder)}`}`,
         )
         .join('')}`;
     case 'change':
@@ -111,7 +112,7 @@ export function describeMessage(message: Message, participants: Participants): s
         some.map((pad) => participants.pads[pad]).join(', ');
       const held = message.held.length === 0 ? '' : `, on hold: ${pads(message.held)}`;
       const draining = message.draining.length === 0 ? '' : `, draining: ${pads(message.draining)}`;
-      return `pads as of ${show(message.at)}${held}${draining}`;
+      return `pads as of ${formatFence(message.at)}${held}${draining}`;
     }
   }
 }
@@ -144,12 +145,8 @@ function formatDuration(ms: number): string {
   return ms < LONG_MS ? `${Math.round(ms)} ms` : `${Number((ms / 1000).toFixed(1))} s`;
 }
 
-function show(fence: Fence): string {
-  return `(${fence.epoch},${fence.counter})`;
-}
-
 function released(fence: Fence | null): string {
-  return fence === null ? '' : `, released ${show(fence)}`;
+  return fence === null ? '' : `, released ${formatFence(fence)}`;
 }
 
 function names(members: readonly number[], participants: Participants): string {

@@ -19,7 +19,6 @@ export {
   ALARM_GROUPS,
   type Alarm,
   type AlarmCode,
-  type AlarmRecord,
   alarmFix,
   alarmRecord,
   alarmText,
@@ -81,7 +80,6 @@ export type { PadFacts } from './pad.ts';
 export {
   canAdmit,
   GUARD_NAMES,
-  GUARDS,
   hasController,
   isAcceptor,
   isJoint,

@@ -25,7 +25,7 @@ import { isFlashed, joinObstacle } from '../../../tools/bench/turn/membership.ts
 import { NO_TURNS, TurnCanceled } from '../../../tools/bench/turn/turns.ts';
 import { FACT_OPTIONS, type PhysicalFacts } from '../../../tools/confirm.ts';
 import { knownAddress } from '../../../tools/flash/ssh/known-address.ts';
-import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
+import { EXIT, type ExitCode, ExitError, usageError } from '../../errors.ts';
 import { onFile } from '../../terminal/shell.ts';
 import { BENCH_FACTS, type BenchOptions, type Operator, type TestContext } from './context.ts';
 import { confirmWithoutSwarm, joinSwarm } from './join.ts';
@@ -151,7 +151,7 @@ async function benchHere({
 function rethrowWithExitCode(error: unknown): never {
   if (error instanceof BoardAway) throw new ExitError(error.message, EXIT.unreachable);
   if (error instanceof IdentityTaken) throw new ExitError(error.message, EXIT.config);
-  throw error instanceof TurnCanceled ? new ExitError(error.message, EXIT.usage) : error;
+  throw error instanceof TurnCanceled ? usageError(error.message) : error;
 }
 
 /** Throws ExitError for arguments that do not fit each other or the board. */
@@ -188,10 +188,6 @@ function modeOf(options: BenchOptions, config: SwarmConfig, role: Role): Mode {
   return { mayDock, run: (test) => benchWired(test, role, board) };
 }
 
-function usageError(message: string): ExitError {
-  return new ExitError(message, EXIT.usage);
-}
-
 function requireWiredBoard(config: SwarmConfig, id: string): WiredBoardConfig {
   const board = config.boards.get(id)!;
   if (isWired(board)) return board;
@@ -220,10 +216,9 @@ function offersDocking(line: string, { json }: BenchOptions): boolean {
 /** Reports a mistyped command before the board is opened. */
 function validateCommand(line: string, role: Role): void {
   const command = parseBench(line, role);
-  if (command.do === 'none') throw new ExitError(command.wrong, EXIT.usage);
+  if (command.do === 'none') throw usageError(command.wrong);
   if (command.do === 'stop' || command.do === 'quit')
-    throw new ExitError(
+    throw usageError(
       `${command.do} is available only in an interactive session; all outputs are already off`,
-      EXIT.usage,
     );
 }

@@ -14,10 +14,12 @@ export class Lifetime {
   private readonly interruptedCode: ExitCode;
   private readonly closers: (() => unknown)[] = [];
   private readonly ending = new AbortController();
-  private interruption = newInterruption();
+  private readonly interruption = Promise.withResolvers<ExitCode>();
 
   constructor({ args, record }: BenchOptions) {
     this.interruptedCode = args.length === 0 && record === undefined ? EXIT.done : EXIT.timeout;
+    // The promise may reject before it is awaited.
+    this.interruption.promise.catch(() => {});
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
       process.on(signal, () => this.interrupt());
     // The default handlers would exit immediately and leave the motors on.
@@ -55,15 +57,7 @@ export class Lifetime {
       return await Promise.race([this.interruption.promise, work()]);
     } finally {
       this.ending.abort();
-      this.interruption = newInterruption();
       for (let close = this.closers.pop(); close; close = this.closers.pop()) await close();
     }
   }
-}
-
-function newInterruption(): PromiseWithResolvers<ExitCode> {
-  const interruption = Promise.withResolvers<ExitCode>();
-  // The promise may reject before it is awaited.
-  interruption.promise.catch(() => {});
-  return interruption;
 }

@@ -4,12 +4,12 @@
  * its radio module is refused.
  */
 
-import { realpathSync } from 'node:fs';
 import { bodyOf } from '../../../firmware/body/index.ts';
 import { findMember, serialLink, shownPath } from '../../../firmware/config/index.ts';
 import { OWN_FIRMWARE } from '../../../hardware/link/identity.ts';
 import { type Image, imageOf } from '../../../tools/flash/arduino/image.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { realPath } from '../../../tools/flash/program/private-files.ts';
 import { selectedZone } from '../../../tools/flash/swarm-file.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
@@ -71,7 +71,8 @@ function needOf({ id, config: file, set }: FlashCommand, path: string): string |
   findMember(config, id);
   const radio = serialLink(config.links)?.serial.path.replaceAll('%id', id);
   const where = shownPath(config.file);
-  if (radio !== undefined && deviceOf(radio) === deviceOf(path)) {
+  // Links such as those in /dev/serial/by-id give one device several names.
+  if (radio !== undefined && realPath(radio) === realPath(path)) {
     throw new FlashError(
       'refused',
       `${path} is the radio module of ${id} according to ${where}; specify the port of its Arduino instead`,
@@ -86,17 +87,6 @@ function needOf({ id, config: file, set }: FlashCommand, path: string): string |
     `${id} does not use an Arduino (its board in ${where} is ${what}); set board: { johnny-five: firmata, port: ... }, ` +
       `or omit the ID: roost flash --arduino ${path}`,
   );
-}
-
-/**
- * Resolves links such as those in /dev/serial/by-id, so that two names of one device compare equal.
- */
-function deviceOf(path: string): string {
-  try {
-    return realpathSync(path);
-  } catch {
-    return path;
-  }
 }
 
 function read(firmware: string): Image {

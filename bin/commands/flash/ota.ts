@@ -45,7 +45,7 @@ import { openReleaseSource } from '../../../tools/flash/release/release-source.t
 import type { FlashReporter } from '../../../tools/flash/run/context.ts';
 import { flashingOrder } from '../../../tools/flash/run/flashing-order.ts';
 import { selectedZone } from '../../../tools/flash/swarm-file.ts';
-import { EXIT, ExitError } from '../../errors.ts';
+import { usageError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
 import { type FlashResult, runAndReport } from './result.ts';
 
@@ -239,16 +239,15 @@ function stoppedAt(error: FlashError, members: readonly FlashResult[]): FlashErr
 }
 
 function checkOptions({ id, all, abort, status, rollback, monitor }: FlashCommand): void {
-  const usage = (message: string) => new ExitError(message, EXIT.usage);
   if (all && (id !== undefined || abort))
-    throw usage(
+    throw usageError(
       '--all cannot be used with a member ID or --abort; remove --all and specify one member',
     );
-  if (!all && id === undefined) throw usage('a member ID is required: roost flash ID --ota');
+  if (!all && id === undefined) throw usageError('a member ID is required: roost flash ID --ota');
   const odd = [status && '--status', rollback && '--rollback', monitor && '--monitor'].find(
     Boolean,
   );
-  if (odd) throw usage(`${odd} requires shell access to the board; omit --ota to use SSH`);
+  if (odd) throw usageError(`${odd} requires shell access to the board; omit --ota to use SSH`);
 }
 
 function ownerOf(config: SwarmConfig, id: string) {

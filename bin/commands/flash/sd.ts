@@ -52,7 +52,7 @@ import {
 import { NewSecrets } from '../../../tools/hub/secrets.ts';
 import { recordPlans, reviewMembers } from '../../../tools/members/adopt-plans.ts';
 import { flashAllCommand } from '../../../tools/members/next-steps.ts';
-import { EXIT, ExitError } from '../../errors.ts';
+import { usageError } from '../../errors.ts';
 import { quoted } from '../../terminal/shell.ts';
 import { askSecret } from './ask-secret.ts';
 import type { FlashCommand } from './command.ts';
@@ -129,17 +129,13 @@ async function carryOut(command: FlashCommand, flashRun: FlashRun): Promise<Flas
   return { ...documentOf(card, plan, request, isDry), program: program.version, text };
 }
 
-function usage(message: string): ExitError {
-  return new ExitError(message, EXIT.usage);
-}
-
 function checkOptions(command: FlashCommand): void {
   if (command.all)
-    throw usage(
+    throw usageError(
       '--all cannot be used with --sd; write one card per member with roost flash ID --sd FOLDER',
     );
   if (command.rollback)
-    throw usage(
+    throw usageError(
       `--rollback cannot be used with --sd; roll back a running board with ${commandFor('flash', command.id ?? 'ID', '--rollback')}`,
     );
   const wifiOnly = [
@@ -148,9 +144,9 @@ function checkOptions(command: FlashCommand): void {
   ] as const;
   for (const [option, value] of wifiOnly)
     if (value !== undefined && command.wifi === undefined)
-      throw usage(`${option} requires --wifi NETWORK`);
+      throw usageError(`${option} requires --wifi NETWORK`);
   if (command.wifi !== undefined && command.country === undefined)
-    throw usage(
+    throw usageError(
       '--wifi requires --country, for example --country DE; Raspberry Pi OS keeps Wi-Fi off until a country is set',
     );
 }
@@ -190,7 +186,7 @@ async function passwordFrom(ssid: string, file: string | undefined): Promise<str
     return readableText(bytes).split(/\r?\n/, 1)[0]!;
   }
   if (process.stdin.isTTY !== true)
-    throw usage(
+    throw usageError(
       `cannot prompt for the Wi-Fi password of ${ssid} without a terminal; use --wifi-password-file FILE ` +
         '(an empty file for an open network)',
     );

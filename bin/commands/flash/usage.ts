@@ -1,7 +1,7 @@
 /** Rejects options of `roost flash` that cannot be combined. */
 
 import { commandFor } from '../../../firmware/index.ts';
-import { EXIT, ExitError } from '../../errors.ts';
+import { usageError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
 
 /** Checks the options for a single board, and returns the member's id. */
@@ -10,26 +10,22 @@ export function idOf({ id, all, status, rollback, dryRun }: FlashCommand): strin
     Boolean,
   );
   if (modes.length > 1)
-    throw new ExitError(`${modes.join(' and ')} cannot be used together; choose one`, EXIT.usage);
+    throw usageError(`${modes.join(' and ')} cannot be used together; choose one`);
   if (all)
-    throw new ExitError(
-      '--all requires an SSH address for every board; use --ssh user@%id.local',
-      EXIT.usage,
-    );
+    throw usageError('--all requires an SSH address for every board; use --ssh user@%id.local');
   if (id !== undefined) return id;
-  throw new ExitError(`a member ID is required: ${commandFor('flash', 'ID')}`, EXIT.usage);
+  throw usageError(`a member ID is required: ${commandFor('flash', 'ID')}`);
 }
 
 export function checkAllOptions({ id, status, rollback, monitor }: FlashCommand): void {
-  const usage = (message: string) => new ExitError(message, EXIT.usage);
   if (id !== undefined)
-    throw usage(`--all cannot be used with a member ID; remove either ${id} or --all`);
+    throw usageError(`--all cannot be used with a member ID; remove either ${id} or --all`);
   if (status || rollback)
-    throw usage(
+    throw usageError(
       `--${status ? 'status' : 'rollback'} cannot be used with --all; use ${commandFor('flash', 'ID', status ? '--status' : '--rollback')}`,
     );
   if (monitor)
-    throw usage(
+    throw usageError(
       `--monitor cannot be used with --all; enable it on one board with ${commandFor('flash', 'ID', '--monitor')}`,
     );
 }

@@ -21,7 +21,7 @@ import { brokerLine } from '../../../tools/broker/mosquitto/readme.ts';
 import { guardWarnings } from '../../../tools/doctor/checked-swarm.ts';
 import { NewSecrets } from '../../../tools/hub/secrets.ts';
 import { ignoreSecrets } from '../../../tools/keys/ignore-secrets.ts';
-import { EXIT, ExitError } from '../../errors.ts';
+import { usageError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { onFile, quoted, withInvokedCommand } from '../../terminal/shell.ts';
 import { capacityWarnings } from '../plan/capacity-warnings.ts';
@@ -69,18 +69,16 @@ const SECURE_BROKER = 'mqtts://localhost:8883';
 
 export function run({ config, mosquitto, ...options }: Options): Promise<void> | undefined {
   if (options.hub !== undefined && (config ?? mosquitto) !== undefined)
-    throw new ExitError(
+    throw usageError(
       config === undefined
         ? '--hub sets up Mosquitto itself; remove --mosquitto'
         : `--hub creates a new swarm; for an existing one, add hub: ${options.hub} to ${config}, and run ${swarmCommand('flash', '--all', { config })}`,
-      EXIT.usage,
     );
   if (config === undefined) return warnOfCapacity(newSwarm(options, mosquitto ?? null));
   if (mosquitto === undefined || options.folder !== '.') {
     const hint = 'for example, run roost init -c swarm.yaml --mosquitto broker';
-    throw new ExitError(
+    throw usageError(
       `-c adds a broker to an existing swarm, so it requires --mosquitto and takes no directory argument; ${hint}`,
-      EXIT.usage,
     );
   }
   const url = options.broker ?? null;
@@ -100,13 +98,12 @@ function newSwarm(
   const own = ownProgramOf({ board: rest.board, isCommonJs });
   if (rest.speed !== undefined && rest.board !== 'virtual' && !own?.isSimulated) {
     const hint = 'remove --speed or --board';
-    throw new ExitError(`--speed applies only to simulated robots; ${hint}`, EXIT.usage);
+    throw usageError(`--speed applies only to simulated robots; ${hint}`);
   }
   if (hasBoardFiles(rest.board) && rest.robots > rest.pads)
-    throw new ExitError(
+    throw usageError(
       `--board ${rest.board} builds shuttles, which cannot steer, so each needs its own pad; ` +
         `use as many --pads as --robots, or --board johnny-five for rovers that share one`,
-      EXIT.usage,
     );
   const hasHub = rest.hub !== undefined;
   const hosted = hubPads(rest);
@@ -123,7 +120,7 @@ function newSwarm(
   const name = swarm ?? nameOf(folder);
   if (!NAME.test(name)) {
     const hint = 'use 1 to 32 letters, digits, - or _ for --swarm';
-    throw new ExitError(`invalid swarm name '${name}'; ${hint}`, EXIT.usage);
+    throw usageError(`invalid swarm name '${name}'; ${hint}`);
   }
   using secrets = new NewSecrets();
   const swarmText = (): string =>
@@ -157,7 +154,7 @@ function newSwarm(
       mosquitto === null
         ? 'choose a different directory, or move the existing files'
         : `to add a broker to an existing swarm, run roost init -c ${quoted(files[0]![0])} --mosquitto ${quoted(mosquitto)}`;
-    throw new ExitError(`${existing.join(', ')} ${there}; ${hint}`, EXIT.usage);
+    throw usageError(`${existing.join(', ')} ${there}; ${hint}`);
   }
   const [swarmFile] = files[0]!;
   const load = (): SwarmConfig => loadSwarm(swarmFile, { env: {} });

@@ -44,7 +44,7 @@ import {
   writeBySsh,
 } from '../../../tools/keys/ssh.ts';
 import { loadRunningSwarm } from '../../../tools/members/ask-swarm.ts';
-import { EXIT, ExitError } from '../../errors.ts';
+import { EXIT, ExitError, usageError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { quoted } from '../../terminal/shell.ts';
 import { withKeyFileLock } from '../rotate/change-lock.ts';
@@ -73,17 +73,17 @@ export async function run(typed: JoinOptions): Promise<void> {
     await accept(config, options);
     return;
   }
-  if (options.id === undefined) throw usage('a member ID is required: roost join ID');
+  if (options.id === undefined) throw usageError('a member ID is required: roost join ID');
   if (options.out !== undefined && options.ssh !== undefined)
-    throw usage('--out and --ssh cannot be used together');
+    throw usageError('--out and --ssh cannot be used together');
   const target = targetOf(config, options.id, options);
   if (options.ssh !== undefined && target === null)
-    throw usage(
+    throw usageError(
       `'${options.ssh}' is not a valid SSH address; use --ssh user@host or --ssh user@host:path`,
     );
   const toTerminal = options.out === undefined && target === null;
   if (toTerminal && !process.stdout.isTTY)
-    throw usage(
+    throw usageError(
       'cannot show the key as a QR code, because the output is not a terminal; use --out FILE to save the key, ' +
         '--ssh user@host to send it, or --out - to print it',
     );
@@ -108,10 +108,6 @@ function targetOf(
   return host === null ? null : { host, path };
 }
 
-function usage(message: string): ExitError {
-  return new ExitError(message, EXIT.usage);
-}
-
 /** The text of the member's key file. */
 async function lineFor(loaded: SwarmConfig, id: string, options: JoinOptions): Promise<string> {
   const { config: path, set, master = null } = options;
@@ -127,7 +123,7 @@ async function lineFor(loaded: SwarmConfig, id: string, options: JoinOptions): P
       `${id} has been revoked; if you have recovered or replaced it, run: ${commandFor('join', id, '--readmit')}`,
       EXIT.config,
     );
-  if (!revoked && options.readmit) throw usage(`${id} has not been revoked; omit --readmit`);
+  if (!revoked && options.readmit) throw usageError(`${id} has not been revoked; omit --readmit`);
   if (options.out !== undefined) refuseOverSecrets(options.out, administrator);
   if (revoked) await readmit(administrator, id);
   return formatKeyFile(memberFile(administrator, member));
@@ -210,9 +206,8 @@ async function send(
       process.stderr.write(`roost: wrote ${there}, mode 0600\n`);
       return;
     case 'exists':
-      throw new ExitError(
+      throw usageError(
         `${there} already exists; specify another path, or use --force to overwrite it`,
-        EXIT.usage,
       );
     case 'unreachable':
       throw new ExitError(
@@ -229,7 +224,7 @@ async function show(id: string, line: string): Promise<void> {
   const picture = qrPicture(line);
   const { columns = 80 } = process.stdout;
   if (columns < picture.columns)
-    throw usage(
+    throw usageError(
       `the QR code needs ${picture.columns} columns, but the terminal has ${columns}; widen the terminal, or use --out`,
     );
   process.stderr.write(
@@ -249,7 +244,7 @@ const KEY_FILE = {
 /** The member's side: validates the key text and writes the key file that the swarm file names. */
 async function accept(config: SwarmConfig, options: JoinOptions): Promise<void> {
   if (options.out !== undefined || options.ssh !== undefined)
-    throw usage('--accept cannot be used with --out or --ssh');
+    throw usageError('--accept cannot be used with --out or --ssh');
   if ('env' in config.key)
     throw new ExitError(
       `cannot save the key, because the swarm file reads it from the environment variable ${config.key.env}; ` +

@@ -8,7 +8,7 @@ import {
 } from '../../../firmware/config/index.ts';
 import { commandFor } from '../../../firmware/index.ts';
 import { allRobots, isPassive } from '../../../src/protocol/index.ts';
-import { EXIT, ExitError } from '../../errors.ts';
+import { EXIT, ExitError, usageError } from '../../errors.ts';
 
 export interface Target {
   readonly id: string;
@@ -64,23 +64,16 @@ export function findMovedRobot(
   if (target.kind === 'robot') {
     const pad = membersWith(target).find(({ kind }) => kind !== 'robot')?.id ?? 'PAD';
     const example = commandFor('release', pad, `--moved ${target.id}`);
-    throw new ExitError(
+    throw usageError(
       `${target.id} is a robot, and --moved applies only to pads; specify the pad that it has blocked, as in: ${example}`,
-      EXIT.usage,
     );
   }
   if (command.moved.trim() === '')
-    throw new ExitError('--moved is empty; specify the robot that you have moved', EXIT.usage);
+    throw usageError('--moved is empty; specify the robot that you have moved');
   const { id, kind } = findTarget(zones, command.moved, command);
   if (kind !== 'robot')
-    throw new ExitError(
-      `${id} is a pad; after --moved, specify the robot that you have moved`,
-      EXIT.usage,
-    );
+    throw usageError(`${id} is a pad; after --moved, specify the robot that you have moved`);
   if (!membersWith(target).some((one) => one.id === id))
-    throw new ExitError(
-      `${id} is not in the zone of ${target.id}; specify a pad of its zone`,
-      EXIT.usage,
-    );
+    throw usageError(`${id} is not in the zone of ${target.id}; specify a pad of its zone`);
   return id;
 }

@@ -257,7 +257,7 @@ export class PadController implements Role {
     if (member.pads[pad]!.service === 'held') return `${id} is on hold; resume it first`;
     if (lease) {
       const seconds = Math.ceil((lease.untilMs - this.nowMs) / 1000);
-      return `${memberId(roster, lease.robot)} holds the lease; if that robot is off, wait ${seconds} s or release the pad`;
+      return `${memberId(roster, lease.robot)} holds the lease; if that robot is off, wait ${seconds} s`;
     }
     if (report.contact === false)
       return `no robot is on ${id}; put the robot on its contacts first`;

@@ -13,32 +13,14 @@ export interface Headline {
 }
 
 export function headlineOf(id: string, state: MemberStatus): Headline {
-  const {
-    phase,
-    place,
-    held,
-    disabled,
-    parkedBy,
-    standby,
-    leader,
-    fault,
-    alarms = [],
-    pads,
-  } = state;
+  const { phase, place, held, disabled, parkedBy, standby } = state;
+  const { leader, fault, alarms = [], pads } = state;
+  const activity = [phase, place, held, disabled, parkedBy, standby];
   const isInCharge = (pad: string): boolean => pad === id || leader === id;
   const services = pads.map(({ pad, service }) => isInCharge(pad) && service);
   return {
     alarms: [...(fault ? ['fault'] : []), ...alarms.map(({ code, pad }) => `${code} ${pad}`)],
-    rest: JSON.stringify([
-      phase,
-      place,
-      held,
-      disabled,
-      parkedBy,
-      standby,
-      leader === id,
-      services,
-    ]),
+    rest: JSON.stringify([...activity, leader === id, services]),
   };
 }
 
