@@ -16,13 +16,8 @@ const DEFAULT_SCENARIO: Partial<Scenario> = {
   faults: ALL_FAULTS,
 };
 
-const BAD_DRIFT = 0.15;
-
 /** The scenario in which a mutant is hunted with this seed. */
-export function huntScenario({ parts, badClocks, shortLeases }: Hunt, seed: number): Scenario {
+export function huntScenario({ parts, shortLeases }: Hunt, seed: number): Scenario {
   const leases = shortLeases && { timing: { ...LAN_TIMING, dockedLeaseMs: LAN_TIMING.leaseMs } };
-  const clocks: Partial<Scenario> = badClocks
-    ? { timing: { ...LAN_TIMING, drift: BAD_DRIFT }, drift: BAD_DRIFT }
-    : {};
-  return scenarioWith({ ...DEFAULT_SCENARIO, ...clocks, ...parts, ...leases, seed });
+  return scenarioWith({ ...DEFAULT_SCENARIO, ...parts, ...leases, seed });
 }

@@ -34,10 +34,6 @@ export interface Hunt {
   readonly withinSeeds: number;
   /** Overrides of the default scenario (hunt-scenario.ts). */
   readonly parts: Partial<Scenario>;
-  /**
-   * Uses so much clock drift, with a matching bound in the timing, that it matters in every lease.
-   */
-  readonly badClocks?: boolean;
   /** The docked lease is no longer than the ordinary one. */
   readonly shortLeases?: boolean;
   /** More REQUEST frames per entry than this violate the cost bound of section 10. */

@@ -1,5 +1,5 @@
 /** Mutants of the admission layer: what acceptors admit, and for how long (section 5). */
-import { HARDY, type Mutant, only, PASSIVE, SLOW_BODIES, within } from '../mutant.ts';
+import { HARDY, type Mutant, only, PASSIVE, within } from '../mutant.ts';
 
 export const ADMISSION: readonly Mutant[] = [
   {
@@ -18,7 +18,8 @@ export const ADMISSION: readonly Mutant[] = [
     file: 'src/protocol/acceptor.ts',
     find: "    if (lease) return { reason: 'occupied', waitMs: Math.max(0, lease.untilMs - context.now) };\n",
     replace: '',
-    hunt: within(20, { ...PASSIVE, ...only('ambush', 'partition'), speed: 300 }),
+    hunt: null,
+    test: ['test/src/protocol/acceptor.test.ts', 'while a lease of another fence is live'],
   },
   {
     name: 'no-boot-quarantine',
@@ -27,7 +28,8 @@ export const ADMISSION: readonly Mutant[] = [
     file: 'src/protocol/acceptor.ts',
     find: '      this.refusalInQuarantine() ??\n',
     replace: '',
-    hunt: within(5, { ...PASSIVE, ...only('ambush'), speed: 300 }),
+    hunt: null,
+    test: ['test/src/protocol/acceptor.test.ts', 'refuses all robots for one lease'],
   },
   {
     name: 'quarantine-of-half-a-lease',
@@ -36,7 +38,8 @@ export const ADMISSION: readonly Mutant[] = [
     file: 'src/protocol/timing.ts',
     find: '(leaseMs * (1 + drift)) / (1 - drift)',
     replace: '(leaseMs * (1 + drift)) / 2',
-    hunt: within(20, { ...PASSIVE, ...only('ambush'), speed: 300 }),
+    hunt: null,
+    test: ['test/src/protocol/acceptor.test.ts', 'refuses all robots for one lease'],
   },
   {
     name: 'lease-from-receipt',
@@ -45,12 +48,8 @@ export const ADMISSION: readonly Mutant[] = [
     file: 'src/protocol/entry.ts',
     find: 'attempt.sentAtMs + beliefMs(',
     replace: 'now + beliefMs(',
-    hunt: within(40, {
-      ...PASSIVE,
-      ...only('freeze', 'delay', 'ambush', 'slow-member'),
-      speed: 300,
-    }),
-    knownSeed: 10,
+    hunt: null,
+    test: ['test/src/protocol/entry.test.ts', 'is relative to the send time of its attempt'],
   },
   {
     name: 'drift-ignored',
@@ -59,11 +58,8 @@ export const ADMISSION: readonly Mutant[] = [
     file: 'src/protocol/timing.ts',
     find: '(leaseMs * (1 - drift)) / (1 + drift)',
     replace: '(drift === 0 ? 0 : leaseMs)',
-    hunt: {
-      ...within(40, { ...PASSIVE, ...only('ambush', 'partition'), speed: 300 }),
-      badClocks: true,
-    },
-    knownSeed: 5,
+    hunt: null,
+    test: ['test/src/protocol/entry.test.ts', 'is relative to the send time of its attempt'],
   },
   {
     name: 'admit-of-another-attempt',
@@ -82,8 +78,8 @@ export const ADMISSION: readonly Mutant[] = [
     find: 'const grants = attempt.grantsMs.set(from, admit.leaseMs);',
     replace:
       'attempt.grantsMs.set(from, admit.leaseMs);\n    const grants = new Map(this.attempts.flatMap((one) => [...one.grantsMs]));',
-    hunt: within(40, { ...PASSIVE, ...only('loss', 'burst', 'flapping', 'one-way'), speed: 300 }),
-    knownSeed: 5,
+    hunt: null,
+    test: ['test/src/protocol/entry.test.ts', 'does not combine admissions'],
   },
   {
     name: 'passive-pad-quorum-of-one',
@@ -126,8 +122,8 @@ export const ADMISSION: readonly Mutant[] = [
     file: 'src/protocol/block.ts',
     find: 'return !!this.contact &&',
     replace: 'return false &&',
-    hunt: within(10, { ...only('dead-on-pad', 'crash'), speed: 600 }),
-    knownSeed: 5,
+    hunt: null,
+    test: ['test/src/protocol/acceptor.test.ts', 'when something stands there without a lease'],
   },
   {
     name: 'faulty-pad-admits',
@@ -174,13 +170,8 @@ export const ADMISSION: readonly Mutant[] = [
     file: 'src/protocol/acceptor.ts',
     find: '    if (lease?.robot === occupant.robot) this.refuseRenewal(lease);',
     replace: '    if (lease?.robot === occupant.robot) this.lease = null;',
-    hunt: within(100, {
-      ...SLOW_BODIES,
-      ...only('release-pad', 'slow-member'),
-      speed: 300,
-      robots: 8,
-    }),
-    knownSeed: 38,
+    hunt: null,
+    test: ['test/src/protocol/revoke.test.ts', 'but lets the lease run out'],
   },
   {
     name: 'released-is-renewed',

@@ -1,5 +1,5 @@
 /** Mutants of the docked lease, and of what keeps a charge and the queue through an outage. */
-import { type Mutant, only, PASSIVE, within } from '../mutant.ts';
+import { type Mutant, only, within } from '../mutant.ts';
 
 /** The docked lease is 18 s, and a charge takes three minutes. */
 const SLOW = { speed: 10, robots: 3, forMs: 600_000 } as const;
@@ -23,8 +23,8 @@ export const DOCKED: readonly Mutant[] = [
     find: '    this.requestPad(this.release(from));',
     replace:
       '    this.cancel(this.release(from));\n    this.parts.demand.update({ isUnfinished: false });',
-    hunt: within(20, { ...SLOW, ...only('router-restart') }),
-    knownSeed: 4,
+    hunt: null,
+    test: ['test/src/roles/resume.test.ts', 'after its lease was not renewed'],
   },
   {
     name: 'docked-lease-not-saved',
@@ -33,8 +33,8 @@ export const DOCKED: readonly Mutant[] = [
     file: 'src/protocol/acceptor-store.ts',
     find: '    if (!raises && hasQuarantine && hasDocked && !notes) return;',
     replace: '    if (docked || (!raises && hasQuarantine && hasDocked && !notes)) return;',
-    hunt: within(20, { ...SLOW, ...PASSIVE, ...only('ambush') }),
-    knownSeed: 4,
+    hunt: null,
+    test: ['test/src/protocol/docked.test.ts', 'renews the docked lease immediately'],
   },
   {
     name: 'power-for-the-docked-lease',

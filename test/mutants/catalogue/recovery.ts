@@ -1,5 +1,5 @@
 /** Mutants of the quarantine, of restored backups, and of waking a flat robot. */
-import { type Mutant, only, PASSIVE, within } from '../mutant.ts';
+import { type Mutant, only, within } from '../mutant.ts';
 
 export const RECOVERY: readonly Mutant[] = [
   {
@@ -29,7 +29,8 @@ export const RECOVERY: readonly Mutant[] = [
     file: 'src/protocol/quarantine.ts',
     find: 'if (clear === robots)',
     replace: 'if (clear > 0)',
-    hunt: within(10, { ...PASSIVE, ...only('ambush'), speed: 300 }),
+    hunt: null,
+    test: ['test/src/protocol/quarantine.test.ts', 'stays while one has not answered'],
   },
   {
     name: 'lease-not-reported',
