@@ -50,18 +50,18 @@ const CASES: Record<string, Case> = {
   'guess-clears-the-record': [['19s, full-disk: r1, for: 72s', ...FORGETS]],
   'lane-released-by-restart': [FORGETS],
   'exit-of-removed-robot-dropped': [[SETS_OUT, '80s, change-members: r1, how: remove']],
-  'reserved-before-saved': [
-    [
-      SETS_OUT,
-      '30s, full-disk: p1, for: 61s',
-      '89s, partition: [r1]',
-      '90s, crash: p1, for: 5s',
-      '96s, charge-robot: r2',
-    ],
-  ],
   'presence-not-recorded': [[...PUT_ON_PAD, '2m, switch-off: r1']],
   'presence-not-announced': [PUT_ON_PAD],
-  'lane-not-announced': [[...STUCK, '40s, release-pad: p1', '3m, release-pad: p1']],
+  'lane-not-announced': [
+    [
+      ...STUCK,
+      '36s, ignore-alarms: all',
+      '40s, release-pad: p1',
+      '2m, lose-disk: p1, for: 5s',
+      '2m, crash: r2, for: 5s',
+    ],
+    { robots: 2 },
+  ],
   'new-card-learns-nothing': [[...DIES_DOCKED, '90s, lose-disk: p1, for: 5s']],
   'lane-not-recorded': [DIES_ON_ITS_WAY],
   'left-robot-ignored': [DIES_ON_ITS_WAY, { guard: 'robots' }],
@@ -80,7 +80,7 @@ const CASES: Record<string, Case> = {
     [SETS_OUT, '82s, release-robot: r1', '85.8s, switch-off: r1'],
     { padSensors: true, leave: '4s' },
   ],
-  'plain-release-clears': [[...DIES_ON_ITS_WAY, '36s, ignore-alarms: all', '3m, release-pad: p1']],
+  'plain-release-clears': [[...DIES_ON_ITS_WAY, '36s, ignore-alarms: all', '40s, release-pad: p1']],
   'statement-clears-a-later-stay': [
     [
       SETS_OUT,

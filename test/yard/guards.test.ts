@@ -8,6 +8,7 @@ import {
   MINUTE_MS,
   open,
   removeRobot,
+  restart,
   watchPads,
 } from './yard.ts';
 
@@ -129,4 +130,22 @@ test('two changes of the roster do not outrun a docked lease that robots have gr
   run(2 * MINUTE_MS);
   expect([swarm.failure, bodyOf(host('r3')).onPad]).toEqual([null, 0]);
   expect(addedAtMs[1]! - addedAtMs[0]!).toBeGreaterThan(2 * MINUTE_MS);
+});
+
+test('a robot that is stuck in the lane tells a pad that has forgotten it', () => {
+  const yard = open({ seed: 26, robots: 2, sensorless: true });
+  const { swarm, run, host } = yard;
+  const body = bodyOf(host('r1'));
+  host('r1').command('charge');
+  while (body.dockState !== 'approaching') run(100);
+  body.setDefects({ stuck: 'both' });
+  host('p1').command('release');
+  run(MINUTE_MS);
+  host('p1').loseDisk();
+  host('p1').start();
+  restart(yard, host('r2'), 0);
+  bodyOf(host('r2')).carryAway(30);
+  run(5 * MINUTE_MS);
+  expect([swarm.failure, yard.logged('enter', 'r2')]).toEqual([null, []]);
+  expect(yard.logged('refuse', 'p1').at(-1)!.event.reason).toBe('contact');
 });

@@ -285,4 +285,13 @@ export const DOCKED: readonly Mutant[] = [
     hunt: null,
     test: ['test/src/protocol/quarantine.test.ts', 'started on'],
   },
+  {
+    name: 'reserved-before-saved',
+    rule: 'an acceptor grants a docked lease only once that is on disk',
+    endangers: 'S5',
+    file: 'src/protocol/acceptor.ts',
+    find: 'saves.mayOvertake(this.lengthSave)',
+    replace: 'saves.mayOvertake(this.grantSave)',
+    hunt: null,
+  },
 ];

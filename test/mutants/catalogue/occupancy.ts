@@ -56,15 +56,6 @@ export const OCCUPANCY: readonly Mutant[] = [
     hunt: PEOPLE,
   },
   {
-    name: 'reserved-before-saved',
-    rule: 'an acceptor grants a docked lease only once that is on disk',
-    endangers: 'S5',
-    file: 'src/protocol/acceptor.ts',
-    find: 'saves.mayOvertake(this.lengthSave)',
-    replace: 'saves.mayOvertake(this.grantSave)',
-    hunt: null,
-  },
-  {
     name: 'presence-not-recorded',
     rule: 'a pad remembers a robot that came without a lease',
     endangers: 'S10',
@@ -102,7 +93,7 @@ export const OCCUPANCY: readonly Mutant[] = [
     find: '!this.isUnderWay || isLeased',
     replace: 'true',
     hunt: null,
-    test: [BLOCK, 'repeated releases'],
+    test: ['test/yard/guards.test.ts', 'stuck in the lane'],
   },
   {
     name: 'robot-clears-another',
