@@ -1,18 +1,15 @@
 /** The context shared by all bench commands, and a way to wait for a condition. */
 
 import type { Clock, Timer } from '../../src/runtime/ports.ts';
-import type { Answers } from '../confirm.ts';
 import type { BoardFileRef } from './board-file.ts';
 import type { PadBench } from './boards/pad-bench.ts';
 import type { RobotBench } from './boards/robot-bench.ts';
-import type { Dialog } from './dialog.ts';
+import type { Asking } from './dialog.ts';
 import type { WiredTurns } from './turn/wired-turns.ts';
 
-export interface BenchContext<Bench = RobotBench | PadBench> {
+export interface BenchContext<Bench = RobotBench | PadBench> extends Asking {
   readonly bench: Bench;
-  readonly dialog: Dialog;
   readonly file: BoardFileRef;
-  readonly answers: Answers;
   /** Absent for a pad. */
   readonly turns?: WiredTurns;
   readonly clock: Clock;

@@ -11,6 +11,13 @@ export interface Dialog {
   ask(question: string): Promise<string>;
 }
 
+export interface Asking {
+  readonly dialog: Dialog;
+  readonly answers: Answers;
+  /** A person types the lines at a terminal. */
+  readonly isAttended: boolean;
+}
+
 export type Outcome =
   | { readonly ok: true }
   | { readonly ok: false; readonly text: string; readonly why: Failure };
@@ -26,11 +33,14 @@ export function failed(text: string, why: Failure): Outcome {
 
 /** Asks for confirmation, unless an option has given it. Returns a failure if declined, else null. */
 export async function confirm(
-  { dialog, answers }: { readonly dialog: Dialog; readonly answers: Answers },
+  { dialog, answers, isAttended }: Asking,
   statement: string,
   facts: PhysicalFacts = {},
 ): Promise<Outcome | null> {
   if (isAnswered({ statement, facts }, answers)) return null;
+  // A piped yes is no more a statement about a robot than --yes is.
+  if (!isAttended && Object.keys(facts).length > 0)
+    return failed(unconfirmedText({ statement: 'there is no terminal to ask on', facts }), 'usage');
   if ((await dialog.ask(`${statement} Type yes: `)).trim().toLowerCase() === 'yes') return null;
   return failed(unconfirmedText({ statement: 'you did not type yes', facts }), 'usage');
 }

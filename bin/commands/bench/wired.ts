@@ -53,6 +53,7 @@ async function openBench(test: TestContext, role: Role, board: WiredBoardConfig)
       bench,
       file: { id, role, file: board.file, swarmFile: config.file },
       answers: test,
+      isAttended: operator.isPresent,
       ...(bench.role === 'robot' && { turns: followRobot(test, bench) }),
       clock,
       makeTimer: ports.makeTimer,

@@ -36,13 +36,14 @@ interface Typing {
 interface TypingOptions {
   readonly isSure?: boolean;
   readonly answers?: Answers;
+  readonly isAttended?: boolean;
   /** The board file; a shipped one without it. */
   readonly file?: string;
 }
 
 function typingAt(
   { bench, time }: BenchStage<RobotBench | PadBench>,
-  { isSure = false, answers = {}, file }: TypingOptions = {},
+  { isSure = false, answers = {}, isAttended = true, file }: TypingOptions = {},
 ): Typing {
   const folder = mkdtempSync(join(scratch, 'bench'));
   const said: string[] = [];
@@ -57,6 +58,7 @@ function typingAt(
         swarmFile: join(folder, 'swarm.yaml'),
       },
       answers: isSure ? { yes: true, wheelsRaised: ['m1'] } : answers,
+      isAttended,
       clock: time,
       makeTimer: time.makeTimer,
     },
@@ -114,6 +116,14 @@ test('the motors run only after a typed yes, which --yes does not replace', asyn
   `);
 });
 
+test('a piped yes does not state that the wheels are raised', async () => {
+  const stage = await robotOnBench();
+  const { type } = typingAt(stage, { isAttended: false });
+  const said = await type('motor both forward 60 1', 'yes');
+  expect(said[0]).toContain('--wheels-raised m1');
+  expect(kindsOf(said)).toEqual(['!', '!']);
+});
+
 test('stop acts immediately, and discards queued commands', async () => {
   const stage = await robotOnBench();
   const { session, said } = typingAt(stage, { isSure: true });
@@ -147,6 +157,7 @@ test("the session's result is its first failure", async () => {
         swarmFile: join(folder, 's.yaml'),
       },
       answers: {},
+      isAttended: true,
       clock: stage.time,
       makeTimer: stage.time.makeTimer,
     },
