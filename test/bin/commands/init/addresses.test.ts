@@ -48,6 +48,8 @@ test.each([
   ['--ssh r1=gate:2201,r2=gate:2202', 'p1.local', '%id.local:7440'],
 ])('init %s gives the boards the broker %s', async (options, host, udp) => {
   expect(await init(options)).toMatchObject({ code: 0 });
+  // A TurtleBot 4 is flashed only after its dock pose has been recorded.
+  edit(/p1: \{ x: 0,/g, 'p1: { x: 4,');
   const mqtt = `mqtts://${host}:8883`;
   expect(load().links).toEqual([{ mqtt }, { udp }]);
   expect(parse(onBoard('r1', 'swarm.yaml'))).toMatchObject({

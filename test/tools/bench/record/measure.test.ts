@@ -189,7 +189,7 @@ test.each<[string, Case, object]>([
   ['could not dock', { fields: { failure: 1 } }, { where: 'half', place: 'perhaps' }],
   ['interrupted', { interruptAt: 'half' }, { where: 'half', place: 'perhaps' }],
   ['is docked', { measure: measureWaitingPose }, { goals: [] }],
-  ['--yes', { Robot: Nav2Robot, start: [3, 0] }, { place: undefined }],
+  ['--docked', { Robot: Nav2Robot, start: [3, 0] }, { place: undefined }],
 ])('a failure gives its cause, and the saved place is true: %s', async (text, options, end) => {
   expect(await record(options)).toMatchObject({ error: expect.stringContaining(text), ...end });
 });
