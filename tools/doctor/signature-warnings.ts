@@ -27,10 +27,11 @@ function unsignedParking({ signedCommands = [] }: SwarmConfig): string[] {
 }
 
 function lockedOut(config: SwarmConfig, senders: string, verbs: readonly OrderName[]): string[] {
-  const refused = [...new Set(verbs)].filter((verb) => mustBeSigned(config, { verb })).join(', ');
-  if (refused === '') return [];
+  const refused = [...new Set(verbs)].filter((verb) => mustBeSigned(config, { verb }));
+  if (refused.length === 0) return [];
+  const named = refused.filter((verb) => config.signedCommands?.includes(verb));
   return [
-    `${senders} cannot sign commands, so members refuse ${refused} from them; ` +
-      `to allow that, remove ${refused} from signedCommands`,
+    `${senders} cannot sign commands, so members refuse ${refused.join(', ')} from them; ` +
+      `to allow that, remove ${named.join(', ')} from signedCommands`,
   ];
 }
