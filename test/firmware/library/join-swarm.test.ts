@@ -54,6 +54,7 @@ test('in one turn, a robot is called to the pad, charges and leaves', async () =
     robot.report({ battery: 95, charging: true });
     await turn.over;
     reported.push('leaves');
+    robot.report({ charging: false });
     pad.report({ contact: false });
   });
   robot.report({ battery: 20 });
