@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { delimiter, dirname, resolve } from 'node:path';
+import { wakeOnEvents } from '../serial/wake-on-events.ts';
 
 /** Where this installation keeps the package `roost`: bin/index.ts, or its bundle. */
 export const LIBRARY_URL: URL = new URL('../../bin/index.ts', import.meta.url);
@@ -54,13 +55,15 @@ export function runtimeEnvironment(setting: 'program' | 'run', preload = ''): No
   };
 }
 
-/** The project's own johnny-five takes precedence. */
+/** The project's own johnny-five takes precedence. Its own serialport gets the fix that Roost's has. */
 function resolverSource(hasJohnnyFive: boolean): string {
   return `import module from 'node:module';
 const supplied = (url) => ({ url, shortCircuit: true });
 module.registerHooks?.({
   resolve(name, context, next) {
     if (name === 'roost') return supplied(${JSON.stringify(LIBRARY_URL.href)});
+    if (name === './poller' && context.parentURL?.includes('/@serialport/bindings-cpp/'))
+      queueMicrotask(() => (${wakeOnEvents})(module.createRequire(context.parentURL)('./poller.js').Poller.prototype));
     try {
       return next(name, context);
     } catch (error) {

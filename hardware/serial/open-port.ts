@@ -12,6 +12,7 @@ import { errorMessage } from '../../src/runtime/format.ts';
 import { endReadsOnHangUp } from './hang-up.ts';
 import { describePortError, isLocked } from './port-errors.ts';
 import { holderOf } from './port-holder.ts';
+import { wakeOnEvents } from './wake-on-events.ts';
 
 const LOCK_TIMEOUT_MS = 2000;
 const TRY_EVERY_MS = 50;
@@ -38,6 +39,7 @@ async function openOnce(path: string, baudRate: number): Promise<SerialPort | st
       port.open((error) => (error === null ? resolve() : reject(error)));
     });
     endReadsOnHangUp(port.port);
+    if (port.port && 'poller' in port.port) wakeOnEvents(port.port.poller);
     return port;
   } catch (error) {
     return errorMessage(error);
