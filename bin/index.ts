@@ -61,8 +61,8 @@ export interface MemberEvent extends RecordHeader {
   readonly [field: string]: unknown;
 }
 
-/** The oldest major version of Node.js that runs the library (scripts/package/kind.ts). */
-const OLDEST_NODE = 20;
+/** The oldest major version of Node.js that runs the library. */
+const OLDEST_NODE = 26;
 
 const startedBy = claimStandardStreams();
 

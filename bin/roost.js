@@ -10,7 +10,6 @@ import { needRuntime } from './runtime.js';
 
 const SOURCES = fileURLToPath(new URL('./main.ts', import.meta.url));
 const BUILT = fileURLToPath(new URL('../dist/lib/roost.mjs', import.meta.url));
-const FETCHER = new URL('../dist/lib/fetch-runtime.mjs', import.meta.url).href;
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
 /** How the user invoked roost, for messages that suggest a command. */
@@ -40,6 +39,5 @@ if (!isCheckout && !existsSync(BUILT)) {
   process.exit(3);
 }
 process.env.ROOST_COMMAND ??= typed();
-const fetchRuntime = isCheckout ? undefined : async () => (await import(FETCHER)).fetchRuntime();
-await needRuntime(fileURLToPath(import.meta.url), process.argv.slice(2), fetchRuntime);
+await needRuntime(fileURLToPath(import.meta.url), process.argv.slice(2));
 await import(pathToFileURL(isCheckout ? SOURCES : BUILT).href);

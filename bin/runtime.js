@@ -1,6 +1,6 @@
 /**
  * Selects the Node.js that runs Roost: the pinned version if npm installed it, otherwise the
- * current one. If that is too old, the npm package fetches the pinned version.
+ * current one.
  *
  * This file is JavaScript because an older Node.js must be able to run it and hand over.
  */
@@ -12,9 +12,7 @@ import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 
 /** The oldest major version that can run Roost. Older ones can still start the pinned runtime. */
-export const OLDEST_NODE = 24;
-/** The oldest major version that can fetch the pinned runtime. */
-const OLDEST_TO_FETCH = 20;
+export const OLDEST_NODE = 26;
 
 /** The glibc loader by architecture. The pinned runtime needs it, and Alpine and NixOS lack it. */
 const LOADERS = { x64: '/lib64/ld-linux-x86-64.so.2', arm64: '/lib/ld-linux-aarch64.so.1' };
@@ -67,14 +65,10 @@ export function tooOld(version, { platform, arch }) {
  *
  * @param {string} file
  * @param {readonly string[]} args
- * @param {() => Promise<string>} [fetchRuntime] Provides the pinned runtime if npm has not.
  * @returns {Promise<void>}
  */
-export async function needRuntime(file, args, fetchRuntime) {
-  let runtime = pinnedRuntime(import.meta.url, process);
-  const major = Number.parseInt(process.versions.node, 10);
-  const needsFetch = runtime === null && major >= OLDEST_TO_FETCH && major < OLDEST_NODE;
-  if (needsFetch && fetchRuntime && canRunPinned(process)) runtime = await fetchRuntime();
+export async function needRuntime(file, args) {
+  const runtime = pinnedRuntime(import.meta.url, process);
   if (runtime !== null && realpathSync(runtime) !== realpathSync(process.execPath)) {
     handOver(runtime, [file, ...args]);
     return new Promise(() => {});

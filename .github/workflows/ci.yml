@@ -14,7 +14,7 @@ jobs:
     timeout-minutes: 30
     # The tests install Debian packages.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --privileged
     steps:
       - uses: actions/checkout@v5
@@ -33,5 +33,5 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: .ci/macos

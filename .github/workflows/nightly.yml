@@ -44,7 +44,7 @@ jobs:
     timeout-minutes: ${{ startsWith(matrix.command, '.ci/') && 40 || 360 }}
     # The system tests install Debian packages, and start containers with systemd-nspawn.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --privileged
     steps:
       - uses: actions/checkout@v5

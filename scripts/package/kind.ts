@@ -10,10 +10,7 @@ export const NPM: BundleKind = {
   entryPoints: {
     roost: 'bin/member-main.ts',
     worker: 'bin/commands/sim/worker.ts',
-    'fetch-runtime': 'bin/fetch-runtime.ts',
   },
-  target: 'node20',
-  shims: ['scripts/package/node20.ts'],
   replaced: { 'tools/flash/build/prebuilt.ts': 'scripts/package/prebuilt.ts' },
   assets: [
     ...ASSETS,

@@ -33,16 +33,16 @@ test.each<[where: string, below: string, launcher: string]>([
   expect(pinnedRuntime(from, { ...arm, platform: 'darwin', exists: () => true })).toBeNull();
 });
 
-test('Node.js 24 and newer is accepted', () => {
-  expect(tooOld('24.0.0', { platform: 'darwin', arch: 'arm64' })).toBeNull();
-  expect(tooOld('26.1.0', { platform: 'win32', arch: 'x64' })).toBeNull();
+test('Node.js 26 and newer is accepted', () => {
+  expect(tooOld('26.0.0', { platform: 'darwin', arch: 'arm64' })).toBeNull();
+  expect(tooOld('28.1.0', { platform: 'win32', arch: 'x64' })).toBeNull();
 });
 
 test('an older Node.js is refused, and the pinned runtime is offered where there is one', () => {
-  expect(tooOld('22.22.3', { platform: 'darwin', arch: 'arm64' })).toMatchInlineSnapshot(
-    `"Roost requires Node.js 24 or later (found 22.22.3); install it from https://nodejs.org"`,
+  expect(tooOld('24.24.0', { platform: 'darwin', arch: 'arm64' })).toMatchInlineSnapshot(
+    `"Roost requires Node.js 26 or later (found 24.24.0); install it from https://nodejs.org"`,
   );
   expect(tooOld('9.1.0', { platform: 'linux', arch: 'x64' })).toMatchInlineSnapshot(
-    `"Roost requires Node.js 24 or later (found 9.1.0); install it from https://nodejs.org, or reinstall Roost without --omit=optional to get its bundled Node.js"`,
+    `"Roost requires Node.js 26 or later (found 9.1.0); install it from https://nodejs.org, or reinstall Roost without --omit=optional to get its bundled Node.js"`,
   );
 });

@@ -35,7 +35,7 @@ export async function startFakeBroker({ refuse = false } = {}): Promise<FakeBrok
       socket.destroy();
       return;
     }
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       if (chunk[0] === 0x10) socket.write(CONNACK);
       else if (chunk[0] === 0x82) socket.write(Uint8Array.of(0x90, 3, chunk[2]!, chunk[3]!, 0));
       else broker.onData(chunk);

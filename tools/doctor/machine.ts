@@ -23,8 +23,7 @@ export function nodeRow({ nodeVersion, pinnedNode: pinned }: Machine): Row {
   const hint =
     'use the bundled Node.js: run bin/roost in a checkout after npm ci, or install the package built for this board';
   const detail = `${nodeVersion} (tested version: ${pinned ?? 'none for this platform'})`;
-  // Node.js before 24 does not run TypeScript directly.
-  if (Number.parseInt(nodeVersion, 10) < 24) return failed('node', detail, hint);
+  if (Number.parseInt(nodeVersion, 10) < 26) return failed('node', detail, hint);
   return warn('node', detail, hint);
 }
 

@@ -41,8 +41,8 @@ test.each(['a=1', '"a=1"', '[1]'])('ROOST_SET=%s is refused', async (value) => {
   await expect(joinSwarm({ config, id: 'r1' })).rejects.toThrow('ROOST_SET: not a JSON list');
 });
 
-test('Node.js 18 is refused', async () => {
-  vi.spyOn(process, 'versions', 'get').mockReturnValue({ ...process.versions, node: '18.20.8' });
+test('Node.js 24 is refused', async () => {
+  vi.spyOn(process, 'versions', 'get').mockReturnValue({ ...process.versions, node: '24.24.0' });
   for (const start of [joinSwarm, joinSwarmAsPad])
-    await expect(start()).rejects.toThrow('Roost requires Node.js 20 or later (found 18.20.8)');
+    await expect(start()).rejects.toThrow('Roost requires Node.js 26 or later (found 24.24.0)');
 });

@@ -29,7 +29,7 @@ test('the launcher uses the pinned runtime, whichever node the PATH has', async 
     cwd: folder,
     env: { PATH: '/usr/bin:/bin' },
   });
-  expect([code, stdout]).toEqual([0, expect.stringMatching(/^ok +node +24\./)]);
+  expect([code, stdout]).toEqual([0, expect.stringMatching(/^ok +node +26\./)]);
 });
 
 test('a start fills the compile cache', async () => {

@@ -17,7 +17,15 @@ export interface Root {
 }
 
 const OWN_ARCH = process.arch === 'arm64' ? 'arm64' : 'amd64';
-const BOOTS = ['systemd', 'systemd-sysv', 'dbus', 'openssh-server', 'sudo', 'iproute2'];
+const BOOTS = [
+  'systemd',
+  'systemd-sysv',
+  'dbus',
+  'openssh-server',
+  'sudo',
+  'iproute2',
+  'libatomic1',
+];
 
 /** What a robot board has before anything of ours is on it. */
 export const BOARD: Root = { suite: 'bookworm', arch: OWN_ARCH, packages: BOOTS };
@@ -79,7 +87,7 @@ export const LIBRARY_BOARD: Root = {
 export const ARM_BOARD: Root = {
   suite: 'bookworm',
   arch: 'arm64',
-  packages: ['systemd', 'libstdc++6'],
+  packages: ['systemd', 'libstdc++6', 'libatomic1'],
 };
 
 /** Unpacks one into an empty folder. Needs root; the first time also the Debian mirror. */

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 
 const ROOT = join(import.meta.dirname, '../../..');
 
-it('the package and a checkout install and start in each of five ways', {
+it('the package and a checkout install and start in each of four ways', {
   timeout: 600_000,
 }, () => {
   // As typed in a shell: npm and vitest have put settings and programs of their own into this environment.
@@ -16,6 +16,6 @@ it('the package and a checkout install and start in each of five ways', {
     env: { ...Object.fromEntries(shell), PATH: PATH.join(':') },
     encoding: 'utf8',
   });
-  expect(stderr + stdout).toMatch(/5 of 5 installations passed\n$/);
+  expect(stderr + stdout).toMatch(/4 of 4 installations passed\n$/);
   expect(status).toBe(0);
 });

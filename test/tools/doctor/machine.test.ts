@@ -10,23 +10,23 @@ import { scratchFolder } from '../../support/scratch.ts';
 
 const folder = scratchFolder();
 const machine = {
-  nodeVersion: '24.21.0',
-  pinnedNode: '24.21.0',
+  nodeVersion: '26.15.1',
+  pinnedNode: '26.15.1',
   platform: 'linux',
   architecture: 'arm64',
 };
 
 test('the node row warns about an untested version, and fails an old one', () => {
   expect(nodeRow(machine).status).toBe('ok');
-  expect(nodeRow({ ...machine, nodeVersion: '24.9.0' })).toMatchInlineSnapshot(`
+  expect(nodeRow({ ...machine, nodeVersion: '26.9.0' })).toMatchInlineSnapshot(`
       {
         "check": "node",
-        "detail": "24.9.0 (tested version: 24.21.0)",
+        "detail": "26.9.0 (tested version: 26.15.1)",
         "mend": "use the bundled Node.js: run bin/roost in a checkout after npm ci, or install the package built for this board",
         "status": "warn",
       }
     `);
-  expect(nodeRow({ ...machine, nodeVersion: '20.20.2' }).status).toBe('fail');
+  expect(nodeRow({ ...machine, nodeVersion: '24.24.0' }).status).toBe('fail');
 });
 
 test('the machine row warns about an untested platform', () => {

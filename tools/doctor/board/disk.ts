@@ -8,8 +8,8 @@ import { plural } from '../../../src/runtime/format.ts';
 import { failed, ok, type Row, warn } from '../row.ts';
 import { namesIn, numberOf, textOf } from './files.ts';
 
-/** A release takes about 130 MB with its runtime, and an update temporarily needs a second one. */
-const LOW_SPACE_MB = 300;
+/** A release takes about 160 MB with its runtime, and an update temporarily needs a second one. */
+const LOW_SPACE_MB = 350;
 const CRITICAL_SPACE_MB = 20;
 
 interface DiskSpace {

@@ -3,11 +3,12 @@
 import { FlashError } from '../flash-error.ts';
 import type { BoardShell } from '../shell/board-shell.ts';
 
-/** Node.js 24 needs this glibc, and the hub's password hashes need this Mosquitto. */
+/** Node.js needs this glibc, and the hub's password hashes need this Mosquitto. */
 const OLDEST = { glibc: [2, 28], Python: [3, 8], Mosquitto: [2, 0] } as const;
 const NEWER_SYSTEM = 'install Raspberry Pi OS or Debian 12, Ubuntu 22.04, or a later version';
 
 const VERSIONS = `getconf GNU_LIBC_VERSION
+/sbin/ldconfig -p | grep -qF libatomic.so.1 || echo no-libatomic
 [ "$1" = python3 ] || exit 0
 if command -v python3 >/dev/null; then python3 -V; else echo no-python; fi`;
 
@@ -29,6 +30,10 @@ export async function checkSoftware(
   const python = outdated('Python', /^Python (\S+)/m.exec(stdout)?.[1]);
   const problems: string[] = [];
   if (glibc) problems.push(`Roost ${glibc}; ${NEWER_SYSTEM}`);
+  if (stdout.includes('no-libatomic'))
+    problems.push(
+      `Roost requires libatomic; install it: ${shell.manualCommand('sudo apt-get install -y libatomic1')}`,
+    );
   if (stdout.includes('no-python'))
     problems.push(
       `the program of ${id} requires python3; install it: ${shell.manualCommand('sudo apt-get install -y python3')}`,

@@ -42,8 +42,7 @@ export async function bundle(kind: BundleKind): Promise<Bundle> {
     bundle: true,
     splitting: true,
     platform: 'node',
-    target: kind.target,
-    inject: kind.shims.map((path) => join(CHECKOUT, path)),
+    target: 'node26',
     format: 'esm',
     minify: true,
     // Node.js prints the source line of an uncaught error.

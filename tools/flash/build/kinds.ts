@@ -6,10 +6,6 @@ import { nativePlugin } from './native.ts';
 export interface BundleKind {
   /** What is started by itself, as a process or a thread, by its name in lib/. */
   readonly entryPoints: Readonly<Record<string, string>>;
-  /** The oldest Node.js that must be able to load the library, as an esbuild target. */
-  readonly target: string;
-  /** Source files whose exports replace globals that this Node.js lacks. */
-  readonly shims: readonly string[];
   /** Maps source files to the ones that replace them, both relative to the checkout. */
   readonly replaced: Readonly<Record<string, string>>;
   /** Files that the program reads: with their paths in the checkout, folders with a slash at the end. */
@@ -56,8 +52,6 @@ export const BOARD: BundleKind = {
     ...Object.fromEntries(NOT_ON_BOARDS.map((path) => [path, 'tools/flash/build/absent.ts'])),
     'tools/broker/mosquitto/issue.ts': 'tools/broker/mosquitto/issue-openssl.ts',
   },
-  target: 'node24',
-  shims: [],
   assets: ASSETS,
   plugins: [nativePlugin()],
 };

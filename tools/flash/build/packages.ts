@@ -95,7 +95,7 @@ Version: ${debVersion(version)}
 Architecture: ${arch}
 Maintainer: The Roost authors <roost@localhost>
 Installed-Size: ${kib}
-Depends: libc6 (>= 2.28), libgcc-s1, libstdc++6 (>= 8), systemd, passwd, util-linux
+Depends: libatomic1, libc6 (>= 2.28), libgcc-s1, libstdc++6 (>= 8), systemd, passwd, util-linux
 Section: electronics
 Priority: optional
 Roost-Release: ${id}

@@ -14,6 +14,7 @@ test.each(['glibc 2.28\nPython 3.8.0', 'glibc 3.0\nPython 3.14.0rc1', ''])(
 
 test.each([
   ['glibc 2.27\nPython 3.11.2', /glibc 2\.28 .* has 2\.27/],
+  ['glibc 2.36\nno-libatomic', /install -y libatomic1/],
   ['glibc 2.36\nno-python', /install -y python3/],
 ])('refuses a new board that reports %j, and otherwise warns', async (stdout, text) => {
   await expect(check(stdout)).rejects.toThrow(text);
