@@ -37,8 +37,8 @@ export function etcTarStream(files: readonly EtcFile[]): Readable {
   return Readable.from(tarParts(files));
 }
 
-function tarParts(files: readonly EtcFile[]): Buffer[] {
-  const parts: Buffer[] = [];
+function tarParts(files: readonly EtcFile[]): Uint8Array[] {
+  const parts: Uint8Array[] = [];
   for (const { path, content, isSecret, isExecutable } of files) {
     const header = Buffer.alloc(BLOCK);
     const needsPax = new Header({

@@ -80,9 +80,9 @@ async function unpack(
         : 'the registry or a proxy returned a different file; check the output of: npm config get registry',
     );
   }
-  const { x: extract } = await import('tar');
+  const { extractSync } = await import('tar');
   const filter = (path: string): boolean => Object.hasOwn(pin.files, path.replace(/^[^/]+\//, ''));
-  extract({ file: archive, cwd: folder, strip: 1, filter, strict: true, sync: true });
+  extractSync({ file: archive, cwd: folder, strip: 1, filter, strict: true });
   if (!isSupplied) await rm(archive);
   if (!(await hasPinnedFiles(folder, pin)))
     throw new Error(`the files of ${pin.name} do not match the hashes in pins.ts`);

@@ -32,7 +32,7 @@ export function writeAr(files: readonly ArFile[]): Buffer {
 export function readAr(archive: Buffer): ArFile[] | null {
   if (archive.toString('latin1', 0, MAGIC.length) !== MAGIC) return null;
   const files: ArFile[] = [];
-  for (let at = MAGIC.length; at < archive.length; ) {
+  for (let at = MAGIC.length; at < archive.length;) {
     const header = archive.toString('latin1', at, at + HEADER);
     const digits = header.slice(SIZE_AT, SIZE_AT + SIZE).trim();
     if (header.length < HEADER || !header.endsWith('`\n') || !/^\d+$/.test(digits)) return null;

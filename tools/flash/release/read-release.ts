@@ -3,9 +3,6 @@
 import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { Readable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
-import { createGunzip, createZstdDecompress } from 'node:zlib';
 import { configError, shownPath } from '../../../firmware/config/index.ts';
 import { readAr } from './ar.ts';
 import { isReleasePath } from './sums.ts';
@@ -17,7 +14,7 @@ interface OpenRelease extends ReleaseTree, AsyncDisposable {}
 /** The release's folder inside the Debian package. */
 const DEB_FOLDER = 'usr/lib/roost/release/';
 const REBUILD_HINT = 'copy the package again, or rebuild it with roost build';
-/** Limit on the unpacked size. The runtime alone takes 130 MB. */
+/** Limit on the unpacked size. The runtime alone takes 150 MB. */
 const MAX_BYTES = 1 << 30;
 
 /**
@@ -53,7 +50,7 @@ async function unpack(path: string, shown: string, folder: string): Promise<void
       'not a .deb or .tar.gz file',
       'specify a package created by roost build',
     );
-  return unpackTar(Readable.from([bytes]).pipe(createGunzip()), shown, folder, /^[^/]+\//);
+  return unpackTar(bytes, shown, folder, /^[^/]+\//);
 }
 
 async function unpackDeb(bytes: Buffer, shown: string, folder: string): Promise<void> {
@@ -65,8 +62,7 @@ async function unpackDeb(bytes: Buffer, shown: string, folder: string): Promise<
       'this Debian package is truncated or was not created by roost build',
       REBUILD_HINT,
     );
-  const tar = Readable.from([data.bytes]).pipe(createZstdDecompress());
-  return unpackTar(tar, shown, folder, new RegExp(`^\\./${DEB_FOLDER}`));
+  return unpackTar(data.bytes, shown, folder, new RegExp(`^\\./${DEB_FOLDER}`));
 }
 
 /**
@@ -74,43 +70,40 @@ async function unpackDeb(bytes: Buffer, shown: string, folder: string): Promise<
  * untrusted. Extraction is synchronous, so no write is pending after an error.
  */
 async function unpackTar(
-  archive: NodeJS.ReadableStream,
+  archive: Uint8Array,
   shown: string,
   folder: string,
   prefix: RegExp,
 ): Promise<void> {
-  const { UnpackSync } = await import('tar');
+  const { extractSync } = await import('tar');
   let bytes = 0;
   let odd: string | null = null;
-  const unpacker = new UnpackSync({
-    cwd: folder,
-    strict: true,
-    preserveOwner: false,
-    umask: 0o022,
-    filter: (path, entry) => {
-      const below = path.replace(prefix, '');
-      if (below === path || below === '') return false;
-      bytes += entry.size ?? 0;
-      const type = 'type' in entry ? entry.type : null;
-      const isOdd =
-        (type !== 'File' && type !== 'Directory') || !isReleasePath(below.replace(/\/$/, ''));
-      if (isOdd || bytes > MAX_BYTES) odd ??= path;
-      return odd === null;
-    },
-    onReadEntry: (entry) => {
-      entry.path = entry.path.replace(prefix, '');
-    },
-  });
-  await pipeline(archive, unpacker as unknown as NodeJS.WritableStream).catch(
-    (error: Error & { code?: string }) => {
-      if (error.code === 'ENOSPC' || error.code === 'EACCES') throw error;
-      throw configError(
-        shown,
-        `cannot unpack the package because it is corrupted or truncated (${error.message})`,
-        REBUILD_HINT,
-      );
-    },
-  );
+  try {
+    extractSync({
+      input: archive,
+      cwd: folder,
+      strict: true,
+      preserveOwner: false,
+      umask: 0o022,
+      filter: (path, { size, type }) => {
+        const below = path.replace(prefix, '');
+        if (below === path || below === '') return false;
+        bytes += size;
+        const isOdd =
+          (type !== 'File' && type !== 'Directory') || !isReleasePath(below.replace(/\/$/, ''));
+        if (isOdd || bytes > MAX_BYTES) odd ??= path;
+        return odd === null;
+      },
+      onEntry: (entry) => {
+        entry.path = entry.path.replace(prefix, '');
+      },
+    });
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === 'ENOSPC' || code === 'EACCES') throw error;
+    const what = `cannot unpack the package because it is corrupted or truncated (${message})`;
+    throw configError(shown, what, REBUILD_HINT);
+  }
   if (odd !== null)
     throw configError(
       shown,
