@@ -41,6 +41,12 @@ describe('the import rules', () => {
   });
 });
 
+test('every property is awaited, because it would otherwise assert nothing', () => {
+  const isFloating = (path: string): boolean =>
+    /(?<!await )fc\.assert\(/.test(readFileSync(join(root, path), 'utf8'));
+  expect(sourcesOf('test').filter(isFloating)).toEqual([]);
+});
+
 describe("each field of the monitor's fold", () => {
   test('is written by one file', () => {
     const files = sourcesOf('monitor/view').map(

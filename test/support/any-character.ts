@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Any Unicode character. The unit `binary` of fast-check takes seconds to prepare in each worker. */
 export const anyCharacter: fc.Arbitrary<string> = fc

@@ -33,15 +33,7 @@ const WAIT_MS = 60_000;
  * `calls`: it has joined, and reports the content of `lib/checked-radio` once the guard requests a peer check.
  */
 type Behaviour =
-  | 'well'
-  | 'alone'
-  | 'exits'
-  | 'offline'
-  | 'silent'
-  | 'refuses'
-  | 'compiles'
-  | 'calls'
-  | 'follows';
+  'well' | 'alone' | 'exits' | 'offline' | 'silent' | 'refuses' | 'compiles' | 'calls' | 'follows';
 
 const PROGRAM = `#!/bin/sh
 folder=$(dirname "$(readlink -f "$0")")/..

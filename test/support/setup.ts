@@ -1,6 +1,6 @@
 /** Runs before each test file. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, TestRunner } from 'vitest';
 import { setInvocation } from '../../firmware/platform/command-line.ts';
 import { cpuSeconds } from '../../scripts/cpu-time.ts';

@@ -1,5 +1,5 @@
 /** Stretches of time, and how they are written. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { hueOf, numberIn } from '../../viewer/hues.ts';
 import { clampSpan, lengthOf, revealTime, rowsOf, zoomSpan } from '../../viewer/span.ts';
@@ -18,8 +18,8 @@ const spanOf = (min: number) =>
     .map(([fromMs, forMs]) => ({ fromMs, toMs: fromMs + forMs }));
 
 describe('the time window', () => {
-  test('is clamped to the run, and is never empty', () => {
-    fc.assert(
+  test('is clamped to the run, and is never empty', async () => {
+    await fc.assert(
       fc.property(spanOf(0), spanOf(1), (wanted, run) => {
         const { fromMs, toMs } = clampSpan(wanted, run);
         const room = lengthOf(run) * 0.1;
@@ -48,8 +48,8 @@ describe('the time window', () => {
 describe('the axis', () => {
   test.each([null, 0, 5.5 * HOUR_MS])(
     'has a suitable number of ticks at round times: %s',
-    (offset) => {
-      fc.assert(
+    async (offset) => {
+      await fc.assert(
         fc.property(spanOf(0.2), (span) => {
           const ticks = ticksOf(span, 1000, 100, offset);
           expect(ticks.length).toBeLessThanOrEqual(11);
@@ -103,11 +103,11 @@ describe('formatted times', () => {
   });
 });
 
-test('bars never overlap while a free row is available', () => {
+test('bars never overlap while a free row is available', async () => {
   const span = fc
     .tuple(fc.integer({ min: 0, max: 1000 }), fc.integer({ min: 0, max: 200 }))
     .map(([fromMs, forMs]) => ({ fromMs, toMs: fromMs + forMs }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(span, { maxLength: 30 }), (spans) => {
       const rows = rowsOf(spans, Number.POSITIVE_INFINITY);
       spans.forEach((one, index) => {

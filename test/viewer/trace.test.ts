@@ -1,5 +1,5 @@
 /** What the viewer knows of a trace, and what buttons and keys do, without a browser. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { buildModel } from '../../sim/report/build-model.ts';
 import type { Message } from '../../src/protocol/index.ts';
@@ -25,10 +25,10 @@ describe('the trace index', () => {
   const dataOf = (beats: number) =>
     new ModelIndex(buildModel(brokenInput({ records: rhythm(beats), failure: null })).model);
 
-  test('finds all frames that are in flight during a window', () => {
+  test('finds all frames that are in flight during a window', async () => {
     const data = dataOf(900);
     const { frames, arrivals } = data.model;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: -100, max: 95_000 }),
         fc.integer({ min: 1, max: 5000 }),
@@ -181,8 +181,8 @@ function recordsOf(events: readonly Event[]) {
   return trace.records();
 }
 
-test('lines are ordered as before, after or concurrent according to received frames', () => {
-  fc.assert(
+test('lines are ordered as before, after or concurrent according to received frames', async () => {
+  await fc.assert(
     fc.property(execution, (events) => {
       const records = recordsOf(events);
       const { model, transcript } = buildModel(

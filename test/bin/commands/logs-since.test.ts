@@ -1,6 +1,6 @@
 /** The forms of `roost logs --since`, typed in Berlin on the Monday after daylight saving ended. */
 import { InvalidArgumentError } from 'commander';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { localTime } from '../../../bin/commands/logs/lines.ts';
 import { parseSince } from '../../../bin/commands/logs/since.ts';
@@ -45,16 +45,16 @@ test.each([
     expect(() => parseSince(form, NOW_MS), form).toThrow(message);
 });
 
-test('a time that roost logs has printed selects that entry', () => {
+test('a time that roost logs has printed selects that entry', async () => {
   const property = fc.property(fc.nat(40_000_000), (seconds) => {
     const atMs = NOW_MS - 1000 * seconds;
     const sinceMs = parseSince(localTime(atMs), NOW_MS);
     return sinceMs <= atMs && localTime(sinceMs) === localTime(atMs);
   });
-  fc.assert(property, { seed: SEED });
+  await fc.assert(property, { seed: SEED });
 });
 
-test('any text gives a past time or a usage error', () => {
+test('any text gives a past time or a usage error', async () => {
   const unit = fc.constantFrom(...'2026|-|10|3|:|00| |/|.|T|Z|+|w|ago|mon|oct|@|pm'.split('|'));
   const property = fc.property(fc.string({ unit }), (text) => {
     try {
@@ -63,5 +63,5 @@ test('any text gives a past time or a usage error', () => {
       return error instanceof InvalidArgumentError;
     }
   });
-  fc.assert(property, { seed: SEED, numRuns: 2000 });
+  await fc.assert(property, { seed: SEED, numRuns: 2000 });
 });

@@ -2,7 +2,7 @@
 
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { writeNewKey } from '../../../firmware/config/key.ts';
 import { parseWebhookUrl } from '../../../firmware/config/webhook-url.ts';
@@ -125,14 +125,14 @@ test.each([
   expect(stderr).toMatch(/swarm\.yaml:4:/);
 });
 
-test('any text is either a web URL or refused without being repeated', () => {
+test('any text is either a web URL or refused without being repeated', async () => {
   const piece = fc.constantFrom('http://', 'https://', 'h.x', 'SECRET', ...':/@?#%[] \n1');
   const property = fc.property(fc.array(piece), (pieces) => {
     const parsed = parseWebhookUrl(pieces.join(''));
     if (typeof parsed === 'string') expect(parsed).not.toContain('SECRET');
     else expect(parsed.protocol).toMatch(/^https?:$/);
   });
-  fc.assert(property, { seed: SEED, numRuns: 2000 });
+  await fc.assert(property, { seed: SEED, numRuns: 2000 });
 });
 
 const TWO_ZONES = `pads: [{ id: "%zone-p", board: virtual }]

@@ -1,13 +1,13 @@
 /** What a UART makes of bytes at the wrong speed. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readAtSpeed } from '../../../emulators/ether/line-speed.ts';
 import { hex, unhex } from './stage.ts';
 
 const BAUDS = [1200, 2400, 4800, 9600, 19_200, 38_400, 57_600, 115_200];
 
-test('bytes arrive unchanged at equal or nearly equal baud rates', () => {
-  fc.assert(
+test('bytes arrive unchanged at equal or nearly equal baud rates', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array(), fc.constantFrom(0.98, 1, 1.02), (bytes, error) => {
       expect(readAtSpeed(bytes, 9600 * error, 9600)).toEqual(bytes);
     }),
@@ -30,10 +30,10 @@ describe('worked examples', () => {
   });
 });
 
-test('a frame is garbled at every other common baud rate', () => {
+test('a frame is garbled at every other common baud rate', async () => {
   const frame = fc.uint8Array({ minLength: 11, maxLength: 60 });
   const speed = fc.constantFrom(...BAUDS);
-  fc.assert(
+  await fc.assert(
     fc.property(frame, speed, speed, (bytes, from, to) => {
       fc.pre(from !== to);
       const sent = Uint8Array.from([0, ...bytes, 0]);

@@ -1,5 +1,5 @@
 /** The RYLR998, against the transcripts of its AT command guide (56312E33). */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { ReyaxModule } from '../../../emulators/ether/modules/reyax.ts';
 import { bytesOf, textOf } from '../../../emulators/ether/modules/text.ts';
@@ -188,8 +188,8 @@ test('modules with different bands, spreading factors or networks do not hear ea
   }
 });
 
-test('the module still answers commands after arbitrary input', () => {
-  fc.assert(
+test('the module still answers commands after arbitrary input', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 400 }), { maxLength: 20 }), (chunks) => {
       const module = new ModuleHarness((ports) => new ReyaxModule(ports));
       for (const chunk of chunks) module.ask(chunk);

@@ -1,5 +1,5 @@
 /** The commands of transparent modems: HC-12 (user manual v2.4) and SiK (its firmware, at.c). */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { Hc12Commander } from '../../../emulators/ether/modules/hc12.ts';
 import { SikCommander } from '../../../emulators/ether/modules/sik.ts';
@@ -173,8 +173,8 @@ describe('SiK', () => {
   });
 });
 
-test('output stays bounded for arbitrary input', () => {
-  fc.assert(
+test('output stays bounded for arbitrary input', async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom('hc12', 'sik', 'none'),
       fc.array(fc.uint8Array({ maxLength: 400 }), { maxLength: 20 }),

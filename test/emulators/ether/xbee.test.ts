@@ -1,5 +1,5 @@
 /** The XBee S2C, against the examples of its user guide ("Frame descriptions", escaped for mode 2 where need be). */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { bytesOf } from '../../../emulators/ether/modules/text.ts';
 import { XbeeModule } from '../../../emulators/ether/modules/xbee.ts';
@@ -25,9 +25,9 @@ describe('frames', () => {
     expect(framesIn(unhex('7E 00 02 23 7D 31 CB')).map(hex)).toEqual(['23 11']);
   });
 
-  test('any payload is decoded, however its bytes are split', () => {
+  test('any payload is decoded, however its bytes are split', async () => {
     const data = fc.uint8Array({ minLength: 1, maxLength: 300 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(data, { maxLength: 5 }), fc.integer({ min: 1, max: 50 }), (all, cut) => {
         const reader = new ApiFrameReader();
         const found: string[] = [];
@@ -267,10 +267,10 @@ describe('over the ether', () => {
   });
 });
 
-test('the module still answers commands after arbitrary input', () => {
+test('the module still answers commands after arbitrary input', async () => {
   const noise = fc.array(fc.uint8Array({ maxLength: 400 }), { maxLength: 20 });
   const frame = fc.array(fc.uint8Array({ minLength: 1, maxLength: 40 }).map(apiFrame));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(noise, frame), (chunks) => {
       const module = new ModuleHarness((ports) => new XbeeModule(ports, 1));
       for (const chunk of chunks) module.ask(chunk);

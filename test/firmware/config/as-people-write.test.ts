@@ -2,7 +2,7 @@
 
 import { chmodSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { loadKey } from '../../../firmware/config/key.ts';
 import { loadSwarm, loadZones } from '../../../firmware/config/load.ts';
@@ -110,14 +110,14 @@ describe('values are kept as they are typed, or told', () => {
     ).toHaveLength(63);
   });
 
-  test('a printed value parses back to the same value', () => {
+  test('a printed value parses back to the same value', async () => {
     const value = fc.oneof(
       fc.string(),
       fc.integer(),
       fc.boolean(),
       fc.array(fc.string(), { maxLength: 3 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(value, (given) => {
         fc.pre(!/[^ -~]|:\/\//.test(JSON.stringify(given)));
         expect(readYaml(`a: ${inline(given)}`)).toMatchObject({ value: { a: given } });
@@ -138,8 +138,8 @@ describe('the address of a broker', () => {
     },
   );
 
-  test('any password is preserved exactly, or the URL gets an error or a warning', () => {
-    fc.assert(
+  test('any password is preserved exactly, or the URL gets an error or a warning', async () => {
+    await fc.assert(
       fc.property(fc.string({ minLength: 1 }), (password) => {
         fc.pre(password.isWellFormed());
         const written = parseBrokerUrl(`mqtt://me:${encodeURIComponent(password)}@hub:1884`);

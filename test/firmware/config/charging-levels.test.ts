@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compileSwarm } from '../../../firmware/config/compile.ts';
 import { compiledPath, readCompiled } from '../../../firmware/config/compiled.ts';
@@ -162,7 +162,7 @@ test.each([
   expect(warnings![0]!.replace(`${folder}/`, '')).toMatchSnapshot();
 });
 
-test('any value is accepted or refused with a ConfigError', () => {
+test('any value is accepted or refused with a ConfigError', async () => {
   const time = fc.constantFrom('0:00', '4:00', '23:59', '24:00', '6pm', 4, null);
   const level = fc.oneof(fc.integer({ min: -1, max: 101 }), fc.constantFrom(0.5, '60', null));
   const levels = { requestBelow: level, topUpBelow: level, chargeTo: level };
@@ -191,7 +191,7 @@ test('any value is accepted or refused with a ConfigError', () => {
       if (!(error instanceof ConfigError)) throw error;
     }
   });
-  fc.assert(property, { seed: SEED, numRuns: 200 });
+  await fc.assert(property, { seed: SEED, numRuns: 200 });
 });
 
 test('emptyAt can differ per robot, and must be below requestBelow', () => {

@@ -1,7 +1,7 @@
 /** Which display names a swarm file accepts, and how commands resolve them. */
 
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { loadZones, resolveMemberId } from '../../../firmware/config/index.ts';
 import { isDisplayName, nameKey } from '../../../src/runtime/display-name.ts';
@@ -88,9 +88,9 @@ test('the resolver applies --set, and returns anything but a name unchanged', ()
   expect(resolveMemberId(join(folder, 'missing.yaml'), 'Rosie')).toBe('Rosie');
 });
 
-test('any accepted name is printable, and matches its decomposed form', () => {
+test('any accepted name is printable, and matches its decomposed form', async () => {
   const names = fc.string({ unit: anyCharacter }).filter(isDisplayName);
-  fc.assert(
+  await fc.assert(
     fc.property(
       names,
       (name) => isPrintable(name) && nameKey(name.normalize('NFD')) === nameKey(name),

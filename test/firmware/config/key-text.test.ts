@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatKeyFile, type KeyFile, parseKeyFile } from '../../../firmware/config/key-text.ts';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
@@ -80,8 +80,8 @@ describe('a key file', () => {
     );
   });
 
-  test('round-trips any content', () => {
-    fc.assert(
+  test('round-trips any content', async () => {
+    await fc.assert(
       fc.property(files, (file) => {
         const line = formatKeyFile(file);
         expect(line).not.toContain('\n');
@@ -151,8 +151,8 @@ describe('a key file', () => {
     expect(typeof parseKeyFile(signed(covered + more))).toBe('string');
   });
 
-  test('with arbitrary text parses or gives an error message', () => {
-    fc.assert(
+  test('with arbitrary text parses or gives an error message', async () => {
+    await fc.assert(
       fc.property(fc.string({ maxLength: 300 }), (text) => {
         expect(typeof parseKeyFile(text)).toBe('string');
         expect(typeof parseKeyFile(signed(`roost-key-1 ${text}`))).toBe('string');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Document, isNode, parseDocument, stringify, visit } from 'yaml';
 import { parseLarge } from '../../../firmware/config/large-yaml.ts';
@@ -31,18 +31,21 @@ const texts = fc
     stringify({ a, b, again: a, end: [b, 1] }, { collectionStyle }),
   );
 
-sampled(test).each([30, 100])('gives the same document as the library (%i runs)', (numRuns) => {
-  fc.assert(
-    fc.property(texts, (text) => {
-      expect(outcome(parseLarge(text, OPTIONS))).toEqual(outcome(parseDocument(text, OPTIONS)));
-    }),
-    { numRuns },
-  );
-});
+sampled(test).each([30, 100])(
+  'gives the same document as the library (%i runs)',
+  async (numRuns) => {
+    await fc.assert(
+      fc.property(texts, (text) => {
+        expect(outcome(parseLarge(text, OPTIONS))).toEqual(outcome(parseDocument(text, OPTIONS)));
+      }),
+      { numRuns },
+    );
+  },
+);
 
 sampled(test).each([30, 300])(
   'agrees with the library about a damaged text (%i runs)',
-  (numRuns) => {
+  async (numRuns) => {
     const damage = fc.constantFrom(
       '',
       ' ',
@@ -57,7 +60,7 @@ sampled(test).each([30, 300])(
       '\t',
       '\n---\n',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(texts, fc.nat(), damage, (whole, number, added) => {
         const at = number % whole.length;
         const text = whole.slice(0, at) + added + whole.slice(at + 1);

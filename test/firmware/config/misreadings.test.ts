@@ -1,7 +1,7 @@
 /** Warnings about a `#` or a decimal comma that YAML reads differently than its author. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { loadSwarm, parseSource } from '../../../firmware/config/index.ts';
 import { readScenario } from '../../../sim/file/index.ts';
@@ -91,7 +91,7 @@ test('a scenario warns about a split number', () => {
   expect(warnings.join('\n')).toMatch(/the comma in 1,1/);
 });
 
-test('a warning never repeats the text, and quoting always removes the warning', () => {
+test('a warning never repeats the text, and quoting always removes the warning', async () => {
   const property = fc.property(fc.stringMatching(/^[a-z]{3}\d{4}$/), (secret) => {
     const value = `${secret} #${secret}`;
     expect(found(`user: ${value}`).map((one) => JSON.stringify(one).includes(secret))).toEqual([
@@ -99,5 +99,5 @@ test('a warning never repeats the text, and quoting always removes the warning',
     ]);
     expect(found(`user: "${value}"`)).toEqual([]);
   });
-  fc.assert(property, { seed: SEED });
+  await fc.assert(property, { seed: SEED });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { distance, nearest } from '../../../firmware/config/nearest.ts';
 
@@ -16,9 +16,9 @@ test.each([
   expect(distance(a, b)).toBe(letters);
 });
 
-test('a distance is symmetric, and no longer than the longer word', () => {
+test('a distance is symmetric, and no longer than the longer word', async () => {
   const word = fc.string({ maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(word, word, (a, b) => {
       const letters = distance(a, b);
       expect(letters).toBe(distance(b, a));

@@ -3,7 +3,7 @@
 import { mkdtempSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { loadKey, secretText } from '../../../firmware/config/key.ts';
 import { formatKeyFile } from '../../../firmware/config/key-text.ts';
@@ -153,7 +153,7 @@ describe.each([
   });
 });
 
-test('a key file or a master key may be wrapped anywhere', () => {
+test('a key file or a master key may be wrapped anywhere', async () => {
   const key = Buffer.from(HEX, 'hex');
   const keys = [{ id: 1, key, overlapMs: 0, revoked: [] }];
   const keyFile = formatKeyFile({
@@ -161,7 +161,7 @@ test('a key file or a master key may be wrapped anywhere', () => {
     ring: { namespace: key.subarray(0, 2), keys, sendingId: 1 },
   });
   const lines = fc.constantFrom(keyFile, newMasterText().trim());
-  fc.assert(
+  await fc.assert(
     fc.property(lines, fc.integer({ min: 20, max: 80 }), fc.boolean(), (line, width, trims) => {
       const parts = line.match(new RegExp(`.{1,${width}}`, 'g'))!;
       const wrapped = parts.map((part) => `${trims ? part.trim() : part}\r\n`).join('');

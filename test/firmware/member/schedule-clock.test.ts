@@ -34,7 +34,7 @@ function board(start: string, schedule: ScheduleWindow[], timeZone?: string, syn
     },
   );
   const pass = (ms: number): void => {
-    for (let leftMs = ms; leftMs > 0; ) {
+    for (let leftMs = ms; leftMs > 0;) {
       const stepMs = Math.min(leftMs, pending?.inMs ?? leftMs);
       leftMs -= stepMs;
       wallMs += stepMs;

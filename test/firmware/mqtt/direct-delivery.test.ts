@@ -1,6 +1,6 @@
 import { Duplex } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { generate } from 'mqtt-packet';
 import { expect, test } from 'vitest';
 import { Client } from '../../../firmware/mqtt/client-class.ts';
@@ -37,7 +37,7 @@ test('messages arrive once and in order, however the stream is cut', async () =>
     retain: fc.boolean(),
   });
   const cut = fc.tuple(fc.integer({ min: 1, max: 150 }), fc.boolean());
-  const property = fc.asyncProperty(fc.array(message), fc.array(cut), async (sent, cuts) => {
+  const property = fc.property(fc.array(message), fc.array(cut), async (sent, cuts) => {
     let rest = Buffer.concat(sent.map((one) => publish(one.topic, one.payload, one.retain)));
     const groups: Buffer[][] = [[]];
     for (const [length, endsGroup] of cuts) {

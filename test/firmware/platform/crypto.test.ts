@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 
@@ -43,8 +43,8 @@ test.each([
   expect(hex(nodeCrypto.hmacSha256(key, message.slice(0, 5), message.slice(5)))).toBe(tag);
 });
 
-test('HMAC matches OpenSSL for any key and message parts', () => {
-  fc.assert(
+test('HMAC matches OpenSSL for any key and message parts', async () => {
+  await fc.assert(
     fc.property(
       fc.uint8Array({ maxLength: 200 }),
       fc.array(fc.uint8Array({ maxLength: 5000, size: 'max' }), { maxLength: 5 }),

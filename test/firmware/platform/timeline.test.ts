@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { realTimeline } from '../../../firmware/platform/timeline.ts';
 import type { Timers } from '../../../firmware/platform/timer.ts';
@@ -46,8 +46,8 @@ describe('scheduled callbacks', () => {
     expect(happened).toEqual(['a', 'b', 'c', 'd']);
   });
 
-  test('run in stable sorted order for arbitrary times', () => {
-    fc.assert(
+  test('run in stable sorted order for arbitrary times', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 900, max: 1050 }), { maxLength: 30 }), (times) => {
         const { timeline, advanceTo } = byHand();
         const happened: [number, number][] = [];

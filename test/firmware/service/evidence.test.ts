@@ -1,6 +1,6 @@
 import { mkdtempSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { appendEvidence, parseEvidence } from '../../../firmware/service/evidence-file.ts';
 import { EvidenceRecorder, SAMPLE_EVERY_MS } from '../../../firmware/service/evidence-recorder.ts';
@@ -100,7 +100,7 @@ test('entries wait for a full disk, which is reported once', async () => {
 
 test('neither a damaged end nor the text of an alarm loses or forges an entry', async () => {
   const anyText = fc.string({ unit: 'binary-ascii' });
-  const property = fc.asyncProperty(anyText, anyText, async (damage, text) => {
+  const property = fc.property(anyText, anyText, async (damage, text) => {
     const { sample, writes } = start();
     await sample({ alarms: [{ code: 'x', reason: `${text}\n2026-01-01T00:00:00Z a+1s stop` }] });
     expect(parseEvidence(damage + writes[0]).map(({ event }) => event)).toEqual(['start', 'alarm']);

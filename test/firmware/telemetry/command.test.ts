@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   describeCommand,
@@ -64,13 +64,13 @@ test('an oversized payload is rejected without being parsed', () => {
   expect(parseCommand('hold', fits)).toEqual({ verb: 'hold', ...NOTHING, transaction: 't' });
 });
 
-test('the parser never throws, and accepts only well-formed payloads', () => {
+test('the parser never throws, and accepts only well-formed payloads', async () => {
   const payloads = fc.oneof(
     fc.uint8Array({ maxLength: 300 }),
     fc.json().map(utf8),
     fc.dictionary(fc.string(), fc.jsonValue()).map((value) => utf8(JSON.stringify(value))),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(payloads, (payload) => {
       const parsed = parseCommand('charge', payload);
       if ('error' in parsed) return;

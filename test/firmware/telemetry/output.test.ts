@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   LIMITS,
@@ -75,7 +75,7 @@ test('a reply has small parts, which decrypt only with the key and the request',
   expect([open(2, 't'), open(1, 'u')]).toEqual([null, null]);
 });
 
-test('no forged or malformed request gets output', () => {
+test('no forged or malformed request gets output', async () => {
   const { send, ask } = setUp();
   const forged = fc.oneof(
     fc.string(),
@@ -89,7 +89,7 @@ test('no forged or malformed request gets output', () => {
   const property = fc.property(forged, fc.oneof(fc.json(), fc.string()), (sealed, payload) => {
     expect([...ask(sealed), ...send(payload)]).toMatchObject([{ data: null }]);
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
 });
 
 test('a replayed request is answered at a limited rate', () => {

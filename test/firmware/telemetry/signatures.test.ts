@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { createHmac, hkdfSync } from 'node:crypto';
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { formatKeyFile, loadZones, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
@@ -171,7 +171,7 @@ describe('the format', () => {
     const { transaction } = signed(topicOf('hold'), await r1.challenge()) as CommandPayload;
     const edits = fc.tuple(fc.nat(transaction.length), fc.nat(2), fc.string({ maxLength: 2 }));
     await fc.assert(
-      fc.asyncProperty(edits, async ([at, length, text]) => {
+      fc.property(edits, async ([at, length, text]) => {
         const edited = transaction.slice(0, at) + text + transaction.slice(at + length);
         fc.pre(edited !== transaction);
         expect((await r1.receive('hold', { transaction: edited })).error).not.toBeNull();
@@ -441,7 +441,7 @@ describe('a sender', () => {
     });
     const command = { recipient: 'r1', topic: topicOf('hold'), payload: { transaction: 't' } };
     await fc.assert(
-      fc.asyncProperty(fc.oneof(offer, fc.jsonValue()), async (data) => {
+      fc.property(fc.oneof(offer, fc.jsonValue()), async (data) => {
         const lengths: number[] = [];
         await commandSigner(HOME, () => {})(command, async ({ transaction }) => {
           lengths.push(transaction.length);

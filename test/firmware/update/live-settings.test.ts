@@ -1,5 +1,5 @@
 import { generateKeyPairSync } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isSettingsUpdate, type SettingsUpdate } from '../../../firmware/update/live-settings.ts';
 import { readOrder, readSettingsUpdate, signSettings } from '../../../firmware/update/order.ts';
@@ -27,14 +27,14 @@ test('settings are accepted only unchanged, with the trusted key, and never as a
     expect(result).toMatch(/not signed/);
 });
 
-test('a value of the wrong type is rejected at any position', () => {
+test('a value of the wrong type is rejected at any position', async () => {
   let positions = 0;
   JSON.stringify(UPDATE, (_key, value) => {
     positions += 1;
     return value;
   });
   const typeOf = (value: unknown): string => Object.prototype.toString.call(value);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(positions - 1), fc.jsonValue(), (position, wrong) => {
       let at = 0;
       const text = JSON.stringify(UPDATE, (_key, value) => {

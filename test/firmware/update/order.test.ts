@@ -1,6 +1,6 @@
 // An order is accepted only if it is exactly as signed and valid. Otherwise the reason is given.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   type Order,
@@ -38,7 +38,7 @@ describe('an order', () => {
     expect(read(order.text)).toEqual(order);
   });
 
-  test('is rejected if any bit is changed', () => {
+  test('is rejected if any bit is changed', async () => {
     const bytes = Buffer.from(signOrder(ORDER, KEY).text);
     const malformed = readOrder(Buffer.from('x'), key);
     const forged = readOrder(
@@ -51,7 +51,7 @@ describe('an order', () => {
         "the request is not signed with the release key that this member trusts",
       ]
     `);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(bytes.length - 1), fc.nat(7), (at, bit) => {
         const changed = Buffer.from(bytes);
         changed[at]! ^= 1 << bit;
@@ -127,8 +127,8 @@ describe('a list', () => {
   });
 });
 
-test('parsing never throws on anything that an impostor publishes as a member', () => {
-  fc.assert(
+test('parsing never throws on anything that an impostor publishes as a member', async () => {
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 300 }), jsonBytes()), (bytes) => {
       expect([null, 'object']).toContain(readWant(bytes) === null ? null : 'object');
       expect([null, 'object']).toContain(readProgress(bytes) === null ? null : 'object');

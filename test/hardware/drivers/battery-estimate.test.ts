@@ -24,7 +24,7 @@ class Cell {
   }
 
   run(amps: number, forMs: number, driving = false): number {
-    for (const endMs = this.nowMs + forMs; this.nowMs < endMs; ) {
+    for (const endMs = this.nowMs + forMs; this.nowMs < endMs;) {
       this.nowMs += 200;
       const flowed = (amps * 200) / HOUR / BATTERY.capacityAh;
       this.percent = Math.min(100, Math.max(0, this.percent + flowed * 100));
@@ -77,7 +77,7 @@ describe('the charge estimate with a current sensor', () => {
     const { estimate } = cell;
     let atMs = cell.nowMs;
     const charge = (amps: number, volts: number, forMs: number) => {
-      for (const endMs = atMs + forMs; atMs < endMs; ) {
+      for (const endMs = atMs + forMs; atMs < endMs;) {
         atMs += 200;
         estimate.note({ volts, amps, atMs }, false);
       }

@@ -19,7 +19,7 @@ class Stage {
   private wiggle = 0;
 
   volts(volts: number, forMs: number, amps: number | null = null): ReturnType<Stage['state']> {
-    for (const endMs = this.nowMs + forMs; this.nowMs < endMs; ) {
+    for (const endMs = this.nowMs + forMs; this.nowMs < endMs;) {
       this.nowMs += 200;
       this.wiggle = (this.wiggle + 1) % 2;
       const reading = { volts, amps, raw: volts * 1000 + this.wiggle, atMs: this.nowMs };

@@ -28,7 +28,7 @@ class Stage {
     { driving = false, amps }: { driving?: boolean; amps?: number } = {},
   ): boolean {
     let usable = true;
-    for (const endMs = this.nowMs + forMs; this.nowMs < endMs; ) {
+    for (const endMs = this.nowMs + forMs; this.nowMs < endMs;) {
       this.nowMs += STEP_MS;
       const reading = { volts, raw, amps: amps ?? null, atMs: this.nowMs };
       usable = this.watch.note(reading, driving) && usable;

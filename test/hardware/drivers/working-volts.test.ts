@@ -1,5 +1,5 @@
 /** The level under load, for an owner who has stated the voltage at work (docs/run/batteries.md). */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CHEMISTRY_NAMES } from '../../../hardware/board/chemistry.ts';
 import {
@@ -29,7 +29,7 @@ describe.each(CHEMISTRY_NAMES)('a %s cell', (chemistry) => {
   const cell = { ...CELLS[chemistry], chemistry };
   const volts = fc.double({ min: 0.8 * cell.emptyVolts, max: 1.2 * cell.fullVolts, noNaN: true });
 
-  test('never reads less than without the value, or less at a higher voltage', () => {
+  test('never reads less than without the value, or less at a higher voltage', async () => {
     const property = fc.property(volts, volts, volts, (a, b, working) => {
       const [low, high] = [Math.min(a, b), Math.max(a, b)];
       expect(percentAtWork(low, cell, working)).toBeGreaterThanOrEqual(percentOfVolts(low, cell));
@@ -37,7 +37,7 @@ describe.each(CHEMISTRY_NAMES)('a %s cell', (chemistry) => {
         percentAtWork(low, cell, working) - 1e-9,
       );
     });
-    fc.assert(property, { seed: SEED });
+    await fc.assert(property, { seed: SEED });
   });
 
   test('reads 0 at its cut-off, however low the stated value is', () => {

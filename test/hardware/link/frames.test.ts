@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Frames } from '../../../hardware/link/frames.ts';
 
@@ -51,12 +51,12 @@ describe('garbage is dropped and counted', () => {
   });
 });
 
-test('only well-formed messages are passed on, for any input', () => {
+test('only well-formed messages are passed on, for any input', async () => {
   const byte = fc.oneof(
     fc.integer({ min: 0, max: 255 }),
     fc.constantFrom(0xf0, 0xf7, 0xf9, 0x79, 0x77, 0x0b, 0x91, 0xe0),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(byte, { maxLength: 400 }), (bytes) => {
       const { messages, garbage } = cut([bytes]);
       for (const message of messages) {
@@ -71,8 +71,8 @@ test('only well-formed messages are passed on, for any input', () => {
   );
 });
 
-test('the parser resynchronizes by the second message after any garbage', () => {
-  fc.assert(
+test('the parser resynchronizes by the second message after any garbage', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (garbage) => {
       const { messages } = cut([[...garbage], VERSION, LEVELS]);
       expect(messages.at(-1)).toEqual(LEVELS);

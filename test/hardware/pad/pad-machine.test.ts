@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { PadReadings } from '../../../hardware/pad/pad-machine.ts';
 import { DOCKED, EMPTY, MachineStage } from './machine-stage.ts';
@@ -321,7 +321,7 @@ describe('for any sequence of events', () => {
     fc.constant({ well: true }),
   );
 
-  test('power is on only with a command, contact, no fault and a valid grant', () => {
+  test('power is on only with a command, contact, no fault and a valid grant', async () => {
     let powered = 0;
     const run = fc.property(fc.array(event, { minLength: 10, maxLength: 60 }), (events) => {
       const stage = new MachineStage().up(DOCKED);
@@ -359,13 +359,13 @@ describe('for any sequence of events', () => {
       const reports = stage.of('report').map(({ report }) => report);
       for (let i = 1; i < reports.length; i++) expect(reports[i]).not.toEqual(reports[i - 1]);
     });
-    fc.assert(run, { numRuns: 2000 });
+    await fc.assert(run, { numRuns: 2000 });
     // Otherwise nothing of the above was looked at.
     expect(powered).toBeGreaterThan(2000);
   });
 
-  test('the machine never schedules a tick in the past, or an endless series of ticks', () => {
-    fc.assert(
+  test('the machine never schedules a tick in the past, or an endless series of ticks', async () => {
+    await fc.assert(
       fc.property(fc.array(event, { maxLength: 30 }), (events) => {
         const stage = new MachineStage().up(DOCKED);
         for (const happens of events) {

@@ -1,6 +1,6 @@
 /** Any client of the broker can publish where a plug answers. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shelly } from '../../../hardware/plug/shelly.ts';
 import { tasmota } from '../../../hardware/plug/tasmota.ts';
@@ -40,19 +40,22 @@ const tasmotaAnswer = some({
 test.each([
   ['shelly', shelly, shellyAnswer],
   ['tasmota', tasmota, tasmotaAnswer],
-] as const)('malformed replies of a %s plug yield only well-typed data', (_, dialect, answer) => {
-  const texts = fc.array(
-    fc.oneof(
-      fc.string(),
-      answer.map((value) => JSON.stringify(value)),
-    ),
-  );
-  fc.assert(
-    fc.property(texts, (sequence) => {
-      const { hear } = dialect('plug-barn', 1);
-      for (const [key, value] of sequence.flatMap((text) => Object.entries(hear(text) ?? {})))
-        expect(TYPES[key]).toContain(value === null ? 'null' : typeof value);
-    }),
-    { seed: SEED, numRuns: 500 },
-  );
-});
+] as const)(
+  'malformed replies of a %s plug yield only well-typed data',
+  async (_, dialect, answer) => {
+    const texts = fc.array(
+      fc.oneof(
+        fc.string(),
+        answer.map((value) => JSON.stringify(value)),
+      ),
+    );
+    await fc.assert(
+      fc.property(texts, (sequence) => {
+        const { hear } = dialect('plug-barn', 1);
+        for (const [key, value] of sequence.flatMap((text) => Object.entries(hear(text) ?? {})))
+          expect(TYPES[key]).toContain(value === null ? 'null' : typeof value);
+      }),
+      { seed: SEED, numRuns: 500 },
+    );
+  },
+);

@@ -1,6 +1,6 @@
 /** What common languages print for a report, and which fields of it count. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readPadLine, readRobotLine } from '../../../hardware/program/read-report.ts';
 import { anyCharacter } from '../../support/any-character.ts';
@@ -89,8 +89,8 @@ test.each([
   expect(readRobotLine(line)).toMatchObject({ isAcknowledgement });
 });
 
-test('every JSON object is a reply, from a robot and from a pad', () => {
-  fc.assert(
+test('every JSON object is a reply, from a robot and from a pad', async () => {
+  await fc.assert(
     fc.property(fc.dictionary(fc.string(), fc.jsonValue()), (object) => {
       const line = JSON.stringify(object);
       expect([readRobotLine(line).issue, readPadLine(line).issue]).toEqual([undefined, undefined]);
@@ -103,7 +103,7 @@ test('a long text is cut between characters', () => {
   expect(alarm).toBe(`${'🔋'.repeat(149)}…`);
 });
 
-test('text stays untouched when the rest of the line needs repair', () => {
+test('text stays untouched when the rest of the line needs repair', async () => {
   const pieces = fc.constantFrom(
     'NaN',
     'True',
@@ -119,7 +119,7 @@ test('text stays untouched when the rest of the line needs repair', () => {
   const text = fc
     .array(fc.oneof(pieces, fc.string({ unit: anyCharacter })))
     .map((all) => `x${all.join('')}`);
-  fc.assert(
+  await fc.assert(
     fc.property(text, (fault) => {
       const line = `{"fault":${JSON.stringify(fault)},"battery":NaN}`;
       expect(read(line)).toEqual({ words: { fault }, bad: ['battery'] });
@@ -127,7 +127,7 @@ test('text stays untouched when the rest of the line needs repair', () => {
   );
 });
 
-test('no value of one field hides another field', () => {
+test('no value of one field hides another field', async () => {
   const key = fc.constantFrom(
     'place',
     'pad',
@@ -138,7 +138,7 @@ test('no value of one field hides another field', () => {
     'reachMs',
     'at',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(key, fc.jsonValue(), (name, value) => {
       expect(read(JSON.stringify({ [name]: value, fault: 'stuck' }))!.words.fault).toBe('stuck');
     }),

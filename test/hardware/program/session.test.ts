@@ -1,6 +1,6 @@
 // The talk with a program: what is said, what is heard, what is wrong, and silence.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
 import { readRobotLine } from '../../../hardware/program/read-report.ts';
@@ -205,9 +205,9 @@ const values = fc.record(
   { requiredKeys: [] },
 );
 
-test('valid reports arrive whole, however their bytes are split', () => {
+test('valid reports arrive whole, however their bytes are split', async () => {
   const cuts = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(values), cuts, (all, sizes) => {
       const { heard, told: reported, session } = talk();
       const bytes = Buffer.from(all.map((one) => `${JSON.stringify(one)}\n`).join(''));
@@ -222,7 +222,7 @@ test('valid reports arrive whole, however their bytes are split', () => {
   );
 });
 
-test('any line is applied or logged with a fix, and the session continues', () => {
+test('any line is applied or logged with a fix, and the session continues', async () => {
   const nearly = values.chain((one) =>
     fc.tuple(fc.constant(JSON.stringify(one)), fc.nat(), fc.string()).map(([text, at, more]) => {
       const place = at % (text.length + 1);
@@ -230,7 +230,7 @@ test('any line is applied or logged with a fix, and the session continues', () =
     }),
   );
   const line = fc.oneof(fc.string(), fc.json(), nearly).map((text) => text.replace(/\n/g, ' '));
-  fc.assert(
+  await fc.assert(
     fc.property(line, (text) => {
       const { heard, told: reported, says } = talk();
       says(text);

@@ -1,6 +1,6 @@
 /** The motion of a robot as transcripts: what goes in, and which way the motors turn, where it is and what it says. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   FAULT_REST_MS,
@@ -765,8 +765,8 @@ const anyStep: fc.Arbitrary<Step> = fc.oneof(
 );
 
 describe('for any sequence of events', () => {
-  it('the robot keeps its motors off when in doubt, and reports away only when clear', () => {
-    fc.assert(
+  it('the robot keeps its motors off when in doubt, and reports away only when clear', async () => {
+    await fc.assert(
       fc.property(fc.array(anyStep, { maxLength: 60 }), (steps) => {
         const stage = new Stage();
         const { motion } = stage;
@@ -834,8 +834,8 @@ describe('for any sequence of events', () => {
     );
   });
 
-  it('the robot clears the pad in time after leave, provided that the contact opens', () => {
-    fc.assert(
+  it('the robot clears the pad in time after leave, provided that the contact opens', async () => {
+    await fc.assert(
       fc.property(
         fc.array(anyStep, { maxLength: 40 }),
         fc.integer({ min: 0, max: 799 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { BatteryReader } from '../../../hardware/ros2/battery-reader.ts';
 import { SEED } from '../../support/seed.ts';
@@ -61,7 +61,7 @@ describe('the battery level', () => {
   });
 });
 
-test('a bad field hides no good one, and never gives an invalid level', () => {
+test('a bad field hides no good one, and never gives an invalid level', async () => {
   const junk = fc.oneof(fc.jsonValue(), fc.double());
   const fields = ['percentage', 'charge', 'capacity', 'power_supply_status', 'power_supply_health'];
   const messages = fc.record(Object.fromEntries(fields.map((field) => [field, junk])));
@@ -72,7 +72,7 @@ test('a bad field hides no good one, and never gives an invalid level', () => {
     for (const { batteryPercent } of [read(message), read(whole)])
       expect(String(batteryPercent)).toMatch(/^(null|\d\d?|100)$/);
   });
-  fc.assert(property, { seed: SEED });
+  await fc.assert(property, { seed: SEED });
 });
 
 test.each([

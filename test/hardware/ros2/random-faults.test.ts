@@ -1,6 +1,6 @@
 // Random commands, crashes and restarts, checked against where the robot really is.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { commandTo } from '../../contracts/body.ts';
 import { sampled } from '../../support/campaign.ts';
@@ -36,7 +36,7 @@ const scenarios = fc.record({
 sampled(test).each([20, 150])(
   'a robot in a dock is never away, stop holds, and leave succeeds in the end (%i runs)',
   async (numRuns) => {
-    const property = fc.asyncProperty(scenarios, async ({ rosbridge, model, waiting, steps }) => {
+    const property = fc.property(scenarios, async ({ rosbridge, model, waiting, steps }) => {
       const options = { ...model, rosbridge, board: { ...model.board, ...waiting } };
       let on = await openStage(options);
       let remembered = 0;

@@ -5,7 +5,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SEED } from '../../support/seed.ts';
 import { BLOCKING, PythonProgram, RECORDER, start } from './program.ts';
@@ -74,7 +74,7 @@ def work():
       fc.json(),
       fc.json().map((value) => `{"do":${value}}`),
     );
-    for (const [name, line, ms] of fc.sample(fc.tuple(command, noise, fc.nat(40)), {
+    for (const [name, line, ms] of await fc.sample(fc.tuple(command, noise, fc.nat(40)), {
       seed: SEED,
       numRuns: 200,
     })) {

@@ -1,5 +1,5 @@
 /** States that are right in most fields and anything at all in some. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { anyCharacter } from '../../support/any-character.ts';
 
 const id = fc.constantFrom('r1', 'r2', 'p1', 'p2');

@@ -1,5 +1,5 @@
 /** Whatever is published, the monitor goes on, and what reaches the view keeps its bounds. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Ingest } from '../../../monitor/ingest/ingest.ts';
 import type { Telemetry } from '../../../monitor/view/telemetry.ts';
@@ -28,8 +28,8 @@ const anyPayload = fc.oneof(
   arbitraryState.map((state) => utf8.encode(JSON.stringify(state))),
 );
 
-test('ingest never throws, and counts each message that it drops', () => {
-  fc.assert(
+test('ingest never throws, and counts each message that it drops', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(anyTopic, anyPayload, fc.boolean())), (messages) => {
       const ingest = new Ingest({ swarm: 'orchard' });
       const telemetry = messages.map(([topic, payload, retained]) =>
@@ -42,9 +42,9 @@ test('ingest never throws, and counts each message that it drops', () => {
   );
 });
 
-test('a state with arbitrary values in known fields is correctly typed, or dropped', () => {
+test('a state with arbitrary values in known fields is correctly typed, or dropped', async () => {
   let passed = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryState, (given) => {
       const payload = utf8.encode(JSON.stringify(given));
       const telemetry = new Ingest({ swarm: 'orchard' }).take(

@@ -1,5 +1,5 @@
 /** Which gaps in `seq` count as lost events, and what the log says about them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LostEvents } from '../../../monitor/ingest/lost-events.ts';
 import { SEED } from '../../support/seed.ts';
@@ -91,9 +91,9 @@ describe('the count', () => {
     expect(after()).toBe(0);
   });
 
-  it('is exact for any mix of loss, duplicates and swapped neighbours', () => {
+  it('is exact for any mix of loss, duplicates and swapped neighbours', async () => {
     const fates = fc.array(fc.constantFrom('sent', 'lost', 'twice', 'swapped'), { maxLength: 300 });
-    fc.assert(
+    await fc.assert(
       fc.property(fates, (all) => {
         const { send, after } = stage();
         const seqs = [0];

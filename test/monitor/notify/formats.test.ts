@@ -1,6 +1,6 @@
 /** Each format against the keys, types and lengths that its service documents. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import * as z from 'zod';
 import { FORMATS } from '../../../monitor/notify/formats.ts';
@@ -87,7 +87,7 @@ test.each(TARGETS)(
 
 test.each(TARGETS)(
   '%s gets any text as text, within its limits and with the delay',
-  (format, query) => {
+  async (format, query) => {
     const piece = fc.constantFrom('<!channel>', '@all', '![a](b)', '🔋', '\ud83d', ...'*_`\\&\n a');
     const property = fc.property(
       fc.array(piece),
@@ -99,7 +99,7 @@ test.each(TARGETS)(
         expect(JSON.stringify(body)).toContain('delayed by 2 minutes');
       },
     );
-    fc.assert(property, {
+    await fc.assert(property, {
       seed: SEED,
       numRuns: 100,
       examples: [

@@ -1,5 +1,5 @@
 /** The link from a notification to its alarm's card. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { addressesIn, pageUrl } from '../../../monitor/host/page-url.ts';
 import { FORMATS } from '../../../monitor/notify/formats.ts';
@@ -27,14 +27,14 @@ function notify(id: string, text = 'text', event: Notification['event'] = 'raise
   });
 }
 
-test.each(Object.entries(FORMATS))('the format %s keeps the link intact', (_, format) => {
+test.each(Object.entries(FORMATS))('the format %s keeps the link intact', async (_, format) => {
   const keepsLink = (id: string, length: number): void => {
     const notification = withDelay(notify(id, '*'.repeat(length)), 600_000);
     const { url = '' } = notification;
     expect(decodeURIComponent(url)).toBe(`${PAGE}#alarm/${id}/0`);
     expect(JSON.stringify(format.body(notification, {}))).toContain(`\\n${url}\\n`);
   };
-  fc.assert(fc.property(fc.string(), fc.nat(600), keepsLink), { seed: SEED });
+  await fc.assert(fc.property(fc.string(), fc.nat(600), keepsLink), { seed: SEED });
 });
 
 test('a cleared alarm has no link', () => {
@@ -65,11 +65,11 @@ test("a monitor on a hub links to its address in the swarm file, or else to that
   expect(pageUrl('::1', 8080, [], addresses)).toBe('http://[::1]:8080/');
 });
 
-test('any text in the routing tables gives only the local address', () => {
+test('any text in the routing tables gives only the local address', async () => {
   const findsAddress = (noise: string, route: string): void => {
     expect(addressesIn({ fibTrie: `${noise} 10.0.0.6\n /32 host LOCAL`, route })).toEqual([
       '10.0.0.6',
     ]);
   };
-  fc.assert(fc.property(fc.string(), fc.string(), findsAddress), { seed: SEED });
+  await fc.assert(fc.property(fc.string(), fc.string(), findsAddress), { seed: SEED });
 });

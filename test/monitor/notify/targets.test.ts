@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { ServerResponse } from 'node:http';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { commandTarget } from '../../../monitor/notify/command-hook.ts';
 import { createNotification } from '../../../monitor/notify/notification.ts';
@@ -46,7 +46,7 @@ describe('a notification', () => {
     expect(NOTIFICATION.text).not.toMatch(/[<@]/);
   });
 
-  it('stays within the limits of ntfy and Discord, whatever the alarms say', () => {
+  it('stays within the limits of ntfy and Discord, whatever the alarms say', async () => {
     const text = fc
       .tuple(fc.string({ unit: anyCharacter }), fc.constantFrom(1, 300))
       .map(([unit, times]) => unit.repeat(times));
@@ -67,7 +67,7 @@ describe('a notification', () => {
       expect(notification.alarms.length).toBeGreaterThan(0);
       expect(notification.alarms.length + notification.omittedAlarms).toBe(length);
     });
-    fc.assert(property, { seed: SEED, numRuns: 40 });
+    await fc.assert(property, { seed: SEED, numRuns: 40 });
   });
 });
 

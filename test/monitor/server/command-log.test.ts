@@ -1,5 +1,5 @@
 /** Matching replies to commands that have no transaction. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseCommand } from '../../../firmware/telemetry/index.ts';
 import { SEED } from '../../support/seed.ts';
@@ -17,7 +17,7 @@ function results({ history, nowMs }: MonitorStage): string[] {
   return commands.map(({ outcome, error }) => error ?? outcome).reverse();
 }
 
-test('each command of a burst gets its own result, although refusals overtake', () => {
+test('each command of a burst gets its own result, although refusals overtake', async () => {
   const payload = fc.constantFrom<object>(
     {},
     { pad: 'p2' },
@@ -37,7 +37,7 @@ test('each command of a burst gets its own result, although refusals overtake', 
     for (const error of errors.toSorted((a, b) => Number(!a) - Number(!b))) reply(stage, error);
     expect(results(stage)).toEqual(errors.map((error) => error ?? 'ok'));
   });
-  fc.assert(property, { seed: SEED, numRuns: 30 });
+  await fc.assert(property, { seed: SEED, numRuns: 30 });
 });
 
 test('the refusal of a busy member belongs to the first command beyond its limit', () => {

@@ -1,6 +1,6 @@
 /** A long logbook on its way from the monitor to `roost logs`. */
 import { hash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ReplyCollector } from '../../../monitor/server/logbook-pages.ts';
 import type { LogbookReply } from '../../../monitor/server/logbook-requests.ts';
@@ -30,7 +30,7 @@ function collect(messages: readonly string[]): LogbookReply[] {
   return collector.replies;
 }
 
-test('small pages give every entry once, despite reordering, copies and an incomplete reply', () => {
+test('small pages give every entry once, despite reordering, copies and an incomplete reply', async () => {
   const stage = stageWith(400);
   const incomplete = ask(stage, true).slice(1);
   stage.hear('robots/r1/cmd/hold', {});
@@ -39,7 +39,7 @@ test('small pages give every entry once, despite reordering, copies and an incom
   const invalid = ['{"id":"x","page":0,"pages":1,"data":"AAAA"}', '{"pages":-1}', '['];
   const all = [...incomplete, ...pages, ...pages.slice(3), ...invalid];
   const ids = Array.from({ length: 401 }, (_, index) => `command:${401 - index}`);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.shuffledSubarray(all, { minLength: all.length }), (messages) => {
       expect(collect(messages).map(({ entries }) => entries.map(({ id }) => id))).toEqual([ids]);
     }),

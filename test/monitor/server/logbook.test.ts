@@ -1,6 +1,6 @@
 /** The logbook, from the messages on the broker to the reply that `roost logs` receives. */
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { History } from '../../../monitor/history/history.ts';
 import { readLogbookReply } from '../../../monitor/server/logbook-requests.ts';
@@ -269,7 +269,7 @@ test('the monitor answers ten requests a second, and none that names another mon
   expect(stage.publishedOn(REPLIES)).toHaveLength(10);
 });
 
-test('no command, reply or request breaks the monitor or its history', () => {
+test('no command, reply or request breaks the monitor or its history', async () => {
   const stage = connected();
   const keys =
     'by reason pad change zone transaction status error client member lengthMs hub entries';
@@ -280,7 +280,7 @@ test('no command, reply or request breaks the monitor or its history', () => {
     'robots/r1/cmd/member',
     'robots/r1/cmd/member/reply',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(topic, payload, (path, content) => {
       stage.hear(path, content);
       stage.history.flush();

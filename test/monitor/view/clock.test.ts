@@ -1,5 +1,5 @@
 /** How a clock runs, seen through a network that delays each message as it likes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ClockEstimator } from '../../../monitor/view/fold/clock.ts';
 import { RandomStream } from '../../../sim/world/random-stream.ts';
@@ -59,8 +59,8 @@ test('message delays of up to half a second cause no false drift or clock step',
   expect(misled).toBeGreaterThan(0);
 });
 
-test('a drifting clock is detected despite message delays of up to half a second', () => {
-  fc.assert(
+test('a drifting clock is detected despite message delays of up to half a second', async () => {
+  await fc.assert(
     fc.property(delayShares, fc.constantFrom(-1, 1), (delays, sign) => {
       const course = {
         ppm: sign * 6000,

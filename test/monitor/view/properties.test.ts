@@ -1,5 +1,5 @@
 /** Whatever is told, in whatever order: the fold never throws, and its deltas add up to its view. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { applyDelta } from '../../../monitor/view/apply.ts';
 import { SwarmFold } from '../../../monitor/view/fold.ts';
@@ -146,11 +146,11 @@ const deed: fc.Arbitrary<Deed> = fc.oneof(
   fc.constantFrom('frame', 'changes', 'view').map((what): Deed => ({ do: what })),
 );
 
-test("deltas add up to the view, and the view's invariants hold", () => {
+test("deltas add up to the view, and the view's invariants hold", async () => {
   let occupied = 0;
   let queued = 0;
   let grouped = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(deed, { maxLength: 60, size: 'max' }), (deeds) => {
       const fold = new SwarmFold(OPTIONS);
       let nowMs = START_MS;

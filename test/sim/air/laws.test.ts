@@ -1,5 +1,5 @@
 /** What must hold in every run: nothing appears or vanishes, physics is kept, a seed gives the same run again. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { milliwatts } from '../../../sim/air/links.ts';
 import type { Transmission } from '../../../sim/air/transmission.ts';
@@ -58,8 +58,8 @@ function overlap(one: Transmission, other: Transmission): boolean {
   return one !== other && one.startMs < other.endMs && other.startMs < one.endMs;
 }
 
-test('each frame is either unsent, or has exactly one outcome at every other station', () => {
-  fc.assert(
+test('each frame is either unsent, or has exactly one outcome at every other station', async () => {
+  await fc.assert(
     fc.property(profiles, sends, gains, (profile, plan, links) => {
       const stage = play(profile, plan, links);
       const transmissions = transmissionsOf(stage);
@@ -76,8 +76,8 @@ test('each frame is either unsent, or has exactly one outcome at every other sta
   );
 });
 
-test('a station never sends two frames at once, and sends them in order', () => {
-  fc.assert(
+test('a station never sends two frames at once, and sends them in order', async () => {
+  await fc.assert(
     fc.property(sends, gains, (plan, links) => {
       const stage = play(PLAIN, plan, links);
       for (const from of [0, 1, 2, 3]) {
@@ -110,9 +110,9 @@ function worstInterferenceMw(
   return Math.max(...sums);
 }
 
-test('reception needs enough signal, an undisturbed frame needs no more, and each loss has a reason', () => {
+test('reception needs enough signal, an undisturbed frame needs no more, and each loss has a reason', async () => {
   const profile: SharedProfile = PLAIN;
-  fc.assert(
+  await fc.assert(
     fc.property(sends, gains, (plan, links) => {
       const stage = play(profile, plan, links);
       const all = transmissionsOf(stage);

@@ -1,5 +1,5 @@
 /** The importer recovers a known battery from logs as people save them, or names the obstacle. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { importLog } from '../../../sim/battery-log/import.ts';
 import { LogError, type LogSettings } from '../../../sim/battery-log/log.ts';
@@ -60,7 +60,7 @@ function expectTwoCycles(text: string, settings?: LogSettings): void {
   expect(timeError(recording)).toBeLessThan(0.1);
 }
 
-test('the way in which a log is saved does not change its battery', () => {
+test('the way in which a log is saved does not change its battery', async () => {
   const forms = fc.record({
     names: fc
       .tuple(oneOf(TIMES), oneOf(LEVELS), oneOf(EXTRAS))
@@ -85,7 +85,7 @@ test('the way in which a log is saved does not change its battery', () => {
     const lines = [names, ...rows].map((cells) => cells.map(cellOf).join(separator));
     expectTwoCycles([...form.titles, ...lines].join(form.newline));
   });
-  fc.assert(property, RUNS);
+  await fc.assert(property, RUNS);
 });
 
 test('a log gives the voltage after five minutes of work, if a discharge starts full', () => {
@@ -95,7 +95,7 @@ test('a log gives the voltage after five minutes of work, if a discharge starts 
   expect(workingVolts(readings(200).slice(110))).toBeNull();
 });
 
-test('noise and load peaks are not charges', () => {
+test('noise and load peaks are not charges', async () => {
   const loads = fc.record({
     noise: fc.array(fc.integer({ min: -20, max: 20 }), { minLength: 37, maxLength: 37 }),
     every: fc.integer({ min: 4, max: 40 }),
@@ -108,10 +108,10 @@ test('noise and load peaks are not charges', () => {
     });
     expectTwoCycles(voltageLog(rows));
   });
-  fc.assert(property, RUNS);
+  await fc.assert(property, RUNS);
 });
 
-test('a damaged or random log gives a playable recording or a LogError', () => {
+test('a damaged or random log gives a playable recording or a LogError', async () => {
   const damaged = fc
     .array(fc.tuple(fc.nat(1500), fc.nat(200), fc.string()))
     .map((edits) =>
@@ -136,7 +136,7 @@ test('a damaged or random log gives a playable recording or a LogError', () => {
       if (!(error instanceof LogError)) throw error;
     }
   });
-  fc.assert(property, { ...RUNS, numRuns: 10 * RUNS.numRuns });
+  await fc.assert(property, { ...RUNS, numRuns: 10 * RUNS.numRuns });
 });
 
 const changed = (change: (row: Reading, at: number) => Partial<Reading>) =>

@@ -1,15 +1,15 @@
 /** Delta debugging finds what matters among much that does not. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ddmin } from '../../../sim/campaign/ddmin.ts';
 
 const range = (count: number): number[] => Array.from({ length: count }, (_, item) => item);
 
-test('ddmin finds exactly the items that fail together, in order', () => {
-  fc.assert(
-    fc.property(fc.integer({ min: 1, max: 200 }), fc.infiniteStream(fc.nat()), (count, picks) => {
+test('ddmin finds exactly the items that fail together, in order', async () => {
+  await fc.assert(
+    fc.property(fc.integer({ min: 1, max: 200 }), fc.iterator(fc.nat()), (count, picks) => {
       const causes = new Set(
-        range(1 + (picks.next().value % 5)).map(() => picks.next().value % count),
+        range(1 + (picks.next().value! % 5)).map(() => picks.next().value! % count),
       );
       const found = ddmin(range(count), (subset) =>
         [...causes].every((cause) => subset.includes(cause)),
@@ -19,8 +19,8 @@ test('ddmin finds exactly the items that fail together, in order', () => {
   );
 });
 
-test('ddmin leaves no removable item, for any predicate', () => {
-  fc.assert(
+test('ddmin leaves no removable item, for any predicate', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.integer({ min: 0, max: 9 }), { maxLength: 60 }),
       fc.nat(80),

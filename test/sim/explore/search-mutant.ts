@@ -53,7 +53,7 @@ function withDetours(
 ): Walk | null {
   const strides: WalkStep[] = [];
   let state: Int32Array = model.initial();
-  for (let at = 0; at < way.length; ) {
+  for (let at = 0; at < way.length;) {
     const detour = fraction() < 0.5;
     const choices = choicesIn(model, state);
     const planned = choices.find(({ action }) => labelOf(model, state, action) === way[at]!.label);

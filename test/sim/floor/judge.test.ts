@@ -1,6 +1,6 @@
 /** The physics and the judge of the floor, in virtual time. The values are those of docs/reference/floor.md. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { answer } from '../../../sim/floor/floor.ts';
 import { Judge } from '../../../sim/floor/judge.ts';
@@ -63,10 +63,10 @@ describe('a rover', () => {
     expect(pass(5)).toMatchObject({ charges, contacts: { withWalls: 0 } });
   });
 
-  test('survives any request', () => {
+  test('survives any request', async () => {
     const { r1, pass } = scene();
     const drive = fc.tuple(fc.double(), fc.double()).map((drive) => JSON.stringify({ drive }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json(), drive), (line) => {
         answer(r1, line);
         pass(0.04);

@@ -1,5 +1,5 @@
 /** The reckoned queue: it never contradicts itself, and it is what comes out when the queue is played. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { planOf } from '../../../sim/plan/plan.ts';
 import { type Fleet, type Outlook, outlookOf } from '../../../sim/plan/queue.ts';
@@ -25,8 +25,8 @@ function expectNoWorse(better: Outlook, worse: Outlook): void {
 }
 
 describe('any fleet', () => {
-  it('is never worse off with another pad, or better off with another robot', () => {
-    fc.assert(
+  it('is never worse off with another pad, or better off with another robot', async () => {
+    await fc.assert(
       fc.property(fleets, (fleet) => {
         const outlook = outlookOf(fleet);
         expectNoWorse(outlookOf({ ...fleet, pads: fleet.pads + 1 }), outlook);
@@ -36,8 +36,8 @@ describe('any fleet', () => {
     );
   });
 
-  it('never waits with a pad for each robot, and has a day of 24 hours', () => {
-    fc.assert(
+  it('never waits with a pad for each robot, and has a day of 24 hours', async () => {
+    await fc.assert(
       fc.property(fleets, (fleet) => {
         const { waitMs, longWaitMs, busyShare, workShare, waitShare } = outlookOf(fleet);
         if (fleet.pads >= fleet.robots) expect([waitMs, longWaitMs]).toEqual([0, 0]);

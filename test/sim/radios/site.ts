@@ -54,7 +54,7 @@ export function outings({ robots, seed, forMs }: Scenario): TimedEvent[] {
   return Array.from({ length: robots }, (_, index) => `r${index + 1}`).flatMap((id) => {
     const random = new RandomStream(seed, `outings of ${id}`);
     const events: TimedEvent[] = [];
-    for (let atMs = random.between(1, 5) * HOUR_MS; atMs < forMs - HOUR_MS; ) {
+    for (let atMs = random.between(1, 5) * HOUR_MS; atMs < forMs - HOUR_MS;) {
       events.push({ do: 'partition', side: [id], atMs, forMs: random.between(2, 10) * MINUTE_MS });
       atMs += random.between(1, 5) * HOUR_MS;
     }

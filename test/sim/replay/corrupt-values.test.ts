@@ -1,5 +1,5 @@
 /** No value in a trace makes the replay crash or hang. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { TraceError } from '../../../sim/replay/trace-error.ts';
 import { sampled } from '../../support/campaign.ts';
@@ -17,14 +17,14 @@ function spoil(value: unknown, path: readonly number[], by: unknown): unknown {
 
 sampled(it).each([40, 400])(
   'a corrupt value is rejected, reported as a difference, or harmless (%i runs)',
-  (numRuns) => {
+  async (numRuns) => {
     const trace = traceOf(1, 4000)
       .filter((line) => JSON.parse(line).from === 'r1')
       .slice(0, 200);
     const values = fc.constantFrom(0, -1, 1.5, 1e300, 4294967296, null, true, '', 'r1/1/1', [], {});
     const path = fc.array(fc.nat(20), { minLength: 1, maxLength: 6 });
     let refused = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(trace.length - 1), path, values, (index, at, by) => {
         const line = JSON.stringify(spoil(JSON.parse(trace[index]!), at, by));
         try {

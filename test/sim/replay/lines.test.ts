@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { linesOf } from '../../../sim/replay/lines.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -37,7 +37,7 @@ it('the reader returns long lines unchanged', async () => {
     maxLength: 9,
   });
   await fc.assert(
-    fc.asyncProperty(lines, fc.nat(200_000), async (texts, length) => {
+    fc.property(lines, fc.nat(200_000), async (texts, length) => {
       fc.pre(
         texts.every(
           (word) => !/[\r\n]/.test(word) && word.trim() !== '' && !word.startsWith('\uFEFF'),

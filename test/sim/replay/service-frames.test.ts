@@ -1,5 +1,5 @@
 /** What is said beside the protocol takes sequence numbers and marks the replay guard: a replay must know. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { TraceError } from '../../../sim/replay/trace-error.ts';
@@ -161,7 +161,7 @@ describe('service frames that a member sends', () => {
     expect(rig.events()).not.toContain('aside');
   });
 
-  it('can be sent during any step, also several at a time', () => {
+  it('can be sent during any step, also several at a time', async () => {
     const coinFlips = fc.array(fc.boolean(), { minLength: 40, maxLength: 40 });
     const steps = fc.array(
       fc.oneof(
@@ -177,7 +177,7 @@ describe('service frames that a member sends', () => {
       { minLength: 5, maxLength: 40 },
     );
     let said = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(coinFlips, steps, fc.boolean(), (flips, acts, ends) => {
         const rig = new MemberRig();
         let asked = 0;

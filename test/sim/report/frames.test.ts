@@ -1,5 +1,5 @@
 /** Frames, the transcript, and where to look first. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { buildModel, focusOf } from '../../../sim/report/build-model.ts';
 import { describeMessage } from '../../../sim/report/describe-message.ts';
@@ -83,8 +83,8 @@ describe('frames', () => {
   });
 });
 
-test('the model has no dangling references for any trace', () => {
-  fc.assert(
+test('the model has no dangling references for any trace', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 60 }), fc.integer({ min: 0, max: 60 }), (beats, cut) => {
       const records = rhythm(beats).slice(cut);
       const { model } = buildModel(
@@ -327,8 +327,8 @@ describe('the focus', () => {
     expect(far.fromMs).toBeGreaterThan(88_000);
   });
 
-  test('always contains the failure, and stays within the run', () => {
-    fc.assert(
+  test('always contains the failure, and stays within the run', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 100_000 }),
         fc.constantFrom('S1', 'S3', 'L2', 'crash'),

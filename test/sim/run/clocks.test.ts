@@ -1,5 +1,5 @@
 /** What the two papers prove of their clocks, for random executions. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import * as lamport from '../../../sim/run/lamport.ts';
 import * as vector from '../../../viewer/vector-time.ts';
@@ -30,8 +30,8 @@ function vectorTimesOf(events: readonly Event[]): vector.VectorTime[] {
   return times;
 }
 
-test('every causal predecessor of an event has a smaller Lamport time', () => {
-  fc.assert(
+test('every causal predecessor of an event has a smaller Lamport time', async () => {
+  await fc.assert(
     fc.property(execution, (events) => {
       const times = lamportTimesOf(events);
       pastsOf(events).forEach((past, at) => {
@@ -41,8 +41,8 @@ test('every causal predecessor of an event has a smaller Lamport time', () => {
   );
 });
 
-test('vector times are in order exactly when one event could have influenced the other', () => {
-  fc.assert(
+test('vector times are in order exactly when one event could have influenced the other', async () => {
+  await fc.assert(
     fc.property(execution, (events) => {
       const times = vectorTimesOf(events);
       const pasts = pastsOf(events);

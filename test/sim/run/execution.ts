@@ -1,5 +1,5 @@
 /** Random executions of a few members, and happened-before by its definition: a way from one event to the other. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export interface Event {
   readonly member: number;

@@ -28,17 +28,17 @@ test.each(['', '3', 's', '+3s', '--3s', '.5s', '3.s', '1e3s', '1:30'])(
   },
 );
 
-test('every duration survives formatting and parsing exactly', () => {
+test('every duration survives formatting and parsing exactly', async () => {
   const numbers = fc.double({ noNaN: true, noDefaultInfinity: true }).map((ms) => ms + 0);
-  fc.assert(
+  await fc.assert(
     fc.property(numbers, (ms) => {
       expect(parseTime(formatExactDuration(ms))).toBe(ms);
     }),
   );
 });
 
-test('options accept the same durations as files', () => {
-  fc.assert(
+test('options accept the same durations as files', async () => {
+  await fc.assert(
     fc.property(fc.double({ min: 1e-300, max: 1e300, noNaN: true }), (ms) => {
       expect(parseDuration(formatExactDuration(ms))).toBe(ms);
     }),

@@ -1,5 +1,5 @@
 /** Writing and reading a scenario file preserves any scenario. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../../sim/file/read.ts';
 import { scenarioText } from '../../../sim/scenario/write.ts';
@@ -8,9 +8,9 @@ import { scenarios } from './arbitrary.ts';
 
 sampled(test).each([25, 700])(
   'every scenario is read back as it was written (%i runs)',
-  (numRuns) => {
+  async (numRuns) => {
     const seen = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(scenarios, (scenario) => {
         for (const { do: verb } of scenario.script) seen.add(verb);
         expect(parseScenario(scenarioText(scenario), 'written.yaml')).toEqual(scenario);

@@ -26,8 +26,8 @@ function judged(text: string): { reader: boolean; editor: boolean } {
 
 sampled(test).each([10, 50])(
   'the reader and the schema both accept every valid scenario (%i runs)',
-  (numRuns) => {
-    fc.assert(
+  async (numRuns) => {
+    await fc.assert(
       fc.property(scenarios, (scenario) => {
         expect(judged(scenarioText(scenario))).toEqual({ reader: true, editor: true });
       }),

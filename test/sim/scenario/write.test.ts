@@ -139,9 +139,9 @@ describe('comments', () => {
     },
   );
 
-  test('never change the scenario, whatever their text', () => {
+  test('never change the scenario, whatever their text', async () => {
     const scenario = scenarioWith();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.string({ unit: anyCharacter })), (comment) => {
         expect(read(scenarioText(scenario, comment))).toEqual(scenario);
       }),

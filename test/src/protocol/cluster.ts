@@ -32,7 +32,7 @@ export class Cluster {
   }
 
   wait(forMs: number): this {
-    for (const endMs = this.now + forMs; this.now < endMs; ) {
+    for (const endMs = this.now + forMs; this.now < endMs;) {
       this.now += FRAME_MS;
       for (const actor of this.actors) {
         if (!actor) continue;

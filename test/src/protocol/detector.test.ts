@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { noteSign, startWatch, suspectAtMs, type Watch } from '../../../src/protocol/detector.ts';
 
@@ -23,9 +23,9 @@ describe('the failure detector', () => {
     expect(suspectAtMs(startWatch(50, BEAT), MARGIN)).toBe(50 + 2 * BEAT + MARGIN);
   });
 
-  it('suspects a peer after 2 to 9 intervals plus a margin', () => {
+  it('suspects a peer after 2 to 9 intervals plus a margin', async () => {
     const gaps = fc.array(fc.integer({ min: -200, max: 3000 }), { maxLength: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(gaps, (late) => {
         const watch = startWatch(0, BEAT);
         let nowMs = 0;
@@ -64,9 +64,9 @@ describe('the failure detector', () => {
     }
   });
 
-  it('averages at most one false suspicion in 32 heartbeats if delays are bounded', () => {
+  it('averages at most one false suspicion in 32 heartbeats if delays are bounded', async () => {
     const gaps = fc.array(fc.nat({ max: 4 * BEAT }), { minLength: 1000, maxLength: 1000 });
-    fc.assert(
+    await fc.assert(
       fc.property(gaps, (late) => {
         const watch = startWatch(0, BEAT);
         let nowMs = 0;

@@ -1,5 +1,5 @@
 /** Who accepts for each guard, and which groups suffice. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   canAdmit,
@@ -73,25 +73,28 @@ it.each([
   expect(smallestQuorum(roster, 0)).toBe(size);
 });
 
-it.each(GUARD_NAMES)('any two groups that admit share an acceptor, with the guard %s', (guard) => {
-  const removals = fc.uniqueArray(fc.integer({ min: 1, max: 5 }));
-  fc.assert(
-    fc.property(fc.integer({ min: 1, max: 6 }), removals, (robots, removed) => {
-      const changes = removed
-        .filter((place) => place < robots)
-        .map((place) => ({ epoch: 1, change: { do: 'remove', place } as const }));
-      const roster = rosterAfter(zone(guard, robots), changes);
-      const members = Array.from({ length: robots + 2 }, (_, member) => member);
-      const groups = Array.from(
-        { length: 2 ** members.length },
-        (_, mask) => new Set(members.filter((member) => (mask >> member) & 1)),
-      ).filter((group) => canAdmit(roster, 0, group));
-      const acceptors = members.filter((member) => isAcceptor(roster, member, 0));
-      const meet = (one: Set<number>, other: Set<number>): boolean =>
-        acceptors.some((member) => one.has(member) && other.has(member));
-      expect(groups.length).toBeGreaterThan(0);
-      expect(groups.every((one) => groups.every((other) => meet(one, other)))).toBe(true);
-    }),
-    { numRuns: 30 },
-  );
-});
+it.each(GUARD_NAMES)(
+  'any two groups that admit share an acceptor, with the guard %s',
+  async (guard) => {
+    const removals = fc.uniqueArray(fc.integer({ min: 1, max: 5 }));
+    await fc.assert(
+      fc.property(fc.integer({ min: 1, max: 6 }), removals, (robots, removed) => {
+        const changes = removed
+          .filter((place) => place < robots)
+          .map((place) => ({ epoch: 1, change: { do: 'remove', place } as const }));
+        const roster = rosterAfter(zone(guard, robots), changes);
+        const members = Array.from({ length: robots + 2 }, (_, member) => member);
+        const groups = Array.from(
+          { length: 2 ** members.length },
+          (_, mask) => new Set(members.filter((member) => (mask >> member) & 1)),
+        ).filter((group) => canAdmit(roster, 0, group));
+        const acceptors = members.filter((member) => isAcceptor(roster, member, 0));
+        const meet = (one: Set<number>, other: Set<number>): boolean =>
+          acceptors.some((member) => one.has(member) && other.has(member));
+        expect(groups.length).toBeGreaterThan(0);
+        expect(groups.every((one) => groups.every((other) => meet(one, other)))).toBe(true);
+      }),
+      { numRuns: 30 },
+    );
+  },
+);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   enqueue,
@@ -25,8 +25,8 @@ const robots = (queue: Queue) => queue.map((entry) => entry.robot);
 const request = (robot: number, urgency: Urgency) => ({ robot, life: 1, urgency });
 
 describe('the queue of a token', () => {
-  it('lets no robot be overtaken more often than the bound (L2)', () => {
-    fc.assert(
+  it('lets no robot be overtaken more often than the bound (L2)', async () => {
+    await fc.assert(
       fc.property(history, bound, (steps, maxOvertakes) => {
         let queue: Queue = [];
         const overtaken = new Map<number, number>();
@@ -53,8 +53,8 @@ describe('the queue of a token', () => {
     );
   });
 
-  it('serves each request within the bound plus the number of requests ahead of it', () => {
-    fc.assert(
+  it('serves each request within the bound plus the number of requests ahead of it', async () => {
+    await fc.assert(
       fc.property(history, bound, (steps, maxOvertakes) => {
         let queue: Queue = [{ robot: 0, life: 1, urgency: 0, overtaken: 0 }];
         let served = 0;
@@ -71,8 +71,8 @@ describe('the queue of a token', () => {
     );
   });
 
-  it('is first in, first out at equal urgency', () => {
-    fc.assert(
+  it('is first in, first out at equal urgency', async () => {
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.nat({ max: 40 })),
         fc.constantFrom<Urgency>(0, 1, 2, 3),
@@ -86,8 +86,8 @@ describe('the queue of a token', () => {
     );
   });
 
-  it('is ordered by urgency while no robot has reached the bound', () => {
-    fc.assert(
+  it('is ordered by urgency while no robot has reached the bound', async () => {
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.record({ robot: fc.nat({ max: 40 }), urgency: anyUrgency() }), {
           selector: (entry) => entry.robot,
@@ -103,8 +103,8 @@ describe('the queue of a token', () => {
     );
   });
 
-  it('has each robot once, and loses none', () => {
-    fc.assert(
+  it('has each robot once, and loses none', async () => {
+    await fc.assert(
       fc.property(history, bound, (steps, maxOvertakes) => {
         let queue: Queue = [];
         for (const { robot, urgency } of steps) {

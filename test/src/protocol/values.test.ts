@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   compareFences,
@@ -19,8 +19,8 @@ const uint = fc.nat({ max: 0xffffffff });
 const fences = fc.record({ epoch: fc.nat({ max: 5 }), counter: fc.nat({ max: 5 }) });
 
 describe('fences', () => {
-  it('are ordered by epoch, then by counter', () => {
-    fc.assert(
+  it('are ordered by epoch, then by counter', async () => {
+    await fc.assert(
       fc.property(fences, fences, (a, b) => {
         const order = Math.sign(a.epoch * 100 + a.counter - (b.epoch * 100 + b.counter));
         expect(Math.sign(compareFences(a, b))).toBe(order);
@@ -37,8 +37,8 @@ describe('fences', () => {
 describe('request numbers', () => {
   const pairs = fc.tuple(fc.nat({ max: 0xffff }), uint);
 
-  it('are ordered like (boot, n), and can be split into those parts', () => {
-    fc.assert(
+  it('are ordered like (boot, n), and can be split into those parts', async () => {
+    await fc.assert(
       fc.property(pairs, pairs, ([bootA, nA], [bootB, nB]) => {
         const [a, b] = [requestNumber(bootA, nA), requestNumber(bootB, nB)];
         expect(Math.sign(a - b)).toBe(Math.sign(bootA - bootB || nA - nB));
@@ -54,8 +54,8 @@ describe('the table of timers', () => {
     selector: ([key]) => key,
   });
 
-  it('returns due timers, earliest first, and keeps the rest', () => {
-    fc.assert(
+  it('returns due timers, earliest first, and keeps the rest', async () => {
+    await fc.assert(
       fc.property(tables, fc.nat({ max: 50 }), (entries, nowMs) => {
         const timers = new Timers<string>();
         for (const [key, atMs] of entries) timers.set(key, atMs);
@@ -70,9 +70,9 @@ describe('the table of timers', () => {
     );
   });
 
-  it('knows the earliest deadline, however timers are set, moved and deleted', () => {
+  it('knows the earliest deadline, however timers are set, moved and deleted', async () => {
     const changes = fc.array(fc.tuple(fc.constantFrom('a', 'b', 'c', 'd'), fc.option(fc.nat(9))));
-    fc.assert(
+    await fc.assert(
       fc.property(changes, (list) => {
         const timers = new Timers<string>();
         const model = new Map<string, number>();
@@ -96,12 +96,12 @@ describe('the table of timers', () => {
 });
 
 describe('durations', () => {
-  it('make a lease expire at the robot first, however both clocks drift (S1)', () => {
+  it('make a lease expire at the robot first, however both clocks drift (S1)', async () => {
     const rate = (drift: number) => fc.double({ min: 1 - drift, max: 1 + drift, noNaN: true });
     const cases = fc
       .double({ min: 0, max: 0.05, noNaN: true })
       .chain((drift) => fc.tuple(fc.constant(drift), rate(drift), rate(drift)));
-    fc.assert(
+    await fc.assert(
       fc.property(cases, fc.integer({ min: 1, max: 1e9 }), ([drift, holder, acceptor], leaseMs) => {
         // Milliseconds of a clock that runs at `rate` take 1 / rate true ones.
         const slack = 1 + 1e-12;

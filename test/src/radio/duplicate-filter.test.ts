@@ -1,13 +1,13 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DuplicateFilter } from '../../../src/radio/duplicate-filter.ts';
 import { SEED } from '../../support/seed.ts';
 
 const frame = (number: number) => Uint8Array.of(1, number >> 8, number & 255, 9);
 
-test('a frame passes as often as the link with the most copies delivered it, up to three', () => {
+test('a frame passes as often as the link with the most copies delivered it, up to three', async () => {
   const arrivals = fc.array(fc.tuple(fc.nat(2), fc.nat(4)), { maxLength: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(arrivals, (list) => {
       const filter = new DuplicateFilter(3);
       const passed = list.filter(([link, number]) => filter.isFirstCopy(link, frame(number), 0));

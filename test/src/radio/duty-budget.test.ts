@@ -63,8 +63,8 @@ const anyIncarnations = fc.array(fc.array(anyWish, { maxLength: 60 }), {
 });
 
 describe('in any hour', () => {
-  test('all frames together stay within the budget, through ten restarts', () => {
-    fc.assert(
+  test('all frames together stay within the budget, through ten restarts', async () => {
+    await fc.assert(
       fc.property(anyIncarnations, (incarnations) => {
         expect(maxOnAirMs(live(incarnations), RULE.windowMs)).toBeLessThanOrEqual(BUDGET_MS);
       }),
@@ -110,8 +110,8 @@ test.each([
   },
 );
 
-test('the budget is sufficient at the predicted time, and not much earlier', () => {
-  fc.assert(
+test('the budget is sufficient at the predicted time, and not much earlier', async () => {
+  await fc.assert(
     fc.property(fc.array(anyWish, { minLength: 1, maxLength: 60 }), (wishes) => {
       const budget = new DutyBudget({ rule: RULE, lagMs: LAG_MS, reserveMs: 0, nowMs: 0 });
       let nowMs = 0;

@@ -101,8 +101,10 @@ function play(
   return happened;
 }
 
-function always(check: (happened: Happened, completion: Completion, relayed: boolean) => void) {
-  fc.assert(
+async function always(
+  check: (happened: Happened, completion: Completion, relayed: boolean) => void,
+) {
+  await fc.assert(
     fc.property(anyScript, anyRadio, anyCompletion, fc.boolean(), (script, radio, end, relayed) => {
       check(play(script, radio, end, relayed), end, relayed);
     }),
@@ -110,8 +112,8 @@ function always(check: (happened: Happened, completion: Completion, relayed: boo
   );
 }
 
-test('at most one frame is in flight', () => {
-  always(({ stage: { puts, profile }, signalsMs, clearsMs }, completion, isRelayed) => {
+test('at most one frame is in flight', async () => {
+  await always(({ stage: { puts, profile }, signalsMs, clearsMs }, completion, isRelayed) => {
     for (let i = 1; i < puts.length; i += 1) {
       const { atMs, frame } = puts[i - 1]!;
       const nextMs = puts[i]!.atMs;
@@ -125,8 +127,8 @@ test('at most one frame is in flight', () => {
   });
 });
 
-test('coordination frames and reports each stay in order', () => {
-  always(({ stage, sent, reports }) => {
+test('coordination frames and reports each stay in order', async () => {
+  await always(({ stage, sent, reports }) => {
     for (const kind of [sent, reports]) {
       const names = stage.names.filter((name) => kind.has(name));
       expect(names).toEqual([...names].sort((a, b) => a - b));
@@ -134,8 +136,8 @@ test('coordination frames and reports each stay in order', () => {
   });
 });
 
-test('each frame is sent or reported as unsent exactly once, unless the link goes down', () => {
-  always(({ stage, sent, reports, clearsMs }) => {
+test('each frame is sent or reported as unsent exactly once, unless the link goes down', async () => {
+  await always(({ stage, sent, reports, clearsMs }) => {
     const ends = [...stage.names, ...stage.losses.map(([name]) => name)];
     expect(new Set(ends).size).toBe(ends.length);
     const lastClearMs = Math.max(Number.NEGATIVE_INFINITY, ...clearsMs);
@@ -144,8 +146,8 @@ test('each frame is sent or reported as unsent exactly once, unless the link goe
   });
 });
 
-test('no frame is sent when it is stale, nor after the link went down', () => {
-  always(({ stage: { puts, profile }, sent, clearsMs }, _completion, isRelayed) => {
+test('no frame is sent when it is stale, nor after the link went down', async () => {
+  await always(({ stage: { puts, profile }, sent, clearsMs }, _completion, isRelayed) => {
     const staleMs = 10 * (endToEndMs(profile, 40) + (isRelayed ? HOLD_MS : 0));
     for (const { atMs, frame } of puts) {
       const sinceMs = sent.get(frame[0]!);
@@ -156,8 +158,8 @@ test('no frame is sent when it is stale, nor after the link went down', () => {
   });
 });
 
-test('coordination never waits behind more than one report', () => {
-  always(({ stage: { puts }, sent, reports }) => {
+test('coordination never waits behind more than one report', async () => {
+  await always(({ stage: { puts }, sent, reports }) => {
     puts.forEach(({ atMs, frame }, index) => {
       const sinceMs = sent.get(frame[0]!);
       if (sinceMs === undefined) return;
@@ -169,9 +171,9 @@ test('coordination never waits behind more than one report', () => {
   });
 });
 
-test('the number of pending timers stays bounded, however long the run', () => {
+test('the number of pending timers stays bounded, however long the run', async () => {
   let max = 0;
-  always(({ stage }) => {
+  await always(({ stage }) => {
     max = Math.max(max, stage.maxPending);
     expect(stage.maxPending).toBeLessThanOrEqual(5);
     expect(stage.pending).toBeLessThanOrEqual(1);

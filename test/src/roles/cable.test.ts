@@ -31,7 +31,7 @@ function isOnCable({ role }: RobotActor): boolean {
 
 /** Moves the level by one point at a time. */
 function drift(robot: RobotActor, to: number, pointMs = 10_000): RobotActor {
-  for (let at = robot.report.batteryPercent!; at !== to; ) {
+  for (let at = robot.report.batteryPercent!; at !== to;) {
     at += Math.sign(to - at);
     robot.wait(pointMs).body({ batteryPercent: at });
   }

@@ -166,7 +166,7 @@ export class RobotActor extends RoleActor<Robot> {
 
   /** Renews its lease for so long, as the pad would. */
   stay(forMs: number): this {
-    for (let endMs = this.now + forMs; this.now < endMs; ) {
+    for (let endMs = this.now + forMs; this.now < endMs;) {
       const before = this.lastEnter;
       this.wait(Math.min(LAN.leaseMs / 3 + 1, endMs - this.now));
       if (this.lastEnter !== before) this.renew();

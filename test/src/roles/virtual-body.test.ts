@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { BodyCommand } from '../../../src/roles/body.ts';
 import { USUAL_PACE, VirtualBody, virtualUndockMs } from '../../../src/roles/virtual-body.ts';
@@ -111,7 +111,7 @@ describe('a virtual body', () => {
   );
   const script = fc.array(fc.tuple(commands, fc.nat({ max: 40_000 })), { maxLength: 12 });
 
-  it('changes its report exactly at the time that it predicted', () => {
+  it('changes its report exactly at the time that it predicted', async () => {
     // On the pad the next percent came a rounding too early.
     const charging: [[BodyCommand, number][], number] = [
       [
@@ -121,7 +121,7 @@ describe('a virtual body', () => {
       ],
       3,
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(script, fc.nat({ max: 100 }), (steps, batteryPercent) => {
         const make = () => {
           const body = at(60, batteryPercent);

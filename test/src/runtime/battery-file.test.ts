@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { Estimator } from '../../../src/roles/battery/estimator.ts';
@@ -25,9 +25,9 @@ test('a truncated battery file is rejected', () => {
     expect(decodeLearned(nodeCrypto, bytes.slice(0, length))).toBeTypeOf('string');
 });
 
-test('any value with a valid checksum is rejected or usable', () => {
+test('any value with a valid checksum is rejected or usable', async () => {
   const key = fc.constantFrom(...Object.keys(LEARNED));
-  fc.assert(
+  await fc.assert(
     fc.property(key, fc.jsonValue(), (name, value) => {
       const bytes = encodeLearned(nodeCrypto, { ...LEARNED, [name]: value });
       const learned = decodeLearned(nodeCrypto, bytes);
@@ -71,9 +71,9 @@ function isSound(estimator: Estimator, nowMs: number): boolean {
 
 sampled(test).each([20, 100])(
   'any readings give valid levels and times, a later deadline, and a file that loads (%i runs)',
-  (numRuns) => {
+  async (numRuns) => {
     const stretches = fc.array(STRETCH, { maxLength: 80, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(undefined, LEARNED), stretches, (saved, steps) => {
         const estimator = new Estimator(50, 3000, saved);
         let [nowMs, level] = [0, 50];

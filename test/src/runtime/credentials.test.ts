@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hideCredentials } from '../../../src/runtime/credentials.ts';
 
@@ -56,8 +56,8 @@ test.each([
   expect(hideCredentials(text)).toBe(text);
 });
 
-test('hides a password of any printable characters in a URL', () => {
-  fc.assert(
+test('hides a password of any printable characters in a URL', async () => {
+  await fc.assert(
     fc.property(fc.stringMatching(/^[!-~]{1,40}$/), (password) => {
       fc.pre(!password.includes('//'));
       expect(hideCredentials(`open rtsp://me:é${password}é@cam failed`)).not.toContain('é');
@@ -67,13 +67,13 @@ test('hides a password of any printable characters in a URL', () => {
 });
 
 // At this length, a quadratic pattern would need many minutes.
-test('finishes on a megabyte of repeated fragments, and still finds a credential', () => {
+test('finishes on a megabyte of repeated fragments, and still finds a credential', async () => {
   const fragment = fc.constantFrom(
     ...'a1A:@/\\"\' =.,&?(-$',
     ...['a://', 'token=', '--token ', '-u ', 'Cookie: ', 'Bearer ', 'eyJ', '-----BEGIN '],
   );
   const piece = fc.string({ unit: fragment, minLength: 1, maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom('', 'a://', 'a://a:', 'token=', 'token="'),
       piece,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import type { Durable } from '../../../src/protocol/index.ts';
@@ -42,8 +42,8 @@ const EXAMPLE: Durable = {
 const FILE = encodeDurable(nodeCrypto, EXAMPLE);
 
 describe('a state file', () => {
-  it('returns what was saved', () => {
-    fc.assert(
+  it('returns what was saved', async () => {
+    await fc.assert(
       fc.property(durables, (durable) => {
         const loaded = decodeDurable(nodeCrypto, encodeDurable(nodeCrypto, durable));
         expect(loaded).toEqual({ state: 'intact', durable });
@@ -95,8 +95,8 @@ describe('a state file', () => {
     expect(reasonOf('roost-state 1 abc\n{}\n')).toMatchInlineSnapshot(`"checksum mismatch"`);
   });
 
-  it('is parsed without throwing, whatever it contains', () => {
-    fc.assert(
+  it('is parsed without throwing, whatever it contains', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), fc.nat({ max: 200 }), (bytes, keep) => {
         const mixed = Buffer.concat([FILE.subarray(0, keep), bytes]);
         const loaded = decodeDurable(nodeCrypto, mixed);

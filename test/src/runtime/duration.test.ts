@@ -46,10 +46,10 @@ test.each(['1,500ms', '1h 12,250s', '5M'])('%s is refused as ambiguous', (text) 
   expect(parseBench(`relay close ${text}`, 'pad')).toEqual({ do: 'none', wrong: reason });
 });
 
-test('a number with one short unit is exactly their product, as in every release', () => {
+test('a number with one short unit is exactly their product, as in every release', async () => {
   const units = { ms: 1, s: 1000, m: 60_000, min: 60_000, h: HOUR, d: 24 * HOUR };
   const numbers = fc.stringMatching(/^\d{1,20}(\.\d{1,20})?$/);
-  fc.assert(
+  await fc.assert(
     fc.property(numbers, fc.constantFrom(...Object.entries(units)), (number, [unit, ms]) => {
       expect(parseTime(`${number}${unit}`)).toBe(Number(number) * ms);
     }),
@@ -82,15 +82,15 @@ const durations = fc
     ms: parts.reduce((sum, { ms }) => sum + ms, 0),
   }));
 
-test('parts add up, however they are spelled', () => {
-  fc.assert(
+test('parts add up, however they are spelled', async () => {
+  await fc.assert(
     fc.property(durations, ({ text, ms }) => {
       expect(parseTime(text)).toBe(ms);
     }),
   );
 });
 
-test('the published schema accepts exactly what the parser reads', () => {
+test('the published schema accepts exactly what the parser reads', async () => {
   const editor = z.fromJSONSchema(JSON.parse(scenarioSchemaJson()));
   const pieces = [...'0015.,- dhmMs', '00', '500', 'ms', 'min', 'hours', '..', '1s', '0s'];
   const noise = fc.array(fc.constantFrom(...pieces), { maxLength: 5 }).map((all) => all.join(''));
@@ -101,7 +101,7 @@ test('the published schema accepts exactly what the parser reads', () => {
     durations.map(({ text }) => text),
   );
   const accepts = (file: object) => editor.safeParse(file).success;
-  fc.assert(
+  await fc.assert(
     fc.property(texts, texts, (text, other) => {
       expect(accepts({ for: text })).toBe(parseDuration(text) !== null);
       const isMoment = parseTime(text) !== null && !text.includes('-');

@@ -1,5 +1,5 @@
 /** Every message that can be said, at every extreme that the wire allows. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   type Fence,
   MAX_OVERTAKES,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   CobsReader,
@@ -78,13 +78,13 @@ describe('decoding is strict', () => {
     expect(drops).toEqual([['malformed', bytes(between).length]]);
   });
 
-  test('the encoding is canonical: a decoded frame encodes to the same bytes', () => {
+  test('the encoding is canonical: a decoded frame encodes to the same bytes', async () => {
     const between = fc.oneof(
       fc.uint8Array({ min: 1, minLength: 1, maxLength: 12 }),
       fc.uint8Array({ min: 1, max: 4, minLength: 1, maxLength: 12 }),
       frame.map((plain) => encodeCobs(plain).slice(1, -1)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(between, (stuffed) => {
         const { frames, drops } = read(Uint8Array.of(0, ...stuffed, 0));
         expect(frames.length + drops.length).toBe(1);
@@ -100,16 +100,16 @@ describe('decoding is strict', () => {
 });
 
 describe('arbitrary frames', () => {
-  test('round-trip however the stream is split', () => {
-    fc.assert(
+  test('round-trip however the stream is split', async () => {
+    await fc.assert(
       fc.property(
         fc.array(frame, { maxLength: 6 }),
-        fc.infiniteStream(fc.integer({ min: 1, max: 40 })),
+        fc.iterator(fc.integer({ min: 1, max: 40 })),
         (frames, sizes) => {
           const stream = joined(frames.map(encodeCobs));
           const chunks: Uint8Array[] = [];
-          for (let at = 0; at < stream.length; ) {
-            const size = sizes.next().value;
+          for (let at = 0; at < stream.length;) {
+            const size = sizes.next().value!;
             chunks.push(stream.subarray(at, at + size));
             at += size;
           }
@@ -119,8 +119,8 @@ describe('arbitrary frames', () => {
     );
   });
 
-  test('contain no zeros between their delimiters, and stay within the size limit', () => {
-    fc.assert(
+  test('contain no zeros between their delimiters, and stay within the size limit', async () => {
+    await fc.assert(
       fc.property(frame, (plain) => {
         const encoded = encodeCobs(plain);
         expect(encoded.length).toBeLessThanOrEqual(MAX_COBS_BYTES);
@@ -144,8 +144,8 @@ describe('corruption affects only the damaged frames', () => {
     noise: fc.uint8Array({ maxLength: 20 }),
   });
 
-  test('every intact frame is received in order, whatever happens to the others', () => {
-    fc.assert(
+  test('every intact frame is received in order, whatever happens to the others', async () => {
+    await fc.assert(
       fc.property(fc.array(piece, { minLength: 1, maxLength: 6 }), (pieces) => {
         const whole: string[] = [];
         const stream = pieces.flatMap(({ plain, flips, lost, noise }) => {

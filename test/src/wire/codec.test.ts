@@ -1,5 +1,5 @@
 import { Encoder } from 'cbor-x';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Message, MessageKind } from '../../../src/protocol/index.ts';
 import {
@@ -169,8 +169,8 @@ const LIMITS: { readonly [K in MessageKind]: readonly (number | null)[] } = {
 describe.each(KINDS)('%s', (kind) => {
   const fields = fieldsOf(EXAMPLES[kind]);
 
-  it('round-trips', () => {
-    fc.assert(
+  it('round-trips', async () => {
+    await fc.assert(
       fc.property(MESSAGES[kind] as fc.Arbitrary<Message>, (said) => {
         const heard = decodeBody(kind, encodeBody(said, BOUNDS), padOfMessage(said), BOUNDS);
         expect(heard).toEqual(said);
@@ -287,9 +287,9 @@ describe('a body', () => {
       expect(decodeBody('claim', new Uint8Array(depth).fill(0x81), 0, BOUNDS)).toBeNull();
   });
 
-  it('that is malicious does not affect the next one', () => {
+  it('that is malicious does not affect the next one', async () => {
     const good = encodeBody(EXAMPLES.claim, BOUNDS);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
         decodeBody('claim', Uint8Array.of(0x84, ...bytes), 0, BOUNDS);
         expect(decodeBody('claim', good, 0, BOUNDS)).toEqual(EXAMPLES.claim);

@@ -1,5 +1,5 @@
 import { Encoder } from 'cbor-x';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FieldReader, Malformed } from '../../../src/wire/fields.ts';
 
@@ -10,7 +10,7 @@ const field = fc.oneof(
   fc.uint8Array({ maxLength: 300, size: 'max' }),
 );
 
-test('the reader accepts the fields that cbor-x writes, but not a part of them', () => {
+test('the reader accepts the fields that cbor-x writes, but not a part of them', async () => {
   const fields = fc.array(field, { maxLength: 30, size: 'max' });
   const property = fc.property(fields, fc.nat(), (written, cut) => {
     const body = encoder.encode(written);
@@ -18,7 +18,7 @@ test('the reader accepts the fields that cbor-x writes, but not a part of them',
     expect(new FieldReader(body).equals([...written.slice(0, -1), -1])).toBe(false);
     expect(() => new FieldReader(body.subarray(0, cut % body.length))).toThrow(Malformed);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 test.each(['811817', '811900ff', '811a0000ffff', '980105', '81580105', '8120'])(

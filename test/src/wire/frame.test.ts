@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import type { Message } from '../../../src/protocol/index.ts';
@@ -48,13 +48,13 @@ describe('a frame', () => {
     }
   });
 
-  it('round-trips any header and message', () => {
+  it('round-trips any header and message', async () => {
     const headers = fc.record({
       source: fc.nat({ max: 65 }),
       boot: fc.nat({ max: 0xffff }),
       sequence: fc.nat({ max: MAX_SEQUENCE }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(headers, message, (from, said) => {
         const frame = ours.seal(from, said);
         if (frame === null) return;
@@ -93,8 +93,8 @@ describe('a frame', () => {
     }
   });
 
-  it('with any message is never accepted with one bit flipped', () => {
-    fc.assert(
+  it('with any message is never accepted with one bit flipped', async () => {
+    await fc.assert(
       fc.property(message, fc.nat(), (said, where) => {
         const frame = ours.seal(header, said);
         if (frame === null) return;
@@ -186,8 +186,8 @@ describe('a frame', () => {
     expect(ours.open(resealed(claim))).toBe('malformed');
   });
 
-  it("that is resealed as another kind is rejected, or decodes with the header's pad", () => {
-    fc.assert(
+  it("that is resealed as another kind is rejected, or decodes with the header's pad", async () => {
+    await fc.assert(
       fc.property(message, fc.nat({ max: 63 }), (said, number) => {
         const frame = ours.seal(header, said);
         if (frame === null) return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ReplayGuard, type Verdict } from '../../../src/wire/guard.ts';
 
@@ -44,8 +44,8 @@ const steps = fc.array(
 );
 
 describe('the replay guard', () => {
-  it('matches its model once the peer is verified at its first frame', () => {
-    fc.assert(
+  it('matches its model once the peer is verified at its first frame', async () => {
+    await fc.assert(
       fc.property(steps, (frames) => {
         const guard = new ReplayGuard();
         const model = new Model();
@@ -58,8 +58,8 @@ describe('the replay guard', () => {
     );
   });
 
-  it('never accepts the same frame twice', () => {
-    fc.assert(
+  it('never accepts the same frame twice', async () => {
+    await fc.assert(
       fc.property(steps, (frames) => {
         const guard = new ReplayGuard();
         guard.prove(3, 0, 0);

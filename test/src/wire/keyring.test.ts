@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nodeCrypto, nodeKeyWrap } from '../../../firmware/platform/crypto.ts';
 import { decodeOffer, encodeOffer, unwrapOffer, wrapOffer } from '../../../src/wire/key-offer.ts';
@@ -63,10 +63,10 @@ describe('a keyring', () => {
     expect(idsOf(withKey(ringOf(1, 1, 2), key(2)))).toEqual([1, 2]);
   });
 
-  it('with too many keys drops the oldest pending key, never the sending key', () => {
+  it('with too many keys drops the oldest pending key, never the sending key', async () => {
     expect(idsOf(withKey(ringOf(1, 1, 2, 3, 4), key(5)))).toEqual([1, 3, 4, 5]);
     expect(idsOf(withKey(ringOf(4, 1, 2, 3, 4), key(5)))).toEqual([2, 3, 4, 5]);
-    fc.assert(
+    await fc.assert(
       fc.property(rings, fc.integer({ min: 1, max: 12 }), (ring, id) => {
         const after = withKey(ring, key(id));
         expect(after.keys.length).toBeLessThanOrEqual(MAX_KEYS);
@@ -107,8 +107,8 @@ describe('keyrings from two sources', () => {
     expect([merged.ring.sendingId, idsOf(merged.ring)]).toEqual([sendingId, ids]);
   });
 
-  it('never revert to an older key, and always contain the sending key', () => {
-    fc.assert(
+  it('never revert to an older key, and always contain the sending key', async () => {
+    await fc.assert(
       fc.property(rings, rings, (given, kept) => {
         const merged = mergeRings(given, kept);
         if (!('ring' in merged)) throw new Error(merged.problem);
@@ -145,8 +145,8 @@ describe('an offer', () => {
   });
   const kek = new Uint8Array(32).fill(3);
 
-  it('round-trips any content', () => {
-    fc.assert(
+  it('round-trips any content', async () => {
+    await fc.assert(
       fc.property(offers, (offer) => {
         const wrapped = wrapOffer(nodeKeyWrap, kek, offer);
         expect(unwrapOffer(nodeKeyWrap, kek, wrapped)).toEqual(offer);
@@ -167,7 +167,7 @@ describe('an offer', () => {
       expect(unwrapOffer(nodeKeyWrap, kek, wrapped.subarray(0, length))).toBeNull();
   });
 
-  it('is rejected in any non-canonical form, even if correctly wrapped', () => {
+  it('is rejected in any non-canonical form, even if correctly wrapped', async () => {
     const plain = encodeOffer(key(2, { revoked: [4] }));
     expect(decodeOffer(plain)).toEqual(key(2, { revoked: [4] }));
     const at = (index: number, value: number) => {
@@ -187,7 +187,7 @@ describe('an offer', () => {
     expect(decodeOffer(padded), 'padding that is not zero').toBeNull();
     expect(decodeOffer(new Uint8Array(0))).toBeNull();
     expect(decodeOffer(plain.subarray(0, 32))).toBeNull();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 64 }), (bytes) => {
         const offer = decodeOffer(bytes);
         if (offer !== null) expect(encodeOffer(offer)).toEqual(bytes);

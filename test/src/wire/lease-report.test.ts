@@ -1,5 +1,5 @@
 /** The lease report travels in a WELCOME as one more answer, which older releases read and ignore. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Message } from '../../../src/protocol/index.ts';
 import { decodeBody, encodeBody } from '../../../src/wire/codec.ts';
@@ -7,10 +7,10 @@ import { decodeBody, encodeBody } from '../../../src/wire/codec.ts';
 const BOUNDS = { robots: 5, served: 5, members: 17, pads: 12 };
 const answers = [{ to: 5, nonce: 7, boot: 3, otherDisk: true }];
 
-test('every lease report round-trips', () => {
+test('every lease report round-trips', async () => {
   const pads = fc.subarray([...Array(BOUNDS.pads).keys()]);
   const report = fc.record({ version: fc.nat(4095), pads }, { noNullPrototype: true });
-  fc.assert(
+  await fc.assert(
     fc.property(report, (leases) => {
       const welcome: Message = { kind: 'welcome', answers, leases };
       expect(decodeBody('welcome', encodeBody(welcome, BOUNDS), 0, BOUNDS)).toEqual(welcome);

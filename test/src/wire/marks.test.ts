@@ -1,6 +1,6 @@
 /** The expected values are those of docs/inside/wire.md. */
 import { decode, Encoder } from 'cbor-x';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Message } from '../../../src/protocol/index.ts';
 import { decodeBody, encodeBody } from '../../../src/wire/codec.ts';
@@ -50,9 +50,9 @@ test('the lease report of a zone with twelve pads has no bit beyond them', () =>
   );
 });
 
-test('every attempt number is accepted, and is encoded again unchanged', () => {
+test('every attempt number is accepted, and is encoded again unchanged', async () => {
   const encoder = new Encoder();
-  fc.assert(
+  await fc.assert(
     fc.property(uint(), (packed) => {
       const enter = decodeBody('enter', encoder.encode([5, 9, packed, 0]), 0, BOUNDS);
       expect(fieldsOf(enter as Message)).toEqual([5, 9, packed, 0]);

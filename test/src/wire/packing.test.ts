@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { requestNumber } from '../../../src/protocol/index.ts';
 import { hex, utf8 } from '../../../src/wire/bytes.ts';
@@ -12,8 +12,8 @@ import {
 import { lastServed, queue } from './arbitraries.ts';
 
 describe('a packed queue', () => {
-  it('round-trips with two bytes per entry', () => {
-    fc.assert(
+  it('round-trips with two bytes per entry', async () => {
+    await fc.assert(
       fc.property(queue(), (entries) => {
         const packed = packQueue(entries);
         expect(packed.length).toBe(2 * entries.length);
@@ -38,8 +38,8 @@ describe('a packed queue', () => {
 });
 
 describe('packed LN', () => {
-  it('round-trips any boot numbers and counts', () => {
-    fc.assert(
+  it('round-trips any boot numbers and counts', async () => {
+    await fc.assert(
       fc.property(lastServed(16), (numbers) => {
         expect(unpackLastServed(packLastServed(numbers), 16)).toEqual(numbers);
       }),
@@ -63,8 +63,8 @@ describe('packed LN', () => {
     expect(packLastServed(numbers).length).toBe(64 + 3);
   });
 
-  it('is rejected or decodes within its ranges, for any bytes', () => {
-    fc.assert(
+  it('is rejected or decodes within its ranges, for any bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 24 }), (bytes) => {
         let numbers: number[] = [];
         try {
@@ -96,8 +96,8 @@ describe('packed LN', () => {
 });
 
 describe('text', () => {
-  it("is encoded to the same bytes as by the platform's encoder", () => {
-    fc.assert(
+  it("is encoded to the same bytes as by the platform's encoder", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (value) => {
         expect(utf8(value)).toEqual(new Uint8Array(Buffer.from(value, 'utf8')));
         expect(hex(utf8(value))).toBe(Buffer.from(value, 'utf8').toString('hex'));

@@ -1,6 +1,6 @@
 /** Reports: small, and nothing that was not written by the same rules is read as one. */
 import { Encoder } from 'cbor-x';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { alarmText, type Roster } from '../../../src/protocol/index.ts';
 import {
@@ -286,8 +286,8 @@ describe('counts', () => {
 const anything = fc.anything({ withNullPrototype: true, withBigInt: true, withDate: true });
 
 describe('a report', () => {
-  it('round-trips any value that has been made plain', () => {
-    fc.assert(
+  it('round-trips any value that has been made plain', async () => {
+    await fc.assert(
       fc.property(fc.dictionary(fc.string(), anything), fc.nat(9), (value, gateway) => {
         const content: ReportContent = { what: 'state', gateway, fields: [plainFields(value)] };
         const bytes = codec.encode(content);
@@ -297,12 +297,12 @@ describe('a report', () => {
     );
   });
 
-  it('round-trips unusual words and field names', () => {
+  it('round-trips unusual words and field names', async () => {
     const values = fc.oneof(
       fc.constantFrom(...FIELDS, 'working', 'r1', 'p2', 'SIGINT', '__proto__', 'constructor', '7'),
       fc.string({ unit: anyCharacter, maxLength: 200 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(values, values), { maxLength: 6 }), (pairs) => {
         const fields = plainFields(Object.fromEntries(pairs));
         const content: ReportContent = { what: 'events', gateway: 0, fields: [fields] };
@@ -312,8 +312,8 @@ describe('a report', () => {
     );
   });
 
-  it('is unchanged by rounding and truncating a second time', () => {
-    fc.assert(
+  it('is unchanged by rounding and truncating a second time', async () => {
+    await fc.assert(
       fc.property(anything, (value) => {
         const plain = plainOf(value);
         expect(plainOf(plain)).toStrictEqual(plain);
@@ -392,12 +392,12 @@ describe('invalid report bytes', () => {
     }
   });
 
-  it('arbitrary bytes never throw, and decode only if they are canonical', () => {
+  it('arbitrary bytes never throw, and decode only if they are canonical', async () => {
     const noise = fc.oneof(
       fc.uint8Array({ maxLength: 80 }),
       fc.uint8Array({ maxLength: 60 }).map((rest) => Uint8Array.of(0x83, 0, 1, 0xa3, ...rest)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(noise, (bytes) => {
         const content = codec.decode(bytes);
         if (content) expect([...codec.encode(content)!]).toEqual([...bytes]);

@@ -1,6 +1,6 @@
 /** Service frames use the protocol's framing and replay guard, but never reach the protocol. */
 import { Encoder } from 'cbor-x';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { utf8 } from '../../../src/wire/bytes.ts';
 import {
@@ -54,8 +54,8 @@ function shown(message: object): object {
 }
 
 describe('a body', () => {
-  it('round-trips', () => {
-    fc.assert(
+  it('round-trips', async () => {
+    await fc.assert(
       fc.property(serviceFrame, (each) => {
         expect(kindOf(kindNumber(each.kind))).toBe(each.kind);
         const decoded = decodeBody(each.kind, encodeBody(each, BOUNDS), 0xff, BOUNDS);

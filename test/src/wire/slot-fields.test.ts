@@ -1,5 +1,5 @@
 /** SEAT frames, from members and from robots that have no slot yet. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { MAX_GRANTS, type SlotMessage } from '../../../src/protocol/index.ts';
@@ -58,8 +58,8 @@ const message: SlotMessage = {
 };
 
 describe('a body', () => {
-  it('round-trips', () => {
-    fc.assert(
+  it('round-trips', async () => {
+    await fc.assert(
       fc.property(fc.oneof(ofRobot, ofPad), (said) => {
         expect(decodeBody('seat', encodeBody(said, BOUNDS), 0xff, BOUNDS)).toEqual(said);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Redactor } from '../../../tools/doctor/report/redactor.ts';
 import { SettingsFilter } from '../../../tools/doctor/report/settings.ts';
@@ -41,7 +41,7 @@ test.each([
   expect(new Redactor().redact(text)).toBe(text);
 });
 
-test('a known secret is removed in each encoding, wherever it appears', () => {
+test('a known secret is removed in each encoding, wherever it appears', async () => {
   const secrets = fc.string({ minLength: 6, unit: 'grapheme' }).map((text) => `s${text}t`);
   const property = fc.property(secrets, fc.string(), fc.string(), (secret, before, after) => {
     const redactor = new Redactor();
@@ -54,7 +54,7 @@ test('a known secret is removed in each encoding, wherever it appears', () => {
     ];
     for (const form of forms) expect(redactor.redact(before + form + after)).not.toContain(form);
   });
-  fc.assert(property, { seed: SEED });
+  await fc.assert(property, { seed: SEED });
 });
 
 test.each([

@@ -1,6 +1,6 @@
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   loadSwarm,
@@ -132,10 +132,13 @@ describe('the settings hub and ssh', () => {
     ]);
   });
 
-  test('accept no address with an option or shell syntax', () => {
+  test('accept no address with an option or shell syntax', async () => {
     const unit = fc.constantFrom('ssh://', 'pi', '@', 'r1', ':22', '[::1]', ...'-. ;$`\n');
     const isSafe = (text: string) => parseSshAddress(text) === null || !/^-|@-|[\s;$`]/.test(text);
-    fc.assert(fc.property(fc.string({ unit, maxLength: 5 }), isSafe), { seed: 1, numRuns: 2000 });
+    await fc.assert(fc.property(fc.string({ unit, maxLength: 5 }), isSafe), {
+      seed: 1,
+      numRuns: 2000,
+    });
   });
 });
 

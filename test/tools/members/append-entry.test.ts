@@ -1,5 +1,5 @@
 /** Appending an entry to a YAML list without changing any existing character. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { appendEntry, flowText } from '../../../tools/members/append-entry.ts';
@@ -35,7 +35,7 @@ test('a list that comes from an alias is not edited', () => {
   expect(appendEntry('all: &all [{ id: r1 }]\nrobots: *all\n', ['robots'], ENTRY)).toBeNull();
 });
 
-test('any value is read back as it was written, from one line', () => {
+test('any value is read back as it was written, from one line', async () => {
   const tricky = fc.constantFrom(
     'true',
     'null',
@@ -50,7 +50,7 @@ test('any value is read back as it was written, from one line', () => {
   );
   const text = fc.oneof(tricky, fc.string({ unit: 'grapheme' }), fc.string());
   const value = fc.oneof(text, fc.integer(), fc.boolean(), fc.array(text));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.record({ one: value, other: value }, { noNullPrototype: true }), (board) => {
       expect(flowText(board)).not.toMatch(/[\r\n]/);
       expect(parse(flowText(board))).toEqual(board);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { HEADER_BYTES, TAG_BYTES } from '../../../src/wire/frame.ts';
 import { addressOf, decodeFrame, encodeFrame, isFor } from '../../../tour/baselines/frame.ts';
@@ -11,8 +11,8 @@ const stations = fc.integer({ min: 2, max: 128 }).chain((robots) =>
   }),
 );
 
-test('a frame reaches its addressees with its message unchanged', () => {
-  fc.assert(
+test('a frame reaches its addressees with its message unchanged', async () => {
+  await fc.assert(
     fc.property(
       stations,
       fc.array(fc.nat()),

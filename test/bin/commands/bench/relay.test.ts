@@ -1,5 +1,5 @@
 import { PassThrough } from 'node:stream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import {
   parseRelayLine,
@@ -22,7 +22,7 @@ test('any typed text arrives unchanged as a command', async () => {
     fc.constantFrom('\n', '\r', '\u2028', '\u2029', '"', '\\'),
     fc.string({ unit: 'grapheme' }),
   );
-  const property = fc.asyncProperty(fc.string({ unit }), async (text) => {
+  const property = fc.property(fc.string({ unit }), async (text) => {
     const { operator, send } = connect();
     send({ bench: 'input', text });
     send({ bench: 'input-end' });
@@ -31,7 +31,7 @@ test('any typed text arrives unchanged as a command', async () => {
   await fc.assert(property, { seed: SEED });
 });
 
-test('other text and incomplete messages are not parsed', () => {
+test('other text and incomplete messages are not parsed', async () => {
   const incomplete = fc.record({
     bench: fc.constantFrom('pose', 'leave', 'saved'),
     text: fc.jsonValue(),
@@ -41,7 +41,7 @@ test('other text and incomplete messages are not parsed', () => {
     fc.json(),
     incomplete.map((value) => JSON.stringify(value)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(lines, (line) => parseRelayLine(line) === null),
     { seed: SEED },
   );

@@ -2,7 +2,7 @@
 
 import { X509Certificate } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { parseAddresses } from '../../../../bin/commands/init/addresses.ts';
@@ -71,7 +71,7 @@ test.each(['r9=10.0.0.3', 'a,b', 'r1=a,r1=b', 'r1=a,r2=a', 'r1=-oX', 'a,'])(
   },
 );
 
-test('every accepted list gives each board a valid address', () => {
+test('every accepted list gives each board a valid address', async () => {
   const unit = fc.constantFrom('r1=', 'p1=', 'pi@', '%id', '10.0.0.2', ':22', ...'a,,- "\n');
   const check = (typed: string): boolean => {
     try {
@@ -81,7 +81,10 @@ test('every accepted list gives each board a valid address', () => {
       return error instanceof ExitError;
     }
   };
-  fc.assert(fc.property(fc.string({ unit, maxLength: 6 }), check), { seed: 1, numRuns: 2000 });
+  await fc.assert(fc.property(fc.string({ unit, maxLength: 6 }), check), {
+    seed: 1,
+    numRuns: 2000,
+  });
 });
 
 test('one edit or override changes every use of an address', async () => {

@@ -1,6 +1,6 @@
 /** A timer's count by formula, beside a count of every single tick. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   type CountSequence,
@@ -46,8 +46,8 @@ const courses = fc
     from: course.bothWays ? Math.min(course.from, course.top) : course.from,
   }));
 
-it('the counter counts like a hardware timer', () => {
-  fc.assert(
+it('the counter counts like a hardware timer', async () => {
+  await fc.assert(
     fc.property(courses, (course) => {
       const { counts } = byTicks(course, false);
       expect(counts.map((_, tick) => countAt(course, tick))).toEqual(counts);
@@ -55,8 +55,8 @@ it('the counter counts like a hardware timer', () => {
   );
 });
 
-it('the counter predicts when it next reaches a value', () => {
-  fc.assert(
+it('the counter predicts when it next reaches a value', async () => {
+  await fc.assert(
     fc.property(
       courses,
       fc.integer({ min: 0, max: MAX }),
@@ -71,8 +71,8 @@ it('the counter predicts when it next reaches a value', () => {
   );
 });
 
-it('the counter predicts its next overflow', () => {
-  fc.assert(
+it('the counter predicts its next overflow', async () => {
+  await fc.assert(
     fc.property(courses, fc.boolean(), fc.integer({ min: 0, max: 60 }), (course, atTop, after) => {
       const { overflows } = byTicks(course, atTop);
       const expected = overflows.find((tick) => tick > after) ?? Number.POSITIVE_INFINITY;

@@ -1,6 +1,6 @@
 // Board files that were damaged at random: whatever comes of it, it is a board or an error that can be shown.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { parseBoard } from '../../../../firmware/config/board-file.ts';
@@ -65,7 +65,7 @@ function pinsOf(value: unknown): string[] {
 
 sampled(test).each(RUNS)(
   'a file with lost, doubled or strange characters gives a board or a clear error (%i runs)',
-  (numRuns) => {
+  async (numRuns) => {
     const odd = fc.constantFrom(
       '\t',
       '\0',
@@ -87,7 +87,7 @@ sampled(test).each(RUNS)(
       put: fc.oneof(odd, fc.string({ maxLength: 6 })),
     });
     const edits = fc.array(edit, { minLength: 1, maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(file, edits, (name, changes) => {
         let text = shippedText(name);
         for (const { at, drop, put } of changes) {
@@ -103,8 +103,8 @@ sampled(test).each(RUNS)(
 
 sampled(test).each(RUNS)(
   'a file with lost, doubled or swapped lines gives a board or a clear error (%i runs)',
-  (numRuns) => {
-    fc.assert(
+  async (numRuns) => {
+    await fc.assert(
       fc.property(
         file,
         fc.array(fc.tuple(fc.nat(60), fc.nat(60)), { maxLength: 4 }),
@@ -125,7 +125,7 @@ sampled(test).each(RUNS)(
 
 sampled(test).each(RUNS)(
   'a file with values of the wrong kind gives a board or a clear error (%i runs)',
-  (numRuns) => {
+  async (numRuns) => {
     const pin = fc.constantFrom(
       'D0',
       'D2',
@@ -173,7 +173,7 @@ sampled(test).each(RUNS)(
     );
     const changes = fc.array(fc.tuple(fc.nat(100), value), { minLength: 1, maxLength: 3 });
     const seen = { board: 0, problems: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(file, changes, (name, given) => {
         const board = parse(shippedText(name));
         for (const [index, changed] of given) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   cleanText,
@@ -35,8 +35,8 @@ test.each([
 });
 
 describe('for arbitrary input', () => {
-  test('the result is well-formed text or an error position', () => {
-    fc.assert(
+  test('the result is well-formed text or an error position', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         const text = cleanText(bytes);
         if (typeof text !== 'string') expect(text.line).toBeGreaterThan(0);
@@ -46,12 +46,12 @@ describe('for arbitrary input', () => {
     );
   });
 
-  test('text round-trips through every supported encoding', () => {
+  test('text round-trips through every supported encoding', async () => {
     const texts = fc.array(fc.stringMatching(/^[ -~äöüßéЖ果]{1,20}$/), {
       minLength: 1,
       maxLength: 5,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(texts, fc.constantFrom(...Object.values(SAVED_AS)), (given, saved) => {
         const text = `a: ${given.join('\n')}`;
         expect(lines(cleanText(saved(text)))).toBe(text.trimEnd());

@@ -1,6 +1,6 @@
 /** Whatever a port gives, at whatever moment, a radio neither throws nor falls silent for good. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { SerialConfig } from '../../../../firmware/radio/serial/config.ts';
 import { FakeReyax, FakeXbee } from './fake-commanded.ts';
@@ -82,7 +82,7 @@ describe.each(families)('%s', (_name, config, make) => {
   test('that sends garbage comes up once it responds normally again', async () => {
     const moments = fc.array(fc.tuple(noise, fc.integer({ min: 0, max: 400 })), { maxLength: 12 });
     await fc.assert(
-      fc.asyncProperty(moments, async (all) => {
+      fc.property(moments, async (all) => {
         const module = make();
         module.baud = config.baud;
         const { time, plug, links, radio } = rigOn(config, module);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ReyaxLines, type ReyaxOutput } from '../../../../firmware/radio/serial/reyax-lines.ts';
 import type { ReyaxConfig, ReyaxSettings } from '../../../../firmware/radio/serial/reyax-setup.ts';
@@ -256,8 +256,8 @@ describe('the parser', () => {
     maxLength: 240,
   });
 
-  test('reads a payload by its length, regardless of content and chunk boundaries', () => {
-    fc.assert(
+  test('reads a payload by its length, regardless of content and chunk boundaries', async () => {
+    await fc.assert(
       fc.property(
         fc.array(
           data.map((characters) => characters.join('')),
@@ -324,8 +324,8 @@ describe('the parser', () => {
     ]);
   });
 
-  test('never throws on arbitrary bytes, and parses a line that follows them', () => {
-    fc.assert(
+  test('never throws on arbitrary bytes, and parses a line that follows them', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 400 }), { maxLength: 5 }), (chunks) => {
         const end = ascii(`${'\n'.repeat(300)}+OK\r\n`);
         expect(said(...chunks, end).at(-1)).toEqual({ said: 'line', line: '+OK' });

@@ -1,6 +1,6 @@
 /** The link opens the port, and opens it again after any trouble, without saying the same twice. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ModuleDriver, SessionEvents } from '../../../../firmware/radio/serial/driver.ts';
 import { SerialLink } from '../../../../firmware/radio/serial/serial-link.ts';
@@ -100,7 +100,7 @@ test('the retry delay grows to its maximum, and the reason is reported once', as
 
 test('retry delays are jittered between half and all of the backoff', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.double({ min: 0, max: 0.999, noNaN: true }), { minLength: 8, maxLength: 8 }),
       async (fractions) => {
         const { plug, time, opens } = linkOn({ fraction: () => fractions.shift() ?? 0 });

@@ -1,6 +1,6 @@
 /** What is common to transparent modules: pacing, echoes, AUX, and garbage. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { SerialConfig } from '../../../../firmware/radio/serial/config.ts';
 import { Echoes } from '../../../../firmware/radio/serial/transparent.ts';
@@ -143,9 +143,9 @@ describe('echoes', () => {
     expect(heard).toEqual(['01010101']);
   });
 
-  test('match only recently sent frames', () => {
+  test('match only recently sent frames', async () => {
     const frame = fc.uint8Array({ minLength: 1, maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(frame, { maxLength: 8 }), frame, (sent, heard) => {
         const echoes = new Echoes();
         for (const one of sent) echoes.sent(encodeCobs(one));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   encodeXbee,
@@ -281,8 +281,8 @@ describe('API frames', () => {
       .map((values) => Uint8Array.from(values)),
   );
 
-  test('any data round-trips, however the stream is split', () => {
-    fc.assert(
+  test('any data round-trips, however the stream is split', async () => {
+    await fc.assert(
       fc.property(
         fc.array(data, { maxLength: 5 }),
         fc.integer({ min: 1, max: 40 }),
@@ -297,8 +297,8 @@ describe('API frames', () => {
     );
   });
 
-  test('the start delimiter appears only at the start', () => {
-    fc.assert(
+  test('the start delimiter appears only at the start', async () => {
+    await fc.assert(
       fc.property(data, (one) => {
         expect(encodeXbee(one).lastIndexOf(0x7e)).toBe(0);
         expect([...encodeXbee(one)].some((byte) => byte === 0x11 || byte === 0x13)).toBe(false);
@@ -306,9 +306,9 @@ describe('API frames', () => {
     );
   });
 
-  test('noise and corruption lose only the affected frame, and the next one is parsed', () => {
+  test('noise and corruption lose only the affected frame, and the next one is parsed', async () => {
     const good = encodeXbee(unhex('8100012802aabbcc'));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), data, fc.nat(), (noise, other, at) => {
         const damaged = encodeXbee(other);
         damaged[at % damaged.length]! ^= 0x10;

@@ -1,6 +1,6 @@
 /** What the gateway makes of asides: topics' objects, and counts of what it could not use. */
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Gateway } from '../../../../firmware/telemetry/gateway/gateway.ts';
 import { Schedule } from '../../../../sim/world/schedule.ts';
@@ -229,7 +229,7 @@ describe('input that cannot be published is counted, and opens no connection', (
     expect(stage.links).toEqual([]);
   });
 
-  it('arbitrary frames leave the gateway working', () => {
+  it('arbitrary frames leave the gateway working', async () => {
     const stage = new Stage();
     const serviceFrame: fc.Arbitrary<ServiceFrame> = fc.oneof(
       fc.record({
@@ -246,7 +246,7 @@ describe('input that cannot be published is counted, and opens no connection', (
         error: fc.uint8Array({ maxLength: 60 }),
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(9), serviceFrame, fc.nat(3), (from, each, boot) => {
         stage.gateway.onServiceFrame(from, each, boot);
       }),

@@ -1,5 +1,5 @@
 /** Reports from pieces that are lost, doubled and out of order: whole or not at all, and never mixed. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Reassembler as TimedReassembler } from '../../../../firmware/telemetry/gateway/reassembler.ts';
 import { MAX_REPORT_BYTES } from '../../../../src/wire/report.ts';
@@ -103,7 +103,7 @@ describe('a report', () => {
   });
 });
 
-it('is delivered intact and at most once on an unreliable channel', () => {
+it('is delivered intact and at most once on an unreliable channel', async () => {
   const report = fc.record({ sender: fc.nat(2), parts: fc.integer({ min: 1, max: 5 }) });
   const outcome = fc.record({
     lost: fc.integer({ min: 0, max: 9 }).map((random) => random === 0),
@@ -111,7 +111,7 @@ it('is delivered intact and at most once on an unreliable channel', () => {
     delay: fc.nat(3),
   });
   let arrived = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(report, { minLength: 5, maxLength: 40 }),
       fc.array(outcome, { minLength: 50, maxLength: 50 }),

@@ -1,6 +1,6 @@
 /** The messages to Home Assistant satisfy its documentation, whatever members are called. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { announced, KINDS } from './announced.ts';
 import { DISCOVERY_TOPIC, discoverySchema } from './schema.ts';
@@ -18,10 +18,10 @@ describe('the discovery message', () => {
     expect(discoverySchema.safeParse(JSON.parse(JSON.stringify(payload))).error).toBeUndefined();
   });
 
-  test('is valid for any member name', () => {
+  test('is valid for any member name', async () => {
     const name = fc.stringMatching(/^[A-Za-z0-9_-]{1,32}$/);
     const cases = fc.record({ kind: fc.constantFrom(...KINDS), id: name, swarm: name, via: name });
-    fc.assert(
+    await fc.assert(
       fc.property(cases, ({ kind, id, swarm, via }) => {
         const { topic, payload } = announced(kind, id, { swarm, via });
         expect(topic).toMatch(DISCOVERY_TOPIC);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { VDA_VERSIONS } from '../../../../firmware/config/swarm-config.ts';
 import { dialectOf } from '../../../../firmware/telemetry/vda5050/dialect.ts';
@@ -69,9 +69,9 @@ describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
   const dialect = dialectOf(version);
   const parse = (payload: Uint8Array) => parseInstantActions(payload, dialect, 'orchard.r1');
 
-  test('accepts exactly what the official schema accepts', () => {
+  test('accepts exactly what the official schema accepts', async () => {
     const verdicts = { taken: 0, refused: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(someMessage, (message) => {
         const payload = bytes(message);
         const parsed = parse(payload);
@@ -88,8 +88,8 @@ describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
     expect(verdicts.refused).toBeGreaterThan(200);
   });
 
-  test('never throws, and rejects bytes that are not a message', () => {
-    fc.assert(
+  test('never throws, and rejects bytes that are not a message', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (payload) => {
         expect(parse(payload)).toHaveProperty('error');
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { VDA_VERSIONS, type VdaVersion } from '../../../../firmware/config/swarm-config.ts';
 import { dialectOf } from '../../../../firmware/telemetry/vda5050/dialect.ts';
@@ -27,12 +27,12 @@ function messageOf(version: VdaVersion, state: object, more: Partial<StateInput>
 }
 
 describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
-  test('the message satisfies the official schema for a robot in any phase', () => {
+  test('the message satisfies the official schema for a robot in any phase', async () => {
     for (const phase of PHASES) {
       const message = messageOf(version, robotState({ phase }));
       expect(problemsOf(version, 'state', message)).toEqual([]);
     }
-    fc.assert(
+    await fc.assert(
       fc.property(soundState, (state) => {
         expect(problemsOf(version, 'state', messageOf(version, state))).toEqual([]);
       }),
@@ -40,8 +40,8 @@ describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
     );
   });
 
-  test('the message satisfies the schema even for an invalid state from the radio', () => {
-    fc.assert(
+  test('the message satisfies the schema even for an invalid state from the radio', async () => {
+    await fc.assert(
       fc.property(oddState, (state) => {
         expect(problemsOf(version, 'state', messageOf(version, state))).toEqual([]);
       }),

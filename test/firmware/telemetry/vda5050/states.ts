@@ -1,6 +1,6 @@
 /** States as a robot shows them (docs/reference/mqtt.md), and such as nobody should show. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { anyCharacter } from '../../../support/any-character.ts';
 
 export const PHASES = [

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { serialNumber } from '../../../../firmware/config/serial-number.ts';
 import { VDA_VERSIONS } from '../../../../firmware/config/swarm-config.ts';
@@ -32,8 +32,8 @@ test('a template replaces the serial number, and the default topics still count 
   ]);
 });
 
-test('a serial number has allowed characters, and belongs to one robot', () => {
-  fc.assert(
+test('a serial number has allowed characters, and belongs to one robot', async () => {
+  await fc.assert(
     fc.property(name, name, name, name, (swarm, id, otherSwarm, otherId) => {
       expect(serialNumber(swarm, id)).toMatch(/^[A-Za-z0-9_.:-]+$/);
       const isSame = swarm === otherSwarm && id === otherId;
@@ -43,8 +43,8 @@ test('a serial number has allowed characters, and belongs to one robot', () => {
   expect(serialNumber('a_b', 'c')).not.toBe(serialNumber('a', 'b_c'));
 });
 
-test('the owner of a topic can be parsed from it', () => {
-  fc.assert(
+test('the owner of a topic can be parsed from it', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...VDA_VERSIONS), name, name, (version, swarm, id) => {
       for (const topic of Object.values(vdaTopics(version, swarm, id))) {
         expect(vdaOwnerOf(topic)).toEqual({ swarm, id });

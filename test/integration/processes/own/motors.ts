@@ -20,7 +20,7 @@ let motors = new AbortController();
 let sinceMs = performance.now();
 
 export async function driveTo(_pad: string, options: { signal: AbortSignal }): Promise<void> {
-  for (let step = 0; step < STEPS; ) {
+  for (let step = 0; step < STEPS;) {
     const atMs = performance.now();
     await sleep(STEP_MS, undefined, options);
     if (performance.now() - atMs < STOPS_MS) step += 1;

@@ -118,7 +118,7 @@ describe('one robot with five slots', () => {
 
     wait(forMs: number): this {
       const endMs = this.nowMs + forMs;
-      for (let due = this.allocator.nextDeadlineMs(); due !== null && due <= endMs; ) {
+      for (let due = this.allocator.nextDeadlineMs(); due !== null && due <= endMs;) {
         this.nowMs = due;
         this.step({ type: 'tick' });
         due = this.allocator.nextDeadlineMs();

@@ -45,7 +45,7 @@ class EstimatorRig {
   }
 
   ramp(from: number, to: number, pointMs: number, step = 1): this {
-    for (let percent = from; percent !== to; ) {
+    for (let percent = from; percent !== to;) {
       percent += step * Math.sign(to - from);
       this.read(percent, step * pointMs);
     }

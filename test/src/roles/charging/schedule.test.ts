@@ -1,5 +1,5 @@
 /** Which levels a schedule sets at a minute of the week, and how far they are clamped. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { targetsOf } from '../../../../src/roles/charging/levels.ts';
 import {
@@ -38,7 +38,7 @@ it('counts the minutes until the next edge', () => {
   expect(minutesUntilChange([SUNDAY_NIGHT], at(0, 6))).toBe(at(6, 16));
 });
 
-it('never changes whether a robot needs a pad, and always leaves room for a real charge', () => {
+it('never changes whether a robot needs a pad, and always leaves room for a real charge', async () => {
   const levels = { requestBelow: 35, topUpBelow: 60, chargeTo: 90, criticalBelow: 10 };
   const pads = [occupiedPad(0, { waitMs: 200 * MINUTE_MS })];
   const level = fc.integer({ min: 0, max: 100 });
@@ -56,5 +56,5 @@ it('never changes whether a robot needs a pad, and always leaves room for a real
     const { topUpBelow, chargeTo } = targetsOf(levels, overrides);
     expect(chargeTo).toBeGreaterThanOrEqual(Math.max(62.5, topUpBelow + 5));
   });
-  fc.assert(property, { seed: SEED, numRuns: 500 });
+  await fc.assert(property, { seed: SEED, numRuns: 500 });
 });

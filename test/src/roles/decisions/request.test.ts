@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { targetsOf } from '../../../../src/roles/charging/levels.ts';
 import { decideRequest, urgencyIn, type Wish } from '../../../../src/roles/decisions/request.ts';
@@ -86,7 +86,7 @@ describe('a robot without a request', () => {
     expect(wishAt(percent, change).reason).toBe(reason);
   });
 
-  test('never requests later because the wait is longer', () => {
+  test('never requests later because the wait is longer', async () => {
     const minutes = fc.nat(200);
     const property = fc.property(
       fc.nat(100),
@@ -97,7 +97,7 @@ describe('a robot without a request', () => {
         !wishAt(percent, waits(wait, drive)).wantsPad ||
         wishAt(percent, waits(wait + more, drive)).wantsPad,
     );
-    fc.assert(property, { seed: SEED });
+    await fc.assert(property, { seed: SEED });
   });
 });
 

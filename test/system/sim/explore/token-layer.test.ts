@@ -3,7 +3,7 @@
  * written independently (spin/token.pml), to the state. Without ROOST_WHOLE=1 the large ones are left out, and
  * SPIN, which compiles a verifier for each, counts the smallest anew.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { search } from '../../../../sim/explore/search.ts';
 import { type Member, nextUint32, type RandomState } from '../../../../src/protocol/index.ts';
@@ -79,14 +79,14 @@ describe('the bare token layer', () => {
     expect(() => parseReport('')).toThrow('SPIN found an error');
   });
 
-  it('includes everything that robots act on in its states', () => {
+  it('includes everything that robots act on in its states', async () => {
     // Small ones, so that walks often meet robots that the model takes for those of earlier walks.
     const swarms = [
       [either(2), either(2)],
       [routine(2), routine(2), routine(1)],
       [urgent(2), either(1), urgent(1)],
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...swarms), fc.nat(), (robots, seed) => {
         const model = new TokenLayer({ robots, maxOvertakes: 1 });
         const random: RandomState = { word: seed };

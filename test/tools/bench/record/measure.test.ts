@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Pose, Ros2Board } from '../../../../hardware/ros2/board.ts';
 import { metersBetween, type Point } from '../../../../hardware/ros2/nav2.ts';
@@ -214,9 +214,9 @@ test('the pose for a docking server points into the dock, also if the robot dock
   });
 });
 
-test('a malformed message gives finite numbers or no pose', () => {
+test('a malformed message gives finite numbers or no pose', async () => {
   const any = fc.oneof(fc.integer(), fc.jsonValue({ maxDepth: 1 }));
-  fc.assert(
+  await fc.assert(
     fc.property(any, any, any, (x, z, other) => {
       const tracker = new PoseTracker();
       const pose = { pose: { position: { x, y: 1 }, orientation: { z } }, covariance: other };

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { changedLines, describeDifference } from '../../../../tools/flash/base/difference.ts';
 import { localSettings, SETTINGS } from '../../../../tools/flash/base/versions.ts';
@@ -114,7 +114,7 @@ function commonLength(from: readonly string[], to: readonly string[]): number {
   return Math.max(commonLength(from.slice(1), to), commonLength(from, to.slice(1)));
 }
 
-test('the unchanged lines are a longest common subsequence', () => {
+test('the unchanged lines are a longest common subsequence', async () => {
   const property = fc.property(text, text, (from, to) => {
     const changed = changedLines(from, to);
     const kept = (lines: string[], side: string): string[] =>
@@ -122,7 +122,7 @@ test('the unchanged lines are a longest common subsequence', () => {
     expect(kept(from, '-')).toEqual(kept(to, '+'));
     expect(kept(from, '-')).toHaveLength(commonLength(from, to));
   });
-  fc.assert(property, { numRuns: 500 });
+  await fc.assert(property, { numRuns: 500 });
 });
 
 test('long texts are compared only at their ends', () => {

@@ -1,6 +1,6 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DeploymentRecord, readRecord, recordPath } from '../../../../tools/flash/base/record.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
@@ -26,13 +26,13 @@ test('a merge conflict reads as both sides', () => {
   ]);
 });
 
-test('any damage around a line leaves that line readable', () => {
+test('any damage around a line leaves that line readable', async () => {
   const junk = fc.string({ unit: 'binary' });
   const property = fc.property(junk, junk, (before, after) => {
     const record = new DeploymentRecord(`${before}\n${recordOf('a1', 'b2').text()}${after}`);
     expect(record.text()).toBe(recordOf('a1', 'b2').text());
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 test.each(['utf8', 'utf16le'] as const)(

@@ -1,7 +1,7 @@
 // What an edit of the swarm file means for a board that runs the previous version.
 
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { newKeyText, writeNewSecret } from '../../../../firmware/config/key.ts';
 import { boardChanges, planLines } from '../../../../tools/flash/board/board-change.ts';
@@ -64,7 +64,7 @@ test('a level needs a restart with a new release, or if the member cannot reload
 
 test('a damaged configuration on a board has no known key', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.oneof(fc.string(), fc.json()), async (text) => {
+    fc.property(fc.oneof(fc.string(), fc.json()), async (text) => {
       const network = await networkOf('r1', async () => `key: { file: k }\nradio: ${text}`);
       expect(network?.namespace ?? null).toBeNull();
     }),

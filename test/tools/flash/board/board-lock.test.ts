@@ -1,6 +1,6 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { lockBoard } from '../../../../tools/flash/board/board-lock.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
@@ -20,7 +20,7 @@ test('one command carries any arguments, input, output and exit codes', async ()
   const { direct, shell } = await locked();
   const text = fc.string({ unit: fc.constantFrom(...'a é\n\r\'"`$(){}\\;#') });
   const script = 'printf %s "$1"; cat; printf "%s.\n" "$1" >&2; exit $2';
-  const property = fc.asyncProperty(text, text, fc.nat(255), async (word, input, code) => {
+  const property = fc.property(text, text, fc.nat(255), async (word, input, code) => {
     const options = { asRoot, args: [word, `${code}`], input: Buffer.from(input) };
     expect(await shell.run(script, options)).toEqual({
       code,

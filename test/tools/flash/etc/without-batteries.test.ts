@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { loadZones, robotCharging, writeNewKey } from '../../../../firmware/config/index.ts';
 import { etcFilesOf, SWARM_FILE } from '../../../../tools/flash/etc/etc-files.ts';
@@ -47,20 +47,23 @@ robots:
 ];
 const VALUES = ['turtlebot4', '"no such, log.csv"', '{ log: a.csv, cells: 3 }', '50', '[x]'];
 
-test.each(LAYOUTS)('a board gets the same files with any battery as with none (%#)', (layout) => {
-  const values = fc.infiniteStream(fc.option(fc.constantFrom(...VALUES)));
-  fc.assert(
-    fc.property(values, fc.constantFrom('\n', '\r\n'), (stream, newline) => {
-      const template = layout.replaceAll('\n', newline);
-      const text = template.replace(/«(.*?)»/gs, (_, part: string) => {
-        const { value } = stream.next();
-        return value === null ? '' : part.replace('@', value);
-      });
-      expect(flashed(text)).toEqual(flashed(template.replace(/«.*?»/gs, '')));
-    }),
-    { numRuns: 10, seed: 1 },
-  );
-});
+test.each(LAYOUTS)(
+  'a board gets the same files with any battery as with none (%#)',
+  async (layout) => {
+    const values = fc.iterator(fc.option(fc.constantFrom(...VALUES)));
+    await fc.assert(
+      fc.property(values, fc.constantFrom('\n', '\r\n'), (stream, newline) => {
+        const template = layout.replaceAll('\n', newline);
+        const text = template.replace(/«(.*?)»/gs, (_, part: string) => {
+          const { value } = stream.next();
+          return value === null ? '' : part.replace('@', value!);
+        });
+        expect(flashed(text)).toEqual(flashed(template.replace(/«.*?»/gs, '')));
+      }),
+      { numRuns: 10, seed: 1 },
+    );
+  },
+);
 
 test('a battery from --set does not reach the board', () => {
   const text = `${HEAD}zone: main\nrobots: [{ id: r1, board: virtual }]`;

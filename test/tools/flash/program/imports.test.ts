@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pythonModuleOf, scriptOf } from '../../../../tools/flash/program/command.ts';
 import {
@@ -13,7 +13,7 @@ const dotted = fc.array(name, { minLength: 1, maxLength: 3 });
 const lineEnd = fc.constantFrom('\n', '\r\n');
 const mark = fc.constantFrom('', '\uFEFF');
 
-test('every form of a Python import finds its module', () => {
+test('every form of a Python import finds its module', async () => {
   const form = fc.constantFrom<(from: string, module: string) => string>(
     (from, module) => `import ${from}.${module}`,
     (from, module) => `import os, ${from}.${module} as short  # why`,
@@ -26,7 +26,7 @@ test('every form of a Python import finds its module', () => {
     (from, module) => `import os; import ${from}.${module}`,
     (from, module) => `# C:\\\nimport ${from}.${module}`,
   );
-  fc.assert(
+  await fc.assert(
     fc.property(dotted, name, form, lineEnd, mark, (parts, module, write, end, start) => {
       const text = start + `${write(parts.join('.'), module)}\n`.replaceAll('\n', end);
       const found = pythonImports(text, 'app/main.py', 'app');
@@ -43,7 +43,7 @@ test('a relative Python import starts at its own package, and a comment imports 
   expect(found).not.toContain('d.py');
 });
 
-test('every form of a JavaScript import finds its file or package', () => {
+test('every form of a JavaScript import finds its file or package', async () => {
   const form = fc.constantFrom(
     'import a from QQ;',
     'import {\n  a,\n} from QQ',
@@ -53,7 +53,7 @@ test('every form of a JavaScript import finds its file or package', () => {
     'const a = require(QQ)',
     'import{a}fromQQ',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(name, form, fc.constantFrom("'", '"'), (module, line, quote) => {
       const of = (specifier: string) =>
         javaScriptImports(line.replace('QQ', quote + specifier + quote), 'src/main.ts');
@@ -64,7 +64,7 @@ test('every form of a JavaScript import finds its file or package', () => {
   );
 });
 
-test('a requirements file names local paths, and no package from an index or URL', () => {
+test('a requirements file names local paths, and no package from an index or URL', async () => {
   const local = [
     ['-r base.txt', 'includes', 'deps/base.txt'],
     ['--constraint=../pins.txt  # why', 'includes', 'pins.txt'],
@@ -80,7 +80,7 @@ test('a requirements file names local paths, and no package from an index or URL
     'a @ https://x/a.whl',
     '/opt/a.whl',
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...local),
       fc.shuffledSubarray(remote),
@@ -95,9 +95,9 @@ test('a requirements file names local paths, and no package from an index or URL
   );
 });
 
-test('no text makes a parser throw', () => {
+test('no text makes a parser throw', async () => {
   const word = fc.constantFrom('import ', 'from ', '.', '(', ')', '\\', '\n', "'", '-r', '#', '/');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(word, fc.string({ unit: anyCharacter }))), (parts) => {
       pythonImports(parts.join(''), 'a.py', '.');
       javaScriptImports(parts.join(''), 'a.js');

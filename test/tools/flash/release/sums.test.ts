@@ -1,6 +1,6 @@
 /** A list is written in the order of bytes, read back as it was, and names nothing outside of the release. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sha256 } from '../../../../firmware/update/sha256.ts';
 import { parseSums, releaseId, sumsText } from '../../../../tools/flash/release/sums.ts';
@@ -13,8 +13,8 @@ const files = fc.uniqueArray(fc.record({ path, sha256: fc.stringMatching(/^[0-9a
   maxLength: 20,
 });
 
-test("the checksum list is independent of the files' order, and can be parsed again", () => {
-  fc.assert(
+test("the checksum list is independent of the files' order, and can be parsed again", async () => {
+  await fc.assert(
     fc.property(files, (some) => {
       const text = sumsText(some);
       expect(sumsText([...some].reverse())).toBe(text);
@@ -40,8 +40,8 @@ test('a list with unsorted or duplicate lines is rejected', () => {
     expect(parseSums(text), JSON.stringify(text)).toBeNull();
 });
 
-test('any text is parsed or rejected, and no path leaves the release', () => {
-  fc.assert(
+test('any text is parsed or rejected, and no path leaves the release', async () => {
+  await fc.assert(
     fc.property(
       fc.string({ unit: fc.constantFrom('.', '/', 'a', '\\', '\n', ' ', '-', '\0') }),
       (odd) => {

@@ -1,6 +1,6 @@
 /** User-supplied names that need escaping. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** SSIDs: up to 32 bytes of any printable text. */
 export const ssids = fc

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { shellWord } from '../../../../firmware/platform/shell-word.ts';
@@ -112,13 +112,13 @@ describe('Trixie', () => {
     expect(parse(textOf(cable, 'network-config')!)).toBeNull();
   });
 
-  test('quotes any SSID for YAML', () => {
+  test('quotes any SSID for YAML', async () => {
     const check = (ssid: string) => {
       const read = parse(networkConfig(wifiOf(ssid, 'correct horse', 'DE')));
       expect(Object.keys(read.network.wifis.wlan0['access-points'])).toEqual([ssid]);
     };
     for (const ssid of NASTY) check(ssid);
-    fc.assert(fc.property(ssids, check));
+    await fc.assert(fc.property(ssids, check));
   });
 
   test('an open network has no password', () => {
@@ -169,8 +169,8 @@ describe('Bookworm', () => {
     expect(textOf(plan, 'cmdline.txt')).not.toContain('=/boot/firstrun.sh');
   });
 
-  test('encodes any SSID for NetworkManager', () => {
-    fc.assert(
+  test('encodes any SSID for NetworkManager', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...NASTY), ssids, (nasty, drawn) => {
         for (const ssid of [nasty, drawn]) {
           const line = /^ssid=((?:\d+;)+)$/m.exec(keyfileText(wifiOf(ssid, '', 'DE')))![1]!;
@@ -181,8 +181,8 @@ describe('Bookworm', () => {
   });
 });
 
-test('shellWord quotes any text as one word', () => {
-  fc.assert(
+test('shellWord quotes any text as one word', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...NASTY), fc.string({ unit: 'grapheme' }), (nasty, drawn) => {
       const text = (nasty + drawn).replaceAll('\0', '');
       const { stdout } = spawnSync('sh', ['-c', `printf %s ${shellWord(text)}`], {

@@ -1,5 +1,5 @@
 /** What goes first, and what is given up when there is too much. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { EventQueue } from '../../../../../firmware/telemetry/gateway/reports/event-queue.ts';
 import { record } from './stage.ts';
@@ -54,10 +54,10 @@ it('a full queue keeps the newest events of equal priority', () => {
   expect(queue.unsent).toBe(8);
 });
 
-it('for any input, each event is sent, dropped or still queued, in order', () => {
+it('for any input, each event is sent, dropped or still queued, in order', async () => {
   const event = fc.constantFrom('alarm', 'enter', 'exit', 'request', 'admit', 'renew', 'body');
   const act = fc.oneof(event, fc.nat(4));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(act, { maxLength: 200 }), (acts) => {
       const queue = new EventQueue();
       let [came, went] = [0, 0];

@@ -1,5 +1,5 @@
 /** What a member shows of itself over the radio: when, in which order, and never something old. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ReportCodec } from '../../../../../src/wire/report.ts';
 import { unpackCounts, unpackEvent, unpackState } from '../../../../../src/wire/report-fields.ts';
@@ -293,7 +293,7 @@ it('the radio is never woken synchronously or unnecessarily', () => {
   expect(stage.wakes - before).toBeLessThanOrEqual(1);
 });
 
-it('for any input, fragments are small, and form complete reports', () => {
+it('for any input, fragments are small, and form complete reports', async () => {
   const act = fc.oneof(
     fc.nat(20_000).map((ms) => (stage: SourceStage) => stage.run(ms)),
     fc.nat(100).map((battery) => (stage: SourceStage) => {
@@ -307,7 +307,7 @@ it('for any input, fragments are small, and form complete reports', () => {
       }),
     fc.constant((stage: SourceStage) => stage.source.setLink(true)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(act, { maxLength: 60 }), (acts) => {
       const stage = started();
       for (const each of acts) each(stage);

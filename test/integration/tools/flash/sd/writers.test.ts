@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { networkConfig, userData } from '../../../../../tools/flash/sd/cloud-init.ts';
 import { firstBootScript } from '../../../../../tools/flash/sd/first-boot.ts';
@@ -26,8 +26,8 @@ test('Python reads SSH keys with any comment from user-data', () => {
   expect(JSON.parse(read.stdout).user.ssh_authorized_keys).toEqual(sshKeys);
 });
 
-test('Python reads any SSID from network-config', () => {
-  const names = [...NASTY, ...fc.sample(ssids, { numRuns: 100, seed: 7 })];
+test('Python reads any SSID from network-config', async () => {
+  const names = [...NASTY, ...(await fc.sample(ssids, { numRuns: 100, seed: 7 }))];
   const files = names.map((ssid, index) => {
     const file = join(scratch, `network-${index}`);
     writeFileSync(file, networkConfig(wifiOf(ssid, 'correct horse', 'DE')));
