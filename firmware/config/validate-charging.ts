@@ -224,7 +224,7 @@ function periodsOf(value: unknown): Path[][] {
   const windows = windowsOf(value);
   const schedule = windows.map(({ window }) => window);
   const periods = new Map<string, Path[]>();
-  for (let minute = 0; minute < MINUTES_PER_WEEK; ) {
+  for (let minute = 0; minute < MINUTES_PER_WEEK;) {
     const active = windows.filter(({ window }) => overridesAt([window], minute) !== null);
     const paths = active.map(({ path }) => path);
     periods.set(paths.join(), paths);

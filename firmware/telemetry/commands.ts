@@ -34,8 +34,7 @@ export function orderOf(text: string): BareCommand | null {
 
 /** Why a command stops the member: permanently, or to continue in another zone. */
 export type CommandedEnd =
-  | { readonly how: 'for-good' }
-  | { readonly how: 'travel'; readonly zone: string };
+  { readonly how: 'for-good' } | { readonly how: 'travel'; readonly zone: string };
 
 interface CommandPorts {
   /** Gives the role an input. */

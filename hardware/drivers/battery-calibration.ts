@@ -16,8 +16,7 @@ interface DividerCalibration {
 }
 
 type CalibrationResult =
-  | { readonly ok: true; readonly ratio: number }
-  | { readonly ok: false; readonly problem: string };
+  { readonly ok: true; readonly ratio: number } | { readonly ok: false; readonly problem: string };
 
 /** Tolerances rarely add up to more. A larger factor means a wiring mistake or a typo. */
 const MAX_FACTOR = 1.3;

@@ -9,13 +9,7 @@ import { CANCELED, type Goal, type GoalEnd, SUCCEEDED } from './rosbridge.ts';
  * dock, without collision checks.
  */
 export type Drive =
-  | 'to-staging-pose'
-  | 'turn'
-  | 'dock'
-  | 'undock'
-  | 'back-out'
-  | 'nudge'
-  | 'to-waiting-pose';
+  'to-staging-pose' | 'turn' | 'dock' | 'undock' | 'back-out' | 'nudge' | 'to-waiting-pose';
 
 export interface Failure {
   readonly message: string;

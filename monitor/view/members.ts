@@ -110,13 +110,7 @@ export function isOffline({ online, unknown }: RobotView | PadView): boolean {
 }
 
 export type RobotStatus =
-  | ReportedPhase
-  | 'offline'
-  | 'starting'
-  | 'cable'
-  | 'stranded'
-  | 'standby'
-  | 'docked';
+  ReportedPhase | 'offline' | 'starting' | 'cable' | 'stranded' | 'standby' | 'docked';
 
 /** The robot's phase, refined where the reported one would mislead. Null if it is unknown. */
 export function statusOf(robot: RobotView): RobotStatus | null {

@@ -119,13 +119,7 @@ export interface TimelineAnswer {
 }
 
 export type Activity =
-  | 'working'
-  | 'waiting'
-  | 'driving'
-  | 'charging'
-  | 'parked'
-  | 'fault'
-  | 'offline';
+  'working' | 'waiting' | 'driving' | 'charging' | 'parked' | 'fault' | 'offline';
 
 /** `untilMs` is null if the activity has not ended. */
 export interface HistoryActivity {

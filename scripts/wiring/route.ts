@@ -43,7 +43,7 @@ export function assignTracks(
   const tracks = nets.map((_, index) => tidy(left + (index + 1) * step));
   const cost = () => costOf(nets, tracks, clearance);
   let best = cost();
-  for (let improved = true; improved; ) {
+  for (let improved = true; improved;) {
     improved = false;
     for (let a = 0; a < nets.length; a++) {
       for (let b = a + 1; b < nets.length; b++) {

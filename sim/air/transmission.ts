@@ -30,14 +30,7 @@ export interface Sending extends Transmission {
  * - merged: the modem held it back and prepended it to the next frame.
  */
 export type LossReason =
-  | 'cut'
-  | 'faded'
-  | 'deaf'
-  | 'collision'
-  | 'broken'
-  | 'overrun'
-  | 'struck'
-  | 'merged';
+  'cut' | 'faded' | 'deaf' | 'collision' | 'broken' | 'overrun' | 'struck' | 'merged';
 
 /** Why a frame never went on the air. */
 export type UnsentReason = 'too-long' | 'queue-full' | 'duty-cycle' | 'channel-busy' | 'power-off';

@@ -154,7 +154,7 @@ function sparePower(robots: number, pads: number, profile: DutyProfile): number 
 function periodsOf(profile: DutyProfile): { levels: DutyProfile; share: number }[] {
   const { schedule = [] } = profile;
   const periods = new Map<string, { levels: DutyProfile; minutes: number }>();
-  for (let minute = 0; minute < MINUTES_PER_WEEK; ) {
+  for (let minute = 0; minute < MINUTES_PER_WEEK;) {
     const left = MINUTES_PER_WEEK - minute;
     const minutes = Math.min(minutesUntilChange(schedule, minute) ?? left, left);
     const overrides = overridesAt(schedule, minute);

@@ -170,7 +170,7 @@ export class IncarnationReplay {
   private replayOwnerActions(): void {
     if (this.difference || this.isReplayingOwner) return;
     this.isReplayingOwner = true;
-    for (let { next } = this; next && isOwnServiceFrame(next.record) && !this.difference; ) {
+    for (let { next } = this; next && isOwnServiceFrame(next.record) && !this.difference;) {
       const { at } = this;
       this.driver.skipServiceFrame(next.record.kind as ServiceFrameKind);
       if (this.at === at) break;

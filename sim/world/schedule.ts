@@ -24,6 +24,7 @@ export class Schedule implements Timeline {
   /** Schedules `action` for `atMs`, or for now if that time has passed. */
   at(atMs: number, action: () => void): void {
     const { times, orders, actions } = this;
+    // biome-ignore lint/complexity/useMathMinMax: NaN must not enter the heap.
     const timeMs = atMs > this.nowMs ? atMs : this.nowMs;
     this.order += 1;
     let index = times.length;

@@ -90,7 +90,7 @@ export function replaceSpans(text: string, spans: Iterable<Span>, marker: string
   const hidden = new Uint8Array(text.length);
   for (const [start, length] of spans) hidden.fill(1, start, start + length);
   let result = '';
-  for (let at = 0; at !== -1; ) {
+  for (let at = 0; at !== -1;) {
     const start = hidden.indexOf(1, at);
     if (start === -1) return result + text.slice(at);
     result += text.slice(at, start) + marker;

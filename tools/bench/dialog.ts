@@ -19,8 +19,7 @@ export interface Asking {
 }
 
 export type Outcome =
-  | { readonly ok: true }
-  | { readonly ok: false; readonly text: string; readonly why: Failure };
+  { readonly ok: true } | { readonly ok: false; readonly text: string; readonly why: Failure };
 
 /** Invalid request, invalid file, no link to the board, or the board did not react in time. */
 export type Failure = 'usage' | 'config' | 'unreachable' | 'timeout';

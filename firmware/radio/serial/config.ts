@@ -9,5 +9,4 @@ export type TransparentModule = ConfigOf<TransparentName>['module'];
 
 /** A module setting that is null is absent from the file, and the module keeps its own value. */
 export type SerialConfig =
-  | TransparentConfig<TransparentModule>
-  | ConfigOf<Exclude<ModuleName, TransparentName>>;
+  TransparentConfig<TransparentModule> | ConfigOf<Exclude<ModuleName, TransparentName>>;

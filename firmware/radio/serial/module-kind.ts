@@ -80,8 +80,7 @@ export interface Setting<Value = number | boolean | string> {
 export type Settings = Readonly<Record<string, Setting>>;
 
 export type Limit =
-  | { readonly from: number; readonly to: number }
-  | { readonly oneOf: readonly number[] };
+  { readonly from: number; readonly to: number } | { readonly oneOf: readonly number[] };
 
 type SettingValues<Own extends Settings> = {
   readonly [Key in keyof Own]?: Own[Key]['example'] | undefined;

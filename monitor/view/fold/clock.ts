@@ -85,7 +85,7 @@ export class ClockEstimator {
     }
     const current = this.points.length - 1;
     if (point.behindMs < (this.points[current]?.behindMs ?? Number.POSITIVE_INFINITY))
-      this.points[current < 0 ? 0 : current] = point;
+      this.points[Math.max(current, 0)] = point;
   }
 
   /** If all recent spans differ from all those before them, the cause is a step and not a delay. */

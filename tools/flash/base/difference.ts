@@ -142,7 +142,7 @@ export function changedLines(from: readonly string[], to: readonly string[]): Ch
         ? common(row + 1, column + 1) + 1
         : Math.max(common(row + 1, column), common(row, column + 1));
   const changed: ChangedLine[] = [];
-  for (let row = 0, column = 0; row < rows || column < columns; ) {
+  for (let row = 0, column = 0; row < rows || column < columns;) {
     if (isEqual(row, column)) [row, column] = [row + 1, column + 1];
     else if (
       column === columns ||

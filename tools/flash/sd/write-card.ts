@@ -123,7 +123,7 @@ function* stage(folder: string, { path, content }: PlannedFile): Generator<numbe
   try {
     for (let at = 0; at < content.length; at += CHUNK_BYTES) {
       const chunk = content.subarray(at, at + CHUNK_BYTES);
-      for (let done = 0; done < chunk.length; ) done += writeSync(target, chunk, done);
+      for (let done = 0; done < chunk.length;) done += writeSync(target, chunk, done);
       // Sync each chunk, so that progress reflects the card rather than the page cache.
       fsyncSync(target);
       yield chunk.length;
