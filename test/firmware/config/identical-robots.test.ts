@@ -48,7 +48,7 @@ test('has each error reported once, at its location', () => {
   `);
   expect(complaint(withLines({ robots: 'robots: 2.5' }))).toMatchInlineSnapshot(`
     "
-    swarm.yaml:5:9: robots must be a list, a whole number or a mapping, but is the number 2.5; for example, use robots: [{ id: r1, rank: 1, board: virtual }]
+    swarm.yaml:5:9: robots must be a whole number, but is the number 2.5; for example, use robots: [{ id: r1, rank: 1, board: virtual }]
     "
   `);
   expect(complaint(withLines({ robots: 'robots: { count: 3 }' }))).toMatchInlineSnapshot(`

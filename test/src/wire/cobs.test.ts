@@ -104,7 +104,7 @@ describe('arbitrary frames', () => {
     await fc.assert(
       fc.property(
         fc.array(frame, { maxLength: 6 }),
-        fc.iterator(fc.integer({ min: 1, max: 40 })),
+        fc.iterator(fc.integer({ min: 1, max: 40 }), { minLength: Number.POSITIVE_INFINITY }),
         (frames, sizes) => {
           const stream = joined(frames.map(encodeCobs));
           const chunks: Uint8Array[] = [];

@@ -4,6 +4,7 @@ import { connectAsync } from 'mqtt';
 import { expect, onTestFinished, test } from 'vitest';
 import { readyBrokers } from '../../../tools/up/brokers.ts';
 import { startAedes } from '../../support/aedes-broker.ts';
+import { QuirkyBroker } from '../../support/quirky-broker.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { absentBroker, linkSwarm, loopbackUdp } from '../link-swarm.ts';
 
@@ -32,11 +33,10 @@ test('each missing local broker of a list is started', async () => {
 test.each([true, false])(
   'with homeAssistant: %s, up and doctor agree on a warning about MQTT 5',
   async (homeAssistant) => {
-    const mqtt = await absentBroker();
+    const { url: mqtt } = await QuirkyBroker.start();
     const swarm = linkSwarm(scratch, { mqtt }, { telemetry: { mqtt, homeAssistant } });
     const lines: string[] = [];
-    const [broker] = await readyBrokers([swarm.config()], new Set(), (line) => lines.push(line));
-    onTestFinished(() => broker!.close());
+    await readyBrokers([swarm.config()], new Set(), (line) => lines.push(line));
     const outputs = [lines.join(), (await swarm.roost('doctor', '--json')).stdout];
     for (const output of outputs)
       expect(/refuses MQTT 5.*Mosquitto/s.test(output)).toBe(homeAssistant);
