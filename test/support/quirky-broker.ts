@@ -113,6 +113,7 @@ export class QuirkyBroker {
     if (packet.length! > (quirks.maxPacketBytes ?? Number.POSITIVE_INFINITY)) return false;
     switch (packet.cmd) {
       case 'connect':
+        if (packet.protocolVersion === 5) return false;
         if (packet.will && !this.allows(packet.will)) return false;
         client.will = packet.will;
         send({ cmd: 'connack', returnCode: 0, sessionPresent: false });
