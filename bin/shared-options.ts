@@ -23,7 +23,7 @@ export function addRepairOptions(command: Command): Command {
   return command
     .option(
       '--switched-off <ids>',
-      'state that these robots are switched off, not just out of range (comma-separated)',
+      'state that these members are switched off, not just out of range (comma-separated)',
       commaSeparated,
     )
     .option(

@@ -77,7 +77,8 @@ test.concurrent('members and commands use the last node if only that one works',
     ]);
     expect(JSON.parse(top.stdout).robots.r1).toMatchObject({ online: true, leader: 'r1' });
     expect(hold).toMatchObject({ code: 0, stderr: '' });
-    expect(remove.stderr).toContain('not today');
+    // Only the state of r1 shows that the other robots are absent.
+    expect(remove.stderr).toContain('--switched-off r2,r3');
     expect(clean.stdout).toContain(' roost/orchard/robots/r9/state');
     expect(update).toMatchObject({
       kind: 'refused',

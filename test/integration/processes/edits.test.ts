@@ -69,9 +69,9 @@ async function openLab({ onTestFinished }: TestContext) {
       runs.push(run('up', [ROOST, 'up', '-c', file, ...options]));
       return runs.at(-1)!;
     },
-    /** Only `up` runs robots here, and no old card is kept, so these statements are true. */
-    consentTo({ robots }: Lines): string[] {
-      for (const { id } of robots) everListed.add(id);
+    /** Only `up` runs members here, and no old card is kept, so these statements are true. */
+    consentTo({ robots, pads }: Lines): string[] {
+      for (const { id } of [...robots, ...pads]) everListed.add(id);
       const ids = [...everListed].join();
       return ['--yes', '--switched-off', ids, '--erased', ids];
     },

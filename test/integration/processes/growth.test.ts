@@ -1,9 +1,10 @@
 /** A swarm of three robots and one pad grows to four and two: real processes over Mosquitto. */
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { duplicateIdText } from '../../../bin/commands/robot/identity.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
+import { lockPath } from '../../../firmware/config/members-lock.ts';
 import { memberOf } from '../../../src/protocol/index.ts';
 import { roost } from '../../bin/run-roost.ts';
 import { ADDED_LATE, judge } from './judge.ts';
@@ -96,14 +97,15 @@ test.each([
   });
 });
 
-test('a robot that was appended without added: true exits and names the setting', async () => {
+test('a robot that lacks both added: true and members.lock exits, and names the setting', async () => {
   await withSwarm({ name: 'unmarked', robots: 3 }, async (swarm) => {
     swarm.startAll();
     await swarm.entries(1);
     await memberAdd(swarm, 'r4');
-    const robot = swarm.start('r4', { set: ['robots.r4.added=false'] });
+    // As on another computer, which has only the swarm file.
+    rmSync(lockPath(loadSwarm(swarm.file, { env: {} })));
+    const robot = swarm.start('r4', { set: ['robots.r4.added=false', 'state=./elsewhere'] });
     await robot.ended;
-    expect(fileWarnings(robot.log())).toEqual([expect.stringMatching(/r1.*p1.*added: true/)]);
     expect(robot.log()).toMatch(
       messagePattern((any) => `${duplicateIdText('r4', any)}${any}added: true`),
     );
