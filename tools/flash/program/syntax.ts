@@ -29,7 +29,7 @@ const PYTHON_CHECK = `import sys
 sys.tracebacklimit = 0
 compile(open(0, "rb").read(), sys.argv[1], "exec")`;
 const MAIN_BLOCK = /^if __name__ *== *["']__main__["']:.*(\n+([ \t]+).*(?:\n+[ \t#].*)*)/m;
-const TYPESCRIPT_CHECK = `require("module").stripTypeScriptTypes(fs.readFileSync(0, "utf8"), { mode: "transform" })`;
+const TYPESCRIPT_CHECK = `require("module").stripTypeScriptTypes(fs.readFileSync(0, "utf8"))`;
 
 const LANGUAGES: readonly Language[] = [
   {
@@ -52,7 +52,8 @@ const LANGUAGES: readonly Language[] = [
       path.endsWith('ts')
         ? [['--no-warnings', '-e', TYPESCRIPT_CHECK]]
         : ['module', 'commonjs'].map((type) => ['--check', `--input-type=${type}`]),
-    error: /^(\[stdin\])?:\d+$[\s\S]*?^SyntaxError.*/m,
+    // A loader or a compiler may handle what Node.js does not, such as an enum.
+    error: /^(\[stdin\])?:\d+$[\s\S]*?^SyntaxError(?! \[ERR_UNSUPPORTED).*/m,
     imports(text, { path }) {
       const code = text.replace(/\/\*[\s\S]*?\*\//g, '');
       const statements = code.match(

@@ -74,6 +74,7 @@ test.each<Case>([
   ['Python with a BOM', 'python3 a.py', { 'a.py': `\uFEFFopen("${root}/ran", "w"); "\\d"` }],
   ['sloppy JavaScript', 'node a.js', { 'a.js': 'with (Math) return 010;' }],
   ['TypeScript', 'node a.ts', { 'a.ts': '#!/usr/bin/env node\nexport const a: number = await 1;' }],
+  ['an enum', 'node a.js', { 'a.js': '', 'a.ts': 'enum Side { Left }' }],
   ['a program whose interpreter is missing', 'python3.99 a.py', { 'a.py': BAD_PY }],
 ])('%s passes, and is not run', async (_what, command, files) => {
   expect(await check(command, files)).toEqual([]);
