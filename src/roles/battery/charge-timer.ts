@@ -74,6 +74,11 @@ export class ChargeTimer {
     return 4 * this.plateauMs > Math.max(this.flowedMs, SHORT_PAUSE_MS);
   }
 
+  /** The rise has died away in ever smaller steps, as a charger's lift does in a smoothed reading. */
+  get hasTapered(): boolean {
+    return this.hasSlowed && 4 * this.ramp.lastTwoRises <= this.jump;
+  }
+
   get plateauMs(): number {
     return this.flowedAtMs - this.plateau.atMs;
   }
@@ -125,6 +130,7 @@ class Ramp {
   /** The time per point after the first rise, which may be a charger's lift; null without a ramp. */
   pointMs: number | null = null;
   points = 0;
+  lastTwoRises = Number.POSITIVE_INFINITY;
   private readonly rises: { readonly to: number; readonly atMs: number }[] = [];
   private readonly from: number;
   private readonly settleMs: number;
@@ -143,6 +149,7 @@ class Ramp {
     if (!first || !last || rises.length < RAMP.rises) return;
     const [points, ms] = [reading - first.to, nowMs - first.atMs];
     const intervals = rises.length - 1;
+    this.lastTwoRises = reading - rises.at(-3)!.to;
     const isEven =
       (nowMs - last.atMs) * intervals <= RAMP.lastInterval * ms &&
       2 * (last.to - rises.at(-3)!.to) * intervals > points;

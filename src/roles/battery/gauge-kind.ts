@@ -98,7 +98,7 @@ export class GaugeKind {
     const minDrop = isReal && sudden >= JUMP ? SAME_LEVEL : SUDDEN + 2 * noise;
     const hasSagged = isReal && step === 1 && this.sags >= PROVING_SAGS;
     const hasDropped = hasSagged || (drop >= minDrop && drop > step);
-    const isShaped = hasLevelled || (hasSlowed && (hasClimbed || hasPlateau));
+    const isShaped = hasLevelled || charge.hasTapered || (hasSlowed && (hasClimbed || hasPlateau));
     // A robot whose sag sends it straight back to the queue never works long enough to seem real.
     const hasRecovered = recovery >= SAME_LEVEL + 2 * noise;
     const mayBeFast = !isReal && !hasRecovered && (charge.jumps > 2 || !isShaped);
