@@ -44,7 +44,7 @@ export class EmptyPads implements Check {
   private readonly waits = new Map<Host, Wait>();
   /** By robot: its last departure, if it could notice that. */
   private readonly departures = new Map<Host, Departure>();
-  /** By acceptor: `release --moved` commands since a robot last docked. */
+  /** By acceptor: `release --moved` commands at empty pads since a robot last docked. */
   private readonly releases = new Map<Host, number>();
 
   constructor(swarm: Swarm, deliveries: Deliveries, blockedPads: BlockedPads | null) {
@@ -94,7 +94,9 @@ export class EmptyPads implements Check {
   }
 
   onCommand(host: Host, _verb: Verb, _pad?: number, moved?: string): void {
-    if (moved !== undefined) this.releases.set(host, (this.releases.get(host) ?? 0) + 1);
+    // A pad refuses the statement while another robot closes its contacts.
+    if (moved === undefined || this.swarm.robots.some(({ body }) => body?.onPad != null)) return;
+    this.releases.set(host, (this.releases.get(host) ?? 0) + 1);
   }
 
   private departureOf(robot: Host, { history }: Host): Departure | undefined {

@@ -7,6 +7,7 @@
 import { dockedLeaseOf, isCorridor } from '../../src/protocol/index.ts';
 import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
+import { keepsLevel } from '../faults/servable.ts';
 import { robotBodyOf } from '../world/body.ts';
 import { slowestChargeMs } from '../world/fleet.ts';
 import type { Host } from '../world/host.ts';
@@ -57,8 +58,12 @@ export class EventualAdmission implements Check {
     const { heals, swarm } = this;
     this.handOverMs = controllerDelayMs(swarm, servable);
     const boundMs = servedWithinMs(swarm, this.handOverMs);
+    // The heal lowers no battery at a pad, so such a robot may leave full and need no turn in time.
+    const untouched = servable.filter((host) => keepsLevel(swarm, host));
     afterPauses(swarm, boundMs, () => {
-      if (this.done || heals !== this.heals) return;
+      if (heals !== this.heals) return;
+      for (const host of untouched.filter(hasNoNeed)) this.noteServed(host);
+      if (this.done) return;
       const names = [...this.unserved].map((host) => host.name).join(', ');
       swarm.fail(
         'L1',
@@ -152,6 +157,11 @@ export class EventualAdmission implements Check {
     this.waiting.clear();
     this.watched = () => false;
   }
+}
+
+function hasNoNeed(host: Host): boolean {
+  const percent = robotBodyOf(host)?.batteryPercent ?? 0;
+  return host.role?.describe().phase === 'working' && percent > host.charging.requestBelow;
 }
 
 const MINUTE_MS = 60_000;
