@@ -6,6 +6,7 @@ import { DecisionLedger } from '../../sim/faults/ledger.ts';
 import { Tally } from '../../sim/run/tally.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
 import { memberIds } from '../../sim/scenario/scenario.ts';
+import { robotBodyOf } from '../../sim/world/body.ts';
 import { Schedule } from '../../sim/world/schedule.ts';
 import { Swarm } from '../../sim/world/swarm.ts';
 import type { SwarmOptions } from '../../sim/world/swarm-options.ts';
@@ -68,4 +69,15 @@ export function makeStage(options: StageOptions = {}): Stage {
     tally,
     run: (forMs) => schedule.run(schedule.nowMs + forMs, () => swarm.failure !== null),
   };
+}
+
+/** The owner follows each alarm about a robot that is switched off for good. */
+export function declareMoved(swarm: Swarm): void {
+  for (const reporter of swarm.processes.filter(({ alive }) => alive))
+    for (const pad of swarm.roster.pads.keys()) {
+      const robot = swarm.leftRobotOf(reporter, pad);
+      if (!robot?.dead) continue;
+      robotBodyOf(robot)!.carryAway(60);
+      reporter.command('release', pad, { moved: robot.name });
+    }
 }

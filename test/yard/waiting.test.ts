@@ -109,7 +109,9 @@ test('the reason is steady while only the hub is out of quarantine', () => {
   bodyOf(robot).carryAway(30);
   yard.run(4 * MINUTE_MS);
   expect(yard.logged('enter')).toHaveLength(1);
-  expect(reasonsOf(yard, 'r1').filter((reason) => reason === 'pad-starting')).toHaveLength(1);
+  // The reason is repeated once its duration is known.
+  const changes = reasonsOf(yard, 'r1').filter((reason, at, all) => reason !== all[at - 1]);
+  expect(changes.filter((reason) => reason === 'pad-starting')).toHaveLength(1);
 });
 
 test('an idle pad restarts with the short quarantine, although a robot is off', () => {

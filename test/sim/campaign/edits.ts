@@ -32,7 +32,7 @@ import { type Reconciled, reconcileMembers } from '../../../tools/members/reconc
 import type { MemberProblem } from '../../../tools/members/remaining.ts';
 import type { ZoneConnection } from '../../../tools/members/zone-connection.ts';
 import { type ShownState, shownStateOf } from '../../../tools/members/zone-states.ts';
-import { makeStage, type Stage } from '../stage.ts';
+import { declareMoved, makeStage, type Stage } from '../stage.ts';
 import {
   type EditSequence,
   editSequence,
@@ -364,6 +364,7 @@ export class EditRun {
     const waiting = () => hosts.filter(({ name }) => !this.charged.has(name));
     this.charged.clear();
     this.until(() => {
+      declareMoved(this.stage.swarm);
       for (const host of hosts) {
         const { place } = host.body!.report();
         if (place === 'docked') host.command('release');

@@ -12,7 +12,7 @@ import { LAN_TIMING } from '../../../src/radio/timing.ts';
 import { differences, nextChange } from '../../../tools/members/differences.ts';
 import { repairFor } from '../../../tools/members/repair.ts';
 import { shownStateOf } from '../../../tools/members/zone-states.ts';
-import { makeStage, type Stage } from '../stage.ts';
+import { declareMoved, makeStage, type Stage } from '../stage.ts';
 
 const STEP_MS = 500;
 const LIMIT_MS = 30 * 60_000;
@@ -64,7 +64,10 @@ export class Maintenance {
       charge: () => {
         this.charged.clear();
         for (const robot of this.kept) robot.command('charge');
-        const isServed = () => this.kept.every(({ name }) => this.charged.has(name));
+        const isServed = () => {
+          declareMoved(swarm);
+          return this.kept.every(({ name }) => this.charged.has(name));
+        };
         return this.until(isServed) && !this.leaving.some((id) => this.charged.has(id));
       },
     };
