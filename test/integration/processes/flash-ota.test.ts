@@ -105,9 +105,9 @@ function release(version: string, behaviour: 'well' | 'exits', files: Record<str
 }
 
 /** The configuration that `roost flash --ssh` would give r1, without its program. */
-function flashedEtc(more: Record<string, string> = {}): Buffer {
+function flashedEtc(more: Record<string, string> = {}, adapt = (text: string) => text): Buffer {
   const { files } = etcFilesOf({ config: join(laptop, 'swarm.yaml'), set: [], id: 'r1' });
-  const texts = files.map(({ path, content }) => [path, content.toString()]);
+  const texts = files.map(({ path, content }) => [path, adapt(content.toString())]);
   return etcTar({ more: { ...Object.fromEntries(texts), ...more } });
 }
 
@@ -515,7 +515,9 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
     );
     writeFileSync(join(laptop, 'drive.sh'), DRIVE.replace('VERSION-1', 'VERSION-2'));
     // Earlier releases left it to the user to copy the program to the board.
-    const byHand = flashedEtc({ 'drive.sh': DRIVE });
+    const byHand = flashedEtc({ 'drive.sh': DRIVE }, (text) =>
+      text.replaceAll(/,?\s*waitUntilClear: true/g, ''),
+    );
     expect(board.flash(releasedRelease(), { etc: byHand, wait: '40' })).toMatch(/^good/);
     expect(running()).toBe('VERSION-1');
     next = release(`${NEWER}.8.0`, 'well');
@@ -606,13 +608,14 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
     expect(health().split('\n')).toEqual(expect.arrayContaining([pid, 'settings=mqtt']));
   });
 
-  test('warns a folder whose record lacks the last update', async () => {
+  test('stops a folder whose record lacks the last update, unless that is confirmed', async () => {
     const record = join(laptop, 'swarm.deployed');
     const older = readFileSync(record);
     expect((await ended(flash(next, '--set', 'charging.chargeTo=92'))).code).toBe(0);
     writeFileSync(record, older);
     const { code, said } = await ended(flash(next));
-    expect([code, said]).toEqual([0, expect.stringMatching(/old copy.*levels/s)]);
+    expect([code, said]).toEqual([3, expect.stringMatching(/old copy.*levels/s)]);
+    expect((await ended(flash(next, '--yes'))).code).toBe(0);
   });
 
   test('cannot replace the configuration, even with a valid signature', async () => {
