@@ -29,14 +29,19 @@ function inUse(site: Site, ...pads: string[]): Promise<void> {
   );
 }
 
-test('one line and one flash add a dock to boards of 0.6.0, and the hub can roll back', async () => {
+test('a release that cannot host a second dock is refused', async () => {
+  const site = await memberSite(scratch);
+  site.describe([P1, onHub('p2')]);
+  expect(await site.flash('--all', '0.6.0')).toMatchObject({ code: 3 });
+});
+
+test('one line and one flash add a dock, and the hub can roll back', async () => {
   const site = await memberSite(scratch);
   site.describe([P1]);
-  await succeeds(site.flash('--all', '0.6.0'));
+  await succeeds(site.flash('--all'));
   await inUse(site, 'p1');
 
   site.describe([P1, onHub('p2')]);
-  expect(await site.flash('--all', '0.6.0')).toMatchObject({ code: 3 });
   await succeeds(site.flash('--all'));
   await inUse(site, 'p1', 'p2');
   expect(await succeeds(site.flash('p2 --status'))).toContain('pad p1, p2');
@@ -50,13 +55,15 @@ test('one line and one flash add a dock to boards of 0.6.0, and the hub can roll
   await succeeds(site.roost('rotate'));
 
   await succeeds(site.flash('p1 --rollback'));
-  await site.wait('the hub runs 0.6.0', () => site.state('p1').software?.version === '0.6.0');
-  await inUse(site, 'p1');
+  await site.wait('the hub has given up p2', () => site.isOnline('p1') && !site.isOnline('p2'));
+  // The robot on p2 stays there, because its charge continues without the hub.
+  const occupant = () => site.state('p1').pads?.[0]?.lease ?? '';
+  const isInUse = () => occupant() !== '' && site.state(occupant()).phase === 'charging';
+  await site.wait('a robot charges at p1', isInUse);
   const admissions = () => site.read('p1.log').match(/admitted r\d to pad p1/g)!.length;
   const before = admissions();
   await succeeds(site.roost('release p1'));
-  await site.wait('p1 admits again', () => admissions() > before);
-  await inUse(site, 'p1');
+  await site.wait('p1 admits again', () => admissions() > before && isInUse());
 }, 600_000);
 
 test('deleting a line removes a dock with a robot on it, and the last one can return', async () => {
