@@ -46,8 +46,8 @@ interface Inquiry {
   ticket: number | null;
   copies: number;
   dueMs: number;
-  /** The robot has sent a frame meanwhile, so it is running. */
-  isHeard: boolean;
+  /** The robot has run meanwhile and announced the pad. Only its own PRESENT takes that back. */
+  hasObjected: boolean;
 }
 
 interface Parts {
@@ -86,7 +86,7 @@ export class Removals {
     const acceptor = pads[pad]!.acceptor!;
     const removal = { id: context.uint32() % IDS, robot, left: pad, ...acceptor.stayOf(robot) };
     const sighting = this.sightingFor(removal);
-    const inquiry = { removal, ticket, copies: 0, dueMs: context.now, isHeard: false };
+    const inquiry = { removal, ticket, copies: 0, dueMs: context.now, hasObjected: false };
     if (sighting === 'felt') {
       this.conclude(inquiry, 'felt');
       return;
@@ -121,18 +121,15 @@ export class Removals {
   }
 
   onTimer(): void {
-    const { context, presence } = this.parts;
+    const { context } = this.parts;
     const { now, timing, answersMs } = context;
     for (const inquiry of this.inquiries.filter(({ dueMs }) => dueMs <= now)) {
-      const { removal, isHeard } = inquiry;
+      const { removal, hasObjected } = inquiry;
       inquiry.copies += 1;
       inquiry.dueMs = now + MIN_GAP_MS + timing.retryMs + answersMs;
       if (inquiry.copies === COPIES) inquiry.dueMs += BODY_ANSWER_MS;
       if (inquiry.copies <= COPIES) this.send(removal);
-      else {
-        const stillBlocks = isHeard && presence.isOn(removal.left, removal.robot);
-        this.end(inquiry, stillBlocks ? 'unanswered' : 'silent');
-      }
+      else this.end(inquiry, hasObjected ? 'unanswered' : 'silent');
     }
     const dueMs = Math.min(...this.inquiries.map((inquiry) => inquiry.dueMs));
     if (Number.isFinite(dueMs)) context.setTimer('removals', dueMs);
@@ -153,13 +150,16 @@ export class Removals {
 
   /** Repeats the statement for a robot that is back, or that has missed it. */
   noteHeard(robot: MemberIndex, kind: MessageKind): void {
-    const { context } = this.parts;
+    const { context, presence } = this.parts;
     this.hasHeard[robot] = true;
     if (this.early.length > 0) this.awaitReports(kind);
     const removal = this.stored.find((each) => each.robot === robot);
     if (!removal) return;
     const open = this.inquiries.filter((each) => each.removal.robot === robot);
-    for (const inquiry of open) inquiry.isHeard = true;
+    for (const inquiry of open) {
+      const blocks = presence.isOn(inquiry.removal.left, robot);
+      if (blocks || kind === 'present') inquiry.hasObjected = blocks;
+    }
     if (open.length > 0 || !SIGNS.has(kind)) return;
     const { roster, self } = context;
     const position = isRobot(roster, self) ? robotOrder(roster, self) : 0;
