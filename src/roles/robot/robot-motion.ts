@@ -79,7 +79,7 @@ export class RobotMotion {
   /** The sensors have processed a report. `before` is their previous result. */
   noteReport(before: BodyReport): void {
     const { filtered, clearAtMs } = this.parts.sensors;
-    const hasMoved = filtered.place !== before.place && filtered.place !== 'away';
+    const hasMoved = filtered.place !== before.place;
     if (this.lastCommand.do === 'stop' && (hasMoved || filtered.fault !== before.fault))
       this.mustRepeatStop = true;
     if (filtered.place !== 'away') this.doubtUntilMs = null;
