@@ -1,7 +1,7 @@
 /**
  * L3, resumption: after the leader, the holder or both crash, admissions resume within a bound
  * derived from the timing profile. After a heal, the bound is the sum of all possible waits. While
- * a docked robot renews its lease, the time counts from the last renewal.
+ * a robot charges, the time counts from its last renewal or from the end of its lease.
  */
 
 import {
@@ -17,6 +17,7 @@ import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { keepsLevel, needsControllers } from '../faults/servable.ts';
 import type { Host } from '../world/host.ts';
+import { isCharging } from '../world/outcomes.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 import { isBusy } from './optional-charges.ts';
@@ -65,9 +66,9 @@ export class Resumption implements Check {
     this.interrupt();
   }
 
-  onEvent(_host: Host, event: TraceEvent): void {
+  onEvent(host: Host, event: TraceEvent): void {
     if (this.sinceMs === null) return;
-    if (event.event === 'renew') this.await();
+    if (event.event === 'renew' || (event.event === 'exit' && isCharging(host))) this.await();
     if (event.event !== 'enter') return;
     this.worstMs = Math.max(this.worstMs, this.swarm.schedule.nowMs - this.sinceMs);
     this.sinceMs = null;
