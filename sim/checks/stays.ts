@@ -321,7 +321,7 @@ export class Stays implements Observer {
   onCommand(host: Host, verb: Verb, given?: number, moved?: string): void {
     const { roster } = this.swarm;
     const named = padOf(roster, host.index) ?? given;
-    const robot = this.swarm.hostOf(moved ?? '');
+    const robot = this.swarm.robots.find((each) => this.swarm.idOf(each) === moved);
     if (verb !== 'release' || named === undefined || !robot) return;
     const leadsTo = (way: number, pad: number): boolean => corridorsTo(roster, pad).includes(way);
     for (const pad of roster.pads.keys())

@@ -76,7 +76,7 @@ export class Attendant {
       if (!desk.isAway) this.removeLostRobots(robot);
       if (!desk.isAway && isClear(robot) && !this.mayReport(robot, reporter)) {
         swarm.outcomes.noteRelease(pad);
-        reporter.command('release', pad, { moved: robot.name });
+        reporter.command('release', pad, { moved: swarm.idOf(robot) });
       }
       this.inspect(reporter, pad);
     });

@@ -220,6 +220,11 @@ export class Swarm implements HostEnvironment {
     return this.hosts.find((host) => host.name === name) ?? null;
   }
 
+  /** The name that operators see. Identical robots take whichever ID is free. */
+  idOf({ name, index }: Host): string {
+    return (this.options.anonymous && this.roster.robots[index]?.id) || name;
+  }
+
   padIndexOf(id: string): number {
     return this.roster.pads.findIndex((pad) => pad.id === id);
   }
