@@ -7,15 +7,19 @@ const range = (count: number): number[] => Array.from({ length: count }, (_, ite
 
 test('ddmin finds exactly the items that fail together, in order', async () => {
   await fc.assert(
-    fc.property(fc.integer({ min: 1, max: 200 }), fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY }), (count, picks) => {
-      const causes = new Set(
-        range(1 + (picks.next().value! % 5)).map(() => picks.next().value! % count),
-      );
-      const found = ddmin(range(count), (subset) =>
-        [...causes].every((cause) => subset.includes(cause)),
-      );
-      expect(found).toEqual([...causes].sort((a, b) => a - b));
-    }),
+    fc.property(
+      fc.integer({ min: 1, max: 200 }),
+      fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY }),
+      (count, picks) => {
+        const causes = new Set(
+          range(1 + (picks.next().value! % 5)).map(() => picks.next().value! % count),
+        );
+        const found = ddmin(range(count), (subset) =>
+          [...causes].every((cause) => subset.includes(cause)),
+        );
+        expect(found).toEqual([...causes].sort((a, b) => a - b));
+      },
+    ),
   );
 });
 

@@ -50,7 +50,9 @@ const VALUES = ['turtlebot4', '"no such, log.csv"', '{ log: a.csv, cells: 3 }', 
 test.each(LAYOUTS)(
   'a board gets the same files with any battery as with none (%#)',
   async (layout) => {
-    const values = fc.iterator(fc.option(fc.constantFrom(...VALUES)), { minLength: Number.POSITIVE_INFINITY });
+    const values = fc.iterator(fc.option(fc.constantFrom(...VALUES)), {
+      minLength: Number.POSITIVE_INFINITY,
+    });
     await fc.assert(
       fc.property(values, fc.constantFrom('\n', '\r\n'), (stream, newline) => {
         const template = layout.replaceAll('\n', newline);
