@@ -376,7 +376,7 @@ export class Acceptor {
 
   private admit(robot: MemberIndex, boot: number, enter: Enter): void {
     const { context, block } = this;
-    const { timing } = context;
+    const { timing, saves } = context;
     const { fence, isDocked = false } = enter;
     const leaseMs = isDocked ? dockedLeaseOf(timing) : timing.leaseMs;
     const mark = this.isCompanion && !this.mandate.isHeld && { needsController: true as const };
@@ -386,7 +386,13 @@ export class Acceptor {
     this.view.noteLease(robot, fence, leaseMs);
     // This pad stays closed while the robot is on it, even after the lease.
     const grantedMs = isDocked ? reservedLeaseOf(timing) : leaseMs;
-    this.sendAdmit({ kind: 'admit', ...this.answerTo(robot, enter), leaseMs: grantedMs, ...mark });
+    const answer = this.answerTo(robot, enter);
+    const isSaving = saves.areBehind && !saves.mayOvertake(this.grantSave);
+    // Without any answer, the robot would pass its turn on before a very slow save has ended.
+    if (before && isSaving && !isDocked) {
+      const refusal = { reason: 'quarantine', waitMs: timing.beatMs, highest: NO_FENCE } as const;
+      this.answers.send({ kind: 'refuse', ...answer, ...refusal }, false);
+    } else this.sendAdmit({ kind: 'admit', ...answer, leaseMs: grantedMs, ...mark });
     if (lease.docked && !before?.docked) block.noteDocked(lease);
   }
 

@@ -290,6 +290,12 @@ export class Entry {
     const untilMs = attempt.sentAtMs + beliefMs(leaseMs, timing.drift);
     if (untilMs <= now || (this.untilMs !== null && untilMs <= this.untilMs)) return false;
     const first = this.untilMs === null;
+    const departMs = untilMs - context.config.body.undockMs - timing.slotMs;
+    // A grant that has waited for a slow disk may leave no time to set out. A later one follows.
+    const isOvertaken = (each: SentAttempt): boolean =>
+      each.number > attempt.number && each.answeredBy.has(from);
+    if (first && !this.isInherited && departMs <= now && this.attempts.some(isOvertaken))
+      return false;
     this.untilMs = untilMs;
     this.unanswered = 0;
     this.leaveNotified = false;
@@ -303,7 +309,6 @@ export class Entry {
       untilMs,
       ...resumed,
     });
-    const departMs = untilMs - context.config.body.undockMs - timing.slotMs;
     context.clearTimer('retry', pad);
     if (this.mayRenew) this.planRenewal(leaseMs, departMs - now);
     else context.clearTimer('enter', pad);
