@@ -178,13 +178,20 @@ export class OccupancyRecord {
     let awaitsAnswer = false;
     for (const docking of [...this.news, ...missing]) {
       const { robot, boot, fence, hasLeft } = docking;
-      context.send({ kind: 'docking', pad, robot, boot, fence, hasLeft });
+      if (hasLeft || !this.isCutOff)
+        context.send({ kind: 'docking', pad, robot, boot, fence, hasLeft });
       this.announcedAtMs = context.now;
       if (!hasLeft && this.noteQuestion(docking)) awaitsAnswer = true;
     }
     this.news = [];
     if (missing.length > 0 || this.occupants.some(isStray))
       this.schedule(awaitsAnswer ? minGapMs(context) : dockingIntervalMs(context, pad));
+  }
+
+  /** In an outage, the questions of all guards would queue up, and flood the network after it. */
+  get isCutOff(): boolean {
+    const { roster, hearsNobody } = this.context;
+    return hearsNobody && acceptorCount(roster, this.pad) > 2;
   }
 
   /** Acceptors announce at random times within this period, and the first one silences the others. */

@@ -315,6 +315,7 @@ export class Pad implements PadFacts {
     context.news += 1;
     this.reportDepartures(join);
     acceptor?.record.announce(acceptor.missing);
+    if (acceptor?.record.isCutOff) return [];
     return [...new Set(this.missing)].filter((robot) => robot !== context.self);
   }
 
