@@ -138,10 +138,14 @@ test("a guard's grant to itself does not hide the record of its earlier process"
   expect([pad.acceptor!.lease?.robot, pad.missing, pad.isSelfRecorded]).toEqual([0, [], true]);
 });
 
-test('a guard announces the departure of a robot that it had asked for', () => {
+test('a guard asks for a robot only while it hears others, and announces its departure', () => {
   const guard = Actor.ready(2, { guard: 'robots', timing }).hear(0, present(0));
   const announced = (): boolean[] => guard.messages('docking').map(({ hasLeft }) => hasLeft);
+  guard.wait(LAN.leaseMs).take();
   guard.wait(2 * DOCKED_LEASE_MS);
+  expect(announced()).toEqual([]);
+  for (let ms = 0; ms < DOCKED_LEASE_MS; ms += LAN.beatMs)
+    guard.hear(1, present()).wait(LAN.beatMs);
   expect(new Set(announced())).toEqual(new Set([false]));
   guard.step({ type: 'message', from: 0, boot: 1, sequence: 2, message: present(), proven: true });
   guard.wait(LAN.beatMs);
