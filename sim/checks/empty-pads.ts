@@ -74,6 +74,8 @@ export class EmptyPads implements Check {
   /** A prompt operator would hide a false alarm by following it. */
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'renew') this.departures.delete(host);
+    // A person may have put any robot on the pad since its departure.
+    if (event.event === 'wake' && event.seconds > 0) this.departures.clear();
     if (event.event === 'admit') this.departures.delete(this.swarm.memberAt(event.robot)!);
     if (event.event !== 'alarm' || event.code !== 'robot-left-on-pad' || host.disk.lost) return;
     const robot = this.swarm.leftRobotOf(host, event.pad!);
@@ -116,7 +118,9 @@ export class EmptyPads implements Check {
         (member) => deliveries.contactMs([host, member], 'lossless') > deliveries.newsMs + agoMs,
       );
     }
-    for (const host of swarm.members.robots) this.check(host);
+    const { robots } = swarm.members;
+    for (const host of this.waits.keys()) if (!robots.includes(host)) this.waits.delete(host);
+    for (const host of robots) this.check(host);
     swarm.schedule.after(deliveries.newsMs / 4, () => this.poll());
   }
 
