@@ -809,7 +809,7 @@ export class RobotStateMachine {
 
   /** A person states that they have carried the body away. Its sensors may still disagree. */
   private onMoved({ id, pad, madeAtMs }: Notice & { do: 'moved' }): void {
-    const { inquiry, motion, occupancy, hold } = this.parts;
+    const { inquiry, member, motion, occupancy, hold } = this.parts;
     const { state, report } = this;
     const namesItsPad = feelsContacts(report) && report.pad === occupancy.pad;
     if (namesItsPad && report.pad !== pad) {
@@ -819,7 +819,9 @@ export class RobotStateMachine {
     }
     // Newer evidence refutes the statement, although no sensor may object to it now.
     const { atMs, place } = occupancy.lastSign;
-    if (atMs > madeAtMs && !inquiry.isBodyAway) {
+    // The robot may also have set out while the statement was on its way.
+    const transitMs = place === 'lane' ? member.facts.timing.slotMs : 0;
+    if (atMs > madeAtMs - transitMs && !inquiry.isBodyAway) {
       this.submit({ type: 'whereabouts', id, answer: place });
       return;
     }
