@@ -33,6 +33,7 @@ export class Occupancy {
   /** A body that starts with a fault and feels no contacts must not block every pad. */
   private hasKnownPosition = false;
   private reportedDocked = false;
+  private hasReportedDocked = false;
   private isStranded = false;
   /** The body is in the way, but would have to drive to reach the contacts. */
   private isOffContacts = false;
@@ -82,7 +83,9 @@ export class Occupancy {
     // No sensor can rule out its own lane for a body that is leaving an unknown pad.
     const mayBeInAnyLane = raw.place === 'leaving' && this.pad === null;
     const isStuck = this.isStranded || raw.reachablePad !== undefined;
-    this.isOffContacts = raw.place !== 'docked' && (isStuck || mayBeInAnyLane);
+    // A pad that is waking another robot must not take this one for it.
+    const isOnlySuspected = raw.place === 'leaving' && !this.hasReportedDocked;
+    this.isOffContacts = raw.place !== 'docked' && (isStuck || mayBeInAnyLane || isOnlySuspected);
   }
 
   private noteEvidence(raw: BodyReport): void {
@@ -109,6 +112,7 @@ export class Occupancy {
     const isInFront = place === 'leaving' && this.isStranded && this.hasBeenAway;
     if (hasDocked || isInFront) this.arrivedAt = boundFor;
     this.reportedDocked = place === 'docked';
+    this.hasReportedDocked ||= this.reportedDocked;
   }
 
   /** What the body states counts before what follows from its last drive. */
