@@ -84,7 +84,7 @@ export class Occupancy {
     const mayBeInAnyLane = raw.place === 'leaving' && this.pad === null;
     const isStuck = this.isStranded || raw.reachablePad !== undefined;
     // A pad that is waking another robot must not take this one for it.
-    const isOnlySuspected = raw.place === 'leaving' && !this.hasReportedDocked;
+    const isOnlySuspected = isOnPad && !this.hasReportedDocked;
     this.isOffContacts = raw.place !== 'docked' && (isStuck || mayBeInAnyLane || isOnlySuspected);
   }
 
