@@ -91,3 +91,21 @@ test('a departure that the hub had missed does not clear the robot that it wakes
   run(DRIVE_MS);
   expect(moves).not.toContain('r2 approach');
 });
+
+// A pad that is waking a robot would take this one for it, and clear the others.
+test('a robot that has not docked since its start never announces itself on the contacts', () => {
+  const { swarm, r1, run, carryAway, dock } = makeLab({ minimalPrograms: true, padRelays: false });
+  dock(r1);
+  r1.crash('fault', false);
+  carryAway(r1);
+  const kinds = new Set<string>();
+  swarm.observers.push({
+    onSay(_, message) {
+      if (message.kind === 'present' && message.pads.length > 0 && !message.isGuess)
+        kinds.add(message.isInFront ? 'in front' : 'on the contacts');
+    },
+  });
+  r1.start();
+  run(20_000);
+  expect([...kinds]).toEqual(['in front']);
+});
