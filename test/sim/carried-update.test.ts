@@ -34,6 +34,18 @@ sampled(describe).each(GUARDS)('with the guard %s', (guard) => {
       },
     );
 
+    test('queues behind a robot that has become low at its start', () => {
+      const { r1, r2, run, carryAway, moves } = charge(program);
+      r1.stop('update', true);
+      carryAway(r1, 25);
+      run(1000);
+      carryAway(r2, 25);
+      run(1000);
+      r1.start();
+      run(20_000);
+      expect(moves.filter((move) => move.endsWith('approach'))).toEqual(['r2 approach']);
+    });
+
     test('lets no robot onto it in an update, and stays only with a sensor', () => {
       const { swarm, r1, r2, run, moves } = charge(program);
       r2.command('charge');

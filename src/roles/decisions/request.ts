@@ -17,7 +17,7 @@ import { hasRoom, lacksCharge, type RequestReason, type Situation } from './situ
 type Abstention =
   | 'not-needed'
   | 'holds-up-others' // a queued top-up would delay a robot that has asked later
-  | 'paced' // the program keeps changing its mind
+  | 'paced' // the program keeps changing its mind, or the others may ask first
   | 'would-block'; // with failed contacts, the battery would run empty on the pad
 
 export type Wish =
@@ -44,6 +44,8 @@ export function decideRequest(situation: Situation, queuedAt: PadOutlook | null)
   const untilMs = demand.withdrawnAtMs + WITHDRAWALS.pauseSettles * situation.settleMs;
   if (demand.withdrawals > WITHDRAWALS.free && nowMs < untilMs && !situation.isCritical)
     return { wantsPad: false, reason: 'paced', untilMs };
+  if (nowMs < demand.yieldsUntilMs && !situation.isCritical)
+    return { wantsPad: false, reason: 'paced', untilMs: demand.yieldsUntilMs };
   if (demand.isUnfinished && report.activity !== 'busy') return wishFor('low');
   return wishFor(needOf(situation, null) ?? (couldTopUp(situation) ? 'top-up' : null));
 }

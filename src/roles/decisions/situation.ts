@@ -30,6 +30,8 @@ export interface Demand {
   /** Requests that were withdrawn since the last turn, and the time of the last. */
   readonly withdrawals: number;
   readonly withdrawnAtMs: number;
+  /** A restart has ended the robot's charge, so the others may ask first until then. */
+  readonly yieldsUntilMs: number;
   /** Recent top-ups that gained too little to be worth a docking, less the visits that were. */
   readonly shortTopUps: number;
   /** Since when the robot could have topped up; null while it cannot. */

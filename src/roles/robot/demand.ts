@@ -13,6 +13,7 @@ export class DemandRecord {
     askedAtPercent: 0,
     withdrawals: 0,
     withdrawnAtMs: 0,
+    yieldsUntilMs: 0,
     shortTopUps: 0,
     topUpSinceMs: null,
   };

@@ -927,6 +927,8 @@ export class RobotStateMachine {
   }
 
   private withoutCharge(staying: Staying): Staying {
+    const { demand, situation } = this.parts;
+    if (staying.charge) demand.update({ yieldsUntilMs: this.nowMs + situation.settleMs });
     this.cancel(staying.charge?.pad);
     return { ...staying, charge: null };
   }
