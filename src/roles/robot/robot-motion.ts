@@ -15,7 +15,7 @@ import type { Way } from './way.ts';
 interface Parts {
   readonly config: View<MemberConfig, 'timing' | 'undockMs'>;
   readonly situation: SituationView;
-  readonly sensors: View<Sensors, 'filtered' | 'clearAtMs'>;
+  readonly sensors: View<Sensors, 'raw' | 'filtered' | 'clearAtMs'>;
   readonly doubt: View<DockDoubt, 'mustUndock'>;
   readonly route: Pick<CorridorRoute, 'admit' | 'takeDeferred'>;
   readonly way: Pick<Way, 'send' | 'update'>;
@@ -31,6 +31,7 @@ export class RobotMotion {
   readonly deadline: MoveDeadline;
   /** The body may have missed or forgotten `stop`. */
   private mustRepeatStop = false;
+  private reportsLeaving = false;
   /** The body has started the most recently commanded approach. */
   private isUnderWay = false;
   /**
@@ -78,8 +79,11 @@ export class RobotMotion {
 
   /** The sensors have processed a report. `before` is their previous result. */
   noteReport(before: BodyReport): void {
-    const { filtered, clearAtMs } = this.parts.sensors;
-    const hasMoved = filtered.place !== before.place;
+    const { raw, filtered, clearAtMs } = this.parts.sensors;
+    // A body that begins to leave is stopped at once, and not when its report has settled.
+    const setsOff = raw.place === 'leaving' && !this.reportsLeaving;
+    const hasMoved = filtered.place !== before.place || setsOff;
+    this.reportsLeaving = raw.place === 'leaving';
     if (this.lastCommand.do === 'stop' && (hasMoved || filtered.fault !== before.fault))
       this.mustRepeatStop = true;
     if (filtered.place !== 'away') this.doubtUntilMs = null;
