@@ -122,6 +122,9 @@ export class OccupiedPads implements Check {
     const { swarm, deliveries } = this;
     if (body.defects.dockInverted || !occupant.role || this.stays.of(occupant)?.isMistaken)
       return false;
+    // A robot believes an erratic dock signal only once it has settled.
+    const { alarms = [] } = occupant.role.describe();
+    if (alarms.some(({ code }) => code === 'dock-signal-erratic')) return false;
     const agoMs = swarm.schedule.nowMs - sinceMs;
     // A lost announcement is repeated when the next frame of the approaching robot shows the loss.
     const repeatedMs = 2 * swarm.options.timing.leaseMs + deliveries.transitMs;
