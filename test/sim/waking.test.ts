@@ -61,6 +61,27 @@ describe.each(['controller', 'hub'] as const)('with the guard %s', (guard) => {
     expect(lab.isNextSent(30_000)).toBe(true);
   });
 
+  test.each([true, false])(
+    'a robot that only remembers the pad clears no other (%s)',
+    (isDeclared) => {
+      const lab = makeLab({ guard, padRelays: false, program: { sensors: [] } });
+      const { r1, r2, r3, run, carryAway, swarm } = lab;
+      lab.dock(r3);
+      r3.crash('fault', false);
+      carryAway(r3);
+      if (isDeclared) lab.declareMoved(r3);
+      run(EXPIRY_MS);
+      r1.crash('fault', false);
+      robotBodyOf(r1)!.putOnPad(0);
+      swarm.padControllers[0]!.command('charge');
+      run(1000);
+      r3.start();
+      r2.command('charge');
+      run(EXPIRY_MS);
+      expect(lab.moves.filter((move) => move.endsWith('approach'))).toEqual([]);
+    },
+  );
+
   test('the robot that starts charges, although another is switched off', () => {
     const lab = makeWake({ guard, robots: 5 });
     lab.r3.crash('fault', false);
