@@ -25,6 +25,8 @@ export interface Quirks {
   refusedFilters?: RegExp;
   /** Accepts wills, but never publishes them. */
   losesWills?: boolean;
+  /** Closes the connection of a client that asks for MQTT 5. */
+  noMqtt5?: boolean;
 }
 
 /** RabbitMQ 4.2. */
@@ -113,7 +115,7 @@ export class QuirkyBroker {
     if (packet.length! > (quirks.maxPacketBytes ?? Number.POSITIVE_INFINITY)) return false;
     switch (packet.cmd) {
       case 'connect':
-        if (packet.protocolVersion === 5) return false;
+        if (packet.protocolVersion === 5 && quirks.noMqtt5) return false;
         if (packet.will && !this.allows(packet.will)) return false;
         client.will = packet.will;
         send({ cmd: 'connack', returnCode: 0, sessionPresent: false });

@@ -33,7 +33,7 @@ test('each missing local broker of a list is started', async () => {
 test.each([true, false])(
   'with homeAssistant: %s, up and doctor agree on a warning about MQTT 5',
   async (homeAssistant) => {
-    const { url: mqtt } = await QuirkyBroker.start();
+    const { url: mqtt } = await QuirkyBroker.start({ noMqtt5: true });
     const swarm = linkSwarm(scratch, { mqtt }, { telemetry: { mqtt, homeAssistant } });
     const lines: string[] = [];
     await readyBrokers([swarm.config()], new Set(), (line) => lines.push(line));
