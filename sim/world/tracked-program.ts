@@ -19,7 +19,13 @@ const UNDOCK_PATIENCE = 2;
 const EPSILON_MS = 1e-3;
 const NEVER = Number.POSITIVE_INFINITY;
 
+/** A real call takes time, so one that fails at once and is repeated must not stop the clock. */
+const MAX_INSTANT_CALLS = 10;
+const CALL_MS = 100;
+
 export class TrackedProgram implements Program {
+  private calledAtMs = -1;
+  private instantCalls = 0;
   readonly adapter: OwnRobot;
   private readonly ports: ProgramPorts;
   private readonly kind: ProgramKind;
@@ -180,6 +186,12 @@ export class TrackedProgram implements Program {
       if (resting !== this.resting) body.drive(commandOf(resting, pads));
       [this.call, this.resting] = [null, resting];
     } else if (move !== this.call?.move) {
+      this.instantCalls = this.calledAtMs === schedule.nowMs ? this.instantCalls + 1 : 0;
+      this.calledAtMs = schedule.nowMs;
+      if (this.instantCalls > MAX_INSTANT_CALLS) {
+        this.stepAfterBody(CALL_MS);
+        return;
+      }
       const call = { move, sinceMs: schedule.nowMs, hasBegun: false };
       [this.call, this.resting] = [call, null];
       docking.prepare();
@@ -194,8 +206,8 @@ export class TrackedProgram implements Program {
       disk.programPlace = docking.memory === 'approaching' ? 'leaving' : docking.memory;
   }
 
-  private stepAfterBody(): void {
-    this.ports.schedule.after(0, () => this.ports.act(() => this.step()));
+  private stepAfterBody(delayMs = 0): void {
+    this.ports.schedule.after(delayMs, () => this.ports.act(() => this.step()));
   }
 
   private setTimer(): void {
