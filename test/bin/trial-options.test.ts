@@ -4,7 +4,7 @@ import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { buildProgram } from '../../bin/program.ts';
-import { announceTrial, connectToTrial } from '../../tools/up/running-trial.ts';
+import { announceTrial } from '../../tools/up/running-trial.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { absentBroker, linkSwarm } from '../tools/link-swarm.ts';
 import { roostHere } from './roost-here.ts';
@@ -48,5 +48,5 @@ test('the trial is found through any path to its file, and concerns no other fil
     "roost: roost up is running a private trial of link.yaml, so nothing was sent; add --trial for the trial, or --no-trial for the real robots
     "
   `);
-  expect(await connectToTrial(other.file)).toBeNull();
+  expect((await other.roost('hold', 'r1')).stderr).not.toContain('trial');
 });
