@@ -337,7 +337,6 @@ export class Acceptor {
   handleEnter(from: MemberIndex, boot: number, enter: Enter): void {
     const { saves } = this.context;
     if (enter.released) this.release(from, enter.released);
-    this.wake.noteEnter(from);
     const refusal = this.refusalOf(from, boot, enter);
     const isSavedRenewal = !refusal && this.lease !== null && saves.mayOvertake(this.grantSave);
     if (saves.haveFailed && !isSavedRenewal) this.refuseWithoutDisk(from, enter);

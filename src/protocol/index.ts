@@ -87,7 +87,7 @@ export {
   robotsAccept,
   smallestQuorum,
 } from './pad-guards.ts';
-export { isSameBlock, NOT_BLOCKING } from './presence.ts';
+export { isSameBlock, MARKS, NOT_BLOCKING } from './presence.ts';
 export {
   bootOf,
   enqueue,

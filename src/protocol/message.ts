@@ -43,6 +43,8 @@ export interface BlockedPads {
   readonly isGuess?: true;
   /** The robot blocks the pad, but is not on its contacts. */
   readonly isInFront?: true;
+  /** The robot may be on the contacts, but no sensor confirms that, or which pad they belong to. */
+  readonly isRemembered?: true;
 }
 
 /** Tells an acceptor that has just started which pads a robot leases or is on (quarantine.ts). */

@@ -33,12 +33,12 @@ interface Announcement {
 /** A robot holds back until it has missed this many announcements. */
 const MISSED_ANNOUNCEMENTS = 2.5;
 
+export const MARKS = ['isRemembered', 'isInFront', 'isGuess'] as const;
 export const NOT_BLOCKING: BlockedPads = { pads: [] };
 
 export function isSameBlock(one: BlockedPads, other: BlockedPads): boolean {
   if (one === other) return true;
-  const isSameKind = one.isGuess === other.isGuess && one.isInFront === other.isInFront;
-  return isSameKind && one.pads.join() === other.pads.join();
+  return MARKS.every((mark) => one[mark] === other[mark]) && one.pads.join() === other.pads.join();
 }
 
 export class Presence {

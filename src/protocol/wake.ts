@@ -3,7 +3,7 @@
  * every robot that it could be (docs/protocol.md, "Waking a robot").
  */
 import type { Context } from './context.ts';
-import { type Docking, isStray, notesOf } from './durable.ts';
+import { type Docking, isStray } from './durable.ts';
 import type { BlockedPads } from './message.ts';
 import { dockingIntervalMs, isSameEntry, type OccupancyRecord } from './occupancy-record.ts';
 import { type MemberIndex, memberCount, type PadIndex, robotAt } from './roster.ts';
@@ -11,8 +11,6 @@ import { type MemberIndex, memberCount, type PadIndex, robotAt } from './roster.
 export class Wake {
   /** The robots that it could be, each with its entry. That is null if it had its own already. */
   private readonly suspects = new Map<MemberIndex, Docking | null>();
-  /** The suspect that announces that it is on this pad's contacts. */
-  private candidate: MemberIndex | null = null;
   private answersDueMs = 0;
   private readonly context: Context;
   private readonly pad: PadIndex;
@@ -28,7 +26,6 @@ export class Wake {
   begin(): void {
     const { context, pad } = this;
     const { roster, now } = context;
-    this.candidate = null;
     this.answersDueMs = now + dockingIntervalMs(context, pad);
     for (let robot = 0; robot < memberCount(roster); robot += 1) {
       const entry = robotAt(roster, robot);
@@ -68,32 +65,18 @@ export class Wake {
     if (this.suspects.get(robot)?.boot === this.context.boots[robot]) this.dismiss(robot);
   }
 
-  /** From now on, the robot speaks for itself. */
-  notePresent(robot: MemberIndex, { pads, isGuess, isInFront }: BlockedPads): void {
-    if (isGuess) return;
-    const mayRemember = this.wasHere(robot);
-    const isFirst = this.suspects.delete(robot);
-    const isHere = pads.length === 1 && pads[0] === this.pad && !isInFront;
-    if (isFirst && isHere) this.candidate = robot;
-    else if (!isHere && this.candidate === robot) this.candidate = null;
-    if (isFirst && !mayRemember) this.noteEnter(robot);
-  }
-
-  /** The robot was switched off at this pad, so its report may be a memory from before it was moved. */
-  private wasHere(robot: MemberIndex): boolean {
-    const { removals = [] } = notesOf(this.context.durable);
-    return (
-      this.suspects.get(robot) === null ||
-      removals.some((each) => each.robot === robot) ||
-      this.record.occupants.some((each) => each.robot === robot && !isStray(each))
-    );
-  }
-
-  /** The one being woken asks for its turn there. A robot that only remembers the pad leaves. */
-  noteEnter(robot: MemberIndex): void {
-    if (this.candidate !== robot) return;
-    this.candidate = null;
-    for (const other of this.suspects.keys()) this.dismiss(other);
+  /** From now on, the robot speaks for itself. If it senses this pad's contacts, no other is on them. */
+  notePresent(robot: MemberIndex, blocked: BlockedPads): void {
+    const { pads, isGuess, isInFront, isRemembered } = blocked;
+    const { suspects } = this;
+    if (isGuess || !suspects.has(robot)) return;
+    if (!pads.includes(this.pad)) suspects.delete(robot);
+    // Its program may sense the contacts, or name the pad, a moment later.
+    else if (pads.length > 1 || isInFront || isRemembered) suspects.set(robot, null);
+    else {
+      suspects.delete(robot);
+      for (const other of suspects.keys()) this.dismiss(other);
+    }
   }
 
   /** Merges another acceptor's report, which may be a departure from before the wake. */

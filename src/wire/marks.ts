@@ -2,27 +2,23 @@
  * Facts for which wire format 1 has no field. Each is a value that older releases ignore or only
  * repeat (docs/inside/wire.md, "Facts without a field").
  */
-import { type BlockedPads, type Have, MAX_PADS, type PadIndex } from '../protocol/index.ts';
+import { type BlockedPads, type Have, MARKS, MAX_PADS, type PadIndex } from '../protocol/index.ts';
 
-/** A mark is a pad that the zone lacks. A zone that has that pad sends it `MARKS` bits higher. */
-const GUESS: PadIndex = MAX_PADS - 1;
-const IN_FRONT: PadIndex = MAX_PADS - 2;
-const MARKS = 2;
-export const BLOCKED_BITS = MAX_PADS + MARKS;
+/** The marks are the last pads, which most zones lack. A zone that has one sends it above all pads. */
+const FIRST_MARK: PadIndex = MAX_PADS - MARKS.length;
+export const BLOCKED_BITS = MAX_PADS + MARKS.length;
 
 export function packBlocked(blocked: BlockedPads, padCount: number): readonly PadIndex[] {
-  const marks = [...(blocked.isInFront ? [IN_FRONT] : []), ...(blocked.isGuess ? [GUESS] : [])];
-  return [...blocked.pads, ...marks.map((mark) => (mark < padCount ? mark + MARKS : mark))];
+  const marks = MARKS.flatMap((name, at) => (blocked[name] ? [FIRST_MARK + at] : []));
+  return [...blocked.pads, ...marks.map((mark) => (mark < padCount ? mark + MARKS.length : mark))];
 }
 
 export function unpackBlocked(packed: readonly PadIndex[], padCount: number): BlockedPads {
   const has = (mark: PadIndex): boolean =>
-    packed.includes(mark + MARKS) || (mark >= padCount && packed.includes(mark));
-  return {
-    pads: packed.filter((pad) => pad < Math.max(IN_FRONT, padCount)),
-    ...(has(GUESS) && { isGuess: true }),
-    ...(has(IN_FRONT) && { isInFront: true }),
-  };
+    packed.includes(mark + MARKS.length) || (mark >= padCount && packed.includes(mark));
+  const marks = MARKS.filter((_, at) => has(FIRST_MARK + at)).map((name) => [name, true]);
+  const pads = packed.filter((pad) => pad < Math.max(FIRST_MARK, padCount));
+  return { pads, ...Object.fromEntries(marks) };
 }
 
 type Agreement = Pick<Have, 'agreed' | 'proposal'>;

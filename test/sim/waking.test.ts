@@ -61,26 +61,29 @@ describe.each(['controller', 'hub'] as const)('with the guard %s', (guard) => {
     expect(lab.isNextSent(30_000)).toBe(true);
   });
 
-  test.each([true, false])(
-    'a robot that only remembers the pad clears no other (%s)',
-    (isDeclared) => {
-      const lab = makeLab({ guard, padRelays: false, program: { sensors: [] } });
-      const { r1, r2, r3, run, carryAway, swarm } = lab;
-      lab.dock(r3);
-      r3.crash('fault', false);
-      carryAway(r3);
-      if (isDeclared) lab.declareMoved(r3);
-      run(EXPIRY_MS);
-      r1.crash('fault', false);
-      robotBodyOf(r1)!.putOnPad(0);
-      swarm.padControllers[0]!.command('charge');
-      run(1000);
-      r3.start();
-      r2.command('charge');
-      run(EXPIRY_MS);
-      expect(lab.moves.filter((move) => move.endsWith('approach'))).toEqual([]);
-    },
-  );
+  test.each([
+    { isDeclared: true, percent: 60 },
+    { isDeclared: false, percent: 60 },
+    { isDeclared: false, percent: 8 },
+  ])('a robot that only remembers the pad clears no other (%j)', ({ isDeclared, percent }) => {
+    const lab = makeLab({ guard, padRelays: false, program: { sensors: [] } });
+    const { r1, r2, r3, run, carryAway, swarm } = lab;
+    lab.dock(r3);
+    r3.crash('fault', false);
+    carryAway(r3, percent);
+    if (isDeclared) lab.declareMoved(r3);
+    run(EXPIRY_MS);
+    r1.crash('fault', false);
+    robotBodyOf(r1)!.putOnPad(0);
+    swarm.padControllers[0]!.command('charge');
+    run(1000);
+    r3.start();
+    r2.command('charge');
+    run(DRIVE_MS);
+    swarm.padControllers[0]!.command('release', 0);
+    run(EXPIRY_MS);
+    expect(lab.moves.filter((move) => move.endsWith('approach'))).toEqual([]);
+  });
 
   test('the robot that starts charges, although another is switched off', () => {
     const lab = makeWake({ guard, robots: 5 });
@@ -113,20 +116,23 @@ test('a departure that the hub had missed does not clear the robot that it wakes
   expect(moves).not.toContain('r2 approach');
 });
 
-// A pad that is waking a robot would take this one for it, and clear the others.
-test('a robot that has not docked since its start never announces itself on the contacts', () => {
-  const { swarm, r1, run, carryAway, dock } = makeLab({ minimalPrograms: true, padRelays: false });
-  dock(r1);
+test("a robot that senses contacts, but only remembers the pad's name, clears no other", () => {
+  const lab = makeLab({ pads: 2, padRelays: false, program: { sensors: ['contacts'] } });
+  const { r1, r3, run, swarm } = lab;
+  lab.dock(r3);
+  const pad = robotBodyOf(r3)!.onPad!;
+  r3.stop('update', true);
+  run(EXPIRY_MS);
+  robotBodyOf(r3)!.putOnPad(1 - pad);
   r1.crash('fault', false);
-  carryAway(r1);
-  const kinds = new Set<string>();
-  swarm.observers.push({
-    onSay(_, message) {
-      if (message.kind === 'present' && message.pads.length > 0 && !message.isGuess)
-        kinds.add(message.isInFront ? 'in front' : 'on the contacts');
-    },
-  });
-  r1.start();
-  run(20_000);
-  expect([...kinds]).toEqual(['in front']);
+  robotBodyOf(r1)!.putOnPad(pad);
+  swarm.padControllers[pad]!.command('charge');
+  run(1000);
+  r3.start();
+  run(DRIVE_MS);
+  swarm.padControllers[pad]!.command('release', pad);
+  run(EXPIRY_MS);
+  expect(lab.alarms()).toContainEqual(
+    expect.objectContaining({ code: 'robot-left-on-pad', robot: 'r1' }),
+  );
 });

@@ -33,10 +33,9 @@ export class Occupancy {
   /** A body that starts with a fault and feels no contacts must not block every pad. */
   private hasKnownPosition = false;
   private reportedDocked = false;
-  private hasReportedDocked = false;
   private isStranded = false;
-  /** The body is in the way, but would have to drive to reach the contacts. */
-  private isOffContacts = false;
+  /** What is known of a body on a pad. There is no mark if a sensor confirms that pad's contacts. */
+  private mark: Omit<BlockedPads, 'pads'> = {};
   /** The body is somewhere between its work and a pad, so it may be in that pad's lane. */
   private isUnderWay = false;
   private hasBeenAway = false;
@@ -80,12 +79,9 @@ export class Occupancy {
     const isOnPad = isBelieved && (mayBeDocked || wasDocked);
     this.pad = isOnPad ? this.padUnder(raw) : null;
     this.isReportedOnPad = isOnPad;
-    // No sensor can rule out its own lane for a body that is leaving an unknown pad.
-    const mayBeInAnyLane = raw.place === 'leaving' && this.pad === null;
-    const isStuck = this.isStranded || raw.reachablePad !== undefined;
-    // A pad that is waking another robot must not take this one for it.
-    const isOnlySuspected = isOnPad && !this.hasReportedDocked;
-    this.isOffContacts = raw.place !== 'docked' && (isStuck || mayBeInAnyLane || isOnlySuspected);
+    const isOffContacts = !mayBeDocked && (isOnPad || raw.place === 'leaving');
+    const isSensed = [raw, filtered].some(feelsContacts) && (raw.pad ?? this.onlyPad) === this.pad;
+    this.mark = isOffContacts ? { isInFront: true } : isSensed ? {} : { isRemembered: true };
   }
 
   private noteEvidence(raw: BodyReport): void {
@@ -112,7 +108,6 @@ export class Occupancy {
     const isInFront = place === 'leaving' && this.isStranded && this.hasBeenAway;
     if (hasDocked || isInFront) this.arrivedAt = boundFor;
     this.reportedDocked = place === 'docked';
-    this.hasReportedDocked ||= this.reportedDocked;
   }
 
   /** What the body states counts before what follows from its last drive. */
@@ -165,16 +160,13 @@ export class Occupancy {
     if (this.isOnPad) {
       // A stranded robot announces itself anyway, so that the others choose another pad.
       if (isLeased && this.pad === turn.pad && !this.isStranded) return NOT_BLOCKING;
-      return this.isOffContacts ? inFrontOf(this.blocked) : { pads: this.blocked };
+      return { pads: this.blocked, ...this.mark };
     }
     if (!this.isUnderWay || isLeased) return NOT_BLOCKING;
     // An announcement is withdrawn only once the body is clear.
     const announced = this.announced.isGuess ? NONE : this.announced.pads;
     const unknown = isOverdue ? this.pads : NONE;
-    return inFrontOf(announced.length > 0 ? announced : turn ? [turn.pad] : unknown);
+    const pads = announced.length > 0 ? announced : turn ? [turn.pad] : unknown;
+    return pads.length > 0 ? { pads, isInFront: true } : NOT_BLOCKING;
   }
-}
-
-function inFrontOf(pads: readonly PadIndex[]): BlockedPads {
-  return pads.length > 0 ? { pads, isInFront: true } : NOT_BLOCKING;
 }

@@ -20,6 +20,7 @@ test.each<[Message, unknown[]]>([
   [{ ...ENTER, attempt: 3, use: 'standby' }, [5, 9, 2 ** 29 + 3, 0]],
   [{ kind: 'present', pads: [0], isGuess: true }, [[1, 0b1000]]],
   [{ kind: 'present', pads: [1], isInFront: true }, [[2, 0b100]]],
+  [{ kind: 'present', pads: [0], isRemembered: true }, [[1, 0b10]]],
   [{ kind: 'have', version: 2, agreed: 0, proposal: 77 }, [2, 2 ** 31 + 77]],
   [
     { kind: 'welcome', answers, leases: { version: 2, pads: [], isGuess: true } },
@@ -30,12 +31,13 @@ test.each<[Message, unknown[]]>([
   expect(decodeBody(message.kind, encodeBody(message, BOUNDS), 0, BOUNDS)).toEqual(message);
 });
 
-test.each([10, 11, 12])('a zone of %i pads keeps its marks and its last pads apart', (pads) => {
+test.each([9, 10, 11, 12])('a zone of %i pads keeps its marks and its last pads apart', (pads) => {
   const bounds = { ...BOUNDS, pads };
   for (const marks of [
     {},
     { isGuess: true },
     { isInFront: true },
+    { isRemembered: true },
     { isGuess: true, isInFront: true },
   ]) {
     const message = { kind: 'present', pads: [pads - 2, pads - 1], ...marks } as Message;
