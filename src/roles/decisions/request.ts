@@ -33,7 +33,7 @@ const SPARE_POINTS = 8;
 /** A battery must outlast a turn without charge, which takes up to 20 minutes by default. */
 const FAILED_TURN_SETTLES = 400;
 /** After this many withdrawals, a dip ends no request, and a program's next one waits. */
-const WITHDRAWALS = { free: 3, pauseSettles: 10 } as const;
+export const WITHDRAWALS = { free: 3, pauseSettles: 10 } as const;
 
 /** `queuedAt` is the pad that the robot has already requested, if any. */
 export function decideRequest(situation: Situation, queuedAt: PadOutlook | null): Wish {
@@ -41,11 +41,8 @@ export function decideRequest(situation: Situation, queuedAt: PadOutlook | null)
   if (demand.command !== null) return wishFor(queuedAt ? demand.reason : 'command');
   if (wouldBlock(situation)) return { wantsPad: false, reason: 'would-block' };
   if (queuedAt) return reviewRequest(situation, queuedAt);
-  const untilMs = demand.withdrawnAtMs + WITHDRAWALS.pauseSettles * situation.settleMs;
-  if (demand.withdrawals > WITHDRAWALS.free && nowMs < untilMs && !situation.isCritical)
-    return { wantsPad: false, reason: 'paced', untilMs };
-  if (nowMs < demand.yieldsUntilMs && !situation.isCritical)
-    return { wantsPad: false, reason: 'paced', untilMs: demand.yieldsUntilMs };
+  if (nowMs < demand.pausedUntilMs && !situation.isCritical)
+    return { wantsPad: false, reason: 'paced', untilMs: demand.pausedUntilMs };
   if (demand.isUnfinished && report.activity !== 'busy') return wishFor('low');
   return wishFor(needOf(situation, null) ?? (couldTopUp(situation) ? 'top-up' : null));
 }

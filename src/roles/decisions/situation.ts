@@ -27,11 +27,10 @@ export interface Demand {
   /** A charge was interrupted, so the robot returns to a pad regardless of its battery level. */
   readonly isUnfinished: boolean;
   readonly askedAtPercent: number;
-  /** Requests that were withdrawn since the last turn, and the time of the last. */
+  /** Requests that were withdrawn since the last turn. */
   readonly withdrawals: number;
-  readonly withdrawnAtMs: number;
-  /** A restart has ended the robot's charge, so the others may ask first until then. */
-  readonly yieldsUntilMs: number;
+  /** The others may ask first, after many withdrawals or a restart that has ended a charge. */
+  readonly pausedUntilMs: number;
   /** Recent top-ups that gained too little to be worth a docking, less the visits that were. */
   readonly shortTopUps: number;
   /** Since when the robot could have topped up; null while it cannot. */

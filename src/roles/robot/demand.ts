@@ -1,6 +1,6 @@
 /** The one owner of why a robot wants a pad. */
-import type { Wish } from '../decisions/request.ts';
-import type { Demand } from '../decisions/situation.ts';
+import { WITHDRAWALS, type Wish } from '../decisions/request.ts';
+import type { Demand, Situation } from '../decisions/situation.ts';
 
 /** Limits the delay of the next top-up to about 50 minutes by default. */
 const MAX_SHORT_TOP_UPS = 5;
@@ -12,8 +12,7 @@ export class DemandRecord {
     isUnfinished: false,
     askedAtPercent: 0,
     withdrawals: 0,
-    withdrawnAtMs: 0,
-    yieldsUntilMs: 0,
+    pausedUntilMs: 0,
     shortTopUps: 0,
     topUpSinceMs: null,
   };
@@ -27,7 +26,11 @@ export class DemandRecord {
   }
 
   /** `wish` is null while the robot must keep off the pads. */
-  noteWish(wish: Wish | null, isQueued: boolean, nowMs: number): void {
+  noteWish(
+    wish: Wish | null,
+    isQueued: boolean,
+    { nowMs, settleMs }: Pick<Situation, 'nowMs' | 'settleMs'>,
+  ): void {
     const { reason, withdrawals, topUpSinceMs } = this.current;
     const sinceMs = wish?.reason === 'top-up' && !isQueued ? (topUpSinceMs ?? nowMs) : null;
     if (sinceMs !== topUpSinceMs) this.update({ topUpSinceMs: sinceMs });
@@ -35,7 +38,10 @@ export class DemandRecord {
     if (wish?.wantsPad && wish.reason !== reason) this.update({ reason: wish.reason });
     if (wish?.reason !== 'not-needed') return;
     if (this.isTopUp) this.noteVisit(false);
-    else this.update({ withdrawals: withdrawals + 1, withdrawnAtMs: nowMs });
+    else {
+      const pauseMs = withdrawals < WITHDRAWALS.free ? 0 : WITHDRAWALS.pauseSettles * settleMs;
+      this.update({ withdrawals: withdrawals + 1, pausedUntilMs: nowMs + pauseMs });
+    }
   }
 
   noteVisit(wasWorthwhile: boolean): void {

@@ -294,7 +294,7 @@ export class RobotStateMachine {
     if (mayRequest && this.demand.isUnfinished && isFull(situation))
       demand.update({ isUnfinished: false });
     const wish = mayRequest ? decideRequest(situation, null) : null;
-    demand.noteWish(wish, false, this.nowMs);
+    demand.noteWish(wish, false, situation);
     if (kept !== null) return this.enqueue(kept, this.demand.command ? 'command' : 'low');
     if (!wish?.wantsPad) return this.reach(wish?.untilMs);
     const next = decidePad(situation, wish.reason, null);
@@ -361,7 +361,7 @@ export class RobotStateMachine {
     const wish = guards.mustKeepOff(this.parts)
       ? null
       : decideRequest(situation, situation.outlookOf(request.pad));
-    demand.noteWish(wish, true, this.nowMs);
+    demand.noteWish(wish, true, situation);
     const next = wish?.wantsPad ? decidePad(situation, wish.reason, request) : null;
     if (!next) this.giveUp(request);
     else if (next.pad !== request.pad) {
@@ -928,7 +928,7 @@ export class RobotStateMachine {
 
   private withoutCharge(staying: Staying): Staying {
     const { demand, situation } = this.parts;
-    if (staying.charge) demand.update({ yieldsUntilMs: this.nowMs + situation.settleMs });
+    if (staying.charge) demand.update({ pausedUntilMs: this.nowMs + situation.settleMs });
     this.cancel(staying.charge?.pad);
     return { ...staying, charge: null };
   }

@@ -101,7 +101,7 @@ export class TurnRecord {
     this.wasAvailable = this.demand.isTopUp;
     this.metPercent = 0;
     this.lastPercent = null;
-    this.demand.update({ withdrawals: 0 });
+    this.demand.update({ withdrawals: 0, pausedUntilMs: 0 });
     this.observe(report, !isFromWork, nowMs);
   }
 
