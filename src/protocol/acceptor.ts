@@ -71,6 +71,7 @@ interface Lease extends Occupant {
 const OVERDUE_AFTER = 2;
 const RESUMED = { docked: true, revoked: false, unconfirmed: true } as const;
 
+type Answer = Omit<Admit, 'kind' | 'leaseMs'>;
 type Refusal = Pick<Refuse, 'reason' | 'waitMs'>;
 
 interface Parts {
@@ -344,7 +345,7 @@ export class Acceptor {
     else this.admit(from, boot, enter);
   }
 
-  private answerTo(robot: MemberIndex, enter: Enter): Omit<Admit, 'kind' | 'leaseMs'> {
+  private answerTo(robot: MemberIndex, enter: Enter): Answer {
     return { pad: this.pad, robot, fence: enter.fence, ...attemptOf(enter) };
   }
 
@@ -376,7 +377,7 @@ export class Acceptor {
 
   private admit(robot: MemberIndex, boot: number, enter: Enter): void {
     const { context, block } = this;
-    const { timing, saves } = context;
+    const { timing } = context;
     const { fence, isDocked = false } = enter;
     const leaseMs = isDocked ? dockedLeaseOf(timing) : timing.leaseMs;
     const mark = this.isCompanion && !this.mandate.isHeld && { needsController: true as const };
@@ -386,13 +387,11 @@ export class Acceptor {
     this.view.noteLease(robot, fence, leaseMs);
     // This pad stays closed while the robot is on it, even after the lease.
     const grantedMs = isDocked ? reservedLeaseOf(timing) : leaseMs;
-    const answer = this.answerTo(robot, enter);
-    const isSaving = saves.areBehind && !saves.mayOvertake(this.grantSave);
-    // Without any answer, the robot would pass its turn on before a very slow save has ended.
-    if (before && isSaving && !isDocked) {
-      const refusal = { reason: 'quarantine', waitMs: timing.beatMs, highest: NO_FENCE } as const;
-      this.answers.send({ kind: 'refuse', ...answer, ...refusal }, false);
-    } else this.sendAdmit({ kind: 'admit', ...answer, leaseMs: grantedMs, ...mark });
+    this.sendAdmit(
+      this.answerTo(robot, enter),
+      { leaseMs: grantedMs, ...mark },
+      before !== null && !isDocked,
+    );
     if (lease.docked && !before?.docked) block.noteDocked(lease);
   }
 
@@ -425,12 +424,21 @@ export class Acceptor {
   }
 
   /** A renewal does not wait for a slow or failed disk. It grants only what is already saved (S1). */
-  private sendAdmit(admit: Admit): void {
+  private sendAdmit(
+    answer: Answer,
+    grant: Pick<Admit, 'leaseMs' | 'needsController'>,
+    isRetry: boolean,
+  ): void {
     const { saves, timing } = this.context;
+    const admit = { kind: 'admit', ...answer, ...grant } as const;
     if (saves.mayOvertake(this.lengthSave)) this.answers.send(admit, false);
     else if (saves.mayOvertake(this.grantSave))
       this.answers.send({ ...admit, leaseMs: timing.leaseMs }, false);
-    else this.answers.send(admit);
+    else if (isRetry && saves.areBehind) {
+      // Without any answer, the robot would pass its turn on before a very slow save has ended.
+      const refusal = { reason: 'quarantine', waitMs: timing.beatMs, highest: NO_FENCE } as const;
+      this.answers.send({ kind: 'refuse', ...answer, ...refusal }, false);
+    } else this.answers.send(admit);
   }
 
   /** The first reason that applies counts. */

@@ -90,7 +90,7 @@ export class Perception {
 
   private followPlace(raw: BodyReport): void {
     const { step, current, sensors, situation, occupancy, motion, route } = this.parts;
-    const before = sensors.filtered;
+    const { filtered: before, raw: rawBefore } = sensors;
     // A stuck or faulty robot may be carried to any pad, and one `away` does not show that it was.
     const isCarried = current.phase === 'fault' || motion.deadline.repeats > 0;
     const isLeaseEnding = current.turn?.lease === 'ending' && !isCarried;
@@ -98,7 +98,7 @@ export class Perception {
     sensors.update(raw, motion.lastCommand.do, isLeaseEnding, step.nowMs, criticalBelow);
     occupancy.update(sensors, isCarried ? null : motion.boundFor, step.nowMs);
     if (sensors.filtered.place === 'docked') route.standsOn(occupancy.pad);
-    motion.noteReport(before);
+    motion.noteReport(before, rawBefore);
   }
 
   private explainCurrent(): void {

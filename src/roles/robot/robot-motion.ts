@@ -31,7 +31,6 @@ export class RobotMotion {
   readonly deadline: MoveDeadline;
   /** The body may have missed or forgotten `stop`. */
   private mustRepeatStop = false;
-  private reportsLeaving = false;
   /** The body has started the most recently commanded approach. */
   private isUnderWay = false;
   /**
@@ -77,13 +76,12 @@ export class RobotMotion {
     return Number.isFinite(doubtUntilMs) && doubtUntilMs! > nowMs ? doubtUntilMs : null;
   }
 
-  /** The sensors have processed a report. `before` is their previous result. */
-  noteReport(before: BodyReport): void {
+  /** The sensors have processed a report. `before` is their previous result, for `rawBefore`. */
+  noteReport(before: BodyReport, rawBefore: BodyReport): void {
     const { raw, filtered, clearAtMs } = this.parts.sensors;
     // A body that begins to leave is stopped at once, and not when its report has settled.
-    const setsOff = raw.place === 'leaving' && !this.reportsLeaving;
+    const setsOff = raw.place === 'leaving' && rawBefore.place !== 'leaving';
     const hasMoved = filtered.place !== before.place || setsOff;
-    this.reportsLeaving = raw.place === 'leaving';
     if (this.lastCommand.do === 'stop' && (hasMoved || filtered.fault !== before.fault))
       this.mustRepeatStop = true;
     if (filtered.place !== 'away') this.doubtUntilMs = null;
