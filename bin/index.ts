@@ -4,6 +4,7 @@
  * prints (docs/reference/program.md). The types are as stable as the documents.
  */
 
+import { oldestNode } from '../firmware/index.ts';
 import type {
   JoinOptions,
   JoinRobotOptions,
@@ -61,9 +62,6 @@ export interface MemberEvent extends RecordHeader {
   readonly [field: string]: unknown;
 }
 
-/** The oldest major version of Node.js that runs the library. */
-const OLDEST_NODE = 26;
-
 const startedBy = claimStandardStreams();
 
 /** Runs the robot `id` of the swarm file in this process, like `roost robot ID`. */
@@ -113,8 +111,8 @@ export async function joinSwarmAsPad(options: JoinOptions = {}): Promise<SwarmPa
 
 function requireSupportedNode(): void {
   const { node } = process.versions;
-  if (Number.parseInt(node, 10) >= OLDEST_NODE) return;
-  const message = `Roost requires Node.js ${OLDEST_NODE} or later (found ${node}); install a newer version from https://nodejs.org`;
+  if (Number.parseInt(node, 10) >= oldestNode) return;
+  const message = `Roost requires Node.js ${oldestNode} or later (found ${node}); install a newer version from https://nodejs.org`;
   throw new Error(message);
 }
 

@@ -11,19 +11,14 @@ import { createRequire } from 'node:module';
 import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 
+const { engines } = createRequire(import.meta.url)('../package.json');
 /** The oldest major version that can run Roost. Older ones can still start the pinned runtime. */
-export const OLDEST_NODE = 26;
+const OLDEST_NODE = Number(engines.node.replace('>=', ''));
 
 /** The glibc loader by architecture. The pinned runtime needs it, and Alpine and NixOS lack it. */
 const LOADERS = { x64: '/lib64/ld-linux-x86-64.so.2', arm64: '/lib/ld-linux-aarch64.so.1' };
 /** Signals to forward to the child, because a service manager knows only this process. */
 const PASSED_ON = /** @type {const} */ (['SIGTERM', 'SIGHUP', 'SIGINT', 'SIGUSR2']);
-
-/** @param {{ platform: string, arch: string, exists?: (path: string) => boolean }} machine */
-function canRunPinned({ platform, arch, exists = existsSync }) {
-  const loader = platform === 'linux' ? LOADERS[/** @type {'x64'} */ (arch)] : undefined;
-  return loader !== undefined && exists(loader);
-}
 
 /**
  * The path of the pinned runtime as resolved from the file `from`, hoisted or not, or null.
@@ -33,7 +28,8 @@ function canRunPinned({ platform, arch, exists = existsSync }) {
  * @returns {string | null}
  */
 export function pinnedRuntime(from, { platform, arch, exists = existsSync }) {
-  if (!canRunPinned({ platform, arch, exists })) return null;
+  const loader = platform === 'linux' ? LOADERS[/** @type {'x64'} */ (arch)] : undefined;
+  if (loader === undefined || !exists(loader)) return null;
   try {
     const found = createRequire(from).resolve(`node-linux-${arch}/package.json`);
     const node = join(dirname(found), 'bin/node');

@@ -19,7 +19,7 @@ export {
 export { nodeCrypto, nodeKeyWrap } from './platform/crypto.ts';
 export { journalText, writesToJournal } from './platform/journal.ts';
 export { createLog, LOG_LEVELS, type LogLevel } from './platform/log.ts';
-export { pinnedNode, version } from './platform/manifest.ts';
+export { oldestNode, pinnedNode, version } from './platform/manifest.ts';
 export { onFile, quoted, shellWord } from './platform/shell-word.ts';
 export { realTimeline } from './platform/timeline.ts';
 export { clockTimer } from './platform/timer.ts';

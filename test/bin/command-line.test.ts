@@ -67,7 +67,7 @@ function copyOfLaunchers(name: string) {
   for (const end of ['roost', 'roost.js', 'runtime.js'])
     copyFileSync(join(dirname(LAUNCHER), end), join(checkout, 'bin', end));
   writeFileSync(join(checkout, 'bin/main.ts'), 'console.log(process.execPath as string);');
-  writeFileSync(join(checkout, 'package.json'), '{ "type": "module" }');
+  copyFileSync(join(dirname(LAUNCHER), '../package.json'), join(checkout, 'package.json'));
   return { checkout, command: join(checkout, 'bin/roost') };
 }
 

@@ -1,7 +1,7 @@
 /** Checks the Node.js version, the architecture and the monotonic clock. */
 
 import { uptime } from 'node:os';
-import { pinnedNode } from '../../firmware/index.ts';
+import { oldestNode, pinnedNode } from '../../firmware/index.ts';
 import { formatDuration } from '../../src/runtime/format.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 
@@ -23,7 +23,7 @@ export function nodeRow({ nodeVersion, pinnedNode: pinned }: Machine): Row {
   const hint =
     'use the bundled Node.js: run bin/roost in a checkout after npm ci, or install the package built for this board';
   const detail = `${nodeVersion} (tested version: ${pinned ?? 'none for this platform'})`;
-  if (Number.parseInt(nodeVersion, 10) < 26) return failed('node', detail, hint);
+  if (Number.parseInt(nodeVersion, 10) < oldestNode) return failed('node', detail, hint);
   return warn('node', detail, hint);
 }
 

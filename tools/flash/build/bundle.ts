@@ -5,8 +5,9 @@
 
 import { join, relative } from 'node:path';
 import type { Metafile, Plugin } from 'esbuild';
+import { oldestNode, version } from '../../../firmware/index.ts';
 import { assetsPlugin } from './assets.ts';
-import { CHECKOUT, checkoutVersion } from './checkout.ts';
+import { CHECKOUT } from './checkout.ts';
 import type { BundleKind } from './kinds.ts';
 import { leanPlugin } from './lean.ts';
 import { namedPlugin } from './named.ts';
@@ -42,7 +43,7 @@ export async function bundle(kind: BundleKind): Promise<Bundle> {
     bundle: true,
     splitting: true,
     platform: 'node',
-    target: 'node26',
+    target: `node${oldestNode}`,
     format: 'esm',
     minify: true,
     // Node.js prints the source line of an uncaught error.
@@ -86,7 +87,7 @@ async function publicApi(): Promise<Uint8Array> {
           external: true,
         }));
       onLoad({ filter: /firmware[\\/]index\.ts$/ }, () => ({
-        contents: `export const version = ${JSON.stringify(checkoutVersion())};`,
+        contents: `export const version = ${JSON.stringify(version)}, oldestNode = ${oldestNode};`,
       }));
     },
   };

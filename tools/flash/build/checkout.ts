@@ -52,10 +52,6 @@ export function lockedPackage(path: string): LockedPackage | null {
     : { version: entry.version, integrity: entry.integrity };
 }
 
-export function checkoutVersion(): string {
-  return JSON.parse(readFileSync(join(CHECKOUT, 'package.json'), 'utf8')).version;
-}
-
 /** A hexadecimal hash of all inputs of a release, independent of the checkout's location. */
 export async function fingerprint(): Promise<string> {
   const hash = createHash('sha256');

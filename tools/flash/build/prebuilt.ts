@@ -9,13 +9,14 @@
 import { readdirSync } from 'node:fs';
 import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { version } from '../../../firmware/index.ts';
 import { MANIFEST_FILE, type Manifest } from '../../../firmware/update/index.ts';
 import { WIRE_VERSION } from '../../../src/wire/frame.ts';
 import { hashFiles, sumsText } from '../release/sums.ts';
 import { assetCopies, type Copy, PAGE_FOLDER } from './assets.ts';
 import { bundle } from './bundle.ts';
 import { cachedBuild } from './cache.ts';
-import { CHECKOUT, checkoutVersion, fingerprint } from './checkout.ts';
+import { CHECKOUT, fingerprint } from './checkout.ts';
 import { BOARD } from './kinds.ts';
 import { COMMON_FOLDER, LICENSES_FILE, PREBUILT_SUMS, SBOM_FILE } from './layout.ts';
 import { licensesText } from './licenses.ts';
@@ -69,7 +70,7 @@ function manifestOf(arch: Manifest['arch']): Manifest {
   return {
     schemaVersion: 1,
     name: 'roost',
-    version: checkoutVersion(),
+    version,
     arch,
     node: RUNTIMES[arch].version,
     wire: WIRE_VERSION,

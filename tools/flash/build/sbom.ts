@@ -3,8 +3,8 @@
  * third-party component. It is reproducible, with no timestamp or random serial number.
  */
 
+import { version } from '../../../firmware/index.ts';
 import type { Manifest } from '../../../firmware/update/index.ts';
-import { checkoutVersion } from './checkout.ts';
 import type { Part } from './parts.ts';
 
 type CycloneDx = typeof import('@cyclonedx/cyclonedx-library');
@@ -15,7 +15,6 @@ const EXPRESSION = /^\(?[\w.+-]+(?: (?:AND|OR|WITH) \(?[\w.+-]+\)?)+\)?$/;
 export async function sbomText(arch: Manifest['arch'], parts: readonly Part[]): Promise<string> {
   const cdx = await import('@cyclonedx/cyclonedx-library');
   const bom = new cdx.Models.Bom();
-  const version = checkoutVersion();
   const product = new cdx.Models.Component(cdx.Enums.ComponentType.Firmware, 'roost', {
     version,
     bomRef: `roost@${version}`,

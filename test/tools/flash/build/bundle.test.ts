@@ -1,17 +1,20 @@
 /** The bundle: what packages give is found by its name, and nothing reads a file that a release does not have. */
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
+import { minVersion } from 'semver';
 import { expect, test } from 'vitest';
 import { NPM } from '../../../../scripts/package/kind.ts';
 import { assetsPlugin } from '../../../../tools/flash/build/assets.ts';
 import { bundle } from '../../../../tools/flash/build/bundle.ts';
-import { checkoutVersion } from '../../../../tools/flash/build/checkout.ts';
 import { BOARD } from '../../../../tools/flash/build/kinds.ts';
+import { run } from '../../../bin/run-roost.ts';
 import { normalize, rejectionOf } from '../../../support/messages.ts';
+import { scratchFolder } from '../../../support/scratch.ts';
 
 const CHECKOUT = join(import.meta.dirname, '../../../..');
+const scratch = scratchFolder();
 
 test.each([
   ['a board', BOARD],
@@ -55,8 +58,16 @@ test('a source file that is an entry point is referenced by its bundled name', a
   expect(text).not.toMatch(/new URL\("[^"]*\.ts"/);
 }, 60_000);
 
-test('the version is that of the package', () => {
-  expect(checkoutVersion()).toBe(
-    JSON.parse(readFileSync(join(CHECKOUT, 'package.json'), 'utf8')).version,
+test('the public API has the version of the package, and requires its Node.js', async () => {
+  const { version, engines } = JSON.parse(readFileSync(join(CHECKOUT, 'package.json'), 'utf8'));
+  const path = join(scratch, 'index.mjs');
+  writeFileSync(path, (await bundle(BOARD)).files.get('lib/index.mjs')!);
+  const script = `
+    Object.defineProperty(process.versions, 'node', { value: '20.0.0' });
+    const { version, joinSwarm } = await import(process.argv[1]);
+    await joinSwarm().catch(({ message }) => console.log(version, message));`;
+  const { stdout } = await run(process.execPath, ['--input-type=module', '-e', script, path]);
+  expect(stdout.split(' ')).toEqual(
+    expect.arrayContaining([version, minVersion(engines.node)!.major.toString()]),
   );
-});
+}, 60_000);
