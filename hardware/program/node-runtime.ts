@@ -59,7 +59,7 @@ export function runtimeEnvironment(setting: 'program' | 'run', preload = ''): No
 function resolverSource(hasJohnnyFive: boolean): string {
   return `import module from 'node:module';
 const supplied = (url) => ({ url, shortCircuit: true });
-module.registerHooks?.({
+module.registerHooks({
   resolve(name, context, next) {
     if (name === 'roost') return supplied(${JSON.stringify(LIBRARY_URL.href)});
     if (name === './poller' && context.parentURL?.includes('/@serialport/bindings-cpp/'))
