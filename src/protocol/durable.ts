@@ -135,6 +135,8 @@ export interface Notes {
   readonly held?: true | undefined;
   /** An operator has taken this robot out of service. It is also `held` and `parked`. */
   readonly disabled?: true | undefined;
+  /** It is `disabled` only because a person has moved it while it was on hold. */
+  readonly movedOnHold?: true | undefined;
   /** An operator has parked this robot. */
   readonly parked?: true | undefined;
   /** This robot has charged without a turn, and may still be on a pad. */

@@ -64,7 +64,7 @@ export type MemberInput =
   /** Stores an operator's lasting command, or its end. */
   | {
       readonly type: 'note';
-      readonly name: 'held' | 'disabled' | 'parked' | 'mayBeDocked';
+      readonly name: 'held' | 'disabled' | 'movedOnHold' | 'parked' | 'mayBeDocked';
       readonly isOn: boolean;
     }
   /** The body has left the pad that it was on when the process started. */

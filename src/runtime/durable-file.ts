@@ -79,6 +79,7 @@ export const DURABLE: Shape = fields({
       savedInBoot: WHOLE,
       held: maybe(oneOf(true)),
       disabled: maybe(oneOf(true)),
+      movedOnHold: maybe(oneOf(true)),
       parked: maybe(oneOf(true)),
       mayBeDocked: maybe(oneOf(true)),
       dockCrashes: maybe(WHOLE),

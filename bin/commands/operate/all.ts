@@ -6,7 +6,7 @@ import { defaultReplyTimeout } from '../../../monitor/host/reply-timeout.ts';
 import { hasNoTrace } from '../../../monitor/server/shut-down.ts';
 import { isRemoved, memberOf } from '../../../monitor/view/members.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
-import { type OperatorVerb, PAD_ORDERS } from '../../../src/roles/index.ts';
+import { disabledText, type OperatorVerb, PAD_ORDERS } from '../../../src/roles/index.ts';
 import { ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { type CommandConnection, openCommandConnection } from './connection.ts';
@@ -100,16 +100,21 @@ async function sendToZone(
   const send = async (target: Target): Promise<Result> => {
     const resumed =
       command.verb === 'resume' ? results.filter(({ outcome }) => outcome === 'ok') : [];
-    const reply = await deliver(
-      swarm,
-      target,
-      command,
-      resumed.map(({ id }) => id),
-    );
+    const isDisabled = (): boolean => !!swarm.view().robots[target.id]?.disabled;
+    // A robot cannot tell this `resume` from one that names it.
+    const reply: Reply =
+      command.verb === 'resume' && isDisabled()
+        ? { outcome: 'refused', error: disabledText(target.id) }
+        : await deliver(
+            swarm,
+            target,
+            command,
+            resumed.map(({ id }) => id),
+          );
     progress?.finish(target.label);
     const member = memberOf(swarm.view(), target.id);
     const isSpare = anonymous && target.kind === 'robot' && hasNoTrace(member);
-    const staysDisabled = reply.outcome === 'refused' && !!swarm.view().robots[target.id]?.disabled;
+    const staysDisabled = reply.outcome === 'refused' && isDisabled();
     return { ...target, ...reply, isExcused: isSpare || staysDisabled || member?.looked === true };
   };
   const robots = targets.filter(({ kind }) => kind === 'robot');

@@ -190,7 +190,9 @@ export function executeRobotCommand(robot: OrderedRobot, given: CommandInput): O
   if (given.pad !== undefined) return executePadCommand(robot, given, given.pad);
   const order = ORDERS[given.verb];
   const { roster, self, durable } = robot.member.facts;
-  if (order.drives && notesOf(durable).disabled) return disabledText(memberId(roster, self));
+  const { disabled, movedOnHold } = notesOf(durable);
+  const isResumed = movedOnHold && given.verb === 'resume';
+  if (order.drives && disabled && !isResumed) return disabledText(memberId(roster, self));
   return applyAnswer(robot, order.robot!(robot, given.member));
 }
 

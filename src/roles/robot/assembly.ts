@@ -102,7 +102,7 @@ interface Basics {
 
 /** The sensors, the protocol, and the records that depend only on these. */
 function basicsOf(step: Step, { config, durable, seed, charging, report, learned }: Start): Basics {
-  const { held = false, disabled = false, parked = false, charge } = notesOf(durable);
+  const { parked = false, charge } = notesOf(durable);
   const { settleMs = SETTLE_MS } = charging;
   const parking = new Parking(parked);
   const demand = new DemandRecord();
@@ -128,7 +128,7 @@ function basicsOf(step: Step, { config, durable, seed, charging, report, learned
     member,
     queues,
     keptCharge,
-    hold: new Hold(held, disabled),
+    hold: new Hold(notesOf(durable)),
     current: new CurrentState(step, sensors),
     record: new TurnRecord(estimator, demand),
     cable: new Cable(estimator, charging, learned?.detectsCable ?? false),

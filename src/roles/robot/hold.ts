@@ -3,15 +3,20 @@
  * A disabled robot is on hold, and also stands still wherever it is.
  */
 
+type SavedHold = Partial<Record<'held' | 'disabled' | 'movedOnHold', boolean | undefined>>;
+
 export class Hold {
   isOn: boolean;
   /** The hold survives a restart. */
   lasts: boolean;
   isDisabled: boolean;
+  /** Only a statement has disabled the robot, so whatever ends its hold ends that too. */
+  wasMoved: boolean;
 
-  constructor(isSaved: boolean, isDisabled: boolean) {
-    this.isDisabled = isDisabled;
-    this.lasts = isSaved || isDisabled;
+  constructor({ held = false, disabled = false, movedOnHold = false }: SavedHold) {
+    this.isDisabled = disabled;
+    this.wasMoved = movedOnHold;
+    this.lasts = held || disabled;
     this.isOn = this.lasts;
   }
 
@@ -20,8 +25,9 @@ export class Hold {
     this.lasts ||= lasts;
   }
 
-  disable(): void {
+  disable(byStatement: boolean): void {
     this.begin(true);
+    this.wasMoved = byStatement && (this.wasMoved || !this.isDisabled);
     this.isDisabled = true;
   }
 
@@ -29,5 +35,6 @@ export class Hold {
     this.isOn = false;
     this.lasts = false;
     this.isDisabled = false;
+    this.wasMoved = false;
   }
 }

@@ -21,7 +21,7 @@ export type Notice =
   | Extract<Output, { do: 'named' | 'entered' | 'must-leave' | 'exited' | 'moved' }>
   | { readonly do: 'renewed'; readonly pad: PadIndex };
 
-const FLAGS = ['held', 'disabled', 'parked', 'mayBeDocked'] as const;
+const FLAGS = ['held', 'disabled', 'movedOnHold', 'parked', 'mayBeDocked'] as const;
 
 interface Parts {
   readonly step: Step;
@@ -29,7 +29,7 @@ interface Parts {
   readonly situation: Pick<LiveSituation, 'noteNews'>;
   readonly overhearing: Pick<Overhearing, 'noteSent' | 'update'>;
   readonly membershipAlarm: Pick<MembershipAlarm, 'take'>;
-  readonly hold: View<Hold, 'lasts' | 'isDisabled'>;
+  readonly hold: View<Hold, 'lasts' | 'isDisabled' | 'wasMoved'>;
   readonly parking: View<Parking, 'by'>;
   readonly doubt: View<DockDoubt, 'isOpen'>;
   readonly dockingAlarms: View<DockingAlarms, 'crashes'>;
@@ -79,6 +79,7 @@ export class ProtocolPort {
     const flags = {
       held: hold.lasts,
       disabled: hold.isDisabled,
+      movedOnHold: hold.wasMoved,
       parked: parking.by === 'operator',
       mayBeDocked: doubt.isOpen,
     };

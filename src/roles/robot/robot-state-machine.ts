@@ -759,11 +759,11 @@ export class RobotStateMachine {
    * Takes the robot out of service. Its turn ends without a release, so a pad that the body may be
    * near stays closed until the body is known to be clear.
    */
-  disable(): undefined {
+  disable(byStatement = false): undefined {
     const { state, request } = this.current;
     const { hold, parking, demand, record, session, motion } = this.parts;
     const pad = leasedTurnOf(state)?.pad;
-    hold.disable();
+    hold.disable(byStatement);
     // Whatever knows only holds and parking, as after a rollback, must not send the robot to work.
     parking.command(true);
     this.saveNotes();
@@ -826,7 +826,7 @@ export class RobotStateMachine {
       return;
     }
     // The person has put the robot somewhere, perhaps on a workbench.
-    if (hold.lasts) this.disable();
+    if (hold.lasts) this.disable(true);
     if (!inquiry.open(id)) return;
     if (this.state.name === 'approaching') this.endTurn(this.state, 'released');
     else if (inquiry.isBodyAway) return;

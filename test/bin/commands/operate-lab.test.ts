@@ -175,17 +175,15 @@ describe('--all', () => {
 });
 
 test('only a resume that names a disabled robot ends that, and --all succeeds without it', async () => {
-  const { roost, report, answers, sent } = await openLab();
+  const { roost, report, sent } = await openLab();
   report('r1', 'online', { held: true, disabled: true });
-  answers.r1 = { status: 'error', error: 'REASON' };
   expect(await roost('resume --all')).toMatchObject({
     code: 0,
     stdout: 'Resumed: p1, p2, r2, r3\n',
-    stderr: expect.stringContaining('REASON'),
+    stderr: expect.stringContaining('roost resume r1'),
   });
-  answers.r1 = {};
   expect((await roost('resume Rosie')).code).toBe(0);
-  expect(sent.filter((line) => line.startsWith('r1'))).toEqual(['r1', 'r1 enable']);
+  expect(sent.filter((line) => line.startsWith('r1'))).toEqual(['r1 enable']);
 });
 
 describe('acknowledge', () => {

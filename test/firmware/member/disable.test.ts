@@ -263,3 +263,31 @@ test.each([
     ]);
   }),
 );
+
+test.each([
+  [['hold', 'moved'], true],
+  [['hold', 'moved', 'moved'], true],
+  [['disable', 'moved'], false],
+  [['hold', 'moved', 'disable'], false],
+])('after %j and a restart, resume returns the robot to service: %s', (steps, isResumed) =>
+  onFloor({}, async (floor) => {
+    const { swarm, r1, send } = floor;
+    await approach(floor, 5);
+    r1.fields = { fault: 'jammed' };
+    for (const step of steps) {
+      if (step === 'moved') r1.position = LANE;
+      await (step === 'moved' ? send('release', 'p1', { moved: 'r1' }) : send(step, 'r1'));
+      await swarm.run(2000);
+    }
+    r1.fields = HEALTHY;
+    await send('stop', 'r1');
+    await swarm.stopped('r1');
+    await swarm.start('r1');
+    await swarm.run(20_000);
+    const { odometer } = r1;
+    expect(await send('charge', 'r1')).not.toBeNull();
+    expect((await send('resume', 'r1')) === null).toBe(isResumed);
+    await swarm.run(10_000);
+    expect([r1.odometer > odometer, !swarm.status('r1').disabled]).toEqual([isResumed, isResumed]);
+  }),
+);

@@ -276,7 +276,7 @@ export class BenchRole implements Role {
         lasts ? submit({ type: 'note', name: 'held', isOn: true }) : undefined,
       park: () => submit({ type: 'note', name: 'parked', isOn: true }),
       resume(): undefined {
-        for (const name of ['held', 'disabled', 'parked'] as const)
+        for (const name of ['held', 'disabled', 'movedOnHold', 'parked'] as const)
           submit({ type: 'note', name, isOn: false });
       },
     };
