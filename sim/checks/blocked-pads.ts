@@ -47,6 +47,9 @@ interface Watch {
   isNamed: boolean;
   /** The robot has started on a pad in need of its charge or after an update, and is still there. */
   mayKeepPad: boolean;
+  /** The body has not reported `away` since the start, so an earlier lease may still be live. */
+  isAtPadSinceStart: boolean;
+  hasFault: boolean;
 }
 
 /** The approach deadline of docs/run/supervision.md, duplicated to catch changes. */
@@ -88,6 +91,8 @@ export class BlockedPads implements Check {
       blockage: null,
       isNamed: false,
       mayKeepPad: needsChargeOnPad(host) || !!host.disk.stored(this.swarm.crypto)?.notes?.charge,
+      isAtPadSinceStart: true,
+      hasFault: host.role!.describe().phase === 'fault',
     });
   }
 
@@ -125,7 +130,10 @@ export class BlockedPads implements Check {
       watch.turn = { pad: event.pad, sinceMs: nowMs };
       watch.turnsWithoutDocking += 1;
     }
-    if (event.event !== 'body' || event.phase !== 'charging' || !watch.turn) return;
+    if (event.event !== 'body') return;
+    if (watch.hasFault && watch.isAtPadSinceStart) watch.mayKeepPad ||= needsChargeOnPad(host);
+    watch.hasFault = event.phase === 'fault';
+    if (event.phase !== 'charging' || !watch.turn) return;
     if (watch.turnsWithoutDocking > 0 && watch.command === 'approach') {
       watch.trips += 1;
       watch.slowestTripMs = Math.max(watch.slowestTripMs, nowMs - watch.turn.sinceMs);
@@ -156,6 +164,7 @@ export class BlockedPads implements Check {
   private check(host: Host, watch: Watch): void {
     const body = robotBodyOf(host)!;
     const { nowMs } = this.swarm.schedule;
+    watch.isAtPadSinceStart &&= host.role!.describe().place !== 'away';
     const isFree = isResponsive(host) && !waitsForCorridor(this.swarm, host, watch.command);
     // stranded-robots.ts checks a body that has noticed the loss of its navigation.
     const kind = isFree && !body.isStranded ? blockageOf(host, watch) : null;
