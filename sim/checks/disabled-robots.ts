@@ -76,8 +76,10 @@ export class DisabledRobots implements Check {
   onMove(host: Host): void {
     if (!this.watchOf(host) || this.deaf.has(host)) return;
     const { dockState, isOutOfControl } = robotBodyOf(host)!;
-    // No report shows that such a body drives off, so Roost cannot know that it needs another stop.
-    if (isOutOfControl && host.program?.isLost) this.deaf.add(host);
+    if (isOutOfControl && host.program?.isLost && dockState !== 'docked') {
+      this.swarm.countException('drives-unaware');
+      this.deaf.add(host);
+    }
     if (dockState !== 'away' && !isOutOfControl) this.fail(host, `has moved, and is ${dockState}`);
   }
 

@@ -4,7 +4,7 @@
  * operator has followed it.
  */
 
-import { corridorsTo, type History, hasController } from '../../src/protocol/index.ts';
+import { corridorsTo, type History, hasController, padOf } from '../../src/protocol/index.ts';
 import type { Verb } from '../../src/roles/index.ts';
 import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -62,6 +62,10 @@ export class EmptyPads implements Check {
   onMove(host: Host): void {
     // A short approach may fall between two polls.
     if (robotBodyOf(host)?.dockState === 'approaching') this.waits.clear();
+    this.awaitReport(host);
+  }
+
+  private awaitReport(host: Host): void {
     this.departures.delete(host);
     if (!knowsItIsClear(host)) return;
     this.departures.set(host, {
@@ -74,8 +78,9 @@ export class EmptyPads implements Check {
   /** A prompt operator would hide a false alarm by following it. */
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'renew') this.departures.delete(host);
-    // A person may have put any robot on the pad since its departure.
-    if (event.event === 'wake' && event.seconds > 0) this.departures.clear();
+    // A person may have put any robot on the pad since its departure, so each must report again.
+    if (event.event === 'wake' && event.seconds > 0)
+      for (const robot of [...this.departures.keys()]) this.awaitReport(robot);
     if (event.event === 'admit') this.departures.delete(this.swarm.memberAt(event.robot)!);
     if (event.event !== 'alarm' || event.code !== 'robot-left-on-pad' || host.disk.lost) return;
     const robot = this.swarm.leftRobotOf(host, event.pad!);
@@ -95,9 +100,11 @@ export class EmptyPads implements Check {
     if (robotBodyOf(host)!.defects.dockInverted) this.departures.delete(host);
   }
 
-  onCommand(host: Host, _verb: Verb, _pad?: number, moved?: string): void {
+  onCommand(host: Host, _verb: Verb, given?: number, moved?: string): void {
+    const { roster, robots } = this.swarm;
+    const pad = padOf(roster, host.index) ?? given;
     // A pad refuses the statement while another robot closes its contacts.
-    if (moved === undefined || this.swarm.robots.some(({ body }) => body?.onPad != null)) return;
+    if (moved === undefined || robots.some(({ body }) => body?.onPad === pad)) return;
     this.releases.set(host, (this.releases.get(host) ?? 0) + 1);
   }
 

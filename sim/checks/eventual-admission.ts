@@ -61,8 +61,11 @@ export class EventualAdmission implements Check {
     // The heal lowers no battery at a pad, so such a robot may leave full and need no turn in time.
     const untouched = servable.filter((host) => keepsLevel(swarm, host));
     afterPauses(swarm, boundMs, () => {
-      if (heals !== this.heals) return;
-      for (const host of untouched.filter(hasNoNeed)) this.noteServed(host);
+      if (this.done || heals !== this.heals) return;
+      for (const host of untouched.filter((one) => this.unserved.has(one) && hasNoNeed(one))) {
+        swarm.countException('left-charged');
+        this.noteServed(host);
+      }
       if (this.done) return;
       const names = [...this.unserved].map((host) => host.name).join(', ');
       swarm.fail(

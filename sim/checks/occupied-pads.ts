@@ -111,10 +111,14 @@ export class OccupiedPads implements Check {
       if (other === host || body.onPad !== pad || !this.isKnown(host, other, body, sinceMs))
         continue;
       const { id } = this.swarm.roster.pads[pad]!;
-      this.swarm.fail(
-        'S8',
-        `${host.name} was driving to ${id}, although ${other.name} was known to be on that pad`,
-      );
+      const { alarms = [] } = other.role!.describe();
+      if (alarms.some(({ code }) => code === 'dock-signal-erratic'))
+        this.swarm.countException('erratic-signal', this.stays.of(other));
+      else
+        this.swarm.fail(
+          'S8',
+          `${host.name} was driving to ${id}, although ${other.name} was known to be on that pad`,
+        );
     }
   }
 
@@ -122,9 +126,6 @@ export class OccupiedPads implements Check {
     const { swarm, deliveries } = this;
     if (body.defects.dockInverted || !occupant.role || this.stays.of(occupant)?.isMistaken)
       return false;
-    // A robot believes an erratic dock signal only once it has settled.
-    const { alarms = [] } = occupant.role.describe();
-    if (alarms.some(({ code }) => code === 'dock-signal-erratic')) return false;
     const agoMs = swarm.schedule.nowMs - sinceMs;
     // A lost announcement is repeated when the next frame of the approaching robot shows the loss.
     const repeatedMs = 2 * swarm.options.timing.leaseMs + deliveries.transitMs;

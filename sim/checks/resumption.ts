@@ -68,7 +68,9 @@ export class Resumption implements Check {
 
   onEvent(host: Host, event: TraceEvent): void {
     if (this.sinceMs === null) return;
-    if (event.event === 'renew' || (event.event === 'exit' && isCharging(host))) this.await();
+    const outstays = event.event === 'exit' && isCharging(host);
+    if (outstays) this.swarm.countException('outstayed-lease');
+    if (event.event === 'renew' || outstays) this.await();
     if (event.event !== 'enter') return;
     this.worstMs = Math.max(this.worstMs, this.swarm.schedule.nowMs - this.sinceMs);
     this.sinceMs = null;

@@ -13,9 +13,14 @@ export const EXCEPTIONS = {
   'only-voter-restored': 'S2: the only voting robot repeated an epoch after a backup was restored',
   'disk-forgotten': 'S5: a lost disk passed as new, because most witnesses had no record of it',
   'hold-not-saved': 'S6: a restart lost a hold that was still waiting for the disk',
+  'erratic-signal': 'S8: a robot was sent to a pad whose occupant distrusted its own dock signal',
   'slow-charger': 'S9: a robot drove on its cable after the charger had slowed down',
+  'drives-unaware':
+    'S9: a disabled body drove off by itself, and its program could not detect that',
   'stop-restored': 'L1: a backup brought back a hold or parking without an alarm',
   'docked-unaware': 'L1: a robot was owed no turn, because it was at a pad without knowing that',
+  'left-charged': 'L1: a robot was owed no turn, because it had left a pad with enough charge',
+  'outstayed-lease': 'L3: the time limit began again, because a robot charged beyond its lease',
   'already-charged': 'L3: no robot was admitted, because each was busy or already charged',
   'gauge-reads-high': 'L4: a top-up was not resumed, because the gauge hid a low battery',
   'formula-reads-high':
