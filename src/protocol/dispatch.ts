@@ -267,9 +267,8 @@ function dispatchZoneMessage(layers: Layers, heard: Heard, message: ZoneMessage)
       if (!left) break;
       for (const pad of left) pads[pad]?.view.noteCleared();
       // An alarm could not name a robot that the roster lacks, so it only blocks while it is heard.
-      if (!isRobot(context.roster, from)) break;
-      for (const { acceptor } of pads)
-        acceptor?.notePresent({ robot: from, boot, sequence: heard.sequence, blocked: message });
+      const present = { robot: from, boot, sequence: heard.sequence, blocked: message };
+      for (const pad of pads) if (pad.knows(from)) pad.acceptor?.notePresent(present);
       for (const pad of left) pads[pad]?.acceptor?.record.askAgain(from);
       break;
     }

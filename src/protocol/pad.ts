@@ -127,7 +127,12 @@ export class Pad implements PadFacts {
       return from === controllerOf(roster, this.index);
     if (message.kind === 'token' && from === controllerOf(roster, this.index))
       return isControllerFence(message.fence);
-    return isRobot(roster, from);
+    return message.kind === 'exit' ? this.knows(from) : isRobot(roster, from);
+  }
+
+  /** After a join, the record may name a robot that the roster lacks, and that can still report. */
+  knows(robot: MemberIndex): boolean {
+    return isRobot(this.context.roster, robot) || !!this.acceptor?.record.entriesOf(robot).length;
   }
 
   /** On the controller, issues a token to a requesting robot that no holder or leader serves. */
