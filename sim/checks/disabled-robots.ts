@@ -76,7 +76,8 @@ export class DisabledRobots implements Check {
   onMove(host: Host): void {
     if (!this.watchOf(host) || this.deaf.has(host)) return;
     const { dockState, isOutOfControl } = robotBodyOf(host)!;
-    if (isOutOfControl && host.program?.isLost && dockState !== 'docked') {
+    const isUnsensed = host.program?.isLost || host.program?.hasNoSensor;
+    if (isOutOfControl && isUnsensed && dockState !== 'docked') {
       this.swarm.countException('drives-unaware');
       this.deaf.add(host);
     }

@@ -35,6 +35,8 @@ export interface Program {
   readonly seemsDocked: boolean;
   /** A sensor shows the robot on the contacts or in a lane. */
   readonly sensesPad: boolean;
+  /** The program has neither a dock sensor nor a lane sensor. */
+  readonly hasNoSensor?: boolean;
   /** The program has a fault of its own, which `resume` ends. */
   readonly isPaused?: boolean;
   hear(report: BodyReport): void;

@@ -72,6 +72,10 @@ export class TrackedProgram implements Program {
     return this.contacts === true || (this.has('lane') && body.dockState !== 'away');
   }
 
+  get hasNoSensor(): boolean {
+    return !this.has('contacts') && !this.has('lane');
+  }
+
   get isPaused(): boolean {
     return this.docking.isPaused(this.bodyMs);
   }
