@@ -129,7 +129,8 @@ export class ChargeCompletion implements Check {
     const [stayMs, lostMs] = [nowMs - docking.atMs, body.battery.lostMs(nowMs)];
     const gain = ((body.batteryPercent! - docking.percent) * stayMs) / (stayMs - lostMs);
     const goal = (host.charging.chargeTo * body.fullAt) / 100;
-    return lostMs > 0 && docking.percent + gain >= goal - COMPLETE_WITHIN;
+    const percent = docking.percent + gain;
+    return lostMs > 0 && (percent >= goal - COMPLETE_WITHIN || !!body.jobs?.couldWorkWith(percent));
   }
 
   /** A robot needs up to one ordinary lease to renew after an outage, and to leave. */

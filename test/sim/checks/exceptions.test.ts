@@ -59,6 +59,12 @@ test('L5 counts a robot that stands on a pad without knowing that, once', () => 
   expect(play(events, { minimalPrograms: true }).exceptions['blocks-unaware']).toBe(1);
 });
 
+test('S8 counts a robot that drives on while an erratic dock signal settles, once', () => {
+  const flickers = [10, 12, 14].map((at) => `${at}s, flicker-dock: r1, for: 200ms`);
+  const events = [...flickers, '20s, charge-robot: r2', '25s, put-on-pad: r1, pad: p1'];
+  expect(play(events, { timing: 'lan' }).situations['erratic-signal']).toBe(1);
+});
+
 test('S2 counts an epoch that the only voter repeats from a backup, while the pad stays exclusive', () => {
   const restore = [
     '20s, back-up: r1',
@@ -75,6 +81,9 @@ test.each([
   ['disk-forgotten', 'a-witness-answers-after-a-restart'],
   ['already-charged', 'one-full-and-one-busy'],
   ['hidden-slowdown', 'a-voltage-hides-a-slowing-charger'],
+  ['hidden-slowdown', 'a-slowing-charger-before-a-job'],
+  ['drives-unaware', 'disabled-robot-leaves-unaware'],
+  ['outstayed-lease', 'charges-beyond-its-lease'],
   ['jammed-on-its-way', 'jammed-before-the-lane'],
 ] as const)('%s is counted in the regression %s', (name, script) => {
   const file = new URL(`../regressions/${script}.yaml`, import.meta.url);
