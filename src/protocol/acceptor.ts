@@ -200,7 +200,7 @@ export class Acceptor {
   }
 
   notePresent(present: PresentReport): void {
-    this.wake.notePresent(present.robot, present.blocked);
+    this.wake.notePresent(present);
     this.block.notePresent(present, this.lease);
   }
 
@@ -234,7 +234,7 @@ export class Acceptor {
   get unaccounted(): readonly MemberIndex[] {
     return this.missing
       .filter((each) => each.robot !== this.lease?.robot && this.block.needsOperator(each))
-      .filter((each) => !(this.block.contact && this.wake.hasRecorded(each)))
+      .filter((each) => !(this.block.contact && each.isWoken))
       .map(({ robot }) => robot);
   }
 
@@ -731,8 +731,11 @@ export class Acceptor {
   /** Clears the entries of that stay from the record. A live lease keeps its own. */
   clearStay({ robot, boot, fence, sequence }: Removal): void {
     const { lease } = this;
-    const isOfStay = (each: Docking): boolean =>
-      isStray(each) ? each.fence.counter === sequence : !isNewer(each.fence, fence);
+    // A wake may have renewed its entry since the statement.
+    const isOfStay = (each: Docking): boolean => {
+      if (each.isWoken) return sequence !== null;
+      return isStray(each) ? each.fence.counter === sequence : !isNewer(each.fence, fence);
+    };
     const isLeased = (each: Docking): boolean => !!lease && isSame(lease.fence, each.fence);
     this.record.clear(
       (each) => each.robot === robot && each.boot <= boot && isOfStay(each) && !isLeased(each),

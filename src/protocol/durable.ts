@@ -101,6 +101,8 @@ export interface Docking {
   readonly boot: number;
   readonly fence: Fence;
   readonly hasLeft: boolean;
+  /** Only a wake has made this entry, so no other guard can know that it has ended (wake.ts). */
+  readonly isWoken?: true | undefined;
 }
 
 export type Visit = Pick<Docking, 'boot' | 'fence'>;

@@ -160,7 +160,7 @@ interface Exit {
 }
 
 /** An acceptor reports a robot that may be on the pad although its lease expired, or has left it. */
-export interface DockingNotice extends Docking {
+export interface DockingNotice extends Omit<Docking, 'isWoken'> {
   readonly kind: 'docking';
   readonly pad: PadIndex;
 }

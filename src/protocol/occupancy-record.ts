@@ -118,7 +118,7 @@ export class OccupancyRecord {
     const report = { ...present, fence: { epoch: 0, counter } };
     // A repetition costs no write.
     const isKnown = (known?.hasLeft ?? true) === hasLeft && (hasLeft || known!.boot === boot);
-    if (isKnown || compare(report, known) <= 0) return;
+    if ((isKnown && !known?.isWoken) || compare(report, known) <= 0) return;
     this.store.setDocking(report);
     if (!hasLeft) this.hurry();
     else if (this.questions.some(({ docking }) => isSameEntry(docking, known!)))

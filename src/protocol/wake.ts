@@ -2,15 +2,16 @@
  * A person has put a robot with an empty battery on the pad, without naming it. The acceptor records
  * every robot that it could be (docs/protocol.md, "Waking a robot").
  */
+import type { PresentReport } from './block.ts';
 import type { Context } from './context.ts';
 import { type Docking, isStray } from './durable.ts';
-import type { BlockedPads } from './message.ts';
-import { dockingIntervalMs, isSameEntry, type OccupancyRecord } from './occupancy-record.ts';
+import { dockingIntervalMs, type OccupancyRecord } from './occupancy-record.ts';
 import { type MemberIndex, memberCount, type PadIndex, robotAt } from './roster.ts';
 
 export class Wake {
-  /** The robots that it could be, each with its entry. That is null if it had its own already. */
-  private readonly suspects = new Map<MemberIndex, Docking | null>();
+  /** The robots that it could be, each with its last boot. The one being woken starts with a later one. */
+  private readonly suspects = new Map<MemberIndex, number>();
+  private readonly renewed = new Set<MemberIndex>();
   private answersDueMs = 0;
   private readonly context: Context;
   private readonly pad: PadIndex;
@@ -26,69 +27,69 @@ export class Wake {
   begin(): void {
     const { context, pad } = this;
     const { roster, now } = context;
+    this.renewed.clear();
     this.answersDueMs = now + dockingIntervalMs(context, pad);
     for (let robot = 0; robot < memberCount(roster); robot += 1) {
       const entry = robotAt(roster, robot);
       // Only a robot that has been removed and has lost its line is gone for good.
-      if (entry && !(entry.out && entry.unlisted)) this.suspect(robot);
+      if (!entry || (entry.out && entry.unlisted)) continue;
+      // A repeated command must not take a robot that has started meanwhile for a running one.
+      if (!this.entryOf(robot)?.isWoken)
+        this.suspects.set(robot, this.suspect(robot, context.boots[robot] ?? 0));
     }
   }
 
-  private suspect(robot: MemberIndex): void {
-    const { context, record, suspects } = this;
-    const known = this.entryOf(robot);
-    if (!known) {
-      const boots = record.entriesOf(robot).map(({ boot }) => boot);
-      const boot = Math.max(context.boots[robot] ?? 0, ...boots);
-      record.notePresent({ robot, boot, hasLeft: false }, null);
-    }
-    suspects.set(robot, known && !this.hasRecorded(known) ? null : this.entryOf(robot)!);
+  /** Records the robot, unless it has an entry. Returns its last boot. */
+  private suspect(robot: MemberIndex, heardBoot: number): number {
+    const { record } = this;
+    const boot = Math.max(heardBoot, ...record.entriesOf(robot).map((each) => each.boot));
+    if (!this.entryOf(robot))
+      record.notePresent({ robot, boot, hasLeft: false, isWoken: true }, null);
+    return boot;
   }
 
   private entryOf(robot: MemberIndex): Docking | undefined {
     return this.record.occupants.find((each) => each.robot === robot && isStray(each));
   }
 
-  /** Only the wake has put this entry into the record. */
-  hasRecorded(docking: Docking): boolean {
-    const own = this.suspects.get(docking.robot);
-    return !!own && isSameEntry(own, docking);
-  }
-
   /** DOCKING would make a running robot undock if it is unsure of its place, so HELLO goes first. */
-  awaitsAnswer(docking: Docking): boolean {
-    return this.context.now < this.answersDueMs && this.hasRecorded(docking);
+  awaitsAnswer({ isWoken }: Docking): boolean {
+    return !!isWoken && this.context.now < this.answersDueMs;
   }
 
-  /** A robot that answers in the boot of its entry was running, so it is not the one being woken. */
+  /** A robot that answers in its last boot was running, so it is not the one being woken. */
   noteAnswer(robot: MemberIndex): void {
-    if (this.suspects.get(robot)?.boot === this.context.boots[robot]) this.dismiss(robot);
+    if (this.suspects.get(robot) === (this.context.boots[robot] ?? 0)) this.dismiss(robot);
   }
 
-  /** From now on, the robot speaks for itself. If it senses this pad's contacts, no other is on them. */
-  notePresent(robot: MemberIndex, blocked: BlockedPads): void {
+  /** If a robot starts on this pad's contacts, no other is on them. Its sensors may take a moment. */
+  notePresent({ robot, boot, blocked }: PresentReport): void {
     const { pads, isGuess, isInFront, isRemembered } = blocked;
     const { suspects } = this;
     if (isGuess || !suspects.has(robot)) return;
-    if (!pads.includes(this.pad)) suspects.delete(robot);
-    // Its program may sense the contacts, or name the pad, a moment later.
-    else if (pads.length > 1 || isInFront || isRemembered) suspects.set(robot, null);
-    else {
+    if (boot <= suspects.get(robot)! || !pads.includes(this.pad)) suspects.delete(robot);
+    else if (pads.length === 1 && !isInFront && !isRemembered) {
       suspects.delete(robot);
       for (const other of suspects.keys()) this.dismiss(other);
     }
   }
 
-  /** Merges another acceptor's report, which may be a departure from before the wake. */
+  /**
+   * Merges another acceptor's report. Its departure may predate the wake, so the entry is renewed to
+   * outrank that. Later ones are ignored, or a robot that only others hear would never raise an alarm.
+   */
   merge(report: Docking): void {
-    const entry = this.entryOf(report.robot);
-    const isSuspect = !!entry && this.hasRecorded(entry);
+    const { robot, hasLeft } = report;
+    const entry = this.entryOf(robot);
+    if (entry?.isWoken && hasLeft && isStray(report) && this.renewed.has(robot)) return;
     this.record.merge(report);
-    if (isSuspect && !this.entryOf(report.robot)) this.suspect(report.robot);
+    if (!entry?.isWoken || this.entryOf(robot)) return;
+    this.suspect(robot, entry.boot);
+    this.renewed.add(robot);
   }
 
   private dismiss(robot: MemberIndex): void {
-    this.record.clear((each) => each.robot === robot && this.hasRecorded(each));
+    this.record.clear((each) => each.robot === robot && !!each.isWoken);
     this.suspects.delete(robot);
   }
 }

@@ -23,6 +23,7 @@ const DOCKING = fields({
   boot: WHOLE,
   fence: FENCE,
   hasLeft: oneOf(true, false),
+  isWoken: maybe(oneOf(true)),
 });
 const REMOVAL = fields({
   id: WHOLE,

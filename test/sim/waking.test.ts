@@ -98,8 +98,8 @@ describe.each(['controller', 'hub'] as const)('with the guard %s', (guard) => {
   });
 });
 
-test('a departure that the hub had missed does not clear the robot that it wakes', () => {
-  const { swarm, r1, r2, run, moves, carryAway, cutOff } = makeLab({ guard: 'hub' });
+test.each([false, true])('a missed departure clears no woken robot (restart: %s)', (restarts) => {
+  const { swarm, r1, r2, run, moves, carryAway, cutOff, reboot } = makeLab({ guard: 'hub' });
   const hub = swarm.padControllers[0]!;
   const restore = cutOff(hub);
   robotBodyOf(r1)!.putOnPad(0);
@@ -110,7 +110,8 @@ test('a departure that the hub had missed does not clear the robot that it wakes
   restore();
   robotBodyOf(r1)!.putOnPad(0);
   hub.command('charge');
-  run(WAKE_MS);
+  if (restarts) reboot(hub);
+  else run(WAKE_MS);
   r2.command('charge');
   run(DRIVE_MS);
   expect(moves).not.toContain('r2 approach');

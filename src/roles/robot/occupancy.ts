@@ -80,7 +80,7 @@ export class Occupancy {
     this.pad = isOnPad ? this.padUnder(raw) : null;
     this.isReportedOnPad = isOnPad;
     const isOffContacts = !mayBeDocked && (isOnPad || raw.place === 'leaving');
-    const isSensed = [raw, filtered].some(feelsContacts) && (raw.pad ?? this.onlyPad) === this.pad;
+    const isSensed = feelsContacts(filtered) && (raw.pad ?? this.onlyPad) === this.pad;
     this.mark = isOffContacts ? { isInFront: true } : isSensed ? {} : { isRemembered: true };
   }
 
