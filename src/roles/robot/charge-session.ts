@@ -228,8 +228,9 @@ export class ChargeSession {
 
   noteFailedApproach(pad: PadIndex): void {
     const { situation, record, failures } = this.parts;
-    const { nowMs } = situation;
-    const spentMs = nowMs - (record.start?.atMs ?? nowMs);
+    const { nowMs, settleMs } = situation;
+    // A program may fail immediately, and every turn costs saves.
+    const spentMs = Math.max(settleMs, nowMs - (record.start?.atMs ?? nowMs));
     failures.noteFailure(pad, Math.min(spentMs, MAX_FIRST_BACK_OFF_MS), nowMs);
     situation.outdate();
   }

@@ -415,3 +415,11 @@ describe('a robot that a person has put on its pad', () => {
     expect(robot.wait(2500).take(/"leave"/)).toEqual(['body {"do":"leave"}']);
   });
 });
+
+it('pauses before its next turn, although its program fails to dock immediately', () => {
+  const robot = new RobotActor({ batteryPercent: 25 }, 1, undefined, 3000).wait(5000).admit();
+  for (let attempt = 0; attempt < 3; attempt += 1)
+    robot.body({ place: 'approaching' }).body({ place: 'away' });
+  expect(robot.wait(2900).role.describe().phase).toBe('working');
+  expect(robot.wait(200).role.describe().phase).toBe('requesting');
+});
