@@ -24,6 +24,7 @@ interface Knowledge {
   readsCriticalSinceMs: number | null;
   /** The process has seen a level, so null is no longer a gauge that has yet to start. */
   hasSeenLevel: boolean;
+  hasFault?: boolean;
 }
 
 /** A reading counts after the settle time by the robot's clock, which may be slow. */
@@ -59,8 +60,13 @@ export class StopHolds implements Check {
   }
 
   /** A role that has finished commands nothing, although its process lingers. */
-  onEvent(host: Host, { event }: TraceEvent): void {
-    if (event === 'stop') this.known.delete(host);
+  onEvent(host: Host, event: TraceEvent): void {
+    if (event.event === 'stop') this.known.delete(host);
+    const known = this.known.get(host);
+    if (!known || event.event !== 'body') return;
+    // A program's own fault explains a missing level, as one of the body does.
+    if (known.hasFault && known.unknownSinceMs !== null) known.unknownSinceMs = host.nowMs;
+    known.hasFault = event.phase === 'fault';
   }
 
   onDown(host: Host): void {
