@@ -69,7 +69,7 @@ export class Resumption implements Check {
   onEvent(host: Host, event: TraceEvent): void {
     if (this.sinceMs === null) return;
     const outstays = event.event === 'exit' && isCharging(host);
-    if (outstays) this.swarm.countException('outstayed-lease');
+    if (outstays) this.swarm.countException('charges-without-lease');
     if (event.event === 'renew' || outstays) this.await();
     if (event.event !== 'enter') return;
     this.worstMs = Math.max(this.worstMs, this.swarm.schedule.nowMs - this.sinceMs);
@@ -86,6 +86,10 @@ export class Resumption implements Check {
     for (const host of this.servable) if (isBusy(host)) this.deferring.add(host);
     schedule.after(boundMs, () => {
       if (this.sinceMs !== sinceMs) return;
+      if (this.swarm.robots.some(staysOnUnknownPad)) {
+        this.swarm.countException('charges-without-lease');
+        return this.await();
+      }
       const idle = this.servable.filter((host) => !this.deferring.has(host));
       if (!idle.every((host) => this.mayBeFull(host)))
         return this.swarm.fail(
@@ -104,6 +108,13 @@ export class Resumption implements Check {
   interrupt(): void {
     this.sinceMs = null;
   }
+}
+
+/** A robot that cannot dock keeps the charge that it was given, although it cannot name its pad. */
+function staysOnUnknownPad({ role, body, charging }: Host): boolean {
+  const { alarms = [], battery } = role?.describe() ?? {};
+  const isLow = Number(battery) <= (charging.requestBelow + charging.chargeTo) / 2;
+  return body?.onPad != null && isLow && alarms.some(({ code }) => code === 'docked-out-of-turn');
 }
 
 /** Extra intervals that false suspicions can add to a timeout (src/protocol/detector.ts). */

@@ -19,8 +19,10 @@ export const EXCEPTIONS = {
     'S9: a disabled body drove off by itself, and its program could not detect that',
   'stop-restored': 'L1: a backup brought back a hold or parking without an alarm',
   'docked-unaware': 'L1: a robot was owed no turn, because it was at a pad without knowing that',
+  'charges-off-pad': 'L1: the time limit waited for a robot that only remembered being docked',
   'left-charged': 'L1: a robot was owed no turn, because it had left a pad with enough charge',
-  'outstayed-lease': 'L3: the time limit began again, because a robot charged beyond its lease',
+  'charges-without-lease':
+    'L3: the time limit began again, because a robot charged without a lease',
   'already-charged': 'L3: no robot was admitted, because each was busy or already charged',
   'gauge-reads-high': 'L4: a top-up was not resumed, because the gauge hid a low battery',
   'formula-reads-high':

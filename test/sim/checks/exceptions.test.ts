@@ -83,7 +83,8 @@ test.each([
   ['hidden-slowdown', 'a-voltage-hides-a-slowing-charger'],
   ['hidden-slowdown', 'a-slowing-charger-before-a-job'],
   ['drives-unaware', 'disabled-robot-leaves-unaware'],
-  ['outstayed-lease', 'charges-beyond-its-lease'],
+  ['charges-without-lease', 'charges-beyond-its-lease'],
+  ['charges-off-pad', 'a-program-remembers-docked'],
   ['jammed-on-its-way', 'jammed-before-the-lane'],
 ] as const)('%s is counted in the regression %s', (name, script) => {
   const file = new URL(`../regressions/${script}.yaml`, import.meta.url);
