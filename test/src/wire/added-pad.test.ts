@@ -27,7 +27,7 @@ function messagesAbout(count: number): Message[] {
 test.each([
   [1, 2],
   [2, 1],
-  [10, 1],
+  [9, 1],
 ])('a message about %i pads is read by a member that knows %i', (sent, pads) => {
   const bounds = { robots: 64, served: 3, members: 64, pads };
   for (const message of messagesAbout(sent))
@@ -36,8 +36,8 @@ test.each([
 
 test('a message about more pads than a zone can have is malformed', () => {
   const bounds = { robots: 64, served: 3, members: 64, pads: 12 };
-  // PRESENT uses two more bits for its marks. A lease report cannot encode such a pad at all.
+  // PRESENT uses three more bits for its marks. A lease report cannot encode such a pad at all.
   const messages = messagesAbout(13).filter(({ kind }) => kind !== 'present' && kind !== 'welcome');
-  for (const message of [...messages, messagesAbout(15).at(-1)!])
+  for (const message of [...messages, messagesAbout(16).at(-1)!])
     expect(decodeBody(message.kind, encodeBody(message, bounds), 255, bounds)).toBeNull();
 });
