@@ -2,7 +2,6 @@
 
 import { PROGRAM_CODES } from '../../../src/runtime/software.ts';
 import type { EventRecord } from '../../../src/runtime/trace.ts';
-import { isProgramStarting } from '../released-alarms.ts';
 import type { MemberState, ReportedPhase } from '../telemetry.ts';
 import type { SoftwareView } from '../view.ts';
 import type { MemberFacts, PadFacts, RobotFacts } from './facts.ts';
@@ -215,10 +214,7 @@ export function takeSoftware(
     reported || (software && via === undefined)
       ? reported?.text
       : member.alarms.find(
-          ({ code, reason, from }) =>
-            (from === 'state' || from === 'fault') &&
-            PROGRAM_CODES.has(code) &&
-            !isProgramStarting(code, reason),
+          ({ code, from }) => (from === 'state' || from === 'fault') && PROGRAM_CODES.has(code),
         )?.reason;
   const known = member.programError;
   if (text === undefined) {

@@ -8,7 +8,6 @@ import {
 } from '../../../src/protocol/index.ts';
 import { type AlarmId, reportedAlarmId } from '../alarm-records.ts';
 import { STRANDED_CODES } from '../alarm-traits.ts';
-import { alarmsOf, withReleasedCode } from '../released-alarms.ts';
 import type { MemberState } from '../telemetry.ts';
 import type { ReportedAlarm } from '../view.ts';
 import type { ListedAlarm, MemberFacts, PadFacts, RobotFacts } from './facts.ts';
@@ -58,17 +57,27 @@ export function faultOrAlarmIds(member: MemberFacts, ...codes: AlarmCode[]): Ala
 
 export function takeAlarms(member: RobotFacts | PadFacts, state: MemberState, atMs: number): void {
   const { alarms: before } = member;
-  const { fault = null, faultCode: code } = state;
+  const { fault = null, faultCode: code = 'other-fault' } = state;
   if (before.length === 0 && fault === null && state.alarm == null) return;
-  const faults = fault === null ? [] : [withReleasedCode({ code, reason: fault }, 'other-fault')];
+  const faults = fault === null ? [] : [{ code, reason: fault }];
   list(member, atMs, [
     ...faults.map((alarm) => ({ ...alarm, from: 'fault' as const })),
-    ...alarmsOf(member.id, state, before).map((alarm) => ({ ...alarm, from: 'state' as const })),
+    ...alarmsOf(member.id, state).map((alarm) => ({ ...alarm, from: 'state' as const })),
     ...before.filter(({ from }) => from === 'event' || from === 'kept'),
     ...before
       .filter((alarm) => member.kind === 'robots' && isAboutOtherPad(alarm, member))
       .map((alarm) => ({ ...alarm, from: 'kept' as const, untilMs: atMs + KEPT_MS })),
   ]);
+}
+
+/** Only the most severe alarm of a state is sure to have a text. */
+function alarmsOf(id: string, state: MemberState): ReportedAlarm[] {
+  const { alarm = null, alarmCode: code = 'other-alarm', alarmPad: pad, alarms } = state;
+  if (alarm === null) return [];
+  return (alarms?.length ? alarms : [{ code, pad }]).map((each, at) => ({
+    reason: at === 0 ? alarm : alarmText(each.code, id, each.pad),
+    ...each,
+  }));
 }
 
 /** Whether a turn has failed at a pad other than the one that the robot has used since. */

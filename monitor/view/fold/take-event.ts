@@ -4,7 +4,6 @@
  */
 
 import type { EventRecord } from '../../../src/runtime/trace.ts';
-import { withReleasedCode } from '../released-alarms.ts';
 import type { Measurement } from '../telemetry.ts';
 import { isSameFence, type PadFacts, type RobotFacts } from './facts.ts';
 import { isNewCard, noteMaintenance, UPDATE_REASON } from './maintenance-steps.ts';
@@ -48,10 +47,9 @@ export function takeEvent(
       break;
     case 'alarm': {
       const reason = String(event.reason ?? 'unspecified alarm');
-      const code = typeof event.code === 'string' ? event.code : undefined;
-      const alarm = withReleasedCode({ code, reason, pad: pad?.id }, 'other-alarm');
-      if (isNewCard(member, alarm.code)) noteMaintenance(registry, member, atMs);
-      takeAlarmEvent(member, alarm, atMs);
+      const code = typeof event.code === 'string' ? event.code : 'other-alarm';
+      if (isNewCard(member, code)) noteMaintenance(registry, member, atMs);
+      takeAlarmEvent(member, { code, reason, pad: pad?.id }, atMs);
       break;
     }
     case 'leader':

@@ -5,7 +5,6 @@
  * check is a pure function over trace lines and returns what is wrong, in words; nothing is fine.
  */
 
-import { withReleasedCode } from '../../../monitor/view/released-alarms.ts';
 import { type AlarmCode, type ExitReason, isControllerFence } from '../../../src/protocol/index.ts';
 
 /** A line of a trace, as docs have it; further fields depend on the event. */
@@ -207,11 +206,6 @@ export const FROZEN_ON_PAD: readonly AlarmCode[] = ['blocking-pad'];
 /** For tests that start a robot before they add it, which takes any time on a busy machine. */
 export const ADDED_LATE: readonly AlarmCode[] = ['not-a-member'];
 
-/** Members of the first releases send an alarm's text without its code. */
-function codeOf({ code, reason = '' }: TraceLine): string {
-  return withReleasedCode({ code, reason }, 'other-alarm').code;
-}
-
 /**
  * Correct on any busy machine: its disk may be slow, and a member may start before the other
  * processes or its own program.
@@ -236,8 +230,9 @@ export function alarms(
     if (event === 'boot') reporting.delete(from);
     if (event === 'admit' || typeof line.battery === 'number') reporting.add(from);
     if (event === 'release' && reason === 'lease-over') expiredPads.add(line.pad);
-    if (event !== 'alarm') continue;
-    const code = codeOf(line);
+    // Only members of the first releases send no code, and they are not under test.
+    const { code } = line;
+    if (event !== 'alarm' || code === undefined) continue;
     if (code === 'robot-left-on-pad' && expiredPads.has(line.pad)) continue;
     if (expected.some((one) => (one instanceof RegExp ? one.test(reason) : one === code))) continue;
     // A missing majority is correct until the next election succeeds.

@@ -132,10 +132,9 @@ describe('several alarms of one member', () => {
     expect(view.robots.r1!.alarms).toMatchObject([BIN, { ...DRY, reason: view.alarms[1]!.text }]);
   });
 
-  test("a critical battery clears a failed turn only if the robot's list says so", () => {
+  test('a critical battery clears a failed turn that the robot no longer lists', () => {
     const after = (state: ReturnType<typeof only>) =>
       codes(calm().state('r1', only(DRY)).at(21).state('r1', state).at(100));
-    expect(after(only(LOW))).toContain('no-charge');
     expect(after(listing(LOW))).not.toContain('no-charge');
   });
 
@@ -146,65 +145,12 @@ describe('several alarms of one member', () => {
   });
 });
 
-describe('a member of a release sends no code', () => {
-  test.each([
-    ['battery-critical', 'battery at 8 %: r1 has parked and brings itself no further'],
-    ['no-charge', 'no charge flows on p1'],
-    ['gauge-not-rising', 'charge flows on p1, and the battery gauge does not rise'],
-    ['dock-missed', 'r1 cannot dock at p1: it misses the contacts'],
-    ['pad-blocked', 'something stands on the pad without a lease'],
-    ['robot-not-docked', 'a robot has the pad and does not come onto its contacts'],
-    [
-      'no-majority',
-      'no majority of the robots votes: lost tokens cannot be replaced until enough are back',
-    ],
-    ['state-lost', 'this member lost its state: it may charge, but it neither votes nor admits'],
-    [
-      'wire-version-mismatch',
-      'frames of wire version 2 are on this channel, and this release speaks 1',
-    ],
-    ['battery-sensor-failed', 'no INA219 answers at address 0x40: look at its wires and address'],
-    ['low-current', 'power is on and only 0.01 A flow: is the battery full'],
-    ['low-current', 'the charger is on and next to nothing flows: is the battery full'],
-    ['docking-failed', 'the robot does not see the dock: look at its camera or scanner'],
-    ['gauge-silent', 'nothing comes on /battery_state: does the robot tell its battery there?'],
-    ['other-alarm', 'the bin is full'],
-  ])('alarm %s', (alarmCode, alarm) => {
-    expect(calm().state('r1', { ...LED, alarm }).view.robots.r1).toMatchObject({
-      alarm,
-      alarmCode,
-    });
-  });
-
-  test.each([
-    ['relay-welded', 'the relay does not open, its contacts may be welded together'],
-    ['leakage-current', '1.2 A flow although the relay is open: cut the power of the charger'],
-    ['overcurrent', '4.2 A flow, and 3 A are allowed: look for a short circuit'],
-    [
-      'dead-man-tripped',
-      'the board has switched the power off by itself, because this process was frozen',
-    ],
-    ['input-unreported', 'the board has not told the level of D2: look at its firmware'],
-    ['board-unavailable', 'the board has not answered yet'],
-    ['board-unavailable', 'there is no port /dev/ttyACM0; is it plugged in?'],
-    ['plug-unavailable', 'the plug has not answered yet'],
-    ['rosbridge-unavailable', 'rosbridge has not answered yet'],
-    ['program-unavailable', 'drive.py has not answered yet'],
-    ['program-unavailable', 'drive.py has ended (exit code 1)'],
-    ['program-unavailable', 'drive.py may not be run; type: chmod +x drive.py'],
-    ['board-unavailable', 'this user may not use the GPIO pins (/dev/gpiochip0)'],
-    ['current-sensor-failed', 'no INA219 answers at address 0x40: look at its wires and address'],
-    ['undocking-failed', 'it does not get off the pad: the robot does not see the dock'],
-    ['other-fault', 'a wheel fell off'],
-  ])('fault %s', (code, fault) => {
-    expect(
-      codes(
-        calm()
-          .state('p1', { ...LED, fault })
-          .at(21),
-      ),
-    ).toEqual([code]);
-  });
+test.each([
+  ['alarm', 'other-alarm'],
+  ['fault', 'other-fault'],
+])('the text of an uncoded %s is not interpreted', (key, code) => {
+  const stage = calm().state('p1', { ...LED, [key]: 'the relay does not open' });
+  expect(codes(stage.at(21))).toEqual([code]);
 });
 
 describe('one kind with several problems', () => {

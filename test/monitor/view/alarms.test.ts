@@ -205,8 +205,14 @@ test('a waiting robot below its critical level raises a critical alarm', () => {
 test('faults and alarms that members report are shown as member alarms', () => {
   const stage = calm().at(1);
   stage.state('p1', { leader: 'r3', epoch: 2, fault: 'the relay is stuck' });
-  stage.state('r1', { leader: 'r3', epoch: 2, alarm: 'no charge flows on p1' });
-  stage.event('r2', 'alarm', { reason: 'two leaders in epoch 2' });
+  stage.state('r1', {
+    leader: 'r3',
+    epoch: 2,
+    alarm: 'no charge flows on p1',
+    alarmCode: 'no-charge',
+    alarmPad: 'p1',
+  });
+  stage.event('r2', 'alarm', { code: 'two-leaders', reason: 'two leaders in epoch 2' });
   expect(alarms(stage.at(2))).toMatchInlineSnapshot(`
     "critical member-alarm:p1: Pad p1 has a fault: the relay is stuck
     warning member-alarm:r1: r1 got no charge on pad p1

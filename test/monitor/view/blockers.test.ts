@@ -5,7 +5,12 @@ import { Stage, THREE_AND_A_PAD } from './stage.ts';
 import { describeAlarms } from './watcher.ts';
 
 const LED = { leader: 'r3', epoch: 2, boot: 1 };
-const OBSTRUCTED = { ...LED, contact: true, alarm: 'something stands on the pad without a lease' };
+const OBSTRUCTED = {
+  ...LED,
+  contact: true,
+  alarm: 'something stands on the pad without a lease',
+  alarmCode: 'pad-blocked',
+};
 const waits = (battery: number): SentState => ({
   ...{ ...LED, phase: 'waiting', battery },
   waiting: { pad: 'p1', reason: 'queue', position: 1 },
@@ -64,7 +69,7 @@ test('a robot that breaks down on the pad is shown as the cause of the waits', (
 test('a pad fault blocks its zone even if another zone has a pad', () => {
   const west = { kind: 'pads', id: 'p9', zone: 'west', guard: 'robots' } as const;
   const stage = busy(new Stage({ expected: [...THREE_AND_A_PAD, west] }));
-  stage.state('p1', { ...LED, fault: 'the relay does not open' });
+  stage.state('p1', { ...LED, fault: 'the relay does not open', faultCode: 'relay-welded' });
   expect(shown(stage.at(21))).toMatchInlineSnapshot(`
     "critical: Pad p1 has a fault: the relay does not open
       - p1 is the only pad in zone east, so no robot there can start a charge until the fault clears
@@ -77,10 +82,25 @@ test('a pad fault blocks its zone even if another zone has a pad', () => {
 
 test('a pad that charges no robot is the cause, even when their batteries are critical', () => {
   const stage = busy().event('r1', 'exit', { pad: 'p1', fence: [2, 3], reason: 'no-charge' });
-  const failed = { ...LED, phase: 'working', battery: 30, alarm: 'no charge flows on p1' };
+  const failed = {
+    ...LED,
+    phase: 'working',
+    battery: 30,
+    alarm: 'no charge flows on p1',
+    alarmCode: 'no-charge',
+    alarmPad: 'p1',
+  };
   for (const id of ['r1', 'r2']) stage.at(22).state(id, failed);
   const alarm = 'battery at 9 %: r2 has parked and waits to try a pad again';
-  stage.state('r2', { ...LED, phase: 'parked', battery: 8, alarm }).at(30);
+  stage
+    .state('r2', {
+      ...LED,
+      phase: 'parked',
+      battery: 8,
+      alarm,
+      alarms: [{ code: 'battery-critical' }, { code: 'no-charge', pad: 'p1' }],
+    })
+    .at(30);
   expect(shown(stage)).toMatchInlineSnapshot(`
     "critical: Pad p1 has failed to charge r1 and r2
       - p1 is the only pad, so no robot can start a charge while p1 delivers no power

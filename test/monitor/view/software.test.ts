@@ -65,12 +65,10 @@ test('a monitor that starts later takes the error from the retained state', () =
   expect(stage.view.robots.r1!.programError).toEqual(programError);
 });
 
-test.each([
-  ['drive.py has ended (code 1)', true],
-  ['drive.py has not answered yet', false],
-])('the fault "%s" of an earlier release is kept as an error: %s', (fault, isKept) => {
-  const stage = new Stage().state('r1', { fault }).at(1).state('r1', { fault: null }).at(2);
-  expect(stage.view.robots.r1!.programError?.text).toBe(isKept ? fault : undefined);
+test("a program's fault that a gateway reports is kept as an error", () => {
+  const failed = { via: 'p1', fault: 'drive.py has ended', faultCode: 'program-unavailable' };
+  const stage = new Stage().state('r1', failed).at(1).state('r1', { via: 'p1' }).at(2);
+  expect(stage.view.robots.r1!.programError?.text).toBe(failed.fault);
 });
 
 test.each(['program', 'settings'])(
