@@ -7,7 +7,6 @@
 import { dockedLeaseOf, isCorridor } from '../../src/protocol/index.ts';
 import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
-import { keepsLevel } from '../faults/servable.ts';
 import { robotBodyOf } from '../world/body.ts';
 import { slowestChargeMs } from '../world/fleet.ts';
 import type { Host } from '../world/host.ts';
@@ -15,6 +14,7 @@ import { MIN_SPEED_FACTOR } from '../world/pace.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 import {
+  excuseCharged,
   hasChargingRules,
   longestChargeShare,
   longestDeferralMs,
@@ -58,14 +58,10 @@ export class EventualAdmission implements Check {
     const { heals, swarm } = this;
     this.handOverMs = controllerDelayMs(swarm, servable);
     const boundMs = servedWithinMs(swarm, this.handOverMs);
-    // The heal lowers no battery at a pad, so such a robot may leave full and need no turn in time.
-    const untouched = servable.filter((host) => keepsLevel(swarm, host));
+    const hasLeftCharged = excuseCharged(swarm, servable);
     afterPauses(swarm, boundMs, () => {
       if (this.done || heals !== this.heals) return;
-      for (const host of untouched.filter((one) => this.unserved.has(one) && hasNoNeed(one))) {
-        swarm.countException('left-charged');
-        this.noteServed(host);
-      }
+      for (const host of this.unserved) if (hasLeftCharged(host)) this.noteServed(host);
       if (this.done) return;
       const names = [...this.unserved].map((host) => host.name).join(', ');
       swarm.fail(
@@ -160,11 +156,6 @@ export class EventualAdmission implements Check {
     this.waiting.clear();
     this.watched = () => false;
   }
-}
-
-function hasNoNeed(host: Host): boolean {
-  const percent = robotBodyOf(host)?.batteryPercent ?? 0;
-  return host.role?.describe().phase === 'working' && percent > host.charging.requestBelow;
 }
 
 const MINUTE_MS = 60_000;

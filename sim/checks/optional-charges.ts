@@ -4,9 +4,11 @@
  */
 import type { BodyReport } from '../../src/roles/index.ts';
 import { USUAL_PACE } from '../../src/roles/index.ts';
+import { keepsLevel } from '../faults/servable.ts';
 import { robotBodyOf } from '../world/body.ts';
 import { profileOf } from '../world/fleet.ts';
 import type { Host } from '../world/host.ts';
+import type { Swarm } from '../world/swarm.ts';
 import type { SwarmOptions } from '../world/swarm-options.ts';
 
 /** Asking the body for its real report would advance it, and so change the run. */
@@ -17,6 +19,18 @@ const NO_REPORT: BodyReport = {
   fault: null,
   alarm: null,
 };
+
+/** A heal lowers no battery at a pad. The result counts and excuses such a robot that needs no turn. */
+export function excuseCharged(swarm: Swarm, servable: readonly Host[]): (host: Host) => boolean {
+  const untouched = servable.filter((host) => keepsLevel(swarm, host));
+  return (host) => {
+    const hasEnough = (robotBodyOf(host)?.batteryPercent ?? 0) > host.charging.requestBelow;
+    const isExcused =
+      untouched.includes(host) && hasEnough && host.role?.describe().phase === 'working';
+    if (isExcused) swarm.countException('left-charged', host);
+    return isExcused;
+  };
+}
 
 /** Whether any robot may top up, stand by or defer a charge. */
 export function hasChargingRules({ charging, schedule, jobs, fleet }: SwarmOptions): boolean {

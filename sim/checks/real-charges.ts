@@ -16,6 +16,7 @@ import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 import { servedWithinMs } from './eventual-admission.ts';
 import { isResponsive } from './mutual-exclusion.ts';
+import { excuseCharged } from './optional-charges.ts';
 import { isWaiting } from './pad-utilization.ts';
 import { controllerDelayMs } from './resumption.ts';
 import { afterPauses } from './role-pauses.ts';
@@ -76,7 +77,9 @@ export class RealCharges implements Check {
     const uncharged = new Set(servable);
     this.uncharged = uncharged;
     const boundMs = servedWithinMs(swarm, controllerDelayMs(swarm, servable));
+    const hasLeftCharged = excuseCharged(swarm, servable);
     afterPauses(swarm, boundMs, () => {
+      for (const host of uncharged) if (hasLeftCharged(host)) uncharged.delete(host);
       if (uncharged !== this.uncharged || this.done) return;
       const names = [...uncharged].map(({ name }) => name).join(', ');
       swarm.fail(

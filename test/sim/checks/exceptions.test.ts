@@ -84,6 +84,7 @@ test.each([
   ['hidden-slowdown', 'a-slowing-charger-before-a-job'],
   ['drives-unaware', 'disabled-robot-leaves-unaware'],
   ['charges-without-lease', 'charges-beyond-its-lease'],
+  ['left-charged', 'leaves-charged-at-a-heal'],
   ['charges-off-pad', 'a-program-remembers-docked'],
   ['jammed-on-its-way', 'jammed-before-the-lane'],
 ] as const)('%s is counted in the regression %s', (name, script) => {
