@@ -36,7 +36,7 @@ test.for([
       guard,
       `at: ${atS}s, switch-off: r1`,
       `at: ${atS + 51}s, carry: r1`,
-      `at: ${atS + 51}s, release-pad: p1`,
+      `at: ${atS + 51}s, release-pad: p1, moved: r1`,
     );
     await run.advance((atS + 16) * 1000);
     while (run.nowMs < (atS + 50) * 1000) {
