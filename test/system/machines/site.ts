@@ -3,14 +3,8 @@
  * charge requires them. They find each other with mDNS, on a network with no route out.
  */
 
-import {
-  appendFileSync,
-  mkdirSync,
-  readFileSync,
-  renameSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { appendFileSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect } from 'vitest';
@@ -108,7 +102,8 @@ export class Site {
     mkdirSync(old);
     must('git', '-C', checkout, 'archive', '-o', `${old}.tar`, '41b7202');
     must('tar', '-xf', `${old}.tar`, '-C', old);
-    symlinkSync(join(checkout, 'node_modules'), join(old, 'node_modules'));
+    // It pins another Node.js, and other libraries.
+    execFileSync('npm', ['ci', '--ignore-scripts'], { cwd: old, stdio: 'pipe' });
     return old;
   }
 
