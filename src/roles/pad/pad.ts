@@ -107,6 +107,8 @@ export class PadController implements Role {
   } | null = null;
   /** The robot whose last ENTER reported that it is docked. */
   private dockedRobot: MemberIndex | null = null;
+  /** Until this time, a robot that has left the contacts may still renew as docked. */
+  private leavesUntilMs = 0;
   private readonly approachMs: number;
   private expectsLoad = true;
   private readonly standbyPower: boolean;
@@ -219,14 +221,17 @@ export class PadController implements Role {
     const { from, message } = heard;
     this.queues.heard(heard, this.nowMs);
     if (message.kind === 'enter' && message.pad === this.pad)
-      this.dockedRobot = message.isDocked ? from : null;
+      this.dockedRobot = message.isDocked && this.nowMs >= this.leavesUntilMs ? from : null;
   }
 
   private noteReport(report: PadReport): void {
     const hasLeft = this.report.contact === true && report.contact !== true;
     this.report = report;
     // The robot's EXIT may be lost. One that is still docked says so again when it renews.
-    if (hasLeft) this.dockedRobot = null;
+    if (hasLeft) {
+      this.dockedRobot = null;
+      this.leavesUntilMs = this.nowMs + this.member.facts.timing.leaseMs;
+    }
     if (hasLeft || report.contact === false || report.fault !== null) this.setWake(null);
     this.submitContact();
   }
