@@ -73,6 +73,8 @@ export const CASES: readonly Case[] = [
   row('partition: [p1]', 'radio-silent p1', { ...RADIO, ...WORKING, minutes: 90 }),
   row('partition: [p1]', 'queue-stalled p1', {
     ...RADIO,
+    // A robot that outlasts its lease on the pad would be reported first.
+    atMinute: 7,
     minutes: 15,
     settings: 'pads: 1\ntiming: wifi',
     note: 'radio of the only pad',
