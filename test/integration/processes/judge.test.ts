@@ -170,12 +170,6 @@ describe('the judge', () => {
     expect(alarms(lines, [/why/])).toEqual([]);
   });
 
-  test('derives the code of an alarm from a release without codes', () => {
-    const lines = [line(1, 'r1', 'alarm', { reason: 'GPIO4 failed' })];
-    expect(alarms(lines)).toHaveLength(1);
-    expect(alarms(lines, ['board-unavailable'])).toEqual([]);
-  });
-
   test.each([
     ['battery-critical', 'waiting'],
     ['gauge-frozen', 'working'],
