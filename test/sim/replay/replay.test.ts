@@ -202,7 +202,7 @@ describe('a difference', () => {
       traceOf(51),
       ({ event, from }) => event === 'life' && from === 'r2',
       (record) => {
-        ((record.config as Fields).timing as Fields).retryMs = 61;
+        ((record.config as Fields).timing as Fields).beatMs = 301;
       },
     );
     const { differences } = replay(lines);
