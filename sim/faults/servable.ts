@@ -152,6 +152,8 @@ function hasMandate({ roster, members, crypto }: Swarm, pad: PadIndex): boolean 
     standing === 'member' &&
     !hasOldGuard &&
     !disk.hasFailed &&
+    // A pending change will end this roster, and its mandate with it.
+    !disk.stored(crypto)?.agreed &&
     disk.stored(crypto)?.notes?.mandates?.[pad] === name;
   return isJoint(roster.pads[pad]!) && members.robots.every(holdsIt);
 }
