@@ -60,7 +60,7 @@ export const OCCUPANCY: readonly Mutant[] = [
     rule: 'a pad remembers a robot that came without a lease',
     endangers: 'S10',
     file: 'src/protocol/occupancy-record.ts',
-    find: 'isKnown || compare(report, known) <= 0',
+    find: '(isKnown && !known?.isWoken) || compare(report, known) <= 0',
     replace: 'true',
     hunt: null,
     test: [FLOOR, 'is put on the pad and switched off'],
