@@ -194,7 +194,8 @@ sampled(describe, 2).each(RUNS)(
     });
 
     test('after a robot crashes on the pad and is declared moved: its lease and one exchange', () => {
-      const bound = leaseMs + 8 * slotMs;
+      const collisionMs = radio === 'lan' ? 0 : beatMs;
+      const bound = leaseMs + 8 * slotMs + collisionMs;
       const ms = worst((seed) => {
         const stage = settled(seed);
         const { first, second } = robots(stage);
