@@ -602,10 +602,15 @@ export class RobotStateMachine {
 
   /** The body has lost the contacts during a charge. */
   private slip(turn: Turn): void {
-    const { demand, session, motion } = this.parts;
+    const { demand, session, motion, member } = this.parts;
     // A robot that claimed the pad was admitted on its own report, so the pad may be occupied.
     if (motion.boundFor === null) {
       this.leave('missed-dock');
+      return;
+    }
+    // A person may have carried the body away, and freed the pad without this robot hearing it.
+    if (this.report.place === 'away' && member.isRenewalOverdue(turn.pad)) {
+      this.leave('slipped');
       return;
     }
     const { hasGained } = session;
