@@ -12,6 +12,7 @@ import {
   RECONNECT_BEATS,
   type Timing,
 } from '../../src/protocol/index.ts';
+import { midpointOf } from '../../src/roles/charging/index.ts';
 import type { BodyReport } from '../../src/roles/index.ts';
 import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -113,7 +114,7 @@ export class Resumption implements Check {
 /** A robot that cannot dock keeps the charge that it was given, although it cannot name its pad. */
 function staysOnUnknownPad({ role, body, charging }: Host): boolean {
   const { alarms = [], battery } = role?.describe() ?? {};
-  const isLow = Number(battery) <= (charging.requestBelow + charging.chargeTo) / 2;
+  const isLow = Number(battery) <= midpointOf(charging);
   return body?.onPad != null && isLow && alarms.some(({ code }) => code === 'docked-out-of-turn');
 }
 
