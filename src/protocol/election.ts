@@ -11,7 +11,7 @@
 import { isQuorum } from './changes.ts';
 import { AnswerCounter, type Context, WAVE } from './context.ts';
 import { CLAIM_SENDS, claimMs, Follower, type Leadership } from './follower.ts';
-import { isRepaired } from './history.ts';
+import { isFarAhead, isRepaired } from './history.ts';
 import { MajorityTracker, maxBackOffMs } from './majority-tracker.ts';
 import type { Claim, PadKnowledge, Vote } from './message.ts';
 import { type MemberIndex, majority, outranks, ranksAbove, robotCount } from './roster.ts';
@@ -428,6 +428,7 @@ export class Election {
     this.phase = 'follower';
     this.forgetFailures();
     context.cancelAnswer('vote');
+    if (isFarAhead(epoch, context.durable.epoch)) context.persist({ epoch, votedFor: null });
     this.follower.awaitNextBeat();
     return true;
   }

@@ -21,6 +21,11 @@ export function forcedEpoch(known: number, kind: 'repair' | 'join'): number {
   return epoch % JOIN_EPOCHS === 0 ? epoch + 1 : epoch;
 }
 
+/** A robot stores such an epoch, so that a repair after a restart still skips it by far (S2). */
+export function isFarAhead(epoch: number, stored: number): boolean {
+  return epoch - stored >= SKIPPED_EPOCHS / 2;
+}
+
 export function isJoin({ forced, epoch }: CommittedChange): boolean {
   return forced === true && epoch % JOIN_EPOCHS === 0;
 }
