@@ -10,7 +10,7 @@ import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import { RandomStream } from '../world/random-stream.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { hearEachOther } from './servable.ts';
+import { mayReport } from './servable.ts';
 
 const CANNOT_DOCK: readonly AlarmCode[] = ['dock-missed', 'approach-timeout'];
 const BLOCKING: readonly AlarmCode[] = ['blocking-pad', 'held-on-pad'];
@@ -74,18 +74,12 @@ export class Attendant {
       if (!robot) return;
       // The named robot hears the alarm's question, and must leave by itself.
       if (!desk.isAway) this.removeLostRobots(robot);
-      if (!desk.isAway && isClear(robot) && !this.mayReport(robot, reporter)) {
+      if (!desk.isAway && isClear(robot) && !mayReport(swarm, robot, reporter)) {
         swarm.outcomes.noteRelease(pad);
         reporter.command('release', pad, { moved: swarm.idOf(robot) });
       }
       this.inspect(reporter, pad);
     });
-  }
-
-  private mayReport(robot: Host, to: Host): boolean {
-    return (
-      hearEachOther(this.swarm, to, robot) && !robot.disk.hasFailed && !robot.program?.isUnsure
-    );
   }
 
   private removeLostRobotsLater(): void {
@@ -163,7 +157,7 @@ export class Attendant {
       if (id === undefined) return [];
       const pad = swarm.padIndexOf(id);
       const left = code === 'robot-left-on-pad' ? swarm.leftRobotOf(host, pad) : null;
-      if (left) return this.mayReport(left, host) ? [] : [[left, pad]];
+      if (left) return mayReport(swarm, left, host) ? [] : [[left, pad]];
       const silent = swarm.robotsInTheWay(pad).filter(({ alive }) => !alive);
       return code === 'pad-blocked' ? silent.map((robot) => [robot, pad]) : [];
     });

@@ -2,6 +2,7 @@
 import {
   canAdmit,
   controllerOf,
+  dockingsOf,
   hasController,
   historyName,
   isCorridor,
@@ -131,7 +132,7 @@ export function reachesAcceptors(
   const entry = swarm.roster.pads[pad]!;
   const mayAdmit = (other: Host): boolean => {
     if (!isJoint(entry)) return !other.isRobot || isAnswered(swarm, other);
-    return !other.disk.hasFailed && !(other.isRobot && other.hasOldGuard);
+    return other.isRobot ? joinsHub(swarm, other, pad) : !other.disk.hasFailed;
   };
   const heard = swarm
     .acceptorsOf(pad)
@@ -143,19 +144,34 @@ export function reachesAcceptors(
 }
 
 /** All robots run, vote, and have stored the hub's mandate for the current roster. */
-function hasMandate({ roster, members, crypto }: Swarm, pad: PadIndex): boolean {
+function hasMandate(swarm: Swarm, pad: PadIndex): boolean {
+  const { roster, members, crypto } = swarm;
   const name = historyName(members.history);
-  const holdsIt = ({ alive, standing, hasOldGuard, disk, role }: Host): boolean =>
-    alive &&
+  const holdsIt = (host: Host): boolean =>
+    host.alive &&
     // A process that still runs with the old guard is about to give its mandate up.
-    role?.describe().pads[pad]?.needsController !== true &&
-    standing === 'member' &&
-    !hasOldGuard &&
-    !disk.hasFailed &&
+    host.role?.describe().pads[pad]?.needsController !== true &&
+    host.standing === 'member' &&
+    joinsHub(swarm, host, pad) &&
     // A pending change will end this roster, and its mandate with it.
-    !disk.stored(crypto)?.agreed &&
-    disk.stored(crypto)?.notes?.mandates?.[pad] === name;
+    !host.disk.stored(crypto)?.agreed &&
+    host.disk.stored(crypto)?.notes?.mandates?.[pad] === name;
   return isJoint(roster.pads[pad]!) && members.robots.every(holdsIt);
+}
+
+/** Whether a robot admits to a joint pad. Only the hub can tell it of a person's statement. */
+function joinsHub(swarm: Swarm, host: Host, pad: PadIndex): boolean {
+  if (host.hasOldGuard || host.disk.hasFailed) return false;
+  const stored = host.disk.stored(swarm.crypto);
+  if (!stored || hearEachOther(swarm, host, swarm.acceptorsOf(pad)[0]!)) return true;
+  return dockingsOf(stored, pad).every(
+    ({ robot, hasLeft }) => hasLeft || mayReport(swarm, swarm.memberAt(robot)!, host),
+  );
+}
+
+/** Whether the robot can tell this guard where it is. */
+export function mayReport(swarm: Swarm, robot: Host, to: Host): boolean {
+  return hearEachOther(swarm, to, robot) && !robot.disk.hasFailed && !robot.program?.isUnsure;
 }
 
 /**

@@ -7,6 +7,7 @@ import {
   type AcceptorRecord,
   type DockedRecord,
   type Docking,
+  dockingsOf,
   isStray,
   type Notes,
   notesOf,
@@ -60,12 +61,8 @@ export class AcceptorStore {
     return docked?.savedInBoot === this.context.durable.boot - 1 ? docked : null;
   }
 
-  /** The entries under a lease come first, beginning with the occupants and then the most recent. */
   get dockings(): readonly Docking[] {
-    const { pad } = this;
-    const { dockings, otherDockings, strays } = notesOf(this.context.durable);
-    const last = dockings?.[pad];
-    return [...(last ? [last] : []), ...(otherDockings?.[pad] ?? []), ...(strays?.[pad] ?? [])];
+    return dockingsOf(this.context.durable, this.pad);
   }
 
   /** The robot has docked here since, so its body is no longer where that entry left it. */

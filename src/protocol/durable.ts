@@ -174,6 +174,13 @@ export function notesOf({ notes, boot }: Durable): Notes {
   return notes?.savedInBoot === boot ? notes : NO_NOTES;
 }
 
+/** A pad's record. Entries under a lease come first: the occupants, and then the most recent. */
+export function dockingsOf(durable: Durable, pad: PadIndex): Docking[] {
+  const { dockings, otherDockings, strays } = notesOf(durable);
+  const last = dockings?.[pad];
+  return [...(last ? [last] : []), ...(otherDockings?.[pad] ?? []), ...(strays?.[pad] ?? [])];
+}
+
 /** The stored notes after `change`, for a save in `savedInBoot`. */
 export function withNotes(
   durable: Durable,

@@ -40,9 +40,11 @@ export type { Standing } from './durable.ts';
 export {
   atNewSlot,
   type Durable,
+  dockingsOf,
   freshDurable,
   type KeptCharge,
   type ListedMember,
+  type Notes,
   notesOf,
 } from './durable.ts';
 export { compareFences, type Fence, isControllerFence, isSame, NO_FENCE } from './fence.ts';
