@@ -3,7 +3,7 @@
  * A disabled robot is on hold, and also stands still wherever it is.
  */
 
-type SavedHold = Partial<Record<'held' | 'disabled' | 'movedOnHold', boolean | undefined>>;
+import type { Notes } from '../../protocol/index.ts';
 
 export class Hold {
   isOn: boolean;
@@ -11,12 +11,12 @@ export class Hold {
   lasts: boolean;
   isDisabled: boolean;
   /** Only a statement has disabled the robot, so whatever ends its hold ends that too. */
-  wasMoved: boolean;
+  movedOnHold: boolean;
 
-  constructor({ held = false, disabled = false, movedOnHold = false }: SavedHold) {
-    this.isDisabled = disabled;
-    this.wasMoved = movedOnHold;
-    this.lasts = held || disabled;
+  constructor({ held, disabled, movedOnHold }: Notes) {
+    this.isDisabled = !!disabled;
+    this.movedOnHold = !!movedOnHold;
+    this.lasts = !!(held || disabled);
     this.isOn = this.lasts;
   }
 
@@ -27,7 +27,7 @@ export class Hold {
 
   disable(byStatement: boolean): void {
     this.begin(true);
-    this.wasMoved = byStatement && (this.wasMoved || !this.isDisabled);
+    this.movedOnHold = byStatement && (this.movedOnHold || !this.isDisabled);
     this.isDisabled = true;
   }
 
@@ -35,6 +35,6 @@ export class Hold {
     this.isOn = false;
     this.lasts = false;
     this.isDisabled = false;
-    this.wasMoved = false;
+    this.movedOnHold = false;
   }
 }

@@ -29,7 +29,7 @@ interface Parts {
   readonly situation: Pick<LiveSituation, 'noteNews'>;
   readonly overhearing: Pick<Overhearing, 'noteSent' | 'update'>;
   readonly membershipAlarm: Pick<MembershipAlarm, 'take'>;
-  readonly hold: View<Hold, 'lasts' | 'isDisabled' | 'wasMoved'>;
+  readonly hold: View<Hold, 'lasts' | 'isDisabled' | 'movedOnHold'>;
   readonly parking: View<Parking, 'by'>;
   readonly doubt: View<DockDoubt, 'isOpen'>;
   readonly dockingAlarms: View<DockingAlarms, 'crashes'>;
@@ -79,7 +79,7 @@ export class ProtocolPort {
     const flags = {
       held: hold.lasts,
       disabled: hold.isDisabled,
-      movedOnHold: hold.wasMoved,
+      movedOnHold: hold.movedOnHold,
       parked: parking.by === 'operator',
       mayBeDocked: doubt.isOpen,
     };
