@@ -24,6 +24,8 @@ interface Departure {
   readonly atMs: number;
   /** Another side of a split swarm may have missed it. */
   readonly history: History;
+  /** The acceptors that had admitted the robot. Others store nothing about its departure. */
+  readonly guards: readonly Host[];
   /** The members that have received all of the robot's frames around that time; null until known. */
   heardBy: readonly Host[] | null;
 }
@@ -44,6 +46,8 @@ export class EmptyPads implements Check {
   private readonly waits = new Map<Host, Wait>();
   /** By robot: its last departure, if it could notice that. */
   private readonly departures = new Map<Host, Departure>();
+  /** By robot: the acceptors that have admitted it since its last EXIT. */
+  private readonly guards = new Map<Host, Set<Host>>();
   /** By acceptor: `release --moved` commands at empty pads since a robot last docked. */
   private readonly releases = new Map<Host, number>();
 
@@ -71,6 +75,7 @@ export class EmptyPads implements Check {
     this.departures.set(host, {
       atMs: this.swarm.schedule.nowMs,
       history: host.history,
+      guards: [...(this.guards.get(host) ?? [])],
       heardBy: null,
     });
   }
@@ -81,7 +86,12 @@ export class EmptyPads implements Check {
     // A person may have put any robot on the pad since its departure, so each must report again.
     if (event.event === 'wake' && event.seconds > 0)
       for (const robot of [...this.departures.keys()]) this.awaitReport(robot);
-    if (event.event === 'admit') this.departures.delete(this.swarm.memberAt(event.robot)!);
+    if (event.event === 'exit') this.guards.delete(host);
+    if (event.event === 'admit') {
+      const robot = this.swarm.memberAt(event.robot)!;
+      this.departures.delete(robot);
+      this.guards.set(robot, new Set(this.guards.get(robot)).add(host));
+    }
     if (event.event !== 'alarm' || event.code !== 'robot-left-on-pad' || host.disk.lost) return;
     const robot = this.swarm.leftRobotOf(host, event.pad!);
     if (robot && this.departureOf(robot, host)?.heardBy?.includes(host))
@@ -121,9 +131,11 @@ export class EmptyPads implements Check {
     for (const [host, departure] of this.departures) {
       const agoMs = nowMs - departure.atMs;
       if (departure.heardBy || agoMs <= deliveries.newsMs) continue;
-      departure.heardBy = swarm.processes.filter(
-        (member) => deliveries.contactMs([host, member], 'lossless') > deliveries.newsMs + agoMs,
-      );
+      const hasHeard = (member: Host): boolean =>
+        deliveries.contactMs([host, member], 'lossless') > deliveries.newsMs + agoMs;
+      const { guards } = departure;
+      // A guard that has missed the departure passes its record on to those that have none.
+      departure.heardBy = (guards.every(hasHeard) ? swarm.processes : guards).filter(hasHeard);
     }
     const { robots } = swarm.members;
     for (const host of this.waits.keys()) if (!robots.includes(host)) this.waits.delete(host);
