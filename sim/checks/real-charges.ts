@@ -79,8 +79,9 @@ export class RealCharges implements Check {
     const boundMs = servedWithinMs(swarm, controllerDelayMs(swarm, servable));
     const hasLeftCharged = excuseCharged(swarm, servable);
     afterPauses(swarm, boundMs, () => {
+      if (uncharged !== this.uncharged) return;
       for (const host of uncharged) if (hasLeftCharged(host)) uncharged.delete(host);
-      if (uncharged !== this.uncharged || this.done) return;
+      if (this.done) return;
       const names = [...uncharged].map(({ name }) => name).join(', ');
       swarm.fail(
         'L6',

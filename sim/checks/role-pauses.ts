@@ -34,7 +34,10 @@ export function afterPauses(swarm: Swarm, boundMs: number, check: () => void): v
   let fromMs = startMs;
   let waited: readonly Host[] = [];
   const poll = (): void => {
-    const waiting = swarm.robots.filter((host) => isWaitingOut(swarm, host));
+    const waiting = swarm.robots.filter(isWaitingOut);
+    for (const host of waiting)
+      if (host.program?.seemsDocked && !waited.includes(host))
+        swarm.countException('charges-off-pad', host);
     const isPending = waiting.some((host) => waited.includes(host));
     waited = waiting;
     if (isPending && schedule.nowMs <= startMs + MAX_WAIT_MS) fromMs = schedule.nowMs;
@@ -45,15 +48,11 @@ export function afterPauses(swarm: Swarm, boundMs: number, check: () => void): v
 }
 
 /** The robot needs a pad but does not request one, or stays on a pad with a full battery. */
-function isWaitingOut(swarm: Swarm, host: Host): boolean {
+function isWaitingOut(host: Host): boolean {
   const { charging } = host;
   const percent = robotBodyOf(host)?.batteryPercent ?? null;
   const phase = host.role?.describe().phase;
   if (percent === null) return false;
-  if (phase === 'charging' && host.program?.seemsDocked) {
-    swarm.countException('charges-off-pad', host);
-    return true;
-  }
-  if (phase === 'charging') return percent > charging.chargeTo;
+  if (phase === 'charging') return percent > charging.chargeTo || !!host.program?.seemsDocked;
   return (phase === 'working' || phase === 'parked') && percent < charging.requestBelow;
 }
