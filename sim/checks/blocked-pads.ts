@@ -49,7 +49,6 @@ interface Watch {
   mayKeepPad: boolean;
   /** The body has not reported `away` since the start, so an earlier lease may still be live. */
   isAtPadSinceStart: boolean;
-  hasFault: boolean;
 }
 
 /** The approach deadline of docs/run/supervision.md, duplicated to catch changes. */
@@ -92,7 +91,6 @@ export class BlockedPads implements Check {
       isNamed: false,
       mayKeepPad: needsChargeOnPad(host) || !!host.disk.stored(this.swarm.crypto)?.notes?.charge,
       isAtPadSinceStart: true,
-      hasFault: host.role!.describe().phase === 'fault',
     });
   }
 
@@ -131,8 +129,7 @@ export class BlockedPads implements Check {
       watch.turnsWithoutDocking += 1;
     }
     if (event.event !== 'body') return;
-    if (watch.hasFault && watch.isAtPadSinceStart) watch.mayKeepPad ||= needsChargeOnPad(host);
-    watch.hasFault = event.phase === 'fault';
+    if (host.hasFault && watch.isAtPadSinceStart) watch.mayKeepPad ||= needsChargeOnPad(host);
     if (event.phase !== 'charging' || !watch.turn) return;
     if (watch.turnsWithoutDocking > 0 && watch.command === 'approach') {
       watch.trips += 1;

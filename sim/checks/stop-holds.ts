@@ -24,7 +24,6 @@ interface Knowledge {
   readsCriticalSinceMs: number | null;
   /** The process has seen a level, so null is no longer a gauge that has yet to start. */
   hasSeenLevel: boolean;
-  hasFault?: boolean;
 }
 
 /** A reading counts after the settle time by the robot's clock, which may be slow. */
@@ -65,8 +64,7 @@ export class StopHolds implements Check {
     const known = this.known.get(host);
     if (!known || event.event !== 'body') return;
     // A program's own fault explains a missing level, as one of the body does.
-    if (known.hasFault && known.unknownSinceMs !== null) known.unknownSinceMs = host.nowMs;
-    known.hasFault = event.phase === 'fault';
+    if (host.hasFault && known.unknownSinceMs !== null) known.unknownSinceMs = host.nowMs;
   }
 
   onDown(host: Host): void {

@@ -159,6 +159,8 @@ export class Host implements BodyOwner, SlotHost {
   thawedAtMs: number | null = null;
   /** This incarnation found its state file torn. */
   startedTorn = false;
+  /** The robot's last phase was `fault`. During a `body` event, that is the phase that ends. */
+  hasFault = false;
   /** Counts the starts of the process. */
   incarnation = 0;
   /** How often the disk was lost or possibly torn. */
@@ -399,7 +401,10 @@ export class Host implements BodyOwner, SlotHost {
           }) as never,
       },
       {
-        onEvent: (event) => environment.onEvent(this, event),
+        onEvent: (event) => {
+          environment.onEvent(this, event);
+          if (event.event === 'body') this.hasFault = event.phase === 'fault';
+        },
         onReply: (ticket, error) => {
           this.confirmations.get(ticket)?.(error);
           this.confirmations.delete(ticket);
