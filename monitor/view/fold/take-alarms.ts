@@ -136,9 +136,7 @@ function wordingOf(id: string, { code, reason, pad }: ReportedAlarm, stranding?:
   return { text, fix: alarmFix(code, id, pad) };
 }
 
-/** Earlier releases repeat a fault's text as an alarm, without a code. */
+/** A leader reports a left robot for each pad that the robots guard. */
 function isSame(one: ReportedAlarm, other: ReportedAlarm): boolean {
-  // A leader reports this for each pad that the robots guard.
-  if (one.code === LEFT_ON_PAD && one.pad !== other.pad) return false;
-  return one.code === other.code || (one.code === 'other-alarm' && one.reason === other.reason);
+  return one.code === other.code && (one.code !== LEFT_ON_PAD || one.pad === other.pad);
 }
