@@ -1,0 +1,292 @@
+# L7: only r2 records r3, and is away when r3 leaves. It returns just before r3 dies.
+
+seed: 8700426
+robots: 4
+visitors: 2
+pads: 1
+guard: robots
+padSensors: false
+padRelays: false
+minimalPrograms: true
+makesWay: true
+anonymous: false
+radio: lan
+timing: { beatMs: 300, idleFactor: 4, slotMs: 25, retryMs: 60, staggerMs: 0, leaseMs: 3000, stableMs: 3000, drift: 0.001, dockedLeaseMs: 18000 }
+zones: 1
+for: 8.345971696071874m
+speed: 60
+drift: 0.001
+charging: { requestBelow: 30, chargeTo: 90, criticalBelow: 10, topUpBelow: 50, offDock: cable }
+program: { sensors: [contacts, pad, lane] }
+padRates: [1]
+help: 3h
+fleet:
+  - { robot: r1, charging: { emptyAt: 0 }, battery: { chemistry: lead-acid, rest: 0.7, fullAt: 100, emptyAt: 0, gauge: noisy, step: 10, sensor: true, charger: steady, work: 197m, charge: 87m } }
+  - { robot: r2, charging: { emptyAt: 0 }, battery: { chemistry: lead-acid, rest: 0.5, fullAt: 100, emptyAt: 0, gauge: noisy, step: 10, sensor: true, charger: slowing, work: 188m, charge: 71m } }
+  - { robot: r3, charging: { emptyAt: 11 }, battery: { chemistry: lifepo4, rest: 0.6, fullAt: 100, emptyAt: 11, gauge: noisy, step: 25, sensor: false, charger: slowing, work: 310m, charge: 61m }, jobs: { work: 20m, idle: 10m, need: 77, report: true } }
+  - { robot: r4, charging: { emptyAt: 5 }, battery: { chemistry: lead-acid, rest: 0.2, fullAt: 100, emptyAt: 5, gauge: intermittent, step: 25, sensor: true, charger: slowing, work: 238m, charge: 55m }, jobs: { work: 20m, idle: 10m, need: 90, report: true } }
+queue: { maxOvertakes: 4 }
+faults: none
+script:
+  - { at: 919.7320729494095ms, update: r2, for: 3.546806670050137s }
+  - { at: 3.8481658559292553s, deafen: r1, for: 2.312540006493218s }
+  - { at: 16.37970224507153s, deafen: r3, for: 2.3894773783721024s }
+  - { at: 19.240400042012332s, charge-robot: r3 }
+  - { at: 28.56584441345185s, hold-robot: r2, for: 26.723601348674855s }
+  - { at: 28.56584441345185s, charge-robot: r2 }
+  - { at: 28.56584441345185s, charge-robot: r1 }
+  - { at: 28.86584441345185s, switch-off: r2, for: 15.015516419359482s }
+  - { at: 29.16584441345185s, carry: r2 }
+  - { at: 29.595064000412822s, deafen: r2, for: 1.1039435181207955s }
+  - { at: 39.67539763525129s, travel: r3, for: 15.801221494772472s }
+  - { at: 51.27051631808281s, mute: r4, for: 3.5789849046198645s }
+  - { at: 52.269695062190294s, crash: r1, for: 7.405248141568154s }
+  - { at: 52.269695062190294s, crash: r2, for: 7.405248141568154s }
+  - { at: 1.0766690866462887m, deafen: r4, for: 4.580234114667401s }
+  - { at: 75.96711607128381s, travel: r3, for: 4.977564768539741s }
+  - { at: 90.58869117200375s, travel: r4, for: 6.067001861776225s }
+  - { at: 91.42765820547939s, mute: r3, for: 3.2324998499499635s }
+  - { at: 1.8225741640478372m, deafen: r1, for: 4.447270281985401s }
+  - { at: 1.8450106721743942m, update: r1, for: 2.4293058186303824s }
+  - { at: 1.8913512903940863m, charge-robot: r4 }
+  - { at: 114.5797364550775s, stick: r3, both: true, for: 1.7600456401112023m }
+  - { at: 114.5797364550775s, partition: [r3], for: 16280.735971732065ms }
+  - { at: 114.5797364550775s, charge-robot: r1 }
+  - { at: 114.5797364550775s, charge-robot: r2 }
+  - { at: 1.9455431031311552m, charge-robot: r3 }
+  - { at: 121.71361451111734s, heal: all }
+  - { at: 121.71361451111734s, travel: r1 }
+  - { at: 126.00726627912373s, settle: all }
+  - { at: 133.0987156115938s, crash: r1, for: 6.359725674334913s }
+  - { at: 133.0987156115938s, crash: r2, for: 6.359725674334913s }
+  - { at: 133.0987156115938s, switch-off: r2, for: 18.112019086699s }
+  - { at: 133.0987156115938s, switch-off: r4, for: 8.07062718772795s }
+  - { at: 133.2487156115938s, carry: r4 }
+  - { at: 2.221286263199678m, new-program: r4 }
+  - { at: 134.0475239988882s, park-robot: r1, for: 6.430449539609254s }
+  - { at: 134.0475239988882s, park-robot: r2, for: 6.430449539609254s }
+  - { at: 134.0475239988882s, park-robot: r3, for: 6.430449539609254s }
+  - { at: 134.0475239988882s, park-robot: r4, for: 6.430449539609254s }
+  - { at: 2.2373209803099745m, travel: r3, for: 5.125704787555151s }
+  - { at: 2.2403729884617496m, repair: r2, how: remove, by: r1 }
+  - { at: 2.260204019972589m, deafen: r3, for: 2.8540694257244463s }
+  - { at: 2.273951562851202m, update: r4, for: 581.2248320435174ms }
+  - { at: 2.296034898366391m, charge-robot: r3 }
+  - { at: 2.344348926782841m, charge-robot: r4 }
+  - { at: 150.9107346982928s, switch-off: r1, for: 18.553697813046163s }
+  - { at: 150.9107346982928s, crash: r3, for: 18.553697813046163s }
+  - { at: 2.530296237731818m, repair: r1, how: remove, by: r2 }
+  - { at: 153.21278946409s, charge-robot: r3 }
+  - { at: 2.5712587576021906m, charge-robot: r2 }
+  - { at: 2.620358327018718m, charge-robot: r3 }
+  - { at: 2.6441021495052457m, read-only-disk: r4, for: 5.536727621406317s }
+  - { at: 2.6441021495052457m, charge-robot: r4 }
+  - { at: 2.676727621301931m, charge-robot: r3 }
+  - { at: 163.612288354272s, crash: r2, for: 2.7593158070230857s }
+  - { at: 2.75912454825469m, travel: r4, for: 12.142229077708908s }
+  - { at: 166.3725199547191s, crash: r2, for: 1.1672534904002678s }
+  - { at: 2.8044633420409326m, hold-pad: p1, for: 20.539674033224582s }
+  - { at: 2.8257574157772276m, deafen: r3, for: 4.920072247814387s }
+  - { at: 2.8411746162997247m, travel: r3, for: 14.63312497374136s }
+  - { at: 2.842919531518128m, charge-robot: r2 }
+  - { at: 171.8683264656458s, mute: r3, for: 5.12017944927793s }
+  - { at: 2.867538508145294m, update: r1, for: 460.72162503842264ms }
+  - { at: 2.943291064131384m, charge-robot: r3 }
+  - { at: 176.6364563457016s, update: r4, for: 4.844199771853164s }
+  - { at: 177.7661228518281s, crash: r2, for: 1.4705144598148763s }
+  - { at: 2.968166429020154m, park-robot: r2, for: 6.434091995167547s }
+  - { at: 2.977534777345912m, switch-off: r2, for: 15.642376521555708s }
+  - { at: 2.980034777345912m, carry: r2 }
+  - { at: 2.984229343642946m, charge-robot: r1 }
+  - { at: 2.9928682074343476m, crash: r2, for: 5.8806397337699305s }
+  - { at: 2.9968339253162655m, travel: r4, for: 17.188255989993923s }
+  - { at: 3.0155555372332845m, update: r4, for: 2.9535218078177423s }
+  - { at: 3.047595090467638m, deafen: r2, for: 428.6476610926911ms }
+  - { at: 3.056411610139379m, park-robot: r1, for: 8.178212197381072s }
+  - { at: 3.056411610139379m, park-robot: r2, for: 8.178212197381072s }
+  - { at: 3.056411610139379m, park-robot: r3, for: 8.178212197381072s }
+  - { at: 3.056411610139379m, park-robot: r4, for: 8.178212197381072s }
+  - { at: 183.7542392736068s, hold-pad: p1, for: 16.519805701449513s }
+  - { at: 3.0647820990452814m, crash: r4, for: 2.8993669990422206s }
+  - { at: 3.0923630935632778m, park-robot: r1, for: 8.193975196080283s }
+  - { at: 3.0923630935632778m, park-robot: r2, for: 8.193975196080283s }
+  - { at: 3.0923630935632778m, park-robot: r3, for: 8.193975196080283s }
+  - { at: 3.0923630935632778m, park-robot: r4, for: 8.193975196080283s }
+  - { at: 3.0931000899993037m, charge-robot: r3 }
+  - { at: 3.10725364258086m, park-robot: r1, for: 18.106452000397258s }
+  - { at: 186.811590831331s, read-only-disk: r4, for: 6.468497032951563s }
+  - { at: 186.811590831331s, charge-robot: r4 }
+  - { at: 3.114134639528425m, crash: r2, for: 1.5851449579233303s }
+  - { at: 187.4540638159029s, release-robot: r1 }
+  - { at: 3.1245633784508877m, update: r2, for: 6.002173952525482s }
+  - { at: 3.1404395652589545m, release-pad: p1, moved: r1 }
+  - { at: 3.1460952390514625m, crash: r2, for: 3.022670008102432s }
+  - { at: 3.1731126655603292m, charge-robot: r2 }
+  - { at: 3.1927253319672078m, crash: r1, for: 2.8866007831846363s }
+  - { at: 3.2189660841308845m, crash: r2, for: 1.5201111582107842s }
+  - { at: 193.2945268401969s, update: r4, for: 1.9874222163227386s }
+  - { at: 3.2277460710549106m, charge-robot: r4 }
+  - { at: 3.2381186950996828m, update: r3, for: 592.5362289184704ms }
+  - { at: 3.2390048368030695m, switch-off: r1, for: 5.289559011766687s }
+  - { at: 3.2415048368030694m, carry: r1 }
+  - { at: 3.244820210818822m, stick: r4, both: true, for: 6.578638218366541s }
+  - { at: 3.244820210818822m, hold-pad: p1, for: 6.278638218366541s }
+  - { at: 195.0288648041431s, mute: r1, for: 1.7837999347737057s }
+  - { at: 195.2821129295968s, crash: r4, for: 599.3103440534325ms }
+  - { at: 3.264712105890115m, hold-robot: r1, for: 95.25992702562363s }
+  - { at: 3.269712105890115m, switch-off: r1, for: 89.06354949541856s }
+  - { at: 3.273404924535037m, mute: r4, for: 2390.73138856329ms }
+  - { at: 3.274712105890115m, carry: r1 }
+  - { at: 3.289035480672804m, charge-robot: r3 }
+  - { at: 3.2970072657370473m, carry: r1 }
+  - { at: 3.2970072657370473m, release-pad: p1, moved: r1 }
+  - { at: 198.8883490004344s, charge-robot: r4 }
+  - { at: 3.3494641811249313m, switch-off: r4, for: 9.42924862592481s }
+  - { at: 3.3575757206153747m, carry: r2 }
+  - { at: 3.3708990857575554m, park-robot: r2, for: 8.410675582941622s }
+  - { at: 3.387395327161842m, charge-robot: r2 }
+  - { at: 3.398364850100285m, switch-off: r2, for: 12.43148590628989s }
+  - { at: 3.400864850100285m, carry: r2 }
+  - { at: 206.5970202377066s, charge-robot: r2 }
+  - { at: 3.451763402992394m, travel: r3, for: 13.295446272008121s }
+  - { at: 3.471276851731818m, crash: r2, for: 3.756767725548707s }
+  - { at: 209.8396073238272s, update: r2, for: 5.068813899310771s }
+  - { at: 3.5033392564071497m, charge-robot: r1 }
+  - { at: 3.5066305609790143m, crash: r4, for: 1.851294772844296s }
+  - { at: 3.533490102745127m, update: r2, for: 3.493263067456428s }
+  - { at: 225.2403015895966s, charge-robot: r2 }
+  - { at: 225.2403015895966s, charge-robot: r4 }
+  - { at: 3.754060865337101m, stick: r4, both: true, for: 14.266437281505205s }
+  - { at: 3.754060865337101m, partition: [r4], for: 5.152299215900712s }
+  - { at: 3.754060865337101m, charge-robot: r2 }
+  - { at: 3.754060865337101m, charge-robot: r4 }
+  - { at: 3.75407500656859m, switch-off: r4, for: 6.119823340093717s }
+  - { at: 3.75407500656859m, charge-robot: r2 }
+  - { at: 3.75407500656859m, charge-robot: r4 }
+  - { at: 3.7540766359770554m, hold-pad: p1, for: 20.113301690923983s }
+  - { at: 3.7540766359770554m, charge-robot: r1 }
+  - { at: 3.7540766359770554m, charge-robot: r2 }
+  - { at: 3.7541838917370245m, partition: [r4], for: 9.916251989989542s }
+  - { at: 3.7541838917370245m, charge-robot: r2 }
+  - { at: 3.7541838917370245m, charge-robot: r1 }
+  - { at: 3.7541908696810715m, switch-off: r4, for: 64.1748745989753s }
+  - { at: 3.7541908696810715m, charge-robot: r1 }
+  - { at: 3.7541908696810715m, charge-robot: r2 }
+  - { at: 225.2546891902797s, partition: [r4], for: 875.812362949364ms }
+  - { at: 225.2546891902797s, charge-robot: r4 }
+  - { at: 225.2546891902797s, charge-robot: r3 }
+  - { at: 3.7543900649056012m, hold-pad: p1, for: 95.58194834403693s }
+  - { at: 3.7543900649056012m, charge-robot: r4 }
+  - { at: 3.7543900649056012m, charge-robot: r3 }
+  - { at: 225.2821207294464s, partition: [r4], for: 4.269472727226093s }
+  - { at: 225.2821207294464s, charge-robot: r1 }
+  - { at: 225.2821207294464s, charge-robot: r3 }
+  - { at: 3.7565050264932767m, carry: r4 }
+  - { at: 3.75657500656859m, carry: r4 }
+  - { at: 3.756682380048345m, partition: [r4], for: 4.310873701702803s }
+  - { at: 3.756682380048345m, charge-robot: r3 }
+  - { at: 3.756682380048345m, charge-robot: r2 }
+  - { at: 3.7566908696810715m, carry: r4 }
+  - { at: 225.4242046871531s, partition: [r4], for: 49.8744007867761s }
+  - { at: 225.4242046871531s, charge-robot: r1 }
+  - { at: 225.4242046871531s, charge-robot: r2 }
+  - { at: 3.7573679269658653m, partition: [r4], for: 15.779027707967908s }
+  - { at: 3.7573679269658653m, charge-robot: r3 }
+  - { at: 3.7573679269658653m, charge-robot: r4 }
+  - { at: 3.8191124315637475m, plug-in: r2, for: 12.48343072582502s }
+  - { at: 3.8506967291181597m, park-robot: r2, for: 43.45958444920834s }
+  - { at: 3.8827046300435906m, plug-in: r2, for: 8.93702703807503s }
+  - { at: 3.910442169549099m, travel: r3, for: 9.372567466157488s }
+  - { at: 235.1578826364223s, mute: r1, for: 2.989494744180701s }
+  - { at: 3.981793253231949m, deafen: r3, for: 2.193586212946102s }
+  - { at: 240.43579272853677s, park-robot: r2, for: 6.012710802000948s }
+  - { at: 240.4469961208301s, crash: r2, for: 2.7510955277793108s }
+  - { at: 4.02104279341378m, travel: r4, for: 8.829443648108281s }
+  - { at: 241.63732300794217s, release-robot: r2 }
+  - { at: 241.791126741739s, update: r2, for: 720.1757193426602ms }
+  - { at: 4.049500246283133m, hold-pad: p1, for: 121.8384436524706s }
+  - { at: 4.066656566118973m, crash: r3, for: 435.66670239949605ms }
+  - { at: 244.7658888934646s, read-only-disk: r2, for: 7.937245889985934s }
+  - { at: 244.7658888934646s, charge-robot: r2 }
+  - { at: 4.089298330825788m, switch-off: r4, for: 8.682744629285299s }
+  - { at: 4.138066338890154m, charge-robot: r2 }
+  - { at: 249.011784873344s, jam: r4, for: 1.9672277798736468m }
+  - { at: 249.011784873344s, charge-robot: r4 }
+  - { at: 4.169969754438692m, update: r4, for: 9.215971773955971s }
+  - { at: 251.124371068622s, hold-pad: p1, for: 78.09596470510587s }
+  - { at: 251.737819027924s, carry: r4 }
+  - { at: 251.7663620350184s, charge-robot: r3 }
+  - { at: 4.235398402125575m, plug-in: r2, for: 5.099911763961427s }
+  - { at: 254.2284629713744s, hold-robot: r2, for: 18.652959598600866s }
+  - { at: 254.52846297137438s, switch-off: r2, for: 16.515816096193156s }
+  - { at: 4.247141049522907m, carry: r2 }
+  - { at: 4.258686182528812m, release-pad: p1, moved: r2 }
+  - { at: 256.33983960452025s, charge-robot: r3 }
+  - { at: 4.273929433797797m, carry: r2, pad: p1 }
+  - { at: 4.274358988327857m, switch-off: r2, for: 58.65091018085368s }
+  - { at: 4.274358988327857m, charge-robot: r2 }
+  - { at: 4.274358988327857m, charge-robot: r4 }
+  - { at: 256611.53929967142ms, carry: r2 }
+  - { at: 260.2715471978765s, switch-off: r3, for: 1.884490517670056m }
+  - { at: 4.340359119964608m, carry: r3 }
+  - { at: 4.35320354519994m, charge-robot: r2 }
+  - { at: 4.366776804464947m, plug-in: r1, for: 2.084430238219211m }
+  - { at: 262.947258973429s, crash: r2, for: 1.6324525034520776s }
+  - { at: 4.396037021349029m, deafen: r1, for: 4.716981695699506s }
+  - { at: 4.396122455611669m, jam: r3, for: 13.39721067068167s }
+  - { at: 4.396122455611669m, charge-robot: r3 }
+  - { at: 4.398908265887682m, carry: r3 }
+  - { at: 4.405402393997492m, update: r3, for: 2.3201889176736588s }
+  - { at: 4.411118935027237m, read-only-disk: r4, for: 5.791097397869453s }
+  - { at: 4.411118935027237m, charge-robot: r4 }
+  - { at: 264.9256418921985s, read-only-disk: r1, for: 6.667623686790466s }
+  - { at: 264.9256418921985s, charge-robot: r1 }
+  - { at: 4.419488906276334m, charge-robot: r4 }
+  - { at: 4.42571379455699m, park-robot: r3, for: 7.932486380124464s }
+  - { at: 4.445867136231469m, travel: r4, for: 12.837217455846258s }
+  - { at: 4.455656308562805m, update: r1, for: 1.8138567449680219m }
+  - { at: 4.466600053143532m, update: r1, for: 2.9145989416516387s }
+  - { at: 4.482230377849968m, update: r3, for: 560.1259578717873ms }
+  - { at: 4.51060052285421m, update: r4, for: 4.711331749975216s }
+  - { at: 4.515176873161865m, crash: r1, for: 2.4386542782874314s, torn: true }
+  - { at: 4.535306670068919m, carry: r4 }
+  - { at: 272.1298718514759s, mute: r2, for: 917.2438246943057ms }
+  - { at: 4.537457089670778m, update: r2, for: 5.366071706078946s }
+  - { at: 4.552953906376691m, crash: r2, for: 5.44918724221643s }
+  - { at: 4.562683879658191m, charge-robot: r4 }
+  - { at: 273.880927438708s, charge-robot: r4 }
+  - { at: 4.627182266579475m, park-robot: r1, for: 44.235731548280455s }
+  - { at: 4.627182266579475m, park-robot: r2, for: 44.235731548280455s }
+  - { at: 4.627182266579475m, park-robot: r3, for: 44.235731548280455s }
+  - { at: 4.627182266579475m, park-robot: r4, for: 44.235731548280455s }
+  - { at: 4.657762847059639m, hold-robot: r4, for: 2.4237464493350127m }
+  - { at: 4.662762847059639m, switch-off: r4, for: 53.63673380750697s }
+  - { at: 4.667762847059639m, carry: r4 }
+  - { at: 4.685120749313695m, hold-pad: p1, for: 5.5501422748435285s }
+  - { at: 4.68876063372901m, travel: r4, for: 9.384176989551634s }
+  - { at: 282.0035993193975s, park-robot: r3, for: 14.071141452342271s }
+  - { at: 4.706779274222597m, travel: r3, for: 86.57614143390674s }
+  - { at: 4.762620999322971m, switch-off: r4, for: 8.27283105517272s }
+  - { at: 4.788374715594498m, switch-off: r4, for: 4.569435204938054s }
+  - { at: 4.790874715594497m, carry: r4 }
+  - { at: 4.812426502907959m, park-robot: r1, for: 21.760397627949715s }
+  - { at: 4.8215234139860454m, plug-in: r4, for: 10.576831908384339s }
+  - { at: 4.839284199771937m, charge-robot: r3 }
+  - { at: 4.843968073044671m, travel: r1, for: 5.838945851125755s }
+  - { at: 4.855176572000297m, jam: r1, for: 4.786762530147098s }
+  - { at: 4.855176572000297m, charge-robot: r1 }
+  - { at: 4.87433705364936m, update: r1, for: 15.120043078623713s }
+  - { at: 293.7958286089171s, mute: r2, for: 3.4975636838749047s }
+  - { at: 4.915036007387874m, jam: r3, for: 8.657279353169724s }
+  - { at: 4.915036007387874m, charge-robot: r3 }
+  - { at: 4.922074016069527m, update: r2, for: 4.243083959631622s }
+  - { at: 4.941293839464662m, crash: r1, for: 311.34276897925884ms }
+  - { at: 4.957715166098206m, charge-robot: r1 }
+  - { at: 4.959964882593137m, update: r1, for: 4.572697507403791s }
+  - { at: 4.963671062482056m, crash: r2, for: 6.891934410645627s }
+  - { at: 4.995813362815146m, update: r4, for: 2.9147603465244174s }
+  - { at: 5.001355328132864m, heal: all }
+  - { at: 5.001355328132864m, reconcile: r2 }
+  - { at: 5.296355328132864m, heal: all }
+  - { at: 5.296355328132864m, travel: r2 }
+  - { at: 5.445124216255732m, settle: all }
