@@ -12,7 +12,6 @@ import {
   RECONNECT_BEATS,
   type Timing,
 } from '../../src/protocol/index.ts';
-import { midpointOf } from '../../src/roles/charging/index.ts';
 import type { BodyReport } from '../../src/roles/index.ts';
 import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -87,10 +86,6 @@ export class Resumption implements Check {
     for (const host of this.servable) if (isBusy(host)) this.deferring.add(host);
     schedule.after(boundMs, () => {
       if (this.sinceMs !== sinceMs) return;
-      if (this.swarm.robots.some(staysOnUnknownPad)) {
-        this.swarm.countException('charges-without-lease');
-        return this.await();
-      }
       const idle = this.servable.filter((host) => !this.deferring.has(host));
       if (!idle.every((host) => this.mayBeFull(host)))
         return this.swarm.fail(
@@ -109,13 +104,6 @@ export class Resumption implements Check {
   interrupt(): void {
     this.sinceMs = null;
   }
-}
-
-/** A robot that cannot dock keeps the charge that it was given, although it cannot name its pad. */
-function staysOnUnknownPad({ role, body, charging }: Host): boolean {
-  const { alarms = [], battery } = role?.describe() ?? {};
-  const isLow = Number(battery) <= midpointOf(charging);
-  return body?.onPad != null && isLow && alarms.some(({ code }) => code === 'docked-out-of-turn');
 }
 
 /** Extra intervals that false suspicions can add to a timeout (src/protocol/detector.ts). */
