@@ -19,21 +19,6 @@ import {
 import { changeOf, repairOf } from './roster-changes.ts';
 import { AT, type SwarmModel } from './swarm-model.ts';
 
-/** One transition out of a state. */
-export interface Choice {
-  readonly action: number;
-  readonly next: Int32Array;
-}
-
-/** All transitions out of a state, in the model's order. */
-export function choicesIn(model: SwarmModel, state: Int32Array): Choice[] {
-  const choices: Choice[] = [];
-  model.successors(state, (action, next, length) => {
-    choices.push({ action, next: next.slice(0, length) });
-  });
-  return choices;
-}
-
 /** The state to which a choice leads, or null when it is not possible here. */
 export function stepBy(model: SwarmModel, state: Int32Array, action: number): Int32Array | null {
   let found: Int32Array | null = null;

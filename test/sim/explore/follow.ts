@@ -1,10 +1,11 @@
 /** Follows one path through a standard search, to show that the model reaches a situation. */
 import { expect } from 'vitest';
-import { choicesIn, labelOf } from '../../../sim/explore/explain.ts';
+import { labelOf } from '../../../sim/explore/explain.ts';
 import { ROUNDS, type Round } from '../../../sim/explore/rounds.ts';
 import type { Position } from '../../../sim/explore/sides.ts';
 import { AT } from '../../../sim/explore/swarm-model.ts';
 import { warmedUpModel } from '../../../sim/explore/warm-up.ts';
+import { choicesIn } from './choices.ts';
 
 export const WAIT = 'wait for over a docked lease';
 export const wants = (robot: number): string => `requests the pad ${robot}`;

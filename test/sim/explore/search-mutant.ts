@@ -39,7 +39,8 @@ if (!hasRecord) register(mutantNamed('left-robot-ignored'));
 const { nextFraction } = await import('../../../src/protocol/index.ts');
 const { ROUNDS } = await import('../../../sim/explore/rounds.ts');
 const { search } = await import('../../../sim/explore/search.ts');
-const { choicesIn, labelOf, stepBy } = await import('../../../sim/explore/explain.ts');
+const { choicesIn } = await import('./choices.ts');
+const { labelOf, stepBy } = await import('../../../sim/explore/explain.ts');
 const { shrinkWalk, walkUntilViolation } = await import('./walk.ts');
 const { warmedUpModel } = await import('../../../sim/explore/warm-up.ts');
 

@@ -1,13 +1,14 @@
 /** The model of the real core: small bounds, searched to their end, with counts that stay the same. */
 import { expect, test } from 'vitest';
 import { DEFAULT_BOUNDS } from '../../../sim/explore/bounds.ts';
-import { choicesIn, explain, labelOf } from '../../../sim/explore/explain.ts';
+import { explain, labelOf } from '../../../sim/explore/explain.ts';
 import { searchRound } from '../../../sim/explore/explore.ts';
 import { ROUNDS, type Round } from '../../../sim/explore/rounds.ts';
 import { type Model, search } from '../../../sim/explore/search.ts';
 import type { SwarmModel } from '../../../sim/explore/swarm-model.ts';
 import { warmedUpModel } from '../../../sim/explore/warm-up.ts';
 import { nextFraction } from '../../../src/protocol/index.ts';
+import { choicesIn } from './choices.ts';
 
 const LIMITS = { maxStates: 1_000_000 };
 

@@ -4,8 +4,9 @@
  */
 import { ddmin } from '../../../sim/campaign/ddmin.ts';
 import { kindOf } from '../../../sim/explore/actions.ts';
-import { type Choice, choicesIn, labelOf } from '../../../sim/explore/explain.ts';
+import { labelOf } from '../../../sim/explore/explain.ts';
 import type { SwarmModel } from '../../../sim/explore/swarm-model.ts';
+import { type Choice, choicesIn } from './choices.ts';
 
 /** One step of a walk: the action, and a label that identifies it in another walk. */
 export interface WalkStep {
