@@ -22,9 +22,7 @@ export function routeOf(hash: string): Route {
   const [first = '', ...rest] = path.split('/');
   if (first === 'alarm')
     return { name: 'swarm', rest: null, query: '', alarm: decoded(rest.join('/')) ?? '' };
-  // Earlier releases showed events on the timeline, and their links to an event have a `window`.
-  const wanted = /^timeline\?(?:.*&)?window=/.test(text) ? 'events' : first;
-  const name = ROUTES.find((route) => route === wanted) ?? 'swarm';
+  const name = ROUTES.find((route) => route === first) ?? 'swarm';
   return { name, rest: decoded(rest.join('/')), query: query.join('?') };
 }
 

@@ -23,7 +23,6 @@ import {
 import { downSinceMs, wasHeard } from './presence.ts';
 import { lastOccupantOf } from './stays.ts';
 import { alarmOf, deadPadOf, faultOrAlarmIds } from './take-alarms.ts';
-import { obstacleOf } from './waiting.ts';
 
 export interface Obstacle {
   /** The alarms that may report it. */
@@ -148,9 +147,6 @@ export class ZoneAnalysis {
     const isGuarded = (pad: PadFacts): boolean => [pad, ...wayTo(pad)].some(isPassive);
     const pad = this.context.registry.pads.get(awaited(member) ?? '');
     if (pad && isGuarded(pad)) return true;
-    // Controllers before 0.3.0 start no turn themselves, and robots then report no reason to wait.
-    const isUnexplained = pad?.software?.version === null && obstacleOf(member, pad) === null;
-    if (isUnexplained && this.context.isRaised(alarmId('queue-stalled', pad))) return true;
     const pads = this.padsOf(member);
     return pads.some(isGuarded) && pads.every((one) => isGuarded(one) || this.obstacleAt(one));
   }

@@ -474,7 +474,7 @@ describe('the protocol timeline', () => {
           ? emptyTimeline(url)
           : undefined;
     const page = await openMonitor(swarmOf(2), { history });
-    await page.goTo(`#timeline?at=${NOW_MS}&window=50000`);
+    await page.goTo(`#events?at=${NOW_MS}&window=50000`);
     expect(page.text('.v-many')).toMatchInlineSnapshot(
       `"Too many frames to draw individually. Blue bars count sent frames and red bars count lost frames. Zoom in for details."`,
     );
