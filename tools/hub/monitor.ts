@@ -76,16 +76,10 @@ export async function bridgeStatus(shell: BoardShell): Promise<string | null> {
     if (view === null) return 'the monitor is not running';
     const bridge = valueAt(view, ['hub', 'bridge']) as BridgeStatus | undefined;
     if (bridge?.up) return BRIDGE_CONNECTED;
-    const status = bridge ? bridge.reason : await statusOf060(shell);
-    if (status) return plainLines(status);
+    if (bridge?.reason) return plainLines(bridge.reason);
     await sleep(1000);
   }
   return 'the other broker has not answered yet';
-}
-
-/** The monitor of release 0.6.0 writes it to a file. */
-async function statusOf060(shell: BoardShell): Promise<string> {
-  return (await runAsRoot(shell, 'cat "$ROOST_ROOT/var/lib/roost/bridge.status"')).stdout.trim();
 }
 
 /** The last link has an IP address if the board has one. */
