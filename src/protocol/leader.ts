@@ -377,6 +377,7 @@ export class Leader {
     this.end();
     for (const pad of this.pads) {
       const reported = pads[pad.index];
+      pad.view.forgetOldEntry();
       if (reported) pad.handleBeat(from, reported.fence, reported.holder);
     }
   }

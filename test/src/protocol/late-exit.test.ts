@@ -1,7 +1,7 @@
 /** An EXIT that comes late is about the entry that it names, not about what was asked since. */
 import { expect, test } from 'vitest';
 import type { Message } from '../../../src/protocol/message.ts';
-import { Actor, fence } from './stage.ts';
+import { Actor, fence, LAN } from './stage.ts';
 
 const EXIT: Message = { kind: 'exit', pad: 0, fence: fence(5, 11) };
 const request = (n: number): Message => ({ kind: 'request', pad: 0, epoch: 5, n, urgency: 0 });
@@ -27,4 +27,16 @@ test.each([
   r2.outputs = [];
   r2.hear(2, PASS).hear(0, request(2));
   expect(r2.messages('token')).toMatchObject([{ to: 0, fence: fence(5, 15) }]);
+});
+
+test('a follower sees the pad as free again, although an ADMIT has arrived after its EXIT', () => {
+  const entry = { pad: 0, fence: fence(5, 11), attempt: 1 };
+  const r2 = Actor.ready(1).hear(0, { kind: 'enter', ...entry, released: null });
+  r2.hear(0, EXIT).hear(3, { kind: 'admit', ...entry, robot: 0, leaseMs: LAN.leaseMs });
+  expect(r2.pad().view.served).toBe(0);
+  for (let ms = 0; ms <= LAN.leaseMs; ms += LAN.beatMs) {
+    r2.wait(LAN.beatMs);
+    r2.hear(2, { kind: 'beat', epoch: 5, idle: false, pads: [{ fence: entry.fence, holder: 0 }] });
+  }
+  expect(r2.pad().view.served).toBeNull();
 });
