@@ -49,8 +49,8 @@ test('a passive pad that the robots guard violates no guarantee', () => {
     {
       "complete": true,
       "depth": 8,
-      "states": 150284,
-      "transitions": 316315,
+      "states": 151884,
+      "transitions": 311794,
       "violations": [],
     }
   `);
@@ -83,8 +83,8 @@ test('a release of the pad at any moment violates no guarantee', () => {
     {
       "complete": true,
       "depth": 13,
-      "states": 422508,
-      "transitions": 992038,
+      "states": 460611,
+      "transitions": 1055883,
       "violations": [],
     }
   `);
@@ -98,8 +98,8 @@ test('a release of the pad at any moment violates no guarantee', () => {
     {
       "complete": true,
       "depth": 12,
-      "states": 202666,
-      "transitions": 597860,
+      "states": 202898,
+      "transitions": 598004,
       "violations": [],
     }
   `);
@@ -110,8 +110,8 @@ test('all faults together violate no guarantee', () => {
     {
       "complete": true,
       "depth": 5,
-      "states": 32283,
-      "transitions": 48152,
+      "states": 32330,
+      "transitions": 48188,
       "violations": [],
     }
   `);
@@ -185,9 +185,12 @@ test('the model offers only the actions that its bounds allow', () => {
   const all = new Set<string>();
   const model = warmedUpModel(DEFAULT_BOUNDS);
   // A random walk rarely gets a robot onto the pad.
-  const { state } = admitRobot(model);
-  for (const { action } of choicesIn(model, state))
-    all.add(labelOf(model, state, action).split(' ')[0]!);
+  let { state } = admitRobot(model);
+  for (const wanted of ['crashes 0', 'restarts 0', 'has left']) {
+    const labels = choicesIn(model, state).map(({ action }) => labelOf(model, state, action));
+    for (const label of labels) all.add(label.split(' ')[0]!);
+    state = choicesIn(model, state)[labels.findIndex((label) => label.startsWith(wanted))]!.next;
+  }
   wander(model, (_, labels) => {
     for (const label of labels) all.add(label.split(' ')[0]!);
   });
