@@ -45,7 +45,14 @@ const CASES: Record<string, Case> = {
     [...STUCK, '36s, deafen: p1, to: r1', '37s, charge-robot: r2', '2m, switch-off: r1'],
   ],
   'guess-blocks-every-pad': [
-    [SETS_OUT, '80s, hold-robot: r1', '90s, switch-off: r1, for: 4m', '100s, carry: r1'],
+    [
+      SETS_OUT,
+      '80s, hold-robot: r1',
+      '81s, ignore-alarms: all',
+      '90s, switch-off: r1, for: 4m',
+      '100s, carry: r1',
+    ],
+    { pads: 2 },
   ],
   'guess-clears-the-record': [['19s, full-disk: r1, for: 72s', ...FORGETS]],
   'lane-released-by-restart': [FORGETS],

@@ -80,3 +80,14 @@ test.each(['is empty', 'is on hold', 'has a fault', 'is in use'])(
     expect(yard.swarm.givesCharge(0)).toBe(what === 'is in use');
   },
 );
+
+test('a pad without a sensor admits no robot during a wake, although all of them are running', () => {
+  const { run, host, logged } = open({ seed: 16, robots: 3, sensorless: true });
+  host('p1').command('charge');
+  run(2 * MINUTE_MS);
+  host('r2').command('charge');
+  run(7 * MINUTE_MS);
+  expect(logged('admit')).toEqual([]);
+  run(3 * MINUTE_MS);
+  expect(logged('admit')).toHaveLength(1);
+});

@@ -89,6 +89,7 @@ export const ADMISSION: readonly Mutant[] = [
     find: 'withoutController: majority,',
     replace: 'withoutController: () => 1,',
     hunt: within(10, { ...PASSIVE, ...only('ambush', 'partition'), speed: 300 }),
+    knownSeed: 4,
   },
   {
     name: 'anybody-ends-a-lease',
@@ -142,6 +143,7 @@ export const ADMISSION: readonly Mutant[] = [
     find: '      if (!message.offPad) break;\n',
     replace: '',
     hunt: within(10, { ...only('crash'), speed: 300, forMs: 120_000 }),
+    knownSeed: 10,
   },
   {
     name: 'stale-refusal-gives-up',
@@ -151,6 +153,7 @@ export const ADMISSION: readonly Mutant[] = [
     find: "if (reason !== 'stale') entry.noteRefusal",
     replace: "if (reason !== 'stale' || !entry.isWithdrawn) entry.noteRefusal",
     hunt: within(20, { ...only('crash', 'restart-storm'), ...HARDY }),
+    knownSeed: 3,
   },
   {
     name: 'refusal-is-final',
@@ -181,7 +184,7 @@ export const ADMISSION: readonly Mutant[] = [
     find: 'if (this.isRevoked(fence)) return RELEASED;\n    // A newer',
     replace: 'if (this.isRevoked(fence)) return null;\n    // A newer',
     hunt: within(20, { ...only('release-pad', 'one-way', 'loss'), speed: 300 }),
-    knownSeed: 6,
+    knownSeed: 19,
   },
   {
     name: 'waits-for-a-silent-pad',

@@ -19,11 +19,8 @@ export const BODY: readonly Mutant[] = [
     file: 'src/roles/robot/robot-state-machine.ts',
     find: "this.onLeaseEnding(notice.revoked ? 'released' : 'not-renewed');",
     replace: 'return;',
-    hunt: {
-      ...within(20, { ...PASSIVE, ...SLOW_BODIES, ...only('ambush', 'partition') }),
-      shortLeases: true,
-    },
-    knownSeed: 7,
+    hunt: null,
+    test: ['test/src/roles/robot.test.ts', 'makes the robot leave early enough'],
   },
   {
     name: 'frozen-time-forgiven',
@@ -38,7 +35,7 @@ export const BODY: readonly Mutant[] = [
       '    for (const key of frozen ? context.timers.due(context.now) : [])\n' +
       '      context.timers.set(key, context.now + 2 * context.timing.beatMs);\n' +
       '    this.fireTimers();\n',
-    hunt: within(20, { ...PASSIVE, ...only('freeze'), speed: 300 }),
-    knownSeed: 4,
+    hunt: null,
+    test: ['test/src/protocol/entry.test.ts', 'if a frozen process resumes late'],
   },
 ];

@@ -83,7 +83,7 @@ export const DOCKED: readonly Mutant[] = [
     find: '    if (isDocked) return null;\n',
     replace: '',
     hunt: null,
-    test: ['test/yard/minority.test.ts', 'a majority out of range'],
+    test: ['test/src/protocol/docked.test.ts', 'is renewed under a newer token'],
   },
   {
     name: 'late-attempt-shortens-the-lease',

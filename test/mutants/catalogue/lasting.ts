@@ -36,7 +36,6 @@ export const LASTING: readonly Mutant[] = [
     file: 'src/protocol/election.ts',
     find: "const dueMs = context.timers.get('leader');",
     replace: 'const dueMs = undefined as number | undefined;',
-    knownSeed: 26,
     hunt: within(40, {
       ...lasting(
         ...deaf('r1 r5', 'r1 r2', 'r6 r1', 'r3 r2', 'r6 r3', 'r5 r2', 'r2 r5', 'r5 r6', 'r6 r5'),
@@ -47,6 +46,7 @@ export const LASTING: readonly Mutant[] = [
       forMs: 600_000,
       charging: { requestBelow: 35, chargeTo: 90, criticalBelow: 10 },
     }),
+    knownSeed: 29,
   },
   {
     name: 'silent-pad-preferred',
@@ -73,7 +73,7 @@ export const LASTING: readonly Mutant[] = [
       speed: 30,
       forMs: 1_800_000,
     }),
-    knownSeed: 4,
+    knownSeed: 10,
   },
   {
     name: 'pad-out-of-reach-left-alone',
@@ -103,13 +103,7 @@ export const LASTING: readonly Mutant[] = [
     file: 'src/protocol/view.ts',
     find: 'this.silence = { ...this.silence, waitedMs };',
     replace: 'this.silence = { ...this.silence, waitedMs: 0 * waitedMs };',
-    hunt: within(3, {
-      ...lasting({ do: 'hold-pad', atMs: 4000, pad: 'p1', forMs: null }, ...deaf('r8 r7', 'r7 p1')),
-      robots: 8,
-      pads: 2,
-      speed: 300,
-      forMs: 240_000,
-      charging: { requestBelow: 35, chargeTo: 90, criticalBelow: 10 },
-    }),
+    hunt: null,
+    test: ['test/src/protocol/entry.test.ts', 'newer tokens cut short'],
   },
 ];

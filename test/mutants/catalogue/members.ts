@@ -52,7 +52,7 @@ export const MEMBERS: readonly Mutant[] = [
     find: 'from !== context.self && !membership.isUpToDate(message.roster)',
     replace: 'from < 0',
     hunt: within(150, CHANGING),
-    knownSeed: 29,
+    knownSeed: 4,
   },
   {
     name: 'stale-majority-admits',

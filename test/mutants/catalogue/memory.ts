@@ -19,7 +19,7 @@ export const MEMORY: readonly Mutant[] = [
     find: 'if (!again) context.persist({ epoch, votedFor: from });',
     replace: 'if (!again) context.durable = { ...durable, epoch, votedFor: from };',
     hunt: within(20, only('crash', 'restart-storm', 'partition')),
-    knownSeed: 3,
+    knownSeed: 4,
   },
   {
     name: 'claim-not-kept',
@@ -29,7 +29,7 @@ export const MEMORY: readonly Mutant[] = [
     find: '    context.persist({ epoch, votedFor: context.self });\n',
     replace: '    context.durable = { ...context.durable, epoch, votedFor: context.self };\n',
     hunt: within(20, only('crash', 'restart-storm', 'partition')),
-    knownSeed: 2,
+    knownSeed: 6,
   },
   {
     name: 'frames-before-the-disk',
@@ -39,7 +39,7 @@ export const MEMORY: readonly Mutant[] = [
     find: 'output.durable ? this.outbox.newestSave : 0',
     replace: '0 * this.outbox.newestSave',
     hunt: within(40, only('power-loss', 'partition')),
-    knownSeed: 6,
+    knownSeed: 9,
   },
   {
     name: 'frames-before-the-boot',
@@ -49,7 +49,7 @@ export const MEMORY: readonly Mutant[] = [
     find: 'Math.max(needs, this.bootSave) <= this.saved',
     replace: 'needs <= this.saved',
     hunt: within(20, { ...only('power-loss', 'crash', 'restart-storm'), forMs: 120_000 }),
-    knownSeed: 4,
+    knownSeed: 8,
   },
   {
     name: 'boot-not-counted',
@@ -89,7 +89,7 @@ export const MEMORY: readonly Mutant[] = [
     find: ' || this.revokesJoin(from)',
     replace: '',
     hunt: null,
-    test: ['test/sim/regressions.test.ts', 'new-disks-answer-first'],
+    test: ['test/src/protocol/join.test.ts', 'stops voting immediately'],
   },
   {
     name: 'replay-window-off',

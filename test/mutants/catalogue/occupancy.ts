@@ -35,6 +35,7 @@ export const OCCUPANCY: readonly Mutant[] = [
     find: '{ pads: this.pads, isGuess: true }',
     replace: '{ pads: this.pads }',
     hunt: PEOPLE,
+    knownSeed: 34,
   },
   {
     name: 'guess-clears-the-record',
@@ -54,6 +55,7 @@ export const OCCUPANCY: readonly Mutant[] = [
     find: "  'exit',\n",
     replace: '',
     hunt: PEOPLE,
+    knownSeed: 4,
   },
   {
     name: 'presence-not-recorded',

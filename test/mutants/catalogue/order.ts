@@ -38,7 +38,7 @@ export const ORDER: readonly Mutant[] = [
     find: '    if (this.held && this.held.fence.epoch < epoch) this.held = null;\n',
     replace: '',
     hunt: within(40, only('partition', 'freeze')),
-    knownSeed: 19,
+    knownSeed: 38,
   },
   {
     name: 'request-never-repeated',

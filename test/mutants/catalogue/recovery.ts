@@ -139,6 +139,6 @@ export const RECOVERY: readonly Mutant[] = [
     find: 'this.wakeUntilMs !== null || contact;',
     replace: 'contact;',
     hunt: null,
-    test: ['test/yard/by-hand.test.ts', 'for ten minutes'],
+    test: ['test/yard/by-hand.test.ts', 'although all of them are running'],
   },
 ];

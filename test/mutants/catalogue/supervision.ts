@@ -91,7 +91,7 @@ export const SUPERVISION: readonly Mutant[] = [
     find: 'restReason || this.mustStandStill',
     replace: 'situation.isCritical',
     hunt: within(10, BODIES),
-    knownSeed: 8,
+    knownSeed: 2,
   },
   {
     name: 'works-on-a-critical-battery',
@@ -189,7 +189,6 @@ export const SUPERVISION: readonly Mutant[] = [
     find: 'dockedPercent, untilMs: this.nowMs + graceMs',
     replace: 'dockedPercent, untilMs: this.nowMs + 1e9',
     hunt: within(10, { ...BODIES, pads: 2 }),
-    knownSeed: 6,
   },
   {
     name: 'pause-completes-the-charge',

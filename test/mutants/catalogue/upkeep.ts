@@ -2,7 +2,7 @@
  * Mutants of operator commands: pads out of service, leadership transfer and graceful stop
  * (docs/protocol.md, "Out of service").
  */
-import { type Mutant, only, PASSIVE, within } from '../mutant.ts';
+import { type Mutant, only, within } from '../mutant.ts';
 
 export const UPKEEP: readonly Mutant[] = [
   {
@@ -22,7 +22,7 @@ export const UPKEEP: readonly Mutant[] = [
     find: '    context.persist({ closures });\n',
     replace: '    context.durable = { ...context.durable, closures };\n',
     hunt: within(30, only('upkeep', 'crash')),
-    knownSeed: 9,
+    knownSeed: 8,
   },
   {
     name: 'appointed-beyond-the-vote',
@@ -41,12 +41,7 @@ export const UPKEEP: readonly Mutant[] = [
     file: 'src/protocol/member.ts',
     find: '...(cleanPads.size > 0 ? withoutCleanStopMarks(durable) : {}),',
     replace: '',
-    hunt: within(10, {
-      ...PASSIVE,
-      ...only('ambush'),
-      speed: 300,
-      script: [{ do: 'shut-down', atMs: 15_000, forMs: 2000 }],
-    }),
-    knownSeed: 5,
+    hunt: null,
+    test: ['test/src/protocol/quarantine.test.ts', 'a planned stop spares'],
   },
 ];

@@ -340,3 +340,12 @@ describe('an orphaned entry: a newer token was minted', () => {
     expect(outputs).toContain('- exited pad=0 reason=lease-over');
   });
 });
+
+it('turns that newer tokens cut short add up, until the silent pad counts as out of order (L1)', () => {
+  const robot = asking();
+  for (const epoch of [6, 7, 8]) {
+    expect(robot.member.isOutOfOrder(0)).toBe(false);
+    robot.wait(0.6 * LAN.leaseMs).hear(1, pass({ fence: fence(epoch, 2) }));
+  }
+  expect(robot.wait(0.6 * LAN.leaseMs).member.isOutOfOrder(0)).toBe(true);
+});

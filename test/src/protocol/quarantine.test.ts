@@ -91,3 +91,11 @@ describe('a robot', () => {
     expect(robot.hear(PAD, ADMIT).pad().entry!.untilMs).toBeNull();
   });
 });
+
+it('a planned stop spares the next start its quarantine, but not a start after a crash', () => {
+  const restart = (before: Actor) => new Actor(PAD, { durable: before.disk });
+  const isQuarantined = (pad: Actor) => pad.pad().acceptor!.quarantineUntilMs > pad.now;
+  const pad = Actor.ready(PAD).step({ type: 'stop', reason: 'shutdown' }).step({ type: 'rest' });
+  const afterStop = restart(pad);
+  expect([afterStop, restart(afterStop)].map(isQuarantined)).toEqual([false, true]);
+});
