@@ -30,6 +30,8 @@ export class Cable {
   private charge: Charge | 'unread' = 'no';
   private session: CableSession | null = null;
   private hasLasted = false;
+  /** The current has ended away from the pad, perhaps before that departure was accepted. */
+  private hasCurrentEnded = false;
   /** A robot that is known to have a current sensor waits until then for its first reading. */
   private unreadUntilMs: number;
   private distrustedUntilMs: number | null = null;
@@ -79,6 +81,7 @@ export class Cable {
   ): void {
     this.dueMs = NEVER;
     this.isPlugged = !!report.isPlugged;
+    this.hasCurrentEnded = raw.place === 'away' && (this.hasCurrentEnded || raw.charging === false);
     // A docking that is not confirmed yet may or may not explain the charge.
     if (raw.place === 'docked' && !wasDocked) return;
     this.judgeSignal(report.place === 'away' ? report.charging : null, isWorking, nowMs);
@@ -114,7 +117,7 @@ export class Cable {
       this.dueMs = this.unreadUntilMs;
       return 'unread';
     }
-    if (wasDocked && this.mayBePad(report)) {
+    if (wasDocked && (this.hasCurrentEnded || this.mayBePad(report))) {
       // A current that outlasts the undocking counts, because the robot may not have moved.
       detector.update({ ...report, charging: false }, nowMs);
       return null;
