@@ -110,11 +110,7 @@ export function disagreementOf(
     );
   if (differing.length === 0) return { isFork, text: forkedText() };
   const agreeing = idsWhere(({ roster }) => relationTo(newest, roster) === 'same');
-  const old = isFork ? idsWhere(isOldRelease) : [];
-  const fix =
-    old.length > 0
-      ? `update ${old.join(', ')} to this release with ${swarmCommand('flash', '--all')}`
-      : `check that they are switched on and within range of each other, and ${reconcile()} again`;
+  const fix = `check that they are switched on and within range of each other, and ${reconcile()} again`;
   const sides = `${differing.join(', ')} and ${agreeing.join(', ')}`;
   return { isFork, text: `${sides} disagree about who belongs to the swarm; ${fix}` };
 }

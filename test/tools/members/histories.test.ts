@@ -112,7 +112,6 @@ describe('the join', () => {
 
 test.each([
   ['cannot hear each other', rosterOf(1, '23', 'b'), FILE, true, 'within range'],
-  ['include one of release 0.4.0', rosterOf(1, '23'), FILE, true, 'update r2'],
   ['include one that only lags behind', undefined, FILE, false, 'within range'],
   ['include one whose line is deleted', rosterOf(1, '23', 'b'), without('r2'), false, 'r2'],
 ])('members that disagree and %s get a fix', (_, r2, file, isFork, fix) => {
