@@ -10,7 +10,7 @@ import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import { RandomStream } from '../world/random-stream.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { mayReport } from './servable.ts';
+import { ledRobots, mayReport } from './servable.ts';
 
 const CANNOT_DOCK: readonly AlarmCode[] = ['dock-missed', 'approach-timeout'];
 const BLOCKING: readonly AlarmCode[] = ['blocking-pad', 'held-on-pad'];
@@ -157,7 +157,8 @@ export class Attendant {
       if (id === undefined) return [];
       const pad = swarm.padIndexOf(id);
       const left = code === 'robot-left-on-pad' ? swarm.leftRobotOf(host, pad) : null;
-      if (left) return mayReport(swarm, left, host) ? [] : [[left, pad]];
+      if (left)
+        return mayReport(swarm, left, host) || isOverruled(swarm, host) ? [] : [[left, pad]];
       const silent = swarm.robotsInTheWay(pad).filter(({ alive }) => !alive);
       return code === 'pad-blocked' ? silent.map((robot) => [robot, pad]) : [];
     });
@@ -225,4 +226,10 @@ function isClear(robot: Host): boolean {
 function carryAway(robot: Host): void {
   const body = robotBodyOf(robot)!;
   body.carryAway(body.batteryPercent!);
+}
+
+/** While the others have a leader, the monitor shows only that robot's report. */
+function isOverruled(swarm: Swarm, reporter: Host): boolean {
+  const led = ledRobots(swarm);
+  return reporter.isRobot && led.length > 0 && !led.includes(reporter);
 }
