@@ -96,8 +96,6 @@ export function mayClaimAfterStart(facts: Facts): boolean {
 
 /** A pad that is on hold or has a fault will grant no turn, however long the robot waits on it. */
 export function mayAwaitOldLease(facts: Facts): boolean {
-  // A program may name its pad a moment after it has reported the contacts.
-  if (facts.occupancy.pad === null) return true;
   const pad = claimablePad(facts, true);
   return pad !== null && (facts.situation.isCritical || !facts.member.isOutOfOrder(pad));
 }

@@ -722,8 +722,11 @@ export class RobotStateMachine {
     const isKnown = state.name === 'stray' && state.isDocked === isDocked;
     const pad = guards.claimablePad(this.parts, true);
     const found = isKnown ? state : this.strayFor(during, graceMs);
-    const latestMs = guards.mayAwaitOldLease(this.parts) ? found.untilMs : this.nowMs + graceMs;
-    const stray = { ...found, untilMs: Math.min(found.untilMs, latestMs) };
+    // A program may name its pad a moment after it has reported the contacts.
+    const untilMs = guards.mayAwaitOldLease(this.parts)
+      ? (found.afterOldLeaseMs ?? found.untilMs)
+      : Math.min(found.untilMs, this.nowMs + graceMs);
+    const stray = { ...found, untilMs };
     this.change(stray);
     if (isDocked) motion.stop();
     const mustPark = !isDocked && (this.mustStandStill || situation.isCritical);
@@ -745,8 +748,9 @@ export class RobotStateMachine {
   }
 
   /** The docked body has this long to get a turn where it is. */
-  private becomeStray(during: Free | Queued, graceMs: number): void {
-    this.change(this.strayFor(during, graceMs));
+  private becomeStray(during: Free | Queued, graceMs: number, oldLeaseMs = 0): void {
+    const stray = this.strayFor(during, graceMs);
+    this.change({ ...stray, afterOldLeaseMs: stray.untilMs + oldLeaseMs });
     this.parts.motion.stop();
   }
 
@@ -807,7 +811,7 @@ export class RobotStateMachine {
     const isLeased = turn !== null && turn.lease !== 'over';
     record.end(this.report, this.nowMs);
     // The pad admits the robot again only after its old lease.
-    this.becomeStray({ name: 'working' }, graceMs + (isLeased ? member.facts.timing.leaseMs : 0));
+    this.becomeStray({ name: 'working' }, graceMs, isLeased ? member.facts.timing.leaseMs : 0);
     motion.cleared();
     if (isLeased) this.submit({ type: 'outstay', pad: turn.pad });
   }

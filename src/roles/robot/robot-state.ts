@@ -49,6 +49,8 @@ export interface Stranded extends Pick<Departing, 'turn' | 'reason'> {
 /** The body moves or is docked without a turn. It is told to leave unless it gets one in time. */
 export interface Stray {
   readonly name: 'stray';
+  /** Replaces `untilMs` while the pad could admit the robot after its old lease. */
+  readonly afterOldLeaseMs?: number;
   readonly during: Free | Queued;
   readonly isDocked: boolean;
   /** The battery level when it was found. */
