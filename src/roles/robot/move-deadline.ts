@@ -41,6 +41,7 @@ export class MoveDeadline {
   }
 
   beginApproach(tripMs: number | null, nowMs: number): void {
+    this.repeats = 0;
     this.approach = { sinceMs: nowMs, limitMs: this.approachMs ?? approachLimitMs(tripMs) };
     this.allow(this.approach.limitMs);
   }
