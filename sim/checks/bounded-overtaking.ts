@@ -54,8 +54,8 @@ export class BoundedOvertaking implements Check {
       this.interrupted[event.pad] = host;
     if (event.event !== 'token' && event.event !== 'enter') return;
     const { pad, fence } = event;
-    // A robot that has kept the token continues the same turn.
-    const resumes = event.event === 'enter' && this.interrupted[pad] === host;
+    // A robot that has kept the token, or its charge through a restart, continues the same turn.
+    const resumes = event.event === 'enter' && (event.resumed || this.interrupted[pad] === host);
     this.interrupted[pad] = null;
     if (fence.epoch < this.epochs[pad]!) return;
     const waiting = this.waiting[pad]!;
