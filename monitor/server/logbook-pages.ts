@@ -39,9 +39,9 @@ export class ReplyCollector {
     return [...this.partial.values()].reduce((sum, pages) => sum + pages.size, 0);
   }
 
-  /** Takes a page, or the whole reply of a 0.4.0 monitor. Ignores anything else. */
+  /** Ignores anything but a page. */
   take(payload: Uint8Array): void {
-    const reply = readLogbookReply(payload) ?? this.takePage(payload);
+    const reply = this.takePage(payload);
     if (reply) this.replies.push(reply);
   }
 

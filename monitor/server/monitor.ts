@@ -283,17 +283,12 @@ export class Monitor {
     const toMs = this.wallMs();
     const span = { fromMs: toMs - request.lengthMs, toMs };
     try {
-      const limit = request.paged ? MAX_PAGED_ENTRIES : undefined;
-      const answer = history.queries.logbook(span, request.member, this.view(), limit);
+      const answer = history.queries.logbook(span, request.member, this.view(), MAX_PAGED_ENTRIES);
       this.logbooksThisSecond += Math.floor(answer.entries.length / ENTRIES_PER_REQUEST);
       const reply: LogbookReply = { ...answer, hub, sinceMs: history.status().sinceMs };
-      const texts = request.paged
-        ? pagesOf(reply, ports.newTransaction())
-        : [JSON.stringify(reply)];
-      for (const text of texts)
-        this.publish(logbookReplyTopic(swarm, request.client), utf8.encode(text), {
-          retain: false,
-        });
+      const topic = logbookReplyTopic(swarm, request.client);
+      for (const page of pagesOf(reply, ports.newTransaction()))
+        this.publish(topic, utf8.encode(page), { retain: false });
     } catch (error) {
       log.warn(`cannot read the logbook of ${request.member}: ${String(error)}`);
     }

@@ -18,9 +18,9 @@ function stageWith(commands: number): MonitorStage {
   return stage;
 }
 
-function ask(stage: MonitorStage, paged?: true): string[] {
+function ask(stage: MonitorStage): string[] {
   stage.published.length = 0;
-  stage.hear('hub/logbook', { client: 'c1', member: 'r1', lengthMs: 1000, paged });
+  stage.hear('hub/logbook', { client: 'c1', member: 'r1', lengthMs: 1000 });
   return stage.published.map(({ text }) => text);
 }
 
@@ -32,9 +32,9 @@ function collect(messages: readonly string[]): LogbookReply[] {
 
 test('small pages give every entry once, despite reordering, copies and an incomplete reply', async () => {
   const stage = stageWith(400);
-  const incomplete = ask(stage, true).slice(1);
+  const incomplete = ask(stage).slice(1);
   stage.hear('robots/r1/cmd/hold', {});
-  const pages = ask(stage, true);
+  const pages = ask(stage);
   expect(Math.max(...pages.map((page) => Buffer.byteLength(page)))).toBeLessThan(850);
   const invalid = ['{"id":"x","page":0,"pages":1,"data":"AAAA"}', '{"pages":-1}', '['];
   const all = [...incomplete, ...pages, ...pages.slice(3), ...invalid];
@@ -47,13 +47,7 @@ test('small pages give every entry once, despite reordering, copies and an incom
   );
 });
 
-test('a request without `paged` gets the single reply of 0.4.0, which is still read', () => {
-  const messages = ask(stageWith(3));
-  expect(messages.map((text) => JSON.parse(text).entries.length)).toEqual([3]);
-  expect(collect(messages)[0]!.entries).toHaveLength(3);
-});
-
 test('a logbook that needs too many pages keeps its newest entries, and is marked as truncated', () => {
-  const { entries, truncated } = collect(ask(stageWith(4500), true))[0]!;
+  const { entries, truncated } = collect(ask(stageWith(4500)))[0]!;
   expect([entries[0]!.id, truncated]).toEqual(['command:4500', true]);
 });

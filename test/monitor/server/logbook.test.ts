@@ -7,6 +7,7 @@ import { readLogbookReply } from '../../../monitor/server/logbook-requests.ts';
 import type { LogbookEntry } from '../../../monitor/view/logbook.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { SEED } from '../../support/seed.ts';
+import { askLogbook } from './ask-logbook.ts';
 import { MonitorStage, START_MS } from './stage.ts';
 
 const MINUTE_MS = 60_000;
@@ -20,8 +21,7 @@ function connected(stage = new MonitorStage()): MonitorStage {
 }
 
 function entries(stage: MonitorStage, member: string, lengthMs = 1e8): readonly LogbookEntry[] {
-  stage.hear('hub/logbook', { client: 'c1', member, lengthMs });
-  return readLogbookReply(Buffer.from(stage.publishedOn(REPLIES).at(-1)!.text))!.entries;
+  return askLogbook(stage, { member, lengthMs })!.entries;
 }
 
 /** Without the alarms, whose wording is tested elsewhere. */
@@ -256,17 +256,17 @@ test('a hold keeps its start and its sender across a restart, and beyond the ran
 test('a long logbook is truncated, but keeps what is ongoing', async () => {
   const stage = connected();
   await remain(stage, 1, { phase: 'working', held: true });
-  for (let count = 0; count < 400; count += 1) send(stage, 'robots/r1/cmd/lead', {});
+  for (let count = 0; count < 5100; count += 1) send(stage, 'robots/r1/cmd/lead', {});
   const kinds = entries(stage, 'r1').map(({ kind }) => kind);
-  expect([kinds.length, kinds.includes('hold')]).toEqual([300, true]);
+  expect([kinds.length, kinds.includes('hold')]).toEqual([5000, true]);
 });
 
 test('the monitor answers ten requests a second, and none that names another monitor', () => {
   const stage = connected();
   stage.hear('hub/logbook', { client: 'c1', member: 'r1', lengthMs: 1, hub: 'there:2' });
   expect(stage.publishedOn(REPLIES)).toEqual([]);
-  for (let count = 0; count < 50; count += 1) entries(stage, 'r1');
-  expect(stage.publishedOn(REPLIES)).toHaveLength(10);
+  const ask = () => askLogbook(stage, { member: 'r1', lengthMs: 1e8 });
+  expect(Array.from({ length: 50 }, ask).filter(Boolean)).toHaveLength(10);
 });
 
 test('no command, reply or request breaks the monitor or its history', async () => {

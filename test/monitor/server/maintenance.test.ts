@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { History } from '../../../monitor/history/history.ts';
-import { readLogbookReply } from '../../../monitor/server/logbook-requests.ts';
 import { scratchFolder } from '../../support/scratch.ts';
+import { askLogbook } from './ask-logbook.ts';
 import { MonitorStage, START_MS } from './stage.ts';
 
 const FIRST = { version: '0.5.0', deployment: 1, installedAtMs: 1, program: 'a', settings: 'a' };
@@ -13,8 +13,7 @@ const scratch = scratchFolder();
 
 /** Oldest first, without alarms. */
 function logged(stage: MonitorStage, member: string): string[] {
-  stage.hear('hub/logbook', { client: 'c1', member, lengthMs: 1e6 });
-  const { entries } = readLogbookReply(Buffer.from(stage.published.at(-1)!.text))!;
+  const { entries } = askLogbook(stage, { member, lengthMs: 1e6 })!;
   return entries.flatMap(({ kind, text }) => (kind === 'alarm' ? [] : text)).reverse();
 }
 
