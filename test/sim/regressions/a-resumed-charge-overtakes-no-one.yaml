@@ -1,4 +1,4 @@
-# L2: r1 continues its charge after an update, which the check counted as a further turn.
+# L2: r3 continues its charge after an update, which the check counted as a further turn.
 
 robots: 3
 speed: 1
@@ -8,8 +8,8 @@ queue: { maxOvertakes: 0 }
 faults: none
 script:
   - { at: 1s, set-batteries: all, to: 50 }
-  - { at: 10s, charge-robot: r3 }
-  - { at: 60s, charge-robot: r1 }
+  - { at: 10s, charge-robot: r1 }
+  - { at: 60s, charge-robot: r3 }
   - { at: 65s, charge-robot: r2 }
-  - { at: 70s, release-robot: r3 }
-  - { at: 3m, update: r1, for: 5s }
+  - { at: 70s, release-robot: r1 }
+  - { at: 3m, update: r3, for: 1s }
