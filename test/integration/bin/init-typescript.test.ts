@@ -10,7 +10,7 @@ import { AwaitedPrograms } from '../../../bin/commands/up/awaited-programs.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { acquireIdentity } from '../../../firmware/store/index.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
-import { programFiles } from '../../../tools/flash/program/program-files.ts';
+import { programOf } from '../../../tools/flash/program/program-files.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { cleanEnvironment, ROOST, run } from '../../bin/run-roost.ts';
 import { freePort } from '../../support/free-port.ts';
@@ -71,7 +71,8 @@ test.each([
       stdout: '',
       stderr: '',
     });
-    const files = programFiles(loadSwarm(join(cwd, 'swarm.yaml')), 'r1').map(({ path }) => path);
+    const program = programOf(loadSwarm(join(cwd, 'swarm.yaml')), 'r1');
+    const files = program.files.map(({ path }) => path);
     expect(files).toEqual([`motors.${extension}`, 'package.json', `rover.${extension}`]);
   },
 );

@@ -53,11 +53,6 @@ export const NO_PROGRAM: Program = {
 };
 
 /** Throws ConfigError if a file is missing or private. */
-export function programFiles(config: SwarmConfig, id: string): ProgramFile[] {
-  return [...programOf(config, id).files];
-}
-
-/** Throws ConfigError if a file is missing or private. */
 export function programOf(config: SwarmConfig, id: string, sources: SecretSources = {}): Program {
   const own = boardsOf(config, id);
   if (!own.some((board) => 'folder' in board)) return NO_PROGRAM;
