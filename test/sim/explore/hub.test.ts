@@ -15,6 +15,8 @@ test.each(ROUNDS.filter(({ bounds }) => bounds.guard === 'hub'))(
 );
 
 describe('the model reaches an admission', () => {
+  // Two searches start with r1 on the pad, which keeps the others out until it has left.
+  const LEAVES = 'starts leaving the pad 0';
   const without = (members: string): string => `${WAIT}, with ${members} out of range`;
 
   test.each([
@@ -31,11 +33,11 @@ describe('the model reaches an admission', () => {
       ['restarts with a new disk 1', wants(1), without('r1'), without('r1')],
       'r2',
     ],
-    ['by an added robot', 'hub-add', [wants(1), without('r1'), without('r1')], 'r2'],
+    ['by an added robot', 'hub-add', [LEAVES, wants(1), WAIT, WAIT], 'r2'],
     [
       'after a return to the controller',
       'hub-return',
-      ['restarts with the other guard 1', wants(1), without('r1'), without('r1')],
+      ['restarts with the other guard 1', LEAVES, wants(1), WAIT, WAIT],
       'r2',
     ],
     [
