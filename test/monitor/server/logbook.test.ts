@@ -259,6 +259,10 @@ test('a long logbook is truncated, but keeps what is ongoing', async () => {
   for (let count = 0; count < 5100; count += 1) send(stage, 'robots/r1/cmd/lead', {});
   const kinds = entries(stage, 'r1').map(({ kind }) => kind);
   expect([kinds.length, kinds.includes('hold')]).toEqual([5000, true]);
+  // The page asks without a limit of its own.
+  const span = { fromMs: 0, toMs: 2 * START_MS };
+  const shown = stage.history.queries.logbook(span, 'r1', stage.monitor.view()).entries;
+  expect([shown.length, shown.some(({ kind }) => kind === 'hold')]).toEqual([300, true]);
 });
 
 test('the monitor answers ten requests a second, and none that names another monitor', () => {
