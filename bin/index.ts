@@ -42,6 +42,7 @@ export type {
   Work,
 } from '../firmware/library/index.ts';
 export type { BoardOptions } from '../firmware/library/open-board.ts';
+export { background, uninterrupted } from '../firmware/library/scope.ts';
 export { type Chemistry, percentOfVolts } from '../firmware/library/voltage.ts';
 /** Published at `roost/SWARM/robots/ID/cmd/VERB/reply`, and likewise for pads. */
 export type { CommandReply } from '../firmware/telemetry/index.ts';

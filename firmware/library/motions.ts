@@ -1,19 +1,17 @@
-/** Runs a program's motion functions one at a time, and stops the motors if one is cut short. */
+/** Runs a program's motion functions one at a time, and calls `stop` after each has ended. */
 
 import type { Timer } from '../../src/runtime/ports.ts';
-import { ChildProcesses } from './child-processes.ts';
+import { Belongings } from './belongings.ts';
+import { type Call, endCall } from './end-call.ts';
 import type { WatchPorts } from './silence-watch.ts';
 
-/** An interrupted function, and `stop` itself, must return within this time. */
-const RETURN_WITHIN_MS = 3000;
-/** A function that ignores its signal may keep switching the motors on. */
-const REPEAT_STOP_MS = 1000;
+const STOP_WITHIN_MS = 3000;
 /** A hung function must not keep the process from exiting. */
 const LAST_STOP_MS = 1000;
 /** A serial port or socket sends what `stop` has written only while the event loop runs. */
 export const FLUSH_MS = 300;
 /**
- * The program's timers also run during the flush, and may restart the motors. So `stop` follows
+ * The program's background timers run during the flush, and may restart the motors. So `stop` follows
  * each of these pauses, which add up to `FLUSH_MS`, and leave a timer ever less time to undo it.
  */
 const FLUSH_PAUSES_MS = [150, 75, 40, 20, 10, 5];
@@ -24,71 +22,87 @@ interface MotionPorts extends WatchPorts {
   stopMotors(): unknown;
   /** Logs an exception, and returns one line about it. */
   logError(name: string, error: unknown): string;
-  /** Why the robot cannot drive; null once it can again. */
-  onFault(fault: string | null): void;
+  warn(text: string): void;
+  /** Why the robot cannot drive; null once it can again. `isStuck`: a function may drive on. */
+  onFault(fault: string | null, isStuck: boolean): void;
+}
+
+interface Motion {
+  readonly abort: AbortController;
+  hasBegun: boolean;
+  /** Why the motors have not followed the function. */
+  disturbance?: Error;
 }
 
 export class Motions {
   private readonly ports: MotionPorts;
-  private readonly overdue: Timer;
-  /** Cancels the newest motion, which may still be waiting for the one before it. */
-  private newest: AbortController | null = null;
-  /** The fault to report if the current motion does not end; null between motions. */
-  private hangFault: string | null = null;
+  private readonly stopOverdue: Timer;
+  /** The newest motion, which may still be waiting for the one before it. */
+  private newest: Motion | null = null;
+  /** The call that has yet to be ended. That of `work` stays when the function returns. */
+  private call: Call | null = null;
   /** Resolves when all motions and stops so far have ended. */
   private idle: Promise<unknown> = Promise.resolve();
-  private children: ChildProcesses | null = null;
   private pendingHalts = 0;
+  private pendingStops = 0;
   /** The last call of `stop` has ended within `FLUSH_MS`, so an exit need not cut another short. */
   private isStopQuick = false;
-  private stopFailure: string | null = null;
-  private fault: string | null = null;
+  private readonly faults: Record<'stuck' | 'stopHangs' | 'stopFailed', string | null> = {
+    stuck: null,
+    stopHangs: null,
+    stopFailed: null,
+  };
 
   constructor(ports: MotionPorts) {
     this.ports = ports;
-    this.overdue = ports.makeTimer(() => {
-      this.setFault(this.hangFault ?? 'stop() does not return; check the motor controller');
-      if (this.hangFault !== null) void this.stop();
-      this.overdue.set(ports.clock.nowMs() + REPEAT_STOP_MS);
-    });
+    this.stopOverdue = ports.makeTimer(() =>
+      this.setFault('stopHangs', 'stop() does not return; check the motor controller'),
+    );
   }
 
   /** No motion is running, and the motors have stopped after any that was cut short. */
   get isAtRest(): boolean {
-    return this.newest === null && this.pendingHalts === 0 && this.stopFailure === null;
+    return this.newest === null && this.pendingHalts === 0 && this.faults.stopFailed === null;
   }
 
-  /** Interrupts any other motion. Resolves to whether this one ran to its end without interruption. */
+  /**
+   * Interrupts any other motion. Resolves to whether this one ran to its end without interruption,
+   * and rejects if it has thrown or was disturbed.
+   */
   run(name: string, move: (signal: AbortSignal) => unknown): Promise<boolean> {
-    if (this.newest !== null) void this.halt();
-    const abort = new AbortController();
-    this.newest = abort;
+    if (this.newest !== null || (this.call?.name ?? name) !== name) void this.halt();
+    const motion: Motion = { abort: new AbortController(), hasBegun: false };
+    this.newest = motion;
     const result = this.idle
-      .then(() => this.execute(name, move, abort.signal))
+      .then(() => this.execute(name, move, motion))
       .finally(() => {
-        if (this.newest === abort) this.newest = null;
+        if (this.newest === motion) this.newest = null;
       });
     this.idle = result.catch(() => {});
     return result;
   }
 
+  /** The motors have stopped by themselves, so the running function has failed. */
+  disturb(error: Error): void {
+    if (!this.newest?.hasBegun) return;
+    this.newest.disturbance = error;
+    void this.halt();
+  }
+
   /** Stops the motors immediately, and cancels the motion. Resolves when both have ended. */
   async halt(): Promise<void> {
-    this.children?.noteInterruption();
-    this.idle = Promise.all([this.idle, this.stop()]);
-    this.newest?.abort();
+    const { newest } = this;
     this.newest = null;
-    if (this.pendingHalts++ === 0) this.overdue.set(this.ports.clock.nowMs() + RETURN_WITHIN_MS);
+    this.idle = Promise.all([this.idle, this.endCall(newest?.abort)]);
+    this.pendingHalts += 1;
     await this.idle;
-    if (--this.pendingHalts > 0) return;
-    this.overdue.set(null);
-    this.setFault(this.stopFailure);
+    this.pendingHalts -= 1;
   }
 
   /** Resolves when the process may exit after this halt. */
   async flush(halted: Promise<void>): Promise<void> {
     const { clock } = this.ports;
-    await this.wait(LAST_STOP_MS, halted);
+    if (this.faults.stuck === null) await this.wait(LAST_STOP_MS, halted);
     const endMs = clock.nowMs() + MAX_FLUSH_MS;
     for (const pauseMs of FLUSH_PAUSES_MS) {
       await this.wait(pauseMs);
@@ -106,7 +120,7 @@ export class Motions {
   }
 
   /** Waits for `ms`, or until `done` resolves. */
-  private async wait(ms: number, done?: Promise<void>): Promise<void> {
+  private async wait(ms: number, done?: Promise<void> | null): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
     const timer = this.ports.makeTimer(resolve);
     timer.set(this.ports.clock.nowMs() + ms);
@@ -118,49 +132,81 @@ export class Motions {
   private async execute(
     name: string,
     move: (signal: AbortSignal) => unknown,
-    signal: AbortSignal,
+    motion: Motion,
   ): Promise<boolean> {
-    if (signal.aborted || this.stopFailure !== null) return false;
-    this.hangFault = `${name}() does not return; it must honor its signal`;
-    const children = new ChildProcesses(signal);
-    this.children = children;
+    const { signal } = motion.abort;
+    if (signal.aborted || this.faults.stopFailed !== null) return false;
+    motion.hasBegun = true;
+    this.call ??= { name, belongings: new Belongings(), running: null };
+    const { call } = this;
+    const returned = Promise.withResolvers<void>();
+    call.running = returned.promise;
     try {
-      await move(signal);
+      await call.belongings.run(() => move(signal));
     } catch (error) {
       if (!signal.aborted) {
+        call.running = null;
         void this.halt();
         throw error;
       }
     } finally {
-      this.hangFault = null;
-      this.children = null;
-      children.close();
+      call.running = null;
+      returned.resolve();
     }
-    if (!signal.aborted) return true;
-    // The function may have switched a motor on after the interruption, and so may its processes.
+    // Only work may drive on between its calls.
+    if (!signal.aborted && name !== 'work') {
+      await this.endCall();
+      // After a stall, the function may return before the board's link has noticed the trip.
+      await this.wait(0);
+    }
+    if (motion.disturbance) throw motion.disturbance;
+    return !signal.aborted && this.faults.stopFailed === null;
+  }
+
+  /** Calls `stop` first, and again once the function and all that it has started have ended. */
+  private async endCall(abort?: AbortController): Promise<void> {
+    const { call, ports } = this;
+    this.call = null;
+    const stopped = this.stop();
+    if (call === null) abort?.abort();
+    else call.belongings.run(() => abort?.abort());
+    const ended =
+      call &&
+      endCall(call, {
+        ...ports,
+        wait: (ms, done) => this.wait(ms, done),
+        repeatStop: () => this.pendingStops === 0 && void this.stop(),
+        onStuck: (reason) => this.setFault('stuck', reason),
+      });
+    const [hasOutlasted] = await Promise.all([ended, stopped]);
+    if (!hasOutlasted) return;
     await this.stop();
-    this.hangFault = `a process that ${name}() started does not end; it must exit on SIGTERM`;
-    const hadProcesses = await children.end((ms) => this.wait(ms));
-    this.hangFault = null;
-    if (hadProcesses) await this.stop();
-    return false;
+    this.setFault('stuck', null);
   }
 
   private async stop(): Promise<void> {
     const startMs = this.ports.clock.nowMs();
     this.isStopQuick = false;
+    if (this.pendingStops++ === 0) this.stopOverdue.set(startMs + STOP_WITHIN_MS);
     try {
       await this.ports.stopMotors();
-      this.stopFailure = null;
+      this.setFault('stopFailed', null);
     } catch (error) {
-      this.stopFailure = this.ports.logError('stop', error);
-      this.setFault(this.fault ?? this.stopFailure);
+      this.setFault('stopFailed', this.faults.stopFailed ?? this.ports.logError('stop', error));
     }
     this.isStopQuick = this.ports.clock.nowMs() - startMs < FLUSH_MS;
+    if (--this.pendingStops > 0) return;
+    this.stopOverdue.set(null);
+    this.setFault('stopHangs', null);
   }
 
-  private setFault(fault: string | null): void {
-    if (fault !== this.fault) this.ports.onFault(fault);
-    this.fault = fault;
+  private setFault(source: keyof Motions['faults'], text: string | null): void {
+    const { faults } = this;
+    if (faults[source] === text) return;
+    faults[source] = text;
+    this.ports.onFault(
+      faults.stuck ?? faults.stopHangs ?? faults.stopFailed,
+      faults.stuck !== null,
+    );
   }
 }

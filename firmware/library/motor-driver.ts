@@ -15,6 +15,7 @@ import { gauge, programSensors, type ReadingPorts } from './readings.ts';
 import { readReport } from './reports.ts';
 import { type RestartPorts, Restarts } from './restarts.ts';
 import type { DrivenRobot, RobotTask, Turn } from './robot.ts';
+import { background } from './scope.ts';
 import { type Sensor, Sensors } from './sensors.ts';
 import type { SetbackMemory } from './setbacks.ts';
 import { CALLED_WITHIN_MS, Way } from './way.ts';
@@ -67,9 +68,10 @@ export class MotorDriver {
       ...ports,
       stopMotors: () => motors.stop(),
       logError: (name, error) => this.logError(name, error),
-      onFault: (fault) => {
+      warn: (text) => this.warnOnce(text),
+      onFault: (fault, isStuck) => {
         this.setProblem('fault', 'motions', fault);
-        this.restarts?.noteFault(fault);
+        this.restarts?.noteFault(fault, isStuck);
       },
     });
     const lane = new Lane(motors, ports);
@@ -127,11 +129,14 @@ export class MotorDriver {
   /** Takes a report of the program. The docking rules decide what its `roostDockSensor` is worth. */
   report(given: RobotFields): void {
     const { values } = readReport(parseRobotReport, given);
-    const { roostDockSensor, ...rest } = given;
+    const { roostDockSensor: _, ...rest } = given;
+    // The program's own problem must outlast one of the library, and the reverse.
+    for (const key of ['fault', 'alarm'] as const)
+      if (values[key] !== undefined) rest[key] = this.joinProblem(key, 'reported', values[key]);
     if (values.at) this.way?.notePosition(values.at);
     if (values.activity !== undefined) this.noteIdle(values.activity === 'idle');
     try {
-      this.robot.report(roostDockSensor === undefined ? given : rest);
+      this.robot.report(rest);
     } finally {
       this.docking.hear(values);
     }
@@ -139,6 +144,11 @@ export class MotorDriver {
 
   backOff(): Promise<void> {
     return this.docking.leave();
+  }
+
+  /** A board has stopped the motors by itself. */
+  disturb(error: Error): void {
+    this.motions.disturb(error);
   }
 
   /** Stops the motors. From now on, the robot moves only to leave its pad. */
@@ -219,8 +229,10 @@ export class MotorDriver {
     if (!this.isIdle) this.way?.noteDrive();
     const task = () => this.task;
     const move = async (signal: AbortSignal): Promise<void> => {
-      this.docking.noteMotion();
-      robot.report({ roostWorking: true });
+      background(() => {
+        this.docking.noteMotion();
+        robot.report({ roostWorking: true });
+      });
       try {
         await motors.work!({
           signal,
@@ -232,7 +244,7 @@ export class MotorDriver {
           },
         });
       } finally {
-        robot.report({ roostWorking: false });
+        background(() => robot.report({ roostWorking: false }));
       }
     };
     try {
@@ -266,12 +278,11 @@ export class MotorDriver {
     const beganAtMs = this.ports.clock.nowMs();
     const checked = async (signal: AbortSignal): Promise<void> => {
       const result = (await move(signal)) ?? true;
-      if (result === true) return;
-      if (result === false && this.ports.isProgram) throw RETURNED_FALSE;
-      const value = result === false ? 'false' : `a value of type ${typeof result}`;
-      this.warnOnce(
-        `${name}() returned ${value}, which counts as success; throw if the move fails`,
-      );
+      if (result === false) throw RETURNED_FALSE;
+      if (result !== true)
+        this.warnOnce(
+          `${name}() returned a value of type ${typeof result}, which counts as success; return false or throw if the move fails`,
+        );
     };
     const moved = this.move(name, checked);
     this.task = null;
@@ -290,9 +301,7 @@ export class MotorDriver {
     return hasEnded;
   }
 
-  /** Runs a motion other than work, which may leave the motors on between its calls. */
   private move(name: string, move: (signal: AbortSignal) => unknown): Promise<boolean> {
-    if (this.task !== null) void this.motions.halt();
     this.docking.noteMotion();
     return this.motions.run(name, move);
   }
@@ -345,14 +354,20 @@ export class MotorDriver {
   }
 
   private setProblem(key: 'alarm' | 'fault', source: string, text: string | null): void {
+    if (text !== null || this.problems[key].has(source))
+      this.robot.report({ [key]: this.joinProblem(key, source, text) });
+  }
+
+  /** Returns the text of all sources. */
+  private joinProblem(key: 'alarm' | 'fault', source: string, text: string | null): string | null {
     const problems = this.problems[key];
-    if (text !== null) problems.set(source, text);
-    else if (!problems.delete(source)) return;
-    this.robot.report({ [key]: joinProblems([...problems.values()]) });
+    if (text === null) problems.delete(source);
+    else problems.set(source, text);
+    return joinProblems([...problems.values()]);
   }
 
   private warnOnce(text: string): void {
-    if (!this.warnings.has(text)) this.ports.warn(text);
+    if (!this.warnings.has(text)) background(() => this.ports.warn(text));
     this.warnings.add(text);
   }
 

@@ -20,10 +20,11 @@ export interface WayMotion extends Motion {
 
 /** A robot's hardware. Each function may be asynchronous, and none may block the event loop. */
 export interface Motors {
-  /** Returns when the robot is docked. It fails by throwing, or in a `board.program` with false. */
+  /** Returns when the robot is docked. Like the other moves, it fails by throwing or with false. */
   driveTo(pad: string, motion: Motion): unknown;
   /** Returns when the robot is clear of the pad, from wherever it was. */
   backOff(motion: Motion): unknown;
+  /** Switches the motors off. Roost calls it after every move. */
   stop(): unknown;
   /** The level in percent, or null if it is unknown. */
   battery(): number | null | Promise<number | null>;

@@ -51,10 +51,13 @@ export class Restarts {
     this.failingSinceMs.delete(name);
   }
 
-  /** `stop` has failed, or a function does not return. Null once that is over. */
-  noteFault(fault: string | null): void {
-    const dueMs = Math.max(this.ports.clock.nowMs() + LASTING_MS, this.allowedAtMs);
-    if (fault === null || this.fault === null) this.faultTimer.set(fault === null ? null : dueMs);
+  /** Null once the fault is over. A function that is stuck may be driving, so that exit is urgent. */
+  noteFault(fault: string | null, isStuck: boolean): void {
+    const { clock, minPauseMs } = this.ports;
+    if (fault === null) this.faultTimer.set(null);
+    else if (isStuck) this.faultTimer.set(this.startedAtMs + (this.count > 0 ? minPauseMs : 0));
+    else if (this.fault === null)
+      this.faultTimer.set(Math.max(clock.nowMs() + LASTING_MS, this.allowedAtMs));
     this.fault = fault;
   }
 

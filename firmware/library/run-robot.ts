@@ -3,12 +3,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { monotonicClock } from '../platform/clock.ts';
 import { clockTimer } from '../platform/timer.ts';
+import { disturbances } from './disturbances.ts';
 import type { Conversion } from './gauge-kind.ts';
 import { FLUSH_MS } from './motions.ts';
 import { MotorDriver } from './motor-driver.ts';
 import type { Motors } from './motors.ts';
 import type { DrivenRobot, SwarmRobot } from './robot.ts';
 import { openSavedText } from './saved-text.ts';
+import { background } from './scope.ts';
 import { openSetbackMemory } from './setbacks.ts';
 import type { StartedBy } from './started-by.ts';
 
@@ -87,7 +89,14 @@ async function start(
   });
   driver.start(isDocked);
   started.resolve(driver);
-  return { report: (values) => driver.report(values), ...watchProcess(driver, robot) };
+  // These can be called from a function of the program, which must not own Roost's timers.
+  disturbances.subscribe((error) => background(() => driver.disturb(error as Error)));
+  const { ended, close } = watchProcess(driver, robot);
+  return {
+    ended,
+    report: (values) => background(() => driver.report(values)),
+    close: () => background(close),
+  };
 }
 
 /** Stops the motors before each way in which the process may end. */
@@ -109,8 +118,8 @@ function watchProcess(driver: MotorDriver, robot: SwarmRobot): Omit<RunningRobot
     if (signal === 'SIGINT' && ++interrupts > 1) exit(() => process.exit(130));
     else void close();
   };
-  const onCrash = (error: unknown): void => exit(() => rethrow(error));
-  const onExit = (): void => void driver.close();
+  const onCrash = (error: unknown): void => background(() => exit(() => rethrow(error)));
+  const onExit = (): void => void background(() => driver.close());
   for (const signal of SIGNALS) process.on(signal, onSignal);
   process.prependListener('uncaughtException', onCrash).on('exit', onExit);
   const ended = robot.ended.finally(async () => {

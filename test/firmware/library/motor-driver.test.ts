@@ -291,13 +291,57 @@ test('with roostDockSensor, contacts that have never opened keep the pad', async
   });
 });
 
-test('a drive that returns false counts as success, with a warning', async () => {
-  const { body, command, warnings } = await start({ driveTo: () => false });
-  await command(APPROACH);
-  expect([body.report().place, warnings]).toEqual([
-    'docked',
-    [expect.stringContaining('driveTo()')],
+test('a drive that returns false has failed', async () => {
+  const { body, truth, command } = await start({ driveTo: () => false });
+  await command(APPROACH, 2000);
+  expect([body.report().place, truth.calls.at(-1)]).toEqual(['away', 'backOff']);
+});
+
+test.each(['driveTo', 'backOff'] as const)('stop follows a %s that succeeds', async (name) => {
+  const { truth, body, command } = await start({
+    [name]: () => void Object.assign(truth, { motor: name }),
+  });
+  await command(APPROACH, 1200);
+  if (name === 'backOff') await command(LEAVE);
+  expect([truth.motor, body.report().place]).toEqual([
+    'off',
+    name === 'backOff' ? 'away' : 'docked',
   ]);
+});
+
+test('an undocking that the board has disturbed keeps the pad, and is repeated', async () => {
+  const { time, truth, body, driver, command } = await start({}, { wasAtPad: true });
+  await command(LEAVE, 500);
+  driver.disturb(new Error('the board has stopped the motors'));
+  await time.pass(2000);
+  expect([truth.motor, body.report()]).toMatchObject([
+    'off',
+    { place: 'leaving', alarm: expect.stringContaining('the board has stopped') },
+  ]);
+  await time.pass(5000);
+  expect([truth.calls, body.report()]).toMatchObject([
+    ['backOff', 'backOff'],
+    { place: 'away', alarm: null },
+  ]);
+});
+
+test('a move has failed if the disturbance shows only at its last stop', async () => {
+  const { motors, body, driver, command } = await start({ backOff() {} }, { wasAtPad: true });
+  motors.stop = () => {
+    motors.stop = () => {};
+    driver.disturb(new Error('the board has stopped the motors'));
+  };
+  await command(LEAVE, 1000);
+  expect(body.report().place).toBe('leaving');
+});
+
+test("the end of the library's fault leaves the one that the program has reported", async () => {
+  const { motors, body, driver, command } = await start({ stop: fail });
+  driver.report({ fault: 'the wheel is blocked' });
+  await command(STOP);
+  motors.stop = () => {};
+  await command({ do: 'stop', resume: true });
+  expect(body.report().fault).toBe('the wheel is blocked');
 });
 
 test('a restart does not renew the futile undockings', async () => {

@@ -1,0 +1,98 @@
+/** Follows the timers, processes and workers that one of the program's functions has started. */
+
+import { createHook } from 'node:async_hooks';
+import type { ChildProcess } from 'node:child_process';
+import { subscribe } from 'node:diagnostics_channel';
+import { basename } from 'node:path';
+import { getCallSites } from 'node:util';
+import type { Worker } from 'node:worker_threads';
+import { ChildProcesses } from './child-processes.ts';
+import { background, type Scope, scopes } from './scope.ts';
+
+interface Started {
+  readonly timer: NodeJS.Timeout & { readonly _destroyed?: boolean };
+  /** Such as `motors.ts:12`. */
+  readonly line: string;
+}
+
+/** The frames between a call of `setTimeout` and this file. */
+const TIMER_CODE = /^$|^node:(internal\/(async_hooks|timers)|timers)\b/;
+/** By the asynchronous ID of a timer or immediate. */
+const owners = new Map<number, Belongings>();
+
+export class Belongings implements Scope {
+  uninterrupted = 0;
+  /** Increases whenever the function begins anything asynchronous, or one of its timers fires. */
+  activity = 0;
+  readonly processes = new ChildProcesses();
+  readonly workers = new Set<Worker>();
+  /** By asynchronous ID. */
+  readonly timers = new Map<number, Started>();
+  readonly immediates = new Set<number>();
+  private onCleared: ((line: string) => void) | null = null;
+
+  run<Result>(call: () => Result): Result {
+    hook.enable();
+    return scopes.run(this, call);
+  }
+
+  /** Ends the timers and workers, and any timers that are started later. */
+  clear(onCleared: (line: string) => void): void {
+    this.onCleared = onCleared;
+    for (const worker of this.workers) void worker.terminate();
+    for (const { timer, line } of this.timers.values()) {
+      // The hook reports the end of a timer only in the next turn of the event loop.
+      if (!timer._destroyed) onCleared(line);
+      clearTimeout(timer);
+    }
+    this.timers.clear();
+  }
+
+  noteResource(id: number, type: string, handle: object): void {
+    this.activity += 1;
+    if (type !== 'Timeout' && type !== 'Immediate') return;
+    const caller = getCallSites(12)
+      .slice(2)
+      .find(({ scriptName }) => !TIMER_CODE.test(scriptName));
+    // Node.js shares its own timers among callers, such as those of `fetch`.
+    if (caller?.scriptName.startsWith('node:')) return;
+    owners.set(id, this);
+    const line = `${basename(caller?.scriptName ?? '')}:${caller?.lineNumber}`;
+    // Libraries defer work with immediates, and would never recover from losing one.
+    if (type === 'Immediate') this.immediates.add(id);
+    else this.timers.set(id, { timer: handle as NodeJS.Timeout, line });
+    const { onCleared } = this;
+    if (onCleared) background(() => queueMicrotask(() => this.clear(onCleared)));
+  }
+}
+
+function current(): Belongings | null {
+  const scope = scopes.getStore();
+  return scope instanceof Belongings ? scope : null;
+}
+
+const hook = createHook({
+  trackPromises: false,
+  init: (id, type, _trigger, handle) => current()?.noteResource(id, type, handle),
+  before(id) {
+    const owner = owners.get(id);
+    if (owner) owner.activity += 1;
+    owner?.immediates.delete(id);
+  },
+  destroy(id) {
+    owners.get(id)?.timers.delete(id);
+    owners.get(id)?.immediates.delete(id);
+    owners.delete(id);
+  },
+});
+
+subscribe('tracing:child_process.spawn:start', (message) => {
+  const spawn = message as { process: ChildProcess; options: { envPairs: string[] } };
+  current()?.processes.add(spawn.process, spawn.options.envPairs);
+});
+
+subscribe('worker_threads', (message) => {
+  const { worker } = message as { worker: Worker };
+  const workers = current()?.workers;
+  workers?.add(worker.once('exit', () => workers.delete(worker)));
+});
