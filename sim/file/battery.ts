@@ -162,6 +162,7 @@ export const batterySchema = described(
       liftVolts: volts('The rise at the full charging current', 0.2, [0.001, 1]),
       sagVolts: volts('The drop at work', 0.1, [0, 1]),
       peakVolts: volts('The further drop during a load peak', 0.3, [0, 1]),
+      noiseVolts: volts('The standard deviation of each reading', 0.05, [0, 1]),
       settling: described(
         z.number().min(0).max(1),
         'The fraction of each voltage step that settles over minutes. Default: 0.',

@@ -70,6 +70,8 @@ export interface Battery {
   readonly liftVolts?: number | undefined;
   readonly sagVolts?: number | undefined;
   readonly peakVolts?: number | undefined;
+  /** The standard deviation of each reading. */
+  readonly noiseVolts?: number | undefined;
   /** The charger holds this voltage once it is reached, which replaces the chemistry's taper. */
   readonly chargerVolts?: number | undefined;
   /** The share of each voltage step that takes minutes. */

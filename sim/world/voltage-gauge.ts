@@ -16,6 +16,8 @@ export interface CellLoad {
 
 /** How often a gauge reports while its filter follows a step. */
 const LAG_TICK_MS = 500;
+/** How often the libraries read a gauge. */
+const NOISE_TICK_MS = 200;
 /** In body time: the pause between two load peaks, and the length of one. */
 const PEAKS = { afterMs: [240_000, 720_000], lastsMs: [5000, 60_000] } as const;
 
@@ -26,6 +28,7 @@ export class VoltageGauge {
   private shift = { shown: 0, actual: 0, atMs: 0 };
   private level = { percent: 0, percentPerMs: 0, atMs: 0 };
   private peak = { fromMs: 0, toMs: 0 };
+  private noise = { millivolts: 0, untilMs: 0 };
   private readonly kind: Battery;
   private readonly cell: Cell;
   private readonly settling: Settling;
@@ -54,9 +57,10 @@ export class VoltageGauge {
         : load.current * cell.lift + cell.surgeAt(load.percent);
     settling.add(actual - this.shift.actual, nowMs);
     const fast = (1 - slowShare) * this.filter(actual, nowMs);
+    const noise = this.noiseAt(nowMs);
     const readingAt = (atMs: number): number => {
       const shift = fast + slowShare * (actual - settling.leftAt(atMs));
-      return this.convert(Math.min(cell.limit, cell.restingAt(this.levelAt(atMs)) + shift));
+      return this.convert(Math.min(cell.limit, cell.restingAt(this.levelAt(atMs)) + shift) + noise);
     };
     this.dueMs = Math.min(this.dueMs, nextReadingMs(readingAt, nowMs, this.speed));
     return readingAt(nowMs);
@@ -98,6 +102,19 @@ export class VoltageGauge {
     if (Math.abs(shown - actual) > 0.5)
       this.dueMs = Math.min(this.dueMs, nowMs + LAG_TICK_MS / this.speed);
     return shown;
+  }
+
+  /** White noise in millivolts, by the Box-Muller transform. */
+  private noiseAt(nowMs: number): number {
+    const { kind, random, speed } = this;
+    if (!kind.noiseVolts) return 0;
+    if (nowMs >= this.noise.untilMs) {
+      const radius = 1000 * kind.noiseVolts * Math.sqrt(-2 * Math.log(1 - random.between(0, 1)));
+      const millivolts = radius * Math.cos(random.between(0, 2 * Math.PI));
+      this.noise = { millivolts, untilMs: nowMs + NOISE_TICK_MS / speed };
+    }
+    this.dueMs = Math.min(this.dueMs, this.noise.untilMs);
+    return this.noise.millivolts;
   }
 
   /** The extra drop at work, in millivolts. The working time already includes what peaks consume. */

@@ -326,8 +326,8 @@ const ROBOT = {
   'gauge-erratic': {
     ...WARNING,
     text: 'The battery gauge of {id} is giving erratic readings',
-    details: 'Roost ignored five jumps of 10 points in ten minutes.',
-    fix: "Check the sensor's wiring, or filter the reading.",
+    details: 'They keep jumping by 10 points or more, so Roost notices changes late.',
+    fix: "Check the sensor's wiring, or add a capacitor to its input.",
   },
   'gauge-frozen': {
     ...WARNING,

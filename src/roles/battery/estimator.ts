@@ -14,6 +14,7 @@ import { Gauge, LOAD_SETTLES, SUDDEN } from './gauge.ts';
 import { GaugeKind } from './gauge-kind.ts';
 import { isSimulated, type Learned } from './learned.ts';
 import { type Activity, meanChargePointMs, Rates } from './rates.ts';
+import { Scatter } from './scatter.ts';
 import { TimeEstimate } from './time-estimate.ts';
 import { Trips } from './trips.ts';
 import { WorkCurve } from './work-curve.ts';
@@ -44,6 +45,7 @@ export class Estimator implements BatteryForecast {
   readonly trips: Trips;
   private readonly stated: StatedBattery;
   private isBodySimulated = false;
+  private readonly scatter: Scatter;
   private readonly settleMs: number;
 
   constructor(
@@ -54,6 +56,7 @@ export class Estimator implements BatteryForecast {
   ) {
     this.stated = stated;
     this.gauge = new Gauge(reading, settleMs, learned?.gauge);
+    this.scatter = new Scatter(settleMs);
     this.kind = new GaugeKind(this.gauge, settleMs, stated, learned);
     this.rates = new Rates(this.gauge, settleMs, { ...learned?.pointMs });
     this.curve = new WorkCurve(learned?.workCurve);
@@ -148,7 +151,7 @@ export class Estimator implements BatteryForecast {
 
   /** When `read` must be called again with the same report. */
   get dueMs(): number {
-    return Math.min(this.gauge.dueMs, this.cycle.dueMs);
+    return Math.min(this.scatter.dueMs, this.gauge.dueMs, this.cycle.dueMs);
   }
 
   /** Updates the level. `report` has the raw reading and the debounced place. */
@@ -160,7 +163,7 @@ export class Estimator implements BatteryForecast {
   ): void {
     if (report.isSimulated && !this.isBodySimulated) this.ignoreStated();
     const { gauge, rates, cycle, settleMs } = this;
-    const { batteryPercent: reading, place, fault, alarm } = report;
+    const { place, fault, alarm } = report;
     this.isBodySimulated = report.isSimulated === true;
     const before = gauge.level;
     const isDocked = place === 'docked';
@@ -169,11 +172,17 @@ export class Estimator implements BatteryForecast {
     const usualMs = SUDDEN * (this.review.workPointMs ?? (first * settleMs) / SUDDEN);
     const bridgeMs = isDocked || alarm !== null ? 0 : Math.min(usualMs, max * settleMs);
     const maySag = !isDocked && cycle.hidesSags;
-    gauge.update({ reading, hasFault: fault !== null, isDriving, bridgeMs, maySag }, nowMs);
+    const reading = this.scatter.filter(report.batteryPercent, isDocked, nowMs);
+    const scatter = this.scatter.isActive ? this.scatter : null;
+    gauge.update(
+      { reading, scatter, hasFault: fault !== null, isDriving, bridgeMs, maySag },
+      nowMs,
+    );
     // Noise looks like a very fast charge until the reading falls again.
     const hasFallen = isDocked && gauge.level !== null && gauge.level < (before ?? 0) - 1;
     if (hasFallen && rates.recent.charging.samples < PROVEN_SAMPLES) rates.doubtCharging();
-    cycle.update(report, lastCommand, criticalBelow, nowMs);
+    const filtered = scatter === null ? report : { ...report, batteryPercent: reading };
+    cycle.update(filtered, lastCommand, criticalBelow, nowMs);
   }
 
   /** Learns the rates. Returns whether the gauge has shown a real charge, rather than a jump. */

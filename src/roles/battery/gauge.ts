@@ -48,6 +48,8 @@ interface GaugeSample {
   readonly bridgeMs: number;
   /** A load peak may explain a jump. */
   readonly maySag: boolean;
+  /** Null unless the reading is the median of scattered ones. */
+  readonly scatter: { readonly noise: number; readonly isErratic: boolean } | null;
 }
 
 export class Gauge {
@@ -68,6 +70,7 @@ export class Gauge {
   private silentAtMs = NEVER;
   private isSilent = false;
   private hasWorked: boolean;
+  private scatter: GaugeSample['scatter'] = null;
   private jumpsAtMs: readonly number[] = [];
   /** The last changes, while their direction alternates. */
   private zigzag: readonly number[] = [];
@@ -103,15 +106,17 @@ export class Gauge {
   }
 
   get noise(): number {
-    return Math.round(this.traits.noise - 0.01);
+    return Math.round(Math.max(this.traits.noise, this.scatter?.noise ?? 0) - 0.01);
   }
 
   get problem(): 'gauge-silent' | 'gauge-erratic' | null {
     if (this.isSilent) return 'gauge-silent';
-    return this.jumpsAtMs.length >= ERRATIC.jumps ? 'gauge-erratic' : null;
+    const isErratic = this.scatter?.isErratic || this.jumpsAtMs.length >= ERRATIC.jumps;
+    return isErratic ? 'gauge-erratic' : null;
   }
 
   update(sample: GaugeSample, nowMs: number): void {
+    this.scatter = sample.scatter;
     const acceptsAtMs = this.debounce(sample, nowMs);
     if (nowMs >= acceptsAtMs) {
       this.pending = null;
@@ -150,7 +155,8 @@ export class Gauge {
     this.reading = reading;
     this.changedAtMs = nowMs;
     // Each reading bounds the level, so the level moves only as far as the bounds require.
-    const noise = change === null || Math.abs(change) >= JUMP ? 0 : this.noise;
+    const isExact = change === null || Math.abs(change) >= JUMP || this.scatter !== null;
+    const noise = isExact ? 0 : this.noise;
     this.level = reading && Math.min(reading + noise, Math.max(reading - noise, level ?? reading));
   }
 
