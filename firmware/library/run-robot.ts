@@ -91,11 +91,9 @@ async function start(
   started.resolve(driver);
   // These can be called from a function of the program, which must not own Roost's timers.
   disturbances.subscribe((error) => background(() => driver.disturb(error as Error)));
-  const { ended, close } = watchProcess(driver, robot);
   return {
-    ended,
     report: (values) => background(() => driver.report(values)),
-    close: () => background(close),
+    ...watchProcess(driver, robot),
   };
 }
 
@@ -107,18 +105,19 @@ function watchProcess(driver: MotorDriver, robot: SwarmRobot): Omit<RunningRobot
   const stop = () => (stopped ??= driver.close());
   const exit = (end: () => void): void => {
     isExiting = true;
-    void stop().then(end);
+    void background(() => stop().then(end));
   };
-  const close = async (): Promise<void> => {
-    driver.beginClosing();
-    await robot.close();
-    await ended;
-  };
+  const close = (): Promise<void> =>
+    background(async () => {
+      driver.beginClosing();
+      await robot.close();
+      await ended;
+    });
   const onSignal = (signal: NodeJS.Signals): void => {
     if (signal === 'SIGINT' && ++interrupts > 1) exit(() => process.exit(130));
     else void close();
   };
-  const onCrash = (error: unknown): void => background(() => exit(() => rethrow(error)));
+  const onCrash = (error: unknown): void => exit(() => rethrow(error));
   const onExit = (): void => void background(() => driver.close());
   for (const signal of SIGNALS) process.on(signal, onSignal);
   process.prependListener('uncaughtException', onCrash).on('exit', onExit);
