@@ -17,6 +17,7 @@ export type { I2cDevice } from './i2c.ts';
 
 const CYCLES_PER_MS = CLOCK_HZ / 1000;
 const ANALOG_CHANNELS = 6;
+const RAM_START = 0x100;
 /** Bits of MCUSR. */
 const POWER_ON = 1;
 const EXTERNAL_RESET = 2;
@@ -165,6 +166,8 @@ export class Arduino {
     const flags = chip.data[MCUSR]! | cause;
     // The new chip counts from cycle 0, so `nowMs` is unchanged for listeners.
     this.mcu = this.begin(flags);
+    // A reset clears the registers, but not the RAM.
+    this.mcu.chip.data.set(chip.data.subarray(RAM_START), RAM_START);
     this.outputs.release();
   }
 }

@@ -123,7 +123,9 @@ export class Chip extends CPU {
   }
 
   private doze(untilCycle: number): void {
-    if (this.idle === null) this.cycles += 1;
+    // A pin that changed between two runs has raised its interrupt without an event.
+    const wakes = this.nextInterrupt >= 0 && !this.stuck;
+    if (this.idle === null || wakes) this.cycles += 1;
     else this.skip(Math.max(1, Math.min(this.dueCycle, untilCycle) - this.cycles));
   }
 
