@@ -13,6 +13,7 @@
 
 static volatile uint16_t now_ms;
 static volatile bool ticked;
+static volatile uint8_t overflows;
 static uint16_t spare_us;
 
 void clock_start(void) {
@@ -25,6 +26,13 @@ uint16_t clock_ms(void) {
   uint16_t ms;
   ATOMIC_BLOCK(ATOMIC_RESTORESTATE) { ms = now_ms; }
   return ms;
+}
+
+uint16_t clock_counts(void) {
+  uint8_t low = TCNT0;
+  /* An overflow whose interrupt is still waiting is not counted yet. */
+  bool is_pending = (TIFR0 & _BV(TOV0)) != 0 && low < UINT8_MAX;
+  return ((uint16_t)(overflows + is_pending) << 8) | low;
 }
 
 bool clock_ticked(void) {
@@ -42,6 +50,7 @@ ISR(TIMER0_OVF_vect) {
     passed_ms = 2;
   }
   now_ms += passed_ms;
+  overflows++;
   ticked = true;
   guard_pass(passed_ms);
 }

@@ -13,6 +13,11 @@ void clock_start(void);
 /* Wraps after 65 s: compare differences. */
 uint16_t clock_ms(void);
 
+#define CLOCK_US_PER_COUNT 4
+
+/* A finer clock, which wraps after 262 ms. Interrupts must be off. */
+uint16_t clock_counts(void);
+
 /* Whether a millisecond has passed since the last call that said so. Interrupts must be off. */
 bool clock_ticked(void);
 

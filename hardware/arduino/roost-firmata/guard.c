@@ -14,21 +14,34 @@
 static volatile uint8_t pins[PIN_COUNT];
 static volatile struct guard_state state;
 static volatile bool news;
+static volatile bool ended;
 
 static bool is_safe(uint8_t pin) {
-  uint8_t value = pin_value(pin);
+  uint16_t value = pin_value(pin);
   if ((pins[pin] & SAFE_HIGH) == 0) return value == 0;
   return value == (pin_mode(pin) == MODE_PWM ? UINT8_MAX : 1);
 }
 
 static void make_safe(void) {
+  ended = true;
   for (uint8_t pin = 0; pin < PIN_COUNT; pin++) {
     if ((pins[pin] & GUARDED) == 0 || is_safe(pin)) continue;
     pins[pin] |= FORCED;
     if (pin_mode(pin) == MODE_PWM)
       pin_set_duty(pin, (pins[pin] & SAFE_HIGH) != 0 ? UINT8_MAX : 0);
+    else if (pin_mode(pin) == MODE_SERVO)
+      pin_set_width(pin, 0);
     else
       pin_set_level(pin, (pins[pin] & SAFE_HIGH) != 0);
+  }
+}
+
+void guard_set_timeout(uint16_t timeout_ms) {
+  ATOMIC_BLOCK(ATOMIC_RESTORESTATE) {
+    state.armed = true;
+    state.timeout_ms = timeout_ms;
+    if (state.remaining_ms > timeout_ms) state.remaining_ms = timeout_ms;
+    if (state.remaining_ms == 0) state.granted = false;
   }
 }
 
@@ -38,10 +51,7 @@ bool guard_arm(uint8_t pin, bool safe_high, uint16_t timeout_ms) {
   ATOMIC_BLOCK(ATOMIC_RESTORESTATE) {
     pins[pin] = GUARDED | (safe_high ? SAFE_HIGH : 0);
     if ((was & GUARDED) == 0) state.pins++;
-    state.armed = true;
-    state.timeout_ms = timeout_ms;
-    if (state.remaining_ms > timeout_ms) state.remaining_ms = timeout_ms;
-    if (state.remaining_ms == 0) state.granted = false;
+    guard_set_timeout(timeout_ms);
   }
   return true;
 }
@@ -82,6 +92,12 @@ bool guard_has_news(void) {
   bool had = news;
   news = false;
   return had;
+}
+
+bool guard_has_ended(void) {
+  if (!ended) return false;
+  ended = false;
+  return true;
 }
 
 void guard_pass(uint8_t ms) {

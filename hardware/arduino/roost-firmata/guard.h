@@ -28,6 +28,9 @@ struct guard_state {
  * was given last. False: the pin is guarded with another safe level, which stays. */
 bool guard_arm(uint8_t pin, bool safe_high, uint16_t timeout_ms);
 
+/* Arms the dead-man switch without a pin, for outputs on the I2C bus. */
+void guard_set_timeout(uint16_t timeout_ms);
+
 /* From now on for so long; 0: everything safe at once. */
 void guard_grant(uint8_t beat, uint16_t for_ms);
 
@@ -42,6 +45,9 @@ struct guard_state guard_state(void);
 
 /* Whether a grant has run out since the last call. */
 bool guard_has_news(void);
+
+/* Whether a grant has run out or was revoked since the last call. */
+bool guard_has_ended(void);
 
 /* Time passes; called in an interrupt. */
 void guard_pass(uint8_t ms);

@@ -6,6 +6,7 @@
 
 #include "bus.h"
 #include "bus_enable.h"
+#include "bus_guard.h"
 #include "guard.h"
 #include "pins.h"
 #include "telling.h"
@@ -42,16 +43,21 @@ static uint16_t wait_us;
 
 static bool is_on(void) { return pin_mode(SDA_PIN) == MODE_I2C && pin_mode(SCL_PIN) == MODE_I2C; }
 
-void i2c_config(uint16_t delay_us) {
-  wait_us = delay_us;
-  if (is_on()) return;
+bool i2c_enable(void) {
+  if (is_on()) return true;
   if (guard_has(SDA_PIN) || guard_has(SCL_PIN)) {
     tell_string(PSTR("I2C: A4 or A5 is guarded"));
-    return;
+    return false;
   }
   pin_set_mode(SDA_PIN, MODE_I2C, false);
   pin_set_mode(SCL_PIN, MODE_I2C, false);
   bus_start();
+  return true;
+}
+
+void i2c_config(uint16_t delay_us) {
+  wait_us = delay_us;
+  i2c_enable();
 }
 
 void i2c_reset(void) {
@@ -83,6 +89,7 @@ static void write(uint8_t address, const uint8_t *data, uint8_t count) {
   uint8_t bytes[MAX_BYTES];
   if (count / 2 > MAX_BYTES) return;
   for (uint8_t i = 0; i + 1 < count; i += 2) bytes[i / 2] = (uint8_t)pair(data + i);
+  bus_guard_filter(address, bytes, count / 2);
   enum bus_result result = bus_write(address, bytes, count / 2, true);
   if (result == BUS_STUCK) tell_string(PSTR("I2C: the bus is stuck"));
   if (result == BUS_NO_DEVICE) tell_string(PSTR("I2C: no device answers"));
@@ -105,7 +112,8 @@ static void forget(uint8_t address) {
 }
 
 void i2c_request(const uint8_t *data, uint8_t count) {
-  if (count < 2 || !is_on()) return;
+  /* After a lost byte, the pairs would be shifted into other registers and values. */
+  if (count < 2 || count % 2 != 0 || !is_on()) return;
   uint8_t address = data[0];
   uint8_t mode = data[1];
   data += 2;

@@ -8,7 +8,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Gives the pins to the bus, unless the guard has one of them. Between the writing of a register's number and the
+/* Gives the pins to the bus. False if the guard has one of them. */
+bool i2c_enable(void);
+
+/* Enables the bus. Between the writing of a register's number and the
  * reading of the register, a slow device gets the delay. */
 void i2c_config(uint16_t delay_us);
 void i2c_reset(void);

@@ -12,12 +12,15 @@
 #include <avr/sleep.h>
 #include <avr/wdt.h>
 
+#include "bus_guard.h"
 #include "clock.h"
 #include "guard.h"
 #include "messages.h"
 #include "pins.h"
 #include "reports.h"
 #include "serial.h"
+#include "servo.h"
+#include "sonar.h"
 #include "telling.h"
 
 /* The longest of all that is done in one go takes 50 ms: telling what all pins can do. */
@@ -65,17 +68,21 @@ int main(void) {
   wdt_enable(WATCHDOG);
   set_sleep_mode(SLEEP_MODE_IDLE);
   pins_start();
+  servos_reset();
   reports_start();
   messages_start(reset_cause);
   clock_start();
   serial_start();
   sei();
+  bus_guard_start();
   tell_version();
   tell_firmware();
   for (;;) {
     listen();
+    bus_guard_run();
     if (guard_has_news()) tell_guard(reset_cause);
     reports_run();
+    sonar_run();
     rest();
   }
 }

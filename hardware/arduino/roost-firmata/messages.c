@@ -4,11 +4,14 @@
 #include <avr/pgmspace.h>
 #include <stdbool.h>
 
+#include "bus_guard.h"
 #include "guard.h"
 #include "i2c.h"
 #include "outputs.h"
 #include "pins.h"
 #include "reports.h"
+#include "servo.h"
+#include "sonar.h"
 #include "telling.h"
 #include "words.h"
 
@@ -17,6 +20,8 @@
 #define NOTHING 0
 /* An I2C write of 32 bytes has 67. */
 #define SYSEX_BYTES 72
+/* The pin and level, and four pairs each for the pulse and the timeout. */
+#define PING_BYTES 18
 
 static uint8_t reset_cause;
 static uint8_t command;
@@ -37,6 +42,12 @@ static void roost(const uint8_t *bytes, uint8_t length) {
     if (bytes[2] > 1 || !output_guard(bytes[1], bytes[2] == 1, pair(bytes + 3))) {
       tell_string(PSTR("this pin can't be guarded so"));
     }
+  } else if (bytes[0] == ROOST_ARM_REGISTER && length == 8) {
+    if (i2c_enable() && bus_guard_arm(bytes[1], pair(bytes + 2), pair(bytes + 4))) {
+      guard_set_timeout(pair(bytes + 6));
+    } else {
+      tell_string(PSTR("this register cannot be guarded"));
+    }
   } else if (bytes[0] == ROOST_GRANT && length == 4) {
     guard_grant(bytes[1], pair(bytes + 2));
   } else if (bytes[0] == ROOST_STATE && length == 1) {
@@ -49,7 +60,7 @@ static void extended_analog(const uint8_t *bytes, uint8_t length) {
   for (uint8_t i = 3; i < length; i++) {
     if (bytes[i] != 0) duty = UINT16_MAX;
   }
-  output_duty(bytes[0], duty);
+  output_analog(bytes[0], duty);
 }
 
 static void sysex(void) {
@@ -74,6 +85,14 @@ static void sysex(void) {
       break;
     case EXTENDED_ANALOG:
       if (length >= 2) extended_analog(bytes, length);
+      break;
+    case SERVO_CONFIG:
+      if (length != 5) break;
+      servo_set_range(bytes[0], pair(bytes + 1), pair(bytes + 3));
+      output_mode(bytes[0], MODE_SERVO);
+      break;
+    case PING_READ:
+      if (length == PING_BYTES) sonar_request(bytes[0]);
       break;
     case SAMPLING_INTERVAL:
       if (length == 2) report_every(pair(bytes));
@@ -102,7 +121,7 @@ static void do_command(void) {
         output_port(low, (uint8_t)pair(data));
         break;
       case ANALOG_MESSAGE:
-        output_duty(low, pair(data));
+        output_analog(low, pair(data));
         break;
       case REPORT_ANALOG:
         report_analog(low, data[0] != 0);

@@ -5,6 +5,7 @@
 
 #include "guard.h"
 #include "pins.h"
+#include "servo.h"
 
 #define PINS_PER_PORT 8
 
@@ -14,6 +15,8 @@ void output_mode(uint8_t pin, uint8_t mode) {
     pin_set_mode(pin, mode, false);
   } else if (mode == MODE_OUTPUT || mode == MODE_PWM) {
     pin_set_mode(pin, mode, guard_safe_level(pin));
+  } else if (mode == MODE_SERVO && !guard_safe_level(pin)) {
+    pin_set_mode(pin, mode, false);
   }
 }
 
@@ -27,14 +30,25 @@ void output_level(uint8_t pin, bool high) {
   }
 }
 
-void output_duty(uint8_t pin, uint16_t duty) {
-  if (pin >= PIN_COUNT || pin_mode(pin) != MODE_PWM) return;
+static void output_width(uint8_t pin, uint16_t width_us) {
+  ATOMIC_BLOCK(ATOMIC_RESTORESTATE) {
+    if (guard_permits(pin, true, false)) pin_set_width(pin, width_us);
+  }
+}
+
+static void output_duty(uint8_t pin, uint16_t duty) {
   uint8_t most = duty > UINT8_MAX ? UINT8_MAX : (uint8_t)duty;
   ATOMIC_BLOCK(ATOMIC_RESTORESTATE) {
     bool is_safe = guard_safe_level(pin) ? most == UINT8_MAX : most == 0;
     bool high = is_safe == guard_safe_level(pin);
     if (guard_permits(pin, high, false)) pin_set_duty(pin, most);
   }
+}
+
+void output_analog(uint8_t pin, uint16_t value) {
+  if (pin >= PIN_COUNT) return;
+  if (pin_mode(pin) == MODE_PWM) output_duty(pin, value);
+  if (pin_mode(pin) == MODE_SERVO) output_width(pin, servo_width_us(pin, value));
 }
 
 void output_port(uint8_t port, uint8_t levels) {
@@ -61,6 +75,7 @@ bool output_guard(uint8_t pin, bool safe_high, uint16_t timeout_ms) {
 
 void outputs_reset(void) {
   guard_grant(0, 0);
+  servos_reset();
   for (uint8_t pin = 0; pin < PIN_COUNT; pin++) {
     uint8_t mode = pin < FIRST_ANALOG_PIN ? MODE_INPUT : MODE_ANALOG;
     if (pin_can(pin, mode) && !guard_has(pin)) pin_set_mode(pin, mode, false);

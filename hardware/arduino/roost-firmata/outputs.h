@@ -11,7 +11,8 @@
 /* Each of these ignores what a pin can't do. */
 void output_mode(uint8_t pin, uint8_t mode);
 void output_level(uint8_t pin, bool high);
-void output_duty(uint8_t pin, uint16_t duty);
+/* A duty, or a servo's position. */
+void output_analog(uint8_t pin, uint16_t value);
 /* Eight pins at once; pins that are no outputs get their pull-up switched on by a 1. */
 void output_port(uint8_t port, uint8_t levels);
 

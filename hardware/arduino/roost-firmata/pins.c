@@ -13,7 +13,8 @@
 #define FIRST_FREE_PIN 2 /* D0 and D1 are the serial port. */
 
 static uint8_t modes[PIN_COUNT];
-static volatile uint8_t values[PIN_COUNT];
+static volatile uint16_t values[PIN_COUNT];
+static uint8_t servo_count;
 
 static volatile uint8_t *port_of(uint8_t pin) {
   if (pin < FIRST_PIN_OF_B) return &PORTD;
@@ -74,10 +75,21 @@ static bool has_pulse(uint8_t pin) {
   return pin == 3 || pin == 5 || pin == 6 || (pin >= 9 && pin <= 11);
 }
 
+/* Timer 1 counts half microseconds for the servos, or else makes the PWM of D9 and D10. */
+static void assign_timer_1(void) {
+  bool has_servos = servo_count > 0;
+  TCCR1A = has_servos ? 0 : _BV(WGM10);
+  TCCR1B = has_servos ? _BV(CS11) : _BV(CS11) | _BV(CS10);
+  TIMSK1 = has_servos ? _BV(OCIE1A) : 0;
+  TCNT1 = 0;
+  for (uint8_t pin = 9; pin <= 10; pin++) {
+    if (modes[pin] == MODE_PWM) pin_set_duty(pin, values[pin]);
+  }
+}
+
 void pins_start(void) {
   /* Timer 0 is set by the clock. Phase-correct PWM of 490 Hz for the others. */
-  TCCR1A = _BV(WGM10);
-  TCCR1B = _BV(CS11) | _BV(CS10);
+  assign_timer_1();
   TCCR2A = _BV(WGM20);
   TCCR2B = _BV(CS22);
   for (uint8_t pin = FIRST_FREE_PIN; pin < PIN_COUNT; pin++) {
@@ -91,6 +103,8 @@ bool pin_can(uint8_t pin, uint8_t mode) {
     case MODE_INPUT:
     case MODE_PULLUP:
     case MODE_OUTPUT:
+    case MODE_SERVO:
+    case MODE_SONAR:
       return pin < FIRST_MEASURING_PIN;
     case MODE_ANALOG:
       return pin >= FIRST_ANALOG_PIN;
@@ -105,7 +119,11 @@ bool pin_can(uint8_t pin, uint8_t mode) {
 
 uint8_t pin_mode(uint8_t pin) { return modes[pin]; }
 
-uint8_t pin_value(uint8_t pin) { return values[pin]; }
+uint16_t pin_value(uint8_t pin) {
+  uint16_t value;
+  ATOMIC_BLOCK(ATOMIC_RESTORESTATE) { value = values[pin]; }
+  return value;
+}
 
 bool pin_reads_high(uint8_t pin) { return (*input_of(pin) & bit_of(pin)) != 0; }
 
@@ -115,7 +133,7 @@ void pin_set_mode(uint8_t pin, uint8_t mode, bool start_high) {
     modes[pin] = mode;
     return;
   }
-  bool is_output = mode == MODE_OUTPUT || mode == MODE_PWM;
+  bool is_output = mode == MODE_OUTPUT || mode == MODE_PWM || mode == MODE_SERVO;
   bool pulls_up = mode == MODE_PULLUP || mode == MODE_I2C;
   /* The bus drives its pins whatever their mode. */
   if (modes[pin] == MODE_I2C && mode != MODE_I2C) bus_end();
@@ -124,11 +142,14 @@ void pin_set_mode(uint8_t pin, uint8_t mode, bool start_high) {
     put(port_of(pin), bit_of(pin), is_output ? start_high : pulls_up);
     pulse(pin, false, 0);
     put(ddr_of(pin), bit_of(pin), is_output);
+    bool had_servos = servo_count > 0;
+    servo_count += (mode == MODE_SERVO) - (modes[pin] == MODE_SERVO);
     modes[pin] = mode;
     if (is_output && start_high)
       values[pin] = mode == MODE_PWM ? UINT8_MAX : 1;
     else
       values[pin] = mode == MODE_PULLUP;
+    if (had_servos != (servo_count > 0)) assign_timer_1();
   }
 }
 
@@ -142,8 +163,9 @@ void pin_set_level(uint8_t pin, bool high) {
 
 void pin_set_duty(uint8_t pin, uint8_t duty) {
   ATOMIC_BLOCK(ATOMIC_RESTORESTATE) {
-    if (duty == 0 || duty == UINT8_MAX)
-      pin_set_level(pin, duty != 0);
+    bool has_timer = servo_count == 0 || (pin != 9 && pin != 10);
+    if (duty == 0 || duty == UINT8_MAX || !has_timer)
+      pin_set_level(pin, duty > UINT8_MAX / 2);
     else
       pulse(pin, true, duty);
     values[pin] = duty;
@@ -153,4 +175,17 @@ void pin_set_duty(uint8_t pin, uint8_t duty) {
 void pin_set_pullup(uint8_t pin, bool on) {
   put(port_of(pin), bit_of(pin), on);
   values[pin] = on;
+}
+
+void pin_set_width(uint8_t pin, uint16_t width_us) {
+  ATOMIC_BLOCK(ATOMIC_RESTORESTATE) { values[pin] = width_us; }
+}
+
+void pin_set_edge(uint8_t pin, bool high) { put(port_of(pin), bit_of(pin), high); }
+
+void pin_watch(uint8_t pin, bool on) {
+  volatile uint8_t *mask = &PCMSK2;
+  if (pin >= FIRST_PIN_OF_B) mask = pin < FIRST_ANALOG_PIN ? &PCMSK0 : &PCMSK1;
+  put(mask, bit_of(pin), on);
+  PCICR = _BV(PCIE0) | _BV(PCIE1) | _BV(PCIE2);
 }

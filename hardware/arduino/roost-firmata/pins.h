@@ -22,23 +22,32 @@
 #define MODE_OUTPUT 0x01
 #define MODE_ANALOG 0x02
 #define MODE_PWM 0x03
+#define MODE_SERVO 0x04
 #define MODE_I2C 0x06
 #define MODE_PULLUP 0x0B
+#define MODE_SONAR 0x75
 #define MODE_NONE 0x7F
 
 void pins_start(void);
 
 bool pin_can(uint8_t pin, uint8_t mode);
 uint8_t pin_mode(uint8_t pin);
-/* What was written last: a level, a duty, or 1 for a pull-up. */
-uint8_t pin_value(uint8_t pin);
+/* What was written last: a level, a duty, a pulse width, or 1 for a pull-up. */
+uint16_t pin_value(uint8_t pin);
 bool pin_reads_high(uint8_t pin);
 
 /* An output starts at that level, without a moment at the other one; inputs don't care. */
 void pin_set_mode(uint8_t pin, uint8_t mode, bool start_high);
 void pin_set_level(uint8_t pin, bool high);
-/* 0 to 255; 0 and 255 are plain levels without any pulse. */
+/* 0 to 255; 0 and 255 are plain levels without any pulse. While servos have timer 1, D9 and D10 round
+ * their duty to a level. */
 void pin_set_duty(uint8_t pin, uint8_t duty);
 void pin_set_pullup(uint8_t pin, bool on);
+/* The width of a servo's pulses, or 0 for none. */
+void pin_set_width(uint8_t pin, uint16_t width_us);
+/* Begins or ends a servo's pulse, and keeps the pin's value. */
+void pin_set_edge(uint8_t pin, bool high);
+/* Enables or disables the pin change interrupt. */
+void pin_watch(uint8_t pin, bool on);
 
 #endif

@@ -3,6 +3,7 @@
 
 #include <avr/pgmspace.h>
 
+#include "bus_guard.h"
 #include "guard.h"
 #include "pins.h"
 #include "serial.h"
@@ -14,6 +15,7 @@
 #define LEVEL_BITS 1
 #define ADC_BITS 10
 #define PWM_BITS 8
+#define SERVO_BITS 14
 
 static void begin(uint8_t command) {
   serial_write(START_SYSEX);
@@ -64,7 +66,9 @@ void tell_capabilities(void) {
     ability(pin, MODE_OUTPUT, LEVEL_BITS);
     ability(pin, MODE_ANALOG, ADC_BITS);
     ability(pin, MODE_PWM, PWM_BITS);
+    ability(pin, MODE_SERVO, SERVO_BITS);
     ability(pin, MODE_I2C, LEVEL_BITS);
+    ability(pin, MODE_SONAR, LEVEL_BITS);
     serial_write(MODE_NONE);
   }
   end();
@@ -80,7 +84,7 @@ void tell_analog_mapping(void) {
 
 void tell_pin_state(uint8_t pin) {
   if (pin >= PIN_COUNT) return;
-  uint8_t value = pin_value(pin);
+  uint16_t value = pin_value(pin);
   begin(PIN_STATE_RESPONSE);
   serial_write(pin);
   serial_write(pin_can(pin, MODE_INPUT) || pin_can(pin, MODE_ANALOG) ? pin_mode(pin) : MODE_NONE);
@@ -113,6 +117,13 @@ void tell_bus(uint8_t address, uint16_t first, const uint8_t *bytes, uint8_t cou
   end();
 }
 
+void tell_echo(uint8_t pin, uint32_t duration_us) {
+  begin(PING_READ);
+  pair(pin);
+  for (int8_t shift = 24; shift >= 0; shift -= 8) pair((uint8_t)(duration_us >> shift));
+  end();
+}
+
 void tell_guard(uint8_t cause_of_reset) {
   struct guard_state state = guard_state();
   begin(ROOST);
@@ -123,7 +134,7 @@ void tell_guard(uint8_t cause_of_reset) {
   saturating_pair(state.remaining_ms);
   saturating_pair(state.trips);
   serial_write(cause_of_reset);
-  serial_write(state.pins);
+  serial_write(state.pins + bus_guard_count());
   saturating_pair(state.timeout_ms);
   end();
 }

@@ -16,6 +16,7 @@ void tell_string(const char *text_in_flash);
 void tell_analog(uint8_t channel, uint16_t value);
 void tell_digital(uint8_t port, uint8_t levels);
 void tell_bus(uint8_t address, uint16_t first, const uint8_t *bytes, uint8_t count);
+void tell_echo(uint8_t pin, uint32_t duration_us);
 void tell_guard(uint8_t cause_of_reset);
 
 #endif

@@ -9,7 +9,7 @@
 #define PROTOCOL_MINOR 6
 #define FIRMWARE_NAME "RoostFirmata"
 #define FIRMWARE_MAJOR 1
-#define FIRMWARE_MINOR 1
+#define FIRMWARE_MINOR 2
 
 /* Messages of three bytes; the low half is a port or a pin. */
 #define DIGITAL_MESSAGE 0x90
@@ -33,7 +33,9 @@
 #define PIN_STATE_QUERY 0x6D
 #define PIN_STATE_RESPONSE 0x6E
 #define EXTENDED_ANALOG 0x6F
+#define SERVO_CONFIG 0x70
 #define STRING_DATA 0x71
+#define PING_READ 0x75
 #define I2C_REQUEST 0x76
 #define I2C_REPLY 0x77
 #define I2C_CONFIG 0x78
@@ -44,6 +46,7 @@
 #define ROOST_ARM 0x01
 #define ROOST_GRANT 0x02
 #define ROOST_STATE 0x03
+#define ROOST_ARM_REGISTER 0x04
 
 /* Bits of the state. */
 #define STATE_ARMED 0x01

@@ -16,17 +16,16 @@ describe('queries', () => {
     const rig = new ArduinoRig();
     expect(answer(rig, 0xf9)).toBe('f90206');
     const name = Buffer.from('RoostFirmata', 'utf16le').toString('hex');
-    expect(answer(rig, 0xf0, 0x79, 0xf7)).toBe(`f0790101${name}f7`);
+    expect(answer(rig, 0xf0, 0x79, 0xf7)).toBe(`f0790102${name}f7`);
   });
 
   it('return the pin capabilities', () => {
-    const plain = '00010b010101';
-    const pulse = `${plain}0308`;
-    const analog = `${plain}020a`;
+    const digital = (more: string, bus = '') => `00010b010101${more}040e${bus}7501`;
+    const [plain, pulse, analog] = [digital(''), digital('0308'), digital('020a')];
     const pins = [
       ...['', '', plain, pulse, plain, pulse, pulse, plain],
       ...[plain, pulse, pulse, pulse, plain, plain],
-      ...[analog, analog, analog, analog, `${analog}0601`, `${analog}0601`],
+      ...[analog, analog, analog, analog, digital('020a', '0601'), digital('020a', '0601')],
       // A6 and A7 of a Nano only measure.
       ...['020a', '020a'],
     ];

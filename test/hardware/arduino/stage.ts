@@ -8,6 +8,7 @@ export const HIGH = 1;
 export const LOW = 0;
 export const OUTPUT = 1;
 export const PWM = 3;
+export const SERVO = 4;
 
 /** Firmata of raw bytes. */
 export const say = {
@@ -16,6 +17,25 @@ export const say = {
   port: (port: number, levels: number) => [0x90 | port, levels & 0x7f, levels >> 7],
   duty: (pin: number, duty: number) => [0xe0 | pin, duty & 0x7f, duty >> 7],
   arm: (pin: number, safe: number, timeoutMs: number) => roost(1, pin, safe, ...low14(timeoutMs)),
+  armRegister: (address: number, register: number, safe: number, timeoutMs: number) =>
+    roost(4, address, ...[register, safe, timeoutMs].flatMap(low14)),
+  i2c: (address: number, ...bytes: number[]) => [
+    0xf0,
+    0x76,
+    address,
+    0,
+    ...bytes.flatMap(low14),
+    0xf7,
+  ],
+  servo: (pin: number, minUs: number, maxUs: number) => [
+    0xf0,
+    0x70,
+    pin,
+    ...low14(minUs),
+    ...low14(maxUs),
+    0xf7,
+  ],
+  ping: (pin: number) => [0xf0, 0x75, pin, HIGH, ...Array<number>(16).fill(0), 0xf7],
   grant: (beat: number, forMs: number) => roost(2, beat, ...low14(forMs)),
   query: () => roost(3),
   reset: () => [0xff],
