@@ -2,7 +2,7 @@
  * Splits a board's byte stream into complete Firmata messages, and drops everything else.
  *
  * firmata-io trusts its input: a truncated message makes it overrun a buffer or throw from its data
- * handler, and noise makes it report false pin changes. So only messages of a known type and a
+ * handler, and noise makes it report false pin changes. So only complete messages of a
  * valid length are passed on. Dropped bytes are counted, because they reveal a noisy line, a wrong
  * baud rate or the wrong firmware.
  */
@@ -19,19 +19,30 @@ export const FIRMATA = {
   capabilityResponse: 0x6c,
   analogMappingResponse: 0x6a,
   pinStateResponse: 0x6e,
+  i2cRequest: 0x76,
   i2cReply: 0x77,
   string: 0x71,
+  pingReply: 0x75,
+  oneWire: 0x73,
+  stepper: 0x72,
+  accelStepper: 0x62,
+  serial: 0x60,
+  pinStateQuery: 0x6d,
   roost: 0x0b,
 } as const;
 
-/** The minimum number of data bytes for each sysex type. Other types are ignored. */
+/** The minimum number of data bytes for each sysex type. A program may register a decoder for any other. */
 const MIN_SYSEX_BYTES: Readonly<Record<number, number>> = {
   [FIRMATA.queryFirmware]: 2,
   [FIRMATA.capabilityResponse]: 1,
   [FIRMATA.analogMappingResponse]: 1,
   [FIRMATA.pinStateResponse]: 3,
   [FIRMATA.i2cReply]: 4,
-  [FIRMATA.string]: 0,
+  [FIRMATA.pingReply]: 10,
+  [FIRMATA.oneWire]: 2,
+  [FIRMATA.stepper]: 1,
+  [FIRMATA.accelStepper]: 2,
+  [FIRMATA.serial]: 1,
   [FIRMATA.roost]: 1,
 };
 
@@ -82,9 +93,8 @@ export class Frames {
 
   private finishSysex(): void {
     const { held } = this;
-    const minBytes = MIN_SYSEX_BYTES[held[1] ?? FIRMATA.endSysex];
-    if (minBytes === undefined) this.held = [];
-    else if (held.length - 3 >= minBytes) this.finish();
+    const minBytes = MIN_SYSEX_BYTES[held[1]!] ?? 0;
+    if (held.length - 3 >= minBytes) this.finish();
     else this.drop();
   }
 

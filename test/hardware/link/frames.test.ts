@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import firmataIo from 'firmata-io';
 import { describe, expect, test } from 'vitest';
 import { Frames } from '../../../hardware/link/frames.ts';
 
@@ -23,6 +24,13 @@ test('complete messages are passed on unchanged, wherever the bytes are split', 
   expect(cut(bytes.map((byte) => [byte]))).toEqual({ messages: ALL, garbage: 0 });
 });
 
+test('every reply that firmata-io decodes is passed on, and so is a custom one', () => {
+  const types = [...Object.keys(firmataIo.Firmata.SYSEX_RESPONSE).map(Number), 0x01];
+  expect(types).toEqual(expect.arrayContaining([0x75, 0x73, 0x72, 0x62, 0x60]));
+  const replies = types.map((type) => [0xf0, type, ...Array(10).fill(1), 0xf7]);
+  expect(cut(replies)).toEqual({ messages: replies, garbage: 0 });
+});
+
 describe('garbage is dropped and counted', () => {
   test.each<[what: string, bytes: number[], messages: number[][], garbage: number]>([
     ['data without a command', [0x12, 0x34, ...VERSION], [VERSION], 2],
@@ -32,16 +40,11 @@ describe('garbage is dropped and counted', () => {
     ['a sysex cut short by a level', [0xf0, 0x79, 1, ...LEVELS], [LEVELS], 3],
     ['a firmware report without a version', [0xf0, 0x79, 0xf7, ...VERSION], [VERSION], 3],
     ['an answer of the bus without an address', [0xf0, 0x77, 1, 0, 0xf7, ...LEVELS], [LEVELS], 5],
+    ['an echo without its duration', [0xf0, 0x75, 7, 0, 0xf7, ...LEVELS], [LEVELS], 5],
+    ['an empty sysex', [0xf0, 0xf7, ...LEVELS], [LEVELS], 2],
     ['an end without a beginning', [0xf7, ...LEVELS], [LEVELS], 1],
   ])('%s', (_what, bytes, messages, garbage) => {
     expect(cut([bytes])).toEqual({ messages, garbage });
-  });
-
-  test('an unknown sysex message is skipped, and is not counted as garbage', () => {
-    expect(cut([[0xf0, 0x73, 99, 1, 0, 0xf7, ...VERSION]])).toEqual({
-      messages: [VERSION],
-      garbage: 0,
-    });
   });
 
   test('an unterminated sysex message uses bounded memory', () => {
