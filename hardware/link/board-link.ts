@@ -10,7 +10,9 @@
 
 import type { Board } from 'johnny-five';
 import type { BoardModel, DeadManBoard, Level, Pin } from '../board/board.ts';
+import type { Guard } from './guard.ts';
 import type { Io } from './io.ts';
+import type { SafeFirmata } from './safe-firmata.ts';
 
 /** An output that the firmware's dead-man guards, and its safe level. */
 export interface GuardedPin {
@@ -28,16 +30,20 @@ export interface LinkPlan {
   readonly guarded: readonly GuardedPin[];
 }
 
-export interface LinkListener {
+export interface LinkListener<Live extends LiveBoard = LiveBoard> {
   /** Set up every device again, with outputs off. Never called synchronously from a link method. */
-  onUp(live: LiveBoard): void;
+  onUp(live: Live): void;
   /**
    * The board is unavailable; `reason` includes a suggested fix. Called when the link goes down and
    * when a connection attempt fails, but not twice in a row with the same reason.
    */
   onDown(reason: string): void;
+  /** The board has unsuitable firmware, so waiting for it will not help. `onDown` follows. */
+  onRefused?(reason: string): void;
   /** The dead-man has turned the outputs off. They stay off until rewritten after a new grant. */
   onTrip(state: DeadManState): void;
+  /** The dead-man has reported its state, without a new trip. */
+  onAllClear?(): void;
 }
 
 /** A connected board. After `onDown`, all its operations have no effect. */
@@ -50,11 +56,24 @@ export interface LiveBoard {
   readonly deadMan: DeadMan;
 }
 
+/** A board on a serial port, whose outputs can also be guarded after it has come up. */
+export interface FirmataBoard extends LiveBoard {
+  readonly io: SafeFirmata;
+  /** Returns null, or what must be done before the firmware can guard this output. */
+  guard(guard: Guard): string | null;
+  /** Switches the guarded outputs off for good, with any firmware. */
+  seal(): void;
+}
+
 /** Turns outputs off when their grant expires. */
 export interface DeadMan {
   readonly kind: DeadManBoard['kind'];
   /** Allows outputs to be active for `forMs` from now. 0 turns them off immediately. */
   grant(forMs: number): void;
+  /** Whether the last grant has run out by this computer's clock, which precedes any report. */
+  hasLapsed(): boolean;
+  /** Revokes the grant. The board's report of a trip before this call is not passed on. */
+  acknowledgeTrip(): void;
   /** The firmware's last reported state; null if there is none. */
   state(): DeadManState | null;
 }

@@ -5,10 +5,12 @@
 
 import type { DeadManState } from './board-link.ts';
 import { FIRMATA } from './frames.ts';
+import { type Channel, firstRegisterOf, PCA9685 } from './guard.ts';
 
 const ARM = 0x01;
 const GRANT = 0x02;
 const QUERY = 0x03;
+const ARM_REGISTER = 0x04;
 
 /** The largest 14-bit value. */
 export const MAX_GRANT_MS = 0x3fff;
@@ -20,6 +22,13 @@ export type Sysex = readonly number[];
 /** Guards a pin and sets it to its safe level. */
 export function armFrame(pin: number, safe: 0 | 1, timeoutMs: number): Sysex {
   return [FIRMATA.roost, ARM, pin, safe, ...low14(timeoutMs)];
+}
+
+/** Guards the register that switches a channel off. */
+export function armChannelFrame(channel: Channel, timeoutMs: number): Sysex {
+  const register = firstRegisterOf(channel) + PCA9685.registersPerChannel - 1;
+  const numbers = [register, PCA9685.fullOff, timeoutMs];
+  return [FIRMATA.roost, ARM_REGISTER, channel.address, ...numbers.flatMap(low14)];
 }
 
 /** `beat` is the grant's sequence number, modulo 128. */

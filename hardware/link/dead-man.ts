@@ -5,36 +5,102 @@
 
 import type { Clock, Timer } from '../../src/runtime/ports.ts';
 import type { DeadMan, DeadManState } from './board-link.ts';
-import { grantFrame, MAX_GRANT_MS, type Sysex } from './dead-man-frames.ts';
+import {
+  armChannelFrame,
+  armFrame,
+  grantFrame,
+  MAX_GRANT_MS,
+  type Sysex,
+} from './dead-man-frames.ts';
+import { type Guard, nameOf } from './guard.ts';
 import type { Io } from './io.ts';
-import { devicePin } from './pins.ts';
+import { devicePin, levelValue } from './pins.ts';
+
+interface FirmwarePorts {
+  readonly clock: Clock;
+  send(message: Sysex): void;
+  /** A grant was revoked, so the guarded outputs are safe. */
+  onRevoked(): void;
+}
+
+/** The number of different sequence numbers. */
+const BEATS = 128;
 
 /** Roost's firmware counts down each grant on the board. */
 export class FirmwareDeadMan implements DeadMan {
   readonly kind = 'firmware';
-  private readonly send: (message: Sysex) => void;
+  private readonly timeoutMs: number;
+  private readonly ports: FirmwarePorts;
+  private readonly guarded = new Set<string>();
+  /** The number of guards sent before each grant. A state names the last grant that the board has seen. */
+  private readonly guardsAtBeat: number[];
   private beat = 0;
+  private grantedUntilMs: number | null = null;
+  /** The grant that acknowledged a trip, until a state shows that the board has seen it. */
+  private acknowledgedBeat: number | null = null;
   private lastState: DeadManState | null = null;
 
-  constructor(send: (message: Sysex) => void) {
-    this.send = send;
+  /** `initialGuards` is the number of outputs that are armed before the first grant. */
+  constructor(timeoutMs: number, initialGuards: number, ports: FirmwarePorts) {
+    this.timeoutMs = timeoutMs;
+    this.ports = ports;
+    this.guardsAtBeat = Array<number>(BEATS).fill(initialGuards);
+  }
+
+  /** Guards an output. A pin goes to its safe level. */
+  arm({ output, safe }: Guard): void {
+    this.guarded.add(nameOf(output));
+    this.ports.send(
+      typeof output === 'number'
+        ? armFrame(output, levelValue(safe), this.timeoutMs)
+        : armChannelFrame(output, this.timeoutMs),
+    );
   }
 
   grant(forMs: number): void {
-    this.beat = (this.beat + 1) & 0x7f;
-    this.send(grantFrame(this.beat, Math.min(forMs, MAX_GRANT_MS)));
+    const grantMs = Math.min(forMs, MAX_GRANT_MS);
+    this.beat = (this.beat + 1) % BEATS;
+    this.guardsAtBeat[this.beat] = this.guarded.size;
+    this.grantedUntilMs =
+      grantMs > 0 ? this.ports.clock.nowMs() + Math.min(grantMs, this.timeoutMs) : null;
+    this.ports.send(grantFrame(this.beat, grantMs));
+    if (grantMs <= 0) this.ports.onRevoked();
+  }
+
+  hasLapsed(): boolean {
+    return this.grantedUntilMs !== null && this.ports.clock.nowMs() >= this.grantedUntilMs;
+  }
+
+  acknowledgeTrip(): void {
+    this.grant(0);
+    this.acknowledgedBeat = this.beat;
   }
 
   state(): DeadManState | null {
     return this.lastState;
   }
 
-  /** Records the firmware's state. Returns whether it shows a new trip. */
+  /** Whether the board had every guard that was sent before this state. */
+  isArmed({ beat, guardedPins, timeoutMs }: DeadManState): boolean {
+    const guards = this.guardsAtBeat[beat]!;
+    return guards === 0 || (guardedPins >= guards && timeoutMs === this.timeoutMs);
+  }
+
+  /** Records the firmware's state. Returns whether it shows a trip that was not acknowledged yet. */
   update(state: DeadManState): boolean {
     const before = this.lastState;
     this.lastState = state;
     if (before === null) return false;
-    return state.trips !== before.trips || (state.tripped && !before.tripped);
+    if (this.acknowledgedBeat === null)
+      return state.trips !== before.trips || (state.tripped && !before.tripped);
+    if (this.ageOf(state.beat) > this.ageOf(this.acknowledgedBeat)) return false;
+    this.acknowledgedBeat = null;
+    // Each grant clears this flag, whereas the count may include the acknowledged trip.
+    return state.tripped;
+  }
+
+  private ageOf(beat: number): number {
+    return (this.beat - beat + BEATS) % BEATS;
   }
 }
 
@@ -50,7 +116,7 @@ export class PulseDeadMan implements DeadMan {
   private readonly everyMs: number;
   private readonly clock: Clock;
   private readonly timer: Timer;
-  private grantedUntilMs = Number.NEGATIVE_INFINITY;
+  private grantedUntilMs: number | null = null;
   private isBeating = false;
   private level = 0;
 
@@ -69,9 +135,17 @@ export class PulseDeadMan implements DeadMan {
   }
 
   grant(forMs: number): void {
-    this.grantedUntilMs = this.clock.nowMs() + forMs;
+    this.grantedUntilMs = forMs > 0 ? this.clock.nowMs() + forMs : null;
     if (forMs <= 0) this.rest();
     else if (!this.isBeating) this.beat();
+  }
+
+  hasLapsed(): boolean {
+    return this.grantedUntilMs !== null && this.clock.nowMs() >= this.grantedUntilMs;
+  }
+
+  acknowledgeTrip(): void {
+    this.grant(0);
   }
 
   state(): null {
@@ -84,7 +158,7 @@ export class PulseDeadMan implements DeadMan {
 
   private beat(): void {
     const nowMs = this.clock.nowMs();
-    if (nowMs >= this.grantedUntilMs) {
+    if (this.hasLapsed()) {
       this.rest();
       return;
     }
@@ -107,5 +181,7 @@ export class PulseDeadMan implements DeadMan {
 export const NO_DEAD_MAN: DeadMan = {
   kind: 'none',
   grant() {},
+  hasLapsed: () => false,
+  acknowledgeTrip() {},
   state: () => null,
 };

@@ -12,8 +12,14 @@ declare module 'firmata-io' {
     supportedModes: number[];
     mode: number | undefined;
     value: number;
+    /** The value that the board reported last. */
+    state?: number;
     report: number;
     analogChannel: number;
+  }
+
+  export interface PingOptions {
+    readonly pin: number;
   }
 
   interface FirmataOptions {
@@ -31,8 +37,11 @@ declare module 'firmata-io' {
       readonly OUTPUT: number;
       readonly ANALOG: number;
       readonly PWM: number;
+      readonly SERVO: number;
       readonly PULLUP: number;
+      readonly PING_READ: number;
     };
+    readonly RESOLUTION: { readonly PWM: number | null };
     readonly HIGH: 1;
     readonly LOW: 0;
     readonly transport: Transport;
@@ -52,6 +61,12 @@ declare module 'firmata-io' {
     digitalRead(pin: number, callback: (value: number) => void): void;
     analogRead(channel: number, callback: (value: number) => void): void;
     pwmWrite(pin: number, value: number): void;
+    /** The same function as `pwmWrite`, which also positions a servo. */
+    analogWrite(pin: number, value: number): void;
+    servoConfig(pin: number | { readonly pin: number }, minUs?: number, maxUs?: number): void;
+    pingRead(options: PingOptions, callback: (microseconds: number) => void): void;
+    i2cWrite(address: number, ...data: (number | readonly number[])[]): this;
+    i2cWriteReg(address: number, register: number, value: number): this;
     queryPinState(pin: number, callback: (value: number) => void): void;
     reportDigitalPin(pin: number, value: 0 | 1): void;
     setSamplingInterval(intervalMs: number): void;

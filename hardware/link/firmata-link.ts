@@ -8,7 +8,7 @@ import { errorMessage } from '../../src/runtime/format.ts';
 import { allSent } from '../serial/all-sent.ts';
 import { openPort } from '../serial/open-port.ts';
 import { describePortError, unplugged } from '../serial/port-errors.ts';
-import type { LinkListener, LinkPlan, LiveBoard } from './board-link.ts';
+import type { FirmataBoard, LinkListener, LinkPlan } from './board-link.ts';
 import type { LinkPorts } from './connection.ts';
 import { FirmataSession } from './firmata-session.ts';
 import { Line } from './line.ts';
@@ -29,13 +29,18 @@ const CLOSE_WITHIN_MS = 1000;
 /** The baud rate of StandardFirmata and of Roost's firmware. */
 export const BAUD = 57_600;
 
-export class FirmataLink extends ReconnectingLink {
+export class FirmataLink extends ReconnectingLink<FirmataBoard> {
   private readonly port: string;
   private connection: PortConnection | null = null;
   /** Resolves when all earlier connections have released the port. */
   private releasing: Promise<void> = Promise.resolve();
 
-  constructor(port: string, plan: LinkPlan, ports: LinkPorts, listener: LinkListener) {
+  constructor(
+    port: string,
+    plan: LinkPlan,
+    ports: LinkPorts,
+    listener: LinkListener<FirmataBoard>,
+  ) {
     super(plan, ports, listener);
     this.port = port;
     this.start();
@@ -85,6 +90,8 @@ export class FirmataLink extends ReconnectingLink {
       onTrip: (state) => {
         if (!connection.over) this.listener.onTrip(state);
       },
+      onRefused: (reason) => this.listener.onRefused?.(reason),
+      onAllClear: () => this.listener.onAllClear?.(),
       onEnd: (reason, again) => {
         if (again) this.restartSession(connection, reason);
         else this.end(connection, reason);
@@ -92,7 +99,7 @@ export class FirmataLink extends ReconnectingLink {
     });
   }
 
-  private comeUp(connection: PortConnection, live: LiveBoard): void {
+  private comeUp(connection: PortConnection, live: FirmataBoard): void {
     if (connection.over) return;
     this.reportUp(live, `connected to the board at ${this.port}: ${live.firmware}`);
   }

@@ -8,13 +8,15 @@
 
 import type { Board } from 'johnny-five';
 import type { Timer } from '../../src/runtime/ports.ts';
-import type { DeadMan, DeadManState, LinkPlan, LiveBoard } from './board-link.ts';
+import type { DeadMan, DeadManState, FirmataBoard, LinkPlan } from './board-link.ts';
 import type { LinkPorts } from './connection.ts';
 import { FirmwareDeadMan, NO_DEAD_MAN, PulseDeadMan } from './dead-man.ts';
-import { armFrame, queryFrame, readState } from './dead-man-frames.ts';
+import { queryFrame, readState } from './dead-man-frames.ts';
 import { FIRMATA } from './frames.ts';
+import type { Guard } from './guard.ts';
 import { BEAT_MS, Heartbeat } from './heartbeat.ts';
 import {
+  busGuardProblem,
   describe,
   firmwareProblem,
   flashHint,
@@ -24,7 +26,7 @@ import {
 } from './identity.ts';
 import { disposeBoard, makeBoard } from './johnny-five-board.ts';
 import type { Line } from './line.ts';
-import { devicePin, levelValue } from './pins.ts';
+import { devicePin } from './pins.ts';
 import { SafeFirmata } from './safe-firmata.ts';
 
 interface SessionOptions {
@@ -32,8 +34,10 @@ interface SessionOptions {
   readonly line: Line;
   readonly plan: LinkPlan;
   readonly ports: Pick<LinkPorts, 'clock' | 'makeTimer'>;
-  onUp(live: LiveBoard): void;
+  onUp(live: FirmataBoard): void;
   onTrip(state: DeadManState): void;
+  onAllClear(): void;
+  onRefused(reason: string): void;
   /** Called once. With `again`, the board is still connected and needs a new session now. */
   onEnd(reason: string, again: boolean): void;
 }
@@ -71,7 +75,7 @@ export class FirmataSession {
     this.options = options;
     this.plan = options.plan;
     this.phaseSinceMs = ports.clock.nowMs();
-    this.firmata = new SafeFirmata(line);
+    this.firmata = new SafeFirmata(line, flashHint(port));
     this.firmata.setMaxListeners(0);
     this.firmata.once('ready', () => this.learned());
     this.heartbeat = new Heartbeat(this.firmata, () => {
@@ -85,9 +89,8 @@ export class FirmataSession {
     this.timer.set(this.phaseSinceMs);
   }
 
-  /** Revokes the dead-man's grant, then stops sending and receiving. */
+  /** Switches the guarded outputs off, then stops sending and receiving. */
   close(): void {
-    this.deadMan?.grant(0);
     this.leave();
   }
 
@@ -165,6 +168,7 @@ export class FirmataSession {
     if (message[0] === FIRMATA.reportVersion) {
       this.protocol = { major: message[1]!, minor: message[2]! };
       this.heartbeat.answered();
+      if (this.phase === 'up' && this.deadMan?.kind !== 'firmware') this.firmata.verify();
     }
     const firmware = readFirmware(message);
     // firmata-io also ignores the firmware report until it knows the protocol version.
@@ -183,7 +187,10 @@ export class FirmataSession {
         this.plan = { ...this.plan, deadMan: { kind: 'none' } };
       const problem = firmwareProblem(identity, this.plan, port);
       if (problem === null) this.enter('learning', BEAT_MS);
-      else this.end(problem);
+      else {
+        this.options.onRefused(problem);
+        this.end(problem);
+      }
       return;
     }
     const isLate = ports.clock.nowMs() - this.phaseSinceMs < LATE_ANSWER_MS;
@@ -205,8 +212,13 @@ export class FirmataSession {
     // Turn off the outputs and reports that an earlier process may have left on.
     this.firmata.reset();
     const { deadMan } = plan;
+    for (const guard of this.plannedGuards()) this.firmata.outputs.guard(guard);
     if (deadMan.kind === 'firmware') {
-      this.deadMan = new FirmwareDeadMan((message) => line.sysex(message));
+      this.deadMan = new FirmwareDeadMan(deadMan.timeoutMs, plan.guarded.length, {
+        clock: ports.clock,
+        send: (message) => line.sysex(message),
+        onRevoked: () => this.firmata.outputs.noteGrantEnded(),
+      });
       this.enter('arming', BEAT_MS);
       this.arm();
       return;
@@ -215,32 +227,55 @@ export class FirmataSession {
     this.join();
   }
 
+  private plannedGuards(): Guard[] {
+    return this.plan.guarded.map(({ pin, safe }) => ({ output: devicePin(pin), safe }));
+  }
+
   private arm(): void {
-    const { plan, line } = this.options;
-    if (plan.deadMan.kind !== 'firmware') return;
-    for (const { pin, safe } of plan.guarded) {
-      const number = devicePin(pin);
-      line.sysex(armFrame(number, levelValue(safe), plan.deadMan.timeoutMs));
-      // Arming made the pin an output at its safe level. `pinMode` could change that level.
-      this.firmata.pins[number]!.mode = this.firmata.MODES.OUTPUT;
-    }
-    line.sysex(queryFrame());
+    for (const guard of this.plannedGuards()) this.sendGuard(guard);
+    this.options.line.sysex(queryFrame());
+  }
+
+  private sendGuard(guard: Guard): void {
+    if (this.deadMan?.kind !== 'firmware') return;
+    this.deadMan.arm(guard);
+    if (typeof guard.output === 'number') this.firmata.noteArmed(guard.output);
+  }
+
+  private guard(guard: Guard): string | null {
+    const { outputs } = this.firmata;
+    const needsBus = this.deadMan?.kind === 'firmware' && typeof guard.output !== 'number';
+    const problem = needsBus ? busGuardProblem(this.identity!, this.options.port) : null;
+    const isNew = outputs.safeLevelOf(guard.output) === undefined;
+    outputs.guard(guard);
+    if (problem !== null || !isNew) return problem;
+    // The motor may start before the board can confirm, so one lost byte must not matter.
+    this.sendGuard(guard);
+    this.sendGuard(guard);
+    return null;
   }
 
   private handleState(state: DeadManState): void {
-    const { plan, port } = this.options;
-    if (this.deadMan?.kind !== 'firmware' || plan.deadMan.kind !== 'firmware') return;
-    const isArmed =
-      state.armed &&
-      state.guardedPins >= plan.guarded.length &&
-      state.timeoutMs === plan.deadMan.timeoutMs;
+    const { deadMan, firmata, options } = this;
+    if (deadMan?.kind !== 'firmware') return;
+    const isArmed = deadMan.isArmed(state);
     if (this.phase === 'arming' && isArmed) {
-      this.deadMan.update(state);
+      deadMan.update(state);
       this.join();
     } else if (this.phase === 'up') {
-      const hasTripped = this.deadMan.update(state);
-      if (!isArmed) this.end(`the board at ${port} was reset`, { again: true });
-      else if (hasTripped) this.options.onTrip(state);
+      const hasTripped = deadMan.update(state);
+      const loss = state.armed
+        ? 'has missed a command; check its cable and I2C devices'
+        : 'was reset';
+      if (!isArmed) this.end(`the board at ${options.port} ${loss}`, { again: true });
+      else if (hasTripped) {
+        firmata.outputs.noteGrantEnded();
+        options.onTrip(state);
+      } else {
+        options.onAllClear();
+        // Only now is it known that a repair would not undo a trip.
+        firmata.verify();
+      }
     }
   }
 
@@ -260,7 +295,14 @@ export class FirmataSession {
     this.heartbeat.begin(this.options.line.garbageBytes);
     const deadMan: DeadMan = this.deadMan ?? NO_DEAD_MAN;
     const firmware = describe(this.identity);
-    this.options.onUp({ board: this.board, io: this.firmata, firmware, deadMan });
+    this.options.onUp({
+      board: this.board,
+      io: this.firmata,
+      firmware,
+      deadMan,
+      guard: (guard) => this.guard(guard),
+      seal: () => this.seal(),
+    });
   }
 
   private end(reason: string, { again = false } = {}): void {
@@ -269,7 +311,14 @@ export class FirmataSession {
     this.options.onEnd(reason, again);
   }
 
+  private seal(): void {
+    this.deadMan?.grant(0);
+    this.firmata.outputs.seal();
+  }
+
   private leave(): void {
+    // A board that no longer answers may still listen.
+    if (this.phase === 'up') this.seal();
     this.phase = 'over';
     this.timer.set(null);
     if (this.deadMan?.kind === 'pulse') this.deadMan.end();

@@ -48,8 +48,8 @@ export class GpioLink extends ReconnectingLink {
     this.connection = connection;
     io.on('trouble', (text: string) => void this.fail(text));
     try {
-      const { deadMan } = this.plan;
-      if (deadMan.kind === 'firmware')
+      const { deadMan, isDeadManOptional } = this.plan;
+      if (deadMan.kind === 'firmware' && !isDeadManOptional)
         throw new Error(
           'deadMan: firmware requires an Arduino; for GPIO pins, set deadMan: { pulse: { pin: GPIO23 } }',
         );

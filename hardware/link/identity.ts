@@ -15,6 +15,8 @@ export interface Identity {
 export const OWN_FIRMWARE = 'RoostFirmata';
 /** Versions of Roost's firmware with the same major number are compatible. */
 const OWN_MAJOR = 1;
+/** The first version that can guard I2C registers. */
+const BUS_GUARD_MINOR = 2;
 
 /**
  * Parses a complete sysex message, including its delimiters; null if it is not a firmware report.
@@ -36,10 +38,16 @@ export function firmwareProblem(identity: Identity, plan: LinkPlan, port: string
     return `${found} with Firmata ${protocol.major}.${protocol.minor}, but Firmata 2 is required; ${flashHint(port)}`;
   if (plan.deadMan.kind !== 'firmware') return null;
   if (identity.name !== OWN_FIRMWARE)
-    return `${found}, which leaves outputs on if this process dies; ${OWN_FIRMWARE} is required, so ${flashHint(port)}`;
+    return `${found}, which leaves outputs on if this process dies; ${OWN_FIRMWARE} is required, and also supports servos and the HC-SR04, so ${flashHint(port)}`;
   if (identity.major !== OWN_MAJOR)
     return `${found}, but this version of Roost requires ${OWN_FIRMWARE} ${OWN_MAJOR}; ${flashHint(port)}`;
   return null;
+}
+
+/** Null if this version of Roost's firmware can guard outputs on the I2C bus, or else the fix. */
+export function busGuardProblem(identity: Identity, port: string): string | null {
+  if (identity.minor >= BUS_GUARD_MINOR) return null;
+  return `${describe(identity)} cannot guard I2C devices, so ${flashHint(port)}`;
 }
 
 /** Such as `RoostFirmata 1.0`. */

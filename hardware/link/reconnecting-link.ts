@@ -7,10 +7,10 @@ import type { BoardLink, LinkListener, LinkPlan, LiveBoard } from './board-link.
 import type { LinkPorts } from './connection.ts';
 import { Retry } from './retry.ts';
 
-export abstract class ReconnectingLink implements BoardLink {
+export abstract class ReconnectingLink<Live extends LiveBoard = LiveBoard> implements BoardLink {
   protected readonly plan: LinkPlan;
   protected readonly ports: LinkPorts;
-  protected readonly listener: LinkListener;
+  protected readonly listener: LinkListener<Live>;
   protected readonly retry: Retry;
   protected liveBoard: LiveBoard | null = null;
   /** The most recent connection attempt. */
@@ -19,7 +19,7 @@ export abstract class ReconnectingLink implements BoardLink {
   private reason: string | null = null;
 
   /** A subclass calls `start` at the end of its constructor, once its own fields are set. */
-  constructor(plan: LinkPlan, ports: LinkPorts, listener: LinkListener) {
+  constructor(plan: LinkPlan, ports: LinkPorts, listener: LinkListener<Live>) {
     this.plan = plan;
     this.ports = ports;
     this.listener = listener;
@@ -54,7 +54,7 @@ export abstract class ReconnectingLink implements BoardLink {
     this.opening = this.open();
   }
 
-  protected reportUp(live: LiveBoard, notice: string): void {
+  protected reportUp(live: Live, notice: string): void {
     this.liveBoard = live;
     this.reason = null;
     this.retry.succeeded();

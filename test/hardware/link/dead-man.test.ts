@@ -62,16 +62,56 @@ describe('the firmware', () => {
     timeoutMs: 2000,
   });
 
+  const open = (send: (frame: readonly number[]) => void = () => {}, clock = new HandTime()) =>
+    new FirmwareDeadMan(2000, 0, { clock, send, onRevoked() {} });
+
+  test('a grant lapses by the clock of the host, at the timeout at the latest', async () => {
+    const time = new HandTime();
+    const deadMan = open(undefined, time);
+    deadMan.grant(16_383);
+    await time.pass(1999);
+    expect(deadMan.hasLapsed()).toBe(false);
+    await time.pass(1);
+    expect(deadMan.hasLapsed()).toBe(true);
+    deadMan.acknowledgeTrip();
+    expect(deadMan.hasLapsed()).toBe(false);
+  });
+
+  test.each([
+    ['ignored', false],
+    ['reported if the next grant has also run out', true],
+  ])('a trip after its acknowledgment is %s', (_, hasTrippedAgain) => {
+    const deadMan = open();
+    deadMan.update(state(0, false));
+    deadMan.grant(500);
+    deadMan.acknowledgeTrip();
+    deadMan.grant(500);
+    expect(deadMan.update({ ...state(1, true), beat: 1 })).toBe(false);
+    const trips = hasTrippedAgain ? 2 : 1;
+    expect(deadMan.update({ ...state(trips, hasTrippedAgain), beat: 3 })).toBe(hasTrippedAgain);
+    expect(deadMan.update({ ...state(trips + 1, false), beat: 3 })).toBe(true);
+  });
+
+  test('a guard is required only of a state that follows it', () => {
+    const deadMan = open();
+    deadMan.grant(500);
+    deadMan.arm({ output: 5, safe: 'low' });
+    deadMan.grant(500);
+    expect(deadMan.isArmed({ ...state(0, false), beat: 1, guardedPins: 0 })).toBe(true);
+    expect(deadMan.isArmed({ ...state(0, false), beat: 2, guardedPins: 0 })).toBe(false);
+    expect(deadMan.isArmed({ ...state(0, false), beat: 2, guardedPins: 1 })).toBe(true);
+  });
+
   test('each grant has a new sequence number, which always fits into its byte', () => {
     const beats: number[] = [];
-    const deadMan = new FirmwareDeadMan((frame) => beats.push(frame[2]!));
+    const deadMan = open((frame) => beats.push(frame[2]!));
     for (let i = 0; i < 300; i++) deadMan.grant(100);
     expect(beats.slice(0, 3)).toEqual([1, 2, 3]);
     expect(beats.slice(126, 129)).toEqual([127, 0, 1]);
   });
 
   test('a trip is reported once, and trips from before this session are ignored', () => {
-    const deadMan = new FirmwareDeadMan(() => {});
+    const deadMan = open();
     expect(deadMan.update(state(3, true))).toBe(false);
     expect(deadMan.update(state(3, true))).toBe(false);
     expect(deadMan.update(state(3, false))).toBe(false);
