@@ -92,8 +92,9 @@ export async function runRobot(
 }
 
 /**
- * Resolves with a ready Board of `five`, the johnny-five module, for an Arduino that runs Firmata. If
- * the board is lost or reset, an uncaught error ends the program, so that it can be restarted.
+ * Resolves with a ready Board of `five`, the johnny-five module, for an Arduino that runs RoostFirmata.
+ * Its dead-man switch guards each drive that the program creates, and the constructor of one that it cannot
+ * stop throws. If the board is lost or reset, an uncaught error ends the program, so that it can be restarted.
  */
 export async function openBoard<Board>(
   five: { readonly Board: new (options: never) => Board },

@@ -9,7 +9,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import five from 'johnny-five';
 import { type Motion, openBoard, percentOfVolts } from 'roost';
 
-const PORT = '/dev/ttyACM0';
+/** Unlike ttyACM0, this name survives a replug. For a clone, look it up with: ls /dev/serial/by-id */
+const PORT = '/dev/serial/by-id/usb-Arduino*';
 /** The side of each robot's branch, as seen by a robot that faces the dock: 1 is left, -1 is right. */
 const SIDES: Record<string, number> = { r1: 1, r2: -1 };
 /** Motor power from 0 to 255: for driving, and the most that steering adds to a wheel. */
@@ -24,8 +25,8 @@ const STEP_MS = 20;
 const side = SIDES[process.env.ROOST_ID ?? ''] ?? 0;
 if (side === 0) throw new Error(`${process.env.ROOST_ID} has no branch of the tape; see SIDES`);
 
-// The Arduino switches these pins off by itself if this program dies or hangs.
-const board = await openBoard(five, { port: PORT, motorPins: [5, 6] });
+// The Arduino stops the motors by itself if this program dies or hangs.
+const board = await openBoard(five, { port: PORT });
 board.samplingInterval(STEP_MS);
 const left = new five.Motor({ pins: { pwm: 5, dir: 4 } });
 const right = new five.Motor({ pins: { pwm: 6, dir: 7 } });

@@ -1,4 +1,4 @@
 import { channel } from 'node:diagnostics_channel';
 
-/** Gets an `Error` whenever a board has stopped the motors by itself. */
+/** Carries an `Error` whenever something other than the program has stopped the motors. */
 export const disturbances = channel('roost:disturbance');

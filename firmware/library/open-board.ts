@@ -2,31 +2,48 @@
 
 import { once } from 'node:events';
 import type { Level } from '../../hardware/board/board.ts';
-import type { GuardedPin, LinkPlan, LiveBoard } from '../../hardware/link/board-link.ts';
+import type {
+  FirmataBoard,
+  GuardedPin,
+  LinkListener,
+  LinkPlan,
+} from '../../hardware/link/board-link.ts';
 import type { LinkPorts } from '../../hardware/link/connection.ts';
 import { MAX_GRANT_MS } from '../../hardware/link/dead-man-frames.ts';
 import { BAUD, FirmataLink } from '../../hardware/link/firmata-link.ts';
 import { motorGrantEveryMs } from '../../hardware/link/grants.ts';
-import { flashHint } from '../../hardware/link/identity.ts';
-import { devicePin, levelValue } from '../../hardware/link/pins.ts';
+import { devicePin } from '../../hardware/link/pins.ts';
+import { matchingPort } from '../../hardware/serial/matching-port.ts';
 import { openPort } from '../../hardware/serial/open-port.ts';
 import { writeAtOnce } from '../../hardware/serial/write-at-once.ts';
 import { monotonicClock } from '../platform/clock.ts';
 import { clockTimer } from '../platform/timer.ts';
+import { disturbances } from './disturbances.ts';
+import { DriveSupervisor } from './drive-supervisor.ts';
+import { DriveWatch, type JohnnyFive, OPT_OUT } from './drive-watch.ts';
+import { DRIVE_CLASSES } from './drives.ts';
+import { beforeProcessEnds } from './process-end.ts';
 
 /** As in johnny-five: 5 for D5, or 'A0'. */
 type PinName = number | string;
 
+type MotorPin = PinName | { readonly pin: PinName; readonly safe: Level };
+
 export interface BoardOptions {
-  /** Such as /dev/ttyACM0. */
+  /** Prefer a name in /dev/serial/by-id, which survives a replug. A `*` must match exactly one port. */
   readonly port: string;
   /**
-   * The outputs that must be switched off if the program exits, crashes or hangs. Off means low, unless
-   * `safe` says otherwise.
+   * Further outputs that must be switched off if the program exits, crashes or hangs. Roost finds those
+   * of each Motor, ESC and continuous Servo. Off means low, unless `safe` says otherwise.
    */
-  readonly motorPins: readonly (PinName | { readonly pin: PinName; readonly safe: Level })[];
-  /** How long those outputs can stay on without the program. The default is 500. */
+  readonly motorPins?: readonly MotorPin[];
+  /** How long the motors can stay on without the program. The default is 500. */
   readonly timeoutMs?: number;
+  /**
+   * `optional` accepts firmware and drives that keep running if the program is killed. Roost still
+   * guards what it can. The default is `required`.
+   */
+  readonly deadMan?: 'required' | 'optional';
 }
 
 const DEFAULT_TIMEOUT_MS = 500;
@@ -38,17 +55,22 @@ export async function openBoard<Board>(
   five: { readonly Board: new (options: never) => Board },
   options: BoardOptions,
 ): Promise<Board> {
-  if (typeof five?.Board !== 'function')
-    throw new TypeError(
-      'openBoard: pass the johnny-five module first, as in openBoard(five, {...})',
-    );
+  const classes = classesOf(five);
   const plan = planOf(options);
-  const live = await connect(options.port, plan);
-  keepGranting(live, plan);
-  if (live.deadMan.kind === 'none')
-    console.warn(
-      `the board at ${options.port} runs ${live.firmware}, which leaves the motors on if this program is killed or hangs; ${flashHint(options.port)}`,
-    );
+  let supervisor: DriveSupervisor | undefined;
+  const live = await connect(options.port, plan, {
+    onTrip: () => supervisor?.handleTrip(),
+    onAllClear: () => supervisor?.handleAllClear(),
+  });
+  const watch = new DriveWatch(classes, live, {
+    isDeadManOptional: plan.isDeadManOptional === true,
+    hasMotorPins: options.motorPins !== undefined,
+  });
+  const motorPins = plan.guarded.map(({ pin }) => devicePin(pin));
+  supervisor = new DriveSupervisor(live, watch, motorPins, { onDisturbance, onFatal });
+  supervisor.renew();
+  setInterval(() => supervisor.renew(), motorGrantEveryMs(plan.deadMan)).unref();
+  beforeProcessEnds(live.seal);
   if (live.board instanceof five.Board) return live.board as Board;
   // The project has its own johnny-five, whose components find only its own boards.
   const board = new five.Board({ io: live.io, repl: false, sigint: false, debug: false } as never);
@@ -56,24 +78,40 @@ export async function openBoard<Board>(
   return board;
 }
 
+function classesOf(five: object): JohnnyFive {
+  const names = ['Board', 'Pin', ...DRIVE_CLASSES] as const;
+  if (names.every((name) => typeof (five as JohnnyFive | undefined)?.[name] === 'function'))
+    return five as JohnnyFive;
+  throw new TypeError('openBoard: pass the johnny-five module first, as in openBoard(five, {...})');
+}
+
 function planOf(options: BoardOptions): LinkPlan {
-  const { port, motorPins, timeoutMs = DEFAULT_TIMEOUT_MS } = options ?? {};
+  const {
+    port,
+    motorPins = [],
+    timeoutMs = DEFAULT_TIMEOUT_MS,
+    deadMan = 'required',
+  } = options ?? {};
   if (typeof port !== 'string' || port === '')
-    throw new TypeError("openBoard: port is required, for example '/dev/ttyACM0'");
-  if (!Array.isArray(motorPins) || motorPins.length === 0)
-    throw new TypeError("openBoard: motorPins must list the motors' outputs, for example [5, 6]");
+    throw new TypeError(
+      "openBoard: port is required, for example '/dev/serial/by-id/usb-Arduino*'",
+    );
+  if (!Array.isArray(motorPins))
+    throw new TypeError('openBoard: motorPins must be a list of pins, for example [5, 6]');
   if (!Number.isInteger(timeoutMs) || timeoutMs < MIN_TIMEOUT_MS || timeoutMs > MAX_GRANT_MS)
     throw new RangeError(`openBoard: timeoutMs must be from ${MIN_TIMEOUT_MS} to ${MAX_GRANT_MS}`);
+  if (deadMan !== 'required' && deadMan !== 'optional')
+    throw new TypeError("openBoard: deadMan must be 'required' or 'optional'");
   const guarded = new Map(motorPins.map(guardedPin).map((one) => [devicePin(one.pin), one]));
   return {
     model: 'uno',
     deadMan: { kind: 'firmware', timeoutMs },
-    isDeadManOptional: true,
+    isDeadManOptional: deadMan === 'optional',
     guarded: [...guarded.values()],
   };
 }
 
-function guardedPin(entry: BoardOptions['motorPins'][number]): GuardedPin {
+function guardedPin(entry: MotorPin): GuardedPin {
   const { pin, safe } = typeof entry === 'object' && entry ? entry : { pin: entry, safe: 'low' };
   const name = String(pin).replace(/^(?=\d)/, 'D');
   if (/^(D([2-9]|[1-6]\d)|A[0-5])$/.test(name) && (safe === 'low' || safe === 'high'))
@@ -84,55 +122,56 @@ function guardedPin(entry: BoardOptions['motorPins'][number]): GuardedPin {
 }
 
 /** The program's components cannot move to a new connection, so the link comes up only once. */
-function connect(port: string, plan: LinkPlan): Promise<LiveBoard> {
-  const { promise, resolve, reject } = Promise.withResolvers<LiveBoard>();
+function connect(
+  port: string,
+  plan: LinkPlan,
+  listener: Pick<LinkListener, 'onTrip' | 'onAllClear'>,
+): Promise<FirmataBoard> {
+  const { promise, resolve, reject } = Promise.withResolvers<FirmataBoard>();
   const clock = monotonicClock();
   const ports: LinkPorts = {
     clock,
     makeTimer: (fire) => clockTimer(clock, fire),
     onNotice() {},
-    openPort: async (path) => writeAtOnce(await openPort(path, BAUD)),
+    openPort: async (path) => writeAtOnce(await openPort(matchingPort(path), BAUD)),
   };
   let isUp = false;
-  const deadline = setTimeout(() => {
-    reject(new Error(link.downReason ?? `the board at ${port} is not responding`));
+  const fail = (reason: string): void => {
+    clearTimeout(deadline);
+    reject(new Error(reason));
     void link.close();
-  }, CONNECT_WITHIN_MS);
+  };
+  const deadline = setTimeout(
+    () => fail(link.downReason ?? `the board at ${port} is not responding`),
+    CONNECT_WITHIN_MS,
+  );
   const link = new FirmataLink(port, plan, ports, {
+    ...listener,
     onUp(live) {
       isUp = true;
       clearTimeout(deadline);
       resolve(live);
     },
+    onRefused: (reason) => fail(plan.isDeadManOptional ? reason : `${reason}\n${OPT_OUT}`),
     onDown(reason) {
       if (!isUp) return;
       void link.close();
-      process.nextTick(() => {
-        throw new Error(reason);
-      });
-    },
-    onTrip() {
-      // A program that stalls while it loads has switched nothing on.
-      const isOn = ({ pin, safe }: GuardedPin): boolean =>
-        (link.live?.io.pins[devicePin(pin)]?.value ?? 0) > 0 !== (safe === 'high');
-      if (plan.guarded.some(isOn))
-        console.warn('the board has switched the motors off, because the program stalled');
+      const error = new Error(reason);
+      disturbances.publish(error);
+      onFatal(error);
     },
   });
   return promise;
 }
 
-function keepGranting({ deadMan, io }: LiveBoard, plan: LinkPlan): void {
-  const grant = (): void => deadMan.grant(MAX_GRANT_MS);
-  grant();
-  setInterval(grant, motorGrantEveryMs(plan.deadMan)).unref();
-  process.on('exit', () => {
-    deadMan.grant(0);
-    if (deadMan.kind !== 'none') return;
-    for (const { pin, safe } of plan.guarded) {
-      const [number, level] = [devicePin(pin), levelValue(safe)];
-      if (io.pins[number]?.mode === io.MODES.PWM) io.pwmWrite(number, 255 * level);
-      else if (io.pins[number]?.mode === io.MODES.OUTPUT) io.digitalWrite(number, level);
-    }
+function onDisturbance(error: Error): void {
+  // Without `runRobot`, nothing else would tell the owner.
+  if (!disturbances.hasSubscribers) console.warn(error.message);
+  disturbances.publish(error);
+}
+
+function onFatal(error: Error): void {
+  process.nextTick(() => {
+    throw error;
   });
 }

@@ -39,7 +39,7 @@ export async function prepareTapeSwarm(roost: string, options: TapeOptions, init
   if (init) init();
   else execFileSync(roost, usual, { stdio: 'pipe' });
   const source = readFileSync(at('motors.ts'), 'utf8');
-  writeFileSync(at('motors.ts'), source.replace("'/dev/ttyACM0'", "'uno-' + process.env.ROOST_ID"));
+  writeFileSync(at('motors.ts'), source.replace(/'\/dev\/[^']*'/, "'uno-' + process.env.ROOST_ID"));
   appendFileSync(at('motors.ts'), PROBE);
   // The manual tells the owner of a voltage gauge to state this. The floor's packs fill in 4 h.
   const charge = `${Math.ceil((4 * 3600) / options.speed)}s`;

@@ -73,16 +73,18 @@ describe('during a drive', () => {
   });
 
   test.each(['process.exit()', 'undefined.length'])(
-    'StandardFirmata gets one warning, and its motors stop after %s',
+    'a program that accepts StandardFirmata has its motors stopped after %s',
     async (statement) => {
       const swarm = await prepare({ ...HEALTHY, firmware: 'standard' });
+      const file = join(swarm.folder, 'motors.ts');
+      const source = readFileSync(file, 'utf8');
+      writeFileSync(file, source.replace('port: PORT', "port: PORT, deadMan: 'optional'"));
       // Opening the port again would reset the Arduino, and so stop the motors too.
       const last = `fs.writeFileSync('motors.ts', 'throw 1'); ${statement}`;
       swarm.start('robot', 'r1');
       await timeToStop(swarm, () => swarm.execute('r1', last));
       await swarm.watch(3);
       expect(swarm.floor.rovers[0]!.wiring.duties).toEqual([0, 0]);
-      expect(swarm.output().match(/runs StandardFirmata/g)).toHaveLength(1);
     },
   );
 });

@@ -18,7 +18,7 @@ const OPTIONS = {
 test("the README's robot docks, charges, and backs off the pad", () =>
   withSwarm(OPTIONS, async (swarm) => {
     const port = join(swarm.folder, 'ports/r1');
-    const program = readFileSync(EXAMPLE, 'utf8').replace('/dev/ttyACM0', port);
+    const program = readFileSync(EXAMPLE, 'utf8').replace(/\/dev\/[^']*/, port);
     writeFileSync(join(swarm.folder, 'robot.mts'), program);
     swarm.start('p1');
     swarm.start('r1', {

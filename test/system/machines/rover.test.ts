@@ -8,7 +8,7 @@ import { watcherOf } from '../../integration/floor/watch.ts';
 import { SEED } from '../../support/seed.ts';
 import { useSite } from './site.ts';
 
-/** Shows the bytes of a socket as /dev/ttyACM0, with the permissions that udev gives an Arduino. */
+/** Shows the bytes of a socket as a port, with the names and permissions that udev gives an Arduino. */
 const USB_PORT = `
 import os, select, shutil, socket, tty
 near, far = os.openpty()
@@ -16,6 +16,8 @@ tty.setraw(far)
 shutil.chown(os.ttyname(far), group="dialout")
 os.fchmod(far, 0o660)
 os.symlink(os.ttyname(far), "/dev/ttyACM0")
+os.makedirs("/dev/serial/by-id")
+os.symlink("../../ttyACM0", "/dev/serial/by-id/usb-Arduino__www.arduino.cc__0043_7573-if00")
 cable = socket.create_server("/srv/usb", family=socket.AF_UNIX).accept()[0].detach()
 while True:
     for end in select.select([near, cable], [], [])[0]:
