@@ -11,12 +11,13 @@ import { problemFields, withCode } from '../src/roles/index.ts';
 import { errorMessage } from '../src/runtime/format.ts';
 import type { Body, Timer } from '../src/runtime/ports.ts';
 import type { RobotBoard } from './board/board.ts';
+import { DEFAULTS } from './board/complete.ts';
 import type { BatteryOptions } from './drivers/battery.ts';
 import { batteryAdvice } from './drivers/battery-advice.ts';
 import { BatteryEstimate } from './drivers/battery-estimate.ts';
 import { BatteryGauge } from './drivers/battery-gauge.ts';
 import { guardedMotorPins } from './drivers/drive.ts';
-import type { BoardLink, DeadManState, LinkPlan, LiveBoard } from './link/board-link.ts';
+import type { BoardLink, LinkPlan, LiveBoard } from './link/board-link.ts';
 import type { BodyPorts, Connection } from './link/connection.ts';
 import { MOTOR_GRANT_MS, motorGrantEveryMs } from './link/grants.ts';
 import { openBoardLink } from './link/open.ts';
@@ -58,10 +59,12 @@ export async function openRobotBody(
   return body;
 }
 
-/** The firmware's dead-man guards the motor pins. */
+/** The dead-man guards the motor pins. `none` accepts any firmware, but still uses Roost's. */
 export function robotPlan({ model, deadMan, drive }: RobotBoard): LinkPlan {
-  const guarded = deadMan.kind === 'firmware' ? guardedMotorPins(drive) : [];
-  return { model, deadMan, guarded };
+  const guarded = guardedMotorPins(drive);
+  if (deadMan.kind !== 'none') return { model, deadMan, guarded };
+  const ifPresent = { kind: 'firmware', timeoutMs: DEFAULTS.robotTimeoutMs } as const;
+  return { model, deadMan: ifPresent, isDeadManOptional: true, guarded };
 }
 
 class RobotBody implements Body {
@@ -104,7 +107,10 @@ class RobotBody implements Body {
     this.grantEveryMs = motorGrantEveryMs(board.deadMan);
     this.motionTimer = ports.makeTimer(() => this.update());
     this.batteryTimer = ports.makeTimer(() => this.pollBattery());
-    this.grantTimer = ports.makeTimer(() => this.grant());
+    this.grantTimer = ports.makeTimer(() => {
+      this.checkGrant();
+      if (this.written !== 'off') this.grant();
+    });
     this.reportTimer = ports.makeTimer(() =>
       this.reports?.deliver((report) => ports.onReport(report)),
     );
@@ -113,7 +119,6 @@ class RobotBody implements Body {
     });
     this.startupTimer = ports.makeTimer(() => this.handleStartupTimeout());
     this.startupTimer.set(ports.clock.nowMs() + STARTUP_TIMEOUT_MS);
-    if (board.deadMan.kind === 'none') ports.onNotice(noDeadMan(board));
     const advice = batteryAdvice(board.battery);
     if (advice !== null) ports.onNotice(advice);
   }
@@ -140,6 +145,7 @@ class RobotBody implements Body {
   }
 
   command(command: BodyCommand): void {
+    this.checkGrant();
     this.commanded = command.do;
     this.motion.command(command, this.ports.clock.nowMs());
     this.apply();
@@ -164,6 +170,7 @@ class RobotBody implements Body {
       this.onDown(`cannot configure the board as its board file specifies: ${text}`);
       return;
     }
+    if (live.deadMan.kind === 'none') ports.onNotice(noDeadMan(board));
     ports.onBoard?.(true);
     this.pollBattery();
   }
@@ -176,13 +183,24 @@ class RobotBody implements Body {
     this.apply();
   }
 
-  onTrip({ timeoutMs }: DeadManState): void {
-    this.motion.tripped(timeoutMs, this.ports.clock.nowMs());
+  onTrip(): void {
+    const { deadMan } = this.board;
+    const timeoutMs = deadMan.kind === 'firmware' ? deadMan.timeoutMs : MOTOR_GRANT_MS;
+    this.motion.tripped(Math.min(timeoutMs, MOTOR_GRANT_MS), this.ports.clock.nowMs());
     this.apply();
+  }
+
+  /** After a stall, timers fire before the board's report is read, and would complete a move that was cut. */
+  private checkGrant(): void {
+    const deadMan = this.devices?.live.deadMan;
+    if (!deadMan?.hasLapsed()) return;
+    deadMan.acknowledgeTrip();
+    this.onTrip();
   }
 
   /** Reads the devices and updates the motion. */
   private update(): void {
+    this.checkGrant();
     const { devices, motion } = this;
     const nowMs = this.ports.clock.nowMs();
     const closed = devices?.dock.closed ?? null;
@@ -288,6 +306,6 @@ function noDeadMan({ model }: RobotBoard): string {
   const fix =
     model === 'pi'
       ? 'add a hardware timer, and set deadMan: { pulse: { pin: GPIO23 } }'
-      : "use Roost's firmware (deadMan: firmware)";
+      : 'install RoostFirmata with roost flash --arduino, and set deadMan: firmware';
   return `no dead-man switch: the motors keep running if this process dies or freezes; ${fix}`;
 }

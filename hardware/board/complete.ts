@@ -156,8 +156,8 @@ function ledOf(file: RobotFile['led']): LedBoard | null {
 }
 
 function deadManOf(file: RobotFile['deadMan'] | string, timeoutMs: number): DeadManBoard {
-  if (file === undefined || file === 'none') return { kind: 'none' };
-  if (typeof file === 'string') return { kind: 'firmware', timeoutMs };
+  if (file === 'none') return { kind: 'none' };
+  if (file === undefined || typeof file === 'string') return { kind: 'firmware', timeoutMs };
   const { firmware, pulse } = file;
   if (pulse !== undefined) {
     return { kind: 'pulse', pin: pulse.pin, everyMs: pulse.everyMs ?? DEFAULTS.everyMs };

@@ -19,14 +19,15 @@ import {
 const ROBOT_EXAMPLE = { firmware: { timeoutMs: 1000 } };
 const PAD_EXAMPLE = { firmware: { timeoutMs: 2000 } };
 
-/** Optional for a robot: its motors would keep running, but an operator would notice. */
+/** A Raspberry Pi has no default, because Roost cannot know the timer's pin (validate.ts). */
 const robotDeadMan = z
   .union([z.enum(['none', 'firmware']), deadManOf(ROBOT_EXAMPLE)])
   .optional()
   .meta({
     description:
       'The dead-man switch that stops the motors if Roost crashes or freezes. Use firmware on an ' +
-      'Arduino with RoostFirmata, or pulse for a hardware timer. Defaults to none.',
+      'Arduino with RoostFirmata, or pulse for a hardware timer. With none, Roost accepts a board ' +
+      'without one. Defaults to firmware, and is required on a Raspberry Pi.',
     examples: ['firmware', ROBOT_EXAMPLE],
   });
 

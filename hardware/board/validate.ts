@@ -54,6 +54,12 @@ function validateSensors(value: unknown): BoardIssue[] {
 function validateDeadMan(value: unknown): BoardIssue[] {
   const model = at(value, ['model']);
   if (!isModel(model) || isArduino(model)) return [];
+  if (at(value, ['board']) === 'robot' && !isPresent(value, ['deadMan'])) {
+    const what = `a robot on ${MODELS[model].name} requires deadMan, because its motors keep running if Roost crashes`;
+    const fix =
+      'wire a dead-man timer and add deadMan: { pulse: { pin: GPIO23 } }, or accept the risk with deadMan: none';
+    return [{ path: ['deadMan'], what, fix }];
+  }
   const isWord = at(value, ['deadMan']) === 'firmware';
   const path = isWord ? ['deadMan'] : ['deadMan', 'firmware'];
   if (!isPresent(value, path)) return [];

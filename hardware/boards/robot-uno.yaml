@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=./board-robot.schema.json
 #
-# A shuttle on an Arduino Uno or Nano that runs StandardFirmata.
+# A shuttle on an Arduino Uno or Nano that runs RoostFirmata, Roost's Arduino firmware.
 # Adapt a copy of this file to your wiring, and refer to it in swarm.yaml:
 #   board: { johnny-five: firmata, port: /dev/ttyACM0, file: ./boards/r1.yaml }
 # For all settings and their defaults, see docs/reference/boards.md.
@@ -31,6 +31,5 @@ drive:
 # The status LED. D13 is the Arduino's built-in LED.
 led: { pin: D13, lit: high }
 
-# StandardFirmata has no dead-man switch, so the motors keep running if the computer fails. To stop
-# them automatically, flash RoostFirmata and set deadMan to firmware.
-deadMan: none
+# The dead-man switch: the Arduino stops the motors if the computer sends no heartbeat for 0.5 s.
+deadMan: firmware

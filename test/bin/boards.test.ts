@@ -66,7 +66,6 @@ describe('init', () => {
         key        orchard/swarm.key
         state      orchard/state
       warning: r1, r2, p1 and p2 use the same port /dev/ttyACM0, which works only if they run on separate computers; on one computer, give each a different port, using %id in the path or a name from /dev/serial/by-id
-      warning: the motors of r1 and r2 will keep running if the process crashes or freezes; install Roost's firmware on the Arduino, and set deadMan: firmware in the board file
       exit 0
       "
     `);
@@ -158,7 +157,11 @@ describe('check', () => {
   });
 
   test('--json includes the resolved board and the warnings', async () => {
-    const { code, stdout } = await here('check', '--json', '--set', usual);
+    const text = readFileSync(shippedBoardFile('robot-uno.yaml'), 'utf8');
+    const file = join(folder, 'unguarded.yaml');
+    writeFileSync(file, text.replace('deadMan: firmware', 'deadMan: none'));
+    const set = ['--set', usual, '--set', `robots.r1.board.file=${file}`];
+    const { code, stdout } = await here('check', '--json', ...set);
     expect(code).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({
       ok: true,

@@ -1,6 +1,6 @@
 /**
  * Chooses the firmware for an Arduino. The default is Roost's own, which switches all outputs off
- * when the computer stops sending. If a member is named, its board file decides, and the port of
+ * when the computer stops sending. If a member is named, it must have an Arduino, and the port of
  * its radio module is refused.
  */
 
@@ -35,7 +35,8 @@ const TITLES: Readonly<Record<string, string>> = {
 export function arduinoPlan(command: FlashCommand): ArduinoPlan {
   const path = command.arduino!;
   checkOptions(command);
-  const firmware = command.firmware ?? needOf(command, path) ?? 'roost';
+  if (command.firmware === undefined) checkMember(command, path);
+  const firmware = command.firmware ?? 'roost';
   const expected = TITLES[firmware] ?? null;
   return { path, firmware, title: expected ?? firmware, expected, image: read(firmware) };
 }
@@ -64,9 +65,8 @@ function checkOptions({ all, rollback, ota, ssh, sd, here, image, monitor }: Fla
   }
 }
 
-/** The firmware that the named member's board file requires, or null if no member is named. */
-function needOf({ id, config: file, set }: FlashCommand, path: string): string | null {
-  if (id === undefined) return null;
+function checkMember({ id, config: file, set }: FlashCommand, path: string): void {
+  if (id === undefined) return;
   const config = selectedZone({ config: file, set }, { member: id });
   findMember(config, id);
   const radio = serialLink(config.links)?.serial.path.replaceAll('%id', id);
@@ -79,8 +79,7 @@ function needOf({ id, config: file, set }: FlashCommand, path: string): string |
     );
   }
   const board = config.boards.get(id)!;
-  if (board.kind === 'firmata')
-    return board.board.deadMan.kind === 'firmware' ? 'roost' : 'standard';
+  if (board.kind === 'firmata') return;
   const what = bodyOf(board).label(board);
   throw new FlashError(
     'refused',

@@ -39,7 +39,7 @@ test('a minimal robot file is completed with defaults', () => {
       limitAmps: 2,
     },
     led: null,
-    deadMan: { kind: 'none' },
+    deadMan: { kind: 'firmware', timeoutMs: 1000 },
   });
 });
 

@@ -55,7 +55,7 @@ test('robot-uno', () => {
       dock: contact('D2'),
       drive,
       led: { pin: 'D13', lit: 'high' },
-      deadMan: { kind: 'none' },
+      deadMan: { kind: 'firmware', timeoutMs: 1000 },
     },
   });
 });

@@ -266,10 +266,32 @@ describe('without a dead-man', () => {
       const warnings = stage.notices.filter((text) => text.includes('deadMan'));
       expect(warnings).toMatchInlineSnapshot(`
         [
-          "no dead-man switch: the motors keep running if this process dies or freezes; use Roost's firmware (deadMan: firmware)",
+          "no dead-man switch: the motors keep running if this process dies or freezes; install RoostFirmata with roost flash --arduino, and set deadMan: firmware",
         ]
       `);
     }));
+});
+
+describe('a stall', () => {
+  it.each([
+    { wire: 'RoostFirmata', board: UNO },
+    { wire: 'RoostFirmata', board: { ...UNO, deadMan: { kind: 'none' } } },
+    { wire: 'GPIO', board: shippedBoard('robot-pi') },
+  ] as const)('fails the undocking that it cuts: $wire, deadMan $board.deadMan.kind', (options) =>
+    withRobot(options, async (stage) => {
+      await stage.dock();
+      stage.openBodyOrFail.command({ do: 'leave' });
+      await stage.until(
+        'the contact is open',
+        () => !stage.changes.findLast((change) => change.what === 'contact')?.closed,
+      );
+      await stage.pass(60);
+      await stage.freeze(1200);
+      await stage.pass(1000);
+      expect(stage.report).toMatchObject({ place: 'leaving', faultCode: 'dead-man-tripped' });
+      expect(stage.motors).toBe('off');
+    }),
+  );
 });
 
 describe('a pulse dead-man switch', () => {

@@ -85,6 +85,9 @@ export class RobotStage {
       others: [],
       ...options,
     };
+    // Only RoostFirmata has the dead-man switch that the files of an Arduino require.
+    if (this.options.wire !== 'RoostFirmata' && this.board.deadMan.kind === 'firmware')
+      this.options = { ...this.options, board: { ...this.board, deadMan: { kind: 'none' } } };
     const { wire, board, batteryPercent, speed, driveMs, others } = this.options;
     const hex = firmwareHex(wire === 'RoostFirmata' ? 'roost' : 'standard');
     this.roster = makeEmulatorSetup({
@@ -152,6 +155,13 @@ export class RobotStage {
 
   async pass(ms: number): Promise<void> {
     await this.time.pass(ms);
+  }
+
+  /** As in Node.js, the overdue timers of the frozen process fire before it reads its port. */
+  async freeze(ms: number): Promise<void> {
+    this.port?.pause();
+    await this.time.freeze(ms);
+    this.port?.resume();
   }
 
   async until(what: string, condition: () => boolean, withinMs = 300_000): Promise<void> {

@@ -177,7 +177,7 @@ test('calibrate writes the ratio to the board file, and keeps its comments', asy
     event: 'readings',
     id: 'r1',
     role: 'robot',
-    board: { up: true, firmware: expect.stringMatching(/^StandardFirmata/) },
+    board: { up: true, firmware: expect.stringMatching(/^RoostFirmata/) },
   });
   expect(document.battery.volts).toBeCloseTo(7.9, 0);
 });

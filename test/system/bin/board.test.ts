@@ -119,7 +119,7 @@ test('a robot board resets when its port opens, drives by its pins, and quit rem
     boards: [{ id: 'robot', role: 'robot', path }],
   });
   const { firmata, port } = await firmataAt(path);
-  expect(firmata.firmware.name).toBe('StandardFirmata.ino');
+  expect(firmata.firmware.name).toBe('RoostFirmata');
   await run.says('open', { board: 'robot' });
   await run.says('start', { board: 'robot' });
   const { PWM, OUTPUT } = firmata.MODES;

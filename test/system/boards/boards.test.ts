@@ -1,6 +1,6 @@
 /**
  * Three robots and a pad as real processes, each with johnny-five on a virtual Arduino that runs real firmware behind
- * a pty: StandardFirmata for the robots, Roost's own for the pad. What counts is seen at the pins.
+ * a pty: RoostFirmata for the robots and the pad. What counts is seen at the pins.
  *
  * Durations are measured in emulated time, so a stall of the machine does not count. Each test has its own swarm.
  */

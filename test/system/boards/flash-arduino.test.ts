@@ -175,7 +175,7 @@ describe('flashing', () => {
 
   // Two boards at once: a third beside them would have no core to keep time with.
   test(
-    'each member of a swarm installs the firmware of its board file, and the swarm charges',
+    'each member of a swarm installs RoostFirmata, and the swarm charges',
     () => {
       const boards = { speed: 100, battery: 38, bootLoader: UNO_BOOT_LOADER, firmware: 'none' };
       const charging = '{ requestBelow: 35, chargeTo: 55, settleMs: 0 }';
@@ -185,7 +185,7 @@ describe('flashing', () => {
           swarm.members.map((id) => flash(join(swarm.folder, 'ports', id), id, '-c', swarm.file)),
         );
         expect(flashed.map(({ document: { id, asked } }) => [id, asked])).toEqual([
-          ['r1', 'standard'],
+          ['r1', 'roost'],
           ['p1', 'roost'],
         ]);
         expect(flashed.map(({ code }) => code)).toEqual([0, 0]);

@@ -74,7 +74,7 @@ export class BoardSession implements LinkListener {
       up: live !== null,
       firmware: live?.firmware ?? null,
       reason: live === null ? reason : null,
-      deadMan: { kind: plan.deadMan.kind, state: live?.deadMan.state() ?? null },
+      deadMan: { kind: (live ?? plan).deadMan.kind, state: live?.deadMan.state() ?? null },
     };
   }
 

@@ -45,7 +45,7 @@ test.each([
 const DEFAULTS = { config: '', set: [], pty: 'uno', speed: 1, battery: 60, driveMs: 1, seed: 1 };
 
 test.each([
-  ['robot-uno', 'standard', { robots: [], pads: ['pad'] }],
+  ['robot-uno', 'roost', { robots: [], pads: ['pad'] }],
   ['robot-uno-ina219', 'roost', { robots: [], pads: ['pad'] }],
   ['pad-uno', 'roost', { robots: ['robot'], pads: [] }],
 ] as const)('%s gets the %s firmware and a simulated counterpart', (board, firmware, bodies) => {

@@ -26,7 +26,8 @@ import {
   type WorldOptions,
 } from '../world.ts';
 
-const VOLTS_ONLY = shippedBoard('robot-uno');
+/** The fake IO plugin has no dead-man switch. */
+const VOLTS_ONLY: RobotBoard = { ...shippedBoard('robot-uno'), deadMan: { kind: 'none' } };
 const WITH_AMMETER: RobotBoard = {
   ...VOLTS_ONLY,
   battery: { ...VOLTS_ONLY.battery, current: shippedBoard('robot-uno-ina219').drive.current },

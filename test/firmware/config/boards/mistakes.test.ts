@@ -381,6 +381,17 @@ describe('incompatible sensors and boards', () => {
     `);
   });
 
+  test('a robot on a Raspberry Pi must state its dead-man switch', () => {
+    expect(
+      complaints('robot-pi', ['deadMan: { pulse: { pin: GPIO23, everyMs: 100 } } -> ']),
+    ).toMatchInlineSnapshot(`
+      "
+      deadMan: { pulse: { pin: GPIO23, everyMs: 100 } } -> 
+        b.yaml:8:1: a robot on a Raspberry Pi requires deadMan, because its motors keep running if Roost crashes; wire a dead-man timer and add deadMan: { pulse: { pin: GPIO23 } }, or accept the risk with deadMan: none
+      "
+    `);
+  });
+
   test('a dead-man switch that the board does not support is rejected', () => {
     expect(
       complaints('pad-pi', [

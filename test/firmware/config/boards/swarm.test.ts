@@ -305,7 +305,9 @@ describe('warnings', () => {
   test('unprotected motors and unmonitored relays get a warning', () => {
     put('p1.yaml', 'board: pad\nmodel: uno\nrelay: { pin: D8 }\ndeadMan: firmware\n');
     const pads = pad('{ johnny-five: firmata, port: /dev/x, file: boards/p1.yaml }');
-    expect(boardWarnings(load({ robots: robots(UNO), pads }))).toMatchInlineSnapshot(`
+    put('r1.yaml', shippedText('robot-uno').replace('deadMan: firmware', 'deadMan: none'));
+    const unguarded = robots('{ johnny-five: firmata, port: /dev/y, file: boards/r1.yaml }');
+    expect(boardWarnings(load({ robots: unguarded, pads }))).toMatchInlineSnapshot(`
       [
         "the motors of r1 will keep running if the process crashes or freezes; install Roost's firmware on the Arduino, and set deadMan: firmware in the board file",
         "a welded relay on p1 cannot be detected; wire the relay's second contact to a pin and set relay.feedback, or add a current sensor",

@@ -100,7 +100,7 @@ describe('the dead-man of the firmware', () => {
       expect(stage.motorsSinceMs - frozenMs).toBeGreaterThan(200);
       expect(stage.motorsSinceMs - frozenMs).toBeLessThan(600);
       await faulty(stage);
-      expect(stage.report.fault).toContain('1000 ms');
+      expect(stage.report.fault).toContain('500 ms');
       expect(stage.report.place).toBe('approaching');
       await stage.pass(5000);
       expect(stage.motors).toBe('off');
