@@ -244,7 +244,7 @@ test('SIGINT, SIGHUP and a crash stop the motors, also without a dead-man switch
 test('the panel takes commands on a terminal, obeys NO_COLOR, and restores the terminal', async () => {
   const command = `stty cols 80 rows 24; ${ROOST} bench p1 -c ${swarm}; echo "code $?"; stty -a`;
   const run = new Run('script', ['-qec', command, '/dev/null'], { TERM: 'xterm', NO_COLOR: '1' });
-  await run.says(/RoostFirmata 1\.1[\s\S]*contact {6}open/);
+  await run.says(/RoostFirmata 1\.2[\s\S]*contact {6}open/);
   const before = boards.lines().length;
   run.child.stdin!.write('relay close\r');
   await run.says(/yes:/);

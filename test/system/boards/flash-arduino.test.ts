@@ -57,7 +57,7 @@ async function flash(port: string, ...argv: string[]): Promise<Answer> {
   return { code, document: text === '' ? {} : JSON.parse(text), log: child.log() };
 }
 
-const ROOST_FIRMATA = { name: 'RoostFirmata', version: '1.1', firmata: '2.6' };
+const ROOST_FIRMATA = { name: 'RoostFirmata', version: '1.2', firmata: '2.6' };
 const STANDARD_FIRMATA = { name: 'StandardFirmata.ino', version: '2.3', firmata: '2.3' };
 
 // One at a time: with less than a core, an emulated StandardFirmata boots too slowly for the probe.
@@ -145,7 +145,7 @@ describe('a board with unknown firmware', () => {
       for (const keys of ['\x03', '\x04', '\r', 'n\r'])
         expect(await answering(port, keys)).toContain(QUESTION);
       const shown = await answering(port, 'y\r');
-      expect(shown.slice(shown.indexOf(QUESTION))).toMatch(/^\[y\/N\].*6144.*RoostFirmata 1\.1/s);
+      expect(shown.slice(shown.indexOf(QUESTION))).toMatch(/^\[y\/N\].*8704.*RoostFirmata 1\.2/s);
     },
     TEST_MS,
   );

@@ -53,7 +53,11 @@ function volts(firmata: Firmata, channel: number): () => number {
 
 describe('a robot with StandardFirmata', () => {
   const scene = () =>
-    new Scene({ robots: { r1: robotBoard() }, bodies: { robots: [], pads: ['p1'] } });
+    new Scene({
+      firmware: 'standard',
+      robots: { r1: robotBoard() },
+      bodies: { robots: [], pads: ['p1'] },
+    });
 
   test('drives onto the pad, sees its contact, and charges', async () => {
     const s = scene();

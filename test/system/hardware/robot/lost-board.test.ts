@@ -95,7 +95,7 @@ describe('the dead-man of the firmware', () => {
       stage.openBodyOrFail.command({ do: 'approach', pad: 0 });
       await stage.pass(1000);
       const frozenMs = stage.time.nowMs();
-      await stage.time.freeze(4000);
+      await stage.freeze(4000);
       expect(stage.motors).toBe('off');
       expect(stage.motorsSinceMs - frozenMs).toBeGreaterThan(200);
       expect(stage.motorsSinceMs - frozenMs).toBeLessThan(600);
