@@ -8,7 +8,7 @@ import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { until } from '../../support/until.ts';
 import type { Flaw, Outcome } from './outcome.ts';
-import { STYLES } from './styles.ts';
+import { STYLES, type Style } from './styles.ts';
 
 /** This includes the fault that follows a failed cancellation. */
 const WINDOW_S = 4.5;
@@ -25,8 +25,7 @@ interface Report {
 
 const nowS = () => Number(process.hrtime.bigint()) / 1e9;
 
-function sourceOf(name: string): string {
-  const style = STYLES[name]!;
+function sourceOf(name: string, style: Style): string {
   const [head, body] = typeof style === 'string' ? ['', style] : style;
   const cliff = 'def status(): return {"fault": "cliff" if os.path.exists("cliff") else None}';
   return `import roost_robot as roost
@@ -91,8 +90,12 @@ function judge(source: string, notes: Note[], reports: Report[], sentS: number):
 }
 
 /** Null if the module refuses the program. */
-export async function measure(checkout: string, name: string): Promise<Outcome | null> {
-  const [folder, source] = [mkdtempSync(join(tmpdir(), 'roost-')), sourceOf(name)];
+export async function measure(
+  checkout: string,
+  name: string,
+  style = STYLES[name]!,
+): Promise<Outcome | null> {
+  const [folder, source] = [mkdtempSync(join(tmpdir(), 'roost-')), sourceOf(name, style)];
   writeFileSync(join(folder, 'robot.py'), source);
   const PYTHONPATH = [join(checkout, 'python/src'), import.meta.dirname].join(delimiter);
   const child = spawn('python3', ['-B', 'robot.py'], {
@@ -122,7 +125,10 @@ export async function measure(checkout: string, name: string): Promise<Outcome |
     const lingerS = /^(script|thread|task)/.test(name) ? WINDOW_S : hasExchanges ? 1.5 : 0.4;
     await until(
       'the end',
-      () => since(sentS) >= WINDOW_S || since(endOf(reports, sentS)) >= lingerS,
+      () =>
+        child.exitCode !== null ||
+        since(sentS) >= WINDOW_S ||
+        since(endOf(reports, sentS)) >= lingerS,
     );
     return judge(source, notes(), reports, sentS);
   } finally {
@@ -140,11 +146,12 @@ export async function measure(checkout: string, name: string): Promise<Outcome |
 export async function measureAll(
   checkout: string,
   names = Object.keys(STYLES),
+  styleOf = (name: string) => STYLES[name]!,
 ): Promise<Record<string, Outcome | null>> {
   const outcomes = new Map<string, Outcome | null>(names.map((name) => [name, null]));
   const queue = names.values();
   const work = async () => {
-    for (const name of queue) outcomes.set(name, await measure(checkout, name));
+    for (const name of queue) outcomes.set(name, await measure(checkout, name, styleOf(name)));
   };
   await Promise.all([work(), work(), work()]);
   return Object.fromEntries(outcomes);

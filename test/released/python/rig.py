@@ -12,7 +12,7 @@ import threading
 import time
 import tty
 
-# The module takes the name `write` for an exchange, so the notes use another one.
+# Release 0.7.0 takes the name `write` for an exchange, so the notes use another one.
 _notes, _append = os.open("notes", os.O_WRONLY | os.O_CREAT | os.O_APPEND), os.write
 _usleep = ctypes.CDLL(None).usleep
 _backlog: "list[bytes]" = []

@@ -13,8 +13,10 @@ const STATUS = 'def status(): level() == 80 or note("swap")\n';
 const polling = (name: string) =>
   `${SERIAL}def ${name}():\n while not port.in_waiting:\n  time.sleep(.01)\n return int(port.readline())\n`;
 
+export type Style = string | readonly [head: string, body: string];
+
 /** The robot must stop at go(), or else shortly after its start. In `cliff*`, status() stops it. */
-export const STYLES: Readonly<Record<string, string | readonly [string, string]>> = {
+export const STYLES: Readonly<Record<string, Style>> = {
   loop: 'patrol()',
   'loop-roost': `${LOOP}roost.sleep(.05)`,
   'loop-async': `${LOOP}await asyncio.sleep(.05)`,
