@@ -24,12 +24,14 @@ try:
     from ._api import cancelled, held, is_next, may_drive, ready, run, sleep, start, uninterrupted
     from ._link import claim_stdio as _claim_stdio
     from ._shared import Cancelled
+    from ._starts import background
     from ._voltage import percent_of_volts
 finally:
     sys.dont_write_bytecode = _skips_bytecode
 
 __all__ = [
     "Cancelled",
+    "background",
     "cancelled",
     "held",
     "is_next",

@@ -3,37 +3,52 @@
 from __future__ import annotations
 
 import atexit
+import dis
+import inspect
 import os
 import sys
 import threading
 import time
-import traceback
-from typing import Any, NoReturn, overload
+from collections.abc import Callable, Generator
+from contextlib import closing
+from functools import wraps
+from types import FrameType
+from typing import Any, NoReturn, TypeVar, cast, overload
 
 from ._call import current_call
 from ._errors import exit_code
-from ._observers import observe_library
-from ._position import is_awaiting
 from ._robot import Robot
-from ._shared import load_asyncio, spawn
+from ._scope import Block, are_sensors_excluded, current_worker, open_blocks
+from ._shared import TICK_S, load_asyncio, plain_sleep, running_loop, spawn
+from ._starts import wrap_starts
 from ._supervisor import Supervisor
-from ._uninterrupted import Function, Uninterrupted
-from ._waits import sleep_in_thread, wrap_waits
+from ._threads import outward, transparent
+from ._waits import is_supervised, pause, wrap_waits
 
+Function = TypeVar("Function", bound="Callable[..., Any]")
 _robot: Robot | None = None
 
 
+@transparent
 def sleep(seconds: float) -> Any:
     """Like time.sleep(), but reads the sensors, and raises Cancelled if the function must return.
 
     In a coroutine, await the result.
     """
-    caller, call = sys._getframe(1), current_call()
-    if is_awaiting(caller):
+    if _is_awaiting(sys._getframe(1)):
         return _sleep_async(seconds)
-    if call:
-        return call.sleep(seconds, caller)
-    return sleep_in_thread(_robot.runner, seconds, caller) if _robot else time.sleep(seconds)
+    if _robot and is_supervised():
+        pause(_robot.runner, seconds)
+        return None
+    return time.sleep(seconds)
+
+
+def _is_awaiting(frame: FrameType) -> bool:
+    """A coroutine that omits `await` must still wait, because it may be timing a move."""
+    if not frame.f_code.co_flags & (inspect.CO_COROUTINE | inspect.CO_ASYNC_GENERATOR):
+        return False
+    steps = (step for step in dis.get_instructions(frame.f_code) if step.offset > frame.f_lasti)
+    return next(steps).opname == "GET_AWAITABLE"
 
 
 async def _sleep_async(seconds: float) -> None:
@@ -42,10 +57,72 @@ async def _sleep_async(seconds: float) -> None:
 
 
 def cancelled() -> bool:
-    """Whether the calling function must return, or a canceled function waits for this thread."""
-    if call := current_call():
-        return call.check_cancellation()
-    return _robot is not None and _robot.runner.canceled_motion_of_thread() is not None
+    """Whether the calling function, or its thread, must return. Code that asks gets 3 s for it."""
+    if worker := current_worker():
+        worker.is_aware = True
+        return worker.scope.is_cancelled
+    call, scope = current_call(), _robot.scope if _robot else None
+    return call.is_cancelled if call else scope is not None and scope.answer_watcher()
+
+
+class Uninterrupted:
+    """It may be nested, reused and shared between threads."""
+
+    def __call__(self, function: Function) -> Function:
+        @transparent
+        def call(*arguments: Any, **keys: Any) -> Any:
+            with Uninterrupted():
+                return function(*arguments, **keys)
+
+        @transparent
+        async def call_async(*arguments: Any, **keys: Any) -> Any:
+            async with Uninterrupted():
+                return await function(*arguments, **keys)
+
+        if not callable(function):
+            raise TypeError(
+                "uninterrupted() takes no duration; write `with roost.uninterrupted():`"
+            )
+        if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
+            raise TypeError("in a function with yield, write `with roost.uninterrupted():` instead")
+        wrapper = call_async if inspect.iscoroutinefunction(function) else call
+        return cast(Function, wraps(function)(wrapper))
+
+    def __enter__(self) -> None:
+        with closing(self.enter(is_async=False)) as pauses:
+            for _ in pauses:
+                plain_sleep(TICK_S / 5)
+
+    async def __aenter__(self) -> None:
+        with closing(self.enter(is_async=True)) as pauses:
+            for _ in pauses:
+                await load_asyncio().sleep(TICK_S / 5)
+
+    def __exit__(self, *_: object) -> None:
+        blocks = [each for each in open_blocks.copy() if each.manager is self]
+        block = ([each for each in blocks if each.thread == threading.get_ident()] or blocks)[-1]
+        open_blocks.remove(block)
+
+    async def __aexit__(self, *_: object) -> None:
+        self.__exit__()
+
+    def enter(self, *, is_async: bool) -> Generator[None, None, None]:
+        """Yields whenever it must pause."""
+        call = current_call()
+        if worker := current_worker():
+            worker.check_start()
+        # A sensor has its turn already, and stop() must not wait.
+        runner = _robot.runner if _robot and (call is None or call.is_motion) else None
+        if runner and not are_sensors_excluded():
+            yield from runner.offer_turn(call)
+        blocks_loop = not is_async and running_loop() is not None
+        open_blocks.append(Block(self))
+        try:
+            while runner and runner.is_reading_elsewhere(blocks_loop=blocks_loop):
+                yield
+        except BaseException:
+            self.__exit__()
+            raise
 
 
 @overload
@@ -54,8 +131,7 @@ def uninterrupted() -> Uninterrupted: ...
 def uninterrupted(function: Function, /) -> Function: ...
 def uninterrupted(function: Any = None, /) -> Any:
     """A block or decorator that no cancellation or sensor enters for 3 s. stop() still runs."""
-    block = Uninterrupted(lambda: _robot.runner if _robot else None)
-    return block if function is None else block(function)
+    return Uninterrupted() if function is None else Uninterrupted()(function)
 
 
 def may_drive() -> bool:
@@ -120,15 +196,13 @@ def _launch(
         sys.exit("Roost starts this program; to try it, run: roost bench ID")
     supervisor = Supervisor(functions, socket, is_background=is_background)
     _robot = supervisor.robot
-    wrap_waits(supervisor.runner, is_background=is_background)
-    observe_library()
+    wrap_waits(supervisor.runner)
+    wrap_starts()
     spawn("roost-supervisor", supervisor.supervise)
     return supervisor
 
 
 def _is_imported_by_worker() -> bool:
     """Whether multiprocessing is importing the main script again, before a worker's function."""
-    return any(
-        frame.f_globals.get("__name__") == "__mp_main__" and frame.f_code.co_name == "<module>"
-        for frame, _ in traceback.walk_stack(sys._getframe())
-    )
+    modules = (each for each in outward(sys._getframe()) if each.f_code.co_name == "<module>")
+    return any(each.f_globals.get("__name__") == "__mp_main__" for each in modules)

@@ -8,7 +8,7 @@ from functools import update_wrapper
 from types import ModuleType
 from typing import Any
 
-from ._position import transparent
+from ._threads import transparent
 
 
 class _Builtin:

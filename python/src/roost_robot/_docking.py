@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-from abc import ABC, abstractmethod
 from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path
@@ -72,40 +71,8 @@ class Setbacks:
         return f"{self.cause}, so the robot pauses between attempts; check it, and run roost resume"
 
 
-class Docking(ABC):
-    """Decides which function takes the robot to a pad or off it, and where the robot is."""
-
-    do: str | None = None
-    # The function that is running or must run next.
-    move: str | None = None
-    alarm: str | None = None
-    # Whether the place follows a sensor rather than a memory.
-    is_sensed = False
-    # After a start, Roost may know better than the program that the robot is on a pad.
-    is_guess = True
-    # The answer of in_lane(), as far as Roost may rely on it.
-    in_lane: bool | None = None
-
-    @abstractmethod
-    def hear(self, command: Mapping[str, object]) -> None: ...
-
-    @abstractmethod
-    def update(self, *, has_fault: bool, is_at_rest: bool) -> None: ...
-
-    @abstractmethod
-    def prepare(self) -> bool:
-        """Return whether `move` may start."""
-
-    @abstractmethod
-    def finish(self, call: Call) -> None:
-        """A move has ended, perhaps with an error or a cancellation."""
-
-    @abstractmethod
-    def place(self) -> str | None: ...
-
-
-class TrackedDocking(Docking):
-    """Derives the place from the calls of dock() and undock(), and from the sensors.
+class Docking:
+    """Decides which move runs, and derives the place from the moves and from the sensors.
 
     The sensors outrank a person's statement, which outranks the memory.
     """
@@ -115,6 +82,16 @@ class TrackedDocking(Docking):
     ) -> None:
         self.memory, self.lane, self.setbacks = memory, lane, setbacks
         self.contacts, self.current = sensors.get("docked"), sensors.get("charging")
+        self.do: str | None = None
+        # The function that is running or must run next.
+        self.move: str | None = None
+        self.alarm: str | None = None
+        # Whether the place follows a sensor rather than a memory.
+        self.is_sensed = False
+        # After a start, Roost may know better than the program that the robot is on a pad.
+        self.is_guess = True
+        # The answer of in_lane(), as far as Roost may rely on it.
+        self.in_lane: bool | None = None
         self.agreed_at = now()
         self.moved_as: str | None = None
         self.had_contact = False
@@ -337,6 +314,7 @@ class TrackedDocking(Docking):
             self.move, self.memory.place = "undock", "approaching"
 
     def prepare(self) -> bool:
+        """Return whether `move` may start."""
         if self.move == "undock":
             is_out = self.lane.answer is False and self.is_pending
             if is_out or self.lane.is_pending or self.stated_at is not None:
@@ -393,50 +371,3 @@ def find_failure(call: Call) -> str | None:
             "which counts as success; return True or False"
         )
     return None
-
-
-class ReportedDocking(Docking):
-    """For drive_to() and back_off(), which only start a move that place() then follows."""
-
-    def __init__(self, sensors: Mapping[str, Sensor], lane: Lane) -> None:
-        self.sensor, self.status, self.lane = sensors["place"], sensors.get("status"), lane
-        self.last_place: str | None = None
-
-    def hear(self, command: Mapping[str, object]) -> None:
-        self.do = do = str(command["do"])
-        self.is_guess &= do == "stop"
-        self.move = {"approach": "drive_to", "leave": "back_off"}.get(do)
-        if self.move:
-            self.last_place = "approaching" if do == "approach" else "leaving"
-
-    def update(self, *, has_fault: bool, is_at_rest: bool) -> None:
-        if self.move is None and self.sensor.is_fresh:
-            self.last_place = self.sensor.last_value
-        self.follow_lane()
-
-    def follow_lane(self) -> None:
-        """Roost draws the conclusions, because only it knows when such a move is overdue."""
-        lane, is_docked = self.lane, self.last_place == "docked"
-        status = (self.status and self.status.last_value) or {}
-        is_remembered = status.get("roostDockSensor") is False
-        has_arrived = self.do == "approach" and not lane.is_checked
-        lane.is_checked &= is_docked
-        if is_docked and (has_arrived or not is_remembered):
-            lane.check(on_pad_at=self.sensor.read_at)
-            self.in_lane = None
-            return
-        is_in_doubt = self.is_guess or (self.last_place != "away" and self.do != "approach")
-        is_relevant = lane.is_proven if is_docked else is_in_doubt
-        lane.ask(f"after {self.do}" if is_relevant else None)
-        self.in_lane = lane.answer
-
-    def prepare(self) -> bool:
-        return True
-
-    def finish(self, call: Call) -> None:
-        if not call.is_cancelled:
-            self.move = None
-            self.sensor.refresh()
-
-    def place(self) -> str | None:
-        return self.last_place

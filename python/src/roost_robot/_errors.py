@@ -11,22 +11,30 @@ from collections.abc import Iterable
 from contextlib import suppress
 from functools import lru_cache
 from string import hexdigits
+from types import FrameType
 
-from ._shared import FIRST_RETRY_S, MANUAL, MAX_RETRY_S, OWN_FOLDER, STANDARD_LIBRARY, now, spawn
+from ._shared import MANUAL, now, spawn
+from ._threads import author_of
+
+FIRST_RETRY_S, MAX_RETRY_S = 5.0, 60.0
 
 
-def locate(stack: Iterable[traceback.FrameSummary]) -> str:
+def _locate(stack: Iterable[tuple[FrameType, int]]) -> str:
     """Name the innermost line of the robot's own code, or else of an installed package."""
-    standard = (STANDARD_LIBRARY, OWN_FOLDER, "<")
-    frames = list(stack)
-    packages = [frame for frame in frames if "-packages/" in frame.filename]
-    own = [f for f in frames if f not in packages and not f.filename.startswith(standard)]
-    best = own or [frame for frame in packages if not frame.filename.startswith(OWN_FOLDER)]
-    return f" at {os.path.basename(best[-1].filename)}:{best[-1].lineno}" if best else ""
+    lines = [each for each in stack if not each[0].f_code.co_filename.startswith("<")]
+    for author in ("program", "package"):
+        for frame, line in lines:
+            if author_of(frame) == author:
+                return f" at {os.path.basename(frame.f_code.co_filename)}:{line}"
+    return ""
+
+
+def locate_frames(frames: Iterable[FrameType]) -> str:
+    return _locate((frame, frame.f_lineno) for frame in frames)
 
 
 def locate_error(error: BaseException) -> str:
-    return locate(traceback.extract_tb(error.__traceback__))
+    return _locate(reversed(list(traceback.walk_tb(error.__traceback__))))
 
 
 _logged_at: dict[str, float] = {}

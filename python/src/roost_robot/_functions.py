@@ -9,11 +9,10 @@ from collections.abc import Callable
 from contextlib import suppress
 from functools import cached_property
 
-from ._errors import log, warn
+from ._errors import warn
 from ._shared import MANUAL
 
 _REQUIRED = ("dock", "undock", "stop", "battery")
-_NONBLOCKING = ("drive_to", "back_off", "place", "stop", "battery")
 _OPTIONAL = ("work", "docked", "docked_at", "charging", "next_job", "status")
 # An earlier program may use these names for its own purposes, so a mismatch is only a warning.
 _LATER = ("make_way", "in_lane")
@@ -22,18 +21,11 @@ _LATER = ("make_way", "in_lane")
 def find_functions(source: object) -> dict[str, Callable[..., object]]:
     """Exit with a message if a function is missing or cannot be called."""
     label = os.path.basename(getattr(source, "__file__", None) or type(source).__name__)
-    known = (*_REQUIRED, *_NONBLOCKING, *_OPTIONAL, *(n for n in _LATER if _is_plain(source, n)))
+    known = (*_REQUIRED, *_OPTIONAL, *(n for n in _LATER if _is_plain(source, n)))
     found = {name: getattr(source, name) for name in known if callable(getattr(source, name, None))}
     # A catch-all __getattr__ offers every name, but has no sensors.
     declared = set(found) & set(dir(source))
-    is_nonblocking = "place" in declared and set(_NONBLOCKING) <= set(found)
-    if is_nonblocking and not _imports_this_module(source):
-        # The file is older than this module, and may use the other names for its own purposes.
-        for name in sorted(declared - set(_NONBLOCKING)):
-            log(f"{label}: Roost calls {name}() only if this file imports {__package__}")
-        return {name: found[name] for name in _NONBLOCKING}
-    required = _NONBLOCKING if is_nonblocking and not {"dock", "undock"} <= declared else _REQUIRED
-    names = [*required, *(name for name in _OPTIONAL if name in declared)]
+    names = [*_REQUIRED, *(name for name in _OPTIONAL if name in declared)]
     problems = [problem for name in names if (problem := _check_function(name, found.get(name)))]
     if problems:
         sys.exit(f"{label}: {'; '.join(problems)}; {MANUAL}")
@@ -51,16 +43,8 @@ def _is_plain(source: object, name: str) -> bool:
     return name in dir(source) and not isinstance(attribute, (property, cached_property))
 
 
-def _imports_this_module(source: object) -> bool:
-    if not inspect.ismodule(source):
-        return True
-    package = sys.modules[__package__]
-    ours = [package, *(getattr(package, name) for name in package.__all__)]
-    return any(value is own for value in list(vars(source).values()) for own in ours)
-
-
 def parameters(name: str) -> list[str]:
-    return ["pad"] if name in ("dock", "drive_to", "make_way") else []
+    return ["pad"] if name in ("dock", "make_way") else []
 
 
 def _check_function(name: str, function: Callable[..., object] | None) -> str | None:

@@ -70,9 +70,9 @@ class Lane(Sensor):
             self.ignore(_REFUTED)
         self.ask(None)
 
-    def poll(self, moving_since: float | None) -> None:
+    def poll(self, *, is_moving: bool) -> None:
         if self.is_asked and not (self.is_fresh and self.situation == "on a pad"):
-            super().poll(moving_since)
+            super().poll(is_moving=is_moving)
 
     def supervise(self, call: Call) -> None:
         if self.is_proven:
@@ -80,8 +80,6 @@ class Lane(Sensor):
         elif call.age_s >= GLITCH_S and not call.is_stuck:
             self.ignore(f"it has not returned within {GLITCH_S:.0f} s")
             call.mark_stuck()
-        else:
-            self.habits.observe(call)
 
     def accept(self, call: Call) -> None:
         self.error, self.last_value = None, None

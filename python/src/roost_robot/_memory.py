@@ -13,45 +13,31 @@ from ._errors import log
 from ._shared import GLITCH_S, events, now, spawn
 
 
-class Memory:
-    """What the next run must know. A thread saves it, because an SD card may stall."""
+class SavedText:
+    """A text that outlasts a restart. A thread saves it, because an SD card may stall."""
 
     def __init__(self, path: Path) -> None:
-        self.path = path
-        self.place = "away"
-        # A hang of work() or make_way() suspends both, because they drive with the same code.
-        self.suspending_hang: str | None = None
-        self.saving_since: float | None = None
-        try:
-            with suppress(FileNotFoundError):
-                place, _, hang = path.read_text("utf-8").partition("\n")
-                self.place = place if place in ("away", "docked") else "leaving"
-                self.suspending_hang = hang if hang.startswith(("work()", "make_way()")) else None
-            # A file that cannot be written may be out of date.
-            self.write(self.text)
-        except (OSError, ValueError) as error:
-            log(f"cannot keep the robot's place in {path}: {error}; check ROOST_DATA")
-            self.place = "leaving"
-        self.saved = self.text
+        self.path, self.lock, self.text = path, threading.Lock(), ""
+        # When each unfinished save has begun.
+        self.pending: list[float] = []
+        with suppress(OSError, ValueError):
+            self.text = path.read_text("utf-8")
 
-    @property
-    def text(self) -> str:
-        return f"{self.place}\n{self.suspending_hang or ''}"
-
-    def save(self) -> bool:
+    def save(self, text: str) -> bool:
         """Return whether the wait is over. A failed disk must not keep a robot from charging."""
-        if self.saving_since is None and self.saved != self.text:
-            self.saved, self.saving_since = self.text, now()
-            spawn("roost-memory", self.write_saved)
-        since = self.saving_since
-        return self.saved == self.text if since is None else now() - since >= GLITCH_S
+        if text != self.text:
+            self.text = text
+            self.pending.append(now())
+            spawn(self.path.name, self.write_pending)
+        return all(now() - began_at >= GLITCH_S for began_at in self.pending[:1])
 
-    def write_saved(self) -> None:
-        try:
-            self.write(self.saved)
-        except (OSError, ValueError) as error:
-            log(f"cannot save the robot's place in {self.path}: {error}")
-        self.saving_since = None
+    def write_pending(self) -> None:
+        with self.lock:
+            try:
+                self.write(self.text)
+            except (OSError, ValueError) as error:
+                log(f"cannot save {self.path}: {error}")
+            self.pending.pop(0)
         events.put(lambda: None)
 
     def write(self, text: str) -> None:
@@ -68,25 +54,31 @@ class Memory:
             os.close(folder)
 
 
-class SavedText:
-    """A text that outlasts a restart, but may be lost. A thread saves it too."""
+class Memory:
+    """What the next run must know."""
 
     def __init__(self, path: Path) -> None:
-        self.path, self.saving, self.text = path, threading.Lock(), ""
-        with suppress(OSError, ValueError):
-            self.text = path.read_text()
+        self.file, self.place = SavedText(path), "away"
+        # A hang of work() or make_way() suspends both, because they drive with the same code.
+        self.suspending_hang: str | None = None
+        try:
+            with suppress(FileNotFoundError):
+                place, _, hang = path.read_text("utf-8").partition("\n")
+                self.place = place if place in ("away", "docked") else "leaving"
+                self.suspending_hang = hang if hang.startswith(("work()", "make_way()")) else None
+            # A file that cannot be written may be out of date.
+            self.file.write(self.text)
+        except (OSError, ValueError) as error:
+            log(f"cannot keep the robot's place in {path}: {error}; check ROOST_DATA")
+            self.place = "leaving"
+        self.file.text = self.text
 
-    def save(self, text: str) -> None:
-        if text != self.text:
-            self.text = text
-            spawn(self.path.name, self.write)
+    @property
+    def text(self) -> str:
+        return f"{self.place}\n{self.suspending_hang or ''}"
 
-    def write(self) -> None:
-        draft = self.path.with_suffix(".new")
-        # Memory logs that this folder cannot be written.
-        with self.saving, suppress(OSError):
-            draft.write_text(self.text)
-            draft.replace(self.path)
+    def save(self) -> bool:
+        return self.file.save(self.text)
 
 
 def data_folder(socket: str | None) -> Path:

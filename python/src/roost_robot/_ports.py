@@ -6,7 +6,6 @@ import glob
 import os
 import select
 import termios
-from collections.abc import Callable
 from contextlib import suppress
 
 from ._shared import TICK_S, plain_sleep
@@ -34,20 +33,6 @@ def discard_unread_replies() -> None:
             plain_sleep(TICK_S / 2 if ports else 0)
         for port in ports:
             termios.tcflush(port, termios.TCIFLUSH)
-
-
-def has_input(channels: list[int]) -> bool:
-    with suppress(OSError, ValueError):
-        return bool(_readable(channels))
-    return False
-
-
-def await_input(channels: list[int], is_over: Callable[[], bool]) -> bool:
-    with suppress(OSError, ValueError):
-        while channels and not is_over():
-            if _readable(channels, TICK_S):
-                return True
-    return False
 
 
 def count_writes() -> int | None:

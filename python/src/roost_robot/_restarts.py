@@ -7,10 +7,11 @@ import termios
 from contextlib import suppress
 from pathlib import Path
 
+from ._errors import MAX_RETRY_S
 from ._ports import count_usb_ports
-from ._shared import MAX_RETRY_S, MOVES, RESTART_S, now
+from ._shared import now
 
-_MAX_RESTART_S = 600.0
+RESTART_S, _MAX_RESTART_S = 20.0, 600.0
 _I2C_NO_REPLY = 121  # EREMOTEIO, which only Linux defines
 
 
@@ -50,7 +51,7 @@ class Restarts:
         for name, (first_at, last_at, error) in self.errors.items():
             if last_at - first_at < RESTART_S:
                 continue
-            if name == "stop" or (name in (*MOVES, "place") and not is_moving):
+            if name == "stop" or (name in ("dock", "undock") and not is_moving):
                 return name, error
             if not is_in_turn and now() - last_at < MAX_RETRY_S and self.may_recover(name, error):
                 return name, error

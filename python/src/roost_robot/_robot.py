@@ -10,31 +10,21 @@ from pathlib import Path
 from typing import Any
 
 from ._call import Call
-from ._docking import Docking, ReportedDocking, Setbacks, TrackedDocking
-from ._errors import Failure, describe_error, exit_code, truncate
+from ._docking import Docking, Setbacks
+from ._errors import FIRST_RETRY_S, Failure, describe_error, exit_code, truncate
 from ._functions import find_functions, parameters
-from ._gauge import GaugeDetector
 from ._lane import Lane
 from ._memory import Memory
-from ._restarts import Restarts
-from ._runner import Runner
+from ._restarts import RESTART_S, Restarts
+from ._runner import SENSOR_TIMEOUT_S, Runner
+from ._scope import Scope, Worker
 from ._sensors import CONVERSIONS, STATUS_KEYS, Sensor
-from ._shared import (
-    FIRST_RETRY_S,
-    GLITCH_S,
-    OVERDUE_S,
-    POLL_S,
-    RESTART_S,
-    SENSOR_TIMEOUT_S,
-    STUCK_S,
-    TICK_S,
-    TURN_S,
-    UNWIND_S,
-    now,
-)
+from ._shared import GLITCH_S, GRACE_S, OVERDUE_S, POLL_S, TICK_S, TURN_S, UNWIND_S, WAIT_S, now
+from ._voltage import GaugeDetector
 from ._way import Way
 
-_REPEAT_STOP_S = 1.0
+# How often stop() runs during a fault, and how long it may take.
+_REPEAT_STOP_S, _STUCK_S = 1.0, 3.5
 # The time for stop() at an exit.
 _SHUTDOWN_S = 1.2
 # A program may still act on may_drive() for this long.
@@ -55,9 +45,6 @@ class _Permission:
         if is_granted := self.is_granted:
             self.used_at = asked_at
         return is_granted
-
-    def update(self, *, is_granted: bool) -> None:
-        self.is_granted = is_granted
 
     def may_be_used_after(self, moment: float) -> bool:
         return moment < self.used_at + _PERMISSION_S
@@ -83,26 +70,20 @@ class Robot:
         self.all_sensors = [*self.sensors.values(), self.lane]
         self.restarts = Restarts(folder / "roost-restarts")
         self.permission, self.setbacks = _Permission(), Setbacks(folder / "roost-setbacks")
-        self.is_blocking = "dock" in self.functions
-        self.docking: Docking = (
-            TrackedDocking(self.memory, self.sensors, self.lane, self.setbacks)
-            if self.is_blocking
-            else ReportedDocking(self.sensors, self.lane)
-        )
+        self.docking = Docking(self.memory, self.sensors, self.lane, self.setbacks)
         self.way = Way()
         self.gauge = GaugeDetector()
         self.command: dict[str, Any] = {"do": None}
         self.motion: Call | None = None
+        self.scope: Scope | None = None
         self.stopping: Call | None = None
-        # The previous run may have crashed with the motors on. A nonblocking program may have
-        # started its work on import, and could not resume it.
-        self.must_stop = self.is_blocking
+        # The previous run may have crashed with the motors on.
+        self.must_stop = True
         self.stopped_at = -math.inf
         # The motors may have been switched on since the last stop() began.
-        self.may_be_moving = not self.is_blocking
+        self.may_be_moving = False
         # When the last motion ended, and when the last successful stop() began.
         self.driven_until, self.halted_at = now(), -math.inf
-        self.moving_since: float | None = None
         self.move_failure, self.stop_failure, self.work_failure = Failure(), Failure(), Failure()
         self.undock_timeout_s = _UNDOCK_TIMEOUT_S
         # work() may leave the motors on between its calls.
@@ -184,8 +165,12 @@ class Robot:
     def may_work(self) -> bool:
         return self.command["do"] == "work" and self.docking.place() == "away" and not self.fault()
 
+    @property
+    def is_ending(self) -> bool:
+        return self.scope is not None and self.scope.is_cancelled
+
     def is_at_rest(self) -> bool:
-        is_stopped = self.motion is None and self.driven_until <= self.halted_at
+        is_stopped = not (self.motion or self.is_ending) and self.driven_until <= self.halted_at
         return is_stopped and not self.permission.may_be_used_after(self.halted_at)
 
     def step(self) -> None:
@@ -203,28 +188,22 @@ class Robot:
         self.supervise_motion()
         self.supervise_permission()
         self.must_stop |= self.is_port_in_doubt()
+        self.supervise_scope()
         self.restart_after_lasting_error()
         if self.stopping is None and self.exit_code is None:
             self.start_stop_or_motion()
-        self.poll_sensors()
-        self.memory.save()
-
-    def poll_sensors(self) -> None:
-        if not (self.motion or self.is_working):
-            self.moving_since = None
-        elif self.moving_since is None:
-            self.moving_since = now()
         for sensor in self.all_sensors:
-            sensor.poll(self.moving_since)
+            sensor.poll(is_moving=self.motion is not None or self.is_working)
+        self.memory.save()
 
     def supervise_permission(self) -> None:
         """Stop immediately, and again once a last command of the program's loop must have run."""
         permission, was_granted = self.permission, self.permission.is_granted
-        is_busy = self.must_stop or self.stopping or (self.motion and self.motion.is_cancelled)
+        is_busy = self.must_stop or self.stopping or self.is_ending
         if was_granted and permission.may_be_used_after(now()):
             self.way.note_drive(is_work=True)
         is_free = self.may_work() and not self.must_make_way()
-        permission.update(is_granted=is_free and (was_granted or not is_busy))
+        permission.is_granted = is_free and (was_granted or not is_busy)
         if not permission.is_granted and permission.may_be_used_after(self.stopped_at):
             self.may_be_moving = True
             self.must_stop |= was_granted or not permission.may_be_used_after(now())
@@ -242,24 +221,30 @@ class Robot:
         """During a charge, only an extra stop() shows whether the motors failed with the gauge."""
         gauge = self.sensors["battery"]
         is_lost = gauge.error is not None and gauge.last_value is not None
-        # A nonblocking program does not expect stop() during a charge.
-        is_at_rest = self.is_blocking and self.docking.place() == "docked"
+        is_docked = self.docking.place() == "docked"
         is_due = now() - max(gauge.failed_at, self.stopped_at) >= RESTART_S
-        return self.is_restartable and is_lost and is_at_rest and is_due
+        return self.is_restartable and is_lost and is_docked and is_due
 
     def collect_motion(self) -> None:
         call = self.motion
-        if call is None or not call.has_ended:
+        if call is None or not call.is_done or call.worker is None:
             return
-        self.motion, self.driven_until = None, max(call.ended_at, call.workers_ended_at)
-        # An exchange that stop() has overtaken may fail through no fault of the function.
-        error = None if call.has_overlapped and call.is_cancelled else call.error
-        if self.stopping is None or not call.has_ended_before(self.stopping.started_at):
-            self.must_stop |= (
-                call.is_cancelled
-                or error is not None
-                or call.name in ("dock", "undock", "make_way")
-            )
+        # Only work() may leave something running between its calls.
+        is_repeated = call.name == "work" and "next_job" not in self.sensors
+        scope = call.worker.scope
+        if needs_stop := call.is_cancelled or call.error is not None or not is_repeated:
+            if not (call.is_cancelled or call.error):
+                scope.watchers.clear()
+            scope.cancel()
+            self.supervise_scope()
+        if self.is_ending:
+            return
+        self.motion, self.driven_until = None, max(self.driven_until, call.ended_at)
+        # stop() may have overtaken an exchange, or the function may miss its thread's result.
+        is_disturbed = call.is_cancelled and (call.has_overlapped or scope.had_children)
+        error = None if is_disturbed else call.error
+        if self.stopping is None or call.ended_at >= self.stopping.started_at:
+            self.must_stop |= needs_stop
         self.note_outcome(call.name, error)
         if call.name == "work":
             self.finish_work(error)
@@ -270,11 +255,7 @@ class Robot:
         self.docking.finish(call)
         if error is not None:
             self.fail(describe_error(f"{call.name}()", error))
-        elif (
-            call.name in ("undock", "back_off")
-            and not call.is_cancelled
-            and call.age_s < _UNDOCK_TIMEOUT_S
-        ):
+        elif call.name == "undock" and not call.is_cancelled and call.age_s < _UNDOCK_TIMEOUT_S:
             self.undock_timeout_s = _UNDOCK_TIMEOUT_S
 
     def finish_work(self, error: BaseException | None) -> None:
@@ -283,17 +264,17 @@ class Robot:
             self.is_working = False
             self.work_failure.note(describe_error("work()", error))
         if "next_job" in self.sensors:
-            self.is_working, self.must_stop = False, True
+            self.is_working = False
             self.sensors["next_job"].refresh()
 
     def collect_stop(self) -> None:
         call = self.stopping
         if call is None:
             return
-        if call.has_overlapped and self.motion and (call.error or call.age_s >= _REPEAT_STOP_S):
-            self.motion.hurry()
+        if self.scope and self.is_ending and call.has_overlapped:
+            self.scope.is_hurried |= call.age_s >= GRACE_S or call.error is not None
         if not call.is_done:
-            self.escalate(call, call.age_s, self.stop_failure)
+            self.supervise_stop(call)
             return
         self.stopping = None
         if call.error is None and not call.is_stuck:
@@ -316,51 +297,61 @@ class Robot:
             call.cancel()
         if call and call.name == "make_way" and not call.is_cancelled:
             self.way.supervise(call)
-        is_cancelled = call is not None and call.is_cancelled
-        if call and is_cancelled:
-            self.must_stop |= self.stopped_at < max(call.cancelled_at, call.stepped_at)
-            self.escalate(call, call.overdue_s, self.move_failure)
-        if (is_cancelled or self.fault()) and now() - self.stopped_at >= _REPEAT_STOP_S:
+        if self.fault() and now() - self.stopped_at >= _REPEAT_STOP_S:
             self.must_stop = True
 
-    def escalate(self, call: Call, overdue_s: float, failure: Failure) -> None:
-        """Handle a call that should have returned."""
-        if overdue_s < STUCK_S:
+    def supervise_scope(self) -> None:
+        """stop() repeats until all that the motion has started has ended, and then runs last."""
+        scope = self.scope
+        if scope is None:
+            return
+        if self.must_stop and self.motion is None:
+            scope.cancel()
+        scope.supervise(self.runner.loop)
+        if scope.has_ended:
+            self.scope = None
+            if scope.had_children:
+                self.must_stop, self.driven_until = True, now()
+        elif scope.is_cancelled and self.stopping is None:
+            self.must_stop |= self.stopped_at < max(scope.cancelled_at, now() - POLL_S)
+        if scope.overrun and scope.overrun != self.move_failure.current():
+            self.fail(scope.overrun)
+            if scope.name in ("work", "make_way"):
+                # Otherwise it would hang again at each approach, and the robot would never dock.
+                self.memory.suspending_hang, self.suspended_at = scope.overrun, now()
+
+    def supervise_stop(self, call: Call) -> None:
+        failure = self.stop_failure
+        if call.age_s < _STUCK_S:
             return
         if not call.is_stuck:
-            hint = (
-                "add a timeout"
-                if call is self.stopping
-                else "add a timeout, and let Cancelled pass"
-            )
-            failure.note(f"{call.describe_hang()}; {hint}")
+            failure.note(f"{call.describe_hang()}; add a timeout")
             call.mark_stuck()
             self.halt()
-            if call.name in ("work", "make_way"):
-                # Otherwise it would hang again at each approach, and the robot would never dock.
-                self.memory.suspending_hang, self.suspended_at = failure.text, now()
         failure.retry_at = now() + failure.pause_s
-        if overdue_s >= RESTART_S:
+        if call.age_s >= RESTART_S:
             self.restart(call.name, TimeoutError(failure.text))
 
     def start_stop_or_motion(self) -> None:
         name = self.wanted()
         if self.must_stop:
             self.stopping = self.call_stop()
-        elif name and self.motion is None and self.prepare(name):
+        elif name and not (self.motion or self.is_ending) and self.prepare(name):
             pad = self.command.get("makeWay") or self.command.get("pad")
             arguments = [pad] * len(parameters(name))
             if name != "make_way":
                 self.way.note_drive(is_work=name == "work")
             self.may_be_moving = True
-            self.motion = Call(name, partial(self.functions[name], *arguments), self.runner)
+            self.scope = self.scope or Scope(name)
+            function = partial(self.functions[name], *arguments)
+            self.motion = Call(name, function, self.runner, worker=Worker(self.scope))
 
     def call_stop(self) -> Call:
-        # Nonblocking functions were written for a single thread, and return soon.
-        urgent_s = UNWIND_S if self.is_blocking else TURN_S
+        is_repeated = self.scope is not None and self.stopped_at >= self.scope.cancelled_at
+        urgent_s = WAIT_S if is_repeated else UNWIND_S
         patience_s = urgent_s if self.may_be_moving else OVERDUE_S
         self.must_stop, self.stopped_at, self.may_be_moving = False, now(), self.motion is not None
-        return Call("stop", self.functions["stop"], self.runner, patience_s=patience_s)
+        return Call("stop", self.functions["stop"], self.runner, patience_s)
 
     def prepare(self, name: str) -> bool:
         """Return whether the motion function may start."""
@@ -376,9 +367,8 @@ class Robot:
         return True
 
     def fault(self) -> str | None:
-        place, status = self.sensors.get("place"), self.sensors.get("status")
-        errors = [self.move_failure.current(), self.stop_failure.current(), place and place.problem]
-        errors.append(self.setbacks.fault)
+        status = self.sensors.get("status")
+        errors = [self.move_failure.current(), self.stop_failure.current(), self.setbacks.fault]
         # A failed status() does not show that the fault has ended.
         return _join([*errors, status and status.last_value and status.last_value.get("fault")])
 
@@ -400,13 +390,13 @@ class Robot:
             is_idle = job.value is None and job.error is None
             report["activity"] = "busy" if is_busy else "idle" if is_idle else None
             report["need"] = None if is_busy else job.value
-        is_stated = report.get("roostDockSensor") is not None and "docked" not in self.sensors
-        if self.is_blocking and not is_stated:
+        if report.get("roostDockSensor") is None or "docked" in self.sensors:
             report["roostDockSensor"] = self.docking.is_sensed
         if "docked_at" in self.sensors:
             report["pad"] = self.reading("docked_at") if place == "docked" else None
         if "work" in self.functions:
-            report["roostWorking"] = self.is_working or is_in_work
+            has_leftovers = self.scope is not None and self.scope.name == "work"
+            report["roostWorking"] = self.is_working or is_in_work or has_leftovers
         elif self.permission.used_at > -math.inf:
             report["roostWorking"] = self.permission.is_granted
         if "make_way" in self.functions:
@@ -427,32 +417,34 @@ class Robot:
         return {**report, "fault": self.fault(), "alarm": _join([*alarms, report.get("alarm")])}
 
     def shut_down(self, within_s: float) -> None:
+        """An uninterrupted block gets the time that the exit can spare."""
         latest_at = now() + within_s - TURN_S / 2
         self.halt()
-        self.permission.update(is_granted=False)
-        for sensor in self.all_sensors:
-            if sensor.call:
-                sensor.call.cancel(UNWIND_S)
-        if self.motion:
-            self.let_finish(self.motion, latest_at - TURN_S)
-            self.motion.cancel(POLL_S)
+        self.permission.is_granted = False
+        for call in filter(None, [self.motion, *(each.call for each in self.all_sensors)]):
+            call.cancel(UNWIND_S)
+        while (scope := self.scope) and not scope.overrun:
+            scope.cancel(latest_at - TURN_S - now())
+            self.collect_stop()
+            if now() >= latest_at - TURN_S / 2:
+                scope.overrun = f"{scope.name}() did not end before the exit"
+            elif self.must_stop and self.stopping is None:
+                self.stopping = self.call_stop()
+            time.sleep(TICK_S)
+            self.runner.supervise()
+            self.supervise_scope()
+        if self.scope:
+            return
         end_at = min(now() + _SHUTDOWN_S, latest_at)
         self.wait_for(self.stopping, UNWIND_S)
         self.stop_for_good(end_at)
         while not self.memory.save() and now() < end_at:
             time.sleep(TICK_S)
         if self.exit_cause:
-            self.announce_restart(*self.exit_cause)
-
-    def let_finish(self, motion: Call, end_at: float) -> None:
-        """An uninterrupted block or a save gets the time that the exit can spare."""
-        while not motion.has_ended and now() < end_at:
-            if not (motion.is_protected or motion.activity.saves_at(motion.cancelled_at)):
-                return
-            is_due = self.stopped_at < max(motion.cancelled_at, motion.stepped_at)
-            if is_due and (self.stopping is None or self.stopping.is_done):
-                self.stopping = self.call_stop()
-            self.wait_for(motion, TICK_S)
+            # Roost takes the cause of an exit from the last traceback.
+            name, error = self.exit_cause
+            self.restarts.record(name)
+            describe_error(f"exiting to be restarted: {name}()", error, must_log=True)
 
     def stop_for_good(self, end_at: float) -> None:
         """Stop the motors, and again if the program may have restarted them."""
@@ -460,26 +452,18 @@ class Robot:
             self.may_be_moving = True
             stop = self.call_stop()
             self.wait_for(stop, end_at - now())
-            is_last = self.motion is None or self.motion.has_ended_before(stop.started_at)
             may_be_driven = self.permission.may_be_used_after(self.stopped_at)
-            if not stop.is_done or (is_last and stop.error is None and not may_be_driven):
+            if not stop.is_done or (stop.error is None and not may_be_driven):
                 break
             time.sleep(_PERMISSION_S if may_be_driven else 0)
-            has_workers = self.motion is not None and self.motion.workers.are_running
-            self.wait_for(self.motion, TURN_S if has_workers else UNWIND_S)
         if stop.error is not None:
             describe_error("stop()", stop.error)
 
     def wait_for(self, call: Call | None, seconds: float) -> None:
         end_at = time.monotonic() + seconds
-        while call and not call.has_ended and time.monotonic() < end_at:
+        while call and not call.is_done and time.monotonic() < end_at:
             time.sleep(TICK_S / 2)
             self.runner.supervise()
-
-    def announce_restart(self, name: str, error: BaseException) -> None:
-        """Roost takes the cause of an exit from the last traceback."""
-        self.restarts.record(name)
-        describe_error(f"exiting to be restarted: {name}()", error, must_log=True)
 
 
 def _join(problems: Iterable[object]) -> str | None:

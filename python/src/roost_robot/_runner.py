@@ -12,23 +12,14 @@ from contextlib import suppress
 from types import FrameType
 from typing import TYPE_CHECKING
 
-from ._activity import are_sensors_excluded
-from ._call import Call, current_call
-from ._ports import await_input, discard_unread_replies, has_input, serial_ports
-from ._position import Position, Watch
+from ._call import Call
+from ._ports import discard_unread_replies, serial_ports
+from ._scope import are_sensors_excluded
 from ._shared import (
-    FORCE_S,
-    GUESS_S,
-    LAST_RESORT_S,
-    LOOP_S,
-    MOVES,
     OVERDUE_S,
     POLL_S,
-    SENSOR_TIMEOUT_S,
-    SLOW_SENSOR_S,
     TICK_S,
     TURN_S,
-    UNWIND_S,
     WAIT_S,
     events,
     load_asyncio,
@@ -36,54 +27,23 @@ from ._shared import (
     running_loop,
     spawn,
 )
+from ._threads import INTERRUPT, author_of, find_running, frames_above
 
 if TYPE_CHECKING:
     import asyncio
 
+# A longer reading would disturb the steering, and a much longer one counts as a hang.
+SLOW_SENSOR_S, SENSOR_TIMEOUT_S = 0.25, 5.0
+# A reading waits this long for its turn if another thread is likely to make it fail.
+LAST_RESORT_S = 30.0
 # A slow reading gets this long to finish its exchange.
 _FORCE_SENSOR_S = 1.0
 # The reply to an interrupted request may arrive this late.
 _LATE_REPLY_S = 5.0
-# How long status() waits for one assumed exchange.
-_URGENT_PATIENCE_S = 0.4
-# So many calls of stop() wait for a canceled motion before they overtake it.
-_PATIENT_STOPS = 2
-# Programs rarely use this signal, and a process without a handler ignores it.
-INTERRUPT = signal.SIGURG
 
 
-def _is_pause(call: Call, position: Position, waited_s: float) -> bool:
-    """Whether a wait is too long to be part of an exchange with a device."""
-    if waited_s >= TURN_S:
-        return True
-    is_timed = position.is_sleeping or (call.is_cancelled and position.ends_at < call.force_at)
-    length_s = waited_s + (max(0, position.ends_at - now()) if is_timed else 0)
-    if call.is_cancelled:
-        return (position.is_in_async_sleep or length_s >= WAIT_S) and not position.holds_lock
-    return position.is_in_async_sleep or length_s >= TURN_S
-
-
-def _room_at(position: Position) -> float:
-    """The rest of a wait, which is infinite unless it is timed."""
-    ends_at = position.async_sleep[1] if position.is_in_async_sleep else position.ends_at
-    return max(0, ends_at - now())
-
-
-def _uses_no_bus(call: Call) -> bool:
-    position = call.pausing_at or call.position
-    if not (call.is_motion and position.frames):
-        return False
-    return not (position.is_directly_in_exchange or position.sockets)
-
-
-def _outlasts_names(reading: Call, motion: Call, position: Position) -> bool:
-    """Names must not hide a cliff for long, unless a reply has arrived or a read is under way."""
-    is_resting = motion.pausing_at or position.is_sleeping or position.is_in_async_sleep
-    if not (reading.needs.is_urgent and (is_resting or position.is_between_rounds)):
-        return False
-    reading.held_since = {each: reading.held_since.get(each, now()) for each in position.exchanges}
-    is_due = now() - max(reading.held_since.values()) >= _URGENT_PATIENCE_S
-    return is_due and not has_input(serial_ports() + position.sockets)
+def _is_late(call: Call, current: Call) -> bool:
+    return min(call.waited_s, current.age_s) >= call.patience_s
 
 
 class Runner:
@@ -96,23 +56,16 @@ class Runner:
         self.stack: tuple[Call, ...] = ()
         # The calls that have their own threads.
         self.overtaking: list[Call] = []
-        self.last_stop: Call | None = None
-        self.last_motion: Call | None = None
         # The readings that have been claimed, on any thread.
         self.readings: set[Call] = set()
         self.wakeups: queue.SimpleQueue[None] = queue.SimpleQueue()
         self.loop: asyncio.AbstractEventLoop | None = None
         self.program_loop = running_loop()
         self.is_running_loop = False
-        self.watch = Watch(self.on_loop)
-        self.sensors_from = self.discard_until = self.offered_at = -math.inf
+        self.quiet_until = self.discard_until = self.offered_at = -math.inf
         self.is_closed = False
 
     def submit(self, call: Call) -> None:
-        if call.name == "stop":
-            self.last_stop = call
-        if call.is_motion:
-            self.last_motion = call
         self.waiting.append(call)
         self.wake()
 
@@ -133,25 +86,11 @@ class Runner:
     def is_excluded(self, call: Call) -> bool:
         return call.is_sensor and are_sensors_excluded() and call.waited_s < LAST_RESORT_S
 
-    def canceled_motion_of_thread(self) -> Call | None:
-        """The canceled motion that the calling thread runs, or that waits for this thread."""
-        motion = self.last_motion
-        if motion is None or not motion.is_cancelled:
-            return None
-        is_own = motion is current_call() or threading.get_ident() in motion.workers.threads
-        return motion if is_own else None
-
-    def interrupting_motion_of_thread(self) -> Call | None:
-        """The same, unless the calling thread must outlive that motion."""
-        motion = self.canceled_motion_of_thread()
-        is_worker = motion is not None and threading.get_ident() in motion.workers.interruptible
-        return motion if is_worker or motion is current_call() else None
-
-    def offer_turn(self, caller: FrameType | None) -> Iterator[None]:
+    def offer_turn(self, call: Call | None) -> Iterator[None]:
         """Blocks that follow each other would starve the sensors. Yields in order to pause."""
-        call = current_call()
-        if caller and call and self.is_running(call) and self.is_starving():
-            self.share(call, Position(caller), room_s=0)
+        for _ in self.waiting.copy():
+            if call and self.is_running(call) and self.is_starving():
+                self.lend(call, is_invited=True)
         if now() - self.offered_at >= SLOW_SENSOR_S and self.is_starving():
             self.offered_at = now()
             while now() - self.offered_at < TICK_S and self.is_starving():
@@ -159,25 +98,13 @@ class Runner:
                 events.put(lambda: None)
                 yield
 
-    def resume_tracing(self, caller: FrameType) -> None:
-        """A loop of blocks or joins must end between two of them, where no signal finds it."""
-        call = current_call()
-        if call and self.is_running(call) and call.is_cancelled:
-            self.follow(Position(caller))
-            self.watch.backdate(call.cancelled_at)
-
     def is_starving(self) -> bool:
         return any(each.is_sensor and each.waited_s >= POLL_S for each in self.waiting.copy())
 
-    def is_reading_elsewhere(self, caller: FrameType | None) -> bool:
+    def is_reading_elsewhere(self, *, blocks_loop: bool) -> bool:
         """Whether a reading is running that can end while the caller waits for it."""
-        blocks_loop = caller is not None and running_loop() is not None
-        is_reading = any(
-            not (each.is_done or each.is_beside_lock or (each.task and blocks_loop))
-            and each.age_s < min(each.needs.duration_s + TURN_S, FORCE_S)
-            for each in self.readings.copy()
-        )
-        return is_reading and not Position(caller).holds_lock
+        readings = (each for each in self.readings.copy() if not (each.task and blocks_loop))
+        return any(not each.is_done and each.age_s < OVERDUE_S for each in readings)
 
     def wake(self) -> None:
         self.wakeups.put(None)
@@ -189,8 +116,7 @@ class Runner:
         self.wake()
 
     def detach(self) -> None:
-        self.thread, self.last_motion, self.waiting, self.readings = 0, None, [], set()
-        self.watch.end()
+        self.thread, self.waiting, self.readings = 0, [], set()
 
     def is_running(self, call: Call) -> bool:
         return threading.get_ident() == self.thread and self.stack[-1:] == (call,)
@@ -215,7 +141,7 @@ class Runner:
     def serve(self) -> None:
         self.thread = threading.get_ident()
         while not self.is_closed:
-            if not any(map(self.run, self.ready_calls(room_s=0)[:1])):
+            if not any(map(self.run, self.ready_calls()[:1])):
                 self.idle(TICK_S if self.waiting else TURN_S)
 
     def idle(self, seconds: float) -> None:
@@ -239,31 +165,20 @@ class Runner:
         if self.loop and self.is_running_loop:
             self.loop.stop()
 
-    def ready_calls(self, room_s: float) -> list[Call]:
-        """The calls that may start in a pause of this length, the most urgent first."""
+    def ready_calls(self) -> list[Call]:
+        """The calls that may start on this thread, the most urgent first."""
         # work() waits in line, because its repeated calls would leave the sensors no turn.
         calls = sorted(self.waiting, key=lambda each: each.is_sensor or each.name == "work")
-        return [
-            call
-            for call in calls
-            if call.patience_s > 0 and not self.is_held(call, room_s) and self.is_bus_free(call)
-        ]
+        return [each for each in calls if self.is_ready(each) and self.is_bus_free(each)]
 
-    def is_held(self, call: Call, room_s: float) -> bool:
-        if not call.is_sensor:
+    def is_ready(self, call: Call) -> bool:
+        if call.is_sensor and (self.is_excluded(call) or any(c.is_cancelled for c in self.stack)):
             return False
-        if now() < self.sensors_from or any(each.is_cancelled for each in self.stack):
-            return True
-        fits = call.needs.duration_s <= room_s + TICK_S or call.waited_s >= call.needs.picky_s
-        return not fits or call.is_beside_lock or self.is_excluded(call)
+        return call.patience_s > 0 and (call.name == "stop" or now() >= self.quiet_until)
 
     def is_bus_free(self, call: Call) -> bool:
-        def turn_of(other: Call) -> float:
-            turn_s = TURN_S if call.is_sensor else WAIT_S
-            # A reading that takes longer than usual beside a lock is waiting for that lock.
-            return min(turn_s, other.needs.duration_s + WAIT_S) if other.is_beside_lock else turn_s
-
-        return all(other.is_done or other.age_s >= turn_of(other) for other in self.overtaking)
+        turn_s = TURN_S if call.is_sensor else WAIT_S
+        return all(other.is_done or other.age_s >= turn_s for other in self.overtaking)
 
     def run(self, call: Call) -> bool:
         outer = self.stack
@@ -276,134 +191,41 @@ class Runner:
             call.run()
         finally:
             self.stack = outer
-        if not outer:
-            self.watch.end()
-        if call.name in MOVES or (call.is_motion and call.error):
+        if (call.worker.was_cut if call.worker else call.was_interrupted) and serial_ports():
+            # The reply to an interrupted request would reach the next function.
+            self.quiet_until, self.discard_until = now() + TURN_S, now() + _LATE_REPLY_S
+        if call.is_motion and (call.name != "work" or call.error):
             # stop() may be about to follow, and must not wait for a sensor.
-            self.sensors_from = max(self.sensors_from, now() + LOOP_S)
+            self.quiet_until = max(self.quiet_until, now() + 2 * TICK_S)
         return True
 
-    def may_share(self, call: Call, position: Position) -> bool:
-        """Whether another function can run here, unless the call is in an exchange."""
-        if not call.is_motion or running_loop():
+    def lend(self, motion: Call, *, is_invited: bool) -> bool:
+        """Give one waiting call its turn inside a motion, and return whether there was one."""
+        if motion.worker is None or running_loop():
             return False
-        if call.is_cancelled and call.is_protected:
-            return call.admits_stop
-        is_unwinding = call.is_cancelled and now() - call.cancelled_at < POLL_S
-        # stop() should come after the function's last motor command.
-        stop = self.last_stop
-        return not is_unwinding or bool(stop and position.reads_flag_of(stop.function))
+        if self.is_loop_needed():
+            self.idle(TICK_S / 5)
+        calls = self.ready_calls() if is_invited else self.bound_calls(motion)
+        is_hurried = motion.worker.scope.is_hurried
+        stops = [each for each in self.waiting.copy() if is_hurried and each.name == "stop"]
+        return any(map(self.run, [*stops, *(each for each in calls if each.is_sensor)][:1]))
 
-    def lend(self, call: Call, position: Position, room_s: float) -> bool:
-        """Give one waiting call its turn, and return whether there was one."""
-        ready = self.ready_calls(room_s)
-        if not (ready and self.may_share(call, position)):
-            return False
-        if position.is_in_exchange and not (call.is_cancelled and call.is_protected):
-            ready = [each for each in ready if _outlasts_names(each, call, position)]
-            if not ready:
-                return False
-        if not position.holds_lock:
-            return self.run(ready[0])
-        movable = [each for each in ready if each.needs.is_movable and each.waited_s >= WAIT_S]
-        for reading in movable[:1]:
-            # On this thread, a sensor that needs the lock would deadlock, or enter an RLock.
-            reading.move_beside_lock()
-            end_at = now() + reading.needs.duration_s + TICK_S
-            while not reading.is_done and now() < end_at:
-                self.idle(TICK_S / 10)
-        return bool(movable)
+    def bound_calls(self, motion: Call) -> list[Call]:
+        """They can wait no longer for an invitation, and cannot use another thread."""
+        return [each for each in self.ready_calls() if each.is_bound and _is_late(each, motion)]
 
-    def share(self, call: Call, position: Position, room_s: float) -> None:
-        began_at = now()
-        while (used_s := now() - began_at) < WAIT_S:
-            if not self.lend(call, position, max(0, room_s - used_s)):
-                return
-
-    def pause(self, call: Call, seconds: float, position: Position) -> None:
-        """Wait in roost_robot.sleep()."""
-        end_at = now() + seconds
-        while not call.must_wake:
-            if not self.lend(call, position, max(0, end_at - now())):
-                self.follow(position)
-                self.idle(max(0, min(end_at - now(), TICK_S if self.waiting else POLL_S)))
-            if now() >= end_at:
-                break
-        if call.must_wake and call.is_motion and position.is_in_exchange:
-            self.expect_late_reply()
+    def is_loop_needed(self) -> bool:
+        return any(each.routine and not each.is_done for each in self.overtaking)
 
     def await_task(self, call: Call, is_done: Callable[[], bool]) -> None:
         while not is_done():
-            self.idle(TICK_S if self.waiting or call.is_cancelled else POLL_S)
-            self.examine(None)
+            self.idle(TICK_S if self.waiting else POLL_S)
+            self.lend(call, is_invited=call.is_in_async_sleep)
 
-    def follow(self, position: Position) -> float:
-        """Return how long the call has been waiting on one line, while its turn is needed."""
-        call = self.stack[-1]
-        if call.is_untraced:
-            self.watch.end()
-            return 0
-        is_needed = call.is_motion and (call.is_cancelled or self.waiting)
-        return self.watch.follow(position.frames) if is_needed and position.frames else 0
-
-    def examine(self, frame: FrameType | None) -> None:
-        """Use the current call's wait, if it is in one. This also runs in a signal handler."""
-        if not self.stack or threading.get_ident() != self.thread:
-            return
-        call = self.stack[-1]
-        position = Position(frame, call.task)
-        if call.is_done or not (position.is_running if frame else position.awaited):
-            return
-        waited_s = self.follow(position)
-        if call.must_end:
-            self.expect_late_reply()
-            call.interrupt(position)
-        elif _is_pause(call, position, waited_s):
-            self.use_pause(call, position, _room_at(position))
-
-    def on_loop(self, frame: FrameType, age_s: float) -> None:
-        """A loop in a function that has only just been called may be part of an exchange."""
-        if not self.stack or threading.get_ident() != self.thread:
-            return
-        call = self.stack[-1]
-        if call.is_untraced or not (self.waiting or call.is_cancelled or len(self.stack) > 1):
-            self.watch.end()
-        elif age_s >= (LOOP_S if call.is_cancelled else POLL_S):
-            position = Position(frame, call.task, is_between_rounds=True)
-            if position.is_running:
-                self.use_pause(call, position, room_s=0)
-
-    def use_pause(self, call: Call, position: Position, room_s: float) -> None:
-        self.share(call, position, room_s)
-        if not (call.is_cancelled and call.is_motion):
-            return
-        if not call.may_end_at(position) or self.await_reply(call, position):
-            if position.is_between_rounds and position.is_in_exchange:
-                call.note_step()
-            return
-        if position.is_in_exchange:
-            self.expect_late_reply()
-        if position.is_sleeping:
-            # Its names may not have revealed an exchange.
-            discard_unread_replies()
-        call.interrupt(position)
-
-    def await_reply(self, call: Call, position: Position) -> bool:
-        """A loop that is held here cannot start the motors, whether it polls or steers."""
-        if not (position.is_between_rounds and position.is_in_exchange) or running_loop():
-            return False
-
-        def is_over() -> bool:
-            stop = self.last_stop
-            return call.must_end or bool(stop and not stop.is_done and stop.age_s >= GUESS_S)
-
-        call.note_step()
-        channels = serial_ports() + position.sockets
-        return call.grace.await_reply(lambda: await_input(channels, is_over))
-
-    def expect_late_reply(self) -> None:
-        if serial_ports():
-            self.sensors_from, self.discard_until = now() + TURN_S, now() + _LATE_REPLY_S
+    def on_signal(self, frame: FrameType | None) -> None:
+        for call in self.stack[-1:]:
+            if self.is_running(call) and frames_above(frame, [call.frame]):
+                self.lend(call, is_invited=False)
 
     # In the supervisor's thread
 
@@ -411,25 +233,25 @@ class Runner:
         """Get the waiting calls started, and the canceled ones ended. Return whether any remain."""
         self.overtaking = [call for call in self.overtaking if not call.is_done]
         self.readings -= {call for call in self.readings.copy() if call.is_done}
-        stack, motion = self.stack, self.last_motion
-        is_ending = motion is not None and motion.is_cancelled and not motion.has_ended
-        if motion and is_ending:
-            motion.supervise_workers()
+        stack = self.stack
         for call in list(self.waiting):
             if self.is_overdue(call, stack) and self.claim(call):
                 self.overtake(call, stack)
-        is_main = self.thread == threading.main_thread().ident
-        for call in (*self.overtaking, *(() if is_main else stack[-1:])):
-            if call.must_end:
-                call.interrupt(call.position)
-        if not stack:
-            return is_ending or bool(self.waiting)
-        call = stack[-1]
-        if call.is_sensor:
-            self.limit_reading(call, stack[:-1])
-        if is_main and (call.is_cancelled or (call.is_motion and self.waiting)):
-            self.signal(call)
-        return is_ending or call.is_cancelled or bool(self.waiting)
+        for call in (*self.overtaking, *stack[-1:]):
+            call.interrupt_if_due()
+        if stack and stack[-1].is_sensor:
+            self.limit_reading(stack[-1], stack[:-1])
+        elif stack and stack[-1].is_motion and self.thread == threading.main_thread().ident:
+            self.request_turn(stack[-1])
+        return bool(self.waiting) or any(each.is_cancelled for each in stack)
+
+    def request_turn(self, motion: Call) -> None:
+        """A motion may never wait, so a call that needs its thread runs in on_signal()."""
+        if self.bound_calls(motion) or self.is_loop_needed():
+            for frame in find_running([motion.frame])[1][:1]:
+                # Python resumes its own system calls after a signal, but a library in C may fail.
+                thread = self.thread if author_of(frame) == "python" else threading.get_ident()
+                signal.pthread_kill(thread, INTERRUPT)
 
     def limit_reading(self, call: Call, paused: tuple[Call, ...]) -> None:
         is_delaying = paused or any(not each.is_sensor for each in list(self.waiting))
@@ -443,47 +265,21 @@ class Runner:
     def is_overdue(self, call: Call, stack: tuple[Call, ...]) -> bool:
         if call.is_sensor and (self.is_excluded(call) or not self.is_bus_free(call)):
             return False
-        fits_nowhere = call.needs.picky_s == math.inf and call.waited_s >= WAIT_S
-        if call.patience_s == 0 or call.is_beside_lock or fits_nowhere:
+        if call.patience_s == 0:
             return not stack or stack[-1].is_motion or stack[-1].age_s >= TURN_S
         if not stack:
             return False
         current = stack[-1]
         if current.is_sensor and current.age_s >= SENSOR_TIMEOUT_S + TURN_S:
             return True  # the runner's thread is lost
-        if call.name == "stop":
-            # A motion that keeps seeming to be in an exchange may be driving instead.
-            is_distrusted = current.overlaps >= _PATIENT_STOPS and not current.is_protected
-            return call.waited_s >= call.patience_s or (current.is_motion and is_distrusted)
-        waited_s = min(call.waited_s, current.age_s)
-        if waited_s < call.patience_s:
-            may_move = call.needs.is_urgent and call.needs.is_movable
-            is_due = may_move and not call.needs.may_share_bus and waited_s >= UNWIND_S
-            return is_due and _uses_no_bus(current)
-        is_port_busy = call.needs.uses_port and current.position.is_in_exchange
-        return waited_s >= LAST_RESORT_S or not is_port_busy
+        if call.is_sensor:
+            return call.waited_s >= LAST_RESORT_S if call.is_bound else _is_late(call, current)
+        return call.waited_s >= call.patience_s
 
     def overtake(self, call: Call, stack: tuple[Call, ...]) -> None:
         if call.name == "stop":
             for each in (call, *stack[-1:]):
-                each.mark_overlap()
+                each.has_overlapped = True
         self.overtaking = [*self.overtaking, call]
         with suppress(RuntimeError):  # since 3.12, no thread can start in an exit handler
             spawn(call.name, call.run)
-
-    def signal(self, call: Call) -> None:
-        """Have the main thread run examine(). Only a signal to that thread ends its system call."""
-        position = call.position
-        if not position.is_running:
-            return
-        is_ending = (
-            now() - call.cancelled_at >= TURN_S and call.is_motion and not call.is_cooperative
-        )
-        if (
-            position.survives_signal
-            or call.must_end
-            or (is_ending and not (position.is_in_exchange or call.is_protected))
-        ):
-            signal.pthread_kill(self.thread, INTERRUPT)
-        else:
-            signal.raise_signal(INTERRUPT)

@@ -3,30 +3,36 @@
 from __future__ import annotations
 
 import atexit
+import inspect
 import os
 import queue
 import signal
 import sys
 import threading
 import time
-import traceback
+import warnings
 from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from types import FrameType
 
 from ._call import calling
-from ._errors import describe_error
+from ._errors import describe_error, log
 from ._link import Link
 from ._memory import data_folder
 from ._robot import Robot
-from ._runner import INTERRUPT, Runner
-from ._shared import POLL_S, TICK_S, Cancelled, events, spawn
+from ._runner import Runner
+from ._scope import owner
+from ._shared import POLL_S, TICK_S, Cancelled, events, load_asyncio, spawn
+from ._starts import wrap_loaded_classes
+from ._threads import INTERRUPT, frames_of
 
 # The time for the program's own threads to end.
 _THREADS_S = 0.4
 # The time for a whole exit. Roost kills the program 2 s after it closes stdin.
 _EXIT_S, _EXIT_AFTER_EOF_S = 5.0, 1.6
+# After a kill, stop() may wait for a lock or a thread that is gone.
+_LAST_STOP_S = 2
 
 
 class Supervisor:
@@ -78,7 +84,7 @@ class Supervisor:
 
     def on_interrupt(self, _number: int, frame: FrameType | None) -> None:
         if not self.is_background:
-            self.runner.examine(frame)
+            self.runner.on_signal(frame)
         elif self.stopped.is_set() and not self.is_exiting and not _is_joining_threads():
             self.is_exiting = True
             sys.exit(self.robot.exit_code)
@@ -86,6 +92,7 @@ class Supervisor:
     def detach(self) -> None:
         """A forked worker must not call the robot's functions."""
         calling.set(None)
+        owner.set(None)
         self.runner.detach()
         atexit.unregister(self.finish)
 
@@ -101,9 +108,11 @@ class Supervisor:
     def supervise(self) -> None:
         try:
             while self.robot.exit_code is None:
+                wrap_loaded_classes()
                 self.robot.step()
                 self.link.send_report()
-                is_busy = self.runner.supervise()
+                self.kill_if_overrun()
+                is_busy = self.runner.supervise() or self.robot.is_ending
                 with suppress(queue.Empty):
                     events.get(timeout=TICK_S if is_busy else POLL_S / 2)()
         except Exception as error:
@@ -112,8 +121,32 @@ class Supervisor:
         end_at = time.monotonic() + (_EXIT_AFTER_EOF_S if self.link.has_ended else _EXIT_S)
         try:
             self.robot.shut_down(end_at - time.monotonic())
+            self.kill_if_overrun()
         finally:
             self.end_process(end_at)
+
+    def kill_if_overrun(self) -> None:
+        """Whatever has not ended could start the motors again, so it dies before the last stop."""
+        robot, scope = self.robot, self.robot.scope
+        if not (scope and scope.overrun):
+            return
+        robot.exit(1)
+        log(f"TimeoutError: {scope.overrun}")
+        with suppress(OSError, RuntimeError):
+            _end_other_threads(robot.exit_code or 0)
+        # A disk may stall, and stop() may hang, so neither waits for the other.
+        saver = threading.Thread(target=robot.memory.file.write, args=[robot.memory.text])
+        with suppress(RuntimeError):  # since 3.12, no thread can start in an exit handler
+            saver.start()
+        for processes in (scope.processes, scope.late_processes):
+            processes.find()
+            processes.send(signal.SIGKILL)
+        with suppress(BaseException):
+            if inspect.iscoroutine(result := robot.functions["stop"]()):
+                load_asyncio().run(result)
+        if saver.is_alive():
+            saver.join()
+        self.run_exit_handlers()
 
     def end_process(self, end_at: float) -> None:
         """Exit handlers get their time, but nothing may keep the process alive."""
@@ -136,14 +169,24 @@ class Supervisor:
         os._exit(self.robot.exit_code or 0)
 
 
+def _end_other_threads(exit_code: int) -> None:
+    """Return in a fork, which has the open devices, once exec has ended the original's threads."""
+    (replaced, closed_by_exec), (exited, _closed_by_exit) = os.pipe(), os.pipe()
+    warnings.simplefilter("ignore", DeprecationWarning)
+    if os.fork():
+        # Roost kills the process group when this process exits, so it waits for the fork.
+        os.dup2(exited, 0)
+        os.execv("/bin/sh", ["sh", "-c", f"read _; exit {exit_code}"])
+    signal.signal(signal.SIGALRM, signal.SIG_DFL)
+    signal.alarm(_LAST_STOP_S)
+    os.close(closed_by_exec)
+    os.read(replaced, 1)
+
+
 def _is_joining_threads() -> bool:
     """Python waits for the program's threads before it runs any exit handler."""
-    frame = sys._current_frames().get(threading.main_thread().ident or 0)
-    stack = traceback.walk_stack(frame) if frame else ()
-    return any(
-        each.f_code.co_name == "_shutdown" and each.f_globals is vars(threading)
-        for each, _ in stack
-    )
+    frames = frames_of(threading.main_thread().ident or 0)
+    return any(f.f_code.co_name == "_shutdown" and f.f_globals is vars(threading) for f in frames)
 
 
 def _on_thread_error(

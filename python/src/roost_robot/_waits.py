@@ -1,98 +1,81 @@
-"""Wraps Python's own waits, so that the runner knows their length and can interrupt them."""
+"""The waits, in which a cancellation arrives and the sensors get a turn."""
 
 from __future__ import annotations
 
 import math
-import sys
 import threading
 import time
 from collections.abc import Callable
-from functools import partial
-from types import FrameType
+from contextlib import suppress
+from functools import partial, wraps
 from typing import Any
 
-from ._activity import is_in_block
 from ._builtins import replace_builtin
-from ._call import current_activity
-from ._position import has_next_statement, is_program, outward, program_frames, transparent
+from ._call import current_call
 from ._runner import Runner
-from ._shared import POLL_S, TICK_S, Cancelled, now, plain_sleep
+from ._scope import current_worker
+from ._shared import TICK_S, TURN_S, Cancelled, now, plain_sleep
+from ._threads import transparent
 
 
-def wrap_waits(runner: Runner, *, is_background: bool) -> None:
-    program_sleep, plain_wait, plain_join = time.sleep, threading.Event.wait, threading.Thread.join
+def pause(runner: Runner, seconds: float, wait: Callable[[float], object] | None = None) -> bool:
+    """roost_robot.sleep(), or one of Python's waits in steps. Return whether `wait` ended it."""
+    call, worker, began_at = current_call(), current_worker(), now()
+    end_at, is_first = began_at + seconds, not (worker and worker.has_waited)
+    own = call if call and runner.is_running(call) else None
+    has_waited = False
+    while True:
+        if worker:
+            worker.check_wait(end_at, is_first=is_first, is_roost_sleep=wait is None)
+        elif call and now() >= call.force_at:
+            raise Cancelled
+        left_s = max(0, end_at - now())
+        if has_waited and left_s == 0:
+            return False
+        # A short wait may be part of an exchange with a device.
+        is_long = (now() - began_at if seconds == math.inf else seconds) >= TURN_S
+        if own and runner.lend(own, is_invited=wait is None or is_long):
+            left_s = 0
+        has_waited = True
+        if (wait or (runner.idle if own else plain_sleep))(min(left_s, 2 * TICK_S)):
+            return True
 
-    @transparent
-    def timed(wait: Callable[[Any], Any], seconds: float | None, *, is_step: bool) -> Any:
-        """The standard library's own waits, as in the start of a thread, are no steps."""
-        # Position reads this variable.
-        ends_at = math.inf if seconds is None else now() + seconds
-        activity = current_activity()
-        if is_step:
-            activity.begin_wait()
-            if motion := runner.canceled_motion_of_thread():
-                motion.note_step()
-        try:
-            if not (is_background and threading.get_ident() == runner.thread):
-                return wait(seconds)
-            # No signal reaches a background thread, so the runner's calls examine themselves.
-            while True:
-                runner.examine(sys._getframe())
-                result = wait(max(0, min(TICK_S, ends_at - now())))
-                if result or now() >= ends_at:
-                    return result
-        finally:
-            if is_step:
-                activity.end_wait()
 
-    @transparent
-    def sleep_in_steps(seconds: float) -> None:
-        """An exception from another thread arrives only between two steps."""
-        end_at = now() + seconds
-        while seconds > POLL_S and threading.get_ident() != runner.thread:
-            motion = runner.interrupting_motion_of_thread()
-            if motion and end_at >= motion.force_at and not is_in_block():
-                raise Cancelled
-            program_sleep(POLL_S)
-            seconds = max(0, end_at - now())
-        program_sleep(seconds)
+def is_supervised() -> bool:
+    return bool(current_call() or current_worker())
+
+
+def wrap_waits(runner: Runner) -> None:
+    program_sleep, plain_wait = time.sleep, threading.Condition.wait
 
     @transparent
     def sleep(seconds: float) -> None:
-        timed(sleep_in_steps, seconds, is_step=is_program(sys._getframe(1).f_back))
+        if is_supervised() and seconds >= 0:
+            pause(runner, seconds, program_sleep)
+        else:
+            program_sleep(seconds)
 
+    @wraps(plain_wait)
     @transparent
-    def wait(self: threading.Event, timeout: float | None = None) -> bool:
-        is_step = is_program(sys._getframe().f_back)
-        return bool(timed(partial(plain_wait, self), timeout, is_step=is_step))
+    def wait(self: Any, timeout: float | None = None) -> bool:
+        """Events, queues, semaphores and futures all wait here."""
+        if not (is_supervised() and self._is_owned()):
+            return plain_wait(self, timeout)
+        return _await_notification(runner, self, math.inf if timeout is None else timeout)
 
-    @transparent
-    def join(self: threading.Thread, timeout: float | None = None) -> None:
-        plain_join(self, timeout)
-        runner.resume_tracing(sys._getframe())
-
-    if is_background:
-        threading.Thread.join = join  # type: ignore[method-assign]
-    threading.Event.wait = wait  # type: ignore[method-assign]
+    threading.Condition.wait = wait  # type: ignore[method-assign]
     replace_builtin(program_sleep, sleep)
 
 
-def sleep_in_thread(runner: Runner, seconds: float, caller: FrameType) -> None:
-    """roost_robot.sleep() in one of the program's threads."""
-    end_at, was_cancelled = now() + seconds, runner.interrupting_motion_of_thread() is not None
-    activity = current_activity()
-    activity.begin_wait()
-    if motion := runner.canceled_motion_of_thread():
-        motion.note_step()
+def _await_notification(runner: Runner, condition: Any, seconds: float) -> bool:
+    """A series of short Condition.wait() calls could miss a notification between two of them."""
+    bell = threading.Lock()
+    bell.acquire()
+    condition._waiters.append(bell)
+    lock_state = condition._release_save()
     try:
-        while True:
-            if (motion := runner.interrupting_motion_of_thread()) and not is_in_block():
-                # The sleep that the cancellation meets may time a valve.
-                may_finish = not was_cancelled and end_at < motion.force_at
-                if not (may_finish and has_next_statement(program_frames(outward(caller)))):
-                    raise Cancelled
-            if now() >= end_at:
-                return
-            plain_sleep(max(0, min(end_at - now(), POLL_S / 2)))
+        return pause(runner, seconds, partial(bell.acquire, True))
     finally:
-        activity.end_wait()
+        condition._acquire_restore(lock_state)
+        with suppress(ValueError):  # notify() has removed it
+            condition._waiters.remove(bell)

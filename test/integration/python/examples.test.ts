@@ -25,7 +25,6 @@ class MCP3008(Motor): voltage = 2.5
 
 test.concurrent.for<[string, Record<string, string>]>([
   ['the generated files', {}],
-  ['an earlier motors.py', { 'motors.py': read(`${RELEASED}/motors.py`) }],
   ['an earlier drive.py', { 'drive.py': read(`${RELEASED}/drive.py`).replace(': 900', ': 9000') }],
   ['jobs.py', { 'drive.py': read('examples/jobs.py').replace('10, 20', '10, 0') }],
   ['minimal.py', { 'drive.py': read('examples/minimal.py'), 'gpiozero.py': GPIOZERO }],

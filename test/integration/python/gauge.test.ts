@@ -10,7 +10,7 @@ function kindsOf(statement: string): string {
   const code = `
 from itertools import groupby
 from roost_robot import percent_of_volts
-from roost_robot._gauge import GaugeDetector
+from roost_robot._voltage import GaugeDetector
 def read(): return percent_of_volts(3.9 - t / 12000 + 0.3 * (t > 1800), "lithium-ion", 1)
 detector, kinds = GaugeDetector(), []
 for t in range(3600):

@@ -4,18 +4,11 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, type TestContext, test } from 'vitest';
 import { until } from '../../support/until.ts';
-import { BLOCKING, PythonProgram, RECORDER, start } from './program.ts';
+import { BLOCKING, PythonProgram, start } from './program.ts';
 
 const LANE = 'def in_lane(): note("asked"); return os.path.exists("lane")\n';
 const CONTACTS = 'def docked(): return os.path.exists("contacts")\n';
 const MISSES = 'def dock(pad): note("dock"); return False\n';
-const NONBLOCKING = `${RECORDER}
-import roost_robot
-where = "away"
-def drive_to(pad): global where; where = "docked" if os.path.exists("dock") else "approaching"
-def back_off(): global where; where = "leaving"
-def place(): return where
-`;
 
 const warnings = ({ log }: PythonProgram) => log.split('\n').filter((line) => line !== '');
 
@@ -104,17 +97,6 @@ describe.concurrent('in_lane()', () => {
     const robot = await startAt(context, 'leaving', code);
     await robot.called(/stop stop/);
     await robot.shows({ place: 'leaving', fault: /no port/, roostInLane: null });
-  });
-
-  test('is passed on for a program with place()', async (context) => {
-    const robot = await start(context, LANE, NONBLOCKING);
-    robot.write('lane');
-    robot.send('approach');
-    await robot.shows({ place: 'approaching', roostInLane: null });
-    robot.send('leave');
-    await robot.shows({ place: 'leaving', roostInLane: true });
-    robot.remove('lane');
-    await robot.shows({ place: 'leaving', roostInLane: false });
   });
 });
 

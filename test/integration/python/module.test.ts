@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SEED } from '../../support/seed.ts';
-import { BLOCKING, PythonProgram, RECORDER, start } from './program.ts';
+import { BLOCKING, PythonProgram, STUBBORN, start } from './program.ts';
 
 const MOTIONS = [
   ['work', 'work'],
@@ -186,13 +186,16 @@ def work():
         try: ${wait} # here
         except ${caught}: time.sleep(0.01)`;
 
-  test('except Exception does not swallow a cancellation', async (context) => {
-    const robot = await start(context, loop('roost.sleep(1000)', 'Exception'));
-    robot.send('work');
-    await robot.called(/on/);
-    await robot.dock();
-    expect(robot.reports.filter(({ fault }) => fault)).toEqual([]);
-  });
+  test.for(['Exception', 'BaseException'])(
+    'except %s does not keep a loop from ending',
+    async (caught, context) => {
+      const robot = await start(context, loop('roost.sleep(1000)', caught));
+      robot.send('work');
+      await robot.called(/on/);
+      await robot.dock();
+      expect(robot.reports.filter(({ fault }) => fault)).toEqual([]);
+    },
+  );
 
   test.for([
     [
@@ -202,10 +205,7 @@ def work():
         'Exception',
       ),
     ],
-    [
-      'swallows every exception',
-      'def work():\n    note("on")\n    while True:\n        try: roost.sleep(1)\n        except BaseException: pass',
-    ],
+    ['swallows every exception twice', `${STUBBORN}def work(): stubborn()`],
   ])(
     'a work() that %s exits the program, whose next run charges first',
     async ([, code], context) => {
@@ -215,7 +215,7 @@ def work():
       robot.send('approach');
       await robot.shows({ fault: /work\(\)/ });
       expect(await robot.exits()).toBe(1);
-      expect(robot.calls).toMatch(/^[^d]*( stop){3}$/);
+      expect(robot.calls).toMatch(/^[^d]* stop$/);
       robot.write('calls');
       robot.start().send('work');
       await robot.shows({ alarm: /work\(\)/, fault: null });
@@ -225,6 +225,15 @@ def work():
       expect(robot.motions).toBe('dock /dock');
     },
   );
+
+  test('a thread that dies during a move stops the robot', async (context) => {
+    const code =
+      'def dock(pad): threading.Thread(target=lambda: 1 / 0).start(); move("dock") # here';
+    const robot = await start(context, code);
+    robot.send('approach');
+    await robot.shows({ fault: robot.markedLine, place: 'approaching' });
+    await robot.called(/stop$/);
+  });
 
   test.for(['raise OSError(5)', 'time.sleep(1000)'])(
     'no motion starts after %s in stop()',
@@ -275,11 +284,12 @@ describe.concurrent('a lost port', () => {
   const CLOCK = `
 from roost_robot._robot import Robot
 seconds, step = 0, Robot.step
+def finish(call):
+    while call and not call.is_done: time.sleep(0.001)
 def timed_step(robot):
     global seconds
     step(robot)
-    for call in filter(None, [robot.stopping, *(each.call for each in robot.sensors.values())]):
-        call.completion.wait()
+    for call in [robot.stopping, *(each.call for each in robot.sensors.values())]: finish(call)
     seconds += 0.5
     if seconds == 60: note("minute")
 Robot.step = timed_step
@@ -313,12 +323,12 @@ for name, module in sys.modules.items():
     ],
     ['a recurring error in work() lasts', 'True', /^raised-\d minute/],
   ] as const)('the alarm of %s', async ([, condition, changes], context) => {
-    const code = `errors, alarms, roost._runner.LOOP_S = [], [False], 0
+    const code = `errors, alarms, roost._runner.TICK_S = [], [False], 0
 def work():
     if ${condition}: errors.append(seconds); raise OSError(121)
 def step_with_work(robot):
     robot.hear({"do": "work"}); timed_step(robot)
-    if robot.motion: robot.motion.completion.wait()
+    finish(robot.motion)
     alarms.append(bool(robot.report()["alarm"]))
     if alarms[-1] != alarms[-2]: note(f"{'raised' if alarms[-1] else 'cleared'}-{int(seconds - errors[0])}")
 Robot.step = step_with_work`;
@@ -363,11 +373,11 @@ def docked(): return True
   test('a dock() that keeps raising restarts the program, which does not renew its free undockings', async (context) => {
     const code = `def undock(): note("undock")
 def dock(pad): raise OSError(5, "gone")
-roost._runner.Call.age_s = roost._runner.LOOP_S = 0 # calls take no time
+roost._runner.Call.age_s = roost._runner.TICK_S = 0 # calls take no time
 def step_with_commands(robot):
     timed_step(robot)
-    if robot.motion: robot.motion.completion.wait()
-    while robot.memory.saving_since is not None: time.sleep(0.001)
+    finish(robot.motion)
+    while robot.memory.file.pending: time.sleep(0.001)
     for thread in threading.enumerate():
         if thread.name == "roost-setbacks": thread.join()
     if not (robot.fault() or robot.docking.move):
@@ -599,74 +609,5 @@ describe.concurrent('the place', () => {
     await robot.called(/\/undock/);
     await robot.shows({ place: 'docked' });
     expect(robot.reports.map(({ place }) => place)).not.toContain('away');
-  });
-});
-
-describe.concurrent('a motors.py with the five nonblocking functions', () => {
-  const FIVE = `${RECORDER}
-where = "away"
-def go(to):
-    global where
-    where = to; note(to)
-def drive_to(pad): go("docked")
-def back_off(): go("away")
-def place(): return where
-`;
-
-  test('rests on wait, and keeps its helpers to itself', async (context) => {
-    const robot = await start(
-      context,
-      'dock = undock = work = status = lambda: note("helper")',
-      FIVE,
-    );
-    robot.send('work');
-    await sleep(QUIET_MS);
-    robot.send('wait');
-    await robot.dock();
-    robot.send('leave');
-    await robot.shows({ place: 'away' });
-    expect(robot.calls).toBe('stop docked away');
-  });
-
-  test('gains work() by importing the module', async (context) => {
-    const robot = await start(
-      context,
-      'from roost_robot import sleep\ndef work(): note("on")',
-      FIVE,
-    );
-    robot.send('work');
-    await robot.called(/on/);
-    await robot.dock();
-  });
-
-  test('keeps reporting while drive_to() blocks', async (context) => {
-    const robot = await start(
-      context,
-      `
-def battery(): return 40 if os.path.exists("low") else 50
-def drive_to(pad):
-    note("on")
-    while not os.path.exists("dock"): time.sleep(0.01)
-    go("docked")`,
-      FIVE,
-    );
-    robot.send('approach');
-    await robot.called(/on/);
-    robot.write('low');
-    await robot.shows({ place: 'approaching', battery: 40 });
-    await robot.dock();
-  });
-
-  test.for([
-    [
-      'its driving thread dies',
-      'def drive_to(pad): go("approaching"); threading.Thread(target=lambda: 1 / 0).start()',
-    ],
-    ['place() fails', 'def place(): return where if where == "away" else 1 / 0'],
-  ])('is stopped when %s', async ([, code], context) => {
-    const robot = await start(context, `${code} # here`, FIVE);
-    robot.send('approach');
-    await robot.shows({ fault: robot.markedLine, place: 'approaching' });
-    await robot.called(/stop$/);
   });
 });

@@ -34,6 +34,18 @@ def undock(): move("undock")
 def work(): move("work")
 `;
 
+/** No exception ends this loop, which drives whenever it gets the processor. */
+export const STUBBORN = `
+def stubborn():
+    while True:
+        try:
+            while True:
+                try:
+                    while True: note("on"); time.sleep(0.01)
+                except BaseException: pass
+        except BaseException: pass
+`;
+
 /** A board that answers each request with its text. A request for 3 takes `delayS`. */
 export const serialPort = (delayS: number) => `
 import asyncio, pty, tty
@@ -112,6 +124,10 @@ export class PythonProgram {
     writeFileSync(join(this.folder, name), text);
   }
 
+  read(name: string): string {
+    return readFileSync(join(this.folder, name), 'utf8');
+  }
+
   remove(name: string): void {
     rmSync(join(this.folder, name));
   }
@@ -121,7 +137,7 @@ export class PythonProgram {
   }
 
   get calls(): string {
-    return readFileSync(join(this.folder, 'calls'), 'utf8').trim().replaceAll('\n', ' ');
+    return this.read('calls').trim().replaceAll('\n', ' ');
   }
 
   get motions(): string {

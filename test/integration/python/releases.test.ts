@@ -1,10 +1,11 @@
-/** Each style of Python program gets as much as the latest release gave it. */
+/** Each style of Python program gets as much as the latest release gave it, after its upgrade step. */
 
 import { expect, test, vi } from 'vitest';
 import { measure } from '../../released/python/measure.ts';
 import { losses, type Outcome } from '../../released/python/outcome.ts';
 import { recordedFor } from '../../released/python/recorded.ts';
 import { STYLES } from '../../released/python/styles.ts';
+import { upgraded } from '../../released/python/upgrades.ts';
 import { RELEASES } from '../../released/releases.ts';
 import { ROOT } from './program.ts';
 
@@ -15,7 +16,7 @@ function regressions(name: string, outcome: Outcome | null): string[] {
 }
 
 test.concurrent.for(Object.keys(STYLES))('a style is served no worse: %s', async (name) => {
-  const outcome = await measure(ROOT, name);
+  const outcome = await measure(ROOT, name, upgraded(name));
   expect(regressions(name, outcome), JSON.stringify(outcome)).toEqual([]);
 });
 

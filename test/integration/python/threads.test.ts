@@ -113,6 +113,7 @@ def battery(): return ask(81 if os.path.exists("later") else 80)
 def stop(): ask(0)
 def work():
     while True: ask(3)`;
+  const marked = (code: string) => code.replace(/(async )?def ask/, '@roost.uninterrupted()\n$&');
   const ASYNC = `
 streams = []
 async def ask(number):
@@ -128,15 +129,11 @@ async def work():
 
   test.for<[string, number, string]>([
     ['a read', 0.02, ask('pass')],
+    ['a marked read', 0.02, marked(ask('pass'))],
     ['a slow read', 0.4, ask('pass')],
     ['time.sleep()', 0, ask('time.sleep(0.3)')],
-    ['roost.sleep()', 0.1, ask('roost.sleep(0.3)')],
-    [
-      'an exchange with unusual names',
-      0,
-      `tell, hear = port.write, port.readline${ask('time.sleep(0.3)').replace('port.write', 'tell').replace('port.readline', 'hear')}`,
-    ],
-    ['an awaited read', 0.1, ASYNC],
+    ['roost.sleep()', 0.1, marked(ask('roost.sleep(0.3)'))],
+    ['an awaited read', 0.1, marked(ASYNC)],
   ])('that waits in %s leaves the readings right', async ([, delayS, code], context) => {
     const robot = await start(context, serialPort(delayS) + code);
     for (let round = 0; round < 3; round += 1) {
@@ -153,30 +150,53 @@ async def work():
   });
 });
 
-describe.concurrent('a program for 0.5.0', () => {
-  test.for([
-    ['threading.Lock()', 'lock'],
-    ['threading.RLock()', 'lock'],
-    ['threading.Condition()', 'lock'],
-    ['threading.RLock()', 'bus()'],
-    ['threading.Semaphore()', 'lock'],
-  ])('may sleep while it holds %s through %s', async ([lock, entry], context) => {
-    const robot = await start(
-      context,
-      `lock, level = ${lock}, 50
-import contextlib
-@contextlib.contextmanager
-def bus():
-    with lock: yield
+describe.concurrent('a function that shares the program with its sensors', () => {
+  test.for(['Lock', 'RLock', 'Condition', 'Semaphore'])(
+    'may hold a %s during a short time.sleep()',
+    async (lock, context) => {
+      const robot = await start(
+        context,
+        `lock, level, readings = threading.${lock}(), 50, []
 def battery():
-    with lock: return level
+    with lock: readings.append(1); return level
 def dock(pad):
     global level
+    readings.clear()
+    while len(readings) < 2:
+        with lock: level = 3; time.sleep(0.2); level = 50
+        time.sleep(0.01)`,
+      );
+      await robot.dock();
+      expect(robot.reports.filter(({ battery }) => battery !== 50)).toEqual([]);
+      expect(problems(robot)).toEqual([]);
+    },
+  );
+
+  test('recovers from holding their lock in roost.sleep()', async (context) => {
+    const robot = await start(
+      context,
+      `lock = threading.Lock()
+def battery():
+    with lock: return 50
+def dock(pad):
     for _ in range(5):
-        with ${entry}: level = 3; roost.sleep(0.2); level = 50`,
+        with lock: roost.sleep(0.2)`,
     );
     await robot.dock();
-    expect(robot.reports.filter(({ battery }) => battery !== 50)).toEqual([]);
+    expect(problems(robot)).toEqual([]);
+  });
+
+  test('lets an async sensor run while it steers with time.sleep()', async (context) => {
+    const robot = await start(
+      context,
+      `import asyncio
+steps = []
+async def battery(): await asyncio.sleep(0.001); return 60 if steps else 50
+def work():
+    while True: steps.append(1); time.sleep(0.02)`,
+    );
+    robot.send('work');
+    await robot.shows({ battery: 60 });
     expect(problems(robot)).toEqual([]);
   });
 
@@ -224,7 +244,7 @@ def work():
   });
 
   test.for([
-    ['a finally clause', 'try: time.sleep(1000)\n    finally: time.sleep(0.3); note("done")'],
+    ['a finally clause', 'try: time.sleep(1000)\n    finally: time.sleep(0.01); note("done")'],
     ['the release of a lock', 'lock.acquire(); time.sleep(0.9); lock.release(); note("done")'],
     ['the task on its own loop', 'asyncio.new_event_loop().run_until_complete(drive())'],
   ])('finishes %s after a cancellation', async ([, code], context) => {
@@ -276,28 +296,11 @@ ${launch}`;
   });
 
   test.for([
-    ['while running:\n        time.sleep(0.3)', 'global running; running = False'],
-    ['while state["on"]:\n        time.sleep(0.3)', 'state["on"] = False'],
-    ['halted.wait()', 'halted.set()'],
-  ])('leaves %j when stop() runs %j', async ([wait, signal], context) => {
-    const code = `${wait}
-    note("close")
-running, state, halted = True, {"on": True}, threading.Event()
-def stop():
-    if os.path.getsize("calls"): ${signal}`;
-    expect((await cancel(context, code)).motions).toBe('open close dock');
-  });
-
-  test('has its motors stopped again after each step', async (context) => {
-    const robot = await cancel(context, 'time.sleep(0.4); note("turn"); '.repeat(3));
-    expect(robot.calls).toMatch(/open(( stop)+ turn){3}( stop)+ dock/);
-  });
-
-  test.for([
     'time.sleep(4); note("late")',
     'while not note("poll"):\n        time.sleep(2)\n    note("late")',
+    'time.sleep(0.4); time.sleep(0.4); note("late")',
   ])('ends in %j', async (code, context) => {
-    expect((await cancel(context, code)).motions).toMatch(/^open (poll )?dock$/);
+    expect((await cancel(context, code)).motions).toMatch(/^open (poll poll )?dock$/);
   });
 });
 

@@ -12,11 +12,11 @@ def begin(): stops.clear(); note("open"); cancel()
 def pump(wait):
     begin()
     while not stops: wait(0.05)
-    wait(0.2); note("close")
+    wait(0.5); note("close")
 async def pump_async():
     begin()
     while not stops: await roost.sleep(0.05)
-    await asyncio.sleep(0.2); note("close")
+    await asyncio.sleep(0.5); note("close")
 `;
 
 describe.concurrent.for(LAUNCHES)('under %s', (launch) => {
@@ -47,7 +47,9 @@ describe.concurrent.for(LAUNCHES)('under %s', (launch) => {
 
   test.for([
     ['quick', 'pass'],
-    ['slow', 'time.sleep(0.3)'],
+    ['slow', 'time.sleep(0.02)'],
+    // Without a serial port, as with a socket, it runs on another thread.
+    ['moved', 'roost._sensors.serial_ports = list; time.sleep(0.3)'],
   ])('a %s sensor runs between exchanges, and never inside one', async ([, wait], context) => {
     const head = `${serialPort(0.2)}
 import select
@@ -77,12 +79,12 @@ def stop(): database.execute("select 1"); stops.append(note("stop"))`;
     ]);
   });
 
-  test('is finished although it began late, and no further one begins', async (context) => {
+  test('is finished although it began after the cancellation, and no further one begins', async (context) => {
     const head = '@roost.uninterrupted()\ndef step(): note("open"); time.sleep(2); note("close")';
     const robot = startWork(context, head, 'cancel(); step(); step(); step(); step()');
     await robot.called(/dock/);
     expect([robot.motions, problems(robot)]).toEqual([
-      expect.stringMatching(/^(open close ){1,2}dock$/),
+      expect.stringMatching(/^open close dock$/),
       [],
     ]);
   });
@@ -108,29 +110,25 @@ except ZeroDivisionError: note("b")`;
   });
 });
 
-test.concurrent.for<[wait: string, count: number, before?: string]>([
+test.concurrent.for<[wait: string, count: number]>([
   ['while True: abs(0)', 1],
-  ['while True: abs(1)', 0, 'roost.sleep(0); '],
-  ['time.sleep(999)', 1, 'roost.sleep(0); '],
+  ['queue.Queue().get()', 1],
   ['time.sleep(1000)', 1],
   ['await asyncio.sleep(1000)', 1],
   ['roost.sleep(1000)', 0],
   ['await roost.sleep(1000)', 0],
-])(
-  'two cancellations in %s name its line %i times',
-  async ([wait, count, before = ''], context) => {
-    const robot = startWork(context, '', `${before}note("on")\n${wait} # here`);
-    for (const calls of [/on/, /on.*on/]) {
-      robot.send('work');
-      await robot.called(calls);
-      await robot.shows({ roostWorking: true });
-      robot.send('wait');
-      await robot.shows({ roostWorking: false });
-    }
-    await robot.kill('SIGTERM');
-    const advice = new RegExp(`${robot.markedLine.source}.*finally.*uninterrupted`);
-    expect(robot.log.split('\n').slice(0, -1)).toEqual(
-      Array(count).fill(expect.stringMatching(advice)),
-    );
-  },
-);
+])('two cancellations in %s name its line %i times', async ([wait, count], context) => {
+  const robot = startWork(context, '', `note("on")\n${wait} # here`);
+  for (const calls of [/on/, /on.*on/]) {
+    robot.send('work');
+    await robot.called(calls);
+    await robot.shows({ roostWorking: true });
+    robot.send('wait');
+    await robot.shows({ roostWorking: false });
+  }
+  await robot.kill('SIGTERM');
+  const advice = new RegExp(`${robot.markedLine.source}.*finally.*uninterrupted`);
+  expect(robot.log.split('\n').slice(0, -1)).toEqual(
+    Array(count).fill(expect.stringMatching(advice)),
+  );
+});

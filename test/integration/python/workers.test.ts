@@ -1,8 +1,8 @@
-/** A move has ended only when the threads, jobs and processes that it waits for have ended. */
+/** The threads, jobs, tasks and processes that a function starts end with it. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, expect, test } from 'vitest';
-import { LAUNCHES, problems, startWork } from './program.ts';
+import { describe, expect, type TestContext, test } from 'vitest';
+import { LAUNCHES, problems, STUBBORN, start, startWork } from './program.ts';
 
 /** Several rounds of a worker's loop, in which it must not drive. */
 const QUIET_MS = 500;
@@ -25,6 +25,7 @@ orders, bell = queue.Queue(), threading.Event()
 def serve():
     while True: job, done = orders.get(); job(); (done or bell).set()
 threading.Thread(target=serve, daemon=True).start()
+def tick(): note("on"); asyncio.get_running_loop().call_later(0.1, tick)
 def in_pool(*args): return asyncio.get_running_loop().run_in_executor(None, *args)`;
 
 describe.concurrent.for(LAUNCHES)('under %s', (launch) => {
@@ -56,6 +57,10 @@ describe.concurrent.for(LAUNCHES)('under %s', (launch) => {
     'os.system(NESTED)',
     'os.popen(NESTED).read()',
     'p = multiprocessing.Process(target=patrol); p.start(); p.join()',
+    'done = []; spawn(lambda: done.append(patrol()))\nwhile not done: roost.sleep(0.05)',
+    'os.waitpid(os.posix_spawn("/bin/sh", ["sh", "-c", LOOP], os.environ), 0)',
+    'while True: subprocess.run(NESTED, shell=True)',
+    'asyncio.run(creep())',
   ])('the robot docks only after the worker of %j has ended', async (body, context) => {
     const robot = startWork(context, WORKERS, body, launch);
     await robot.called(/on on on/);
@@ -74,40 +79,19 @@ describe.concurrent('a canceled move', () => {
     const head = `${WORKERS}\ndef drive():\n    cancel()\n    ${code}\n    note("seen")`;
     const robot = startWork(context, head, 'spawn(drive).join()\nnote("joined")');
     await robot.called(/dock/);
-    expect([robot.motions, robot.log]).toEqual(['seen joined dock', '']);
+    expect(robot.motions).toBe('seen joined dock');
   });
 
   test.for([
-    't = spawn(patrol, roost.sleep); roost.sleep(1000)',
-    'spawn(patrol, roost.sleep); spawn(time.sleep, 1000).join()',
-    'global t; t = spawn(patrol, roost.sleep); spawn(time.sleep, 1000).join()',
-    'job = pool.submit(patrol); threading.Event().wait()',
-    'orders.put((patrol, None)); threading.Event().wait()',
-    'global t; t = asyncio.ensure_future(creep()); await asyncio.wait([asyncio.Future()])',
-    'subprocess.Popen(LOOP, shell=True); os.system("sleep 1000")',
-    'p = subprocess.Popen(LOOP, shell=True); subprocess.run(["sleep", "1000"])',
-    'p = subprocess.Popen(LOOP, shell=True); p.poll()\nwhile True: roost.sleep(0.05)',
-    'os.system(f"({LOOP}) &"); roost.sleep(1000)',
-    'q = queue.Queue(); spawn(lambda: patrol(lambda s: q.put(roost.sleep(s))))\nwhile True: q.get()',
-  ])('leaves the background work of %j alone', async (body, context) => {
-    const robot = startWork(context, WORKERS, body);
-    await robot.called(/(on ){8}/);
-    robot.send('approach');
-    await robot.called(/dock( on){3}/);
-    expect(problems(robot)).toEqual([]);
-  });
-
-  test.for([
-    'await in_pool(os.read, os.pipe()[0], note("on") or 1)',
-    'jobs = queue.Queue(); jobs.put(1); note("on"); jobs.join()',
-    'orders.put((lambda: time.sleep(note("on") or 1000), None)); bell.wait()',
-  ])('has a fault and restarts if the worker of %j does not end', async (body, context) => {
-    const robot = startWork(context, WORKERS, body);
+    'pool.submit(os.read, os.pipe()[0], note("on") or 1).result()',
+    'threading.Thread(target=stubborn).start(); roost.sleep(1000)',
+  ])('is killed before the last stop() if the worker of %j does not end', async (body, context) => {
+    const robot = startWork(context, WORKERS + STUBBORN, `${body} # here`);
     await robot.called(/on/);
     robot.send('approach');
-    await robot.shows({ fault: /work\(\)/, roostWorking: true });
     expect(await robot.exits()).toBe(1);
-    expect(robot.motions).toBe('on');
+    await robot.shows({ fault: robot.markedLine });
+    expect(robot.calls).toMatch(/^[^d]* stop$/);
   });
 
   test('ends its process before the program exits', async (context) => {
@@ -119,11 +103,109 @@ describe.concurrent('a canceled move', () => {
   });
 });
 
-test('os.system() and open() keep their results', async (context) => {
-  const body = `open("kept", "w").write("text")
-note(f'{os.system("exit 3")} {os.system("kill $$")} {open(file="kept").read()}')
-roost.sleep(1000)`;
+const LEFTOVERS = [
+  'threading.Thread(target=patrol).start()',
+  'pool.submit(patrol); pool.submit(patrol)',
+  'subprocess.Popen(LOOP, shell=True)',
+  'subprocess.Popen("trap \'\' INT; " + LOOP, shell=True)',
+  'multiprocessing.Process(target=patrol).start()',
+  'global task; task = asyncio.ensure_future(creep()); await asyncio.sleep(0)',
+];
+const UNNAMED_LEFTOVERS = [
+  'os.system(f"({LOOP}) &")',
+  'subprocess.run(["setsid", "-f", "sh", "-c", f"exec >/dev/null 2>&1; {LOOP}"])',
+  'tick(); await asyncio.sleep(0)',
+];
+const define = (name: string, body: string) =>
+  `${body.includes('await') ? 'async ' : ''}def ${name}(*_):\n${body.replace(/^/gm, '  ')}`;
+const startWith = (context: TestContext, name: string, body: string) =>
+  start(context, `import asyncio, queue${WORKERS}\n${define(name, body)}`);
+
+describe.concurrent('what a function leaves running', () => {
+  test.for([...LEFTOVERS, ...UNNAMED_LEFTOVERS])(
+    'ends before the stop() that follows work(): %j',
+    async (code, context) => {
+      const once = 'if os.path.exists("begun"): return\nopen("begun", "w").close()';
+      const robot = await startWith(context, 'work', `${once}\n${code}`);
+      robot.send('work');
+      await robot.called(/on on on/);
+      robot.send('approach');
+      await robot.called(/dock/);
+      await sleep(QUIET_MS);
+      expect([robot.calls, problems(robot)]).toEqual([expect.stringMatching(/stop dock$/), []]);
+    },
+  );
+
+  test.for(LEFTOVERS)(
+    'ends after a dock() that succeeds, and is named: %j',
+    async (code, context) => {
+      const wait = code.includes('await') ? 'await roost.sleep(0.01)' : 'roost.sleep(0.01)';
+      const body = `${code} # here\nwhile "on" not in open("calls").read(): ${wait}`;
+      const robot = await startWith(context, 'dock', body);
+      await robot.dock();
+      await sleep(QUIET_MS);
+      expect([robot.calls, problems(robot)]).toEqual([expect.stringMatching(/on.* stop$/), []]);
+      expect(robot.log).toMatch(new RegExp(`${robot.markedLine.source}.*roost.background`));
+    },
+  );
+
+  test.for([...LEFTOVERS, ...UNNAMED_LEFTOVERS])(
+    'lives on in background(): %j',
+    async (code, context) => {
+      const robot = await startWith(context, 'undock', `with roost.background(): ${code}`);
+      robot.send('leave', { undock: true });
+      await robot.called(/^stop.* stop/);
+      robot.send('approach');
+      await robot.called(/dock( on){3}/);
+      expect([robot.log, problems(robot)]).toEqual(['', []]);
+    },
+  );
+
+  test.for([
+    'spawn(patrol)',
+    'spawn(lambda: [subprocess.run("sleep 0.1; echo on >> calls", shell=True, check=True) for _ in range(999)])',
+  ])('does not include %j from the import', async (code, context) => {
+    const robot = startWork(
+      context,
+      `${WORKERS}\n${code}`,
+      'note("work"); os.system("sleep 1000")',
+    );
+    await robot.called(/work/);
+    robot.send('approach');
+    await robot.called(/dock( on){3}/);
+    expect(problems(robot)).toEqual([]);
+  });
+
+  test.for([
+    ['a thread pool', 'shared = futures.ThreadPoolExecutor()', 'shared.submit(abs, -1).result()'],
+    [
+      'a process pool',
+      'shared = futures.ProcessPoolExecutor(1)',
+      'shared.submit(abs, -1).result()',
+    ],
+    ['a process queue', 'shared = multiprocessing.Queue()', 'shared.put(1); shared.get()'],
+    [
+      'a logging listener',
+      `import functools, logging.handlers
+records, handled, handler = queue.Queue(), queue.Queue(), logging.Handler()
+handler.emit = handled.put
+@functools.lru_cache()
+def listen(): logging.handlers.QueueListener(records, handler).start()`,
+      'listen(); records.put(logging.makeLogRecord({})); handled.get()',
+    ],
+  ])('does not include the helpers of %s that it uses first', async ([, head, use], context) => {
+    const moves = `${define('dock', use!)}\nundock = dock`;
+    const robot = await start(context, `import asyncio, queue${WORKERS}\n${head}\n${moves}`);
+    await robot.dock();
+    robot.send('leave');
+    await robot.shows({ place: 'away' });
+    expect([robot.log, problems(robot)]).toEqual(['', []]);
+  });
+});
+
+test('os.system() keeps its results', async (context) => {
+  const body = `note(f'{os.system("exit 3")} {os.system("kill $$")}')\nroost.sleep(1000)`;
   const robot = startWork(context, '', body);
   await robot.called(/\d/);
-  expect(robot.motions).toBe('768 15 text');
+  expect(robot.motions).toBe('768 15');
 });

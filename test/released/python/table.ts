@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { measureAll } from './measure.ts';
 import { losses, type Outcome } from './outcome.ts';
 import { recordedFor } from './recorded.ts';
+import { upgraded } from './upgrades.ts';
 
 const cell = (outcome: Outcome | null) =>
   outcome
@@ -12,7 +13,7 @@ const cell = (outcome: Outcome | null) =>
 const print = (cells: readonly string[]) => console.log(`| ${cells.join(' | ')} |`);
 
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : undefined;
-const outcomes = await measureAll(join(import.meta.dirname, '../../..'), chosen);
+const outcomes = await measureAll(join(import.meta.dirname, '../../..'), chosen, upgraded);
 const heads = ['Style', 'Release', 'Checkout', 'Worse'];
 console.log('Seconds of driving after the stop, and in parentheses until the next move.\n');
 print(heads);

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import roost_robot as roost
-from roost_robot import _api
+from roost_robot import _api, _scope
 from roost_robot._call import current_call
 from roost_robot._link import claim_stdio
 from roost_robot._robot import Robot
@@ -55,7 +55,8 @@ def misbehave(name):
         raise OSError(121, "Remote I/O error")
     if world["mishaps"].get(name) == "hangs":
         call = current_call()
-        while not (call and call.is_stuck):
+        # The end of a motion that has overrun stands for the restart of the program.
+        while not (call and (call.worker.scope.overrun if call.worker else call.is_stuck)):
             next_tick()
         raise roost.Cancelled
 
@@ -129,6 +130,8 @@ if "in-lane" in sys.argv:
 
 for module in [each for name, each in sys.modules.items() if name.startswith("roost_robot.")]:
     vars(module).update(spawn=lambda _, function: function(), now=lambda: world["nowMs"] / 1000)
+# A function that hangs does so in C code, which no exception reaches.
+vars(_scope).update(interrupt=lambda *_, **__: None)
 robot = _api._robot = Robot(sys.modules[__name__], Path(sys.argv[1]), LockstepRunner())
 ticks, replies = claim_stdio()
 output = open(replies, "w")
