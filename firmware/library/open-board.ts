@@ -23,6 +23,7 @@ import { DriveSupervisor } from './drive-supervisor.ts';
 import { DriveWatch, type JohnnyFive, OPT_OUT } from './drive-watch.ts';
 import { DRIVE_CLASSES } from './drives.ts';
 import { beforeProcessEnds } from './process-end.ts';
+import { background } from './scope.ts';
 
 /** As in johnny-five: 5 for D5, or 'A0'. */
 type PinName = number | string;
@@ -131,7 +132,11 @@ function connect(
   const clock = monotonicClock();
   const ports: LinkPorts = {
     clock,
-    makeTimer: (fire) => clockTimer(clock, fire),
+    // A write may set a timer of the link, which must not end with the function that writes.
+    makeTimer(fire) {
+      const timer = clockTimer(clock, fire);
+      return { set: (atMs) => background(() => timer.set(atMs)) };
+    },
     onNotice() {},
     openPort: async (path) => writeAtOnce(await openPort(matchingPort(path), BAUD)),
   };
