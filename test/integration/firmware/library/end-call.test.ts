@@ -22,7 +22,7 @@ function start() {
     warn: (text) => seen.log.push(text),
     onFault: (_, isStuck) => (seen.stuckAtMs = isStuck ? time.nowMs() : null),
   });
-  const drive = () => Object.assign(seen, { isOn: true, ticks: seen.ticks + 1 });
+  const drive: Drive = () => Object.assign(seen, { isOn: true, ticks: seen.ticks + 1 });
   const passUntil = (what: string, holds: () => boolean, stepMs = 20) =>
     until(what, () => time.pass(stepMs).then(holds));
   const settle = async <Result>(promise: Promise<Result>, stepMs?: number) => {
@@ -40,7 +40,7 @@ function start() {
   return { time, seen, motions, drive, passUntil, settle, drivesOn };
 }
 
-type Drive = () => void;
+type Drive = (after?: unknown) => void;
 const LOOPS: Record<string, (drive: Drive) => unknown> = {
   'an interval': (drive) => void setInterval(drive, 1),
   'an unreferenced interval': (drive) => void setInterval(drive, 1).unref(),
