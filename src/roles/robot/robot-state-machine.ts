@@ -965,7 +965,7 @@ export class RobotStateMachine {
   /** The lease of the previous incarnation has to expire first. */
   private claimAfterStart(): void {
     const { member, graceMs } = this.parts;
-    this.becomeStray({ name: 'working' }, graceMs + 2 * dockedLeaseOf(member.facts.timing));
+    this.becomeStray({ name: 'working' }, graceMs, 2 * dockedLeaseOf(member.facts.timing));
   }
 
   /** Follows the body into or out of a fault, and onto a pad that it should have left. */
