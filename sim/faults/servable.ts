@@ -164,9 +164,11 @@ function joinsHub(swarm: Swarm, host: Host, pad: PadIndex): boolean {
   if (host.hasOldGuard || host.disk.hasFailed) return false;
   const stored = host.disk.stored(swarm.crypto);
   if (!stored || hearEachOther(swarm, host, swarm.acceptorsOf(pad)[0]!)) return true;
-  return dockingsOf(stored, pad).every(
+  const canClear = dockingsOf(stored, pad).every(
     ({ robot, hasLeft }) => hasLeft || mayReport(swarm, swarm.memberAt(robot)!, host),
   );
+  if (!canClear) swarm.countException('awaits-the-hub', host);
+  return canClear;
 }
 
 /** Whether the robot can tell this guard where it is. */

@@ -29,6 +29,7 @@ export const EXCEPTIONS = {
     "L4: a charge ended early, because the reading under load met the job's need",
   'hidden-slowdown': 'L4: a timed charge fell short, because a voltage hid that the charger slowed',
   'blocks-unaware': 'L5: a robot blocked a pad without an alarm, because it could not know that',
+  'awaits-the-hub': 'L7: no turn was owed, because only the absent hub could take a statement',
   'jammed-on-its-way': "L7: a robot waited for an empty pad until a jammed robot's deadline",
 } as const;
 

@@ -86,6 +86,7 @@ test.each([
   ['charges-without-lease', 'charges-beyond-its-lease'],
   ['left-charged', 'leaves-charged-at-a-heal'],
   ['charges-off-pad', 'a-program-remembers-docked'],
+  ['awaits-the-hub', 'unsure-occupant-without-the-hub'],
   ['jammed-on-its-way', 'jammed-before-the-lane'],
 ] as const)('%s is counted in the regression %s', (name, script) => {
   const file = new URL(`../regressions/${script}.yaml`, import.meta.url);
