@@ -341,7 +341,7 @@ export class Robot {
       this.isClearing = false;
       if (this.areMovesForgotten) return this.endForgottenMove();
       this.called = null;
-      this.failToLeave(`getClear failed and will be retried: ${errorMessage(error)}`);
+      this.failToLeave(`the robot could not back off, and will try again: ${errorMessage(error)}`);
     }
   }
 
