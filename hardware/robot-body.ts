@@ -19,6 +19,7 @@ import { BatteryGauge } from './drivers/battery-gauge.ts';
 import { guardedMotorPins } from './drivers/drive.ts';
 import type { BoardLink, LinkPlan, LiveBoard } from './link/board-link.ts';
 import type { BodyPorts, Connection } from './link/connection.ts';
+import { NO_DEAD_MAN } from './link/dead-man.ts';
 import { MOTOR_GRANT_MS, motorGrantEveryMs } from './link/grants.ts';
 import { openBoardLink } from './link/open.ts';
 import type { PadMemory } from './program/own-robot.ts';
@@ -105,7 +106,10 @@ class RobotBody implements Body {
     this.remembersPad = Boolean(ports.memory?.remembered?.[0]);
     this.motion = new Motion(board.drive, this.remembersPad);
     this.grantEveryMs = motorGrantEveryMs(board.deadMan);
-    this.motionTimer = ports.makeTimer(() => this.update());
+    // A move that ends by the clock counts only if the board has driven until then.
+    this.motionTimer = ports.makeTimer(() =>
+      (this.devices?.live.deadMan ?? NO_DEAD_MAN).confirm(() => this.update()),
+    );
     this.batteryTimer = ports.makeTimer(() => this.pollBattery());
     this.grantTimer = ports.makeTimer(() => {
       this.checkGrant();

@@ -51,6 +51,12 @@ export class DriveSupervisor {
     this.live.deadMan.grant(MAX_GRANT_MS);
   }
 
+  /** Resolves when the listener knows of any trip so far. */
+  confirm(): Promise<void> {
+    this.checkGrant();
+    return new Promise((resolve) => this.live.deadMan.confirm(resolve));
+  }
+
   /** The board has reported a trip that this computer's clock did not show. */
   handleTrip(): void {
     this.recover(UNHEARD, this.hasRun || this.isRunning());

@@ -2,6 +2,7 @@
 
 import type { Timer } from '../../src/runtime/ports.ts';
 import { Belongings } from './belongings.ts';
+import { confirmBoards } from './disturbances.ts';
 import { type Call, endCall } from './end-call.ts';
 import type { WatchPorts } from './silence-watch.ts';
 
@@ -156,8 +157,7 @@ export class Motions {
     // Only work may drive on between its calls.
     if (!signal.aborted && name !== 'work') {
       await this.endCall();
-      // After a stall, the function may return before the board's link has noticed the trip.
-      await this.wait(0);
+      await confirmBoards();
     }
     if (motion.disturbance) throw motion.disturbance;
     return !signal.aborted && this.faults.stopFailed === null;

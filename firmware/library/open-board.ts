@@ -18,7 +18,7 @@ import { openPort } from '../../hardware/serial/open-port.ts';
 import { writeAtOnce } from '../../hardware/serial/write-at-once.ts';
 import { monotonicClock } from '../platform/clock.ts';
 import { clockTimer } from '../platform/timer.ts';
-import { disturbances } from './disturbances.ts';
+import { disturbances, inquiries } from './disturbances.ts';
 import { DriveSupervisor } from './drive-supervisor.ts';
 import { DriveWatch, type JohnnyFive, OPT_OUT } from './drive-watch.ts';
 import { DRIVE_CLASSES } from './drives.ts';
@@ -71,6 +71,7 @@ export async function openBoard<Board>(
   supervisor = new DriveSupervisor(live, watch, motorPins, { onDisturbance, onFatal });
   supervisor.renew();
   setInterval(() => supervisor.renew(), motorGrantEveryMs(plan.deadMan)).unref();
+  inquiries.subscribe((answers) => (answers as Promise<void>[]).push(supervisor.confirm()));
   beforeProcessEnds(live.seal);
   if (live.board instanceof five.Board) return live.board as Board;
   // The project has its own johnny-five, whose components find only its own boards.

@@ -74,6 +74,8 @@ export interface DeadMan {
   hasLapsed(): boolean;
   /** Revokes the grant. The board's report of a trip before this call is not passed on. */
   acknowledgeTrip(): void;
+  /** Calls `done` once the listener knows of any trip, reset or loss of the board so far. */
+  confirm(done: () => void): void;
   /** The firmware's last reported state; null if there is none. */
   state(): DeadManState | null;
 }

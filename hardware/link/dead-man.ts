@@ -10,6 +10,7 @@ import {
   armFrame,
   grantFrame,
   MAX_GRANT_MS,
+  queryFrame,
   type Sysex,
 } from './dead-man-frames.ts';
 import { type Guard, nameOf } from './guard.ts';
@@ -39,6 +40,7 @@ export class FirmwareDeadMan implements DeadMan {
   /** The grant that acknowledged a trip, until a state shows that the board has seen it. */
   private acknowledgedBeat: number | null = null;
   private lastState: DeadManState | null = null;
+  private readonly unconfirmed: (() => void)[] = [];
 
   /** `initialGuards` is the number of outputs that are armed before the first grant. */
   constructor(timeoutMs: number, initialGuards: number, ports: FirmwarePorts) {
@@ -74,6 +76,17 @@ export class FirmwareDeadMan implements DeadMan {
   acknowledgeTrip(): void {
     this.grant(0);
     this.acknowledgedBeat = this.beat;
+  }
+
+  /** A boot loader is silent for a second, so a reset shows only in the lack of an answer. */
+  confirm(done: () => void): void {
+    this.unconfirmed.push(done);
+    this.ports.send(queryFrame());
+  }
+
+  /** The listener has been told of a new state, or of the session's end. */
+  noteReported(): void {
+    for (const done of this.unconfirmed.splice(0)) done();
   }
 
   state(): DeadManState | null {
@@ -148,6 +161,10 @@ export class PulseDeadMan implements DeadMan {
     this.grant(0);
   }
 
+  confirm(done: () => void): void {
+    done();
+  }
+
   state(): null {
     return null;
   }
@@ -183,5 +200,6 @@ export const NO_DEAD_MAN: DeadMan = {
   grant() {},
   hasLapsed: () => false,
   acknowledgeTrip() {},
+  confirm: (done) => done(),
   state: () => null,
 };

@@ -276,6 +276,7 @@ export class FirmataSession {
         // Only now is it known that a repair would not undo a trip.
         firmata.verify();
       }
+      deadMan.noteReported();
     }
   }
 
@@ -309,6 +310,7 @@ export class FirmataSession {
     if (this.phase === 'over') return;
     this.leave();
     this.options.onEnd(reason, again);
+    if (this.deadMan?.kind === 'firmware') this.deadMan.noteReported();
   }
 
   private seal(): void {

@@ -1,7 +1,8 @@
 /** The calls that a program's motors receive under `runRobot`. */
 
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { runRobot } from '../../../bin/index.ts';
+import { inquiries } from '../../../firmware/library/disturbances.ts';
 import { Lane, type LanePorts } from '../../../firmware/library/lane.ts';
 import { MotorDriver } from '../../../firmware/library/motor-driver.ts';
 import type { Motors, Work } from '../../../firmware/library/motors.ts';
@@ -325,14 +326,20 @@ test('an undocking that the board has disturbed keeps the pad, and is repeated',
   ]);
 });
 
-test('a move has failed if the disturbance shows only at its last stop', async () => {
-  const { motors, body, driver, command } = await start({ backOff() {} }, { wasAtPad: true });
-  motors.stop = () => {
-    motors.stop = () => {};
-    driver.disturb(new Error('the board has stopped the motors'));
-  };
+test('a move counts only once the board has confirmed it', async () => {
+  const { time, body, driver, command } = await start({ backOff() {} }, { wasAtPad: true });
+  const answer = Promise.withResolvers<void>();
+  const board = (answers: unknown) => (answers as Promise<void>[]).push(answer.promise);
+  inquiries.subscribe(board);
+  onTestFinished(() => void inquiries.unsubscribe(board));
   await command(LEAVE, 1000);
-  expect(body.report().place).toBe('leaving');
+  driver.disturb(new Error('the board was reset'));
+  answer.resolve();
+  await time.pass(100);
+  expect(body.report()).toMatchObject({
+    place: 'leaving',
+    alarm: expect.stringContaining('was reset'),
+  });
 });
 
 test("the end of the library's fault leaves the one that the program has reported", async () => {

@@ -294,6 +294,20 @@ describe('a stall', () => {
   );
 });
 
+it('a reset fails the undocking, although it shows only after the time for that has passed', () =>
+  withRobot({ wire: 'RoostFirmata', board: UNO }, async (stage) => {
+    await stage.dock();
+    stage.openBodyOrFail.command({ do: 'leave' });
+    await stage.until(
+      'the contact is open',
+      () => !stage.changes.findLast((change) => change.what === 'contact')?.closed,
+    );
+    await stage.pass(Math.max(60, UNO.drive.clearMs - 500));
+    stage.brownOut();
+    await stage.pass(3000);
+    expect(stage.report).toMatchObject({ place: 'leaving', faultCode: 'board-unavailable' });
+  }));
+
 describe('a pulse dead-man switch', () => {
   const changes = async (stage: RobotStage): Promise<number> => {
     let seen = 0;

@@ -193,6 +193,11 @@ export class RobotStage {
     this.virtualBoard.powerOn();
   }
 
+  /** The board says nothing and its outputs are off, as while its boot loader runs. The port stays open. */
+  brownOut(): void {
+    this.virtualBoard.powerOff();
+  }
+
   /** Only the line is lost: the board goes on. */
   cut(): void {
     this.isPlugged = false;

@@ -90,6 +90,21 @@ test('a lost port is a disturbance, and ends the program', async () => {
   expect(program.child.exitCode).toBe(1);
 });
 
+test('a board confirms a move only if it answers', async () => {
+  const rig = await openRig('roost');
+  const program = await rig.start('', `${MOTOR}.forward(200);`);
+  const confirm = "confirmBoards().then(() => console.log('confirmed', disturbances))";
+  program.run(confirm);
+  await rig.until('the board has answered', () => rig.output.includes('confirmed 0'));
+  rig.output = '';
+  rig.cable = () => Buffer.alloc(0);
+  await rig.pass(50);
+  program.run(confirm);
+  await rig.until('the program has ended', () => program.hasEnded);
+  expect(rig.output).toContain('disturbance 1');
+  expect(rig.output).not.toContain('confirmed 0');
+});
+
 test('an HC-SR04 is read, and continues after a lost request', async () => {
   const rig = await openRig('roost');
   let cm = 10;

@@ -24,6 +24,7 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
 import { openBoard } from '${new URL('bin/index.ts', ROOT)}';
+import { confirmBoards } from '${new URL('firmware/library/disturbances.ts', ROOT)}';
 const five = createRequire('${ROOT}')('johnny-five');
 let disturbances = 0;
 subscribe('roost:disturbance', () => console.log('disturbance', ++disturbances));
