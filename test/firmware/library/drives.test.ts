@@ -18,6 +18,10 @@ const PLAIN = { pins: { pwm: 5, dir: 4 } };
 const INVERTED = { ...PLAIN, invertPWM: true };
 
 async function open(motorPins?: Record<number, Level>, isDeadManOptional = false) {
+  // A component goes to the first board, and other test files may have left theirs.
+  const { cache } = five.Board as unknown as { cache: object[] };
+  const others = cache.splice(0);
+  onTestFinished(() => void cache.unshift(...others));
   const time = HandTime.withoutIo();
   const arduino = new FakeArduino(time);
   const guarded = Object.entries(motorPins ?? {}).map(([pin, safe]) => ({ pin: `D${pin}`, safe }));
