@@ -178,10 +178,9 @@ export class Motions {
         repeatStop: () => this.pendingStops === 0 && void this.stop(),
         onStuck: (reason) => this.setFault('stuck', reason),
       });
-    const [hasOutlasted] = await Promise.all([ended, stopped]);
-    if (!hasOutlasted) return;
-    await this.stop();
-    this.setFault('stuck', null);
+    const hasOutlasted = await ended;
+    await Promise.all([stopped, hasOutlasted && this.stop()]);
+    if (hasOutlasted) this.setFault('stuck', null);
   }
 
   private async stop(): Promise<void> {

@@ -70,7 +70,8 @@ export class MotorDriver {
       logError: (name, error) => this.logError(name, error),
       warn: (text) => this.warnOnce(text),
       onFault: (fault, isStuck) => {
-        this.setProblem('fault', 'motions', fault);
+        // The exit ends whatever is stuck.
+        if (!isStuck || this.state !== 'closed') this.setProblem('fault', 'motions', fault);
         this.restarts?.noteFault(fault, isStuck);
       },
     });
