@@ -32,7 +32,7 @@ const CAMPAIGNS = [
   'test/**/*.campaign.test.ts',
   'test/{mutants,yard,sim/explore}/**/*.test.ts',
   'test/sim/{imperfect-robots,replay/replay}.test.ts',
-  'test/sim/{battery-log/clock,charging-time,plan/dispatcher,plan/faulty-robot,slow-swarms,voltage-gauges}.test.ts',
+  'test/sim/{battery-log/clock,charging-time,plan/dispatcher,plan/faulty-robot,noisy-voltage,slow-swarms,voltage-gauges}.test.ts',
   'test/monitor/{truth/dead-robot,view/causes,view/overload,view/sample-motors}.test.ts',
 ];
 const NOT_UNIT = [...PROVISIONED_TIERS.map((tier) => `test/${tier}/**`), ...CAMPAIGNS];
