@@ -24,8 +24,10 @@ interface MotionPorts extends WatchPorts {
   /** Logs an exception, and returns one line about it. */
   logError(name: string, error: unknown): string;
   warn(text: string): void;
-  /** Why the robot cannot drive; null once it can again. `isStuck`: a function may drive on. */
-  onFault(fault: string | null, isStuck: boolean): void;
+  /** Why the robot cannot drive; null once it can again. */
+  onFault(fault: string | null): void;
+  /** A function may drive on until the process ends. */
+  exit(reason: string): void;
 }
 
 interface Motion {
@@ -46,6 +48,7 @@ export class Motions {
   private idle: Promise<unknown> = Promise.resolve();
   private pendingHalts = 0;
   private pendingStops = 0;
+  private isExiting = false;
   /** The last call of `stop` has ended within `FLUSH_MS`, so an exit need not cut another short. */
   private isStopQuick = false;
   private readonly faults: Record<'stuck' | 'stopHangs' | 'stopFailed', string | null> = {
@@ -103,6 +106,7 @@ export class Motions {
   /** Resolves when the process may exit after this halt. */
   async flush(halted: Promise<void>): Promise<void> {
     const { clock } = this.ports;
+    this.isExiting = true;
     if (this.faults.stuck === null) await this.wait(LAST_STOP_MS, halted);
     const endMs = clock.nowMs() + MAX_FLUSH_MS;
     for (const pauseMs of FLUSH_PAUSES_MS) {
@@ -176,11 +180,17 @@ export class Motions {
         ...ports,
         wait: (ms, done) => this.wait(ms, done),
         repeatStop: () => this.pendingStops === 0 && void this.stop(),
-        onStuck: (reason) => this.setFault('stuck', reason),
+        onStuck: (reason) => this.noteStuck(reason),
       });
     const hasOutlasted = await ended;
     await Promise.all([stopped, hasOutlasted && this.stop()]);
     if (hasOutlasted) this.setFault('stuck', null);
+  }
+
+  private noteStuck(reason: string): void {
+    if (this.isExiting || this.faults.stuck !== null) return;
+    this.setFault('stuck', reason);
+    this.ports.exit(reason);
   }
 
   private async stop(): Promise<void> {
@@ -203,9 +213,6 @@ export class Motions {
     const { faults } = this;
     if (faults[source] === text) return;
     faults[source] = text;
-    this.ports.onFault(
-      faults.stuck ?? faults.stopHangs ?? faults.stopFailed,
-      faults.stuck !== null,
-    );
+    this.ports.onFault(faults.stuck ?? faults.stopHangs ?? faults.stopFailed);
   }
 }

@@ -51,13 +51,11 @@ export class Restarts {
     this.failingSinceMs.delete(name);
   }
 
-  /** Null once the fault is over. A function that is stuck may be driving, so that exit is urgent. */
-  noteFault(fault: string | null, isStuck: boolean): void {
-    const { clock, minPauseMs } = this.ports;
+  /** Null once the fault is over. */
+  noteFault(fault: string | null): void {
     if (fault === null) this.faultTimer.set(null);
-    else if (isStuck) this.faultTimer.set(this.startedAtMs + (this.count > 0 ? minPauseMs : 0));
     else if (this.fault === null)
-      this.faultTimer.set(Math.max(clock.nowMs() + LASTING_MS, this.allowedAtMs));
+      this.faultTimer.set(Math.max(this.ports.clock.nowMs() + LASTING_MS, this.allowedAtMs));
     this.fault = fault;
   }
 

@@ -12,12 +12,13 @@ const CHECKOUT = join(import.meta.dirname, '../..');
 const recorded = ({ text }: Release): Record<string, Result> => JSON.parse(text('motors.json'));
 
 function shortfalls(name: string, result: Result, before: Result): string[] {
-  const unmet = Object.entries(STYLES[name]!.needs ?? {})
+  const { needs = {} } = STYLES[name]!;
+  const unmet = Object.entries(needs)
     .filter(([key, value]) => result[key as Figure] !== value)
     .map(([key, value]) => `${key}: ${result[key as Figure]}, must be ${value}`);
-  const worse = worseFigures(result, before).map(
-    (key) => `${key}: ${result[key]}, was ${before[key]}`,
-  );
+  const worse = worseFigures(result, before)
+    .filter((key) => !(key in needs))
+    .map((key) => `${key}: ${result[key]}, was ${before[key]}`);
   return [...unmet, ...worse];
 }
 

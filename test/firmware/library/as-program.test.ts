@@ -41,8 +41,8 @@ function start(
       restarting: {
         restarts: { text: restarts, save: (saved) => Object.assign(seen, { saved }) },
         minPauseMs,
-        exit: () => Object.assign(seen, { exitAtMs: time.nowMs() - startMs }),
       },
+      exit: () => Object.assign(seen, { exitAtMs: time.nowMs() - startMs }),
     },
   );
   driver.start(null);
@@ -94,6 +94,16 @@ test.each([
   order({ do: 'stop' });
   await pass(expectedMs + 1000);
   expect([seen.exitAtMs, seen.saved]).toEqual([expectedMs, `${Number(restarts) + 1}`]);
+});
+
+test('a stuck function ends the program within a second, also after an earlier restart', async () => {
+  const hangs = { backOff: () => new Promise<void>(() => {}) };
+  const { seen, pass, order } = start(hangs, { restarts: '1', minPauseMs: 200_000 });
+  order({ do: 'leave' });
+  await pass(1000);
+  order({ do: 'stop' });
+  await pass(1000);
+  expect(seen.exitAtMs).toBeGreaterThan(1500);
 });
 
 test('a restarted program backs off on its first leave, but not on a repeated one', async () => {

@@ -70,6 +70,7 @@ async function start(
     maxLeaveMs: 2000,
     memory: { remembered: Uint8Array.of(+wasAtPad), store: { save: async () => {} } },
     onReport() {},
+    exit() {},
     warn: (text: string) => warnings.push(text),
   };
   const library = new Robot(async () => (await driver).backOff());

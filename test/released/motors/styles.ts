@@ -91,7 +91,11 @@ export const STYLES: Readonly<Record<string, Style>> = {
       },
     }),
   },
-  'ignores its signal': { event: 'park', motors: ignoresSignal, needs: { hasFault: true } },
+  'ignores its signal': {
+    event: 'park',
+    motors: ignoresSignal,
+    needs: { hasFault: true, exitCode: 1 },
+  },
   'ignores its signal, exception': { event: 'exception', motors: ignoresSignal },
   'times a pump': {
     event: 'park',

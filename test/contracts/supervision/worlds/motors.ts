@@ -15,6 +15,7 @@ const MEMORYLESS = {
   setbacks: { count: 0, save() {} },
   laneVerdict: { text: '', save() {} },
   warn() {},
+  exit() {},
 };
 
 export function motorsWorld(program: Sloppiness): OpenWorld {

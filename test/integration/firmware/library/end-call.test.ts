@@ -20,7 +20,8 @@ function start() {
     stopMotors: () => (seen.isOn = false),
     logError: String,
     warn: (text) => seen.log.push(text),
-    onFault: (_, isStuck) => (seen.stuckAtMs = isStuck ? time.nowMs() : null),
+    onFault() {},
+    exit: () => (seen.stuckAtMs = time.nowMs()),
   });
   const drive: Drive = () => Object.assign(seen, { isOn: true, ticks: seen.ticks + 1 });
   const passUntil = (what: string, holds: () => boolean, stepMs = 20) =>
@@ -149,7 +150,7 @@ test('a chain of immediates that outlives its function needs a restart', async (
   const moved = motions.run('driveTo', spin);
   await passUntil('the function is stuck', () => seen.stuckAtMs !== null);
   await settle(moved);
-  expect(seen.stuckAtMs).toBeNull();
+  expect(seen.stuckAtMs).toBe(800);
 });
 
 test('a worker ends with its function', async () => {
