@@ -98,7 +98,11 @@ test.concurrent('with all members started, a robot is admitted without a quarant
       return swarm.lines().some(is('admit'));
     };
     await until('r1 is admitted', isAdmitted, swarm.waitTimeoutMs);
-    const reasons = swarm.lines().map(({ reason }) => reason);
+    // A pad also gives these reasons while a slow disk saves the admission.
+    const admittedAtMs = swarm.lines().find(is('admit'))!.mono;
+    const reasons = swarm
+      .lines()
+      .flatMap(({ mono, reason }) => (mono < admittedAtMs ? reason : []));
     expect(reasons).not.toContain('quarantine');
     expect(reasons).not.toContain('pad-starting');
   });
