@@ -1,5 +1,5 @@
 // A Python robot and a TypeScript robot, as in examples/, share a pad with a simulated one. Their programs die,
-// freeze and start anew wherever they are. In their world (own/motors.py) a robot stands where it stood, and two on a pad crash.
+// freeze and start anew wherever they are. In their world (own/world.py) a robot stands where it stood, and two on a pad crash.
 
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,8 +21,8 @@ export const runRobot = (motors) => roost.runRobot(motors, { trace });
 function lay(folder: string): void {
   for (const name of ['drive.py', 'rover.ts'])
     cpSync(join(ROOT, 'examples', name), join(folder, name));
-  for (const name of ['motors.py', 'motors.ts', 'pad.py'])
-    cpSync(join(OWN, name), join(folder, name));
+  for (const name of ['motors.ts', 'pad.py']) cpSync(join(OWN, name), join(folder, name));
+  cpSync(join(OWN, 'world.py'), join(folder, 'motors.py'));
   const place = join(folder, 'node_modules/roost');
   mkdirSync(place, { recursive: true });
   writeFileSync(join(place, 'index.js'), PACKAGE);

@@ -476,7 +476,8 @@ export class Swarm {
     await this.channel?.dispose();
     await this.emulatedBoards?.dispose();
     await this.mosquitto?.dispose();
-    rmSync(this.folder, { recursive: true, force: true });
+    // A program outlives its killed member for a moment, and may still write a file.
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 3 });
   }
 
   /** Keeps what is known of a failed run; returns where. */

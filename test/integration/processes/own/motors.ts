@@ -1,4 +1,4 @@
-/** The robot of examples/rover.ts in the world of motors.py. Its board stops the motors when this process does not go on. */
+/** The robot of examples/rover.ts in the world of world.py. Its board stops the motors when this process does not go on. */
 
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -8,7 +8,7 @@ import roost_robot as roost
 
 node = subprocess.Popen(["dds-node"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 # mypy finds another test's motors.py.
-dock, undock, stop = motors.dock, motors.undock, motors.stop  # type: ignore[attr-defined]
+dock, undock, stop = motors.dock, motors.undock, motors.stop
 level = None
 
 
