@@ -15,16 +15,22 @@ import type { PolicyName } from '../../../src/roles/charging/policy.ts';
 
 const FLEET = { seed: 1, robots: 17, pads: 1, days: 3 };
 
-const rowOf = (policy: PolicyName) => policyRow(nodeCrypto, weekOf(policy, FLEET));
+const rowOf = (policy: PolicyName, seed = FLEET.seed) =>
+  policyRow(nodeCrypto, weekOf(policy, { ...FLEET, seed }));
+const mean = (values: readonly number[]) => values.reduce((a, b) => a + b) / values.length;
 
 test('at a busy pad, no robot runs empty even under fifo, and urgency shortens the waits', () => {
-  const fifo = rowOf('fifo');
-  const urgency = rowOf('urgency');
-  expect([fifo.failure, urgency.failure]).toEqual([null, null]);
-  expect(fifo.ranEmpty).toBe(0);
-  expect(urgency.ranEmpty).toBe(0);
-  expect(urgency.longestWaitMs).toBeLessThan(fifo.longestWaitMs);
-  expect(urgency.leastWorkShare).toBeGreaterThan(fifo.leastWorkShare);
+  // The longest wait of a single run is mostly chance.
+  const [fifo, urgency] = (['fifo', 'urgency'] as const).map((policy) => {
+    const rows = [1, 2, 3].map((seed) => rowOf(policy, seed));
+    for (const row of rows) expect(row).toMatchObject({ failure: null, ranEmpty: 0 });
+    return {
+      longestWaitMs: mean(rows.map((row) => row.longestWaitMs)),
+      leastWorkShare: mean(rows.map((row) => row.leastWorkShare)),
+    };
+  });
+  expect(urgency!.longestWaitMs).toBeLessThan(fifo!.longestWaitMs);
+  expect(urgency!.leastWorkShare).toBeGreaterThan(fifo!.leastWorkShare);
 });
 
 // The reserve of `roost init` costs working time at a busy pad.
@@ -39,8 +45,6 @@ test.each([
   expect(after.workShare).toBeGreaterThan(dispatcherRow(week, after.visits).workShare - gap);
   expect(after.visits).toBeLessThanOrEqual(1.7 * before.visits);
 });
-
-const mean = (values: readonly number[]) => values.reduce((a, b) => a + b) / values.length;
 
 test('with reported activity and a window, jobs finish and the shift starts full', () => {
   const jobsUnder = (rules: (typeof SHIFT_RULES)[number]) => {
