@@ -186,8 +186,8 @@ export const SUPERVISION: readonly Mutant[] = [
     rule: 'a robot that has docked without a turn gets it, or is sent off',
     endangers: 'L5',
     file: MACHINE,
-    find: 'dockedPercent, untilMs: this.nowMs + graceMs',
-    replace: 'dockedPercent, untilMs: this.nowMs + 1e9',
+    find: 'const isOver = this.nowMs >= stray.untilMs;',
+    replace: 'const isOver = false;',
     hunt: within(10, { ...BODIES, pads: 2 }),
   },
   {
