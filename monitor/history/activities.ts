@@ -5,6 +5,7 @@ import type { RobotView } from '../view/view.ts';
 import type { ActivitiesAnswer, Activity, HistoryActivity } from '../view/wire.ts';
 import type { HistoryClock } from './clock.ts';
 import type { RowQueue, Statements } from './rows.ts';
+import { Spans, uncertaintyOf } from './spans.ts';
 
 const BY_STATUS: ReadonlyMap<RobotStatus | null, Activity> = new Map([
   ['working', 'working'],
@@ -23,9 +24,6 @@ const BY_STATUS: ReadonlyMap<RobotStatus | null, Activity> = new Map([
   ['offline', 'offline'],
 ]);
 
-const INSERT = 'INSERT INTO activities (id, at_ms, member, activity) VALUES (?, ?, ?, ?)';
-/** Takes the duration, which a step of the wall clock cannot change. */
-const END = 'UPDATE activities SET until_ms = at_ms + ? WHERE id = ?';
 /** For all robots of one response together. */
 const MAX_ROWS = 20_000;
 /**
@@ -33,70 +31,37 @@ const MAX_ROWS = 20_000;
  * earlier releases, so they fill the time before the first row.
  */
 const SELECT = `
-  SELECT activity, at_ms AS fromMs, until_ms AS untilMs FROM activities
+  SELECT activity, at_ms AS fromMs, until_ms AS untilMs, missed FROM activities
   WHERE member = :robot AND (until_ms > :fromMs OR until_ms IS NULL AND +id = :ongoing) AND at_ms BETWEEN
     coalesce((SELECT max(at_ms) FROM activities WHERE member = :robot AND at_ms <= :fromMs), :fromMs) AND :toMs
   UNION ALL
-  SELECT 'charging', at_ms, until_ms FROM stays
+  SELECT 'charging', at_ms, until_ms, missed FROM stays
   WHERE robot = :robot AND at_ms <= :toMs AND coalesce(reason, 'done') = 'done' AND until_ms BETWEEN :fromMs AND
     coalesce((SELECT min(at_ms) FROM activities WHERE member = :robot), until_ms)
   ORDER BY fromMs DESC LIMIT :limit`;
 
-interface OpenRow {
-  readonly activity: Activity;
-  readonly row: number;
-  /** In running time. */
-  readonly sinceMs: number;
-}
-
 export class ActivityRecorder {
-  private readonly rows: RowQueue;
-  private readonly clock: HistoryClock;
-  private readonly open = new Map<string, OpenRow>();
-  private isConnected = true;
+  /** By robot. The timeline shows every gap, so no row resumes. */
+  readonly spans: Spans<Activity | null>;
 
   constructor(rows: RowQueue, clock: HistoryClock) {
-    this.rows = rows;
-    this.clock = clock;
+    this.spans = new Spans('activities', { rows, clock }, () => false);
   }
 
-  /** Ends the rows that a previous monitor process left open, at the last time that process wrote. */
   begin(statements: Statements): void {
-    this.open.clear();
-    const open = statements.of('SELECT id FROM activities WHERE until_ms IS NULL').all();
-    if (open.length === 0) return;
-    const end = statements.of('UPDATE activities SET until_ms = max(at_ms, ?) WHERE id = ?');
-    statements.transaction(() => {
-      for (const { id } of open as { id: number }[])
-        end.run(this.clock.previousEndMs('activities', id), id);
-    });
+    this.spans.begin(statements, () => ['', null]);
   }
 
-  /** The row id of the robot's current activity. */
-  ongoing(id: string): number | null {
-    return this.open.get(id)?.row ?? null;
-  }
-
-  /** Without the broker, the view keeps each robot's last state, which may have ended. */
-  setConnected(isConnected: boolean, atMs: number): void {
-    this.isConnected = isConnected;
-    if (isConnected) return;
-    // An offline robot sends nothing that would begin a new row afterward.
-    for (const [id, { activity }] of this.open)
-      if (activity !== 'offline') this.take(id, null, atMs);
-  }
-
-  /** `robot` is null if it has left the view. */
-  take(id: string, robot: RobotView | null, atMs: number): void {
-    const activity = robot && this.isConnected ? activityOf(robot) : undefined;
-    const open = this.open.get(id);
-    if (open?.activity === activity) return;
-    const nowMs = this.clock.runningAt(atMs);
-    if (open) this.rows.add(END, Math.max(0, nowMs - open.sinceMs), open.row);
-    this.open.delete(id);
+  /** `robot` is null if nothing current is known. Unless the view `isSure`, a change may be old. */
+  take(id: string, robot: RobotView | null, atMs: number, isSure: boolean): void {
+    const { spans } = this;
+    const activity = robot ? activityOf(robot) : undefined;
+    const open = spans.get(id);
+    if (open?.fact === activity && !open?.isInterrupted) return;
+    spans.end(id, atMs);
     if (activity === undefined) return;
-    const row = this.rows.insert('activities', INSERT, atMs, id, activity);
-    this.open.set(id, { activity, row, sinceMs: nowMs });
+    const isStartMissed = !isSure || !open || open.isInterrupted;
+    spans.open(id, activity, { atMs, isStartMissed }, { member: id, activity });
   }
 }
 
@@ -118,7 +83,9 @@ export function activities(
     const rows = statements
       .of(SELECT)
       .all({ ...span, robot, ongoing: ongoing(robot), limit: max + 1 });
-    return rows as unknown as HistoryActivity[];
+    return rows.map(
+      ({ missed, ...row }) => ({ ...row, ...uncertaintyOf(missed) }) as unknown as HistoryActivity,
+    );
   });
   return {
     schemaVersion: 1,

@@ -6,16 +6,15 @@
 import { fixText } from '../../src/protocol/fix.ts';
 import { alarmFix, alarmRecord } from '../../src/protocol/index.ts';
 import { PROGRAM_CODES } from '../../src/runtime/software.ts';
-import { reportedAlarmId } from '../view/alarm-records.ts';
+import { problemKey, reportedAlarmId } from '../view/alarm-records.ts';
 import type { AlarmView } from '../view/view.ts';
 import type { HistoryEvent } from '../view/wire.ts';
 import type { HistoryClock } from './clock.ts';
 import type { RowQueue, Statements } from './rows.ts';
+import { type SpanRow, Spans, uncertaintyOf } from './spans.ts';
 
-const INSERT =
-  'INSERT INTO alarms (id, at_ms, alarm, kind, severity, zone, member, pad, text, mend, code) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)';
-/** Takes the duration, which a step of the wall clock cannot change. */
-const END = 'UPDATE alarms SET until_ms = at_ms + ? WHERE id = ?';
+const INSERT_UNLISTED =
+  'INSERT INTO alarms (id, at_ms, until_ms, alarm, kind, severity, zone, member, pad, text, mend, code) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)';
 
 /** An alarm that lasts is listed within this time. */
 const LISTED_WITHIN_MS = 1000;
@@ -33,57 +32,87 @@ interface ProgramError {
   readonly dueMs: number;
 }
 
-interface OpenRow {
-  readonly member: string | null;
+interface RecordedAlarm {
+  readonly alarm: AlarmView;
   /** The texts that have been recorded while the alarm lasts. */
   readonly texts: string[];
-  readonly row: number;
-  readonly code: string;
-  /** In running time. */
-  readonly sinceMs: number;
+}
+
+interface AlarmRow extends SpanRow, Omit<AlarmView, 'id' | 'sinceMs'> {
+  readonly alarm: string;
+  readonly lead_ms: number | null;
 }
 
 export class AlarmRecorder {
   private readonly rows: RowQueue;
   private readonly clock: HistoryClock;
-  /** By alarm id. */
-  private readonly raised = new Map<string, OpenRow>();
+  /** By `problemKey`. */
+  readonly spans: Spans<RecordedAlarm>;
   private unlisted: ProgramError[] = [];
 
   constructor(rows: RowQueue, clock: HistoryClock) {
     this.rows = rows;
     this.clock = clock;
+    this.spans = new Spans('alarms', { rows, clock }, () => true);
   }
 
-  /** Ends alarms that a previous monitor process left open, at the last time that process wrote. */
   begin(statements: Statements): void {
-    this.raised.clear();
-    const open = statements.of('SELECT id FROM alarms WHERE until_ms IS NULL').all();
-    if (open.length === 0) return;
-    const end = statements.of('UPDATE alarms SET until_ms = max(at_ms, ?) WHERE id = ?');
-    statements.transaction(() => {
-      for (const { id } of open as { id: number }[])
-        end.run(this.clock.previousEndMs('alarms', id), id);
+    this.spans.begin(statements, (row: AlarmRow) => {
+      const { alarm: id, kind, code, severity, zone, member, pad, text, mend } = row;
+      const { isSinceUnknown } = uncertaintyOf(row.missed);
+      const since = {
+        sinceMs: row.at_ms - (row.lead_ms ?? 0),
+        ...(isSinceUnknown && { isSinceUnknown }),
+      };
+      const alarm = { id, kind, code, severity, zone, member, pad, text, mend, ...since };
+      return [problemKey(alarm), { alarm, texts: [text] }];
     });
   }
 
-  take(alarms: readonly AlarmView[], atMs: number): void {
-    const nowMs = this.clock.runningAt(atMs);
-    const codes = new Map(alarms.map(({ id, code }) => [id, code]));
+  /** The alarms that were raised when the last gap began. */
+  interrupted(): AlarmView[] {
+    return [...this.spans.entries()].flatMap(([, { fact, isInterrupted }]) =>
+      isInterrupted ? fact.alarm : [],
+    );
+  }
+
+  /** Takes all raised alarms, and the keys of those from before a gap that the fold still awaits. */
+  take(
+    alarms: readonly AlarmView[],
+    atMs: number,
+    {
+      awaited,
+      hasCaughtUp,
+    }: { readonly awaited: ReadonlySet<string>; readonly hasCaughtUp: boolean },
+  ): void {
+    const { spans } = this;
+    const listed = new Map(alarms.map((alarm) => [problemKey(alarm), alarm]));
     const ended = new Set<string>();
-    for (const [id, { row, code, sinceMs }] of this.raised) {
-      if (codes.get(id) === code) continue;
-      this.rows.add(END, Math.max(0, nowMs - sinceMs), row);
-      this.raised.delete(id);
-      ended.add(id);
+    for (const [key, { fact, seenMs, isInterrupted }] of spans.entries()) {
+      const alarm = listed.get(key);
+      // A restarted monitor may know less, such as that an offline member was stopped.
+      if (alarm && (alarm.code === fact.alarm.code || isInterrupted)) {
+        const isSure = alarm.kind === 'broker-down' || (hasCaughtUp && !awaited.has(key));
+        spans.keep(key, isSure, { ...fact, alarm });
+      } else if (!alarm && seenMs !== null && awaited.has(key)) {
+        if (!isInterrupted) spans.retract(key);
+      } else {
+        spans.end(key, atMs);
+        if (!isInterrupted) ended.add(fact.alarm.id);
+      }
     }
-    for (const { id, kind, severity, sinceMs, zone, member, pad, text, mend, code } of alarms) {
-      if (this.raised.has(id)) continue;
+    for (const [key, alarm] of listed) {
+      if (spans.get(key)) continue;
+      const { id, kind, severity, sinceMs, zone, member, pad, text, mend, code } = alarm;
       // An alarm keeps its start time when its code changes, but the new row starts now.
-      const startMs = ended.has(id) ? atMs : sinceMs;
-      const values = [startMs, id, kind, severity, zone, member, pad, text, mend, code];
-      const row = this.rows.insert('alarms', INSERT, ...values);
-      this.raised.set(id, { row, code, member, texts: [text], sinceMs: nowMs - (atMs - startMs) });
+      const start = ended.has(id)
+        ? { atMs, isStartMissed: false }
+        : { atMs: sinceMs, isStartMissed: alarm.isSinceUnknown === true };
+      const columns = { alarm: id, kind, severity, zone, member, pad, text, mend, code };
+      spans.open(key, { alarm, texts: [text] }, start, {
+        ...columns,
+        lead_ms: start.atMs - sinceMs,
+      });
       this.unlisted = this.unlisted.filter(
         (one) => one.member !== member || !text.includes(one.reason),
       );
@@ -94,10 +123,8 @@ export class AlarmRecorder {
     if (event !== 'alarm' || !PROGRAM_CODES.has(what.code) || this.unlisted.length >= MAX_UNLISTED)
       return;
     const [code, reason] = [String(what.code), String(what.reason)];
-    const open = [...this.raised.values()].find(
-      (one) => one.member === member && one.code === code,
-    );
-    const texts = open?.texts ?? [];
+    const key = problemKey({ id: reportedAlarmId(member), member, code });
+    const texts = this.spans.get(key)?.fact.texts ?? [];
     if (texts.length >= MAX_TEXTS || texts.some((text) => text.includes(reason))) return;
     texts.push(reason);
     const dueMs = this.clock.runningAt(atMs) + LISTED_WITHIN_MS;
@@ -111,13 +138,12 @@ export class AlarmRecorder {
       const severity = alarmRecord(code).severity === 'warning' ? 'warning' : 'critical';
       const alarm = [reportedAlarmId(member, code), 'member-alarm', severity, zone, member, null];
       const values = [
-        atMs,
-        ...alarm,
+        ...[atMs, atMs, ...alarm],
         `${member}: ${reason}`,
         fixText(alarmFix(code, member)),
         code,
       ];
-      this.rows.add(END, 0, this.rows.insert('alarms', INSERT, ...values));
+      this.rows.insert('alarms', INSERT_UNLISTED, ...values);
     }
   }
 }

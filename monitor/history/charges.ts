@@ -2,6 +2,7 @@
 
 import type { ChargeCounts, ChargeOutcome, ChargesAnswer, HistoryCharge } from '../view/charges.ts';
 import type { Statements } from './rows.ts';
+import { uncertaintyOf } from './spans.ts';
 
 export interface ChargeFilter {
   readonly pad?: string | null;
@@ -48,15 +49,17 @@ export function charges(
   const rows = statements
     .of(
       `SELECT pad, robot, at_ms AS fromMs, coalesce(seen_ms, until_ms, lease_ms, at_ms) AS untilMs,
-         battery_before AS batteryBefore, battery_after AS batteryAfter, ${OUTCOME} AS outcome, reason
+         battery_before AS batteryBefore, battery_after AS batteryAfter, ${OUTCOME} AS outcome, reason, missed
        FROM stays WHERE ${where} ORDER BY at_ms DESC LIMIT ${MAX_CHARGES + 1}`,
     )
-    .all(values) as unknown as HistoryCharge[];
+    .all(values) as unknown as (HistoryCharge & { missed: number | null })[];
   return {
     pads: Object.fromEntries(pads),
-    charges: rows
-      .slice(0, MAX_CHARGES)
-      .map((row) => ({ ...row, untilMs: row.outcome === 'ongoing' ? null : row.untilMs })),
+    charges: rows.slice(0, MAX_CHARGES).map(({ missed, ...row }) => ({
+      ...row,
+      ...uncertaintyOf(missed),
+      untilMs: row.outcome === 'ongoing' ? null : row.untilMs,
+    })),
     truncated: rows.length > MAX_CHARGES,
   };
 }

@@ -42,6 +42,17 @@ export class HistoryClock {
     return this.periods.at(-1)!;
   }
 
+  /** Changes with each step of the wall clock. */
+  get period(): number {
+    return this.current.id;
+  }
+
+  /** How far the clock was behind when this run began, as on a board without a real-time clock. */
+  get startErrorMs(): number {
+    const first = this.periods.find(({ run }) => run === this.current.run)!;
+    return (first.move?.offsetMs ?? first.offsetMs) - first.clockOffsetMs;
+  }
+
   get hasUnsavedPeriods(): boolean {
     return this.unsavedId < this.current.id;
   }
@@ -89,6 +100,10 @@ export class HistoryClock {
   runningAt(wallMs: number): number {
     this.read();
     return wallMs - this.current.clockOffsetMs;
+  }
+
+  wallAt(runningMs: number): number {
+    return runningMs + this.current.clockOffsetMs;
   }
 
   /** When the previous monitor process last wrote, on the clock by which the given row is dated. */

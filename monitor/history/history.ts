@@ -4,19 +4,14 @@
  */
 
 import { errorMessage } from '../../src/runtime/format.ts';
-import type { MemberState } from '../view/telemetry.ts';
+import { WINDOW_MS } from '../view/fold/window.ts';
+import type { Changes, Recollection, RecordedFold, StayRecord } from '../view/records.ts';
 import type { AlarmView, FiguresView } from '../view/view.ts';
-import type {
-  Delta,
-  HistoryCommand,
-  HistoryEvent,
-  HistoryFrame,
-  HistoryMark,
-} from '../view/wire.ts';
-import { ActivityRecorder } from './activities.ts';
+import type { HistoryCommand, HistoryEvent, HistoryFrame, HistoryMark } from '../view/wire.ts';
 import { AlarmRecorder } from './alarms.ts';
 import { HistoryClock } from './clock.ts';
 import { MaintenanceRecorder } from './maintenance.ts';
+import { MemberRecorder } from './members.ts';
 import {
   damageOf,
   isDiskFull,
@@ -27,10 +22,11 @@ import {
 } from './open.ts';
 import { Queries } from './queries.ts';
 import { RowQueue, Statements } from './rows.ts';
+import { SampleRecorder } from './samples.ts';
 import { TABLES, type Table } from './schema.ts';
-import { SpellRecorder } from './spells.ts';
 import { StayRecorder } from './stays.ts';
 import { expireStep, firstId, oldestMs, shrinkStep, usedBytes, vacuumStep } from './trim.ts';
+import { WatchRecorder } from './watches.ts';
 
 export interface HistoryOptions {
   /** `:memory:` keeps the history in memory only. */
@@ -70,7 +66,6 @@ const INSERTS = {
   events: insertInto('events', 'zone, member, event, pad, what'),
   frames: insertInto('frames', 'zone, member, kind, receiver, pad, bytes'),
   marks: insertInto('marks', 'zone, what, member, pad, epoch, text'),
-  samples: insertInto('samples', 'member, battery'),
   figures: insertInto('figures', 'wait_p50_ms, wait_p99_ms, frames_per_entry, radio_share'),
   commands: insertInto('commands', 'asked_by, verb, member, reason, outcome, error, argument'),
 };
@@ -84,10 +79,10 @@ export class History {
   private readonly rows = new RowQueue(MAX_WAITING_ROWS);
   private readonly clock: HistoryClock;
   private readonly stays: StayRecorder;
-  private readonly samples = new SampleThrottle();
+  private readonly samples: SampleRecorder;
+  private readonly watches: WatchRecorder;
   private readonly alarms: AlarmRecorder;
-  private readonly spells: SpellRecorder;
-  private readonly activities: ActivityRecorder;
+  private readonly members: MemberRecorder;
   private file!: OpenedFile['database'];
   private statements!: Statements;
   private writeError: string | null = null;
@@ -100,13 +95,14 @@ export class History {
   /** Throws the system's error if the file cannot be opened, unless the disk is merely full. */
   constructor(options: HistoryOptions) {
     this.options = options;
-    const { wallMs, monoMs = () => performance.now(), corridors = new Set() } = options;
+    const { wallMs, monoMs = () => performance.now() } = options;
     this.clock = new HistoryClock(this.rows, wallMs, monoMs);
     this.maintenance = new MaintenanceRecorder(this.rows, this.clock);
-    this.stays = new StayRecorder(this.rows, corridors);
+    this.stays = new StayRecorder(this.rows, this.clock);
+    this.samples = new SampleRecorder(this.rows, this.clock);
+    this.watches = new WatchRecorder(this.rows, this.clock);
     this.alarms = new AlarmRecorder(this.rows, this.clock);
-    this.spells = new SpellRecorder(this.rows, this.clock);
-    this.activities = new ActivityRecorder(this.rows, this.clock);
+    this.members = new MemberRecorder(this.rows, this.clock);
     try {
       this.open();
     } catch (error) {
@@ -121,7 +117,6 @@ export class History {
     const { atMs, from, pad, what } = event;
     const id = this.insert('events', atMs, zone, from, event.event, pad, JSON.stringify(what));
     const numbered = { id, ...event };
-    this.stays.event(numbered, zone, this.clock.runningAt(atMs));
     this.alarms.event(numbered, zone);
     const mark = markOf(numbered);
     if (mark) this.mark(mark, zone);
@@ -136,40 +131,58 @@ export class History {
     this.insert('marks', atMs, zone, what, from, pad, epoch, text);
   }
 
-  /** Takes a robot's live state. */
-  state(robot: string, state: MemberState, atMs: number): void {
-    this.stays.state(robot, state, this.clock.runningAt(atMs));
-    if (typeof state.battery === 'number') this.battery(robot, state.battery, atMs);
-  }
-
-  /** The broker has just lost its connection to the robot. */
-  offline(robot: string, atMs: number): void {
-    this.stays.offline(robot, this.clock.runningAt(atMs));
-  }
-
+  /** Takes a robot's live battery level. */
   battery(robot: string, percent: number, atMs: number): void {
-    const whole = Math.round(percent);
-    if (this.samples.shouldRecord(robot, whole, atMs)) this.insert('samples', atMs, robot, whole);
+    this.samples.take(robot, Math.round(percent), atMs);
+  }
+
+  /** What the fold needs to continue where the previous run ended. */
+  recollection(): Recollection {
+    const toMs = this.options.wallMs();
+    const waits = this.queries.waits({ fromMs: toMs - WINDOW_MS, toMs });
+    return { alarms: this.alarms.interrupted(), waits };
+  }
+
+  /**
+   * Records the fold's `changes`, its stays and alarms, and whether the monitor is watching. Call at
+   * least once a second, and whenever the broker connection changes.
+   */
+  record(fold: RecordedFold, changes: Changes | null, isConnected: boolean): void {
+    const { watches } = this;
+    const atMs = this.options.wallMs();
+    const gapMs = watches.update(this.writeError ? 'disk' : isConnected ? null : 'broker');
+    if (gapMs !== null) {
+      this.members.interrupt(gapMs);
+      this.alarms.spans.interrupt(gapMs);
+    }
+    const { stays, awaitedAlarms } = fold.records(atMs);
+    this.updateStays(stays);
+    if (gapMs !== null || watches.sinceMs === null) this.stays.interrupt();
+    if (watches.sinceMs !== null) this.members.take(fold, changes, watches, atMs);
+    // A row that begins or ends now would be dropped, and not be written later.
+    if (this.writeError) return;
+    // `robot-unheard` would appear after every start. In a gap, other alarms may have ended.
+    const known = fold
+      .allAlarms()
+      .filter(({ code }) => (isConnected ? code !== 'robot-unheard' : code === 'broker-down'));
+    this.updateAlarms(known, atMs, awaitedAlarms);
+  }
+
+  updateStays(stays: readonly StayRecord[]): void {
+    try {
+      for (const stay of stays) this.stays.take(stay, this.statements);
+    } catch (error) {
+      this.fail(error);
+    }
   }
 
   /** Takes all active alarms. Starts and ends are found by comparing with the previous call. */
-  updateAlarms(alarms: readonly AlarmView[], atMs: number): void {
-    // This alarm would otherwise appear in the logbook after every start.
-    const lasting = alarms.filter(({ code }) => code !== 'robot-unheard');
-    this.alarms.take(lasting, atMs);
-  }
-
-  /** Takes the members whose views have changed. */
-  updateMembers({
-    broker,
-    robots,
-    pads,
-    atMs,
-  }: Pick<Delta, 'broker' | 'robots' | 'pads' | 'atMs'>): void {
-    for (const members of [robots, pads])
-      for (const id in members) this.spells.take(id, members[id] ?? null, atMs);
-    if (broker) this.activities.setConnected(broker.up, atMs);
-    for (const id in robots) this.activities.take(id, robots[id] ?? null, atMs);
+  updateAlarms(
+    alarms: readonly AlarmView[],
+    atMs: number,
+    awaited: ReadonlySet<string> = new Set(),
+  ): void {
+    this.alarms.take(alarms, atMs, { awaited, hasCaughtUp: this.watches.hasCaughtUp });
   }
 
   figures({ waitP50Ms, waitP99Ms, framesPerEntry, radioShare }: FiguresView, atMs: number): void {
@@ -203,7 +216,7 @@ export class History {
   flush(): void {
     const { clock, rows } = this;
     const nowMs = clock.read();
-    this.stays.settle();
+    this.samples.settle(nowMs);
     this.alarms.settle(nowMs);
     if (this.writeError !== null && nowMs - this.failedAtMs < TRY_AGAIN_MS) {
       rows.drop();
@@ -213,7 +226,10 @@ export class History {
       if (this.isFallback) this.open();
       const { statements } = this;
       if (!rows.isEmpty || clock.hasUnsavedPeriods) {
-        rows.writeTo(statements, () => clock.save(statements));
+        rows.writeTo(statements, () => {
+          this.watches.save(statements);
+          clock.save(statements);
+        });
         clock.saved();
       }
       clock.correctStep(statements);
@@ -258,6 +274,8 @@ export class History {
   }
 
   close(): void {
+    this.samples.settle(Number.POSITIVE_INFINITY);
+    this.watches.stop();
     this.flush();
     this.file.close();
   }
@@ -290,22 +308,22 @@ export class History {
   private use(database: OpenedFile['database']): void {
     this.file = database;
     this.statements = new Statements(database);
-    const { statements, clock, stays } = this;
-    const { wallMs, corridors = new Set() } = this.options;
+    const { statements, clock, stays, members, watches } = this;
+    const { corridors = new Set() } = this.options;
     this.queries = new Queries(statements, {
-      wallMs,
       corridors,
       floorMs: () => this.floorMs(),
-      ongoingSpells: (member) => this.spells.ongoing(member),
-      ongoingActivity: (robot) => this.activities.ongoing(robot),
-      ongoing: () => stays.ongoing(clock.read()),
+      ongoingSpells: (member) => members.spells.ongoing(member),
+      ongoingActivity: (robot) => members.activities.spans.ongoing(robot),
+      ongoing: (table = 'stays') => stays.ongoing(table),
+      gaps: (span) => watches.gaps(statements, span),
     });
     this.rows.continueAfter(clock.begin(database));
     this.maintenance.begin(statements);
     this.alarms.begin(statements);
-    this.spells.begin(statements);
-    this.activities.begin(statements);
-    stays.begin(statements, wallMs(), clock.read());
+    members.begin(statements);
+    watches.begin(statements);
+    stays.begin();
   }
 
   private fail(error: unknown): void {
@@ -356,31 +374,5 @@ function markOf({ event, from, atMs, pad, what }: HistoryEvent): HistoryMark | n
     }
     default:
       return null;
-  }
-}
-
-const SAMPLE_UNCHANGED_MS = 30_000;
-const SAMPLE_CHANGED_MS = 10_000;
-const MAX_SAMPLED_ROBOTS = 20_000;
-
-/**
- * Throttles battery samples per robot: one every 30 s, or every 10 s if the percentage has changed.
- * Charts stay complete, and a robot that reports ten times a second costs no more than others.
- */
-class SampleThrottle {
-  private readonly last = new Map<string, { readonly atMs: number; readonly percent: number }>();
-
-  /** Whether to write this sample. `percent` is an integer. */
-  shouldRecord(robot: string, percent: number, atMs: number): boolean {
-    const last = this.last.get(robot);
-    if (!last && this.last.size >= MAX_SAMPLED_ROBOTS) return false;
-    if (last) {
-      const sinceMs = atMs - last.atMs;
-      // A negative interval means that the clock was set back: start over.
-      const soon = last.percent === percent ? SAMPLE_UNCHANGED_MS : SAMPLE_CHANGED_MS;
-      if (sinceMs >= 0 && sinceMs < soon) return false;
-    }
-    this.last.set(robot, { atMs, percent });
-    return true;
   }
 }

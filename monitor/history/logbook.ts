@@ -1,12 +1,13 @@
 /**
- * A member's logbook: its charges, spells, maintenance, commands and alarms in one list. The texts
- * are built for each query, so they cost nothing per message and use the current names.
+ * A member's logbook: its charges, spells, maintenance, commands, alarms and the monitor's gaps. The
+ * texts are built for each query, so they cost nothing per message and use the current names.
  */
 
 import { formatWholeSeconds } from '../../src/runtime/format.ts';
 import {
   chargeText,
   commandText,
+  lengthText,
   NOTABLE_WAIT_MS,
   waitedText,
   withNotes,
@@ -14,12 +15,14 @@ import {
 import { waitText } from '../../src/runtime/reason-text.ts';
 import { PROGRAM_CODES } from '../../src/runtime/software.ts';
 import { parkedByText } from '../view/format.ts';
+import { gapText, isPartial, missedMs } from '../view/gaps.ts';
 import type { LogbookAnswer, LogbookEntry } from '../view/logbook.ts';
 import { memberOf, namesOf } from '../view/members.ts';
 import type { Severity, SwarmView } from '../view/view.ts';
-import type { HistoryCommand } from '../view/wire.ts';
+import type { HistoryCommand, HistoryGap, Uncertainty } from '../view/wire.ts';
 import { MAINTENANCE_TEXTS, type MaintenanceCode } from './maintenance.ts';
 import type { Statements } from './rows.ts';
+import { type SpanRow as Row, uncertaintyOf } from './spans.ts';
 import { DISABLED, type SpellKind } from './spells.ts';
 
 interface LogbookQuery {
@@ -30,15 +33,10 @@ interface LogbookQuery {
   /** The most entries to return. */
   readonly limit?: number | undefined;
   readonly view: SwarmView;
+  gaps(span: Readonly<Record<'fromMs' | 'toMs', number>>): readonly HistoryGap[];
   /** The row ids of the charges and spells in progress. */
   readonly ongoingStays: readonly number[];
   readonly ongoingSpells: readonly number[];
-}
-
-interface Row {
-  readonly id: number;
-  readonly at_ms: number;
-  readonly until_ms: number | null;
 }
 
 interface StayRow extends Row {
@@ -57,6 +55,7 @@ interface SpellRow extends Row {
   readonly pad: string | null;
   readonly reason: string | null;
   readonly battery: number | null;
+  readonly working: number | null;
   readonly notes: string | null;
 }
 
@@ -84,7 +83,7 @@ const ONGOING_FIRST = 'ORDER BY until_ms IS NULL DESC, at_ms DESC';
 export function logbook(query: LogbookQuery): Pick<LogbookAnswer, 'entries' | 'truncated'> {
   const { limit = DEFAULT_LIMIT } = query;
   // A command precedes its effects, also within one millisecond.
-  const entries = [alarms, charges, spells, maintenance, commands]
+  const entries = [alarms, charges, spells, maintenance, commands, gaps]
     .flatMap((source) => source(query))
     .sort((a, b) => Number(b.untilMs === null) - Number(a.untilMs === null) || b.atMs - a.atMs);
   return { entries: entries.slice(0, limit), truncated: entries.length > limit };
@@ -107,8 +106,9 @@ function charges(query: LogbookQuery): LogbookEntry[] {
     select<StayRow>(
       query,
       `stays WHERE ${column} = :member AND at_ms BETWEEN :fromMs - ${LONGEST_STAY_MS} AND :toMs
-       AND coalesce(until_ms, lease_ms, at_ms) >= :fromMs AND reason IS NOT 'called-off'
-       ORDER BY at_ms DESC`,
+       AND (coalesce(until_ms, seen_ms, lease_ms, at_ms) >= :fromMs OR id IN (SELECT value FROM json_each(:ongoing)))
+       AND reason IS NOT 'called-off' ORDER BY at_ms DESC`,
+      { ongoing: JSON.stringify(query.ongoingStays) },
     ),
   );
   // Earlier releases stored the stays in corridors with the charges.
@@ -116,12 +116,15 @@ function charges(query: LogbookQuery): LogbookEntry[] {
   return onPads.map((row) => {
     const { id, at_ms: atMs, robot, pad, reason, standby } = row;
     const untilMs = query.ongoingStays.includes(id) ? null : (row.seen_ms ?? row.until_ms ?? atMs);
-    const text = stayText(row, nameOf(pad), untilMs);
+    const isEndUnknown = untilMs !== null && row.until_ms === null && reason === null;
+    const uncertainty = { ...uncertaintyOf(row.missed), ...(isEndUnknown && { isEndUnknown }) };
+    const text = stayText(query, row, untilMs, uncertainty) + missedText(uncertainty);
     return {
       id: `charge:${id}`,
       kind: 'charge',
       atMs,
       untilMs,
+      ...uncertainty,
       severity: reason === null || reason === 'done' || standby ? 'info' : 'warning',
       code: reason,
       other: robot === member ? pad : robot,
@@ -130,14 +133,45 @@ function charges(query: LogbookQuery): LogbookEntry[] {
   });
 }
 
-function stayText(row: StayRow, pad: string, untilMs: number | null): string {
+function stayText(
+  query: LogbookQuery,
+  row: StayRow,
+  untilMs: number | null,
+  uncertainty: Uncertainty,
+): string {
   const { battery_before: before, battery_after: after, reason } = row;
-  const notes = notesOf(row);
+  const [pad, notes] = [namesOf(query.view)(row.pad), notesOf(row)];
   if (untilMs === null) return withNotes(`started a turn on ${pad}${batteryText(before)}`, notes);
-  const lengthMs = untilMs - row.at_ms;
-  const isStandby = row.standby === 1;
-  const text = chargeText({ pad, before, after, lengthMs, reason, isStandby, notes });
-  return reason === null ? `${text}; the monitor missed the end` : text;
+  const text = chargeText({
+    ...{ pad, before, after, reason, notes, isStandby: row.standby === 1 },
+    ...{ lengthMs: untilMs - row.at_ms, isPartial: isPartial(uncertainty) },
+    cause: reason === 'released' ? commandCause(query, row, pad, untilMs) : undefined,
+  });
+  return reason === null && !uncertainty.isEndUnknown
+    ? `${text}; the reason for its end is unknown`
+    : text;
+}
+
+/** A robot reports every command that ends its turn as `released`. */
+function commandCause(
+  { statements }: LogbookQuery,
+  { robot, pad, at_ms: fromMs }: StayRow,
+  padName: string,
+  toMs: number,
+): string | undefined {
+  const command = statements
+    .of(
+      `SELECT verb FROM commands WHERE member IN (:robot, :pad) AND at_ms BETWEEN :fromMs AND :toMs
+       AND outcome != 'refused' AND (verb IN ('release', 'cancel', 'disable') OR member = :pad AND verb = 'hold')
+       ORDER BY at_ms LIMIT 1`,
+    )
+    .get({ robot, pad, toMs, fromMs: Math.max(fromMs, toMs - EFFECT_WITHIN_MS) });
+  return {
+    release: 'an operator released it',
+    cancel: 'its request was canceled',
+    disable: 'it was taken out of service',
+    hold: `${padName} was taken out of service`,
+  }[String(command?.verb)];
 }
 
 function spells(query: LogbookQuery): LogbookEntry[] {
@@ -158,10 +192,11 @@ function spells(query: LogbookQuery): LogbookEntry[] {
       kind,
       atMs,
       untilMs,
+      ...uncertaintyOf(row.missed),
       severity: isRoutine ? 'info' : 'warning',
       code: reason,
       other: pad,
-      text: withNotes(spellText(query, row), notesOf(row)),
+      text: withNotes(spellText(query, row), notesOf(row)) + unseenText(query, row),
     };
   });
 }
@@ -169,10 +204,14 @@ function spells(query: LogbookQuery): LogbookEntry[] {
 function spellText(query: LogbookQuery, row: SpellRow): string {
   const { kind, pad, reason, battery } = row;
   const lengthMs = row.until_ms === null ? null : row.until_ms - row.at_ms;
-  const length = lengthMs === null ? '' : ` for ${formatWholeSeconds(lengthMs)}`;
+  const isCut = isPartial(uncertaintyOf(row.missed));
+  const length = lengthMs === null ? '' : ` for ${lengthText(lengthMs, isCut)}`;
   switch (kind) {
     case 'wait': {
-      const text = waitedText(namesOf(query.view)(pad!), reason!, lengthMs);
+      const name = namesOf(query.view)(pad!);
+      const text = row.working
+        ? `${lengthMs === null ? 'working' : `kept working${length}`} while ${waitedText(name, reason!, null)}`
+        : waitedText(name, reason!, lengthMs, isCut);
       return reason === 'pad-out-of-service' ? text + holderText(query, pad!, row) : text;
     }
     case 'hold':
@@ -203,6 +242,36 @@ function holderText({ statements, toMs }: LogbookQuery, member: string, spell: R
   const reason = command.verb === 'quiesce' ? 'shutdown' : command.reason;
   const parts = [command.asked_by && `by ${command.asked_by}`, reason].filter(Boolean);
   return parts.length === 0 ? '' : ` (${parts.join(': ')})`;
+}
+
+function missedText({ isSinceUnknown, isEndUnknown }: Uncertainty): string {
+  const ends = [isSinceUnknown && 'the start', isEndUnknown && 'the end'].filter(Boolean);
+  return ends.length === 0
+    ? ''
+    : `; its duration is unknown, because the monitor missed ${ends.join(' and ')}`;
+}
+
+/** A spell or an alarm that was found again after a gap may have paused during it. */
+function unseenText(query: LogbookQuery, row: Row, isGap = false): string {
+  const { at_ms: fromMs, until_ms, missed } = row;
+  const toMs = until_ms ?? query.toMs;
+  const unseenMs = isGap ? 0 : missedMs(query.gaps({ fromMs, toMs }), fromMs, toMs);
+  const unseen =
+    unseenMs < 1000 ? '' : `; the monitor missed ${formatWholeSeconds(unseenMs)} of this time`;
+  return missedText(uncertaintyOf(missed)) || unseen;
+}
+
+function gaps(query: LogbookQuery): LogbookEntry[] {
+  return query.gaps(query).map((gap) => ({
+    id: `gap:${gap.fromMs}`,
+    kind: 'gap',
+    atMs: gap.fromMs,
+    untilMs: gap.untilMs,
+    severity: 'warning',
+    code: gap.cause,
+    other: null,
+    text: gapText(gap),
+  }));
 }
 
 function notesOf({ notes }: StayRow | SpellRow): string[] {
@@ -271,17 +340,23 @@ function alarms(query: LogbookQuery): LogbookEntry[] {
     const live = PROGRAM_CODES.has(code)
       ? undefined
       : view.alarms.find((one) => one.id === row.alarm);
+    const uncertainty = uncertaintyOf(row.missed);
     const length =
-      untilMs === null || untilMs === atMs ? '' : ` (lasted ${formatWholeSeconds(untilMs - atMs)})`;
+      untilMs === null || (untilMs === atMs && !row.missed)
+        ? ''
+        : ` (lasted ${lengthText(untilMs - atMs, isPartial(uncertainty))})`;
     return {
       id: `alarm:${id}`,
       kind: 'alarm',
       atMs,
       untilMs,
+      ...uncertainty,
       severity,
       code,
       other: [row.member, row.pad].find((one) => one !== null && one !== member) ?? null,
-      text: untilMs === null ? (live?.text ?? text) : text + length,
+      text:
+        (untilMs === null ? (live?.text ?? text) : text + length) +
+        unseenText(query, row, code === 'broker-down'),
     };
   });
 }

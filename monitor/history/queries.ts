@@ -5,6 +5,7 @@
 
 import type { ChargesAnswer } from '../view/charges.ts';
 import type { LogbookAnswer } from '../view/logbook.ts';
+import type { Recollection } from '../view/records.ts';
 import type { SwarmView } from '../view/view.ts';
 import type {
   ActivitiesAnswer,
@@ -14,6 +15,7 @@ import type {
   HistoryCommand,
   HistoryEvent,
   HistoryFrame,
+  HistoryGap,
   HistoryMark,
   HistoryStay,
   SeriesAnswer,
@@ -25,6 +27,7 @@ import { type ChargeFilter, charges } from './charges.ts';
 import { logbook } from './logbook.ts';
 import type { Statements } from './rows.ts';
 import { series } from './series.ts';
+import { uncertaintyOf } from './spans.ts';
 import { oldestMs } from './trim.ts';
 
 /** Inclusive at both ends. */
@@ -49,11 +52,11 @@ type Row = Record<string, string | number | null>;
 
 interface QueryContext {
   readonly corridors: ReadonlySet<string>;
-  wallMs(): number;
   /** Older rows are beyond the age limit. */
   floorMs(): number;
-  /** The row ids of the charges in progress. */
-  ongoing(): readonly number[];
+  /** The row ids of the stays in progress, by default those on pads. */
+  ongoing(table?: 'stays' | 'passages'): readonly number[];
+  gaps(span: Span): readonly HistoryGap[];
   ongoingActivity(robot: string): number | null;
   ongoingSpells(member: string): readonly number[];
 }
@@ -73,14 +76,18 @@ export class Queries {
   }
 
   timeline({ fromMs, toMs }: Span, zone: string | null): TimelineAnswer {
-    const stays = ['stays', 'passages']
-      .flatMap((table) =>
-        this.all(
-          `SELECT * FROM ${table} WHERE at_ms BETWEEN ? AND ? AND coalesce(until_ms, lease_ms, at_ms) >= ? ${inZone} ORDER BY at_ms LIMIT ?`,
-          ...[this.kept(fromMs - LONGEST_MS), toMs, fromMs, zone, zone, MAX_STAYS + 1],
-        ),
-      )
-      .sort((one, other) => (one.at_ms as number) - (other.at_ms as number));
+    const stays = (['stays', 'passages'] as const)
+      .flatMap((table) => {
+        const ongoing = new Set(this.context.ongoing(table));
+        return this.all(
+          `SELECT * FROM ${table} WHERE at_ms BETWEEN ? AND ? AND (coalesce(until_ms, seen_ms, lease_ms, at_ms) >= ?
+             OR id IN (SELECT value FROM json_each(?))) ${inZone} ORDER BY at_ms LIMIT ?`,
+          ...[this.kept(fromMs - LONGEST_MS), toMs, fromMs, JSON.stringify([...ongoing])],
+          ...[zone, zone, MAX_STAYS + 1],
+        ).map((row) => stayOf(row, ongoing.has(row.id as number)));
+      })
+      .sort((one, other) => one.fromMs - other.fromMs);
+    const gaps = this.gaps({ fromMs, toMs });
     const marks = this.all(
       `SELECT * FROM marks WHERE at_ms BETWEEN ? AND ? ${inZone} ORDER BY at_ms LIMIT ?`,
       ...[this.kept(fromMs), toMs, zone, zone, MAX_MARKS + 1],
@@ -89,14 +96,14 @@ export class Queries {
       `SELECT * FROM alarms WHERE at_ms BETWEEN ? AND ? AND (until_ms IS NULL OR until_ms >= ?) AND (? IS NULL OR zone IS NULL OR zone = ?) ORDER BY at_ms LIMIT ?`,
       ...[this.kept(fromMs - 7 * LONGEST_MS), toMs, fromMs, zone, zone, MAX_ALARMS + 1],
     );
-    const nowMs = this.context.wallMs();
     return {
       schemaVersion: 1,
       fromMs,
       toMs,
-      stays: stays.slice(0, MAX_STAYS).map((row) => stayOf(row, nowMs)),
+      stays: stays.slice(0, MAX_STAYS),
       marks: marks.slice(0, MAX_MARKS).map(markOf),
       alarms: alarms.slice(0, MAX_ALARMS).map(alarmOf),
+      ...(gaps.length > 0 && { gaps }),
       truncated: stays.length > MAX_STAYS || marks.length > MAX_MARKS || alarms.length > MAX_ALARMS,
     };
   }
@@ -126,7 +133,16 @@ export class Queries {
   }
 
   series(span: Span, name: SeriesName, members: readonly string[]): SeriesAnswer {
-    return series(this.statements, span, name, members, this.kept(span.fromMs));
+    const kept = { keptFromMs: this.kept(span.fromMs), gaps: this.gaps(span) };
+    return series(this.statements, span, name, members, kept);
+  }
+
+  /** The measured waits that ended in the span, oldest first. */
+  waits({ fromMs, toMs }: Span): Recollection['waits'] {
+    return this.all(
+      'SELECT at_ms AS atMs, wait_ms AS lengthMs FROM stays WHERE at_ms BETWEEN ? AND ? AND wait_ms IS NOT NULL ORDER BY at_ms',
+      ...[fromMs, toMs],
+    ) as unknown as Recollection['waits'];
   }
 
   batteryLog({ fromMs, toMs }: Span, robot: string): string {
@@ -153,6 +169,7 @@ export class Queries {
       limit,
       fromMs: this.kept(fromMs),
       toMs,
+      gaps: (span) => this.gaps(span),
       ongoingStays: context.ongoing(),
       ongoingSpells: context.ongoingSpells(member),
     });
@@ -188,6 +205,10 @@ export class Queries {
     }
   }
 
+  private gaps({ fromMs, toMs }: Span): readonly HistoryGap[] {
+    return this.context.gaps({ fromMs: this.kept(fromMs), toMs });
+  }
+
   private kept(fromMs: number): number {
     return Math.max(fromMs, this.context.floorMs());
   }
@@ -200,15 +221,17 @@ export class Queries {
 /** A null zone matches all zones. */
 const inZone = 'AND (? IS NULL OR zone = ?)';
 
-function stayOf(row: Row, nowMs: number): HistoryStay {
+function stayOf(row: Row, isOngoing: boolean): HistoryStay {
   const { pad, robot, epoch, counter, battery_before: before, battery_after: after } = row;
-  const [until, lease] = [row.until_ms as number | null, row.lease_ms as number | null];
-  const over = until ?? (lease !== null && lease < nowMs ? lease : null);
+  const untilMs = row.until_ms ?? row.seen_ms ?? row.lease_ms ?? row.at_ms;
+  const isEndUnknown = !isOngoing && row.until_ms === null && row.reason === null;
   return {
     pad: pad as string,
     robot: robot as string,
     fromMs: row.at_ms as number,
-    untilMs: over,
+    untilMs: isOngoing ? null : (untilMs as number),
+    ...uncertaintyOf(row.missed),
+    ...(isEndUnknown && { isEndUnknown }),
     fence: epoch === null || counter === null ? null : [epoch as number, counter as number],
     ...(typeof before === 'number' && typeof after === 'number' && { battery: [before, after] }),
   };
@@ -232,6 +255,7 @@ function alarmOf(row: Row): HistoryAlarm {
     text,
     mend,
     ...times,
+    ...uncertaintyOf(row.missed),
   } as unknown as HistoryAlarm;
 }
 

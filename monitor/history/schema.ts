@@ -25,11 +25,13 @@ CREATE TABLE IF NOT EXISTS frames (
 CREATE INDEX IF NOT EXISTS frames_at ON frames (at_ms);
 
 -- lease_ms: the end of the last reported lease. seen_ms: when the robot was last heard on the pad.
+-- missed, here and in other tables: the bits of spans.ts. wait_ms: the wait that the admission ended.
 -- notes, here and in spells: the robot's reasons as in logbook-text.ts, separated by spaces.
 CREATE TABLE IF NOT EXISTS stays (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, until_ms INTEGER, lease_ms INTEGER, zone TEXT,
   pad TEXT NOT NULL DEFAULT '', robot TEXT NOT NULL DEFAULT '', epoch INTEGER, counter INTEGER,
-  seen_ms INTEGER, reason TEXT, standby INTEGER, battery_before INTEGER, battery_after INTEGER, notes TEXT);
+  seen_ms INTEGER, reason TEXT, standby INTEGER, battery_before INTEGER, battery_after INTEGER, notes TEXT,
+  missed INTEGER, wait_ms INTEGER);
 CREATE INDEX IF NOT EXISTS stays_at ON stays (at_ms);
 CREATE INDEX IF NOT EXISTS stays_pad ON stays (pad, at_ms);
 CREATE INDEX IF NOT EXISTS stays_robot ON stays (robot, at_ms);
@@ -37,7 +39,8 @@ CREATE INDEX IF NOT EXISTS stays_robot ON stays (robot, at_ms);
 -- Stays in corridors. They can far outnumber charges, so they are trimmed separately.
 CREATE TABLE IF NOT EXISTS passages (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, until_ms INTEGER, lease_ms INTEGER, zone TEXT,
-  pad TEXT NOT NULL DEFAULT '', robot TEXT NOT NULL DEFAULT '', epoch INTEGER, counter INTEGER);
+  pad TEXT NOT NULL DEFAULT '', robot TEXT NOT NULL DEFAULT '', epoch INTEGER, counter INTEGER,
+  seen_ms INTEGER, reason TEXT, missed INTEGER);
 CREATE INDEX IF NOT EXISTS passages_at ON passages (at_ms);
 
 CREATE TABLE IF NOT EXISTS marks (
@@ -45,25 +48,28 @@ CREATE TABLE IF NOT EXISTS marks (
   pad TEXT, epoch INTEGER, text TEXT NOT NULL DEFAULT '');
 CREATE INDEX IF NOT EXISTS marks_at ON marks (at_ms);
 
+-- lead_ms: how long the alarm had lasted with other codes.
 CREATE TABLE IF NOT EXISTS alarms (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, until_ms INTEGER, alarm TEXT NOT NULL DEFAULT '', kind TEXT NOT NULL DEFAULT '',
   severity TEXT NOT NULL DEFAULT '', zone TEXT, member TEXT, pad TEXT, text TEXT NOT NULL DEFAULT '', mend TEXT NOT NULL DEFAULT '',
-  code TEXT);
+  code TEXT, missed INTEGER, lead_ms INTEGER);
 CREATE INDEX IF NOT EXISTS alarms_at ON alarms (at_ms);
 CREATE INDEX IF NOT EXISTS alarms_member ON alarms (member);
 CREATE INDEX IF NOT EXISTS alarms_pad ON alarms (pad) WHERE pad IS NOT NULL;
 
 -- Times in which a member waited, or was on hold, parked or offline. battery: the level at the start.
+-- working: the robot kept working while it waited.
 CREATE TABLE IF NOT EXISTS spells (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, until_ms INTEGER, member TEXT NOT NULL DEFAULT '',
-  kind TEXT NOT NULL DEFAULT '', pad TEXT, reason TEXT, battery INTEGER, notes TEXT);
+  kind TEXT NOT NULL DEFAULT '', pad TEXT, reason TEXT, battery INTEGER, notes TEXT,
+  missed INTEGER, working INTEGER);
 CREATE INDEX IF NOT EXISTS spells_at ON spells (at_ms);
 CREATE INDEX IF NOT EXISTS spells_member ON spells (member, at_ms);
 
 -- What each robot was doing, for the timeline. A gap means that the monitor did not know.
 CREATE TABLE IF NOT EXISTS activities (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, until_ms INTEGER, member TEXT NOT NULL DEFAULT '',
-  activity TEXT NOT NULL DEFAULT '');
+  activity TEXT NOT NULL DEFAULT '', missed INTEGER);
 CREATE INDEX IF NOT EXISTS activities_at ON activities (at_ms);
 CREATE INDEX IF NOT EXISTS activities_member ON activities (member, at_ms);
 
@@ -81,6 +87,11 @@ CREATE TABLE IF NOT EXISTS figures (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, wait_p50_ms REAL, wait_p99_ms REAL,
   frames_per_entry REAL, radio_share TEXT NOT NULL DEFAULT '{}');
 CREATE INDEX IF NOT EXISTS figures_at ON figures (at_ms);
+
+-- Times in which the monitor was watching. gap: the cause of the gap before it; null if there is none.
+CREATE TABLE IF NOT EXISTS watches (
+  id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, until_ms INTEGER, gap TEXT);
+CREATE INDEX IF NOT EXISTS watches_at ON watches (at_ms);
 
 -- period: JSON, as in periods.ts.
 CREATE TABLE IF NOT EXISTS periods (id INTEGER PRIMARY KEY, period TEXT NOT NULL DEFAULT '');
@@ -119,6 +130,7 @@ export const TABLES = [
   'commands',
   'samples',
   'figures',
+  'watches',
 ] as const;
 export type Table = (typeof TABLES)[number];
 
@@ -128,7 +140,8 @@ export const NO_IDS = Object.fromEntries(TABLES.map((table) => [table, 0])) as R
 
 const END_COLUMNS: Partial<Record<Table, readonly string[]>> = {
   stays: ['until_ms', 'lease_ms', 'seen_ms'],
-  passages: ['until_ms', 'lease_ms'],
+  passages: ['until_ms', 'lease_ms', 'seen_ms'],
+  watches: ['until_ms'],
   alarms: ['until_ms'],
   spells: ['until_ms'],
   activities: ['until_ms'],
@@ -152,7 +165,7 @@ export function columnsOf(database: DatabaseSync, table: Table): readonly Column
 
 /** What the files of earlier releases lack. Adding these is routine, and is not reported. */
 const ADDED_LATER =
-  /^(?:passages|activities|spells|spells\.notes|commands\.argument|alarms\.code|stays\.(?:seen_ms|reason|standby|battery_before|battery_after|notes))$/;
+  /^(?:passages|activities|spells|watches|\w+\.missed|spells\.(?:notes|working)|commands\.argument|alarms\.(?:code|lead_ms)|(?:stays|passages)\.(?:seen_ms|reason|standby|battery_before|battery_after|notes|wait_ms))$/;
 
 /** Creates missing tables and columns, and returns their names, such as `marks` or `events.pad`. */
 export function addMissing(database: DatabaseSync): readonly string[] {

@@ -1,9 +1,10 @@
 /**
  * Time series as columns of equal length. The span is divided into at most 2,000 buckets, and a
- * series has null in a bucket for which it has no row.
+ * series has null in a bucket for which it has no row. Otherwise it has the last value, because an
+ * average was never measured.
  */
 
-import type { SeriesAnswer, SeriesName } from '../view/wire.ts';
+import type { HistoryGap, SeriesAnswer, SeriesName } from '../view/wire.ts';
 import type { Statements } from './rows.ts';
 
 const MAX_POINTS = 2000;
@@ -21,6 +22,8 @@ interface Cell {
   readonly bucket: number;
   readonly of: string;
   readonly value: number | null;
+  readonly lowest?: number | null;
+  readonly highest?: number | null;
 }
 
 export function series(
@@ -28,7 +31,7 @@ export function series(
   { fromMs, toMs }: { readonly fromMs: number; readonly toMs: number },
   name: SeriesName,
   members: readonly string[],
-  keptFromMs: number,
+  { keptFromMs, gaps }: { readonly keptFromMs: number; readonly gaps: readonly HistoryGap[] },
 ): SeriesAnswer {
   const asked = name === 'battery' && members.length === 0 ? anyMembers(statements) : members;
   const points = Math.min(MAX_POINTS, Math.floor(MAX_CELLS / Math.max(1, asked.length)));
@@ -38,21 +41,32 @@ export function series(
     name === 'battery' ? batteries(statements, range, asked) : figures(statements, range, name);
   const buckets = [...new Set(cells.map(({ bucket }) => bucket))].sort((a, b) => a - b);
   const columnOf = new Map(buckets.map((bucket, column) => [bucket, column]));
-  const bySeries = new Map<string, (number | null)[]>();
-  for (const { bucket, of, value } of cells) {
-    let column = bySeries.get(of);
-    if (!column) {
-      column = new Array<number | null>(buckets.length).fill(null);
-      bySeries.set(of, column);
+  const columns = (field: 'value' | 'lowest' | 'highest') => {
+    const bySeries = new Map<string, (number | null)[]>();
+    for (const cell of cells) {
+      const column = bySeries.get(cell.of) ?? new Array<number | null>(buckets.length).fill(null);
+      column[columnOf.get(cell.bucket)!] = cell[field] ?? cell.value;
+      bySeries.set(cell.of, column);
     }
-    column[columnOf.get(bucket)!] = value;
-  }
+    return Object.fromEntries(bySeries);
+  };
+  const hasExtremes = cells.some(
+    ({ value, lowest = value, highest = value }) => lowest !== value || highest !== value,
+  );
   return {
     schemaVersion: 1,
     name,
-    atMs: buckets.map((bucket) => fromMs + bucket * bucketMs),
-    series: Object.fromEntries(bySeries),
+    atMs: buckets.map((bucket) => startOf(fromMs + bucket * bucketMs, bucketMs, gaps)),
+    series: columns('value'),
+    ...(hasExtremes && { lowest: columns('lowest'), highest: columns('highest') }),
+    ...(gaps.length > 0 && { gaps }),
   };
+}
+
+/** A bucket that begins in a gap has its rows after that gap. */
+function startOf(atMs: number, bucketMs: number, gaps: readonly HistoryGap[]): number {
+  const gap = gaps.find(({ fromMs, untilMs }) => fromMs < atMs && atMs < (untilMs ?? 0));
+  return gap && gap.untilMs! < atMs + bucketMs ? gap.untilMs! : atMs;
 }
 
 /** The default selection: the first hundred members by name. */
@@ -71,13 +85,17 @@ function anyMembers(statements: Statements): string[] {
   return rows.map((row) => (row as { member: string }).member);
 }
 
+/** More than there are levels. The last level is found as the low digits of the largest time. */
+const LEVELS = 1000;
+
 /** Samples are trimmed long before charges. The levels before and after each charge replace them. */
 function batteries(statements: Statements, range: Range, members: readonly string[]): Cell[] {
   const statement = statements.of(
     `WITH sampled (since) AS (SELECT coalesce(min(at_ms), :toMs + 1) FROM samples WHERE member = :of),
        earlier AS (SELECT * FROM stays WHERE robot = :of
          AND at_ms BETWEEN :keptFromMs AND min(:toMs, (SELECT since FROM sampled) - 1))
-     SELECT CAST((at_ms - :fromMs) / :bucketMs AS INTEGER) AS bucket, round(avg(battery)) AS value
+     SELECT CAST((at_ms - :fromMs) / :bucketMs AS INTEGER) AS bucket, min(battery) AS lowest, max(battery) AS highest,
+       max(CAST(at_ms - :fromMs AS INTEGER) * ${LEVELS} + battery) % ${LEVELS} AS value
      FROM (SELECT at_ms, battery FROM samples WHERE member = :of AND at_ms BETWEEN :keptFromMs AND :toMs
        UNION ALL SELECT at_ms, battery_before FROM earlier
        UNION ALL SELECT seen_ms, battery_after FROM earlier
@@ -85,11 +103,12 @@ function batteries(statements: Statements, range: Range, members: readonly strin
      WHERE battery IS NOT NULL GROUP BY bucket`,
   );
   return members.flatMap((of) =>
-    statement
-      .all({ ...range, of })
-      .map((row) => ({ of, ...(row as { bucket: number; value: number }) })),
+    statement.all({ ...range, of }).map((row) => ({ of, ...(row as unknown as Omit<Cell, 'of'>) })),
   );
 }
+
+const COLUMNS = ['wait_p50_ms', 'wait_p99_ms', 'frames_per_entry'] as const;
+type Column = (typeof COLUMNS)[number];
 
 function figures(
   statements: Statements,
@@ -98,24 +117,26 @@ function figures(
 ): Cell[] {
   const rows = statements
     .of(
-      // The last row of each bucket: shares and quantiles cannot be averaged.
-      `SELECT max(id), CAST((at_ms - ?) / ? AS INTEGER) AS bucket, wait_p50_ms, wait_p99_ms, frames_per_entry, radio_share
-       FROM figures WHERE at_ms BETWEEN ? AND ? GROUP BY bucket`,
+      `SELECT * FROM (
+         SELECT max(id) AS id, CAST((at_ms - ?) / ? AS INTEGER) AS bucket,
+           ${COLUMNS.map((one) => `min(${one}) AS lowest_${one}, max(${one}) AS highest_${one}`).join()}
+         FROM figures WHERE at_ms BETWEEN ? AND ? GROUP BY bucket) JOIN figures USING (id)`,
     )
     .all(fromMs, bucketMs, keptFromMs, toMs);
   return rows.flatMap((row) => cellsOf(row as unknown as Row, name));
 }
 
 function cellsOf(row: Row, name: Exclude<SeriesName, 'battery'>): Cell[] {
-  const { bucket, wait_p50_ms, wait_p99_ms, frames_per_entry, radio_share } = row;
+  const { bucket, radio_share } = row;
+  const cell = (of: string, column: Column): Cell => ({
+    ...{ bucket, of, value: row[column] },
+    ...{ lowest: row[`lowest_${column}`], highest: row[`highest_${column}`] },
+  });
   switch (name) {
     case 'wait':
-      return [
-        { bucket, of: 'p50', value: wait_p50_ms },
-        { bucket, of: 'p99', value: wait_p99_ms },
-      ];
+      return [cell('p50', 'wait_p50_ms'), cell('p99', 'wait_p99_ms')];
     case 'frames-per-entry':
-      return [{ bucket, of: 'framesPerEntry', value: frames_per_entry }];
+      return [cell('framesPerEntry', 'frames_per_entry')];
     case 'radio-share': {
       const shares = JSON.parse(radio_share) as Record<string, number>;
       return Object.entries(shares).map(([of, value]) => ({ bucket, of, value }));
@@ -123,10 +144,7 @@ function cellsOf(row: Row, name: Exclude<SeriesName, 'battery'>): Cell[] {
   }
 }
 
-interface Row {
+interface Row extends Readonly<Record<`${'' | 'lowest_' | 'highest_'}${Column}`, number | null>> {
   readonly bucket: number;
-  readonly wait_p50_ms: number | null;
-  readonly wait_p99_ms: number | null;
-  readonly frames_per_entry: number | null;
   readonly radio_share: string;
 }

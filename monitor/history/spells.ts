@@ -2,133 +2,140 @@
 
 import { noteOf } from '../../src/runtime/logbook-text.ts';
 import { isPassive } from '../view/guards.ts';
-import { isOnCable, isStranded } from '../view/members.ts';
+import { isOnCable, isStranded, isUnheard } from '../view/members.ts';
 import type { PadView, RobotView } from '../view/view.ts';
 import type { HistoryClock } from './clock.ts';
 import type { RowQueue, Statements } from './rows.ts';
+import { type SpanRow, Spans } from './spans.ts';
 
-/** A member has at most one of these at a time. A hold and commanded parking are independent of them. */
-interface Activity {
-  readonly kind: 'wait' | 'parked' | 'offline';
-  readonly pad?: string;
-  readonly reason?: string;
+export type SpellKind = 'wait' | 'parked' | 'offline' | 'hold';
+
+interface Spell {
+  readonly kind: SpellKind;
+  readonly pad?: string | null;
+  /** Why a robot waits, or who parked it. A robot that parks for its battery has none. */
+  readonly reason?: string | null;
+  /** The robot keeps working while it waits. */
+  readonly working?: true | undefined;
+  readonly note?: string;
 }
-type Spell = Omit<Activity, 'kind'> & { readonly kind: SpellKind };
-export type SpellKind = Activity['kind'] | 'hold';
 
-/** `sinceMs` is in running time. */
-type OpenSpells = Map<
-  string,
-  Spell & { readonly row: number; readonly sinceMs: number; note?: string }
->;
+/** A member has at most one spell on each track. */
+const TRACKS = ['activity', 'parking', 'hold'] as const;
+type Track = (typeof TRACKS)[number];
 
-const INSERT =
-  'INSERT INTO spells (id, at_ms, member, kind, pad, reason, battery) VALUES (?, ?, ?, ?, ?, ?, ?)';
-/** Takes the duration, which a step of the wall clock cannot change. */
-const END = 'UPDATE spells SET until_ms = at_ms + ? WHERE id = ?';
+/** Null for no spell, and undefined if the view does not tell. */
+type Finding = Spell | null | undefined;
+
 const NOTE = 'UPDATE spells SET notes = ? WHERE id = ?';
-const HOLD: Spell = { kind: 'hold' };
 /** The reason of a `parked` spell in which the robot is out of service. */
 export const DISABLED = 'disabled';
 
 export class SpellRecorder {
   private readonly rows: RowQueue;
-  private readonly clock: HistoryClock;
-  /** All by member. */
-  private readonly activities: OpenSpells = new Map();
-  private readonly holds: OpenSpells = new Map();
-  /** Their `reason` is who parked the robot. A robot that parks for its battery has none. */
-  private readonly parkings: OpenSpells = new Map();
+  /** By track and member. */
+  readonly spans: Spans<Spell>;
 
   constructor(rows: RowQueue, clock: HistoryClock) {
     this.rows = rows;
-    this.clock = clock;
+    this.spans = new Spans('spells', { rows, clock }, isLasting);
   }
 
-  /** Continues the holds that a previous monitor process left open, and ends its other spells. */
   begin(statements: Statements): void {
-    this.activities.clear();
-    this.holds.clear();
-    this.parkings.clear();
-    const open = statements
-      .of('SELECT id, at_ms, member, kind FROM spells WHERE until_ms IS NULL ORDER BY id DESC')
-      .all() as { id: number; at_ms: number; member: string; kind: SpellKind }[];
-    if (open.length === 0) return;
-    const end = statements.of('UPDATE spells SET until_ms = max(at_ms, ?) WHERE id = ?');
-    statements.transaction(() => {
-      for (const { id, at_ms, member, kind } of open) {
-        if (kind === 'hold' && !this.holds.has(member))
-          this.holds.set(member, { kind, row: id, sinceMs: this.clock.runningAt(at_ms) });
-        else end.run(this.clock.previousEndMs('spells', id), id);
-      }
+    this.spans.begin(statements, (row: SpanRow & Spell & { readonly member: string }) => {
+      const { member, kind, pad = null, reason = null } = row;
+      const track = kind === 'hold' ? kind : kind === 'parked' && reason ? 'parking' : 'activity';
+      return [`${track} ${member}`, { kind, pad, reason }];
     });
   }
 
   /** The row ids of the member's spells in progress. */
   ongoing(id: string): number[] {
-    return [this.activities, this.holds, this.parkings].flatMap(
-      (spells) => spells.get(id)?.row ?? [],
-    );
+    return TRACKS.flatMap((track) => this.spans.ongoing(`${track} ${id}`) ?? []);
   }
 
   /** `member` is null if it has left the view. */
-  take(id: string, member: RobotView | PadView | null, atMs: number): void {
-    const battery = member && 'battery' in member ? member.battery : null;
-    this.set(this.activities, id, member && activityOf(member), battery, atMs);
-    if (member && 'restReason' in member) this.noteRest(id, member.restReason);
+  take(id: string, member: RobotView | PadView | null, atMs: number, trust: Trust): void {
     const robot = member && 'battery' in member ? member : undefined;
-    const reason = robot?.disabled ? DISABLED : robot?.parkedBy;
-    this.set(this.parkings, id, reason ? { kind: 'parked', reason } : null, battery, atMs);
-    const isHeld = member !== null && isOnHold(member);
-    if (isHeld !== null) this.set(this.holds, id, isHeld ? HOLD : null, battery, atMs);
+    const found: Record<Track, Finding> = {
+      activity: member && activityOf(member),
+      parking: robot ? parkingOf(robot) : null,
+      hold: member && holdOf(member),
+    };
+    for (const track of TRACKS) {
+      const key = `${track} ${id}`;
+      const open = this.spans.get(key);
+      const finding = found[track];
+      // The last state of a silent member still tells its hold, but not what it is doing.
+      if (finding === undefined && (track !== 'activity' || open?.isInterrupted)) continue;
+      const next = finding && (trust.isCurrent || isLasting(finding)) ? finding : null;
+      if (open && next && isSame(open.fact, next) && (!open.isInterrupted || isLasting(next))) {
+        this.spans.keep(key, trust.confirms);
+        continue;
+      }
+      const isStartMissed = !trust.isSure || open?.seenMs != null;
+      this.spans.end(key, atMs);
+      if (next === null) continue;
+      const { kind, pad = null, reason = null, working } = next;
+      const battery = robot?.battery == null ? null : Math.round(robot.battery);
+      const columns = { member: id, kind, pad, reason, battery, working: working ? 1 : null };
+      this.spans.open(key, next, { atMs, isStartMissed }, columns);
+    }
+    if (robot) this.noteRest(`activity ${id}`, robot.restReason);
   }
 
   /** The first notable reason stays, because every long rest ends with a low battery. */
-  private noteRest(id: string, reason: unknown): void {
-    const open = this.activities.get(id);
+  private noteRest(key: string, reason: unknown): void {
+    const open = this.spans.get(key);
     const note = noteOf('restReason', reason);
-    if (!open || open.kind === 'offline' || open.note || note === null) return;
-    open.note = note;
+    if (!open || open.isInterrupted || isLasting(open.fact) || open.fact.note || !note) return;
+    this.spans.keep(key, false, { ...open.fact, note });
     this.rows.add(NOTE, note, open.row);
-  }
-
-  private set(
-    spells: OpenSpells,
-    id: string,
-    next: Spell | null,
-    battery: number | null,
-    atMs: number,
-  ): void {
-    const open = spells.get(id);
-    if (open?.kind === next?.kind && open?.pad === next?.pad && open?.reason === next?.reason)
-      return;
-    const nowMs = this.clock.runningAt(atMs);
-    if (open) this.rows.add(END, Math.max(0, nowMs - open.sinceMs), open.row);
-    spells.delete(id);
-    if (next === null) return;
-    const { kind, pad = null, reason = null } = next;
-    const percent = battery === null ? null : Math.round(battery);
-    const row = this.rows.insert('spells', INSERT, atMs, id, kind, pad, reason, percent);
-    spells.set(id, { ...next, row, sinceMs: nowMs });
   }
 }
 
-function activityOf(member: RobotView | PadView): Activity | null {
-  if (member.unknown !== undefined) return null;
+/** How far the view of a member can be relied on after a gap. */
+export interface Trust {
+  /** Its state is not left over from before the gap. */
+  readonly isCurrent: boolean;
+  /** It had caught up before this change, so the change has just happened. */
+  readonly isSure: boolean;
+  /** It has caught up by now. */
+  readonly confirms: boolean;
+}
+
+/** These continue across a gap. A robot that waits before and after one may have charged in between. */
+function isLasting({ kind, reason }: Spell): boolean {
+  return kind === 'parked' ? Boolean(reason) : kind !== 'wait';
+}
+
+function isSame(one: Spell, other: Spell): boolean {
+  return (['kind', 'pad', 'reason', 'working'] as const).every(
+    (field) => (one[field] ?? null) === (other[field] ?? null),
+  );
+}
+
+function activityOf(member: RobotView | PadView): Finding {
+  if (member.unknown !== undefined || isUnheard(member)) return undefined;
   if (member.online === false) return { kind: 'offline' };
   if ('queue' in member) return null;
-  const { waiting, wait, phase, parkedBy } = member;
+  const { waiting, wait, phase, parkedBy, working } = member;
   // Taking turns is part of parking, and a cable has its own alarm.
   if ((parkedBy && (waiting?.reason ?? 'queue') === 'queue') || isOnCable(member)) return null;
-  if (waiting) return { kind: 'wait', pad: waiting.pad, reason: waiting.reason };
+  if (waiting) return { kind: 'wait', pad: waiting.pad, reason: waiting.reason, working };
   // Robots of the first release report no reason.
-  if (wait) return { kind: 'wait', pad: wait.pad, reason: 'queue' };
+  if (wait) return { kind: 'wait', pad: wait.pad, reason: 'queue', working };
   return phase === 'parked' && !isStranded(member) ? { kind: 'parked' } : null;
 }
 
-/** Null until a state has described the member. */
-function isOnHold(member: RobotView | PadView): boolean | null {
-  if (!('queue' in member)) return member.phase === null ? null : member.held && !member.disabled;
-  if (member.service !== 'open') return true;
-  return (isPassive(member) ? member.fence : member.phase) === null ? null : false;
+function parkingOf({ phase, disabled, parkedBy }: RobotView): Finding {
+  if (phase === null) return undefined;
+  const reason = disabled ? DISABLED : parkedBy;
+  return reason ? { kind: 'parked', reason } : null;
+}
+
+function holdOf(member: RobotView | PadView): Finding {
+  const isPad = 'queue' in member;
+  if (isPad ? member.service !== 'open' : member.held && !member.disabled) return { kind: 'hold' };
+  return (isPad && isPassive(member) ? member.fence : member.phase) === null ? undefined : null;
 }

@@ -26,7 +26,14 @@ const DETAIL = {
   samples: 0.08,
   figures: 0.04,
 };
-const RECORDS = { stays: 0.5, alarms: 0.15, spells: 0.06, marks: 0.03, commands: 0.02 };
+const RECORDS = {
+  stays: 0.5,
+  alarms: 0.15,
+  spells: 0.06,
+  marks: 0.02,
+  commands: 0.02,
+  watches: 0.01,
+};
 const SHARES: Readonly<Record<Table, number>> = { ...DETAIL, ...RECORDS };
 
 /** The text columns that determine the size of a row. Those that are indexed count twice. */
@@ -37,6 +44,7 @@ const TEXTS: Readonly<Record<Table, string>> = {
   samples: 'member, member',
   activities: 'member, member, activity',
   figures: 'radio_share',
+  watches: 'gap',
   stays: 'zone, pad, pad, robot, robot, reason',
   alarms: 'alarm, kind, severity, zone, member, member, pad, pad, text, mend, code',
   spells: 'member, member, kind, pad, reason',

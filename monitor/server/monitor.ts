@@ -146,6 +146,7 @@ export class Monitor {
         wallMs: () => ports.wallMs(),
         zoneOf: (id) => this.recorder.zoneOf(id),
       });
+    if (history) options.fold.recall(history.recollection());
     this.logbookTopic = logbookRequestTopic(swarm);
     const forHistory = this.commandLog ? [...this.commandLog.topics, this.logbookTopic] : [];
     this.link = ports.openLink({
@@ -237,6 +238,7 @@ export class Monitor {
     if (this.closed) return;
     this.closed = true;
     for (const stop of this.stops) stop();
+    this.publishChanges();
     this.commander.close();
     this.publish(this.topic('health'), utf8.encode(this.offline()), { retain: true });
     await this.link.close();
@@ -324,11 +326,10 @@ export class Monitor {
   private publishChanges(): void {
     const { fold, history } = this.options;
     const changes = fold.changes();
+    history?.record(fold, changes, this.broker.up);
     if (changes === null) return;
-    const { atMs, hub: _, ...ofSwarm } = changes;
+    const { atMs: _, hub: __, ...ofSwarm } = changes;
     if (Object.keys(ofSwarm).length > 0) this.isStateDirty = true;
-    if (changes.alarms) history?.updateAlarms(fold.allAlarms(), atMs);
-    history?.updateMembers(changes);
     this.live.changed(changes);
   }
 
@@ -357,7 +358,7 @@ export class Monitor {
   private figures(): void {
     const { fold, history } = this.options;
     if (history !== null) {
-      history.figures(this.view().figures, this.wallMs());
+      if (this.broker.up) history.figures(this.view().figures, this.wallMs());
       const { bytes, sinceMs } = history.status();
       fold.setMonitor({ historyBytes: bytes, historySinceMs: sinceMs });
     }
@@ -391,14 +392,18 @@ export class Monitor {
     this.isStateDirty = true;
     this.options.log.info(`connected to the broker${node === null ? '' : ` at ${node}`}`);
     this.options.fold.setBroker(true, null, this.wallMs());
+    this.publishChanges();
     this.publishHealth();
   }
 
   private onDown(reason: string): void {
+    if (this.closed) return;
+    this.publishChanges();
     this.lost.noteOutage();
     this.broker = { up: false, reason };
     this.options.log.warn(reason);
     this.options.fold.setBroker(false, reason, this.wallMs());
+    this.publishChanges();
   }
 
   private offline(): string {

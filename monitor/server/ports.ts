@@ -2,9 +2,10 @@
 
 import type { Fix } from '../../src/protocol/fix.ts';
 import type { PlannedCommand } from '../view/fold/caveats.ts';
+import type { Changes, Recollection, RecordedFold } from '../view/records.ts';
 import type { Measurement, Telemetry } from '../view/telemetry.ts';
 import type { AlarmView, MonitorView, SwarmView } from '../view/view.ts';
-import type { Delta, HistoryFrame } from '../view/wire.ts';
+import type { HistoryFrame } from '../view/wire.ts';
 
 export interface MonitorLink {
   /** Returns false if the message could not be sent. */
@@ -45,17 +46,15 @@ export interface IngestPort {
 }
 
 /** Implemented by monitor/view/fold.ts. */
-export interface FoldPort {
+export interface FoldPort extends RecordedFold {
   take(telemetry: Telemetry, atMs: number): Measurement | null;
   takeFrame(frame: HistoryFrame): void;
   setBroker(up: boolean, reason: string | null, atMs: number): void;
   setMonitor(monitor: Partial<MonitorView>): void;
   tick(atMs: number): void;
-  view(): SwarmView;
-  /** All raised alarms. The list in the view is capped. */
-  allAlarms(): readonly AlarmView[];
   caveatOf(command: PlannedCommand): Fix | null;
-  changes(): Omit<Delta, 'type' | 'seq'> | null;
+  changes(): Changes | null;
+  recall(recollection: Recollection): void;
 }
 
 /** Implemented by monitor/notify/notifier.ts. */

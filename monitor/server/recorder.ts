@@ -8,7 +8,6 @@ const MAX_MEMBERS = 20_000;
 interface Member {
   zone: string | null;
   fault: string | null;
-  hasGateway?: boolean;
   stateT?: number | undefined;
 }
 
@@ -48,15 +47,7 @@ export class Recorder {
       case 'state':
         this.state(telemetry, atMs);
         return;
-      case 'availability':
-        if (!telemetry.online && !telemetry.retained) this.offline(telemetry.id, atMs);
-        return;
     }
-  }
-
-  private offline(id: string, atMs: number): void {
-    // Members behind a gateway also go offline when only the gateway fails.
-    if (!this.members.get(id)?.hasGateway) this.options.history?.offline(id, atMs);
   }
 
   private event(record: Extract<Telemetry, { what: 'event' }>['event'], atMs: number): void {
@@ -76,11 +67,11 @@ export class Recorder {
     if (member === null) return;
     if (state.zone !== undefined) member.zone = state.zone;
     member.stateT = state.t;
-    member.hasGateway = state.via !== undefined;
     if (state.fault !== undefined) this.fault(id, kind, member, state.fault, retained, atMs);
     history?.maintenance.state(telemetry, atMs);
     // A retained state may be hours old.
-    if (!retained && kind === 'robots') history?.state(id, state, atMs);
+    if (!retained && kind === 'robots' && typeof state.battery === 'number')
+      history?.battery(id, state.battery, atMs);
   }
 
   private fault(

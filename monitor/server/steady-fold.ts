@@ -10,6 +10,7 @@ import type { Fix } from '../../src/protocol/fix.ts';
 import type { ExpiringCertificate } from '../view/fold/alarm-context.ts';
 import type { PlannedCommand } from '../view/fold/caveats.ts';
 import type { SwarmFold } from '../view/fold.ts';
+import type { FoldRecords, Recollection } from '../view/records.ts';
 import type { Measurement, Telemetry } from '../view/telemetry.ts';
 import type { AlarmView, MonitorView, SwarmView } from '../view/view.ts';
 import type { HistoryFrame } from '../view/wire.ts';
@@ -72,6 +73,16 @@ export class SteadyFold implements FoldPort {
     return this.fold.awaitedMembers();
   }
 
+  recall(recollection: Recollection): void {
+    this.fold.recall(recollection);
+  }
+
+  records(atMs: number): FoldRecords {
+    this.steady(atMs);
+    const records = this.fold.records();
+    return { ...records, stays: this.shown(records.stays) };
+  }
+
   changes(): ReturnType<FoldPort['changes']> {
     const changes = this.fold.changes();
     if (!this.hasStepped) return changes === null ? null : this.shown(changes);
@@ -95,6 +106,7 @@ export class SteadyFold implements FoldPort {
     if (Math.abs(stepMs) > STEP_MS) {
       this.aheadMs += stepMs;
       this.hasStepped = true;
+      this.fold.noteClockStep(stepMs);
     }
     return wallMs - this.aheadMs;
   }

@@ -11,6 +11,7 @@
 import { alarmId, MONITOR_ALARMS, type MonitorAlarmRecord } from './alarm-records.ts';
 import { isPassive } from './guards.ts';
 import { isRemoved, memberOf } from './members.ts';
+import { CATCH_UP_MS } from './records.ts';
 import type { AlarmView, MemberView, PadView, RobotView, SwarmView } from './view.ts';
 
 /** After connecting, the monitor needs this long to hear or miss every member. */
@@ -27,6 +28,14 @@ const SELF_REPORTED: ReadonlySet<AlarmView['kind']> = new Set([
   'robot-critical-waiting',
   'clock-drift',
   'long-wait',
+]);
+
+/** The current states are enough to detect these. Other kinds need the monitor to watch for a while. */
+const STATELESS: ReadonlySet<AlarmView['kind']> = new Set([
+  'member-alarm',
+  'robot-critical-waiting',
+  'pad-out-of-service',
+  'no-leader',
 ]);
 
 export function hasLapsed(
@@ -54,6 +63,14 @@ export function isOver(
   return hasEvidence(alarm, view, {
     isSettled: wasConfirmed || connectedMs >= REDETECT_MS + Math.max(...gracesMs),
   });
+}
+
+/** For an alarm from before a gap, whose condition is absent. A later condition is then a new alarm. */
+export function hasEndedInGap(alarm: AlarmView, view: SwarmView, connectedMs: number): boolean {
+  if (!view.broker.up || connectedMs < CATCH_UP_MS) return false;
+  return STATELESS.has(alarm.kind)
+    ? hasEvidence(alarm, view, { isSettled: true })
+    : isOver(alarm, view, Number.POSITIVE_INFINITY, connectedMs);
 }
 
 /** `isSettled` means that the monitor would have detected the alarm's condition by now. */

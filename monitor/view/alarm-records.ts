@@ -260,6 +260,15 @@ export function reportedAlarmId(member: string, code?: string): AlarmId {
   return joinId(REPORTED.kind, member, code);
 }
 
+/** Identifies a problem across restarts, after which a member's alarms may swap their IDs. */
+export function problemKey({
+  id,
+  member,
+  code,
+}: Pick<AlarmView, 'id' | 'member' | 'code'>): string {
+  return member !== null && id.startsWith(reportedAlarmId(member)) ? `${member} ${code}` : id;
+}
+
 function joinId(prefix: string, subject: string, suffix: string | undefined): AlarmId {
   return (
     suffix === undefined ? `${prefix}:${subject}` : `${prefix}:${subject}:${suffix}`

@@ -9,8 +9,9 @@ export type ChargeOutcome = 'completed' | 'interrupted' | 'unknown' | 'ongoing';
 export interface HistoryCharge {
   readonly pad: string;
   readonly robot: string;
-  /** When the robot was admitted, or when the monitor first saw it on the pad. */
+  /** When the robot was admitted, or with `isSinceUnknown`, when the monitor first saw it there. */
   readonly fromMs: number;
+  readonly isSinceUnknown?: true;
   /** Null while ongoing. If the robot reported no end, the last time it was heard on the pad. */
   readonly untilMs: number | null;
   /** Percentages, or null if not known. While ongoing, `batteryAfter` is the latest level. */

@@ -33,9 +33,10 @@ import { toPadView, toRobotView, toZoneView } from './fold/to-view.ts';
 import { forgetGrants, noteController } from './fold/token.ts';
 import { settleWaiting } from './fold/waiting.ts';
 import { checkWaitForGap, forgetRequests, waitStartsMs } from './fold/waits.ts';
+import type { Changes, FoldRecords, Recollection } from './records.ts';
 import type { Measurement, Telemetry } from './telemetry.ts';
 import type { AlarmView, BrokerView, FiguresView, MonitorView, SwarmView } from './view.ts';
-import type { Delta, HistoryFrame } from './wire.ts';
+import type { HistoryFrame } from './wire.ts';
 
 export interface FoldOptions extends AlarmOptions, RegistryOptions {
   readonly swarm: string;
@@ -46,7 +47,6 @@ export interface FoldOptions extends AlarmOptions, RegistryOptions {
 }
 
 type MemberMessage = Telemetry & { what: 'availability' | 'state' | 'event' };
-type Changes = Omit<Delta, 'type' | 'seq'>;
 
 /**
  * Minimum intervals between alarm evaluations, and between updates of figures and expected waits.
@@ -164,11 +164,31 @@ export class SwarmFold {
     this.advance(atMs);
     if (this.broker.up === up && this.broker.reason === reason) return;
     const sinceMs = this.broker.up === up ? this.broker.sinceMs : this.nowMs;
-    if (this.broker.up && !up) this.brokerLostAtMs = this.nowMs;
+    if (this.broker.up && !up) {
+      this.brokerLostAtMs = this.nowMs;
+      this.board.noteGap();
+    }
     const effect = up ? undefined : this.options.brokerOutageEffects?.join(' ');
     this.broker = { up, sinceMs, reason, ...(effect && { effect }) };
     this.changed.add('broker');
     this.evaluate();
+  }
+
+  /** Continues from what an earlier run knew. Call before the first message. */
+  recall({ alarms, waits }: Recollection): void {
+    this.board.recall(alarms);
+    for (const { lengthMs, atMs } of waits) this.figures.recallWait(lengthMs, atMs);
+  }
+
+  /** All times are about to be shown this much later, which must not move recalled ones. */
+  noteClockStep(byMs: number): void {
+    this.board.noteClockStep(byMs);
+    this.evaluate();
+  }
+
+  /** What the history needs beyond `changes`. */
+  records(): FoldRecords {
+    return { stays: this.registry.stayRecords.collect(), awaitedAlarms: this.board.awaitedKeys() };
   }
 
   setCertificate(certificate: ExpiringCertificate | null): void {
@@ -270,7 +290,8 @@ export class SwarmFold {
     }
     for (const robot of registry.robots.values())
       if (robot.waiting?.secondsLeft) settleWaiting(registry, robot, nowMs);
-    if (nowMs - this.refreshedAtMs >= REFRESH_MS) {
+    const isRefreshDue = nowMs - this.refreshedAtMs >= REFRESH_MS;
+    if (isRefreshDue) {
       this.refreshedAtMs = nowMs;
       for (const pad of registry.pads.values())
         if (pad.queue.length > 0) registry.dirtyPads.add(pad);
@@ -278,7 +299,10 @@ export class SwarmFold {
     }
     settle(registry, nowMs);
     this.settleNames();
-    if (this.board.update(conditionsOf(context), nowMs, !this.broker.up)) this.listAlarms();
+    if (this.board.update(conditionsOf(context), nowMs, this.broker)) this.listAlarms();
+    if (!isRefreshDue) return;
+    for (const robot of registry.robots.values()) registry.stayRecords.settle(robot, nowMs);
+    this.board.settleAwaited(() => this.view());
   }
 
   private listAlarms(): void {

@@ -5,7 +5,7 @@ import { rowOf } from '../../src/runtime/received.ts';
 
 // The page may not import `src` itself.
 export { errorMessage, formatCount, formatWholeSeconds, plural } from '../../src/runtime/format.ts';
-export { chargeText } from '../../src/runtime/logbook-text.ts';
+export { chargeText, lengthText } from '../../src/runtime/logbook-text.ts';
 export { waitText } from '../../src/runtime/reason-text.ts';
 
 const PHASES: Readonly<Record<MemberStatus['phase'], string>> = {

@@ -1,7 +1,8 @@
 /** The answer to GET /api/history/logbook?member=ID&from=MS&to=MS, and to `roost logs`. */
 import type { Severity } from './view.ts';
+import type { Uncertainty } from './wire.ts';
 
-export interface LogbookEntry {
+export interface LogbookEntry extends Uncertainty {
   /** Stays the same when an ongoing entry ends. */
   readonly id: string;
   readonly kind:
@@ -12,12 +13,13 @@ export interface LogbookEntry {
     | 'offline'
     | 'command'
     | 'alarm'
-    | 'maintenance';
+    | 'maintenance'
+    | 'gap';
   readonly atMs: number;
   /** Null while the entry is ongoing. */
   readonly untilMs: number | null;
   readonly severity: Severity | 'info';
-  /** The code of an alarm or maintenance, a command's verb, or why a robot waited or left a pad. */
+  /** The code of an alarm or maintenance, a verb, or the reason for a wait, an exit or a gap. */
   readonly code: string | null;
   /** The other robot or pad that is involved. */
   readonly other: string | null;

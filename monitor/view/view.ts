@@ -264,6 +264,8 @@ export interface AlarmView {
   readonly code: string;
   readonly severity: Severity;
   readonly sinceMs: number;
+  /** Present if the monitor missed the start, which may be earlier than `sinceMs`. */
+  readonly isSinceUnknown?: true;
   readonly zone: string | null;
   readonly member: string | null;
   readonly pad: string | null;

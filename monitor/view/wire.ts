@@ -83,8 +83,22 @@ export interface HistoryFrame {
   readonly bytes: number;
 }
 
+/** A time of which the history knows nothing. `untilMs` is null while it lasts. */
+export interface HistoryGap {
+  readonly fromMs: number;
+  readonly untilMs: number | null;
+  /** The monitor was not running, had lost its broker, or could not write. */
+  readonly cause: 'monitor' | 'broker' | 'disk';
+}
+
+/** With either mark, the times cover only the part that the monitor saw. */
+export interface Uncertainty {
+  readonly isSinceUnknown?: true;
+  readonly isEndUnknown?: true;
+}
+
 /** A robot's stay on a pad. `untilMs` is null if the stay has not ended. */
-export interface HistoryStay {
+export interface HistoryStay extends Uncertainty {
   readonly pad: string;
   readonly robot: string;
   readonly fromMs: number;
@@ -114,6 +128,8 @@ export interface TimelineAnswer {
   readonly marks: readonly HistoryMark[];
   /** Alarms that overlap the range. */
   readonly alarms: readonly HistoryAlarm[];
+  /** Present if the range has any. */
+  readonly gaps?: readonly HistoryGap[];
   /** The result is incomplete. Request a shorter range. */
   readonly truncated: boolean;
 }
@@ -122,7 +138,7 @@ export type Activity =
   'working' | 'waiting' | 'driving' | 'charging' | 'parked' | 'fault' | 'offline';
 
 /** `untilMs` is null if the activity has not ended. */
-export interface HistoryActivity {
+export interface HistoryActivity extends Uncertainty {
   readonly activity: Activity;
   readonly fromMs: number;
   readonly untilMs: number | null;
@@ -136,7 +152,7 @@ export interface ActivitiesAnswer {
   readonly truncated: boolean;
 }
 
-export interface HistoryAlarm extends Omit<AlarmView, 'code'> {
+export interface HistoryAlarm extends Omit<AlarmView, 'code'>, Uncertainty {
   /** Null if an earlier release recorded the alarm. */
   readonly code: string | null;
   readonly untilMs: number | null;
@@ -161,8 +177,15 @@ export interface SeriesAnswer {
   readonly name: SeriesName;
   readonly atMs: readonly number[];
   /** Keyed by member, `p50`, `p99`, `framesPerEntry` or frame kind. Null means no data. */
-  readonly series: Readonly<Record<string, readonly (number | null)[]>>;
+  readonly series: SeriesColumns;
+  /** A point is the last value of its interval. These are the extremes, unless all equal it. */
+  readonly lowest?: SeriesColumns;
+  readonly highest?: SeriesColumns;
+  /** Present if the range has any. */
+  readonly gaps?: readonly HistoryGap[];
 }
+
+type SeriesColumns = Readonly<Record<string, readonly (number | null)[]>>;
 
 export const SERIES = ['battery', 'wait', 'frames-per-entry', 'radio-share'] as const;
 export type SeriesName = (typeof SERIES)[number];

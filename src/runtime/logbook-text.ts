@@ -91,8 +91,12 @@ export interface ChargeSummary {
   readonly before: number | null;
   readonly after: number | null;
   readonly lengthMs: number;
+  /** Only this part of the turn was observed. */
+  readonly isPartial?: boolean | undefined;
   /** The reason of the `exit` event, `offline` or `restarted`. Null if it is unknown. */
   readonly reason: string | null;
+  /** Why the turn ended, as a clause, if more is known than `reason`. */
+  readonly cause?: string | undefined;
   /** The robot stayed docked after it was full, so `lengthMs` is not its charging time. */
   readonly isStandby?: boolean;
   readonly notes?: readonly string[];
@@ -106,11 +110,20 @@ export function chargeText(charge: ChargeSummary): string {
   const stay = withNotes(stayText(charge), shown);
   return reason === null || reason === 'done'
     ? stay
-    : `${stay}; the turn ended because ${endText(reason)}`;
+    : `${stay}; the turn ended because ${charge.cause ?? endText(reason)}`;
 }
 
-function stayText({ pad, before, after, lengthMs, isStandby }: ChargeSummary): string {
-  const length = formatWholeSeconds(lengthMs);
+/** `5 min`, or `at least 5 min` if only that part was observed. */
+export function lengthText(lengthMs: number, isPartial = false): string {
+  if (!isPartial) return formatWholeSeconds(lengthMs);
+  const wholeMs = lengthMs - (lengthMs % 1000);
+  return wholeMs === 0 ? 'an unknown time' : `at least ${formatWholeSeconds(wholeMs)}`;
+}
+
+function stayText({ pad, before, after, lengthMs, isPartial, isStandby }: ChargeSummary): string {
+  const length = lengthText(lengthMs, isPartial);
+  if (isPartial)
+    return `was on ${pad} for ${length}${after === null ? '' : `, last seen with ${Math.round(after)} % battery`}`;
   if (before === null || after === null) return `had a turn of ${length} on ${pad}`;
   const [from, to] = [Math.round(before), Math.round(after)];
   if (to <= from) return `did not charge in ${length} on ${pad} (battery ${to} %)`;
@@ -138,11 +151,16 @@ const WAIT_CAUSES: Readonly<Partial<Record<WaitReason, (pad: string) => string>>
 };
 
 /** `waited 35 min because p2 is on hold`. `lengthMs` is null while the wait lasts. */
-export function waitedText(pad: string, reason: string, lengthMs: number | null): string {
+export function waitedText(
+  pad: string,
+  reason: string,
+  lengthMs: number | null,
+  isPartial = false,
+): string {
   const cause = Object.hasOwn(WAIT_CAUSES, reason)
     ? WAIT_CAUSES[reason as WaitReason]!(pad)
     : `for ${pad}: ${waitText({ pad, reason, position: 1 }).label}`;
-  return `${lengthMs === null ? 'waiting' : `waited ${formatWholeSeconds(lengthMs)}`} ${cause}`;
+  return `${lengthMs === null ? 'waiting' : `waited ${lengthText(lengthMs, isPartial)}`} ${cause}`;
 }
 
 export interface CommandSummary {

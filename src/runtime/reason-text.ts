@@ -112,7 +112,7 @@ type ExitReason = Extract<MemberEvent, { event: 'exit' }>['reason'];
 
 const EXITS: Readonly<Record<ExitReason, string>> = {
   done: 'it finished charging',
-  released: 'an operator released it',
+  released: 'an operator sent it away',
   'not-renewed': 'its lease was not renewed in time',
   'no-charge': 'its battery gained no charge',
   paused: 'its charging was paused',

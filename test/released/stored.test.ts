@@ -10,6 +10,7 @@ import type { SeriesName, TimelineAnswer } from '../../monitor/view/wire.ts';
 import { decodeDurable, encodeDurable } from '../../src/runtime/durable-file.ts';
 import { decodeSlotLedger, encodeSlotLedger } from '../../src/runtime/slots-file.ts';
 import { kekOf, loadMaster } from '../../tools/keys/master.ts';
+import { newFold } from '../monitor/history/stage.ts';
 import { makeStage } from '../sim/stage.ts';
 import { fakeSwarm } from '../support/fake-swarm.ts';
 import { scratchFolder } from '../support/scratch.ts';
@@ -93,8 +94,8 @@ describe.each(RELEASES)('of release $name', (release) => {
     // What still lasted then has ended since, and `battery` was added in 0.4.0.
     const begun = ({ stays, alarms, marks }: TimelineAnswer) => ({
       marks,
-      stays: stays.map(({ untilMs: _, battery: __, ...stay }) => stay),
-      alarms: alarms.map(({ untilMs: _, ...alarm }) => alarm),
+      stays: stays.map(({ untilMs: _, isEndUnknown, battery: __, ...stay }) => stay),
+      alarms: alarms.map(({ untilMs: _, isEndUnknown, ...alarm }) => alarm),
     });
     // Those releases recorded no alarm codes.
     const alarms = answers.timeline.alarms.map((alarm: object) => ({ code: null, ...alarm }));
@@ -106,11 +107,18 @@ describe.each(RELEASES)('of release $name', (release) => {
     expect(entries.map(({ kind }) => kind)).toContain('charge');
     expect(answers.commands.commands.length).toBeGreaterThan(0);
     for (const name of ['battery', 'radio-share'] satisfies SeriesName[])
-      expect(queries.series(span, name, [])).toEqual(answers[`series&name=${name}`]);
+      expect({ ...queries.series(span, name, []), gaps: undefined }).toEqual(
+        answers[`series&name=${name}`],
+      );
     const lines = [...queries.trace(span)].join('').trimEnd().split('\n');
     expect(lines).toHaveLength(answers.trace);
     history.battery('r1', 50, toMs);
+    history.record(newFold(toMs), null, true);
     history.flush();
+    // That release recorded no gaps, but the one since its end is known.
+    expect(queries.timeline({ fromMs, toMs: toMs + 60_000 }, null).gaps).toMatchObject([
+      { untilMs: toMs, cause: 'monitor' },
+    ]);
     expect(history.status()).toMatchObject({ trouble: null, lost: 0 });
     expect(problems).toEqual([]);
     history.close();

@@ -2,13 +2,15 @@
  * Turns conditions into alarms, and links each alarm to its root cause.
  *
  * A condition must last a while to raise an alarm and be over for a while to clear it, because
- * operators learn to ignore flapping alarms.
+ * operators learn to ignore flapping alarms. An alarm from before a gap is awaited: if its condition
+ * is found again, it continues with its start.
  */
 
-import { hasLapsed } from '../alarm-end.ts';
+import { hasEndedInGap, hasLapsed } from '../alarm-end.ts';
 import { groupAlarms } from '../alarm-groups.ts';
-import { type AlarmId, fixFields } from '../alarm-records.ts';
-import type { AlarmView } from '../view.ts';
+import { type AlarmId, fixFields, problemKey } from '../alarm-records.ts';
+import { CATCH_UP_MS } from '../records.ts';
+import type { AlarmView, BrokerView, SwarmView } from '../view.ts';
 import type { Condition } from './condition.ts';
 
 interface TrackedCondition {
@@ -19,26 +21,82 @@ interface TrackedCondition {
   isCurrent: boolean;
   /** Null until the alarm is raised. */
   sinceMs: number | null;
+  isStartMissed: boolean;
+  /** Its start comes from the history, which is not affected by a step of this run's clock. */
+  isRecalled: boolean;
   root: TrackedCondition | null;
   shown: AlarmView | null;
+}
+
+interface AwaitedAlarm {
+  alarm: AlarmView;
+  readonly isRecalled: boolean;
 }
 
 const MAX_KEPT = 20_000;
 /** How long a consequence waits for a cause that is about to be raised. */
 const MAX_DELAY_MS = 30_000;
+/** An awaited alarm has served its grace period. This only outlasts the first connection attempt. */
+const AWAITED_GRACE_MS = 1000;
 /** Longer than any chain of causes. It also ends a cycle. */
 const MAX_DEPTH = 5;
 
 export class AlarmBoard {
   private readonly entries = new Map<AlarmId, TrackedCondition>();
+  /** By `problemKey`. */
+  private readonly awaited = new Map<string, AwaitedAlarm>();
   private raisedCount = 0;
+  private hasConnected = false;
+
+  /** Takes the alarms that were raised when an earlier run ended. */
+  recall(alarms: readonly AlarmView[]): void {
+    for (const alarm of alarms) this.awaited.set(problemKey(alarm), { alarm, isRecalled: true });
+  }
+
+  /** The connection is lost. Conditions that rest on a timer will need time to be found again. */
+  noteGap(): void {
+    for (const { shown: alarm, isRecalled } of this.entries.values())
+      if (alarm && alarm.kind !== 'broker-down')
+        this.awaited.set(problemKey(alarm), { alarm, isRecalled });
+  }
+
+  /** The fold's times are about to be shown this much later. */
+  noteClockStep(byMs: number): void {
+    for (const entry of this.entries.values()) if (entry.isRecalled) entry.sinceMs! -= byMs;
+    for (const one of this.awaited.values())
+      if (one.isRecalled) one.alarm = { ...one.alarm, sinceMs: one.alarm.sinceMs - byMs };
+  }
+
+  awaitedKeys(): ReadonlySet<string> {
+    return new Set(this.awaited.keys());
+  }
+
+  /** Stops awaiting the alarms that have continued, or are known to have ended. */
+  settleAwaited(viewOf: () => SwarmView): void {
+    if (this.awaited.size === 0) return;
+    const view = viewOf();
+    const connectedMs = view.broker.up ? view.atMs - view.broker.sinceMs : 0;
+    const found = new Map(
+      [...this.entries.values()].map((one) => [problemKey(one.condition), one]),
+    );
+    for (const [key, { alarm }] of this.awaited) {
+      const entry = found.get(key);
+      const isSettled = entry
+        ? entry.sinceMs !== null && entry.isCurrent && connectedMs >= CATCH_UP_MS
+        : hasEndedInGap(alarm, view, connectedMs) ||
+          (alarm.kind === 'broker-down' && view.broker.up);
+      if (isSettled) this.awaited.delete(key);
+    }
+  }
 
   /**
-   * Takes the current conditions and returns whether the alarms have changed. With `frozen`, the
-   * swarm's state is unknown, so only the broker alarm can clear.
+   * Takes the current conditions and returns whether the alarms have changed. Without the broker,
+   * the swarm's state is unknown, so no alarm can clear.
    */
-  update(conditions: readonly Condition[], nowMs: number, frozen: boolean): boolean {
+  update(conditions: readonly Condition[], nowMs: number, broker: BrokerView): boolean {
     const { entries } = this;
+    const frozen = !broker.up;
+    this.hasConnected ||= broker.up;
     for (const entry of entries.values()) entry.isCurrent = false;
     for (const condition of conditions) this.see(condition, nowMs);
     for (const [id, { isCurrent, sinceMs, lastSeenMs, condition }] of entries) {
@@ -46,9 +104,9 @@ export class AlarmBoard {
       if (sinceMs === null || hasLapsed(condition, nowMs - lastSeenMs, frozen)) entries.delete(id);
     }
     // Raising a cause releases the consequences that wait for it.
-    while (this.raiseDue(nowMs));
+    while (this.raiseDue(nowMs, broker));
     if (!frozen) this.link();
-    return this.show();
+    return this.show(broker.up && nowMs - broker.sinceMs < CATCH_UP_MS);
   }
 
   readonly isRaised = (id: AlarmId): boolean => this.entries.get(id)?.sinceMs != null;
@@ -68,7 +126,9 @@ export class AlarmBoard {
   private see(condition: Condition, nowMs: number): void {
     const { id, mode } = condition;
     const known = this.entries.get(id);
-    if ((mode === 'unconfirmed' || mode === 'recovering') && known?.sinceMs == null) return;
+    const needsAlarm =
+      mode === 'recovering' || (mode === 'unconfirmed' && !this.awaitedOf(condition));
+    if (needsAlarm && known?.sinceMs == null) return;
     if (known) Object.assign(known, { condition, lastSeenMs: nowMs, isCurrent: true });
     else if (this.entries.size < MAX_KEPT)
       this.entries.set(id, {
@@ -77,23 +137,40 @@ export class AlarmBoard {
         lastSeenMs: nowMs,
         isCurrent: true,
         sinceMs: null,
+        isStartMissed: false,
+        isRecalled: false,
         root: null,
         shown: null,
       });
   }
 
+  private awaitedOf(condition: Condition): AwaitedAlarm | undefined {
+    return this.awaited.size === 0 ? undefined : this.awaited.get(problemKey(condition));
+  }
+
   /** Returns whether it raised any alarm. */
-  private raiseDue(nowMs: number): boolean {
+  private raiseDue(nowMs: number, broker: BrokerView): boolean {
     let hasRaised = false;
     for (const entry of this.entries.values()) {
       const { condition, firstSeenMs } = entry;
-      const overdueMs = nowMs - firstSeenMs - condition.graceMs;
+      const awaited = this.awaitedOf(condition);
+      const isShortened = awaited && Number.isFinite(condition.graceMs);
+      const graceMs = Math.min(condition.graceMs, isShortened ? AWAITED_GRACE_MS : Infinity);
+      const overdueMs = nowMs - firstSeenMs - graceMs;
       if (entry.sinceMs !== null || overdueMs < 0) continue;
       const isHeldBack = this.rootOf(entry)
         ? condition.mode === 'covered'
         : overdueMs < MAX_DELAY_MS && condition.causes?.some((id) => this.entries.has(id));
       if (isHeldBack) continue;
-      entry.sinceMs = condition.sinceMs ?? firstSeenMs;
+      const sinceMs = condition.sinceMs ?? firstSeenMs;
+      const isFoundAfterGap = broker.up
+        ? sinceMs >= broker.sinceMs && sinceMs - broker.sinceMs < CATCH_UP_MS
+        : !this.hasConnected;
+      entry.sinceMs = awaited?.alarm.sinceMs ?? sinceMs;
+      entry.isRecalled = awaited?.isRecalled ?? false;
+      entry.isStartMissed = awaited
+        ? awaited.alarm.isSinceUnknown === true
+        : isFoundAfterGap || condition.sinceMs === null;
       hasRaised = true;
     }
     return hasRaised;
@@ -132,7 +209,7 @@ export class AlarmBoard {
   }
 
   /** Updates the views of the raised alarms, and returns whether any has changed. */
-  private show(): boolean {
+  private show(isCatchingUp: boolean): boolean {
     const raised = [...this.entries.values()].filter(({ sinceMs }) => sinceMs !== null);
     const critical = new Set<TrackedCondition | null>();
     for (const entry of raised)
@@ -141,6 +218,8 @@ export class AlarmBoard {
     this.raisedCount = raised.length;
     for (const entry of raised) {
       const { id, kind, code, mode, zone, member, pad, text, fix, effects = [] } = entry.condition;
+      // Its member may be about to reconnect.
+      const isDoubtful = isCatchingUp && entry.isRecalled && mode === 'unconfirmed';
       const alarm: AlarmView = {
         id,
         kind,
@@ -148,13 +227,14 @@ export class AlarmBoard {
         code: mode === 'recovering' ? (entry.shown?.code ?? code) : code,
         severity: critical.has(entry) ? 'critical' : 'warning',
         sinceMs: entry.sinceMs!,
+        ...(entry.isStartMissed && { isSinceUnknown: true }),
         zone,
         member,
         pad,
         text,
         ...fixFields(fix),
         ...(entry.root && { causedBy: entry.root.condition.id }),
-        ...(entry.condition.deferred && { deferred: true }),
+        ...((entry.condition.deferred || isDoubtful) && { deferred: true }),
         ...(effects.length > 0 && { effects }),
       };
       if (entry.shown && isSame(entry.shown, alarm)) continue;
@@ -168,6 +248,7 @@ export class AlarmBoard {
 function isSame(one: AlarmView, other: AlarmView): boolean {
   return (
     one.code === other.code &&
+    one.sinceMs === other.sinceMs &&
     one.text === other.text &&
     one.mend === other.mend &&
     one.severity === other.severity &&

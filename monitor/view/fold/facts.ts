@@ -177,8 +177,6 @@ export interface RobotFacts extends MemberFacts {
   ask: PendingRequest | null;
   /** The wait in progress. Unlike `ask`, it lasts while a robot with a turn waits for a corridor. */
   waitTimer: WaitTimer | null;
-  /** By pad or corridor: the admissions that were seen, until their `exit`. */
-  readonly admissions: Map<string, { readonly fence: FencePair | null; readonly atMs: number }>;
   wait: WaitView | null;
   /** The wait reason from the last state, and when its countdown began. */
   waitReport: (WaitReport & { readonly atMs: number }) | null;
@@ -388,7 +386,6 @@ export function newRobot(id: string, listed?: ExpectedMember): RobotFacts {
     firstChoice: null,
     ask: null,
     waitTimer: null,
-    admissions: new Map(),
     wait: null,
     waitReport: null,
     waiting: null,

@@ -34,6 +34,11 @@ export class Figures {
     if (lengthMs !== null) this.waits.add(lengthMs, atMs);
   }
 
+  /** Adds a wait that an earlier run has measured. */
+  recallWait(lengthMs: number, atMs: number): void {
+    this.waits.add(lengthMs, atMs);
+  }
+
   noteFrame(kind: string, bytes: number, atMs: number): void {
     this.heardFrames.add('all', 1, atMs);
     this.heardBytes.add(kind, bytes, atMs);

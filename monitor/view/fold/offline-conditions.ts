@@ -5,6 +5,7 @@ import { alarmId, type MonitorCode } from '../alarm-records.ts';
 import { formatList, formatWholeSeconds } from '../format.ts';
 import { isPassive } from '../guards.ts';
 import { compareIds } from '../order.ts';
+import { CATCH_UP_MS } from '../records.ts';
 import type { AlarmContext } from './alarm-context.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
 import {
@@ -27,8 +28,6 @@ import type { ZoneAnalysis } from './zone-analysis.ts';
 const RESTART_GRACE_MS = 60_000;
 /** A stopping broker sends all last wills just before its clients notice the disconnect. */
 const BROKER_ENDS_MS = 500;
-/** After a broker restart, clients retry at least every 5 s, and connecting may take as long. */
-export const BROKER_RETURNS_MS = 15_000;
 
 const RECOVERING = {
   severity: 'warning',
@@ -267,6 +266,6 @@ function mayComeBack(
   const { nowMs, broker, brokerLostAtMs, isSnapshot } = context;
   if (isSnapshot || online !== false) return false;
   const wasBack = signAtMs !== null && signAtMs >= broker.sinceMs;
-  if (wasBack || nowMs - broker.sinceMs >= BROKER_RETURNS_MS) return false;
+  if (wasBack || nowMs - broker.sinceMs >= CATCH_UP_MS) return false;
   return onlineSinceMs === null || onlineSinceMs >= brokerLostAtMs - BROKER_ENDS_MS;
 }

@@ -16,6 +16,7 @@ import {
   type ZoneFacts,
 } from './facts.ts';
 import { Names } from './names.ts';
+import { StayRecords } from './stay-records.ts';
 
 /** Bounds memory if a publisher invents ids. */
 const MAX_OF_A_KIND = 10_000;
@@ -41,6 +42,7 @@ export class Registry {
   readonly dirtyPads = new Set<PadFacts>();
   readonly dirtyZones = new Set<ZoneFacts>();
   readonly names: Names;
+  readonly stayRecords = new StayRecords();
   /** The members whose lines were deleted from the swarm file. */
   readonly deleted: ReadonlySet<string>;
 

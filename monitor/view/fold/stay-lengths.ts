@@ -3,47 +3,16 @@
  * robot, so that the stays of simulated motors neither outlast them nor apply to real robots.
  */
 
-import { MAX_PADS } from '../../../src/protocol/index.ts';
 import { SETTLE_MS } from '../../../src/roles/charging/index.ts';
 import { MIN_REAL_VISIT_SETTLES } from '../../../src/roles/index.ts';
 import type { MemberState } from '../telemetry.ts';
-import {
-  type FencePair,
-  isSameFence,
-  type PadFacts,
-  type ReportedStay,
-  type RobotFacts,
-} from './facts.ts';
+import type { PadFacts, ReportedStay, RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
 
 const MAX_STAYS = 16;
 const MIN_REAL_STAY_MS = MIN_REAL_VISIT_SETTLES * SETTLE_MS;
 /** A battery that fills within this time is simulated. */
 const FAST_CHARGE_SECONDS = 120;
-
-export function startStayTimer(
-  { admissions }: RobotFacts,
-  pad: PadFacts,
-  fence: FencePair | null,
-  atMs: number,
-): void {
-  // Only invented pads can exceed this limit.
-  if (admissions.size > MAX_PADS) admissions.clear();
-  admissions.set(pad.id, { fence, atMs });
-}
-
-/** The time from the admission to this `exit`, including any standby. Null if it is unknown. */
-export function stopStayTimer(
-  { admissions }: RobotFacts,
-  pad: PadFacts,
-  fence: FencePair | null,
-  atMs: number,
-): number | null {
-  const admission = admissions.get(pad.id);
-  if (!admission || !isSameFence(admission.fence, fence)) return null;
-  admissions.delete(pad.id);
-  return atMs - admission.atMs;
-}
 
 export function recordLength(
   pad: PadFacts,

@@ -95,6 +95,7 @@ export function takeRelease(
   const fence = event.fence ?? null;
   if (acceptor.id === pad.id) pad.released = fence;
   const robot = typeof event.robot === 'string' ? registry.robots.get(event.robot) : undefined;
+  if (robot) registry.stayRecords.takeRelease(robot, pad, event, atMs);
   // On a robot-guarded pad, the lease may expire at one guard only, and the majority outvotes one.
   const isSure =
     acceptor === pad ||
@@ -139,6 +140,7 @@ export function setLastPad(registry: Registry, robot: RobotFacts, id: string | n
 export function noteElsewhere(registry: Registry, robot: RobotFacts): void {
   setLastPad(registry, robot, null);
   robot.corridors.clear();
+  registry.stayRecords.noteElsewhere(robot);
 }
 
 /** A robot has driven through the corridor, so one that went down in it is no longer there. */
@@ -233,6 +235,18 @@ export function stayByState(
     leaseMs: 0,
     confirmedAtMs: null,
   });
+}
+
+/** Call after the state has been applied. A retained one shows a stay only while it is recent. */
+export function recordByState(registry: Registry, robot: RobotFacts, atMs: number): void {
+  const { stale, stay, recentAtMs } = robot;
+  const held = padsByState(robot);
+  for (const { pad: id, fence } of held) {
+    const pad = registry.pads.get(id);
+    if (pad && (stale ? recentAtMs !== null : stay?.pad === id))
+      registry.stayRecords.noteHeld(robot, pad, fence, atMs);
+  }
+  if (!stale) registry.stayRecords.takeState(robot, held, atMs);
 }
 
 /** A retained state shows where the robot was last, but not whether its stay goes on. */

@@ -11,7 +11,7 @@ import { noteEventArrival } from './presence.ts';
 import { markPadsDirty, type Registry } from './registry.ts';
 import { isLate } from './relay-order.ts';
 import { setLeader, takeBodyReport, takeBootOrStop, takeExitReason } from './reports.ts';
-import { dropLengths, startStayTimer, stopStayTimer } from './stay-lengths.ts';
+import { dropLengths } from './stay-lengths.ts';
 import {
   countEntry,
   endStay,
@@ -37,6 +37,7 @@ export function takeEvent(
   noteEventArrival(registry, member, event, atMs);
   const pad = typeof event.pad === 'string' ? registry.pad(event.pad) : null;
   if (pad && pad.zone === null && member.zone !== null) registry.moveTo(pad, member.zone);
+  if (member.kind === 'robots') registry.stayRecords.takeEvent(member, pad, event, atMs);
   if (isLate(member, event) && !stillApplies(member, pad, event))
     return countLate(member, pad, event);
   switch (event.event) {
@@ -130,7 +131,7 @@ function takeExit(
   atMs: number,
 ): Measurement {
   stayByExit(registry, robot, pad, event, atMs);
-  const lengthMs = stopStayTimer(robot, pad, event.fence ?? null, atMs);
+  const lengthMs = registry.stayRecords.lengthAt(robot, pad, event, atMs);
   return { of: 'stay', robot: robot.id, pad: pad.id, isCorridor: pad.corridor, lengthMs };
 }
 
@@ -172,7 +173,7 @@ function takeStay(
   if (!stayByLease(registry, robot, pad, event, atMs)) return null;
   const { fence = null } = event;
   const lengthMs = finishWait(registry, robot, pad, atMs);
-  startStayTimer(robot, pad, fence, atMs);
+  registry.stayRecords.noteWait(robot, pad, lengthMs);
   noteAdmission(robot, atMs);
   if (fence)
     applyTokenReport(

@@ -17,7 +17,13 @@ import {
   takeSoftware,
 } from './reports.ts';
 import { dropOutdatedLengths } from './stay-lengths.ts';
-import { forgetStayClock, placeByLastAlarm, placeByRetainedState, stayByState } from './stays.ts';
+import {
+  forgetStayClock,
+  placeByLastAlarm,
+  placeByRetainedState,
+  recordByState,
+  stayByState,
+} from './stays.ts';
 import { dropAlarms, takeAlarms } from './take-alarms.ts';
 import { applyPadReports, recomputeToken } from './token.ts';
 import { noteVisit } from './visits.ts';
@@ -32,6 +38,9 @@ export function takeAvailability(
   if (!setOnline(registry, member, availability, atMs) || availability.online) return;
   endClaims(member);
   if (member.kind === 'robots') placeByLastAlarm(registry, member);
+  // Members behind a gateway also go offline when only the gateway fails.
+  if (member.kind === 'robots' && !availability.retained && member.via === null)
+    registry.stayRecords.noteOffline(member, atMs);
   for (const { pad: id } of member.pads) {
     const pad = registry.pads.get(id);
     if (pad?.token?.reporter === member.id) recomputeToken(registry, pad, atMs);
@@ -71,10 +80,12 @@ export function takeState(
   if (member.kind === 'robots') {
     if (retained) placeByRetainedState(registry, member);
     else {
+      registry.stayRecords.noteAlive(member, member.boot, atMs);
       stayByState(registry, member, mono, atMs);
       noteVisit(registry, member, atMs);
       endRequestByState(registry, member, mono, atMs);
     }
+    recordByState(registry, member, atMs);
   }
   markPadsDirty(registry, member);
   return growth;

@@ -4,6 +4,7 @@
  */
 import { alarmId } from '../alarm-records.ts';
 import { formatList } from '../format.ts';
+import { CATCH_UP_MS } from '../records.ts';
 import { type Condition, condition } from './condition.ts';
 import {
   isAcknowledged,
@@ -13,7 +14,6 @@ import {
   type PadFacts,
   type RobotFacts,
 } from './facts.ts';
-import { BROKER_RETURNS_MS } from './offline-conditions.ts';
 import { gatewayOf, TOGETHER_MS } from './presence.ts';
 import { lastOccupantOf } from './stays.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
@@ -54,9 +54,11 @@ function unplaced(pad: PadFacts, zone: ZoneAnalysis): RobotFacts[] {
   // By then, each of them has its own alarm.
   if (nowMs - broker.sinceMs > silentAfterMs + 2 * TOGETHER_MS) return [];
   if (zone.unheard.length === 0 || !mayBeOccupied(pad, zone)) return [];
-  const isReconnecting = nowMs - broker.sinceMs < BROKER_RETURNS_MS;
-  const hasKnownPlace = ({ lastPad, signAtMs }: RobotFacts) =>
+  const isReconnecting = nowMs - broker.sinceMs < CATCH_UP_MS;
+  const hasKnownPlace = ({ lastPad, signAtMs, online, keptFromMs }: RobotFacts) =>
     lastPad !== null ||
+    // A broker that has kept the robot's last will has also kept the state before it.
+    (online === false && keptFromMs !== null) ||
     (signAtMs !== null && (isReconnecting || broker.sinceMs - signAtMs <= silentAfterMs));
   return zone.unheard.filter((robot) => !hasKnownPlace(robot) && isUnheard(robot, zone));
 }

@@ -8,6 +8,7 @@ import { formatList } from '../format.ts';
 import { isPassive, robotsAccept } from '../guards.ts';
 import { isOnCable } from '../members.ts';
 import { compareIds } from '../order.ts';
+import { CATCH_UP_MS } from '../records.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
 import {
   isDown,
@@ -20,7 +21,6 @@ import {
   type RobotFacts,
   type ZoneFacts,
 } from './facts.ts';
-import { BROKER_RETURNS_MS } from './offline-conditions.ts';
 import { HEARING_MS } from './reports.ts';
 import { alarmOf, DEFECT_CODES, FORK_CODE, LINK_CODES, SUSPECT_PAD_CODES } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
@@ -148,7 +148,7 @@ function lostLinks(
   const { nowMs, broker, brokerLostAtMs, startedAtMs } = context;
   const brokerBackAtMs = brokerLostAtMs > startedAtMs ? broker.sinceMs : null;
   const isRecent = (atMs: number | null): boolean =>
-    atMs !== null && nowMs - atMs < BROKER_RETURNS_MS + LINK_RECOVERS_MS;
+    atMs !== null && nowMs - atMs < CATCH_UP_MS + LINK_RECOVERS_MS;
   const mayRecover = (member: MemberFacts): boolean =>
     isRecent(brokerBackAtMs) || isRecent(member.backAtMs) || isUnconfirmed(member);
   const textOf = (member: MemberFacts) =>

@@ -11,7 +11,14 @@ const scratch = scratchFolder();
 /** Each state lasts one second. */
 function play(it: Stage, ...states: Partial<RobotView>[]): void {
   for (const state of states) {
-    it.history.updateMembers({ robots: { r1: robot('r1', state) }, atMs: it.nowMs });
+    const robots = { r1: robot('r1', { heardAtMs: it.nowMs, ...state }) };
+    const view = { ...it.fold.view(), robots };
+    const fold = {
+      view: () => view,
+      allAlarms: () => [],
+      records: () => it.fold.records(it.nowMs),
+    };
+    it.history.record(fold, { ...view, atMs: it.nowMs }, true);
     it.nowMs += 1000;
   }
   it.history.flush();
@@ -47,9 +54,9 @@ test('an activity does not extend over the time in which the monitor was stopped
 
 test('an outage of the broker leaves a gap', () => {
   const it = stage(':memory:');
-  for (const up of [true, false, true]) {
-    it.history.updateMembers({ broker: { up, sinceMs: it.nowMs, reason: null }, atMs: it.nowMs });
-    play(it, {});
-  }
+  play(it, {});
+  it.history.record(it.fold, null, false);
+  it.nowMs += 1000;
+  play(it, {});
   expect(lane(it)).toEqual(['working 0-1', 'working 2-now']);
 });

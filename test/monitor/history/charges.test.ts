@@ -2,7 +2,6 @@
 
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { Recorder } from '../../../monitor/server/recorder.ts';
 import type { MemberState } from '../../../monitor/view/telemetry.ts';
 import type { EventName } from '../../../src/runtime/trace.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -17,7 +16,6 @@ const LEASE_MS = 180_000;
 class Swarm {
   private readonly path: string;
   it;
-  private recorder: Recorder;
   boot = 1;
   seq = 0;
   pad = 'p1';
@@ -26,42 +24,55 @@ class Swarm {
   constructor(path = ':memory:') {
     this.path = path;
     this.it = stage(path, OPTIONS);
-    this.recorder = new Recorder({ history: this.it.history, zones: new Map(), onEvent() {} });
+  }
+
+  private get monoMs(): number {
+    return this.it.nowMs - START_MS;
   }
 
   restartMonitor(downMs: number): void {
     this.it.history.close();
     this.it = stage(this.path, OPTIONS, { nowMs: this.it.nowMs + downMs });
-    this.recorder = new Recorder({ history: this.it.history, zones: new Map(), onEvent() {} });
   }
 
   wait(ms: number): void {
-    this.it.nowMs += ms;
+    const { it } = this;
+    it.nowMs += ms;
+    it.fold.tick(it.nowMs);
+    it.history.updateStays(it.fold.records(it.nowMs).stays);
   }
 
   event(name: EventName, fields: object, from = 'r1'): void {
-    const { nowMs } = this.it;
     const seq = from === 'r1' ? ++this.seq : 1;
-    const event = { v: 1, t: 0, mono: 0, from, boot: this.boot, seq, event: name } as const;
+    const event = {
+      v: 1,
+      t: 0,
+      mono: this.monoMs,
+      from,
+      boot: this.boot,
+      seq,
+      event: name,
+    } as const;
     const kind = from === 'r1' ? 'robots' : 'pads';
-    this.recorder.take({ what: 'event', kind, id: from, event: { ...event, ...fields } }, nowMs);
+    this.it.take({ what: 'event', kind, id: from, event: { ...event, ...fields } });
   }
 
   entry(name: EventName, fields: object = {}, from = 'r1'): void {
-    this.event(name, { pad: this.pad, fence: this.fence, until: LEASE_MS, ...fields }, from);
+    this.event(
+      name,
+      { pad: this.pad, fence: this.fence, until: this.monoMs + LEASE_MS, ...fields },
+      from,
+    );
   }
 
   state(given: MemberState): void {
     const state = { boot: this.boot, ...given };
-    this.recorder.take(
-      { what: 'state', kind: 'robots', id: 'r1', state, retained: false },
-      this.it.nowMs,
-    );
+    this.it.take({ what: 'state', kind: 'robots', id: 'r1', state, retained: false });
   }
 
   offline(retained = false): void {
     const will = { what: 'availability', kind: 'robots', id: 'r1', online: false } as const;
-    this.recorder.take({ ...will, retained }, this.it.nowMs);
+    this.it.take({ ...will, retained });
   }
 
   release(reason: string): void {
@@ -156,7 +167,7 @@ const ENDS: Record<string, readonly [outcome: string, end: (swarm: Swarm) => voi
     'completed stopped',
     (swarm) => {
       const alarms = [{ code: 'navigation-unavailable', reason: 'Nav2 is down' }];
-      swarm.state({ phase: 'parked', place: 'docked', alarms });
+      swarm.state({ phase: 'parked', place: 'docked', alarm: 'Nav2 is down', alarms });
       swarm.leave('stopped');
     },
   ],
@@ -221,7 +232,7 @@ const ENDS: Record<string, readonly [outcome: string, end: (swarm: Swarm) => voi
       swarm.release('released');
     },
   ],
-  'a missed exit': ['unknown null', (swarm) => swarm.wait(LEASE_MS + 1)],
+  'a missed exit': ['unknown null', (swarm) => swarm.wait(2 * LEASE_MS + 1)],
   'a missed exit, and death at work': [
     'unknown null',
     (swarm) => {
@@ -303,7 +314,12 @@ describe('a monitor that restarts', () => {
     const swarm = new Swarm(join(folder, 'back'));
     swarm.charge();
     swarm.restartMonitor(20_000);
+    swarm.state({
+      phase: 'charging',
+      pads: [{ pad: 'p1', holder: 'r1', occupied: true, fence: [2, 1] }],
+    });
     expect(swarm.outcomes()).toEqual(['ongoing null']);
+    swarm.wait(1000);
     swarm.state({ phase: 'working' });
     expect(swarm.outcomes()).toEqual(['unknown null']);
   });

@@ -35,12 +35,9 @@ class Monitor {
     const { it } = this;
     for (let n = 0; n < count; n += 1) {
       const entry = { pad: 'p1', fence: [1, this.charged.push(it.nowMs)] };
-      it.history.event(event(it.nowMs + it.aheadMs, 'r1', 'enter', entry), null);
+      it.hear(event(it.nowMs + it.aheadMs, 'r1', 'enter', entry));
       it.nowMs += SECOND;
-      it.history.event(
-        event(it.nowMs + it.aheadMs, 'r1', 'exit', { ...entry, reason: 'done' }),
-        null,
-      );
+      it.hear(event(it.nowMs + it.aheadMs, 'r1', 'exit', { ...entry, reason: 'done' }));
       it.nowMs += ms / count - SECOND;
       it.history.flush();
       while (it.history.trim());
@@ -138,13 +135,13 @@ describe.each([
     it('changes no duration of a charge or an alarm', () => {
       const { it } = new Monitor(keepMs);
       const entry = { pad: 'p1', fence: [1, 1] };
-      it.history.event(event(START_MS, 'r1', 'enter', { ...entry, until: 180_000 }), null);
+      it.hear(event(START_MS, 'r1', 'enter', { ...entry, until: 180_000 }));
       it.history.updateAlarms([anAlarm('a', START_MS)], START_MS);
       it.nowMs += 10 * SECOND;
       it.aheadMs = errorMs;
       it.history.flush();
       expect(it.history.queries.charges(EVER).pads.p1?.interrupted ?? 0).toBe(0);
-      it.history.event(event(it.nowMs + errorMs, 'r1', 'exit', { ...entry, reason: 'done' }), null);
+      it.hear(event(it.nowMs + errorMs, 'r1', 'exit', { ...entry, reason: 'done' }));
       it.history.updateAlarms([], it.nowMs + errorMs);
       it.aheadMs = 0;
       it.history.flush();
@@ -247,7 +244,10 @@ it('a correction that a restart interrupts moves each row exactly once', () => {
 it("a robot's wrong clock has no effect", () => {
   const { it } = new Monitor(7 * DAY);
   for (const [robot, t] of [['r1', 0] as const, ['r2', START_MS + YEAR] as const])
-    it.history.event(event(START_MS, robot, 'enter', { pad: robot, t, until: 9000 }), null);
+    it.hear(event(START_MS, robot, 'enter', { pad: `pad-${robot}`, t, until: 9000 }));
+  it.nowMs += 9000;
+  for (const [robot, t] of [['r1', 0] as const, ['r2', START_MS + YEAR] as const])
+    it.hear(event(it.nowMs, robot, 'exit', { pad: `pad-${robot}`, t }));
   it.nowMs += DAY;
   it.history.flush();
   while (it.history.trim());

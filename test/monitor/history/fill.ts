@@ -9,9 +9,11 @@
 import { statSync } from 'node:fs';
 import { History } from '../../../monitor/history/history.ts';
 import { Recorder } from '../../../monitor/server/recorder.ts';
+import type { Telemetry } from '../../../monitor/view/telemetry.ts';
 import type { AlarmView } from '../../../monitor/view/view.ts';
 import type { EventName } from '../../../src/runtime/trace.ts';
 import { ingested } from '../../support/states.ts';
+import { newFold } from './stage.ts';
 
 interface FillOptions {
   readonly path: string;
@@ -74,6 +76,11 @@ export function fillHistory({ path, robots, days, maxBytes, endMs }: FillOptions
   }));
   const zones = new Map(swarm.map(({ id, zone }) => [id, zone]));
   const recorder = new Recorder({ history, zones, onEvent() {} });
+  const fold = newFold(startMs);
+  const take = (telemetry: Telemetry) => {
+    fold.take(telemetry, nowMs);
+    recorder.take(telemetry, nowMs);
+  };
   const written = { charges: 0, alarms: 0 };
   let [detailRows, peakBytes] = [0, 0];
 
@@ -88,10 +95,7 @@ export function fillHistory({ path, robots, days, maxBytes, endMs }: FillOptions
       boot: 1,
       seq: robot.seq,
     } as const;
-    recorder.take(
-      { what: 'event', kind: 'robots', id, event: { ...stamp, event, ...fields } },
-      nowMs,
-    );
+    take({ what: 'event', kind: 'robots', id, event: { ...stamp, event, ...fields } });
     detailRows += 1;
     // Frames are trimmed first, so older ones would only cost time.
     if (event === 'body' || endMs - nowMs > FRAMES_MS) return;
@@ -114,10 +118,13 @@ export function fillHistory({ path, robots, days, maxBytes, endMs }: FillOptions
       }
       emit(robot, 'renew', leased);
       const state = { zone: robot.zone, phase: 'leaving', battery: after };
-      recorder.take(
-        { what: 'state', kind: 'robots', id: robot.id, state: ingested(state), retained: false },
-        nowMs,
-      );
+      take({
+        what: 'state',
+        kind: 'robots',
+        id: robot.id,
+        state: ingested(state),
+        retained: false,
+      });
       emit(robot, 'exit', { ...entry, reason: robot.counter % 20 === 0 ? 'not-renewed' : 'done' });
     }
   };
@@ -128,6 +135,7 @@ export function fillHistory({ path, robots, days, maxBytes, endMs }: FillOptions
       visit(robot, (minute + robot.shift) % CYCLE_MINUTES);
       if ((minute + robot.shift) % ALARM_EVERY_MINUTES === 0) alarms.push(alarmOf(robot, nowMs));
     }
+    history.updateStays(fold.records().stays);
     history.updateAlarms(alarms, nowMs);
     written.alarms += alarms.length;
     history.figures(

@@ -36,12 +36,12 @@ test('on a full disk, the monitor warns, and creates its history once there is s
   disk.isFull = true;
   const it = stage(path);
   expect(it.warnings).toEqual([expect.stringContaining('database or disk is full')]);
-  it.history.event(event(START_MS, 'r1', 'enter', { pad: 'p1' }), 'east');
+  it.hear(event(START_MS, 'r1', 'enter', { pad: 'p1' }));
   it.history.flush();
   expect(it.history.queries.timeline(ALL, null).stays).toEqual([]);
   disk.isFull = false;
   it.nowMs += 30_000;
-  it.history.event(event(it.nowMs, 'r2', 'enter', { pad: 'p1' }), 'east');
+  it.hear(event(it.nowMs, 'r2', 'enter', { pad: 'p1' }));
   it.history.flush();
   expect(it.warnings).toHaveLength(2);
   expect(it.history.status().trouble).toBeNull();

@@ -6,7 +6,7 @@ import { DatabaseSync } from 'node:sqlite';
 import { describe, expect, it } from 'vitest';
 import { RowQueue, Statements } from '../../../monitor/history/rows.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { anAlarm, event, START_MS, stage } from './stage.ts';
+import { anAlarm, event, START_MS, type Stage, stage } from './stage.ts';
 
 const folder = scratchFolder();
 let files = 0;
@@ -28,29 +28,39 @@ function refusal(path: string): string {
 }
 
 describe('stays', () => {
+  /** Passes an event through the fold, at its time. */
+  function hear(it: Stage, ...given: Parameters<typeof event>): void {
+    it.nowMs = given[0];
+    it.hear(event(...given));
+    it.history.flush();
+  }
+
   it('last from enter to exit, and include the fence', () => {
-    const { history } = stage(newPath());
+    const it = stage(newPath());
     const at = START_MS;
-    history.event(event(at, 'r1', 'enter', { pad: 'p1', fence: [2, 3], until: 3000 }), 'east');
-    history.event(event(at + 500, 'r1', 'exit', { pad: 'p1', reason: 'full' }), 'east');
-    history.flush();
-    expect(history.queries.timeline(ALL, null).stays).toEqual([
+    it.take({ what: 'state', kind: 'robots', id: 'r1', state: { zone: 'east' }, retained: false });
+    hear(it, at, 'r1', 'enter', { pad: 'p1', fence: [2, 3], until: 3000 });
+    hear(it, at + 500, 'r1', 'exit', { pad: 'p1', reason: 'full' });
+    expect(it.history.queries.timeline(ALL, 'east').stays).toEqual([
       { pad: 'p1', robot: 'r1', fromMs: at, untilMs: at + 500, fence: [2, 3] },
     ]);
-    expect(history.queries.timeline(ALL, 'west').stays).toEqual([]);
+    expect(it.history.queries.timeline(ALL, 'west').stays).toEqual([]);
   });
 
-  it('end when the lease expires if no exit arrives', () => {
+  it('have an unknown end after their last renewal if no exit arrives', () => {
     const it = stage(newPath());
-    const { history } = it;
     const at = START_MS;
-    history.event(event(at, 'r1', 'enter', { pad: 'p1', fence: [2, 3], until: 3000 }), null);
-    history.event(event(at + 2000, 'r1', 'renew', { pad: 'p1', until: 5000 }), null);
-    it.nowMs = at + 4900;
-    history.flush();
-    expect(history.queries.timeline(ALL, null).stays[0]!.untilMs).toBe(null);
-    it.nowMs = at + 5100;
-    expect(history.queries.timeline(ALL, null).stays[0]!.untilMs).toBe(at + 5000);
+    hear(it, at, 'r1', 'enter', { pad: 'p1', fence: [2, 3], until: 3000 });
+    hear(it, at + 2000, 'r1', 'renew', { pad: 'p1', fence: [2, 3], until: 5000 });
+    const staysAt = (atMs: number) => {
+      it.nowMs = atMs;
+      it.fold.tick(atMs);
+      it.history.updateStays(it.fold.records(it.nowMs).stays);
+      it.history.flush();
+      return it.history.queries.timeline(ALL, null).stays;
+    };
+    expect(staysAt(at + 4900)).toMatchObject([{ untilMs: null }]);
+    expect(staysAt(at + 9000)).toMatchObject([{ untilMs: at + 2000, isEndUnknown: true }]);
   });
 
   it.each([
@@ -59,23 +69,22 @@ describe('stays', () => {
     ['lease-over', [2, 3], null],
     ['released', [2, 1], null],
   ])('without an exit: an acceptor ends a lease as %s, fence %j', (reason, fence, untilMs) => {
-    const { history } = stage(newPath());
+    const it = stage(newPath());
     const docked = { pad: 'p1', fence: [2, 3], until: 180_000 };
-    history.event(event(START_MS, 'r1', 'renew', docked), null);
-    const release = { pad: 'p1', fence, robot: 'r1', reason };
-    history.event(event(START_MS + 9000, 'r2', 'release', release), null);
+    hear(it, START_MS, 'r1', 'renew', docked);
+    hear(it, START_MS + 9000, 'r2', 'release', { pad: 'p1', fence, robot: 'r1', reason });
     // A renewal that arrives late begins no second stay.
-    history.event(event(START_MS + 9500, 'r1', 'renew', docked), null);
-    history.flush();
-    expect(history.queries.timeline(ALL, null).stays).toMatchObject([{ untilMs }]);
+    hear(it, START_MS + 9500, 'r1', 'renew', docked);
+    expect(it.history.queries.timeline(ALL, null).stays).toMatchObject([{ untilMs }]);
   });
 
   it('are recorded from the first renewal if the monitor missed their start', () => {
-    const { history } = stage(newPath());
-    history.event(event(START_MS, 'r1', 'renew', { pad: 'p1', until: 3000 }), null);
-    history.event(event(START_MS + 9, 'r1', 'exit', { pad: 'p1' }), null);
-    history.flush();
-    expect(history.queries.timeline(ALL, null).stays).toMatchObject([{ untilMs: START_MS + 9 }]);
+    const it = stage(newPath());
+    hear(it, START_MS, 'r1', 'renew', { pad: 'p1', until: 3000 });
+    hear(it, START_MS + 9, 'r1', 'exit', { pad: 'p1' });
+    expect(it.history.queries.timeline(ALL, null).stays).toMatchObject([
+      { untilMs: START_MS + 9, isSinceUnknown: true },
+    ]);
   });
 });
 
@@ -220,7 +229,8 @@ describe('series', () => {
     expect(answer.atMs.length).toBeGreaterThan(1900);
     expect(answer.atMs.length).toBeLessThanOrEqual(2000);
     expect(answer.series.r1).toHaveLength(answer.atMs.length);
-    expect(answer.series.r1![0]).toBe(99); // the mean of 100, 99 and 98
+    expect(answer.series.r1![0]).toBe(98);
+    expect([answer.lowest!.r1![0], answer.highest!.r1![0]]).toEqual([98, 100]);
     expect([...answer.atMs]).toEqual([...answer.atMs].sort((a, b) => a - b));
   });
 

@@ -25,8 +25,8 @@ describe('in a full history', () => {
   const charge = (it: Stage, pad: string, counter: number) => {
     const entry = { pad, fence: [1, counter] };
     it.nowMs += 1000;
-    it.history.event(event(it.nowMs, 'r1', 'enter', entry), null);
-    it.history.event(event(it.nowMs, 'r1', 'exit', { ...entry, reason: 'done' }), null);
+    it.hear(event(it.nowMs, 'r1', 'enter', entry));
+    it.hear(event(it.nowMs, 'r1', 'exit', { ...entry, reason: 'done' }));
   };
   const repeat = (it: Stage, count: number, write: (n: number) => void) => {
     for (let n = 0; n < count; n += 1) {
@@ -58,13 +58,19 @@ describe('in a full history', () => {
   it("a robot's charges give its battery levels where the samples are gone", () => {
     const it = full();
     const entry = { pad: 'p1', fence: [1, 1] };
-    it.history.state('r1', { battery: 20 }, it.nowMs);
-    it.history.event(event(it.nowMs, 'r1', 'enter', entry), null);
+    it.take({ what: 'state', kind: 'robots', id: 'r1', state: { battery: 20 }, retained: false });
+    it.hear(event(it.nowMs, 'r1', 'enter', entry));
     for (const battery of [40, 60, 90]) {
       it.nowMs += 60_000;
-      it.history.state('r1', { phase: 'charging', battery }, it.nowMs);
+      it.take({
+        what: 'state',
+        kind: 'robots',
+        id: 'r1',
+        state: { phase: 'charging', battery },
+        retained: false,
+      });
     }
-    it.history.event(event(it.nowMs, 'r1', 'exit', { ...entry, reason: 'done' }), null);
+    it.hear(event(it.nowMs, 'r1', 'exit', { ...entry, reason: 'done' }));
     const levels = () => {
       const span = { fromMs: START_MS, toMs: START_MS + 180_000 };
       return it.history.queries.series(span, 'battery', ['r1']).series.r1;
@@ -135,11 +141,16 @@ describe.each(RELEASES)('the history of release $name', (release) => {
     settle(it);
     it.history.close();
     expect(it.warnings).toEqual([]);
-    // Alarms and activities that were open get an end.
-    const [alarms, activities] = [before.alarms, before.activities].map((rows) =>
-      rows?.map((row) => ({ ...row, until_ms: row.until_ms ?? expect.any(Number) })),
+    // Alarms, spells and activities that were open get an end.
+    const [alarms, spells, activities] = [before.alarms, before.spells, before.activities].map(
+      (rows) => rows?.map((row) => ({ ...row, until_ms: row.until_ms ?? expect.any(Number) })),
     );
-    expect(rowsIn(path)).toMatchObject({ ...before, alarms, ...(activities && { activities }) });
+    expect(rowsIn(path)).toMatchObject({
+      ...before,
+      alarms,
+      ...(spells && { spells }),
+      ...(activities && { activities }),
+    });
     expect(before.events!.length).toBeGreaterThan(50);
   });
 

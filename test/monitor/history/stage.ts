@@ -1,9 +1,14 @@
 /** A history for a test: in a file of its own, with a clock that is moved by hand. */
 
 import { History, type HistoryOptions } from '../../../monitor/history/history.ts';
+import { Recorder } from '../../../monitor/server/recorder.ts';
+import { SteadyFold } from '../../../monitor/server/steady-fold.ts';
+import { SwarmFold } from '../../../monitor/view/fold.ts';
+import type { Telemetry } from '../../../monitor/view/telemetry.ts';
 import type { AlarmView } from '../../../monitor/view/view.ts';
 import type { HistoryEvent } from '../../../monitor/view/wire.ts';
 import { receivedWord } from '../../../src/runtime/received.ts';
+import type { EventRecord } from '../../../src/runtime/trace.ts';
 
 export const START_MS = 1_800_000_000_000;
 
@@ -14,6 +19,20 @@ export interface Stage {
   nowMs: number;
   /** The error of the wall clock. */
   aheadMs: number;
+  readonly fold: SteadyFold;
+  /** Passes a message through the fold, which follows the stays. */
+  take(telemetry: Telemetry): void;
+  hear(event: Omit<HistoryEvent, 'id'>): void;
+}
+
+export function newFold(startedAtMs: number, corridors: Iterable<string> = []): SwarmFold {
+  const fold = new SwarmFold({
+    ...{ swarm: 'orchard', version: '1.2.3', startedAtMs, criticalBelow: 10 },
+    ...{ silentAfterMs: 105_000, tokenBoundMs: 30_000, driftBoundPpm: 200 },
+    expected: [...corridors].map((id) => ({ kind: 'pads', id, zone: 'east', corridor: true })),
+  });
+  fold.setBroker(true, null, startedAtMs);
+  return fold;
 }
 
 export function stage(
@@ -32,6 +51,16 @@ export function stage(
     onWarning: (text) => warnings.push(text),
     ...options,
   });
+  const { history } = it;
+  const recorder = new Recorder({ history, zones: new Map(), onEvent() {} });
+  it.fold = new SteadyFold(newFold(nowMs + aheadMs, options.corridors), () => it.nowMs);
+  it.take = (telemetry) => {
+    it.fold.take(telemetry, it.nowMs + it.aheadMs);
+    recorder.take(telemetry, it.nowMs + it.aheadMs);
+    history.updateStays(it.fold.records(it.nowMs + it.aheadMs).stays);
+  };
+  it.hear = ({ from, what }) =>
+    it.take({ what: 'event', kind: 'robots', id: from, event: what as EventRecord });
   return it;
 }
 

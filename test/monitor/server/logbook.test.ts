@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { History } from '../../../monitor/history/history.ts';
 import { readLogbookReply } from '../../../monitor/server/logbook-requests.ts';
 import type { LogbookEntry } from '../../../monitor/view/logbook.ts';
+import { CATCH_UP_MS } from '../../../monitor/view/records.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { SEED } from '../../support/seed.ts';
 import { askLogbook } from './ask-logbook.ts';
@@ -17,6 +18,14 @@ const scratch = scratchFolder();
 
 function connected(stage = new MonitorStage()): MonitorStage {
   stage.link.onUp();
+  return stage;
+}
+
+/** The monitor has caught up with r1 and p1, so it sees the start of whatever they do next. */
+async function watching(stage = connected()): Promise<MonitorStage> {
+  stage.state('r1', { phase: 'working' });
+  stage.hear('pads/p1/state', { v: 1, phase: 'free' });
+  await stage.wait(CATCH_UP_MS + 1000);
   return stage;
 }
 
@@ -57,7 +66,7 @@ describe('commands', () => {
   });
 
   test('a disabled robot has one entry, and none for its hold or parking', async () => {
-    const stage = connected();
+    const stage = await watching();
     await remain(stage, 3, { phase: 'parked', held: true, disabled: true, parkedBy: 'operator' });
     await remain(stage, 1, { phase: 'working' });
     expect(texts(stage, 'r1')).toEqual(['out of service for 3 min']);
@@ -160,7 +169,7 @@ describe('commands', () => {
 });
 
 test('a wait names its cause and who held the pad, and a charge gives its levels', async () => {
-  const stage = connected();
+  const stage = await watching();
   const pad = (phase: string, service: string) =>
     stage.hear('pads/p1/state', {
       v: 1,
@@ -216,7 +225,10 @@ test("a logbook has the member's alarms and the swarm's, but not another member'
   stage.link.onDown('lost');
   await stage.wait(3000);
   const codes = (id: string) => entries(stage, id).map(({ code }) => code);
-  expect([codes('r1'), codes('r2')]).toEqual([['broker-down', 'program-alarm'], ['broker-down']]);
+  expect([codes('r1'), codes('r2')]).toEqual([
+    ['broker-down', 'broker', 'program-alarm'],
+    ['broker-down', 'broker'],
+  ]);
 });
 
 test('a hold keeps its start and its sender across a restart, and beyond the range', async () => {
@@ -229,7 +241,7 @@ test('a hold keeps its start and its sender across a restart, and beyond the ran
     return connected(stage);
   };
   const held = { phase: 'working', held: true };
-  const first = start(START_MS);
+  const first = await watching(start(START_MS));
   send(first, 'robots/r1/cmd/hold', { by: 'alice', reason: 'open day' });
   await remain(first, 1, { ...held, phase: 'parked' });
   await first.monitor.close();
@@ -238,7 +250,7 @@ test('a hold keeps its start and its sender across a restart, and beyond the ran
   await remain(second, 1, held);
   expect(texts(second, 'r1', MINUTE_MS)).toMatchInlineSnapshot(`
     [
-      "on hold (by alice: open day), so it requests no pad",
+      "on hold (by alice: open day), so it requests no pad; the monitor missed 2 d 23 h of this time",
     ]
   `);
   // The monitor misses the command of a later hold, and must not blame alice.
@@ -247,7 +259,8 @@ test('a hold keeps its start and its sender across a restart, and beyond the ran
   expect(texts(second, 'r1')).toMatchInlineSnapshot(`
     [
       "on hold, so it requests no pad",
-      "was on hold for 3 d (by alice: open day)",
+      "no data for 2 d 23 h, because the monitor was not running",
+      "was on hold for 3 d (by alice: open day); the monitor missed 2 d 23 h of this time",
     ]
   `);
   await second.monitor.close();
@@ -297,7 +310,7 @@ test('no command, reply or request breaks the monitor or its history', async () 
 });
 
 test('a night of parking is one routine entry, whatever turns the robot takes', async () => {
-  const stage = connected();
+  const stage = await watching();
   const parked = { phase: 'parked', battery: 60, parkedBy: 'schedule' };
   await remain(stage, 1, parked);
   await remain(stage, 1, {
@@ -340,7 +353,7 @@ describe.each(['fault', 'alarm'])("a program's %s", (key) => {
   });
 
   test('is logged with its first five texts if it keeps changing', async () => {
-    const stage = connected();
+    const stage = await watching();
     for (const line of [1, 2, 1, 3, 4, 5, 6, 7]) {
       raise(stage, line);
       await stage.wait(2000);
@@ -405,7 +418,7 @@ describe('reasons for decisions', () => {
   test.each([['constructor'], ['<b>\u001b[2J'], [['share']], [{ toString: 1 }], [7], [null]])(
     'the reason %j is ignored',
     async (value) => {
-      const stage = connected();
+      const stage = await watching();
       const keys = {
         requestReason: value,
         padReason: value,
@@ -419,7 +432,7 @@ describe('reasons for decisions', () => {
   );
 
   test('a wait or a stop says why the robot saved its battery', async () => {
-    const stage = connected();
+    const stage = await watching();
     const queued = { phase: 'waiting', waiting: { pad: 'p1', reason: 'queue', position: 3 } };
     for (const restReason of [undefined, 'long-wait', 'low'])
       await remain(stage, 10, { ...queued, restReason });

@@ -2,6 +2,8 @@
 
 import { expect, it } from 'vitest';
 import { History } from '../../../monitor/history/history.ts';
+import { SteadyFold } from '../../../monitor/server/steady-fold.ts';
+import { newFold } from '../history/stage.ts';
 import { MonitorStage, START_MS } from './stage.ts';
 
 const YEAR_MS = 365 * 86_400_000;
@@ -15,7 +17,9 @@ it.each([null, 7 * 86_400_000])(
       wallMs: () => clock.wallMs(),
       monoMs: () => clock.wallMs() - clock.aheadMs,
     });
-    const stage = new MonitorStage({ history });
+    const fold = new SteadyFold(newFold(START_MS), () => clock.wallMs() - clock.aheadMs);
+    const stage = new MonitorStage({ history, fold });
+    stage.link.onUp();
     clock.wallMs = () => stage.nowMs;
     const step = (byMs: number) => {
       stage.nowMs += byMs;
@@ -29,8 +33,10 @@ it.each([null, 7 * 86_400_000])(
     await charge(1);
     step(YEAR_MS);
     await charge(2);
+    await stage.wait(1000);
     step(-YEAR_MS);
     history.flush();
+    while (history.trim());
     await stage.wait(30_000);
     const span = { fromMs: START_MS, toMs: stage.nowMs };
     expect(history.queries.timeline(span, null).stays).toMatchObject([

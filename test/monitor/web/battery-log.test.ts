@@ -18,12 +18,17 @@ async function monitor(speed = 1, jump = 0) {
       reason: 'done',
     };
     const battery = percent * (1 - jump / 100) + (isCharging ? jump : 0);
-    history.state('r1', { phase: isCharging ? 'charging' : 'approaching', battery }, it.nowMs);
+    it.take({
+      what: 'state',
+      kind: 'robots',
+      id: 'r1',
+      state: { phase: isCharging ? 'charging' : 'approaching', battery },
+      retained: false,
+    });
     history.battery('r2', 50, it.nowMs);
-    if (seconds % 18_000 === 11_820) history.event(event(it.nowMs, 'r1', 'enter', stay), 'main');
-    if (isCharging && seconds % 120 === 0)
-      history.event(event(it.nowMs, 'r1', 'renew', stay), 'main');
-    if (seconds === 18_000) history.event(event(it.nowMs, 'r1', 'exit', stay), 'main');
+    if (seconds % 18_000 === 11_820) it.hear(event(it.nowMs, 'r1', 'enter', stay));
+    if (isCharging && seconds % 120 === 0) it.hear(event(it.nowMs, 'r1', 'renew', stay));
+    if (seconds === 18_000) it.hear(event(it.nowMs, 'r1', 'exit', stay));
     history.flush();
   }
   const web = await startTestWeb(

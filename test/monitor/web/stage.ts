@@ -66,10 +66,10 @@ export function pageIn(folder: string): PageFiles {
 
 /** A history with an event each second, and a stay. */
 export function someQueries(path: string): Queries {
-  const { history } = historyStage(path);
+  const { history, hear } = historyStage(path);
   for (let second = 0; second < 60; second += 1)
     history.event(event(START_MS + second * 1000, 'r1', 'body', { second }), 'east');
-  history.event(event(START_MS, 'r1', 'enter', { pad: 'p1', fence: [1, 2], until: 900 }), 'east');
+  hear(event(START_MS, 'r1', 'enter', { pad: 'p1', fence: [1, 2], until: 900 }));
   history.flush();
   return history.queries;
 }
