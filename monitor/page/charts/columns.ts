@@ -1,40 +1,84 @@
 /**
- * Prepares the monitor's series for drawing: forward fill, appending, grouping and aggregation.
+ * Prepares the monitor's series for drawing: gaps, appending, grouping and aggregation.
  *
  * A response has one column of times and one column of values per series, all the same length. Most
  * values are `null` (no sample), because members report their batteries at different times.
  */
-import type { SeriesAnswer } from '../../view/wire.ts';
+import type { HistoryGap, SeriesAnswer } from '../../view/wire.ts';
+import { lookup } from '../lookup.ts';
 
-export type Values = readonly (number | null)[];
+/** As in uPlot, a line passes over `undefined`, and ends at `null`. */
+export type Values = readonly (number | null | undefined)[];
+type Series = Readonly<Record<string, Values>>;
 
 export interface Columns {
   readonly atMs: readonly number[];
-  readonly series: Readonly<Record<string, Values>>;
+  readonly series: Series;
+  /** The extremes that the points stand for. Both default to `series`. */
+  readonly lowest?: Series | undefined;
+  readonly highest?: Series | undefined;
+  readonly gaps?: readonly HistoryGap[] | undefined;
 }
 
 export const NOTHING: Columns = { atMs: [], series: {} };
 
-/** Members report at least every 30 s. After three times that, a value counts as unknown. */
-const HOLDS_MS = 90_000;
+/** Robots report every 30 s. A line does not bridge more than three missing samples. */
+const MAX_INTERVAL_MS = 105_000;
+/** The monitor merges a range into at most this many points, and this many for all series together. */
+const [MAX_POINTS, MAX_CELLS] = [2000, 100_000];
 
-/** Fills gaps with the previous value until it expires. `bucketMs` is the width of one point. */
-export function fillForward({ atMs, series }: Columns, bucketMs: number): Columns {
-  const holdsMs = Math.max(HOLDS_MS, 3 * bucketMs);
-  const hold = (values: Values): Values => {
-    let last: number | null = null;
-    let lastMs = 0;
-    return values.map((value, column) => {
-      const now = atMs[column]!;
-      if (value !== null) {
-        last = value;
-        lastMs = now;
-        return value;
-      }
-      return now - lastMs <= holdsMs ? last : null;
-    });
+/** Decides whether a line may join the points at two times. `lengthMs` is that of the whole range. */
+export function joiner(
+  { series, gaps = [] }: Columns,
+  lengthMs: number,
+): (fromMs: number, toMs: number) => boolean {
+  const points = Math.min(MAX_POINTS, MAX_CELLS / Object.keys(series).length);
+  const maxMs = MAX_INTERVAL_MS + lengthMs / points;
+  return (fromMs, toMs) =>
+    toMs - fromMs <= maxMs && !gaps.some((gap) => fromMs <= gap.fromMs && gap.fromMs < toMs);
+}
+
+/**
+ * Ends each line where nothing was measured, by adding a column of nulls if necessary. If the
+ * columns are `sparse`, null means only that another series was sampled at that time.
+ */
+export function withBreaks(columns: Columns, lengthMs: number, isSparse: boolean): Columns {
+  const joins = joiner(columns, lengthMs);
+  const atMs: number[] = [];
+  /** The index of each column in `columns`, or -1 for a break. */
+  const sources: number[] = [];
+  for (const [column, nowMs] of columns.atMs.entries()) {
+    const beforeMs = columns.atMs[column - 1];
+    if (beforeMs !== undefined && !joins(beforeMs, nowMs)) {
+      atMs.push((beforeMs + nowMs) / 2);
+      sources.push(-1);
+    }
+    atMs.push(nowMs);
+    sources.push(column);
+  }
+  const isNear = joiner({ ...columns, gaps: [] }, lengthMs);
+  const broken = (values: Values): Values => {
+    const result = sources.map((source): Values[number] => values[source] ?? null);
+    let last = -1;
+    for (const [column, value] of isSparse ? result.entries() : []) {
+      const isJoined = last >= 0 && sources[column] !== -1 && isNear(atMs[last]!, atMs[column]!);
+      if (value === null && isJoined) result[column] = undefined;
+      // Another series has the column between two samples that are too far apart.
+      else if (value !== null && !isJoined && last >= 0) result.fill(null, last + 1, column);
+      if (value !== null || !isJoined) last = value === null ? -1 : column;
+    }
+    return result;
   };
-  return { atMs, series: mapped(series, hold) };
+  return { ...columns, atMs, series: mapped(columns.series, broken) };
+}
+
+/** Repeats each value over the columns that its line passes. */
+export function held(values: Values): (number | null)[] {
+  let last: number | null = null;
+  return values.map((value) => {
+    if (value !== undefined) last = value;
+    return last;
+  });
 }
 
 /**
@@ -45,25 +89,32 @@ export function appendColumns(before: Columns, next: SeriesAnswer, keepFromMs: n
   const firstMs = next.atMs[0] ?? Number.POSITIVE_INFINITY;
   const from = firstColumn(before.atMs, keepFromMs);
   const to = firstColumn(before.atMs, firstMs);
-  const ids = new Set([...Object.keys(before.series), ...Object.keys(next.series)]);
-  const columnsOf = (values: Values | undefined, count: number): Values =>
-    values ?? new Array<null>(count).fill(null);
-  const series = [...ids].map((id): [string, Values] => [
-    id,
-    [
-      ...columnsOf(before.series[id], before.atMs.length).slice(from, to),
-      ...columnsOf(next.series[id], next.atMs.length),
-    ],
-  ]);
+  const ids = [...new Set([...Object.keys(before.series), ...Object.keys(next.series)])];
+  const columnsOf = (all: Columns, part: 'series' | 'lowest' | 'highest', id: string): Values =>
+    (all[part] ?? all.series)[id] ?? new Array<null>(all.atMs.length).fill(null);
+  const joined = (part: 'series' | 'lowest' | 'highest'): Series =>
+    Object.fromEntries(
+      ids.map((id) => [
+        id,
+        [...columnsOf(before, part, id).slice(from, to), ...columnsOf(next, part, id)],
+      ]),
+    );
+  const gaps = new Map(
+    [...(before.gaps ?? []), ...(next.gaps ?? [])].map((gap) => [gap.fromMs, gap]),
+  );
   return {
     atMs: [...before.atMs.slice(from, to), ...next.atMs],
-    series: Object.fromEntries(series),
+    series: joined('series'),
+    lowest: joined('lowest'),
+    highest: joined('highest'),
+    gaps: [...gaps.values()].filter(({ untilMs }) => (untilMs ?? keepFromMs) >= keepFromMs),
   };
 }
 
 /** The minimum, median and maximum at each time, over the series that have a value then. */
-export function spreadOf({ atMs, series }: Columns): Columns {
-  const all = Object.values(series);
+export function spreadOf(columns: Columns): Columns {
+  const { atMs, series, lowest: lows = series, highest: highs = series } = columns;
+  const all = Object.values(series).map(held);
   const lowest: (number | null)[] = [];
   const median: (number | null)[] = [];
   const highest: (number | null)[] = [];
@@ -78,7 +129,12 @@ export function spreadOf({ atMs, series }: Columns): Columns {
     const [low, high] = [known[Math.floor(middle)], known[Math.ceil(middle)]];
     median.push(low === undefined || high === undefined ? null : (low + high) / 2);
   }
-  return { atMs, series: { highest, median, lowest } };
+  return {
+    atMs,
+    series: { highest, median, lowest },
+    lowest: { lowest: Object.values(lows).flat() },
+    highest: { highest: Object.values(highs).flat() },
+  };
 }
 
 /** Sums the series of each group; null where none of them has a value. */
@@ -89,7 +145,7 @@ export function groupedBy({ atMs, series }: Columns, groupOf: (id: string) => st
     sums[group] ??= new Array<number | null>(atMs.length).fill(null);
     const sum = sums[group];
     for (const [column, value] of values.entries()) {
-      if (value !== null) sum[column] = (sum[column] ?? 0) + value;
+      if (value != null) sum[column] = (sum[column] ?? 0) + value;
     }
   }
   return { atMs, series: sums };
@@ -116,17 +172,17 @@ export interface Figures {
   readonly highest: number | null;
 }
 
-export function figuresOf(values: Values): Figures {
-  let last: number | null = null;
-  let lowest: number | null = null;
-  let highest: number | null = null;
-  for (const value of values) {
-    if (value === null) continue;
-    last = value;
-    lowest = Math.min(lowest ?? value, value);
-    highest = Math.max(highest ?? value, value);
-  }
-  return { last, lowest, highest };
+export function figuresOf(columns: Columns, id: string): Figures {
+  const known = (...parts: (Series | undefined)[]): number[] =>
+    parts.flatMap((part) => lookup(part, id) ?? []).filter((value) => value != null);
+  const { series, lowest, highest } = columns;
+  const last = known(series).at(-1) ?? null;
+  if (last === null) return { last, lowest: null, highest: null };
+  return {
+    last,
+    lowest: known(series, lowest).reduce((a, b) => Math.min(a, b)),
+    highest: known(series, highest).reduce((a, b) => Math.max(a, b)),
+  };
 }
 
 /** The first column at or after a time. */

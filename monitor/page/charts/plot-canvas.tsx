@@ -9,6 +9,7 @@ import uPlot from 'uplot';
 import 'uplot/dist/uPlot.min.css';
 import type { Span } from '../../../viewer/span.ts';
 import { clockTime, localOffsetMs } from '../../../viewer/times.ts';
+import type { Values } from './columns.ts';
 import type { Plot } from './plots.ts';
 
 interface Props {
@@ -110,7 +111,7 @@ function optionsOf(newest: { readonly current: Props }, element: Element): uPlot
         stroke: colour(variable),
         width: 1.8,
         dash: [...dash],
-        points: { show: false },
+        points: { show: false, size: 4, fill: colour(variable), filter: lonePoints },
       })),
     ],
     bands: plot.areas
@@ -127,10 +128,31 @@ function optionsOf(newest: { readonly current: Props }, element: Element): uPlot
       points: { size: 7 },
     },
     hooks: {
+      drawClear: [(self) => shadeGaps(self, newest.current, faint('muted'))],
       setSelect: [(self) => zoomTo(self, newest.current)],
       setCursor: [(self) => newest.current.onCursor(self.cursor.idx ?? null)],
     },
   };
+}
+
+function shadeGaps(self: uPlot, { plot, span }: Props, fill: string): void {
+  const { ctx, bbox } = self;
+  const x = (atMs: number) =>
+    self.valToPos(Math.min(span.toMs, Math.max(span.fromMs, atMs)), 'x', true);
+  ctx.save();
+  ctx.fillStyle = fill;
+  for (const { fromMs, untilMs } of plot.gaps)
+    ctx.fillRect(x(fromMs), bbox.top, x(untilMs ?? span.toMs) - x(fromMs), bbox.height);
+  ctx.restore();
+}
+
+/** The columns of the values that no line reaches, which would otherwise be invisible. */
+function lonePoints({ data }: uPlot, series: number): number[] | null {
+  const values = [...(data[series] as Values).entries()].filter(([, value]) => value !== undefined);
+  const lone = values.filter(
+    ([, value], at) => value !== null && values[at - 1]?.[1] == null && values[at + 1]?.[1] == null,
+  );
+  return lone.length === 0 ? null : lone.map(([column]) => column);
 }
 
 /** Ignores selections of a few pixels, which are clicks. */

@@ -7,7 +7,8 @@ import { useState } from 'preact/hooks';
 import type { Span } from '../../../viewer/span.ts';
 import { clockTime, dayAndTime, localOffsetMs } from '../../../viewer/times.ts';
 import { useSize } from '../../../viewer/use-size.ts';
-import { figuresOf } from './columns.ts';
+import { formatWholeSeconds } from '../../view/format.ts';
+import { missedMs } from '../../view/gaps.ts';
 import { PlotCanvas } from './plot-canvas.tsx';
 import type { Line, Plot } from './plots.ts';
 
@@ -26,11 +27,18 @@ export function PlotCard({ plot, title, problem, span, theme, children, onZoom }
   const [box, widthPx] = useSize<HTMLDivElement>();
   const [column, setColumn] = useState<number | null>(null);
   const known = plot?.lines.some(({ values }) => values.some((value) => value !== null)) ?? false;
+  const unseenMs = missedMs(plot?.gaps ?? [], span.fromMs, span.toMs);
   return (
     <section class="ch-card" aria-label={title}>
       <header>
         <h2>{title}</h2>
-        {plot !== null && <p class="ch-note">{plot.note}</p>}
+        {plot !== null && (
+          <p class="ch-note">
+            {plot.note}
+            {unseenMs >= 1000 &&
+              ` Shaded: ${formatWholeSeconds(unseenMs)} that the monitor missed.`}
+          </p>
+        )}
         {children}
       </header>
       {problem !== null && (
@@ -88,7 +96,7 @@ function Figures({ plot, column }: { readonly plot: Plot; readonly column: numbe
       </thead>
       <tbody>
         {plot.lines.map((line) => {
-          const { last, lowest, highest } = figuresOf(line.values);
+          const { last, lowest, highest } = line.figures;
           return (
             <tr key={line.id}>
               <th scope="row">

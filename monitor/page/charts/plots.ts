@@ -4,7 +4,17 @@ import { GROUPS, groupOf } from '../../../viewer/kinds.ts';
 import { duration } from '../../../viewer/times.ts';
 import type { NameOf } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
-import { type Columns, groupedBy, spreadOf, stacked, type Values } from './columns.ts';
+import type { HistoryGap } from '../../view/wire.ts';
+import {
+  type Columns,
+  type Figures,
+  figuresOf,
+  groupedBy,
+  held,
+  spreadOf,
+  stacked,
+  type Values,
+} from './columns.ts';
 
 export interface Line {
   readonly id: string;
@@ -14,7 +24,8 @@ export interface Line {
   readonly dash: readonly number[];
   /** The values for the table. */
   readonly values: Values;
-  /** The values for the chart: `values`, or their stacked sums. */
+  readonly figures: Figures;
+  /** The values for the chart: the measured ones, or their stacked sums. */
   readonly drawn: Values;
 }
 
@@ -24,6 +35,7 @@ export interface Plot {
   /** A sentence that explains the chart. */
   readonly note: string;
   readonly atMs: readonly number[];
+  readonly gaps: readonly HistoryGap[];
   readonly lines: readonly Line[];
   /** Filled areas between two lines, as indices into `lines`. -1 is the x axis. */
   readonly areas: readonly (readonly [upper: number, lower: number])[];
@@ -48,15 +60,9 @@ export function batteryPlot(columns: Columns, spread: boolean, note: string, nam
   const ids = spread ? ['highest', 'median', 'lowest'] : Object.keys(shown.series).sort(compareIds);
   const colours = spread ? [3, 1, 2] : ids.map((_, index) => 1 + (index % COLOURS));
   return {
-    ...basis('battery', 'Batteries', note, shown.atMs),
+    ...basis('battery', 'Batteries', note, columns),
     lines: ids.map((id, index) =>
-      lineOf(
-        id,
-        spread ? id : nameOf(id),
-        `series-${colours[index]}`,
-        shown.series[id] ?? [],
-        index,
-      ),
+      lineOf(id, spread ? id : nameOf(id), `series-${colours[index]}`, shown, index),
     ),
     areas: spread ? [[0, 2]] : [],
     yMax: 100,
@@ -69,12 +75,12 @@ export function waitPlot(columns: Columns): Plot {
     ...basis(
       'wait',
       'Wait times',
-      'Time from request to admission, over the preceding 10 minutes.',
-      columns.atMs,
+      'Time from request to admission, even if the robot kept working, over the preceding 10 minutes.',
+      columns,
     ),
     lines: [
-      lineOf('p99', '99th percentile', 'series-2', columns.series.p99 ?? [], 1),
-      lineOf('p50', 'median', 'series-1', columns.series.p50 ?? [], 0),
+      lineOf('p99', '99th percentile', 'series-2', columns, 1),
+      lineOf('p50', 'median', 'series-1', columns, 0),
     ],
     steps: TIME_STEPS_MS,
     format: duration,
@@ -82,15 +88,14 @@ export function waitPlot(columns: Columns): Plot {
 }
 
 export function framesPlot(columns: Columns): Plot {
-  const values = columns.series.framesPerEntry ?? [];
   return {
     ...basis(
       'frames-per-entry',
       'Frames per admission',
       'All protocol frames, including heartbeats and renewals, over the preceding 10 minutes.',
-      columns.atMs,
+      columns,
     ),
-    lines: [lineOf('framesPerEntry', 'frames', 'series-1', values, 0)],
+    lines: [lineOf('framesPerEntry', 'frames', 'series-1', columns, 0)],
     format: (frames) => (frames >= 100 ? String(Math.round(frames)) : String(tenths(frames))),
   };
 }
@@ -101,18 +106,19 @@ export function radioPlot(columns: Columns): Plot {
     series: Object.fromEntries(
       Object.entries(columns.series).map(([kind, values]) => [
         kind,
-        values.map((share) => (share === null ? null : share * 100)),
+        values.map((share) => (share == null ? null : share * 100)),
       ]),
     ),
   };
-  const { series } = groupedBy(percents, groupOf);
+  const grouped = groupedBy(percents, groupOf);
+  const { series } = grouped;
   // A fixed order keeps each colour in the same position as groups appear and disappear.
   const groups = GROUPS.filter(({ id }) => series[id] !== undefined);
   const drawn = stacked(groups.map(({ id }) => series[id]!));
   return {
-    ...basis('radio-share', 'Radio usage', 'Share of the radio traffic, by purpose.', columns.atMs),
+    ...basis('radio-share', 'Radio usage', 'Share of the radio traffic, by purpose.', columns),
     lines: groups.map(({ id, name }, index) => ({
-      ...lineOf(id, name, id, series[id]!, 0),
+      ...lineOf(id, name, id, grouped, 0),
       drawn: drawn[index]!,
     })),
     areas: groups.map((_, index) => [index, index - 1]),
@@ -121,15 +127,16 @@ export function radioPlot(columns: Columns): Plot {
   };
 }
 
-function basis(id: string, title: string, note: string, atMs: readonly number[]): Plot {
+function basis(id: string, title: string, note: string, { atMs, gaps = [] }: Columns): Plot {
   const format = (value: number) => String(value);
-  return { id, title, note, atMs, lines: [], areas: [], yMax: null, steps: null, format };
+  return { id, title, note, atMs, gaps, lines: [], areas: [], yMax: null, steps: null, format };
 }
 
-function lineOf(id: string, name: string, colour: string, values: Values, index: number): Line {
+function lineOf(id: string, name: string, colour: string, columns: Columns, index: number): Line {
   // Every second line is dashed, so that lines differ by more than colour.
   const dash = DASHES[index % DASHES.length]!;
-  return { id, name, colour, dash, values, drawn: values };
+  const drawn = columns.series[id] ?? [];
+  return { id, name, colour, dash, values: held(drawn), figures: figuresOf(columns, id), drawn };
 }
 
 function tenths(value: number): number {

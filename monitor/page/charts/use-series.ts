@@ -8,7 +8,7 @@ import type { Span } from '../../../viewer/span.ts';
 import { errorMessage } from '../../view/format.ts';
 import type { SeriesAnswer, SeriesName } from '../../view/wire.ts';
 import type { Store } from '../store.ts';
-import { appendColumns, type Columns, fillForward, NOTHING } from './columns.ts';
+import { appendColumns, type Columns, NOTHING, withBreaks } from './columns.ts';
 
 interface Series {
   /** Null before the first response. */
@@ -20,7 +20,6 @@ interface Series {
 export const LIVE_EVERY_MS = 10_000;
 /** The monitor writes values with a delay, so consecutive requests overlap by this much. */
 const OVERLAP_MS = 30_000;
-const MAX_POINTS = 2000;
 /** Appended points are finer than the rest, so refetch everything after this many appends. */
 const MAX_APPENDS = 90;
 
@@ -71,10 +70,9 @@ export function useSeries(
     // `kept` is omitted on purpose: fetch when the time or the query changes, not on each response.
   }, [store, name, of, fromMs, toMs, following]);
 
-  const bucketMs = lengthMs / MAX_POINTS;
   const columns = useMemo(
-    () => (kept === null ? null : fillForward(kept.raw, bucketMs)),
-    [kept, bucketMs],
+    () => (kept === null ? null : withBreaks(kept.raw, lengthMs, name === 'battery')),
+    [kept, lengthMs, name],
   );
   return { columns, problem };
 }

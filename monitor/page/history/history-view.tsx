@@ -1,12 +1,13 @@
 /** The history view: the past day's commands, with reasons and outcomes, and its alarms. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { formatWholeSeconds } from '../../view/format.ts';
+import { durationText, gapText, isPartial } from '../../view/gaps.ts';
 import { namesOf } from '../../view/members.ts';
 import type {
   CommandsAnswer,
   HistoryAlarm,
   HistoryCommand,
+  HistoryGap,
   TimelineAnswer,
 } from '../../view/wire.ts';
 import { AlarmHelp } from '../manual-link.tsx';
@@ -26,6 +27,7 @@ type Answer =
       readonly atMs: number;
       readonly commands: readonly HistoryCommand[];
       readonly alarms: readonly HistoryAlarm[];
+      readonly gaps: readonly HistoryGap[];
       readonly truncated: boolean;
     };
 
@@ -41,8 +43,15 @@ export function HistoryView({ store }: ViewProps) {
         store.get<TimelineAnswer>(`api/history/timeline?${range}`),
       ]);
       const alarms = [...timeline.alarms].sort((a, b) => b.sinceMs - a.sinceMs);
-      const { truncated } = timeline;
-      answer.value = { state: 'there', atMs: store.nowMs.peek(), commands, alarms, truncated };
+      const { truncated, gaps = [] } = timeline;
+      answer.value = {
+        state: 'there',
+        atMs: store.nowMs.peek(),
+        commands,
+        alarms,
+        gaps,
+        truncated,
+      };
     } catch (error) {
       answer.value = {
         state: 'failed',
@@ -73,6 +82,7 @@ export function HistoryView({ store }: ViewProps) {
         <>
           <Commands store={store} commands={value.commands} nowMs={value.atMs} />
           <AlarmsOfTheDay store={store} alarms={value.alarms} nowMs={value.atMs} />
+          <Gaps gaps={value.gaps} nowMs={value.atMs} />
           {value.truncated && (
             <p class="notice">
               This list may be incomplete. Select a shorter range on the timeline to see everything.
@@ -151,6 +161,22 @@ function Commands({
   );
 }
 
+function Gaps({ gaps, nowMs }: { readonly gaps: readonly HistoryGap[]; readonly nowMs: number }) {
+  if (gaps.length === 0) return null;
+  return (
+    <section class="history-part" aria-labelledby="gaps-title">
+      <h2 id="gaps-title">Gaps in the history</h2>
+      <ul class="notice">
+        {[...gaps].reverse().map((gap) => (
+          <li key={gap.fromMs}>
+            From {moment(gap.fromMs, nowMs)}: {gapText(gap)}.
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
 function AlarmsOfTheDay({
   store,
   alarms,
@@ -185,11 +211,14 @@ function AlarmsOfTheDay({
             <tbody>
               {alarms.map((alarm) => (
                 <tr key={`${alarm.id} ${alarm.sinceMs}`}>
-                  <td class="when">{moment(alarm.sinceMs, nowMs)}</td>
-                  <td class="numeric when">
+                  <td>
+                    <span class="when">{moment(alarm.sinceMs, nowMs)}</span>
+                    {alarm.isSinceUnknown && ' or earlier'}
+                  </td>
+                  <td class={isPartial(alarm) ? 'numeric' : 'numeric when'}>
                     {alarm.untilMs === null
                       ? 'active'
-                      : formatWholeSeconds(alarm.untilMs - alarm.sinceMs)}
+                      : durationText(alarm.untilMs - alarm.sinceMs, alarm)}
                   </td>
                   <td class={alarm.severity === 'critical' ? 'bad' : 'warn'}>
                     {alarm.severity === 'critical' ? 'critical' : 'warning'}

@@ -1,14 +1,16 @@
 /** One robot's lane: its activities as colored bars, under a line for its battery level. */
 
 import { lengthOf, type Span } from '../../../viewer/span.ts';
-import { formatWholeSeconds } from '../../view/format.ts';
+import { formatWholeSeconds, lengthText } from '../../view/format.ts';
+import { isPartial, missedMs } from '../../view/gaps.ts';
 import { isCurrent } from '../../view/members.ts';
 import type { Activity, HistoryActivity, SeriesAnswer } from '../../view/wire.ts';
+import { joiner, NOTHING } from '../charts/columns.ts';
 import { lookup } from '../lookup.ts';
 import { MemberLink } from '../member-name.tsx';
 import type { Store } from '../store.ts';
 import { Battery } from '../swarm/battery.tsx';
-import { batteryPaths, levelsOf } from '../swarm/battery-chart.tsx';
+import { batteryPath, levelsOf } from '../swarm/battery-chart.tsx';
 import { clock } from '../times.ts';
 
 export const ACTIVITY_LABELS: Readonly<Record<Activity, string>> = {
@@ -32,7 +34,7 @@ interface Props {
   readonly levels: SeriesAnswer | null;
 }
 
-type Bar = Span & { readonly activity: Activity };
+type Bar = Span & { readonly activity: Activity; readonly isCut: boolean };
 
 export function percentOf(span: Span, atMs: number): number {
   return Math.round((10_000 * (atMs - span.fromMs)) / lengthOf(span)) / 100;
@@ -42,8 +44,9 @@ export function Lane({ id, store, span, nowMs, markedMs, activities, levels }: P
   const x = (atMs: number): number => percentOf(span, atMs);
   const bars = activities
     .map(
-      ({ activity, fromMs, untilMs }): Bar => ({
+      ({ activity, fromMs, untilMs, ...uncertainty }): Bar => ({
         activity,
+        isCut: isPartial(uncertainty) || fromMs < span.fromMs || (untilMs ?? nowMs) > span.toMs,
         fromMs: Math.max(fromMs, span.fromMs),
         toMs: Math.min(untilMs ?? nowMs, span.toMs),
       }),
@@ -53,9 +56,10 @@ export function Lane({ id, store, span, nowMs, markedMs, activities, levels }: P
   const robot = span.toMs >= nowMs ? lookup(store.view.peek()?.robots, id) : null;
   if (robot?.battery != null && isCurrent(robot))
     points.push({ atMs: nowMs, level: robot.battery });
-  const { line, gaps } = batteryPaths(
+  const unseenMs = missedMs(levels?.gaps ?? [], span.fromMs, Math.min(span.toMs, nowMs));
+  const line = batteryPath(
     points,
-    lengthOf(span),
+    joiner(levels ?? NOTHING, lengthOf(span)),
     ({ atMs, level }) => `${x(atMs)} ${100 - level}`,
   );
   return (
@@ -63,7 +67,7 @@ export function Lane({ id, store, span, nowMs, markedMs, activities, levels }: P
       <p>
         <MemberLink store={store} id={id} />
         <Battery percent={points.at(-1)?.level ?? null} />
-        <span class="muted">{totalsText(bars)}</span>
+        <span class="muted">{totalsText(bars, unseenMs)}</span>
       </p>
       <svg viewBox="0 -3 100 106" preserveAspectRatio="none" aria-hidden="true">
         {bars.map((bar) => (
@@ -75,10 +79,9 @@ export function Lane({ id, store, span, nowMs, markedMs, activities, levels }: P
             y="-3"
             height="106"
           >
-            <title>{`${ACTIVITY_LABELS[bar.activity]} from ${clock(bar.fromMs)} for ${formatWholeSeconds(lengthOf(bar))}`}</title>
+            <title>{`${ACTIVITY_LABELS[bar.activity]} from ${clock(bar.fromMs)} for ${lengthText(lengthOf(bar), bar.isCut)}`}</title>
           </rect>
         ))}
-        <path class="lane-gaps" d={gaps} />
         <path class="lane-level" d={line} />
         {markedMs !== undefined && <path class="lane-mark" d={`M${x(markedMs)} -3v106`} />}
       </svg>
@@ -87,7 +90,7 @@ export function Lane({ id, store, span, nowMs, markedMs, activities, levels }: P
 }
 
 /** The lane in words, which need no colors: `Working 5 h 10 min · Waiting 12 min`. */
-function totalsText(bars: readonly Bar[]): string {
+function totalsText(bars: readonly Bar[], unseenMs: number): string {
   const totals = Object.entries(ACTIVITY_LABELS).flatMap(([activity, label]) => {
     const totalMs = bars.reduce(
       (sum, bar) => sum + (bar.activity === activity ? lengthOf(bar) : 0),
@@ -97,5 +100,6 @@ function totalsText(bars: readonly Bar[]): string {
       ? []
       : `${label} ${formatWholeSeconds(totalMs)}`;
   });
+  if (unseenMs >= 1000) totals.push(`No data ${formatWholeSeconds(unseenMs)}`);
   return bars.length === 0 ? 'No data in this range' : totals.join(' · ');
 }

@@ -1,14 +1,10 @@
 /** One robot's battery level over time. Plain SVG, so that a panel needs no chart library. */
 import type { SeriesAnswer } from '../../view/wire.ts';
-import { figuresOf } from '../charts/columns.ts';
+import { figuresOf, joiner } from '../charts/columns.ts';
 import { lookup } from '../lookup.ts';
 import { moment } from '../times.ts';
 
 const [LEFT, TOP, WIDTH, HEIGHT] = [42, 8, 354, 100];
-/** Robots report about every 30 s, so a longer gap has no measurements. */
-const GAP_MS = 105_000;
-/** The monitor merges a range into at most this many points. */
-const MAX_POINTS = 2000;
 
 interface Level {
   readonly atMs: number;
@@ -32,8 +28,8 @@ export function BatteryChart({ robot, answer, lengthMs, nowMs }: Props) {
   const y = (level: number) => TOP + (HEIGHT * (100 - level)) / 100;
   const spot = ({ atMs, level }: Level) =>
     `${(LEFT + (WIDTH * (atMs - fromMs)) / spanMs).toFixed(1)} ${y(level)}`;
-  const { line, gaps } = batteryPaths(points, lengthMs, spot);
-  const { lowest, highest } = figuresOf(points.map(({ level }) => level));
+  const line = batteryPath(points, joiner(answer, lengthMs), spot);
+  const { lowest, highest } = figuresOf(answer, robot);
   return (
     <figure class="battery-chart">
       <svg viewBox="0 0 400 128" aria-hidden="true">
@@ -45,7 +41,6 @@ export function BatteryChart({ robot, answer, lengthMs, nowMs }: Props) {
             </text>
           </g>
         ))}
-        <path class="battery-gaps" d={gaps} />
         <path class="battery-line" d={line} />
         <text x={LEFT} y={124}>
           {moment(fromMs, nowMs)}
@@ -56,7 +51,7 @@ export function BatteryChart({ robot, answer, lengthMs, nowMs }: Props) {
       </svg>
       <figcaption>
         Battery level, plotted between {lowest} % and {highest} %.
-        {gaps !== '' && ' Dotted lines bridge gaps in the data.'}
+        {line.lastIndexOf('M') > 0 && ' The line is broken where nothing was recorded.'}
       </figcaption>
     </figure>
   );
@@ -67,20 +62,15 @@ export function levelsOf(answer: SeriesAnswer, robot: string): Level[] {
   return values.flatMap((level, at) => (level === null ? [] : [{ atMs: answer.atMs[at]!, level }]));
 }
 
-/** SVG paths through the measurements, and across the gaps between them. */
-export function batteryPaths(
+/** An SVG path through the measurements, which ends wherever the history has a gap. */
+export function batteryPath(
   points: readonly Level[],
-  lengthMs: number,
+  joins: (fromMs: number, toMs: number) => boolean,
   spot: (point: Level) => string,
-): Record<'line' | 'gaps', string> {
-  const gapMs = Math.max(GAP_MS, (3 * lengthMs) / MAX_POINTS);
-  let [line, gaps] = ['', ''];
-  for (const [at, point] of points.entries()) {
-    const before = points[at - 1];
-    const isGap = before !== undefined && point.atMs - before.atMs > gapMs;
-    if (isGap) gaps += `M${spot(before)}L${spot(point)}`;
+): string {
+  const parts = points.map((point, at) =>
     // A line of no length is drawn as a dot.
-    line += before === undefined || isGap ? `M${spot(point)}h0` : `L${spot(point)}`;
-  }
-  return { line, gaps };
+    at > 0 && joins(points[at - 1]!.atMs, point.atMs) ? `L${spot(point)}` : `M${spot(point)}h0`,
+  );
+  return parts.join('');
 }

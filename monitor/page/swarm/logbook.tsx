@@ -46,7 +46,8 @@ function Entry({ store, entry }: { readonly store: Store; readonly entry: Logboo
       <span class="logbook-time">
         {untilMs === null ? (
           <>
-            Now, for <Age store={store} sinceMs={atMs} />
+            Now, for {entry.isSinceUnknown && 'at least '}
+            <Age store={store} sinceMs={atMs} />
           </>
         ) : (
           <Moment store={store} atMs={atMs} />

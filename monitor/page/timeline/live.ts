@@ -68,7 +68,10 @@ export function withAlarms(
   alarms: readonly HistoryAlarm[],
   live: readonly AlarmView[],
 ): readonly HistoryAlarm[] {
-  const open = new Set(alarms.filter(({ untilMs }) => untilMs === null).map(({ id }) => id));
+  // While the broker is away, the view keeps alarms whose end the history calls unknown.
+  const isOpen = ({ id, sinceMs, untilMs }: HistoryAlarm) =>
+    untilMs === null || live.some((one) => one.id === id && one.sinceMs === sinceMs);
+  const open = new Set(alarms.filter(isOpen).map(({ id }) => id));
   return [
     ...alarms,
     ...live.filter(({ id }) => !open.has(id)).map((alarm) => ({ ...alarm, untilMs: null })),

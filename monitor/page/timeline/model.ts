@@ -13,6 +13,7 @@ import { rowsOf, type Span, spanAround } from '../../../viewer/span.ts';
 import { StringTable } from '../../../viewer/string-table.ts';
 import { duration } from '../../../viewer/times.ts';
 import { chargeText } from '../../view/format.ts';
+import { durationText, isPartial } from '../../view/gaps.ts';
 import { type NameOf, namesOf, withNames } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
 import type { SwarmView } from '../../view/view.ts';
@@ -182,7 +183,7 @@ function alarmLane(
       index: 0,
       strength: 1,
       label: alarm.text,
-      words: `${alarm.text} (${formatLength(alarm.sinceMs, alarm.untilMs)})`,
+      words: `${alarm.text} (${alarmLength(alarm)})`,
       line: lineOf(alarm),
     })),
   });
@@ -238,10 +239,25 @@ function formatLength(fromMs: number, untilMs: number | null): string {
   return untilMs === null ? 'ongoing' : duration(untilMs - fromMs);
 }
 
-function describeStay({ pad, battery, fromMs, untilMs }: HistoryStay): string {
+function alarmLength(alarm: HistoryAlarm): string {
+  const { sinceMs, untilMs } = alarm;
+  return untilMs !== null && isPartial(alarm)
+    ? `duration ${durationText(untilMs - sinceMs, alarm)}`
+    : formatLength(sinceMs, untilMs);
+}
+
+function describeStay(stay: HistoryStay): string {
+  const { pad, battery, fromMs, untilMs } = stay;
   if (untilMs === null) return `still on ${pad}`;
   const [before = null, after = null] = battery ?? [];
-  return chargeText({ pad, before, after, lengthMs: untilMs - fromMs, reason: null });
+  return chargeText({
+    pad,
+    before,
+    after,
+    lengthMs: untilMs - fromMs,
+    isPartial: isPartial(stay),
+    reason: null,
+  });
 }
 
 function stayItem(stay: HistoryStay): Item {
@@ -256,8 +272,8 @@ function markItem(mark: HistoryMark): Item {
 }
 
 function alarmItem(alarm: HistoryAlarm): Item {
-  const { sinceMs: atMs, untilMs, text } = alarm;
-  const label = `alarm: ${text} (${formatLength(atMs, untilMs)})`;
+  const { sinceMs: atMs, text } = alarm;
+  const label = `alarm: ${text} (${alarmLength(alarm)})`;
   return { of: alarm, atMs, who: null, sort: 'alarm', text: label, frame: null };
 }
 

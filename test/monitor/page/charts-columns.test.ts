@@ -2,11 +2,12 @@ import { describe, expect, test } from 'vitest';
 import {
   appendColumns,
   figuresOf,
-  fillForward,
   groupedBy,
+  held,
   NOTHING,
   spreadOf,
   stacked,
+  withBreaks,
 } from '../../../monitor/page/charts/columns.ts';
 import {
   batteryPlot,
@@ -25,26 +26,34 @@ const answer = (atMs: number[], series: SeriesAnswer['series']): SeriesAnswer =>
   series,
 });
 
-describe('forward filling', () => {
-  test('repeats a value until the next one, or until it is stale', () => {
-    const { series } = fillForward(
-      {
-        atMs: [0, 30_000, 60_000, 90_000, 120_000, 150_000],
-        series: { r1: [80, null, 70, null, null, null] },
-      },
-      1000,
-    );
-    expect(series.r1).toEqual([80, 80, 70, 70, 70, 70]);
-    const gap = fillForward({ atMs: [0, 90_000, 90_001], series: { r1: [80, null, null] } }, 1000);
-    expect(gap.series.r1).toEqual([80, 80, null]);
+describe('breaks', () => {
+  const _ = undefined;
+
+  test('a line passes over the samples of other robots, and repeats no value', () => {
+    const atMs = [0, 30_000, 60_000, 90_000];
+    const { series } = withBreaks({ atMs, series: { r1: [null, 80, null, 70] } }, 600_000, true);
+    expect(series.r1).toEqual([null, 80, _, 70]);
+    expect(held(series.r1!)).toEqual([null, 80, 80, 70]);
   });
 
-  test('lasts longer at a coarser resolution, and fills nothing before the first value', () => {
-    const { series } = fillForward(
-      { atMs: [0, 1, 300_000], series: { r1: [null, 80, null] } },
-      120_000,
-    );
-    expect(series.r1).toEqual([null, 80, 80]);
+  test('a line ends where its robot was silent, unless the resolution is too coarse to tell', () => {
+    const columns = { atMs: [0, 60_000, 120_000], series: { r1: [80, null, 70], r2: [1, 2, 3] } };
+    expect(withBreaks(columns, 600_000, true).series.r1).toEqual([80, null, 70]);
+    expect(withBreaks(columns, 86_400_000, true).series.r1).toEqual([80, _, 70]);
+  });
+
+  test.each([true, false])('every line ends at a gap, however short (sparse: %s)', (isSparse) => {
+    const gaps = [{ fromMs: 12_000, untilMs: 27_000, cause: 'monitor' }] as const;
+    const columns = { atMs: [0, 10_000, 30_000], series: { r1: [20, 21, 80] }, gaps };
+    expect(withBreaks(columns, 600_000, isSparse)).toMatchObject({
+      atMs: [0, 10_000, 20_000, 30_000],
+      series: { r1: [20, 21, null, 80] },
+    });
+  });
+
+  test('a line ends at downtime that an earlier release has not recorded', () => {
+    const columns = { atMs: [0, 180_000], series: { p50: [20, 80] } };
+    expect(withBreaks(columns, 600_000, false).series.p50).toEqual([20, null, 80]);
   });
 });
 
@@ -52,7 +61,7 @@ describe('appending columns', () => {
   test('adds new points at the end, and prefers them where they overlap', () => {
     const before = appendColumns(NOTHING, answer([10, 20, 30], { r1: [1, 2, 3] }), 0);
     const after = appendColumns(before, answer([30, 40], { r1: [4, 5], r2: [6, 7] }), 0);
-    expect(after).toEqual({
+    expect(after).toMatchObject({
       atMs: [10, 20, 30, 40],
       series: { r1: [1, 2, 4, 5], r2: [null, null, 6, 7] },
     });
@@ -60,7 +69,7 @@ describe('appending columns', () => {
 
   test('drops expired points, and keeps series that have no new data', () => {
     const before = appendColumns(NOTHING, answer([10, 20, 30], { r1: [1, 2, 3] }), 0);
-    expect(appendColumns(before, answer([], {}), 20)).toEqual({
+    expect(appendColumns(before, answer([], {}), 20)).toMatchObject({
       atMs: [20, 30],
       series: { r1: [2, 3] },
     });
@@ -97,9 +106,21 @@ describe('aggregation', () => {
     ]);
   });
 
+  test('the extremes are those within the points, also after appending and in a spread', () => {
+    const coarse = { ...answer([10], { r1: [47] }), lowest: { r1: [16] }, highest: { r1: [90] } };
+    const columns = appendColumns(appendColumns(NOTHING, coarse, 0), answer([20], { r1: [48] }), 0);
+    expect(figuresOf(columns, 'r1')).toEqual({ last: 48, lowest: 16, highest: 90 });
+    expect(figuresOf(spreadOf(columns), 'lowest').lowest).toBe(16);
+    expect(figuresOf(spreadOf(columns), 'highest').highest).toBe(90);
+  });
+
   test('statistics ignore unknown values', () => {
-    expect(figuresOf([null, 5, 2, 9, 4, null])).toEqual({ last: 4, lowest: 2, highest: 9 });
-    expect(figuresOf([null])).toEqual({ last: null, lowest: null, highest: null });
+    expect(figuresOf({ atMs: [], series: { a: [null, 5, 2, 9, 4, null] } }, 'a')).toEqual({
+      last: 4,
+      lowest: 2,
+      highest: 9,
+    });
+    expect(figuresOf(NOTHING, 'a')).toEqual({ last: null, lowest: null, highest: null });
   });
 });
 

@@ -364,7 +364,7 @@ describe('the history', () => {
     );
     await page.goTo('#swarm/r1');
     expect(page.text('figcaption')).toMatchInlineSnapshot(
-      `"Battery level, plotted between 20 % and 90 %. Dotted lines bridge gaps in the data."`,
+      `"Battery level, plotted between 20 % and 90 %. The line is broken where nothing was recorded."`,
     );
   });
 
