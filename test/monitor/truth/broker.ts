@@ -3,6 +3,7 @@
  * wait during Wi-Fi stalls, and a member that dies or is cut off is missed only at its keepalive.
  */
 import type { Timers } from '../../../firmware/platform/timer.ts';
+import { Admissions } from '../../../firmware/telemetry/admissions.ts';
 import { StatePublisher } from '../../../firmware/telemetry/state-publisher.ts';
 import type { DownReason } from '../../../sim/world/failure.ts';
 import type { Host } from '../../../sim/world/host.ts';
@@ -17,6 +18,7 @@ const KEEPALIVE_MS = 15_000;
 
 interface Client {
   readonly states: StatePublisher;
+  readonly admissions: Admissions;
   isConnected: boolean;
   isPlanned: boolean;
   heardAtMs: number;
@@ -27,6 +29,7 @@ export class SimulatedBroker implements Observer {
   private readonly clients = new Map<Host, Client>();
   private readonly swarm: Swarm;
   private readonly isSeparate: boolean;
+  private isRunning = true;
   private readonly deliver: (topic: string, text: string) => void;
 
   /** With `isSeparate`, telemetry has a network that the faults of the radio do not affect. */
@@ -35,6 +38,12 @@ export class SimulatedBroker implements Observer {
     this.isSeparate = isSeparate;
     this.deliver = deliver;
     this.recheck();
+  }
+
+  /** A broker that crashes sends no last wills. Its clients return at their next attempt. */
+  setRunning(isRunning: boolean): void {
+    this.isRunning = isRunning;
+    for (const client of this.clients.values()) client.isConnected = false;
   }
 
   onStart(host: Host): void {
@@ -48,7 +57,14 @@ export class SimulatedBroker implements Observer {
         return this.publish(host, 'state', `{${moment},${state.slice(1)}`) ? state.length : null;
       },
     });
-    const client = { states, isConnected: false, isPlanned: false, heardAtMs: this.nowMs, seq: 0 };
+    const client = {
+      states,
+      admissions: new Admissions(),
+      isConnected: false,
+      isPlanned: false,
+      heardAtMs: this.nowMs,
+      seq: 0,
+    };
     this.clients.set(host, client);
     this.keepAlive(host, client);
   }
@@ -62,6 +78,7 @@ export class SimulatedBroker implements Observer {
     const seq = ++this.clients.get(host)!.seq;
     const stamp = { t: this.nowMs, mono: host.localMs(), boot: host.driver?.bootNumber ?? 0, seq };
     const record = traceRecord(this.swarm.roster, host.index, event, stamp, (atMs) => atMs);
+    this.clients.get(host)!.admissions.note(record);
     this.publish(host, 'event', JSON.stringify(record));
     this.changed(host);
   }
@@ -107,7 +124,7 @@ export class SimulatedBroker implements Observer {
     const { network, hosts } = this.swarm;
     const isLinked =
       network.reaches(station, hosts.length) && network.reaches(hosts.length, station);
-    return awake && (this.isSeparate || isLinked);
+    return this.isRunning && awake && (this.isSeparate || isLinked);
   }
 
   private changed(host: Host): void {
@@ -120,7 +137,15 @@ export class SimulatedBroker implements Observer {
       const { zone } = this.swarm.options;
       const status = host.role.describe(host.localMs());
       const own = { frames: host.driver?.counts, software: { version: '0.7.0' } };
-      const state = { v: 1, id: host.name, zone, ...status, ...own };
+      const clock = { wallMs: () => this.nowMs, monoMs: () => host.localMs() };
+      const state = {
+        v: 1,
+        id: host.name,
+        zone,
+        ...status,
+        ...own,
+        ...client.admissions.fields(clock),
+      };
       client.states.update(state, JSON.stringify(state));
     });
   }

@@ -105,7 +105,7 @@ export class MonitoredRun {
 }
 
 /** The swarm file that the owner of the simulated swarm would give the monitor. */
-function configOf({ roster, options: { timing, charging, fleet } }: Swarm): SwarmConfig {
+export function configOf({ roster, options: { timing, charging, fleet } }: Swarm): SwarmConfig {
   const { requestBelow, chargeTo, criticalBelow } = charging;
   const broker = { mqtt: 'mqtt://127.0.0.1' };
   const file = {
