@@ -8,7 +8,8 @@ import {
   type SwarmConfig,
 } from '../../../firmware/config/index.ts';
 import type { OpenedTarget } from '../../../monitor/host/notify-targets.ts';
-import { createNotification } from '../../../monitor/notify/notification.ts';
+import { DELAY_MS } from '../../../monitor/notify/dead-mans-switch.ts';
+import { createNotification, type Notification } from '../../../monitor/notify/notification.ts';
 import type { NtfyTopic } from '../../../monitor/notify/ntfy.ts';
 import { plural } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
@@ -73,7 +74,8 @@ export async function sendTest(
           ? `cannot notify ${label}: ${failure.reason}`
           : `test ${pingedBy ? 'ping' : 'notification'} sent to ${label}`,
       );
-      if (!failure && ntfy && hub !== undefined) say(`${label} ${await hubSupportOf(ntfy)}`);
+      if (!failure && ntfy && hub !== undefined)
+        say(`${label} ${await hubSupportOf(ntfy, notification)}`);
       return failure;
     }),
   );
@@ -83,10 +85,12 @@ export async function sendTest(
   throw new ExitError(message, EXIT.unreachable);
 }
 
-/** Cancels a message that does not exist, so the test leaves nothing behind that could be delivered. */
-async function hubSupportOf(topic: NtfyTopic): Promise<string> {
+/** Schedules a message and cancels it, because ntfy checks its delay limit only when it schedules. */
+async function hubSupportOf(topic: NtfyTopic, test: Notification): Promise<string> {
+  const id = `roost-test-${test.id}`;
   const quota = await topic.quota();
-  const answer = 'reason' in quota ? quota : await topic.cancel('roost-test');
+  const scheduled = 'reason' in quota ? quota : await topic.schedule(id, test, DELAY_MS);
+  const answer = 'reason' in scheduled ? scheduled : await topic.cancel(id);
   return 'reason' in answer
     ? `cannot report a failed hub: ${answer.reason}; see docs/run/notifications.md`
     : 'can report a failed hub';

@@ -8,6 +8,7 @@ import { writeNewKey } from '../../../firmware/config/key.ts';
 import { parseWebhookUrl } from '../../../firmware/config/webhook-url.ts';
 import { etcFilesOf } from '../../../tools/flash/etc/etc-files.ts';
 import { freePort } from '../../support/free-port.ts';
+import { NtfyDouble } from '../../support/ntfy-double.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { SEED } from '../../support/seed.ts';
 import { startWebhook } from '../../support/webhook-server.ts';
@@ -76,6 +77,16 @@ test('each target gets the format that the file or the options chose', async () 
     'text',
     'title',
   ]);
+});
+
+test.each([
+  [1800, 'can report'],
+  [1799, 'cannot report'],
+])('--notify-test with an ntfy that delays up to %i s prints: %s', async (maxDelayS, line) => {
+  const ntfy = await new NtfyDouble({ maxDelayS }).start();
+  const folder = swarmWith(`hub: p1\nnotify: "${ntfy.url}/SECRET?tpl=yes"`);
+  expect((await roost(folder, TEST)).stderr).toContain(line);
+  expect(ntfy.scheduled).toEqual([]);
 });
 
 test('--notify-test exits with 4 if any target fails', async () => {
