@@ -9,9 +9,9 @@ export interface CertificateRequest {
   readonly key: string;
   /** A common name, or the certificate whose subject is kept. */
   readonly subject: { readonly name: string } | { readonly certificate: string };
-  /** Null for a CA, which signs itself. */
+  /** Null if the certificate signs itself. */
   readonly issuer: KeyPair | null;
-  /** The names and addresses of a server. */
+  /** The names and addresses of a server. A CA has none. */
   readonly hosts: readonly string[];
   readonly serial: Buffer;
   readonly notBefore: Date;

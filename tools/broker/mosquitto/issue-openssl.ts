@@ -1,7 +1,4 @@
-/**
- * Issues a certificate with the system's openssl. A board's release has no certificate library, and
- * only openssl can ask for the passphrase of a CA's key.
- */
+/** Issues a certificate with the system's openssl, which can ask for the passphrase of a CA's key. */
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -66,7 +66,7 @@ function contentOf(
     subject: name,
     subjectPublicKeyInfo: publicKey,
     extensions: new x509.Extensions([
-      ...(authority ? serverExtensions(authority, hosts) : authorityExtensions()),
+      ...(hosts.length > 0 ? serverExtensions(authority, hosts) : authorityExtensions()),
       extension(x509.id_ce_subjectKeyIdentifier, new x509.SubjectKeyIdentifier(keyId)),
     ]),
   });
@@ -82,7 +82,7 @@ function authorityExtensions(): x509.Extension[] {
 }
 
 function serverExtensions(
-  { extensions }: x509.TBSCertificate,
+  authority: x509.TBSCertificate | null,
   hosts: readonly string[],
 ): x509.Extension[] {
   const names = hosts.map(
@@ -95,7 +95,9 @@ function serverExtensions(
     extension(x509.id_ce_subjectAltName, new x509.SubjectAlternativeName(names)),
   ];
   // A CA that Roost did not create may compute its identifier differently, or have none.
-  const stated = extensions?.find(({ extnID }) => extnID === x509.id_ce_subjectKeyIdentifier);
+  const stated = authority?.extensions?.find(
+    ({ extnID }) => extnID === x509.id_ce_subjectKeyIdentifier,
+  );
   if (stated === undefined) return all;
   const keyIdentifier = AsnConvert.parse(stated.extnValue, x509.KeyIdentifier);
   const identifier = new x509.AuthorityKeyIdentifier({ keyIdentifier });

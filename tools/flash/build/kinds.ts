@@ -48,10 +48,7 @@ export const ASSETS: readonly string[] = [
 
 export const BOARD: BundleKind = {
   entryPoints: { roost: 'bin/member-main.ts' },
-  replaced: {
-    ...Object.fromEntries(NOT_ON_BOARDS.map((path) => [path, 'tools/flash/build/absent.ts'])),
-    'tools/broker/mosquitto/issue.ts': 'tools/broker/mosquitto/issue-openssl.ts',
-  },
+  replaced: Object.fromEntries(NOT_ON_BOARDS.map((path) => [path, 'tools/flash/build/absent.ts'])),
   assets: ASSETS,
   plugins: [nativePlugin()],
 };

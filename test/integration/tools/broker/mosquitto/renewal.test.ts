@@ -13,7 +13,7 @@ import {
   YEAR_MS,
 } from '../../../../../tools/broker/mosquitto/broker-certificates.ts';
 import { issue } from '../../../../../tools/broker/mosquitto/issue.ts';
-import { issue as issueOnBoard } from '../../../../../tools/broker/mosquitto/issue-openssl.ts';
+import { issue as issueWithOpenssl } from '../../../../../tools/broker/mosquitto/issue-openssl.ts';
 import { stage } from '../../../../tools/broker/mosquitto/stage.ts';
 
 const { path, read } = stage();
@@ -132,7 +132,7 @@ test.each([
   ['a new CA', { subject: { name: 'CA' }, issuer: null, hosts: [] }],
   ['a renewed CA', { subject: CA, key: CA.key, issuer: null, hosts: [] }],
   ['a server', { subject: { name: 'a' }, issuer: CA, hosts: ['a', '10.0.0.2', 'fd00::2'] }],
-])('a computer and a board issue the same certificate for %s', (_, terms) => {
+])('the library and openssl issue the same certificate for %s', (_, terms) => {
   const dates = { notBefore: new Date(0), notAfter: new Date('2060-01-01') };
   const request = { key: newKey(), serial: Buffer.of(0x7f, 1), ...dates, ...terms };
   const lines = (input: string) =>
@@ -140,5 +140,5 @@ test.each([
       .toString()
       .split('\n')
       .sort();
-  expect(lines(issue(request))).toEqual(lines(issueOnBoard(request)));
+  expect(lines(issue(request))).toEqual(lines(issueWithOpenssl(request)));
 });
