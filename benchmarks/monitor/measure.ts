@@ -7,10 +7,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { get as httpGet, type IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connectAsync } from 'mqtt';
-import { WebSocket } from 'ws';
 import type { SwarmView } from '../../monitor/view/view.ts';
 import { startMosquitto } from '../../test/support/mosquitto.ts';
 import { until } from '../../test/support/until.ts';
@@ -134,9 +134,12 @@ async function measure(monitor: Monitor, growing: Monitor, replay: Replay): Prom
 
 /** Acts as the page and as Prometheus. Returns a reading from before and after each run. */
 async function watch(monitor: Monitor, growing: Monitor, replay: Replay): Promise<Reading[]> {
-  const page = new WebSocket(`${monitor.url.replace('http', 'ws')}api/live`);
+  const page = await new Promise<IncomingMessage>((resolve, reject) =>
+    httpGet(`${monitor.url}api/live`, resolve).on('error', reject),
+  );
   let pageBytes = 0;
-  page.on('message', (data: Buffer) => {
+  page.on('error', () => {}); // reported below
+  page.on('data', (data: Buffer) => {
     pageBytes += data.length;
   });
   const startMs = performance.now();
@@ -152,8 +155,8 @@ async function watch(monitor: Monitor, growing: Monitor, replay: Replay): Promis
     });
     progress(`monitor: played ${dueMs / 1000} of ${PLAY_MS / 1000} s`);
   }
-  if (page.readyState !== WebSocket.OPEN) throw new Error('the monitor disconnected the page');
-  page.terminate();
+  if (page.destroyed) throw new Error('the monitor disconnected the page');
+  page.destroy();
   return readings;
 }
 

@@ -29,6 +29,7 @@ import { ForeignFileError, IN_MEMORY } from '../history/open.ts';
 import { Metrics } from '../metrics/metrics.ts';
 import { Monitor } from '../server/monitor.ts';
 import type { FrameDecoder, MonitorPorts } from '../server/ports.ts';
+import type { TlsIdentity } from '../web/https.ts';
 import type { PageFiles } from '../web/page-files.ts';
 import { startWeb, type Web } from '../web/server.ts';
 import type { Tokens } from '../web/tokens.ts';
@@ -57,6 +58,12 @@ interface OpenMonitorOptions {
   readonly keepMs: number | null;
   readonly maxBytes: number;
   readonly tokens: Tokens | null;
+  /** How to get a token. Any client can read it. */
+  readonly tokenHelp?: string;
+  /** Whether a reverse proxy may forward requests, so that local ones need a token too. */
+  readonly mayBeProxied?: boolean;
+  /** Required for a `host` that other computers can reach. */
+  readonly tls?: TlsIdentity | null;
   readonly metrics: boolean;
   readonly files: PageFiles;
   /** Enables the notifier, which also logs alarms and publishes the Home Assistant sensor. */
@@ -112,6 +119,7 @@ export async function openMonitor(options: OpenMonitorOptions): Promise<OpenedMo
     targets === undefined
       ? null
       : openNotifier({ zones, targets, isOnHub, log, pageUrl: linkedUrl });
+  const replyWithinMs = defaultReplyTimeout(zones);
   let roundMs = performance.now();
   const monitor = new Monitor({
     swarm,
@@ -127,7 +135,7 @@ export async function openMonitor(options: OpenMonitorOptions): Promise<OpenedMo
     radios,
     zones: new Map(members),
     commands: options.tokens !== null,
-    replyWithinMs: defaultReplyTimeout(zones),
+    replyWithinMs,
     parseCommand,
     signer: commandSigner(zones, (text) => log.warn(text)),
     watcher: metrics,
@@ -142,6 +150,10 @@ export async function openMonitor(options: OpenMonitorOptions): Promise<OpenedMo
       names: options.names,
       files: options.files,
       tokens: options.tokens,
+      tokenHelp: options.tokenHelp ?? '',
+      mayBeProxied: options.mayBeProxied ?? false,
+      tls: options.tls ?? null,
+      replyWithinMs,
       metrics: metrics === null ? null : () => metrics.text(),
       output: (member, cursor) => output.read(member, cursor),
       onRefused: (reason) => log.warn(`rejected a request: ${reason}`),
@@ -156,7 +168,7 @@ export async function openMonitor(options: OpenMonitorOptions): Promise<OpenedMo
   return {
     monitor,
     web: opened,
-    url: `http://${shownHost(host)}:${opened.port}/`,
+    url: pageUrl(host, opened.port, options.names),
     idleMs: () => performance.now() - roundMs,
     showBridge: (bridge) => fold.setMonitor({ bridge }),
     async close() {
@@ -275,17 +287,10 @@ function usage() {
 
 function describeListenError(error: unknown, host: string, port: number): string {
   const { code, message } = error as NodeJS.ErrnoException;
-  const where = `${shownHost(host)}:${port}`;
+  const where = `${bracketed(host)}:${port}`;
   if (code === 'EADDRINUSE')
     return `${where} is already in use: choose another port with --http PORT`;
   if (code === 'EACCES') return `${where} requires root: choose a port above 1023`;
   if (code === 'EADDRNOTAVAIL') return `${host} is not an address of this machine: check --host`;
   return `cannot listen on ${where}: ${message}`;
-}
-
-/** The host as written in a URL. A wildcard address becomes one that a local browser can use. */
-function shownHost(host: string): string {
-  if (host === '0.0.0.0') return '127.0.0.1';
-  if (host === '::') return '[::1]';
-  return bracketed(host);
 }

@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
+import { isLoopbackHost } from '../../firmware/radio/index.ts';
 import { bracketed } from '../../src/runtime/format.ts';
 
 /** The kernel's routing tables in /proc/net. */
@@ -19,14 +20,16 @@ export function pageUrl(
   names: readonly string[],
   addresses: () => string[] = ownAddresses,
 ): string {
-  if (listens !== '0.0.0.0' && listens !== '::') return `http://${bracketed(listens)}:${port}/`;
+  const scheme = isLoopbackHost(listens) ? 'http' : 'https';
+  if (listens !== '0.0.0.0' && listens !== '::')
+    return `${scheme}://${bracketed(listens)}:${port}/`;
   const own = addresses();
   const host = own.find((address) => names.includes(address)) ?? own[0];
-  return `http://${host ?? `${hostname().split('.')[0]}.local`}:${port}/`;
+  return `https://${host ?? `${hostname().split('.')[0]}.local`}:${port}/`;
 }
 
 /** os.networkInterfaces() needs netlink, which the monitor's systemd unit does not allow. */
-function ownAddresses(): string[] {
+export function ownAddresses(): string[] {
   const read = (name: string): string => readFileSync(`/proc/net/${name}`, 'utf8');
   try {
     if (process.platform === 'linux')

@@ -1,65 +1,102 @@
-/** Shows whether this page may send commands, with a dialog for entering a token. */
+/** Shows the access that the monitor grants this page, with a form for entering a token. */
 import { useId, useRef, useState } from 'preact/hooks';
 import type { Access } from './access.ts';
 import type { Store } from './store.ts';
-import { useView } from './use-view.ts';
 
 interface Props {
-  readonly store: Store;
   readonly access: Access;
 }
 
-export function AccessControl({ store, access }: Props) {
+export function AccessControl({ store, access }: Props & { readonly store: Store }) {
   const dialog = useRef<HTMLDialogElement>(null);
+  const [openings, setOpenings] = useState(0);
   const title = useId();
-  const there = useView(store, (view) => view !== null);
-  if (!there) return null;
-  if (!store.commands.value) {
+  const session = access.session.value;
+  if (session === null) return null;
+  if (!store.commands.value && session.name === null) {
     return (
-      <p class="access" title="The monitor was started without --tokens">
+      <p class="access" title={session.tokenHelp}>
         Read-only
       </p>
     );
   }
-  const given = access.hasToken.value;
   const close = () => dialog.current?.close();
   return (
     <>
       <button type="button" class="quiet" onClick={() => dialog.current?.showModal()}>
-        {given ? 'Token set' : 'Read-only'}
+        {access.hasToken.value ? 'Token set' : 'Read-only'}
       </button>
-      <dialog ref={dialog} class="small-dialog" aria-labelledby={title}>
+      <dialog
+        ref={dialog}
+        class="small-dialog"
+        aria-labelledby={title}
+        onClose={() => setOpenings(openings + 1)}
+      >
         <h2 id={title}>Access token</h2>
-        <TokenForm access={access} onDone={close} onCancel={close} />
+        {/* The key discards the text and the error of an earlier attempt. */}
+        <TokenForm key={openings} access={access} onDone={close} onCancel={close} />
       </dialog>
     </>
   );
 }
 
-interface TokenProps {
-  readonly access: Access;
-  readonly onDone: () => void;
+/** Replaces the whole page while the monitor shows it nothing. */
+export function SignIn({ access }: Props) {
+  return (
+    <main class="sign-in">
+      <h1>Roost needs an access token</h1>
+      <AccessNotice access={access} />
+      <TokenForm access={access} />
+    </main>
+  );
+}
+
+export function AccessNotice({ access }: Props) {
+  const problem = access.problem.value;
+  if (problem === null) return null;
+  return (
+    <p role="alert" class="access-problem">
+      {problem}
+    </p>
+  );
+}
+
+interface TokenProps extends Props {
+  readonly onDone?: () => void;
   readonly onCancel?: () => void;
 }
 
 export function TokenForm({ access, onDone, onCancel }: TokenProps) {
   const [text, setText] = useState('');
+  const [isBusy, setBusy] = useState(false);
+  const [problem, setProblem] = useState<string | null>(null);
   const field = useId();
-  const given = access.hasToken.value;
+  const { name = null, access: level, tokenHelp } = access.session.value ?? {};
+  const attempt = async (outcome: Promise<string | null>, failure: string) => {
+    setBusy(true);
+    setProblem(null);
+    const why = await outcome;
+    setBusy(false);
+    if (why !== null) return setProblem(`${failure}: ${why}.`);
+    setText('');
+    onDone?.();
+  };
   return (
     <form
+      class="token-form"
       onSubmit={(event) => {
         event.preventDefault();
-        access.setToken(text);
-        setText('');
-        onDone();
+        void attempt(access.signIn(text), 'The token was not accepted');
       }}
     >
-      <p>
-        Commands require a token from the file given to <code>roost monitor --tokens FILE</code>.
-        The browser keeps your token until you choose Forget token.
-      </p>
-      <label for={field}>Token</label>
+      {name !== null && (
+        <p>
+          This browser uses the token <strong>{name}</strong>
+          {level === 'read' && ', which can only read'}. It stays until you choose Forget token.
+        </p>
+      )}
+      {level !== 'command' && <p>{tokenHelp}</p>}
+      <label for={field}>Token or link</label>
       <input
         id={field}
         type="password"
@@ -68,17 +105,20 @@ export function TokenForm({ access, onDone, onCancel }: TokenProps) {
         value={text}
         onInput={(event) => setText(event.currentTarget.value)}
       />
+      {problem !== null && (
+        <p role="alert" class="access-problem">
+          {problem}
+        </p>
+      )}
       <p class="buttons">
-        <button type="submit" class="primary">
+        <button type="submit" class="primary" disabled={isBusy}>
           Use token
         </button>
-        {given && (
+        {name !== null && (
           <button
             type="button"
-            onClick={() => {
-              access.setToken(null);
-              onDone();
-            }}
+            disabled={isBusy}
+            onClick={() => void attempt(access.signOut(), 'This browser still has its token')}
           >
             Forget token
           </button>

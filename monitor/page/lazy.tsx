@@ -20,7 +20,7 @@ export function Lazy<Props extends object>({ what, load, props }: LazyProps<Prop
   if (problem) {
     return (
       <p class="notice" role="alert">
-        Failed to load this view. The monitor is not responding, or it was updated.{' '}
+        Failed to load this view. The monitor did not respond, or it was updated.{' '}
         <button type="button" onClick={() => location.reload()}>
           Reload
         </button>

@@ -1,5 +1,5 @@
 /**
- * The page's connection to the monitor: one WebSocket with a snapshot and deltas, and a status that
+ * The page's connection to the monitor: one stream with a snapshot and deltas, and a status that
  * says whether the view is live.
  *
  * A hung monitor, a sleeping laptop and a lost network all show up as silence. The monitor sends something
@@ -17,6 +17,7 @@ const SILENT_AFTER_MS = 3000;
 export const CONNECTING = 'connecting to the monitor';
 /** The page reaches the monitor, but the monitor receives nothing from the swarm. */
 export const NO_BROKER = 'the monitor is not connected to the broker';
+export const NOT_RESPONDING = 'the monitor is not responding';
 const FIRST_WAIT_MS = 250;
 const LONGEST_WAIT_MS = 10_000;
 const CHECK_EVERY_MS = 500;
@@ -82,6 +83,13 @@ export class LiveFeed {
     this.checkSilence();
   }
 
+  /** Replaces the connection immediately. */
+  restart(): void {
+    this.socket?.close();
+    this.failures = 0;
+    this.connect();
+  }
+
   /** On the monitor's clock. */
   nowMs(): number {
     return this.ports.monoMs() + this.offsetMs;
@@ -111,7 +119,10 @@ export class LiveFeed {
     this.failures += 1;
     this.down(why);
     // Jitter keeps many pages from reconnecting at the same moment.
-    this.ports.later(full * (0.5 + this.ports.random() / 2), () => this.connect());
+    const mine = this.connection;
+    this.ports.later(full * (0.5 + this.ports.random() / 2), () => {
+      if (mine === this.connection) this.connect();
+    });
   }
 
   private checkSilence(): void {
@@ -121,7 +132,7 @@ export class LiveFeed {
       this.ports.wallMs() - this.heardWallMs,
     );
     if (this.socket !== null && silentMs > SILENT_AFTER_MS) {
-      this.reconnect('the monitor is not responding');
+      this.reconnect(NOT_RESPONDING);
     }
     this.ports.later(CHECK_EVERY_MS, () => this.checkSilence());
   }

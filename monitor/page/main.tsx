@@ -9,12 +9,13 @@ import { openTheme } from './theme.ts';
 import './theme.css';
 import './base.css';
 import './controls.css';
+import './access.css';
 
 const theme = openTheme(window);
 // Must precede `openRoute`, because it removes a token from the URL.
 const access = openAccess(window);
 const route = openRoute(window);
-const store = openStore(window);
+const store = openStore(window, access);
 
 render(
   <Shell store={store} access={access} route={route} theme={theme} />,

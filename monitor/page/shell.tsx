@@ -7,7 +7,7 @@ import { type ReadonlySignal, useSignalEffect } from '@preact/signals';
 import type { ComponentType } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Access } from './access.ts';
-import { AccessControl } from './access-control.tsx';
+import { AccessControl, AccessNotice, SignIn } from './access-control.tsx';
 import { Lazy } from './lazy.tsx';
 import { LiveBanner, LiveMark } from './live-mark.tsx';
 import type { Route, RouteName } from './route.ts';
@@ -51,8 +51,11 @@ export function Shell({ store, access, route, theme }: Props) {
   const main = useRef<HTMLElement>(null);
   // A signal effect also runs in a background tab, where the browser delays rendering.
   useSignalEffect(() => {
-    document.title = tabTitle(store.view.value, store.live.value, TITLES[route.value.name]);
+    document.title = access.isLocked.value
+      ? '(!) Token required · Roost'
+      : tabTitle(store.view.value, store.live.value, TITLES[route.value.name]);
   });
+  if (access.isLocked.value) return <SignIn access={access} />;
   return (
     <>
       {/* A button, because a link's hash would change the route. */}
@@ -82,6 +85,7 @@ export function Shell({ store, access, route, theme }: Props) {
         </div>
       </header>
       <LiveBanner store={store} />
+      <AccessNotice access={access} />
       <main id="main" ref={main} tabIndex={-1} data-live={store.live.value.up ? 'yes' : 'no'}>
         {name === 'swarm' ? (
           <SwarmView store={store} access={access} member={rest} alarm={alarm} />

@@ -1,11 +1,13 @@
 /**
  * The state shared by the page's views: the swarm, the live status, the monitor's clock and its API.
  */
-import { type ReadonlySignal, signal } from '@preact/signals';
+import { computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { SwarmView } from '../view/view.ts';
 import type { HistoryEvent } from '../view/wire.ts';
+import type { Access } from './access.ts';
 import { errorOf } from './command-answer.ts';
-import { CONNECTING, LiveFeed, type LiveStatus } from './live.ts';
+import { CONNECTING, LiveFeed, type LiveStatus, NO_BROKER, NOT_RESPONDING } from './live.ts';
+import { openStream } from './stream.ts';
 
 export interface Store {
   readonly view: ReadonlySignal<SwarmView | null>;
@@ -14,20 +16,24 @@ export interface Store {
   readonly nowMs: ReadonlySignal<number>;
   /** Whether this monitor takes commands from pages, given a token. */
   readonly commands: ReadonlySignal<boolean>;
+  /** Increases when the monitor is back after an outage, so that views repeat their requests. */
+  readonly reconnects: ReadonlySignal<number>;
   /** Subscribes to live events. Returns a function that unsubscribes. */
   onEvents(listener: (events: readonly HistoryEvent[]) => void): () => void;
   /** GETs a path such as `api/history/timeline?from=...`. Errors have user-facing messages. */
   get<T>(path: string): Promise<T>;
 }
 
-export function openStore(window: Window): Store {
+export function openStore(window: Window, access: Access): Store {
   const view = signal<SwarmView | null>(null);
   const commands = signal(false);
+  const reconnects = signal(0);
+  let wasDown = false;
   const listeners = new Set<(events: readonly HistoryEvent[]) => void>();
   const live = signal<LiveStatus>({ up: false, sinceMs: Date.now(), why: CONNECTING });
   const feed = new LiveFeed(
     {
-      open: (listener) => openSocket(window, listener),
+      open: (listener) => openStream(access, listener),
       monoMs: () => performance.now(),
       wallMs: () => Date.now(),
       random: () => Math.random(),
@@ -38,12 +44,18 @@ export function openStore(window: Window): Store {
     {
       onView(next) {
         view.value = next;
+        if (!wasDown) return;
+        wasDown = false;
+        reconnects.value += 1;
+        // A monitor that has restarted may have other tokens.
+        void access.renew();
       },
       onCommands(taken) {
         commands.value = taken;
       },
       onLive(next) {
         live.value = next;
+        wasDown ||= !next.up && next.why !== CONNECTING && next.why !== NO_BROKER;
       },
       onEvents(events) {
         for (const listener of listeners) listener(events);
@@ -52,6 +64,16 @@ export function openStore(window: Window): Store {
   );
   const nowMs = signal(feed.nowMs());
   feed.start();
+  const token = computed(() => access.session.value && (access.session.value.name ?? ''));
+  let tokenBefore: string | null = null;
+  // The open stream was granted to the previous token.
+  effect(() => {
+    if (tokenBefore !== null) untracked(() => feed.restart());
+    tokenBefore = token.value;
+  });
+  effect(() => {
+    if (access.isLocked.value) view.value = null;
+  });
   window.setInterval(() => {
     nowMs.value = feed.nowMs();
   }, 1000);
@@ -61,48 +83,18 @@ export function openStore(window: Window): Store {
     live,
     nowMs,
     commands,
+    reconnects,
     onEvents(listener) {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    get: (path) => getJson(window, path),
+    get: (path) => getJson(access, path),
   };
 }
 
-function openSocket(
-  window: Window,
-  listener: { onMessage(text: string): void; onClose(why: string): void },
-): { close(): void } {
-  const url = new URL('api/live', window.document.baseURI);
-  url.protocol = url.protocol === 'https:' ? 'wss:' : 'ws:';
-  url.hash = '';
-  const socket = new WebSocket(url);
-  let opened = false;
-  socket.onopen = () => {
-    opened = true;
-  };
-  socket.onmessage = ({ data }) => listener.onMessage(String(data));
-  socket.onclose = ({ reason }) =>
-    listener.onClose(
-      reason ||
-        (opened ? 'the connection to the monitor was lost' : 'the monitor is not responding'),
-    );
-  return {
-    close() {
-      // Detach the handlers first: closing a socket that is still connecting reports a failure.
-      socket.onmessage = null;
-      socket.onclose = null;
-      socket.close();
-    },
-  };
-}
-
-async function getJson<T>(window: Window, path: string): Promise<T> {
-  const url = new URL(path.replace(/^\//, ''), window.document.baseURI);
-  const answer = await window.fetch(url, { headers: { accept: 'application/json' } }).catch(() => {
-    throw new Error('the monitor is not responding');
-  });
-  if (answer.ok) return (await answer.json()) as T;
-  const error = errorOf(await answer.text().catch(() => ''));
-  throw new Error(error ?? `the monitor returned HTTP ${answer.status}`);
+async function getJson<T>(access: Access, path: string): Promise<T> {
+  const reply = await access.request(path.replace(/^\//, ''));
+  if (reply === null) throw new Error(NOT_RESPONDING);
+  if (reply.status === 200) return JSON.parse(reply.text) as T;
+  throw new Error(errorOf(reply.text) ?? `the monitor returned HTTP ${reply.status}`);
 }

@@ -1,7 +1,7 @@
 /**
  * The JSON messages between the monitor and the page.
  *
- * The WebSocket (/api/live) carries a snapshot and then deltas, at most ten a second. The monitor sends
+ * The event stream (/api/live) carries a snapshot and then deltas, at most ten a second. The monitor sends
  * something at least once a second, so silence means that the page is not live.
  */
 import type { OperatorVerb, OrderName } from '../../src/roles/index.ts';
@@ -241,6 +241,22 @@ export interface CommandAnswer {
 
 /** The answer of `/api/output`. */
 export type { OutputLine, ProgramOutput } from '../../src/runtime/software.ts';
+
+/** Each level includes those before it. */
+export const ACCESS_LEVELS = ['none', 'read', 'command'] as const;
+export type AccessLevel = (typeof ACCESS_LEVELS)[number];
+
+/** The answer of `/api/session`. */
+export interface Session {
+  readonly schemaVersion: 1;
+  /** The name of the request's token, or null. */
+  readonly name: string | null;
+  readonly access: AccessLevel;
+  /** How to get a token in this installation. */
+  readonly tokenHelp: string;
+  /** How long the monitor waits for a member's reply to a command. */
+  readonly replyWithinMs: number;
+}
 
 /** The page sends its origin in this header, without which its cookie does not count. */
 export const PAGE_HEADER = 'x-roost-page';

@@ -16,62 +16,63 @@ import {
 } from './parameters.ts';
 import { type HttpResponse, json } from './response.ts';
 
-/** Returns null for an unknown path. Throws ParameterError. */
-export function answerHistory(
+type HistoryRoute = (
   queries: Queries,
-  path: string,
   query: URLSearchParams,
   monitor: Pick<WebMonitor, 'wallMs' | 'view'>,
-): HttpResponse | null {
-  const nowMs = monitor.wallMs();
-  switch (path) {
-    case '/api/history/timeline':
-      rejectUnknownParameters(query, ['from', 'to', 'zone']);
-      return json(queries.timeline(spanOf(query, nowMs), filterOf(query, 'zone')));
-    case '/api/history/activities': {
-      rejectUnknownParameters(query, ['from', 'to', 'member']);
-      const robots = membersOf(query);
-      if (robots.length === 0)
-        throw new ParameterError('member is required: the ID of a robot, repeated for each robot');
-      return json(queries.activities(spanOf(query, nowMs), robots));
-    }
-    case '/api/history/around':
-      rejectUnknownParameters(query, ['at', 'window', 'zone']);
-      return json(queries.around(windowOf(query), filterOf(query, 'zone')));
-    case '/api/history/series':
-      rejectUnknownParameters(query, ['from', 'to', 'name', 'member']);
-      return json(queries.series(spanOf(query, nowMs), seriesNameOf(query), membersOf(query)));
-    case '/api/history/charges': {
-      rejectUnknownParameters(query, ['from', 'to', 'pad', 'robot']);
-      const filter = { pad: filterOf(query, 'pad'), robot: filterOf(query, 'robot') };
-      return json(queries.charges(spanOf(query, nowMs), filter));
-    }
-    case '/api/history/logbook': {
-      rejectUnknownParameters(query, ['from', 'to', 'member']);
-      const [member, ...more] = membersOf(query);
-      if (member === undefined || more.length > 0)
-        throw new ParameterError('member is required: the ID of one robot or pad');
-      return json(queries.logbook(spanOf(query, nowMs), member, monitor.view()));
-    }
-    case '/api/history/battery': {
-      rejectUnknownParameters(query, ['from', 'to', 'robot']);
-      const robot = filterOf(query, 'robot');
-      if (robot === null) throw new ParameterError('robot is required: the ID of one robot');
-      const file = `${robot.replace(/[^\w-]/g, '_')}-battery.csv`;
-      return {
-        status: 200,
-        body: queries.batteryLog(spanOf(query, nowMs, LONGEST_SPAN_MS), robot),
-        type: 'text/csv; charset=utf-8',
-        headers: { 'content-disposition': `attachment; filename="${file}"` },
-      };
-    }
-    case '/api/history/commands':
-      rejectUnknownParameters(query, ['from', 'to']);
-      return json(queries.commands(spanOf(query, nowMs)));
-    default:
-      return null;
-  }
-}
+) => HttpResponse;
+
+/** By the last part of the path. They throw ParameterError. */
+export const HISTORY_ROUTES: Readonly<Record<string, HistoryRoute>> = {
+  timeline(queries, query, monitor) {
+    rejectUnknownParameters(query, ['from', 'to', 'zone']);
+    return json(queries.timeline(spanOf(query, monitor.wallMs()), filterOf(query, 'zone')));
+  },
+  activities(queries, query, monitor) {
+    rejectUnknownParameters(query, ['from', 'to', 'member']);
+    const robots = membersOf(query);
+    if (robots.length === 0)
+      throw new ParameterError('member is required: the ID of a robot, repeated for each robot');
+    return json(queries.activities(spanOf(query, monitor.wallMs()), robots));
+  },
+  around(queries, query) {
+    rejectUnknownParameters(query, ['at', 'window', 'zone']);
+    return json(queries.around(windowOf(query), filterOf(query, 'zone')));
+  },
+  series(queries, query, monitor) {
+    rejectUnknownParameters(query, ['from', 'to', 'name', 'member']);
+    const span = spanOf(query, monitor.wallMs());
+    return json(queries.series(span, seriesNameOf(query), membersOf(query)));
+  },
+  charges(queries, query, monitor) {
+    rejectUnknownParameters(query, ['from', 'to', 'pad', 'robot']);
+    const filter = { pad: filterOf(query, 'pad'), robot: filterOf(query, 'robot') };
+    return json(queries.charges(spanOf(query, monitor.wallMs()), filter));
+  },
+  logbook(queries, query, monitor) {
+    rejectUnknownParameters(query, ['from', 'to', 'member']);
+    const [member, ...more] = membersOf(query);
+    if (member === undefined || more.length > 0)
+      throw new ParameterError('member is required: the ID of one robot or pad');
+    return json(queries.logbook(spanOf(query, monitor.wallMs()), member, monitor.view()));
+  },
+  battery(queries, query, monitor) {
+    rejectUnknownParameters(query, ['from', 'to', 'robot']);
+    const robot = filterOf(query, 'robot');
+    if (robot === null) throw new ParameterError('robot is required: the ID of one robot');
+    const file = `${robot.replace(/[^\w-]/g, '_')}-battery.csv`;
+    return {
+      status: 200,
+      body: queries.batteryLog(spanOf(query, monitor.wallMs(), LONGEST_SPAN_MS), robot),
+      type: 'text/csv; charset=utf-8',
+      headers: { 'content-disposition': `attachment; filename="${file}"` },
+    };
+  },
+  commands(queries, query, monitor) {
+    rejectUnknownParameters(query, ['from', 'to']);
+    return json(queries.commands(spanOf(query, monitor.wallMs())));
+  },
+};
 
 /** Stops early if the client disconnects. */
 export async function sendTrace(

@@ -17,7 +17,8 @@ const HEADERS: Readonly<Record<string, string>> = {
     "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self' data:; " +
     "font-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
   'x-content-type-options': 'nosniff',
-  'referrer-policy': 'no-referrer',
+  // A download link names its page only in the referrer (session.ts).
+  'referrer-policy': 'same-origin',
   'cross-origin-opener-policy': 'same-origin',
   'cross-origin-resource-policy': 'same-origin',
   'permissions-policy': 'camera=(), geolocation=(), microphone=()',
@@ -41,6 +42,13 @@ export function json(value: unknown, status = 200): HttpResponse {
 /** `error` states the problem and the fix. */
 export function refusal(status: number, error: string): HttpResponse {
   return json({ schemaVersion: 1, ok: false, error }, status);
+}
+
+export function tooManyRequests(): HttpResponse {
+  return {
+    ...refusal(429, 'too many requests; try again in 5 seconds'),
+    headers: { 'retry-after': '5' },
+  };
 }
 
 /** Sends a response that must not be cached. */

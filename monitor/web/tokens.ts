@@ -1,5 +1,5 @@
 /**
- * The named bearer tokens that authorize commands. Every check compares digests against all tokens,
+ * The named bearer tokens that authorize requests. Every check compares digests against all tokens,
  * so its timing reveals nothing.
  */
 
@@ -14,8 +14,16 @@ const COMMENT = /\s#/;
 const NOT_ASCII =
   'the token contains a character that is not ASCII, such as a curly quote; remove it';
 
-interface Known {
+/** The word after a token that cannot command. */
+const READ_ONLY = 'read-only';
+const LINE = /^(\S+)\s+([\x21-\x7e]+)(\s+read-only)?$/;
+
+export interface TokenHolder {
   readonly name: string;
+  readonly isReadOnly?: boolean;
+}
+
+interface Known extends TokenHolder {
   /** Digests of the token as written and without its quotes. */
   readonly digest: Buffer;
   readonly unquotedDigest: Buffer;
@@ -27,22 +35,22 @@ export class Tokens {
   private readonly known: readonly Known[];
 
   constructor(
-    tokens: readonly { readonly name: string; readonly token: string }[],
+    tokens: readonly (TokenHolder & { readonly token: string })[],
     warnings: readonly string[] = [],
   ) {
     this.warnings = warnings;
-    this.known = tokens.map(({ name, token }) => ({
-      name,
+    this.known = tokens.map(({ token, ...holder }) => ({
+      ...holder,
       digest: digestOf(token),
       unquotedDigest: digestOf(unquoted(token)),
     }));
   }
 
   /**
-   * Returns the name of the token in an `Authorization` header, or null. Quotes around a token are
+   * Returns the holder of the token in an `Authorization` header, or null. Quotes around a token are
    * optional on both sides, unless they are all that distinguishes two tokens.
    */
-  nameOf(header: string | undefined): string | null {
+  holderOf(header: string | undefined): TokenHolder | null {
     const token = /^Bearer +([\x21-\x7e]{1,512})$/i.exec(header ?? '')?.[1];
     if (token === undefined) return null;
     const [digest, unquotedDigest] = [digestOf(token), digestOf(unquoted(token))];
@@ -50,7 +58,7 @@ export class Tokens {
     const loose = this.known.filter((known) =>
       timingSafeEqual(known.unquotedDigest, unquotedDigest),
     );
-    return exact[0]?.name ?? (loose.length === 1 ? loose[0]!.name : null);
+    return exact[0] ?? (loose.length === 1 ? loose[0]! : null);
   }
 
   /** A value that stands for the token `name` within `scope`. It ends with that token. */
@@ -59,14 +67,14 @@ export class Tokens {
     return createHmac('sha256', digest).update(`roost session ${scope}`).digest('base64url');
   }
 
-  /** Returns the name of the token for which one of `values` stands, or null. */
-  nameOfSession(values: readonly string[], scope: string): string | null {
+  /** Returns the holder of the token for which one of `values` stands, or null. */
+  holderOfSession(values: readonly string[], scope: string): TokenHolder | null {
     const digests = values.map(digestOf);
     const matching = this.known.filter(({ name }) => {
       const expected = digestOf(this.sessionOf(name, scope));
       return digests.some((digest) => timingSafeEqual(digest, expected));
     });
-    return matching[0]?.name ?? null;
+    return matching[0] ?? null;
   }
 }
 
@@ -98,16 +106,16 @@ function strayPunctuation(token: string): string | null {
 }
 
 /**
- * Parses lines of `NAME TOKEN`, skipping blank lines and those that start with #. A TokensError
+ * Parses lines of `NAME TOKEN [read-only]`, skipping blank lines and comments. A TokensError
  * never quotes a line, because a token may have been written where the name belongs.
  */
 export function parseTokens(text: string, where: string): Tokens {
-  const found: { name: string; token: string }[] = [];
+  const found: (TokenHolder & { token: string })[] = [];
   const warnings: string[] = [];
   for (const [index, line] of text.split('\n').entries()) {
     const trimmed = line.trim();
     if (trimmed === '' || trimmed.startsWith('#')) continue;
-    const match = /^(\S+)\s+([\x21-\x7e]+)$/.exec(trimmed);
+    const match = LINE.exec(trimmed);
     const at = `${where}:${index + 1}`;
     if (!match) throw new TokensError(`${at}: ${lineMistake(trimmed)}`);
     const [, name, token] = match as unknown as [string, string, string];
@@ -116,9 +124,11 @@ export function parseTokens(text: string, where: string): Tokens {
     }
     if (token.length < MIN_TOKEN_CHARACTERS) {
       throw new TokensError(
-        name.length >= MIN_TOKEN_CHARACTERS
-          ? `${at}: the name and the token are swapped; use the order NAME TOKEN`
-          : `${at}: the token is shorter than ${MIN_TOKEN_CHARACTERS} characters; ` +
+        token === READ_ONLY
+          ? `${at}: the name or the token is missing; write NAME TOKEN ${READ_ONLY}`
+          : name.length >= MIN_TOKEN_CHARACTERS
+            ? `${at}: the name and the token are swapped; use the order NAME TOKEN`
+            : `${at}: the token is shorter than ${MIN_TOKEN_CHARACTERS} characters; ` +
               'generate one with: openssl rand -hex 24',
       );
     }
@@ -130,7 +140,7 @@ export function parseTokens(text: string, where: string): Tokens {
       warnings.push(
         `${at}: the token ${stray}, which clients must send too; remove it if that is unintended`,
       );
-    found.push({ name, token });
+    found.push({ name, token, isReadOnly: match[3] !== undefined });
   }
   if (found.length === 0)
     throw new TokensError(`${where} contains no tokens; add a line NAME TOKEN`);
@@ -138,11 +148,11 @@ export function parseTokens(text: string, where: string): Tokens {
 }
 
 function lineMistake(line: string): string {
-  if (/^\S+\s+\S+\s+(?:#|\/\/|;\s*\w)/.test(line))
+  if (/^\S+\s+\S+\s+(?:read-only\s+)?(?:#|\/\/|;\s*\w)/.test(line))
     return 'a comment follows the token; move it to a separate line that starts with #';
   if (/^\S+\s+\S+\s+[,;.:]$/.test(line)) return 'punctuation follows the token; remove it';
-  if (/^\S+\s+\S+$/.test(line)) return NOT_ASCII;
-  return 'expected NAME TOKEN, separated by a space';
+  if (/^\S+\s+\S+(?:\s+read-only)?$/.test(line)) return NOT_ASCII;
+  return `expected NAME TOKEN or NAME TOKEN ${READ_ONLY}, separated by spaces`;
 }
 
 function digestOf(token: string): Buffer {

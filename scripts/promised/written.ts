@@ -1,7 +1,5 @@
 /** Public names that the code holds as values: commands, exit codes, settings, topics and routes. */
 
-import { globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Argument, Command, Option } from 'commander';
 import { EXIT } from '../../bin/errors.ts';
 import { buildProgram } from '../../bin/program.ts';
@@ -9,6 +7,7 @@ import { boardSchemaJson, schemaJson, VDA_VERSIONS } from '../../firmware/config
 import { commandTopic, discoveryOf, vdaTopics } from '../../firmware/telemetry/index.ts';
 import { UPDATE_TOPICS, updateTopic } from '../../firmware/update/index.ts';
 import { acknowledgementTopic } from '../../monitor/ingest/topic.ts';
+import { routesOf } from '../../monitor/web/routes.ts';
 import { scenarioSchemaJson } from '../../sim/file/index.ts';
 import { ORDER_NAMES } from '../../src/roles/index.ts';
 
@@ -39,13 +38,10 @@ function topics(): string[] {
   ];
 }
 
-/** The monitor has no table of routes: it compares the path with string literals. */
+/** With the optional routes. None is called, so the router needs no monitor. */
 function routes(): string[] {
-  return globSync(join(import.meta.dirname, '../../monitor/web/**/*.ts')).flatMap((file) =>
-    [...readFileSync(file, 'utf8').matchAll(/(?:===|case) '(\/[\w/-]+)'/g)].map(
-      ([, path]) => path!,
-    ),
-  );
+  const unused = {} as never;
+  return [...routesOf({ metrics: unused, output: unused } as never, unused, unused).keys()];
 }
 
 function entities(): string[] {

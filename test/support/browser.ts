@@ -15,7 +15,7 @@ import {
 import { afterAll, beforeAll } from 'vitest';
 
 /** Chromium without the browser's own user interface, which would cost more than most pages. */
-const CHROMIUM = '/usr/bin/chromium-headless-shell';
+export const CHROMIUM = '/usr/bin/chromium-headless-shell';
 /** Without a network but the loopback, and without what a browser does for a person at first. */
 const FLAGS = [
   '--no-sandbox',
@@ -30,9 +30,9 @@ const FLAGS = [
 /** Where pictures go; without it none are taken, which takes as long as much of a test. */
 const SCREENSHOTS = process.env.ROOST_SCREENSHOTS;
 
-export function launchChromium(): Promise<Browser> {
+export function launchChromium(executablePath = CHROMIUM): Promise<Browser> {
   // Playwright gives it a fresh folder for its profile, and removes it at the end.
-  return chromium.launch({ executablePath: CHROMIUM, headless: true, args: FLAGS });
+  return chromium.launch({ executablePath, headless: true, args: FLAGS });
 }
 
 /** One browser for a test file. Call it where tests are described. */
@@ -56,6 +56,8 @@ export interface OpenPageOptions {
   readonly height?: number;
   readonly reducedMotion?: boolean;
   readonly forcedColors?: boolean;
+  /** As if the user had accepted the browser's warning. */
+  readonly acceptsCertificate?: boolean;
 }
 
 export interface OpenedPage {
@@ -76,6 +78,7 @@ export async function openPage(
     colorScheme: options.theme ?? 'light',
     reducedMotion: options.reducedMotion === true ? 'reduce' : 'no-preference',
     forcedColors: options.forcedColors === true ? 'active' : 'none',
+    ignoreHTTPSErrors: options.acceptsCertificate === true,
     locale: 'en-GB',
     timezoneId: 'UTC',
   };
@@ -86,7 +89,8 @@ export async function openPage(
   page.on('pageerror', (error) => problems.push(`exception: ${error.message}`));
   page.on('console', (message) => {
     // A monitor that is gone on purpose is no fault of the page; the banner says it.
-    const isGone = /ERR_CONNECTION|ERR_EMPTY_RESPONSE|ERR_SOCKET_NOT_CONNECTED|WebSocket/;
+    const isGone =
+      /ERR_CONNECTION|ERR_EMPTY_RESPONSE|ERR_SOCKET_NOT_CONNECTED|ERR_INCOMPLETE_CHUNKED/;
     if (message.type() === 'error' && !isGone.test(message.text())) {
       problems.push(message.text());
     }

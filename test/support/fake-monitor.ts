@@ -9,7 +9,6 @@ import { readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join, normalize } from 'node:path';
-import { type WebSocket, WebSocketServer } from 'ws';
 import { pageFolder } from '../../monitor/page/build.ts';
 import { applyDelta } from '../../monitor/view/apply.ts';
 import type { ChargesAnswer } from '../../monitor/view/charges.ts';
@@ -23,8 +22,9 @@ import type {
   MonitorMessage,
   SeriesAnswer,
 } from '../../monitor/view/wire.ts';
-import { answerSignIn, authenticate, type CommandRoute } from '../../monitor/web/command-route.ts';
+import { Gate } from '../../monitor/web/gate.ts';
 import { send } from '../../monitor/web/response.ts';
+import { routesOf } from '../../monitor/web/routes.ts';
 import { Tokens } from '../../monitor/web/tokens.ts';
 
 const CONTENT_SECURITY_POLICY = [
@@ -85,7 +85,7 @@ export interface FakeMonitor {
 
 export async function openFakeMonitor(options: FakeMonitorOptions): Promise<FakeMonitor> {
   const folder = await pageFolder();
-  const sockets = new Set<WebSocket>();
+  const sockets = new Set<ServerResponse>();
   const commands: CommandRequest[] = [];
   const asked: URL[] = [];
   let view = options.view;
@@ -100,7 +100,7 @@ export async function openFakeMonitor(options: FakeMonitorOptions): Promise<Fake
   const say = (message: MonitorMessage) => {
     if (hanging) return;
     const text = JSON.stringify(message);
-    for (const socket of sockets) socket.send(text);
+    for (const socket of sockets) socket.write(`data: ${text}\n\n`);
   };
   const snapshot = (): MonitorMessage => ({
     type: 'snapshot',
@@ -115,12 +115,6 @@ export async function openFakeMonitor(options: FakeMonitorOptions): Promise<Fake
         response.writeHead(500).end(String(error));
       });
     });
-    const live = new WebSocketServer({ server: http, path: '/api/live' });
-    live.on('connection', (socket) => {
-      sockets.add(socket);
-      socket.on('close', () => sockets.delete(socket));
-      if (!hanging) socket.send(JSON.stringify(snapshot()));
-    });
     await new Promise<void>((resolve, reject) => {
       http.once('error', reject);
       http.listen(port, '127.0.0.1', resolve);
@@ -132,19 +126,41 @@ export async function openFakeMonitor(options: FakeMonitorOptions): Promise<Fake
     }
   }
 
-  const route = {
-    tokens:
-      options.token === undefined ? null : new Tokens([{ name: 'owner', token: options.token }]),
-    attempts: { take: () => true },
-  } as unknown as CommandRoute;
+  const { token } = options;
+  const access = {
+    tokens: token === undefined ? null : new Tokens([{ name: 'owner', token }]),
+    tokenHelp: 'Ask the test.',
+    mayBeProxied: false,
+  };
+  const gate = new Gate(access, Date.now);
+  const session = routesOf(
+    { ...access, monitor: {} as never, replyWithinMs: 5000, metrics: null },
+    gate,
+    { restart() {} } as never,
+  ).get('/api/session')!;
+
+  function stream(response: ServerResponse): void {
+    response.writeHead(200, { 'content-type': 'text/event-stream' }).flushHeaders();
+    sockets.add(response);
+    response.on('close', () => sockets.delete(response));
+    if (!hanging) response.write(`data: ${JSON.stringify(snapshot())}\n\n`);
+  }
 
   async function handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const url = new URL(request.url ?? '/', 'http://monitor');
     response.setHeader('content-security-policy', CONTENT_SECURITY_POLICY);
     response.setHeader('x-content-type-options', 'nosniff');
     if (url.pathname === '/api/command') return await command(request, response);
-    if (url.pathname === '/api/session')
-      return await send(request, response, answerSignIn(route, request));
+    if (url.pathname === '/api/live') return stream(response);
+    if (url.pathname === '/api/session') {
+      const exchange = {
+        request,
+        response,
+        query: url.searchParams,
+        client: gate.clientOf(request),
+      };
+      return await send(request, response, (await session.answer(exchange))!);
+    }
     if (url.pathname === '/api/state') return json(response, 200, view);
     if (url.pathname.startsWith('/api/history/')) {
       asked.push(url);
@@ -163,7 +179,7 @@ export async function openFakeMonitor(options: FakeMonitorOptions): Promise<Fake
     let body = '';
     for await (const chunk of request) body += String(chunk);
     if (options.token === undefined) return json(response, 403, refusal('read-only'));
-    if (typeof authenticate(route, request) !== 'string') {
+    if (gate.clientOf(request).access !== 'command') {
       return json(response, 401, refusal('invalid token'));
     }
     const asks = JSON.parse(body) as CommandRequest;
@@ -175,7 +191,6 @@ export async function openFakeMonitor(options: FakeMonitorOptions): Promise<Fake
   async function die(): Promise<void> {
     if (timer !== null) clearInterval(timer);
     timer = null;
-    for (const socket of sockets) socket.terminate();
     sockets.clear();
     const http = server;
     server = null;

@@ -13,8 +13,6 @@ import { parseCommand } from '../../firmware/telemetry/command.ts';
 import { parseObject } from '../../firmware/telemetry/vda5050/instant-actions.ts';
 import { answerCommand } from '../../monitor/web/command-route.ts';
 import type { WebMonitor } from '../../monitor/web/monitor-port.ts';
-import { RateLimit } from '../../monitor/web/rate-limit.ts';
-import { Tokens } from '../../monitor/web/tokens.ts';
 import { linesOf } from '../../sim/replay/lines.ts';
 
 const MB = 1024 * 1024;
@@ -33,23 +31,14 @@ const nested = (depth: number) => `a: ${'['.repeat(depth)}${']'.repeat(depth)}`;
 
 /** What the page is told of a command that never ends. */
 async function endlessCommand(): Promise<string> {
-  const token = 'of-somebody-with-a-page';
   const body = Readable.from(
     (function* () {
       for (;;) yield Buffer.alloc(1024);
     })(),
   );
-  const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
-  const often = new RateLimit(1, 1, () => 0);
-  const answer = await answerCommand(
-    {
-      monitor: {} as WebMonitor,
-      tokens: new Tokens([{ name: 'somebody', token }]),
-      attempts: often,
-      commands: often,
-    },
-    Object.assign(body, { headers, socket: {} }) as unknown as IncomingMessage,
-  );
+  const headers = { 'content-type': 'application/json' };
+  const request = Object.assign(body, { headers }) as unknown as IncomingMessage;
+  const answer = await answerCommand({} as WebMonitor, request, 'somebody');
   return `${answer.status} ${answer.body}`;
 }
 

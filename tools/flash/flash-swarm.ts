@@ -2,6 +2,7 @@
 
 import { usesHub } from '../broker/hub-settings.ts';
 import { leavers } from '../hub/leavers.ts';
+import type { MonitorPage } from '../hub/monitor.ts';
 import { NewSecrets } from '../hub/secrets.ts';
 import type { FlashReport } from './board/board-plan.ts';
 import { openReleaseSource } from './release/release-source.ts';
@@ -20,8 +21,8 @@ export interface FlashOutcome {
   readonly reports: readonly FlashReport[];
   /** Null for a single board, and for a swarm without a hub. */
   readonly hub: {
-    /** The monitor's links. Empty unless the hub's board was part of the run. */
-    readonly links: readonly string[];
+    /** The monitor's page. Null unless the hub's board was part of the run. */
+    readonly page: MonitorPage | null;
     /** Deleted members that still have credentials. */
     readonly notLockedOut: string[];
     readonly hasNotifications: boolean;
@@ -37,7 +38,7 @@ export async function flashSwarm(request: ShellRun, id: string | null): Promise<
   await using packages = openReleaseSource(options, run.reporter);
   await packages.check();
   await using connections = new Connections(run);
-  const { text, links, ...applied } = await converge(
+  const { text, page, ...applied } = await converge(
     { ...run, secrets, packages, connections },
     targets,
   );
@@ -47,7 +48,7 @@ export async function flashSwarm(request: ShellRun, id: string | null): Promise<
   const notLockedOut = selectedZones({ ...options, text })
     .filter(usesHub)
     .flatMap(leavers);
-  return { reports, hub: { links, notLockedOut, hasNotifications: notify !== undefined } };
+  return { reports, hub: { page, notLockedOut, hasNotifications: notify !== undefined } };
 }
 
 async function converge(
@@ -61,7 +62,7 @@ async function converge(
   await confirmPlan(session, plan).catch((error: unknown) => {
     throw withProgress(error, options, { ids });
   });
-  const applied: Applied = { text: textOf(options), reports: new Map(), links: [] };
+  const applied: Applied = { text: textOf(options), reports: new Map(), page: null };
   if (options.dryRun) {
     for (const report of printSteps(plan, session.reporter)) applied.reports.set(report.id, report);
     return applied;

@@ -1,4 +1,4 @@
-/** The monitor on the hub: its options, its bridge, and the links that open its page with working buttons. */
+/** The monitor on a board: its options, its bridge, and the links that open its page. */
 
 import { isIP } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -21,6 +21,7 @@ import { FlashError } from '../flash/flash-error.ts';
 import type { BoardShell } from '../flash/shell/board-shell.ts';
 import { qrPicture } from '../keys/qr.ts';
 import { BRIDGE_FILE } from './bridge/plan.ts';
+import { CERTIFICATE_FILE, fingerprintOf } from './monitor-files.ts';
 import { runAsRoot, runBash } from './survey.ts';
 
 /** Options that the owner has set on the board are kept, so a private monitor stays private. */
@@ -52,26 +53,50 @@ export async function startMonitor(shell: BoardShell): Promise<void> {
 
 const WILDCARDS = ['0.0.0.0', '::'];
 
+/** A file of the monitor, whose service runs in its state directory. Null if it is missing. */
+async function readMonitorFile(shell: BoardShell, path: string): Promise<string | null> {
+  const script = 'cd "$ROOST_ROOT/var/lib/roost" && cat -- "$1"';
+  const { code, stdout } = await runAsRoot(shell, script, { args: [path] });
+  return code === 0 ? stdout : null;
+}
+
 async function installedMonitor(shell: BoardShell) {
   const variables = (await readInstalled(shell, MEMBER_ENV)) ?? '';
   const options = /^ROOST_MONITOR_OPTIONS=(.*)$/m.exec(variables)?.[1] ?? '';
-  const port = Number(monitorOption(options, 'http') ?? MONITOR_PORT);
-  return { options, port, listens: monitorOption(options, 'host') ?? '127.0.0.1' };
+  const option = (name: string): string | undefined => monitorOption(options, name);
+  const given = option('tokens');
+  const file =
+    (given === undefined ? await readInstalled(shell, TOKENS_FILE) : null) ??
+    (await readMonitorFile(shell, given ?? TOKENS_FILE));
+  const lines = [...(file ?? '').matchAll(/^\s*[^#\s]\S*[ \t]+(\S+)([ \t]+read-only)?/gm)];
+  const commanding = lines.find(([, , readOnly]) => readOnly === undefined);
+  return {
+    option,
+    port: Number(option('http') ?? MONITOR_PORT),
+    listens: option('host') ?? '127.0.0.1',
+    token: (commanding ?? lines[0])?.[1],
+    mayCommand: commanding !== undefined,
+  };
 }
 
-/** The board asks, because the owner's computer may reach it only over SSH. */
-const GET_STATE = `exec 3<>"/dev/tcp/$0/$1" && printf "GET /api/state HTTP/1.0\\r\\nHost: localhost\\r\\n\\r\\n" >&3 && cat <&3`;
+/**
+ * The board asks, because the owner's computer may reach it only over SSH. The request comes from
+ * the standard input, which keeps its token out of the process list.
+ */
+const EXCHANGE = 'exec 3<>"/dev/tcp/$0/$1" && cat >&3 && cat <&3';
 const BRIDGE_ATTEMPTS = 15;
 export const BRIDGE_CONNECTED = 'connected';
 
 /** `BRIDGE_CONNECTED`, why the bridge is down, or null if the board has none. */
 export async function bridgeStatus(shell: BoardShell): Promise<string | null> {
   if ((await readInstalled(shell, BRIDGE_FILE)) === null) return null;
-  const { port, listens } = await installedMonitor(shell);
+  const { port, listens, token } = await installedMonitor(shell);
+  const login = token === undefined ? '' : `Authorization: Bearer ${token}\r\n`;
+  const input = `GET /api/state HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n${login}\r\n`;
   const host = WILDCARDS.includes(listens) ? '127.0.0.1' : listens;
   // A monitor that has just started needs a moment for its first attempt.
   for (let attempt = 0; attempt < BRIDGE_ATTEMPTS; attempt++) {
-    const { stdout } = await runBash(shell, GET_STATE, host, port);
+    const { stdout } = await runBash(shell, EXCHANGE, host, port, { input: Buffer.from(input) });
     const view = parseObject(stdout.split('\r\n\r\n')[1] ?? '');
     if (view === null) return 'the monitor is not running';
     const bridge = valueAt(view, ['hub', 'bridge']) as BridgeStatus | undefined;
@@ -82,23 +107,71 @@ export async function bridgeStatus(shell: BoardShell): Promise<string | null> {
   return 'the other broker has not answered yet';
 }
 
-/** The last link has an IP address if the board has one. */
-export async function monitorLinks(shell: BoardShell, known: string | null): Promise<string[]> {
+export interface MonitorPage {
+  /** The last one has an IP address if the board has one. */
+  readonly links: readonly string[];
+  /** Of the certificate at those links. Null if they have none, or lead to a proxy. */
+  readonly fingerprint: string | null;
+  readonly mayCommand: boolean;
+  /** Whether no other computer can reach the page, not even through a proxy. */
+  readonly isLocal: boolean;
+}
+
+export async function monitorPage(shell: BoardShell, known: string | null): Promise<MonitorPage> {
   const name = known ?? (await networkAddress(shell)) ?? 'localhost';
-  const { options, port, listens } = await installedMonitor(shell);
-  const tokens = await readInstalled(shell, monitorOption(options, 'tokens') ?? TOKENS_FILE);
-  const token = /^\s*[^#\s]\S*[ \t]+(\S+)/m.exec(tokens ?? '')?.[1];
+  const { option, port, listens, token, mayCommand } = await installedMonitor(shell);
   const fragment = token === undefined ? '' : `#token=${encodeURIComponent(token)}`;
+  const isLocal = isLoopbackHost(listens);
+  const certificate = option('tls-cert') ?? CERTIFICATE_FILE;
+  const fingerprint = isLocal
+    ? null
+    : fingerprintOf((await readMonitorFile(shell, certificate)) ?? '');
+  // Notifications link to --url, and a browser keeps its token for one address.
+  const url = URL.parse(option('url') ?? '');
+  if (url?.protocol === 'https:') {
+    const links = [url.origin + url.pathname + fragment];
+    const isDirect = Number(url.port || 443) === port;
+    return { links, fingerprint: isDirect ? fingerprint : null, mayCommand, isLocal: false };
+  }
   const address = isIP(name) !== 0 || isLoopbackHost(name) ? name : await networkAddress(shell);
   const hosts = WILDCARDS.includes(listens) ? [name, address ?? name] : [listens];
-  return [...new Set(hosts)].map((host) => `http://${hostAndPort(host, port)}/${fragment}`);
+  const links = [...new Set(hosts)].map(
+    (host) => `${isLocal ? 'http' : 'https'}://${hostAndPort(host, port)}/${fragment}`,
+  );
+  return { links, fingerprint, mayCommand, isLocal: isLocal && option('name') === undefined };
 }
 
 /** The QR code has the IP address, because many phones cannot resolve `.local` names. */
-export function linksText(links: readonly string[]): string {
+export function pageText(page: MonitorPage): string {
+  const use = page.mayCommand
+    ? 'watch and command the robots. Share them only with operators'
+    : 'watch the robots';
   return [
-    qrPicture(links.at(-1)!).text,
-    'Scan the code, or open a link to watch and command the robots. Share them only with operators.',
-    ...links.map((link) => `  ${link}`),
+    qrPicture(page.links.at(-1)!).text,
+    `Scan the code, or open a link to ${use}.`,
+    ...pageLines(page),
   ].join('\n');
+}
+
+/** The links, and what the owner must know to use them. */
+export function pageLines({ links, fingerprint, mayCommand, isLocal }: MonitorPage): string[] {
+  const add = (option: string): string =>
+    `add ${option} to ROOST_MONITOR_OPTIONS in /etc/roost/member.env on the board, then run sudo systemctl restart roost-monitor`;
+  const lines = links.map((link) => `  ${link}`);
+  if (fingerprint !== null)
+    lines.push(
+      "If the browser does not trust the monitor's certificate, continue only if it has this SHA-256 fingerprint:",
+      `  ${fingerprint}`,
+    );
+  if (isLocal)
+    lines.push(
+      `Only the board itself can connect. For other computers, ${add(NEW_MONITOR_OPTIONS)}`,
+    );
+  if (!mayCommand)
+    lines.push(
+      'The page is read-only. To enable commands, create a token on the board:',
+      `  echo "$USER $(openssl rand -hex 24)" | sudo -u roost sh -c 'umask 077; tee -a /var/lib/roost/${TOKENS_FILE}'`,
+      `  Then ${add(`--tokens /var/lib/roost/${TOKENS_FILE}`)}`,
+    );
+  return lines;
 }

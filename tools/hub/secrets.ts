@@ -1,6 +1,5 @@
 /** Creates the keys, passwords and token of a swarm with a hub, in the owner's folder. */
 
-import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import {
@@ -26,8 +25,7 @@ import { newPassword } from '../broker/mosquitto/passwords.ts';
 import { brokerUsers } from '../broker/mosquitto/users.ts';
 import { namedBoards } from '../flash/run/flashing-order.ts';
 import { masterPathBeside, newMasterText } from '../keys/master.ts';
-
-const TOKEN_BYTES = 24;
+import { newTokenLine } from './monitor-files.ts';
 
 export function passwordPath({ broker }: SwarmConfig, id: string): string {
   return keyPath(broker.passwordFile!, id);
@@ -71,7 +69,10 @@ export class NewSecrets implements Disposable {
     for (const zone of zones)
       for (const id of namedBoards(zone, []).flatMap((one) => membersOnBoard(zone, one)))
         this.addPassword(zone, id);
-    this.write(tokensPath(config), () => `owner ${randomBytes(TOKEN_BYTES).toString('hex')}\n`);
+    this.write(
+      tokensPath(config),
+      () => newTokenLine('owner', 'command') + newTokenLine('viewer', 'read'),
+    );
     if (existsSync(config.broker.caFile!)) return;
     const folder = dirname(config.broker.caFile!);
     this.makeFolder(folder);

@@ -117,8 +117,10 @@ export function runBash(
   script: string,
   host: string,
   port: number,
+  options: RunOptions = {},
 ): Promise<CommandResult> {
-  return runAsRoot(shell, 'timeout 8 bash -c "$@"', { args: [script, host, String(port)] });
+  const args = [script, host, String(port)];
+  return runAsRoot(shell, 'timeout 8 bash -c "$@"', { ...options, args });
 }
 
 export async function acceptsAnonymous(

@@ -9,7 +9,7 @@ import type { ShellRun } from '../../../tools/flash/run/context.ts';
 import type { BoardShell } from '../../../tools/flash/shell/board-shell.ts';
 import type { SwarmFile } from '../../../tools/flash/swarm-file.ts';
 import { uninstall } from '../../../tools/flash/uninstall.ts';
-import { linksText } from '../../../tools/hub/monitor.ts';
+import { pageText } from '../../../tools/hub/monitor.ts';
 import type { FlashCommand } from './command.ts';
 import { type FlashResult, runAndReport } from './result.ts';
 import { boardStatus } from './status.ts';
@@ -59,20 +59,16 @@ export async function allBoards(run: ShellRun, command: FlashCommand): Promise<F
   const { reports: members, hub } = await flashSwarm(run, null);
   reporter.detail(summary(members));
   if (hub === null) return { schemaVersion: 1, members };
-  const { links, notLockedOut } = hub;
-  if (links.length === 0) return { schemaVersion: 1, members, links, notLockedOut };
+  const { page, notLockedOut } = hub;
+  const { links = [], fingerprint = null } = page ?? {};
+  const result = { schemaVersion: 1, members, links, fingerprint, notLockedOut } as const;
+  if (page === null) return result;
   if (!hub.hasNotifications)
     reporter.log(
       `notifications are off; to get alarms on your phone, set notify in ${options.config}`,
     );
-  const text = linksText(links);
-  return {
-    schemaVersion: 1,
-    members,
-    links,
-    notLockedOut,
-    text: process.stdout.isTTY ? text : stripVTControlCharacters(text),
-  };
+  const text = pageText(page);
+  return { ...result, text: process.stdout.isTTY ? text : stripVTControlCharacters(text) };
 }
 
 export function summary(reports: readonly Pick<FlashReport, 'id' | 'verdict'>[]): string {

@@ -19,7 +19,6 @@ import { commandFor } from '../../../firmware/index.ts';
 import { formatBytes } from '../../../src/runtime/format.ts';
 import { DeploymentBase } from '../../../tools/flash/base/deployment-base.ts';
 import { hostnameProblem } from '../../../tools/flash/board/host-names.ts';
-import { monitorLines, NEW_MONITOR_OPTIONS } from '../../../tools/flash/board/monitor-address.ts';
 import { etcTar } from '../../../tools/flash/board/tar-stream.ts';
 import type { Etc } from '../../../tools/flash/etc/etc-files.ts';
 import { etcOf } from '../../../tools/flash/etc/member-etc.ts';
@@ -123,7 +122,9 @@ async function carryOut(command: FlashCommand, flashRun: FlashRun): Promise<Flas
     const config = plan.files.find(({ path }) => path === 'config.txt');
     if (config) reporter.log(`${config.path} now ${config.what}`);
     if (command.monitor && zone.hub !== id)
-      for (const line of monitorLines(null, NEW_MONITOR_OPTIONS)) reporter.log(line);
+      reporter.log(
+        `after the first boot, get the monitor's link with: ${commandFor('flash', id, '--status')}`,
+      );
   }
   const text = isDry ? dryText(card, plan, id) : nextSteps(card, plan, id, settings, zone);
   return { ...documentOf(card, plan, request, isDry), program: program.version, text };

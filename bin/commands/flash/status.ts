@@ -11,7 +11,7 @@ import { etcOf, isHub } from '../../../tools/flash/etc/member-etc.ts';
 import { programVersion } from '../../../tools/flash/program/program-files.ts';
 import type { BoardShell } from '../../../tools/flash/shell/board-shell.ts';
 import { selectedZone } from '../../../tools/flash/swarm-file.ts';
-import { bridgeStatus, monitorLinks } from '../../../tools/hub/monitor.ts';
+import { bridgeStatus, monitorPage } from '../../../tools/hub/monitor.ts';
 import type { FlashCommand } from './command.ts';
 import type { FlashResult } from './result.ts';
 
@@ -48,9 +48,11 @@ export async function boardStatus(
     ],
   ];
   requireBoardOf(id, shell, facts);
-  const links = facts.kept.monitor ? await monitorLinks(shell, monitorHost(command, id)) : [];
+  const page = facts.kept.monitor ? await monitorPage(shell, monitorHost(command, id)) : null;
+  const { links = [], fingerprint = null } = page ?? {};
   const bridge = facts.kept.monitor ? await bridgeStatus(shell) : null;
   for (const link of links) rows.push(['page', link]);
+  if (fingerprint !== null) rows.push(['page cert', `SHA-256 ${fingerprint}`]);
   if (bridge !== null) rows.push(['bridge', bridge]);
   return {
     id,
@@ -64,6 +66,7 @@ export async function boardStatus(
     freeKib,
     arch,
     links,
+    fingerprint,
     bridge,
     text: rows.map(([name, text]) => `${name.padEnd(10)}  ${text}`).join('\n'),
   };

@@ -1,27 +1,22 @@
 /** `roost monitor`: runs the monitor and serves its page until the process is stopped. */
 
-import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
-import {
-  loadZones,
-  MAX_SETTINGS_BYTES,
-  parsePastedText,
-  readSecret,
-  type SwarmConfig,
-  shownPath,
-} from '../../../firmware/config/index.ts';
+import { loadZones, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { createLog, type LogLevel } from '../../../firmware/index.ts';
+import { isLoopbackHost } from '../../../firmware/radio/index.ts';
 import { startMonitorService } from '../../../firmware/service/index.ts';
 import { IN_MEMORY } from '../../../monitor/history/open.ts';
 import { openTargets } from '../../../monitor/host/notify-targets.ts';
 import { defaultHistory, openMonitor } from '../../../monitor/host/open-monitor.ts';
-import { parseTokens, TokensError } from '../../../monitor/web/tokens.ts';
-import { mainBroker, tokensPath, usesHub } from '../../../tools/broker/hub-settings.ts';
+import { mainBroker, usesHub } from '../../../tools/broker/hub-settings.ts';
 import { startBridge } from '../../../tools/hub/bridge/relay.ts';
+import { fingerprintOf } from '../../../tools/hub/monitor-files.ts';
 import { withReportedNumbers } from '../../../tools/members/ask-swarm.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { openCertificate } from './certificate.ts';
 import { sendTest, targetsOfOptions } from './notify.ts';
 import { openPageFiles } from './page-files.ts';
+import { openTokens } from './tokens.ts';
 
 interface MonitorCommand {
   readonly config: string;
@@ -35,6 +30,8 @@ interface MonitorCommand {
   readonly keepMs: number | null;
   readonly maxMb: number;
   readonly tokens?: string | undefined;
+  readonly tlsCert?: string | undefined;
+  readonly tlsKey?: string | undefined;
   readonly metrics?: boolean | undefined;
   readonly notify: readonly string[];
   readonly notifyCommand: readonly string[];
@@ -59,28 +56,37 @@ export async function run(command: MonitorCommand): Promise<void> {
   // The parent process has exited.
   process.on('disconnect', () => ended.resolve());
   const config = zones[0]!;
-  const hasHubTokens = usesHub(config) && existsSync(tokensPath(config));
-  const tokenFile = command.tokens ?? (hasHubTokens ? tokensPath(config) : undefined);
-  const tokens = tokenFile === undefined ? null : tokensOf(tokenFile);
   const log = createLog({ level: command.logLevel });
+  const givenNames = [...command.name, ...(url ? [url.hostname] : [])];
+  const names = [...ownNames(config), ...givenNames];
+  const isOnNetwork = !isLoopbackHost(command.host);
+  const mayBeProxied = givenNames.length > 0;
+  const { tokens, tokenHelp, mode } = openTokens(
+    config,
+    command.tokens,
+    isOnNetwork || mayBeProxied,
+  );
+  const tls = await openCertificate(config, { ...command, names, isOnNetwork }, log);
   const opened = await openMonitor({
     zones: await withReportedNumbers(zones, command.config, { set: command.set }),
     host: command.host,
     port: command.http,
-    names: [...command.name, ...ownNames(config), ...(url ? [url.hostname] : [])],
+    names,
     url: url?.href,
     history: historyOf(command.history, defaultHistory(zones[0]!)),
     keepMs: command.keepMs,
     maxBytes: command.maxMb * 1024 * 1024,
     tokens,
+    tokenHelp,
+    mayBeProxied,
+    tls,
     metrics: command.metrics === true,
     files: await openPageFiles(),
     notifyTargets,
     log,
   });
-  const mode =
-    tokens === null ? 'read-only; commands require --tokens FILE' : 'commands require a token';
   process.stderr.write(`monitor: ${opened.url} (${mode})\n`);
+  if (tls) process.stderr.write(`certificate: SHA-256 ${fingerprintOf(tls.cert)}\n`);
   const bridge = startBridge(config, log, opened.showBridge);
   const service = startMonitorService({
     status: () => `${opened.url} (${mode}); ${brokerState(opened.monitor.broker)}`,
@@ -127,22 +133,4 @@ function historyOf(asked: string | undefined, usual: string): string | null {
     throw new ExitError('--history must be a file path or none', EXIT.usage);
   }
   return asked === 'none' ? null : (asked ?? usual);
-}
-
-function tokensOf(path: string) {
-  const bytes = readSecret(
-    path,
-    {
-      what: 'the token file',
-      missing: 'create it with one NAME TOKEN line per user, and set its mode to 0600',
-      folder: 'specify a file with --tokens FILE',
-    },
-    MAX_SETTINGS_BYTES,
-  );
-  const where = shownPath(path);
-  try {
-    return parsePastedText(bytes, where, (text) => parseTokens(text, where));
-  } catch (error) {
-    throw error instanceof TokensError ? new ExitError(error.message, EXIT.config) : error;
-  }
 }

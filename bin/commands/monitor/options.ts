@@ -28,10 +28,14 @@ export function addMonitorCommand(program: Command): void {
     )
     .option(
       '--host <address>',
-      'address to listen on; 0.0.0.0 opens the page to the whole network',
+      'address to listen on; 0.0.0.0 serves other computers, with HTTPS and a token',
       '127.0.0.1',
     )
-    .option('--name <host>', 'hostname that browsers may use (repeatable)', collect)
+    .option(
+      '--name <host>',
+      "hostname that browsers may use, such as a reverse proxy's (repeatable)",
+      collect,
+    )
     .option('--url <url>', "address of the page in notifications (default: this machine's)")
     .option('--history <file>', 'history file, or none (default: in the state directory)')
     .option(
@@ -47,8 +51,10 @@ export function addMonitorCommand(program: Command): void {
     )
     .option(
       '--tokens <file>',
-      'file with NAME TOKEN lines; without it or a hub, the page is read-only',
+      'file with NAME TOKEN [read-only] lines; without it or a hub, the page is read-only',
     )
+    .option('--tls-cert <file>', 'certificate for HTTPS, as PEM (default: a self-signed one)')
+    .option('--tls-key <file>', 'private key of --tls-cert, as PEM')
     .option('--metrics', 'serve Prometheus metrics at /metrics')
     .option('--notify <url>', 'POST raised and cleared alarms to this URL (repeatable)', collect)
     .option(

@@ -37,6 +37,7 @@ export async function openPage(
     keepMs: KEEP_MS,
     maxBytes: MAX_BYTES,
     tokens: new Tokens([{ name: operator, token }]),
+    tokenHelp: `Open the whole link that roost ${operator} shows in its terminal. It changes with every start.`,
     metrics: true,
     files: await openPageFiles(),
     // The swarm's screen owns the terminal, and the page shows problems anyway.

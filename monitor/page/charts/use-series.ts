@@ -68,7 +68,7 @@ export function useSeries(
       dropped = true;
     };
     // `kept` is omitted on purpose: fetch when the time or the query changes, not on each response.
-  }, [store, name, of, fromMs, toMs, following]);
+  }, [store, name, of, fromMs, toMs, following, store.reconnects.value]);
 
   const columns = useMemo(
     () => (kept === null ? null : withBreaks(kept.raw, lengthMs, name === 'battery')),

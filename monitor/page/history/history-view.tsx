@@ -59,7 +59,7 @@ export function HistoryView({ store }: ViewProps) {
       };
     }
   };
-  useEffect(() => void look(), []);
+  useEffect(() => void look(), [store.reconnects.value]);
   const { value } = answer;
   return (
     <>

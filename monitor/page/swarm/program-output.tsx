@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { OutputLine, ProgramOutput } from '../../view/wire.ts';
 import type { Access } from '../access.ts';
+import { errorOf } from '../command-answer.ts';
 
 const POLL_MS = 1000;
 /** As many as a member keeps. */
@@ -18,7 +19,9 @@ export function OutputSection({ id, access }: Props) {
   return (
     <details class="panel-more" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>Program output</summary>
-      {!hasToken && <p class="muted">Output can contain secrets, so it requires a token.</p>}
+      {!hasToken && (
+        <p class="muted">Output can contain secrets, so it requires a token that can command.</p>
+      )}
       {hasToken && isOpen && <Lines key={id} id={id} access={access} />}
     </details>
   );
@@ -62,12 +65,8 @@ function Lines({ id, access }: Props) {
 }
 
 async function fetchOutput({ id, access }: Props, cursor: string): Promise<ProgramOutput | string> {
-  try {
-    const query = new URLSearchParams({ member: id, cursor });
-    const response = await access.request(`api/output?${query}`);
-    const body = await response.json();
-    return response.ok ? body : String(body.error);
-  } catch {
-    return 'the monitor did not respond';
-  }
+  const reply = await access.request(`api/output?${new URLSearchParams({ member: id, cursor })}`);
+  if (reply === null) return 'the monitor did not respond';
+  if (reply.status === 200) return JSON.parse(reply.text);
+  return errorOf(reply.text) ?? `the monitor returned HTTP ${reply.status}`;
 }

@@ -52,6 +52,6 @@ export function useHistoryQuery<T>(store: Store, path: string | null): HistoryQu
       dropped = true;
       window.clearTimeout(timer);
     };
-  }, [store, path, round]);
+  }, [store, path, round, store.reconnects.value]);
   return { ...state, again: () => setRound((before) => before + 1) };
 }

@@ -148,7 +148,7 @@ export class Site {
 
   private startPhone(): void {
     const script = join(import.meta.dirname, 'phone.ts');
-    const phone = this.start('owner', process.execPath, script, 'http://p1.test:8080/api/state');
+    const phone = this.start('owner', process.execPath, script, 'https://p1.test:8080/api/state');
     let read = 0;
     this.timer = setInterval(() => {
       for (; read < phone.output().length; read += 1) {

@@ -2,11 +2,11 @@
 
 import { spawn } from 'node:child_process';
 import { expect, it, onTestFinished } from 'vitest';
-import { WebSocket } from 'ws';
 import { applyDelta } from '../../../monitor/view/apply.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import type { MonitorMessage } from '../../../monitor/view/wire.ts';
 import { ROOST } from '../../bin/run-roost.ts';
+import { openFeed } from '../../support/live-feed.ts';
 import { until } from '../../support/until.ts';
 
 const TIMEOUT_MS = 120_000;
@@ -32,10 +32,8 @@ it('shows real robots as they charge, and lets a person command them', async () 
 
   let view: SwarmView | null = null;
   const kinds = new Set<string>();
-  const page = new WebSocket(`${url!.replace('http', 'ws')}api/live`);
-  onTestFinished(() => page.terminate());
-  page.on('message', (data) => {
-    const message = JSON.parse(String(data)) as MonitorMessage;
+  await openFeed(url!, (text) => {
+    const message = JSON.parse(text) as MonitorMessage;
     if (message.type === 'snapshot') view = message.view;
     if (message.type === 'delta') view = applyDelta(view!, message);
     if (message.type === 'events') for (const { event } of message.events) kinds.add(event);
@@ -46,6 +44,9 @@ it('shows real robots as they charge, and lets a person command them', async () 
     [...Object.values(robots), ...Object.values(pads)].every(({ online }) => online === true),
   );
   await shows('a leader', ({ zones }) => zones.main?.leader === 'r2');
+
+  const session = await fetch(`${url}api/session`, { method: 'POST' });
+  expect(await session.json()).toMatchObject({ tokenHelp: expect.stringContaining('roost demo') });
 
   const command = async (body: object) => {
     const answer = await fetch(`${url}api/command`, {

@@ -59,9 +59,9 @@ test("a monitor on a hub links to its address in the swarm file, or else to that
   const addresses = (): string[] =>
     addressesIn({ fibTrie, route: 'wlan0\t00000000\t0101A8C0\t0003\n' });
   expect(pageUrl('0.0.0.0', 8080, ['p1.local', '127.0.0.1'], addresses)).toBe(
-    'http://192.168.1.20:8080/',
+    'https://192.168.1.20:8080/',
   );
-  expect(pageUrl('0.0.0.0', 8081, ['10.8.0.2'], addresses)).toBe('http://10.8.0.2:8081/');
+  expect(pageUrl('0.0.0.0', 8081, ['10.8.0.2'], addresses)).toBe('https://10.8.0.2:8081/');
   expect(pageUrl('::1', 8080, [], addresses)).toBe('http://[::1]:8080/');
 });
 

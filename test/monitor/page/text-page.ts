@@ -119,36 +119,49 @@ interface Monitor {
 
 /** The monitor's page, connected to a monitor that has sent `view`. */
 export async function openMonitor(view: SwarmView, { history, answer }: Monitor = {}) {
-  const socket: { onmessage?(event: object): void; onclose?(event: object): void } = {};
+  let reading: PromiseWithResolvers<{ value: Uint8Array }> | undefined;
+  const read = () => {
+    reading = Promise.withResolvers();
+    return reading.promise;
+  };
+  const emit = (message: object) =>
+    reading?.resolve({ value: Buffer.from(`data: ${JSON.stringify(message)}\n\n`) });
+  let snapshot = { type: 'snapshot', seq: 0, view, commands: true };
+  let name: string | null = null;
+  let isConnected = true;
+  const bodyOf = (url: URL, headers: object): unknown => {
+    if (url.pathname === '/api/command') return answer?.();
+    if (url.pathname !== '/api/session') return history?.(url);
+    if ('authorization' in headers) name = 'owner';
+    return { name, access: name ? 'command' : 'read', tokenHelp: '', replyWithinMs: 5000 };
+  };
   const page = await runPage('monitor/page/main.tsx', {
-    WebSocket: new Proxy(class {}, { construct: () => Object.assign(socket, { close() {} }) }),
-    async fetch(url: URL) {
-      const body = url.pathname === '/api/command' ? answer?.() : history?.(url);
+    async fetch(url: URL, { headers }: { headers: object }) {
+      if (url.pathname === '/api/live') {
+        if (isConnected) setTimeout(() => emit(snapshot));
+        return { ok: true, body: { getReader: () => ({ read }) } };
+      }
+      const body = bodyOf(url, headers);
       const text = JSON.stringify(body ?? { error: 'no such history' });
-      return {
-        ok: body !== undefined,
-        status: body === undefined ? 404 : 200,
-        text: async () => text,
-        json: async () => JSON.parse(text),
-      };
+      return { status: body === undefined ? 404 : 200, text: async () => text };
     },
   });
   const show = async (next: SwarmView, commands = true) => {
-    socket.onmessage!({ data: JSON.stringify({ type: 'snapshot', seq: 0, view: next, commands }) });
+    snapshot = { ...snapshot, view: next, commands };
+    emit(snapshot);
     await page.settle();
   };
   await show(view);
   // The page reconnects after three seconds without a message.
-  const ticks = () =>
-    socket.onmessage?.({ data: JSON.stringify({ type: 'tick', atMs: Date.now() }) });
-  const timer = setInterval(ticks, 1000);
+  const timer = setInterval(() => emit({ type: 'tick', atMs: Date.now() }), 1000);
   return {
     ...page,
     show,
     /** Closes the connection, and waits until the page has opened another one. */
     async disconnect() {
       clearInterval(timer);
-      socket.onclose!({ reason: 'closed by the test' });
+      isConnected = false;
+      reading!.reject(new Error('closed by the test'));
       await vi.advanceTimersByTimeAsync(2000);
     },
   };

@@ -193,7 +193,7 @@ describe('the live status reports', () => {
       [
         "(!) Monitor unreachable · orchard · Roost",
         "Not live",
-        "Not live since <time>: closed by the test. Robots and pads show their last known state. Charging does not depend on the monitor. No updates for 2 s",
+        "Not live since <time>: the connection to the monitor was lost. Robots and pads show their last known state. Charging does not depend on the monitor. No updates for 2 s",
         "Not live since <time>. This is the last known state.",
         "2 robots, 1 pad.",
       ]

@@ -1,87 +1,77 @@
-/** The WebSocket of the page: a snapshot first, then what the monitor says; a slow page costs nobody else anything. */
+/** The live feed: a snapshot first, then what the monitor says; a slow page costs nobody else anything. */
 
 import { connect } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { WebSocket } from 'ws';
 import type { Web } from '../../../monitor/web/server.ts';
+import { openFeed } from '../../support/live-feed.ts';
 import { until } from '../../support/until.ts';
 import { FakeMonitor, startTestWeb } from './stage.ts';
 
 let monitor: FakeMonitor;
 let web: Web;
-const sockets: WebSocket[] = [];
 
 beforeEach(async () => {
   monitor = new FakeMonitor();
   web = await startTestWeb(monitor, { names: ['hub.example'] });
 });
-afterEach(async () => {
-  for (const socket of sockets.splice(0)) socket.terminate();
-  await web.close();
-});
+afterEach(() => web.close());
 
-function open(options: { origin?: string; host?: string; path?: string } = {}) {
-  const { origin, host, path = '/api/live' } = options;
-  const socket = new WebSocket(`ws://127.0.0.1:${web.port}${path}`, {
-    ...(origin === undefined ? {} : { origin }),
-    ...(host === undefined ? {} : { headers: { host } }),
-  });
+async function open(headers: Record<string, string> = {}) {
   const texts: string[] = [];
-  const it = { socket, texts, closed: false, refusedWith: 0 };
-  socket.on('message', (data) => texts.push(String(data)));
-  socket.on('close', () => {
-    it.closed = true;
-  });
-  socket.on('error', () => {});
-  socket.on('unexpected-response', (_, response) => {
-    it.refusedWith = response.statusCode ?? 0;
-    socket.terminate();
-  });
-  sockets.push(socket);
-  return it;
+  const url = `http://127.0.0.1:${web.port}/`;
+  return { texts, response: await openFeed(url, (text) => texts.push(text), headers) };
 }
 
 describe('an open page', () => {
   it('receives a snapshot, and then every message', async () => {
-    const page = open();
+    const page = await open();
     await until('a snapshot', () => page.texts.length === 1);
     expect(JSON.parse(page.texts[0]!)).toMatchObject({ type: 'snapshot', commands: true });
     expect(web.pages()).toBe(1);
     monitor.say('{"type":"tick","atMs":1}');
     await until('a tick', () => page.texts.length === 2);
     expect(page.texts[1]).toBe('{"type":"tick","atMs":1}');
-    page.socket.close();
-    await until('it is forgotten', () => web.pages() === 0);
-  });
-
-  it('is disconnected if it sends an oversized message', async () => {
-    const page = open();
-    await until('a snapshot', () => page.texts.length === 1);
-    page.socket.send('x'.repeat(5000));
-    await until('it is closed', () => page.closed);
+    page.response.destroy();
     await until('it is forgotten', () => web.pages() === 0);
   });
 
   it("must have the monitor's own origin", async () => {
-    const good = open({ origin: `http://127.0.0.1:${web.port}` });
-    const proxied = open({ origin: 'https://hub.example', host: 'hub.example' });
-    const foreign = open({ origin: 'https://attacker.example' });
-    const rebound = open({ origin: 'http://attacker.example', host: 'attacker.example' });
-    const lost = open({ path: '/api/other' });
-    await until('all are answered', () =>
-      [foreign, rebound, lost].every((page) => page.refusedWith !== 0),
-    );
-    expect([foreign, rebound, lost].map((page) => page.refusedWith)).toEqual([403, 403, 404]);
-    await until('the others are let in', () => good.texts.length + proxied.texts.length === 2);
+    const pages = await Promise.all([
+      open({ origin: `http://127.0.0.1:${web.port}` }),
+      open({ origin: 'https://other.example' }),
+      open({ origin: 'http://other.example', host: 'other.example' }),
+    ]);
+    expect(pages.map(({ response }) => response.statusCode)).toEqual([200, 403, 403]);
   });
+
+  it('is refused once 64 are open', async () => {
+    for (let count = 0; count < 64; count += 1) await open();
+    expect((await open()).response.statusCode).toBe(503);
+  });
+});
+
+it("a browser's tabs take turns once they would use up its connections", async () => {
+  const tab = (browser: string) =>
+    open({ 'x-roost-page': `http://127.0.0.1:${web.port}`, 'user-agent': browser });
+  const openAfterATurn = () => {
+    monitor.nowMs += 1000;
+    monitor.say('{"type":"tick"}');
+    return web.pages();
+  };
+  const tabs = await Promise.all([1, 2, 3, 4].map(() => tab('one')));
+  await Promise.all([tab('another'), ...[1, 2, 3, 4, 5].map(() => open())]);
+  expect(openAfterATurn()).toBe(10);
+  await tab('one');
+  expect(openAfterATurn()).toBe(6);
+  await until('they end normally', () => tabs.every(({ response }) => response.complete));
 });
 
 describe('a page that does not read', () => {
   it('skips messages without blocking others, and gets a snapshot when it resumes', async () => {
-    const slow = open();
-    const quick = open();
+    const slow = await open();
+    const quick = await open();
     await until('snapshots', () => slow.texts.length + quick.texts.length === 2);
-    slow.socket.pause();
+    slow.response.pause();
     const filling = 'x'.repeat(50_000);
     const count = 400;
     // 20 MB: far more than sockets hold.
@@ -91,7 +81,7 @@ describe('a page that does not read', () => {
       if (n % 10 === 9) await until('the quick one keeps up', () => quick.texts.length > n + 1);
     }
     const before = monitor.snapshots;
-    slow.socket.resume();
+    slow.response.resume();
     await until(
       'the slow one has caught up',
       () => {
@@ -113,20 +103,15 @@ describe('the server', () => {
     const malformed = connect(web.port, '127.0.0.1');
     malformed.on('error', () => {}).resume();
     malformed.write('\x16\x03\x01\x02nonsense\r\n\r\n');
-    const half = connect(web.port, '127.0.0.1');
-    half.on('error', () => {}).resume();
-    half.write(
-      'GET /api/live HTTP/1.1\r\nhost: localhost\r\nupgrade: websocket\r\nconnection: upgrade\r\n\r\n',
-    );
-    await until('both are closed', () => malformed.closed && half.closed);
-    const page = open();
+    await until('it is closed', () => malformed.closed);
+    const page = await open();
     await until('a snapshot', () => page.texts.length === 1);
   });
 
   it('shuts down gracefully while pages are open', async () => {
-    const page = open();
+    const page = await open();
     await until('a snapshot', () => page.texts.length === 1);
     await web.close();
-    await until('it is closed', () => page.closed);
+    await until('it is closed', () => page.response.destroyed);
   });
 });

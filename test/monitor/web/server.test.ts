@@ -44,7 +44,7 @@ describe('the page', () => {
     expect(policy).toContain("frame-ancestors 'none'");
     expect(policy).not.toMatch(/unsafe|\*|https?:/);
     expect(headers['x-content-type-options']).toBe('nosniff');
-    expect(headers['referrer-policy']).toBe('no-referrer');
+    expect(headers['referrer-policy']).toBe('same-origin');
     expect(headers['cross-origin-opener-policy']).toBe('same-origin');
     expect(headers['cache-control']).toBe('no-cache');
   });
@@ -91,7 +91,7 @@ describe('the host and origin check', () => {
   it.each(['localhost', '127.0.0.1', '192.168.1.5:8080', '[::1]:8080', 'hub.example:443'])(
     'accepts the host %s',
     async (host) => {
-      const { status } = await ask(port, '/api/state', { headers: { host } });
+      const { status } = await ask(port, '/', { headers: { host } });
       expect(status).toBe(200);
     },
   );
@@ -111,7 +111,7 @@ describe('the host and origin check', () => {
     const headers = { host: 'localhost', origin: 'https://attacker.example' };
     expect((await ask(port, '/api/state', { headers })).status).toBe(403);
     const own = { host: 'hub.example', origin: 'https://hub.example' };
-    expect((await ask(port, '/api/state', { headers: own })).status).toBe(200);
+    expect((await ask(port, '/', { headers: own })).status).toBe(200);
     const nobody = { host: 'localhost', origin: 'null' };
     expect((await ask(port, '/api/state', { headers: nobody })).status).toBe(403);
   });
@@ -119,7 +119,7 @@ describe('the host and origin check', () => {
   it('accepts its own page behind a proxy that rewrites the host or omits the port', async () => {
     for (const host of ['127.0.0.1:8080', 'hub.example']) {
       const headers = { host, origin: 'https://hub.example:8443' };
-      expect((await ask(port, '/api/state', { headers })).status).toBe(200);
+      expect((await ask(port, '/', { headers })).status).toBe(200);
     }
   });
 

@@ -1,7 +1,7 @@
 // The cookie that keeps a browser's buttons.
 
 import { expect, onTestFinished, test } from 'vitest';
-import { nameBySession } from '../../../monitor/web/session.ts';
+import { holderBySession } from '../../../monitor/web/session.ts';
 import { parseTokens } from '../../../monitor/web/tokens.ts';
 import { ask, FakeMonitor, startTestWeb } from './stage.ts';
 
@@ -33,7 +33,7 @@ async function monitorWith(tokens: string) {
     (await send('/api/session', headers, method)).headers['set-cookie']?.[0];
   const command = async (headers: Record<string, string>) =>
     (await send('/api/command', headers)).status;
-  return { monitor, send, setCookie, command };
+  return { monitor, port: web.port, send, setCookie, command };
 }
 
 async function signIn(): Promise<string> {
@@ -91,12 +91,32 @@ test.each<[string, Record<string, string>]>([
 
 test("a server on the hub cannot replay a phone's cookie", () => {
   const tokens = parseTokens(ALICE, 'tokens');
-  const cookie = `roost-session-8080=${tokens.sessionOf('alice', `${PAGE} remote`)}`;
+  const cookie = `roost-session-8080=${tokens.sessionOf('alice', `${PAGE} encrypted`)}`;
   const from = (remoteAddress: string) => {
     const socket = { remoteAddress, localAddress: '10.0.0.2' };
-    return nameBySession(tokens, { headers: { cookie, 'x-roost-page': PAGE }, socket } as never);
+    const request = { headers: { cookie, 'x-roost-page': PAGE }, socket };
+    return holderBySession(tokens, request as never)?.name ?? null;
   };
   expect(['10.0.0.9', '10.0.0.2', '127.0.0.2'].map(from)).toEqual(['alice', null, null]);
+});
+
+test('a cookie that has crossed a network unencrypted no longer counts', () => {
+  const tokens = parseTokens(ALICE, 'tokens');
+  const cookie = `roost-session-8080=${tokens.sessionOf('alice', `${PAGE} remote`)}`;
+  const socket = { remoteAddress: '10.0.0.9', localAddress: '10.0.0.2' };
+  const request = { headers: { cookie, 'x-roost-page': PAGE }, socket };
+  expect(holderBySession(tokens, request as never)).toBeNull();
+});
+
+test.each<[string, Record<string, string>, number]>([
+  ['the address bar', { host: 'p1.local:8080' }, 200],
+  ['a link behind a proxy', { via: '1.1 proxy', referer: `${PAGE}/` }, 200],
+  ['a link on another port', { host: 'p1.local:8080', referer: `${OTHER_PORT}/` }, 401],
+])('a request from %s can at most read with the cookie', async (_, sent, status) => {
+  const headers = { ...sent, cookie: pairOf(await signIn()) };
+  const { port } = await monitorWith(ALICE);
+  expect((await ask(port, '/api/state', { headers })).status).toBe(status);
+  expect((await ask(port, '/api/command', { method: 'POST', headers })).status).toBe(401);
 });
 
 test('a wrong token gets no cookie', async () => {

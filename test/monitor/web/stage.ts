@@ -77,6 +77,7 @@ export function someQueries(path: string): Queries {
 export function startTestWeb(monitor: WebMonitor, options: Partial<WebOptions> = {}): Promise<Web> {
   return startWeb({
     ...{ monitor, files: null, host: '127.0.0.1', port: 0, names: [], tokens: null, metrics: null },
+    ...{ tokenHelp: 'Ask Alice.', mayBeProxied: false, tls: null, replyWithinMs: 5000 },
     onFault: (error) => {
       throw error;
     },

@@ -8,15 +8,17 @@ const FORMS = [TOKEN, `"${TOKEN}"`, `'${TOKEN}'`, `\`${TOKEN}\``];
 
 test.each(FORMS)('the token %s works with and without quotes', (written) => {
   const tokens = parseTokens(`alice ${written}\n`, 'tokens');
-  expect(FORMS.map((sent) => tokens.nameOf(`Bearer ${sent}`))).toEqual(FORMS.map(() => 'alice'));
+  expect(FORMS.map((sent) => tokens.holderOf(`Bearer ${sent}`)?.name)).toEqual(
+    FORMS.map(() => 'alice'),
+  );
   for (const sent of ['""', `"${TOKEN}`, `"${TOKEN}x"`, `${TOKEN},`])
-    expect(tokens.nameOf(`Bearer ${sent}`)).toBeNull();
+    expect(tokens.holderOf(`Bearer ${sent}`)).toBeNull();
   expect(tokens.warnings).toEqual([]);
 });
 
 test('tokens that differ only in their quotes keep their owners', () => {
   const tokens = parseTokens(`alice "${TOKEN}"\nbob ${TOKEN}\n`, 'tokens');
-  expect(FORMS.map((sent) => tokens.nameOf(`Bearer ${sent}`))).toEqual([
+  expect(FORMS.map((sent) => tokens.holderOf(`Bearer ${sent}`)?.name ?? null)).toEqual([
     'bob',
     'alice',
     null,
@@ -26,7 +28,7 @@ test('tokens that differ only in their quotes keep their owners', () => {
 
 test.each([`${TOKEN},`, `"${TOKEN}";`, `"${TOKEN}`])('%s still works, with a warning', (token) => {
   const tokens = parseTokens(`alice ${token}\n`, 'tokens');
-  expect(tokens.nameOf(`Bearer ${token}`)).toBe('alice');
+  expect(tokens.holderOf(`Bearer ${token}`)?.name).toBe('alice');
   expect(tokens.warnings).toMatchSnapshot();
 });
 

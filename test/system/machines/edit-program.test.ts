@@ -8,7 +8,7 @@ import { GROUP_WAIT_MS } from '../../../monitor/notify/alarm-tracker.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { poll } from './poll.ts';
 import { NOTIFY_URL, useSite } from './site.ts';
-import { expectHealthy, getJson, linksIn } from './site-monitor.ts';
+import { curlWith, expectHealthy, getJson, linksIn } from './site-monitor.ts';
 
 /** The level stays until a test changes it, and each move leaves a file. */
 const STEADY = `
@@ -73,10 +73,7 @@ test('an edit takes at most five SSH commands, and disturbs neither robot', asyn
 });
 
 test("the hub's page gets the output with its token", async () => {
-  const [origin, token] = link.split('#token=');
-  const { stdout } = await site.run(
-    `curl -sS -H 'Authorization: Bearer ${token}' '${origin}api/output?member=r1'`,
-  );
+  const { stdout } = await site.run(`${curlWith(link)} '${new URL('api/output?member=r1', link)}'`);
   expect(stdout).toContain('first edit');
 });
 

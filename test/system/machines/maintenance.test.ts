@@ -12,6 +12,7 @@ import { installPackage } from '../../support/installed-package.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { type Machine, makeMachine } from './machine.ts';
+import { must } from './must.ts';
 import { poll, TIMEOUT_MS } from './poll.ts';
 
 interface State {
@@ -253,7 +254,8 @@ test('a docked robot keeps its charge while --monitor restarts it', async () => 
   await poll('a robot is admitted', () => events.some(({ event }) => event === 'enter'));
   expect(events.find(({ event }) => event === 'enter')).toMatchObject({ from: id, resumed: true });
 
-  const url = `http://${boards.get(id)!.address}:8080`;
-  expect(said).toContain(url);
-  await poll('the page loads', async () => (await fetch(url).catch(() => null))?.ok === true);
+  const [, origin, token] = /(https:\S+)#token=(\S+)/.exec(said)!;
+  expect(origin).toBe(`https://${boards.get(id)!.address}:8080/`);
+  const request = ['-fsS', '--insecure', '--oauth2-bearer', token!, `${origin}api/state`];
+  expect(JSON.parse(must('curl', ...request)).robots).toHaveProperty(id);
 });

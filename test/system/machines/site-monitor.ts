@@ -6,25 +6,29 @@ import { TIMEOUT_MS } from './poll.ts';
 import type { BoardId, Site } from './site.ts';
 
 export function linksIn(stdout: string): string[] {
-  return stdout.match(/http:\/\/\S+#token=\S+/g) ?? [];
+  return stdout.match(/https?:\/\/\S+#token=\S+/g) ?? [];
+}
+
+/** curl with the link's token. It accepts the monitor's certificate, as the owner does. */
+export function curlWith(link: string): string {
+  const token = new URLSearchParams(new URL(link).hash.slice(1)).get('token');
+  return `curl -sS --insecure -H 'Authorization: Bearer ${token}'`;
 }
 
 export async function getJson<T>(site: Site, link: string, route: string): Promise<T> {
-  return JSON.parse((await site.run(`curl -fsS '${new URL(route, link)}'`)).stdout);
+  return JSON.parse((await site.run(`${curlWith(link)} -f '${new URL(route, link)}'`)).stdout);
 }
 
 /** Sends the request of a Resume button, and returns the response followed by its status. */
 export async function pressResume(site: Site, link: string, member: BoardId): Promise<string> {
-  const { origin, hash } = new URL(link);
-  const token = new URLSearchParams(hash.slice(1)).get('token');
+  const { origin } = new URL(link);
   const body = JSON.stringify({ verb: 'resume', member, reason: null });
-  const headers = `-H 'Origin: ${origin}' -H 'Authorization: Bearer ${token}'`;
-  const command = `curl -sS -w ' %{http_code}' ${headers} --json '${body}' ${origin}/api/command`;
+  const command = `${curlWith(link)} -w ' %{http_code}' -H 'Origin: ${origin}' --json '${body}' ${origin}/api/command`;
   return (await site.run(command)).stdout;
 }
 
 export async function expectWorkingPage(site: Site, link: string): Promise<void> {
-  expect((await site.run(`curl -fsS '${link}'`)).stdout).toMatch(/<!doctype html>/i);
+  expect((await site.run(`curl -fsS --insecure '${link}'`)).stdout).toMatch(/<!doctype html>/i);
   expect(await pressResume(site, link, 'r1')).toMatch(/"ok":true.* 200$/s);
 }
 

@@ -44,6 +44,7 @@ test('one flash upgrades the hub, and keeps its secrets, link and history', asyn
   const [sums, entries] = [await site.run(SUMS), await logbook()];
   const { stdout, stderr } = await site.run('roost flash --all');
   expect(stderr).not.toMatch(/\bwarn/i);
+  links = links.map((link) => link.replace('http:', 'https:'));
   expect(linksIn(stdout)).toEqual(links);
   expect(await site.run(SUMS)).toEqual(sums);
   expect(entries).not.toEqual([]);

@@ -28,7 +28,7 @@ export interface TokenEvidence {
 export const ACCESS_TOKENS = "a monitor's access tokens";
 
 const INSPECTED_BYTES = 64 * 1024;
-const LINE = /^(\S{1,64})\s+([\x21-\x7e]{16,512})$/;
+const LINE = /^(\S{1,64})\s+([\x21-\x7e]{16,512})(?:\s+read-only)?$/;
 /** The output of `openssl rand -hex 24`, as in the manual. No common checksum has this length. */
 const GENERATED = /^\W?[0-9a-f]{48}\W?$/i;
 const DIGEST = /^[0-9a-f]{32,}$/i;
@@ -63,7 +63,7 @@ export function readTokenFile(
   return personal.some(({ token }) => RANDOM.test(token)) ? { level: 'own', what, tokens } : null;
 }
 
-/** Empty unless every line is blank, a comment or `NAME TOKEN`. */
+/** Empty unless every line is blank, a comment or `NAME TOKEN [read-only]`. */
 function tokenLines(content: Buffer): TokenLine[] {
   const lines = readableText(content.subarray(0, INSPECTED_BYTES)).split('\n');
   if (content.length > INSPECTED_BYTES) lines.pop();

@@ -4,7 +4,13 @@ import { shownPath } from '../../../firmware/config/index.ts';
 import { hostAndPort, mainBroker } from '../../broker/hub-settings.ts';
 import { brokerFiles } from '../../hub/broker-files.ts';
 import { applyBroker, installMosquitto, removeBroker } from '../../hub/broker-service.ts';
-import { BRIDGE_CONNECTED, bridgeStatus, monitorLinks, startMonitor } from '../../hub/monitor.ts';
+import {
+  BRIDGE_CONNECTED,
+  bridgeStatus,
+  type MonitorPage,
+  monitorPage,
+  startMonitor,
+} from '../../hub/monitor.ts';
 import { discardHubSecrets, renewHubCertificates } from '../../hub/secrets.ts';
 import { ANONYMOUS_FILE, acceptsAnonymous, canReach } from '../../hub/survey.ts';
 import { advanceClock } from '../board/board-clock.ts';
@@ -18,12 +24,12 @@ import type { Session } from './survey.ts';
 
 const PLAIN_PORT = 1883;
 
-/** Resolves to the monitor's links if the step starts it. Rejects with a FlashError. */
+/** Resolves to the monitor's page if the step starts it. Rejects with a FlashError. */
 export async function applyHubStep(
   { reporter, connections, secrets }: Session,
   hub: HubSurvey,
   step: HubStep,
-): Promise<readonly string[]> {
+): Promise<MonitorPage | null> {
   const { id, facts, zones } = hub;
   const shell = await connections.shell(id);
   const config = zones[0]!;
@@ -34,26 +40,26 @@ export async function applyHubStep(
       // apt rejects package lists that seem to come from the future.
       await advanceClock(shell, reporter);
       await installMosquitto(shell, reporter);
-      return [];
+      return null;
     case 'replace-hub-secrets':
       discardHubSecrets(config);
       secrets.complete(zones);
       reporter.warn(
         `switch off ${step.deletedHub} afterward, because its monitor would send false alarms. The page gets a new token`,
       );
-      return [];
+      return null;
     case 'renew-certificates': {
       const { written, notes } = renewHubCertificates(config);
       if (written.length > 0) reporter.log(`renewed ${written.map(shownPath).join(', ')}`);
       for (const note of notes) reporter.warn(note);
-      return [];
+      return null;
     }
     case 'configure-broker':
       if (await applyBroker(shell, brokerFiles(zones, step.leaving)))
         reporter.detail(`the broker is running at ${broker.shown}`);
-      return [];
+      return null;
     case 'check-broker':
-      if (await canReach(await connections.shell(step.id), broker, facts)) return [];
+      if (await canReach(await connections.shell(step.id), broker, facts)) return null;
       throw new FlashError(
         'unreachable',
         `${step.id} cannot connect to ${broker.shown}; open TCP port ${broker.port} in the firewall of ${id}, ` +
@@ -61,13 +67,13 @@ export async function applyHubStep(
       );
     case 'remove-broker':
       await removeBroker(await connections.shell(step.id));
-      return [];
+      return null;
     case 'check-old-listener':
       await warnOfOldListener(hub, shell, reporter);
-      return [];
+      return null;
     case 'start-monitor':
       await startMonitor(shell);
-      return monitorLinks(shell, broker.host);
+      return monitorPage(shell, broker.host);
     case 'check-bridge': {
       const status = await bridgeStatus(shell);
       if (status === BRIDGE_CONNECTED) reporter.log('the bridge is connected');
@@ -75,7 +81,7 @@ export async function applyHubStep(
         reporter.warn(
           `the bridge is down, and keeps trying: ${status}. The login and caFile of the other broker belong under bridge`,
         );
-      return [];
+      return null;
     }
   }
 }

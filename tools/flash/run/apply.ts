@@ -7,13 +7,13 @@ import { writeAtomically } from '../../../firmware/store/index.ts';
 import type { Manifest } from '../../../firmware/update/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
 import { clearRetained } from '../../hub/leavers.ts';
+import { type MonitorPage, monitorPage, pageLines, startMonitor } from '../../hub/monitor.ts';
 import { recordPlans } from '../../members/adopt-plans.ts';
 import { boardChanges, resultText } from '../board/board-change.ts';
 import { type BoardPlan, type FlashReport, factsLine, planBoard } from '../board/board-plan.ts';
 import { refreshSurvey } from '../board/board-survey.ts';
 import { checkFacts } from '../board/facts.ts';
 import { flashBoard } from '../board/flash-board.ts';
-import { monitorLines, networkAddress } from '../board/monitor-address.ts';
 import { etcOf } from '../etc/member-etc.ts';
 import { FlashError } from '../flash-error.ts';
 import { rememberAddress } from '../ssh/known-address.ts';
@@ -38,8 +38,8 @@ export interface Applied {
   text: string;
   /** By member, in flashing order. */
   readonly reports: Map<string, FlashReport>;
-  /** The monitor's links. Empty unless the hub's board was part of the run. */
-  links: readonly string[];
+  /** The monitor's page. Null unless the hub's board was part of the run. */
+  page: MonitorPage | null;
 }
 
 interface Application extends Surveyed {
@@ -128,7 +128,7 @@ async function dispatch(
     case 'clear-retained':
       return takeOffPage(session, currentConfig(zone), step.ids);
     default:
-      applied.links = [...applied.links, ...(await applyHubStep(session, survey.hub!, step))];
+      applied.page = (await applyHubStep(session, survey.hub!, step)) ?? applied.page;
   }
 }
 
@@ -234,8 +234,9 @@ async function adoptGuard(
 
 async function showMonitor({ connections, reporter }: Session, id: string): Promise<void> {
   const shell = await connections.shell(id);
-  const options = (await readBoard({ id, shell })).facts.kept.settings.ROOST_MONITOR_OPTIONS ?? '';
-  for (const line of monitorLines(await networkAddress(shell), options)) reporter.log(line);
+  await startMonitor(shell);
+  reporter.log("the monitor's page is at:");
+  for (const line of pageLines(await monitorPage(shell, null))) reporter.log(line);
 }
 
 async function takeOffPage(

@@ -218,14 +218,15 @@ describe('commands', () => {
     await prompt.click();
     expect(await dialog().locator('[data-verb]').count()).toBe(0);
     await enterToken('another');
-    await verb('park').click();
-    await submit(form());
-    expect(await textOf(outcome('no'))).toContain(interpretResponse(401, '').error);
+    expect(await textOf(dialog().getByRole('alert'))).toContain(interpretResponse(401, '').error);
+    expect(await dialog().locator('[data-verb]').count()).toBe(0);
     await page.keyboard.press('Escape');
 
-    expect(await textOf(accessButton())).not.toBe(labelWithoutToken);
+    expect(await textOf(accessButton())).toBe(labelWithoutToken);
     await accessButton().click();
     await enterToken(TOKEN);
+    await dialog().waitFor({ state: 'hidden' });
+    expect(await textOf(accessButton())).not.toBe(labelWithoutToken);
     await openPanel('r2');
     await choose('r2', 'hold');
     expect(monitor.commands).toEqual([]);
@@ -250,6 +251,7 @@ describe('commands', () => {
     await accessButton().click();
     // The first of them forgets the token.
     await dialog().locator('[type="button"]').first().click();
+    await dialog().waitFor({ state: 'hidden' });
     await openPanel('r1');
     await dialog().locator('.commands summary').waitFor();
     monitor.show(monitor.view, false);

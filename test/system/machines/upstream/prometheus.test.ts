@@ -57,8 +57,11 @@ test('Prometheus records the true charges, and has data for every dashboard quer
 `,
   );
   await lab.startMosquitto();
-  await lab.run('systemctl start prometheus');
   await lab.start('monitor', fromManual('reference/metrics.md', /roost monitor --metrics[^`]*/));
+  const install = `set -e; cp $(find . -name monitor-tls.crt) /etc/prometheus/
+    cut -d ' ' -f 2 $(find . -name monitor.tokens) >/etc/prometheus/roost.token`;
+  await expect.poll(() => lab.run(install), EVENTUALLY).toBe('');
+  await lab.run('systemctl start prometheus');
   await expectValue(lab, 'roost_hub_broker_up', 1);
   for (const id of ['p1', 'r1', 'r2'] as const) await lab.startMember(id, `--metrics ${PORTS[id]}`);
   await expectValue(lab, 'sum(up)', 4);
@@ -75,7 +78,8 @@ test('Prometheus records the true charges, and has data for every dashboard quer
   lab.setCharge('r1', 87);
   await expectValue(lab, 'roost_robot_battery_ratio{robot="r1"}', 0.87);
   await expectValue(lab, 'roost_member_battery_ratio{member="r1"}', 0.87);
-  for (const target of ['hub.local:8080', ...members]) {
+  const login = '--oauth2-bearer $(cat /etc/prometheus/roost.token)';
+  for (const target of [`${login} hub.local:8080`, ...members]) {
     await lab.run(`curl -fsS -o scraped ${target}/metrics; promtool check metrics <scraped`);
   }
 

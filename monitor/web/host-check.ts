@@ -1,6 +1,6 @@
 /**
  * Rejects requests from other sites' pages in a browser that can reach the monitor. The `Host` check
- * stops DNS rebinding, and the `Origin` check stops cross-site WebSockets and forms.
+ * stops DNS rebinding, and the `Origin` check stops cross-site scripts and forms.
  */
 
 import { isIP } from 'node:net';
