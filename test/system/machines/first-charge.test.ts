@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { outdatedMembers } from '../../../monitor/view/outdated.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
+import { expectPrivateButton } from '../../support/remote-browser.ts';
 import { poll, TIMEOUT_MS } from './poll.ts';
 import { ADDRESSES, type BoardId, NOTIFY_URL, useSite } from './site.ts';
 import { expectTurns, prolong, recordCharges, visitsOf } from './site-charges.ts';
@@ -26,6 +27,7 @@ const BROKER = '-h p1.local -p 8883 --cafile broker/ca.crt';
 const REFUSED = /not authori[sz]ed/i;
 
 const site = useSite('trixie');
+let printed: string;
 let links: string[];
 let notificationsBeforeAddition: number;
 
@@ -71,7 +73,8 @@ test('both robots charge in turn after the owner has followed the page', async (
   await runCleanly(/`(roost [^`]+)` sends a test/.exec(page)![1]!);
   recordCharges(site);
   expect((await site.board('p1').exec('command -v mosquitto')).stdout).toBe('');
-  links = linksIn(await runCleanly(commands.at(-1)!));
+  printed = await runCleanly(commands.at(-1)!);
+  links = linksIn(printed);
   await expectTurns(site, 'r1', 'r2');
 });
 
@@ -85,6 +88,15 @@ test('both printed links open the page, and only their token sends commands', as
   expect(links.map((link) => new URL(link).hostname)).toEqual(['p1.local', ADDRESSES.p1]);
   for (const link of links) await expectWorkingPage(site, link);
   expect(await pressResume(site, `${links[0]}x`, 'r1')).toMatch(/ 401$/);
+});
+
+test('the link works in a browser, with the printed certificate and no token on the wire', async () => {
+  const { stdout } = await site.run(
+    `openssl s_client -connect ${ADDRESSES.p1}:8080 </dev/null | openssl x509 -noout -fingerprint -sha256`,
+  );
+  expect(printed).toContain(stdout.split('=')[1]!.trim());
+  await expectPrivateButton(site.inComputersNetwork.bind(site), site.home, links[1]!, 'hold');
+  expect(await pressResume(site, links[1]!, 'r1')).toMatch(/"ok":true.* 200$/s);
 });
 
 test.each([

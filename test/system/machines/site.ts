@@ -192,6 +192,11 @@ export class Site {
     return ended;
   }
 
+  /** Prefixes a command so that it runs in the network of the owner's computer. */
+  inComputersNetwork(command: readonly string[]): string[] {
+    return this.#network.on('computer', command);
+  }
+
   /** Starts a command in the background on the owner's computer. */
   start(command: string): RunningProcess {
     const child = run('computer', this.#onComputer(`exec ${command}`), { keepOutput: true });
