@@ -4,7 +4,6 @@ import { rowOf, type WordTable } from '../../src/runtime/received.ts';
 import { explainWait } from '../view/blockers.ts';
 import { formatWholeSeconds, phaseLabel } from '../view/format.ts';
 import { isOnCable, isStranded, type NameOf, withNames } from '../view/members.ts';
-import { queuePositionOf } from '../view/order.ts';
 import type { ReportedPhase } from '../view/telemetry.ts';
 import type { RobotView } from '../view/view.ts';
 import {
@@ -125,12 +124,9 @@ function absenceOf(
   return { tone: looked ? 'faint' : 'bad', detail };
 }
 
-function turn(robot: RobotView, nameOf: NameOf): string {
-  const queued = queuePositionOf(robot);
-  if (queued === null) return '';
-  return queued.place === null
-    ? `for ${nameOf(queued.pad)}`
-    : `#${queued.place} for ${nameOf(queued.pad)}`;
+function turn({ wait }: RobotView, nameOf: NameOf): string {
+  if (wait === null) return '';
+  return `${wait.place === null ? '' : `#${wait.place} `}for ${nameOf(wait.pad)}`;
 }
 
 function bar(percent: number | null): string {

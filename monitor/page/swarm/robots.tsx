@@ -7,7 +7,6 @@
 
 import { type ReadonlySignal, useSignal } from '@preact/signals';
 import { plural } from '../../view/format.ts';
-import { queuePositionOf } from '../../view/order.ts';
 import type { RobotView } from '../../view/view.ts';
 import type { Access } from '../access.ts';
 import { Lazy } from '../lazy.tsx';
@@ -217,9 +216,8 @@ export function QueuePosition({
   readonly robot: RobotView;
   readonly store: Store;
 }) {
-  const queued = queuePositionOf(robot);
-  if (queued === null || robot.online === false) return null;
-  const { place: position, pad } = queued;
+  if (robot.wait === null || robot.online === false) return null;
+  const { place: position, pad } = robot.wait;
   return (
     <>
       {position === null ? 'Request' : <span class="number">{ordinal(position)}</span>} for{' '}

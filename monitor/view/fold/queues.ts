@@ -37,7 +37,6 @@ export function settleQueue(
   registry.touch(pad);
 }
 
-/** A robot is shown in one queue only: if messages crossed, that of the pad it requested last. */
 function assignWaits(registry: Registry, pad: PadFacts, queue: readonly WaitView[]): void {
   for (const { robot: id } of pad.queue) {
     const robot = registry.robots.get(id);
@@ -47,7 +46,7 @@ function assignWaits(registry: Registry, pad: PadFacts, queue: readonly WaitView
   }
   for (const wait of queue) {
     const robot = registry.robots.get(wait.robot);
-    if (!robot || (robot.ask && robot.ask.pad !== pad.id && robot.wait?.pad !== pad.id)) continue;
+    if (!robot) continue;
     robot.wait = wait;
     registry.touch(robot);
   }
@@ -77,13 +76,18 @@ export function restartStall(pad: PadFacts, nowMs: number): void {
 }
 
 /**
- * Infers the pad of a waiting robot whose request was not seen: the pad that its state names, its
- * only pad, or one whose queue it is in.
+ * The pad whose queue shows the robot. A robot may request a second pad, even one that is out of
+ * service, so its last request counts only until its state names the pad that it expects to get.
  */
-function likelyPad({ id, pads, waiting }: RobotFacts): string | null {
-  if (waiting) return waiting.pad;
-  const [only] = pads;
-  if (only && pads.length === 1) return only.pad;
+function awaitedPad({ waiting, ask }: RobotFacts): string | null {
+  return waiting?.pad ?? ask?.pad ?? null;
+}
+
+/** Infers the pad of a waiting robot that names none: its only pad, or one whose queue it is in. */
+function likelyPad(robot: RobotFacts): string | null {
+  const { id, pads } = robot;
+  if (!isAsking(robot)) return null;
+  if (pads.length === 1) return pads[0]!.pad;
   return pads.find(({ queue, holder }) => holder === id || queue?.includes(id))?.pad ?? null;
 }
 
@@ -92,7 +96,7 @@ function queueOf(registry: Registry, pad: PadFacts, nowMs: number): WaitView[] {
   const { token, occupant } = pad;
   const queued = new Set<string>();
   const holder = token?.holder == null ? undefined : registry.robots.get(token.holder);
-  if (holder && waitsAt(pad, holder)) queued.add(holder.id);
+  if (holder?.stay === null && waitsAt(pad, holder)) queued.add(holder.id);
   for (const id of token?.queue ?? []) if (stillWaits(pad, registry.robots.get(id))) queued.add(id);
   const others = askersOf(registry, pad).filter(({ id }) => !queued.has(id));
   // Robots may report the same position, so their reports only decide the order.
@@ -108,7 +112,7 @@ function queueOf(registry: Registry, pad: PadFacts, nowMs: number): WaitView[] {
   const waitsMs = expectedWaitsMs(registry, pad, order, nowMs);
   return order.map((id, at) => {
     const robot = registry.robots.get(id);
-    const ask = robot?.ask?.pad === pad.id ? robot.ask : null;
+    const ask = robot?.ask;
     return {
       robot: id,
       pad: pad.id,
@@ -121,35 +125,30 @@ function queueOf(registry: Registry, pad: PadFacts, nowMs: number): WaitView[] {
 }
 
 function waitsAt(pad: PadFacts, robot: RobotFacts): boolean {
+  const awaited = awaitedPad(robot);
   return (
-    robot.member &&
-    !isDown(robot) &&
-    robot.stay === null &&
-    (robot.ask?.pad === pad.id || (robot.ask === null && isAsking(robot)))
+    robot.member && !isDown(robot) && (awaited === null ? isAsking(robot) : awaited === pad.id)
   );
 }
 
 /** A reported queue may lag, so the robot's own report takes precedence. */
 function stillWaits(pad: PadFacts, robot: RobotFacts | undefined): boolean {
-  if (robot && (!robot.member || isDown(robot))) return false;
-  if (!robot || !isLive(robot) || robot.phase === null) return true;
-  return robot.ask?.pad === pad.id || (robot.ask === null && isAsking(robot));
+  if (!robot) return true;
+  const hasReported = awaitedPad(robot) !== null || (isLive(robot) && robot.phase !== null);
+  return hasReported ? waitsAt(pad, robot) : robot.member && !isDown(robot);
 }
 
 function askersOf(registry: Registry, pad: PadFacts): RobotFacts[] {
-  const found: RobotFacts[] = [];
-  const add = (robot: RobotFacts | undefined) => {
-    // An offline robot that is in no queue is not waiting.
-    if (robot?.member && robot.online !== false && !robot.isOverdue) found.push(robot);
-  };
-  for (const id of pad.askers) add(registry.robots.get(id));
-  for (const member of (pad.zone !== null && registry.zones.get(pad.zone)?.members) || []) {
-    if (member.kind !== 'robots') continue;
-    const robot = member as RobotFacts;
-    if (robot.ask || !isAsking(robot) || pad.askers.has(robot.id)) continue;
-    if (likelyPad(robot) === pad.id) add(robot);
-  }
-  return found;
+  const zone = pad.zone === null ? undefined : registry.zones.get(pad.zone);
+  const ids = new Set(pad.askers);
+  for (const { kind, id } of zone?.members ?? []) if (kind === 'robots') ids.add(id);
+  return (
+    [...ids]
+      .flatMap((id) => registry.robots.get(id) ?? [])
+      .filter((robot) => (awaitedPad(robot) ?? likelyPad(robot)) === pad.id)
+      // An offline robot that is in no queue is not waiting.
+      .filter(({ member, online, isOverdue }) => member && online !== false && !isOverdue)
+  );
 }
 
 /** The expected time until the turn of each robot in `order`. The list ends where that is unknown. */
