@@ -1,5 +1,6 @@
 /** The browser tab's title. A tab shows only its first few words, so a problem comes first. */
 import { groupAlarms } from '../view/alarm-groups.ts';
+import { outageOf } from '../view/outage.ts';
 import type { SwarmView } from '../view/view.ts';
 import { CONNECTING, type LiveStatus, NO_BROKER } from './live.ts';
 
@@ -13,7 +14,8 @@ function problemOf(view: SwarmView | null, { up, why }: LiveStatus): string | nu
   if (why === NO_BROKER) return '(!) Broker unreachable';
   if (!up) return why === CONNECTING ? null : '(!) Monitor unreachable';
   const groups = groupAlarms(view?.alarms ?? []);
-  if (groups.length === 0) return null;
+  const outage = groups.length === 0 && view && outageOf(view);
+  if (groups.length === 0) return outage ? `(!) ${outage}` : null;
   return `(${groups.length}${hasUnlistedCauses(view!) ? '+' : ''}) ${groups[0]!.cause.text}`;
 }
 

@@ -8,6 +8,7 @@ import { plural } from '../../src/runtime/format.ts';
 import { formatWholeSeconds } from '../view/format.ts';
 import { isRemoved, namesOf } from '../view/members.ts';
 import { compareIds } from '../view/order.ts';
+import { outageOf } from '../view/outage.ts';
 import { outdatedMembers } from '../view/outdated.ts';
 import type { MemberView, PadView, RobotView, SwarmView } from '../view/view.ts';
 import { alarmLines } from './alarm-lines.ts';
@@ -51,7 +52,11 @@ export function screen(view: SwarmView, look: TopState, frame: Frame, paint: Pai
     (pad) => padLine(pad, padFrame, paint),
     (rest) => paint('faint', truncate(`  and ${rest} more pads`, width)),
   );
-  const notes = note ? [paint('plain', truncate(` ${note}`, width))] : [];
+  const outage = view.broker.up && outageOf(view, look.zone);
+  const notes = [
+    ...(outage ? [paint('bad', truncate(` ${outage}`, width))] : []),
+    ...(note ? [paint('plain', truncate(` ${note}`, width))] : []),
+  ];
   // Alarms also get the lines that the robots do not need. Three are the title, header and footer.
   const unused = height - 3 - notes.length - pads.length - robots.length;
   const room = Math.max(1, Math.floor(height * ALARM_SHARE), unused);

@@ -6,6 +6,7 @@ import { type AlarmGroup, alarmKey, groupAlarms } from '../../view/alarm-groups.
 import { formatList, plural } from '../../view/format.ts';
 import { isPassive } from '../../view/guards.ts';
 import { isCurrent, isRemoved } from '../../view/members.ts';
+import { outageOf } from '../../view/outage.ts';
 import type { AlarmView, Severity, SwarmView } from '../../view/view.ts';
 import type { Access } from '../access.ts';
 import { NO_BROKER } from '../live.ts';
@@ -234,9 +235,11 @@ function Where({ alarm, store }: { readonly alarm: AlarmView; readonly store: St
 /** The numbers of robots, pads and alarms. Screen readers announce changes. */
 export function Summary({ store }: { readonly store: Store }) {
   const isLive = store.live.value.up;
+  const outage = useView(store, (view) => (view && isLive ? outageOf(view) : null), [isLive]);
   const text = useView(store, (view) => view && summaryOf(view, isLive), [isLive]);
   return (
     <p role="status" class="summary">
+      {outage !== null && <strong class="bad">{outage}. </strong>}
       {text}
     </p>
   );
@@ -251,7 +254,8 @@ function summaryOf(view: SwarmView, isLive: boolean): string {
   const size = `${plural(robots, 'robot')}, ${plural(pads, 'pad')}.`;
   if (!isLive) return size;
   const groups = groupAlarms(view.alarms);
-  if (groups.length === 0) return `${size} ${uncertaintyOf(view) ?? 'No alarms.'}`;
+  if (groups.length === 0)
+    return outageOf(view) ? size : `${size} ${uncertaintyOf(view) ?? 'No alarms.'}`;
   const critical = groups.filter(({ cause }) => cause.severity === 'critical').length;
   const warnings = groups.length - critical;
   const counts = [critical && plural(critical, 'alarm'), warnings && plural(warnings, 'warning')];

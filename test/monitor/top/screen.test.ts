@@ -64,7 +64,7 @@ describe('the screen', () => {
   test('fits the waiting reasons in 80 columns, and adds the fix when wider', () => {
     const waits = (id: string, reason: string, secondsLeft: number | null = null, more = {}) => {
       const waiting = { pad: 'p1', reason, position: 3, secondsLeft };
-      return robot(id, { phase: 'waiting', wait: wait(id, null, null), waiting, ...more });
+      return robot(id, { phase: 'waiting', wait: wait(id, 3, null), waiting, ...more });
     };
     const stuck = view({
       robots: [
@@ -260,4 +260,9 @@ describe('the screen', () => {
     const order = [...text(busy, { sort: 'battery' }).matchAll(/^ (r\d+) /gm)].map(([, id]) => id);
     expect(order).toEqual(['r3', 'r2', 'r1', 'r4', 'r10', 'r5']);
   });
+});
+
+test('the line below the title says when no robot can charge', () => {
+  const closed = view({ robots: [robot('r1')], pads: [pad('p1', { service: 'held' })] });
+  expect(text(closed).split('\n')[2]).toBe(' No robot can charge: p1 is out of service');
 });

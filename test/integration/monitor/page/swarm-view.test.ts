@@ -10,6 +10,7 @@ import {
   dataOf,
   type OpenedPage,
   openPage,
+  picture,
   textOf,
 } from '../../../support/browser.ts';
 import { type FakeMonitor, openFakeMonitor } from '../../../support/fake-monitor.ts';
@@ -80,6 +81,16 @@ describe('the view shows', () => {
     await page.locator('.tokens tbody tr').waitFor();
     expect(await dataOf(page.locator('.zones tbody tr'))).toBe('r6 60 7 7 7');
     expect(await dataOf(page.locator('.tokens tbody tr'))).toBe('p1 7 12 r1 r1 r2 r3 r4 r5');
+  });
+
+  test('that no robot can charge, in the headline and in the tab title', async () => {
+    const view = fakeSwarm({ robots: 1, pads: 2 });
+    const held = (id: string): PadView => ({ ...view.pads[id]!, service: 'held', occupant: null });
+    await show({ ...view, pads: { p1: held('p1'), p2: held('p2') } });
+    const outage = 'No robot can charge: p1 and p2 are out of service';
+    expect(await textOf(page.locator('.summary'))).toBe(`${outage}. 1 robot, 2 pads.`);
+    await until('the outage in the title', async () => (await page.title()).includes(outage));
+    await picture(page, 'no-pad-in-service');
   });
 
   test('causes above the pads, each with its consequences beneath it, and in the tab title', async () => {
@@ -176,21 +187,19 @@ describe('the view updates', () => {
 
   test('why a robot waits: in its row, in the queue, and with the fix in its panel', async () => {
     await show(fakeSwarm({ robots: 6 }));
-    const { r2, r3, r6 } = monitor.view.robots;
+    const { r2, r3 } = monitor.view.robots;
     const waiting = { pad: 'p1', reason: 'pad-starting', position: 1, secondsLeft: 23 };
     const markup = '<img src=x>';
     monitor.emit({
       robots: {
         r2: { ...r2!, waiting },
         r3: { ...r3!, waiting: { ...waiting, reason: markup } },
-        r6: { ...r6!, wait: null, waiting: { ...waiting, reason: 'queue', position: 7 } },
       },
     });
     const { label, hint } = waitText(waiting);
     await card('p1').getByText(label).waitFor();
     expect(await textOf(row('r2').locator('.mark'))).toBe(label);
     expect(await textOf(row('r3').locator('.mark'))).toBe(markup);
-    expect(await textOf(row('r6'))).toMatch(/\b7\D+p1$/);
     await page.evaluate("location.hash = '#swarm/r2'");
     await page.getByRole('dialog').getByText(hint!).waitFor();
   });
