@@ -3,8 +3,8 @@
  *
  * Epochs only increase. An epoch starts with a leader's own `leader` event or with a `mint`, which
  * a fenced release also causes. A stay proves that its fence's epoch had started by then. An epoch
- * lasts until the next known one. Earlier time is left blank, except that the current epoch is
- * dated from its leader's start if no earlier one was seen.
+ * lasts until the next known one. The current epoch needs no mark, because the members report it.
+ * Earlier time is left blank.
  */
 import type { ZoneView } from '../../view/view.ts';
 import type { HistoryMark, HistoryStay } from '../../view/wire.ts';
@@ -23,8 +23,8 @@ interface EpochEvidence {
   readonly stays: readonly HistoryStay[];
   /** The zone's current state, or null if unknown. */
   readonly now: ZoneView | null;
-  /** Whether the visible range includes the present. */
-  readonly current: boolean;
+  /** A leader without a known start has led at least since the monitor started. */
+  readonly startedAtMs: number;
 }
 
 interface Begin {
@@ -32,7 +32,7 @@ interface Begin {
   readonly leader: string | null;
 }
 
-export function epochsOf({ marks, stays, now, current }: EpochEvidence): EpochSpan[] {
+export function epochsOf({ marks, stays, now, startedAtMs }: EpochEvidence): EpochSpan[] {
   const begun = new Map<number, Begin>();
   const note = (epoch: number, fromMs: number, leader: string | null) => {
     const known = begun.get(epoch);
@@ -47,25 +47,20 @@ export function epochsOf({ marks, stays, now, current }: EpochEvidence): EpochSp
     const leader = from === pad ? null : from;
     if (epoch !== null && (what === 'leader' || what === 'mint')) note(epoch, atMs, leader);
   }
-  for (const { fence, fromMs } of stays) if (fence !== null) note(fence[0], fromMs, null);
-  if (current && now?.leader != null && now.leaderSinceMs !== null) {
-    const older = [...begun.keys()].some((epoch) => epoch < now.epoch);
-    const marked = marks.some(({ what, epoch }) => what !== 'election' && epoch === now.epoch);
-    if (!older && !marked) note(now.epoch, now.leaderSinceMs, now.leader);
-  }
-  return inOrder(begun, now);
+  if (now?.leader != null)
+    note(now.epoch, begun.get(now.epoch)?.fromMs ?? now.leaderSinceMs ?? startedAtMs, now.leader);
+  // A token keeps its epoch across elections, so only a known epoch is extended.
+  for (const { fence, fromMs } of stays)
+    if (fence !== null && begun.has(fence[0])) note(fence[0], fromMs, null);
+  return inOrder(begun);
 }
 
-function inOrder(begun: ReadonlyMap<number, Begin>, now: ZoneView | null): EpochSpan[] {
+function inOrder(begun: ReadonlyMap<number, Begin>): EpochSpan[] {
   const sorted = [...begun].sort(([a], [b]) => a - b);
   return sorted.flatMap(([epoch, { fromMs, leader }], index) => {
     // Other pads' tokens keep their older epochs, which must not start a span.
     const untilMs = Math.min(...sorted.slice(index + 1).map(([, next]) => next.fromMs));
     if (untilMs <= fromMs) return [];
-    const sinceMs = now?.leaderSinceMs ?? Number.POSITIVE_INFINITY;
-    const knownLeader = leader ?? (fromMs >= sinceMs ? (now?.leader ?? null) : null);
-    return [
-      { epoch, leader: knownLeader, fromMs, untilMs: Number.isFinite(untilMs) ? untilMs : null },
-    ];
+    return [{ epoch, leader, fromMs, untilMs: Number.isFinite(untilMs) ? untilMs : null }];
   });
 }

@@ -189,7 +189,7 @@ function alarmLane(
   });
 }
 
-function leaderLanes({ answer, view, selection, span, nowMs }: TimelineInput): Lane[] {
+function leaderLanes({ answer, view, selection, nowMs }: TimelineInput): Lane[] {
   const marks = Map.groupBy(answer.marks, ({ from }) => selection.zoneOf(from));
   const stays = Map.groupBy(answer.stays, ({ pad }) => selection.zoneOf(pad));
   return selection.zones.map((zone) => {
@@ -197,7 +197,7 @@ function leaderLanes({ answer, view, selection, span, nowMs }: TimelineInput): L
       marks: marks.get(zone) ?? [],
       stays: stays.get(zone) ?? [],
       now: view?.zones[zone] ?? null,
-      current: span.toMs >= nowMs,
+      startedAtMs: view?.hub.startedAtMs ?? nowMs,
     });
     return laneOf({
       id: `leaders ${zone}`,

@@ -129,11 +129,11 @@ describe('the timeline of a swarm', () => {
 });
 
 describe('epochs', () => {
-  const zone = (epoch: number, leaderSinceMs: number): ZoneView => ({
+  const zone = (epoch: number, leaderSinceMs: number | null): ZoneView => ({
     ...{ id: 'east', leader: 'r7', epoch, leaderSinceMs },
     ...{ online: 1, members: 1 },
   });
-  const none = { marks: [], stays: [], now: null, current: true };
+  const none = { marks: [], stays: [], now: null, startedAtMs: 1000 };
 
   test("have no leader when a pad's controller has issued the token", () => {
     const marks = [mark('mint', 20_000, { epoch: 2, from: 'p1', pad: 'p1' })];
@@ -153,23 +153,23 @@ describe('epochs', () => {
     ]);
   });
 
-  test('begin under the same leader on a forced release, but not for an older token', () => {
-    const stays = [stay('p1', 'r1', 10_000, 50_000), stay('p1', 'r2', 52_000, null)];
-    stays[1] = { ...stays[1]!, fence: [4, 1] };
-    const marks = [mark('mint', 50_000, { epoch: 4, from: 'r7', pad: 'p1' })];
-    expect(epochsOf({ ...none, marks, stays, now: zone(4, -5000) })).toEqual([
-      { epoch: 3, leader: 'r7', fromMs: 10_000, untilMs: 50_000 },
-      { epoch: 4, leader: 'r7', fromMs: 50_000, untilMs: null },
-    ]);
-    const older = [{ ...stays[1], fromMs: 5000 }, stays[0]!];
-    expect(epochsOf({ ...none, stays: older }).map(({ epoch }) => epoch)).toEqual([4]);
+  test('begin with a forced release, or earlier if a stay proves that', () => {
+    const marks = [mark('mint', 50_000, { epoch: 3, from: 'r7', pad: 'p1' })];
+    const epoch = { epoch: 3, leader: 'r7', untilMs: null };
+    expect(epochsOf({ ...none, marks })).toEqual([{ ...epoch, fromMs: 50_000 }]);
+    const stays = [stay('p1', 'r1', 10_000, 40_000)];
+    expect(epochsOf({ ...none, marks, stays })).toEqual([{ ...epoch, fromMs: 10_000 }]);
   });
 
-  test('include the current epoch even without events, except in a past range', () => {
-    const now = zone(9, -5000);
-    const epochs = [{ epoch: 9, leader: 'r7', fromMs: -5000, untilMs: null }];
-    expect(epochsOf({ ...none, now })).toEqual(epochs);
-    expect(epochsOf({ ...none, now, current: false })).toEqual([]);
+  test.each([
+    ['since the monitor saw it take over', 9, 4000, 4000],
+    ['since the monitor started', 9, null, 1000],
+    ['and the token is of its epoch', 3, null, 1000],
+  ])('name the current leader without an election, %s', (_, epoch, sinceMs, fromMs) => {
+    const stays = [stay('p1', 'r1', 10_000, 50_000)];
+    expect(epochsOf({ ...none, stays, now: zone(epoch, sinceMs) })).toEqual([
+      { epoch, leader: 'r7', fromMs, untilMs: null },
+    ]);
   });
 });
 
