@@ -37,12 +37,38 @@ export function navigate(hash: string): void {
   window.dispatchEvent(new HashChangeEvent('hashchange'));
 }
 
+/** Returns to the view that opened the panel, so that Back does not open the panel again. */
+export function closePanel(): void {
+  window.history.go(-(window.history.state?.panels ?? 1));
+}
+
 export function openRoute(window: Window): ReadonlySignal<Route> {
-  const route = signal(routeOf(window.location.hash));
-  window.addEventListener('hashchange', () => {
-    route.value = routeOf(window.location.hash);
-  });
+  const { history, location } = window;
+  const route = signal(routeOf(location.hash));
+  /** How many panels were opened in a row. Each history entry of a panel stores that number. */
+  let panels = 0;
+  const follow = () => {
+    const next = routeOf(location.hash);
+    if (!isPanel(next)) panels = 0;
+    else {
+      panels = history.state?.panels ?? panels + 1;
+      history.replaceState({ panels }, '');
+    }
+    route.value = next;
+  };
+  // A link from elsewhere has no view to return to, so it gets the swarm view.
+  if (isPanel(route.value) && history.state?.panels === undefined) {
+    const { hash } = location;
+    history.replaceState(null, '', '#swarm');
+    history.pushState(null, '', hash);
+  }
+  follow();
+  window.addEventListener('hashchange', follow);
   return route;
+}
+
+function isPanel({ name, rest }: Route): boolean {
+  return name === 'swarm' && rest !== null;
 }
 
 function decoded(text: string): string | null {

@@ -34,7 +34,6 @@ export function LanesView({ store, query = '' }: ViewProps) {
   const text = useSignal('');
   const phase = useSignal<string | null>(null);
   const turned = useSignal(0);
-  const preset = useSignal(PRESETS.at(-1)!.lengthMs);
   const sinceMs = useView(
     store,
     (view) => view && (view.hub.historySinceMs ?? view.hub.startedAtMs),
@@ -42,8 +41,9 @@ export function LanesView({ store, query = '' }: ViewProps) {
   const live = store.live.value;
   const nowMs = live.up ? store.nowMs.value : live.sinceMs;
   const position = useMemo(() => parsePosition(`?${query}`), [query]);
+  const lastMs = position.lastMs ?? PRESETS.at(-1)!.lengthMs;
   // A young history is not squeezed into a corner.
-  const recentMs = Math.min(preset.value, Math.max(MINUTE_MS, nowMs - (sinceMs ?? 0)));
+  const recentMs = Math.min(lastMs, Math.max(MINUTE_MS, nowMs - (sinceMs ?? 0)));
   const span = position.span
     ? withinHistory(position.span, Number.POSITIVE_INFINITY)
     : endingAt(nowMs, recentMs);
@@ -65,9 +65,9 @@ export function LanesView({ store, query = '' }: ViewProps) {
 
   const show = (toMs: number, lengthMs: number): void => {
     const next = toMs >= nowMs - MINUTE_MS ? null : rounded(endingAt(toMs, lengthMs));
-    navigate(hashOf({ span: next, close: null, chosen: null }, 'timeline'));
+    navigate(hashOf({ span: next, lastMs: lengthMs, close: null, chosen: null }, 'timeline'));
   };
-  const lengthMs = position.span ? lengthOf(span) : preset.value;
+  const lengthMs = position.span ? lengthOf(span) : lastMs;
   return (
     <section class="tl" aria-labelledby="lanes-title">
       <h1 id="lanes-title" class="visually-hidden">
@@ -78,10 +78,7 @@ export function LanesView({ store, query = '' }: ViewProps) {
           <RangeButtons
             ranges={PRESETS}
             chosenMs={lengthMs}
-            onChoose={(range) => {
-              preset.value = range.lengthMs;
-              show(span.toMs, range.lengthMs);
-            }}
+            onChoose={(range) => show(span.toMs, range.lengthMs)}
           />
         </span>
         <span class="tl-group">

@@ -8,7 +8,7 @@ import type { RobotView } from '../../view/view.ts';
 import type { Access } from '../access.ts';
 import { Lazy } from '../lazy.tsx';
 import { lookup } from '../lookup.ts';
-import { navigate } from '../route.ts';
+import { closePanel } from '../route.ts';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { Age, Expected, Heard, Moment } from './ages.tsx';
@@ -36,6 +36,7 @@ interface Props {
 
 export function MemberPanel({ id, store, access }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
+  const isLeaving = useRef(false);
   const robot = useView(store, (view) => lookup(view?.robots, id), [id]);
   const pad = useView(store, (view) => lookup(view?.pads, id), [id]);
   useLayoutEffect(() => {
@@ -43,10 +44,12 @@ export function MemberPanel({ id, store, access }: Props) {
     // Closing the dialog before it is removed returns the focus to where it was.
     return () => dialog.current?.close();
   }, []);
-  // The `close` event comes a frame late and would undo any navigation since, so the route changes
-  // on `cancel`. `close` covers browsers that skip `cancel`; a removed panel ignores it.
-  const leave = () => {
-    if (dialog.current !== null) navigate('#swarm');
+  // The dialog stays open until the route has changed. `close` covers browsers that skip `cancel`.
+  const leave = (event: Event) => {
+    event.preventDefault();
+    if (dialog.current === null || isLeaving.current) return;
+    isLeaving.current = true;
+    closePanel();
   };
   const member = robot ?? pad;
   const title = robot !== null ? 'Robot' : pad === null ? '' : pad.corridor ? 'Corridor' : 'Pad';
@@ -130,7 +133,7 @@ function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly stor
         {charging === false && isCurrent(robot) && robot.place === 'docked' && ', not charging'}
       </Fact>
       <ChargeEnd robot={robot} store={store} />
-      {(wait ?? waiting) !== null && (
+      {wait !== null && (
         <Fact name="Queue">
           <QueuePosition store={store} robot={robot} />
         </Fact>

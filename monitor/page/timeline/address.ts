@@ -1,18 +1,20 @@
 /**
  * The timeline's position, and its encoding after `?` in the URL so that it can be shared.
  *
- * `from` and `to` are the whole range; without them the page follows the present. `at` is the
- * selected instant, and `window` the length of the visible range around it. All are milliseconds,
- * and invalid values are ignored.
+ * `from` and `to` are the whole range; without them the page follows the present, in a range of
+ * length `last`. `at` is the selected instant, and `window` the length of the visible range around
+ * it. All are milliseconds, and invalid values are ignored.
  */
 import type { ViewState } from '../../../viewer/actions.ts';
 import type { Moment } from '../../../viewer/model-index.ts';
 import { lengthOf, middleOf, type Span, spanAround } from '../../../viewer/span.ts';
-import { SHORTEST_MS } from './span.ts';
+import { PRESETS, SHORTEST_MS } from './span.ts';
 
 export interface TimelinePosition {
   /** Null follows the present. */
   readonly span: Span | null;
+  /** The length of the range that follows the present, if the user has chosen one. */
+  readonly lastMs?: number | undefined;
   /** The visible part of the span; null for all of it. */
   readonly close: Span | null;
   readonly chosen: Moment | null;
@@ -40,7 +42,8 @@ export function parsePosition(hash: string): TimelinePosition {
   const [fromMs, toMs, atMs] = [number('from'), number('to'), number('at')];
   const isSpan = fromMs !== null && toMs !== null && toMs - fromMs >= SHORTEST_MS;
   const span = isSpan ? { fromMs, toMs } : null;
-  if (atMs === null) return { span, close: null, chosen: null };
+  const lastMs = PRESETS.find(({ lengthMs }) => lengthMs === number('last'))?.lengthMs;
+  if (atMs === null) return { span, lastMs, close: null, chosen: null };
   const chosen = { atMs, nth: 0 };
   const windowMs = Math.max(SHORTEST_MS, number('window') ?? USUAL_WINDOW_MS);
   if (span !== null && windowMs >= lengthOf(span)) return { span, close: null, chosen };
@@ -51,10 +54,10 @@ export function parsePosition(hash: string): TimelinePosition {
 }
 
 export function hashOf(
-  { span, close, chosen }: TimelinePosition,
+  { span, lastMs, close, chosen }: TimelinePosition,
   route: 'events' | 'timeline' = 'events',
 ): string {
-  if (span === null) return `#${route}`;
+  if (span === null) return `#${route}${lastMs === undefined ? '' : `?last=${lastMs}`}`;
   const query = new URLSearchParams();
   const set = (name: string, value: number) => query.set(name, String(Math.round(value)));
   set('from', span.fromMs);

@@ -39,7 +39,7 @@ type Detail = AroundAnswer & { readonly detailSinceMs?: number | null };
 
 export function TimelineView({ store }: ViewProps) {
   const [position, setPosition] = usePosition();
-  const [lengthMs, setLengthMs] = useState(PRESETS[0]!.lengthMs);
+  const lengthMs = position.lastMs ?? PRESETS[0]!.lengthMs;
   const [choice, setChoice] = useState<LaneFilter>({ zone: null, page: 0 });
 
   // Advance in visible steps: a 24 h range moves less than a pixel per second.
@@ -86,8 +86,8 @@ export function TimelineView({ store }: ViewProps) {
     else setPosition(positionFor(span, { ...next, view: withinHistory(next.view, nowMs) }));
   };
   const follow = (length: number | null) => {
-    if (length !== null) setLengthMs(length);
-    setPosition({ span: length === null ? span : null, close: null, chosen: position.chosen });
+    const range = length === null ? { span } : { span: null, lastMs: length };
+    setPosition({ ...range, close: null, chosen: position.chosen });
   };
   const link = () =>
     new URL(hashOf({ ...position, span: rounded(span) }), window.location.href).href;
