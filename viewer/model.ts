@@ -13,6 +13,8 @@ import type { Span } from './span.ts';
 export interface Model extends Span {
   /** The local time zone's offset from UTC. Null if times are virtual, since the start of a run. */
   readonly offsetMs: number | null;
+  /** A report opens at this time instead of its last violation. */
+  readonly opensAtMs?: number;
   /**
    * What is known about frames: the outcome of each delivery (`heard`), only that they were `sent`,
    * or nothing (`lanes`, for long time ranges). With `lanes`, no member lines are drawn.

@@ -8,8 +8,11 @@ import { applyAction, selectLine, type ViewState } from './actions.ts';
 import { DEFAULT_FILTER, FilteredModel } from './filtered-model.ts';
 import type { Model } from './model.ts';
 import { ModelIndex } from './model-index.ts';
-import { clampSpan } from './span.ts';
+import { clampSpan, spanAround } from './span.ts';
 import { Viewer } from './viewer.tsx';
+
+/** Long enough to show a robot's request, and the drive that follows it. */
+const OPENING_MS = 120_000;
 
 function Report({ model }: { readonly model: Model }) {
   const data = useMemo(() => new ModelIndex(model), [model]);
@@ -18,6 +21,9 @@ function Report({ model }: { readonly model: Model }) {
     chosen,
   });
   const [look, setLook] = useState(() => {
+    const { opensAtMs: atMs } = model;
+    if (atMs !== undefined)
+      return bounded({ view: spanAround(atMs, OPENING_MS), chosen: { atMs, nth: 0 } });
     const all: ViewState = { view: clampSpan(model, model), chosen: null };
     const scene = { data, shown: new FilteredModel(data, DEFAULT_FILTER), whole: model, look: all };
     return bounded(applyAction(scene, 'wrong'));

@@ -38,6 +38,19 @@ export function shortageTexts({ groups, pads }: FleetPlan): string[] {
     });
 }
 
+/** The verdict of a plan with its advice, as clauses for the result of a simulation. */
+export function verdictTexts(plan: FleetPlan): string[] {
+  const waiting = plan.groups.map(({ waitShare }) => waitPercent(waitShare)).join(' and ');
+  const isStarved = plan.groups.some((one) => !one.isEnough && one.waitShare <= MAX_WAIT_SHARE);
+  return [
+    ...(plan.isEnough ? [verdictText(plan)] : shortageTexts(plan)),
+    `in the long run, roost plan expects robots to wait ${waiting} of their time, and accepts up to ${percent(MAX_WAIT_SHARE)}`,
+    ...(plan.isEnough ? ['it ignores faults, so leave a margin'] : []),
+    ...(isStarved ? ['the waits will grow, because waiting robots also use charge'] : []),
+    ...(plan.isInReach ? [] : ['the robots run out of battery before they reach a pad']),
+  ];
+}
+
 function verdictText({ robots, pads, isEnough }: Plan): string {
   return `${plural(pads, 'pad')} ${pads === 1 ? 'is' : 'are'} ${isEnough ? '' : 'not '}enough for ${plural(robots, 'robot')}`;
 }
@@ -121,7 +134,7 @@ function choicesText({ onePadMore, ...plan }: Plan): string {
       waitText(waitMs),
       waitText(longWaitMs),
       percent(workShare),
-      percent(waitShare),
+      waitPercent(waitShare),
     ]),
   );
 }
@@ -229,6 +242,12 @@ export function assumptionsText(
     `There are enough pads if robots spend at most ${percent(MAX_WAIT_SHARE)} of their time waiting.`,
   ];
   return ['Assumptions:', ...assumptions].join('\n  ');
+}
+
+/** Rounding must not make a share look like the limit. */
+function waitPercent(share: number): string {
+  if (percent(share) !== percent(MAX_WAIT_SHARE)) return percent(share);
+  return `${(share > MAX_WAIT_SHARE ? Math.ceil : Math.floor)(1000 * share) / 10} %`;
 }
 
 function percent(share: number): string {

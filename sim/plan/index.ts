@@ -17,5 +17,6 @@ export {
   longWaitText,
   outOfReachText,
   shortageTexts,
+  verdictTexts,
 } from './format.ts';
-export { bodiesOf, type DutyProfile } from './plan.ts';
+export { bodiesOf, type DutyProfile, MAX_WAIT_SHARE } from './plan.ts';

@@ -14,12 +14,11 @@ import type {
 import type { Span } from '../../viewer/span.ts';
 import { StringTable } from '../../viewer/string-table.ts';
 import { withNamedFields } from '../replay/older-messages.ts';
-import type { Failure } from '../world/failure.ts';
 import { deliveryOutcomeOf, HEARD } from './delivery-outcomes.ts';
 import { describeMessage } from './describe-message.ts';
 import { timesOf } from './faults.ts';
 import { type FrameTable, framesOf } from './frames.ts';
-import type { ReportInput } from './input.ts';
+import type { DiagramInput } from './input.ts';
 import { type RunSpans, spansOf } from './lanes.ts';
 import type { Clash } from './occupancy.ts';
 import { type Participants, participantsOf } from './participants.ts';
@@ -33,13 +32,15 @@ export interface BuiltReport {
   readonly transcript: Transcript;
 }
 
-export function buildModel(input: ReportInput): BuiltReport {
-  const { robots, pads, records, failure } = input;
+export function buildModel(input: DiagramInput): BuiltReport {
+  const { robots, pads, records, failure, offsetMs = null, opensAtMs } = input;
   const participants = participantsOf(robots, pads, records, input.ids);
   const whole = wholeOf(records, input);
   const table = framesOf(records);
-  const transcript = transcriptOf(records, participants, table.refs);
-  const spans = spansOf(records, participants, whole, (record) => transcript.lineOf[record] ?? -1);
+  const isVirtualTime = offsetMs === null;
+  const transcript = transcriptOf(records, participants, table.refs, isVirtualTime);
+  const lineOf = (record: number) => transcript.lineOf[record] ?? -1;
+  const spans = spansOf(records, participants, whole, lineOf, isVirtualTime);
   const strings = new StringTable();
   const columns = {
     ...frameColumns(table, participants, strings),
@@ -61,7 +62,8 @@ export function buildModel(input: ReportInput): BuiltReport {
   const model: Model = {
     fromMs: whole.fromMs,
     toMs: whole.toMs,
-    offsetMs: null,
+    offsetMs,
+    ...(opensAtMs !== undefined && { opensAtMs }),
     known: 'heard',
     wrongs: failure
       ? [
@@ -89,9 +91,9 @@ export function buildModel(input: ReportInput): BuiltReport {
 }
 
 /** From the first kept record of the run to the last record or the failure. */
-function wholeOf(records: readonly TraceRecord[], { failure, left }: ReportInput): Span {
+function wholeOf(records: readonly TraceRecord[], { failure, kept, offsetMs }: DiagramInput): Span {
   const toMs = Math.max(records.at(-1)?.mono ?? 0, failure?.atMs ?? 0);
-  const fromMs = left.allBeforeMs;
+  const fromMs = kept.events === null && offsetMs === undefined ? 0 : (records[0]?.mono ?? 0);
   return { fromMs, toMs: Math.max(toMs, fromMs + 1) };
 }
 
@@ -203,7 +205,7 @@ function batteriesOf(
 
 interface Evidence {
   readonly whole: Span;
-  readonly failure: Failure | null;
+  readonly failure: DiagramInput['failure'];
   /** When frames were sent, in order of time, milliseconds. */
   readonly framesMs: readonly number[];
   readonly clashes: readonly Clash[];
@@ -238,7 +240,7 @@ export function focusOf({ whole, failure, framesMs, clashes, healsMs }: Evidence
 
 /** When the violated condition began, if the guarantee implies that. */
 function beginningOf(
-  { promise, atMs }: Failure,
+  { promise, atMs }: NonNullable<DiagramInput['failure']>,
   clashes: readonly Clash[],
   healsMs: readonly number[],
 ): number | null {

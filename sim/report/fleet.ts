@@ -4,7 +4,7 @@ import { formatCount, formatDuration, formatPercent, plural } from '../../src/ru
 import type { BatteryLog } from '../battery-log/log.ts';
 import type { RobotHistory, ZoneHistory } from '../history/history.ts';
 import { Charts, logChart } from './charts.ts';
-import { escapeHtml } from './html.ts';
+import { escapeHtml, sentence } from './html.ts';
 import type { FleetInput } from './input.ts';
 
 /** Up to this many robots get a full-width chart each. */
@@ -14,6 +14,18 @@ const SHOWN_ROBOTS = 8;
 const MAX_ZONES = 4;
 /** A shorter wait would be shown as 0 s. */
 const MIN_WAIT_MS = 50;
+
+export function capacityHtml({ capacity, notes }: FleetInput): string {
+  const zones = capacity.map(
+    ({ verdict, reasons }) =>
+      `<p><b>${escapeHtml(sentence(verdict))}</b> ${escapeHtml(reasons.map(sentence).join(' '))}</p>`,
+  );
+  return `<section class="card" aria-labelledby="capacity">
+<h2 id="capacity">Number of pads</h2>
+${zones.join('\n')}
+</section>
+${notes.map((note) => `<p class="note">${escapeHtml(sentence(note))}</p>`).join('\n')}`;
+}
 
 export function adviceHtml({ problems, advice, adviceNote }: FleetInput): string {
   if (problems.length === 0) return '';
@@ -191,9 +203,4 @@ function legend(keys: readonly string[]): string {
 
 function key(name: string, text: string): string {
   return `<li><i class="${name}"></i>${text}</li>`;
-}
-
-/** Texts are written for the terminal, in lower case and without a full stop. */
-function sentence(text: string): string {
-  return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 }

@@ -76,9 +76,12 @@ export function framesOf(records: readonly TraceRecord[]): FrameTable {
     const name = textOf(record, 'frame');
     if (name === null) return;
     const reason = textOf(record, 'reason') ?? '';
-    if (event === 'tx')
+    if (event === 'tx') {
+      // By a receiver's clock, the frame may have arrived already.
+      const known = frames[named.get(name)?.at(-1) ?? -1];
+      if (known && !known.seenSent && isSame(known.message, record.message)) return;
       refs.set(index, { is: 'frame', frame: add(name, record.from, record, true) });
-    else if (event === 'rx' || event === 'drop') {
+    } else if (event === 'rx' || event === 'drop') {
       const group = event === 'rx' ? 'heard' : 'refused';
       const frame = frameOf(name, record);
       arrive(index, {

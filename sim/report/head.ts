@@ -1,5 +1,7 @@
 /** The text of a report: verdict and outcomes at the top, and the cards above the diagram. */
 import { formatCount, formatSeconds, formatValue, plural } from '../../src/runtime/format.ts';
+import type { Span } from '../../viewer/span.ts';
+import { spanText } from '../../viewer/times.ts';
 import {
   describeCauses,
   describeExceptions,
@@ -8,9 +10,8 @@ import {
 } from '../campaign/outcomes.ts';
 import type { BuiltReport } from './build-model.ts';
 import { explainGuarantee } from './guarantees.ts';
-import { escapeHtml } from './html.ts';
-import type { ReportInput } from './input.ts';
-import type { LeftOut } from './kept.ts';
+import { escapeHtml, sentence } from './html.ts';
+import type { DiagramInput, ReportInput } from './input.ts';
 import { lastBefore, type StoryLine } from './story.ts';
 
 const STORY_LINES = 9;
@@ -21,24 +22,27 @@ function secondsOf(ms: number): string {
 
 export function headHtml(input: ReportInput): string {
   const { title, failure, notChecked } = input;
+  const [look, verdict] = verdictOf(input);
+  const warning = outcomeWarning(input.outcomes);
   const caveats = notChecked.map(
     ({ promise, why }) =>
       `<p class="note"><strong>Not checked:</strong> ${escapeHtml(`${promise}, because ${why}`)}.</p>`,
   );
   return `<header>
 <p class="eyebrow">Roost simulation report</p>
-<h1>${verdictHtml(input)} <span class="title">${escapeHtml(title)}</span></h1>
+<h1><span class="verdict ${look}">${escapeHtml(verdict)}</span> <span class="title">${escapeHtml(title)}</span></h1>
 ${outcomesHtml(input)}
 ${failure ? failureHtml(failure) : exceptionsHtml(input)}
+${warning === null ? '' : `<p>${escapeHtml(sentence(warning))}</p>`}
 ${caveats.join('')}
 </header>`;
 }
 
 export function protocolHtml(input: ReportInput, built: BuiltReport): string {
-  const { failure, left, excerpt } = input;
+  const { failure, kept, excerpt } = input;
   return `<h2 class="protocol">Protocol details</h2>
 ${excerpt === null ? '' : `<p class="aside">${escapeHtml(excerpt)}</p>`}
-${leftOutHtml(left)}
+${keptHtml(input)}
 <div class="cards">
 <section class="card" aria-labelledby="repeat">
 <h2 id="repeat">Repeat this run</h2>
@@ -47,18 +51,23 @@ ${leftOutHtml(left)}
 ${figuresHtml(input)}
 </section>
 ${failure ? storyHtml(built, failure.atMs) : ''}
-${faultsHtml(built, left.allBeforeMs > 0 || excerpt !== null)}
+${faultsHtml(built, kept.events !== null || excerpt !== null)}
 </div>`;
 }
 
-function verdictHtml({ failure, outcomes, fleet }: ReportInput): string {
+export function verdictOf({ failure, outcomes, fleet }: ReportInput): [look: string, text: string] {
   if (failure)
-    return `<span class="verdict broken">${failure.promise === 'crash' ? 'Internal error' : `Violation: ${escapeHtml(failure.promise)}`}</span>`;
+    return [
+      'broken',
+      failure.promise === 'crash' ? 'Internal error' : `Violation: ${failure.promise}`,
+    ];
   if (outcomeWarning(outcomes) !== null || fleet.problems.length > 0)
-    return '<span class="verdict poor">Poor outcome</span>';
-  return describeExceptions(outcomes).length > 0
-    ? '<span class="verdict poor">Exceptions applied</span>'
-    : '<span class="verdict kept">All guarantees held</span>';
+    return ['poor', 'Poor outcome'];
+  // The robots of a scenario may overload their pads on purpose.
+  if (fleet.assumptions.length > 0 && fleet.capacity.some(({ isEnough }) => !isEnough))
+    return ['poor', 'Too few pads'];
+  if (describeExceptions(outcomes).length > 0) return ['poor', 'Exceptions applied'];
+  return ['kept', 'All guarantees held'];
 }
 
 function exceptionsHtml({ outcomes }: ReportInput): string {
@@ -93,7 +102,7 @@ ${causes.length === 0 ? '' : `<ul>${causes.join('')}</ul>`}
 </section>`;
 }
 
-function failureHtml({ promise, atMs, what }: NonNullable<ReportInput['failure']>): string {
+export function failureHtml({ promise, atMs, what }: NonNullable<ReportInput['failure']>): string {
   const { name, meaning, look } = explainGuarantee(promise);
   return `<p class="broke"><strong>At ${secondsOf(atMs)}:</strong> <span>${escapeHtml(what)}</span></p>
 <dl class="meaning">
@@ -102,14 +111,14 @@ function failureHtml({ promise, atMs, what }: NonNullable<ReportInput['failure']
 </dl>`;
 }
 
-function leftOutHtml({ framesBeforeMs, allBeforeMs }: LeftOut): string {
-  if (framesBeforeMs === 0) return '';
-  const frames = `frames before ${secondsOf(framesBeforeMs)}`;
-  const what =
-    allBeforeMs === 0
-      ? `${frames} are omitted to keep this page small. All other events are included.`
-      : `${frames} and all events before ${secondsOf(allBeforeMs)} are omitted to keep this page small. Anything that began earlier may appear to begin at that time.`;
-  return `<p class="note"><strong>Partial trace:</strong> ${what}</p>`;
+export function keptHtml({ kept: { frames, events }, offsetMs }: DiagramInput): string {
+  if (frames === null) return '';
+  const range = (span: Span): string => spanText(span, offsetMs ?? null);
+  const rest =
+    events === null
+      ? 'All other events are included.'
+      : `It has the other events from ${range(events)}. Anything that began earlier may be missing.`;
+  return `<p class="note"><strong>Partial trace:</strong> to stay small, this page has only the frames from ${range(frames)}. ${rest} For another part of the run, use <code>roost view TRACE --at TIME</code>.</p>`;
 }
 
 function figuresHtml({ commit, robots, pads, records, summary, scenario }: ReportInput): string {

@@ -1,61 +1,81 @@
 /**
- * Limits the records of a long run to what fits in one report: all events, but only the latest
- * frames. Most records are frames, one per receiver, so dropping those first keeps far more of the
- * run.
+ * Limits the records of a long run to what fits in one page: those nearest to one moment. Most
+ * records are frames, one per receiver, so dropping those first keeps far more of the run.
  */
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { describeEvent } from '../../viewer/describe-event.ts';
 import { WORLD } from '../../viewer/fields.ts';
+import type { Span } from '../../viewer/span.ts';
 
-/** Times in milliseconds; 0: nothing was left out. */
-export interface LeftOut {
-  /** Frames before this time were dropped. */
-  readonly framesBeforeMs: number;
-  /** All records before this time were dropped. */
-  readonly allBeforeMs: number;
+/** The times within which nothing was left out. Null if that is the whole run. */
+export interface Kept {
+  readonly frames: Span | null;
+  readonly events: Span | null;
 }
 
 const MAX_RECORDS = 120_000;
 
 export class KeptRecords {
+  private readonly focusMs: number | null;
   private readonly max: number;
   private records: TraceRecord[] = [];
-  private left: LeftOut = { framesBeforeMs: 0, allBeforeMs: 0 };
+  /** Records are dropped from these distances on. */
+  private readonly reach = { frames: Number.POSITIVE_INFINITY, events: Number.POSITIVE_INFINITY };
 
-  constructor(max = MAX_RECORDS) {
+  /** A null focus is the end of the run. */
+  constructor(focusMs: number | null, max = MAX_RECORDS) {
+    this.focusMs = focusMs;
     this.max = max;
   }
 
+  /** Records may come in any order. */
   add(record: TraceRecord): void {
-    this.records.push(record);
+    if (this.isInReach(record)) this.records.push(record);
     if (this.records.length >= 2 * this.max) this.thin();
   }
 
-  end(): { readonly records: readonly TraceRecord[]; readonly left: LeftOut } {
+  /** The records are in order of time. */
+  end(): { readonly records: readonly TraceRecord[]; readonly kept: Kept } {
     if (this.records.length > this.max) this.thin();
-    return { records: this.records, left: this.left };
+    const records = this.records.sort((a, b) => a.mono - b.mono);
+    const spanOf = (reach: number): Span | null => {
+      if (reach === Number.POSITIVE_INFINITY) return null;
+      const near = records.filter((record) => this.distanceOf(record) < reach);
+      return { fromMs: near[0]?.mono ?? 0, toMs: near.at(-1)?.mono ?? 0 };
+    };
+    return {
+      records,
+      kept: { frames: spanOf(this.reach.frames), events: spanOf(this.reach.events) },
+    };
   }
 
   private thin(): void {
+    const { reach, max } = this;
+    const { frames = [], events = [] } = Object.groupBy(this.records, tierOf);
+    const distanceAt = (some: readonly TraceRecord[], rank: number): number =>
+      Float64Array.from(some, (one) => this.distanceOf(one)).sort()[rank] ??
+      Number.POSITIVE_INFINITY;
     // A run of weeks has too many events as well. Reserve half of the limit for frames.
-    const events = this.records.filter((record) => !isBulk(record));
-    const first = events[events.length - Math.floor(this.max / 2)];
-    if (first !== undefined && events[0] !== first) {
-      this.records.splice(0, this.records.indexOf(first));
-      this.left = { framesBeforeMs: first.mono, allBeforeMs: first.mono };
-    }
-    let over = this.records.length - this.max;
-    this.records = this.records.filter((record) => {
-      if (over <= 0 || !isBulk(record)) return true;
-      over -= 1;
-      this.left = { ...this.left, framesBeforeMs: record.mono };
-      return false;
-    });
+    const maxEvents = Math.min(events.length, Math.floor(max / 2));
+    reach.events = Math.min(reach.events, distanceAt(events, maxEvents));
+    reach.frames = Math.min(reach.frames, reach.events, distanceAt(frames, max - maxEvents));
+    this.records = this.records.filter((record) => this.isInReach(record));
+  }
+
+  private isInReach(record: TraceRecord): boolean {
+    const distance = this.distanceOf(record);
+    return distance < this.reach.frames || distance < this.reach[tierOf(record)];
+  }
+
+  private distanceOf({ mono }: TraceRecord): number {
+    return this.focusMs === null ? -mono : Math.abs(mono - this.focusMs);
   }
 }
 
-/** Frames, and what only a replay needs. */
-function isBulk(record: TraceRecord): boolean {
-  if (record.frame !== undefined) return true;
-  return record.event !== 'battery' && describeEvent(record, record.from === WORLD) === null;
+/** What only a replay needs counts as frames. */
+function tierOf(record: TraceRecord): keyof Kept {
+  if (record.frame !== undefined) return 'frames';
+  const isShown =
+    record.event === 'battery' || describeEvent(record, record.from === WORLD) !== null;
+  return isShown ? 'events' : 'frames';
 }

@@ -41,11 +41,13 @@ export function spansOf(
   participants: Participants,
   whole: Span,
   lineOf: LineOf,
+  isVirtualTime = true,
 ): RunSpans {
   const endMs = whole.toMs;
   const faults = faultsOf(records, endMs);
   const beliefs = beliefsOf(records, endMs);
-  const clashes = clashesOf(beliefs);
+  // With real clocks and lost events, an overlap proves no violation.
+  const clashes = isVirtualTime ? clashesOf(beliefs) : [];
   const epochs = epochsOf(records, endMs);
   const waits = waitsOf(records, endMs);
   const context: LaneContext = { participants, lineOf };

@@ -21,6 +21,8 @@ export function participantsOf(
 ): Participants {
   const seen = new Set<string>();
   for (const record of records) {
+    // One member's trace knows the others only as senders.
+    if (record.event === 'rx') seen.add(textOf(record, 'sender') ?? WORLD);
     if (record.from !== WORLD) seen.add(record.from);
     else if (record.event === 'start') seen.add(textOf(record, 'member') ?? WORLD);
   }

@@ -1,10 +1,18 @@
 /** Renders the HTML report of a simulated run: the outcome for the fleet, then the protocol. */
 import { type BuiltReport, buildModel } from './build-model.ts';
 import { documentOf, pageFile, viewerFile } from './document.ts';
-import { adviceHtml, assumptionsHtml, logsHtml, zonesHtml } from './fleet.ts';
-import { headHtml, protocolHtml, storyTextHtml, timeButton } from './head.ts';
-import { embeddedJson } from './html.ts';
-import type { ReportInput } from './input.ts';
+import { adviceHtml, assumptionsHtml, capacityHtml, logsHtml, zonesHtml } from './fleet.ts';
+import {
+  failureHtml,
+  headHtml,
+  keptHtml,
+  protocolHtml,
+  storyTextHtml,
+  timeButton,
+  verdictOf,
+} from './head.ts';
+import { embeddedJson, escapeHtml, sentence } from './html.ts';
+import type { DiagramInput, ReportInput } from './input.ts';
 import { pageScript } from './script.ts';
 import { mainEvents } from './story.ts';
 
@@ -17,10 +25,10 @@ export type { ReportInput } from './input.ts';
 export function renderReport(input: ReportInput): string {
   const built = buildModel(input);
   const { leftOut } = built.transcript;
-  const body = `<a class="skip" href="#lines">Skip to the transcript</a>
-${headHtml(input)}
+  const body = `${headHtml(input)}
 <main>
 <div class="overview">
+${capacityHtml(input.fleet)}
 ${adviceHtml(input.fleet)}
 ${zonesHtml(input.fleet)}${logsHtml(input.fleet)}
 ${assumptionsHtml(input.fleet)}
@@ -34,10 +42,33 @@ ${tableHtml(built)}
     leftOut === 0
       ? ''
       : ` ${leftOut} trace records that are used only by roost replay are not shown.`
-  }</p></footer>
-<script type="application/json" id="model">${embeddedJson(built.model)}</script>`;
+  }</p></footer>`;
+  return pageOf(`${verdictOf(input)[1]}: ${input.title}`, body, built);
+}
+
+/** The page of `roost view`: only the diagram and its transcript. */
+export function renderTrace(input: DiagramInput, title: string, notes: readonly string[]): string {
+  const body = `<header>
+<p class="eyebrow">Roost trace</p>
+<h1><span class="title">${escapeHtml(title)}</span></h1>
+${input.failure ? failureHtml(input.failure) : ''}
+</header>
+<main>
+${notes.map((note) => `<p class="note">${escapeHtml(sentence(note))}</p>`).join('\n')}
+${keptHtml(input)}
+<noscript><p class="note">The diagram and the transcript require JavaScript, which is disabled.</p></noscript>
+<div id="board"></div>
+</main>
+<footer><p>Times are ${input.offsetMs === undefined ? 'in simulated seconds since the start of the run' : "local times, as each member's clock gave them"}.</p></footer>`;
+  return pageOf(title, body, buildModel(input));
+}
+
+function pageOf(title: string, content: string, { model }: BuiltReport): string {
+  const body = `<a class="skip" href="#lines">Skip to the transcript</a>
+${content}
+<script type="application/json" id="model">${embeddedJson(model)}</script>`;
   return documentOf({
-    title: input.title,
+    title,
     style: [pageFile('fleet.css'), viewerFile('viewer.css'), viewerFile('transcript.css')].join(
       '\n',
     ),

@@ -46,6 +46,7 @@ export function transcriptOf(
   records: readonly TraceRecord[],
   participants: Participants,
   refs: ReadonlyMap<number, FrameRef>,
+  isVirtualTime = true,
 ): Transcript {
   const events: TranscriptEvent[] = [];
   const lines: Line[] = [];
@@ -54,7 +55,9 @@ export function transcriptOf(
   records.forEach((record, index) => {
     const ref = refs.get(index);
     const ofWorld = record.from === WORLD;
-    const text = ref ? null : describeEvent(record, ofWorld);
+    // The text gives the end of a lease in seconds since the start of the run.
+    const shown = isVirtualTime ? record : ({ ...record, until: null } as never);
+    const text = ref ? null : describeEvent(shown, ofWorld);
     if (!ref && text === null) {
       if (!(ofWorld && record.event === 'battery')) leftOut += 1;
       lineOf.push(-1);

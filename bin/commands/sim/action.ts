@@ -11,6 +11,7 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { advise, NO_ADVICE } from './advice/advise.ts';
 import { runCampaign } from './campaign.ts';
+import { capacityOf } from './capacity.ts';
 import { commitOf } from './commit.ts';
 import { mergeFiles } from './merge.ts';
 import type { Outputs } from './one-run.ts';
@@ -121,6 +122,7 @@ export async function run(command: SimCommand): Promise<void> {
     assumptions: assumptions ?? [],
     zones: histories,
     figures: figuresOf(histories),
+    capacity: assumptions ? capacityOf(plan.swarm?.zones ?? [scenario]) : [],
     ...advice,
   };
   if ((command.trace ?? command.report ?? command.shrink) !== undefined) {
@@ -188,6 +190,8 @@ async function show(command: SimCommand, shown: ShownRun): Promise<string[]> {
     ...overview,
     zones,
     figures: figuresOf(zones),
+    // The seed of a campaign also chooses its robots and pads.
+    capacity: overview.capacity.length > 0 ? overview.capacity : capacityOf([scenario]),
     pads: summary.pads,
     logs: shown.logs,
     startMinute:
@@ -218,8 +222,8 @@ function printSummary(
 
 function jsonOf(summary: Summary, { overview }: SummaryOptions): object {
   if (!overview) return summary;
-  const { assumptions, problems, advice } = overview;
-  return { ...summary, schemaVersion: 1, assumptions, problems, advice };
+  const { assumptions, capacity, problems, advice } = overview;
+  return { ...summary, schemaVersion: 1, assumptions, capacity, problems, advice };
 }
 
 /**

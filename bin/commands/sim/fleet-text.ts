@@ -35,16 +35,12 @@ export function fleetLines(
     isZoned ? `${id} in ${zone}` : id;
   const rows = shownRobots(robots).map((robot) => rowOf(nameOf(robot), robot));
   if (rows.length < robots.length) rows.push(medianOf(robots));
-  return [
-    '',
-    ...columns(head, rows).split('\n'),
-    padsLine(pads, nameOf),
-    ...(speed === 1
-      ? []
-      : [
-          `the robots ran at ${speed} times real speed; multiply the waiting times by ${speed} for real robots`,
-        ]),
-  ];
+  return ['', ...columns(head, rows).split('\n'), padsLine(pads, nameOf), ...speedNotes(speed)];
+}
+
+export function speedNotes(speed: number): string[] {
+  const note = `the robots ran at ${speed} times real speed; multiply the waiting times by ${speed} for real robots`;
+  return speed === 1 ? [] : [note];
 }
 
 function shownRobots(robots: readonly RobotFigures[]): readonly RobotFigures[] {

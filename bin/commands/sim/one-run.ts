@@ -2,7 +2,7 @@
 
 import { closeSync, openSync, writeFileSync, writeSync } from 'node:fs';
 import { nodeCrypto, pathArgument, version } from '../../../firmware/index.ts';
-import { type Summary, shrink, verdictText } from '../../../sim/campaign/index.ts';
+import { type Summary, shrink } from '../../../sim/campaign/index.ts';
 import type { Scenario } from '../../../sim/index.ts';
 import { type FleetInput, KeptRecords, renderReport } from '../../../sim/report/index.ts';
 import { Recording, Run } from '../../../sim/run/index.ts';
@@ -16,6 +16,7 @@ import { allRobots, memberIds as rosterIds } from '../../../src/protocol/index.t
 import { formatDuration, plural } from '../../../src/runtime/format.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 import { quoted } from '../../terminal/shell.ts';
+import { speedNotes } from './fleet-text.ts';
 import { advance, type OnProgress } from './run-seed.ts';
 
 export interface Outputs {
@@ -33,7 +34,7 @@ interface RunOrigin {
 /** What the campaign has found out about the run. */
 interface Findings {
   readonly summary: Summary;
-  readonly fleet: FleetInput;
+  readonly fleet: Omit<FleetInput, 'notes'>;
   /** The report's diagram shows only the start of the run, unless a guarantee is violated. */
   readonly isExcerpt: boolean;
   readonly onProgress: OnProgress;
@@ -61,14 +62,11 @@ export function showRun(
       `wrote the trace${isZoned ? ` of zone ${scenario.zone}` : ''} to ${outputs.trace}${isZoned ? '; use --set zone=NAME to select another zone' : ''}`,
     );
   if (outputs.report !== undefined) {
-    const verdict = failure
-      ? `${failure.promise === 'crash' ? 'internal error' : `${failure.promise} violated`} at ${formatDuration(failure.atMs)}`
-      : verdictText(summary);
     const size = `${plural(summary.robots.length, 'robot')} and ${plural(summary.pads.length, 'pad')}`;
     const html = renderReport({
       title: isExcerpt
         ? `${size} for ${formatDuration(scenario.forMs)}`
-        : `seed ${scenario.seed}: ${verdict}`,
+        : `${size}, seed ${scenario.seed}`,
       ...about,
       ...membersOf(scenario),
       scenario: scenario.roster ? null : scenarioText(scenario),
@@ -82,17 +80,24 @@ export function showRun(
         'Frames received': summary.deliveries,
         'Trace hash': summary.traceHash!,
       },
-      fleet,
+      fleet: { ...fleet, notes: notesOn(scenario) },
       excerpt:
         excerptMs === null
           ? null
-          : `The diagram shows the first ${formatDuration(excerptMs)}${isZoned ? ` in zone ${scenario.zone}` : ''}. Use --trace to record the whole run.`,
+          : `The diagram shows the first ${formatDuration(excerptMs)}${isZoned ? ` in zone ${scenario.zone}` : ''}. To see a later moment, ${outputs.trace === undefined ? 'add --trace FILE, and run roost view FILE' : `run roost view ${quoted(pathArgument(outputs.trace))}`} --at TIME.`,
     });
     writeFileSync(outputs.report, html);
     messages.push(`wrote the report to ${outputs.report}; open it in a browser`);
   }
   if (outputs.shrink !== undefined) messages.push(writeShrunk(scenario, outputs.shrink, about));
   return messages;
+}
+
+function notesOn({ speed, faults, script }: Scenario): string[] {
+  const heals = faults.length > 0 || script.some((event) => ['heal', 'settle'].includes(event.do));
+  const drop =
+    'whenever faults end or become permanent, the simulator sets the batteries to requestBelow, to check that every robot gets a pad again';
+  return [...speedNotes(speed), ...(heals ? [drop] : [])];
 }
 
 function membersOf(scenario: Scenario) {
@@ -106,11 +111,16 @@ function membersOf(scenario: Scenario) {
   return { robots: robots!, pads: pads!, ids: rosterIds(roster) };
 }
 
-/** Shortly after the first robot has docked. Null if the run ends before that. */
-function excerptEndMs({ forMs, zone, speed }: Scenario, { zones }: FleetInput): number | null {
-  const { robots } = zones.find((history) => history.zone === zone) ?? zones[0]!;
-  const dockedMs = Math.min(...robots.map(({ charging }) => charging[0]?.[0] ?? forMs));
-  const endMs = Math.min(dockedMs + MINUTE_MS / speed, MAX_EXCERPT_MS / speed);
+/** Shortly after a pad has changed hands, or else after the first docking. Null for the whole run. */
+function excerptEndMs(
+  { forMs, zone, speed }: Scenario,
+  { zones }: Findings['fleet'],
+): number | null {
+  const { robots, pads } = zones.find((history) => history.zone === zone) ?? zones[0]!;
+  const dockedMs = robots.flatMap(({ charging }) => charging[0]?.[0] ?? []).sort((a, b) => a - b);
+  // Once more robots have docked than there are pads, two of them have shared one.
+  const untilMs = dockedMs[pads.length] ?? Math.min(dockedMs[0] ?? forMs, MAX_EXCERPT_MS / speed);
+  const endMs = untilMs + MINUTE_MS / speed;
   return endMs < forMs ? endMs : null;
 }
 
@@ -137,7 +147,7 @@ function record(
   excerptMs: number | null,
   onProgress: OnProgress,
 ) {
-  const kept = excerptMs === null ? new KeptRecords() : new KeptRecords(EXCERPT_RECORDS);
+  const kept = new KeptRecords(null, excerptMs === null ? undefined : EXCERPT_RECORDS);
   const file = outputs.trace === undefined ? null : openLines(outputs.trace);
   const keptUntilMs = excerptMs ?? scenario.forMs;
   let recording: Recording | null = null;

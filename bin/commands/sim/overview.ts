@@ -1,6 +1,7 @@
 /** What a run of real robots reports in addition to its summary: figures, advice and assumptions. */
 import { formatShare } from '../../../sim/campaign/index.ts';
 import type { ZoneHistory } from '../../../sim/history/index.ts';
+import type { ZoneCapacity } from '../../../sim/report/index.ts';
 import { formatCount } from '../../../src/runtime/format.ts';
 import { withInvokedCommand } from '../../terminal/shell.ts';
 import type { Advice } from './advice/advise.ts';
@@ -11,6 +12,7 @@ export interface Overview extends Advice {
   /** Empty unless there is a single run. */
   readonly zones: readonly ZoneHistory[];
   readonly figures: readonly Figure[];
+  readonly capacity: readonly ZoneCapacity[];
   readonly assumptions: readonly string[];
 }
 
@@ -34,6 +36,10 @@ export function figuresOf(zones: readonly ZoneHistory[]): Figure[] {
       `${Math.round(sum((zone) => [...zone.shiftStartLevels]) / levels.length)} %`,
     ]);
   return figures;
+}
+
+export function capacityLines({ capacity }: Overview): string[] {
+  return ['', ...capacity.flatMap(({ verdict, reasons }) => [verdict, `  ${reasons.join('; ')}`])];
 }
 
 export function adviceLines({ problems, advice, adviceNote }: Advice): string[] {

@@ -88,7 +88,11 @@ test('the model has no dangling references for any trace', async () => {
     fc.property(fc.integer({ min: 0, max: 60 }), fc.integer({ min: 0, max: 60 }), (beats, cut) => {
       const records = rhythm(beats).slice(cut);
       const { model } = buildModel(
-        brokenInput({ records, failure: null, left: { framesBeforeMs: 1, allBeforeMs: 0 } }),
+        brokenInput({
+          records,
+          failure: null,
+          kept: { frames: { fromMs: 1, toMs: 6000 }, events: null },
+        }),
       );
       const { frames, arrivals, happenings, lines } = model;
       const sizes = [frames.name.length, arrivals.frame.length, happenings.atMs.length];
@@ -275,37 +279,39 @@ describe('the story', () => {
 });
 
 describe('a report with a record limit', () => {
-  const keep = (records: readonly TraceRecord[], max: number) => {
-    const kept = new KeptRecords(max);
+  const keep = (records: readonly TraceRecord[], max: number, focusMs: number | null = null) => {
+    const kept = new KeptRecords(focusMs, max);
     for (const record of records) kept.add(record);
     return kept.end();
   };
-  const long = rhythm(200);
+  const at = (record: TraceRecord, count: number) =>
+    Array.from({ length: count }, (_, mono) => ({ ...record, mono }));
+  const frames = at(rhythm(1)[0]!, 1000);
   const request = { ...brokenRecords().find(({ event }) => event === 'request')!, mono: 5 };
 
   test('keeps all events, and the latest frames', () => {
-    const { records, left } = keep([request, ...long], 100);
-    expect(records).toHaveLength(100);
-    expect(records[0]).toBe(request);
-    expect(records.slice(1)).toEqual(long.slice(-99));
-    expect(left).toEqual({ framesBeforeMs: long.at(-100)!.mono, allBeforeMs: 0 });
+    expect(keep([request, ...frames], 100)).toEqual({
+      records: [request, ...frames.slice(-99)],
+      kept: { frames: { fromMs: 901, toMs: 999 }, events: null },
+    });
+  });
+
+  test('keeps the frames around a chosen moment, in whatever order they come', () => {
+    expect(keep([...frames.toReversed(), request], 100, 300)).toEqual({
+      records: [request, ...frames.slice(251, 350)],
+      kept: { frames: { fromMs: 251, toMs: 349 }, events: null },
+    });
   });
 
   test('keeps the latest events and some frames if there are too many events', () => {
-    const { records, left } = keep(
-      [...Array.from({ length: 300 }, () => ({ ...request })), ...long],
-      100,
-    );
+    const { records, kept } = keep([...at(request, 1000), ...frames], 100);
     expect(records.filter(({ event }) => event === 'request')).toHaveLength(50);
     expect(records).toHaveLength(100);
-    expect(left.allBeforeMs).toBe(5);
+    expect(kept.events).toEqual({ fromMs: 950, toMs: 999 });
   });
 
   test('keeps a short run unchanged', () => {
-    expect(keep(long, 1000)).toEqual({
-      records: long,
-      left: { framesBeforeMs: 0, allBeforeMs: 0 },
-    });
+    expect(keep(frames, 1000)).toEqual({ records: frames, kept: { frames: null, events: null } });
   });
 });
 

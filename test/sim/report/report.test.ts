@@ -68,7 +68,7 @@ describe('a report', () => {
   });
 
   test('describes the violation, its time, and how to reproduce it', () => {
-    expect(html).toContain('<title>seed 7: S1 broken at 5.000 s</title>');
+    expect(html).toContain('<title>Violation: S1: 3 robots and 1 pad, seed 7</title>');
     expect(html).toContain(explainGuarantee('S1').meaning);
     expect(html).toContain('<code id="command">roost sim --seed 7 --faults all</code>');
     expect(html).toContain('r2 may be on the pad beside r1');
@@ -88,13 +88,16 @@ describe('a report', () => {
   test('states which records were omitted', () => {
     const NOTE = '<p class="note"><strong>';
     expect(html).not.toContain(NOTE);
-    const cut = (framesBeforeMs: number, allBeforeMs: number, records = brokenInput().records) =>
-      renderReport(brokenInput({ left: { framesBeforeMs, allBeforeMs }, records, failure: null }));
+    const cut = (framesMs: number, eventsMs: number, records = brokenInput().records) => {
+      const from = (fromMs: number) => (fromMs === 0 ? null : { fromMs, toMs: 5000 });
+      const kept = { frames: from(framesMs), events: from(eventsMs) };
+      return renderReport(brokenInput({ kept, records, failure: null }));
+    };
     expect(textOf(contentOf(cut(2000, 0), NOTE, '</p>'))).toMatchInlineSnapshot(
-      `"Partial trace: frames before 2.000 s are omitted to keep this page small. All other events are included."`,
+      `"Partial trace: to stay small, this page has only the frames from 2.00 s to 5.00 s (3 s). All other events are included. For another part of the run, use roost view TRACE --at TIME ."`,
     );
     expect(textOf(contentOf(cut(2000, 1000), NOTE, '</p>'))).toMatchInlineSnapshot(
-      `"Partial trace: frames before 2.000 s and all events before 1.000 s are omitted to keep this page small. Anything that began earlier may appear to begin at that time."`,
+      `"Partial trace: to stay small, this page has only the frames from 2.00 s to 5.00 s (3 s). It has the other events from 1.00 s to 5.00 s (4 s). Anything that began earlier may be missing. For another part of the run, use roost view TRACE --at TIME ."`,
     );
     expect(textOf(contentOf(cut(2000, 2000, []), '<h2 id="done">', '</p>'))).toMatchInlineSnapshot(
       `"Injected faults (0) None in the part of the run that is shown."`,
@@ -103,11 +106,11 @@ describe('a report', () => {
 });
 
 describe('a run without a failure', () => {
-  const html = renderReport(brokenInput({ failure: null, title: 'seed 8: all guarantees held' }));
+  const html = renderReport(brokenInput({ failure: null }));
 
   test('is reported as passed', () => {
     expect(textOf(contentOf(html, '<h1>', '</h1>'))).toMatchInlineSnapshot(
-      `"All guarantees held seed 8: all guarantees held"`,
+      `"All guarantees held 3 robots and 1 pad, seed 7"`,
     );
     expect(modelIn(html)).toMatchObject({ wrongs: [] });
     expect(html).not.toContain('class="verdict broken"');

@@ -136,7 +136,7 @@ export function brokenRecords(): TraceRecord[] {
 
 export function brokenInput(parts: Partial<ReportInput> = {}): ReportInput {
   return {
-    title: 'seed 7: S1 broken at 5.000 s',
+    title: '3 robots and 1 pad, seed 7',
     commit: 'abc1234',
     command: 'roost sim --seed 7 --faults all',
     scenario: 'seed: 7\nrobots: 3\n',
@@ -154,13 +154,15 @@ export function brokenInput(parts: Partial<ReportInput> = {}): ReportInput {
       interruptions: {},
     }),
     workShare: 0.5,
-    left: { framesBeforeMs: 0, allBeforeMs: 0 },
+    kept: { frames: null, events: null },
     summary: { Entries: 2, 'Frames per entry': 4.5 },
     fleet: {
       zones: [],
       pads: [],
       startMinute: null,
       figures: [],
+      capacity: [],
+      notes: [],
       assumptions: [],
       problems: [],
       advice: [],

@@ -1,6 +1,7 @@
 /** Measures how well a zone served its robots, and names what was poor. */
 import { formatShare } from '../../../../sim/campaign/index.ts';
 import type { ZoneHistory } from '../../../../sim/history/index.ts';
+import { MAX_WAIT_SHARE } from '../../../../sim/plan/index.ts';
 import { formatCount, plural } from '../../../../src/runtime/format.ts';
 
 export interface Measures {
@@ -43,8 +44,6 @@ export interface Problem {
   compare(before: Measures, after: Measures): string;
 }
 
-/** As in `roost plan`. */
-const MAX_WAIT_SHARE = 0.05;
 /** An occasional lost lease or trip costs little. */
 const MAX_LOST_PER_DOCKING = 0.1;
 

@@ -2,10 +2,11 @@
 import type { Spans, ZoneHistory } from '../../../../sim/history/index.ts';
 import type { Scenario } from '../../../../sim/index.ts';
 import { timingNumbers } from '../../../../sim/scenario/index.ts';
-import { allRobots, MAX_PADS } from '../../../../src/protocol/index.ts';
+import { allRobots } from '../../../../src/protocol/index.ts';
 import { WIFI_TIMING, withDockedLease } from '../../../../src/radio/timing.ts';
 import { RECOMMENDED_CHARGING } from '../../../../src/roles/charging/index.ts';
 import { formatDuration } from '../../../../src/runtime/format.ts';
+import { fleetPlanFor } from '../capacity.ts';
 import { measure, type Problem } from './problems.ts';
 
 export interface Change {
@@ -156,10 +157,12 @@ function fitAllPads({ roster, fleet = {}, pads: count }: Scenario): Change[] {
   ];
 }
 
-function morePads({ robots, pads, corridors }: Scenario): Change[] {
-  const most = Math.min(robots, MAX_PADS - corridors);
-  return Array.from({ length: Math.max(0, most - pads) }, (_, index) => {
-    const count = pads + index + 1;
-    return { text: `use ${count} pads instead of ${pads}`, pads: count };
-  });
+/** As many as `roost plan` advises. An added pad fits every robot, unlike some unused ones. */
+function morePads(scenario: Scenario): Change[] {
+  const missing = fleetPlanFor(scenario).groups.reduce(
+    (sum, { pads, fewestPads }) => sum + Math.max(0, (fewestPads ?? pads) - pads),
+    0,
+  );
+  const pads = scenario.pads + missing;
+  return missing === 0 ? [] : [{ text: `use ${pads} pads instead of ${scenario.pads}`, pads }];
 }

@@ -72,7 +72,7 @@ test('each problem and its change are described', () => {
 
 test('the first step of each remedy names its change and its purpose', () => {
   const config = writeSwarm(folder, 'all.yaml', {
-    robots: robots(3).map((robot) => ({ ...robot, pads: ['a'] })),
+    robots: robots(6).map((robot) => ({ ...robot, pads: ['a'] })),
     pads: [pad('a'), pad('b')],
     timing: { beatMs: 6000, leaseMs: 20_000, dockedLeaseMs: 20_000 },
   });
@@ -93,7 +93,7 @@ test('the first step of each remedy names its change and its purpose', () => {
       "a longer approachMs: set charging.approachMs to 1800000, so that robots have time to reach a pad",
       "top-ups: set charging.topUpBelow to 50, so that robots top up while a pad is free",
       "a higher requestBelow: set charging.requestBelow to 50 and charging.approachMs to 1800000, so that robots request a pad earlier",
-      "robots that fit every pad: make bot1, bot2, bot3 fit every pad, and remove the pads setting from their entries",
+      "robots that fit every pad: make 6 robots fit every pad, and remove the pads setting from their entries",
       "more pads: use 3 pads instead of 2",
     ]
   `);

@@ -110,9 +110,9 @@ test('an overloaded pad shows in text, JSON and report, and the exit code stays 
   expect(code).toBe(0);
   expect(search).toHaveBeenCalledOnce();
   const html = readFileSync(join(folder, 'run.html'), 'utf8');
-  const [, warning] = /<title>seed 1: (.*)<\/title>/.exec(html)!;
+  const [, warning] = /<p>(.*)\.<\/p>\s*(?:<p class="note">.*)?\s*<\/header>/.exec(html)!;
   expect(warning).toContain(String(outcomes.ranEmpty));
-  expect(stdout).toContain(warning);
+  expect(stdout).toContain(warning!.slice(1));
   expect(html).toContain(`<dd>${outcomes.dockings}</dd>`);
   expect(html).toContain(`<dd>${(100 * workShare!).toFixed(1)} %</dd>`);
 });
