@@ -39,6 +39,7 @@ import { addSimCommand } from './commands/sim/options.ts';
 import { addTopCommand } from './commands/top/options.ts';
 import { addUpCommand } from './commands/up/options.ts';
 import { addUpdateVerifyCommand } from './commands/update-verify/options.ts';
+import { addViewCommand } from './commands/view/options.ts';
 import { listsAllCommands, shortenHelp } from './help.ts';
 import { manualFolder } from './manual.ts';
 import { withInvokedCommand } from './terminal/shell.ts';
@@ -84,6 +85,7 @@ const COMMANDS: Readonly<Record<string, readonly ((program: Command) => void)[]>
     addUpdateVerifyCommand,
     addSchemaCommand,
     addCompletionCommand,
+    addViewCommand,
     addReplayCommand,
     addExploreCommand,
     addCompareCommand,

@@ -87,7 +87,7 @@ export function TimelineTools(props: Props) {
           class="tl-export"
           href={`api/history/trace?from=${fromMs}&to=${toMs}`}
           download={`${swarm ?? 'swarm'}-${fromMs}.ndjson`}
-          title="Download the recorded events in this range as NDJSON"
+          title="Download the events in this range. Open the file with roost view."
         >
           Export as trace
         </a>
