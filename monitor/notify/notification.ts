@@ -161,6 +161,7 @@ function notified(alarm: AlarmView): NotifiedAlarm {
     code,
     severity,
     sinceMs,
+    ...(alarm.isSinceUnknown && { isSinceUnknown: true }),
     zone,
     member,
     pad,

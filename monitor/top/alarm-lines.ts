@@ -28,12 +28,13 @@ export function alarmLines(
   const shown = fits ? groups : groups.slice(0, Math.max(1, room - 1));
   let spare = room - shown.length - (fits ? 0 : 1);
   const lines = shown.flatMap((group, at): Part[] => {
-    const { severity, text, sinceMs } = group.cause;
+    const { severity, text, sinceMs, isSinceUnknown } = group.cause;
     const details = detailsOf(group, Math.ceil(spare / (shown.length - at)), width - INDENT.length);
     spare -= details.length;
     const mark = severity === 'critical' ? '!!' : ' !';
+    const age = `${isSinceUnknown ? 'at least ' : ''}${formatWholeSeconds(nowMs - sinceMs)}`;
     return [
-      ['bad', `${mark} ${text} (for ${formatWholeSeconds(nowMs - sinceMs)})`],
+      ['bad', `${mark} ${text} (for ${age})`],
       ...details.map(([tone, detail]): Part => [tone, `${INDENT}${detail}`]),
     ];
   });

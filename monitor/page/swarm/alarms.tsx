@@ -122,6 +122,7 @@ function Alarm({ group, store, access }: GroupProps) {
       </div>
       <p class="alarm-when">
         Since <Moment store={store} atMs={sinceMs} />
+        {group.cause.isSinceUnknown && ' or earlier'}
         <Where alarm={group.cause} store={store} />
       </p>
     </li>
