@@ -13,7 +13,7 @@ import { rowsOf, type Span, spanAround } from '../../../viewer/span.ts';
 import { StringTable } from '../../../viewer/string-table.ts';
 import { duration } from '../../../viewer/times.ts';
 import { chargeText } from '../../view/format.ts';
-import { durationText, isPartial } from '../../view/gaps.ts';
+import { durationText, gapText, isPartial } from '../../view/gaps.ts';
 import { type NameOf, namesOf, withNames } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
 import type { SwarmView } from '../../view/view.ts';
@@ -22,6 +22,7 @@ import type {
   HistoryAlarm,
   HistoryEvent,
   HistoryFrame,
+  HistoryGap,
   HistoryMark,
   HistoryStay,
   TimelineAnswer,
@@ -67,6 +68,7 @@ export function modelOf(input: TimelineInput): Model {
       : [...close.frames.map(frameItem), ...close.events.map(eventItem)]
     ).map((item) => ({ ...item, text: withNames(item.text, nameOf) })),
     ...answer.alarms.map(alarmItem),
+    ...(answer.gaps ?? []).map(gapItem),
   ].sort((a, b) => a.atMs - b.atMs);
   const lines = new Map(items.map(({ of }, line) => [of, line]));
   const lineOf = (of: object) => lines.get(of) ?? -1;
@@ -94,6 +96,7 @@ export function modelOf(input: TimelineInput): Model {
     })),
     members: members.map((member) => ({ ...member, id: nameOf(member.id) })),
     lanes: [
+      ...(answer.gaps ? [gapLane(answer.gaps, input.nowMs, lineOf)] : []),
       alarmLane(input, lineOf),
       ...leaderLanes(input),
       ...selection.pads.map((pad) =>
@@ -164,6 +167,24 @@ function columnsOf(items: readonly Item[], indexOf: (id: string | null) => numbe
     fates: [{ name: 'sent', group: 'heard' as const, help: 'the receivers are unknown', reach: 1 }],
     sorts: sorts.list.map((name) => ({ name, sign: markerOf(name) })),
   };
+}
+
+function gapLane(gaps: readonly HistoryGap[], nowMs: number, lineOf: (of: object) => number): Lane {
+  return laneOf({
+    id: 'gaps',
+    title: 'No data',
+    help: 'The time that the monitor missed.',
+    bars: gaps.map((gap) => ({
+      ...lasting(gap.fromMs, gap.untilMs, nowMs),
+      row: 0,
+      paint: 'down',
+      index: 0,
+      strength: 1,
+      label: 'no data',
+      words: gapText(gap),
+      line: lineOf(gap),
+    })),
+  });
 }
 
 function alarmLane(
@@ -275,6 +296,10 @@ function alarmItem(alarm: HistoryAlarm): Item {
   const { sinceMs: atMs, text } = alarm;
   const label = `alarm: ${text} (${alarmLength(alarm)})`;
   return { of: alarm, atMs, who: null, sort: 'alarm', text: label, frame: null };
+}
+
+function gapItem(gap: HistoryGap): Item {
+  return { of: gap, atMs: gap.fromMs, who: null, sort: 'gap', text: gapText(gap), frame: null };
 }
 
 function frameItem(frame: HistoryFrame): Item {

@@ -1,7 +1,7 @@
 /** The page with the history of a simulated hour, of which the monitor missed ten minutes. */
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { answerHistory } from '../../../../monitor/web/history-routes.ts';
+import { HISTORY_ROUTES } from '../../../../monitor/web/history-routes.ts';
 import { parseScenario } from '../../../../sim/file/read.ts';
 import { RecordedRun } from '../../../monitor/truth/recorded-run.ts';
 import { axeFindings, chromiumForFile, openPage, picture } from '../../../support/browser.ts';
@@ -38,8 +38,10 @@ beforeAll(async () => {
   const { monitor, history } = run.process!;
   server = await openFakeMonitor({
     view: monitor.view(),
-    history: ({ pathname, searchParams }) =>
-      JSON.parse(String(answerHistory(history.queries, pathname, searchParams, monitor)!.body)),
+    history({ pathname, searchParams }) {
+      const answer = HISTORY_ROUTES[basename(pathname)]!;
+      return JSON.parse(String(answer(history.queries, searchParams, monitor).body));
+    },
   });
 }, 180_000);
 
@@ -87,6 +89,12 @@ test.each(WIDTHS)('the lanes count the gap, and break the line (%i px)', async (
   const lane = page.locator('.lane', { hasText: 'No data 10 min' }).first();
   expect((await lane.locator('.lane-level').getAttribute('d'))!.match(/M/g)).toHaveLength(2);
   await check('lanes');
+});
+
+test.each(WIDTHS)('the protocol timeline lists the gap (%i px)', async (width) => {
+  const { page, check } = await open(`events?last=${60 * MINUTE_MS}`, width);
+  await page.getByText('no data for 10 min').first().waitFor({ state: 'attached' });
+  await check('events');
 });
 
 test.each(WIDTHS)('the history and a logbook call a duration unknown (%i px)', async (width) => {
