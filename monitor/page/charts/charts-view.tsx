@@ -10,9 +10,11 @@ import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { lengthOf, middleOf, panSpan, type Span, zoomSpan } from '../../../viewer/span.ts';
 import { dayAndTime, localOffsetMs } from '../../../viewer/times.ts';
 import { namesOf } from '../../view/members.ts';
+import { navigate } from '../route.ts';
 import type { Store } from '../store.ts';
+import { hashOf, parsePosition } from '../timeline/address.ts';
 import { HistoryBegins } from '../timeline/history-begins.tsx';
-import { endingAt, rounded, withinHistory } from '../timeline/span.ts';
+import { endingAt, PRESETS, rounded, withinHistory } from '../timeline/span.ts';
 import type { ViewProps } from '../view-props.ts';
 import '../timeline/timeline.css';
 import '../../../viewer/colours.css';
@@ -27,20 +29,14 @@ import { LIVE_EVERY_MS, useSeries } from './use-series.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
-const RANGES: readonly { readonly name: string; readonly lengthMs: number }[] = [
-  { name: '10 min', lengthMs: 10 * MINUTE_MS },
-  { name: '1 h', lengthMs: HOUR_MS },
-  { name: '24 h', lengthMs: 24 * HOUR_MS },
-  { name: '7 d', lengthMs: 7 * 24 * HOUR_MS },
-];
+const RANGES = [...PRESETS, { name: '7 d', lengthMs: 7 * 24 * HOUR_MS }];
 const SHORTEST_ZOOM_MS = 60_000;
 
-export function ChartsView({ store }: ViewProps) {
+export function ChartsView({ store, query = '' }: ViewProps) {
   const known = useComputed(() => store.view.value !== null).value;
-  const [wanted, setWanted] = useState<number | null>(null);
+  const { span: fixed, lastMs } = useMemo(() => parsePosition(`?${query}`, RANGES), [query]);
   const usualMs = useMemo(() => usualLength(store), [known]);
-  const lengthMs = wanted ?? usualMs;
-  const [fixed, setFixed] = useState<Span | null>(null);
+  const lengthMs = lastMs ?? usualMs;
   const [chosen, setChosen] = useState<readonly string[]>([]);
   const [radio, setRadio] = useState(false);
   const theme = useTheme();
@@ -56,15 +52,13 @@ export function ChartsView({ store }: ViewProps) {
   const batteries = useMemo(() => batteriesOf(robots, chosen), [robots, chosen]);
   const note = batteries.spread ? spreadNote(batteries.members.length, robots.length) : '';
 
+  const go = (next: Span | null, length = lastMs) =>
+    navigate(hashOf({ span: next, lastMs: length, close: null, chosen: null }, 'charts'));
   const show = (next: Span) => {
     const length = Math.max(SHORTEST_ZOOM_MS, lengthOf(next));
     const middleMs = (next.fromMs + next.toMs) / 2;
     const from = { fromMs: middleMs - length / 2, toMs: middleMs + length / 2 };
-    setFixed(rounded(withinHistory(from, store.nowMs.peek())));
-  };
-  const follow = (length: number) => {
-    setWanted(length);
-    setFixed(null);
+    go(rounded(withinHistory(from, store.nowMs.peek())));
   };
   const shared = { store, known, span, following, theme, onZoom: show };
   const offsetMs = localOffsetMs(span.toMs);
@@ -78,7 +72,7 @@ export function ChartsView({ store }: ViewProps) {
           <RangeButtons
             ranges={RANGES}
             chosenMs={following ? lengthMs : null}
-            onChoose={(range) => follow(range.lengthMs)}
+            onChoose={(range) => go(null, range.lengthMs)}
           />
         </span>
         <span class="tl-group">
@@ -94,7 +88,7 @@ export function ChartsView({ store }: ViewProps) {
             sign="−"
             act={() => show(zoomSpan(span, 2, middleOf(span)))}
           />
-          <button type="button" disabled={following} onClick={() => setFixed(null)}>
+          <button type="button" disabled={following} onClick={() => go(null)}>
             Back to live
           </button>
         </span>

@@ -65,7 +65,8 @@ export function LanesView({ store, query = '' }: ViewProps) {
 
   const show = (toMs: number, lengthMs: number): void => {
     const next = toMs >= nowMs - MINUTE_MS ? null : rounded(endingAt(toMs, lengthMs));
-    navigate(hashOf({ span: next, lastMs: lengthMs, close: null, chosen: null }, 'timeline'));
+    const lastMs = next === null ? lengthMs : undefined;
+    navigate(hashOf({ span: next, lastMs, close: null, chosen: null }, 'timeline'));
   };
   const lengthMs = position.span ? lengthOf(span) : lastMs;
   return (

@@ -32,7 +32,7 @@ export function positionFor(span: Span, { view, chosen }: ViewState): TimelinePo
   return { span: whole, close: isAll ? null : view, chosen };
 }
 
-export function parsePosition(hash: string): TimelinePosition {
+export function parsePosition(hash: string, presets = PRESETS): TimelinePosition {
   const query = new URLSearchParams(hash.split('?').slice(1).join('?'));
   const number = (name: string): number | null => {
     const value = Number(query.get(name) ?? Number.NaN);
@@ -42,7 +42,7 @@ export function parsePosition(hash: string): TimelinePosition {
   const [fromMs, toMs, atMs] = [number('from'), number('to'), number('at')];
   const isSpan = fromMs !== null && toMs !== null && toMs - fromMs >= SHORTEST_MS;
   const span = isSpan ? { fromMs, toMs } : null;
-  const lastMs = PRESETS.find(({ lengthMs }) => lengthMs === number('last'))?.lengthMs;
+  const lastMs = presets.find(({ lengthMs }) => lengthMs === number('last'))?.lengthMs;
   if (atMs === null) return { span, lastMs, close: null, chosen: null };
   const chosen = { atMs, nth: 0 };
   const windowMs = Math.max(SHORTEST_MS, number('window') ?? USUAL_WINDOW_MS);
@@ -55,17 +55,19 @@ export function parsePosition(hash: string): TimelinePosition {
 
 export function hashOf(
   { span, lastMs, close, chosen }: TimelinePosition,
-  route: 'events' | 'timeline' = 'events',
+  route: 'events' | 'timeline' | 'charts' = 'events',
 ): string {
-  if (span === null) return `#${route}${lastMs === undefined ? '' : `?last=${lastMs}`}`;
   const query = new URLSearchParams();
   const set = (name: string, value: number) => query.set(name, String(Math.round(value)));
-  set('from', span.fromMs);
-  set('to', span.toMs);
-  const atMs = chosen?.atMs ?? (close === null ? null : middleOf(close));
-  if (atMs !== null) {
-    set('at', atMs);
-    set('window', lengthOf(close ?? span));
+  if (lastMs !== undefined) set('last', lastMs);
+  if (span !== null) {
+    set('from', span.fromMs);
+    set('to', span.toMs);
+    const atMs = chosen?.atMs ?? (close === null ? null : middleOf(close));
+    if (atMs !== null) {
+      set('at', atMs);
+      set('window', lengthOf(close ?? span));
+    }
   }
-  return `#${route}?${query}`;
+  return query.size === 0 ? `#${route}` : `#${route}?${query}`;
 }

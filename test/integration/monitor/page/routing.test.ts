@@ -47,11 +47,13 @@ test('a panel that a link from elsewhere has opened closes to the swarm view', a
   expect(page.url()).toBe('about:blank');
 });
 
-test.each(['timeline', 'events'])('a reload keeps the range of #%s', async (route) => {
+test.each(['timeline', 'events', 'charts'])('a reload keeps the range of #%s', async (route) => {
   const page = await open(`#${route}`);
   await page.getByRole('button', { name: '1 h', exact: true }).click();
   await page.waitForURL(/\?/);
   await page.reload();
-  const pressed = page.getByRole('toolbar', { name: 'Timeline' }).locator('[aria-pressed="true"]');
+  const pressed = page
+    .getByRole('toolbar', { name: /Timeline|Charts/ })
+    .locator('[aria-pressed="true"]');
   expect(await pressed.first().textContent()).toBe('1 h');
 });
