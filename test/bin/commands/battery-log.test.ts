@@ -37,7 +37,7 @@ test('plan prints what it found and assumed, then the verdict and the line for t
     1 pad can serve up to 2 robots, so there is no room for more.
 
     pads  in use  average wait  1 in 100 waits  at work  waiting
-       1  63 %    9 min         53 min          64 %     5 %
+       1  63 %    9 min         53 min          64 %     4.9 %
        2  33 %    0 s           0 s             67 %     0 %
 
     Assumptions:
