@@ -25,6 +25,7 @@ const NOT_ON_BOARDS: readonly string[] = [
   'bin/commands/replay/action.ts',
   'bin/commands/sim/action.ts',
   'bin/commands/up/action.ts',
+  'bin/commands/view/action.ts',
   'tools/flash/build/build-release.ts',
   'tools/flash/build/packages.ts',
 ];
