@@ -138,7 +138,7 @@ beforeAll(async () => {
   run.process!.history.flush();
   queries = run.process!.history.queries;
   all = { fromMs: START_MS, toMs: run.nowMs };
-}, 900_000);
+});
 
 function isNear(one: number, other: number): boolean {
   return Math.abs(one - other) <= TOLERANCE_MS;
