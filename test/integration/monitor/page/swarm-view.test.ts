@@ -2,6 +2,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { waitText } from '../../../../monitor/view/format.ts';
+import { outageOf } from '../../../../monitor/view/outage.ts';
 import type { PadView, SwarmView } from '../../../../monitor/view/view.ts';
 import { receivedWord } from '../../../../src/runtime/received.ts';
 import { alarmOf } from '../../../monitor/page/sample.ts';
@@ -86,8 +87,9 @@ describe('the view shows', () => {
   test('that no robot can charge, in the headline and in the tab title', async () => {
     const view = fakeSwarm({ robots: 1, pads: 2 });
     const held = (id: string): PadView => ({ ...view.pads[id]!, service: 'held', occupant: null });
-    await show({ ...view, pads: { p1: held('p1'), p2: held('p2') } });
-    const outage = 'No robot can charge: p1 and p2 are out of service';
+    const closed = { ...view, pads: { p1: held('p1'), p2: held('p2') } };
+    await show(closed);
+    const outage = outageOf(closed)!;
     expect(await textOf(page.locator('.summary'))).toBe(`${outage}. 1 robot, 2 pads.`);
     await until('the outage in the title', async () => (await page.title()).includes(outage));
     await picture(page, 'no-pad-in-service');
