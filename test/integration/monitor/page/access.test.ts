@@ -17,7 +17,7 @@ const browser = chromiumForFile();
 const scratch = scratchFolder();
 const [OWNER, WALL] = ['the%token/of-the-owner', 'the-token-of-the-wall'];
 const TOKENS = `owner ${OWNER}\nwall ${WALL} read-only\n`;
-const HELP = 'Ask Anna for her token.';
+const HELP = 'Ask the owner for a token.';
 const linkOf = (token: string) => `#token=${encodeURIComponent(token)}`;
 
 async function fixture(hash: string, width = 1280) {
