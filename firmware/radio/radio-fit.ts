@@ -28,6 +28,9 @@ const TOLERANCE = 1.25;
 /** With a lower duty cycle than this, a swarm soon runs out of air time. */
 const AMPLE_DUTY_SHARE = 0.1;
 
+/** The highest factory setting among the usual modules. */
+const FACTORY_DBM = 22;
+
 /** The duty-cycle window where the timing profile has none (ETSI EN 300 220-1). */
 const HOUR_MS = 3_600_000;
 
@@ -68,7 +71,11 @@ export function radioWarnings(config: SwarmConfig): string[] {
   if (link === undefined || profile === null) return [];
   const { serial, dutyShare } = link;
   const slow = slowModuleWarning(serial, config.timingProfile, profile);
-  const warnings = [slow, dutyCycleWarning(serial, dutyShare)].filter((one) => one !== null);
+  const warnings = [
+    slow,
+    dutyCycleWarning(serial, dutyShare),
+    powerWarning(serial, dutyShare),
+  ].filter((one) => one !== null);
   const members = memberCount(config.roster);
   const sizeWarning = moduleOf(serial).swarmSizeWarning?.(members);
   if (sizeWarning) warnings.push(sizeWarning);
@@ -116,6 +123,21 @@ function dutyCycleWarning(serial: SerialConfig, dutyShare: number | null): strin
       : `${allowed}, but dutyPercent allows ${formatPercent(dutyShare, 2)}; ${hint}lower dutyPercent unless your country permits this`;
   if (share >= AMPLE_DUTY_SHARE) return null;
   return `${allowed}, which slows the swarm down; ${hint}set dutyPercent if your country has a higher limit`;
+}
+
+/** An owner who states a duty cycle for an unknown band is responsible for its power too. */
+function powerWarning(serial: SerialConfig, dutyShare: number | null): string | null {
+  if (!('powerDbm' in serial.module)) return null;
+  const { powerDbm } = serial.module;
+  const band = bandLimitOf(serial);
+  if (band !== null) {
+    if ((powerDbm ?? FACTORY_DBM) <= band.dbm) return null;
+    const given = powerDbm === null ? 'not set, and modules ship with 20 dBm or more' : powerDbm;
+    return `the European power limit at ${Number(band.mhz.toFixed(3))} MHz is ${band.dbm} dBm, but powerDbm is ${given}; set it to at most ${band.dbm} unless your country permits more`;
+  }
+  const hasFrequency = moduleOf(serial).frequenciesMhz?.(serial).length;
+  if (hasFrequency || dutyShare !== null || powerDbm !== null) return null;
+  return `Europe allows 10 dBm at 433 MHz and mostly 14 dBm at 868 MHz, but modules ship with 20 dBm or more; set powerDbm, or state dutyPercent if the module already meets your country's limits`;
 }
 
 /**

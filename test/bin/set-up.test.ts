@@ -292,16 +292,10 @@ describe('check', () => {
     `);
   });
 
-  test('warns about a baud rate that the radio module does not support in its mode', async () => {
+  test.each(['FU2', 'FU4'])('refuses an HC-12 in mode %s', async (mode) => {
     const module = 'driver: transparent, module: hc12, lines: { set: rts }, path: /dev/ttyUSB0';
-    const radio = (how: string) =>
-      here('check', '--set', `radio={ serial: { ${module}, ${how} } }`, '--set', 'timing=hc12');
-    const tooFast = await radio('mode: FU2, baud: 9600');
-    expect(tooFast).toMatchObject({
-      code: 0,
-      stdout: expect.stringMatching(/warning: --set .*4800/),
-    });
-    expect((await radio('mode: FU2, baud: 4800')).stdout).not.toContain('warning: --set');
+    const run = await here('check', '--set', `radio={ serial: { ${module}, mode: ${mode} } }`);
+    expect(run).toMatchObject({ code: 3, stderr: expect.stringMatching(/serial.mode.*FU1/) });
   });
 
   test('--json describes a valid swarm, without passwords', async () => {

@@ -12,7 +12,11 @@ const CHECKOUT = join(import.meta.dirname, '../..');
 const folder = realpathSync(scratchFolder());
 
 /** These let a battery run empty, so they are refused. */
-const UNSAFE = ['a critical level below 1 percent', 'all levels below 1 percent'];
+const UNSAFE = [
+  'a critical level below 1 percent',
+  'all levels below 1 percent',
+  'an HC-12 in FU4 at 9600 baud',
+];
 
 const records = RELEASES.map(({ name, text }) => {
   const lines = text('setups.ndjson').trimEnd().split('\n');

@@ -24,9 +24,8 @@ const LIKELY_BAUDS = [9600, 4800, 1200];
 
 /** Transmit power in dBm of AT+P1 to AT+P8. */
 const HC12_POWERS: readonly number[] = [-1, 2, 5, 8, 11, 14, 17, 20];
-const MODES = ['FU1', 'FU2', 'FU3', 'FU4'] as const;
-/** The modes that limit the baud rate. The module lowers a higher rate automatically. */
-const MAX_BAUD: Readonly<Record<string, number>> = { FU2: 4800, FU4: 1200 };
+/** FU2 and FU4 take only short, rare packets, so they cannot carry a swarm. */
+const MODES = ['FU1', 'FU3'] as const;
 
 type Hc12Mode = (typeof MODES)[number];
 
@@ -42,7 +41,7 @@ export interface Hc12Settings {
 
 const MODE: Setting<Hc12Mode> = {
   type: MODES,
-  description: 'The transmission mode of an HC-12.',
+  description: 'The transmission mode of an HC-12. FU2 and FU4 cannot carry a swarm.',
   example: 'FU3',
 };
 
@@ -65,20 +64,13 @@ export const HC12 = transparentKind({
     mode: file.mode ?? null,
   }),
   setUp: setUpHc12,
-  settingWarning({ mode = '', baud = 9600 }) {
-    const maxBaud = MAX_BAUD[mode] ?? baud;
-    if (baud <= maxBaud) return null;
-    const what = `an HC-12 supports at most ${maxBaud} baud in mode ${mode}, but the port uses ${baud} baud`;
-    return { key: 'mode', what, fix: `set baud: ${maxBaud}, or use another mode` };
-  },
   frequenciesMhz: ({ module: { channel } }) => (channel === null ? [] : [433 + 0.4 * channel]),
   airtime: ({ module, baud }, assumed) => withRate(assumed, hc12Rate(module, baud)),
 });
 
 /** The air rate in bits per second. In FU3, the factory mode, it depends on the baud rate. */
 function hc12Rate({ mode }: Hc12Settings, baud: number): number {
-  if (mode === 'FU4') return 500;
-  if (mode === 'FU1' || mode === 'FU2') return 250_000;
+  if (mode === 'FU1') return 250_000;
   if (baud <= 2400) return 5000;
   if (baud <= 9600) return 15_000;
   return baud <= 38_400 ? 58_000 : 236_000;

@@ -46,6 +46,22 @@ test.each([
   expect(radioWarnings(config)).toEqual([expect.stringContaining('does not allow a heartbeat')]);
 });
 
+test.each([
+  ['hc12', 'channel: 3, powerDbm: 20', '434.2 MHz is 10 dBm'],
+  ['hc12', 'channel: 3, dutyPercent: 10', 'powerDbm is not set'],
+  ['hc12', 'baud: 9600', 'set powerDbm'],
+  ['e22', 'channel: 18, powerDbm: 17', '868.125 MHz is 14 dBm'],
+  ['hc12', 'channel: 3, powerDbm: 8', null],
+  ['hc12', 'dutyPercent: 10', null],
+  ['e22', 'channel: 18, powerDbm: 13', null],
+  ['e22', 'channel: 65, powerDbm: 22', null],
+])('the power of an %s with %s is judged by its band', (module, settings, expected) => {
+  const config = load({ radio: `radio: ${serial(module, `lines: { set: rts }, ${settings}`)}` });
+  expect(radioWarnings(config).filter((warning) => warning.includes('dBm'))).toEqual(
+    expected === null ? [] : [expect.stringContaining(expected)],
+  );
+});
+
 test('no robot fits if the duty cycle cannot pay for one turn', () => {
   const config = load({ radio: `radio: ${serial('e22', 'dutyPercent: 0.1')}` });
   expect(radioCapacity(config)!.robots).toBe(0);

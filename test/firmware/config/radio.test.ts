@@ -19,6 +19,10 @@ function load(changes: Readonly<Record<string, string>>): SwarmConfig {
   return loadSwarm(file, { env: {} });
 }
 
+/** duty-cycle.test.ts checks the warnings about the power. */
+const otherWarnings = (config: SwarmConfig) =>
+  radioWarnings(config).filter((warning) => !warning.includes('dBm'));
+
 const of = (changes: Readonly<Record<string, string>>) =>
   complaint(withLines({ radio: SERIAL, ...changes }));
 
@@ -101,8 +105,8 @@ describe('the duty cycle', () => {
   });
 
   test('gets no warning if dutyPercent matches the band', () => {
-    expect(radioWarnings(load(serial('')))).toHaveLength(1);
-    expect(radioWarnings(load(serial(', dutyPercent: 1')))).toEqual([]);
+    expect(otherWarnings(load(serial('')))).toHaveLength(1);
+    expect(otherWarnings(load(serial(', dutyPercent: 1')))).toEqual([]);
   });
 
   test('rejects a dutyPercent that is out of range', () => {
@@ -200,12 +204,12 @@ describe('a swarm that is too large for its radio', () => {
 
   test('gets a warning with more than two SiK radios', () => {
     const radio = 'radio: { serial: { driver: transparent, path: p, module: sik } }';
-    expect(radioWarnings(load({ radio }))).toMatchInlineSnapshot(`
+    expect(otherWarnings(load({ radio }))).toMatchInlineSnapshot(`
       [
         "SiK radios work in pairs, but the swarm has 3 members; use the SiK multipoint firmware, or radios that share a channel, such as the HC-12 or E22",
       ]
     `);
-    expect(radioWarnings(load({ radio, robots: robots(1) }))).toEqual([]);
+    expect(otherWarnings(load({ radio, robots: robots(1) }))).toEqual([]);
   });
 
   test('gets no warning over MQTT', () => {
@@ -217,7 +221,7 @@ describe('a swarm that is too large for its radio', () => {
 
 describe('a module that is set otherwise than its timing reckons with', () => {
   const warnings = (serial: string, timing?: string) =>
-    radioWarnings(
+    otherWarnings(
       load({
         radio: `radio: { serial: { path: p, ${serial} } }`,
         // Two members, so that nothing else is told of a SiK.
@@ -240,7 +244,6 @@ describe('a module that is set otherwise than its timing reckons with', () => {
 
   test('is told for slow modes, rates and ports', () => {
     for (const serial of [
-      `${hc12}, mode: FU4, baud: 1200`,
       `${hc12}, baud: 2400`,
       'driver: transparent, module: sik, airRate: 16000',
       `driver: transparent, module: e22, ${pins}, airRate: 300, dutyPercent: 10`,

@@ -63,7 +63,6 @@ test.each<[string, Setup]>([
     'a password that ends with a space',
     'a password with a no-break space',
     'an @ in the fragment of a URL',
-    'an HC-12 in FU4 at 9600 baud',
     'a SiK radio at 10 dBm',
     'an E32 on channel 80',
     'a link, with different keys in both folders',
