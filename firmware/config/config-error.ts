@@ -1,7 +1,7 @@
 /**
  * Configuration errors. Each problem has a location, a description and a fix.
  *
- * An error carries all problems, not only the first, so that the user can fix them in one pass.
+ * An error carries several problems, not only the first, so that the user can fix them in one pass.
  */
 
 export interface Problem {
@@ -16,19 +16,23 @@ export interface Problem {
   readonly mend: string;
 }
 
+/** A file with more problems is probably the wrong file. */
+export const MAX_PROBLEMS = 50;
+
 export function problemText({ where, what, mend: hint }: Problem): string {
   return `${where}: ${what}; ${hint}`;
 }
 
-/** The configuration cannot be used. The message lists all problems and is ready to print. */
+/** The configuration cannot be used. The message lists the problems and is ready to print. */
 export class ConfigError extends Error {
   override readonly name = 'ConfigError';
   readonly problems: readonly Problem[];
 
   /** `subject` names the file in the headline above several problems. */
   constructor(subject: string, problems: readonly Problem[]) {
-    const lines = problems.map(problemText);
-    const several = [`${subject} has ${problems.length} problems`, ...lines].join('\n  ');
+    const lines = problems.slice(0, MAX_PROBLEMS).map(problemText);
+    const count = problems.length > MAX_PROBLEMS ? `more than ${MAX_PROBLEMS}` : problems.length;
+    const several = [`${subject} has ${count} problems`, ...lines].join('\n  ');
     super(lines.length === 1 ? lines[0] : several);
     this.problems = problems;
   }

@@ -134,18 +134,15 @@ export {
   type WiredBoardConfig,
 } from './swarm-config.ts';
 export {
-  cleanText,
+  decodeText,
   describeOddCharacter,
   oddCharacters,
-  type TextFault,
-} from './text/clean-text.ts';
+} from './text/decode.ts';
 export {
   MAX_SECRET_BYTES,
   MAX_SETTINGS_BYTES,
   PLAIN,
-  parseBytes,
   parsePastedText,
-  readableText,
   readBytes,
   textOf,
 } from './text/read-file.ts';

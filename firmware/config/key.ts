@@ -20,7 +20,7 @@ import { chmodCommand, isExposed } from './exposed-secrets.ts';
 import { KEY_TEXT_START, type KeyFile, parseKeyFile } from './key-text.ts';
 import { shownPath } from './shown-path.ts';
 import type { KeyConfig, SwarmConfig } from './swarm-config.ts';
-import { cleanText, oddCharacters } from './text/clean-text.ts';
+import { decodeText, oddCharacters } from './text/decode.ts';
 import { type FileHints, MAX_SECRET_BYTES, readBytes } from './text/read-file.ts';
 
 const HEX = /^[0-9a-f]{64}$/i;
@@ -135,8 +135,7 @@ export function isPassphrase(bytes: Uint8Array): boolean {
 
 /** The text of a key, a key file or a master key, without what copying has added. */
 export function secretText(bytes: Uint8Array): string {
-  const text = cleanText(bytes);
-  return withoutWrapping(typeof text === 'string' ? text : Buffer.from(bytes).toString('latin1'));
+  return withoutWrapping(decodeText(bytes));
 }
 
 /** Removes quotes, line breaks and invisible characters. No secret has any, so nothing is lost. */
@@ -144,7 +143,7 @@ function withoutWrapping(text: string): string {
   // Only the version that wrote it knows where a later format has spaces.
   if (/^\s*roost-(?:key|master)-(?!1\s)\d+ /.test(text)) return text.trim();
   const joined = text
-    .replace(/[\s\p{Cc}\p{Cf}]/gu, '')
+    .replace(/[\s\p{Cc}\p{Cf}\uFFFD]/gu, '')
     .replace(/^["'`\u2018\u201C](.*)["'`\u2019\u201D]$/, '$1');
   // The spaces between the words of a key file or a master key are put back; the checksum verifies that.
   return joined

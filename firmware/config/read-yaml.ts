@@ -1,7 +1,6 @@
 /** Parses YAML from settings files and --set values, and explains why a text is invalid. */
 
 import { type Document, parseDocument } from 'yaml';
-import { parseLarge } from './large-yaml.ts';
 import { hiddenBracket } from './misreadings.ts';
 import { type Cause, knownSyntaxCause, lookalike, normalizeKeys, tooDeep } from './yaml-causes.ts';
 
@@ -17,17 +16,14 @@ interface Yaml {
 /** Deeper than any settings file. Also stops an anchor that contains itself. */
 const MAX_DEPTH = 16;
 /** More values than the largest file has. Nested anchors can expand to billions. */
-const MAX_VALUES = 1_000_000;
-
-/** Longer texts use the parser that needs less memory (large-yaml.ts). */
-const LARGE_CHARACTERS = 256 * 1024;
+const MAX_VALUES = 250_000;
 
 /** One command may load the same swarm file dozens of times. */
 let last: { readonly text: string; readonly yaml: Yaml } | null = null;
 
 /** Never throws. Returns several causes only if each needs its own fix. */
 export function readYaml(text: string, { allowsUnknownTags = false } = {}): Yaml | Cause[] {
-  if (allowsUnknownTags || text.length > LARGE_CHARACTERS) return parse(text, allowsUnknownTags);
+  if (allowsUnknownTags) return parse(text, allowsUnknownTags);
   const yaml = last?.text === text ? last.yaml : parse(text, allowsUnknownTags);
   if (Array.isArray(yaml)) return yaml;
   last = { text, yaml };
@@ -38,8 +34,7 @@ function parse(text: string, allowsUnknownTags: boolean): Yaml | Cause[] {
   const unfit = tooDeep(text);
   if (unfit !== null) return [unfit];
   const suspect = lookalike(text);
-  const isLarge = text.length > LARGE_CHARACTERS && !/^%/m.test(text);
-  const document: Document = (isLarge ? parseLarge : parseDocument)(text, {
+  const document: Document = parseDocument(text, {
     prettyErrors: false,
     strict: true,
     // Duplicates are checked below, in linear time.

@@ -5,8 +5,8 @@ import { quoted } from '../platform/shell-word.ts';
 import { isPassphrase, keyPath } from './key.ts';
 import { shownPath } from './shown-path.ts';
 import type { SwarmConfig } from './swarm-config.ts';
-import { oddCharacters } from './text/clean-text.ts';
-import { MAX_SECRET_BYTES, readableText } from './text/read-file.ts';
+import { decodeText, oddCharacters } from './text/decode.ts';
+import { MAX_SECRET_BYTES } from './text/read-file.ts';
 
 /** The warnings that a member logs at its start. `id` replaces `%id` in its files. */
 export function memberWarnings(config: SwarmConfig, id: string): string[] {
@@ -37,7 +37,7 @@ function passphrase(bytes: Uint8Array, where: string): string[] {
 }
 
 function strayCharacters(bytes: Uint8Array, where: string): string[] {
-  const password = readableText(bytes).replace(/[\r\n]+$/, '');
+  const password = decodeText(bytes).replace(/[\r\n]+$/, '');
   const what =
     password !== password.trim()
       ? 'starts or ends with a space'

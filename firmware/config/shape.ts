@@ -6,6 +6,7 @@
  */
 
 import * as z from 'zod';
+import { MAX_PROBLEMS } from './config-error.ts';
 import type { Finding } from './finding.ts';
 import { nearest, suggestion } from './nearest.ts';
 import {
@@ -23,6 +24,9 @@ import { swarmSchema, type WrittenSwarm } from './schema.ts';
 import { hasSmallUnit, readingsOf } from './written-number.ts';
 
 type Issue = z.core.$ZodIssue;
+
+/** A misspelled key has two findings, which count as one problem. */
+const MAX_FINDINGS = 2 * MAX_PROBLEMS + 1;
 
 /** A schema, the whole document, and the path of the part that the schema describes. */
 interface SchemaContext {
@@ -51,7 +55,17 @@ export function checkAgainst<Schema extends z.ZodType>(
   const result = schema.safeParse(valueAt(root, at));
   if (result.success) return result.data;
   const context = { schema, root, at };
-  return withoutMisspelt(result.error.issues.flatMap((issue) => findingsOf(issue, at, context)));
+  return withoutMisspelt(findingsOfAll(result.error.issues, at, context));
+}
+
+/** Stops early, because each finding searches the schema and the file. */
+function findingsOfAll(
+  issues: readonly Issue[],
+  base: Path,
+  context: SchemaContext,
+): ShapeFinding[] {
+  const findings = issues.values().flatMap((issue) => findingsOf(issue, base, context));
+  return findings.take(MAX_FINDINGS).toArray();
 }
 
 /** A misspelled key is reported once, as unknown, and not also as missing. */
@@ -69,14 +83,14 @@ function findingsOf(issue: Issue, base: Path, context: SchemaContext): ShapeFind
     return [{ path, what: invalid, fix: `to turn ${path.at(-1)} off, remove the setting` }];
   switch (issue.code) {
     case 'unrecognized_keys':
-      return issue.keys.map((key) => unknownKey(path, key, context));
+      return issue.keys.slice(0, MAX_FINDINGS).map((key) => unknownKey(path, key, context));
     case 'invalid_type':
       if (value === undefined) return [missing(path, context)];
       return [typeMismatch(path, issue.expected, context)];
     case 'invalid_union': {
       if (value === undefined) return [missing(path, context)];
       const branch = issue.errors.find((issues) => fits(issues, value));
-      if (branch !== undefined) return branch.flatMap((inner) => findingsOf(inner, path, context));
+      if (branch !== undefined) return findingsOfAll(branch, path, context);
       const takesNumber = issue.errors.some(([first]) => isNumberExpected(first));
       const hint =
         (takesNumber && rewriteHint(path, 'number', context)) || exampleOf(path, context);

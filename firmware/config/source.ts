@@ -14,11 +14,11 @@ import { ConfigError, type Problem } from './config-error.ts';
 import { misreadings } from './misreadings.ts';
 import { isMapping, type Path, valueAt } from './path.ts';
 import { readYaml } from './read-yaml.ts';
+import { decodeText } from './text/decode.ts';
 import {
   type FileHints as AnyFileWords,
   MAX_SETTINGS_BYTES,
   PLAIN,
-  parseBytes,
   readBytes,
 } from './text/read-file.ts';
 import type { Cause } from './yaml-causes.ts';
@@ -72,7 +72,8 @@ export function readSettings(path: string, hints: FileHints = SWARM_FILE): strin
 
 function readAndParse(path: string, hints: FileHints): { text: string; source: Source } {
   const { bytes } = readBytes(path, MAX_SETTINGS_BYTES, { what: PLAIN, ...hints }, path);
-  return parseBytes(bytes, path, (text) => ({ text, source: parseSource(text, path, hints) }));
+  const text = decodeText(bytes);
+  return { text, source: parseSource(text, path, hints) };
 }
 
 /** Like `readSource`, for a text. `path` only names it in messages. */

@@ -4,7 +4,7 @@
  */
 
 import { type Document, isScalar, Lexer, type Pair, type Scalar, visit } from 'yaml';
-import { describeOddCharacter, oddCharacters } from './text/clean-text.ts';
+import { describeOddCharacter, oddCharacters } from './text/decode.ts';
 
 export interface Cause {
   /** An index into the text. */

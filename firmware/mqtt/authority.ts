@@ -9,7 +9,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { shownPath } from '../config/shown-path.ts';
-import { cleanText } from '../config/text/clean-text.ts';
+import { decodeText } from '../config/text/decode.ts';
 
 const HINT = "copy the broker's ca.crt to that path, or fix broker.caFile";
 
@@ -25,9 +25,7 @@ export function readAuthority(caFile: string | null): Buffer | string | null {
     const what = code === 'ENOENT' ? 'was not found' : `cannot be read (${message})`;
     return `the CA certificate ${where} ${what}; ${HINT}`;
   }
-  // The certificate may be binary. If it is text, strip what editors add.
-  const text = cleanText(bytes);
-  const certificate = typeof text === 'string' ? Buffer.from(text) : bytes;
+  const certificate = Buffer.from(decodeText(bytes));
   try {
     new X509Certificate(certificate);
   } catch {

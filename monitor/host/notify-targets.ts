@@ -2,10 +2,10 @@
 
 import {
   configError,
+  decodeText,
   type NotifyFormat,
   type NotifyTarget,
   parseWebhookUrl,
-  readableText,
   readSecret,
   type SwarmConfig,
   shownPath,
@@ -85,7 +85,7 @@ function readUrl(path: string, format: NotifyFormat): URL {
     missing: 'create it with the URL as its content, and set its mode to 0600',
     folder: 'set urlFile to a file that contains the URL',
   });
-  const url = parseWebhookUrl(readableText(bytes), format);
+  const url = parseWebhookUrl(decodeText(bytes), format);
   if (typeof url !== 'string') return url;
   const [what, ...hint] = url.split('; ');
   throw configError(shownPath(path), what!, hint.join('; '));

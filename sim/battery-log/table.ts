@@ -1,4 +1,4 @@
-/** Finds the table in the text of a log: its separator, its header and its rows. */
+/** Finds the table in the text of a log: its header and its rows. */
 import Papa from 'papaparse';
 import { formatCount } from '../../src/runtime/format.ts';
 import { isDate, isNumber, quotedCell, timestampIn } from './cells.ts';
@@ -16,7 +16,7 @@ export interface Table {
   readonly names: readonly string[];
   /** The numbers of the lines with data. */
   readonly rows: readonly number[];
-  /** Both parse on demand, because all cells of a large log do not fit into memory. */
+  /** Both split a row on demand, because all cells of a large log do not fit into memory. */
   cellsOf(row: number): string[];
   cellOf(row: number, column: number): string;
 }
@@ -25,30 +25,24 @@ const MAX_LINES = 500_000;
 const MAX_LINE_CHARACTERS = 10_000;
 const MAX_CELL_CHARACTERS = 120;
 const MAX_TITLE_ROWS = 500;
+const SAMPLE_CHARACTERS = 20_000;
 /** In order of preference, because commas and spaces also occur within cells. */
 const SEPARATORS = ['\t', ';', '|', ',', ' '];
+/** Joins the cells of a stored row. */
+const JOINT = '\0';
 const COMMENT = /^\s*(#|\/\/)+\s*/;
 const UNIT = /^[[(]?(|-|%|m?[vasw]h?|sec|min|h|.?c|volts?|amps?)[\])]?$/i;
-/** Spaces that do not end a cell: before a unit, and between a date and its time. */
-const INNER_SPACE =
-  / (?=[[(])|(?<=\d) (?=(%|m?[vas]|[ap]m)( |$))|(?<=\d[-./]\d\d?[-./]\d{1,4}) (?=\d\d?:)|(?<=^date) (?=time)/gi;
 
 export function tableIn(text: string): Table {
-  const lines = text.split(/\r{0,2}\n|\r/, MAX_LINES + 2);
-  if (lines.length > MAX_LINES + 1)
-    throw new LogError(
-      'too-large',
-      `the log exceeds the limit of ${formatCount(MAX_LINES)} lines`,
-      SHORTEN,
-    );
-  const split = rawSplitter(separatorOf(lines));
-  const rawCellsOf = (row: number) => split(lines[row - 1]!.replace(COMMENT, ''));
+  const lines = linesIn(text);
+  const rawCellsOf = (row: number) => lines[row - 1]!.replace(COMMENT, '').split(JOINT);
   const cellsOf = (row: number) => rawCellsOf(row).map(cleaned);
   const parsed = (line: number): Row => ({ line, cells: cellsOf(line) });
-  const all = lines.flatMap((line, at) => (/[^\s,;]/.test(line) ? at + 1 : []));
+  const all = lines.flatMap((line, at) => (/[^\s\0]/.test(line) ? at + 1 : []));
   const data = selection(all, 200)
     .map(parsed)
     .filter(({ cells }) => isData(cells));
+  if (data.length === 0) throw noTable(selection(all, 200).map(parsed));
   const width = quantile(data.map(widthOf), 0.75);
   const { names, line } = headerIn(all.slice(0, MAX_TITLE_ROWS).map(parsed), width);
   const hasValue = (row: number) => rawCellsOf(row).some((cell) => isValue(cleaned(cell)));
@@ -68,55 +62,58 @@ export function tableIn(text: string): Table {
   };
 }
 
-/** Each line is parsed separately, so that a stray quote cannot swallow the following ones. */
-function rawSplitter(delimiter: string): (line: string) => string[] {
-  const parser = new Papa.Parser({ delimiter, newline: '\n' });
-  return (whole) => {
-    const line = whole.slice(0, MAX_LINE_CHARACTERS).replaceAll('\u2212', '-');
-    const text =
-      delimiter === ' '
-        ? line.trim().replace(/\s+/g, ' ').replace(INNER_SPACE, '\u00a0')
-        : line.replace(/([,;]) +"/g, '$1"');
-    return text.includes('"')
-      ? (parser.parse(text, 0, false).data[0] ?? [])
-      : text.split(delimiter);
-  };
+/** The joined cells of each line. A row with line breaks in a quoted cell counts as its first line. */
+function linesIn(saved: string): string[] {
+  const text = saved
+    .replace(/\r{1,2}\n|\r/g, '\n')
+    // A power cut leaves NULs in a log.
+    .replace(/\0+/g, ' ')
+    .replace(/([,;]) +"/g, '$1"');
+  if (new RegExp(`^.{${MAX_LINE_CHARACTERS + 1}}`, 'm').test(text)) throw noTable([]);
+  const lines: string[] = [];
+  Papa.parse<string[]>(text, {
+    delimiter: separatorOf(text),
+    newline: '\n',
+    // The fast mode would first split the whole text, however many lines it has.
+    fastMode: false,
+    step({ data, errors }) {
+      const parts = data.join(JOINT).split('\n', MAX_LINES + 2);
+      if (errors.length > 0 && parts[1])
+        throw new LogError('no-table', 'a quote is not closed', 'remove it', lines.length + 1);
+      for (const at of parts.keys()) lines.push(at === 0 ? parts.join(' ') : '');
+      if (lines.length <= MAX_LINES + 1) return;
+      const limit = `the log exceeds the limit of ${formatCount(MAX_LINES)} lines`;
+      throw new LogError('too-large', limit, SHORTEN);
+    },
+  });
+  return lines;
+}
+
+/** Papa Parse would guess from the first rows, which may be a title, and prefer decimal commas. */
+function separatorOf(text: string): string {
+  const rows = text.slice(-SAMPLE_CHARACTERS).match(/^(?!\s*(#|\/\/)).*\d.*$/gm) ?? [];
+  const isUsed = (separator: string) => shareOf(rows, (row) => row.includes(separator)) >= 0.5;
+  return SEPARATORS.find(isUsed) ?? ',';
 }
 
 function cleaned(cell: string): string {
   return cell
     .slice(0, MAX_CELL_CHARACTERS)
-    .replace(/["\0\u00a0\u202f]/g, ' ')
+    .replace(/["\u00a0\u202f]/g, ' ')
+    .replaceAll('\u2212', '-')
     .trim();
 }
 
-function splitter(delimiter: string): (line: string) => string[] {
-  const split = rawSplitter(delimiter);
-  return (line) => split(line).map(cleaned);
-}
-
-function separatorOf(lines: readonly string[]): string {
-  const filled = lines.filter((line) => /\d/.test(line) && !COMMENT.test(line));
-  const tried = selection(filled, 200);
-  const declared = /^"?sep=([^"])/i.exec(lines[0]!)?.[1];
-  const separators = declared ? [declared, ...SEPARATORS] : SEPARATORS;
-  const shares = separators.map((one) => shareOf(tried.map(splitter(one)), isData));
-  const likely = separators.filter((_, at) => shares[at]! > Math.max(0.1, highest(shares) / 2));
-  // Between spaces, a comma that only ever occurs within numbers is a decimal comma.
-  const isWhole = (cell: string) => /^-?\d+,\d+[%V]?$/.test(cell) || !/,(\S|$)/.test(cell);
-  const hasDecimalCommas =
-    likely.includes(' ') &&
-    shareOf(tried.map(splitter(' ')), (cells) => cells.every(isWhole)) > 0.9;
-  const found = likely.find((one) => one !== ',' || !hasDecimalCommas);
-  if (found) return found;
-  const example = tried[tried.length >> 1];
-  throw new LogError(
+function noTable(rows: readonly Row[]): LogError {
+  const filled = rows.filter(({ cells }) => cells.some((cell) => /\d/.test(cell)));
+  const example = filled[filled.length >> 1];
+  return new LogError(
     'no-table',
     example
-      ? `${quotedCell(example)} is not a row with a time and a reading`
+      ? `${quotedCell(example.cells.join(','))} is not a row with a time and a reading`
       : 'the log has no readings',
     'save it as CSV, with a header such as time,voltage and rows such as 2025-03-01 14:05:00,12.4',
-    example ? lines.indexOf(example) + 1 : null,
+    example?.line ?? null,
   );
 }
 

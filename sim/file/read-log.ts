@@ -1,7 +1,8 @@
 /** Reads the file of a battery log. */
+import { isUtf8 } from 'node:buffer';
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { configError, readableText, readBytes } from '../../firmware/config/index.ts';
+import { configError, decodeText, readBytes } from '../../firmware/config/index.ts';
 import { importLog } from '../battery-log/import.ts';
 import { type BatteryLog, LogError, type LogSettings, SHORTEN } from '../battery-log/log.ts';
 import type { Battery } from '../world/battery-kinds.ts';
@@ -55,5 +56,6 @@ function textIn(path: string): string {
   const { bytes } = readBytes(path, MAX_MEGABYTES * 2 ** 20, HINTS, path);
   if (BINARY.test(Buffer.from(bytes.subarray(0, 8)).toString('hex')))
     throw configError(path, 'the log is not a text file', 'export it as CSV');
-  return readableText(bytes);
+  // Excel saves CSV in this code page, unless it is asked for UTF-8.
+  return decodeText(bytes, isUtf8(bytes) ? 'utf-8' : 'windows-1252');
 }

@@ -11,8 +11,9 @@ import { resolveSetup, SETUPS, writeSetup } from './setups.ts';
 const CHECKOUT = join(import.meta.dirname, '../..');
 const folder = realpathSync(scratchFolder());
 
-/** These let a battery run empty, so they are refused. */
-const UNSAFE = [
+/** The changelog has the step for each of these. */
+const REFUSED = [
+  'a carriage return in a comment',
   'a critical level below 1 percent',
   'all levels below 1 percent',
   'an HC-12 in FU4 at 9600 baud',
@@ -41,7 +42,7 @@ describe.each(records)('a setup that ran with $name', ({ recorded }) => {
     writeFileSync(join(state, 'r1.state'), '');
 
     const now = resolveSetup(CHECKOUT, root, SETUPS[name]!);
-    if (UNSAFE.includes(name)) await expect(now).rejects.toThrow(ConfigError);
+    if (REFUSED.includes(name)) await expect(now).rejects.toThrow(ConfigError);
     else expect(await now).toMatchObject(resolved);
   });
 });

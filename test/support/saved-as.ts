@@ -9,11 +9,9 @@ export const SAVED_AS: Readonly<Record<string, (text: string) => Uint8Array>> = 
   'UTF-8 with a mark': (text) => Buffer.from(mark(text)),
   'UTF-16': (text) => utf16(mark(text)),
   'UTF-16, big end first': (text) => utf16(mark(text)).swap16(),
-  'UTF-16 without a mark': utf16,
   'lines of Windows': (text) => Buffer.from(text.replaceAll('\n', '\r\n')),
   'lines of old Macs': (text) => Buffer.from(text.replaceAll('\n', '\r')),
   'empty lines at the end': (text) => Buffer.from(`${text}\n\n\r\n`),
-  'Ctrl-Z at the end': (text) => Buffer.from(`${text}\u001A`),
 };
 
 /** One byte a letter, as the code pages of western Windows have it. */

@@ -17,7 +17,7 @@ export const BOM = '\uFEFF';
 /** `mark` is the file's byte order mark, or empty. */
 export function readEditable(path: string): { mark: string; text: string } {
   const bytes = statSync(path).isFile() ? readFileSync(path) : null;
-  if (bytes === null || !isUtf8(bytes) || bytes.includes(0))
+  if (bytes === null || !isUtf8(bytes))
     throw configError(
       path,
       'cannot edit the swarm file, because it is not a regular UTF-8 file',

@@ -1,9 +1,11 @@
 /** Loads Arduino firmware as Intel HEX text, by name or by path. */
 
-import { readFileSync } from 'node:fs';
 import { FIRMWARES, firmwareHex } from '../../../emulators/board/index.ts';
-import { cleanText, type TextFault } from '../../../firmware/config/index.ts';
+import { PLAIN, readBytes, textOf } from '../../../firmware/config/index.ts';
 import { flashOf } from '../../../hardware/board/intel-hex.ts';
+
+/** The flash of a Mega needs 720 KB. */
+const MAX_HEX_BYTES = 1024 * 1024;
 
 /** `name` is `roost`, `standard` or a file. Throws an error that can be shown to the user. */
 export function firmwareText(name: string): string {
@@ -15,15 +17,11 @@ export function firmwareText(name: string): string {
 
 /** Reads and validates an Intel HEX file for an Uno. `hint` is appended to a read error. */
 export function hexFile(path: string, hint: string): string {
-  let text: string | TextFault;
-  try {
-    text = cleanText(readFileSync(path));
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    const why = code === 'ENOENT' ? 'file not found' : `cannot read the file (${code})`;
-    throw new Error(`firmware ${path}: ${why}; ${hint}`);
-  }
-  if (typeof text !== 'string') throw new Error(`firmware ${path}: ${text.what}; ${hint}`);
+  const hints = { what: PLAIN, missing: hint, folder: hint };
+  const text = textOf(
+    readBytes(path, MAX_HEX_BYTES, hints, `firmware ${path}`).bytes,
+    `firmware ${path}`,
+  );
   try {
     flashOf(text);
   } catch (error) {

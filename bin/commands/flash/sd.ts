@@ -8,8 +8,8 @@
 import { randomBytes } from 'node:crypto';
 import { dirname, resolve } from 'node:path';
 import {
+  decodeText,
   MAX_SECRET_BYTES,
-  readableText,
   readBytes,
   type SwarmConfig,
   shownPath,
@@ -184,7 +184,7 @@ const PASSWORD_FILE = {
 async function passwordFrom(ssid: string, file: string | undefined): Promise<string> {
   if (file !== undefined) {
     const { bytes } = readBytes(file === '-' ? 0 : file, MAX_SECRET_BYTES, PASSWORD_FILE);
-    return readableText(bytes).split(/\r?\n/, 1)[0]!;
+    return decodeText(bytes).split(/\r?\n/, 1)[0]!;
   }
   if (process.stdin.isTTY !== true)
     throw usageError(

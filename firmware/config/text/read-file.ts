@@ -8,13 +8,7 @@ import { quoted } from '../../platform/shell-word.ts';
 import { ConfigError, configError } from '../config-error.ts';
 import { homeProblem } from '../path.ts';
 import { shownPath } from '../shown-path.ts';
-import {
-  cleanText,
-  describeOddCharacter,
-  faultAt,
-  oddCharacters,
-  type TextFault,
-} from './clean-text.ts';
+import { decodeText, describeOddCharacter, oddCharacters } from './decode.ts';
 
 /** How messages describe a file that is missing or is a folder. */
 export interface FileHints {
@@ -36,8 +30,8 @@ interface FileContent {
 }
 
 const MEBIBYTE = 1024 * 1024;
-/** A swarm file that lists two thousand robots needs a tenth of this. */
-export const MAX_SETTINGS_BYTES = 4 * MEBIBYTE;
+/** Enough for 2,500 robots, with 100 bytes each. The YAML parser needs up to a thousand times as much. */
+export const MAX_SETTINGS_BYTES = 256 * 1024;
 export const MAX_SECRET_BYTES = 64 * 1024;
 
 /** Reads a file, or the standard input (0). `where` names it in messages. Throws ConfigError. */
@@ -109,61 +103,35 @@ function bytesUpTo(descriptor: number, maxBytes: number): Uint8Array | null {
   return null;
 }
 
-/** The text of a file, with U+FFFD for the letters of an older code page. */
-export function readableText(bytes: Uint8Array): string {
-  const text = cleanText(bytes);
-  return typeof text === 'string' ? text : new TextDecoder().decode(bytes);
-}
-
-/**
- * Parses what was read from `where`. Release 0.1.0 took any bytes as UTF-8, which does no harm in a
- * comment, so that reading is tried too. If neither parses, a wrong encoding is reported as the cause.
- */
-export function parseBytes<T>(bytes: Uint8Array, where: string, parse: (text: string) => T): T {
-  const clean = cleanText(bytes);
-  const raw = new TextDecoder().decode(bytes);
-  let failure: unknown;
-  for (const text of new Set(typeof clean === 'string' ? [clean, raw] : [raw])) {
-    try {
-      return parse(text);
-    } catch (error) {
-      failure ??= error;
-    }
-  }
-  throw typeof clean === 'string' ? failure : textError(where, clean);
-}
-
-/**
- * Like `parseBytes`, for a short pasted text: an invisible character is also reported as the cause.
- */
+/** Parses a short pasted text. If that fails, any invisible character is reported as the cause. */
 export function parsePastedText<T>(
   bytes: Uint8Array,
   where: string,
   parse: (text: string) => T,
 ): T {
-  return parseBytes(bytes, where, (text) => {
-    try {
-      return parse(text);
-    } catch (error) {
-      const [odd] = oddCharacters(text);
-      if (odd === undefined) throw error;
-      throw textError(where, faultAt(text, odd, ...describeOddCharacter(text[odd]!)));
-    }
-  });
+  const text = decodeText(bytes);
+  try {
+    return parse(text);
+  } catch (error) {
+    const [odd] = oddCharacters(text);
+    throw odd === undefined ? error : oddCharacterError(where, text, odd);
+  }
 }
 
-/**
- * Decodes a file in which every character matters. Throws a ConfigError that locates invalid bytes.
- */
+/** Decodes a file in which every character matters. Throws a ConfigError that locates invalid bytes. */
 export function textOf(bytes: Uint8Array, where: string): string {
-  const text = cleanText(bytes);
-  if (typeof text === 'string') return text;
-  throw textError(where, text);
+  const text = decodeText(bytes);
+  const lost = text.search(/[\0\uFFFD]/);
+  if (lost >= 0) throw oddCharacterError(where, text, lost);
+  return text;
 }
 
-function textError(where: string, fault: TextFault): ConfigError {
-  const { line, column, what, fix } = fault;
+/** It does not quote the text, which may be a password. */
+function oddCharacterError(where: string, text: string, index: number): ConfigError {
+  const before = text.slice(0, index).split('\n');
+  const [line, column] = [before.length, before.at(-1)!.length + 1];
+  const [what, mend] = describeOddCharacter(text[index]!);
   return new ConfigError(where, [
-    { where: `${where}:${line}:${column}`, line, column, path: '', what, mend: fix },
+    { where: `${where}:${line}:${column}`, line, column, path: '', what, mend },
   ]);
 }

@@ -148,3 +148,30 @@ test('a scenario names a log next to it, and is saved with its curves', async ()
   );
   expect(timeError(saved.fleet!.r2!.battery!.recording!)).toBeLessThan(0.01);
 });
+
+test.each([
+  ['a unit', 'time (µs),voltage', (row) => [row.seconds * 1e6, row.volts.toFixed(3)], ''],
+  ['a no-break space', 'time,voltage', (row) => [row.seconds, `${row.volts.toFixed(3)}\xa0V`], ''],
+  [
+    'a name',
+    'time,voltage,robot',
+    (row) => [row.seconds, row.volts.toFixed(3), 'Jürgen'],
+    ',robot=Jürgen',
+  ],
+] satisfies [string, string, Parameters<typeof csv>[1], string][])(
+  'a log with %s means the same in Windows-1252',
+  async (_, header, cellsOf, settings) => {
+    const results = [];
+    for (const encoding of ['utf8', 'latin1'] as const) {
+      save(`${encoding}.csv`, Buffer.from(csv(header, cellsOf), encoding));
+      const { code, stdout } = await plan(`${encoding}.csv${settings}`);
+      results.push([code, stdout.replaceAll(encoding, '')]);
+    }
+    expect(results[1]).toEqual([0, results[0]![1]]);
+  },
+);
+
+test('a quote that would swallow the following rows is located', async () => {
+  save('quote.csv', voltageLog().replace(/\n(?=600,)/, '\n"'));
+  expect((await plan('quote.csv')).stderr).toContain('quote.csv:12: a quote is not closed');
+});

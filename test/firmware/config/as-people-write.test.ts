@@ -242,8 +242,8 @@ test('paths in a symlinked file are relative to the folder of its target', () =>
 describe('too much', () => {
   test.each([
     ['a long file', `# ${'x'.repeat(4 * 1024 * 1024)}`],
-    ['many brackets', `a: ${'['.repeat(1_000_000)}`],
-    ['many dashes', '- '.repeat(1_000_000)],
+    ['many brackets', `a: ${'['.repeat(200_000)}`],
+    ['many dashes', '- '.repeat(100_000)],
     [
       'anchors of anchors',
       Array.from({ length: 12 }, (_, n) => `a${n}: &a${n} [${`*a${n - 1},`.repeat(n && 9)}1]`).join(

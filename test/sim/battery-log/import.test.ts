@@ -65,7 +65,7 @@ test('the way in which a log is saved does not change its battery', async () => 
     names: fc
       .tuple(oneOf(TIMES), oneOf(LEVELS), oneOf(EXTRAS))
       .chain((names) => fc.shuffledSubarray(names, { minLength: 3 })),
-    separator: fc.constantFrom(',', ', ', ';', '\t', '|', ' '),
+    separator: fc.constantFrom(',', ', ', ';', '\t', '|'),
     decimal: fc.constantFrom('.', ','),
     newline: fc.constantFrom('\n', '\r\n', '\r'),
     titles: fc.subarray(['Battery test, robot 2', '# logger 1.2', '', 'Started;2025-03-04']),

@@ -3,7 +3,7 @@
 import { basename, dirname, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { gzipSync } from 'node:zlib';
-import { readableText } from '../../../firmware/config/index.ts';
+import { decodeText } from '../../../firmware/config/index.ts';
 import { version } from '../../../firmware/index.ts';
 import { EVIDENCE_FILES } from '../../../firmware/service/index.ts';
 import { plainLines } from '../../../src/runtime/plain-text.ts';
@@ -111,7 +111,7 @@ async function readSettingsFiles({ run, swarmFile, set }: ReportSource, settings
     nameOf: (path: string) => string,
   ): Promise<void> => {
     for (const { path, content } of await readFiles(run, paths)) {
-      const text = content && settings.filter(readableText(content));
+      const text = content && settings.filter(decodeText(content));
       if (content === null) unreadable.push(path);
       else if (text === null)
         notes.push(`${path} is not valid YAML, so it and the logs were left out`);

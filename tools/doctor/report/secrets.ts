@@ -1,7 +1,7 @@
 /** Finds the secrets on a machine, so that they can be removed from its logs. They stay in memory. */
 
 import { basename, dirname, resolve } from 'node:path';
-import { readableText } from '../../../firmware/config/index.ts';
+import { decodeText } from '../../../firmware/config/index.ts';
 import { SECRET_NAME } from '../../../src/runtime/credentials.ts';
 import { type RunScript, readFiles } from './machine.ts';
 import { isPlainArgument, type Redactor, unquoted } from './redactor.ts';
@@ -53,7 +53,7 @@ export async function learnSecrets(
     run,
     deployed.map((at) => `${at}/swarm.yaml`),
   );
-  for (const { content } of swarmFiles) if (content) settings.filter(readableText(content));
+  for (const { content } of swarmFiles) if (content) settings.filter(decodeText(content));
 
   const named = [...settings.secretFiles].flatMap((path) => folders.map((at) => resolve(at, path)));
   const system = SYSTEM_FILES.map((path) => resolve(root, path));
@@ -61,7 +61,7 @@ export async function learnSecrets(
     ...system,
     ...folders.map((at) => `${at}/member.env`),
   ])) {
-    const text = content ? readableText(content) : '';
+    const text = content ? decodeText(content) : '';
     learnAssignments(redactor, text, (name) => SECRET_NAME.test(name));
     named.push(...(text.match(/(?<=--tokens[ =])\/[^\s"']+/g) ?? []));
   }
@@ -77,7 +77,7 @@ export async function learnSecrets(
 
 function learnSecretFile(redactor: Redactor, name: string, content: Buffer): void {
   if (content.length === 32) redactor.addBytes(content);
-  const text = readableText(content).trim();
+  const text = decodeText(content).trim();
   if (!text.includes('\n')) redactor.add(text);
   if (/^roost-(key|master)-/.test(text)) {
     for (const [key] of text.matchAll(/[\w-]{43,}/g)) redactor.add(key);

@@ -8,7 +8,7 @@
 
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { isSshTemplate, readableText } from '../../../firmware/config/index.ts';
+import { decodeText, isSshTemplate } from '../../../firmware/config/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
 
 export const RECORD_FILE = 'swarm.deployed';
@@ -41,7 +41,7 @@ export function recordPath(swarmFile: string): string {
 /** Empty if the file is missing or unreadable. */
 export function readRecord(swarmFile: string): DeploymentRecord {
   try {
-    return new DeploymentRecord(readableText(readFileSync(recordPath(swarmFile))));
+    return new DeploymentRecord(decodeText(readFileSync(recordPath(swarmFile))));
   } catch {
     return new DeploymentRecord();
   }

@@ -7,6 +7,7 @@ import { dirname, isAbsolute, posix, sep } from 'node:path';
 import {
   type BoardConfig,
   configError,
+  decodeText,
   IDENTICAL_ID,
   type SwarmConfig,
   shownPath,
@@ -248,6 +249,5 @@ function requireText(collector: Collector, path: string, role: string): string {
   if (collector.stat(path)?.isDirectory())
     throw configError(path, `${role} is a directory`, 'specify a file instead');
   const content = collector.files.get(collector.require(path, role))?.content ?? Buffer.alloc(0);
-  // `pip freeze > requirements.txt` writes UTF-16 in PowerShell.
-  return content.toString(content[0] === 0xff && content[1] === 0xfe ? 'utf16le' : 'utf8');
+  return decodeText(content);
 }

@@ -5,7 +5,7 @@
  * is not enough, and the file's name, its mode and the look of its lines decide.
  */
 
-import { readableText } from '../../../firmware/config/index.ts';
+import { decodeText } from '../../../firmware/config/index.ts';
 import type { Secret } from './secret-search.ts';
 
 interface TokenLine {
@@ -65,7 +65,7 @@ export function readTokenFile(
 
 /** Empty unless every line is blank, a comment or `NAME TOKEN [read-only]`. */
 function tokenLines(content: Buffer): TokenLine[] {
-  const lines = readableText(content.subarray(0, INSPECTED_BYTES)).split('\n');
+  const lines = decodeText(content.subarray(0, INSPECTED_BYTES)).split('\n');
   if (content.length > INSPECTED_BYTES) lines.pop();
   const found: TokenLine[] = [];
   for (const line of lines.map((each) => each.trim())) {

@@ -7,7 +7,7 @@ import {
   configError,
   MAX_SETTINGS_BYTES,
   PLAIN,
-  parseBytes,
+  parsePastedText,
   readBytes,
   shownPath,
 } from '../../../firmware/config/index.ts';
@@ -100,7 +100,7 @@ export function readSshKeys(path: string | null, home = homedir()): string[] {
     );
   const where = shownPath(file);
   const { bytes } = readBytes(file, MAX_SETTINGS_BYTES, KEY_FILE);
-  return parseBytes(bytes, where, (text) => parseSshKeys(text, where));
+  return parsePastedText(bytes, where, (text) => parseSshKeys(text, where));
 }
 
 function parseSshKeys(text: string, where: string): string[] {

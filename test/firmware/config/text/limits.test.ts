@@ -9,11 +9,11 @@ import { scratchFolder } from '../../../support/scratch.ts';
 
 /** The row of the reference page that states each limit. */
 const ROWS: Readonly<Record<string, string>> = {
-  'settings: length': 'Swarm, board or scenario file | 4 MB',
-  'settings: a disk full': 'Swarm, board or scenario file | 4 MB',
+  'settings: length': 'Swarm, board or scenario file | 256 KB',
+  'settings: a disk full': 'Swarm, board or scenario file | 256 KB',
   'settings: levels': 'Nesting depth of settings | 16 levels',
   'settings: brackets': 'Nesting depth of settings | 16 levels',
-  'settings: values': 'after expanding anchors | 1,000,000',
+  'settings: values': 'after expanding anchors | 250,000',
   key: 'Key, master key or password file | 64 KB',
   password: 'or password file | 64 KB',
   'a part of a campaign': '(`roost sim --merge`) | 64 MB',
@@ -39,8 +39,8 @@ test('oversized input is rejected immediately', async () => {
   const messages = Object.entries(reported).map(([name, message]) => `${name}: ${message}`);
   expect(normalize(messages)).toMatchInlineSnapshot(`
     [
-      "settings: length: <scratch>/a.yaml: the file exceeds the size limit of 4 MB; check that you specified the right file",
-      "settings: a disk full: <scratch>/b.yaml: the file exceeds the size limit of 4 MB; check that you specified the right file",
+      "settings: length: <scratch>/a.yaml: the file exceeds the size limit of 256 KB; check that you specified the right file",
+      "settings: a disk full: <scratch>/b.yaml: the file exceeds the size limit of 256 KB; check that you specified the right file",
       "settings: levels: a.yaml:1:1: cannot load the YAML: it is nested too deeply, or an anchor contains itself; replace the anchors (&) and aliases (*) with plain values",
       "settings: brackets: a.yaml:1:68: the YAML is nested too deeply; check that you specified the right file",
       "settings: values: a.yaml:1:1: cannot load the YAML: it expands to too many values; replace the anchors (&) and aliases (*) with plain values",

@@ -1,7 +1,7 @@
 import { linkSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { readableText } from '../../../../firmware/config/index.ts';
+import { decodeText } from '../../../../firmware/config/index.ts';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
 import { openFile } from '../../../../monitor/history/open.ts';
 import { parseTokens } from '../../../../monitor/web/tokens.ts';
@@ -37,7 +37,7 @@ describe('a token file', () => {
 
   test.each(Object.keys(FORMS))('with %s is never deployed, and causes no error', (form) => {
     const content = Buffer.from(FORMS[form]!);
-    expect(() => parseTokens(readableText(content), form)).not.toThrow();
+    expect(() => parseTokens(decodeText(content), form)).not.toThrow();
     put({ 'data/crew': content }, 0o600);
     for (const board of [DIRECTORY, 'socket: s, files: [data/crew]', 'program: [x, data/crew]']) {
       const { files, leftOut } = program(board);

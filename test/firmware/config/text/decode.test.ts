@@ -1,47 +1,38 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
-  cleanText,
+  decodeText,
   describeOddCharacter,
   oddCharacters,
-} from '../../../../firmware/config/text/clean-text.ts';
+} from '../../../../firmware/config/text/decode.ts';
+import { textOf } from '../../../../firmware/config/text/read-file.ts';
 import { inCodePage, SAVED_AS } from '../../../support/saved-as.ts';
 
-const lines = (text: string | object) =>
-  typeof text === 'string' ? text.replaceAll('\r\n', '\n').trimEnd() : text;
+const lines = (text: string) => text.replaceAll('\r\n', '\n').trimEnd();
 
 test.each(Object.entries(SAVED_AS))('%s: all characters are preserved', (_name, saved) => {
   const text = 'swarm: Obstgärten\nstate: ./süd 🐝\n';
-  expect(lines(cleanText(saved(text)))).toBe(text.trimEnd());
+  expect(lines(decodeText(saved(text)))).toBe(text.trimEnd());
 });
 
 test('a non-UTF-8 character is reported with its position, and is not shown', () => {
-  expect(cleanText(inCodePage('a: 1\nb: schlüssel\n'))).toMatchInlineSnapshot(`
-    {
-      "column": 8,
-      "fix": "save the file as UTF-8",
-      "line": 2,
-      "what": "this character is not valid UTF-8",
-    }
-  `);
+  expect(() => textOf(inCodePage('a: 1\nb: schlüssel\n'), 'f')).toThrow(
+    /^f:2:8: this character is not valid UTF-8[^ü]*$/,
+  );
 });
 
 test.each([
   ['a program', Buffer.from([0x7f, 0x45, 0x4c, 0x46, 0, 1, 2, 3, 0xff])],
-  ['zeros', new Uint8Array(64)],
+  ['UTF-16 without a mark', Buffer.from('secret', 'utf16le')],
   ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0])],
-])('%s is rejected as not text', (_what, bytes) => {
-  expect(cleanText(bytes)).toMatchObject({ line: 1, column: 1 });
+])('the error for %s names the encoding to use', (_what, bytes) => {
+  expect(() => textOf(bytes, 'f')).toThrow('save it as UTF-8');
 });
 
 describe('for arbitrary input', () => {
-  test('the result is well-formed text or an error position', async () => {
+  test('the result is well-formed text', async () => {
     await fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
-        const text = cleanText(bytes);
-        if (typeof text !== 'string') expect(text.line).toBeGreaterThan(0);
-        else expect([text.isWellFormed(), text.includes('\0')]).toEqual([true, false]);
-      }),
+      fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => decodeText(bytes).isWellFormed()),
       { numRuns: 300 },
     );
   });
@@ -54,7 +45,7 @@ describe('for arbitrary input', () => {
     await fc.assert(
       fc.property(texts, fc.constantFrom(...Object.values(SAVED_AS)), (given, saved) => {
         const text = `a: ${given.join('\n')}`;
-        expect(lines(cleanText(saved(text)))).toBe(text.trimEnd());
+        expect(lines(decodeText(saved(text)))).toBe(text.trimEnd());
       }),
       { numRuns: 300 },
     );
