@@ -48,19 +48,12 @@ function partsOf(text: string, exists: Exists): string[] {
 }
 
 /** No preset or property starts with a digit, so such a part continues the number before it. */
-function withDecimalsJoined(
-  parts: readonly string[],
-  { exists, presets, isValid }: Context,
-): string[] {
-  const lastPreset = parts.findLastIndex((part) =>
-    presets.includes(part.replace(/^preset *= */, '')),
-  );
+function withDecimalsJoined(parts: readonly string[], { exists }: Context): string[] {
   const joined: string[] = [];
-  for (const [at, part] of parts.entries()) {
+  for (const part of parts) {
     const whole = `${joined.at(-1)},${part}`;
     const isDecimal = /^\w+ *=[\w ]*\d,\d[\w %]*$/.test(whole) && !exists(part);
-    // Release 0.4.0 ignored any word before a preset, so `step=2,5,rover` gets only a warning.
-    if (isDecimal && (at > lastPreset || isValid(entryOf(whole)))) joined.splice(-1, 1, whole);
+    if (isDecimal) joined.splice(-1, 1, whole);
     else joined.push(part);
   }
   return joined;

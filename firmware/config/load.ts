@@ -48,7 +48,7 @@ import { addedPads, validateSwarm } from './validate.ts';
 import { slowestUndock } from './validate-boards.ts';
 import { chargingWarnings } from './validate-charging.ts';
 import { validateIdenticalRobotLinks } from './validate-radio.ts';
-import { misleadingValues, numberedZone, pastedSecrets, warningsIn } from './warnings.ts';
+import { misleadingValues, pastedSecrets, warningsIn } from './warnings.ts';
 import { deployedIds, type NumberOptions, zoneNumbers } from './zone-numbers.ts';
 import { readZone, readZones } from './zones.ts';
 
@@ -173,7 +173,6 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
       ...chargingWarnings(value),
       ...replacedGuards,
       ...sharedAddressWarnings(written),
-      ...numberedZone(source),
     ]),
   ];
   const warnings = [...suspicious.map(problemText), ...now.warnings];

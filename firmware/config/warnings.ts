@@ -141,17 +141,6 @@ function rawPasswords(value: unknown): Finding[] {
   });
 }
 
-/** Release 0.1.0 named a zone after the number that YAML reads: `01` was the zone `1`. */
-export function numberedZone(source: Source): Finding[] {
-  const name = source.value.zone;
-  const number = String(Number(name));
-  if (number === name || number === 'NaN' || source.typedAt(['zone'], { key: true }) !== name)
-    return [];
-  const what = `this zone is named ${name}, but release 0.1.0 named it ${number}`;
-  const hint = `use "${number}" if the swarm was set up with 0.1.0, and "${name}" otherwise`;
-  return [{ path: ['zone'], what, fix: hint }];
-}
-
 const MAX_LISTED = 5;
 
 /** Returns one warning, or none if all robots are simulated or all are real. */

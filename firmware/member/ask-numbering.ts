@@ -15,7 +15,7 @@ import { availabilityTopic, numberingTopic, stateTopic } from '../telemetry/topi
 
 export interface SwarmAnswer {
   readonly known: KnownNumbering | null;
-  /** The online members without a valid report, such as those of earlier releases. */
+  /** The online members without a valid report. */
   readonly silent: readonly string[];
   /** Those whose state shows that they do not use the numbers in the configuration. */
   readonly differing: readonly string[];

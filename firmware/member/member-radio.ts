@@ -18,6 +18,7 @@ import { realTimeline } from '../platform/timeline.ts';
 import { clockTimer } from '../platform/timer.ts';
 import { localMembers, type OpenedRadio, type RadioOpener } from '../radio/transport.ts';
 import { type MemberKeys, openMemberKeys } from './member-keys.ts';
+import { OutdatedPeers } from './outdated-peers.ts';
 import type { MemberResources, ResourceOptions } from './resources.ts';
 import { type MemberSlots, openMemberSlots } from './slots/member-slots.ts';
 import { loadStartKeys } from './start-keys.ts';
@@ -57,6 +58,7 @@ export class MemberRadio {
   private readonly local: readonly MemberIndex[];
   private readonly codec: FrameCodec;
   private readonly slots: MemberSlots | null;
+  private readonly outdated: OutdatedPeers;
 
   /** Throws ConfigError if the member's key cannot be read. */
   constructor(options: MemberRadioOptions, user: RadioUser) {
@@ -82,7 +84,8 @@ export class MemberRadio {
     this.air = this.openLinks();
     this.keys = this.openKeys(ring, kek);
     this.slots = this.openSlots();
-    this.link = new Link(this.codec, self, this.keys.watch);
+    this.outdated = new OutdatedPeers(options.resources.durable, clock);
+    this.link = new Link(this.codec, self, this.keys.watch, this.outdated);
   }
 
   /** Whether the member runs in this process, so that its frames prove nothing about a link. */
@@ -92,7 +95,8 @@ export class MemberRadio {
 
   /** Lost redundancy stops no charge, so it comes last. */
   alarms(): Alarm[] {
-    const all = [withCode('wire-version-mismatch', this.versions.alarm), this.linkAlarm()];
+    const mismatch = this.versions.alarm ?? this.outdatedText();
+    const all = [withCode('wire-version-mismatch', mismatch), this.linkAlarm()];
     return all.filter((alarm) => alarm !== null);
   }
 
@@ -187,6 +191,12 @@ export class MemberRadio {
 
   private send(frame: Uint8Array | null): void {
     if (frame) this.air.radio.send(frame);
+  }
+
+  private outdatedText(): string | null {
+    const ids = this.outdated.running.map((member) => memberId(this.options.config.roster, member));
+    if (ids.length === 0) return null;
+    return `ignoring ${ids.join(', ')}, whose release is too old; flash it with Roost 0.7.0, and then with this one`;
   }
 
   private linkAlarm(): Alarm | null {

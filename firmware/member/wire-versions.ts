@@ -22,7 +22,7 @@ interface WireVersionsOptions {
 /** This many frames, each within `FORGET_MS` of the last, are not noise. */
 const MIN_FRAMES = 3;
 /** The alarm clears after this long without another frame. */
-const FORGET_MS = 600_000;
+export const FORGET_MS = 600_000;
 /** A lasting alarm is reported again at this interval. */
 const REPORT_EVERY_MS = 3_600_000;
 

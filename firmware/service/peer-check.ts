@@ -3,7 +3,6 @@
  * nothing for hours, and a peer that was heard earlier may be off now.
  *
  * The guard requests a check by deleting a marker file, which returns once the check has finished.
- * Members of earlier releases have no marker, so the guard does not wait for them.
  */
 
 import { existsSync, type FSWatcher, rmSync, watch, writeFileSync } from 'node:fs';

@@ -62,7 +62,7 @@ export function commandSigner(
     // With the nonce as its transaction, a monitor can tell that this is the same command.
     const sendUnsigned = () => exchange({ ...payload, transaction: nonce });
 
-    // A member of an earlier release executes this first attempt.
+    // The member answers this first attempt with a challenge.
     let reply = await sendSigned(sendingKey(ring), '');
     for (let round = 0; round < MAX_CHALLENGES; round += 1) {
       const offer = challengeIn(reply);

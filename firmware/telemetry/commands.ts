@@ -11,7 +11,7 @@ export type BareCommand = Pick<Command, 'verb' | 'pad' | 'change' | 'zone' | 'mo
 
 /**
  * The form sent over the radio: `charge`, `release p1`, `member remove r3`, `travel hall-2`. A
- * release with `moved` is `moved r1` or `moved r1 p1`, which members up to 0.6.0 refuse.
+ * release with `moved` is `moved r1` or `moved r1 p1`.
  */
 export function orderText({ verb, pad, change, zone, moved }: BareCommand): string {
   const name = moved === undefined ? verb : `moved ${moved}`;

@@ -6,7 +6,7 @@ import type { Disk } from '../store/disk.ts';
 export interface Flashed {
   /** The digest of the whole configuration. */
   readonly digest: string;
-  /** The digest of the part that needs a restart. Null if an earlier release flashed the board. */
+  /** The digest of the part that needs a restart. */
   readonly fixedDigest: string | null;
   /** Differs for each flashing, even of the same configuration. */
   readonly stamp: string;

@@ -1,6 +1,6 @@
 /**
  * Records updates, new cards, additions and removals, from what the members report. The rows are
- * spells without a length, which release 0.4.0 skips after a rollback.
+ * spells without a length.
  */
 
 import type { Software } from '../../src/runtime/software.ts';
@@ -155,15 +155,10 @@ function hasNewRollback(before: Installed, { rolledBack }: Installed): boolean {
 function isRollback(before: Installed, now: Installed): boolean {
   const hasFallen = (key: 'deployment' | 'installedAtMs'): boolean =>
     (now[key] ?? Number.POSITIVE_INFINITY) < (before[key] ?? 0);
-  return (
-    now.version === undefined ||
-    hasNewRollback(before, now) ||
-    (hasFallen('deployment') && hasFallen('installedAtMs'))
-  );
+  return hasNewRollback(before, now) || (hasFallen('deployment') && hasFallen('installedAtMs'));
 }
 
 function detailsOf(before: Installed, now: Installed): string {
-  if (now.version === undefined) return 'Roost 0.4.0 or earlier';
   if (before.version === undefined) return `Roost ${now.version}`;
   const isBack = isRollback(before, now);
   const age = isBack ? 'previous' : 'new';

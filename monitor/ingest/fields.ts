@@ -124,7 +124,7 @@ const MAX_CHARACTERS = 300;
 /** Limits the cost of a long text, and still covers a credential that the truncation would split. */
 const MAX_SEARCHED_CHARACTERS = 1000;
 
-/** Truncates a member's text and makes it safe to display. Releases up to 0.5.0 publish credentials. */
+/** Truncates a member's text and makes it safe to display. A program's error may quote credentials. */
 function plainText(given: string): string {
   const text = hideCredentials(given.slice(0, MAX_SEARCHED_CHARACTERS));
   const short = text.length > MAX_CHARACTERS ? `${text.slice(0, MAX_CHARACTERS - 1)}…` : text;

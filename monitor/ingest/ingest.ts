@@ -4,7 +4,6 @@
  * The broker may let anyone publish, so a message's size, format and claimed sender are all
  * untrusted. Invalid messages are dropped and counted by reason. Nothing here throws.
  */
-import { unpackBattery } from '../../src/wire/battery-fields.ts';
 import { DROP_REASONS, type DropReason } from '../view/drops.ts';
 import type { MemberState, Telemetry } from '../view/telemetry.ts';
 import { readEvent } from './event.ts';
@@ -119,7 +118,7 @@ function readMemberState(
   const given = readJson(payload, STATE);
   if (typeof given === 'string') return given;
   if (namesOtherMember(given, 'id', id)) return 'wrong-sender';
-  const state: MemberState | undefined = readState(unpackBattery(given));
+  const state: MemberState | undefined = readState(given);
   return state ? { what: 'state', kind, id, state, retained } : 'malformed';
 }
 

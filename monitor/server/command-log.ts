@@ -1,6 +1,6 @@
 /**
  * Records every command in the history. Those of other clients are read from the broker, so this
- * also works for members of earlier releases, and for commands that never arrive.
+ * also works for commands that never arrive.
  */
 
 import { ORDER_NAMES } from '../../src/roles/index.ts';

@@ -18,7 +18,6 @@ export interface LogbookRequest {
   readonly lengthMs: number;
   /** If set, only the monitor with this name replies. */
   readonly hub?: string | undefined;
-  readonly paged: true;
 }
 
 export interface LogbookReply extends Pick<LogbookAnswer, 'entries' | 'truncated'> {
@@ -42,7 +41,7 @@ export function readLogbookRequest(payload: Uint8Array): LogbookRequest | null {
   const [client, member] = [read.id(fields.client), read.id(fields.member)];
   const lengthMs = read.time(fields.lengthMs);
   if (client === undefined || member === undefined || lengthMs === undefined) return null;
-  return { client, member, lengthMs, hub: read.text(fields.hub), paged: true };
+  return { client, member, lengthMs, hub: read.text(fields.hub) };
 }
 
 /** Null if the reply is invalid. Its texts still need escaping for a terminal. */

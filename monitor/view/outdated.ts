@@ -27,10 +27,6 @@ const FAILED_MOVE_CODES: readonly string[] = [...CRASHED_CODES, ...UNREACHED_COD
 /** An error casts doubt on a program for this long. */
 const SUSPECT_MS = 24 * 3_600_000;
 
-export function versionText({ version }: SoftwareView): string {
-  return version ?? '0.4.0 or earlier';
-}
-
 /** By ID. An offline member is judged by its last state. */
 export const outdatedMembers = cachedPerView((view: SwarmView): ReadonlyMap<string, Outdated> => {
   const members = [...Object.values(view.robots), ...Object.values(view.pads)].filter(
@@ -47,8 +43,8 @@ export const outdatedMembers = cachedPerView((view: SwarmView): ReadonlyMap<stri
   };
   for (const member of members) {
     const { software } = member;
-    if (software.version === null || isEarlier(software.version, newest))
-      add(member, 'release', `Roost ${versionText(software)} instead of ${newest}`);
+    if (isEarlier(software.version, newest))
+      add(member, 'release', `Roost ${software.version} instead of ${newest}`);
   }
   for (const part of PARTS)
     for (const peers of peerGroups(members, part)) {
@@ -109,12 +105,12 @@ function isEarlier(a: string, b: string): boolean {
 }
 
 function fixFor(
-  { online, software: { version, deployment, rolledBack } }: Described,
+  { online, software: { deployment, rolledBack } }: Described,
   failing: Described | undefined,
 ): string {
   if (rolledBack)
     return `The last update was rolled back (${rolledBack}). Fix the cause, then run "roost flash --all".`;
-  if (version !== null && deployment === undefined)
+  if (deployment === undefined)
     return 'Install the new release where the member runs, and restart the member.';
   if (failing)
     return `The newer program has had problems on ${failing.name ?? failing.id}. Make sure that it works there before you update the others.`;

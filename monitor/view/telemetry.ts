@@ -65,7 +65,7 @@ type IgnoredKey = 'v' | 'id' | 'forked' | 'pendingChange' | 'waitsFor';
 interface CheckedFields {
   /** The display name. Null if it is invalid. */
   readonly name?: string | null;
-  /** Every active alarm, the most severe first. Absent without one, and before 0.4.0. */
+  /** Every active alarm, the most severe first. Absent without one. */
   readonly alarms?: readonly AlarmReport[];
   readonly parkedBy?: Word<NonNullable<PublishedState['parkedBy']>>;
   /** Null if it is invalid. */
@@ -74,7 +74,7 @@ interface CheckedFields {
   readonly restReason?: Word<NonNullable<PublishedState['restReason']>> | null;
   readonly waiting?: WaitReport | null;
   readonly pads?: readonly PadReport[];
-  /** Both are absent up to release 0.4.0 and behind a gateway, and null if they are invalid. */
+  /** Both are absent behind a gateway, and null if they are invalid. */
   readonly software?: Software | null;
   readonly programError?: ProgramError | null;
   /** Present if the member has several links. */
@@ -89,7 +89,6 @@ export interface MemberState
   extends Received<StateWithout<IgnoredKey | keyof CheckedFields>>,
     CheckedFields {}
 
-/** A gateway of an earlier release forwards most alarms without `reason`. */
 export interface AlarmReport extends Received<Omit<AlarmStatus, 'code' | 'robot'>> {
   readonly code: string;
   readonly robot?: string | null;

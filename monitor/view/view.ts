@@ -102,10 +102,7 @@ export interface MemberView {
   readonly programError?: ProgramError;
 }
 
-export interface SoftwareView extends Omit<Software, 'version'> {
-  /** Null for releases up to 0.4.0, which report none. */
-  readonly version: string | null;
-}
+export type SoftwareView = Software;
 
 export interface RobotView extends MemberView {
   readonly phase: ReportedPhase | null;
@@ -137,7 +134,7 @@ export interface RobotView extends MemberView {
   readonly pad: string | null;
   /** The robot's queue entry, while it waits. */
   readonly wait: WaitView | null;
-  /** Why it waits, as it reports itself. Null when it does not wait, or runs an older release. */
+  /** Why it waits, as it reports itself. Null when it does not wait. */
   readonly waiting: WaitingView | null;
   readonly entries: number;
 }
@@ -309,7 +306,7 @@ export interface MonitorView {
   readonly messages: number;
   /** Counts of dropped messages, by reason. */
   readonly dropped: Readonly<Record<string, number>>;
-  /** Events that members sent and that never arrived. Absent in the views of older releases. */
+  /** Events that members sent and that never arrived. */
   readonly lost?: number;
   readonly historyBytes: number | null;
   readonly historySinceMs: number | null;

@@ -31,7 +31,6 @@ import { OccupancyRecord } from './occupancy-record.ts';
 import { isJoint, isPassive, robotsAccept, rosterMark } from './pad-guards.ts';
 import type { Presence } from './presence.ts';
 import { Quarantine } from './quarantine.ts';
-import { releaseOf } from './releases.ts';
 import { type Occupant, Revocation } from './revocation.ts';
 import {
   isRobot,
@@ -130,7 +129,7 @@ export class Acceptor {
     this.revocation = new Revocation(context, pad, view);
     this.store = new AcceptorStore(context, pad);
     this.record = new OccupancyRecord(context, pad, this.store);
-    this.block = new Block(context, presence, pad, this.record);
+    this.block = new Block(presence, pad, this.record);
     this.wake = new Wake(context, pad, this.record);
     const { timing, now } = context;
     const { record, restoredDocked, isEmpty } = this.store;
@@ -201,7 +200,7 @@ export class Acceptor {
 
   notePresent(present: PresentReport): void {
     this.wake.notePresent(present);
-    this.block.notePresent(present, this.lease);
+    this.block.notePresent(present);
   }
 
   /** Handles DOCKING. A robot that still reports to this acceptor has not left. */
@@ -283,21 +282,9 @@ export class Acceptor {
 
   /** Records a robot's answer to this boot's HELLO, which may end the quarantine early. */
   noteReport(robot: MemberIndex, report: LeaseReport | undefined): void {
-    const { pad, context } = this;
-    const pads = report?.pads ?? [];
-    const isEvidence = releaseOf(context, robot) !== 'current' && !report?.isGuess;
-    if (isEvidence && !pads.includes(pad)) this.noteOlderRobotAway(robot);
     this.wake.noteAnswer(robot);
     this.quarantine.noteReport(robot, report);
     this.trackQuarantine();
-  }
-
-  /** Robots before 0.6.0 do not answer DOCKING, so their WELCOME has to count as a departure. */
-  private noteOlderRobotAway(robot: MemberIndex): void {
-    if (this.lease?.unconfirmed && this.lease.robot === robot) this.endLease('released');
-    // Some report only their leases, and announce separately that they are stuck.
-    if (this.lease?.robot !== robot && !this.presence.isOn(this.pad, robot))
-      this.record.clear((each) => each.robot === robot);
   }
 
   /**

@@ -6,15 +6,12 @@
  * sensor, a restart and other commands never do (docs/protocol.md, "The occupancy record").
  */
 
-import type { Context } from './context.ts';
 import { type Docking, isStray } from './durable.ts';
 import { isSame } from './fence.ts';
 import type { BlockedPads } from './message.ts';
 import type { OccupancyRecord } from './occupancy-record.ts';
-import { isPassive } from './pad-guards.ts';
 import type { Presence } from './presence.ts';
-import { releaseOf } from './releases.ts';
-import { type MemberIndex, type PadIndex, robotMembers } from './roster.ts';
+import type { MemberIndex, PadIndex } from './roster.ts';
 
 /** The entry that has the acceptor's lease. */
 interface Leased extends Pick<Docking, 'robot' | 'boot' | 'fence'> {
@@ -35,23 +32,14 @@ export class Block {
   contact: boolean | null = null;
   /** `contact` comes from a sensor that also detects a switched-off robot. */
   private hasSensor = false;
-  private readonly context: Context;
   private readonly presence: Presence;
   private readonly pad: PadIndex;
   private readonly record: OccupancyRecord;
 
-  constructor(context: Context, presence: Presence, pad: PadIndex, record: OccupancyRecord) {
-    this.context = context;
+  constructor(presence: Presence, pad: PadIndex, record: OccupancyRecord) {
     this.presence = presence;
     this.pad = pad;
     this.record = record;
-  }
-
-  /** An older guard keeps only the newest entry, so a minority's grant would replace its occupant. */
-  private get recordsGrants(): boolean {
-    const { context, pad } = this;
-    const isOlder = (robot: MemberIndex): boolean => releaseOf(context, robot) === 'older';
-    return !isPassive(context.roster.pads[pad]!) || !robotMembers(context.roster).some(isOlder);
   }
 
   keepsOut(asking: MemberIndex): boolean {
@@ -70,7 +58,7 @@ export class Block {
     hasLeft: boolean,
   ): Docking | null {
     const isRecorded = this.record.occupants.some((each) => isSame(each.fence, fence));
-    if (!docked && !isRecorded && (needsController || !this.recordsGrants)) return null;
+    if (!docked && !isRecorded && needsController) return null;
     return { robot, boot, fence, hasLeft };
   }
 
@@ -82,14 +70,12 @@ export class Block {
     );
   }
 
-  notePresent({ robot, boot, sequence, blocked }: PresentReport, lease: Leased | null): void {
+  notePresent({ robot, boot, sequence, blocked }: PresentReport): void {
     const { record } = this;
     const { pads, isGuess, isInFront } = blocked;
     if (isGuess) return;
     if (!pads.includes(this.pad)) {
-      // A robot also withdraws its PRESENT when it gets a lease, which must be recorded first.
-      if (lease?.robot !== robot || lease.docked || this.recordsGrants)
-        record.notePresent({ robot, boot, hasLeft: true }, sequence);
+      record.notePresent({ robot, boot, hasLeft: true }, sequence);
       return;
     }
     // A robot on the contacts of one of several pads is not on a pad whose sensor is open.

@@ -123,7 +123,7 @@ function dispatchPadMessage(layers: Layers, pad: Pad, heard: Heard, message: Pad
   }
   const isOwn = from === context.self;
   if (!isOwn) layers.presence.overhear(message);
-  preparePadMessage(layers, pad, from, message);
+  preparePadMessage(layers, pad, message);
   const loss = isOwn ? pad.handleOwnMessage(boot, message) : pad.handleMessage(from, boot, message);
   if (loss === 'pad-lost-disk' && kind === 'stuck') leader.handleEpochRequest(pad, message.disk);
   else if (loss) leader.replaceToken(pad, loss);
@@ -132,7 +132,7 @@ function dispatchPadMessage(layers: Layers, pad: Pad, heard: Heard, message: Pad
 }
 
 /** What the other layers must know before the pad handles the message. */
-function preparePadMessage(layers: Layers, pad: Pad, from: MemberIndex, message: PadMessage): void {
+function preparePadMessage(layers: Layers, pad: Pad, message: PadMessage): void {
   const { context } = layers;
   switch (message.kind) {
     case 'request':
@@ -143,7 +143,6 @@ function preparePadMessage(layers: Layers, pad: Pad, from: MemberIndex, message:
       break;
     case 'enter':
       giveWayToRound(layers, pad);
-      layers.removals.noteEnter(from, message);
       // A hub and one robot have no leader, whose BEAT would show that one of them is behind.
       if (message.roster && isJoint(context.roster.pads[pad.index]!))
         layers.membership.noteVersion(message.roster - 1);

@@ -21,7 +21,7 @@ export interface DockedRecord {
   readonly robot: MemberIndex;
   readonly boot: number;
   readonly fence: Fence;
-  /** The acceptor's own boot. An older release keeps the record but does not update it. */
+  /** The acceptor's own boot. A release that does not know the record leaves this unchanged. */
   readonly savedInBoot: number;
 }
 
@@ -65,7 +65,7 @@ export interface Closures {
   readonly guests: Readonly<Record<PadIndex, Guests>>;
 }
 
-/** A member in the numbering that a state was written with. Release 0.4.0 stores only two fields. */
+/** A member in the numbering that a state was written with. A stored one may have only two fields. */
 export interface ListedMember {
   readonly id: string;
   /** The zone started without this member, which may never have joined. */
@@ -88,7 +88,7 @@ export interface KeptCharge {
   /** When the robot stopped, and when it must leave without a renewal, on the machine's clock. */
   readonly stoppedAtMs: number;
   readonly leaveAtMs: number;
-  /** On the same clock. Absent up to release 0.6.0. */
+  /** On the same clock. */
   readonly admittedAtMs?: number | undefined;
   readonly isTopUp: boolean;
   readonly isCommanded: boolean;
@@ -149,7 +149,7 @@ export interface Notes {
   readonly charge?: KeptCharge | undefined;
   /** The occupancy record: the occupant under a lease, or else the last departure. */
   readonly dockings?: Readonly<Record<PadIndex, Docking>> | undefined;
-  /** Further entries under a lease, for which releases before 0.6.0 have no room. */
+  /** Further entries under a lease, for which `dockings` has no room. */
   readonly otherDockings?: Readonly<Record<PadIndex, readonly Docking[]>> | undefined;
   /** Each robot's last entry without a lease. */
   readonly strays?: Readonly<Record<PadIndex, readonly Docking[]>> | undefined;
@@ -219,7 +219,7 @@ export interface Durable {
   readonly notes?: (Notes & { readonly savedInBoot: number }) | undefined;
   /**
    * The members by roster index, as this state knows them. The protocol only preserves the list: the
-   * firmware takes the numbering from it. Absent in the state of older releases.
+   * firmware takes the numbering from it. A stored state may lack it.
    */
   readonly listed?: readonly ListedMember[] | undefined;
 }

@@ -22,7 +22,7 @@ interface SentAttempt {
   readonly refusals: Map<MemberIndex, number>;
   /** The acceptors that answered, except those that lost their disk and so will never admit. */
   readonly answeredBy: Set<MemberIndex>;
-  /** The granted lease lengths. Acceptors of older releases grant no docked lease. */
+  /** The granted lease lengths. */
   readonly grantsMs: Map<MemberIndex, number>;
   /** A robot without a mandate has granted it. */
   needsController: boolean;
@@ -70,7 +70,7 @@ export class Entry {
   lastAttempt = 0;
   /** The previous incarnation began this entry. */
   isInherited = false;
-  /** Undefined before the admission, and for an entry that release 0.6.0 or earlier began. */
+  /** Undefined before the admission, and for an inherited entry whose stored record lacks it. */
   admittedAtMs: number | undefined;
   /** The acceptors that no longer have the lease of an inherited entry. */
   private endedAt: readonly MemberIndex[] = [];

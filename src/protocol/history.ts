@@ -6,8 +6,8 @@ export type History = readonly CommittedChange[];
 /** A repair skips this many epochs, in which the lost disks may have voted unheard (S2). */
 const SKIPPED_EPOCHS = 1000;
 /**
- * A join is a forced change whose epoch is a multiple of this. Release 0.4.0 stores and forwards
- * that mark, whereas it would drop a frame with another field.
+ * A join is a forced change whose epoch is a multiple of this. The wire format has no field
+ * for that mark.
  */
 const JOIN_EPOCHS = 2 ** 16;
 

@@ -89,6 +89,7 @@ export {
   robotsAccept,
   smallestQuorum,
 } from './pad-guards.ts';
+export { isMarkedNonce } from './peers.ts';
 export { isSameBlock, MARKS, NOT_BLOCKING } from './presence.ts';
 export {
   bootOf,

@@ -11,8 +11,15 @@ import type { Context } from './context.ts';
 import { type Durable, withBoot } from './durable.ts';
 import type { Hello, Welcome, WelcomeAnswer } from './message.ts';
 import { isAcceptor, robotsAccept } from './pad-guards.ts';
-import { answerTo, hasWitnesses, isWitness, MAX_BOOT, recordPeer, witnessQuorum } from './peers.ts';
-import { markedNonce } from './releases.ts';
+import {
+  answerTo,
+  hasWitnesses,
+  isWitness,
+  MAX_BOOT,
+  markedNonce,
+  recordPeer,
+  witnessQuorum,
+} from './peers.ts';
 import {
   isCorridor,
   isMember,

@@ -19,7 +19,7 @@ interface Requester {
   /** When its current series of requests began, and when the last one arrived. */
   readonly sinceMs: number;
   readonly lastMs: number;
-  /** Tokens that it was sent and did not use. It may be deaf, or run an older release. */
+  /** Tokens that it was sent and did not use. It may be deaf. */
   readonly offers: number;
   /** A holder has queued it, so its turn will come. */
   readonly isQueued: boolean;

@@ -87,7 +87,7 @@ export class Mandate {
 
   /**
    * How long a robot that relies on the controller alone must wait. The robots have had no quorum
-   * since its start, but a new disk or an earlier release knows nothing of their last lease (S1).
+   * since its start, but a new disk knows nothing of their last lease (S1).
    */
   awaitRobotsLeases(robot: MemberIndex, boot: number): number {
     const { now, timing } = this.context;

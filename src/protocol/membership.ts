@@ -41,7 +41,6 @@ import {
 } from './message.ts';
 import type { Pad } from './pad.ts';
 import { isJoint, isPassive, robotsAccept } from './pad-guards.ts';
-import { releaseOf } from './releases.ts';
 import {
   isMajority,
   isMember,
@@ -228,7 +227,6 @@ export class Membership {
 
   /**
    * No robot agrees to a change while a docked lease that it granted before the last one may be live.
-   * Each robot checks this itself, because a leader of an older release waits only for the ordinary lease.
    * A robot that went back to a swarm file without an added pad cannot track that pad's lease.
    */
   private get hasFormerLease(): boolean {
@@ -418,18 +416,9 @@ export class Membership {
     context.answer({ name, position: context.self, durable: true }, have);
   }
 
-  /**
-   * Both sides of a fork may use the same version and epoch, so an agreement names its proposal (S7).
-   * Older releases know only the epoch.
-   */
-  private sendAgreement(proposer: MemberIndex, proposal: CommittedChange): void {
-    if (releaseOf(this.context, proposer) !== 'current') this.sendHave({ agreed: proposal.epoch });
+  /** Both sides of a fork may use the same version and epoch, so an agreement names its proposal (S7). */
+  private sendAgreement(proposal: CommittedChange): void {
     this.sendHave({ proposal: proposalName(this.context.history, proposal) });
-  }
-
-  private isAgreement(from: MemberIndex, have: Have, proposal: CommittedChange): boolean {
-    if (have.agreed === proposal.epoch) return releaseOf(this.context, from) !== 'current';
-    return have.proposal === proposalName(this.context.history, proposal);
   }
 
   handleHave(from: MemberIndex, have: Have): void {
@@ -442,7 +431,7 @@ export class Membership {
     if (this.noteHaving(from)) this.advanceChange();
     const { agreed } = context.durable;
     if (!hasAgreed(have) && agreed?.change.place === from) this.sendProposal();
-    if (agreed && this.isAgreement(from, have, agreed)) this.noteAgreed(from);
+    if (agreed && have.proposal === proposalName(context.history, agreed)) this.noteAgreed(from);
   }
 
   /** Schedules sending `version` to a peer that lacks it: the leader first, the others in turn. */
@@ -471,8 +460,7 @@ export class Membership {
       if (isCurrent && !this.forks.isDisputed) this.noteAgreed(from);
       return;
     }
-    // Release 0.4.0 forwards a join without vouching for it, which the peer would not follow.
-    if (made && version === this.catchUpVersion && !isJoin(message)) {
+    if (made && version === this.catchUpVersion) {
       this.catchUpVersion = null;
       context.clearTimer('news');
     }
@@ -481,7 +469,7 @@ export class Membership {
       if (made && this.forks.mayFollow(from, message)) {
         this.install(message);
         this.sendHave();
-      } else if (!made && !this.forks.isDisputed) this.handleProposal(from, message);
+      } else if (!made && !this.forks.isDisputed) this.handleProposal(message);
     } else if (from === this.election.leader?.member) this.sendHave();
   }
 
@@ -491,7 +479,7 @@ export class Membership {
    * Two kinds of robot store a proposal of an older epoch anyway: a candidate, which was refused
    * for lacking it and must propose it again if it wins, and a robot that the change makes a voter.
    */
-  private handleProposal(from: MemberIndex, { epoch, change }: Change): void {
+  private handleProposal({ epoch, change }: Change): void {
     const { context, election } = this;
     const { durable } = context;
     if (!context.mayVote(change)) return;
@@ -515,8 +503,7 @@ export class Membership {
     }
     const { agreed } = context.durable;
     // An epoch has two proposals only if it has two leaders, on different sides of a fork.
-    if (agreed?.epoch === epoch && isSameChange(agreed.change, change))
-      this.sendAgreement(from, agreed);
+    if (agreed?.epoch === epoch && isSameChange(agreed.change, change)) this.sendAgreement(agreed);
     else this.forks.noteSuspect();
   }
 

@@ -251,14 +251,14 @@ export interface Change {
   readonly epoch: number;
   readonly made: boolean;
   readonly change: RosterChange;
-  /** A repair. Older releases drop the frame, because they would skip its safeguards. */
+  /** A repair. */
   readonly forced?: true | undefined;
 }
 
 /** The sender's stored roster state. A member with a newer version answers with CHANGE. */
 export interface Have extends RosterState {
   readonly kind: 'have';
-  /** The sender agrees to the proposal with this name. For older releases, `agreed` says that. */
+  /** The sender agrees to the proposal with this name. */
   readonly proposal?: number;
 }
 

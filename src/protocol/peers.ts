@@ -16,6 +16,18 @@ import { isMember, type MemberIndex, majority, padOf, type Roster } from './rost
 /** The highest boot number that fits in a frame. */
 export const MAX_BOOT = 0xffff;
 
+/**
+ * Peers ignore a member whose nonce lacks this mark (docs/inside/wire.md). No process has boot 0, so
+ * no nonce looks like a lease report.
+ */
+export function markedNonce(boot: number, random: number): number {
+  return (boot ^ 0xc1ea) * 2 ** 16 + (random % 2 ** 16);
+}
+
+export function isMarkedNonce(boot: number, nonce: number): boolean {
+  return nonce === markedNonce(boot, nonce);
+}
+
 const UNKNOWN_PEER: PeerRecord = { boot: 0, disk: 0, bootDisk: 0, otherBoot: 0 };
 
 /** Records a peer's boot number and, if the frame was a HELLO, its disk number and nonce. */

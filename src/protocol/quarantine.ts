@@ -16,8 +16,6 @@ export class Quarantine {
   private leaseMs: number;
   /** Robots that hold no lease for this pad, with their versions of the roster. */
   private readonly clear = new Map<MemberIndex, number>();
-  /** Robots of releases that send no report. These never ask for a docked lease. */
-  private readonly unreported = new Set<MemberIndex>();
   private startedAtMs: number;
   /** The robots' reports answer a HELLO from before a restart, so they shorten nothing. */
   private isRestarted = false;
@@ -70,19 +68,15 @@ export class Quarantine {
 
   noteReport(robot: MemberIndex, report: LeaseReport | undefined): void {
     if (report && !report.pads.includes(this.pad)) this.clear.set(robot, report.version);
-    if (report || this.clear.has(robot)) this.unreported.delete(robot);
-    else this.unreported.add(robot);
     this.shorten();
   }
 
   /** A robot with another version of the roster may know of robots that this acceptor does not. */
   private shorten(): void {
     if (this.isRestarted) return;
-    const { roster, version, timing } = this.context;
+    const { roster, version } = this.context;
     const robots = allRobots(roster).length;
     const clear = [...this.clear.values()].filter((reported) => reported === version).length;
     if (clear === robots) this.leaseMs = this.shortestMs;
-    else if (clear + this.unreported.size === robots && this.leaseMs === dockedLeaseOf(timing))
-      this.leaseMs = timing.leaseMs;
   }
 }

@@ -9,7 +9,6 @@ import { isNewer } from './fence.ts';
 import type { Join } from './join.ts';
 import {
   type DockingNotice,
-  type Enter,
   type MessageKind,
   type Moved,
   STATEMENT_AGES,
@@ -20,14 +19,7 @@ import { BODY_ANSWER_MS, madeAtMsOf, type OwnStay } from './own-stay.ts';
 import type { Pad } from './pad.ts';
 import { robotsAccept } from './pad-guards.ts';
 import type { Presence } from './presence.ts';
-import {
-  corridorsTo,
-  isCorridor,
-  isRobot,
-  type MemberIndex,
-  type PadIndex,
-  robotOrder,
-} from './roster.ts';
+import { corridorsTo, isRobot, type MemberIndex, type PadIndex, robotOrder } from './roster.ts';
 import type { RemovalResult } from './step.ts';
 
 /** How often a new statement is sent, and the shortest time between two copies. */
@@ -94,7 +86,7 @@ export class Removals {
     this.store(removal, 0);
     this.inquiries = [...this.inquiries, inquiry];
     if (sighting !== 'reporting') this.conclude(inquiry, sighting);
-    // Every release answers HELLO, which tells an older robot from one that is off.
+    // An answer to HELLO tells a robot that is running from one that is off.
     else if (robot !== context.self) join.introduce([robot]);
     this.onTimer();
   }
@@ -173,14 +165,6 @@ export class Removals {
     this.reportsDueMs = Math.min(this.reportsDueMs, dueMs);
     // The robot may be running out of this member's range, and may have begun another stay.
     if (kind === 'admit' || context.now > this.reportsDueMs) this.early = NONE;
-  }
-
-  /** A robot before 0.7.0 never answers, but its next turn shows that the stay is over. */
-  noteEnter(robot: MemberIndex, { pad, fence }: Enter): void {
-    const { context } = this.parts;
-    const removal = this.stored.find((each) => each.robot === robot);
-    if (!removal || isCorridor(context.roster, pad)) return;
-    if (pad !== removal.left || isNewer(fence, removal.fence)) this.forget(removal);
   }
 
   handleAnswer(robot: MemberIndex, { id, answer }: Whereabouts): void {

@@ -237,7 +237,7 @@ export type MemberEvent =
 export type RemovalResult =
   | Whereabouts['answer']
   | 'silent' // the robot seems to be off, so the statement applies
-  | 'unanswered' // the robot is running and still blocks the pad, so it may run an older release
+  | 'unanswered' // the robot is running and still blocks the pad
   | 'felt' // the pad's own sensor still feels the robot
   | 'absent'; // the robot was not keeping the pad closed
 

@@ -40,7 +40,7 @@ export function dockedLeaseOf({ leaseMs, dockedLeaseMs = 0 }: Timing): number {
 
 /**
  * The grant by which an acceptor promises to keep other robots out after a docked lease. Wire format
- * 1 has no room for a flag, and older releases simply get a lease that is 1 ms shorter.
+ * 1 has no room for a flag.
  */
 export function reservedLeaseOf(timing: Timing): number {
   return dockedLeaseOf(timing) - 1;

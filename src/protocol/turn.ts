@@ -439,7 +439,7 @@ export class Turn {
       this.noteWilling(entry, from, admit.attempt, entry.fence);
       return;
     }
-    // The acceptor has missed the PRESENT, or runs an older release.
+    // The acceptor has missed the PRESENT.
     if (entry.untilMs === null && this.presence.isOccupied(pad)) return;
     const isFirst = entry.noteAdmit(from, admit);
     if (entry.untilMs !== null) this.isReserved = entry.isReserved;

@@ -8,7 +8,7 @@ export interface Software {
   readonly deployment?: number;
   /** On the board's clock. A rollback restores the earlier time. */
   readonly installedAtMs?: number;
-  /** When the board was last sent each part; 0 if the guard of an earlier release installed it. */
+  /** When the board was last sent each part; 0 if the deployment has no record of that. */
   readonly programAtMs?: number;
   readonly settingsAtMs?: number;
   /** The checksum of the program's files, as `roost flash` prints it. */

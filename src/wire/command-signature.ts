@@ -1,8 +1,7 @@
 /**
  * The signature of an operator's command (docs/reference/mqtt.md, "Signatures").
  *
- * It takes the place of the command's transaction. Earlier releases refuse any new key, but accept
- * and repeat a transaction of up to 64 characters.
+ * It takes the place of the command's transaction, which has up to 64 characters.
  */
 
 import { equalBytes, hex, utf8 } from './bytes.ts';

@@ -49,6 +49,11 @@ export interface KeyWatch {
   onUnknownKey(keyId: number): void;
 }
 
+interface FrameFilter {
+  /** Whether to drop this authentic frame of a peer. */
+  ignores(frame: Frame): boolean;
+}
+
 /** Sequence numbers reserved for a graceful stop. */
 const RESERVED_SEQUENCES = 0xffff;
 /** How many tags of sent frames are kept, to distinguish an echo from a duplicate identity. */
@@ -58,16 +63,23 @@ export class Link {
   private readonly codec: FrameCodec;
   private readonly self: MemberIndex;
   private readonly watch: KeyWatch | null;
+  private readonly filter: FrameFilter | null;
   private readonly guard = new ReplayGuard();
   /** A ring buffer indexed by sequence number, with both words of each tag. */
   private readonly sentTags = new Uint32Array(2 * TAGS_KEPT);
   private boot = 0;
   private sequence = 0;
 
-  constructor(codec: FrameCodec, self: MemberIndex, watch: KeyWatch | null = null) {
+  constructor(
+    codec: FrameCodec,
+    self: MemberIndex,
+    watch: KeyWatch | null = null,
+    filter: FrameFilter | null = null,
+  ) {
     this.codec = codec;
     this.self = self;
     this.watch = watch;
+    this.filter = filter;
   }
 
   /** Sends under this boot number from now on. It must be on disk before the first frame. */
@@ -127,6 +139,7 @@ export class Link {
     // Administrator messages and slot claims are idempotent, so they need no replay guard.
     if ((source === ADMINISTRATOR || source === NEWCOMER) && isServiceFrame(message))
       return { type: 'aside', aside: message, frame };
+    if (this.filter?.ignores(frame)) return { type: 'drop', reason: 'version', frame: null };
     const verdict = this.guard.check(source, boot, sequence);
     if (isServiceFrame(message)) {
       if (verdict === 'fresh') return { type: 'aside', aside: message, frame };

@@ -1,6 +1,6 @@
 /**
- * Facts for which wire format 1 has no field. Each is a value that older releases ignore or only
- * repeat (docs/inside/wire.md, "Facts without a field").
+ * Facts for which wire format 1 has no field. Each hides in a value that has no other meaning
+ * (docs/inside/wire.md, "Facts without a field").
  */
 import { type BlockedPads, type Have, MARKS, MAX_PADS, type PadIndex } from '../protocol/index.ts';
 

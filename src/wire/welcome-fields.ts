@@ -1,6 +1,6 @@
 /**
  * The body of a WELCOME: four fields per answer. A lease report is encoded as one more answer, to
- * member 0 and with a reserved nonce, which older releases ignore (docs/inside/wire.md, "Bodies").
+ * member 0 and with a reserved nonce (docs/inside/wire.md, "Bodies").
  */
 import { type LeaseReport, MAX_PADS, type Message, type WelcomeAnswer } from '../protocol/index.ts';
 import { type Codec, MAX_BOOT, Malformed } from './fields.ts';

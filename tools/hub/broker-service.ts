@@ -57,8 +57,8 @@ when_free $apt install -y --no-install-recommends --no-remove mosquitto || { ech
 
 /**
  * The folder is a link, so that a power cut leaves all of the old files or all of the new ones.
- * A reload disconnects only the clients whose accounts have changed. 0.5.0 kept the files in
- * `$folder.d`, which also serves if the owner has made /etc/mosquitto private.
+ * A reload disconnects only the clients whose accounts have changed. The files are in
+ * `$folder.d` if the owner has made /etc/mosquitto private.
  */
 const APPLY = `${PROLOGUE}
 set -e

@@ -65,13 +65,9 @@ export function joinOrder(
     .filter(([id, { forked }]) => forked && !isVisitor(file, id))
     .map(([id, state]) => ({ id, state, roster: rosterOf(state, file) }))
     .filter(({ roster }) => joinEpochOf(roster) === lastJoin)
-    // Another join would not help a member that has yet to adopt the last one, or that never adopts.
+    // Another join would not help a member that has yet to adopt the last one.
     .filter(({ roster }) =>
-      running.every(
-        (other) =>
-          relationTo(roster, other.roster) !== 'superseded' &&
-          !(isOldRelease(other) && knowsMore(roster, other)),
-      ),
+      running.every((other) => relationTo(roster, other.roster) !== 'superseded'),
     );
   const isIn = ({ id, roster }: (typeof candidates)[number]): number =>
     Number(Object.hasOwn(roster.robots, id));
@@ -126,11 +122,6 @@ export function isListed(file: Roster, id: string): boolean {
 
 function isVisitor(file: Roster, id: string): boolean {
   return listedRobots(file).some((robot) => robot.id === id && robot.visitor);
-}
-
-/** Releases up to 0.4.0 name no history, and never adopt another one. */
-function isOldRelease({ roster }: ShownState): boolean {
-  return roster !== undefined && roster.history === undefined;
 }
 
 function changesToMatch({ robots, retired = [] }: NamedRoster, file: Roster): number {

@@ -161,7 +161,6 @@ function padNotes({ config, id }: Situation, pad: number): string[] {
           `After its first start, ${id} may wait up to ${formatDuration(1000 * seconds, Math.ceil)} before it admits a robot.`,
         ]
       : []),
-    `Releases that predate the --pad option are not compatible with ${id}. Until you update it, a board with such a release loses contact with the leader and may charge late or not at all.`,
   ];
 }
 

@@ -5,7 +5,7 @@ import type { MemberStatus, RosterStatus } from '../../src/roles/index.ts';
 import type { Received } from '../../src/runtime/received.ts';
 import type { Software } from '../../src/runtime/software.ts';
 
-/** A roster with the name of its history, which releases up to 0.4.0 do not publish. */
+/** A roster with the name of its history. */
 export interface NamedRoster extends RosterStatus, Pick<MemberStatus, 'history'> {}
 
 /** The part of a member's published state that is needed here. */
@@ -19,7 +19,7 @@ export interface ShownState
     > {
   /** Absent while the roster has never changed. */
   readonly roster?: NamedRoster;
-  /** Absent up to release 0.4.0, and behind a gateway. */
+  /** Absent behind a gateway. */
   readonly software?: Received<Pick<Software, 'version'>>;
 }
 

@@ -18,8 +18,7 @@ take_program() {
   program_paths "$sent" | sort >"$UNFINISHED/listed"
   unlisted=$(find "$sent" -type f ! -path "$sent/program.list" -printf '%P\n' | sort | comm -23 - "$UNFINISHED/listed" | head -n 3)
   [ -z "$unlisted" ] || refuse_deployment "the program contains files that are not listed in program.list: $(plain "$unlisted")"
-  if [ -f "$UNFINISHED/etc/program.list" ]; then program_paths "$UNFINISHED/etc"; else copied_by_hand; fi |
-    in_folder "$UNFINISHED/etc" rm -f --
+  program_paths "$UNFINISHED/etc" | in_folder "$UNFINISHED/etc" rm -f --
   rm -f "$UNFINISHED/etc/program.list"
   find "$UNFINISHED/etc" -mindepth 1 -type d -empty -delete
   while IFS= read -r path; do
@@ -29,22 +28,6 @@ take_program() {
   done <"$UNFINISHED/listed"
   cp -R "$sent/." "$UNFINISHED/etc" || refuse_deployment 'cannot copy the program into the configuration directory'
   rm -rf "$sent" "$UNFINISHED/listed"
-}
-
-# The listed paths that an operator copied into a deployment without a program.list, as earlier releases required. These
-# are the public files that the swarm file does not name.
-copied_by_hand() {
-  grep -aEo '[fF]ile"?: *["'\'']?[^]"'\'' ,}#]+' "$UNFINISHED/etc/swarm.yaml" |
-    sed -E 's/^[^:]*: *["'\'']?(\.\/)?//; s/%id/*/g' >"$UNFINISHED/named"
-  while IFS= read -r path; do
-    [ -n "$(find "$UNFINISHED/etc/$path" -maxdepth 0 -type f -perm -004 2>/dev/null)" ] || continue
-    while IFS= read -r named; do
-      # shellcheck disable=SC2254 # A pattern.
-      case $path in $named) continue 2 ;; esac
-    done <"$UNFINISHED/named"
-    printf '%s\n' "$path"
-  done <"$UNFINISHED/listed"
-  rm "$UNFINISHED/named"
 }
 
 # Adds the listed files that were not sent, and verifies all of them.

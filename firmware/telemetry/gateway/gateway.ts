@@ -61,7 +61,7 @@ interface ProxiedMember {
   /** When the member wrote that state, on the gateway's monotonic clock. */
   mono: number;
   frames: PlainFields;
-  /** Members report their version from 0.7.0 on. It holds until their next start. */
+  /** The version that the member has reported, which holds until its next start. */
   release: { readonly version: string; readonly boot: number } | null;
 }
 

@@ -52,7 +52,7 @@ export const ALARM = `{{ (${get('fault')} or ${get('alarm')} or 'none')[:${MAX_S
 
 export const ALARM_LIST = `{{ {'alarms': ${getList('alarms')}} | tojson }}`;
 
-/** The code of `ALARM`. Behind a gateway, a member of an earlier release sends no code. */
+/** The code of `ALARM`. */
 export const ALARM_CODE =
   `{{ (${get('faultCode')} or 'other-fault') if ${get('fault')}` +
   ` else (${get('alarmCode')} or 'other-alarm') if ${get('alarm')} else 'none' }}`;

@@ -179,7 +179,7 @@ function replyCollector(
       return done(
         code === 'unknown-key'
           ? wrongKey
-          : `${id} runs an older release or configuration, which does not send its output; flash it`,
+          : `${id} has a configuration that does not send its output; flash it`,
       );
     if (data.part < data.parts) parts.set(data.part, data.sealed);
     if (parts.size < data.parts) return;

@@ -35,8 +35,6 @@ const NO_ORDER = 'there is no order to cancel: this robot does not accept orders
 const NEEDS_OPERATOR =
   'the robot is on hold, has a fault or has not reported yet; use roost resume';
 const TOO_MANY = 'too many actions are in progress';
-/** How a robot behind a gateway answers a command that its older version does not know. */
-const UNKNOWN_COMMAND = /^use charge\|/;
 const RETAINED = 'retained messages are ignored; send the message without the retain flag';
 
 /**
@@ -55,9 +53,7 @@ export function instantActionsHandler(
     const phase = options.facts()?.phase;
     const hasPad = phase === 'approaching' || phase === 'charging';
     if (hasPad || !tracker.awaitsCharge) return options.onCommand('release');
-    const outcome = await options.onCommand('cancel');
-    const isUnknown = outcome.status === 'error' && UNKNOWN_COMMAND.test(outcome.error);
-    return isUnknown ? options.onCommand('release') : outcome;
+    return options.onCommand('cancel');
   };
   const execute = (verb: ActionVerb): ReturnType<CommandRunner> => {
     const facts = options.facts();

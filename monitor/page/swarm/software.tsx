@@ -2,7 +2,7 @@
 import { formatList, plural } from '../../view/format.ts';
 import { namesOf } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
-import { outdatedMembers, versionText } from '../../view/outdated.ts';
+import { outdatedMembers } from '../../view/outdated.ts';
 import type { MemberView } from '../../view/view.ts';
 import { Fix } from '../manual-link.tsx';
 import type { Store } from '../store.ts';
@@ -25,7 +25,7 @@ function useOutdated({ member: { id }, store }: Props, field: 'part' | 'runs' | 
 /** `0.5.0, deployment 3` */
 export function softwareText({ software }: MemberView): string {
   if (!software) return '';
-  return versionText(software) + (software.deployment ? `, deployment ${software.deployment}` : '');
+  return software.version + (software.deployment ? `, deployment ${software.deployment}` : '');
 }
 
 export function SoftwareMarks(props: Props) {
@@ -55,9 +55,7 @@ export function SoftwareFacts(props: Props) {
   return (
     <dl class="panel-facts software">
       <Fact name="Roost version">
-        {software
-          ? versionText(software)
-          : `not reported${via === null ? '' : ' through a gateway'}`}
+        {software ? software.version : `not reported${via === null ? '' : ' through a gateway'}`}
       </Fact>
       {software?.installedAtMs !== undefined && (
         <Fact name="Deployment">

@@ -39,7 +39,7 @@ function isExpected({ code, member: id, pad }: Condition, zone: ZoneAnalysis): b
     if (pad !== null || isFlat || alarmOf(member, 'battery-critical')) return false;
   }
   if (code !== 'member-stopped' || member.stopped === UPDATE_REASON) return true;
-  // Earlier releases give no such reason. A renamed robot is stopped until its new ID is added.
+  // A renamed robot is stopped until its new ID is added.
   return (
     member.kind === 'robots' &&
     [...zone.zone!.members].some(

@@ -3,7 +3,6 @@
 import { PROGRAM_CODES } from '../../../src/runtime/software.ts';
 import type { EventRecord } from '../../../src/runtime/trace.ts';
 import type { MemberState, ReportedPhase } from '../telemetry.ts';
-import type { SoftwareView } from '../view.ts';
 import type { MemberFacts, PadFacts, RobotFacts } from './facts.ts';
 import { type CounterIncrease, increaseOf } from './frames.ts';
 import type { Registry } from './registry.ts';
@@ -17,8 +16,6 @@ export const HEARING_MS = 60_000;
 const MAX_HEARING = 600;
 
 const JITTER_MS = 1000;
-
-const EARLY_RELEASE: SoftwareView = { version: null };
 
 export function takeCommon(
   registry: Registry,
@@ -207,11 +204,10 @@ export function takeSoftware(
   nowMs: number,
 ): void {
   const { software, programError: reported, via, t = nowMs } = state;
-  member.software =
-    software === undefined && via === undefined ? EARLY_RELEASE : (software ?? null);
-  // Earlier releases and gateways report an error only while it lasts.
+  member.software = software ?? null;
+  // Gateways report an error only while it lasts.
   const text =
-    reported || (software && via === undefined)
+    reported || via === undefined
       ? reported?.text
       : member.alarms.find(
           ({ code, from }) => (from === 'state' || from === 'fault') && PROGRAM_CODES.has(code),

@@ -43,7 +43,7 @@ export function dropOutdatedLengths(
   const hasForgotten = (['runSeconds', 'chargeSeconds'] as const).some(
     (time) => robot[time] !== undefined && state[time] === undefined,
   );
-  // Any restart may bring real motors, and earlier releases report no learned times.
+  // Any restart may bring real motors.
   const hasRestarted =
     (state.boot ?? robot.boot) !== robot.boot ||
     state.isStarting ||

@@ -318,7 +318,7 @@ export function occupantOf(registry: Registry, pad: PadFacts, nowMs: number) {
   return { robot: leased, ...since, fence: same?.fence ?? null };
 }
 
-/** Robots up to release 0.6.0 do not report their admission. */
+/** A robot behind a gateway may not have reported its admission. */
 function reportedSince(robot: RobotFacts | undefined, { id }: PadFacts, firstSeenMs: number) {
   const sinceMs = robot?.admittedAtMs.get(id);
   return sinceMs === undefined

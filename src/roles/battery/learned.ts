@@ -15,7 +15,7 @@ export interface Learned {
   readonly chargesSinceTest?: number | undefined;
   /**
    * Milliseconds per point. The keys are an activity, `charging/DECILE` and `charging/DECILE/PAD`.
-   * A file of 0.4.0 may also have `blind` for a timed charge, a first guess for a lost reading.
+   * A stored file may also have `blind` for a timed charge, a first guess for a lost reading.
    */
   readonly pointMs: Readonly<Record<string, number>>;
   /** The time in which a timed charge adds one percent, by pad and for the `last` one. */

@@ -81,7 +81,7 @@ type ProtocolStatus = {
   readonly member?: false;
   /** Present once the roster has been changed. */
   readonly roster?: RosterStatus;
-  /** Names the changes of the roster. Absent up to release 0.4.0. */
+  /** Names the changes of the roster. */
   readonly history?: string;
   /** The member hears a history that conflicts with its own. */
   readonly forked?: boolean;
@@ -128,7 +128,7 @@ export type MemberStatus = ProtocolStatus &
     readonly phase: Phase | PadPhase;
     /** The pad that a robot's alarm is about, if any. */
     readonly alarmPad?: string;
-    /** Every active alarm, the most severe first. Absent without one, and before 0.4.0. */
+    /** Every active alarm, the most severe first. Absent without one. */
     readonly alarms?: readonly AlarmStatus[];
   };
 

@@ -46,7 +46,7 @@ function whyNotRemoved(member: Member, ended: RemovalEnded): string | null {
     case 'later-stay':
       return `${robot} has begun another stay, so ${pad} was not released`;
     case 'unanswered':
-      return `${robot} still blocks ${pad}, and did not answer; if it runs a release before 0.7.0, switch it off first`;
+      return `${robot} still blocks ${pad}, and did not answer; switch it off first`;
     case 'absent': {
       const { acceptor } = member.pads[ended.pad]!;
       const other = acceptor?.lease ?? acceptor?.record.occupants[0] ?? acceptor?.occupant;

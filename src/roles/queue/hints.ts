@@ -1,6 +1,6 @@
 /**
  * The WAITING and FORECAST frames of robots that compete for a pad. They are hints: a lost or wrong
- * one costs only efficiency, and older releases send none.
+ * one costs only efficiency.
  */
 import {
   type Forecast,

@@ -3,8 +3,8 @@
  * result is for operators and for estimates of the wait. No guarantee depends on it.
  *
  * The protocol's view has only the queue of the last TOKEN, which is as old as the current charge.
- * This adds the REQUESTs, HOLDs and WAITINGs since then. A robot of an older release sends no
- * WAITING, so it stays listed until it restarts, enters another pad or misses its turn.
+ * This adds the REQUESTs, HOLDs and WAITINGs since then. A robot whose WAITING is lost
+ * stays listed until it restarts, enters another pad or misses its turn.
  */
 import {
   type Admit,

@@ -7,7 +7,7 @@ export const LANE: readonly Mutant[] = [
     rule: 'a pad records a robot from the grant',
     endangers: 'S10',
     file: 'src/protocol/block.ts',
-    find: 'if (!docked && !isRecorded && (needsController || !this.recordsGrants)) return null;',
+    find: 'if (!docked && !isRecorded && needsController) return null;',
     replace: 'if (!docked) return null;',
     hunt: null,
   },

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { RosterChange } from '../../../src/protocol/changes.ts';
 import { historyName, proposalName } from '../../../src/protocol/history.ts';
-import { markedNonce } from '../../../src/protocol/releases.ts';
+import { markedNonce } from '../../../src/protocol/peers.ts';
 import { rollCallMs } from '../../../src/protocol/roll-call.ts';
 import { Cluster } from './cluster.ts';
 import { Actor, fence, LAN } from './stage.ts';

@@ -1,23 +1,12 @@
 /** Finds changes on the boards that the folder lacks, and records what `roost flash` deploys. */
 
-import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import {
-  IDENTICAL_ID,
-  lockKey,
-  MEMBERS_LOCK,
-  padsHostedBy,
-  parseLock,
-  type SwarmConfig,
-} from '../../../firmware/config/index.ts';
-import { sha256 } from '../../../firmware/update/index.ts';
+import { IDENTICAL_ID, padsHostedBy, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
 import { keptFor, type PreservedSettings } from '../board/facts.ts';
 import { readInstalled } from '../board/installed-board.ts';
 import { type Etc, SWARM_FILE } from '../etc/etc-files.ts';
 import type { ConnectedBoard } from '../run/connections.ts';
 import type { FlashRun } from '../run/context.ts';
-import type { BoardShell } from '../shell/board-shell.ts';
 import { describeDifference } from './difference.ts';
 import { type ComparedBoard, newerParts, unknownParts } from './newer-parts.ts';
 import {
@@ -35,8 +24,6 @@ import {
   readInstalledVersions,
   SETTINGS,
 } from './versions.ts';
-
-const CHECKSUM_DIGITS = 12;
 
 type ShellBoard = Pick<ConnectedBoard, 'id' | 'shell' | 'facts'>;
 
@@ -90,7 +77,6 @@ export class DeploymentBase {
         member: this.member(board.id),
         local: localVersions(etc),
         installed,
-        isOldByLock: !installed.isTracked && (await isOldByLock(board.shell, this.config)),
       });
     }
     const record = readRecord(this.config.file);
@@ -180,26 +166,5 @@ export class DeploymentBase {
 
   private member(id: string): RecordedMember {
     return { swarm: this.config.swarm, id };
-  }
-}
-
-/** Recognizes an old folder by the checksums of swarm files that 0.4.0 kept in `members.lock`. */
-async function isOldByLock(shell: BoardShell, config: SwarmConfig): Promise<boolean> {
-  const hashesIn = (lock: string | null): readonly string[] =>
-    parseLock(lock ?? '')?.[lockKey(config)]?.files ?? [];
-  const onBoard = hashesIn(await readInstalled(shell, MEMBERS_LOCK));
-  const applied = [config.state, dirname(config.file)].flatMap((folder) =>
-    hashesIn(readOrNull(join(folder, MEMBERS_LOCK))),
-  );
-  const own = sha256(readFileSync(config.file)).slice(0, CHECKSUM_DIGITS);
-  if ([own, ...applied].some((hash) => hash === onBoard.at(-1))) return false;
-  return onBoard.some((hash) => hash === own || hash === applied.at(-1));
-}
-
-function readOrNull(path: string): string | null {
-  try {
-    return readFileSync(path, 'utf8');
-  } catch {
-    return null;
   }
 }

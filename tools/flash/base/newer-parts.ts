@@ -7,14 +7,12 @@ export interface ComparedBoard {
   readonly member: RecordedMember;
   readonly local: Versions;
   readonly installed: Omit<InstalledVersions, 'settings'>;
-  /** The `members.lock` from 0.4.0 shows that the folder is older than the board. */
-  readonly isOldByLock: boolean;
 }
 
 /** `all` are the boards that are being flashed, including this one. */
 export function newerParts(
   record: DeploymentRecord,
-  { member, local, installed, isOldByLock }: ComparedBoard,
+  { member, local, installed }: ComparedBoard,
   all: readonly ComparedBoard[],
 ): string[] {
   const { current, previous, isRolledBack, isTracked } = installed;
@@ -26,7 +24,7 @@ export function newerParts(
     if (record.has(member, part)) return true;
     if (all.some((board) => showsOlder(board, part, version))) return false;
     // Without a record on either side, the difference is most likely the owner's own edit.
-    return isTracked || isOldByLock;
+    return isTracked;
   };
   return [...current].flatMap(([part, version]) => (isNewer(part, version) ? part : []));
 }

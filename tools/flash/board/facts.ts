@@ -39,8 +39,6 @@ export interface Facts {
   readonly fixedDigest: string | null;
   /** The installed program's version (program-files.ts), and its number of files. */
   readonly program: { readonly version: string; readonly files: number } | null;
-  /** False for a guard from before programs were deployed. */
-  readonly knowsPrograms: boolean;
   /** The running member can replace its program without a restart. */
   readonly takesEdits: boolean;
   /** Board-local settings, which flashing preserves. */
@@ -87,7 +85,6 @@ export function parseFacts(text: string): Facts {
     digest: word('configuration'),
     fixedDigest: word('fixed'),
     program: program === null ? null : { version: program, files: number('program_files') ?? 0 },
-    knowsPrograms: 'program' in raw,
     takesEdits: raw.edits === 'yes',
     kept: {
       monitor: raw.monitor === 'yes',

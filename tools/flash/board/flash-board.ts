@@ -79,8 +79,7 @@ async function flashDeployment(
   if (program.hasNewRequirements)
     log('installing the Python requirements on the board; this can take several minutes');
   const mode = action === 'program' || action === 'edit' ? (`--${action}` as const) : '--etc';
-  const deploy = (): Promise<number> => guard.deploy(release.id, mode, etcTarStream(files));
-  const deploying = facts.knowsPrograms ? deploy() : guard.withOwnGuard(deploy);
+  const deploying = guard.deploy(release.id, mode, etcTarStream(files));
   const deployment = await beforeSwitch(request, before, deploying);
   const health = await runTrial(request, guard, {
     release: release.id,
@@ -89,7 +88,9 @@ async function flashDeployment(
     role: etc.role,
     need: isOtherWire
       ? ISOLATED_HEALTH
-      : (request.mayBeAlone ? demandWithoutPeers : demandOfOlderGuard)(facts, etc),
+      : request.mayBeAlone
+        ? demandWithoutPeers(facts, etc)
+        : null,
     formerPid: action === 'edit' ? undefined : facts.health.pid,
   });
   if (health.lostlinks)
@@ -105,16 +106,6 @@ async function flashSettings(request: FlashRequest, files: Etc['files']): Promis
   const health = await applySettings(request, guard, etc, staged);
   request.detail(settingsText(id, { isDryRun: false }));
   return { deployment, health };
-}
-
-/**
- * An older guard requires only what the running member achieves, and so would accept a broken
- * program in place of another. Returns null where the guard's own rule is enough.
- */
-function demandOfOlderGuard({ knowsPrograms, health }: Facts, { program }: Etc): string | null {
-  if (knowsPrograms || program.command.length === 0 || (health.body ?? 'ok') === 'ok') return null;
-  const radio = health.radio === 'down' ? [] : [`radio=${health.radio}`];
-  return [...radio, ...(health.store === 'ok' ? ['store=ok'] : []), 'body=ok'].join(',');
 }
 
 /** Requires the link, even if the previous one was down. The rest must be no worse than before. */

@@ -150,20 +150,6 @@ export class Guard {
     await this.call(['rollback', 'requested manually'], { onLine });
   }
 
-  /**
-   * Runs `act` with an uploaded guard in place of the board's older one, which would drop a
-   * program's executable bits and ignore its requirements. `act` must not switch: the trial and the
-   * rollback belong to the installed guard until the new release has proved itself.
-   */
-  async withOwnGuard<T>(act: () => Promise<T>): Promise<T> {
-    await this.upload();
-    try {
-      return await act();
-    } finally {
-      await this.cleanUp();
-    }
-  }
-
   /** Removes the uploaded guard. */
   async cleanUp(): Promise<void> {
     if (this.folder === null) return;

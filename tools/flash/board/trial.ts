@@ -16,8 +16,8 @@ import { lastLogLines } from './journal.ts';
 /** How long to keep polling for the verdict after the trial's time is up. */
 const VERDICT_GRACE_MS = 60_000;
 const ASK_EVERY_MS = 1000;
-/** The guard's reason when the radio reaches no peer. Released guards use the second wording. */
-const NO_PEERS = /no other swarm member is reachable|radio is up, not joined/;
+/** The guard's reason when the radio reaches no peer. */
+const NO_PEERS = /no other swarm member is reachable/;
 const CHANGED_LINK =
   '\nTo change the broker, link or key of a running swarm, flash all boards together with --all.';
 

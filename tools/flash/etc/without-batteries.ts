@@ -1,6 +1,6 @@
 /**
- * Removes the setting `battery` from a board's copy of the swarm file. Earlier releases reject it,
- * and any change to that copy would restart the member. named-files.ts adds the measured values.
+ * Removes the setting `battery` from a board's copy of the swarm file. Any change to that copy
+ * would restart the member. named-files.ts adds the measured values.
  */
 
 import { isDeepStrictEqual } from 'node:util';

@@ -34,6 +34,7 @@ import {
 } from '../../../firmware/update/index.ts';
 import { FlashError } from '../flash-error.ts';
 import type { LocalRelease } from '../release/release-source.ts';
+import { requireSupported } from '../supported.ts';
 import { type LocalProgram, localProgram } from './local-program.ts';
 import { orderOf, Sender } from './sender.ts';
 import { openUpdateConnection, type UpdateConnection } from './update-connection.ts';
@@ -121,17 +122,16 @@ export async function sendUpdate(request: UpdateRequest): Promise<UpdateOutcome>
 
 /**
  * Rejects with a FlashError unless the release and the program end up running, or this is a dry
- * run. They travel in one order and are tried together. A board that cannot take the program gets
- * the release first, which may enable it to.
+ * run. They travel in one order and are tried together.
  *
- * Earlier versions updated only the release. So if a board has no deployed program, a program that
+ * If a board has no deployed program, a program that
  * cannot be sent is a warning and not an error.
  */
 async function sendFiles(
   connection: UpdateConnection,
   request: UpdateRequest,
 ): Promise<FilesOutcome> {
-  const { owner, dryRun, log, warn } = request;
+  const { owner, dryRun, warn } = request;
   let board = await awaitBoardInfo(connection, request);
   const hasProgram = (board.program ?? null) !== null;
   let { program: given } = request;
@@ -142,6 +142,7 @@ async function sendFiles(
   }
   const program = given;
   const release = await request.release(knownArch(board, owner.id));
+  requireSupported(owner.id, [board.release, release.id]);
   refuseEarly(release, board, request);
   let verdict: UpdateOutcome['verdict'] = 'unchanged';
   let bytes = 0;
@@ -163,12 +164,6 @@ async function sendFiles(
     board = connection.board ?? board;
   };
 
-  if (board.release !== release.id && programObstacle(board, program, request) !== null) {
-    log(`${owner.id} cannot receive the program yet; sending the release first`);
-    await send();
-    if (dryRun && board.program === undefined) return outcome();
-    if (!dryRun) log(`${owner.id} is running ${release.id}`);
-  }
   const obstacle = programObstacle(board, program, request);
   if (obstacle !== null && !hasProgram) {
     warn(skippedProgramText(owner.id, obstacle));
@@ -183,13 +178,7 @@ async function sendFiles(
     return outcome();
   }
   await send(program);
-  // A guard that predates programs installs only the release. A release that does reports no id.
-  if (dryRun || board.program === undefined || board.program === program.id) return outcome();
-  throw new FlashError(
-    'refused',
-    `${owner.id} is running ${release.id}, but its board did not install the program; run the same ` +
-      'command again, or flash it over SSH',
-  );
+  return outcome();
 }
 
 /** Why the board cannot run the administrator's program, or null if it can or there is none. */
@@ -199,9 +188,6 @@ function programObstacle(
   { owner, command }: UpdateRequest,
 ): string | null {
   if (program.id === null && (board.program ?? null) === null) return null;
-  if (board.program === undefined) {
-    return `the release on ${owner.id} cannot receive programs; send a newer release`;
-  }
   if (board.command !== command) return otherCommandText(owner.id);
   if (program.id === board.program || isFileList(program.ordered)) return null;
   return `an update over MQTT is limited to ${MAX_FILES} files and ${MAX_RELEASE_BYTES / 2 ** 20} MiB; ${FLASH_DIRECTLY}`;

@@ -1,10 +1,4 @@
-/**
- * Decides when a board may get `guard: hub`. Releases before 0.7.0 trust the controller alone, so
- * none may run, or return by a rollback, once robots admit without it.
- *
- * Boards therefore get this release with `guard: controller` first. A pad's controller, which gives
- * the mandate, switches only after every robot.
- */
+/** Decides when a board may get `guard: hub`. A pad's controller, which gives the mandate, switches last. */
 
 import { boardOf, hubGuardedInText, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { swarmCommand } from '../../../firmware/index.ts';
@@ -14,14 +8,11 @@ import { readZoneStates } from '../../members/zone-connection.ts';
 import { needsController, type ZoneStates } from '../../members/zone-states.ts';
 import { readInstalled } from '../board/installed-board.ts';
 import { SWARM_FILE } from '../etc/etc-files.ts';
-import { FlashError } from '../flash-error.ts';
 import type { ConnectedBoard } from './connections.ts';
 
 export interface Adoption {
-  /** The boards whose swarm file says `controller` instead of `hub` in the first pass. */
+  /** The boards whose swarm file still says `controller` instead of `hub`. */
   readonly oldGuard: readonly string[];
-  /** Those of them that get `hub` in a second pass, in flashing order. */
-  readonly secondPass: readonly string[];
   /** Why the others keep the old guard, and the fix. */
   readonly warning?: string;
 }
@@ -33,12 +24,7 @@ export interface AdoptingBoard {
   readonly hasHubGuard: boolean;
 }
 
-const NO_ADOPTION: Adoption = { oldGuard: [], secondPass: [] };
-
-/** Accepts a version or a release's ID. */
-export function isBefore070(release: string): boolean {
-  return /^0\.[1-6]\./.test(release);
-}
+const NO_ADOPTION: Adoption = { oldGuard: [] };
 
 /** Changes nothing. */
 export async function surveyAdoption(
@@ -71,40 +57,22 @@ export function planAdoption(
   const outside = membersOutside(config, boards).filter(
     (id) => states.has(id) || isSwitching(boards),
   );
-  const outdated = outside.filter((id) =>
-    isBefore070(states.get(id)?.software?.version ?? '0.4.0'),
-  );
   const unswitched = listedVoters(config.roster)
     .map(({ id }) => id)
-    .filter((id) => outside.includes(id) && !outdated.includes(id))
-    .filter((id) => pads.every((pad) => needsController(states.get(id)!, pad.id) === undefined));
+    .filter((id) => outside.includes(id))
+    .filter((id) => {
+      const state = states.get(id);
+      return !state || pads.every((pad) => needsController(state, pad.id) === undefined);
+    });
   const controllers = pads.map(({ id }) => boardOf(config, id));
-  const waiting = pending.filter(
-    (id) => outdated.length > 0 || (unswitched.length > 0 && controllers.includes(id)),
-  );
-  const needsTwoPasses = boards.some(({ release }) => release !== null && isBefore070(release));
-  const first = [...outdated, ...unswitched].join(', ');
+  const waiting = pending.filter((id) => unswitched.length > 0 && controllers.includes(id));
+  const first = unswitched.join(', ');
   return {
-    oldGuard: needsTwoPasses ? pending : waiting,
-    secondPass: needsTwoPasses ? pending.filter((id) => !waiting.includes(id)) : [],
+    oldGuard: waiting,
     ...(waiting.length > 0 && {
       warning: `guard: controller stays in effect on ${waiting.join(', ')}, because ${first} must be flashed first; to switch to guard: hub, run ${swarmCommand('flash', '--all')} with all boards switched on`,
     }),
   };
-}
-
-/** Rejects with a FlashError if `version` cannot run with the board's new or installed guard. */
-export async function requireHubGuard(
-  config: SwarmConfig,
-  board: ConnectedBoard,
-  version: string,
-): Promise<void> {
-  if (!isBefore070(version)) return;
-  if (!listedPads(config.roster).some(isJoint) && !(await hasHubGuard(board))) return;
-  throw new FlashError(
-    'refused',
-    `release ${version} does not know guard: hub; use release 0.7.0 or later, or first return to guard: controller with it (docs/reference/upgrading.md). No board was changed`,
-  );
 }
 
 /** A board is running with another guard, so the swarm is not a new one. */

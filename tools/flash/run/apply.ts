@@ -10,7 +10,7 @@ import { clearRetained } from '../../hub/leavers.ts';
 import { type MonitorPage, monitorPage, pageLines, startMonitor } from '../../hub/monitor.ts';
 import { recordPlans } from '../../members/adopt-plans.ts';
 import { boardChanges, resultText } from '../board/board-change.ts';
-import { type BoardPlan, type FlashReport, factsLine, planBoard } from '../board/board-plan.ts';
+import { type FlashReport, factsLine, planBoard } from '../board/board-plan.ts';
 import { refreshSurvey } from '../board/board-survey.ts';
 import { checkFacts } from '../board/facts.ts';
 import { flashBoard } from '../board/flash-board.ts';
@@ -54,7 +54,7 @@ interface Lockout {
 }
 
 /** The errors of these steps already list the boards, or come after all boards are done. */
-const WITHOUT_PROGRESS: readonly Step['kind'][] = ['roll-out', 'adopt-guard', 'update-members'];
+const WITHOUT_PROGRESS: readonly Step['kind'][] = ['roll-out', 'update-members'];
 
 /** Rejects with a FlashError or a ConfigError. */
 export async function applyStep(
@@ -119,8 +119,6 @@ async function dispatch(
       );
       return;
     }
-    case 'adopt-guard':
-      return adoptGuard(application, zone, step.boards);
     case 'show-monitor':
       return showMonitor(session, step.id);
     case 'update-members':
@@ -200,36 +198,6 @@ async function flashMember(
         shell.manualCommand('sudo -u roost roost doctor'),
     );
   return report;
-}
-
-/** A board's report covers both passes. */
-async function adoptGuard(
-  application: Application,
-  zone: OpenZone,
-  plans: readonly BoardPlan[],
-): Promise<void> {
-  const { session, applied } = application;
-  const ids = plans.map(({ id }) => id);
-  const oldGuard = zone.adoption.oldGuard.filter((id) => !ids.includes(id));
-  const secondPass = {
-    ...application,
-    session: { ...session, options: { ...session.options, oldGuard } },
-  };
-  const boards = await session.connections.reach(ids);
-  const { all, waitMs } = session.options;
-  const flash = async (board: ConnectedBoard, mayBeAlone: boolean): Promise<FlashReport> => {
-    const first = applied.reports.get(board.id)!;
-    const second = await flashMember(secondPass, zone, board, { mayBeAlone });
-    applied.reports.set(board.id, {
-      ...second,
-      before: first.before,
-      filesSent: first.filesSent + second.filesSent,
-      bytesSent: first.bytesSent + second.bytesSent,
-    });
-    return second;
-  };
-  if (all) await rollOut({ boards, moving: [], hasOthers: true, waitMs }, flash);
-  else await flash(boards[0]!, false);
 }
 
 async function showMonitor({ connections, reporter }: Session, id: string): Promise<void> {

@@ -118,25 +118,17 @@ function singleSteps(zone: ZoneSurvey, { monitor }: PlanOptions): Step[] {
 }
 
 function rolloutSteps(zone: ZoneSurvey): Step[] {
-  const { config, without, boards } = zone;
+  const { without, boards } = zone;
   const moving = idsWith(zone, 'key', 'link');
-  const hasOthers = without.length > 0 || config.anonymous;
-  const rollout: Step = { kind: 'roll-out', boards: boards.map(planBoard), moving, hasOthers };
+  const rollout: Step = { kind: 'roll-out', boards: boards.map(planBoard), moving };
   if (moving.length === 0 || without.length === 0) return [rollout];
   const text = `flash ${without.join(', ')} too: a member with the previous link or key cannot reach the others`;
   return [{ kind: 'note', level: 'warn', text }, rollout];
 }
 
-function adoptionSteps({ adoption, boards }: ZoneSurvey): Step[] {
-  const { secondPass = [], warning } = adoption ?? {};
-  const steps: Step[] = [];
-  if (secondPass.length > 0) {
-    const text = `second pass: switch ${secondPass.join(', ')} to guard: hub, which the previous release does not know`;
-    const again = boards.filter(({ id }) => secondPass.includes(id)).map(planBoard);
-    steps.push({ kind: 'note', level: 'log', text }, { kind: 'adopt-guard', boards: again });
-  }
-  if (warning !== undefined) steps.push({ kind: 'note', level: 'warn', text: warning });
-  return steps;
+function adoptionSteps({ adoption }: ZoneSurvey): Step[] {
+  const text = adoption?.warning;
+  return text === undefined ? [] : [{ kind: 'note', level: 'warn', text }];
 }
 
 /**

@@ -45,8 +45,6 @@ export function printSteps(
   return steps.flatMap((step) => {
     if (step.kind === 'note') reporter[step.level](step.text);
     if (step.kind === 'flash-board') return printBoard(step.board);
-    if (step.kind === 'adopt-guard')
-      return step.boards.map((board) => plannedReport({ ...board, action: 'release' }));
     if (step.kind !== 'roll-out') return [];
     return step.boards.map((board) => {
       reporter.log(factsLine(board.id, board.board, board.facts));

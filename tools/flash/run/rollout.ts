@@ -23,8 +23,6 @@ interface RolloutRequest {
   readonly boards: readonly ConnectedBoard[];
   /** The members that need a new link or key before they can hear those that are up to date. */
   readonly moving: readonly string[];
-  /** Whether members that are not flashed may be running. */
-  readonly hasOthers: boolean;
   /** How long all members have to become healthy after a switch. */
   readonly waitMs: number;
 }
@@ -43,8 +41,7 @@ export async function rollOut(
   try {
     for (const board of boards) {
       const peers = boards.filter((other) => other !== board && hasMoved(other));
-      const mayBeAlone = !hasMoved(board) || hasLostPeers(request, board, peers, reports);
-      const report = await flash(board, mayBeAlone);
+      const report = await flash(board, !hasMoved(board));
       reports.push(report);
       // Different wire versions cannot hear each other, so there is nothing to wait for.
       if (report.verdict === 'good' && !report.isOtherWire) await settle(request, board, peers);
@@ -54,18 +51,6 @@ export async function rollOut(
     const ids = boards.map(({ id }) => id);
     throw withProgress(error, { all: true }, { ids, done: reports.map(({ id }) => id), moving });
   }
-}
-
-/** A member still reports `joined` after its last peer has stopped. Guards before 0.7.0 trust that. */
-function hasLostPeers(
-  { hasOthers }: RolloutRequest,
-  board: ConnectedBoard,
-  peers: readonly ConnectedBoard[],
-  reports: readonly FlashReport[],
-): boolean {
-  const isUp = ({ id, facts }: ConnectedBoard): boolean =>
-    isConnected((reports.find((report) => report.id === id) ?? facts).health);
-  return board.facts.health.radio === 'joined' && !hasOthers && !peers.some(isUp);
 }
 
 /** Waits until the flashed member hears its peers, if any are running, and none has degraded. */

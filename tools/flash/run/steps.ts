@@ -50,10 +50,7 @@ type BoardStep =
       readonly kind: 'roll-out';
       readonly boards: readonly BoardPlan[];
       readonly moving: readonly string[];
-      readonly hasOthers: boolean;
     }
-  /** Flashes these boards again, now with `guard: hub`. */
-  | { readonly kind: 'adopt-guard'; readonly boards: readonly BoardPlan[] }
   | { readonly kind: 'show-monitor'; readonly id: string };
 
 /** What these steps do depends on what the flashed members report. */

@@ -1,7 +1,7 @@
 /** Reads everything that the plan depends on, and refuses a board that cannot be flashed. */
 
 import { dirname } from 'node:path';
-import { lockKey, padsHostedBy } from '../../../firmware/config/index.ts';
+import { lockKey } from '../../../firmware/config/index.ts';
 import type { Manifest } from '../../../firmware/update/index.ts';
 import type { NewSecrets } from '../../hub/secrets.ts';
 import { reviewMembers } from '../../members/adopt-plans.ts';
@@ -27,8 +27,9 @@ import { FlashError } from '../flash-error.ts';
 import { nativeModuleProblems } from '../program/native-modules.ts';
 import { checkSyntax } from '../program/syntax.ts';
 import type { ReleaseSource } from '../release/release-source.ts';
+import { requireSupported } from '../supported.ts';
 import { type SwarmFile, selectedZone } from '../swarm-file.ts';
-import { type Adoption, isBefore070, requireHubGuard, surveyAdoption } from './adoption.ts';
+import { type Adoption, surveyAdoption } from './adoption.ts';
 import type { ConnectedBoard, Connections } from './connections.ts';
 import { type ShellRun, unlessInterrupted } from './context.ts';
 import { compareHub, type HubSurvey, keptSettings } from './hub-survey.ts';
@@ -174,8 +175,7 @@ async function surveyZone(
     const etc = etcOf(options, id, keptSettings(hub, board), zone.programs.get(id));
     const moves = await compareNetworks(zone.networks.get(id) ?? null, etc);
     const release = await packages.of(facts.arch as Manifest['arch'], facts.current?.release);
-    requireHosting(etc, release.manifest);
-    await requireHubGuard(config, board, release.manifest.version);
+    requireSupported(id, [facts.current?.release, release.manifest.version]);
     const survey = await surveyBoard({ ...board, etc, release });
     checkBoardPlan(planBoard(survey));
     const mayRefuse = Boolean(all && !dryRun) && facts.current === null;
@@ -198,16 +198,6 @@ async function surveyZone(
     adoption,
     members: reviewMembers(members),
   };
-}
-
-/** An earlier release would pass its health check, but leave the other pads stopped. */
-function requireHosting({ id, zones }: Etc, { version }: Manifest): void {
-  const pads = padsHostedBy(zones[0]!, id);
-  if (pads.length > 0 && isBefore070(version))
-    throw new FlashError(
-      'refused',
-      `release ${version} cannot run ${pads.join(', ')} on the board of ${id}; use release 0.7.0 or later. No board was changed`,
-    );
 }
 
 /** Rejects with a FlashError if a swarm with a hub has rotated its key since this folder was copied. */

@@ -10,7 +10,7 @@ import { utf8 } from '../../../../src/wire/bytes.ts';
 import type { Command, Reply } from '../../../../src/wire/service-frames.ts';
 import { type BareCommand, orderOf } from '../../commands.ts';
 
-/** The command that only asks for a sign of life. Members up to 0.6.0 refuse it, which is one too. */
+/** The command that only asks for a sign of life. */
 export const PROBE = '';
 
 interface CommandReceiverOptions {
