@@ -1,6 +1,6 @@
 /**
  * Measures the time from a one-line edit to the program's first print, on container boards in one
- * swarm. Both versions are installed from their packages: r1 runs this one, and r2 runs 0.5.0. A
+ * swarm. Both versions are installed from their packages: r1 runs this one, and r2 runs 0.7.0. A
  * second comparison has Python on r1 and TypeScript on r2. Needs root.
  */
 
@@ -28,14 +28,14 @@ export async function edit(): Promise<Figure[]> {
       old.push(await measure(site, oldRoost, 'r2'));
       now.push(await measure(site, 'roost', 'r1'));
       progress(
-        `edit, ${pair}/${PAIRS}: ${old.at(-1)!.seconds} s with 0.5.0, ${now.at(-1)!.seconds} s now`,
+        `edit, ${pair}/${PAIRS}: ${old.at(-1)!.seconds} s with 0.7.0, ${now.at(-1)!.seconds} s now`,
       );
     }
     const ratios = now.map(({ seconds }, pair) => seconds / old[pair]!.seconds);
     return [
-      ...figuresOf('0.5.0', old),
+      ...figuresOf('0.7.0', old),
       ...figuresOf('now', now),
-      figure('edit to first print, relative to 0.5.0', 'times', ratios),
+      figure('edit to first print, relative to 0.7.0', 'times', ratios),
     ];
   } finally {
     await site.close();
@@ -91,7 +91,7 @@ async function memoryOf(site: Site, id: BoardId): Promise<number> {
   return sizes.reduce((sum, kib) => sum + Number(kib), 0) / 1024;
 }
 
-/** Returns the command of 0.5.0. */
+/** Returns the command of 0.7.0. */
 async function install(site: Site): Promise<string> {
   await site.open();
   const old = await installPackage(join(site.home, 'project'), {

@@ -2,6 +2,7 @@
 
 import { copyFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import semver from 'semver';
 import { describe, expect, test } from 'vitest';
 import { version } from '../../firmware/platform/manifest.ts';
 import { archOf } from '../../firmware/update/arch.ts';
@@ -49,7 +50,9 @@ function verify(board: string) {
 }
 
 // The commit that `npm run release` tags contains a baseline of its own version, named after it.
-const earlier = RELEASES.filter(({ name }) => name !== version);
+const earlier = RELEASES.filter(
+  ({ name, reportedVersion }) => name !== version && semver.gte(reportedVersion, '0.7.0'),
+);
 
 describe.each(earlier)('release $name', ({ name, reportedVersion, unpacked }) => {
   test('is refused by a board with this version', async () => {

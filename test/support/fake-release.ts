@@ -35,7 +35,7 @@ export const ARCH = process.arch === 'arm64' ? 'arm64' : 'amd64';
 
 /** Writes it into `folder`, which becomes that; returns the id. */
 export function makeRelease(folder: string, options: FakeReleaseOptions = {}): string {
-  const { version = '0.1.0', arch = ARCH, wire = 1, behaviour = '', program = MEMBER } = options;
+  const { version = '1.1.0', arch = ARCH, wire = 1, behaviour = '', program = MEMBER } = options;
   mkdirSync(folder, { recursive: true });
   cpSync(GUARD, join(folder, 'guard'), { recursive: true });
   const manifest = { schemaVersion: 1, name: 'roost', version, arch, node: '24.21.0', wire };

@@ -19,8 +19,6 @@ import { newKeyText, writeNewSecret } from '../../firmware/config/key.ts';
 import { newMasterText } from '../../tools/keys/master.ts';
 import { ROOST, roost, run } from '../bin/run-roost.ts';
 import { STEPPED_PROGRAM, steppedBoard } from '../integration/processes/stepped-robot.ts';
-import { installMember } from '../released/install-member.ts';
-import { RELEASES } from '../released/releases.ts';
 import { makeRelease } from './fake-release.ts';
 import { freePort } from './free-port.ts';
 import { startMosquitto } from './mosquitto.ts';
@@ -52,7 +50,7 @@ exec ${program} "$1" -c "$etc/swarm.yaml" "$ROOST_ID" >>"$ROOST_ROOT.log" 2>&1
 `;
 }
 
-/** The robots r1 and r2 want to charge, and stay on their pads. The images are `new` and `0.6.0`. */
+/** The robots r1 and r2 want to charge, and stay on their pads. */
 export async function memberSite(scratch: string) {
   const site = mkdtempSync(join(scratch, 'site-'));
   const path = (...parts: string[]) => join(site, ...parts);
@@ -75,12 +73,7 @@ export async function memberSite(scratch: string) {
   copyFileSync(STEPPED_PROGRAM, path('owner/robot.py'));
   writeNewSecret(path('owner/swarm.key'), newKeyText());
   writeNewSecret(path('owner/swarm.master'), newMasterText());
-  const old = installMember(RELEASES.find(({ name }) => name === '0.6.0')!, path('old'));
   makeRelease(path('new'), { version: '9.0.0', program: memberScript(ROOST) });
-  makeRelease(path('0.6.0'), {
-    version: '0.6.0',
-    program: memberScript(`${process.execPath} ${old}`),
-  });
   const newest = new Map<string, string>();
   client.on('message', (topic, payload) => newest.set(topic, payload.toString()));
   await client.subscribeAsync('roost/site/#');
@@ -93,7 +86,7 @@ export async function memberSite(scratch: string) {
     roost(line.split(' '), { cwd: path('owner'), env: { ROOST_SSH: path('bin/ssh') } });
   return {
     ...{ path, read, switchOff, isOnline, state, roost: command },
-    flash: (options: string, image = 'new') => command(`flash ${options} --image ../${image}`),
+    flash: (options: string) => command(`flash ${options} --image ../new`),
     /** Each of `pads` is the inside of a pad's line, without its board. */
     describe(pads: readonly string[], more = '') {
       const robot = (id: string) => {

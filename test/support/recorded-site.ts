@@ -72,8 +72,8 @@ export async function recordedSite(scratch: string, swarm: string) {
   writeNewSecret(join(folder, 'swarm.key'), newKeyText());
   writeNewSecret(join(folder, 'swarm.master'), newMasterText());
   makeRelease(join(site, 'one'));
-  makeRelease(join(site, 'two'), { version: '0.2.0' });
-  makeRelease(join(site, 'bad'), { version: '0.3.0', behaviour: '[ "$2" != r2 ] || exit 7' });
+  makeRelease(join(site, 'two'), { version: '1.2.0' });
+  makeRelease(join(site, 'bad'), { version: '1.3.0', behaviour: '[ "$2" != r2 ] || exit 7' });
   return {
     folder,
     file,

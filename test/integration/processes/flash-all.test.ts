@@ -68,8 +68,8 @@ beforeAll(async () => {
   }
   writeFileSync(client, `#!/bin/sh\ncase "$*" in\n${cases.join('\n')}\nesac\n`, { mode: 0o755 });
   makeRelease(join(scratch, 'one'), { program: member() });
-  makeRelease(join(scratch, 'two'), { program: member(), version: '0.2.0' });
-  makeRelease(join(scratch, 'bad'), { program: member('r2'), version: '0.3.0' });
+  makeRelease(join(scratch, 'two'), { program: member(), version: '1.2.0' });
+  makeRelease(join(scratch, 'bad'), { program: member('r2'), version: '1.3.0' });
 });
 
 afterAll(async () => {
@@ -132,13 +132,13 @@ function absences(sinceMs: number): { from: string; stopMs: number; bootMs: numb
 test('--all flashes one member at a time, the pad last, and stops at the first rollback', async () => {
   const first = await flash('--image', 'one', '--json');
   expect(first.code, first.stderr).toBe(0);
-  expect(versions()).toEqual(['0.1.0', '0.1.0', '0.1.0', '0.1.0']);
+  expect(versions()).toEqual(['1.1.0', '1.1.0', '1.1.0', '1.1.0']);
 
   const began = Number(process.hrtime.bigint()) / 1e6;
   const second = await flash('--image', 'two', '--json');
   expect(second.code, second.stderr).toBe(0);
   expect(verdictsOf(second)).toEqual(MEMBERS.map(() => 'good'));
-  expect(versions()).toEqual(['0.2.0', '0.2.0', '0.2.0', '0.2.0']);
+  expect(versions()).toEqual(['1.2.0', '1.2.0', '1.2.0', '1.2.0']);
   const away = absences(began);
   expect(away.map(({ from }) => from)).toEqual(MEMBERS);
   for (const [index, { stopMs }] of away.entries())
@@ -152,7 +152,7 @@ test('--all flashes one member at a time, the pad last, and stops at the first r
     done: ['r1'],
     notDone: ['r2', 'r3', 'p1'],
   });
-  expect(versions()).toEqual(['0.3.0', '0.2.0', '0.2.0', '0.2.0']);
+  expect(versions()).toEqual(['1.3.0', '1.2.0', '1.2.0', '1.2.0']);
 
   // Gone on with, it passes over those that are well with what they have.
   const again = await flash('--image', 'two', '--dry-run', '--json');

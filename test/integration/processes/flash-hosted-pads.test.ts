@@ -29,12 +29,6 @@ function inUse(site: Site, ...pads: string[]): Promise<void> {
   );
 }
 
-test('a release that cannot host a second dock is refused', async () => {
-  const site = await memberSite(scratch);
-  site.describe([P1, onHub('p2')]);
-  expect(await site.flash('--all', '0.6.0')).toMatchObject({ code: 3 });
-});
-
 test('one line and one flash add a dock, and the hub can roll back', async () => {
   const site = await memberSite(scratch);
   site.describe([P1]);

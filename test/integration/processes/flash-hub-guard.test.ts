@@ -1,4 +1,4 @@
-// A swarm of release 0.6.0 adopts `guard: hub` over ssh, while r1 is on the dock and r2 waits for it.
+// A swarm of release 0.7.0 is updated, and adopts `guard: hub` over ssh, while r1 is on the dock and r2 waits for it.
 
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import type { GuardName } from '../../../src/protocol/index.ts';
 import { newMasterText } from '../../../tools/keys/master.ts';
 import { type Outcome, ROOST, roost } from '../../bin/run-roost.ts';
 import { installMember } from '../../released/install-member.ts';
-import { RELEASES } from '../../released/releases.ts';
+import { LATEST_RELEASE } from '../../released/releases.ts';
 import { makeRelease } from '../../support/fake-release.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -68,9 +68,10 @@ beforeAll(async () => {
     cases.push(`*@${id}.board*) exec ${board.client} -o HostName=127.0.0.1 "$@" ;;`);
   }
   writeFileSync(at('ssh'), `#!/bin/sh\ncase "$*" in\n${cases.join('\n')}\nesac\n`, { mode: 0o755 });
-  const old = installMember(RELEASES.find(({ name }) => name === '0.6.0')!, at('released'));
-  makeRelease(at('old'), { program: member(`${process.execPath} ${old}`), version: '0.6.0' });
-  makeRelease(at('new'), { program: member(ROOST), version: '0.7.0' });
+  const old = installMember(LATEST_RELEASE, at('released'));
+  makeRelease(at('old'), { program: member(`${process.execPath} ${old}`), version: '0.7.0' });
+  makeRelease(at('new'), { program: member(ROOST), version: '0.8.0' });
+  makeRelease(at('too-old'), { version: '0.6.0' });
 });
 
 afterAll(async () => {
@@ -89,11 +90,11 @@ async function flash(code: number, ...argv: string[]): Promise<Outcome> {
   return outcome;
 }
 
-/** For each board, the version and guard of a deployment. */
-function deployed(slot: 'current' | 'previous' = 'current'): string[] {
+/** For each board, the version and guard that it runs. */
+function deployed(): string[] {
   return MEMBERS.map((id) => {
     const read = (path: string) =>
-      readFileSync(join(boards.get(id)!.root, 'opt/roost', slot, path), 'utf8');
+      readFileSync(join(boards.get(id)!.root, 'opt/roost/current', path), 'utf8');
     const { version } = JSON.parse(read('release/manifest.json'));
     return `${version} ${/guard: (\w+)/.exec(read('etc/swarm.yaml'))![1]}`;
   });
@@ -127,29 +128,32 @@ function expectUndisturbedCharge(): void {
   expect(existsSync(at('r1.docked'))).toBe(true);
 }
 
-const OLD = '0.6.0 controller';
-const UPDATED = '0.7.0 controller';
-const ADOPTED = '0.7.0 hub';
+const OLD = '0.7.0 controller';
+const UPDATED = '0.8.0 controller';
+const ADOPTED = '0.8.0 hub';
 
-test('r1 docks under release 0.6.0, which is refused together with the new guard', async () => {
+test('r1 docks under release 0.7.0, and an earlier one is refused', async () => {
   writeSwarm('controller');
   writeFileSync(at('r1.hold'), '');
   await flash(0, '--all', '--image', 'old');
   const docking = () => lines().find(({ from, phase }) => from === 'r1' && phase === 'charging');
   await until('r1 is charging', () => docking() !== undefined, WAIT_MS);
   dockedAtMs = docking()!.mono;
-  writeSwarm('hub');
-  expect((await flash(3, '--all', '--image', 'old')).stderr).toContain('0.7.0');
+  expect((await flash(3, '--all', '--image', 'too-old')).stderr).toContain('0.7.0');
   expect(deployed()).toEqual([OLD, OLD, OLD]);
 });
 
-test('one board keeps the old guard while the others run the old release', async () => {
-  const { stderr } = await flash(0, 'r2', '--image', 'new');
-  expect(stderr).toMatch(/warning: .*r2.*r1, p1/);
-  expect(deployed()).toEqual([OLD, UPDATED, OLD]);
+test('each board is updated, rolled back and updated again while r1 charges', async () => {
+  await flash(0, '--all', '--image', 'new');
+  for (const id of MEMBERS) await flash(0, id, '--rollback');
+  expect(deployed()).toEqual([OLD, OLD, OLD]);
+  await flash(0, '--all', '--image', 'new');
+  expect(deployed()).toEqual([UPDATED, UPDATED, UPDATED]);
+  expectUndisturbedCharge();
 });
 
-test('a robot that fails with the new guard rolls back to this release, and the hub waits', async () => {
+test('a robot that fails with the new guard rolls back, and the hub waits', async () => {
+  writeSwarm('hub');
   writeFileSync(at('r2.fails'), '');
   const { stdout } = await flash(5, '--all', '--image', 'new', '--json');
   expect(JSON.parse(stdout)).toMatchObject({ done: ['r1'], notDone: ['r2', 'p1'] });
@@ -159,11 +163,10 @@ test('a robot that fails with the new guard rolls back to this release, and the 
   expectUndisturbedCharge();
 });
 
-test('the next run completes the adoption, after which no rollback reaches 0.6.0', async () => {
+test('the next run completes the adoption', async () => {
   rmSync(at('r2.fails'));
   await flash(0, '--all', '--image', 'new');
   expect(deployed()).toEqual([ADOPTED, ADOPTED, ADOPTED]);
-  expect(deployed('previous')).toEqual([UPDATED, UPDATED, UPDATED]);
   await mandateArrives();
   expectUndisturbedCharge();
 });
@@ -172,7 +175,6 @@ test('the hub rolls back after it has given its mandate, and the robots return t
   await flash(0, 'p1', '--rollback');
   expect(deployed()).toEqual([ADOPTED, ADOPTED, UPDATED]);
   writeSwarm('controller');
-  await flash(3, '--all', '--image', 'old');
   await flash(0, '--all', '--image', 'new');
   expect(deployed()).toEqual([UPDATED, UPDATED, UPDATED]);
   expectUndisturbedCharge();

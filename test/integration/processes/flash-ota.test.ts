@@ -1,7 +1,7 @@
 // Updates over a real broker, to a real member whose board is a folder with the real guard: what comes arrives through
 // all breaks, and what is not meant for the board, not new, not whole or not well does not stay on it.
 
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
 import {
   chmodSync,
@@ -36,7 +36,6 @@ import {
 import { orderOf, Sender } from '../../../tools/flash/ota/sender.ts';
 import { readRelease } from '../../../tools/flash/release/read-release.ts';
 import { ROOST } from '../../bin/run-roost.ts';
-import { RELEASES } from '../../released/releases.ts';
 import {
   etcTar,
   type FakeRelease,
@@ -105,9 +104,9 @@ function release(version: string, behaviour: 'well' | 'exits', files: Record<str
 }
 
 /** The configuration that `roost flash --ssh` would give r1, without its program. */
-function flashedEtc(more: Record<string, string> = {}, adapt = (text: string) => text): Buffer {
+function flashedEtc(more: Record<string, string> = {}): Buffer {
   const { files } = etcFilesOf({ config: join(laptop, 'swarm.yaml'), set: [], id: 'r1' });
-  const texts = files.map(({ path, content }) => [path, adapt(content.toString())]);
+  const texts = files.map(({ path, content }) => [path, content.toString()]);
   return etcTar({ more: { ...Object.fromEntries(texts), ...more } });
 }
 
@@ -184,7 +183,7 @@ pads:
   }
   board = new GuardBoard(root);
   board.env = { ROOST_STAY_S: '1', ROOST_RETRY_S: '0' };
-  first = release('0.1.0', 'well');
+  first = release('1.1.0', 'well');
   expect(board.flash(first, { etc: flashedEtc(), wait: '40' })).toBe('good 1');
   link = openBrokerLink({
     url: mosquitto.url,
@@ -466,29 +465,6 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
   const running = (): string => readFileSync(join(root, 'version'), 'utf8').trim();
   let next: FakeRelease;
 
-  /** A release with the member and the guard of the first release that ran programs. */
-  function releasedRelease(): FakeRelease {
-    const { unpacked, reportedVersion: version } = RELEASES.find(({ name }) => name === '1e9ddf7')!;
-    const folder = join(scratch, 'released');
-    mkdirSync(join(folder, 'lib'), { recursive: true });
-    execFileSync('tar', ['-x', '-C', folder], { input: unpacked('board.tar.br') });
-    writeFileSync(join(folder, 'lib/roost.mjs'), unpacked('roost.mjs.br'));
-    writeFileSync(
-      join(folder, 'package.json'),
-      JSON.stringify({ version, optionalDependencies: {} }),
-    );
-    const launcher = PROGRAM.replace(
-      `${ROOST} robot`,
-      `${process.execPath} ${folder}/lib/roost.mjs robot`,
-    );
-    const guard = realpathSync(join(folder, 'opt/roost/guard'));
-    return makeFakeRelease(join(scratch, 'releases'), {
-      version,
-      guard,
-      files: { 'bin/roost': launcher },
-    });
-  }
-
   test('that cannot be sent does not stop the release of a board without one', async () => {
     await settled();
     const sent = release(`${NEWER}.7.9`, 'well');
@@ -505,7 +481,7 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
     expect(different.said).toContain(skippedProgramText('r1', otherCommandText('r1')));
   });
 
-  test('reaches a board of an earlier release after the release, in one command', async () => {
+  test('is sent with a release, in one order', async () => {
     await settled();
     edit(file, (text) =>
       text.replace(
@@ -514,11 +490,8 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
       ),
     );
     writeFileSync(join(laptop, 'drive.sh'), DRIVE.replace('VERSION-1', 'VERSION-2'));
-    // Earlier releases left it to the user to copy the program to the board.
-    const byHand = flashedEtc({ 'drive.sh': DRIVE }, (text) =>
-      text.replaceAll(/,?\s*waitUntilClear: true/g, ''),
-    );
-    expect(board.flash(releasedRelease(), { etc: byHand, wait: '40' })).toMatch(/^good/);
+    const etc = flashedEtc({ 'drive.sh': DRIVE });
+    expect(board.flash(release(`${NEWER}.7.10`, 'well'), { etc, wait: '40' })).toMatch(/^good/);
     expect(running()).toBe('VERSION-1');
     next = release(`${NEWER}.8.0`, 'well');
     const before = seenOf('order').length;
@@ -531,7 +504,7 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
         .slice(before)
         .map(({ payload }) => payload.toString()),
     );
-    expect([...orders].map((text) => text.includes('"program"'))).toEqual([false, true]);
+    expect([...orders].map((text) => text.includes('"program"'))).toEqual([true]);
     expect([board.current(), running()]).toEqual([next.id, 'VERSION-2']);
   });
 

@@ -23,7 +23,7 @@ describe('flashing fails and leaves the board unchanged with', () => {
   beforeAll(async () => {
     await openBoard();
     release('one');
-    release('two', { version: '0.2.0' });
+    release('two', { version: '1.2.0' });
     const before = await flash('r1', '--image', 'one');
     expect(before.code, before.stderr).toBe(0);
   });
@@ -68,7 +68,7 @@ describe('flashing fails and leaves the board unchanged with', () => {
     [
       'a disk that fills up during the copy',
       3,
-      /tar: .*apt-get clean.*0\.1\.0-/,
+      /tar: .*apt-get clean.*1\.1\.0-/,
       () => {
         const full = join(board.root, '../full');
         board.program(
@@ -153,7 +153,7 @@ describe('flashing fails and leaves the board unchanged with', () => {
     [
       'a release that refuses the configuration',
       3,
-      /swarm\.yaml:7:3: no such thing.*0\.1\.0-/,
+      /swarm\.yaml:7:3: no such thing.*1\.1\.0-/,
       () => {
         release('strict', {
           files: { 'lib/check': 'echo "swarm.yaml:7:3: no such thing" >&2; exit 3' },
@@ -186,7 +186,7 @@ describe('--here', () => {
   // Without root there is no such way, and the guard of a folder is none.
   test('flashes and rolls back this machine', async () => {
     const first = release('one');
-    release('two', { version: '0.2.0' });
+    release('two', { version: '1.2.0' });
     for (const name of ['one', 'two']) {
       const done = await here('--image', name, '--json');
       expect(done.code, done.stderr).toBe(0);

@@ -33,7 +33,7 @@ const stillBare = () =>
 describe('a board', () => {
   eachItsBoard();
   test('is installed, updated with only the changed files, and rolled back automatically and manually', async () => {
-    const [first, second] = [release('one'), release('two', { version: '0.2.0' })];
+    const [first, second] = [release('one'), release('two', { version: '1.2.0' })];
     const bare = snapshot();
     const dry = await flash('r1', '--image', 'one', '--dry-run');
     expect(dry).toMatchObject({ code: 0, stdout: '', stderr: expect.stringContaining(first) });
@@ -71,7 +71,7 @@ describe('a board', () => {
       filesSent: 2,
     });
 
-    const third = release('bad', { version: '0.3.0', behaviour: 'echo "no such pin" >&2; exit 7' });
+    const third = release('bad', { version: '1.3.0', behaviour: 'echo "no such pin" >&2; exit 7' });
     const bad = await flash('r1', '--image', 'bad');
     expect(bad.code).toBe(5);
     expect(finalError(bad.stderr)).toContain('exit code 7');
@@ -84,7 +84,7 @@ describe('a board', () => {
 
     const back = await flash('r1', '--rollback');
     expect(back.code, back.stderr).toBe(0);
-    expect(current()).toContain('0.1.0');
+    expect(current()).toContain('1.1.0');
     const status = await flash('r1', '--status', '--json');
     expect(JSON.parse(status.stdout)).toMatchObject({
       current: { release: first, deployment: 1 },
@@ -98,10 +98,10 @@ describe('a board', () => {
   test('accepts another wire version with a warning, and without reaching a peer', async () => {
     release('one');
     expect((await flash('r1', '--image', 'one')).code).toBe(0);
-    release('next', { version: '0.2.0', wire: 2, behaviour: 'radio=up' });
+    release('next', { version: '1.2.0', wire: 2, behaviour: 'radio=up' });
     const { code, stdout, stderr } = await flash('r1', '--image', 'next', '--json');
     expect(code, stderr).toBe(0);
-    expect(stderr).toMatch(/0\.2\.0 .*\b2\b.*\b1\b/);
+    expect(stderr).toMatch(/1\.2\.0 .*\b2\b.*\b1\b/);
     expect(JSON.parse(stdout)).toMatchObject({ isOtherWire: true, health: { radio: 'up' } });
   });
 

@@ -9,7 +9,7 @@ import { writeNewKey } from '../../../firmware/config/key.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { ROOST, roost } from '../../bin/run-roost.ts';
 import { installMember } from '../../released/install-member.ts';
-import { RELEASES } from '../../released/releases.ts';
+import { LATEST_RELEASE } from '../../released/releases.ts';
 import { freePort } from '../../support/free-port.ts';
 import { startMosquitto } from '../../support/mosquitto.ts';
 import { startNotifyReceiver } from '../../support/notify-receiver.ts';
@@ -183,14 +183,11 @@ test("the pads' heartbeats to each other do not hide that UDP reaches no robot",
   await reports('radio=down');
 });
 
-test('robots of 0.6.0 charge at hosted pads over UDP', async () => {
+test('robots of the latest release charge at hosted pads over UDP', async () => {
   const site = await docks({ radio: 'UDP' });
   // Flashing gives each board the derived addresses.
   const derived = `radio=${JSON.stringify(loadSwarm(site.file).links[0])}`;
-  const old = installMember(
-    RELEASES.find(({ name }) => name === '0.6.0')!,
-    join(site.folder, 'old'),
-  );
+  const old = installMember(LATEST_RELEASE, join(site.folder, 'old'));
   site.start(['pad', 'p1', 'p2', 'p3']);
   await site.areAll('online');
   expect(await site.roost('hold', 'p1')).toMatchObject({ code: 0 });

@@ -3,7 +3,6 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parse, stringify } from 'yaml';
 import { type Attempt, packAttempt, unpackAttempt } from '../../../src/protocol/index.ts';
 import { installMember } from '../../released/install-member.ts';
 import type { Release } from '../../released/releases.ts';
@@ -22,41 +21,11 @@ const scratch = scratchFolder();
 export function programOf(release: Release): Launch {
   const folder = mkdtempSync(join(scratch, `${release.name}-`));
   const program = installMember(release, folder);
-  return (id, args) =>
-    run(id, [
-      process.execPath,
-      program,
-      ...(hasDockedLease(release) ? args : withOldFile(release, id, args)),
-    ]);
+  return (id, args) => run(id, [process.execPath, program, ...args]);
 }
-
-/** Replaces the swarm file by a copy without the settings that releases before 0.3.0 refuse. */
-function withOldFile(release: Release, id: string, args: readonly string[]): string[] {
-  const at = args.indexOf('-c') + 1;
-  const file = parse(readFileSync(args[at]!, 'utf8'));
-  delete file.timing.dockedLeaseMs;
-  file.charging = runsPrograms(release) ? {} : WITHOUT_PROGRAM.charging;
-  for (const robot of file.robots)
-    if (robot.board.program && !runsPrograms(release)) robot.board = WITHOUT_PROGRAM.board;
-  const copy = join(args[at]!, `../${id}.yaml`);
-  writeFileSync(copy, stringify(file));
-  return args.with(at, copy);
-}
-
-/** Only release 0.1.0 runs none. */
-const runsPrograms = ({ has }: Release) => has('sloppy.json');
-
-/** A virtual battery's rates follow the span of these levels, so a waiting robot lasts for minutes. */
-const WITHOUT_PROGRAM = {
-  charging: { requestBelow: 87, chargeTo: 90 },
-  board: { virtual: { speed: 2000, battery: 87 } },
-};
 
 const DOCKED_LEASE_MS = LEASE_MS + 4000;
 const OF_STAY: ReadonlySet<string> = new Set(['enter', 'renew', 'exit']);
-
-/** Release 0.2.0 also reports version 0.1.0. */
-export const hasDockedLease = ({ reportedVersion }: Release) => reportedVersion !== '0.1.0';
 
 const isDockedRenewal = ({ event, until, mono }: TraceLine) =>
   event === 'renew' && until! - mono > LEASE_MS;

@@ -6,7 +6,7 @@ import { connectAsync } from 'mqtt';
 import semver from 'semver';
 import { expect, onTestFinished, test } from 'vitest';
 import { roost } from '../../bin/run-roost.ts';
-import { RELEASES } from '../../released/releases.ts';
+import { LATEST_RELEASE } from '../../released/releases.ts';
 import { startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
@@ -76,27 +76,30 @@ test('a repair needs the key, also after a rotation', { timeout: 600_000 }, asyn
   await until('r2 is removed', () => stateOf('r1').roster?.removed?.includes('r2'), PATIENCE_MS);
 });
 
-test.concurrent.each(RELEASES)('a robot of $name executes a signed command', async (release) => {
-  const former = programOf(release);
-  const launch: Launch = (id, args) => (id === 'r2' ? former : launchRoost)(id, args);
-  await withSwarm({ name: 'signed', robots: 2, telemetry: true, launch }, async (swarm) => {
-    const client = await swarm.connect();
-    const messages: [topic: string, text: string][] = [];
-    client.on('message', (topic, payload) => messages.push([topic, `${payload}`]));
-    await client.subscribeAsync('roost/+/robots/#');
-    const on = (ending: string) =>
-      messages.flatMap(([topic, text]) => (topic.endsWith(ending) ? JSON.parse(text) : []));
-    swarm.startAll();
-    for (const id of swarm.robots) {
-      await swarm.until(`${id} reports`, () => on(`${id}/state`).length > 0);
-      const { code, stderr } = await roost(['hold', id, '-c', swarm.file, '--patience', '1min']);
-      expect(code, stderr).toBe(0);
-      await swarm.until(`${id} is on hold`, () => on(`${id}/state`).at(-1).held);
-    }
-    // Releases before 0.5.0 ask for no second attempt.
-    const signed = { transaction: expect.stringMatching(/^sig1\./) };
-    expect(on('r1/cmd/hold')).toMatchObject([signed, signed]);
-    const verifies = semver.gte(release.reportedVersion, '0.5.0');
-    expect(on('r2/cmd/hold')).toMatchObject(verifies ? [signed, signed] : [signed]);
-  });
-});
+test.concurrent.each([LATEST_RELEASE])(
+  'a robot of $name executes a signed command',
+  async (release) => {
+    const former = programOf(release);
+    const launch: Launch = (id, args) => (id === 'r2' ? former : launchRoost)(id, args);
+    await withSwarm({ name: 'signed', robots: 2, telemetry: true, launch }, async (swarm) => {
+      const client = await swarm.connect();
+      const messages: [topic: string, text: string][] = [];
+      client.on('message', (topic, payload) => messages.push([topic, `${payload}`]));
+      await client.subscribeAsync('roost/+/robots/#');
+      const on = (ending: string) =>
+        messages.flatMap(([topic, text]) => (topic.endsWith(ending) ? JSON.parse(text) : []));
+      swarm.startAll();
+      for (const id of swarm.robots) {
+        await swarm.until(`${id} reports`, () => on(`${id}/state`).length > 0);
+        const { code, stderr } = await roost(['hold', id, '-c', swarm.file, '--patience', '1min']);
+        expect(code, stderr).toBe(0);
+        await swarm.until(`${id} is on hold`, () => on(`${id}/state`).at(-1).held);
+      }
+      // Releases before 0.5.0 ask for no second attempt.
+      const signed = { transaction: expect.stringMatching(/^sig1\./) };
+      expect(on('r1/cmd/hold')).toMatchObject([signed, signed]);
+      const verifies = semver.gte(release.reportedVersion, '0.5.0');
+      expect(on('r2/cmd/hold')).toMatchObject(verifies ? [signed, signed] : [signed]);
+    });
+  },
+);

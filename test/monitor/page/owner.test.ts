@@ -49,7 +49,6 @@ test.each<[string, string, Partial<RobotView>]>([
   ['on a cable', 'release park hold disable', CABLE],
   ['disabled', 'enable', { phase: 'parked', held: true, parkedBy: 'operator', disabled: true }],
   ['unheard', 'looked', { online: null, heardAtMs: null }],
-  ['running 0.4.0', 'charge hold disable', { software: { version: null } }],
 ])('a robot that is %s offers: %s', (_what, verbs, change) => {
   expect(verbsOf(robot('r1', change))).toBe(verbs);
 });
@@ -107,13 +106,13 @@ test('the page and the terminal show an outdated robot and its last error', asyn
   const programError = { text: '<b>OSError', atMs: NOW_MS };
   const swarm = view({
     robots: [
-      robot('r1', { software: { version: null }, programError }),
+      robot('r1', { software: { version: '0.7.0' }, programError }),
       robot('r2', { software: { version: '9.0.0', deployment: 3 } }),
     ],
   });
   const page = await openMonitor(swarm);
   expect(page.text('.outdated')).toMatch(
-    /^r1 runs Roost 0.4.0 or earlier instead of 9.0.0. Run "roost flash --all/,
+    /^r1 runs Roost 0.7.0 instead of 9.0.0. Run "roost flash --all/,
   );
   expect(page.text('.robots')).toMatch(/r1 Outdated release .* 9.0.0, deployment 3$/);
   await page.goTo('#swarm/r1');

@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { sensorRules } from '../../../tools/flash/sd/system-setup.ts';
 import { ROOST } from '../../bin/run-roost.ts';
-import { RELEASES } from '../../released/releases.ts';
+import { LATEST_RELEASE } from '../../released/releases.ts';
 import { freePort } from '../../support/free-port.ts';
 import { must } from '../../system/machines/must.ts';
 import { realRelease } from '../../system/machines/release.ts';
@@ -78,7 +78,7 @@ export async function makeBoard(folder: string): Promise<Vm> {
   });
   const bookworm = writeCard(join(farm, 'swarm.yaml'), deb, 'r1', 'bookworm');
   const trixie = writeCard(join(farm, 'usb.yaml'), deb, 'p2', 'trixie');
-  const input = RELEASES.find(({ name }) => name === 'ca32704')!.unpacked('board.tar.br');
+  const input = LATEST_RELEASE.unpacked('board.tar.br');
   execFileSync('tar', ['-x', '-C', folder], { input });
   return new Vm(folder, {
     '/usr/bin/rig': join(import.meta.dirname, 'rig'),

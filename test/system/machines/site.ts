@@ -96,11 +96,11 @@ export class Site {
     for (const cleanup of this.#cleanups.reverse()) await cleanup();
   }
 
-  /** Puts the sources of 0.5.0 in `~/old`. Its baseline in test/released has only a member. */
+  /** Puts the sources of 0.7.0 in `~/old`. Its baseline in test/released has only a member. */
   checkOutOldRelease(): string {
     const [checkout, old] = [join(import.meta.dirname, '../../..'), join(this.home, 'old')];
     mkdirSync(old);
-    must('git', '-C', checkout, 'archive', '-o', `${old}.tar`, '41b7202');
+    must('git', '-C', checkout, 'archive', '-o', `${old}.tar`, 'b38fdd9');
     must('tar', '-xf', `${old}.tar`, '-C', old);
     // It pins another Node.js, and other libraries.
     execFileSync('npm', ['ci', '--ignore-scripts'], { cwd: old, stdio: 'pipe' });

@@ -1,4 +1,4 @@
-// Upgrades a hub that 0.5.0 has installed. The tests share the site and run in order.
+// Upgrades a hub that 0.7.0 has installed. The tests share the site and run in order.
 
 import { expect, test } from 'vitest';
 import { useSite } from './site.ts';
@@ -18,26 +18,13 @@ async function logbook(): Promise<string[]> {
   return entries.map(({ id, atMs }: { id: string; atMs: number }) => `${id} at ${atMs}`);
 }
 
-test('robots charge with 0.5.0', async () => {
+test('robots charge with 0.7.0', async () => {
   site.checkOutOldRelease();
   await site.run('~/old/bin/roost init --robots 2 --board program --hub p1 --ssh pi@%id.local');
   recordCharges(site);
   links = linksIn((await site.run('~/old/bin/roost flash --all')).stdout);
   await expectTurns(site, 'r1', 'r2');
   await site.run('npm install -g ~/roost-*.tgz');
-});
-
-test('a broker that cannot start in its new folder returns to the old one', async () => {
-  const p1 = site.board('p1');
-  const before = await brokerFolder();
-  const dropIns = '/run/systemd/system/roost-broker.service.d';
-  await p1.run(`mkdir ${dropIns}; cat >${dropIns}/test.conf`, {
-    input: '[Service]\nInaccessiblePaths=/etc/mosquitto\n',
-  });
-  expect(await site.exec('roost flash --all')).toMatchObject({ code: 3 });
-  expect(await brokerFolder()).toBe(before);
-  await expectHealthy(site, links[0]!, 'r1', 'r2');
-  await p1.run(`rm -r ${dropIns}`);
 });
 
 test('one flash upgrades the hub, and keeps its secrets, link and history', async () => {

@@ -11,14 +11,14 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
-import { RELEASES } from '../../released/releases.ts';
+import { LATEST_RELEASE } from '../../released/releases.ts';
 import { flashFolderBoard, writeProgramSwarm } from '../../support/folder-flash.ts';
 import { GuardBoard, makeFakeRelease } from '../../support/guard-board.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const scratch = scratchFolder();
 
-describe.each(RELEASES)('a board flashed by release $name', (release) => {
+describe.each([LATEST_RELEASE])('a board flashed by release $name', (release) => {
   const board = new GuardBoard(join(scratch, `${release.name}-board`));
   afterAll(() => board.powerCut());
 

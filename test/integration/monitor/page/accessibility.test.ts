@@ -86,7 +86,7 @@ function troubled(): SwarmView {
       ...view.robots,
       r3: { ...r3!, phase: 'approaching', pad: 'p2', at: [9, 6] },
       r5: { ...r5!, online: false, onlineSinceMs: nowMs - 65_000 },
-      r7: { ...r7!, phase: 'parked', battery: 8, software: { version: null } },
+      r7: { ...r7!, phase: 'parked', battery: 8, software: { version: '0.7.0' } },
       r9: { ...r9!, phase: 'fault', fault: 'the left motor draws no current', battery: 41 },
       r14: { ...r14!, stale: true, held: true },
     },

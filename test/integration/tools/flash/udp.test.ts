@@ -21,7 +21,7 @@ test('the first board passes without peers, and a release that refuses the file 
   expect(first).toMatchObject({ verdict: 'good', health: { radio: 'up' } });
   expect(first.log).toContain('hostnamectl set-hostname farm-r1');
 
-  const older = makeFakeRelease(folder, { version: '0.2.0', behaviour: 'refuses' });
+  const older = makeFakeRelease(folder, { version: '1.2.0', behaviour: 'refuses' });
   await expect(flashFolderBoard(board, file, older)).rejects.toMatchObject({
     kind: 'refused',
     message: expect.stringContaining('swarm.yaml:3:1'),

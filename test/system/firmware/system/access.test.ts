@@ -13,7 +13,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { RELEASES } from '../../../released/releases.ts';
+import { LATEST_RELEASE } from '../../../released/releases.ts';
 import { etcTar, GuardBoard, makeFakeRelease, tarOf } from '../../../support/guard-board.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
@@ -90,7 +90,7 @@ describe('before the switch', () => {
   });
 });
 
-test.each(RELEASES)('the guard of $name rolls grants back and forth', (earlier) => {
+test.each([LATEST_RELEASE])('the guard of $name rolls grants back and forth', (earlier) => {
   const board = newBoard();
   onTestFinished(() => board.powerCut());
   execFileSync('tar', ['-x', '-C', board.root], { input: earlier.unpacked('board.tar.br') });

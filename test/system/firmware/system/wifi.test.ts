@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { RELEASES } from '../../../released/releases.ts';
+import { LATEST_RELEASE } from '../../../released/releases.ts';
 import { GuardBoard, makeFakeRelease } from '../../../support/guard-board.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
@@ -54,18 +54,21 @@ test('a masked service stays masked', () => {
   expect(readlinkSync(link)).toBe('/dev/null');
 });
 
-test.each(RELEASES)('the service outlasts a rollback to $name, and follows its guard', (old) => {
-  const board = boardWithNetworkManager();
-  execFileSync('tar', ['-x', '-C', board.root], { input: old.unpacked('board.tar.br') });
-  const guard = join(board.root, 'old-guard');
-  execFileSync('cp', ['-RL', join(board.root, 'opt/roost/guard'), guard]);
-  expect(board.flash(makeFakeRelease(scratch))).toMatch(/^good /);
-  // systemd runs this when roost-trial.service ends, which test/nightly/kernel verifies.
-  board.must(['setup-wifi']);
-  board.must(['rollback']);
-  expect(serviceOf(board)).toEqual(INSTALLED);
+test.each([LATEST_RELEASE])(
+  'the service outlasts a rollback to $name, and follows its guard',
+  (old) => {
+    const board = boardWithNetworkManager();
+    execFileSync('tar', ['-x', '-C', board.root], { input: old.unpacked('board.tar.br') });
+    const guard = join(board.root, 'old-guard');
+    execFileSync('cp', ['-RL', join(board.root, 'opt/roost/guard'), guard]);
+    expect(board.flash(makeFakeRelease(scratch))).toMatch(/^good /);
+    // systemd runs this when roost-trial.service ends, which test/nightly/kernel verifies.
+    board.must(['setup-wifi']);
+    board.must(['rollback']);
+    expect(serviceOf(board)).toEqual(INSTALLED);
 
-  board.waitForMember();
-  expect(board.flash(makeFakeRelease(scratch, { guard }))).toMatch(/^good /);
-  expect(serviceOf(board)).toEqual(existsSync(join(guard, UNIT)) ? INSTALLED : ABSENT);
-});
+    board.waitForMember();
+    expect(board.flash(makeFakeRelease(scratch, { guard }))).toMatch(/^good /);
+    expect(serviceOf(board)).toEqual(existsSync(join(guard, UNIT)) ? INSTALLED : ABSENT);
+  },
+);

@@ -22,7 +22,6 @@ interface Situation {
   readonly board: readonly [string, string?];
   readonly otherBoard?: readonly [string, string?];
   readonly flags?: Partial<ComparedBoard['installed']>;
-  readonly isOldByLock?: boolean;
 }
 
 function recordOf({ deployed = [], deployedToOther = [], interrupted }: Situation) {
@@ -34,11 +33,10 @@ function recordOf({ deployed = [], deployedToOther = [], interrupted }: Situatio
 }
 
 function asks(situation: Situation): boolean {
-  const { local, board, otherBoard, flags, isOldByLock = false } = situation;
+  const { local, board, otherBoard, flags } = situation;
   const compared = (id: string, [current, previous]: Situation['board']): ComparedBoard => ({
     member: member(id),
     local: only(local),
-    isOldByLock,
     installed: {
       current: only(current),
       previous: only(previous),
@@ -65,7 +63,6 @@ test.each<[string, Situation]>([
     { deployed: ['a', 'b'], local: 'b', board: ['a', 'b'], otherBoard: ['b', 'a'] },
   ],
   ['a colleague with 0.4.0', { deployed: ['a'], local: 'a', board: ['b'], flags: UNTRACKED }],
-  ['an old copy from 0.4.0', { local: 'a', board: ['b'], flags: UNTRACKED, isOldByLock: true }],
   [
     "a rollback to a colleague's version",
     { deployed: ['a'], local: 'a', board: ['b', 'a'], flags: ROLLED_BACK },

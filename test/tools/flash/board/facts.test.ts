@@ -14,7 +14,7 @@ clock=1700000000
 init=systemd
 groups=dialout gpio i2c
 current=4
-current_release=0.1.0-0123456789ab
+current_release=1.1.0-0123456789ab
 previous=3
 previous_release=0.0.9-0123456789ab
 trial=
@@ -42,7 +42,7 @@ test('facts are read from lines', () => {
     clockMs: 1_700_000_000_000,
     isReadOnly: false,
     groups: ['dialout', 'gpio', 'i2c'],
-    current: { deployment: 4, release: '0.1.0-0123456789ab' },
+    current: { deployment: 4, release: '1.1.0-0123456789ab' },
     previous: { deployment: 3, release: '0.0.9-0123456789ab' },
     trial: null,
     id: 'r3',

@@ -18,7 +18,7 @@ import { linkSwarm } from '../../link-swarm.ts';
 const scratch = scratchFolder();
 const { file: config } = linkSwarm(scratch, { mqtt: 'mqtt://127.0.0.1' });
 const image = join(scratch, 'release');
-const RELEASE = makeRelease(image, { version: '0.2.0', arch: 'arm64' });
+const RELEASE = makeRelease(image, { version: '1.2.0', arch: 'arm64' });
 
 const BARE = 'arch=arm64 init=systemd free_kib=9000000 program=';
 const RUNNING = `${BARE} role=robot id=r1 current=2 current_release=OLD previous=1 previous_release=OLDER health_pid=7 health_radio=joined health_store=ok health_body=ok`;

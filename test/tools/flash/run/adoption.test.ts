@@ -1,4 +1,4 @@
-/** Which boards of a run get `guard: hub`, and in which pass. */
+/** Which boards of a run get `guard: hub`. */
 
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -20,9 +20,9 @@ function swarmFile(): string {
   return file;
 }
 
-const RELEASES = { bare: null, old: '0.6.0', new: '0.7.0', hub: '0.7.0' };
+const RELEASES = { bare: null, new: '0.7.0', hub: '0.7.0' };
 
-/** `r1:old` means that r1 runs release 0.6.0, `new` is this one, and `hub` has the guard too. */
+/** `r1:new` means that r1 runs a release, and `hub` that it has the guard too. */
 function described(text: string) {
   return (text.match(/\S+/g) ?? []).map((word) => {
     const [id, kind] = word.split(':') as [string, keyof typeof RELEASES];
@@ -31,32 +31,26 @@ function described(text: string) {
 }
 
 test.each([
-  ['r1:bare r2:bare p1:bare', '', '', ''],
-  ['p1:bare', '', '', ''],
-  ['r1:new r2:new p1:new', '', '', ''],
-  ['r1:old r2:new p1:old', '', 'r1 r2 p1', 'r1 r2 p1'],
-  ['r1:hub r2:old p1:hub', '', 'r2', 'r2'],
-  ['r1:old p1:old', '', 'r1 p1', ''],
-  ['r1:new p1:new', 'r2:old', 'r1 p1', ''],
-  ['r1:old p1:old', 'r2:new', 'r1 p1', 'r1'],
-  ['r1:new', 'r2:new p1:old', 'r1', ''],
-  ['r1:new', 'r2:new p1:new', '', ''],
-  ['p1:new', 'r1:hub r2:new', 'p1', ''],
-  ['p1:new', 'r1:hub r2:hub', '', ''],
-  ['p1:old', 'r1:hub r2:hub', 'p1', 'p1'],
-  ['p1:bare', 'r1:old', 'p1', ''],
-])(
-  'flashing "%s" beside "%s" gives "%s" the old guard, and "%s" the new one in a second pass',
-  (boards, others, oldGuard, secondPass) => {
-    const states = described(others).map(({ id, release, hasHubGuard }): [string, ShownState] => {
-      const pads = [{ pad: 'p1', ...(hasHubGuard && { needsController: true }) }];
-      return [id, { leader: null, epoch: 0, software: { version: release! }, pads }];
-    });
-    const plan = planAdoption(loadSwarm(swarmFile()), described(boards), new Map(states));
-    expect([plan.oldGuard.join(' '), plan.secondPass.join(' ')]).toEqual([oldGuard, secondPass]);
-    expect(plan.warning !== undefined).toBe(oldGuard !== secondPass);
-  },
-);
+  ['r1:bare r2:bare p1:bare', '', ''],
+  ['p1:bare', '', ''],
+  ['r1:new r2:new p1:new', '', ''],
+  ['r1:new p1:new', '', 'p1'],
+  ['r1:new p1:new', 'r2:new', 'p1'],
+  ['r1:new', 'r2:new p1:new', ''],
+  ['p1:new', 'r1:hub r2:new', 'p1'],
+  ['p1:new', 'r1:hub r2:hub', ''],
+  ['p1:bare', 'r1:new', 'p1'],
+])('flashing "%s" beside "%s" leaves "%s" with the old guard', (boards, others, oldGuard) => {
+  const states = described(others).map(({ id, release, hasHubGuard }): [string, ShownState] => {
+    const pads = [{ pad: 'p1', ...(hasHubGuard && { needsController: true }) }];
+    return [id, { leader: null, epoch: 0, software: { version: release! }, pads }];
+  });
+  const plan = planAdoption(loadSwarm(swarmFile()), described(boards), new Map(states));
+  expect([plan.oldGuard.join(' '), plan.warning !== undefined]).toEqual([
+    oldGuard,
+    oldGuard !== '',
+  ]);
+});
 
 test('a board’s swarm file keeps the pads on the hub under either guard', () => {
   writeNewSecret(join(folder, 'swarm.key'), newKeyText());

@@ -71,7 +71,7 @@ function stage(given: Given) {
         id,
         board: shell.shown,
         verdict: 'good',
-        release: '0.2.0-0123456789ab',
+        release: '1.2.0-0123456789ab',
         deployment: 2,
         before: null,
         program: null,
@@ -91,10 +91,7 @@ function stage(given: Given) {
 async function flashAll(request: ReturnType<typeof stage>['request']): Promise<FlashReport[]> {
   await using connections = new Connections(request);
   const boards = await connections.reach(request.ids);
-  return await rollOut(
-    { boards, moving: request.moving, hasOthers: false, waitMs: 30 },
-    request.flash,
-  );
+  return await rollOut({ boards, moving: request.moving, waitMs: 30 }, request.flash);
 }
 
 async function refusal(given: Given): Promise<FlashError & { log: string[] }> {

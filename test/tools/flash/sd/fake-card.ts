@@ -64,7 +64,7 @@ export function fakeRequest(changes: Partial<CardRequest> = {}): CardRequest {
       timeZone: 'Europe/Berlin',
     },
     needs: { i2c: false, spi: false, sensor: null, uart: null },
-    package: { content, sha256: sha256(content), release: '0.1.0-0123456789ab' },
+    package: { content, sha256: sha256(content), release: '1.1.0-0123456789ab' },
     etcTar: Buffer.from(SECRET.repeat(300)),
     job: 'roost-r3-00000001',
     waitMs: 120_000,

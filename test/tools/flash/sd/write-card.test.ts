@@ -50,7 +50,7 @@ describe('writing a card', () => {
     expect(Object.keys(after).sort()).toEqual(
       [...new Set([...Object.keys(before), ...plan.files.map(({ path }) => path)])].sort(),
     );
-    expect(after['roost/0.1.0-0123456789ab.deb']).toBe('a package');
+    expect(after['roost/1.1.0-0123456789ab.deb']).toBe('a package');
     expect(after['kernel8.img']).toBe('kernel');
     expect(seen.length).toBe(plan.files.length);
     expect(seen).toEqual(seen.toSorted((a, b) => a - b));
@@ -67,7 +67,7 @@ describe('writing a card', () => {
     writeFileSync(join(folder, 'roost-first-boot.txt'), 'told of another board\n');
     mkdirSync(join(folder, 'roost/odd'));
     const content = Buffer.from('newer');
-    const next = { release: '0.2.0-fedcba987654', content, sha256: sha256(content) };
+    const next = { release: '1.2.0-fedcba987654', content, sha256: sha256(content) };
     const { plan } = await flash(folder, { package: next, etcTar: Buffer.from('the key of r2') });
     expect(readdirSync(join(folder, 'roost')).sort()).toEqual(
       plan.files.flatMap(({ path }) => (path.startsWith('roost/') ? [path.slice(6)] : [])).sort(),

@@ -33,7 +33,7 @@ describe('Trixie', () => {
   test('gets user-data and network-config, and meta-data last', () => {
     const plan = planOf(newCard('trixie'));
     expect(paths(plan)).toEqual([
-      'roost/0.1.0-0123456789ab.deb',
+      'roost/1.1.0-0123456789ab.deb',
       'roost/etc.tar',
       'roost/first-boot.sh',
       'user-data',
