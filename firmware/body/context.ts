@@ -30,6 +30,8 @@ export interface BodyContext {
   /** Receives each line that the user's program writes to stderr. */
   onStderr?(line: string): void;
   readonly onOutput?: ProgramLinkPorts['onOutput'];
+  readonly onCloseRequest?: ProgramLinkPorts['onCloseRequest'];
+  readonly endReason?: ProgramLinkPorts['endReason'];
   /** Stores whether the robot may be on a pad, for a program that cannot tell. */
   readonly memory?: PadMemory;
   /** Set if the previous incarnation left the robot docked, to continue its charge. */
@@ -69,11 +71,23 @@ export function portsOf<Report>(
     onStderr = () => {},
     onOutput = () => {},
     onBoard = () => {},
+    onCloseRequest = () => {},
+    endReason = () => undefined,
   }: BodyContext,
   onReport: (report: Report) => void,
 ): BodyPorts<Report> & ProgramLinkPorts {
   const makeTimer = (fire: () => void) => clockTimer(clock, fire, timers);
-  return { clock, makeTimer, onReport, onNotice, onStderr, onOutput, onBoard };
+  return {
+    clock,
+    makeTimer,
+    onReport,
+    onNotice,
+    onStderr,
+    onOutput,
+    onBoard,
+    onCloseRequest,
+    endReason,
+  };
 }
 
 /** The ports of a robot that the user's own software drives. */

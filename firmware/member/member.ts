@@ -3,6 +3,7 @@
  * (resources.ts), the radio, telemetry and commands to the driver loop.
  */
 
+import type { EndReason } from '../../hardware/program/messages.ts';
 import { type MemberIndex, memberCount, memberId, rollCallMs } from '../../src/protocol/index.ts';
 import type { ChargingSettings } from '../../src/roles/charging/index.ts';
 import {
@@ -78,6 +79,10 @@ export interface RunningMember {
   stop(reason: string): void;
 }
 
+const END_REASONS: Partial<Record<MemberEnd['how'], EndReason>> = {
+  'for-good': 'shut-down',
+  twin: 'twin',
+};
 /** After this time a member starts without a link, because its body needs supervision. */
 const LINK_TIMEOUT_MS = 1000;
 /** After the last step, frames may still be in flight. Wait for the longer of these two times. */
@@ -150,6 +155,7 @@ class MemberProcess implements RunningMember, ResourceListener {
   private stops = 0;
   private overdue: unknown;
   private closing = false;
+  endReason: EndReason | undefined;
 
   constructor(options: ProcessOptions) {
     const { config, self, resources, makeRole = createRole } = options;
@@ -317,6 +323,11 @@ class MemberProcess implements RunningMember, ResourceListener {
     }, leaveMs);
   }
 
+  closeForProgram(): void {
+    // A second `stop` would not wait for the body to leave.
+    if (this.stops === 0 && !this.closing) this.stop('its program has closed it');
+  }
+
   /** Starts the loop, once the radio's link is up or its timeout has passed. */
   private begin(): void {
     if (this.begun) return;
@@ -392,6 +403,7 @@ class MemberProcess implements RunningMember, ResourceListener {
   private async close(end: MemberEnd): Promise<void> {
     if (this.closing) return;
     this.closing = true;
+    this.endReason = END_REASONS[end.how];
     this.timers.clearTimeout(this.overdue);
     this.timers.clearTimeout(this.linkTimer);
     this.driver.close();

@@ -1,6 +1,7 @@
 /** Opens and closes a member's resources: identity lock, durable state, trace and body. */
 
 import type { ProgramBody } from '../../hardware/program/link.ts';
+import type { EndReason } from '../../hardware/program/messages.ts';
 import {
   atNewSlot,
   type Durable,
@@ -51,7 +52,7 @@ export interface ResourceOptions {
   readonly version: string;
   /** Path of the trace, or null. */
   readonly trace: string | null;
-  /** Replaces the configured body, for a program that embeds the member. */
+  /** Replaces the configured body, for the bench. */
   readonly makeBody?: MakeBody;
   /** Present if the process runs several members. */
   readonly group?: MemberGroup | undefined;
@@ -66,6 +67,9 @@ export interface ResourceListener {
   /** The robot's position has changed. */
   moved(): void;
   describe(): ServiceStatus;
+  /** The member's program asks it to leave the swarm. */
+  closeForProgram(): void;
+  readonly endReason: EndReason | undefined;
 }
 
 type BodyInput =
@@ -210,12 +214,16 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
           isProgramNew &&= !answers;
         },
         onSpot: (at) => spot.hear(at),
+        onCloseRequest: () => listener?.closeForProgram(),
+        endReason: () => listener?.endReason,
       },
       (input) => listener?.feed(withoutCredentials(input)),
     );
     closers.push(() => body.close());
 
     const replaceProgram = async (deployment: number): Promise<void> => {
+      // A new program could not undock. The guard restarts a member that misses a switch.
+      if ((body as Body).mustUndock && (body as Body).report().place !== 'away') return;
       log.info(`switching to the program of deployment ${deployment}`);
       await (body as typeof body & ProgramBody).replaceProgram();
       isProgramNew = true;

@@ -2,6 +2,7 @@
 
 import type { Clock, Timer } from '../../src/runtime/ports.ts';
 import type { OutputKind } from '../../src/runtime/software.ts';
+import type { EndReason } from './messages.ts';
 
 export type ProgramConnection =
   /** A command with its arguments, run in `folder`. */
@@ -9,6 +10,8 @@ export type ProgramConnection =
       readonly kind: 'program';
       readonly program: readonly string[];
       readonly folder: string;
+      /** Supplies the library even if no script in the command imports it. */
+      readonly usesLibrary?: true;
       /** What messages call the program, instead of its command. */
       readonly name?: string;
       /** Environment variables that the program must not inherit, in addition to Roost's own. */
@@ -33,6 +36,10 @@ export interface ProgramLinkPorts {
   onStderr?(line: string): void;
   /** Like `onStderr` without its rate limit, and with the prints on stdout. Not escaped. */
   onOutput?(line: string, kind: OutputKind): void;
+  /** The program asks its member to leave the swarm. Called for each report that does. */
+  onCloseRequest?(): void;
+  /** Why the member is closing the body, if the program must tell that from an ordinary stop. */
+  endReason?(): EndReason | undefined;
 }
 
 export interface ProgramLinkListener {

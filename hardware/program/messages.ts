@@ -13,6 +13,14 @@ import type {
 import { hideCredentials } from '../../src/runtime/credentials.ts';
 import { plainLine } from '../../src/runtime/plain-text.ts';
 
+/** Why a member has left the swarm. `twin` means that another process has the same identity. */
+export type EndReason = 'closed' | 'shut-down' | 'twin';
+
+/** The last command of a member may give the reason. The end of the input alone means `closed`. */
+export interface LastOrder {
+  readonly ended?: EndReason;
+}
+
 /** A command to a robot. */
 export type RobotOrder =
   /**
@@ -29,7 +37,8 @@ export type RobotOrder =
    * `resume`: an operator has checked the robot, so the program may clear a latched fault. `moved`:
    * the robot is clear of the pads, whatever the program remembers.
    */
-  | ({ readonly do: 'stop'; readonly resume?: true; readonly moved?: true } & WayPermit<string>)
+  | ({ readonly do: 'stop'; readonly resume?: true; readonly moved?: true } & WayPermit<string> &
+      LastOrder)
   /** Requests a full report. */
   | { readonly do: 'report' };
 
@@ -57,7 +66,7 @@ export function commandOf(
 /** A command to a pad. */
 export type PadOrder =
   | { readonly do: 'power'; readonly on: true; readonly forMs: number }
-  | { readonly do: 'power'; readonly on: false }
+  | ({ readonly do: 'power'; readonly on: false } & LastOrder)
   | { readonly do: 'report' };
 
 /** A full or partial report from a robot. Omitted fields keep their values. */
@@ -103,6 +112,10 @@ export interface RobotFields {
   readonly roostVolts?: number | null;
   /** Whether the robot has moved aside to rest. Only a program that reports this gets `makeWay`. */
   readonly roostWay?: WayState | null;
+  /** After a restart, the program could not drive off a pad, so no charge outlasts an update. */
+  readonly roostMustUndock?: boolean | null;
+  /** Asks the member to leave the pad and the swarm. */
+  readonly roostClose?: boolean | null;
 }
 
 /** Meters to the right and up, on the map of the pads. */
@@ -114,6 +127,8 @@ export interface PadFields {
   readonly contact?: boolean | null;
   readonly fault?: string | null;
   readonly alarm?: string | null;
+  /** Asks the member to leave the swarm. */
+  readonly roostClose?: boolean | null;
 }
 
 /** A user-facing description of an invalid line, and how to fix it. */

@@ -21,6 +21,7 @@ export async function openProgramPad(
     onReport(values, _line, bad) {
       pad.hear(values, bad);
       start.heard();
+      if (values.roostClose) ports.onCloseRequest?.();
     },
     onLost(reason) {
       pad.lost(reason);
@@ -37,6 +38,8 @@ export async function openProgramPad(
     },
     async close() {
       await pad.close();
+      const ended = ports.endReason?.();
+      if (ended) program.send({ do: 'power', on: false, ended });
       await program.close();
     },
   };

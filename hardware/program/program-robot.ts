@@ -29,6 +29,7 @@ export async function openProgramRobot(
     onReport(values, _line, bad, isAcknowledgement) {
       robot.hear(values, bad, isAcknowledgement);
       start.heard();
+      if (values.roostClose) ports.onCloseRequest?.();
     },
     onLost(reason, loss) {
       robot.lost(reason, loss);
@@ -39,6 +40,9 @@ export async function openProgramRobot(
   return {
     undockMs: robot.undockMs,
     staleMs: HANG_NOTICED_MS,
+    get mustUndock() {
+      return robot.mustUndock;
+    },
     report: () => robot.report(),
     command(command) {
       // A move cannot wait for a program that is starting, because its lease is running.
@@ -56,7 +60,8 @@ export async function openProgramRobot(
       await replacing;
     },
     async close() {
-      program.send({ do: 'stop' });
+      const ended = ports.endReason?.();
+      program.send({ do: 'stop', ...(ended && { ended }) });
       await robot.close();
       await program.close();
     },
