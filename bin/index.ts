@@ -63,32 +63,19 @@ export interface MemberEvent extends RecordHeader {
   readonly [field: string]: unknown;
 }
 
-const startedBy = claimStandardStreams();
+const isStartedByRoost = claimStandardStreams();
 
-/** Runs the robot `id` of the swarm file in this process, like `roost robot ID`. */
+/** Makes this program the robot of the member that has started it. */
 export async function joinSwarm(options: JoinRobotOptions = {}): Promise<SwarmRobot> {
-  requireSupportedNode();
-  const library = await (startedBy === 'program'
-    ? import('../firmware/library/as-program.ts')
-    : import('../firmware/library/index.ts'));
-  return library.joinSwarm(options).catch(rethrow);
+  return (await loadLibrary('joinSwarm')).joinSwarm(options).catch(rethrow);
 }
 
-/**
- * Makes this process a robot: Roost calls the functions of `motors`, and handles errors and signals.
- * In a `board.program`, Roost runs the member, and `options` have no effect.
- */
+/** Like `joinSwarm`, but Roost calls the functions of `motors`, and handles errors and signals. */
 export async function runRobot(
   motors: Motors | ProgramMotors,
-  options: JoinOptions = {},
+  _options: JoinOptions = {},
 ): Promise<RunningRobot> {
-  requireSupportedNode();
-  const surroundings = { startedBy, voltageLevels: recentLevels };
-  const running =
-    startedBy === 'program'
-      ? (await import('../firmware/library/as-program.ts')).runRobot(motors, surroundings)
-      : (await import('../firmware/library/index.ts')).runRobot(motors, options, surroundings);
-  return running.catch(rethrow);
+  return (await loadLibrary('runRobot')).runRobot(motors, recentLevels).catch(rethrow);
 }
 
 /**
@@ -105,10 +92,18 @@ export async function openBoard<Board>(
   return openBoard(five, options).catch(rethrow);
 }
 
-/** Runs the controller of the pad `id` of the swarm file in this process, like `roost pad ID`. */
-export async function joinSwarmAsPad(options: JoinOptions = {}): Promise<SwarmPad> {
+/** Makes this program the charger switch of the pad member that has started it. */
+export async function joinSwarmAsPad(_options: JoinOptions = {}): Promise<SwarmPad> {
+  return (await loadLibrary('joinSwarmAsPad')).joinSwarmAsPad().catch(rethrow);
+}
+
+function loadLibrary(name: string) {
   requireSupportedNode();
-  return (await import('../firmware/library/index.ts')).joinSwarmAsPad(options).catch(rethrow);
+  if (isStartedByRoost) return import('../firmware/library/index.ts');
+  const message =
+    `${name} works only in a program that Roost has started; set board: { program: [node, ./SCRIPT] } ` +
+    `in the swarm file, where SCRIPT imports ${name} from 'roost', and run roost up`;
+  throw Object.assign(new Error(message), { code: 'ERR_ROOST_NOT_STARTED' });
 }
 
 function requireSupportedNode(): void {

@@ -3,7 +3,7 @@
 export type { AllowConfig, DeviceName } from '../config/swarm-config.ts';
 export { bodyOf } from './bodies.ts';
 export { configuredLeaveMs, usablePads } from './context.ts';
-export { dataFolder, programFolders } from './data-folder.ts';
+export { programFolders } from './data-folder.ts';
 export { connectionOf, GPIO_DEVICE } from './johnny-five.ts';
 export { withKeysHidden } from './key-variables.ts';
 export { openRobot, requireNoHazard } from './open-body.ts';

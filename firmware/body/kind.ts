@@ -62,8 +62,8 @@ export interface BodyKind<Config extends BoardConfig = BoardConfig, Written = un
   devices?(board: Config): BodyDevice[];
   /** What this machine lacks. Only warnings, because the member may run on another machine. */
   localWarnings?(board: Config): string[];
-  /** Why `roost up` cannot start the member, or null. */
-  startProblem?(board: Config): StartProblem | null;
+  /** Which setting keeps `roost up` from starting the member, or null. */
+  startProblem?(board: Config): string | null;
 
   /** Absent if the body cannot drive a robot. `onReport` receives each change. */
   openRobot?(
@@ -108,10 +108,4 @@ interface BodyDevice {
   readonly path: string;
   /** The roost command that simulates the device. */
   readonly standIn?: string;
-}
-
-interface StartProblem {
-  readonly message: string;
-  /** Whether the swarm file has to change. Decides the exit code. */
-  readonly isConfigError: boolean;
 }

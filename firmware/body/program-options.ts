@@ -1,4 +1,4 @@
-/** The options of `program`, `socket` and `own` that say what a board needs to run the program. */
+/** The options of `program` and `socket` that say what a board needs to run the program. */
 
 import type * as z from 'zod';
 import { HOME, homeProblem, linkHint } from '../config/path.ts';

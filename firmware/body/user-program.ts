@@ -1,24 +1,20 @@
 /**
- * The bodies that the user's own program drives. Roost starts the program (`program`), waits for it
- * at a Unix socket (`socket`), or runs inside it as a library (`own`).
+ * The bodies that the user's own program drives. Roost starts the program (`program`), or waits for
+ * it at a Unix socket (`socket`).
  */
 
 import { existsSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import type * as z from 'zod';
-import { libraryScript } from '../../hardware/program/node-runtime.ts';
+import { usesLibrary } from '../../hardware/program/node-runtime.ts';
 import { SocketPathError, socketPathProblem } from '../../hardware/program/socket-path.ts';
-import { memberId } from '../../src/protocol/index.ts';
 import type { BoardRole } from '../config/default-boards.ts';
+import type { Finding } from '../config/finding.ts';
+import { membersAt, pathText, valueAt } from '../config/path.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
 import { sharedId } from '../config/shared-id.ts';
 import { shownPath } from '../config/shown-path.ts';
-import type {
-  AllowConfig,
-  OwnBoardConfig,
-  ProgramBoardConfig,
-  SocketBoardConfig,
-} from '../config/swarm-config.ts';
+import type { AllowConfig, ProgramBoardConfig, SocketBoardConfig } from '../config/swarm-config.ts';
 import { BoardError } from '../platform/board-error.ts';
 import { UserError } from '../platform/user-error.ts';
 import { allowSchema, groupSchema, resolveAllow } from './allow.ts';
@@ -151,61 +147,56 @@ export const socketBody: BodyKind<
   }),
   describe: ({ path }) => `a program that connects to ${shownPath(path)}`,
   localWarnings: ({ path }) => [socketPathProblem(path) ?? []].flat(),
-  startProblem({ path }) {
-    const message = socketPathProblem(path);
-    return message === null ? null : { message, isConfigError: true };
-  },
+  startProblem: ({ path }) => socketPathProblem(path),
   ...OPENERS,
 };
 
-export const ownBody: BodyKind<OwnBoardConfig, CommonEntry & { run?: string[] }> = {
+/** `own: true, run: COMMAND` is read as `program: COMMAND`, so no resolved board has this kind. */
+export const ownBody: BodyKind<ProgramBoardConfig, CommonEntry & { run: string[] }> = {
+  ...programBody,
   name: 'own',
-  kinds: ['own'],
-  ...COMMON,
-  options: [...COMMON.options, 'run', 'allow'],
-  shorthand: true,
-  schema: (kit, role) => ({
+  kinds: [],
+  options: [...programBody.options, 'run'],
+  schema: (kit) => ({
     own: kit.z
       .literal(true)
       .optional()
       .meta({
         description:
-          'Your program runs the member itself, by calling joinSwarm or joinSwarmAsPad from the roost package.',
+          'Marks run as a program that uses the Roost library, even if the command does not name its script.',
         examples: [true],
       }),
     run: commandSchema(kit)
       .optional()
       .meta({
-        description:
-          'The command that roost up and flashed boards use to start a program with own: true. It runs in the ' +
-          "directory of the swarm file. %id is replaced with the member's ID.",
-        examples: [['node', './rover.ts']],
+        description: 'The same as program, for a board with own: true.',
+        examples: [['./start.sh']],
       }),
-    ...leaveMsSchema(kit, role),
-    ...filesSchema(kit),
-    ...allowSchema(kit),
   }),
+  editorRules: { own: { required: ['run'] } },
   resolve: (entry, context) => ({
-    kind: 'own',
-    ...(entry.run && { run: entry.run.map(context.withId) }),
-    ...resolveCommon(entry, context),
+    ...programBody.resolve({ ...entry, program: entry.run }, context),
+    usesLibrary: true,
   }),
-  describe: () => 'a program that uses the Roost library',
-  startProblem({ run }) {
-    const message =
-      'it runs inside your own program (board: own); start that program, or set board.run';
-    return run === undefined ? { message, isConfigError: false } : null;
-  },
-  openRobot: refuseToOpen,
-  openPad: refuseToOpen,
 };
 
-/** The library passes its own body to the member, so only `roost robot` and `pad` get here. */
-async function refuseToOpen(_board: OwnBoardConfig, { config, self }: BodyContext): Promise<never> {
-  const id = memberId(config.roster, self);
-  throw new BoardError(
-    `${id} runs inside your own program (board: own); start that program, or use board: { program: [...] }`,
-  );
+/** Rejects `own` without `run` in a zone as written, which may be invalid. */
+export function ownWithoutRun(zone: unknown): Finding[] {
+  const identical = { member: valueAt(zone, ['robots']), path: ['robots'] };
+  const members = [identical, ...membersAt(zone, 'robots'), ...membersAt(zone, 'pads')];
+  return members.flatMap(({ member, path: at }) => {
+    const board = valueAt(member, ['board']);
+    const isOwn = board === 'own' || valueAt(board, ['own']) !== undefined;
+    if (!isOwn || valueAt(board, ['run']) !== undefined) return [];
+    const path = [...at, 'board'];
+    return {
+      path,
+      what: `${pathText(path)} uses own without run, but a program cannot run its own member`,
+      fix:
+        'replace own with program: [node, ./rover.ts] so that Roost starts the program, or with ' +
+        'socket: ./run/%id.sock for a program that you start and that exchanges JSON lines',
+    };
+  });
 }
 
 async function programConnection(
@@ -231,7 +222,7 @@ function missingProgram(board: ProgramBoardConfig): string[] {
   const [command = '', ...args] = board.program;
   const isHere = (path: string): boolean => existsSync(resolve(board.folder, path));
   const onPath = (process.env.PATH ?? '').split(delimiter).map((each) => join(each, command));
-  const isSupplied = command === 'node' && libraryScript(args, board.folder) !== undefined;
+  const isSupplied = command === 'node' && usesLibrary(board);
   if (!isSupplied && !(command.includes('/') ? [command] : onPath).some(isHere))
     return /\s/.test(command)
       ? [

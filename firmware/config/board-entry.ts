@@ -34,8 +34,8 @@ export function boardEntry(role: BoardRole) {
   return z.union([z.enum(short), long]).meta({
     description:
       'The hardware that this member controls. Use virtual for simulated hardware, johnny-five for ' +
-      'an Arduino or Raspberry Pi pins, program or socket for your own program, own for a program ' +
-      `that uses the Roost library, or ${role === 'robot' ? 'ros2 for a Nav2 robot' : 'plug for a smart plug'}.`,
+      'an Arduino or Raspberry Pi pins, program or socket for your own program, ' +
+      `or ${role === 'robot' ? 'ros2 for a Nav2 robot' : 'plug for a smart plug'}.`,
     examples: ['virtual', { 'johnny-five': 'firmata', port: '/dev/ttyACM0' }],
   });
 }

@@ -85,8 +85,6 @@ function obstacleIn(
   if (wired === undefined) return null;
   if (others.length > 0)
     return { reason: 'a board runs only one pad that is not board: virtual', fix };
-  if (valueAt(wired.board, ['own']) !== undefined)
-    return { reason: `the program of ${wired.id} starts only its own member`, fix };
   if (hub !== wired.id && group.some(({ id }) => id === hub))
     return { reason: `the board belongs to ${wired.id}`, fix: `set hub: ${wired.id}` };
   return null;

@@ -124,7 +124,6 @@ export {
   isWired,
   type LinkConfig,
   type NotifyTarget,
-  type OwnBoardConfig,
   type PlugBoardConfig,
   type ProgramBoardConfig,
   type SocketBoardConfig,

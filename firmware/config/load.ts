@@ -7,6 +7,7 @@ import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { Roster } from '../../src/protocol/index.ts';
 import { withDockedLease } from '../../src/radio/timing.ts';
+import { ownWithoutRun } from '../body/user-program.ts';
 import { resolveBatteries } from './battery-entry.ts';
 import { resolveBoard } from './board-entry.ts';
 import { readBoards, type SwarmBoards } from './boards.ts';
@@ -121,7 +122,9 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
     ([pad]) => !options.separatePads?.includes(pad),
   );
   deriveSettings(source, options.set ?? [], hostedPads);
-  const shape = checkShape(written);
+  // The schema would call `board: own` an invalid value, and give no useful fix.
+  const unstarted = ownWithoutRun(written);
+  const shape = unstarted.length > 0 ? unstarted : checkShape(written);
   const { value, anonymous } = withListedRobots(written);
   const located = (findings: readonly Finding[]): Problem[] =>
     deduplicate(locate(anonymous ? asWritten(findings, written) : findings, source, settings));

@@ -20,7 +20,6 @@ export interface BoardConfigs {
   'johnny-five': WiredBoardConfig;
   program: ProgramBoardConfig;
   socket: SocketBoardConfig;
-  own: OwnBoardConfig;
   ros2: Ros2BoardConfig;
   plug: PlugBoardConfig;
 }
@@ -106,6 +105,8 @@ export interface AllowConfig {
 /** The user's program, which Roost starts. */
 export interface ProgramBoardConfig extends OwnRobotConfig, ProgramFilesConfig {
   readonly kind: 'program';
+  /** The program gets the library even if no script in its command imports it. */
+  readonly usesLibrary?: true;
   /** The program and its arguments, with the member's id in place of %id. */
   readonly program: readonly string[];
   readonly allow?: AllowConfig;
@@ -120,14 +121,6 @@ export interface SocketBoardConfig extends OwnRobotConfig, ProgramFilesConfig {
   readonly written: string;
   /** The group whose members may connect. */
   readonly group?: string;
-}
-
-/** The user's program, which starts its member through the library. */
-export interface OwnBoardConfig extends OwnRobotConfig, ProgramFilesConfig {
-  readonly kind: 'own';
-  /** The command that starts the program, with the member's id in place of %id. */
-  readonly run?: readonly string[];
-  readonly allow?: AllowConfig;
 }
 
 /** A robot that Nav2 drives. */

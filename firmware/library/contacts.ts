@@ -1,6 +1,6 @@
 /**
- * What a program's `isDocked` shows. Release 0.5.0 called it only at startup, so it may return a
- * constant, and a reading counts only once the function has shown that it follows the robot.
+ * What a program's `isDocked` shows. A stuck switch or an unfinished function returns a
+ * constant, so a reading counts only once the function has shown that it follows the robot.
  */
 
 /** A shorter change of the contacts, or failure to read them, is a glitch. */

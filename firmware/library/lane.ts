@@ -1,5 +1,5 @@
 /**
- * Calls a program's `isInLane`, and decides whether to believe it. A program for 0.6.0 may use the
+ * Calls a program's `isInLane`, and decides whether to believe it. The motors may use that common
  * name for something else, so no failure raises an alarm.
  */
 

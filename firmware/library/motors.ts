@@ -47,7 +47,7 @@ type OwnKey =
   | 'battery'
   | 'charging'
   | 'leaveMs'
-  | `roost${'InLane' | 'Working' | 'Simulated' | 'Volts' | 'Way'}`;
+  | `roost${'InLane' | 'Working' | 'Simulated' | 'Volts' | 'Way' | 'MustUndock' | 'Close'}`;
 
 /** The report keys that `status` may return. An omitted key counts as null. */
 export type Status = Omit<RobotFields, OwnKey>;
@@ -66,7 +66,7 @@ export const STATUS_KEYS = Object.keys({
   roostCable: true,
 } satisfies Record<keyof Status, true>);
 
-/** Roost calls these further functions only in a `board.program`. */
+/** Motors with the further sensors that Roost polls. */
 export interface ProgramMotors extends Motors {
   /** Whether the battery is charging, or the current, which is positive while it charges. */
   charging?(): boolean | number | null | Promise<boolean | number | null>;

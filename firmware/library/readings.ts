@@ -44,7 +44,6 @@ export function gauge(motors: Motors, ports: ReadingPorts): Sensor {
   };
 }
 
-/** Only a `board.program` has these functions. An earlier program may use their names otherwise. */
 export function programSensors(motors: ProgramMotors, ports: ReadingPorts): Sensor[] {
   const pad = async () => ({ pad: (await motors.dockedAt!()) || null });
   const charging = async () => ({ charging: toFlag(await motors.charging!()) });

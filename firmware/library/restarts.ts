@@ -1,5 +1,5 @@
 /**
- * Decides when a program that Roost restarts must exit. Programs open their devices while they load,
+ * Decides when a program must exit to be restarted. Programs open their devices while they load,
  * so only a restart recovers from a lost port. The Python module has the same times.
  */
 
@@ -13,7 +13,6 @@ const MAX_PAUSE_MS = 600_000;
 export interface RestartPorts {
   /** The number of restarts in a row that have led to this run. */
   readonly restarts: SavedText;
-  readonly minPauseMs: number;
   exit(reason: string): void;
 }
 
@@ -35,7 +34,7 @@ export class Restarts {
   }
 
   private get allowedAtMs(): number {
-    const pauseMs = Math.max(LASTING_MS * 2 ** this.count, this.ports.minPauseMs);
+    const pauseMs = LASTING_MS * 2 ** this.count;
     return this.startedAtMs + (this.count === 0 ? 0 : Math.min(pauseMs, MAX_PAUSE_MS));
   }
 

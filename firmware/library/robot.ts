@@ -9,12 +9,11 @@ import {
   type RobotOrder,
   truncateText,
 } from '../../hardware/program/messages.ts';
-import type { OwnRobot } from '../../hardware/program/own-robot.ts';
 import { parseRobotReport } from '../../hardware/program/read-report.ts';
 import { joinProblems, Reported } from '../../hardware/program/reported.ts';
 import { MAX_CRASHES, placeFrom } from '../../src/roles/index.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
-import type { JoinEnd, JoinedMember } from './member.ts';
+import type { JoinEnd, JoinedMember } from './member-link.ts';
 import { readReport, throwIfMistake } from './reports.ts';
 import { SilenceWatch, type WatchPorts } from './silence-watch.ts';
 
@@ -76,6 +75,10 @@ export interface DrivenRobot extends SwarmRobot {
   forgetMoves(): void;
 }
 
+interface ReportSink {
+  hear(values: RobotFields, bad?: readonly BadField[]): void;
+}
+
 interface RunningTurn {
   /** Aborts the approach. */
   stop(): void;
@@ -99,8 +102,7 @@ export class Robot {
   private readonly getClear: (() => unknown) | undefined;
   private readonly warn: (text: string) => void;
   private readonly ignoredKeys = new Set<string>();
-  private body: Pick<OwnRobot, 'hear'> | null = null;
-  /** Kept for the new body of a member that restarts. */
+  private body: ReportSink | null = null;
   private readonly reported = new Reported<RobotFields>();
   private watch: SilenceWatch | null = null;
   private running: RunningTurn | null = null;
@@ -133,16 +135,11 @@ export class Robot {
     this.warn = warn;
   }
 
-  /** Creates the body of a starting member. The robot's state survives restarts of the member. */
-  createBody<Body extends Pick<OwnRobot, 'hear'>>(
-    make: (say: (order: RobotOrder) => void) => Body,
-  ): Body {
+  /** Call it once. `make` creates what receives the robot's reports, and passes commands to `say`. */
+  createBody<Body extends ReportSink>(make: (say: (order: RobotOrder) => void) => Body): Body {
     const body = make((order) => this.obey(order));
     this.body = body;
-    body.hear(
-      { ...this.reported.values, place: 'away', ...this.ownDockState },
-      this.reported.badFields,
-    );
+    body.hear({ place: 'away' });
     return body;
   }
 
@@ -218,7 +215,7 @@ export class Robot {
     this.stop = order.do === 'stop' ? stopOf(order) : null;
     this.task = null;
     this.called = null;
-    // Handlers run in a microtask, outside the member's step, because they may throw.
+    // Handlers run in a microtask, after the state has changed, because they may throw.
     switch (order.do) {
       case 'approach':
         this.called = order.pad;

@@ -58,8 +58,8 @@ function rollbackReason(deployments: string, installedAtMs: number): string | nu
 function programGroup(etc: string, board: BoardConfig): string {
   const list = readFileSync(join(etc, PROGRAM_LIST), 'utf8');
   const paths = new Set(list.split('\n').map((line) => line.slice(PATH_COLUMN)));
-  const command = board.kind === 'program' ? board.program : board.kind === 'own' && board.run;
-  const entries = (command || [])
+  const command = board.kind === 'program' ? board.program : [];
+  const entries = command
     .map((word) => normalize(word.replace(/^--[\w-]+=/, '')))
     .filter((word, at, words) => paths.has(word) || words[at - 1] === '-m');
   const files = 'files' in board && board.files;

@@ -27,7 +27,7 @@ export function installedProgramId(etc: string): string | null {
  * digest still shows that the board is out of date.
  */
 export function commandChecksum(board: BoardConfig): string {
-  const command = board.kind === 'program' ? board.program : board.kind === 'own' && board.run;
-  const text = JSON.stringify([board.kind, command || null]);
+  const command = board.kind === 'program' ? board.program : null;
+  const text = JSON.stringify([board.kind, command]);
   return createHash('sha256').update(text).digest('hex').slice(0, 4);
 }

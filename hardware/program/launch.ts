@@ -14,7 +14,7 @@ import {
 import { getPriority, setPriority } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import type { ProgramConnection } from './link.ts';
-import { libraryScript, runtimeEnvironment } from './node-runtime.ts';
+import { runtimeEnvironment, usesLibrary } from './node-runtime.ts';
 
 type Command = ProgramConnection & { kind: 'program' };
 
@@ -63,7 +63,7 @@ function environment(command: Command): NodeJS.ProcessEnv {
     ...Object.fromEntries(others),
     // Last, so that the user's own modules take precedence.
     PYTHONPATH: [process.env.PYTHONPATH, PYTHON_MODULE_FOLDER].filter(Boolean).join(delimiter),
-    ...(libraryScript(command.program, folder) && runtimeEnvironment('program')),
+    ...(usesLibrary(command) && runtimeEnvironment()),
     ...(id && { ROOST_ID: id }),
     ...(dataFolder && { ROOST_DATA: dataFolder }),
   };

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { delimiter, dirname, resolve } from 'node:path';
 import { wakeOnEvents } from '../serial/wake-on-events.ts';
+import type { ProgramConnection } from './link.ts';
 
 /** Where this installation keeps the package `roost`: bin/index.ts, or its bundle. */
 export const LIBRARY_URL: URL = new URL('../../bin/index.ts', import.meta.url);
@@ -10,17 +11,14 @@ const JOHNNY_FIVE_URL = new URL('../link/johnny-five.ts', import.meta.url);
 
 const SCRIPT = /\.[cm]?[jt]s$/;
 const NAMED_IMPORT =
-  /\b(?:runRobot|joinSwarm)\b[^{}]*\}\s*(?:from|=\s*(?:require|await import)\s*\()\s*['"]roost['"]/;
-const QUALIFIED_CALL = /\.(?:runRobot|joinSwarm)\s*\(/;
+  /\b(?:runRobot|joinSwarm|joinSwarmAsPad)\b[^{}]*\}\s*(?:from|=\s*(?:require|await import)\s*\()\s*['"]roost['"]/;
+const QUALIFIED_CALL = /\.(?:runRobot|joinSwarm|joinSwarmAsPad)\s*\(/;
 
 export function importsLibrary(source: string): boolean {
   return /['"]roost['"]/.test(source) && (NAMED_IMPORT.test(source) || QUALIFIED_CALL.test(source));
 }
 
-/**
- * The script in this command that imports `runRobot` or `joinSwarm`. Any other program keeps the
- * machine's own Node.js, for which its native modules were built.
- */
+/** The script in this command that imports `runRobot`, `joinSwarm` or `joinSwarmAsPad`. */
 export function libraryScript(command: readonly string[], folder: string): string | undefined {
   // An argument may be a shell's command line.
   const words = command.flatMap((word) => [word, ...word.split(/['"]/), ...word.split(/[\s;]/)]);
@@ -28,6 +26,11 @@ export function libraryScript(command: readonly string[], folder: string): strin
     .filter((word) => SCRIPT.test(word))
     .map((word) => resolve(folder, word))
     .find((path) => importsLibrary(textOf(path)));
+}
+
+/** Any other program keeps the machine's own Node.js, for which its native modules were built. */
+export function usesLibrary(command: ProgramConnection & { kind: 'program' }): boolean {
+  return command.usesLibrary ?? libraryScript(command.program, command.folder) !== undefined;
 }
 
 function textOf(path: string): string {
@@ -39,24 +42,19 @@ function textOf(path: string): string {
   }
 }
 
-/**
- * The variables for a command of this setting in the swarm file. Every Node.js process of the command
- * first runs `preload`.
- */
-export function runtimeEnvironment(setting: 'program' | 'run', preload = ''): NodeJS.ProcessEnv {
+/** The variables for a program that uses the library. */
+export function runtimeEnvironment(): NodeJS.ProcessEnv {
   const { PATH = '', NODE_OPTIONS = '' } = process.env;
-  // On a board, `run` gets only the package `roost`, so it must not get more here.
-  const source = `${resolverSource(setting === 'program')}\n${preload}`;
   return {
     PATH: [dirname(process.execPath), PATH].join(delimiter),
     NODE_OPTIONS:
-      `${NODE_OPTIONS} --import=data:text/javascript,${encodeURIComponent(source)}`.trim(),
-    ROOST_STARTED_BY: setting,
+      `${NODE_OPTIONS} --import=data:text/javascript,${encodeURIComponent(resolverSource())}`.trim(),
+    ROOST_STARTED_BY: 'program',
   };
 }
 
 /** The project's own johnny-five takes precedence. Its own serialport gets the fix that Roost's has. */
-function resolverSource(hasJohnnyFive: boolean): string {
+function resolverSource(): string {
   return `import module from 'node:module';
 const supplied = (url) => ({ url, shortCircuit: true });
 module.registerHooks({
@@ -67,7 +65,7 @@ module.registerHooks({
     try {
       return next(name, context);
     } catch (error) {
-      if (name !== 'johnny-five' || ${!hasJohnnyFive}) throw error;
+      if (name !== 'johnny-five') throw error;
       return supplied(${JSON.stringify(JOHNNY_FIVE_URL.href)});
     }
   },

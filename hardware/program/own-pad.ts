@@ -1,5 +1,5 @@
 /**
- * The body of a pad that a user's program switches, over JSON lines or in the same process.
+ * The body of a pad that a user's program switches. program-pad.ts connects it to the program.
  *
  * Each power command tells the program to switch off when the lease ends. Roost also sends an
  * explicit off at that time, and as soon as the contact opens, so a program without its own timer

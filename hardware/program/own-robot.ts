@@ -1,6 +1,5 @@
 /**
- * The body of a robot that a user's program drives, over JSON lines (program-robot.ts) or in the
- * same process.
+ * The body of a robot that a user's program drives. program-robot.ts connects it to the program.
  *
  * While the program is unreachable, the robot has a fault and keeps its last known position, so no
  * other robot is admitted to its pad.
@@ -52,18 +51,16 @@ export interface OwnRobotPorts {
   readonly leaveMs: number | null;
   /** The longest time to leave that the leases allow. */
   readonly maxLeaveMs: number;
-  /** How long a report may still predate the last command; 0 within one process. */
+  /** How long a report may still predate the last command; 0 in a simulation. */
   readonly crossingMs?: number;
   /** The robot was left docked for a restart, which its restarted program may not know. */
   readonly startsDocked?: boolean;
-  readonly mustUndock?: boolean;
   /** Resolves after the role's first decision. Until then, the robot may be held or parked. */
   readonly roleStarted?: Promise<void> | undefined;
 }
 
 export class OwnRobot implements Body {
   readonly undockMs: number;
-  readonly mustUndock: boolean;
   private readonly ports: OwnRobotPorts;
   private readonly send: (order: RobotOrder) => void;
   private readonly tracker: DockStateTracker;
@@ -97,7 +94,6 @@ export class OwnRobot implements Body {
     this.send = send;
     this.lostReason = why;
     this.start = new StartLimit(ports, () => this.change());
-    this.mustUndock = ports.mustUndock ?? false;
     this.undockMs = ports.leaveMs ?? ports.maxLeaveMs;
     this.saved = ports.memory.remembered?.[0] ?? SAVED.clear;
     this.evidence = new LaneEvidence(this.saved === SAVED.moved);
@@ -112,6 +108,10 @@ export class OwnRobot implements Body {
     this.reports = new ReportQueue(this.report());
     this.hasRoleStarted = ports.roleStarted === undefined;
     void ports.roleStarted?.then(() => this.noteRoleStarted());
+  }
+
+  get mustUndock(): boolean {
+    return this.reported.values.roostMustUndock === true;
   }
 
   /** The robot is driving onto a pad or off it. */

@@ -25,9 +25,10 @@ export interface UserSwarm {
 const LINES = join(import.meta.dirname, 'programs/lines.ts');
 const JOIN = join(import.meta.dirname, 'programs/join.ts');
 const PROGRAM = `program: ${JSON.stringify([process.execPath, LINES, '%id'])}`;
+const OWN = `own: true, run: ${JSON.stringify([process.execPath, JOIN, '%id'])}`;
 const BOARDS: Readonly<Record<UserSwarmKind, readonly [r1: string, r2: string, p1: string]>> = {
   lines: [PROGRAM, 'socket: ./r2.sock', PROGRAM],
-  library: ['own: true', 'own: true', 'own: true'],
+  library: [OWN, OWN, OWN],
 };
 
 function swarmText(kind: UserSwarmKind, url: string): string {
@@ -60,14 +61,11 @@ export async function startUserSwarm(
   const start = (...args: string[]) =>
     spawn(process.execPath, args, { cwd: home, env: {}, stdio: ['ignore', ...outputs] });
   const main = join(checkout, 'bin/main.ts');
-  const members =
-    kind === 'library'
-      ? [start(JOIN, join(checkout, 'bin/index.ts'), 'swarm.yaml')]
-      : [
-          start(main, 'pad', 'p1'),
-          start(main, 'robot', 'r1', '--trace', 'r1.ndjson', '--trace-frames'),
-          start(main, 'robot', 'r2'),
-        ];
+  const members = [
+    start(main, 'pad', 'p1'),
+    start(main, 'robot', 'r1', '--trace', 'r1.ndjson', '--trace-frames'),
+    start(main, 'robot', 'r2'),
+  ];
   const programs = kind === 'lines' ? [start(LINES, 'r2', 'r2.sock')] : [];
   for (const output of outputs) closeSync(output);
   let closed: Promise<void> | undefined;
@@ -81,7 +79,8 @@ export async function startUserSwarm(
       return [`${id} ${order}`, ...shown];
     });
   return {
-    observed: () => (kind === 'library' ? linesOf('stdout') : ['r1', 'r2', 'p1'].flatMap(ordersOf)),
+    observed: () =>
+      kind === 'library' ? linesOf('observed') : ['r1', 'r2', 'p1'].flatMap(ordersOf),
     log: () => read('stderr'),
     async stop(signal) {
       const codes = await Promise.all(members.map((member) => end(member, signal)));

@@ -61,7 +61,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     ...withEntryPoints,
     // A user's program loads only the parts of the library that it uses.
     entryPoint:
-      /\/index\.ts$|^firmware\/(?:config\/choices|library\/(?:as-program|open-board|scope|started-by|voltage))\.ts$/,
+      /\/index\.ts$|^firmware\/(?:config\/choices|library\/(?:open-board|scope|started-by|voltage))\.ts$/,
     imports: [...SRC, 'hardware'],
   },
   // Runs on the administrator's computer. Only the command line uses it.

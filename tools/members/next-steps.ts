@@ -176,12 +176,8 @@ export function flashAllCommand({ file, zone }: SwarmConfig, path?: string, meth
 }
 
 /** A member with a key file of its own needs that file first. */
-function startHere(
-  { path, config: { key, boards }, id }: Situation,
-  role: 'robot' | 'pad',
-): string {
-  // `roost robot` and `roost pad` refuse a program that joins by itself.
-  const start = commandFor(boards.get(id)?.kind === 'own' ? 'up' : role, id, '', { config: path });
+function startHere({ path, config: { key }, id }: Situation, role: 'robot' | 'pad'): string {
+  const start = commandFor(role, id, '', { config: path });
   if (!('file' in key) || !key.file.includes('%id')) return start;
   const out = `--out ${quoted(shownPath(keyPath(key.file, id)))}`;
   return `${commandFor('join', id, out, { config: path })} && ${start}`;

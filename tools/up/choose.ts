@@ -27,7 +27,6 @@ import { hasController, listedPads, listedRobots } from '../../src/protocol/inde
 import { mayOpen } from '../doctor/may-open.ts';
 import { whoRuns } from '../doctor/who-runs.ts';
 import type { Launched } from './launch.ts';
-import { runCommandOf } from './run-command.ts';
 
 export interface Choice {
   readonly here: readonly Launched[];
@@ -141,7 +140,6 @@ function candidatesOf(config: SwarmConfig, { file, set }: StartRequest): Candida
       slot: id,
       config,
       args,
-      run: runCommandOf(config, id, set),
       lock: [state, id],
     };
   };
@@ -253,9 +251,7 @@ async function obstacle(
 ): Promise<string | null> {
   const board = candidate.config.boards.get(candidate.slot)!;
   const problem = bodyOf(board).startProblem?.(board);
-  if (problem) return problem.message;
-  if (board.kind === 'own' && candidate.config.anonymous)
-    return 'joinSwarm requires a fixed ID, which identical robots do not have; list the robots by ID, or use board: { program: [...] }';
+  if (problem) return problem;
   for (const port of boardPorts(candidate)) {
     const why = await portProblem(port, request, machine);
     if (why !== null) return why;

@@ -4,7 +4,6 @@ import { spawn } from 'node:child_process';
 import { closeSync, fstatSync, mkdirSync, openSync, readSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { shownPath } from '../../firmware/config/index.ts';
-import { type RunCommand, spawnRunCommand, startFailure, uncaughtError } from './run-command.ts';
 import type { Member, MemberProcess, ProcessExit } from './supervisor.ts';
 
 export interface Launched extends Member {
@@ -12,8 +11,6 @@ export interface Launched extends Member {
   readonly args: readonly string[];
   /** Added to the environment of this process. */
   readonly env?: NodeJS.ProcessEnv;
-  /** The user's program, which is started instead of `roost robot` or `roost pad`. */
-  readonly run?: RunCommand | null;
 }
 
 /** `main` is the script that runs a member. Each gets a new log file in `folder`, which restarts append to. */
@@ -30,19 +27,14 @@ export function launcher(
     // A separate process group lets Ctrl-C reach only this process, which stops the members
     // gracefully. The IPC channel tells a member if this process dies. Members write their logs
     // directly, so they never wait for a reader.
-    const { run } = member;
-    const child = run
-      ? spawnRunCommand(run, log)
-      : spawn(process.execPath, [main, member.role, ...member.args], {
-          stdio: ['ignore', 'ignore', log, 'ipc'],
-          detached: true,
-          env: { ...process.env, ...member.env },
-        });
+    const child = spawn(process.execPath, [main, member.role, ...member.args], {
+      stdio: ['ignore', 'ignore', log, 'ipc'],
+      detached: true,
+      env: { ...process.env, ...member.env },
+    });
     closeSync(log);
     const gone = new Promise<ProcessExit>((resolve) => {
-      child.once('error', (error) =>
-        resolve({ isGraceful: false, why: run ? startFailure(run, error) : error.message }),
-      );
+      child.once('error', (error) => resolve({ isGraceful: false, why: error.message }));
       child.once('exit', (code, signal) => {
         const lastMessage = lastLogMessage(logOf(member));
         const why = signal === null ? lastMessage : `killed by ${signal}`;
@@ -65,8 +57,7 @@ function lastLogMessage(path: string): string | null {
   const end = Buffer.alloc(END_BYTES);
   const length = readSync(log, end, 0, END_BYTES, Math.max(0, fstatSync(log).size - END_BYTES));
   closeSync(log);
-  const lines = end.toString('utf8', 0, length).trimEnd().split('\n');
-  const line = uncaughtError(lines) ?? lines.at(-1)!;
+  const line = end.toString('utf8', 0, length).trimEnd().split('\n').at(-1)!;
   try {
     return String(JSON.parse(line).msg);
   } catch {

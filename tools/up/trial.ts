@@ -50,7 +50,5 @@ export async function prepareTrial(file: string, zones: readonly SwarmConfig[]):
 
 /** A smart plug or a ROS robot would obey the trial over the network, while the real swarm uses it. */
 function suitsTrial(board: BoardConfig): boolean {
-  return board.kind === 'own'
-    ? board.run !== undefined
-    : ['virtual', 'program'].includes(board.kind);
+  return ['virtual', 'program'].includes(board.kind);
 }

@@ -171,7 +171,7 @@ function modeOf(options: BenchOptions, config: SwarmConfig, role: Role): Mode {
       recordPose({ ...test, ...recordingTarget(test.config, id, record) });
     return { mayDock: pad !== null, run };
   }
-  if (role === 'robot' && ['program', 'socket', 'own'].includes(kind)) {
+  if (role === 'robot' && ['program', 'socket'].includes(kind)) {
     if (line === '') return { mayDock: true, run: benchProgram };
     throw usageError(
       `${id} uses its own robot program, which accepts commands only interactively; run ${commandFor('bench', id)}, then type ${line}`,

@@ -2,7 +2,11 @@
 
 import { createInterface } from 'node:readline';
 import type { RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
-import { type HarnessOptions, ProgramHarness } from '../../../tools/bench/trial/harness.ts';
+import {
+  type HarnessOptions,
+  ProgramHarness,
+  START_MS,
+} from '../../../tools/bench/trial/harness.ts';
 import {
   TurnCanceled,
   type Turns,
@@ -53,7 +57,7 @@ export async function runManualTest(
   onOpen(() => trial.end());
   await trial.open();
   // Commands sent before the first report would be lost. A failed start is already shown.
-  await trial.until(() => trial.dockState !== null, trial.startMs).catch(() => {});
+  await trial.until(() => trial.dockState !== null, START_MS).catch(() => {});
   say(
     'type approach, leave, stop, wait, work or report to send it to the program, help for details, or quit to exit',
   );

@@ -1,30 +1,22 @@
 /** `roost bench` for a robot with its own program: manual commands, or the `--check` suite. */
 
 import { programFolders, usablePads, withKeysHidden } from '../../../firmware/body/index.ts';
-import type {
-  OwnBoardConfig,
-  ProgramBoardConfig,
-  SocketBoardConfig,
-} from '../../../firmware/config/index.ts';
+import type { ProgramBoardConfig, SocketBoardConfig } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
-import { benchLink } from '../../../firmware/library/index.ts';
 import { SocketPathError } from '../../../hardware/program/socket-path.ts';
 import { checkProgram } from '../../../tools/bench/trial/check.ts';
-import type { HarnessOptions } from '../../../tools/bench/trial/harness.ts';
-import { createBenchSocket, runLauncher } from '../../../tools/bench/trial/library-program.ts';
 import {
   leaveAdvice,
   recommendedLeaveMs,
   type Verdict,
 } from '../../../tools/bench/trial/verdict.ts';
 import { TurnCanceled } from '../../../tools/bench/turn/turns.ts';
-import { runCommandOf } from '../../../tools/up/run-command.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
 import { say as notify } from '../../terminal/say.ts';
 import type { TestContext } from './context.ts';
 import { runManualTest } from './manual-test.ts';
 
-type ProgramBoard = ProgramBoardConfig | SocketBoardConfig | OwnBoardConfig;
+type ProgramBoard = ProgramBoardConfig | SocketBoardConfig;
 
 export interface CheckResult extends Pick<Verdict, 'measuredLeaveMs'> {
   readonly code: ExitCode;
@@ -35,9 +27,10 @@ export async function benchProgram(options: TestContext): Promise<ExitCode | Che
   const board = config.boards.get(id) as ProgramBoard;
   const say = (text: string): void => operator.write(`${text}\n`);
   const pads = usablePads(config, id);
+  const connection = board.kind === 'program' ? { ...board, ...programFolders(config, id) } : board;
   const clock = monotonicClock();
   const context = {
-    ...(board.kind === 'own' ? libraryConnection(options) : await lineConnection(board, options)),
+    connection: await withKeysHidden(connection, config),
     ports: { clock, makeTimer: (fire: () => void) => clockTimer(clock, fire) },
     leaveMs: board.leaveMs ?? config.leaveMs,
     turns,
@@ -97,29 +90,4 @@ export function printVerdict(
     if (ok) say(`${id} passed all checks${warnings.length > 0 ? ', with warnings' : ''}`);
   }
   return { code: ok ? EXIT.done : EXIT.timeout, measuredLeaveMs: measuredMs };
-}
-
-function libraryConnection({
-  id,
-  config,
-  set,
-  turns,
-  onEnd,
-}: TestContext): Pick<HarnessOptions, 'connection' | 'library'> {
-  const { connection, remove } = createBenchSocket(benchLink(config, id), turns);
-  onEnd(remove);
-  const run = runCommandOf(config, id, set);
-  if (run === null)
-    notify(
-      `start the program of ${id} now; joinSwarm will connect to roost bench instead of the swarm`,
-    );
-  return { connection, library: { launch: run && runLauncher(run) } };
-}
-
-async function lineConnection(
-  board: ProgramBoardConfig | SocketBoardConfig,
-  { id, config }: TestContext,
-): Promise<Pick<HarnessOptions, 'connection'>> {
-  const connection = board.kind === 'program' ? { ...board, ...programFolders(config, id) } : board;
-  return { connection: await withKeysHidden(connection, config) };
 }

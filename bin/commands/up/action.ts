@@ -69,14 +69,12 @@ export async function run({ config: file, forMs, json, ...command }: UpCommand):
   say(`starting ${here.map(({ id }) => id).join(', ')}; ${logsNote}`);
   if (page) say(`monitor: ${page.address}`);
   const note = page?.address ?? logsNote;
-  // A program that the user starts does not publish to a private broker, so it would never be seen.
-  const awaited = [...leftOut.keys()].filter((id) => ears.length === 0 && isUserStarted(zones, id));
   const started = here.map(({ id }) => id);
   let failure: ExitError | null = null;
   const onStart = async (report: (text: string) => void, stop: () => void): Promise<void> => {
     if (!isTrial) failure = await updateMembers({ zones, started, answers, report, stop });
   };
-  const end = await runSwarm({ zones, members: here, awaited, logs, note, forMs, json, onStart });
+  const end = await runSwarm({ zones, members: here, logs, note, forMs, json, onStart });
   await page?.close();
   for (const broker of [...brokers, ...ears]) await broker.close();
   endWith(end, json, { fields: { leftOut: Object.fromEntries(leftOut) }, failure });
@@ -145,13 +143,6 @@ async function withTelemetry(
   return { set, zones: loadZones(file, { set }), ears: [ear] };
 }
 
-function isUserStarted(zones: readonly SwarmConfig[], id: string): boolean {
-  return zones.some(({ boards }) => {
-    const board = boards.get(id);
-    return board?.kind === 'own' && board.run === undefined;
-  });
-}
-
 function byReason(leftOut: Choice['leftOut']): Map<string, string[]> {
   return Map.groupBy(leftOut.keys(), (id) => leftOut.get(id)!);
 }
@@ -164,7 +155,7 @@ function noMembersError(
   const isUp = [...leftOut.values()].every((why) => why.startsWith('already running'));
   const hasConfigError = zones
     .flatMap(({ boards }) => [...boards.values()])
-    .some((board) => bodyOf(board).startProblem?.(board)?.isConfigError);
+    .some((board) => bodyOf(board).startProblem?.(board));
   const to = (command: string) => `roost ${command}${onFile(file)}`;
   return isUp
     ? new ExitError(

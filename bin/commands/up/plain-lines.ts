@@ -7,14 +7,6 @@ import type { PadView, SwarmView } from '../../../monitor/view/view.ts';
 import { exitText, waitSentence } from '../../../src/runtime/reason-text.ts';
 import type { EventRecord } from '../../../src/runtime/trace.ts';
 
-/** The reasons to wait that end when all members are running. */
-const CAUSED_BY_ABSENCE: ReadonlySet<string> = new Set([
-  'joining',
-  'pad-starting',
-  'pad-unreachable',
-  'no-majority',
-]);
-
 /** `pad` is the pad's view after the event. Returns null for an event that is not printed. */
 export function plainLine(record: EventRecord, pad: PadView | undefined): string | null {
   const message = messageOf(record);
@@ -32,15 +24,12 @@ export class WaitLines {
   /** The pad and reason last printed for each robot. Queue positions follow from `next:`. */
   private readonly printed = new Map<string, string>();
 
-  /** `absent` are the members whose programs have not joined yet. */
-  take({ robots, atMs }: SwarmView, absent: readonly string[] = []): string[] {
+  take({ robots, atMs }: SwarmView): string[] {
     const lines: string[] = [];
     for (const { id, waiting, stale } of Object.values(robots)) {
       const key = waiting && !stale ? `${waiting.pad} ${waiting.reason}` : '';
       if (waiting && key !== '' && key !== this.printed.get(id)) {
-        const isExplained = absent.length > 0 && CAUSED_BY_ABSENCE.has(waiting.reason);
-        const cause = isExplained ? ` (not joined yet: ${absent.join(', ')})` : '';
-        lines.push(lineOf(atMs, `${id} is ${waitSentence(waiting)}${cause}`));
+        lines.push(lineOf(atMs, `${id} is ${waitSentence(waiting)}`));
       }
       this.printed.set(id, key);
     }

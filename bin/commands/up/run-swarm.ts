@@ -16,15 +16,12 @@ import { EXIT, type ExitError, fail } from '../../errors.ts';
 import { isTerminal } from '../../terminal/full-screen.ts';
 import { say } from '../../terminal/say.ts';
 import { TopScreen } from '../top/screen.ts';
-import { AwaitedPrograms } from './awaited-programs.ts';
 import { plainLine, WaitLines } from './plain-lines.ts';
 
 interface SwarmRun {
   /** All zones of the swarm. They must have telemetry. */
   readonly zones: readonly SwarmConfig[];
   readonly members: readonly Launched[];
-  /** Members whose programs the user starts: `board: own` without `run`. */
-  readonly awaited?: readonly string[];
   /** The folder for one log file per member. */
   readonly logs: string;
   /** Stop after this time. Without it, run until interrupted. */
@@ -104,24 +101,20 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   run
     .onStart?.((text) => isRunning && report(text), onEnd)
     .catch((error) => report(`warning: ${errorMessage(error)}`));
-  const awaited = new AwaitedPrograms(run.awaited ?? []);
-  if (awaited.note !== null) report(awaited.note);
   const screen = isDrawn
     ? new TopScreen({
         stdin,
         stdout,
         onEnd,
         view: watch.view,
-        note: () => (performance.now() - newsAtMs < NEWS_MS ? news.at(-1) : (awaited.note ?? note)),
+        note: () => (performance.now() - newsAtMs < NEWS_MS ? news.at(-1) : note),
       })
     : null;
   const waitLines = new WaitLines();
   const redraw = setInterval(() => {
-    for (const text of awaited.take(watch.view)) report(text);
     run.onView?.(watch.view());
     if (screen) screen.draw();
-    else if (!json)
-      for (const line of waitLines.take(watch.view(), awaited.ids)) stdout.write(line);
+    else if (!json) for (const line of waitLines.take(watch.view())) stdout.write(line);
   }, REDRAW_MS);
 
   await ended.promise;

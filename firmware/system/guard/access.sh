@@ -60,7 +60,8 @@ unlink_access() {
   done
 }
 
-# How deployment $1 reaches the user's program: program, socket or own. Empty if it has none.
+# How deployment $1 reaches the user's program: program or socket. Empty if it has none.
+# A stored list may say own, which runs as program.
 program_kind() {
   [ ! -f "$DEPLOYMENTS/$1/$ACCESS_LIST" ] || sed -n 's/^body //p' "$DEPLOYMENTS/$1/$ACCESS_LIST"
 }
@@ -99,7 +100,6 @@ grant() {
     body)
       # Without capabilities, these calls can only lower a priority or pick a core.
       [ "$2" = socket ] || add_directive 'SystemCallFilter=setpriority ioprio_set sched_setaffinity sched_setscheduler sched_setattr'
-      [ "$2" != own ] || start_own_program
       ;;
     class)
       require_form "$1" "$2" '[0-9]{2,3}|\*?[a-z][a-z0-9_]*\*?'
@@ -116,12 +116,6 @@ grant() {
     script) has_custom_sandbox || check_program_file "$2" -r ;;
     *) refuse_deployment "roost-access.list has an invalid line: $(plain "$1 $2")" ;;
   esac
-}
-
-start_own_program() {
-  add_directive 'ExecStart='
-  add_directive 'ExecStart=/usr/bin/perl /opt/roost/current/release/systemd/notify.pl /bin/sh /etc/roost/roost-run.sh'
-  add_directive 'WorkingDirectory=/etc/roost'
 }
 
 grant_device() {

@@ -7,7 +7,7 @@
 VENVS=$OPT/venvs
 INSTALL_WITHIN_S=1800
 # Paths that are never part of a program. tools/flash/program/ has the same rules.
-NOT_PROGRAM='^(swarm\.yaml[^/]*|member\.env|members\.lock|program\.list|roost-(access\.[^/]*|run\.sh)|node_modules/roost)(/|$)|\.(key|master|password|passwd)(/|$)'
+NOT_PROGRAM='^(swarm\.yaml[^/]*|member\.env|members\.lock|program\.list|roost-access\.[^/]*|node_modules/roost)(/|$)|\.(key|master|password|passwd)(/|$)'
 
 # Replaces the program in the unfinished deployment with the one in the tar on standard input.
 take_program() {

@@ -1,13 +1,12 @@
 /** What the swarm file may grant, and what a board receives for it. */
 
-import { execFileSync } from 'node:child_process';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { PRIVILEGED_GROUPS, PROTECTED_FOLDERS } from '../../../firmware/body/allow.ts';
 import { dataFolder } from '../../../firmware/body/data-folder.ts';
 import { loadSwarm } from '../../../firmware/config/index.ts';
-import { accessFiles, accessVariables, assertDeployable } from '../../../tools/flash/etc/access.ts';
+import { accessFiles, assertDeployable } from '../../../tools/flash/etc/access.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { SEED } from '../../support/seed.ts';
 
@@ -112,10 +111,7 @@ describe('allow', () => {
 
 describe('a board', () => {
   test('gets nothing for a built-in body', () => {
-    expect([accessFiles(load('virtual'), 'r1'), accessVariables(load('virtual'), 'r1')]).toEqual([
-      [],
-      {},
-    ]);
+    expect(accessFiles(load('virtual'), 'r1')).toEqual([]);
   });
 
   test('for identical robots gets their permissions', () => {
@@ -131,22 +127,16 @@ describe('a board', () => {
     );
   });
 
-  test('passes the arguments of run unchanged', () => {
-    const words = [
-      ...randomStrings(['a', ' b', "'", '"', 'x$PATH', '`id`', '\\', '\nc', ';*'], 50),
-    ];
-    const script = textOf(load({ own: true, run: ['printf', '%s\\0', ...words] }), 'roost-run.sh');
-    const printed = execFileSync('sh', ['-c', script], { encoding: 'utf8' });
-    expect(printed.split('\0')).toEqual([...words, '']);
+  test('is the same for own with run as for program', () => {
+    const [run, allow] = [['node', './rover.ts'], { groups: ['lp'] }];
+    expect(accessFiles(load({ own: true, run, allow }), 'r1')).toEqual(
+      accessFiles(load({ program: run, allow }), 'r1'),
+    );
   });
 
-  test.each([
-    ['r1', 'own', undefined, /own without run.*run: \[node/],
-    ['r1', { socket: 'a\nfolder /srv' }, undefined, /control character/],
-    ['robot', null, { count: 2, board: { own: true, run: ['node'] } }, /fixed ID/],
-  ])('is refused for %s with %j %j', (id, board, robots, message) => {
-    const config = load(board, robots);
-    expect(() => assertDeployable(config, id)).toThrow(message);
+  test('is refused for a socket path with a control character', () => {
+    const config = load({ socket: 'a\nfolder /srv' });
+    expect(() => assertDeployable(config, 'r1')).toThrow(/control character/);
   });
 });
 

@@ -11,7 +11,6 @@ import { openPad, openRobot } from '../../../firmware/body/open-body.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { BoardError } from '../../../firmware/platform/board-error.ts';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
-import { normalize, rejectionOf } from '../../support/messages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const folder = scratchFolder();
@@ -113,16 +112,6 @@ describe.concurrent('a missing Arduino', () => {
     await body.close();
     expect(fault).toContain(`${folder}/none`);
   });
-});
-
-test('Roost does not start a program that joins the swarm itself', async () => {
-  const config = configOf('own', 'own');
-  expect(
-    normalize(await rejectionOf(openRobot(contextOf(config, 1), nobody))),
-  ).toMatchInlineSnapshot(
-    `"BoardError: r2 runs inside your own program (board: own); start that program, or use board: { program: [...] }"`,
-  );
-  await expect(openPad(contextOf(config, 2), nobody)).rejects.toThrow('board: own');
 });
 
 test('a custom program reports its robot’s place', async () => {

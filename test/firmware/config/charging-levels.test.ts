@@ -25,13 +25,13 @@ function load(lines: Record<string, string>, set: string[] = [], zone?: string):
 
 const MIXED = {
   robots: `robots:
-  - { ids: r1..2, board: own, pads: [p2], charging: { chargeTo: 80, topUpBelow: 0 } }
-  - { id: r3, board: own }
-  - { id: r4, board: own, added: true, pads: [p3, p1, p1] }`,
+  - { ids: r1..2, board: { program: [./drive] }, pads: [p2], charging: { chargeTo: 80, topUpBelow: 0 } }
+  - { id: r3, board: { program: [./drive] } }
+  - { id: r4, board: { program: [./drive] }, added: true, pads: [p3, p1, p1] }`,
   pads: `pads:
-  - { id: p1, board: own, through: [way] }
-  - { id: p2, board: own }
-  - { id: p3, board: own, addedAfter: r4 }`,
+  - { id: p1, board: { program: [./drive] }, through: [way] }
+  - { id: p2, board: { program: [./drive] } }
+  - { id: p3, board: { program: [./drive] }, addedAfter: r4 }`,
   corridors: 'corridors: [{ id: way }]',
   charging: `charging: { topUpBelow: 60, timeZone: Asia/Tokyo, schedule: [{ ${NIGHT}, chargeTo: 100, park: true }] }`,
 };
@@ -65,7 +65,7 @@ test('pads are those of the zone, and a zone has its own schedule', () => {
   const lines = {
     zone: `zones: { east: {}, west: { charging: { schedule: [{ ${NIGHT}, topUpBelow: 80 }] } } }`,
     robots:
-      'robots: [{ id: "%zone-r1", board: own, pads: ["%zone-p2"] }, { id: "%zone-r2", board: own }]',
+      'robots: [{ id: "%zone-r1", board: { program: [./drive] }, pads: ["%zone-p2"] }, { id: "%zone-r2", board: { program: [./drive] } }]',
     pads: 'pads: [{ ids: "%zone-p1..2", board: virtual }]',
   };
   expect(load(lines, [], 'east').charging.schedule).toBeUndefined();

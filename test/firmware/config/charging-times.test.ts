@@ -24,7 +24,7 @@ test.each<[string, string[], (number | undefined)[]]>([
   ['is not scaled when it is set', ['charging.settleMs=900'], [900, 900, 900]],
   ['may be zero', ['charging.settleMs=0'], [0, 0, 0]],
 ])('the settling time %s', (_what, set, expected) => {
-  const config = load([FAST, 'virtual', 'own'], ...set);
+  const config = load([FAST, 'virtual', '{ program: [./drive] }'], ...set);
   expect(['r1', 'r2', 'r3'].map((id) => robotCharging(config, id).settleMs)).toEqual(expected);
 });
 
@@ -51,7 +51,11 @@ test.each([
 });
 
 test('a time that looks like seconds gets a warning', () => {
-  const { warnings } = load([FAST, 'own'], 'charging.approachMs=120', 'charging.settleMs=0.5');
+  const { warnings } = load(
+    [FAST, '{ program: [./drive] }'],
+    'charging.approachMs=120',
+    'charging.settleMs=0.5',
+  );
   expect(warnings).toMatchInlineSnapshot(`
     [
       "--set charging.approachMs=120: approachMs is 120 milliseconds, which is too short for a real robot; for 120 seconds, use approachMs: 120000",
@@ -62,8 +66,8 @@ test('a time that looks like seconds gets a warning', () => {
 
 test.each([
   ['fast virtual robots', FAST, '{ approachMs: 120, settleMs: 0.5 }'],
-  ['plausible times', 'own', '{ approachMs: 1000, settleMs: 100 }'],
-  ['a settling time of zero', 'own', '{ settleMs: 0 }'],
+  ['plausible times', '{ program: [./drive] }', '{ approachMs: 1000, settleMs: 100 }'],
+  ['a settling time of zero', '{ program: [./drive] }', '{ settleMs: 0 }'],
 ])('there is no warning for %s', (_what, board, charging) => {
   expect(load([board], `charging=${charging}`).warnings).toBeUndefined();
 });

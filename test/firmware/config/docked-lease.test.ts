@@ -22,7 +22,12 @@ test.each<[string, string[], string[], number[]]>([
   ['is 180 s', ['virtual'], [], [2000, 180_000]],
   ['follows the slowest virtual robot', [fast(600), fast(10)], [], [2000, 18_000]],
   ['counts visitors', [fast(600), `${fast(10)}, visitor: true`], [], [2000, 18_000]],
-  ['is not scaled beside a real robot', [fast(600), 'own'], [], [30_000, 180_000]],
+  [
+    'is not scaled beside a real robot',
+    [fast(600), '{ program: [./drive] }'],
+    [],
+    [30_000, 180_000],
+  ],
   ['is never below the ordinary lease', [fast(600)], [], [2000, 2000]],
   ['grows with a long ordinary lease', ['virtual'], ['timing.leaseMs=200000'], [200_000, 200_000]],
   ['is not scaled when it is given', [fast(600)], ['timing.dockedLeaseMs=9000'], [2000, 9000]],
@@ -40,7 +45,9 @@ test('a docked lease below the ordinary one is an error with its location and fi
 });
 
 test('the docked lease is checked against the lease derived from the default leaveMs', () => {
-  expect(aboutSet('robots.r1.board=own', 'timing.dockedLeaseMs=10000')).toMatchInlineSnapshot(`
+  expect(
+    aboutSet('robots.r1.board={ program: [./drive] }', 'timing.dockedLeaseMs=10000'),
+  ).toMatchInlineSnapshot(`
     "
     --set timing.dockedLeaseMs=10000: dockedLeaseMs (10000) must not be less than leaseMs (30000); set dockedLeaseMs to at least 30000, or remove it to use the default
     "

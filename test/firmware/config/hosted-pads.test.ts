@@ -51,7 +51,6 @@ test.each([
   ['a robot', [pad('p1', 'ssh: pi@r1.lan'), pad('p2', 'ssh: pi@r1.lan')], ''],
   ['two wired pads', [pad('p1', SHARED, PLUG), pad('p2', SHARED, PLUG.replace('dock', 'b'))], ''],
   ['a hub and a wired pad', [pad('p1'), pad('p2', SHARED, PLUG)], 'hub: p1'],
-  ['a pad that joins through the library', [pad('p1', SHARED, '{ own: true }'), pad('p2')], ''],
 ])('an address that is shared with %s stays valid, with a warning', (_, pads, more) => {
   const { hostedPads, warnings } = load(pads, { more });
   expect(hostedPads).toBeUndefined();

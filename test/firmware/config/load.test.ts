@@ -156,13 +156,12 @@ describe('timing', () => {
   });
 });
 
-test('a custom robot gets the same longer lease for the short and long form of board', () => {
+test('a custom robot gets a longer lease', () => {
   const leaseMs = (board: string) => {
     writeFileSync(file, SMALLEST);
     return load([`robots.0.board=${board}`]).timing.leaseMs;
   };
-  expect(leaseMs('own')).toBe(leaseMs('{ own: true }'));
-  expect(leaseMs('own')).toBeGreaterThan(leaseMs('virtual'));
+  expect(leaseMs('{ program: [./drive] }')).toBeGreaterThan(leaseMs('virtual'));
 });
 
 describe('--set', () => {

@@ -12,7 +12,9 @@ import { complaints, withLines } from './complaint.ts';
 const file = join(complaints().folder, 'battery.yaml');
 writeFileSync(
   file,
-  withLines({ robots: 'robots: [{ id: r1, board: own }, { id: r2, board: virtual }]' }),
+  withLines({
+    robots: 'robots: [{ id: r1, board: { program: [./drive] } }, { id: r2, board: virtual }]',
+  }),
 );
 
 const MEASURED = '{ gauge: voltage, charge: 90m, measured: true }';

@@ -16,16 +16,15 @@ async function libraryRobot(getClear?: () => unknown) {
     ...{ leaveMs: 900, maxLeaveMs: 900, onReport() {} },
     memory: { remembered: null, store: { save: async () => {} } },
   };
-  const embody = () => library.createBody((say) => new OwnRobot(ports, say, 'no program yet'));
   const watch = library.watchBattery(ports);
-  const body = embody();
+  const body = library.createBody((say) => new OwnRobot(ports, say, 'no program yet'));
   const robot = library.joined({ ended: new Promise(() => {}), close: async () => {} });
   await time.pass(1);
   const command = async (given: BodyCommand) => {
     body.command(given);
     await time.pass(1);
   };
-  return { time, body, robot, command, embody, watch };
+  return { time, body, robot, command, watch };
 }
 
 test('stop goes to onStop only, also to a handler that is added later', async () => {
@@ -87,24 +86,16 @@ test('without getClear a robot that docked by itself has an alarm until it is aw
   expect(body.report()).toMatchObject({ place: 'away', alarm: null });
 });
 
-test('a member that restarts in the same process knows that its robot has docked by itself', async () => {
-  const { robot, embody } = await libraryRobot();
-  robot.report({ place: 'docked', pad: 'p2' });
-  expect(embody().report()).toMatchObject({ place: 'docked', pad: 1 });
-});
-
 test.each([Number.NaN, -1, 255])(
   'a battery of %d does not throw, and is unknown',
   async (battery) => {
-    const { time, body, robot, embody } = await libraryRobot();
+    const { time, body, robot } = await libraryRobot();
     robot.report({ battery: 101 });
     expect(body.report().batteryPercent).toBe(100);
     robot.report({ battery, at: [Number.NaN, 0], charging: true });
-    const bodies = [body, embody()];
     await time.pass(BAD_FIELD_GRACE_MS);
     const alarm = expect.stringContaining('battery');
-    for (const one of bodies)
-      expect(one.report()).toMatchObject({ batteryPercent: null, charging: true, alarm });
+    expect(body.report()).toMatchObject({ batteryPercent: null, charging: true, alarm });
   },
 );
 

@@ -85,7 +85,7 @@ test('a window with only park parks the robot from its start until the window en
 
 test("a measured battery and a program's gauge reach the role and its replay", async () => {
   const program = Object.assign(new ScriptedProgram(), { extraFields: { roostGauge: 'voltage' } });
-  const set = ['robots.r1.board=own', 'battery=charge=90m,measured=true'];
+  const set = ['robots.r1.board={ program: [./drive] }', 'battery=charge=90m,measured=true'];
   const bodies = { r1: program.makeBody };
   await withSwarm({ batteries: [60], traceFrames: true, set, bodies }, async (swarm) => {
     await swarm.startAll();

@@ -6,7 +6,7 @@ import { encodeLearned } from '../../../src/runtime/battery-file.ts';
 import { ScriptedProgram } from './scripted-program.ts';
 import { type VirtualSwarm, withSwarm } from './virtual-swarm.ts';
 
-const OWN = ['robots.r1.board={ own: true, leaveMs: 1500 }'];
+const OWN = ['robots.r1.board={ socket: ./program.sock, leaveMs: 1500 }'];
 const REAL = { pointMs: 2000, extraFields: {} };
 const MARKED = { pointMs: 500, extraFields: { roostSimulated: true } };
 const RELEASED_SAMPLE = { pointMs: 50, extraFields: {} };

@@ -1,14 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { joinSwarm } from '../../../bin/index.ts';
-import { writeNewKey } from '../../../firmware/config/key.ts';
+import { expect, test } from 'vitest';
 import { openFileStore } from '../../../firmware/store/file-store.ts';
 import { loadPadFile } from '../../../firmware/store/pad-file.ts';
-import { startBroker } from '../../../tools/up/broker.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { until } from '../../support/until.ts';
 
 const root = scratchFolder();
 
@@ -46,24 +42,4 @@ test.each<[string, (path: string) => unknown]>([
   expect(bytes).toEqual([1]);
   expect([...readFileSync(path)]).toEqual([1]);
   expect(warnings).toMatchSnapshot();
-});
-
-test('a robot of the library gets clear of the pad when its file is empty', async () => {
-  const broker = await startBroker('127.0.0.1', 0);
-  onTestFinished(() => broker.close());
-  const config = join(root, 'swarm.yaml');
-  const swarm = {
-    ...{ swarm: 'yard', zone: 'main', key: { file: './swarm.key' }, state: '.' },
-    radio: { mqtt: broker.url },
-    robots: [{ id: 'r1', board: 'own' }],
-    pads: [{ id: 'p1', board: 'virtual', guard: 'robots' }],
-  };
-  writeFileSync(config, JSON.stringify(swarm));
-  writeNewKey(join(root, 'swarm.key'));
-  writeFileSync(join(root, 'r1.pad'), '');
-  const getClear = vi.fn();
-  const robot = await joinSwarm({ config, id: 'r1', getClear });
-  onTestFinished(() => robot.close());
-  await until('it is recorded as clear', () => readFileSync(join(root, 'r1.pad'))[0] === 0);
-  expect(getClear).toHaveBeenCalledOnce();
 });

@@ -59,7 +59,7 @@ test('a rollback is reported, unless it has undone another one', async () => {
 
 test("the state keeps a program's error after the program has restarted", async () => {
   const program = new ScriptedProgram();
-  const set = ['robots.r1.board={ own: true, leaveMs: 1500 }'];
+  const set = ['robots.r1.board={ socket: ./program.sock, leaveMs: 1500 }'];
   const options = { batteries: [50], bodies: { r1: program.makeBody }, set, telemetry: true };
   await withSwarm({ ...options, expectedAlarms: ['program-unavailable'] }, async (swarm) => {
     const operator = new Operator(swarm);

@@ -147,8 +147,7 @@ test('the command checksum covers how the program starts, and not where the swar
   const variants: BoardConfig[] = [
     board,
     { ...board, program: ['python3', './other.py'] },
-    { kind: 'own', run: board.program, folder: '/a', leaveMs: null },
-    { kind: 'own', folder: '/a', leaveMs: null },
+    { kind: 'socket', path: '/a/r1', written: './r1', folder: '/a', leaveMs: null },
   ];
   expect(new Set(variants.map(commandChecksum)).size).toBe(variants.length);
 });

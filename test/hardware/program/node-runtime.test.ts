@@ -14,7 +14,7 @@ test.each([
   ["const roost = require('roost');\nroost.runRobot(motors);", true],
   ["import type { MemberState } from 'roost';\nfunction runRobot() {}\nrunRobot();", false],
   ["import { runRobot } from './mine.js';\nimport { version } from 'roost';", false],
-  ["import { joinSwarmAsPad } from 'roost';", false],
+  ["import { joinSwarmAsPad } from 'roost';", true],
 ])('%j uses the library: %s', (source, expected) => {
   expect(importsLibrary(source)).toBe(expected);
 });

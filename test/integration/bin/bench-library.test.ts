@@ -5,7 +5,6 @@ import { once } from 'node:events';
 import { cpSync, lstatSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
-import { LEAVES_EARLY, NO_STOP_HANDLER, NO_TURN_HANDLER } from '../../../firmware/library/bench.ts';
 import { WARNINGS, LIBRARY_WORDING as WORDING } from '../../../tools/bench/trial/wording.ts';
 import { cleanEnvironment, ROOST, roost } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -32,7 +31,7 @@ function projectWith(
   cpSync(template, cwd, { recursive: true });
   for (const file of released) cpSync(join(RELEASED, file), join(cwd, file));
   if (released.includes('rover.ts')) {
-    // That program runs its own member, as the swarm files of those releases said.
+    // The swarm files of those releases name the program like this.
     const file = join(cwd, 'swarm.yaml');
     writeFileSync(file, readFileSync(file, 'utf8').replaceAll('program: [', 'own: true, run: ['));
   }
@@ -43,9 +42,6 @@ function projectWith(
 }
 
 const DRIVE = 'await driveTo(turn.pad, { signal: turn.signal });';
-/** Docks as soon as the turn is aborted, so that the outcome does not depend on the machine's load. */
-const DOCK_ANYWAY = `await (await import('node:timers/promises'))
-  .setTimeout(3000, null, { signal: turn.signal }).catch(() => {});`;
 const BLOCK = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 8000);';
 
 const MISTAKES: Readonly<Record<string, { change: Change; named: readonly (string | RegExp)[] }>> =
@@ -63,17 +59,9 @@ const MISTAKES: Readonly<Record<string, { change: Change; named: readonly (strin
       change: [DRIVE, 'setImmediate(() => turn.drive());'],
       named: ['TypeError: turn.'],
     },
-    'no turn handler': { change: ['robot.onTurn(', 'void ('], named: [NO_TURN_HANDLER] },
-    'no stop handler': { change: ['robot.onStop(stop);', ''], named: [NO_STOP_HANDLER] },
-    'an ignored signal': {
-      change: [DRIVE, DOCK_ANYWAY],
-      named: [WORDING.ignoresLeave, WORDING.ignoresStop],
-    },
     'a blocked event loop': { change: [DRIVE, BLOCK], named: [WORDING.noAnswer] },
-    'a missing await of turn.over': { change: ['await turn.over;', ''], named: [LEAVES_EARLY] },
     'a leaveMs that is too short': { change: ['900', '100'], named: [/leaveMs.* 100\b/] },
     'no getClear': { change: ['{ getClear: backOff }', ''], named: [WORDING.howToLeave] },
-    'no exit': { change: ['clearInterval(reporting);', ''], named: [WORDING.keepsRunning] },
   };
 
 test.concurrent.for(Object.entries(MISTAKES))(
@@ -100,7 +88,7 @@ test.each([
     expect([code, verdict]).toMatchObject([0, { mistakes: [], warnings }]);
     expect(verdict.leave.measuredMs).toBeGreaterThan(450);
     expect(verdict.leave.recommendedMs).toBeGreaterThanOrEqual(1.5 * verdict.leave.measuredMs);
-    for (const name of ['r1.bench', 'r1.pad', 'r1.state'])
+    for (const name of ['r1.pad', 'r1.state'])
       expect(lstatSync(join(cwd, 'state', name), { throwIfNoEntry: false })).toBeUndefined();
   },
 );
@@ -132,20 +120,6 @@ robot.onStop(`;
   await shows('"activity":"busy","need":null');
   bench.stdin.end();
   await once(bench, 'exit');
-});
-
-test('without run, the bench tests a program that the user starts', async () => {
-  const library = JSON.stringify(join(import.meta.dirname, '../../../bin/index.ts'));
-  const cwd = projectWith('manual', ["'roost'", library]);
-  const bench = roost([...CHECK, '--set', 'robots.r1.board=own'], { cwd });
-  const link = join(cwd, 'state/r1.bench');
-  await until('the bench listens', () => !!lstatSync(link, { throwIfNoEntry: false }), 60_000);
-  const env = { ...cleanEnvironment(), ROOST_CONFIG: 'swarm.yaml', ROOST_ID: 'r1' };
-  const program = spawn(process.execPath, ['rover.ts'], { cwd, env, stdio: 'ignore' });
-  onTestFinished(() => void program.kill('SIGKILL'));
-  const exited = once(program, 'exit');
-  expect(JSON.parse((await bench).stdout).mistakes).toEqual([]);
-  expect(await exited).toEqual([0, null]);
 });
 
 test.concurrent.for([

@@ -18,7 +18,6 @@ const WITHIN_MS = 90_000;
 const BOARDS = {
   program: '{ program: [./drive] }',
   socket: '{ socket: ./r1.sock }',
-  library: 'own',
   ros2: `{ ros2: "ws://127.0.0.1:${await freePort()}", leaveMs: 900, dockPoses: { p1: { x: 1, y: 0, yaw: 0 } }, waitingPose: { x: 5, y: 5, yaw: 0 } }`,
   wired: `{ johnny-five: firmata, port: ${scratch}/unplugged }`,
 } as const;
@@ -99,7 +98,6 @@ test.each([
   ['program', 'r1 --check', true],
   ['program', 'r1 --check --json', true],
   ['socket', 'r1', true],
-  ['library', 'r1 --check', true],
   ['ros2', 'r1 --check', true],
   ['ros2', 'r1 --record', true],
   ['wired', 'r1 dock', true],

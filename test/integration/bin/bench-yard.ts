@@ -56,7 +56,7 @@ await robot.ended;
 process.exit();
 `;
 
-export const LIBRARY_BOARD = '{ own: true, run: [node, ./rover.mjs], leaveMs: 10000 }';
+export const LIBRARY_BOARD = '{ program: [node, ./rover.mjs], leaveMs: 10000 }';
 
 export interface YardOptions {
   readonly init?: readonly string[];

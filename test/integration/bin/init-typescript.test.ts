@@ -6,10 +6,8 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } fro
 import { join } from 'node:path';
 import { connect } from 'mqtt';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { AwaitedPrograms } from '../../../bin/commands/up/awaited-programs.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { acquireIdentity } from '../../../firmware/store/index.ts';
-import type { SwarmView } from '../../../monitor/view/view.ts';
 import { programOf } from '../../../tools/flash/program/program-files.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { cleanEnvironment, ROOST, run } from '../../bin/run-roost.ts';
@@ -108,13 +106,6 @@ test.each([
   },
 );
 
-test('roost up shows the error of a program with own that crashes', async () => {
-  const cwd = await newProject();
-  setBoard(cwd, 'own: true, run: [node, ./rover.ts]');
-  writeFileSync(join(cwd, 'rover.ts'), "throw new RangeError('no motor');");
-  await startUp(cwd, 'r1').waitFor('RangeError: no motor');
-});
-
 test('a program that crashes while it loads gets an alarm with its error', async () => {
   const cwd = await newProject();
   writeFileSync(join(cwd, 'motors.ts'), "throw new RangeError('no motor');");
@@ -124,14 +115,4 @@ test('a program that crashes while it loads gets an alarm with its error', async
     'the alarm',
     () => existsSync(log) && alarm.test(readFileSync(log, 'utf8')),
   );
-});
-
-test('without run, roost up reports which program it waits for, and when it has joined', async () => {
-  const cwd = await newProject();
-  const { waitFor } = startUp(cwd, '--set', 'robots.r1.board=own');
-  const awaited = new AwaitedPrograms(['r1']);
-  await waitFor(awaited.note!);
-  startUp(cwd, 'r1');
-  const view = { robots: { r1: { online: true } }, pads: {} } as unknown as SwarmView;
-  await waitFor(awaited.take(() => view)[0]!);
 });

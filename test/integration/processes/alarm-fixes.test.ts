@@ -251,8 +251,7 @@ test('the buttons for a dead robot free the pad in a swarm of the latest release
 const PRELUDE = `
 import { existsSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-const library = () => import(${JSON.stringify(join(import.meta.dirname, '../../../bin/index.ts'))});
-const options = { id: 'r1', config: 'swarm.yaml' };
+const library = () => import('roost');
 function dock() {
   if (existsSync('r1.broken')) throw new Error('no beacon');
   writeFileSync('r1.docked', '');
@@ -270,23 +269,22 @@ const PROGRAMS: Record<string, string | null> = {
       report();
     }`,
   joinSwarm: `
-    const robot = await (await library()).joinSwarm({ ...options, getClear() {} });
+    const robot = await (await library()).joinSwarm({ getClear() {} });
     robot.report({ battery: 60 });
     robot.onTurn(async (turn) => { dock(); turn.docked(); await turn.over; });`,
   runRobot: `
     const motors = { driveTo: async () => dock(), async backOff() {}, stop() {}, battery: () => 60 };
-    await (await library()).runRobot(motors, options);`,
+    await (await library()).runRobot(motors);`,
 };
 
 test.concurrent.for(Object.entries(PROGRAMS))(
   'after three crashes in an approach, a %s robot has an alarm until it docks',
-  async ([name, program]) => {
+  async ([, program]) => {
     await withSwarm({ ...OPTIONS, robots: 1, launch }, async (swarm) => {
       await init(swarm, '--broker', swarm.broker.url);
-      const isLibrary = name === 'joinSwarm' || name === 'runRobot';
       const command = [process.execPath, './robot.mjs'];
       if (program) {
-        const board = isLibrary ? 'own: true' : `program: ${JSON.stringify(command)}`;
+        const board = `program: ${JSON.stringify(command)}`;
         writeFileSync(join(swarm.folder, 'robot.mjs'), PRELUDE + program);
         writeFileSync(
           swarm.file,
@@ -296,10 +294,7 @@ test.concurrent.for(Object.entries(PROGRAMS))(
       writeFileSync(join(swarm.folder, 'r1.broken'), '');
       const api = apiOf(await startMonitor(swarm));
       swarm.start('p1');
-      const robot = isLibrary
-        ? run('r1', ['env', '-C', swarm.folder, ...command])
-        : swarm.start('r1');
-      swarm.defer(() => killAll([robot]));
+      swarm.start('r1');
       /** Skips the pauses between turns. */
       const retryUntil = (what: string, isDone: (view: SwarmView) => boolean) =>
         swarm.until(what, async () => {

@@ -260,12 +260,12 @@ describe('unpacked, without the checkout', () => {
 
   test('it has the library', () => {
     const program = `import { joinSwarm } from '${unpacked}/lib/index.mjs'; await joinSwarm();`;
-    const { stderr } = spawnSync(
+    const { stdout } = spawnSync(
       join(unpacked, 'bin/node'),
       ['--input-type=module', '-e', program],
-      { encoding: 'utf8' },
+      { encoding: 'utf8', env: { ROOST_STARTED_BY: 'program' }, input: '{"do":"report"}\n' },
     );
-    expect(stderr).toMatch(/ConfigError\b.*ROOST_CONFIG/);
+    expect(stdout).toContain('"place":"away"');
   });
 
   test('commands that a board lacks exit with code 3', () => {

@@ -18,12 +18,12 @@ import { Driver } from '${ROOT}/src/runtime/driver.ts';
 const { step } = Driver.prototype;
 Driver.prototype.step = function (input) {
   step.call(this, input);
-  if (existsSync('outputs') && this.options.self === Number(process.env.BROKEN)) this.feed({ type: 'tick' });
+  if (existsSync('outputs')) this.feed({ type: 'tick' });
 };`;
 
 const PRELUDE = `import { appendFileSync, existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import * as roost from '${ROOT}/bin/index.ts';
+import * as roost from 'roost';
 const on = () => new Promise(() => appendFileSync('outputs', '1'));
 const off = () => void (existsSync('outputs') && appendFileSync('outputs', '0'));
 const keepAlive = () => setInterval(() => {}, 1000);`;
@@ -37,33 +37,37 @@ const PROGRAMS: Readonly<Record<string, string>> = {
     robot.onTurn(on), robot.onStop(off), robot.report({ battery: 20 }), keepAlive();`,
   runRobot: `await roost.runRobot({ driveTo: on, backOff() {}, stop: off, battery: () => 20 });
     keepAlive();`,
-  joinSwarmAsPad: `const pad = await roost.joinSwarmAsPad({ id: 'p1' });
-    pad.onPower((power) => (power.on ? on() : off())), pad.report({ contact: null });
-    const robot = await roost.joinSwarm();
-    robot.onTurn((turn) => (turn.docked(), turn.over)), robot.report({ battery: 20 });`,
+  joinSwarmAsPad: `const pad = await roost.joinSwarmAsPad();
+    pad.onPower((power) => (power.on ? on() : off())), pad.report({ contact: null });`,
 };
+
+/** Docks, so that the pad switches on. */
+const VISITOR = `const robot = await roost.joinSwarm();
+robot.onTurn((turn) => (turn.docked(), turn.over)), robot.report({ battery: 20 });`;
 
 test.each(Object.keys(PROGRAMS))('%s switches off, and exits with 1', async (kind) => {
   const broker = await startAedes();
   onTestFinished(() => broker.kill());
   const cwd = mkdtempSync(join(scratch, 'swarm-'));
-  const isCommand = kind === 'roost robot';
   const isPad = kind === 'joinSwarmAsPad';
-  const board = isCommand ? `program: ["${process.execPath}", ./program.mjs]` : 'own: true';
+  const program = (name: string) => `program: ["${process.execPath}", ./${name}.mjs]`;
   writeFileSync(join(cwd, 'key'), '0123456789abcdef'.repeat(4), { mode: 0o600 });
   writeTree(cwd, {
     'bug.mjs': BUG,
     'program.mjs': `${PRELUDE}\n${PROGRAMS[kind]}`,
+    'visitor.mjs': `${PRELUDE}\n${VISITOR}`,
     'swarm.yaml': `swarm: s\nzone: z\nkey: { file: ./key }\nradio: { mqtt: "${broker.url}" }
-robots: [{ id: r1, board: { ${board}, leaveMs: 900 } }]
-pads: [{ id: p1, board: ${isPad ? 'own' : 'virtual, guard: robots'} }]`,
+robots: [{ id: r1, board: { ${program(isPad ? 'visitor' : 'program')}, leaveMs: 900 } }]
+pads: [{ id: p1, board: ${isPad ? `{ ${program('program')} }` : 'virtual, guard: robots'} }]`,
   });
-  const args = isCommand ? [join(ROOT, 'bin/member-main.ts'), 'robot', 'r1'] : ['program.mjs'];
-  const child = spawn(process.execPath, ['--import', './bug.mjs', ...args], {
-    cwd,
-    env: { ...process.env, ROOST_CONFIG: 'swarm.yaml', ROOST_ID: 'r1', BROKEN: isPad ? '1' : '0' },
-  });
-  onTestFinished(() => void child.kill('SIGKILL'));
+  const start = (options: string[], ...member: string[]) => {
+    const args = [...options, join(ROOT, 'bin/member-main.ts'), ...member];
+    const started = spawn(process.execPath, args, { cwd });
+    onTestFinished(() => void started.kill('SIGKILL'));
+    return started;
+  };
+  if (isPad) start([], 'robot', 'r1');
+  const child = start(['--import', './bug.mjs'], ...(isPad ? ['pad', 'p1'] : ['robot', 'r1']));
   const [log, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')]);
   expect(log).toContain('[endless-loop]');
   expect(code).toBe(1);

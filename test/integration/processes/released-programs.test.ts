@@ -3,7 +3,7 @@
  * the release left when its power was cut with r1 on the pad.
  */
 
-import { chmodSync, cpSync, readdirSync } from 'node:fs';
+import { chmodSync, cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFailed, onTestFinished, test } from 'vitest';
 import { RELEASES } from '../../released/releases.ts';
@@ -22,7 +22,12 @@ async function resume(release: (typeof RELEASES)[number], kind: UserSwarmKind) {
   const swarm = await startUserSwarm(kind, CHECKOUT, home);
   onTestFinished(async () => void (await swarm.stop('SIGKILL')));
   onTestFailed(() => console.error(swarm.log()));
-  const recorded = release.text(`${kind}/observed.txt`).trimEnd().split('\n');
+  const recorded = release
+    .text(`${kind}/observed.txt`)
+    .trimEnd()
+    .split('\n')
+    // The option `id` has no effect, because Roost runs the member.
+    .filter((line) => line !== 'unknown id rejects true');
   const missing = () => {
     const observed = new Set(swarm.observed());
     return recorded.filter((line) => !observed.has(line));
@@ -48,5 +53,8 @@ test.each(releases)('the library and the pad files of $name still work', async (
   const observed = await resume(release, 'library');
   const firstMove = (id: string) => observed.find((line) => line.startsWith(`${id} `));
   expect([firstMove('r1'), firstMove('r2')]).toEqual(['r1 getClear', 'r2 docked p1']);
-  expect(observed.at(-1)).toBe('ended closed closed closed');
+  for (const id of ['r1', 'r2', 'p1'])
+    expect(readFileSync(join(scratch, `${release.name}-library/${id}.ended`), 'utf8')).toBe(
+      'closed',
+    );
 });

@@ -47,7 +47,7 @@ test.each([
     const options = {
       batteries: [50, 50],
       bodies: { r1: r1.makeBody, r2: r2.makeBody },
-      set: ['r1', 'r2'].map((id) => `robots.${id}.board={ own: true, leaveMs: 1500 }`),
+      set: ['r1', 'r2'].map((id) => `robots.${id}.board={ socket: ./program.sock, leaveMs: 1500 }`),
       telemetry: true,
       expectedAlarms: ['program-unavailable'] as const,
     };

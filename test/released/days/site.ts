@@ -51,12 +51,12 @@ function swarmFile({ since, offDock }: Program, robots: number): string {
     robots: Array.from({ length: robots }, (_, index) => ({
       id: `r${index + 1}`,
       rank: index + 1,
-      board: { own: true, leaveMs: LEAVE_MS },
+      board: { program: ['./drive'], leaveMs: LEAVE_MS },
     })),
     pads: [
       {
         id: 'p1',
-        board: { own: true },
+        board: { program: ['./switch'] },
         ...(semver.gte(since, '0.4.0') && { waitUntilClear: true }),
       },
     ],

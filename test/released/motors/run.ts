@@ -1,4 +1,4 @@
-/** Runs a style in virtual time, with the `runRobot` and the roles of any checkout since 0.5.0. */
+/** Runs a style in virtual time, with the `runRobot` and the roles of any checkout since 0.7.0. */
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -7,9 +7,8 @@ import { setImmediate as settle } from 'node:timers/promises';
 import { compileFunction } from 'node:vm';
 import { transform } from 'esbuild';
 import type { runRobot } from '../../../bin/index.ts';
-import type { JoinRobotOptions } from '../../../firmware/library/join-swarm.ts';
+import type { JoinRobotOptions } from '../../../firmware/library/index.ts';
 import type { DrivenRobot, Robot } from '../../../firmware/library/robot.ts';
-import type { runMotors } from '../../../firmware/library/run-robot.ts';
 import type { OwnRobot, OwnRobotPorts } from '../../../hardware/program/own-robot.ts';
 import { loadCode, Site } from '../days/site.ts';
 import type { Result } from './result.ts';
@@ -26,30 +25,37 @@ async function loadRunRobot(
   rig: Rig,
   joinSwarm: (options: JoinRobotOptions) => DrivenRobot,
 ): Promise<typeof runRobot> {
+  const { MotorDriver } = await import(join(checkout, 'firmware/library/motor-driver.ts'));
   const doubles: Record<string, object> = {
     'node:timers/promises': { setTimeout: (ms: number) => rig.sleep(ms) },
-    '../body/data-folder.ts': { dataFolder() {} },
     '../platform/clock.ts': { monotonicClock: () => ({ nowMs: () => rig.nowMs }) },
-    '../platform/log.ts': { createLog: () => ({ warn() {} }) },
     '../platform/timer.ts': { clockTimer: (_: unknown, fire: () => void) => rig.makeTimer(fire) },
-    './join-swarm.ts': { joinSwarm, joinAsRobot: (_: unknown, given: object) => joinSwarm(given) },
-    './member.ts': { loadIdentity: () => ({}) },
+    './motor-driver.ts': {
+      // The rig cannot restart a program, so the figures are those of a single run.
+      MotorDriver: class extends MotorDriver {
+        constructor(motors: unknown, robot: unknown, ports: object) {
+          super(motors, robot, { ...ports, restarting: undefined });
+        }
+      },
+    },
     './saved-text.ts': { openSavedText: () => ({ text: '', save() {} }) },
     './setbacks.ts': { openSetbackMemory: () => ({ count: 0, save() {} }) },
   };
   const path = join(checkout, 'firmware/library/run-robot.ts');
   const { code } = await transform(readFileSync(path), { loader: 'ts', format: 'cjs' });
-  const module = { exports: {} as { runRobot?: typeof runRobot; runMotors: typeof runMotors } };
+  const module = { exports: {} as { runMotors(...args: unknown[]): ReturnType<typeof runRobot> } };
   const require = (name: string) => doubles[name] ?? createRequire(path)(name);
   compileFunction(code, ['module', 'require', 'process'])(module, require, rig.process);
-  const open = async () => ({
+  let robot: DrivenRobot;
+  const surroundings = {
     folder: null,
+    voltageLevels: [],
     warn() {},
-    join: async (getClear: () => unknown) => joinSwarm({ getClear }),
-  });
-  // Up to 0.6.0, this file also joined the swarm.
-  const { runRobot: released, runMotors: run } = module.exports;
-  return released ?? ((motors) => run(motors, { startedBy: null, voltageLevels: [] }, open));
+    join: (getClear: () => unknown) => (robot = joinSwarm({ getClear })),
+    disconnect: () => robot.close(),
+  };
+  // 0.7.0 takes some of the surroundings from the third argument.
+  return (motors) => module.exports.runMotors(motors, surroundings, () => surroundings);
 }
 
 /** Starts the program as the generated rover.ts does. */

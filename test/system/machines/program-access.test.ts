@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/index.ts';
-import { accessFiles, accessVariables } from '../../../tools/flash/etc/access.ts';
+import { accessFiles } from '../../../tools/flash/etc/access.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { makeMachine } from './machine.ts';
 import { poll } from './poll.ts';
@@ -67,7 +67,7 @@ robots:
 `,
   );
   const config = loadSwarm(join(etc, 'swarm.yaml'), { env: {} });
-  const variables = { ROOST_ROLE: 'robot', ROOST_ID: 'r1', ...accessVariables(config, 'r1') };
+  const variables = { ROOST_ROLE: 'robot', ROOST_ID: 'r1' };
   const lines = Object.entries(variables).map(([name, value]) => `${name}=${value}\n`);
   write('member.env', lines.join(''));
   for (const { path, content } of accessFiles(config, 'r1')) write(path, content);
@@ -184,12 +184,15 @@ test("socket: another user's service connects, and the body is lost without it",
   expect(await board.run('stat -Lc "%G %a" /etc/roost/run/r1.sock')).toBe('rover 660');
 });
 
-test('own: the service runs the program with the runtime and library of the release', async () => {
+test('a library program gets the runtime and library of the release, also behind a wrapper', async () => {
   await board.run('systemctl disable --now rover');
-  expect(await deploy(recipe('own: true'), { 'rover.ts': recipe('import {') })).toEqual(GOOD);
-  expect(await board.run(`tr '\\0' ' ' </proc/${await show('MainPID')}/cmdline`)).toBe(
-    'node ./rover.ts',
-  );
+  const files = {
+    'start.sh': 'exec node ./rover.ts\n',
+    'rover.ts':
+      "import { joinSwarm } from 'roost';\n(await joinSwarm()).report({ battery: 80 });\n",
+  };
+  expect(await deploy('board: { own: true, run: [sh, ./start.sh] }', files)).toEqual(GOOD);
+  expect(await health()).toContain('body=ok');
   expect(await health()).toContain(`release=${release}\n`);
   await board.run('systemctl stop roost-robot');
   expect(await show('Result')).toBe('success');

@@ -5,16 +5,16 @@ import { parse } from 'yaml';
 import { appendEntry, flowText } from '../../../tools/members/append-entry.ts';
 import { SEED } from '../../support/seed.ts';
 
-const ENTRY = { id: 'r4', board: 'own' };
-const NEW = '{ id: r4, board: own }';
+const ENTRY = { id: 'r4', board: 'virtual' };
+const NEW = '{ id: r4, board: virtual }';
 
 /** Each text marks the insertions with « and ». */
 const LAYOUTS: Record<string, string> = {
   'flow entries': `robots:\n  - { id: r1 }   # first«\n  - ${NEW}»\n  # - { id: r2 }\npads: []\n`,
-  'block entries': `robots:\n- id: r1\n  board:\n    program:\n      - go # now«\n- id: r4\n  board: own»\n\n# pads\npads: []\n`,
-  'a block scalar at the end': `robots:\n  - id: r1\n    note: |\n      text«\n  - id: r4\n    board: own»\npads: []\n`,
+  'block entries': `robots:\n- id: r1\n  board:\n    program:\n      - go # now«\n- id: r4\n  board: virtual»\n\n# pads\npads: []\n`,
+  'a block scalar at the end': `robots:\n  - id: r1\n    note: |\n      text«\n  - id: r4\n    board: virtual»\npads: []\n`,
   'a range': `robots:\n    - { ids: r1..3 }«\n    - ${NEW}»`,
-  'an entry over several lines': `robots:\n  - { id: r1,\n      board: own }«\n  - ${NEW}»\n`,
+  'an entry over several lines': `robots:\n  - { id: r1,\n      board: virtual }«\n  - ${NEW}»\n`,
   'an alias as the last entry': `one: &one { id: r1 }\nrobots:\n  - *one«\n  - ${NEW}»\n`,
   'a flow list': `robots: [{ id: r1 }«, ${NEW}»] # all\n`,
   'a flow list over several lines': `robots: [\n  { id: r1 }«,» # first«\n  ${NEW}»\n]\n`,

@@ -6,7 +6,7 @@ import { absentBroker, linkSwarm } from '../link-swarm.ts';
 const scratch = scratchFolder();
 
 test('a trial is refused if a member has hardware that Roost does not start itself', async () => {
-  const more = { hub: 'p1', pads: [{ id: 'p1', board: 'own' }] };
+  const more = { hub: 'p1', pads: [{ id: 'p1', board: { socket: './p1.sock' } }] };
   const { file, config } = linkSwarm(scratch, { mqtt: await absentBroker() }, more);
   await expect(prepareTrial(file, [config()])).rejects.toThrow(/hardware of p1.*flash --all/s);
 });

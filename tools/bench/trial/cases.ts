@@ -53,7 +53,7 @@ export const CASES: readonly ConformanceCase[] = [
   {
     title: "starts and reports the robot's position",
     async play(harness, pad, findings) {
-      const says = await harness.until(() => harness.dockState !== null, harness.startMs);
+      const says = await harness.until(() => harness.dockState !== null, START_MS);
       if (!says) {
         findings.fail(harness.wording.noFirstReport);
         throw new CannotContinue();

@@ -3,10 +3,9 @@
  * records its reports.
  */
 
-import { BENCH_MISTAKE } from '../../../firmware/library/index.ts';
 import type { ProgramConnection, ProgramLinkPorts } from '../../../hardware/program/link.ts';
 import type { BadField, RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
-import { libraryScript } from '../../../hardware/program/node-runtime.ts';
+import { usesLibrary } from '../../../hardware/program/node-runtime.ts';
 import { Program } from '../../../hardware/program/program.ts';
 import { readRobotLine } from '../../../hardware/program/read-report.ts';
 import { Reported } from '../../../hardware/program/reported.ts';
@@ -15,17 +14,8 @@ import { NO_TURNS, type Turns, type Waiting } from '../turn/turns.ts';
 import { PlaceWatch } from './place-watch.ts';
 import { LIBRARY_WORDING, LINE_WORDING, type Wording } from './wording.ts';
 
-/** Starts a program that connects to the harness's socket. Returns a function that stops it. */
-export type Launcher = (listener: {
-  onOutput(line: string): void;
-  /** Not called after the program was told to stop. */
-  onExit(reason: string): void;
-}) => () => Promise<void>;
-
 export interface HarnessOptions {
   readonly connection: ProgramConnection;
-  /** Set for a program that calls `joinSwarm`. Without `launch`, the user starts the program. */
-  readonly library?: { readonly launch: Launcher | null } | undefined;
   readonly ports: Pick<ProgramLinkPorts, 'clock' | 'makeTimer'>;
   /** Time allowed for leaving a pad, unless the program reports its own. */
   readonly leaveMs: number;
@@ -37,15 +27,12 @@ export interface HarnessOptions {
   onProgress?(text: string): void;
   /** Called for each line that differs from the previous one. */
   onLine?(line: string): void;
-  /** Called when the program exits or hangs. A line program is then restarted. */
+  /** Called when the program exits or hangs. It is then restarted. */
   onLost?(reason: string): void;
 }
 
 /** Start-up allowance for the program, plus 2 s for an Arduino behind it. */
 export const START_MS = 15_000;
-
-/** The user must switch to another terminal and start the program there. */
-const MANUAL_START_MS = 120_000;
 
 /** The time for a requested report. */
 const CONFIRM_MS = 1500;
@@ -69,7 +56,6 @@ export class ProgramHarness {
   private hasEnded = false;
   private reported = new Reported<RobotFields>();
   private program: Program<RobotOrder, RobotFields> | null = null;
-  private stopLaunched: (() => Promise<void>) | null = null;
   private lostBy: string | null = null;
   private lastStderr = '';
   private lastLine = '';
@@ -99,9 +85,8 @@ export class ProgramHarness {
   }
 
   private get usesLibrary(): boolean {
-    const { library, connection } = this.options;
-    if (connection.kind !== 'program') return library !== undefined;
-    return libraryScript(connection.program, connection.folder) !== undefined;
+    const { connection } = this.options;
+    return connection.kind === 'program' && usesLibrary(connection);
   }
 
   get wording(): Wording {
@@ -110,17 +95,12 @@ export class ProgramHarness {
 
   /** Whether the harness starts the program, and can therefore restart it. */
   get canRestart(): boolean {
-    return this.options.connection.kind === 'program' || Boolean(this.options.library?.launch);
+    return this.options.connection.kind === 'program';
   }
 
   /** Whether `approaching` means that the drive has begun. The library reports it earlier. */
   get confirmsApproach(): boolean {
     return !this.usesLibrary;
-  }
-
-  /** The timeout for the first report. */
-  get startMs(): number {
-    return this.options.library?.launch === null ? MANUAL_START_MS : START_MS;
   }
 
   get leaveMs(): number {
@@ -130,7 +110,7 @@ export class ProgramHarness {
   /** Rejects with a user-readable error if the program can never be reached. */
   async open(): Promise<void> {
     this.throwIfEnded();
-    const { connection, library, ports, onNotice } = this.options;
+    const { connection, ports, onNotice } = this.options;
     const onStderr = (line: string): void => {
       if (line.trim() !== '') this.lastStderr = line.trim();
       this.options.onStderr(line);
@@ -146,16 +126,12 @@ export class ProgramHarness {
         },
         onReport: (update, line, bad) => this.onReport(update, line, bad),
         onLost: (reason, loss, crash) => {
-          // The exit of a launched program follows, and explains more than its closed socket.
-          if (loss !== 'hung' && library?.launch) return;
           const last = this.lastStderr === '' ? '' : `; last line on stderr: ${this.lastStderr}`;
-          if (library && loss === 'hung') this.onLost(this.wording.noAnswer);
+          if (loss === 'hung' && this.usesLibrary) this.onLost(this.wording.noAnswer);
           else this.onLost(crash?.exception === this.lastStderr ? crash.exit : reason, last);
         },
       },
     );
-    const listener = { onOutput: this.options.onStderr, onExit: (why: string) => this.onLost(why) };
-    this.stopLaunched = library?.launch?.(listener) ?? null;
   }
 
   showProgress(text: string): void {
@@ -224,8 +200,7 @@ export class ProgramHarness {
   async close(): Promise<number> {
     const { clock } = this.options.ports;
     const fromMs = clock.nowMs();
-    await Promise.all([this.program?.close(), this.stopLaunched?.()]);
-    this.stopLaunched = null;
+    await this.program?.close();
     this.program = null;
     this.lostBy = null;
     this.reported = new Reported();
@@ -256,10 +231,8 @@ export class ProgramHarness {
   }
 
   private onReport(update: RobotFields, line: string, bad: readonly BadField[]): void {
-    if (this.options.library && update.alarm?.startsWith(BENCH_MISTAKE)) {
-      this.options.onNotice(update.alarm.slice(BENCH_MISTAKE.length));
-      return;
-    }
+    // The bench has no member to stop, so the program need not wait.
+    if (update.roostClose) this.program?.send({ do: 'stop', ended: 'closed' });
     if (update.place && update.place !== this.dockState)
       this.moveMs = this.options.ports.clock.nowMs() - this.sentAtMs;
     // As in a swarm, an invalid `place` leaves the previous value in effect.

@@ -28,9 +28,9 @@ export function saveLeaveMs(config: SwarmConfig, id: string, leaveMs: number): v
 }
 
 function withLeaveMs(text: string, at: Path, board: unknown, leaveMs: number): string | null {
-  const whole = { ...(board === 'own' ? { own: true } : (board as object)), leaveMs };
+  const whole = { ...(board as object), leaveMs };
   const edited = withValue(text, [...at, 'leaveMs'], leaveMs);
-  // A new mapping would replace the shorthand `own`, or the board that a merge key supplies.
+  // A new mapping would replace the board that a merge key supplies.
   const keys = Object.keys((edited && valueAt(parsed(edited, ''), at)) ?? {});
   return keys.length === Object.keys(whole).length ? edited : withValue(text, at, whole);
 }

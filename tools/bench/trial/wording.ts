@@ -69,7 +69,7 @@ export const LIBRARY_WORDING: Wording = {
   ignoresStop:
     'the robot keeps driving after a stop: abort the drive on turn.signal, and switch the motors off in robot.onStop',
   keepsRunning:
-    'the program keeps running after SIGTERM: when robot.ended resolves, stop the motors and clear all timers',
+    'the program keeps running after Roost exits: when robot.ended resolves, stop the motors and clear all timers',
   mayNotRest:
     'the program does not show that it rests, and a robot that works while it waits can run empty: use runRobot, or pause and resume in robot.onTask and robot.onStop, and report roostWorking as true or false',
   noDockSensor: `${UNSENSED}: read the contacts in isDocked(), and check that its result changes`,

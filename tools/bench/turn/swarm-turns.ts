@@ -262,9 +262,6 @@ export class SwarmTurns implements Turns {
   /** The robot's next process undocks if this one may have left it at a pad. */
   private remember(): PromiseLike<void> {
     const isAtPad = this.role.visited.length > 0;
-    // A library program without getClear would start with a fault, which only a swarm justifies.
-    const isLibrary = this.options.config.boards.get(this.id)!.kind === 'own';
-    if (isAtPad && isLibrary && !this.role.hearsSwarm) return this.saved.done;
     if (this.memory && isAtPad !== this.saved.isAtPad) {
       // Saving fails only if the store is closed.
       const done = this.memory.store.save(Uint8Array.of(Number(isAtPad))).then(null, () => {});

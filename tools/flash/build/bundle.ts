@@ -28,7 +28,6 @@ const BANNER =
 const PUBLIC_API = 'bin/index.ts';
 const LIBRARY: Readonly<Record<string, string>> = {
   library: 'firmware/library/index.ts',
-  'as-program': 'firmware/library/as-program.ts',
   'open-board': 'firmware/library/open-board.ts',
 };
 /** What a program gets for `johnny-five` if it has no copy of its own. */

@@ -14,7 +14,6 @@ import {
   type SwarmConfig,
   shownPath,
 } from '../../../firmware/config/index.ts';
-import { shellWord } from '../../../firmware/index.ts';
 import type { EtcFile } from './named-files.ts';
 
 /** The folder of the swarm file on a board. */
@@ -51,18 +50,8 @@ export function accessFiles(config: SwarmConfig, id: string): EtcFile[] {
   const board = boardOf(config, id);
   const lines = [...new Set(accessLines(board))];
   if (lines.length === 0) return [];
-  const files = {
-    'roost-access.list': lines.map((line) => `${line}\n`).join(''),
-    ...(board.kind === 'own' && board.run ? launcherFiles(board.run) : {}),
-  };
-  return Object.entries(files).map(([path, text]) => {
-    return { path, content: Buffer.from(text), isSecret: false };
-  });
-}
-
-/** Extra variables for member.env. */
-export function accessVariables(config: SwarmConfig, id: string): Record<string, string> {
-  return boardOf(config, id).kind === 'own' ? { ROOST_CONFIG: `${ETC}/swarm.yaml` } : {};
+  const content = Buffer.from(lines.map((line) => `${line}\n`).join(''));
+  return [{ path: 'roost-access.list', content, isSecret: false }];
 }
 
 /** Throws a ConfigError for what cannot work on any board. The guard checks the rest. */
@@ -71,17 +60,6 @@ export function assertDeployable(config: SwarmConfig, id: string): void {
   const refusal = (what: string, fix: string) => configError(shownPath(config.file), what, fix);
   if (board.kind === 'socket' && CONTROL_CHARACTER.test(board.written))
     throw refusal(`the socket path of ${id} contains a control character`, 'remove it');
-  if (board.kind !== 'own') return;
-  if (board.run === undefined)
-    throw refusal(
-      `${id} uses board: own without run, so the board would have no program to start`,
-      'set run, for example board: { own: true, run: [node, ./rover.ts] }',
-    );
-  if (config.anonymous && id === IDENTICAL_ID)
-    throw refusal(
-      'identical robots cannot use board: own, because joinSwarm needs a fixed ID',
-      'list the robots by ID, or use board: { program: [...] }',
-    );
 }
 
 function boardOf({ anonymous, boards, roster }: SwarmConfig, id: string): BoardConfig {
@@ -92,8 +70,6 @@ function accessLines(board: BoardConfig): string[] {
   switch (board.kind) {
     case 'program':
       return ['body program', ...commandLines(board.program), ...grantLines(board.allow)];
-    case 'own':
-      return ['body own', ...commandLines(board.run ?? []), ...grantLines(board.allow)];
     case 'socket':
       return [
         'body socket',
@@ -122,17 +98,4 @@ function grantLines(allow: AllowConfig | undefined): string[] {
     ),
     ...allow.folders.map((folder) => `folder ${folder}`),
   ];
-}
-
-/** Starts `run` so that `node` and the package `roost` are those of the deployment's release. */
-function launcherFiles(run: readonly string[]): Record<string, string> {
-  return {
-    'roost-run.sh': [
-      'release=$(readlink -f /opt/roost/current/release)',
-      'export ROOST_RELEASE="$(basename "$release")" PATH="$release/bin:$PATH"',
-      `exec ${run.map(shellWord).join(' ')}\n`,
-    ].join('\n'),
-    'node_modules/roost/package.json': '{ "name": "roost", "exports": "./index.mjs" }\n',
-    'node_modules/roost/index.mjs': "export * from '../../../release/lib/index.mjs';\n",
-  };
 }

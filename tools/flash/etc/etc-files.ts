@@ -45,7 +45,7 @@ import { type SystemNeeds, systemNeedsOf } from '../board/system-needs.ts';
 import type { SecretSources } from '../program/private-files.ts';
 import { NO_PROGRAM, type Program, programOf } from '../program/program-files.ts';
 import { allZones, selectedZone } from '../swarm-file.ts';
-import { accessFiles, accessVariables, assertDeployable } from './access.ts';
+import { accessFiles, assertDeployable } from './access.ts';
 import { type Change, newText } from './board-paths.ts';
 import { boardKey } from './member-key.ts';
 import {
@@ -117,10 +117,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
     if (!all.some(({ path }) => path === file.path)) all.push(file);
   all.sort((a, b) => (a.path < b.path ? -1 : 1));
   const pads = padsHostedBy(config, id);
-  const variables = {
-    ...accessVariables(config, id),
-    ...(pads.length > 0 && { [PADS_VARIABLE]: pads.join() }),
-  };
+  const variables = { ...(pads.length > 0 && { [PADS_VARIABLE]: pads.join() }) };
   const hashed = [...all, ...configs.flatMap(ownNumbering)];
   const digest = digestOf(hashed, request, variables);
   const fixedDigest = digestOf(hashed.map(fixedPart), request, variables);

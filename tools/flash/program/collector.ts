@@ -31,7 +31,7 @@ export interface ProgramFile {
 
 /** Names in `etc/` that belong to Roost. The guard has the same rule (program.sh). */
 const RESERVED =
-  /^(swarm\.yaml[^/]*|member\.env|members\.lock|program\.(list|requirements)|roost-(access\.[^/]*|run\.sh)|node_modules\/roost)(\/|$)/;
+  /^(swarm\.yaml[^/]*|member\.env|members\.lock|program\.(list|requirements)|roost-access\.[^/]*|node_modules\/roost)(\/|$)/;
 /** `sha256sum` escapes these characters, so the list of files cannot hold them. */
 const UNLISTABLE = /[\\\p{Cc}]/u;
 const LIST_IT = 'to deploy it, add its path to files';

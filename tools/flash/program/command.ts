@@ -10,8 +10,7 @@ const NO_SCRIPT = /^(-[a-zA-Z]*[cm]|--eval)$/;
 
 /** The command that starts the member's program. Empty if Roost starts none. */
 export function commandOf(board: BoardConfig): readonly string[] {
-  if (board.kind === 'program') return board.program;
-  return (board.kind === 'own' && board.run) || [];
+  return board.kind === 'program' ? board.program : [];
 }
 
 /**

@@ -51,12 +51,6 @@ function swarmWith(text: string | Buffer) {
 }
 
 describe('roost member add with a new id', () => {
-  test('suggests roost up for a program that joins by itself', async () => {
-    const board = '{ own: true, run: [node, ./rover.ts], leaveMs: 900 }';
-    const { stdout } = await swarmWith(FILE.replace('{ virtual: { speed: 2 } }', board)).add('r4');
-    expect(stdout).toMatch(/ or \S*roost up r4\n/);
-  });
-
   test('appends the member and prints the next commands', async () => {
     const swarm = swarmWith(`\uFEFF${FILE}`.replaceAll('\n', '\r\n'));
     expect((await swarm.add('r4')).stdout).toMatchInlineSnapshot(`
@@ -96,7 +90,7 @@ describe('roost member add with a new id', () => {
   });
 
   test('never moves a member, whatever is added in which order', async () => {
-    const visitor = '  - { id: v1, visitor: true, board: own }\n';
+    const visitor = '  - { id: v1, visitor: true, board: { program: [./drive] } }\n';
     const pads = 'pads: [{ id: p1, board: virtual, through: [way] }]\ncorridors: [{ id: way }]\n';
     const swarm = swarmWith(HEAD + ROBOTS + visitor + pads);
     let expected = 'r1 r2 r3 p1 way v1';
@@ -151,7 +145,7 @@ zones:
   east:
     pads: [{ id: e1, board: virtual }]
   west:
-    robots: [{ id: w1, rank: 7, board: own }]
+    robots: [{ id: w1, rank: 7, board: { program: [./drive] } }]
     pads: [{ id: wp1, board: virtual }]
 `;
 
@@ -195,7 +189,12 @@ zones:
       ['e1', '--set', 'zone=west'],
       /used in both zone east and zone west/,
     ],
-    ['a merged list', `${HEAD}${PADS}<<: { robots: [{ id: r1, board: own }] }`, ['r2'], /manually/],
+    [
+      'a merged list',
+      `${HEAD}${PADS}<<: { robots: [{ id: r1, board: { program: [./drive] } }] }`,
+      ['r2'],
+      /manually/,
+    ],
     ['UTF-16', Buffer.from(`\uFEFF${FILE}`, 'utf16le'), ['r4'], /UTF-8/],
   ])('refuses %s, and leaves the file as it was', async (_, text, args, message) => {
     const swarm = swarmWith(text);
@@ -284,12 +283,6 @@ describe('roost check', () => {
   ])('refuses addedAfter in %s', async (members, message) => {
     const text = fileOf(members).replace(',guard:', ', guard: ');
     expect((await swarmWith(text).check()).stderr).toMatch(message);
-  });
-
-  test('--set reaches into the shorthand board: own', () => {
-    const { file } = swarmWith(`${HEAD}robots: [{ id: r1, board: own }]\n${PADS}`);
-    const { boards } = loadSwarm(file, { set: ['robots.r1.board.leaveMs=900'] });
-    expect(boards.get('r1')).toMatchObject({ kind: 'own', leaveMs: 900 });
   });
 });
 

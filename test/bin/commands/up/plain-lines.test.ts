@@ -29,15 +29,6 @@ test('one line for each reason to wait, and none for the countdown or the positi
   expect(take({ waiting: queued })).toEqual(inQueue);
 });
 
-test('a wait that an absent program can cause names it', () => {
-  const lineFor = (reason: string) => {
-    const waiting = { pad: 'p1', reason, position: 1, secondsLeft: null };
-    return new WaitLines().take(view({ robots: [robot('r1', { waiting })] }), ['r2'])[0];
-  };
-  expect(lineFor('pad-starting')).toContain('r2');
-  expect(lineFor('queue')).not.toContain('r2');
-});
-
 test.each([
   ['exit', { reason: 'done' }],
   ['exit', { reason: 'not-renewed' }],

@@ -90,7 +90,7 @@ export function programMotorsWorld(program: Sloppiness): OpenWorld {
       const driver: MotorDriver = new MotorDriver(
         motors,
         robot.joined({ ended: new Promise(() => {}), async close() {} }),
-        { clock: time, makeTimer: time.makeAsyncTimer, ...MEMORYLESS, isProgram: true },
+        { clock: time, makeTimer: time.makeAsyncTimer, ...MEMORYLESS },
       );
       chassis.onChange = () => {
         onChange();

@@ -2,12 +2,12 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
 import { cleanEnvironment } from '../../../bin/run-roost.ts';
-import { startAedes } from '../../../support/aedes-broker.ts';
 import { writeTree } from '../../../support/file-tree.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
@@ -33,7 +33,7 @@ const motors = {
   },
 };
 ${setup};
-const robot = await runRobot(motors, { config: 'swarm.yaml', id: 'r1' });
+const robot = await runRobot(motors);
 await robot.ended;
 process.exit();`;
 
@@ -68,21 +68,21 @@ const EXITS: Readonly<Record<string, { setup?: string; event?: string; code: num
   'a failed start': { setup: 'motors.isDocked = () => null.read()', code: 1 },
 };
 
-test.each(Object.entries(EXITS))('stop reaches the motor after %s', async (_, exit) => {
-  const broker = await startAedes();
-  onTestFinished(() => broker.kill());
+test.each(Object.entries(EXITS))('stop reaches the motor after %s', async (name, exit) => {
   const cwd = mkdtempSync(join(scratch, 'swarm-'));
-  writeFileSync(join(cwd, 'key'), '0123456789abcdef'.repeat(4), { mode: 0o600 });
-  writeTree(cwd, {
-    motor: 'on',
-    'program.mjs': program(exit.setup ?? '', exit.event ?? ''),
-    'swarm.yaml': `swarm: s\nzone: z\nkey: { file: ./key }\nradio: { mqtt: "${broker.url}" }
-robots: [{ id: r1, board: { own: true, leaveMs: 900 } }]
-pads: [{ id: p1, board: virtual, guard: robots }]`,
-  });
-  const child = spawn(process.execPath, ['program.mjs'], { cwd, env: cleanEnvironment() });
+  writeTree(cwd, { motor: 'on', 'program.mjs': program(exit.setup ?? '', exit.event ?? '') });
+  const env = { ...cleanEnvironment(), ROOST_STARTED_BY: 'program' };
+  const child = spawn(process.execPath, ['program.mjs'], { cwd, env });
   onTestFinished(() => void child.kill('SIGKILL'));
-  const [log, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')]);
+  child.stdin.on('error', () => {}).write('{"do":"work"}\n');
+  let hasClosed = false;
+  createInterface({ input: child.stdout }).on('line', (line) => {
+    hasClosed ||= JSON.parse(line).roostClose === true;
+    if (hasClosed) child.stdin.end();
+  });
+  const [log, [code]] = await Promise.all([text(child.stderr), once(child, 'close')]);
   expect([code, readFileSync(join(cwd, 'motor'), 'utf8')], log).toEqual([exit.code, 'off']);
   if (code === 1) expect(log).toMatch(/TypeError|bus error/);
+  // The member must outlive a crash or a signal.
+  expect(hasClosed).toBe(name === 'close()');
 });

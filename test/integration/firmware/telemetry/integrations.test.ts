@@ -19,11 +19,8 @@ import { until } from '../../../support/until.ts';
 
 interface Build {
   readonly command: string;
-  readonly library: string;
   sourcesOf(file: string): string[];
 }
-
-type Entrance = 'command' | 'library';
 
 const scratch = scratchFolder();
 const FOLDERS = globSync('firmware/telemetry/*/extension.ts', { cwd: CHECKOUT }).map(dirname);
@@ -38,7 +35,6 @@ const RECORD_LOADS = `
 
 const SOURCES: Build = {
   command: join(CHECKOUT, 'bin/main.ts'),
-  library: join(CHECKOUT, 'bin/index.ts'),
   sourcesOf: (file) => [relative(CHECKOUT, file)],
 };
 
@@ -48,13 +44,12 @@ async function bundled(kind: BundleKind): Promise<Build> {
   await writeFiles(out, assetCopies(kind.assets), Object.fromEntries(files));
   return {
     command: join(out, 'lib/roost.mjs'),
-    library: join(out, 'lib/index.mjs'),
     sourcesOf: (file) => Object.keys(metafile.outputs[relative(out, file)]?.inputs ?? {}),
   };
 }
 
 /** Runs r1 until its telemetry has connected. Returns the integrations' files that it has loaded. */
-async function loadedBy(build: Build, entrance: Entrance, settings: object): Promise<string[]> {
+async function loadedBy(build: Build, settings: object): Promise<string[]> {
   const broker = await startMosquitto();
   onTestFinished(() => broker.dispose());
   const cwd = mkdtempSync(join(scratch, 'swarm-'));
@@ -66,15 +61,13 @@ async function loadedBy(build: Build, entrance: Entrance, settings: object): Pro
     state: cwd,
     radio: 'gateway' in settings ? { serial } : { mqtt: broker.url },
     telemetry: { mqtt: broker.url, ...settings },
-    robots: [{ id: 'r1', board: entrance === 'command' ? 'virtual' : 'own' }],
+    robots: [{ id: 'r1', board: 'virtual' }],
     pads: [{ id: 'p1', board: 'virtual' }],
   };
   writeFileSync(join(cwd, 'swarm.yaml'), JSON.stringify(swarm));
   writeFileSync(join(cwd, 'swarm.key'), randomBytes(32).toString('hex'), { mode: 0o600 });
   writeFileSync(join(cwd, 'record.cjs'), RECORD_LOADS);
-  const program = `import(process.argv[1]).then((roost) => roost.joinSwarm({ config: 'swarm.yaml', id: 'r1' }))`;
-  const args =
-    entrance === 'command' ? [build.command, 'robot', 'r1'] : ['-e', program, build.library];
+  const args = [build.command, 'robot', 'r1'];
   const robot = spawn(process.execPath, ['--require', './record.cjs', ...args], { cwd });
   const closed = once(robot, 'close');
   let log = '';
@@ -106,15 +99,13 @@ describe.each([
     if (kind) build = await bundled(kind);
   });
 
-  describe.each<Entrance>(['command', 'library'])('a robot that the %s starts', (entrance) => {
-    test('loads no integration unless one is configured', async () => {
-      expect(await loadedBy(build, entrance, {})).toEqual([]);
-    });
+  test('a robot loads no integration unless one is configured', async () => {
+    expect(await loadedBy(build, {})).toEqual([]);
+  });
 
-    test('has loaded all configured integrations before it connects', async () => {
-      const all = { homeAssistant: true, vda5050: '3.0', gateway: 'r1' };
-      const loaded = await loadedBy(build, entrance, all);
-      for (const folder of FOLDERS) expect(loaded).toContain(`${folder}/extension.ts`);
-    });
+  test('a robot has loaded all configured integrations before it connects', async () => {
+    const all = { homeAssistant: true, vda5050: '3.0', gateway: 'r1' };
+    const loaded = await loadedBy(build, all);
+    for (const folder of FOLDERS) expect(loaded).toContain(`${folder}/extension.ts`);
   });
 });

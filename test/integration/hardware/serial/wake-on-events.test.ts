@@ -21,7 +21,7 @@ test.each([
     `const port = await (await import('${OPEN_PORT}')).openPort(process.argv[1], 9600);`,
     {},
   ],
-  ['program', OWN_PORT, runtimeEnvironment('program')],
+  ['program', OWN_PORT, runtimeEnvironment()],
 ])('a port that %s has opened echoes every byte', async (name, open, env) => {
   const { a, b, unplug } = await ptyPair(folder, name);
   onTestFinished(unplug);

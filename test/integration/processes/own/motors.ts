@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const { WORLD = '', ROBOT = '' } = process.env;
 const PAD = join(WORLD, 'pad');
+writeFileSync(join(WORLD, `${ROBOT}.pid`), String(process.pid));
 const STEPS = 25;
 /** Steps before the end of the way from which on it touches nothing. */
 const CLEAR = 5;

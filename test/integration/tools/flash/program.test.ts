@@ -149,7 +149,7 @@ test('the guard accepts only a complete program that replaces no configuration',
       .replace(new RegExp(` ${path}\\b(: FAILED[^;]*)?`), '');
   };
   const byCause = [
-    ['swarm.yaml', 'member.env', 'swarm.key', 'roost-run.sh'].map((path) => refusal(path)),
+    ['swarm.yaml', 'member.env', 'swarm.key', 'roost-access.list'].map((path) => refusal(path)),
     ['boards/r1.yaml', 'boards', 'login'].map((path) => refusal(path)),
     [refusal('login/a')],
     [refusal('../x', ['../x'], [])],

@@ -26,7 +26,7 @@ test.each([
     'a block mapping',
     `${ROBOTS}\n  - id: r2\n    board:\n      program: [a] # motors«|\n      leaveMs: 4500»\n\n# end\n`,
   ],
-  ['the shorthand own', `${ROBOTS} [{ id: r2, board: «own|{ own: true, leaveMs: 4500 }» }]`],
+  ['own with run', `${ROBOTS} [{ id: r2, board: { own: true, run: [a]«|, leaveMs: 4500» } }]`],
   ['a range of IDs', `${ROBOTS} [{ ids: r1..3, board: { program: [a]«|, leaveMs: 4500» } }]`],
   ['identical robots', `${ROBOTS} { count: 3, board: { program: [a]«|, leaveMs: 4500» } }`],
   [
@@ -48,7 +48,7 @@ test.each([
 });
 
 test('a value that the lease does not allow leaves the file unchanged', () => {
-  const text = `${HEAD}timing: { leaseMs: 8000 }\n${ROBOTS} [{ id: r2, board: own }]`;
+  const text = `${HEAD}timing: { leaseMs: 8000 }\n${ROBOTS} [{ id: r2, board: { program: [a] } }]`;
   writeFileSync(file, text);
   const config = load();
   expect(() => saveLeaveMs(config, 'r2', 4500)).toThrow(ConfigError);

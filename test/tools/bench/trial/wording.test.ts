@@ -3,11 +3,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import {
-  LEAVES_EARLY,
-  NO_STOP_HANDLER,
-  NO_TURN_HANDLER,
-} from '../../../../firmware/library/bench.ts';
 import { monotonicClock } from '../../../../firmware/platform/clock.ts';
 import { clockTimer } from '../../../../firmware/platform/timer.ts';
 import { checkProgram } from '../../../../tools/bench/trial/check.ts';
@@ -28,7 +23,6 @@ test('the mistakes of a line program are described in terms of its JSON lines', 
 
 test('the mistakes of a library program are described in terms of joinSwarm', () => {
   expect(LIBRARY_WORDING).toMatchSnapshot();
-  expect([NO_TURN_HANDLER, NO_STOP_HANDLER, LEAVES_EARLY]).toMatchSnapshot();
 });
 
 test('a mistake about a value names that value and the fix', () => {

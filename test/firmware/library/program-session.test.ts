@@ -1,4 +1,4 @@
-/** `runRobot` in a `board.program`: its reports, and when it exits to be restarted. */
+/** `runRobot` over the program protocol: its reports, and when it exits to be restarted. */
 
 import { expect, test } from 'vitest';
 import { MotorDriver } from '../../../firmware/library/motor-driver.ts';
@@ -12,10 +12,7 @@ function fail(): never {
   throw new Error('the port is closed');
 }
 
-function start(
-  changes: Partial<ProgramMotors>,
-  { restarts = '', minPauseMs = 0, isProgram = true } = {},
-) {
+function start(changes: Partial<ProgramMotors>, { restarts = '' } = {}) {
   const time = HandTime.withoutIo();
   const motors: ProgramMotors = {
     driveTo() {},
@@ -35,12 +32,11 @@ function start(
     motors,
     robot.joined({ ended: new Promise(() => {}), async close() {} }),
     {
-      ...{ clock: time, makeTimer: time.makeTimer, warn() {}, isProgram },
+      ...{ clock: time, makeTimer: time.makeTimer, warn() {} },
       setbacks: { count: 0, save() {} },
       laneVerdict: { text: '', save() {} },
       restarting: {
         restarts: { text: restarts, save: (saved) => Object.assign(seen, { saved }) },
-        minPauseMs,
       },
       exit: () => Object.assign(seen, { exitAtMs: time.nowMs() - startMs }),
     },
@@ -86,11 +82,10 @@ test('a move that returns false fails, and restarts nothing', async () => {
 });
 
 test.each([
-  ['2', 0, 80_000],
-  ['1', 200_000, 200_000],
-])('after %s restarts and with a least pause of %i ms, the next waits %i ms', async (...row) => {
-  const [restarts, minPauseMs, expectedMs] = row;
-  const { seen, pass, order } = start({ stop: fail }, { restarts, minPauseMs });
+  ['1', 40_000],
+  ['2', 80_000],
+])('after %s restarts, the next waits %i ms', async (restarts, expectedMs) => {
+  const { seen, pass, order } = start({ stop: fail }, { restarts });
   order({ do: 'stop' });
   await pass(expectedMs + 1000);
   expect([seen.exitAtMs, seen.saved]).toEqual([expectedMs, `${Number(restarts) + 1}`]);
@@ -98,7 +93,7 @@ test.each([
 
 test('a stuck function ends the program within a second, also after an earlier restart', async () => {
   const hangs = { backOff: () => new Promise<void>(() => {}) };
-  const { seen, pass, order } = start(hangs, { restarts: '1', minPauseMs: 200_000 });
+  const { seen, pass, order } = start(hangs, { restarts: '1' });
   order({ do: 'leave' });
   await pass(1000);
   order({ do: 'stop' });
@@ -121,15 +116,6 @@ test('an invalid battery level becomes unknown, with an alarm that names it', as
   await pass(4000);
   order({ do: 'report' });
   expect(seen.report).toMatchObject({ battery: null, alarm: expect.stringContaining('battery') });
-});
-
-test('a program with own may use the names of the further sensors for something else', async () => {
-  const { seen, pass } = start(
-    { charging: fail, status: fail, dockedAt: fail },
-    { isProgram: false },
-  );
-  await pass(4000);
-  expect(seen.report.alarm).toBeNull();
 });
 
 test('status() with an unknown key raises an alarm, and keeps the last cable', async () => {
