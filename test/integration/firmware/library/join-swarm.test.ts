@@ -2,8 +2,9 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, existsSync, mkdtempSync, readFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdtempSync, readFileSync, renameSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFailed, onTestFinished, test } from 'vitest';
 import { cleanEnvironment, ROOST, roost } from '../../../bin/run-roost.ts';
 import { startAedes } from '../../../support/aedes-broker.ts';
@@ -15,7 +16,7 @@ const WITHIN_MS = 60_000;
 const scratch = scratchFolder();
 
 const PRELUDE = `import * as roost from 'roost';
-import { appendFileSync, existsSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 const log = (line) => appendFileSync(process.env.ROOST_ID + '.log', line + '\\n');`;
 
@@ -31,7 +32,10 @@ interface Setup {
 async function startSwarm({ robot, pad, command = 'program: [node, ./r1.mjs]', files }: Setup) {
   const broker = await startAedes();
   onTestFinished(() => broker.kill());
-  const cwd = mkdtempSync(join(scratch, 'swarm-'));
+  // The layout of a board, on which the member notices updates and program edits.
+  const root = mkdtempSync(join(scratch, 'board-'));
+  const cwd = join(root, 'deployments/1/etc');
+  symlinkSync('deployments/1', join(root, 'current'));
   writeTree(cwd, {
     key: '0123456789abcdef'.repeat(4),
     'r1.mjs': `${PRELUDE}\n${robot}`,
@@ -43,8 +47,14 @@ pads: [{ id: p1, board: ${pad ? '{ program: [node, ./p1.mjs] }' : 'virtual, guar
     ...files,
   });
   chmodSync(join(cwd, 'key'), 0o600);
-  const start = (role: string, id: string) => {
-    const child = spawn(ROOST, [role, id], { cwd, env: cleanEnvironment() });
+  const start = (role: string, id: string, ...options: string[]) => {
+    const env = {
+      ...cleanEnvironment(),
+      ROOST_ROOT: root,
+      ROOST_HEALTH: join(root, `${id}.health`),
+    };
+    const file = join(root, 'current/etc/swarm.yaml');
+    const child = spawn(ROOST, [role, id, '-c', file, ...options], { cwd, env });
     onTestFinished(() => void child.kill('SIGKILL'));
     let output = '';
     child.stderr.on('data', (chunk) => (output += chunk));
@@ -54,7 +64,7 @@ pads: [{ id: p1, board: ${pad ? '{ program: [node, ./p1.mjs] }' : 'virtual, guar
     const logs = (line: string) => until(line, () => log().includes(line), WITHIN_MS);
     return { child, log, logs, code: once(child, 'exit').then(([code]) => code) };
   };
-  return { cwd, r1: start('robot', 'r1'), p1: pad ? start('pad', 'p1') : null };
+  return { root, cwd, start, r1: start('robot', 'r1'), p1: pad ? start('pad', 'p1') : null };
 }
 
 test('a robot charges on a pad, and close() stops both members', async () => {
@@ -149,6 +159,54 @@ test('ended is shut-down after roost shutdown', async () => {
   expect([r1.log().at(-1), p1!.log()]).toEqual(['shut-down', ['shut-down']]);
 });
 
+test('ended is twin if another process has the same ID', async () => {
+  const { r1, start } = await startSwarm({
+    robot: `const robot = await roost.joinSwarm();
+      robot.onTask(() => log('works'));
+      log(await robot.ended);`,
+  });
+  await r1.logs('works');
+  start('robot', 'r1', '--set', 'state=./other');
+  await r1.logs('twin');
+  expect(r1.log()).not.toContain('closed');
+});
+
+/** Charges until it is told to leave. */
+const charging = (options: string): string => `log('started');
+  const robot = await roost.joinSwarm(${options});
+  robot.onTurn(async (turn) => {
+    turn.docked();
+    setTimeout(log, 500, 'charges');
+    await turn.over;
+    log('left');
+  });
+  robot.report({ battery: 20 });`;
+
+test.each([
+  ['with getClear stays on its pad', '{ getClear() {} }', []],
+  ['without getClear leaves its pad', '', ['left']],
+])('for an update, a robot %s', async (_, options, left) => {
+  const { root, r1 } = await startSwarm({ robot: charging(options) });
+  await r1.logs('charges');
+  writeTree(root, { 'run/roost-updating': '' });
+  r1.child.kill('SIGTERM');
+  expect(await r1.code).toBe(0);
+  expect(r1.log()).toEqual(['started', 'charges', ...left]);
+});
+
+test('an edit leaves a docked program without getClear running, so that it can undock', async () => {
+  const { root, r1 } = await startSwarm({ robot: charging('') });
+  await r1.logs('charges');
+  writeTree(root, { 'deployments/2/etc/swarm.yaml': '' });
+  symlinkSync('deployments/2', join(root, 'next'));
+  renameSync(join(root, 'next'), join(root, 'current'));
+  // The guard waits for the member to follow the switch, and then restarts it.
+  await sleep(2000);
+  r1.child.kill('SIGTERM');
+  await r1.code;
+  expect(r1.log()).toEqual(['started', 'charges', 'left']);
+});
+
 test('a program cannot join twice', async () => {
   const { r1 } = await startSwarm({
     robot: `await roost.joinSwarm();
@@ -162,7 +220,7 @@ test('the member of own with run survives a crash on the pad, behind a wrapper s
   const { cwd, r1 } = await startSwarm({
     command: 'own: true, run: [sh, ./start.sh]',
     files: { 'start.sh': 'exec node ./r1.mjs\n' },
-    robot: `log('started by ' + process.ppid + ' with ' + process.env.ROOST_DATA);
+    robot: `log('started by ' + process.ppid + ' with ' + realpathSync(process.env.ROOST_DATA));
       const robot = await roost.joinSwarm({ getClear: () => log('getClear') });
       robot.onTurn((turn) => {
         turn.docked();
