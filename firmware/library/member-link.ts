@@ -21,10 +21,11 @@ const CLEAN_UP_MS = 300;
 let input: Socket | undefined;
 
 export function connect<Order>(session: Session<Order>): JoinedMember {
-  if (input !== undefined)
-    throw new Error(
-      'this program has already joined the swarm; give each robot and pad a separate program in the swarm file',
-    );
+  if (input !== undefined) {
+    const message =
+      'this program has already joined the swarm; give each robot and pad a separate program in the swarm file';
+    throw Object.assign(new Error(message), { code: 'ERR_ROOST_ALREADY_JOINED' });
+  }
   const socket = new Socket({ fd: 0, writable: false });
   input = socket;
   let reason: JoinEnd = 'closed';

@@ -210,10 +210,10 @@ test('an edit leaves a docked program without getClear running, so that it can u
 test('a program cannot join twice', async () => {
   const { r1 } = await startSwarm({
     robot: `await roost.joinSwarm();
-      await roost.joinSwarmAsPad().then(() => log('joined'), () => log('refused'));`,
+      await roost.joinSwarmAsPad().then(() => log('joined'), ({ code }) => log(code));`,
   });
   await until('it has tried', () => r1.log().length > 0, WITHIN_MS);
-  expect(r1.log()).toEqual(['refused']);
+  expect(r1.log()).toEqual(['ERR_ROOST_ALREADY_JOINED']);
 });
 
 test('the member of own with run survives a crash on the pad, behind a wrapper script', async () => {
