@@ -160,6 +160,8 @@ export const CASES: readonly ConformanceCase[] = [
         findings.fail('the program sends no report after a restart while the robot is docked');
         throw new CannotContinue();
       }
+      // The reply to the first poll may still be on its way, and would pass for an undocking.
+      await harness.until(() => false, HEARD_MS);
       await leave(harness, findings, 'after a restart on the pad');
     },
   },
