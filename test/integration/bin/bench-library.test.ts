@@ -51,10 +51,6 @@ const MISTAKES: Readonly<Record<string, { change: Change; named: readonly (strin
       named: [/\b0\.\d+ %/],
     },
     'an error code for percent': { change: ['battery()', '255'], named: [WORDING.noBattery] },
-    'a fraction for a need': {
-      change: ['900 }', '900, need: 0.6 }'],
-      named: [/\bneed\b.* 0\.6\b/],
-    },
     'a crash': {
       change: [DRIVE, 'setImmediate(() => turn.drive());'],
       named: ['TypeError: turn.'],

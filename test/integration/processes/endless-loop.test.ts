@@ -23,26 +23,31 @@ Driver.prototype.step = function (input) {
 
 const PRELUDE = `import { appendFileSync, existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import * as roost from 'roost';
 const on = () => new Promise(() => appendFileSync('outputs', '1'));
 const off = () => void (existsSync('outputs') && appendFileSync('outputs', '0'));
 const keepAlive = () => setInterval(() => {}, 1000);`;
+
+const LIBRARY = "import * as roost from 'roost';";
 
 const PROGRAMS: Readonly<Record<string, string>> = {
   'roost robot': `for await (const line of createInterface({ input: process.stdin })) {
       ({ approach: on, stop: off })[JSON.parse(line).do]?.();
       console.log(JSON.stringify({ battery: 20, place: existsSync('outputs') ? 'approaching' : 'away' }));
     }`,
-  joinSwarm: `const robot = await roost.joinSwarm();
+  joinSwarm: `${LIBRARY}
+    const robot = await roost.joinSwarm();
     robot.onTurn(on), robot.onStop(off), robot.report({ battery: 20 }), keepAlive();`,
-  runRobot: `await roost.runRobot({ driveTo: on, backOff() {}, stop: off, battery: () => 20 });
+  runRobot: `${LIBRARY}
+    await roost.runRobot({ driveTo: on, backOff() {}, stop: off, battery: () => 20 });
     keepAlive();`,
-  joinSwarmAsPad: `const pad = await roost.joinSwarmAsPad();
+  joinSwarmAsPad: `${LIBRARY}
+    const pad = await roost.joinSwarmAsPad();
     pad.onPower((power) => (power.on ? on() : off())), pad.report({ contact: null });`,
 };
 
 /** Docks, so that the pad switches on. */
-const VISITOR = `const robot = await roost.joinSwarm();
+const VISITOR = `${LIBRARY}
+const robot = await roost.joinSwarm();
 robot.onTurn((turn) => (turn.docked(), turn.over)), robot.report({ battery: 20 });`;
 
 test.each(Object.keys(PROGRAMS))('%s switches off, and exits with 1', async (kind) => {
