@@ -1,8 +1,8 @@
 /** The calls that a program's motors receive under `runRobot`. */
 
 import { expect, onTestFinished, test } from 'vitest';
-import { runRobot } from '../../../bin/index.ts';
 import { inquiries } from '../../../firmware/library/disturbances.ts';
+import { runRobot } from '../../../firmware/library/index.ts';
 import { Lane, type LanePorts } from '../../../firmware/library/lane.ts';
 import { MotorDriver } from '../../../firmware/library/motor-driver.ts';
 import type { Motors, Work } from '../../../firmware/library/motors.ts';
@@ -375,7 +375,7 @@ test('a robot that is closing leaves its pad, but does not work again', async ()
 });
 
 test('runRobot names the functions that the motors lack', async () => {
-  await expect(runRobot({ stop() {} } as Motors)).rejects.toThrow('driveTo, backOff, battery;');
+  await expect(runRobot({ stop() {} } as Motors, [])).rejects.toThrow('driveTo, backOff, battery;');
 });
 
 const MOVED = { do: 'stop', moved: true } as const;

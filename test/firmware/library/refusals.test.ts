@@ -18,7 +18,9 @@ test.each(Object.entries(STARTS))('%s fails unless Roost has started it', async 
 });
 
 test('that error gives the fix', async () => {
-  await expect(joinSwarm()).rejects.toThrowErrorMatchingInlineSnapshot(`[Error: joinSwarm works only in a program that Roost has started; set board: { program: [node, ./SCRIPT] } in the swarm file, where SCRIPT imports joinSwarm from 'roost', and run roost up]`);
+  await expect(joinSwarm()).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[Error: joinSwarm works only in a program that Roost has started; set board: { program: [node, ./SCRIPT] } in the swarm file, where SCRIPT imports joinSwarm from 'roost', and run roost up]`,
+  );
 });
 
 test.each(Object.entries(STARTS))('%s refuses Node.js 24', async (_, start) => {
