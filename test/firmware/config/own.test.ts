@@ -55,5 +55,7 @@ test.each<[string, Parameters<typeof load>, string, number | null]>([
 
 test('the refusal names the cause and both fixes', () => {
   const [{ what, mend }] = problemsOf(robot('own')) as [ConfigError['problems'][number]];
-  expect(`${what}; ${mend}`).toMatchInlineSnapshot(`"robots.0.board uses own without run, but a program cannot run its own member; replace own with program: [node, ./rover.ts] so that Roost starts the program, or with socket: ./run/%id.sock for a program that you start and that exchanges JSON lines"`);
+  expect(`${what}; ${mend}`).toMatchInlineSnapshot(
+    `"robots.0.board uses own without run, but a program cannot run its own member; replace own with program: [node, ./rover.ts] so that Roost starts the program, or with socket: ./run/%id.sock for a program that you start and that exchanges JSON lines"`,
+  );
 });
