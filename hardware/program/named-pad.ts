@@ -1,5 +1,5 @@
 /**
- * Interprets the `pad` key of a program's reports. Releases before 0.3.0 ignored the key, so a
+ * Interprets the `pad` key of a program's reports. The name is common, so a
  * program may use it for something else, such as the name of its dock or its home pad.
  */
 

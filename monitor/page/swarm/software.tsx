@@ -22,7 +22,7 @@ function useOutdated({ member: { id }, store }: Props, field: 'part' | 'runs' | 
   return useView(store, (view) => view && outdatedMembers(view).get(id)?.[field], [id]);
 }
 
-/** `0.5.0, deployment 3` */
+/** `1.2.0, deployment 3` */
 export function softwareText({ software }: MemberView): string {
   if (!software) return '';
   return software.version + (software.deployment ? `, deployment ${software.deployment}` : '');

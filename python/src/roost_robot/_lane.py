@@ -21,7 +21,7 @@ _REFUTED = "it has returned False on a pad; it is tried again once its file has 
 
 
 class Lane(Sensor):
-    """A program for 0.6.0 may use the name for something else, so no failure raises an alarm."""
+    """A program may use the name for something else, so no failure raises an alarm."""
 
     def __init__(self, function: Callable[[], object] | None, runner: Runner, path: Path) -> None:
         super().__init__("in_lane", function or (lambda: None), runner)

@@ -407,7 +407,6 @@ class Robot:
             report["roostGauge"] = self.gauge.kind
         if self.gauge.kind:
             report["roostVolts"] = self.gauge.volts
-        # Also sent when false: Roost recognizes a program for 0.5.0 or later by a roost* key.
         report["roostSimulated"] = self.is_simulated
         alarms = [self.docking.alarm, *(sensor.problem for sensor in self.sensors.values())]
         # The alarm outlasts the pause, so that an error that recurs is one alarm. After a single

@@ -78,7 +78,6 @@ describe('roost member add with a new id', () => {
 
       You can restart the members one at a time. A robot can use p2 once it has the new swarm file.
       After its first start, p2 may wait up to 1 min 30 s before it admits a robot.
-      Releases that predate the --pad option are not compatible with p2. Until you update it, a board with such a release loses contact with the leader and may charge late or not at all.
       "
     `);
     const robot = '  - { id: r4, added: true, board: { virtual: { speed: 2 } } }\n';

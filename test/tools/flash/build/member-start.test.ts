@@ -33,6 +33,7 @@ test('a member with a broker and a virtual board starts without a parser, a chec
   const sources = await loadedBy('bin/member-main.ts', 'bin/commands/robot/action.ts');
   // Whoever adds one here measures it first: npm run bench -- --only firmware
   expect(packagesOf(sources)).toEqual([
+    '@exodus/bytes',
     'bl',
     'cbor-x',
     'inherits',
