@@ -65,8 +65,6 @@ export interface LoadOptions extends NumberOptions {
    * from there.
    */
   readonly at?: string | undefined;
-  /** Pads that keep their own boards, although they have another pad's SSH address. */
-  readonly separatePads?: readonly string[] | undefined;
   /** In a file with several zones, selects the zone of this member. */
   readonly member?: string | undefined;
   /** In a file with several zones, selects this zone. */
@@ -118,9 +116,7 @@ function loadZone(source: ZoneSource, path: string, options: LoadOptions): Swarm
   const settings = applySettings(written, options.set ?? []);
   const replacedGuards = completeHubPads(written);
   const now = locationsOf(path, written, { member, env });
-  const hostedPads = findHostedPads(written, () => deployedIds(written, now, options)).filter(
-    ([pad]) => !options.separatePads?.includes(pad),
-  );
+  const hostedPads = findHostedPads(written, () => deployedIds(written, now, options));
   deriveSettings(source, options.set ?? [], hostedPads);
   // The schema would call `board: own` an invalid value, and give no useful fix.
   const unstarted = ownWithoutRun(written);

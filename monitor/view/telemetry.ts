@@ -44,7 +44,7 @@ export type Telemetry =
       readonly id: string;
       /** Since 1970, on the clock of the monitor that took the acknowledgement. */
       readonly atMs: number;
-      /** The `t` of the member's last state at the time. Absent from older monitors. */
+      /** The `t` of the member's last state at the time. */
       readonly stateT?: number;
     };
 

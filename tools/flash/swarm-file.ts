@@ -12,7 +12,7 @@ import {
 } from '../../firmware/config/index.ts';
 
 /** With a planned `text` or `plannedLock`, it describes the swarm as it will be. */
-export interface SwarmFile extends Pick<LoadOptions, 'text' | 'plannedLock' | 'separatePads'> {
+export interface SwarmFile extends Pick<LoadOptions, 'text' | 'plannedLock'> {
   /** The path as the owner typed it. */
   readonly config: string;
   /** The values of --set. */
@@ -45,10 +45,10 @@ export function namedHub(file: SwarmFile): unknown {
 }
 
 export function selectedZone(
-  { config, set, text, plannedLock, separatePads }: SwarmFile,
+  { config, set, text, plannedLock }: SwarmFile,
   choice: Pick<LoadOptions, 'member' | 'zone' | 'env'> = {},
 ): SwarmConfig {
-  return loadSwarm(config, { set, text, plannedLock, separatePads, ...choice });
+  return loadSwarm(config, { set, text, plannedLock, ...choice });
 }
 
 /** All zones, or the one that --set names. */
@@ -57,9 +57,8 @@ export function selectedZones({
   set,
   text,
   plannedLock,
-  separatePads,
 }: SwarmFile): readonly SwarmConfig[] {
-  return loadZones(config, { set, text, plannedLock, separatePads });
+  return loadZones(config, { set, text, plannedLock });
 }
 
 export function allZones(file: SwarmFile): readonly SwarmConfig[] {

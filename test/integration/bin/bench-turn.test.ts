@@ -18,7 +18,7 @@ import {
 } from './bench-yard.ts';
 
 const PASSIVE: YardOptions = { init: ['--guard', 'robots'], members: ['r1', 'r2'] };
-const OLDER: YardOptions = { release: '0.5.0' };
+const OLDER: YardOptions = { release: '0.7.0' };
 const WAITS = 'r1 is waiting for p1';
 const NO_TURN = 'without a turn';
 

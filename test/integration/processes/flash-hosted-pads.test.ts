@@ -97,8 +97,6 @@ test('a dock moves to the hub only once its own computer is off, and can move ba
     stderr: expect.stringContaining('flash p1 --uninstall'),
   });
   expect(site.fingerprint()).toEqual(before);
-  // As in 0.6.0, addresses on the command line keep the boards apart.
-  expect(await succeeds(site.flash('--all --dry-run --ssh %id@127.0.0.1'))).toContain('p1 at p1@');
 
   await site.switchOff('p1');
   await site.wait('p1 is offline', () => !site.isOnline('p1'));

@@ -24,8 +24,7 @@ export function etcOf(
   onBoard?: PreservedSettings,
   program?: Program,
 ): Etc {
-  const { config, set, text, plannedLock, separatePads, status, rollback, wifiPasswordFile } =
-    options;
+  const { config, set, text, plannedLock, status, rollback, wifiPasswordFile } = options;
   const home = namedHub(options) === id ? selectedZone(options, { member: id }) : null;
   const runsHub = home !== null && isHub(home, id);
   if (runsHub && options.monitor === false)
@@ -41,7 +40,6 @@ export function etcOf(
     set,
     text,
     plannedLock,
-    separatePads,
     id,
     monitor,
     hasOldGuard: options.oldGuard?.includes(id),

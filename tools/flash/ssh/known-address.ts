@@ -21,11 +21,11 @@ export interface AddressOptions extends Partial<SwarmFile> {
 
 /** The address of a member of any zone. Throws if it is unknown or invalid. */
 export function addressOf(
-  { ssh, config = 'swarm.yaml', set = [], text, separatePads }: AddressOptions,
+  { ssh, config = 'swarm.yaml', set = [], text }: AddressOptions,
   id: string,
 ): string {
   if (ssh !== undefined) return boardAddress(ssh, id);
-  const zone = zoneWith({ config, set, text, separatePads }, id);
+  const zone = zoneWith({ config, set, text }, id);
   const address = knownAddress(zone, id);
   if (address !== null) return boardAddress(address, id);
   const fix = zone.ssh
