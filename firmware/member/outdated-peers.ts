@@ -31,7 +31,9 @@ export class OutdatedPeers {
   /** Those that were heard recently. */
   get running(): MemberIndex[] {
     const nowMs = this.clock.nowMs();
-    return [...this.heardAtMs].flatMap(([member, atMs]) => (nowMs - atMs < FORGET_MS ? member : []));
+    return [...this.heardAtMs].flatMap(([member, atMs]) =>
+      nowMs - atMs < FORGET_MS ? member : [],
+    );
   }
 
   /** Returns whether the HELLO has the mark. */

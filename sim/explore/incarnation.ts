@@ -162,7 +162,7 @@ export class Incarnation implements Lasting {
 
   /**
    * Until it has heard a conflict, a member takes any repair for the next one of its own history,
-   * because release 0.4.0 names no history. That can create a third side.
+   * because the first HISTORY may be lost. That can create a third side.
    */
   private mayBranch(nowMs: number): boolean {
     return nowMs >= this.blockedUntilMs && !isJoin(this.member.facts.history.at(-1)!);

@@ -45,7 +45,7 @@ describe.concurrent('while r2 charges', () => {
   test.for<[string, YardOptions]>([
     ['the files of init', {}],
     ['a passive pad', PASSIVE],
-    ['members of 0.5.0', OLDER],
+    ['members of 0.7.0', OLDER],
     ['a library program', { board: LIBRARY_BOARD }],
   ])('the check waits, and frees the pad afterward, with %s', async ([, options], context) => {
     const yard = await openYard(context, options);
@@ -170,7 +170,7 @@ describe.concurrent('r2 stays away until r1 is clear', () => {
 
   test.for<[string, YardOptions]>([
     ['the files of init', {}],
-    ['members of 0.5.0', OLDER],
+    ['members of 0.7.0', OLDER],
     ['a library program', { board: LIBRARY_BOARD }],
   ])('after Ctrl-C in the lane, until the next check, with %s', async ([, options], context) => {
     const yard = await withoutR1(context, options);

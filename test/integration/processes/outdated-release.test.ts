@@ -9,7 +9,7 @@ const old = programOf(RELEASES.find(({ name }) => name === '0.5.0')!);
 const launch: Launch = (id, args) => (id === 'r2' ? old : roost)(id, args);
 
 test('a robot of 0.5.0 gets no turn, and is named, while the others charge', async () => {
-  await withSwarm({ name: 'outdated', robots: 3, launch }, async (swarm) => {
+  await withSwarm({ name: 'outdated', robots: 3, telemetry: true, launch }, async (swarm) => {
     const client = await swarm.connect();
     const reasons = new Set<string>();
     client.on('message', (_, payload) => {

@@ -3,7 +3,6 @@
 import { copyFileSync, mkdirSync, mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectAsync } from 'mqtt';
-import semver from 'semver';
 import { expect, onTestFinished, test } from 'vitest';
 import { roost } from '../../bin/run-roost.ts';
 import { LATEST_RELEASE } from '../../released/releases.ts';
@@ -95,11 +94,9 @@ test.concurrent.each([LATEST_RELEASE])(
         expect(code, stderr).toBe(0);
         await swarm.until(`${id} is on hold`, () => on(`${id}/state`).at(-1).held);
       }
-      // Releases before 0.5.0 ask for no second attempt.
       const signed = { transaction: expect.stringMatching(/^sig1\./) };
       expect(on('r1/cmd/hold')).toMatchObject([signed, signed]);
-      const verifies = semver.gte(release.reportedVersion, '0.5.0');
-      expect(on('r2/cmd/hold')).toMatchObject(verifies ? [signed, signed] : [signed]);
+      expect(on('r2/cmd/hold')).toMatchObject([signed, signed]);
     });
   },
 );
