@@ -73,7 +73,6 @@ test.each<[string, Setup]>([
   ['a program that does not exist', withBoard('{ program: [./drive] }')],
   ['a script that does not exist', withBoard('{ program: [node, ./drive.js] }')],
   ['a socket that is a file', withBoard('{ socket: ./drive.py }', { 'drive.py': '' })],
-  ['a zone that YAML reads as another number', withZone('01')],
   ['a robot named __proto__', { settings: { robots: '[{ id: __proto__, board: virtual }]' } }],
   ['a pad named toString', { settings: { pads: '[{ id: toString, board: virtual }]' } }],
   [

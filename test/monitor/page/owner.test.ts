@@ -106,7 +106,7 @@ test('the page and the terminal show an outdated robot and its last error', asyn
   const programError = { text: '<b>OSError', atMs: NOW_MS };
   const swarm = view({
     robots: [
-      robot('r1', { software: { version: '0.7.0' }, programError }),
+      robot('r1', { software: { version: '0.7.0', deployment: 1 }, programError }),
       robot('r2', { software: { version: '9.0.0', deployment: 3 } }),
     ],
   });

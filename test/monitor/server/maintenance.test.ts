@@ -37,7 +37,6 @@ test.each([
     FIRST,
     { ...SECOND, settings: 'b', rolledBack: 'by hand' },
   ],
-  ['rolled back: Roost 0.4.0 or earlier', FIRST, undefined],
 ])('a change of software is logged once as "%s"', (text, before, after) => {
   const stage = new MonitorStage();
   for (const software of [before, before, after, after]) stage.state('r1', { software });

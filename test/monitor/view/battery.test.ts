@@ -34,10 +34,6 @@ test('all fields together add 16 bytes to a radio report', () => {
   expect(bytes(PACKED) - bytes()).toBe(16);
 });
 
-test('the monitor unpacks the list that an older gateway passes on', () => {
-  expect(viewOf(PACKED)).toMatchObject({ batteryFacts, chargeEndsAtMs: START_MS + 600_000 });
-});
-
 test.each([{ batteryFacts: { gauge: 'later' } }, { b: [7, 'length', {}] }, { b: 1 }])(
   'a robot with the unusable facts %j is still monitored',
   (state) => {

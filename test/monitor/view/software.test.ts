@@ -36,7 +36,6 @@ test.each<[string, object, string]>([
   ["another zone's settings", { ...earlier({ settings: 'c2' }), zone: 'west' }, ''],
   ['a prerelease', earlier({ version: '1.9.0-rc.1' }), 'r1 release'],
   ['a later release', earlier({ version: '1.10.0' }), 'r2 release,r3 release'],
-  ['a release that reports no version', {}, 'r1 release'],
   ['a gateway', { via: 'p1' }, ''],
   ['an invalid version', earlier({ version: '<b>' }), ''],
 ])('outdated members are found correctly if r1 has %s', (_what, state, expected) => {
@@ -46,7 +45,9 @@ test.each<[string, object, string]>([
 
 test('the fix accounts for an offline board, a rollback, and a member that was not flashed', () => {
   const fixOf = (stage: Stage) => outdatedMembers(stage.at(1).view).get('r1')?.fix;
-  expect(fixOf(stageWith({}).offline('r1'))).toMatch(/^Switch the board on.*flash --all/);
+  expect(fixOf(stageWith(earlier({ program: 'b2' })).offline('r1'))).toMatch(
+    /^Switch the board on.*flash --all/,
+  );
   expect(fixOf(stageWith(earlier({ program: 'b2', rolledBack: 'REASON' })))).toContain('REASON');
   expect(fixOf(stageWith({ software: { version: '1.0.0' } }))).toMatch(/^Install/);
 });

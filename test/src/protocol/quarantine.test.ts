@@ -31,11 +31,7 @@ describe('the quarantine of a new disk', () => {
     ['stays while one has not answered', [CLEAR, CLEAR], LONG],
     ['stays while one holds a lease', [CLEAR, CLEAR, { version: 0, pads: [0] }], LONG],
     ['stays while one has another roster', [CLEAR, CLEAR, { version: 1, pads: [] }], LONG],
-    [
-      'is the ordinary one when a robot of an older release answers',
-      [CLEAR, undefined, CLEAR],
-      2004,
-    ],
+    ['stays while one has sent no report', [CLEAR, undefined, CLEAR], LONG],
   ] as const)('%s', (_, reports, expectedMs) => {
     expect(quarantineAfter(reports)).toBe(expectedMs);
   });

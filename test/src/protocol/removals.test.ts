@@ -6,7 +6,7 @@ import { Actor, fence, LAN } from './stage.ts';
 const PAD = 3;
 const timing = { ...LAN, dockedLeaseMs: 180_000 };
 const present = (...pads: number[]): Message => ({ kind: 'present', pads });
-const enter = (pad: number, counter: number): Message => ({
+const _enter = (pad: number, counter: number): Message => ({
   ...{ kind: 'enter', pad, fence: fence(5, counter), attempt: 1, released: null },
 });
 const STAY = { boot: 1, fence: fence(5, 4), sequence: null };
@@ -67,11 +67,12 @@ describe('an acceptor', () => {
     expect([resultsOf(pad), pad.messages('moved')]).toEqual([['felt'], []]);
   });
 
-  test('repeats the statement when the robot returns, until its next turn', () => {
+  test('repeats the statement when the robot returns, until it answers', () => {
     const pad = pressed().wait(60_000);
     pad.take();
-    expect(pad.hear(0, present(0), 2).messages('moved')).toMatchObject([{ robot: 0, boot: 1 }]);
-    pad.hear(0, enter(1, 9), 2);
+    const statements = pad.hear(0, present(0), 2).messages('moved');
+    expect(statements).toMatchObject([{ robot: 0, boot: 1 }]);
+    pad.hear(0, { kind: 'whereabouts', id: statements[0]!.id, answer: 'later-stay' }, 2);
     expect(pad.hear(0, present(0), 2).messages('moved')).toEqual([]);
   });
 

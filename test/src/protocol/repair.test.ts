@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import type { RosterChange } from '../../../src/protocol/changes.ts';
 import { historyName, proposalName } from '../../../src/protocol/history.ts';
-import { markedNonce } from '../../../src/protocol/peers.ts';
 import { rollCallMs } from '../../../src/protocol/roll-call.ts';
 import { Cluster } from './cluster.ts';
 import { Actor, fence, LAN } from './stage.ts';
@@ -134,9 +133,12 @@ describe('when two sides of a fork use the same version and epoch', () => {
   const agreementsOf = (robot: Actor): number[] =>
     robot.messages('have').map(({ agreed, proposal }) => proposal ?? agreed);
 
+  const nameOf = (robot: Actor, epoch: number): number =>
+    proposalName(robot.disk.changes!, { epoch, change: RANK });
+
   function withAgreement(): Actor {
     const robot = repaired().hear(1, proposal(RANK));
-    expect(agreementsOf(robot)).toContain(1006);
+    expect(agreementsOf(robot)).toContain(nameOf(robot, 1006));
     return robot;
   }
 
@@ -146,7 +148,12 @@ describe('when two sides of a fork use the same version and epoch', () => {
       const leader = repaired();
       leader.wait(2000);
       const { epoch } = leader.disk;
-      const have = { kind: 'have', version: 1, agreed: epoch } as const;
+      const have = {
+        kind: 'have',
+        version: 1,
+        agreed: 0,
+        proposal: nameOf(leader, epoch),
+      } as const;
       leader.hear(1, { kind: 'vote', epoch, candidate: 0, pads: [] }).hear(1, have);
       leader.step({ type: 'change', change: RANK });
       expect(leader.disk.agreed).toEqual({ epoch, change: RANK });
@@ -163,9 +170,7 @@ describe('when two sides of a fork use the same version and epoch', () => {
   ])(
     'a leader that has missed every HISTORY recognizes an agreement to %s',
     (_, repair, change, version) => {
-      const greet = (actor: Actor, peer: number): Actor =>
-        actor.hear(peer, { kind: 'hello', nonce: markedNonce(2, 5), disk: 7, offPad: true }, 2);
-      const leader = greet(repaired(), 1).wait(2000);
+      const leader = repaired().wait(2000);
       const { epoch } = leader.disk;
       leader.hear(1, { kind: 'vote', epoch, candidate: 0, pads: [] }, 2);
       leader.hear(1, { kind: 'have', version: 1, agreed: 0 }, 2);
@@ -186,8 +191,7 @@ describe('when two sides of a fork use the same version and epoch', () => {
   test('a robot confirms only the proposal that it has stored', () => {
     const robot = withAgreement();
     expect(agreementsOf(robot.hear(2, proposal({ ...RANK, rank: 8 })))).toEqual([]);
-    const name = proposalName(robot.disk.changes!, { epoch: 1006, change: RANK });
-    expect(agreementsOf(robot.hear(1, proposal(RANK)))).toEqual([1006, name]);
+    expect(agreementsOf(robot.hear(1, proposal(RANK)))).toEqual([nameOf(robot, 1006)]);
   });
 
   test('a robot agrees to nothing while it copies a prevailing history', () => {

@@ -56,11 +56,8 @@ test('the board needs the port of a serial link in a list', () => {
   expect(etcOf([HUB, { serial }]).devices).toEqual(['/dev/ttyUSB0']);
 });
 
-test.each([
-  'no other swarm member is reachable',
-  // The wording of released guards.
-  'radio is up, not joined',
-])('a board that is alone on a new link is told to use --all: %s', async (reason) => {
+test('a board that is alone on a new link is told to use --all', async () => {
+  const reason = 'no other swarm member is reachable';
   const guard = {
     try: async () => ({ isCut: false }),
     result: async () => ({ end: 'rolled-back', reason }),

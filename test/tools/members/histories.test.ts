@@ -10,7 +10,6 @@ import {
   type ShownState,
 } from '../../../tools/members/zone-states.ts';
 
-/** `members` has one digit per robot. Without a name, the state is that of release 0.4.0. */
 function rosterOf(version: number, members: string, history?: string, epoch = 0): NamedRoster {
   const ids = (digits: string[]) => digits.map((digit) => `r${digit}`);
   const removed = ids([...'123'].filter((digit) => !members.includes(digit)));
@@ -48,10 +47,6 @@ test.each([
   ['one change less, and two other members', rosterOf(1, '13', 'b'), 'conflicting'],
   ['one change more', rosterOf(3, '1', 'b'), 'later'],
   ['a shorter history that was joined', rosterOf(1, '3', 'b', JOINED), 'later'],
-  ['release 0.4.0 and the same members', rosterOf(2, '12'), 'same'],
-  ['release 0.4.0 and other members', rosterOf(2, '13'), 'conflicting'],
-  ['release 0.4.0 and a retired pad', { ...rosterOf(2, '12'), retired: ['p1'] }, 'conflicting'],
-  ['release 0.4.0 and one change more', rosterOf(3, '12'), 'later'],
 ])('a state with %s', (_, other, relation) => {
   expect(relationTo(rosterOf(2, '12', 'a'), other)).toBe(relation);
 });
@@ -86,7 +81,6 @@ describe('the join', () => {
       'r3',
     ],
     ['has a history', { ...sides, r3: undefined }, FILE, 'r2'],
-    ['agrees with a robot of release 0.4.0', { ...sides, r3: rosterOf(2, '1') }, FILE, 'r1'],
   ])('goes to the robot that %s', (_, rosters, file, id) => {
     const states = statesOf(rosters);
     const repairs = states.get(id)!.roster!.version;

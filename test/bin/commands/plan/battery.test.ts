@@ -175,13 +175,13 @@ test.each([
   expect(batteryWarnings(null, typed)).toEqual([]);
 });
 
-test.each([
-  ['step=2,5,rover', "'5' is ignored"],
-  ['rover,turtlebot4', "'rover' is ignored"],
-])('the battery %s is accepted with a warning by plan, sim and check', async (battery, warning) => {
-  const printed = [(await roost('plan', '-c', file({}), '--battery', battery)).stderr];
-  planOf(null, { battery }, (text) => printed.push(text));
-  planOf(file({ battery }), {}, (text) => printed.push(text));
-  printed.push(await warnings(file({ battery })));
-  expect(printed.filter((text) => text.includes(warning))).toHaveLength(4);
-});
+test.each([['rover,turtlebot4', "'rover' is ignored"]])(
+  'the battery %s is accepted with a warning by plan, sim and check',
+  async (battery, warning) => {
+    const printed = [(await roost('plan', '-c', file({}), '--battery', battery)).stderr];
+    planOf(null, { battery }, (text) => printed.push(text));
+    planOf(file({ battery }), {}, (text) => printed.push(text));
+    printed.push(await warnings(file({ battery })));
+    expect(printed.filter((text) => text.includes(warning))).toHaveLength(4);
+  },
+);

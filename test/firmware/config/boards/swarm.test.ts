@@ -156,7 +156,7 @@ describe('mistakes', () => {
       { johnny-five: firmata, port: "" }
       swarm.yaml:8:55: pads.0.board.port must not be empty; for example, use port: /dev/ttyACM0
       firmata
-      swarm.yaml:8:25: invalid value for pads.0.board: 'firmata'; use one of: virtual, own
+      swarm.yaml:8:25: invalid value for pads.0.board: 'firmata'; use one of: virtual
       "
     `);
   });

@@ -114,16 +114,6 @@ test('stopCharging fails if the robot does not answer while a startCharging is p
   expect(actionStates).toMatchObject([{ actionStatus: 'RUNNING' }, { actionStatus: 'FAILED' }]);
 });
 
-test('a released robot behind a gateway, which lacks cancel, gets release', async () => {
-  const verbs: string[] = [];
-  const error = 'use charge|release|hold|resume|drain|lead|stop|member|travel';
-  const { act } = stage({
-    onCommand: (verb) => (verbs.push(verb) === 2 ? { status: 'error', error } : OK),
-  });
-  await act({ a1: 'startCharging', a2: 'stopCharging' });
-  expect(verbs).toEqual(['charge', 'cancel', 'release']);
-});
-
 describe('the number of states in ten minutes', () => {
   const PERIODIC = 24;
 

@@ -129,8 +129,7 @@ test('faults are fatal, alarms are urgent, and 2.1 has no such level', () => {
   const state = robotState({
     phase: 'fault',
     fault: 'wheel blocked',
-    alarm: 'no charge flows',
-    alarmCode: 'no-charge',
+    alarms: [{ code: 'no-charge', reason: 'no charge flows' }],
   });
   const code = (referenceValue: string) => ({
     errorReferences: [{ referenceKey: 'code', referenceValue }],

@@ -250,15 +250,6 @@ describe('with a new link or key', () => {
   });
 });
 
-test('a member need not rejoin if all its peers have stopped', async () => {
-  const { request, alone } = stage({
-    health: (id, flashed): Record<string, string> =>
-      id === 'r1' || flashed.includes(id) ? WELL : {},
-  });
-  await flashAll(request);
-  expect(alone).toEqual(['r1']);
-});
-
 test('the plan waits for the health check of an interrupted run', async () => {
   await using connections = new Connections(stage({ firstFacts: ['trial=2'] }).request);
   expect(await connections.reach(['r1'])).toMatchObject([{ facts: { trial: null } }]);
