@@ -2,7 +2,13 @@
 
 import { type Document, parseDocument } from 'yaml';
 import { hiddenBracket } from './misreadings.ts';
-import { type Cause, knownSyntaxCause, lookalike, normalizeKeys, tooDeep } from './yaml-causes.ts';
+import {
+  type Cause,
+  knownSyntaxCause,
+  lookalike,
+  normalizeKeys,
+  tooComplex,
+} from './yaml-causes.ts';
 
 interface Yaml {
   /** Shared between callers, so they must not modify it. */
@@ -31,7 +37,7 @@ export function readYaml(text: string, { allowsUnknownTags = false } = {}): Yaml
 }
 
 function parse(text: string, allowsUnknownTags: boolean): Yaml | Cause[] {
-  const unfit = tooDeep(text);
+  const unfit = tooComplex(text);
   if (unfit !== null) return [unfit];
   const suspect = lookalike(text);
   const document: Document = parseDocument(text, {

@@ -15,23 +15,28 @@ export interface Cause {
 
 /** Deeper than any settings file, and still cheap to parse. */
 const MAX_BRACKETS = 64;
+/** Names, values and punctuation. The parser needs up to 3 KB for each. */
+const MAX_TOKENS = 70_000;
 const MAX_NUMBER_CHARACTERS = 32;
 const MANY_DASHES = /^[ \t]*(?:[-?:][ \t]+){64}/m;
 
-/** Detects nesting that would keep the parser busy for minutes. */
-export function tooDeep(text: string): Cause | null {
+/** Detects nesting or sheer size that would keep the parser busy. */
+export function tooComplex(text: string): Cause | null {
   const refuse = (offset: number) => ({
     offset,
     what: 'the YAML is nested too deeply',
     fix: 'check that you specified the right file',
   });
-  let [depth, offset] = [0, 0];
+  let [depth, offset, tokens] = [0, 0, 0];
   // Count the lexer's tokens, because brackets in comments and quotes do not nest.
   for (const piece of new Lexer().lex(text)) {
     if (piece === '[' || piece === '{') depth += 1;
     else if (piece === ']' || piece === '}') depth = Math.max(0, depth - 1);
     if (depth > MAX_BRACKETS) return refuse(offset);
-    if (!MARKS.includes(piece)) offset += piece.length;
+    if (MARKS.includes(piece)) continue;
+    if (piece.trim() !== '' && ++tokens > MAX_TOKENS)
+      return { ...refuse(offset), what: 'the file has too many settings' };
+    offset += piece.length;
   }
   const dashes = MANY_DASHES.exec(text);
   return dashes === null ? null : refuse(dashes.index);

@@ -5,9 +5,11 @@ import { resolve } from 'node:path';
 import { configError, decodeText, readBytes } from '../../firmware/config/index.ts';
 import { importLog } from '../battery-log/import.ts';
 import { type BatteryLog, LogError, type LogSettings, SHORTEN } from '../battery-log/log.ts';
+import { tableIn } from '../battery-log/table.ts';
 import type { Battery } from '../world/battery-kinds.ts';
 
 const MAX_MEGABYTES = 32;
+const HEAD_BYTES = 2 ** 20;
 const HINTS = {
   what: 'the file',
   missing: 'check the path of the battery log',
@@ -57,5 +59,8 @@ function textIn(path: string): string {
   if (BINARY.test(Buffer.from(bytes.subarray(0, 8)).toString('hex')))
     throw configError(path, 'the log is not a text file', 'export it as CSV');
   // Excel saves CSV in this code page, unless it is asked for UTF-8.
-  return decodeText(bytes, isUtf8(bytes) ? 'utf-8' : 'windows-1252');
+  const encoding = isUtf8(bytes) ? 'utf-8' : 'windows-1252';
+  // The beginning reveals a wrong file, which could take a gigabyte to parse.
+  if (bytes.length > HEAD_BYTES) tableIn(decodeText(bytes.subarray(0, HEAD_BYTES), encoding));
+  return decodeText(bytes, encoding);
 }

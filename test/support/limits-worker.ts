@@ -53,7 +53,7 @@ const TRIES: Readonly<Record<string, () => unknown>> = {
     const passwordFile = sparse('a.password', 64 * 1024 + 1);
     return brokerCredentials({ broker: { user: null, passwordFile, caFile: null } }, 'r1', {});
   },
-  'a part of a campaign': () => mergeFiles([sparse('a.json', 64 * MB + 1)]),
+  'a part of a campaign': () => mergeFiles([sparse('a.json', 4 * MB + 1)]),
   'a line of a trace': async () => {
     for await (const _ of linesOf(sparse('a.ndjson', 1024 * MB)));
   },

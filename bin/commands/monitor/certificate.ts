@@ -4,11 +4,18 @@
  */
 
 import { createPrivateKey, generateKeyPairSync, randomBytes, X509Certificate } from 'node:crypto';
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { createSecureContext } from 'node:tls';
-import { type SwarmConfig, shownPath } from '../../../firmware/config/index.ts';
+import {
+  decodeText,
+  MAX_SETTINGS_BYTES,
+  PLAIN,
+  readBytes,
+  type SwarmConfig,
+  shownPath,
+} from '../../../firmware/config/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
 import { ownAddresses } from '../../../monitor/host/page-url.ts';
 import type { TlsIdentity } from '../../../monitor/web/https.ts';
@@ -24,6 +31,7 @@ interface Wanted {
 }
 
 const KEY_FILE = 'monitor-tls.key';
+const HINTS = { what: PLAIN, missing: 'check its path', folder: 'specify a file in it' };
 const DAY_MS = 86_400_000;
 /** Apple rejects a certificate that lasts longer than 825 days. */
 const VALID_DAYS = 820;
@@ -92,7 +100,9 @@ function readStored(
 }
 
 function readPair(certFile: string, keyFile: string): TlsIdentity {
-  const identity = { cert: readFileSync(certFile, 'utf8'), key: readFileSync(keyFile, 'utf8') };
+  const read = (path: string): string =>
+    decodeText(readBytes(path, MAX_SETTINGS_BYTES, HINTS).bytes);
+  const identity = { cert: read(certFile), key: read(keyFile) };
   if (!new X509Certificate(identity.cert).checkPrivateKey(createPrivateKey(identity.key)))
     throw new Error('the key belongs to another certificate');
   createSecureContext(identity);

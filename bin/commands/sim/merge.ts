@@ -34,7 +34,7 @@ export function mergeFiles(paths: readonly string[]): Summary {
   return total;
 }
 
-const MAX_BYTES = 64 * 1024 * 1024;
+const MAX_BYTES = 4 * 1024 * 1024;
 const HINT = 'use files that contain the output of roost sim --json';
 
 function readText(path: string): string {

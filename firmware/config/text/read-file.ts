@@ -24,13 +24,13 @@ export interface FileHints {
 export const PLAIN = 'the file';
 
 interface FileContent {
-  readonly bytes: Uint8Array;
+  readonly bytes: Buffer;
   /** The file's mode, as for chmod. */
   readonly mode: number;
 }
 
 const MEBIBYTE = 1024 * 1024;
-/** Enough for 2,500 robots, with 100 bytes each. The YAML parser needs up to a thousand times as much. */
+/** Enough for 2,500 robots, with 100 bytes each. */
 export const MAX_SETTINGS_BYTES = 256 * 1024;
 export const MAX_SECRET_BYTES = 64 * 1024;
 
@@ -90,7 +90,7 @@ function sizeText(bytes: number): string {
 }
 
 /** Null if there are more bytes than the limit. A pipe's size is unknown until its end. */
-function bytesUpTo(descriptor: number, maxBytes: number): Uint8Array | null {
+function bytesUpTo(descriptor: number, maxBytes: number): Buffer | null {
   const chunks: Buffer[] = [];
   let length = 0;
   while (length <= maxBytes) {

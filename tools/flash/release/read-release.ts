@@ -1,9 +1,9 @@
 /** Opens and verifies a release from a Debian package, a tarball or a folder. */
 
-import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
+import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { configError, shownPath } from '../../../firmware/config/index.ts';
+import { configError, PLAIN, readBytes, shownPath } from '../../../firmware/config/index.ts';
 import { readAr } from './ar.ts';
 import { isReleasePath } from './sums.ts';
 import { type ReleaseTree, readTree } from './tree.ts';
@@ -16,6 +16,8 @@ const DEB_FOLDER = 'usr/lib/roost/release/';
 const REBUILD_HINT = 'copy the package again, or rebuild it with roost build';
 /** Limit on the unpacked size. The runtime alone takes 150 MB. */
 const MAX_BYTES = 1 << 30;
+/** A package has about 60 MB. */
+const MAX_PACKAGE_BYTES = 100 * 2 ** 20;
 
 /**
  * `path` is a .deb, a .tar.gz or a folder. Throws ConfigError if it is missing, not a release,
@@ -42,14 +44,15 @@ export async function readRelease(path: string): Promise<OpenRelease> {
 }
 
 async function unpack(path: string, shown: string, folder: string): Promise<void> {
-  const bytes = await readFile(path);
-  if (path.endsWith('.deb')) return unpackDeb(bytes, shown, folder);
-  if (!/\.(?:tar\.gz|tgz)$/.test(path))
+  if (!/\.(?:deb|tar\.gz|tgz)$/.test(path))
     throw configError(
       shown,
       'not a .deb or .tar.gz file',
       'specify a package created by roost build',
     );
+  const hints = { what: PLAIN, missing: 'check its path', folder: 'specify a file in it' };
+  const { bytes } = readBytes(path, MAX_PACKAGE_BYTES, hints, shown);
+  if (path.endsWith('.deb')) return unpackDeb(bytes, shown, folder);
   return unpackTar(bytes, shown, folder, /^[^/]+\//);
 }
 
