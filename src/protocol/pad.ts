@@ -225,9 +225,8 @@ export class Pad implements PadFacts {
         token.noteArrival(message.robot, message.fence);
         return this.noteReleased(message);
       case 'exit':
-        // The holder of a newer token may have been waiting for this robot to leave.
-        if (view.docked?.robot === from && !view.isHolderDocked)
-          turn.entry?.sendEnterBy(context.now);
+        // The holder may be waiting for this release, even if the pad has missed an earlier copy.
+        if (turn.entry?.untilMs === null) turn.entry.sendEnterBy(context.now);
         view.noteExit(from, message.fence);
         acceptor?.release(from, message.fence);
         return null;
