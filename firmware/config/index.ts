@@ -138,6 +138,7 @@ export {
   oddCharacters,
 } from './text/decode.ts';
 export {
+  MAX_CERTIFICATES_BYTES,
   MAX_SECRET_BYTES,
   MAX_SETTINGS_BYTES,
   PLAIN,

@@ -7,29 +7,24 @@
  */
 
 import { X509Certificate } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { ConfigError } from '../config/config-error.ts';
 import { shownPath } from '../config/shown-path.ts';
 import { decodeText } from '../config/text/decode.ts';
+import { MAX_CERTIFICATES_BYTES, readBytes } from '../config/text/read-file.ts';
 
 const HINT = "copy the broker's ca.crt to that path, or fix broker.caFile";
+const HINTS = { what: 'the CA certificate', missing: HINT, folder: HINT };
 
 /** Returns the certificate, an error message, or null if no file is configured. */
 export function readAuthority(caFile: string | null): Buffer | string | null {
   if (caFile === null) return null;
-  const where = shownPath(caFile);
-  let bytes: Buffer;
   try {
-    bytes = readFileSync(caFile);
-  } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    const what = code === 'ENOENT' ? 'was not found' : `cannot be read (${message})`;
-    return `the CA certificate ${where} ${what}; ${HINT}`;
-  }
-  const certificate = Buffer.from(decodeText(bytes));
-  try {
+    const { bytes } = readBytes(caFile, MAX_CERTIFICATES_BYTES, HINTS);
+    const certificate = Buffer.from(decodeText(bytes));
     new X509Certificate(certificate);
-  } catch {
-    return `${where} is not a valid CA certificate; ${HINT}`;
+    return certificate;
+  } catch (error) {
+    if (error instanceof ConfigError) return error.message;
+    return `${shownPath(caFile)} is not a valid CA certificate; ${HINT}`;
   }
-  return certificate;
 }

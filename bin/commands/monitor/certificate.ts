@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { createSecureContext } from 'node:tls';
 import {
   decodeText,
-  MAX_SETTINGS_BYTES,
+  MAX_CERTIFICATES_BYTES,
   PLAIN,
   readBytes,
   type SwarmConfig,
@@ -101,7 +101,7 @@ function readStored(
 
 function readPair(certFile: string, keyFile: string): TlsIdentity {
   const read = (path: string): string =>
-    decodeText(readBytes(path, MAX_SETTINGS_BYTES, HINTS).bytes);
+    decodeText(readBytes(path, MAX_CERTIFICATES_BYTES, HINTS).bytes);
   const identity = { cert: read(certFile), key: read(keyFile) };
   if (!new X509Certificate(identity.cert).checkPrivateKey(createPrivateKey(identity.key)))
     throw new Error('the key belongs to another certificate');

@@ -32,6 +32,8 @@ interface FileContent {
 const MEBIBYTE = 1024 * 1024;
 /** Enough for 2,500 robots, with 100 bytes each. */
 export const MAX_SETTINGS_BYTES = 256 * 1024;
+/** A system's bundle of all public CAs has about 250 KB. */
+export const MAX_CERTIFICATES_BYTES = 4 * MEBIBYTE;
 export const MAX_SECRET_BYTES = 64 * 1024;
 
 /** Reads a file, or the standard input (0). `where` names it in messages. Throws ConfigError. */

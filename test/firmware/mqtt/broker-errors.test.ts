@@ -1,7 +1,7 @@
 /** The messages for a broker that cannot be used. */
 
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
+import { truncateSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -45,6 +45,8 @@ test('a missing or invalid CA file is named with the fix', () => {
   expect(normalize(readAuthority(file))).toMatchSnapshot();
   writeFileSync(file, 'no certificate\n');
   expect(normalize(readAuthority(file))).toMatchSnapshot();
+  truncateSync(file, 2 ** 31);
+  expect(readAuthority(file)).toContain('size limit of 4 MB');
 });
 
 test('a link reports a broker that no longer answers its pings', async () => {
