@@ -50,8 +50,6 @@ interface CommanderOptions {
 const MAX_PENDING = 64;
 const MAX_REPLY_BYTES = 8192;
 const STOP_REPLY = /\/(?:robots|pads)\/([\w-]{1,32})\/cmd\/stop\/reply$/;
-/** How released members and gateways refuse a newer command. They send no code. */
-const UNKNOWN_COMMAND = /^unknown command; |^use \w+\|/;
 
 interface PendingCommand {
   readonly topic: string;
@@ -124,8 +122,6 @@ export class Commander {
       const reply = await signer({ recipient: target.who, topic, payload }, exchange);
       if (reply === null) return failed('no-answer', await failure.promise);
       const { error, code } = reply;
-      if (UNKNOWN_COMMAND.test(error ?? ''))
-        return failed('refused', outdatedText(target.who, request, view));
       if (error !== null) return { ...failed('refused', error), ...(code && { code }) };
       return { schemaVersion: 1, ok: true, error: null, outcome: 'ok' };
     } finally {
@@ -170,12 +166,6 @@ function whyUnsafe(
   const version = memberOf(view, guard)?.software?.version;
   if (robot === undefined || (version && !/^0\.[1-7]\./.test(version))) return null;
   return `${id} stays closed, because ${guard} may run a release before 0.8.0, which could send the next robot onto ${robot}; to end its turn, run roost release ${robot}, or move it out of the way and run roost release ${id} --moved ${robot}`;
-}
-
-function outdatedText(id: string, { verb }: MemberCommand, view: SwarmView): string {
-  const via = memberOf(view, id)?.via;
-  const subject = via && via !== id ? `${id} or its gateway ${via}` : id;
-  return `${subject} runs an older release of Roost that has no ${verb} command; update it with roost flash --all`;
 }
 
 const sendUnsigned: CommandSender = ({ payload }, exchange) => exchange(payload);

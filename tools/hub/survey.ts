@@ -7,7 +7,7 @@ import { cutOff } from '../flash/board/guard.ts';
 import type { BoardShell, CommandResult, RunOptions } from '../flash/shell/board-shell.ts';
 import { BROKER_UNIT } from './broker-files.ts';
 
-/** Where the manual of earlier releases had owners open their broker to anonymous clients. */
+/** Where owners who set up a broker by hand have opened it to anonymous clients. */
 export const ANONYMOUS_FILE = '/etc/mosquitto/conf.d/roost.conf';
 
 export interface HubFacts {

@@ -36,7 +36,7 @@ make_places() {
   for unit in $GUARD_UNITS; do link_own "$UNITS/$unit" "/opt/roost/guard/$unit"; done
   for unit in roost-trial.service roost-update.path; do link_own "$WANTS/$unit" "../$unit"; done
   restore_access
-  run_setup_wifi
+  setup_wifi
   settle
 }
 
@@ -75,7 +75,7 @@ take_guard() {
 
 # Runs the Wi-Fi service if the board has NetworkManager, and removes it if the guard in use is too old to have it.
 # A failure to start or stop it must not fail an update.
-run_setup_wifi() {
+setup_wifi() {
   if [ ! -f "$GUARD/$WIFI_UNIT" ] || [ ! -x "$ROOT/usr/bin/nmcli" ]; then
     remove_wifi
     return

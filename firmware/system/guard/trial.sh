@@ -372,7 +372,7 @@ verdict_good() {
   fi
   rm -f "$DEPLOYMENTS/$number/rolled-back"
   take_guard "$CURRENT/release/guard"
-  run_setup_wifi
+  setup_wifi
   systemctl_ daemon-reload
   clear_deployments
   clear_releases

@@ -258,18 +258,14 @@ describe('park', () => {
     expect(sent).toEqual([]);
   });
 
-  test.each([
-    'unknown command; it is one of charge, release',
-    'unknown command; use one of charge, release',
-    'unknown command; this member may need an update',
-    'use charge|release',
-  ])('the refusal %j of an older release becomes the advice to update', async (error) => {
+  test("passes on one robot's refusal, and still commands the others", async () => {
     const { roost, answers } = await openLab();
+    const error = 'unknown command; this member may need an update';
     answers.r2 = { status: 'error', error };
     expect(await roost('park --all')).toMatchObject({
       code: 3,
       stdout: 'Parked: Rosie (r1), r3\n',
-      stderr: expect.stringMatching(/r2 runs an older release.*roost flash/),
+      stderr: expect.stringContaining(error),
     });
   });
 });

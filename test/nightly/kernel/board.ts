@@ -1,17 +1,15 @@
 /** Sets up the emulated board from the cards that `roost flash --sd` writes. */
 
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { sensorRules } from '../../../tools/flash/sd/system-setup.ts';
 import { ROOST } from '../../bin/run-roost.ts';
-import { LATEST_RELEASE } from '../../released/releases.ts';
 import { freePort } from '../../support/free-port.ts';
 import { must } from '../../system/machines/must.ts';
 import { realRelease } from '../../system/machines/release.ts';
 import { Vm } from './vm.ts';
 
-export const SLOTS = '/opt/roost/guard/slots';
+const SLOTS = '/opt/roost/guard/slots';
 const BOARDS = join(import.meta.dirname, '../../../hardware/boards');
 
 /** In the guest, `rig` forwards this loopback port to the broker over the Wi-Fi. */
@@ -58,7 +56,7 @@ ExecStart=/usr/bin/rig attach
 [Install]
 WantedBy=multi-user.target`;
 
-/** The guest has the swarm's files in /root/farm, and the guard of 0.1.0 in /root/old-guard. */
+/** The guest has the swarm's files in /root/farm. */
 export async function makeBoard(folder: string): Promise<Vm> {
   const { tree, deb } = await realRelease('arm64');
   // `flash` looks for the broker on the host, where nothing listens on this port.
@@ -78,8 +76,6 @@ export async function makeBoard(folder: string): Promise<Vm> {
   });
   const bookworm = writeCard(join(farm, 'swarm.yaml'), deb, 'r1', 'bookworm');
   const trixie = writeCard(join(farm, 'usb.yaml'), deb, 'p2', 'trixie');
-  const input = LATEST_RELEASE.unpacked('board.tar.br');
-  execFileSync('tar', ['-x', '-C', folder], { input });
   return new Vm(folder, {
     '/usr/bin/rig': join(import.meta.dirname, 'rig'),
     '/usr/lib/roost/release': tree.folder,
@@ -89,7 +85,6 @@ export async function makeBoard(folder: string): Promise<Vm> {
     '/root/p2.tar': join(trixie, 'roost/etc.tar'),
     '/root/wifi.nmconnection': join(bookworm, 'roost/wifi.nmconnection'),
     '/root/network-config': join(trixie, 'network-config'),
-    '/root/old-guard': join(folder, 'opt/roost/guard'),
   });
 }
 

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
-import { deploy, install, makeBoard, SLOTS } from './board.ts';
+import { deploy, install, makeBoard } from './board.ts';
 import { HOST_TIMEOUT_MS, type Vm } from './vm.ts';
 
 vi.setConfig({ testTimeout: 2 * HOST_TIMEOUT_MS, hookTimeout: 2 * HOST_TIMEOUT_MS });
@@ -145,15 +145,6 @@ describe('a robot on GPIO pins, from a Bookworm card', () => {
     await powerCycle();
     expect((await state()).boot).toBe(boot + 3);
     await vm.run('systemctl is-active roost-wifi');
-  });
-
-  test('gets the Wi-Fi service from an update that the guard of 0.1.0 installs', async () => {
-    await vm.run(`${SLOTS} remove
-      rm /opt/roost/guard
-      /root/old-guard/slots bootstrap
-      ! systemctl is-active roost-wifi`);
-    await vm.run(`${SLOTS} try $(basename $(readlink /opt/roost/current)) --need store=ok`);
-    await vm.waitFor('systemctl is-active roost-wifi && systemctl is-enabled roost-wifi');
   });
 });
 

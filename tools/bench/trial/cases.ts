@@ -10,7 +10,7 @@ import { MISTAKES, WARNINGS } from './wording.ts';
 
 export interface Findings {
   fail(mistake: string): void;
-  /** For anything that an earlier release accepted, or that the check cannot prove. */
+  /** For anything that the check cannot prove. */
   warn(warning: string): void;
   /** The robot has cleared the pad, from its contacts or from an approach. */
   noteLeave(tookMs: number, wasOnPad: boolean): void;

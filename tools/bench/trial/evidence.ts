@@ -12,7 +12,7 @@ export interface ObservedMove {
 /** No robot covers its own length in less time. */
 const SHORTEST_MOVE_MS = 300;
 
-/** These are only warnings, because such a robot may dock well, and earlier releases passed it. */
+/** These are only warnings, because such a robot may still dock well. */
 export function findDoubts(
   docking: ObservedMove,
   undocking: ObservedMove,

@@ -3,10 +3,9 @@
 /**
  * What happens to a secret. A listed directory loses all but the last kind.
  *
- * - `refused`: the command fails if the program names the file. Add nothing to this level, because
- *   such a program would stop deploying.
- * - `withheld`: one of Roost's secrets. Earlier releases deployed such a file, so a program that
- *   names it still gets it, with a warning. Only the monitor's token file always stays behind.
+ * - `refused`: the command fails if the program names the file.
+ * - `withheld`: probably one of Roost's secrets. The match may be wrong, so a program that names the
+ *   file still gets it, with a warning. Only the monitor's token file always stays behind.
  * - `own`: a secret that Roost does not use. It is deployed with a warning, because the program needs it.
  */
 export type Level = (typeof LEVELS)[number];

@@ -62,8 +62,6 @@ test.each([LATEST_RELEASE])(
     const guard = join(board.root, 'old-guard');
     execFileSync('cp', ['-RL', join(board.root, 'opt/roost/guard'), guard]);
     expect(board.flash(makeFakeRelease(scratch))).toMatch(/^good /);
-    // systemd runs this when roost-trial.service ends, which test/nightly/kernel verifies.
-    board.must(['setup-wifi']);
     board.must(['rollback']);
     expect(serviceOf(board)).toEqual(INSTALLED);
 
