@@ -6,9 +6,6 @@ import { Actor, fence, LAN } from './stage.ts';
 const PAD = 3;
 const timing = { ...LAN, dockedLeaseMs: 180_000 };
 const present = (...pads: number[]): Message => ({ kind: 'present', pads });
-const _enter = (pad: number, counter: number): Message => ({
-  ...{ kind: 'enter', pad, fence: fence(5, counter), attempt: 1, released: null },
-});
 const STAY = { boot: 1, fence: fence(5, 4), sequence: null };
 const ABOUT_R1 = { id: 7, robot: 0, left: 0, ...STAY, ageMs: 0 };
 
