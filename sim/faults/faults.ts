@@ -144,7 +144,8 @@ export function kindOf(name: TimedEvent['do']): EventKind {
 
 const AT = moment('The time of the event, relative to the start of the run.');
 const FRAME_FAULT_FIELDS = {
-  to: otherMember('The receiver that is affected.'),
+  // Every pad has a station, so a shrunk run may name one that has no controller.
+  to: { ...otherMember('The receiver that is affected.'), anyPad: true },
   copy: count(
     'copy',
     'The transmission that is affected, if the frame is sent more than once. Default: 1.',

@@ -257,6 +257,11 @@ describe('members', () => {
       "
     `);
   });
+  test('include such a pad as the receiver of a frame, as --shrink writes it', () => {
+    const text = 'guard: robots\nscript: [{ lose: r1/1/2, to: p1 }, { lose: r1/1/2, to: p2 }]\n';
+    expect(complaint(text)).toContain('script.1.to refers to pad p2, which does not exist');
+    expect(complaint(text)).not.toContain('script.0');
+  });
   test('are not checked while their count is invalid', () => {
     expect(complaint('robots: 5x\nscript: [{ at: 1s, crash: r64 }]\n')).toMatchInlineSnapshot(`
       "
