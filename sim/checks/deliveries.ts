@@ -2,7 +2,7 @@
 import { type Message, RECONNECT_BEATS } from '../../src/protocol/index.ts';
 import { type Frame, headerOf } from '../../src/wire/frame.ts';
 import { isServiceFrame } from '../../src/wire/service-frames.ts';
-import { reachesAcceptors } from '../faults/servable.ts';
+import { joiningRobots, reachesAcceptors } from '../faults/servable.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
@@ -164,10 +164,11 @@ export class Deliveries implements Observer {
     return contactMs;
   }
 
-  /** The same for the robot, a quorum of the pad's acceptors, and every robot that may hold its token. */
+  /** The same for the robot, a quorum of the pad's acceptors, and every robot that may hold its token or vote. */
   padContactMs(robot: Host, pad: number, quality: LinkQuality): number {
     const { swarm } = this;
-    const running = [...swarm.acceptorsOf(pad), ...swarm.members.robots, ...swarm.members.visitors];
+    const { robots, visitors } = swarm.members;
+    const running = [...swarm.acceptorsOf(pad), ...robots, ...visitors, ...joiningRobots(swarm)];
     const hosts = new Set([robot, ...running.filter(({ alive }) => alive)]);
     return reachesAcceptors(swarm, pad, robot) ? this.contactMs([...hosts], quality) : 0;
   }

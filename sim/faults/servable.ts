@@ -81,6 +81,13 @@ function reachesNextRoster(swarm: Swarm, robot: Host): boolean {
   );
 }
 
+/** The robots that a pending change would add. A new leader may need their votes. */
+export function joiningRobots(swarm: Swarm): Host[] {
+  const changes = swarm.members.robots.map(({ disk }) => disk.stored(swarm.crypto)?.agreed?.change);
+  const added = changes.flatMap((change) => (change?.do === 'add' ? [change.place] : []));
+  return swarm.robots.filter(({ index }) => added.includes(index));
+}
+
 /**
  * The robots that some pad can serve, with its controller's token or a leader's. `mayElect`: the
  * robots stay in range of each other.
