@@ -2,8 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
-import { rejectTypographicDashes } from './arguments.ts';
-import { fail, guardOutput } from './errors.ts';
+import { rejectTypographicDashes } from '../tools/cli/arguments.ts';
+import { fail, guardOutput } from '../tools/cli/errors.ts';
 import { buildProgram } from './program.ts';
 
 /** Leaves out the values of options and the names of files, which may start with any character. */

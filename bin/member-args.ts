@@ -4,7 +4,7 @@
  */
 
 import { LOG_LEVELS, type LogLevel } from '../firmware/index.ts';
-import type { MemberCommand } from './commands/robot/runner.ts';
+import type { MemberCommand } from '../tools/robot/runner.ts';
 
 /** Returns null if the arguments need the full parser. */
 export function parseMemberArgs(args: readonly string[]): MemberCommand | null {

@@ -4,8 +4,8 @@
  */
 
 import { enableCompileCache } from 'node:module';
-import { disableOptimizers } from './disable-optimizers.ts';
-import { fail, guardOutput } from './errors.ts';
+import { disableOptimizers } from '../tools/cli/disable-optimizers.ts';
+import { fail, guardOutput } from '../tools/cli/errors.ts';
 import { parseMemberArgs } from './member-args.ts';
 
 try {
@@ -17,7 +17,7 @@ try {
     disableOptimizers();
     // As in main.ts. On a board, the systemd unit has already set the cache folder.
     enableCompileCache();
-    const member = await import('./commands/robot/action.ts');
+    const member = await import('../tools/robot/action.ts');
     await member.run(command);
   }
 } catch (error) {

@@ -1,5 +1,5 @@
 /**
- * The command tree of `roost`. Each command is a folder in bin/commands: `options.ts` declares the
+ * The command tree of `roost`. Each command is a folder in tools: `options.ts` declares the
  * command and imports `action.ts` only when it runs. Loading every action would take most of the
  * run time of a short command.
  */
@@ -8,43 +8,43 @@ import { Command, Option } from 'commander';
 import { withoutSecrets } from '../firmware/config/choices.ts';
 import { type Invocation, setInvocation, version } from '../firmware/index.ts';
 import { OPERATOR_VERBS } from '../src/roles/member/orders.ts';
-import { withDashHint } from './arguments.ts';
-import { addBenchCommand } from './commands/bench/options.ts';
-import { addBoardCommand } from './commands/board/options.ts';
-import { addBuildCommand } from './commands/build/options.ts';
-import { addCheckCommand } from './commands/check/options.ts';
-import { addCleanCommand } from './commands/clean/options.ts';
-import { addCompareCommand } from './commands/compare/options.ts';
-import { addCompletionCommand } from './commands/completion/options.ts';
-import { addDemoCommand } from './commands/demo/options.ts';
-import { addDoctorCommand } from './commands/doctor/options.ts';
-import { addEtherCommand } from './commands/ether/options.ts';
-import { addExploreCommand } from './commands/explore/options.ts';
-import { addFlashCommand } from './commands/flash/options.ts';
-import { addInitCommand } from './commands/init/options.ts';
-import { addJoinCommand } from './commands/join/options.ts';
-import { addKeygenCommand } from './commands/keygen/options.ts';
-import { addLogsCommand } from './commands/logs/options.ts';
-import { addMemberCommand } from './commands/member/options.ts';
-import { addMonitorCommand } from './commands/monitor/options.ts';
-import { addOperatorCommands } from './commands/operate/options.ts';
-import { addPlanCommand } from './commands/plan/options.ts';
-import { addReplayCommand } from './commands/replay/options.ts';
-import { addRevokeCommand } from './commands/revoke/options.ts';
-import { addPadCommand, addRobotCommand } from './commands/robot/options.ts';
-import { addRotateCommand } from './commands/rotate/options.ts';
-import { addSchemaCommand } from './commands/schema/options.ts';
-import { addShutdownCommand } from './commands/shutdown/options.ts';
-import { addSimCommand } from './commands/sim/options.ts';
-import { addTopCommand } from './commands/top/options.ts';
-import { addUpCommand } from './commands/up/options.ts';
-import { addUpdateVerifyCommand } from './commands/update-verify/options.ts';
-import { addViewCommand } from './commands/view/options.ts';
-import { listsAllCommands, shortenHelp } from './help.ts';
-import { manualFolder } from './manual.ts';
-import { withInvokedCommand } from './terminal/shell.ts';
+import { addBenchCommand } from '../tools/bench/options.ts';
+import { addBoardCommand } from '../tools/board/options.ts';
+import { addBuildCommand } from '../tools/build/options.ts';
+import { addCheckCommand } from '../tools/check/options.ts';
+import { addCleanCommand } from '../tools/clean/options.ts';
+import { withDashHint } from '../tools/cli/arguments.ts';
+import { listsAllCommands, shortenHelp } from '../tools/cli/help.ts';
+import { manualFolder } from '../tools/cli/manual.ts';
+import { withInvokedCommand } from '../tools/cli/shell.ts';
+import { requirePlatform } from '../tools/cli/windows.ts';
+import { addCompareCommand } from '../tools/compare/options.ts';
+import { addCompletionCommand } from '../tools/completion/options.ts';
+import { addDemoCommand } from '../tools/demo/options.ts';
+import { addDoctorCommand } from '../tools/doctor/options.ts';
+import { addEtherCommand } from '../tools/ether/options.ts';
+import { addExploreCommand } from '../tools/explore/options.ts';
+import { addFlashCommand } from '../tools/flash/options.ts';
+import { addInitCommand } from '../tools/init/options.ts';
+import { addJoinCommand } from '../tools/join/options.ts';
+import { addKeygenCommand } from '../tools/keygen/options.ts';
+import { addLogsCommand } from '../tools/logs/options.ts';
+import { addMemberCommand } from '../tools/member/options.ts';
+import { addMonitorCommand } from '../tools/monitor/options.ts';
+import { addOperatorCommands } from '../tools/operate/options.ts';
+import { addPlanCommand } from '../tools/plan/options.ts';
+import { addReplayCommand } from '../tools/replay/options.ts';
+import { addRevokeCommand } from '../tools/revoke/options.ts';
+import { addPadCommand, addRobotCommand } from '../tools/robot/options.ts';
+import { addRotateCommand } from '../tools/rotate/options.ts';
+import { addSchemaCommand } from '../tools/schema/options.ts';
+import { addShutdownCommand } from '../tools/shutdown/options.ts';
+import { addSimCommand } from '../tools/sim/options.ts';
+import { addTopCommand } from '../tools/top/options.ts';
+import { addUpCommand } from '../tools/up/options.ts';
+import { addUpdateVerifyCommand } from '../tools/update-verify/options.ts';
+import { addViewCommand } from '../tools/view/options.ts';
 import { addTrialOptions } from './trial-options.ts';
-import { requirePlatform } from './windows.ts';
 
 /** Grouped and ordered as the help lists them. */
 const COMMANDS: Readonly<Record<string, readonly ((program: Command) => void)[]>> = {

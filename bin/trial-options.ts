@@ -3,7 +3,7 @@
 import { json } from 'node:stream/consumers';
 import type { Command } from 'commander';
 import { OPERATOR_VERBS } from '../src/roles/member/orders.ts';
-import { EXIT, ExitError } from './errors.ts';
+import { EXIT, ExitError } from '../tools/cli/errors.ts';
 
 /** These send no command to a swarm. Every other command with the swarm options is guarded. */
 const UNGUARDED = ['board', 'check', 'doctor', 'ether', 'pad', 'plan', 'robot', 'sim', 'up'];

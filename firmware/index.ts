@@ -4,7 +4,6 @@
  * in a parser or a transport.
  */
 
-export { ConfigError, configError } from './config/config-error.ts';
 export { BoardError } from './platform/board-error.ts';
 export { monotonicClock } from './platform/clock.ts';
 export {
@@ -24,4 +23,5 @@ export { onFile, quoted, shellWord } from './platform/shell-word.ts';
 export { realTimeline } from './platform/timeline.ts';
 export { clockTimer } from './platform/timer.ts';
 export { UserError } from './platform/user-error.ts';
+export { ConfigError, configError } from './settings/config-error.ts';
 export { StoreError } from './store/store-error.ts';

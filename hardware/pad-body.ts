@@ -4,8 +4,8 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
+import { errorMessage } from '../src/common/format.ts';
 import type { PadCommand, PadReport } from '../src/roles/index.ts';
-import { errorMessage } from '../src/runtime/format.ts';
 import type { PadBody, Timer } from '../src/runtime/ports.ts';
 import type { PadBoard } from './board/board.ts';
 import type { BoardLink, LinkListener, LinkPlan, LiveBoard } from './link/board-link.ts';

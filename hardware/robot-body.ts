@@ -6,9 +6,9 @@
  * robot at work must not move it unless `place` is `away`.
  */
 
+import { errorMessage } from '../src/common/format.ts';
 import type { BodyCommand, BodyReport } from '../src/roles/index.ts';
 import { problemFields, withCode } from '../src/roles/index.ts';
-import { errorMessage } from '../src/runtime/format.ts';
 import type { Body, Timer } from '../src/runtime/ports.ts';
 import type { RobotBoard } from './board/board.ts';
 import { DEFAULTS } from './board/complete.ts';
@@ -16,7 +16,7 @@ import type { BatteryOptions } from './drivers/battery.ts';
 import { batteryAdvice } from './drivers/battery-advice.ts';
 import { BatteryEstimate } from './drivers/battery-estimate.ts';
 import { BatteryGauge } from './drivers/battery-gauge.ts';
-import { guardedMotorPins } from './drivers/drive.ts';
+import { type Drive, guardedMotorPins } from './drivers/drive.ts';
 import type { BoardLink, LinkPlan, LiveBoard } from './link/board-link.ts';
 import type { BodyPorts, Connection } from './link/connection.ts';
 import { NO_DEAD_MAN } from './link/dead-man.ts';
@@ -26,7 +26,7 @@ import type { PadMemory } from './program/own-robot.ts';
 import { ReportQueue } from './report-queue.ts';
 import { openRobotDevices, type RobotDevices } from './robot/devices.ts';
 import { ledPattern } from './robot/led-pattern.ts';
-import { type Drive, Motion } from './robot/motion.ts';
+import { Motion } from './robot/motion.ts';
 
 /** A connected board responds within this time. An Uno boots for 2 s after its port is opened. */
 const STARTUP_TIMEOUT_MS = 4000;

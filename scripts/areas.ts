@@ -40,7 +40,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
   monitor: {
     campaigns: ['{monitor,firmware/telemetry}/**/*'],
     integration: [
-      '{monitor,viewer,peers,firmware/telemetry,tour}/**/*',
+      '{monitor,peers,firmware/telemetry,sim/tour}/**/*',
       'bin/{monitor,top}',
       'processes/{monitor,demo-page,nats-cluster,vda5050,program-output,several-alarms,alarm-fixes,problem-sensor}',
     ],
@@ -52,12 +52,12 @@ export const AREAS: Readonly<Record<string, Area>> = {
     runsAloneIn: 'system',
   },
   hardware: {
-    campaigns: ['{hardware,emulators,firmware/radio}/**/*'],
+    campaigns: ['{hardware,sim/emulators,firmware/radio}/**/*'],
     integration: [
-      '{hardware,emulators,firmware/radio}/**/*',
+      '{hardware,sim/emulators,firmware/radio}/**/*',
       'processes/{serial,gateway,doctor-radio,nav2-and-plugs}',
     ],
-    system: ['{boards,bin,hardware,emulators}/**/*'],
+    system: ['{boards,bin,hardware,sim/emulators}/**/*'],
     runsAloneIn: 'system',
   },
   simulations: { campaigns: REST },

@@ -10,18 +10,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
-const SOURCE_FOLDERS = [
-  'src',
-  'hardware',
-  'firmware',
-  'tools',
-  'monitor',
-  'sim',
-  'tour',
-  'emulators',
-  'viewer',
-  'bin',
-];
+const SOURCE_FOLDERS = ['src', 'hardware', 'firmware', 'tools', 'monitor', 'sim', 'bin'];
 const REPORT_FOLDER = 'coverage';
 
 const root = join(import.meta.dirname, '..');

@@ -1,7 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { guardComparisons, LAYERS, sharedWrites, violationsOf } from './support/architecture.ts';
+import {
+  folderCycles,
+  guardComparisons,
+  LAYERS,
+  sharedWrites,
+  violationsOf,
+} from './support/architecture.ts';
 import { blankNonCode, importsOf } from './support/source-text.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -12,9 +18,7 @@ function sourcesOf(folder: string): string[] {
       readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
         // Styles of pages as well.
         .filter(
-          (name) =>
-            /\.[cm]?[tj]sx?$/.test(name) ||
-            (/^(?:monitor|viewer)$/.test(folder) && /\.css$/.test(name)),
+          (name) => /\.[cm]?[tj]sx?$/.test(name) || (folder === 'monitor' && /\.css$/.test(name)),
         )
         .filter((name) => !/(?:^|\/)(?:node_modules|dist)\//.test(name))
         .map((name) => `${folder}/${name}`)
@@ -32,6 +36,24 @@ describe('the import rules', () => {
       violationsOf(path, readFileSync(join(root, path), 'utf8')),
     );
     expect(found.join('\n')).toBe('');
+  });
+
+  test('no folders of the product import each other', () => {
+    const files = folders
+      .filter((folder) => !['test', 'scripts'].includes(folder))
+      .flatMap(sourcesOf)
+      .map((path) => [path, readFileSync(join(root, path), 'utf8')] as const);
+    expect(folderCycles(files)).toEqual([]);
+  });
+
+  test('a cycle is found at any depth, and through a third folder', () => {
+    const files = [
+      ['x/a/deep/one.ts', "import '../../b/one.ts'"],
+      ['x/b/two.ts', "await import('../c/one.ts'); import '../shared.ts'"],
+      ['x/c/two.ts', "import type { A } from '../a/two.ts'; import '../d/one.ts'"],
+    ] as const;
+    expect(folderCycles(files)).toEqual(['x/a', 'x/b', 'x/c']);
+    expect(folderCycles(files.slice(1))).toEqual([]);
   });
 
   test('the layers that must exist have sources', () => {
@@ -140,6 +162,10 @@ describe('the checker finds', () => {
       "import '../firmware/mqtt/a.ts'",
       /internal to firmware/,
     ],
+    ['an internal of tools', 'bin/a.ts', "import '../tools/flash/action.ts'", /internal to tools/],
+    ['an internal of hardware', 'tools/a.ts', "import '../hardware/a.ts'", /internal to hardware/],
+    ['one of the monitor', 'tools/a.ts', "import '../monitor/web/a.ts'", /internal to monitor/],
+    ['monitor -> sim', 'monitor/host/a.ts', "import '../../sim/index.ts'", /may not import sim/],
     ['an internal of sim', 'bin/a.ts', "await import('../sim/file/a.ts')", /internal to sim/],
     ['firmware -> bin', 'firmware/a.ts', "import x from '../bin/a.ts'", /bin/],
     ['firmware -> test', 'firmware/a.ts', "import x from '../test/support/a.ts'", /test/],
@@ -168,7 +194,12 @@ describe('the checker finds', () => {
     ['a silenced checker', 'src/wire/a.ts', '// @ts-expect-error', /ts-expect-error/],
     ['a global made up', 'src/wire/a.ts', 'declare const foo: any;', /declare/],
     ['a file of no layer', 'helpers/a.ts', '', /belongs to no layer/],
-    ['the viewer -> sim', 'viewer/a.tsx', "import x from '../sim/a.ts'", /viewer may not/],
+    [
+      'the viewer -> sim',
+      'monitor/viewer/a.tsx',
+      "import x from '../../sim/a.ts'",
+      /viewer may not/,
+    ],
     ['page -> hub', 'monitor/page/a.tsx', "import x from '../hub/a.ts'", /may not import monitor /],
     ['page -> src', 'monitor/page/a.tsx', "import x from '../../src/wire/a.ts'", /src\/wire/],
     ['page -> its build', 'monitor/page/a.tsx', "import x from './build.ts'", /build\.ts/],
@@ -190,7 +221,11 @@ describe('the checker finds', () => {
       'src/runtime/a.ts',
       "import '../wire/a.ts'; import '../roles/index.ts'",
     ],
-    ['firmware -> hardware', 'firmware/a/b.ts', "import '../../hardware/a.ts'; import 'mqtt'"],
+    [
+      'firmware -> hardware',
+      'firmware/a/b.ts',
+      "import '../../hardware/virtual.ts'; import 'mqtt'",
+    ],
     ['drivers -> boards', 'hardware/a/b.ts', "import '../board/a.ts'; import 'johnny-five'"],
     ['firmware -> boards', 'firmware/a/b.ts', "import '../../hardware/board/a.ts'"],
     ['sim -> boards', 'sim/a/b.ts', "import '../../hardware/board/a.ts'"],

@@ -5,8 +5,8 @@
 
 import { posix } from 'node:path';
 import type * as z from 'zod';
-import type { SchemaKit } from '../config/schema-kit.ts';
-import { type AllowConfig, DEVICE_NAMES } from '../config/swarm-config.ts';
+import type { SchemaKit } from '../settings/schema-kit.ts';
+import { type AllowConfig, DEVICE_NAMES } from '../settings/swarm-config.ts';
 import type { ResolveContext } from './kind.ts';
 
 /** Keep these two lists equal to those in firmware/system/guard/access.sh. */

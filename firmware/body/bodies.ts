@@ -1,7 +1,7 @@
 /** The table of bodies. A new body is a record (kind.ts) and a row here. */
 
-import { isMapping } from '../config/path.ts';
-import type { BoardConfig } from '../config/swarm-config.ts';
+import { isMapping } from '../settings/path.ts';
+import type { BoardConfig } from '../settings/swarm-config.ts';
 import { johnnyFiveBody } from './johnny-five.ts';
 import type { BoardEntry, BodyKind } from './kind.ts';
 import { plugBody } from './plug.ts';

@@ -12,9 +12,9 @@ import {
 } from '../../src/protocol/index.ts';
 import type { BodyReport } from '../../src/roles/index.ts';
 import type { Clock } from '../../src/runtime/ports.ts';
-import { robotCharging } from '../config/defaults.ts';
-import type { BoardConfig, SwarmConfig } from '../config/swarm-config.ts';
 import { clockTimer, type Timers } from '../platform/timer.ts';
+import { robotCharging } from '../settings/defaults.ts';
+import type { BoardConfig, SwarmConfig } from '../settings/swarm-config.ts';
 
 export interface BodyContext {
   readonly config: SwarmConfig;

@@ -2,7 +2,7 @@
 
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { SwarmConfig } from '../config/swarm-config.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 
 export function programFolders(
   config: Pick<SwarmConfig, 'state'>,

@@ -1,6 +1,6 @@
 /** Entry point for opening and describing the hardware of a robot or a pad. */
 
-export type { AllowConfig, DeviceName } from '../config/swarm-config.ts';
+export type { AllowConfig, DeviceName } from '../settings/swarm-config.ts';
 export { bodyOf } from './bodies.ts';
 export { configuredLeaveMs, usablePads } from './context.ts';
 export { programFolders } from './data-folder.ts';

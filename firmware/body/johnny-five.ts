@@ -8,11 +8,11 @@ import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
 import { MODELS } from '../../hardware/board/pins.ts';
 import type { Connection } from '../../hardware/link/connection.ts';
 import { listedRobots } from '../../src/protocol/index.ts';
-import { isShippedBoard } from '../config/default-boards.ts';
-import type { SchemaKit } from '../config/schema-kit.ts';
-import { shownPath } from '../config/shown-path.ts';
-import type { SwarmConfig, WiredBoardConfig } from '../config/swarm-config.ts';
 import { BoardError } from '../platform/board-error.ts';
+import { isShippedBoard } from '../settings/default-boards.ts';
+import type { SchemaKit } from '../settings/schema-kit.ts';
+import { shownPath } from '../settings/shown-path.ts';
+import type { SwarmConfig, WiredBoardConfig } from '../settings/swarm-config.ts';
 import { type BodyContext, portsOf, usablePads } from './context.ts';
 import type { BodyKind } from './kind.ts';
 

@@ -10,10 +10,10 @@ import type * as z from 'zod';
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
 import type { BodyReport, PadReport } from '../../src/roles/index.ts';
 import type { Body, PadBody } from '../../src/runtime/ports.ts';
-import type { BoardLink, BoardRole } from '../config/default-boards.ts';
-import type { Finding } from '../config/finding.ts';
-import type { SchemaKit } from '../config/schema-kit.ts';
-import type { BoardConfig, SwarmConfig } from '../config/swarm-config.ts';
+import type { BoardLink, BoardRole } from '../settings/default-boards.ts';
+import type { Finding } from '../settings/finding.ts';
+import type { SchemaKit } from '../settings/schema-kit.ts';
+import type { BoardConfig, SwarmConfig } from '../settings/swarm-config.ts';
 import type { BodyContext } from './context.ts';
 
 /** A `board:` mapping that may be invalid. */

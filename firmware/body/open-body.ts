@@ -6,10 +6,10 @@
 import { isRobot, memberId } from '../../src/protocol/index.ts';
 import type { BodyReport, PadReport, RoleInput } from '../../src/roles/index.ts';
 import type { Body, PadBody } from '../../src/runtime/ports.ts';
-import { configError } from '../config/config-error.ts';
-import { shownPath } from '../config/shown-path.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
 import type { MonotonicClock } from '../platform/clock.ts';
+import { configError } from '../settings/config-error.ts';
+import { shownPath } from '../settings/shown-path.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { bodyOf } from './bodies.ts';
 import { type BodyContext, boardOf } from './context.ts';
 

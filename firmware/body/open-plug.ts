@@ -4,11 +4,11 @@ import { openPlugPad, type PlugPorts } from '../../hardware/plug/plug-pad.ts';
 import { dockedLeaseOf, memberId } from '../../src/protocol/index.ts';
 import type { PadReport } from '../../src/roles/index.ts';
 import type { PadBody } from '../../src/runtime/ports.ts';
-import type { PlugBoardConfig } from '../config/swarm-config.ts';
 import { brokerCredentials, NO_CREDENTIALS } from '../mqtt/broker-access.ts';
 import { openBrokerLink } from '../mqtt/broker-link.ts';
 import { clockTimer } from '../platform/timer.ts';
 import { radioBrokerUrls } from '../radio/transports.ts';
+import type { PlugBoardConfig } from '../settings/swarm-config.ts';
 import type { BodyContext } from './context.ts';
 
 /** A few dozen messages. Anything queued behind them would arrive too late. */

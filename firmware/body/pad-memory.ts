@@ -1,10 +1,11 @@
 /** The file in which a robot's body remembers across restarts whether it may be on a pad. */
 
 import { isRobot, type MemberIndex, memberId } from '../../src/protocol/index.ts';
-import { memoryFolder } from '../config/shared-id.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
-import type { Platform } from '../member/platform.ts';
 import type { Log } from '../platform/log.ts';
+import type { Timers } from '../platform/timer.ts';
+import { memoryFolder } from '../settings/shared-id.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
+import type { Disk } from '../store/disk.ts';
 import { type FileStore, openFileStore } from '../store/file-store.ts';
 import { loadPadFile } from '../store/pad-file.ts';
 
@@ -18,7 +19,7 @@ export function openPadMemory(
   config: SwarmConfig,
   self: MemberIndex,
   log: Pick<Log, 'info' | 'warn' | 'error'>,
-  { disk, timers }: Partial<Pick<Platform, 'disk' | 'timers'>>,
+  { disk, timers }: { readonly disk?: Disk; readonly timers?: Timers },
   onError: (message: string | null) => void,
 ): PadMemoryFile | null {
   if (!isRobot(config.roster, self)) return null;

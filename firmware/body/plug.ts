@@ -2,11 +2,11 @@
 
 import { MIN_PLUG_LEASE_MS, MIN_WATTS } from '../../hardware/plug/board.ts';
 import { listedRobots } from '../../src/protocol/index.ts';
-import type { Finding } from '../config/finding.ts';
-import { isMapping, membersAt, valueAt } from '../config/path.ts';
-import type { SchemaKit } from '../config/schema-kit.ts';
-import type { PlugBoardConfig, SwarmConfig } from '../config/swarm-config.ts';
 import { linksIn, radioBrokerUrls } from '../radio/transports.ts';
+import type { Finding } from '../settings/finding.ts';
+import { isMapping, membersAt, valueAt } from '../settings/path.ts';
+import type { SchemaKit } from '../settings/schema-kit.ts';
+import type { PlugBoardConfig, SwarmConfig } from '../settings/swarm-config.ts';
 import type { BodyKind, EntryOf } from './kind.ts';
 
 const schema = ({ z, brokerUrl }: SchemaKit) => ({

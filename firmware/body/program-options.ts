@@ -1,9 +1,9 @@
 /** The options of `program` and `socket` that say what a board needs to run the program. */
 
 import type * as z from 'zod';
-import { HOME, homeProblem, linkHint } from '../config/path.ts';
-import type { SchemaKit } from '../config/schema-kit.ts';
-import type { ProgramFilesConfig } from '../config/swarm-config.ts';
+import { HOME, homeProblem, linkHint } from '../settings/path.ts';
+import type { SchemaKit } from '../settings/schema-kit.ts';
+import type { ProgramFilesConfig } from '../settings/swarm-config.ts';
 import type { ResolveContext } from './kind.ts';
 
 export interface FilesEntry {

@@ -8,15 +8,19 @@ import { delimiter, join, resolve } from 'node:path';
 import type * as z from 'zod';
 import { usesLibrary } from '../../hardware/program/node-runtime.ts';
 import { SocketPathError, socketPathProblem } from '../../hardware/program/socket-path.ts';
-import type { BoardRole } from '../config/default-boards.ts';
-import type { Finding } from '../config/finding.ts';
-import { membersAt, pathText, valueAt } from '../config/path.ts';
-import type { SchemaKit } from '../config/schema-kit.ts';
-import { sharedId } from '../config/shared-id.ts';
-import { shownPath } from '../config/shown-path.ts';
-import type { AllowConfig, ProgramBoardConfig, SocketBoardConfig } from '../config/swarm-config.ts';
 import { BoardError } from '../platform/board-error.ts';
 import { UserError } from '../platform/user-error.ts';
+import type { BoardRole } from '../settings/default-boards.ts';
+import type { Finding } from '../settings/finding.ts';
+import { membersAt, pathText, valueAt } from '../settings/path.ts';
+import type { SchemaKit } from '../settings/schema-kit.ts';
+import { sharedId } from '../settings/shared-id.ts';
+import { shownPath } from '../settings/shown-path.ts';
+import type {
+  AllowConfig,
+  ProgramBoardConfig,
+  SocketBoardConfig,
+} from '../settings/swarm-config.ts';
 import { allowSchema, groupSchema, resolveAllow } from './allow.ts';
 import { type BodyContext, ownRobotPorts, portsOf } from './context.ts';
 import { programFolders } from './data-folder.ts';

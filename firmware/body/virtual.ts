@@ -2,10 +2,10 @@
 
 import { memberId } from '../../src/protocol/index.ts';
 import type { VirtualBodyOptions } from '../../src/roles/index.ts';
-import type { BoardRole } from '../config/default-boards.ts';
-import { MAX_BODY_SPEED, robotCharging } from '../config/defaults.ts';
-import type { SchemaKit } from '../config/schema-kit.ts';
-import type { VirtualBoardConfig } from '../config/swarm-config.ts';
+import type { BoardRole } from '../settings/default-boards.ts';
+import { MAX_BODY_SPEED, robotCharging } from '../settings/defaults.ts';
+import type { SchemaKit } from '../settings/schema-kit.ts';
+import type { VirtualBoardConfig } from '../settings/swarm-config.ts';
 import { type BodyContext, portsOf } from './context.ts';
 import type { BodyKind } from './kind.ts';
 

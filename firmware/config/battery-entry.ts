@@ -4,10 +4,10 @@
  */
 
 import * as z from 'zod';
-import { locate, type Setting } from './finding.ts';
-import { type Path, startsWith, valueAt } from './path.ts';
-import type { Source } from './source.ts';
-import type { BatterySetting } from './swarm-config.ts';
+import { locate, type Setting } from '../settings/finding.ts';
+import { type Path, startsWith, valueAt } from '../settings/path.ts';
+import type { Source } from '../settings/source.ts';
+import type { BatterySetting } from '../settings/swarm-config.ts';
 
 export function batteryEntry(whose: string) {
   return z

@@ -1,7 +1,7 @@
 /** Splits a list such as `turtlebot4,rest=0,6` into the keys of a scenario's `battery`. */
 
 import { chemistryLabeled } from '../../hardware/board/chemistry.ts';
-import { isMapping } from './path.ts';
+import { isMapping } from '../settings/path.ts';
 
 export type BatteryField = readonly [key: string, value: unknown];
 type Exists = (path: string) => boolean;

@@ -3,9 +3,9 @@
 import * as z from 'zod';
 import { BODIES, boardMapping } from '../body/bodies.ts';
 import type { BoardEntry, BodyKind, EntryIssue, Wiring } from '../body/kind.ts';
+import type { BoardRole } from '../settings/default-boards.ts';
+import type { BoardConfig } from '../settings/swarm-config.ts';
 import { brokerUrl } from './broker-entry.ts';
-import type { BoardRole } from './default-boards.ts';
-import type { BoardConfig } from './swarm-config.ts';
 
 /** The published JSON Schema lists these keys first. All others follow in the order of `BODIES`. */
 const FIRST_KEYS = ['virtual', 'johnny-five', 'port', 'file', 'program', 'socket', 'own', 'ros2'];

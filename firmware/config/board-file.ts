@@ -8,12 +8,12 @@ import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
 import { padBoardOf, robotBoardOf } from '../../hardware/board/complete.ts';
 import { padBoardSchema, robotBoardSchema } from '../../hardware/board/schema.ts';
 import { validateBoard } from '../../hardware/board/validate.ts';
-import { ConfigError } from './config-error.ts';
-import type { BoardRole } from './default-boards.ts';
-import { type Finding, locate, withCause, withoutReported } from './finding.ts';
-import { nearest } from './nearest.ts';
+import { ConfigError } from '../settings/config-error.ts';
+import type { BoardRole } from '../settings/default-boards.ts';
+import { type Finding, locate, withCause, withoutReported } from '../settings/finding.ts';
+import { nearest } from '../settings/nearest.ts';
+import { type FileHints, parseSource, readSource, type Source } from '../settings/source.ts';
 import { checkAgainst } from './shape.ts';
-import { type FileHints, parseSource, readSource, type Source } from './source.ts';
 
 export type BoardOf =
   | { readonly role: 'robot'; readonly board: RobotBoard }

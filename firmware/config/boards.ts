@@ -9,12 +9,12 @@
 import { isAbsolute, join, resolve } from 'node:path';
 import { isArduino, MODELS } from '../../hardware/board/pins.ts';
 import type { Wiring } from '../body/kind.ts';
+import { ConfigError, type Problem } from '../settings/config-error.ts';
+import { type BoardLink, type BoardRole, defaultBoardFile } from '../settings/default-boards.ts';
+import type { Finding } from '../settings/finding.ts';
+import { isMapping, type Path, valueAt } from '../settings/path.ts';
 import { type BoardOf, readBoardFile } from './board-file.ts';
-import { ConfigError, type Problem } from './config-error.ts';
-import { type BoardLink, type BoardRole, defaultBoardFile } from './default-boards.ts';
-import type { Finding } from './finding.ts';
 import type { Locations } from './locations.ts';
-import { isMapping, type Path, valueAt } from './path.ts';
 
 interface MemberBoard extends Wiring {
   /** The member's id, or `%id` if it has none. */

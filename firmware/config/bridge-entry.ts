@@ -1,10 +1,10 @@
 /** The key `bridge` of the swarm file: an existing broker, which the hub connects to. */
 
 import * as z from 'zod';
-import { shownUrl } from '../mqtt/broker-url.ts';
+import { shownUrl } from '../settings/broker-url.ts';
+import type { Finding } from '../settings/finding.ts';
+import { valueAt } from '../settings/path.ts';
 import { brokerUrl, optionalText } from './broker-entry.ts';
-import type { Finding } from './finding.ts';
-import { valueAt } from './path.ts';
 
 const URL_EXAMPLE = 'mqtt://homeassistant.local:1883';
 

@@ -4,10 +4,10 @@
  */
 
 import * as z from 'zod';
-import { type BrokerAddress, isSecure, parseBrokerUrl } from '../mqtt/broker-url.ts';
 import { linksIn } from '../radio/transports.ts';
-import type { Finding } from './finding.ts';
-import { isMapping, type Path, valueAt } from './path.ts';
+import { type BrokerAddress, isSecure, parseBrokerUrl } from '../settings/broker-url.ts';
+import type { Finding } from '../settings/finding.ts';
+import { isMapping, type Path, valueAt } from '../settings/path.ts';
 
 const OWN = "%id is replaced with the member's ID.";
 const EXAMPLE = {

@@ -3,7 +3,6 @@
  * command loads this file, so it must not export anything that pulls in the YAML parser or zod.
  */
 
-export { parseBrokerUrl } from '../mqtt/broker-url.ts';
 export {
   defaultTimingOf,
   isTransparent,
@@ -11,8 +10,14 @@ export {
   type ModuleName,
   selectorOf,
 } from '../radio/serial/modules.ts';
-export { DEFAULT_PROFILE, DEFAULT_STATE, MAX_BODY_SPEED, scaledTimingText } from './defaults.ts';
+export { parseBrokerUrl } from '../settings/broker-url.ts';
+export {
+  DEFAULT_PROFILE,
+  DEFAULT_STATE,
+  MAX_BODY_SPEED,
+  scaledTimingText,
+} from '../settings/defaults.ts';
+export { suggestion } from '../settings/nearest.ts';
+export { inline, withoutSecrets } from '../settings/path.ts';
+export { NOTIFY_FORMATS } from '../settings/webhook-url.ts';
 export { DERIVED_UDP, HUB_URL, UDP_PORT } from './hub-defaults.ts';
-export { suggestion } from './nearest.ts';
-export { inline, withoutSecrets } from './path.ts';
-export { NOTIFY_FORMATS } from './webhook-url.ts';

@@ -2,12 +2,12 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { configError } from '../settings/config-error.ts';
+import { isShippedBoard } from '../settings/default-boards.ts';
+import { isWired } from '../settings/swarm-config.ts';
 import { compiledText, type HashedFile, hashOfFile } from './compiled.ts';
-import { configError } from './config-error.ts';
-import { isShippedBoard } from './default-boards.ts';
 import { loadSwarm } from './load.ts';
 import { MEMBERS_LOCK } from './members-lock.ts';
-import { isWired } from './swarm-config.ts';
 
 interface CompileRequest {
   /** The current path of the swarm file. */

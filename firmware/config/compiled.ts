@@ -10,8 +10,8 @@
 import { createHash } from 'node:crypto';
 import { lstatSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import type { BoardConfig, SwarmConfig } from '../settings/swarm-config.ts';
 import { frozen } from './frozen.ts';
-import type { BoardConfig, SwarmConfig } from './swarm-config.ts';
 
 export function compiledPath(swarmFile: string): string {
   return `${swarmFile}.compiled.json`;

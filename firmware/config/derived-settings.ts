@@ -3,15 +3,15 @@
  * in `radio.udp`, and `%hub` in a broker's URL. Boards receive the results, as every release reads them.
  */
 
-import { bracketed } from '../../src/runtime/format.ts';
+import { bracketed } from '../../src/common/format.ts';
 import { SSH_HOST } from '../radio/transport.ts';
 import { linksIn } from '../radio/transports.ts';
+import type { Finding } from '../settings/finding.ts';
+import { isMapping, membersAt, type Path, valueAt } from '../settings/path.ts';
+import type { Source } from '../settings/source.ts';
+import type { HostedPads } from '../settings/swarm-config.ts';
 import { brokerUrlPaths } from './broker-entry.ts';
-import type { Finding } from './finding.ts';
-import { isMapping, membersAt, type Path, valueAt } from './path.ts';
-import type { Source } from './source.ts';
 import { parseSshAddress } from './ssh-entry.ts';
-import type { HostedPads } from './swarm-config.ts';
 
 export interface ZoneSource extends Source {
   /** The settings of the hub's zone, in a file with several. */

@@ -1,8 +1,8 @@
 /** Each display name must identify one member of the swarm, because commands accept it. */
 
-import { isDisplayName, nameKey } from '../../src/runtime/display-name.ts';
-import type { Finding } from './finding.ts';
-import { membersAt, type Path, valueAt } from './path.ts';
+import { isDisplayName, nameKey } from '../../src/common/display-name.ts';
+import type { Finding } from '../settings/finding.ts';
+import { membersAt, type Path, valueAt } from '../settings/path.ts';
 
 interface NamedMember {
   readonly path: Path;

@@ -2,10 +2,10 @@
 
 import { listedPads, listedRobots, type MemberIndex, memberOf } from '../../src/protocol/index.ts';
 import { commandFor } from '../platform/command-line.ts';
-import { configError } from './config-error.ts';
-import { nearest } from './nearest.ts';
-import { shownPath } from './shown-path.ts';
-import type { SwarmConfig } from './swarm-config.ts';
+import { configError } from '../settings/config-error.ts';
+import { nearest } from '../settings/nearest.ts';
+import { shownPath } from '../settings/shown-path.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 
 /**
  * The roster index of `id`, which must have `role` if that is given. Throws a ConfigError that

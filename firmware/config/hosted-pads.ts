@@ -4,11 +4,11 @@
  */
 
 import { isPassive } from '../../src/protocol/index.ts';
-import type { Finding } from './finding.ts';
-import { membersAt, type Path, valueAt } from './path.ts';
+import type { Finding } from '../settings/finding.ts';
+import { membersAt, type Path, valueAt } from '../settings/path.ts';
+import type { HostedPads } from '../settings/swarm-config.ts';
+import { writtenGuard } from '../settings/written-guard.ts';
 import { sshDestination } from './ssh-entry.ts';
-import type { HostedPads } from './swarm-config.ts';
-import { writtenGuard } from './written-guard.ts';
 
 /** A member that needs a computer. */
 interface Entry {

@@ -1,6 +1,6 @@
 /** The settings that `hub` implies. Boards receive them written out, as every release reads them. */
 
-import { isMapping } from './path.ts';
+import { isMapping } from '../settings/path.ts';
 
 type Settings = Readonly<Record<string, unknown>>;
 
@@ -21,7 +21,7 @@ export const HUB_URL = `mqtts://%hub:${BROKER_PORT}`;
  * Completes a zone as written, which may be invalid. `set` are the values of --set, which apply later.
  *
  * A zone with both `key` and `radio` gets only `signedCommands`. Its boards may still use another
- * broker, so only `flash --all` can move it to the hub (tools/hub/move.ts).
+ * broker, so only `flash --all` can move it to the hub (tools/flash/hub/move.ts).
  */
 export function withHubDefaults(zone: Settings, set: readonly string[] = []): Settings {
   const isSet = (name: string): boolean =>

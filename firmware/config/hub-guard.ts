@@ -1,11 +1,11 @@
 /** Completes the pads with `guard: hub` in a zone as written, which may be invalid. */
 
 import { type GuardName, isJoint } from '../../src/protocol/index.ts';
-import type { Finding } from './finding.ts';
+import type { Finding } from '../settings/finding.ts';
+import { isMapping, membersAt, valueAt } from '../settings/path.ts';
+import { writtenGuard } from '../settings/written-guard.ts';
 import { isWiredBoard } from './hosted-pads.ts';
 import { withListedRobots } from './identical-robots.ts';
-import { isMapping, membersAt, valueAt } from './path.ts';
-import { writtenGuard } from './written-guard.ts';
 
 /**
  * Such a pad is unwired, and runs on the hub's board unless it has an address. Completes the zone in

@@ -1,7 +1,7 @@
 /** `ids: r1..50`: one entry of the swarm file for fifty members that differ only in their ids. */
 
-import type { Finding } from './finding.ts';
-import { describe, isMapping, type Path } from './path.ts';
+import type { Finding } from '../settings/finding.ts';
+import { describe, isMapping, type Path } from '../settings/path.ts';
 
 /**
  * Above the limit of a zone, so that its error can report the count, but a typo cannot create a

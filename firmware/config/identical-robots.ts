@@ -7,9 +7,9 @@
 
 import * as z from 'zod';
 import { MAX_ROBOTS } from '../../src/protocol/index.ts';
-import type { Finding } from './finding.ts';
-import { isMapping, type Path, valueAt } from './path.ts';
-import { IDENTICAL_ID } from './shared-id.ts';
+import type { Finding } from '../settings/finding.ts';
+import { isMapping, type Path, valueAt } from '../settings/path.ts';
+import { IDENTICAL_ID } from '../settings/shared-id.ts';
 
 const count = z
   .int()

@@ -4,6 +4,97 @@
  */
 
 export { udpAddressesOf } from '../radio/udp/file-rules.ts';
+export { boardOf, membersOnBoard, PADS_VARIABLE, padsHostedBy } from '../settings/board-of.ts';
+export type { ChargingConfig } from '../settings/charging-config.ts';
+export { configError, type Problem, problemText } from '../settings/config-error.ts';
+export { type BoardRole, isShippedBoard, shippedBoardFile } from '../settings/default-boards.ts';
+export {
+  chargingOf,
+  robotCharging,
+  slowestSpeed,
+  timingWith,
+} from '../settings/defaults.ts';
+export {
+  type Finding,
+  locate,
+  type Setting,
+  withCause,
+  withoutReported,
+} from '../settings/finding.ts';
+export {
+  ADMINISTRATOR_ID,
+  hostedKeyPath,
+  keyPath,
+  newKeyText,
+  readSecret,
+  requireKeyFile,
+  secretText,
+  writeNewKey,
+  writeNewSecret,
+} from '../settings/key.ts';
+export { formatKeyFile, type KeyFile, parseKeyFile, withSum } from '../settings/key-text.ts';
+export {
+  agreed,
+  extended,
+  isCompatible,
+  isPassiveMember,
+  type KnownNumbering,
+  type Numbering,
+  numberingOf,
+  type Obstacle,
+  obstacleTo,
+  renumber,
+} from '../settings/numbering.ts';
+export {
+  describe,
+  isMapping,
+  linkHint,
+  type Path,
+  pathText,
+  startsWith,
+  valueAt,
+  withoutSecrets,
+} from '../settings/path.ts';
+export { IDENTICAL_ID } from '../settings/shared-id.ts';
+export { shownPath } from '../settings/shown-path.ts';
+export {
+  type FileHints,
+  parseSource,
+  readSettings,
+  readSource,
+  type Source,
+} from '../settings/source.ts';
+export {
+  asListed,
+  type BatterySetting,
+  type BoardConfig,
+  isWired,
+  type LinkConfig,
+  type NotifyTarget,
+  type PlugBoardConfig,
+  type ProgramBoardConfig,
+  type SocketBoardConfig,
+  type SwarmConfig,
+  serialLink,
+  VDA_VERSIONS,
+  type WiredBoardConfig,
+} from '../settings/swarm-config.ts';
+export {
+  decodeText,
+  describeOddCharacter,
+  oddCharacters,
+} from '../settings/text/decode.ts';
+export {
+  MAX_CERTIFICATES_BYTES,
+  MAX_SECRET_BYTES,
+  MAX_SETTINGS_BYTES,
+  PLAIN,
+  parsePastedText,
+  readBytes,
+  textOf,
+} from '../settings/text/read-file.ts';
+export { type NotifyFormat, parseWebhookUrl } from '../settings/webhook-url.ts';
+export { writtenGuard } from '../settings/written-guard.ts';
 export { batteryPaths } from './battery-entry.ts';
 export {
   type BatteryField,
@@ -12,22 +103,11 @@ export {
   isWholeBattery,
 } from './battery-list.ts';
 export { parseBoard, readBoardFile } from './board-file.ts';
-export { boardOf, membersOnBoard, PADS_VARIABLE, padsHostedBy } from './board-of.ts';
-export type { ChargingConfig } from './charging-config.ts';
 export { levelSchema, robotChargingSchema } from './charging-entry.ts';
 export { compileSwarm } from './compile.ts';
-export { configError, type Problem, problemText } from './config-error.ts';
-export { type BoardRole, isShippedBoard, shippedBoardFile } from './default-boards.ts';
-export {
-  chargingOf,
-  robotCharging,
-  slowestSpeed,
-  timingWith,
-} from './defaults.ts';
 export { deriveSettings, isDerivedAddress } from './derived-settings.ts';
 export { schemaJson } from './file-schema.ts';
 export { findMember } from './find-member.ts';
-export { type Finding, locate, type Setting, withCause, withoutReported } from './finding.ts';
 export { isWiredBoard } from './hosted-pads.ts';
 export {
   ADMINISTRATIVE_COMMANDS,
@@ -43,18 +123,6 @@ export {
   identicalMembersInText,
   numberingInText,
 } from './installed-numbering.ts';
-export {
-  ADMINISTRATOR_ID,
-  hostedKeyPath,
-  keyPath,
-  newKeyText,
-  readSecret,
-  requireKeyFile,
-  secretText,
-  writeNewKey,
-  writeNewSecret,
-} from './key.ts';
-export { formatKeyFile, type KeyFile, parseKeyFile, withSum } from './key-text.ts';
 export { combinedNumbering } from './known-numbering.ts';
 export { type LoadOptions, loadSwarm, loadZones } from './load.ts';
 export {
@@ -70,28 +138,6 @@ export {
 } from './members-lock.ts';
 export { notifyPaths } from './notify-entry.ts';
 export { numberingOfStates } from './number-sources.ts';
-export {
-  agreed,
-  extended,
-  isCompatible,
-  isPassiveMember,
-  type KnownNumbering,
-  type Numbering,
-  numberingOf,
-  type Obstacle,
-  obstacleTo,
-  renumber,
-} from './numbering.ts';
-export {
-  describe,
-  isMapping,
-  linkHint,
-  type Path,
-  pathText,
-  startsWith,
-  valueAt,
-  withoutSecrets,
-} from './path.ts';
 export { zoneSharers } from './radio-entry.ts';
 export { resolveMemberId } from './resolve-member.ts';
 export { derivedRank } from './roster.ts';
@@ -100,9 +146,6 @@ export { boardSchemaJson, jsonSchemaText } from './schema-json.ts';
 export { secretWarnings } from './secret-warnings.ts';
 export { applySettings } from './settings.ts';
 export { checkAgainst } from './shape.ts';
-export { IDENTICAL_ID } from './shared-id.ts';
-export { shownPath } from './shown-path.ts';
-export { type FileHints, parseSource, readSettings, readSource, type Source } from './source.ts';
 export {
   isSshTemplate,
   parseSshAddress,
@@ -117,39 +160,8 @@ export {
   unmeasuredBatteryHints,
 } from './stated-battery.ts';
 export type { StoredNumbering } from './stored-numbering.ts';
-export {
-  asListed,
-  type BatterySetting,
-  type BoardConfig,
-  isWired,
-  type LinkConfig,
-  type NotifyTarget,
-  type PlugBoardConfig,
-  type ProgramBoardConfig,
-  type SocketBoardConfig,
-  type SwarmConfig,
-  serialLink,
-  VDA_VERSIONS,
-  type WiredBoardConfig,
-} from './swarm-config.ts';
-export {
-  decodeText,
-  describeOddCharacter,
-  oddCharacters,
-} from './text/decode.ts';
-export {
-  MAX_CERTIFICATES_BYTES,
-  MAX_SECRET_BYTES,
-  MAX_SETTINGS_BYTES,
-  PLAIN,
-  parsePastedText,
-  readBytes,
-  textOf,
-} from './text/read-file.ts';
 export { validateTimes } from './validate.ts';
 export { validateCharging } from './validate-charging.ts';
 export { misleadingValues, simulatedAmongReal } from './warnings.ts';
-export { type NotifyFormat, parseWebhookUrl } from './webhook-url.ts';
-export { writtenGuard } from './written-guard.ts';
 export { withoutZone } from './zone-setting.ts';
 export { NOT_OF_ZONES, readZones } from './zones.ts';

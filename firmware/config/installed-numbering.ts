@@ -1,15 +1,15 @@
 /** Reads a board's swarm file: its guards, and its numbering if the board has no `members.lock`. */
 
-import { ConfigError } from './config-error.ts';
+import { ConfigError } from '../settings/config-error.ts';
+import { isWellFormed, type Numbering, numberingOf } from '../settings/numbering.ts';
+import { isMapping, valueAt } from '../settings/path.ts';
+import { parseSource } from '../settings/source.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { completeHubPads, hubPads } from './hub-guard.ts';
 import { withListedRobots } from './identical-robots.ts';
-import { isWellFormed, type Numbering, numberingOf } from './numbering.ts';
-import { isMapping, valueAt } from './path.ts';
 import { rosterOf } from './roster.ts';
 import type { SwarmFile } from './schema.ts';
 import { checkShape } from './shape.ts';
-import { parseSource } from './source.ts';
-import type { SwarmConfig } from './swarm-config.ts';
 import { addedPads } from './validate.ts';
 import { zoneSource } from './zones.ts';
 

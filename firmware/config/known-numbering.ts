@@ -5,7 +5,6 @@
  */
 
 import type { Roster } from '../../src/protocol/index.ts';
-import type { ZoneLock } from './members-lock.ts';
 import {
   extended,
   isCompatible,
@@ -15,7 +14,8 @@ import {
   type Numbering,
   numberingOf,
   renumber,
-} from './numbering.ts';
+} from '../settings/numbering.ts';
+import type { ZoneLock } from './members-lock.ts';
 import type { StoredNumbering } from './stored-numbering.ts';
 
 export interface NumberSources {

@@ -3,11 +3,11 @@
  * release and these files. Only otherwise are the YAML parser and the schema imported.
  */
 
+import { isCompatible, numberingOf } from '../settings/numbering.ts';
+import { shownPath } from '../settings/shown-path.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { compiledPath, readCompiled } from './compiled.ts';
 import { ownNumbering } from './number-sources.ts';
-import { isCompatible, numberingOf } from './numbering.ts';
-import { shownPath } from './shown-path.ts';
-import type { SwarmConfig } from './swarm-config.ts';
 import type { NumberOptions } from './zone-numbers.ts';
 
 export interface LoadMemberOptions extends Pick<NumberOptions, 'reported'> {

@@ -8,19 +8,14 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Roster } from '../../src/protocol/index.ts';
 import { withDockedLease } from '../../src/radio/timing.ts';
 import { ownWithoutRun } from '../body/user-program.ts';
-import { resolveBatteries } from './battery-entry.ts';
-import { resolveBoard } from './board-entry.ts';
-import { readBoards, type SwarmBoards } from './boards.ts';
-import { validateBridge } from './bridge-entry.ts';
-import { ConfigError, type Problem, problemText } from './config-error.ts';
+import { ConfigError, type Problem, problemText } from '../settings/config-error.ts';
 import {
   chargingOf,
   DEFAULT_LEAVE_MS,
   DEFAULT_MAX_OVERTAKES,
   slowestSpeed,
   timingWith,
-} from './defaults.ts';
-import { deriveSettings, validateDerived, type ZoneSource } from './derived-settings.ts';
+} from '../settings/defaults.ts';
 import {
   type Finding,
   locate,
@@ -28,14 +23,20 @@ import {
   suspectsOf,
   withCause,
   withoutReported,
-} from './finding.ts';
+} from '../settings/finding.ts';
+import { renumber, withoutOrderMarks } from '../settings/numbering.ts';
+import type { BoardConfig, SwarmConfig } from '../settings/swarm-config.ts';
+import { resolveBatteries } from './battery-entry.ts';
+import { resolveBoard } from './board-entry.ts';
+import { readBoards, type SwarmBoards } from './boards.ts';
+import { validateBridge } from './bridge-entry.ts';
+import { deriveSettings, validateDerived, type ZoneSource } from './derived-settings.ts';
 import { frozen } from './frozen.ts';
 import { findHostedPads, sharedAddressWarnings } from './hosted-pads.ts';
 import { completeHubPads } from './hub-guard.ts';
 import { asWritten, withListedRobots } from './identical-robots.ts';
 import { type Locations, locationsIn, locationsOf } from './locations.ts';
 import { resolveNotify } from './notify-entry.ts';
-import { renumber, withoutOrderMarks } from './numbering.ts';
 import { defaultProfileIn, resolveLinks, zoneSharers } from './radio-entry.ts';
 import { rosterOf } from './roster.ts';
 import type { SwarmFile } from './schema.ts';
@@ -43,7 +44,6 @@ import { applySettings } from './settings.ts';
 import { checkShape } from './shape.ts';
 import { sshDestination } from './ssh-entry.ts';
 import { resolveStatedBatteries } from './stated-battery.ts';
-import type { BoardConfig, SwarmConfig } from './swarm-config.ts';
 import { resolveTelemetry } from './telemetry-entry.ts';
 import { addedPads, validateSwarm } from './validate.ts';
 import { slowestUndock } from './validate-boards.ts';

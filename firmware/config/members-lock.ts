@@ -7,8 +7,8 @@ import { createHash } from 'node:crypto';
 import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
-import { byName, fields, list, maybe, oneOf, TEXT } from '../../src/runtime/shape.ts';
-import { isNumbering, type Numbering } from './numbering.ts';
+import { byName, fields, list, maybe, oneOf, TEXT } from '../../src/common/shape.ts';
+import { isNumbering, type Numbering } from '../settings/numbering.ts';
 
 export const MEMBERS_LOCK = 'members.lock';
 /** Marks the state directory that a lock with an `origin` describes. */

@@ -1,8 +1,8 @@
 /** The schemas of identifiers and display names in the swarm file. */
 
 import * as z from 'zod';
+import { isDisplayName, MAX_NAME_LENGTH } from '../../src/common/display-name.ts';
 import { NAME_PATTERN } from '../../src/protocol/index.ts';
-import { isDisplayName, MAX_NAME_LENGTH } from '../../src/runtime/display-name.ts';
 
 const NAME_HINT = 'use 1 to 32 letters, digits, - or _';
 

@@ -1,9 +1,9 @@
 /** The key `notify` of the swarm file: where `roost monitor` sends alarms. */
 
 import * as z from 'zod';
-import { type Path, valueAt } from './path.ts';
-import type { NotifyTarget } from './swarm-config.ts';
-import { NOTIFY_FORMATS, parseWebhookUrl } from './webhook-url.ts';
+import { type Path, valueAt } from '../settings/path.ts';
+import type { NotifyTarget } from '../settings/swarm-config.ts';
+import { NOTIFY_FORMATS, parseWebhookUrl } from '../settings/webhook-url.ts';
 
 const EXAMPLE_FILE = './notify.url';
 

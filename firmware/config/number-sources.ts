@@ -2,17 +2,17 @@
 
 import { join } from 'node:path';
 import type { Durable } from '../../src/protocol/index.ts';
+import { type KnownNumbering, type Numbering, numberingOf } from '../settings/numbering.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 import type { NumberSources } from './known-numbering.ts';
 import { namesIn } from './locations.ts';
 import type { ZoneLock } from './members-lock.ts';
-import { type KnownNumbering, type Numbering, numberingOf } from './numbering.ts';
 import {
   readState,
   type States,
   type StoredNumbering,
   storedNumbering,
 } from './stored-numbering.ts';
-import type { SwarmConfig } from './swarm-config.ts';
 
 interface ZoneFolder {
   readonly state: string;

@@ -7,11 +7,11 @@ import type { TimingProfile } from '../../src/radio/timing.ts';
 import { type Sharers, sharersOf } from '../../src/radio/timing.ts';
 import { serialSettings } from '../radio/serial-settings.ts';
 import { linksIn, TRANSPORTS, transportOf, type WrittenLink } from '../radio/transports.ts';
+import { DEFAULT_PROFILE } from '../settings/defaults.ts';
+import type { Finding } from '../settings/finding.ts';
+import type { Path } from '../settings/path.ts';
+import type { LinkConfig, SwarmConfig } from '../settings/swarm-config.ts';
 import { brokerUrl } from './broker-entry.ts';
-import { DEFAULT_PROFILE } from './defaults.ts';
-import type { Finding } from './finding.ts';
-import type { Path } from './path.ts';
-import type { LinkConfig, SwarmConfig } from './swarm-config.ts';
 
 const SETTINGS = new Map(
   TRANSPORTS.map(({ name, settings }) => [name, settings({ z, brokerUrl, serialSettings })]),

@@ -1,7 +1,7 @@
 /** Translates what the user typed for a member, an ID or a display name, to the ID. */
 
-import { nameKey } from '../../src/runtime/display-name.ts';
-import { ConfigError } from './config-error.ts';
+import { nameKey } from '../../src/common/display-name.ts';
+import { ConfigError } from '../settings/config-error.ts';
 import { namesIn } from './display-names.ts';
 import { applySettings } from './settings.ts';
 import { readZones } from './zones.ts';

@@ -5,7 +5,7 @@
 
 import { createHash } from 'node:crypto';
 import type { PadEntry, RobotEntry, Roster } from '../../src/protocol/index.ts';
-import { DEFAULT_GUARD } from './defaults.ts';
+import { DEFAULT_GUARD } from '../settings/defaults.ts';
 import type { SwarmFile } from './schema.ts';
 
 type Robot = SwarmFile['robots'][number];

@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import { padBoardSchema, robotBoardSchema } from '../../hardware/board/schema.ts';
-import type { BoardRole } from './default-boards.ts';
+import type { BoardRole } from '../settings/default-boards.ts';
 
 /** Uses draft 7, which yaml-language-server supports best. `name` becomes part of the `$id`. */
 export function jsonSchemaText(name: string, title: string, shape: z.ZodType): string {

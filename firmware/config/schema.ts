@@ -6,7 +6,7 @@
 import * as z from 'zod';
 import { GUARD_NAMES, MAX_OVERTAKES, type Timing } from '../../src/protocol/index.ts';
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
-import { SIGNED_NAMES } from '../telemetry/signed-commands.ts';
+import { SIGNED_NAMES } from '../settings/swarm-config.ts';
 import { batteryEntry } from './battery-entry.ts';
 import { boardEntry } from './board-entry.ts';
 import { bridgeSchema } from './bridge-entry.ts';

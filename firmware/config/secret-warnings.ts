@@ -2,11 +2,11 @@
 
 import { readFileSync, statSync } from 'node:fs';
 import { quoted } from '../platform/shell-word.ts';
-import { isPassphrase, keyPath } from './key.ts';
-import { shownPath } from './shown-path.ts';
-import type { SwarmConfig } from './swarm-config.ts';
-import { decodeText, oddCharacters } from './text/decode.ts';
-import { MAX_SECRET_BYTES } from './text/read-file.ts';
+import { isPassphrase, keyPath } from '../settings/key.ts';
+import { shownPath } from '../settings/shown-path.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
+import { decodeText, oddCharacters } from '../settings/text/decode.ts';
+import { MAX_SECRET_BYTES } from '../settings/text/read-file.ts';
 
 /** The warnings that a member logs at its start. `id` replaces `%id` in its files. */
 export function memberWarnings(config: SwarmConfig, id: string): string[] {

@@ -7,14 +7,14 @@
  */
 
 import { boardMapping } from '../body/bodies.ts';
-import { ConfigError, type Problem } from './config-error.ts';
-import type { Setting } from './finding.ts';
-import { misreadings } from './misreadings.ts';
-import { suggestion } from './nearest.ts';
-import { describe, isMapping, type Path, pathText, withoutSecrets } from './path.ts';
-import { readYaml } from './read-yaml.ts';
-import { typedAt } from './source.ts';
-import type { Cause } from './yaml-causes.ts';
+import { ConfigError, type Problem } from '../settings/config-error.ts';
+import type { Setting } from '../settings/finding.ts';
+import { misreadings } from '../settings/misreadings.ts';
+import { suggestion } from '../settings/nearest.ts';
+import { describe, isMapping, type Path, pathText, withoutSecrets } from '../settings/path.ts';
+import { readYaml } from '../settings/read-yaml.ts';
+import { typedAt } from '../settings/source.ts';
+import type { Cause } from '../settings/yaml-causes.ts';
 
 /** Applies the values of --set to `value`, in order and in place. Throws ConfigError. */
 export function applySettings(value: Record<string, unknown>, texts: readonly string[]): Setting[] {

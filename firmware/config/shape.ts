@@ -6,9 +6,9 @@
  */
 
 import * as z from 'zod';
-import { MAX_PROBLEMS } from './config-error.ts';
-import type { Finding } from './finding.ts';
-import { nearest, suggestion } from './nearest.ts';
+import { MAX_PROBLEMS } from '../settings/config-error.ts';
+import type { Finding } from '../settings/finding.ts';
+import { nearest, suggestion } from '../settings/nearest.ts';
 import {
   describe,
   inline,
@@ -18,10 +18,10 @@ import {
   pathText,
   valueAt,
   withoutSecrets,
-} from './path.ts';
+} from '../settings/path.ts';
+import { hasSmallUnit, readingsOf } from '../settings/written-number.ts';
 import { timeHint } from './schedule-entry.ts';
 import { swarmSchema, type WrittenSwarm } from './schema.ts';
-import { hasSmallUnit, readingsOf } from './written-number.ts';
 
 type Issue = z.core.$ZodIssue;
 

@@ -1,11 +1,11 @@
 /** What members take from the setting `battery`: the gauge and charging time of measured entries. */
 
+import { durationAmbiguity, parseDuration } from '../../src/common/duration.ts';
 import { allRobots } from '../../src/protocol/index.ts';
 import type { StatedBattery } from '../../src/roles/index.ts';
-import { durationAmbiguity, parseDuration } from '../../src/runtime/duration.ts';
+import { describe } from '../settings/path.ts';
+import type { BatterySetting, SwarmConfig } from '../settings/swarm-config.ts';
 import { batteryEntries, isWholeBattery } from './battery-list.ts';
-import { describe } from './path.ts';
-import type { BatterySetting, SwarmConfig } from './swarm-config.ts';
 
 /** The values of `gauge`. Members take all but `voltage` for a fuel gauge. */
 export const GAUGE_NAMES = [

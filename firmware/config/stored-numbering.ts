@@ -14,7 +14,7 @@ import {
   type NumberedMember,
   type Numbering,
   numberingOf,
-} from './numbering.ts';
+} from '../settings/numbering.ts';
 
 /** Durable states by member id. */
 export type States = ReadonlyMap<string, Durable>;

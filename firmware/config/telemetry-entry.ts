@@ -2,14 +2,14 @@
 
 import * as z from 'zod';
 import { hasController } from '../../src/protocol/index.ts';
-import { shownUrl } from '../mqtt/broker-url.ts';
 import { linksIn } from '../radio/transports.ts';
+import { shownUrl } from '../settings/broker-url.ts';
+import { serialNumber } from '../settings/serial-number.ts';
+import { type TelemetryConfig, VDA_VERSIONS } from '../settings/swarm-config.ts';
+import { writtenGuard } from '../settings/written-guard.ts';
 import { brokerUrl } from './broker-entry.ts';
 import { name } from './name-entry.ts';
 import { hasNetworkLink } from './radio-entry.ts';
-import { serialNumber } from './serial-number.ts';
-import { type TelemetryConfig, VDA_VERSIONS } from './swarm-config.ts';
-import { writtenGuard } from './written-guard.ts';
 
 const nodeUrls = z
   .array(brokerUrl('The URL of one node of the broker cluster.'))

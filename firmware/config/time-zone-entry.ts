@@ -1,9 +1,9 @@
 /** `charging.timeZone`: its schema, the hint for an unknown name, and a misleading valid name. */
 
 import * as z from 'zod';
-import type { Finding } from './finding.ts';
-import { distance } from './nearest.ts';
-import { valueAt } from './path.ts';
+import type { Finding } from '../settings/finding.ts';
+import { distance } from '../settings/nearest.ts';
+import { valueAt } from '../settings/path.ts';
 
 export const timeZoneSchema = z
   .string()

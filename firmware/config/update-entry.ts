@@ -4,9 +4,9 @@
  */
 
 import * as z from 'zod';
-import type { Finding } from './finding.ts';
-import { isMapping, valueAt } from './path.ts';
-import { publicKeyBytes } from './public-key.ts';
+import type { Finding } from '../settings/finding.ts';
+import { isMapping, valueAt } from '../settings/path.ts';
+import { publicKeyBytes } from '../settings/public-key.ts';
 
 const EXAMPLE = 'ed25519:MFYMDspwGJYFxLmQtWMEm7kwz5c2ZHM0pEqUQg2MsOY=';
 

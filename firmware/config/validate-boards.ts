@@ -6,10 +6,10 @@ import { virtualUndockMs } from '../../src/roles/index.ts';
 import { BODIES, boardMapping } from '../body/bodies.ts';
 import type { BodyKind } from '../body/kind.ts';
 import { linksIn } from '../radio/transports.ts';
+import type { Finding } from '../settings/finding.ts';
+import { isMapping, type Path, valueAt } from '../settings/path.ts';
+import { writtenGuard } from '../settings/written-guard.ts';
 import type { SwarmBoards } from './boards.ts';
-import type { Finding } from './finding.ts';
-import { isMapping, type Path, valueAt } from './path.ts';
-import { writtenGuard } from './written-guard.ts';
 
 /** How long the slowest body takes to clear a pad, and which setting determines that. */
 export interface Undock {

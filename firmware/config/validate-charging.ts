@@ -11,11 +11,11 @@ import {
   overridesAt,
   type ScheduleWindow,
 } from '../../src/roles/charging/index.ts';
+import { chargingOf } from '../settings/defaults.ts';
+import type { Finding } from '../settings/finding.ts';
+import { nearest } from '../settings/nearest.ts';
+import { isMapping, membersAt, type Path, pathText, valueAt } from '../settings/path.ts';
 import { scheduleSchema } from './charging-entry.ts';
-import { chargingOf } from './defaults.ts';
-import type { Finding } from './finding.ts';
-import { nearest } from './nearest.ts';
-import { isMapping, membersAt, type Path, pathText, valueAt } from './path.ts';
 
 const LEVELS = ['criticalBelow', 'requestBelow', 'topUpBelow', 'chargeTo'] as const;
 type Level = (typeof LEVELS)[number] | 'emptyAt';

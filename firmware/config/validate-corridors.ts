@@ -5,10 +5,10 @@
  */
 
 import { MAX_PADS, robotsAccept } from '../../src/protocol/index.ts';
-import type { Finding } from './finding.ts';
-import { suggestion } from './nearest.ts';
-import { isMapping, type Path, valueAt } from './path.ts';
-import { writtenGuard } from './written-guard.ts';
+import type { Finding } from '../settings/finding.ts';
+import { suggestion } from '../settings/nearest.ts';
+import { isMapping, type Path, valueAt } from '../settings/path.ts';
+import { writtenGuard } from '../settings/written-guard.ts';
 
 interface Named {
   readonly id: string;

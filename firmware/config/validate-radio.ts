@@ -5,12 +5,12 @@
 
 import { hasController, isPassive } from '../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
-import { parseBrokerUrl } from '../mqtt/broker-url.ts';
 import { mqttTransport } from '../radio/mqtt-transport.ts';
 import { linksIn, type WrittenLink } from '../radio/transports.ts';
-import type { Finding } from './finding.ts';
-import { isMapping, type Path, pathText, valueAt } from './path.ts';
-import { writtenGuard } from './written-guard.ts';
+import { parseBrokerUrl } from '../settings/broker-url.ts';
+import type { Finding } from '../settings/finding.ts';
+import { isMapping, type Path, pathText, valueAt } from '../settings/path.ts';
+import { writtenGuard } from '../settings/written-guard.ts';
 
 /** `value` may be invalid: values of the wrong type are skipped. */
 export function validateRadio(value: unknown): Finding[] {

@@ -17,19 +17,19 @@ import {
 import { type Sharers, TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { BODIES } from '../body/bodies.ts';
 import { linksIn } from '../radio/transports.ts';
+import { DEFAULT_LEAVE_MS, isTooShort, timingWith } from '../settings/defaults.ts';
+import type { Finding } from '../settings/finding.ts';
+import { isMapping, type Path, valueAt } from '../settings/path.ts';
+import { writtenGuard } from '../settings/written-guard.ts';
 import type { SwarmBoards } from './boards.ts';
 import { validateBroker } from './broker-entry.ts';
-import { DEFAULT_LEAVE_MS, isTooShort, timingWith } from './defaults.ts';
 import { validateNames } from './display-names.ts';
-import type { Finding } from './finding.ts';
-import { isMapping, type Path, valueAt } from './path.ts';
 import { defaultProfileIn, validateTransport } from './radio-entry.ts';
 import { validateUpdate } from './update-entry.ts';
 import { idleBoards, sharedPorts, slowestUndock, type Undock } from './validate-boards.ts';
 import { validateCharging, validateRobotPads } from './validate-charging.ts';
 import { validateCorridors } from './validate-corridors.ts';
 import { validateRadio } from './validate-radio.ts';
-import { writtenGuard } from './written-guard.ts';
 
 export function validateSwarm(value: unknown, boards: SwarmBoards): Finding[] {
   return [

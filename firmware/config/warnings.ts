@@ -5,16 +5,16 @@ import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 import { listedRobots } from '../../src/protocol/index.ts';
 import { BODIES } from '../body/bodies.ts';
-import { mayHaveRawPassword } from '../mqtt/broker-url.ts';
+import { mayHaveRawPassword } from '../settings/broker-url.ts';
+import { type Finding, type Setting, typedValue } from '../settings/finding.ts';
+import { HOME, looksLikeKey, membersAt, type Path, pathText, valueAt } from '../settings/path.ts';
+import type { Source } from '../settings/source.ts';
+import type { BoardConfig, SwarmConfig } from '../settings/swarm-config.ts';
+import { hasSmallUnit, thousandsDotHint } from '../settings/written-number.ts';
 import { brokerUrlPaths } from './broker-entry.ts';
-import { type Finding, type Setting, typedValue } from './finding.ts';
 import { type Locations, matches } from './locations.ts';
-import { HOME, looksLikeKey, membersAt, type Path, pathText, valueAt } from './path.ts';
 import { radioPathsIn, transportWarnings } from './radio-entry.ts';
-import type { Source } from './source.ts';
-import type { BoardConfig, SwarmConfig } from './swarm-config.ts';
 import { invertedOffset } from './time-zone-entry.ts';
-import { hasSmallUnit, thousandsDotHint } from './written-number.ts';
 
 const SECRET_FILES: readonly Path[] = [
   ['key', 'file'],

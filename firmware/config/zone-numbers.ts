@@ -2,6 +2,14 @@
 
 import type { Roster } from '../../src/protocol/index.ts';
 import { swarmCommand } from '../platform/command-line.ts';
+import {
+  isCompatible,
+  type KnownNumbering,
+  type Numbering,
+  numberingOf,
+  withoutOrderMarks,
+} from '../settings/numbering.ts';
+import { shownPath } from '../settings/shown-path.ts';
 import { chosenNumbering } from './known-numbering.ts';
 import type { Locations } from './locations.ts';
 import {
@@ -13,16 +21,8 @@ import {
   zoneLocks,
 } from './members-lock.ts';
 import { numberSources } from './number-sources.ts';
-import {
-  isCompatible,
-  type KnownNumbering,
-  type Numbering,
-  numberingOf,
-  withoutOrderMarks,
-} from './numbering.ts';
 import { rosterOf } from './roster.ts';
 import type { SwarmFile } from './schema.ts';
-import { shownPath } from './shown-path.ts';
 import { addedPads } from './validate.ts';
 
 export interface NumberOptions {

@@ -8,18 +8,18 @@
 
 import { hasController } from '../../src/protocol/index.ts';
 import { linksIn } from '../radio/transports.ts';
-import { ConfigError, configError } from './config-error.ts';
+import { ConfigError, configError } from '../settings/config-error.ts';
+import { type Finding, locate, withCause } from '../settings/finding.ts';
+import { suggestion } from '../settings/nearest.ts';
+import { describe, isMapping, type Path, valueAt } from '../settings/path.ts';
+import { serialNumber } from '../settings/serial-number.ts';
+import { parseSource, readSource, type Source } from '../settings/source.ts';
+import { writtenGuard } from '../settings/written-guard.ts';
 import type { ZoneSource } from './derived-settings.ts';
 import { shareNames, validateNames } from './display-names.ts';
-import { type Finding, locate, withCause } from './finding.ts';
 import { withHubDefaults } from './hub-defaults.ts';
 import { expandIds } from './id-range.ts';
 import { withListedRobots } from './identical-robots.ts';
-import { suggestion } from './nearest.ts';
-import { describe, isMapping, type Path, valueAt } from './path.ts';
-import { serialNumber } from './serial-number.ts';
-import { parseSource, readSource, type Source } from './source.ts';
-import { writtenGuard } from './written-guard.ts';
 import { withoutZone, zoneIn } from './zone-setting.ts';
 
 interface ZoneChoice {

@@ -4,7 +4,7 @@
  */
 
 import { createHash } from 'node:crypto';
-import { errorMessage } from '../../src/runtime/format.ts';
+import { errorMessage } from '../../src/common/format.ts';
 import { GLITCH_MS } from './contacts.ts';
 import type { SavedText } from './saved-text.ts';
 import type { WatchPorts } from './silence-watch.ts';

@@ -11,8 +11,8 @@ import {
 } from '../../hardware/program/messages.ts';
 import { parseRobotReport } from '../../hardware/program/read-report.ts';
 import { joinProblems, Reported } from '../../hardware/program/reported.ts';
+import { errorMessage } from '../../src/common/format.ts';
 import { MAX_CRASHES, placeFrom } from '../../src/roles/index.ts';
-import { errorMessage } from '../../src/runtime/format.ts';
 import type { JoinEnd, JoinedMember } from './member-link.ts';
 import { readReport, throwIfMistake } from './reports.ts';
 import { SilenceWatch, type WatchPorts } from './silence-watch.ts';

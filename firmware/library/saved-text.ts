@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { errorMessage } from '../../src/runtime/format.ts';
+import { errorMessage } from '../../src/common/format.ts';
 import { systemDisk } from '../store/disk.ts';
 import { replaceFile } from '../store/replace-file.ts';
 

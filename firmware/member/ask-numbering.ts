@@ -1,15 +1,15 @@
 /** Asks a zone's members for their numbering, through the telemetry broker. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { byName, fields, list, maybe, TEXT } from '../../src/common/shape.ts';
 import { isRobot, memberIds } from '../../src/protocol/index.ts';
 import type { MemberStatus } from '../../src/roles/index.ts';
-import { byName, fields, list, maybe, TEXT } from '../../src/runtime/shape.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
 import { readLocks } from '../config/members-lock.ts';
-import { agreed, isCompatible, type KnownNumbering } from '../config/numbering.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
 import type { BrokerCredentials } from '../mqtt/broker-access.ts';
 import { openClusterLink } from '../mqtt/cluster-link.ts';
+import { agreed, isCompatible, type KnownNumbering } from '../settings/numbering.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { parseReport } from '../telemetry/numbering-report.ts';
 import { availabilityTopic, numberingTopic, stateTopic } from '../telemetry/topics.ts';
 

@@ -1,9 +1,9 @@
 /** The file ID.battery. A robot can relearn all of it, so no problem with it stops the member. */
 
 import { statSync } from 'node:fs';
+import { errorMessage } from '../../src/common/format.ts';
 import { isSimulated, type Learned } from '../../src/roles/index.ts';
 import { decodeLearned, encodeLearned } from '../../src/runtime/battery-file.ts';
-import { errorMessage } from '../../src/runtime/format.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
 import type { Log } from '../platform/log.ts';
 import { systemTimers } from '../platform/timer.ts';

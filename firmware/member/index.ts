@@ -1,13 +1,14 @@
 /** Entry point for starting a member. A member loads everything exported here. */
 
-export { PADS_VARIABLE, padsHostedBy } from '../config/board-of.ts';
-export { configError } from '../config/config-error.ts';
 export { findMember } from '../config/find-member.ts';
 export { memberWarnings } from '../config/secret-warnings.ts';
-export { IDENTICAL_ID } from '../config/shared-id.ts';
-export { shownPath } from '../config/shown-path.ts';
 export { zoneIn } from '../config/zone-setting.ts';
 export { openNotifier } from '../service/notify.ts';
+export { PADS_VARIABLE, padsHostedBy } from '../settings/board-of.ts';
+export { configError } from '../settings/config-error.ts';
+export { checkScope, type KeyScope, loadKeyFile } from '../settings/key-file.ts';
+export { IDENTICAL_ID } from '../settings/shared-id.ts';
+export { shownPath } from '../settings/shown-path.ts';
 export { acquireIdentity, IdentityTaken } from '../store/identity-lock.ts';
 export { loadIntegrations } from '../telemetry/integrations.ts';
 export { askNumbering, NO_ANSWER, type SwarmAnswer } from './ask-numbering.ts';
@@ -16,13 +17,7 @@ export { MemberGroup } from './member-group.ts';
 export { systemPlatform } from './platform.ts';
 export { saveLock } from './save-lock.ts';
 export { loadStartConfig } from './start-config.ts';
-export {
-  checkScope,
-  type KeyScope,
-  loadKeyFile,
-  loadStartKeys,
-  memberMismatch,
-} from './start-keys.ts';
+export { loadStartKeys, memberMismatch } from './start-keys.ts';
 export { checkStoredMembers, knownMembers, storedStates } from './stored-members.ts';
 export { Travel, type ZoneMembership } from './travel.ts';
 export { damagedLockError, missingLockHint, silentSwarmError } from './unknown-numbers.ts';

@@ -11,12 +11,12 @@ import type { KeyRing } from '../../src/wire/keyring.ts';
 import type { KeyWatch } from '../../src/wire/link.ts';
 import { type KeyNews, Rekey, type RekeyInput, type RekeyOutput } from '../../src/wire/rekey.ts';
 import type { Keyed, ServiceFrame } from '../../src/wire/service-frames.ts';
-import { formatKeyFile } from '../config/key-text.ts';
 import type { Log } from '../platform/log.ts';
+import { keptKeysName } from '../settings/key-file.ts';
+import { formatKeyFile } from '../settings/key-text.ts';
 import { type Disk, systemDisk } from '../store/disk.ts';
 import { replaceFile } from '../store/replace-file.ts';
 import { describeFileError } from '../store/store-error.ts';
-import { keptKeysName } from './start-keys.ts';
 
 interface MemberKeysOptions {
   readonly self: MemberIndex;

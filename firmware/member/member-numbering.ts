@@ -1,12 +1,12 @@
 /** The numbering that a running member reports and records, which follows the state that it saves. */
 
+import { errorMessage } from '../../src/common/format.ts';
 import { type Durable, type MemberIndex, memberId } from '../../src/protocol/index.ts';
 import type { StateStore } from '../../src/runtime/durable-file.ts';
-import { errorMessage } from '../../src/runtime/format.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
 import { storedNumbering, withListedMembers } from '../config/stored-numbering.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
 import type { Log } from '../platform/log.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { systemDisk } from '../store/disk.ts';
 import type { NumberingReport, NumberingSource } from '../telemetry/numbering-report.ts';
 import type { MemberResources } from './resources.ts';

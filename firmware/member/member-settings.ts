@@ -5,12 +5,12 @@
  */
 
 import { join } from 'node:path';
+import { errorMessage } from '../../src/common/format.ts';
 import { type MemberIndex, memberId, robotAt } from '../../src/protocol/index.ts';
-import { errorMessage } from '../../src/runtime/format.ts';
-import { sharedId } from '../config/shared-id.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
 import type { Log } from '../platform/log.ts';
 import { startInterval, type Timers } from '../platform/timer.ts';
+import { sharedId } from '../settings/shared-id.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 import type { Disk } from '../store/disk.ts';
 import { replaceFile } from '../store/replace-file.ts';
 import { describeFileError } from '../store/store-error.ts';

@@ -6,15 +6,14 @@ import { PROGRAM_CODES, type ProgramError, type Software } from '../../src/runti
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
 import type { ServiceFrame } from '../../src/wire/service-frames.ts';
-import { sharedId } from '../config/shared-id.ts';
-import { connectsToTelemetry, type SwarmConfig } from '../config/swarm-config.ts';
 import type { BrokerCredentials } from '../mqtt/broker-access.ts';
 import { newProbeTopic } from '../mqtt/probe.ts';
 import type { Log } from '../platform/log.ts';
 import { startInterval, systemTimers } from '../platform/timer.ts';
+import { sharedId } from '../settings/shared-id.ts';
+import { connectsToTelemetry, type SwarmConfig } from '../settings/swarm-config.ts';
 import { Admissions } from '../telemetry/admissions.ts';
 import { describeCommand } from '../telemetry/command.ts';
-import { readDeployment } from '../telemetry/deployment.ts';
 import type { TelemetryExtension } from '../telemetry/extension.ts';
 import { NumberingPublisher, type NumberingSource } from '../telemetry/numbering-report.ts';
 import {
@@ -29,6 +28,7 @@ import { PublishedNames } from '../telemetry/published-names.ts';
 import type { TelemetryPlatform } from '../telemetry/telemetry.ts';
 import type { TopicOwner } from '../telemetry/topics.ts';
 import { updateListener } from '../update/listener.ts';
+import { readDeployment } from './deployment.ts';
 import type { Settings } from './member-settings.ts';
 
 interface MemberTelemetryOptions extends LocalMember {

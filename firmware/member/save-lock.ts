@@ -14,9 +14,9 @@ import {
   type ZoneLock,
   zoneLocks,
 } from '../config/members-lock.ts';
-import { isCompatible, numberingOf } from '../config/numbering.ts';
 import { storedNumbering } from '../config/stored-numbering.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
+import { isCompatible, numberingOf } from '../settings/numbering.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { writeAtomically } from '../store/replace-file.ts';
 
 /**

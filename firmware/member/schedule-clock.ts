@@ -12,9 +12,9 @@ import {
   WEEKDAYS,
   type Weekday,
 } from '../../src/roles/charging/index.ts';
-import type { ChargingConfig } from '../config/charging-config.ts';
 import type { Log } from '../platform/log.ts';
 import type { Timers } from '../platform/timer.ts';
+import type { ChargingConfig } from '../settings/charging-config.ts';
 
 const MINUTE_MS = 60_000;
 /** A board without a real-time clock starts in 1970 or 2000, until it reaches a time server. */

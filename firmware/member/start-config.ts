@@ -1,13 +1,13 @@
 /** Loads a member's configuration. Asks the swarm for the numbers that its own state lacks. */
 
 import { memberCount, memberOf } from '../../src/protocol/index.ts';
-import { ConfigError } from '../config/config-error.ts';
 import { type LoadMemberOptions, loadMemberSwarm } from '../config/load-member.ts';
 import { ownNumbering } from '../config/number-sources.ts';
-import { isCompatible, numberingOf } from '../config/numbering.ts';
-import { memoryFolder } from '../config/shared-id.ts';
-import { connectsToTelemetry, type SwarmConfig } from '../config/swarm-config.ts';
 import { memberCredentials } from '../mqtt/broker-access.ts';
+import { ConfigError } from '../settings/config-error.ts';
+import { isCompatible, numberingOf } from '../settings/numbering.ts';
+import { memoryFolder } from '../settings/shared-id.ts';
+import { connectsToTelemetry, type SwarmConfig } from '../settings/swarm-config.ts';
 import { systemDisk } from '../store/disk.ts';
 import { StoreError } from '../store/store-error.ts';
 import { askNumbering, NO_ANSWER, type SwarmAnswer } from './ask-numbering.ts';

@@ -4,31 +4,18 @@
  */
 
 import { join } from 'node:path';
-import {
-  type KeyRing,
-  mergeRings,
-  namespaceOf,
-  ringOfOne,
-  withoutOlder,
-} from '../../src/wire/keyring.ts';
-import { type ConfigError, configError } from '../config/config-error.ts';
-import { ADMINISTRATOR_ID, keyPath, loadKeyMaterial, ownKeyPath } from '../config/key.ts';
-import { isOfLaterVersion, type KeyFile, parseKeyFile } from '../config/key-text.ts';
-import { shownPath } from '../config/shown-path.ts';
-import type { KeyConfig, SwarmConfig } from '../config/swarm-config.ts';
+import { type KeyRing, mergeRings, withoutOlder } from '../../src/wire/keyring.ts';
 import { commandFor } from '../platform/command-line.ts';
-import { nodeCrypto } from '../platform/crypto.ts';
+import { type ConfigError, configError } from '../settings/config-error.ts';
+import { keyPath } from '../settings/key.ts';
+import { type KeyScope, keptKeysName, loadKeyFile } from '../settings/key-file.ts';
+import { isOfLaterVersion, type KeyFile, parseKeyFile } from '../settings/key-text.ts';
+import { shownPath } from '../settings/shown-path.ts';
+import type { KeyConfig } from '../settings/swarm-config.ts';
 import { type Disk, systemDisk } from '../store/disk.ts';
 import { describeFileError, StoreError } from '../store/store-error.ts';
 import { laterVersionError } from '../store/unreadable.ts';
 import { readFlashed } from '../update/flashed.ts';
-
-/** The part of the configuration that determines the keys. */
-export interface KeyScope extends Pick<SwarmConfig, 'hostedPads'> {
-  readonly key: KeyConfig;
-  readonly swarm: string;
-  readonly zone: string;
-}
 
 export interface StartKeys {
   readonly ring: KeyRing;
@@ -36,46 +23,6 @@ export interface StartKeys {
   readonly kek: Uint8Array | null;
   /** A warning for the operator, or null. */
   readonly warning: string | null;
-}
-
-/** Loads the key file of `id`, in either form. Throws a ConfigError for another swarm or zone. */
-export function loadKeyFile(
-  config: KeyScope,
-  id: string = ADMINISTRATOR_ID,
-  env: NodeJS.ProcessEnv = process.env,
-): KeyFile {
-  const material = loadKeyMaterial(config, env, id);
-  const { swarm, zone } = config;
-  if (material.form === 'plain') {
-    const ring = ringOfOne(namespaceOf(nodeCrypto, material.key, swarm, zone), material.key);
-    return { swarm, zone, member: null, kek: null, ring, readmitted: new Map() };
-  }
-  const { file } = material;
-  const where =
-    'env' in config.key
-      ? `environment variable ${config.key.env}`
-      : shownPath(ownKeyPath(config, config.key.file, id));
-  checkScope(file, config, where);
-  return file;
-}
-
-/** Throws ConfigError when a key file is for another swarm or zone. */
-export function checkScope(
-  file: KeyFile,
-  { swarm, zone }: { readonly swarm: string; readonly zone: string },
-  where: string,
-): void {
-  if (file.swarm === swarm && file.zone === zone) return;
-  throw configError(
-    where,
-    `this key is for swarm ${file.swarm}, zone ${file.zone}, but the swarm file is for swarm ${swarm}, zone ${zone}`,
-    'use the key file for this zone; each zone has a separate key',
-  );
-}
-
-/** The name of the file in which a member keeps received keys. */
-export function keptKeysName(id: string): string {
-  return `${id}.keys`;
 }
 
 /** Throws ConfigError, and StoreError when the state folder cannot be used. */

@@ -17,13 +17,13 @@ import {
   type Roster,
 } from '../../src/protocol/index.ts';
 import { decodeDurable } from '../../src/runtime/durable-file.ts';
-import { configError } from '../config/config-error.ts';
-import { memoryFolder } from '../config/shared-id.ts';
-import { shownPath } from '../config/shown-path.ts';
 import { isListDoubtful, type States, withListedMembers } from '../config/stored-numbering.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
 import { commandFor, swarmCommand } from '../platform/command-line.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
+import { configError } from '../settings/config-error.ts';
+import { memoryFolder } from '../settings/shared-id.ts';
+import { shownPath } from '../settings/shown-path.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { type Disk, systemDisk } from '../store/disk.ts';
 
 type Swarm = Pick<SwarmConfig, 'file' | 'roster' | 'anonymous' | 'state' | 'zone'>;

@@ -7,7 +7,7 @@
  */
 
 import { closeSync, openSync, writeSync } from 'node:fs';
-import { errorMessage } from '../../src/runtime/format.ts';
+import { errorMessage } from '../../src/common/format.ts';
 
 export interface Trace {
   /** Never throws. A write error is reported once, and later writes are still attempted. */

@@ -5,10 +5,10 @@
 
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { errorMessage } from '../../src/common/format.ts';
 import { type MemberIndex, memberId } from '../../src/protocol/index.ts';
-import { errorMessage } from '../../src/runtime/format.ts';
 import { findMember } from '../config/find-member.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { replaceFile } from '../store/replace-file.ts';
 import { describeFileError } from '../store/store-error.ts';
 

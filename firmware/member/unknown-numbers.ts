@@ -1,9 +1,9 @@
 /** What a member or a tool reports when nothing but the order of the lines gives the numbers. */
 
-import { type ConfigError, configError } from '../config/config-error.ts';
 import { lockPath, readLocks } from '../config/members-lock.ts';
-import { shownPath } from '../config/shown-path.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
+import { type ConfigError, configError } from '../settings/config-error.ts';
+import { shownPath } from '../settings/shown-path.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 import type { SwarmAnswer } from './ask-numbering.ts';
 
 const COPY_LOCK =

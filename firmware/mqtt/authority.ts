@@ -7,10 +7,10 @@
  */
 
 import { X509Certificate } from 'node:crypto';
-import { ConfigError } from '../config/config-error.ts';
-import { shownPath } from '../config/shown-path.ts';
-import { decodeText } from '../config/text/decode.ts';
-import { MAX_CERTIFICATES_BYTES, readBytes } from '../config/text/read-file.ts';
+import { ConfigError } from '../settings/config-error.ts';
+import { shownPath } from '../settings/shown-path.ts';
+import { decodeText } from '../settings/text/decode.ts';
+import { MAX_CERTIFICATES_BYTES, readBytes } from '../settings/text/read-file.ts';
 
 const HINT = "copy the broker's ca.crt to that path, or fix broker.caFile";
 const HINTS = { what: 'the CA certificate', missing: HINT, folder: HINT };

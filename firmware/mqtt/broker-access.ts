@@ -5,13 +5,12 @@
  * its credentials once, for all its connections.
  */
 
-import { configError } from '../config/config-error.ts';
-import { readSecret } from '../config/key.ts';
-import { shownPath } from '../config/shown-path.ts';
-import { connectsToTelemetry, type SwarmConfig } from '../config/swarm-config.ts';
-import { textOf } from '../config/text/read-file.ts';
-import { radioBrokerUrl } from '../radio/transports.ts';
-import { type BrokerCredentials, NO_CREDENTIALS } from './broker-url.ts';
+import { type BrokerCredentials, NO_CREDENTIALS } from '../settings/broker-url.ts';
+import { configError } from '../settings/config-error.ts';
+import { readSecret } from '../settings/key.ts';
+import { shownPath } from '../settings/shown-path.ts';
+import { connectsToTelemetry, type SwarmConfig } from '../settings/swarm-config.ts';
+import { textOf } from '../settings/text/read-file.ts';
 
 export { type BrokerCredentials, NO_CREDENTIALS };
 
@@ -57,7 +56,7 @@ export function connectsToBroker(
   id: string,
 ): boolean {
   const hasTelemetry = connectsToTelemetry({ telemetry }, id);
-  return links.some((link) => radioBrokerUrl(link) !== undefined) || hasTelemetry;
+  return links.some((link) => link.mqtt !== undefined) || hasTelemetry;
 }
 
 /** The single line of the file, without a byte order mark or line ending. */

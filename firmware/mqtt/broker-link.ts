@@ -7,15 +7,15 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { readAuthority } from './authority.ts';
-import { describeBrokerError, isBrokerBusy, isCloseByPeer } from './broker-errors.ts';
 import {
   type BrokerAddress,
   type BrokerCredentials,
   isSecure,
   NO_CREDENTIALS,
   parseBrokerUrl,
-} from './broker-url.ts';
+} from '../settings/broker-url.ts';
+import { readAuthority } from './authority.ts';
+import { describeBrokerError, isBrokerBusy, isCloseByPeer } from './broker-errors.ts';
 import { deliverDirectly } from './direct-delivery.ts';
 import { DropDetector } from './drop-detector.ts';
 import {

@@ -3,8 +3,8 @@
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import type { DetailedPeerCertificate } from 'node:tls';
+import { isSecure, parseBrokerUrl } from '../settings/broker-url.ts';
 import { readAuthority } from './authority.ts';
-import { isSecure, parseBrokerUrl } from './broker-url.ts';
 import { tlsOpener } from './open-client.ts';
 import { connectTcp, MAX_HANDSHAKE_MS } from './tcp.ts';
 

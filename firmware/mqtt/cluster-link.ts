@@ -7,6 +7,7 @@
  */
 
 import { systemTimers, type Timers } from '../platform/timer.ts';
+import { parseBrokerUrl, shownUrl } from '../settings/broker-url.ts';
 import { describeTimeout } from './broker-errors.ts';
 import {
   type BrokerLink,
@@ -19,7 +20,6 @@ import {
   openBrokerLink,
   SETTLED_MS,
 } from './broker-link.ts';
-import { parseBrokerUrl, shownUrl } from './broker-url.ts';
 import { Refusals } from './refusals.ts';
 import { MAX_HANDSHAKE_MS } from './tcp.ts';
 

@@ -5,8 +5,8 @@
  * there is none, or this user may not read it, the probe sends itself a message of the same size.
  */
 
+import { shownUrl } from '../settings/broker-url.ts';
 import { raiseSizeLimit } from './broker-errors.ts';
-import { shownUrl } from './broker-url.ts';
 import { Probe, type ProbeTarget, testSize } from './probe.ts';
 import type { OutgoingMessage } from './refusals.ts';
 

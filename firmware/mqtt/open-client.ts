@@ -12,8 +12,8 @@ import { isIP, type Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
 import type { IClientOptions, MqttClient } from 'mqtt';
-import { bracketed } from '../../src/runtime/format.ts';
-import type { BrokerAddress, BrokerCredentials } from './broker-url.ts';
+import { bracketed } from '../../src/common/format.ts';
+import type { BrokerAddress, BrokerCredentials } from '../settings/broker-url.ts';
 import { Client } from './client-class.ts';
 import { connectTcp, MAX_HANDSHAKE_MS, watchProgress } from './tcp.ts';
 

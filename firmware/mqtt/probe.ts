@@ -5,9 +5,9 @@
 
 import { randomBytes } from 'node:crypto';
 import type { IClientOptions } from 'mqtt';
+import { type BrokerCredentials, isSecure, parseBrokerUrl } from '../settings/broker-url.ts';
 import { readAuthority } from './authority.ts';
 import { describeBrokerError } from './broker-errors.ts';
-import { type BrokerCredentials, isSecure, parseBrokerUrl } from './broker-url.ts';
 import { type ClientConnection, type ClientOptions, clientOpener } from './open-client.ts';
 import { publishPacket } from './publish-packet.ts';
 import { requestSubscription } from './subscribe-packet.ts';

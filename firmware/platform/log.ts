@@ -7,7 +7,7 @@
  */
 
 import { writeSync } from 'node:fs';
-import { plainLines } from '../../src/runtime/plain-text.ts';
+import { plainLines } from '../../src/common/plain-text.ts';
 import { journalText, writesToJournal } from './journal.ts';
 
 export interface Log {

@@ -1,6 +1,6 @@
 /** Entry point for opening and describing the transports that carry frames. */
 
-export { longestSilenceMs } from '../config/defaults.ts';
+export { longestSilenceMs } from '../settings/defaults.ts';
 export { bindProblem, memberAddresses, portText, unicastTransport } from './member-addresses.ts';
 export { openRadio } from './open-radio.ts';
 export { capacityText } from './radio-capacity.ts';

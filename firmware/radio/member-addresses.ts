@@ -1,7 +1,7 @@
 /** Where a zone's members listen, on a transport that gives each of them an address. */
 
 import { hasController, listedPads, listedRobots } from '../../src/protocol/index.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 import type { MemberAddress, Transport } from './transport.ts';
 import { transportOf } from './transports.ts';
 import { formatAddress } from './udp/address.ts';

@@ -8,8 +8,8 @@
 
 import type { Radio, RadioListener } from '../../src/runtime/ports.ts';
 import { type LinkTiming, type OpenLink, openBrokerLink } from '../mqtt/broker-link.ts';
-import type { BrokerCredentials } from '../mqtt/broker-url.ts';
 import { Refusals } from '../mqtt/refusals.ts';
+import type { BrokerCredentials } from '../settings/broker-url.ts';
 
 /** No frame on any radio is longer (docs: byte streams). */
 export const MQTT_MTU_BYTES = 260;

@@ -1,7 +1,7 @@
 /** The transport `radio: { mqtt: URL }`: one topic of a broker carries the frames of a zone. */
 
-import type { LinkConfigs } from '../config/swarm-config.ts';
-import { shownUrl } from '../mqtt/broker-url.ts';
+import { shownUrl } from '../settings/broker-url.ts';
+import type { LinkConfigs } from '../settings/swarm-config.ts';
 import type { Transport } from './transport.ts';
 
 export const mqttTransport: Transport<LinkConfigs['mqtt']> = {

@@ -1,7 +1,7 @@
 /** Opens the links that the configuration names, and loads no other transport. */
 
 import type { Radio } from '../../src/runtime/ports.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 import type { OpenRadioOptions, RadioOpener } from './transport.ts';
 import { transportOf } from './transports.ts';
 

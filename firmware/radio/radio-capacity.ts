@@ -1,5 +1,6 @@
 /** How many robots a shared radio can serve and how fast, for `roost check` and `roost plan`. */
 
+import { formatDuration, formatPercent, plural } from '../../src/common/format.ts';
 import {
   allRobots,
   dockedLeaseOf,
@@ -15,9 +16,8 @@ import {
   type SharedProfile,
   USUAL_FRAME_BYTES,
 } from '../../src/radio/profile.ts';
-import { formatDuration, formatPercent, plural } from '../../src/runtime/format.ts';
-import { padsHostedBy } from '../config/board-of.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
+import { padsHostedBy } from '../settings/board-of.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 
 export interface RadioCapacity {
   /** The most robots with the zone's pads. 0 if the duty cycle does not allow a prompt hand-over. */

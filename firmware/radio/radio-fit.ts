@@ -6,14 +6,14 @@
  * reply late.
  */
 
+import { formatPercent } from '../../src/common/format.ts';
 import { memberCount, type Roster, requestNumber } from '../../src/protocol/index.ts';
 import { endToEndMs, type SharedProfile, USUAL_FRAME_BYTES } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
-import { formatPercent } from '../../src/runtime/format.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
-import { type SwarmConfig, serialLink } from '../config/swarm-config.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
+import { type SwarmConfig, serialLink } from '../settings/swarm-config.ts';
 import { capacityOf, capacityWarnings, type RadioCapacity } from './radio-capacity.ts';
 import { bandLimitOf, dutyShareOf } from './serial/band.ts';
 import type { SerialConfig } from './serial/config.ts';

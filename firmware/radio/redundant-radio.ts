@@ -7,7 +7,7 @@ import { DuplicateFilter } from '../../src/radio/duplicate-filter.ts';
 import type { Radio } from '../../src/runtime/ports.ts';
 import { headerOf } from '../../src/wire/frame.ts';
 import { ADMINISTRATOR } from '../../src/wire/service-frames.ts';
-import type { LinkConfig } from '../config/swarm-config.ts';
+import type { LinkConfig } from '../settings/swarm-config.ts';
 import { type LinkLabel, LinkWatch } from './link-watch.ts';
 import { removedMembers } from './removed-members.ts';
 import { ScheduledRadio } from './scheduled-radio.ts';

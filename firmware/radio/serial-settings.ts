@@ -1,8 +1,8 @@
 /** The settings of the serial transport. Only the configuration loader imports this file. */
 
-import { DEFAULT_PROFILE } from '../config/defaults.ts';
-import { isMapping } from '../config/path.ts';
-import type { LinkConfigs } from '../config/swarm-config.ts';
+import { DEFAULT_PROFILE } from '../settings/defaults.ts';
+import { isMapping } from '../settings/path.ts';
+import type { LinkConfigs } from '../settings/swarm-config.ts';
 import { defaultTimingOf } from './serial/modules.ts';
 import { type SerialFile, serialConfigOf, serialSchema } from './serial/schema.ts';
 import { settingWarningsOf } from './serial/validation.ts';

@@ -1,8 +1,19 @@
 /** The transport `radio: { serial: ... }`: each member has a radio module at a serial port. */
 
-import type { LinkConfigs } from '../config/swarm-config.ts';
+import type { LinkConfigs } from '../settings/swarm-config.ts';
 import { dutyShareOf } from './serial/band.ts';
+import type { SerialConfig } from './serial/config.ts';
 import type { Transport } from './transport.ts';
+
+declare module '../settings/swarm-config.ts' {
+  interface LinkConfigs {
+    serial: {
+      readonly serial: SerialConfig;
+      /** The duty cycle, from 0 to 1. Null means that of the timing profile. */
+      readonly dutyShare: number | null;
+    };
+  }
+}
 
 export const serialTransport: Transport<LinkConfigs['serial']> = {
   name: 'serial',

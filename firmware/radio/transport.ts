@@ -12,18 +12,19 @@ import type { SharedProfile } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
 import type { LinkStatus } from '../../src/runtime/member-state.ts';
-import type { Radio, RadioListener } from '../../src/runtime/ports.ts';
+import type { Radio, RadioListener, Random } from '../../src/runtime/ports.ts';
 import type { FrameHeader } from '../../src/wire/frame.ts';
-import type { Finding } from '../config/finding.ts';
-import type { Path } from '../config/path.ts';
-import type { SchemaKit } from '../config/schema-kit.ts';
-import type { HostedPads, LinkConfigs, SwarmConfig } from '../config/swarm-config.ts';
-import type { Platform } from '../member/platform.ts';
-import type { BrokerCredentials } from '../mqtt/broker-url.ts';
+import type { OpenLink } from '../mqtt/broker-link.ts';
+import type { BrokerCredentials } from '../settings/broker-url.ts';
+import type { Finding } from '../settings/finding.ts';
+import type { Path } from '../settings/path.ts';
+import type { SchemaKit } from '../settings/schema-kit.ts';
+import type { HostedPads, LinkConfigs, SwarmConfig } from '../settings/swarm-config.ts';
 import type { LinkMemory, LinkWatch } from './link-watch.ts';
 import type { SerialRadio } from './serial/open.ts';
+import type { OpenPort } from './serial/port.ts';
 import type { UdpAddress } from './udp/address.ts';
-import type { MemberFrames } from './udp/platform.ts';
+import type { MemberFrames, UdpPlatform } from './udp/platform.ts';
 
 /** In an address of a link, this stands for the host of each member's `ssh`. */
 export const SSH_HOST = /^%host(?=:|$)/;
@@ -120,6 +121,15 @@ export interface RadioDevice {
 /** Never throws: the listener learns why there is no link. */
 export type RadioOpener = (options: OpenRadioOptions) => OpenedRadio;
 
+export interface RadioPlatform {
+  readonly random: Random;
+  readonly openLink: OpenLink;
+  /** Opens the port of a serial radio. */
+  readonly openPort: OpenPort;
+  /** The network of a UDP link. Defaults to the system's. */
+  readonly udp?: UdpPlatform;
+}
+
 export interface OpenRadioOptions {
   readonly config: SwarmConfig;
   /** The member's id, which replaces `%id`. */
@@ -128,7 +138,7 @@ export interface OpenRadioOptions {
   readonly listener: RadioListener;
   readonly timeline: Timeline;
   /** Defaults to the system's. */
-  readonly platform?: Pick<Platform, 'random' | 'openLink' | 'openPort' | 'udp'>;
+  readonly platform?: RadioPlatform;
   readonly group?: RadioGroup | undefined;
   /** Lets a link verify where its peers are. Tools have none. */
   readonly frames?: MemberFrames;

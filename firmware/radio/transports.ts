@@ -1,7 +1,7 @@
 /** The table of transports. A new transport is a record (transport.ts) and a row here. */
 
-import { type Path, valueAt } from '../config/path.ts';
-import type { LinkConfig } from '../config/swarm-config.ts';
+import { type Path, valueAt } from '../settings/path.ts';
+import type { LinkConfig } from '../settings/swarm-config.ts';
 import { mqttTransport } from './mqtt-transport.ts';
 import { serialTransport } from './serial-transport.ts';
 import type { RadioDevice, Transport } from './transport.ts';

@@ -1,6 +1,6 @@
 /** The transport `radio: { udp: ... }`: each member sends every frame directly to all others. */
 
-import type { LinkConfigs } from '../config/swarm-config.ts';
+import type { LinkConfigs } from '../settings/swarm-config.ts';
 import type { Transport } from './transport.ts';
 import { udpAddressOf } from './udp/address.ts';
 import { deriveAddresses, keepOwnAddresses } from './udp/file-rules.ts';
@@ -9,7 +9,7 @@ import { udpWarnings, validateUdp } from './udp/validation.ts';
 /** One `host:port` with `%id` in it, or the `host:port` of each member by its id. */
 export type UdpAddresses = string | Readonly<Record<string, string>>;
 
-declare module '../config/swarm-config.ts' {
+declare module '../settings/swarm-config.ts' {
   interface LinkConfigs {
     udp: { readonly udp: UdpAddresses };
   }

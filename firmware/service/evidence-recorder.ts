@@ -5,8 +5,8 @@
  */
 
 import { uptime } from 'node:os';
+import { plainLine } from '../../src/common/plain-text.ts';
 import type { Alarm } from '../../src/protocol/index.ts';
-import { plainLine } from '../../src/runtime/plain-text.ts';
 import type { Clock } from '../../src/runtime/ports.ts';
 import { bootId, type EvidenceEntry, evidenceLine } from './evidence-file.ts';
 import type { ServiceStatus } from './status.ts';

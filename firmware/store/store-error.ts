@@ -1,6 +1,6 @@
 /** Errors of durable state, with messages that give the cause, the path and the fix. */
 
-import { errorMessage } from '../../src/runtime/format.ts';
+import { errorMessage } from '../../src/common/format.ts';
 
 /** Durable state could not be read or saved. The message is for the user. */
 export class StoreError extends Error {

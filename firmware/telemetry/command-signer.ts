@@ -6,20 +6,20 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { errorMessage } from '../../src/common/format.ts';
+import { plainLine } from '../../src/common/plain-text.ts';
+import { FLAG, fields, list, TEXT, WHOLE } from '../../src/common/shape.ts';
 import { memberIds, memberOf, robotAt } from '../../src/protocol/index.ts';
 import type { CommandSender, ReceivedReply } from '../../src/runtime/command-sender.ts';
-import { errorMessage } from '../../src/runtime/format.ts';
-import { plainLine } from '../../src/runtime/plain-text.ts';
-import { FLAG, fields, list, TEXT, WHOLE } from '../../src/runtime/shape.ts';
 import { hex } from '../../src/wire/bytes.ts';
 import { CHALLENGE_PATTERN, NONCE_BYTES, signCommand } from '../../src/wire/command-signature.ts';
 import { type KeyRing, mergeRings, type RingKey, sendingKey } from '../../src/wire/keyring.ts';
-import { ADMINISTRATOR_ID, keyPath } from '../config/key.ts';
-import { parseKeyFile } from '../config/key-text.ts';
-import { IDENTICAL_ID, memoryFolder } from '../config/shared-id.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
-import { keptKeysName, loadKeyFile } from '../member/start-keys.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
+import { ADMINISTRATOR_ID, keyPath } from '../settings/key.ts';
+import { keptKeysName, loadKeyFile } from '../settings/key-file.ts';
+import { parseKeyFile } from '../settings/key-text.ts';
+import { IDENTICAL_ID, memoryFolder } from '../settings/shared-id.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { type Challenge, keyMismatchFix } from './command-verifier.ts';
 
 /** Returns the zone's keys on this machine, or the reason why there are none. */

@@ -2,7 +2,8 @@
  * Entry point for the telemetry topics, commands and reports that host tools share with members.
  */
 
-export { serialNumber } from '../config/serial-number.ts';
+export { serialNumber } from '../settings/serial-number.ts';
+export type { SignedName } from '../settings/swarm-config.ts';
 export { type CommandReply, parseCommand } from './command.ts';
 export { commandSigner } from './command-signer.ts';
 export { gatewayTimes } from './gateway/gateway-times.ts';
@@ -17,7 +18,7 @@ export {
 export { memberOrderText } from './member-order.ts';
 export type { ListenAddress } from './metrics.ts';
 export { OutputClient } from './output/client.ts';
-export { mustBeSigned, type SignedName } from './signed-commands.ts';
+export { mustBeSigned } from './signed-commands.ts';
 export { STATE_EXPIRY_MS, STATE_REFRESH_MS } from './state-publisher.ts';
 export { telemetryUrls } from './telemetry-url.ts';
 export {

@@ -1,6 +1,6 @@
 /** The table of optional integrations. A new one is a folder with an extension.ts, and a row here. */
 
-import type { SwarmConfig, TelemetryConfig } from '../config/swarm-config.ts';
+import type { SwarmConfig, TelemetryConfig } from '../settings/swarm-config.ts';
 import type { Integration } from './open-telemetry.ts';
 
 interface IntegrationRow {

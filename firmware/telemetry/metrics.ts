@@ -4,9 +4,9 @@
  */
 
 import { createServer, type Server } from 'node:http';
+import { CONTENT_TYPE, Exposition, Histogram, labelled } from '../../src/common/exposition.ts';
+import { bracketed } from '../../src/common/format.ts';
 import type { MemberStatus } from '../../src/roles/index.ts';
-import { CONTENT_TYPE, Exposition, Histogram, labelled } from '../../src/runtime/exposition.ts';
-import { bracketed } from '../../src/runtime/format.ts';
 import type { FrameCounts } from '../../src/runtime/frame-counts.ts';
 import type { LinkStatus, MemberHealth } from '../../src/runtime/member-state.ts';
 

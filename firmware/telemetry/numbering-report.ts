@@ -4,10 +4,10 @@
  */
 
 import { timingSafeEqual } from 'node:crypto';
-import { FLAG, fields, oneOf, TEXT } from '../../src/runtime/shape.ts';
+import { FLAG, fields, oneOf, TEXT } from '../../src/common/shape.ts';
 import { type KeyRing, sendingKey } from '../../src/wire/keyring.ts';
-import { isNumbering, type KnownNumbering } from '../config/numbering.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
+import { isNumbering, type KnownNumbering } from '../settings/numbering.ts';
 import type { Publish, TelemetryExtension } from './extension.ts';
 import { numberingTopic, type TopicOwner } from './topics.ts';
 

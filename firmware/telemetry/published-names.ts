@@ -1,6 +1,6 @@
 /** The display names that a member publishes: its own and, on a gateway, those of the others. */
 
-import type { SwarmConfig } from '../config/swarm-config.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 
 export class PublishedNames {
   private names: ReadonlyMap<string, string>;

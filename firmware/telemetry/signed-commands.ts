@@ -1,11 +1,8 @@
 /** Which commands a member accepts only with a signature. */
 
-import { ORDER_NAMES, type OrderName } from '../../src/roles/member/orders.ts';
+import type { OrderName } from '../../src/roles/member/orders.ts';
+import type { SignedName } from '../settings/swarm-config.ts';
 import { memberOrderOf } from './member-order.ts';
-
-/** The names in the setting `signedCommands`. Stating `repair` changes nothing. */
-export const SIGNED_NAMES = ['repair', ...ORDER_NAMES] as const;
-export type SignedName = (typeof SIGNED_NAMES)[number];
 
 /** Commands that do all that another one does, and would otherwise bypass its protection. */
 const INCLUDED: Partial<Record<OrderName, readonly OrderName[]>> = {

@@ -1,7 +1,7 @@
 /** Finds the telemetry broker of a swarm with one or more zones. */
 
-import type { SwarmConfig } from '../config/swarm-config.ts';
 import { UserError } from '../platform/user-error.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 
 /**
  * The URLs of the broker's nodes, in the first zone's order. Throws a UserError unless all zones

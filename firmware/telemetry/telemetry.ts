@@ -6,23 +6,31 @@
  * sent when the link is back.
  */
 
-import { errorMessage } from '../../src/runtime/format.ts';
-import type { Platform } from '../member/platform.ts';
+import { errorMessage } from '../../src/common/format.ts';
+import type { Random } from '../../src/runtime/ports.ts';
 import type { BrokerCredentials } from '../mqtt/broker-access.ts';
-import type { BrokerLink, LinkTiming } from '../mqtt/broker-link.ts';
+import type { BrokerLink, LinkTiming, OpenLink } from '../mqtt/broker-link.ts';
 import {
   type BrokerUrls,
   type ClusterLinkOptions,
   isCluster,
   openClusterLink,
 } from '../mqtt/cluster-link.ts';
+import type { Timers } from '../platform/timer.ts';
 import { startInterval, systemTimers } from '../platform/timer.ts';
 import { type Command, type CommandOutcome, parseCommand, replyOf } from './command.ts';
 import type { Publish, TelemetryExtension } from './extension.ts';
 import { STATE_REFRESH_MS, StatePublisher } from './state-publisher.ts';
 import { memberTopic } from './topics.ts';
 
-export type TelemetryPlatform = Pick<Platform, 'wallMs' | 'timers' | 'random' | 'openLink'>;
+export interface TelemetryPlatform {
+  /** Milliseconds since 1970. */
+  readonly wallMs: () => number;
+  readonly timers: Timers;
+  readonly random: Random;
+  /** Opens every MQTT connection: radio, telemetry and commands, gateway, VDA 5050. */
+  readonly openLink: OpenLink;
+}
 
 export interface TelemetryOptions {
   /** mqtt:, mqtts:, ws: or wss:, with a user and a password if the broker wants them. */

@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { BoardConfig } from '../config/swarm-config.ts';
+import type { BoardConfig } from '../settings/swarm-config.ts';
 
 /**
  * Names the program's files in the configuration folder, as sha256sum does. An asterisk before a

@@ -5,7 +5,7 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { BoardConfig } from '../config/swarm-config.ts';
+import type { BoardConfig } from '../settings/swarm-config.ts';
 import type { Publish, TelemetryExtension } from '../telemetry/extension.ts';
 import type { TopicOwner } from '../telemetry/topics.ts';
 import { archOf } from './arch.ts';

@@ -9,9 +9,9 @@ import {
   type ScheduleWindow,
   WEEKDAYS,
 } from '../../src/roles/charging/index.ts';
-import { robotCharging } from '../config/defaults.ts';
-import { isMapping } from '../config/path.ts';
-import type { SwarmConfig } from '../config/swarm-config.ts';
+import { robotCharging } from '../settings/defaults.ts';
+import { isMapping } from '../settings/path.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
 
 export interface LiveSettings {
   /** The member's own levels. */

@@ -1,6 +1,6 @@
 /** The retained `progress` message: how far a member's update is, and finally its outcome. */
 
-import { plainLine } from '../../src/runtime/plain-text.ts';
+import { plainLine } from '../../src/common/plain-text.ts';
 
 export const PHASES = [
   /** Files are being transferred. */

@@ -14,11 +14,11 @@ import {
   sign,
   verify,
 } from 'node:crypto';
-import { configError } from '../config/config-error.ts';
-import { readSecret } from '../config/key.ts';
-import { publicKeyBytes } from '../config/public-key.ts';
-import { shownPath } from '../config/shown-path.ts';
-import { parsePastedText } from '../config/text/read-file.ts';
+import { configError } from '../settings/config-error.ts';
+import { readSecret } from '../settings/key.ts';
+import { publicKeyBytes } from '../settings/public-key.ts';
+import { shownPath } from '../settings/shown-path.ts';
+import { parsePastedText } from '../settings/text/read-file.ts';
 
 /** The kinds of signed message. */
 export type Purpose = 'order' | 'abort' | 'chunk' | 'settings';

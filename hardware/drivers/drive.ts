@@ -2,8 +2,9 @@
 
 import type { DriveBoard, MotorBoard, Pin } from '../board/board.ts';
 import type { GuardedPin, LiveBoard } from '../link/board-link.ts';
-import type { Drive } from '../robot/motion.ts';
 import { openMotor } from './motor.ts';
+
+export type Drive = 'off' | 'forward' | 'backward';
 
 export type Wheels = 'left' | 'right' | 'both';
 

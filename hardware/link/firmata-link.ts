@@ -4,7 +4,7 @@
  * open port.
  */
 
-import { errorMessage } from '../../src/runtime/format.ts';
+import { errorMessage } from '../../src/common/format.ts';
 import { allSent } from '../serial/all-sent.ts';
 import { openPort } from '../serial/open-port.ts';
 import { describePortError, unplugged } from '../serial/port-errors.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { Board } from 'johnny-five';
-import { errorMessage } from '../../src/runtime/format.ts';
+import { errorMessage } from '../../src/common/format.ts';
 import type { LinkListener, LinkPlan, LiveBoard } from './board-link.ts';
 import type { LinkPorts } from './connection.ts';
 import { NO_DEAD_MAN, PulseDeadMan } from './dead-man.ts';

@@ -6,7 +6,7 @@
  */
 
 import { EventEmitter } from 'node:events';
-import { errorMessage } from '../../src/runtime/format.ts';
+import { errorMessage } from '../../src/common/format.ts';
 import { FIRMATA, Frames } from './frames.ts';
 
 export class Line extends EventEmitter {

@@ -5,7 +5,7 @@
  * plug's topic, so the broker has to grant access to only that tree.
  */
 
-import { parseObject } from '../../src/runtime/json.ts';
+import { parseObject } from '../../src/common/json.ts';
 import { type Dialect, type Message, OVERLOAD, type PlugUpdate } from './dialect.ts';
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -10,7 +10,7 @@
  * including its console. A missing timer or outlet shows in the replies that should have named it.
  */
 
-import { parseObject } from '../../src/runtime/json.ts';
+import { parseObject } from '../../src/common/json.ts';
 import { type Dialect, OVERLOAD, type PlugUpdate } from './dialect.ts';
 
 /** PulseTime counts tenths of a second up to this value. Above it, it is seconds plus 100. */

@@ -3,6 +3,7 @@
  * (docs/reference/program.md).
  */
 
+import { plainLine } from '../../src/common/plain-text.ts';
 import type {
   BodyCommand,
   DockState,
@@ -11,7 +12,6 @@ import type {
   WayState,
 } from '../../src/roles/index.ts';
 import { hideCredentials } from '../../src/runtime/credentials.ts';
-import { plainLine } from '../../src/runtime/plain-text.ts';
 
 /** Why a member has left the swarm. `twin` means that another process has the same identity. */
 export type EndReason = 'closed' | 'shut-down' | 'twin';

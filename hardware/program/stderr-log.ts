@@ -4,9 +4,9 @@
  * separate allowance, so that prints cannot crowd them out.
  */
 
+import { plural } from '../../src/common/format.ts';
+import { plainLine, plainLines } from '../../src/common/plain-text.ts';
 import { hidePossibleCredentials } from '../../src/runtime/credentials.ts';
-import { plural } from '../../src/runtime/format.ts';
-import { plainLine, plainLines } from '../../src/runtime/plain-text.ts';
 import type { Timer } from '../../src/runtime/ports.ts';
 import { LINE_OMITTED, LineReader, MAX_LINE_BYTES } from './line-reader.ts';
 import type { ProgramLinkPorts } from './link.ts';

@@ -16,8 +16,7 @@ import {
   placeFrom,
 } from '../../src/roles/index.ts';
 import type { DriveBoard } from '../board/board.ts';
-
-export type Drive = 'off' | 'forward' | 'backward';
+import type { Drive } from '../drivers/drive.ts';
 
 type MotionLimits = Pick<DriveBoard, 'approachMs' | 'leaveMs' | 'clearMs' | 'limitAmps'>;
 

@@ -1,6 +1,7 @@
 /** What a robot's pose, battery and dock sensor show about its position relative to the docks. */
 
-import { ChargeDetector, type OffDockSource } from '../../src/roles/charging/index.ts';
+import type { OffDockSource } from '../../src/roles/charging/index.ts';
+import { ChargeDetector } from '../../src/roles/index.ts';
 import type { BatteryReading } from './battery-reader.ts';
 import type { Ros2Board } from './board.ts';
 import { metersBetween, type Point } from './nav2.ts';

@@ -8,7 +8,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SerialPort } from 'serialport';
-import { errorMessage } from '../../src/runtime/format.ts';
+import { errorMessage } from '../../src/common/format.ts';
 import { endReadsOnHangUp } from './hang-up.ts';
 import { describePortError, isLocked } from './port-errors.ts';
 import { holderOf } from './port-holder.ts';

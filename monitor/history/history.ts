@@ -3,7 +3,7 @@
  * is full or the file breaks, the monitor continues without a history, warns, and retries.
  */
 
-import { errorMessage } from '../../src/runtime/format.ts';
+import { errorMessage } from '../../src/common/format.ts';
 import { WINDOW_MS } from '../view/fold/window.ts';
 import type { Changes, Recollection, RecordedFold, StayRecord } from '../view/records.ts';
 import type { AlarmView, FiguresView } from '../view/view.ts';

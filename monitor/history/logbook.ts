@@ -3,7 +3,7 @@
  * texts are built for each query, so they cost nothing per message and use the current names.
  */
 
-import { formatWholeSeconds } from '../../src/runtime/format.ts';
+import { formatWholeSeconds } from '../../src/common/format.ts';
 import {
   chargeText,
   commandText,

@@ -6,8 +6,8 @@
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { monotonicClock, version } from '../../firmware/index.ts';
 import { gatewayTimes, STATE_EXPIRY_MS, STATE_REFRESH_MS } from '../../firmware/telemetry/index.ts';
-import { resumesWithinMs } from '../../sim/checks/index.ts';
 import { dockedLeaseOf, listedPads, listedRobots, memberIds } from '../../src/protocol/index.ts';
+import { resumesWithinMs } from '../../src/runtime/recovery-time.ts';
 import { Ingest } from '../ingest/ingest.ts';
 import { SteadyFold } from '../server/steady-fold.ts';
 import type { ZoneRules } from '../view/fold/alarm-context.ts';

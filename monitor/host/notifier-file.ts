@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { writeAtomically } from '../../firmware/store/index.ts';
-import { errorMessage } from '../../src/runtime/format.ts';
+import { errorMessage } from '../../src/common/format.ts';
 import type { SwitchState } from '../notify/dead-mans-switch.ts';
 import type { NotifierState } from '../notify/notifier.ts';
 import type { NtfyTopic } from '../notify/ntfy.ts';

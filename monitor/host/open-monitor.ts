@@ -21,8 +21,8 @@ import {
   parseCommand,
   telemetryUrls,
 } from '../../firmware/telemetry/index.ts';
+import { bracketed, errorMessage } from '../../src/common/format.ts';
 import { memberIds } from '../../src/protocol/index.ts';
-import { bracketed, errorMessage } from '../../src/runtime/format.ts';
 import type { BridgeStatus } from '../../src/runtime/member-state.ts';
 import { History } from '../history/history.ts';
 import { ForeignFileError, IN_MEMORY } from '../history/open.ts';

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
-import { bracketed } from '../../src/runtime/format.ts';
+import { bracketed } from '../../src/common/format.ts';
 
 /** The kernel's routing tables in /proc/net. */
 export interface Routing {

@@ -1,5 +1,5 @@
 /** Reads the state of the bridge from the view that the hub's monitor publishes. */
-import { parseObject } from '../../src/runtime/json.ts';
+import { parseObject } from '../../src/common/json.ts';
 import type { BridgeStatus } from '../../src/runtime/member-state.ts';
 import * as read from './fields.ts';
 

@@ -2,9 +2,10 @@
  * Validators for single values. Each returns the value, or `undefined` if its type is wrong. One
  * invalid known field discards the whole message, because a partial message would look complete.
  */
+
+import { plainLine } from '../../src/common/plain-text.ts';
 import { hideCredentials } from '../../src/runtime/credentials.ts';
 import type { Position } from '../../src/runtime/member-state.ts';
-import { plainLine } from '../../src/runtime/plain-text.ts';
 import { type OtherWord, receivedWord } from '../../src/runtime/received.ts';
 import type { JsonFields } from './json.ts';
 import { isId } from './topic.ts';

@@ -1,8 +1,8 @@
 /** Validates messages on the state topic. Fields that the view does not use are omitted. */
 
+import { isDisplayName } from '../../src/common/display-name.ts';
 import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
 import { type BatteryFacts, GAUGE_KINDS } from '../../src/roles/index.ts';
-import { isDisplayName } from '../../src/runtime/display-name.ts';
 import type { LinkStatus } from '../../src/runtime/member-state.ts';
 import type { WaitReport } from '../../src/runtime/reason-text.ts';
 import type { ProgramError, Software } from '../../src/runtime/software.ts';

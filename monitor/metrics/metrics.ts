@@ -3,14 +3,14 @@
  * disappear. Counters and histograms are updated as telemetry arrives.
  */
 
-import { ALARM_CODES } from '../../src/protocol/index.ts';
 import {
   CONTENT_TYPE,
   Exposition,
   Histogram,
   labelled,
   type Sample,
-} from '../../src/runtime/exposition.ts';
+} from '../../src/common/exposition.ts';
+import { ALARM_CODES } from '../../src/protocol/index.ts';
 import type { EventName } from '../../src/runtime/trace.ts';
 import { MONITOR_CODES } from '../view/alarm-records.ts';
 import { DROP_REASONS } from '../view/drops.ts';

@@ -3,7 +3,7 @@
  * one when it is over. Consequences travel with their cause, and bursts are reported together.
  */
 
-import { plainLine } from '../../src/runtime/plain-text.ts';
+import { plainLine } from '../../src/common/plain-text.ts';
 import { isOver, isRecovering } from '../view/alarm-end.ts';
 import { type AlarmGroup, groupAlarms } from '../view/alarm-groups.ts';
 import { reportedAlarmId } from '../view/alarm-records.ts';

@@ -1,6 +1,6 @@
 /** The JSON document that webhooks and commands receive (docs/reference/monitoring.md). */
 
-import { plural } from '../../src/runtime/format.ts';
+import { plural } from '../../src/common/format.ts';
 import { type AlarmGroup, alarmKey } from '../view/alarm-groups.ts';
 import type { AlarmView, Severity } from '../view/view.ts';
 import { prefixOf, visibleLine } from './text.ts';

@@ -3,7 +3,7 @@
  * reported and what is still undelivered is saved, so a restart neither repeats nor loses anything.
  */
 
-import { plural } from '../../src/runtime/format.ts';
+import { plural } from '../../src/common/format.ts';
 import type { AlarmGroup } from '../view/alarm-groups.ts';
 import type { MonitorCode } from '../view/alarm-records.ts';
 import { isRemoved, memberOf, namesOf } from '../view/members.ts';

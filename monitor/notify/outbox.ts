@@ -3,7 +3,7 @@
  * its own outbox, so one that is down never delays another.
  */
 
-import { plural } from '../../src/runtime/format.ts';
+import { plural } from '../../src/common/format.ts';
 import { type Notification, withDelay } from './notification.ts';
 
 export interface Target {

@@ -1,7 +1,7 @@
 /** Cleans and shortens text without taking a visible character apart. */
 
-import { withoutJoiners } from '../../src/runtime/display-name.ts';
-import { plainLine } from '../../src/runtime/plain-text.ts';
+import { withoutJoiners } from '../../src/common/display-name.ts';
+import { plainLine } from '../../src/common/plain-text.ts';
 
 /** Joiners within an emoji or a word that needs them, and the tags of a region's flag. */
 const MEANINGFUL =

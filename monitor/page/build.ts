@@ -14,7 +14,7 @@ import { promisify } from 'node:util';
 
 const PAGE = import.meta.dirname;
 const BUILDS = join(PAGE, 'dist');
-/** A release contains this prebuilt page and no sources (tools/flash/build/assets.ts). */
+/** A release contains this prebuilt page and no sources (tools/release/build/assets.ts). */
 const SHIPPED = join(BUILDS, 'shipped');
 /** Old builds are kept this long, because a monitor may still serve one. */
 const KEPT_MS = 24 * 60 * 60 * 1000;
@@ -100,7 +100,7 @@ function isForbidden(error: unknown): boolean {
 /** A hash of the page's sources. */
 async function fingerprint(): Promise<string> {
   const hash = createHash('sha256');
-  const folders = ['.', '../view', '../manual', '../../viewer', '../../src', '../../docs'].map(
+  const folders = ['.', '../view', '../manual', '../viewer', '../../src', '../../docs'].map(
     (path) => join(PAGE, path),
   );
   const files = (await Promise.all(folders.map(filesOf))).flat();

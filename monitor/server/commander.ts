@@ -3,13 +3,13 @@
  * settles exactly once, with the member's reply or a timeout.
  */
 
+import { parseObject } from '../../src/common/json.ts';
 import {
   type CommandPayload,
   type CommandSender,
   type ReceivedReply,
   receivedReply,
 } from '../../src/runtime/command-sender.ts';
-import { parseObject } from '../../src/runtime/json.ts';
 import { isPassive } from '../view/guards.ts';
 import { memberOf } from '../view/members.ts';
 import { leaderOf } from '../view/moved.ts';

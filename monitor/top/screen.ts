@@ -4,7 +4,7 @@
  * their space.
  */
 
-import { plural } from '../../src/runtime/format.ts';
+import { plural } from '../../src/common/format.ts';
 import { formatWholeSeconds } from '../view/format.ts';
 import { isRemoved, namesOf } from '../view/members.ts';
 import { compareIds } from '../view/order.ts';

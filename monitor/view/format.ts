@@ -4,7 +4,7 @@ import type { MemberStatus } from '../../src/roles/index.ts';
 import { rowOf } from '../../src/runtime/received.ts';
 
 // The page may not import `src` itself.
-export { errorMessage, formatCount, formatWholeSeconds, plural } from '../../src/runtime/format.ts';
+export { errorMessage, formatCount, formatWholeSeconds, plural } from '../../src/common/format.ts';
 export { chargeText, lengthText } from '../../src/runtime/logbook-text.ts';
 export { waitText } from '../../src/runtime/reason-text.ts';
 

@@ -23,7 +23,7 @@ import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** What an ARM machine gets of the checkout, as copies: links would lead back to the packages of this one. */
-const ROOMS = ['src', 'hardware', 'firmware', 'tools', 'sim', 'tour', 'emulators', 'bin', 'test'];
+const ROOMS = ['src', 'hardware', 'firmware', 'tools', 'sim', 'bin', 'test'];
 const COPIED = [...ROOMS, 'package.json', 'tsconfig.json', 'tsconfig.base.json'];
 
 /** Where Debian's cross packages have the libraries of an ARM. */

@@ -2,7 +2,7 @@
 
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { CHECKOUT } from '../../tools/flash/build/checkout.ts';
+import { CHECKOUT } from '../../tools/release/build/checkout.ts';
 import { packageTypes } from './types.ts';
 import { writeDist } from './write-program.ts';
 

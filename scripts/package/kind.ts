@@ -3,23 +3,23 @@
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
 import { pageScript } from '../../sim/report/index.ts';
-import { CHECKOUT } from '../../tools/flash/build/checkout.ts';
-import { ASSETS, type BundleKind } from '../../tools/flash/build/kinds.ts';
+import { CHECKOUT } from '../../tools/release/build/checkout.ts';
+import { ASSETS, type BundleKind } from '../../tools/release/build/kinds.ts';
 
 export const NPM: BundleKind = {
   entryPoints: {
     roost: 'bin/member-main.ts',
-    worker: 'bin/commands/sim/worker.ts',
+    worker: 'tools/sim/worker.ts',
   },
-  replaced: { 'tools/flash/build/prebuilt.ts': 'scripts/package/prebuilt.ts' },
+  replaced: { 'tools/release/build/prebuilt.ts': 'scripts/package/prebuilt.ts' },
   assets: [
     ...ASSETS,
     'examples/floor/',
     'LICENSE',
     'firmware/system/debian/',
     ...['basics', 'fleet', 'palette'].map((name) => `sim/report/page/${name}.css`),
-    ...['colours', 'transcript', 'viewer'].map((name) => `viewer/${name}.css`),
-    ...['comparison', 'space-time'].map((name) => `tour/report/${name}.css`),
+    ...['colours', 'transcript', 'viewer'].map((name) => `monitor/viewer/${name}.css`),
+    ...['comparison', 'space-time'].map((name) => `sim/tour/report/${name}.css`),
   ],
   plugins: [reportScriptPlugin()],
 };

@@ -1,4 +1,4 @@
-/** Replaces tools/flash/build/prebuilt.ts in the npm package, which contains that module's result. */
+/** Replaces tools/release/build/prebuilt.ts in the npm package, which contains that module's result. */
 
 import { join } from 'node:path';
 

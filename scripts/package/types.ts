@@ -5,7 +5,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { CHECKOUT } from '../../tools/flash/build/checkout.ts';
+import { CHECKOUT } from '../../tools/release/build/checkout.ts';
 
 /** The text of index.d.ts. */
 export async function packageTypes(): Promise<string> {

@@ -3,14 +3,14 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Metafile } from 'esbuild';
-import { assetCopies, PAGE_FOLDER } from '../../tools/flash/build/assets.ts';
-import { bundle } from '../../tools/flash/build/bundle.ts';
-import { LICENSES_FILE } from '../../tools/flash/build/layout.ts';
-import { licensesText } from '../../tools/flash/build/licenses.ts';
-import { PREBUILDS } from '../../tools/flash/build/native.ts';
-import { buildPage } from '../../tools/flash/build/page.ts';
-import { partsOf } from '../../tools/flash/build/parts.ts';
-import { prebuiltFolder, writeFiles } from '../../tools/flash/build/prebuilt.ts';
+import { assetCopies, PAGE_FOLDER } from '../../tools/release/build/assets.ts';
+import { bundle } from '../../tools/release/build/bundle.ts';
+import { LICENSES_FILE } from '../../tools/release/build/layout.ts';
+import { licensesText } from '../../tools/release/build/licenses.ts';
+import { PREBUILDS } from '../../tools/release/build/native.ts';
+import { buildPage } from '../../tools/release/build/page.ts';
+import { partsOf } from '../../tools/release/build/parts.ts';
+import { prebuiltFolder, writeFiles } from '../../tools/release/build/prebuilt.ts';
 import { NPM } from './kind.ts';
 
 interface WrittenProgram {

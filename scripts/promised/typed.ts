@@ -40,10 +40,10 @@ const LITERALS: readonly (readonly [title: string, file: string, key: string])[]
   ['member state', 'src/roles/member/describe.ts', 'standing'],
   ['hub health', 'monitor/server/health.ts', 'cpuShare'],
   ['hub problem', 'monitor/host/problem-sensor.ts', 'problem'],
-  ['roost up --json', 'bin/commands/up/action.ts', 'leftOut'],
-  ['roost bench --json', 'bin/commands/bench/plain-output.ts', 'event'],
-  ['roost board --json', 'emulators/board/events.ts', 'schemaVersion'],
-  ['roost ether --json', 'emulators/ether/events.ts', 'schemaVersion'],
+  ['roost up --json', 'tools/up/action.ts', 'leftOut'],
+  ['roost bench --json', 'tools/bench/plain-output.ts', 'event'],
+  ['roost board --json', 'sim/emulators/board/events.ts', 'schemaVersion'],
+  ['roost ether --json', 'sim/emulators/ether/events.ts', 'schemaVersion'],
 ];
 
 export function typedPromises(): string[] {
@@ -81,13 +81,9 @@ export function typedPromises(): string[] {
 
 /** Every document that a command prints with `--json` has a `schemaVersion`. */
 function printedLiterals(): (readonly [title: string, file: string, key: string])[] {
-  return globSync('bin/**/*.ts', { cwd: ROOT })
+  return globSync('tools/*/*.ts', { cwd: ROOT, exclude: ['tools/release'] })
     .filter((file) => /\bschemaVersion: \d/.test(readFileSync(join(ROOT, file), 'utf8')))
-    .map((file) => {
-      const command = /^bin\/commands\/([^/]+)\//.exec(file)?.[1];
-      if (!command) throw new Error(`${file} prints a document; move it to its command's folder`);
-      return [`roost ${command} --json`, file, 'schemaVersion'];
-    });
+    .map((file) => [`roost ${file.split('/')[1]} --json`, file, 'schemaVersion']);
 }
 
 /** Only names and reasons: `traceRecord` converts the other values before they are published. */

@@ -1,7 +1,6 @@
 /** Public names that the code holds as values: commands, exit codes, settings, topics and routes. */
 
 import type { Argument, Command, Option } from 'commander';
-import { EXIT } from '../../bin/errors.ts';
 import { buildProgram } from '../../bin/program.ts';
 import { boardSchemaJson, schemaJson, VDA_VERSIONS } from '../../firmware/config/index.ts';
 import { commandTopic, discoveryOf, vdaTopics } from '../../firmware/telemetry/index.ts';
@@ -10,6 +9,7 @@ import { acknowledgementTopic } from '../../monitor/ingest/topic.ts';
 import { routesOf } from '../../monitor/web/routes.ts';
 import { scenarioSchemaJson } from '../../sim/file/index.ts';
 import { ORDER_NAMES } from '../../src/roles/index.ts';
+import { EXIT } from '../../tools/cli/errors.ts';
 
 export function writtenPromises(): string[] {
   const program = buildProgram();

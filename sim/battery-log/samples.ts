@@ -1,5 +1,5 @@
 /** Turns the values of a log into samples, in order and at most one a second. */
-import { plural } from '../../src/runtime/format.ts';
+import { plural } from '../../src/common/format.ts';
 import { type Clock, SPECIFY_UNIT } from './clock.ts';
 import type { Column } from './columns.ts';
 import { LogError, type Notes, type Sample } from './log.ts';

@@ -1,6 +1,6 @@
 /** Describes what the importer found in a log, and what it had to assume. */
 
-import { formatCount, formatDuration, plural } from '../../src/runtime/format.ts';
+import { formatCount, formatDuration, plural } from '../../src/common/format.ts';
 import type { Columns } from './columns.ts';
 import { ASSUMED_CHARGE_S } from './curves.ts';
 import type { VoltageEvidence } from './gauge.ts';

@@ -1,5 +1,5 @@
 /** Reads a log's time column, and puts its rows in order. */
-import { plural } from '../../src/runtime/format.ts';
+import { plural } from '../../src/common/format.ts';
 import { DATE_ORDERS, DAY_S, dayIn, numbersIn, timestampIn } from './cells.ts';
 import type { Column } from './columns.ts';
 import type { Notes } from './log.ts';

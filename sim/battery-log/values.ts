@@ -1,5 +1,5 @@
 /** Reads one robot's numbers from the table of a log, one column at a time. */
-import { plural } from '../../src/runtime/format.ts';
+import { plural } from '../../src/common/format.ts';
 import { flagIn, numbersIn, quotedCell } from './cells.ts';
 import { type Column, type Columns, columnsOf, isBlank, listed } from './columns.ts';
 import { LogError, type LogSettings, type Notes } from './log.ts';

@@ -1,5 +1,5 @@
 /** Charging outcomes of one or more runs, for summaries and for display. */
-import { formatCount, plural } from '../../src/runtime/format.ts';
+import { formatCount, plural } from '../../src/common/format.ts';
 import { EXCEPTION_NAMES, EXCEPTIONS, type ExceptionCounts } from '../world/exceptions.ts';
 import type { Interruption } from '../world/observer.ts';
 import { type Outcomes, sumOutcomes } from '../world/outcomes.ts';

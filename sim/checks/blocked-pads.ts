@@ -3,10 +3,10 @@
  * has the turn and does not arrive, stands there without a turn, or does not obey `leave`.
  */
 
+import { formatDuration } from '../../src/common/format.ts';
 import { type AlarmCode, dockedLeaseOf, isCorridor } from '../../src/protocol/index.ts';
 import { isCritical, withReserve } from '../../src/roles/charging/index.ts';
 import type { BodyCommand } from '../../src/roles/index.ts';
-import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { type RobotBody, robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';

@@ -4,9 +4,10 @@
  * operator has followed it.
  */
 
+import { formatDuration } from '../../src/common/format.ts';
 import { corridorsTo, type History, hasController, padOf } from '../../src/protocol/index.ts';
 import type { Verb } from '../../src/roles/index.ts';
-import { formatDuration } from '../../src/runtime/format.ts';
+import { resumesWithinMs } from '../../src/runtime/recovery-time.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { ledRobots, serves } from '../faults/servable.ts';
 import { robotBodyOf } from '../world/body.ts';
@@ -15,7 +16,7 @@ import type { Swarm } from '../world/swarm.ts';
 import type { BlockedPads } from './blocked-pads.ts';
 import type { Check } from './check.ts';
 import type { Deliveries } from './deliveries.ts';
-import { controllerTokenMs, resumesWithinMs } from './resumption.ts';
+import { controllerTokenMs } from './resumption.ts';
 
 /** After this many statements without a docking, the alarm's advice counts as futile. */
 const MAX_RELEASES = 20;

@@ -4,8 +4,8 @@
  * within a bound.
  */
 
+import { formatDuration } from '../../src/common/format.ts';
 import { dockedLeaseOf, isCorridor } from '../../src/protocol/index.ts';
-import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
 import { slowestChargeMs } from '../world/fleet.ts';

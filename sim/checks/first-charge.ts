@@ -3,8 +3,8 @@
  * for a whole queue of charges, or wait for the faults to end, so they miss a swarm that never starts.
  */
 
+import { formatDuration } from '../../src/common/format.ts';
 import { dockedLeaseOf } from '../../src/protocol/index.ts';
-import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
 import type { FaultNote, Interruption } from '../world/observer.ts';

@@ -1,5 +1,4 @@
 /** Entry point for the safety and liveness checks. */
 
 export { verdictOf } from './checks.ts';
-export { resumesWithinMs } from './resumption.ts';
 export { SOMETIMES } from './sometimes.ts';

@@ -2,14 +2,15 @@
  * L3 under lasting faults: no pad stays free for long while a robot that it can serve wants it.
  * This part has a separate bound (docs/protocol.md, "Persistent faults").
  */
-import { formatDuration } from '../../src/runtime/format.ts';
+import { formatDuration } from '../../src/common/format.ts';
+import { resumesWithinMs } from '../../src/runtime/recovery-time.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { serves } from '../faults/servable.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 import type { MutualExclusion } from './mutual-exclusion.ts';
-import { controllerDelayMs, resumesWithinMs } from './resumption.ts';
+import { controllerDelayMs } from './resumption.ts';
 
 export class PadUtilization implements Check {
   readonly guarantee = 'L3';

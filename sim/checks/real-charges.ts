@@ -4,10 +4,10 @@
  * a charge nor blames the pad.
  */
 
+import { formatDuration } from '../../src/common/format.ts';
 import { isCorridor } from '../../src/protocol/index.ts';
 import { midpointOf } from '../../src/roles/charging/index.ts';
 import type { Phase, Verb } from '../../src/roles/index.ts';
-import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';

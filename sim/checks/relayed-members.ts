@@ -1,7 +1,7 @@
 /** L8: a gateway shows a running member as online, and gets a reply to every command. */
 
+import { formatDuration } from '../../src/common/format.ts';
 import type { Verb } from '../../src/roles/index.ts';
-import { formatDuration } from '../../src/runtime/format.ts';
 import type { Host } from '../world/host.ts';
 import type { Relayed } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';

@@ -4,16 +4,10 @@
  * a robot charges, the time counts from its last renewal or from the end of its lease.
  */
 
-import {
-  dockedLeaseOf,
-  lastResortMs,
-  memberCount,
-  quarantineMs,
-  RECONNECT_BEATS,
-  type Timing,
-} from '../../src/protocol/index.ts';
+import { formatDuration } from '../../src/common/format.ts';
+import { lastResortMs, memberCount } from '../../src/protocol/index.ts';
 import type { BodyReport } from '../../src/roles/index.ts';
-import { formatDuration } from '../../src/runtime/format.ts';
+import { resumesWithinMs } from '../../src/runtime/recovery-time.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { keepsLevel, needsControllers } from '../faults/servable.ts';
 import type { Host } from '../world/host.ts';
@@ -104,30 +98,6 @@ export class Resumption implements Check {
   interrupt(): void {
     this.sinceMs = null;
   }
-}
-
-/** Extra intervals that false suspicions can add to a timeout (src/protocol/detector.ts). */
-const MAX_EXTRA_INTERVALS = 6;
-/** Maximum back-off after failed elections, in beats (src/protocol/election.ts). */
-const BACK_OFF_BEATS = 16;
-
-/**
- * docs/protocol.md, "Recovery (L3)", with every term at its maximum: the rest of a lease and the
- * quarantine for a docked lease; detection of a silent leader and then a silent holder, both with
- * the longest timeout; a back-off and two elections; the wait for reconnecting members; and three
- * exchanges of frames.
- */
-export function resumesWithinMs(timing: Timing, robots: number): number {
-  const { beatMs, idleFactor, slotMs, leaseMs, drift } = timing;
-  const detectionMs = (2 + MAX_EXTRA_INTERVALS + 1) * beatMs * idleFactor + slotMs;
-  const electionMs = (2 * robots + 2) * slotMs + 6 * slotMs;
-  const leasesMs = leaseMs + quarantineMs(dockedLeaseOf(timing), drift);
-  return (
-    leasesMs +
-    2 * (detectionMs + electionMs) +
-    (BACK_OFF_BEATS + RECONNECT_BEATS) * beatMs +
-    9 * slotMs
-  );
 }
 
 /** Extra time per hand-over if some robots can get a token only from a controller. */

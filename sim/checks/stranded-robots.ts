@@ -3,9 +3,9 @@
  * charge: no robot drives there (S8), it reports a robot that waits (L5), and it gets power (L6).
  */
 
+import { formatDuration } from '../../src/common/format.ts';
 import { dockedLeaseOf } from '../../src/protocol/index.ts';
 import type { BodyCommand } from '../../src/roles/index.ts';
-import { formatDuration } from '../../src/runtime/format.ts';
 import { serves } from '../faults/servable.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';

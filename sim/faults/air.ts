@@ -1,7 +1,8 @@
 /** Network faults: lost, late, corrupted and replayed frames, and broken links. */
 
-import { formatDuration } from '../../src/runtime/format.ts';
+import { formatDuration } from '../../src/common/format.ts';
 import { CALM, type Impairments } from '../air/impairments.ts';
+import { type FaultContext, inject, injectLater, randomBeats, randomHost } from './context.ts';
 import {
   count,
   everybody,
@@ -15,8 +16,7 @@ import {
   receiver,
   recorded,
   weather,
-} from '../scenario/fields.ts';
-import { type FaultContext, inject, injectLater, randomBeats, randomHost } from './context.ts';
+} from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import { nameOf } from './recorder.ts';
 

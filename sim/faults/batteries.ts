@@ -1,8 +1,8 @@
 /** Realistic batteries for every robot, low batteries, and pads that fail silently. */
 
-import { everybody, factor, lasting, level, optional, pad, robot } from '../scenario/fields.ts';
 import type { Supply } from '../world/battery.ts';
 import { type FaultEffects, setBattery } from './effects.ts';
+import { everybody, factor, lasting, level, optional, pad, robot } from './fields.ts';
 import { event, type FaultTable } from './kind.ts';
 
 function undersupply(

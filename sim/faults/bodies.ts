@@ -1,9 +1,9 @@
 /** Hardware faults of pads and of robots at a pad. */
 
 import { padOf, robotsAccept } from '../../src/protocol/index.ts';
-import { controller, lasting, robot } from '../scenario/fields.ts';
 import type { AIR_EVENTS } from './air.ts';
 import { type FaultContext, inject, randomBeats } from './context.ts';
+import { controller, lasting, robot } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { PROCESS_EVENTS } from './processes.ts';
 

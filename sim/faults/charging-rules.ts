@@ -1,8 +1,8 @@
 /** Wrong wall clocks. They shift a robot's schedule, and must never cost it a needed charge. */
 
-import { formatDuration } from '../../src/runtime/format.ts';
-import { robot, shift } from '../scenario/fields.ts';
+import { formatDuration } from '../../src/common/format.ts';
 import { inject } from './context.ts';
+import { robot, shift } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 
 const MINUTE_MS = 60_000;

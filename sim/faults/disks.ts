@@ -1,9 +1,9 @@
 /** Disk faults: slow, read-only and full disks. */
 
-import { formatDuration } from '../../src/runtime/format.ts';
-import { everybody, lasting, late, member } from '../scenario/fields.ts';
+import { formatDuration } from '../../src/common/format.ts';
 import type { Disk } from '../world/disk.ts';
 import { type FaultContext, inject, randomBeats, randomHost } from './context.ts';
+import { everybody, lasting, late, member } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 
 const by = late('The duration of one save.');

@@ -3,8 +3,15 @@
  * derived from their records. To add a fault, add a record to the file for its category.
  */
 
-import { formatDuration } from '../../src/runtime/format.ts';
+import { formatDuration } from '../../src/common/format.ts';
 import type { FrameFault } from '../air/decisions.ts';
+import type { FaultNote } from '../world/observer.ts';
+import type { SwarmOptions } from '../world/swarm-options.ts';
+import { AIR_EVENTS, AIR_FAULTS } from './air.ts';
+import { BATTERY_EVENTS, BATTERY_FAULTS } from './batteries.ts';
+import { BODY_EVENTS, BODY_FAULTS } from './bodies.ts';
+import { CHARGING_RULE_EVENTS, CHARGING_RULE_FAULTS } from './charging-rules.ts';
+import { DISK_EVENTS, DISK_FAULTS } from './disks.ts';
 import {
   count,
   frame,
@@ -16,14 +23,7 @@ import {
   readFields,
   type ScriptFields,
   writeFields,
-} from '../scenario/fields.ts';
-import type { FaultNote } from '../world/observer.ts';
-import type { SwarmOptions } from '../world/swarm-options.ts';
-import { AIR_EVENTS, AIR_FAULTS } from './air.ts';
-import { BATTERY_EVENTS, BATTERY_FAULTS } from './batteries.ts';
-import { BODY_EVENTS, BODY_FAULTS } from './bodies.ts';
-import { CHARGING_RULE_EVENTS, CHARGING_RULE_FAULTS } from './charging-rules.ts';
-import { DISK_EVENTS, DISK_FAULTS } from './disks.ts';
+} from './fields.ts';
 import { FRAME_FAULTS, type FrameFaultEvent } from './frames.ts';
 import { HUB_EVENTS, HUB_FAULTS } from './hub.ts';
 import { IMPERFECT_EVENTS, IMPERFECT_FAULTS } from './imperfect.ts';

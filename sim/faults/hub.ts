@@ -1,10 +1,10 @@
 /** Faults of the guard `hub`: the loss of the hub's computer, and swarm files that disagree about it. */
 
 import { dockedLeaseOf } from '../../src/protocol/index.ts';
-import { lasting, member } from '../scenario/fields.ts';
 import type { Host } from '../world/host.ts';
 import { type FaultContext, inject, randomBeats, shuffled } from './context.ts';
 import type { FaultEffects } from './effects.ts';
+import { lasting, member } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { PROCESS_EVENTS } from './processes.ts';
 

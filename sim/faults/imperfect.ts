@@ -1,19 +1,6 @@
 /** Imperfect robots: they get stuck, ignore commands, move on their own and misreport. */
 
 import { SETTLE_MS } from '../../src/roles/charging/index.ts';
-import {
-  choice,
-  count,
-  delay,
-  flag,
-  lasting,
-  level,
-  optional,
-  pad,
-  points,
-  robot,
-  span,
-} from '../scenario/fields.ts';
 import type { RobotBody } from '../world/body.ts';
 import { type Defects, NO_DEFECTS, PAUSE_SIGNALS } from '../world/defects.ts';
 import { hasPrograms } from '../world/fleet.ts';
@@ -30,6 +17,19 @@ import {
   randomPad,
 } from './context.ts';
 import type { FaultEffects } from './effects.ts';
+import {
+  choice,
+  count,
+  delay,
+  flag,
+  lasting,
+  level,
+  optional,
+  pad,
+  points,
+  robot,
+  span,
+} from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { SITE_EVENTS } from './site.ts';
 

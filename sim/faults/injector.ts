@@ -3,12 +3,12 @@
  * the run can be repeated from the list.
  */
 
-import { ScriptState } from '../scenario/script-state.ts';
 import type { RandomStream } from '../world/random-stream.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { FaultContext } from './context.ts';
 import { type EffectsOptions, FaultEffects } from './effects.ts';
 import { kindOf, noteOf, type TimedEvent } from './faults.ts';
+import { ScriptState } from './script-state.ts';
 
 interface InjectorOptions extends EffectsOptions {
   /** Receives each event as it is injected. */

@@ -3,11 +3,11 @@
  * `FaultKind` for a random fault that a storm builds from such events. faults.ts has the tables.
  */
 
-import type { AnyField, FieldValues, ScriptFields } from '../scenario/fields.ts';
-import type { ScriptState } from '../scenario/script-state.ts';
 import type { SwarmOptions } from '../world/swarm-options.ts';
 import type { FaultContext } from './context.ts';
 import type { FaultEffects } from './effects.ts';
+import type { AnyField, FieldValues, ScriptFields } from './fields.ts';
+import type { ScriptState } from './script-state.ts';
 
 /** The field values of an event. Times are virtual milliseconds since the start of the run. */
 type EventValues<Target extends AnyField, Fields extends ScriptFields> = {

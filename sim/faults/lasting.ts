@@ -4,11 +4,11 @@
  */
 
 import { majority, padOf } from '../../src/protocol/index.ts';
-import { everybody } from '../scenario/fields.ts';
 import type { AIR_EVENTS } from './air.ts';
 import type { BODY_EVENTS } from './bodies.ts';
 import { type FaultContext, inject, injectLater, randomBeats, randomHost } from './context.ts';
 import type { DISK_EVENTS } from './disks.ts';
+import { everybody } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { MACHINE_EVENTS } from './machines.ts';
 import type { MEMBERSHIP_EVENTS } from './membership.ts';

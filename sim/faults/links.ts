@@ -1,7 +1,7 @@
 /** Faults of one link among several: a broker that dies or hangs, or one member's connection. */
 
-import { lasting, link, member, optional } from '../scenario/fields.ts';
 import { type FaultContext, inject, randomBeats, randomHost } from './context.ts';
+import { lasting, link, member, optional } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 
 export const LINK_EVENTS = {

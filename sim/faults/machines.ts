@@ -1,8 +1,7 @@
 /** Machine faults: clock errors, exhausted duty cycles and slow processes. */
 
+import { formatDuration } from '../../src/common/format.ts';
 import { robotsAccept } from '../../src/protocol/index.ts';
-import { formatDuration } from '../../src/runtime/format.ts';
-import { lasting, late, MAX_DRIFT, member, rate, shift } from '../scenario/fields.ts';
 import {
   type FaultContext,
   inject,
@@ -11,6 +10,7 @@ import {
   randomHost,
   shuffled,
 } from './context.ts';
+import { lasting, late, MAX_DRIFT, member, rate, shift } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { PROCESS_EVENTS } from './processes.ts';
 

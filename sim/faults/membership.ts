@@ -2,10 +2,10 @@
 
 import { majority } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
-import { choice, lasting, rank, robot } from '../scenario/fields.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import { type FaultContext, inject, randomBeats } from './context.ts';
+import { choice, lasting, rank, robot } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 
 export const HOWS = ['add', 'remove', 'replace', 'rank'] as const;

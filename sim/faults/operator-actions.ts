@@ -1,7 +1,7 @@
 /** Operator actions: releasing, holding and draining pads, choosing a leader, shutting down. */
 
-import { everybody, lasting, optional, pad, robot } from '../scenario/fields.ts';
 import { inject, randomBeats, randomPad } from './context.ts';
+import { everybody, lasting, optional, pad, robot } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 
 export const OPERATOR_EVENTS = {

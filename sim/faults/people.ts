@@ -1,6 +1,5 @@
 /** What people do to robots: they carry, hold, park, plug in, update, retire and switch them off. */
 
-import { everybody, lasting, optional, pad, robot } from '../scenario/fields.ts';
 import type { Host } from '../world/host.ts';
 import { RandomStream } from '../world/random-stream.ts';
 import type { AIR_EVENTS } from './air.ts';
@@ -14,6 +13,7 @@ import {
   shuffled,
 } from './context.ts';
 import type { DISK_EVENTS } from './disks.ts';
+import { everybody, lasting, optional, pad, robot } from './fields.ts';
 import { afterNextMove, type IMPERFECT_EVENTS } from './imperfect.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { MEMBERSHIP_EVENTS } from './membership.ts';

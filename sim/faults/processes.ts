@@ -1,11 +1,11 @@
 /** Process faults: crashes, freezes, power loss and lost disks. */
 
 import { majority, robotMembers } from '../../src/protocol/index.ts';
-import { down, flag, lasting, member } from '../scenario/fields.ts';
 import type { Host } from '../world/host.ts';
 import { spareSlots } from '../world/rosters.ts';
 import type { Swarm } from '../world/swarm.ts';
 import { type FaultContext, inject, randomBeats, randomHost } from './context.ts';
+import { down, flag, lasting, member } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 
 export const PROCESS_EVENTS = {

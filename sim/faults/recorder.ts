@@ -1,8 +1,8 @@
 /** A replay attacker: records the frames of a channel and later resends them unchanged. */
 import { frameNameOf } from '../../src/runtime/frame-name.ts';
 import { headerOf } from '../../src/wire/frame.ts';
-import { senderOf } from '../scenario/fields.ts';
 import type { Swarm } from '../world/swarm.ts';
+import { senderOf } from './fields.ts';
 
 const KEPT = 2000;
 

@@ -10,11 +10,11 @@ import {
   rosterAfter,
 } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
-import { choice, robot } from '../scenario/fields.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import { type FaultContext, inject, injectLater, randomBeats, shuffled } from './context.ts';
 import type { FaultEffects } from './effects.ts';
+import { choice, robot } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import { HOWS, type How, type MEMBERSHIP_EVENTS, orderFor } from './membership.ts';
 import type { PROCESS_EVENTS } from './processes.ts';

@@ -1,6 +1,5 @@
 /** An operator takes a robot out of service, and other commands and restarts must not move it. */
 
-import { lasting, robot } from '../scenario/fields.ts';
 import {
   type FaultContext,
   inject,
@@ -8,6 +7,7 @@ import {
   randomBeats,
   randomBodyMinutes,
 } from './context.ts';
+import { lasting, robot } from './fields.ts';
 import { afterNextMove } from './imperfect.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { PEOPLE_EVENTS } from './people.ts';

@@ -1,7 +1,6 @@
 /** Site faults: router restarts, limited coverage, switched-off robots and restored backups. */
 
 import { dockedLeaseOf, majority, RECONNECT_BEATS, type Timing } from '../../src/protocol/index.ts';
-import { controller, down, everybody, lasting, member, robot } from '../scenario/fields.ts';
 import { RandomStream } from '../world/random-stream.ts';
 import {
   type FaultContext,
@@ -11,6 +10,7 @@ import {
   randomHost,
   shuffled,
 } from './context.ts';
+import { controller, down, everybody, lasting, member, robot } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { MEMBERSHIP_EVENTS } from './membership.ts';
 import { mayLoseDisk, type PROCESS_EVENTS } from './processes.ts';

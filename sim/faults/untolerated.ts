@@ -4,8 +4,8 @@
  */
 
 import { majority } from '../../src/protocol/index.ts';
-import { MAX_DRIFT } from '../scenario/fields.ts';
 import { inject, randomBeats, randomHost, shuffled } from './context.ts';
+import { MAX_DRIFT } from './fields.ts';
 import type { EventOf, FaultTable } from './kind.ts';
 import type { MACHINE_EVENTS } from './machines.ts';
 import type { PROCESS_EVENTS } from './processes.ts';

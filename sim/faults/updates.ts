@@ -1,7 +1,7 @@
 /** Planned restarts, through which a docked robot keeps its charge. */
 
-import { lasting, robot } from '../scenario/fields.ts';
 import { inject, randomBeats } from './context.ts';
+import { lasting, robot } from './fields.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 
 export const UPDATE_EVENTS = {

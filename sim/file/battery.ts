@@ -3,9 +3,9 @@
 import * as z from 'zod';
 import { GAUGE_NAMES, levelSchema } from '../../firmware/config/index.ts';
 import { CHEMISTRY_NAMES } from '../../hardware/board/chemistry.ts';
+import { parseTime } from '../../src/common/duration.ts';
 import { GAUGE_KINDS } from '../../src/roles/index.ts';
-import { parseTime } from '../../src/runtime/duration.ts';
-import * as fields from '../scenario/fields.ts';
+import * as fields from '../faults/fields.ts';
 import {
   BATTERY_PRESETS,
   type Battery,

@@ -1,11 +1,11 @@
 /**
- * The schema of each script event, derived from its fields (sim/scenario/fields.ts). An event is a
+ * The schema of each script event, derived from its fields (sim/faults/fields.ts). An event is a
  * mapping in which the event's name is the key of its target: `{ at: 10s, crash: r2, for: 3s }`.
  */
 
 import * as z from 'zod';
 import { EVENT_NAMES, type EventName, fieldsOf } from '../faults/faults.ts';
-import type { AnyField, ScriptFields, Shape } from '../scenario/fields.ts';
+import type { AnyField, ScriptFields, Shape } from '../faults/fields.ts';
 
 export const EVENT_SCHEMAS = Object.fromEntries(
   EVENT_NAMES.map((name) => [name, schemaOfAll(fieldsOf(name))]),

@@ -2,9 +2,9 @@
 
 import * as z from 'zod';
 import { robotChargingSchema, swarmSchema } from '../../firmware/config/index.ts';
+import { parseTime } from '../../src/common/duration.ts';
 import { MINUTES_PER_DAY, minuteOfDay, WEEKDAYS } from '../../src/roles/charging/index.ts';
-import { parseTime } from '../../src/runtime/duration.ts';
-import * as fields from '../scenario/fields.ts';
+import * as fields from '../faults/fields.ts';
 import type { MemberCounts } from '../scenario/scenario.ts';
 import { type ValidationIssue, validateMention } from '../scenario/validation.ts';
 import { type FleetOptions, PROGRAM_SENSORS, type RobotOverrides } from '../world/fleet.ts';

@@ -2,9 +2,9 @@
 
 import * as z from 'zod';
 import type { Finding } from '../../firmware/config/index.ts';
+import { plural } from '../../src/common/format.ts';
 import { MAX_LINKS } from '../../src/radio/duplicate-filter.ts';
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
-import { plural } from '../../src/runtime/format.ts';
 import type { ScenarioEvent } from '../faults/faults.ts';
 import { isSharedRadio, type RadioName } from '../scenario/scenario.ts';
 

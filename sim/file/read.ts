@@ -20,8 +20,8 @@ import {
   withoutReported,
 } from '../../firmware/config/index.ts';
 import { ConfigError } from '../../firmware/index.ts';
+import { parseTime } from '../../src/common/duration.ts';
 import { USUAL_PACE } from '../../src/roles/index.ts';
-import { parseTime } from '../../src/runtime/duration.ts';
 import { type FaultName, faultsOf, type ScenarioEvent } from '../faults/faults.ts';
 import { scenarioWith } from '../scenario/defaults.ts';
 import type { Scenario } from '../scenario/scenario.ts';

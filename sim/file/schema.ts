@@ -8,7 +8,7 @@ import { jsonSchemaText, swarmSchema } from '../../firmware/config/index.ts';
 import { GUARD_NAMES } from '../../src/protocol/index.ts';
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { ALL_FAULTS, FAULT_NAMES, FAULTS } from '../faults/faults.ts';
-import * as fields from '../scenario/fields.ts';
+import * as fields from '../faults/fields.ts';
 import { GUARANTEE_NAMES, LIMITS } from '../scenario/scenario.ts';
 import { withStatedBattery } from './battery.ts';
 import { EVENT_SCHEMAS, schemaOf } from './event-schemas.ts';

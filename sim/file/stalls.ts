@@ -2,11 +2,11 @@
 
 import * as z from 'zod';
 import type { Finding } from '../../firmware/config/index.ts';
+import { DURATION_PATTERNS, durationAmbiguity, parseTime } from '../../src/common/duration.ts';
 import type { StallPattern } from '../../src/radio/profile.ts';
 import { WIFI_STALLS } from '../../src/radio/profiles.ts';
-import { DURATION_PATTERNS, durationAmbiguity, parseTime } from '../../src/runtime/duration.ts';
+import { formatExactDuration } from '../faults/duration.ts';
 import { stallsOf } from '../scenario/defaults.ts';
-import { formatExactDuration } from '../scenario/duration.ts';
 import type { RadioName } from '../scenario/scenario.ts';
 
 function durationError(fix: string): (issue: { readonly input?: unknown }) => string {

@@ -11,9 +11,9 @@ import {
   validateTimes,
   valueAt,
 } from '../../firmware/config/index.ts';
+import { parseTime } from '../../src/common/duration.ts';
+import { plural } from '../../src/common/format.ts';
 import { MAX_PADS, robotsAccept, type Timing } from '../../src/protocol/index.ts';
-import { parseTime } from '../../src/runtime/duration.ts';
-import { plural } from '../../src/runtime/format.ts';
 import { FAULT_NAMES, FAULTS, type ScenarioEvent } from '../faults/faults.ts';
 import { scenarioWith } from '../scenario/defaults.ts';
 import { type MemberCounts, slowestRadio } from '../scenario/scenario.ts';

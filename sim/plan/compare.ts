@@ -9,10 +9,10 @@ import {
 } from '../../src/roles/charging/index.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import { FleetLedger } from '../campaign/ledger.ts';
+import { mappingText } from '../faults/fields.ts';
 import { columns } from '../report/columns.ts';
 import { quantile } from '../report/statistics.ts';
 import { runObserved } from '../run/run.ts';
-import { mappingText } from '../scenario/fields.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { taperFactor } from '../world/battery-kinds.ts';
 import type { Failure } from '../world/failure.ts';

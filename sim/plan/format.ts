@@ -1,7 +1,7 @@
 /** Formats a capacity plan and its assumptions. */
 
+import { formatDuration, plural } from '../../src/common/format.ts';
 import { USUAL_PACE } from '../../src/roles/index.ts';
-import { formatDuration, plural } from '../../src/runtime/format.ts';
 import { columns } from '../report/columns.ts';
 import { type Battery, cellModelOf, chemistryName, DEFAULT_STEP } from '../world/battery-kinds.ts';
 import type { FleetPlan, PlannedRobot } from './fleet-plan.ts';

@@ -5,11 +5,11 @@
  * The ports are stubs. Their results (the clock, completed saves, the close) are in the trace too.
  */
 
+import { errorMessage } from '../../src/common/format.ts';
+import { isObject } from '../../src/common/json.ts';
 import { type MemberIndex, memberId, type Roster } from '../../src/protocol/index.ts';
 import { Driver, type DriverPorts } from '../../src/runtime/driver.ts';
-import { errorMessage } from '../../src/runtime/format.ts';
 import { createRole, type Incarnation } from '../../src/runtime/incarnation.ts';
-import { isObject } from '../../src/runtime/json.ts';
 import { INDEX_FIELDS, type TraceEvent, traceRecord } from '../../src/runtime/trace.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import { FrameCodec, MAX_FRAME_BYTES } from '../../src/wire/frame.ts';

@@ -1,8 +1,8 @@
 /** Converts the records of a run into the model that the viewer draws. */
-import type { TraceRecord } from '../../src/runtime/trace.ts';
-import { isOfWorld, numberOf, textOf, WORLD } from '../../viewer/fields.ts';
-import { groupOf } from '../../viewer/kinds.ts';
-import { markerOf } from '../../viewer/markers.ts';
+
+import { isOfWorld, numberOf, textOf, WORLD } from '../../monitor/viewer/fields.ts';
+import { groupOf } from '../../monitor/viewer/kinds.ts';
+import { markerOf } from '../../monitor/viewer/markers.ts';
 import type {
   ArrivalColumns,
   DeliveryOutcome,
@@ -10,9 +10,10 @@ import type {
   FrameColumns,
   Model,
   Violation,
-} from '../../viewer/model.ts';
-import type { Span } from '../../viewer/span.ts';
-import { StringTable } from '../../viewer/string-table.ts';
+} from '../../monitor/viewer/model.ts';
+import type { Span } from '../../monitor/viewer/span.ts';
+import { StringTable } from '../../monitor/viewer/string-table.ts';
+import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { withNamedFields } from '../replay/older-messages.ts';
 import { deliveryOutcomeOf, HEARD } from './delivery-outcomes.ts';
 import { describeMessage } from './describe-message.ts';

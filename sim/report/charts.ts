@@ -6,8 +6,8 @@
 import { MINUTES_PER_DAY, WEEKDAYS } from '../../src/roles/charging/index.ts';
 import type { BatteryLog } from '../battery-log/log.ts';
 import { highest, lowest } from '../battery-log/series.ts';
+import { formatExactDuration } from '../faults/duration.ts';
 import type { PadHistory, Point, RobotHistory, Spans, ZoneHistory } from '../history/history.ts';
-import { formatExactDuration } from '../scenario/duration.ts';
 import { escapeHtml } from './html.ts';
 
 /** The width of the coordinate system. Its height is 100. */

@@ -1,5 +1,5 @@
 /** Plain-text tables for terminals and for code blocks in the docs. */
-import { alignColumns } from '../../src/runtime/format.ts';
+import { alignColumns } from '../../src/common/format.ts';
 
 export type Cell = string | number | null;
 

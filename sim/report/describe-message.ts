@@ -1,4 +1,6 @@
 /** Describes the content of a protocol message in a phrase that follows its kind. */
+
+import { formatUrgency } from '../../monitor/viewer/describe-event.ts';
 import {
   type Attempt,
   type Change,
@@ -10,7 +12,6 @@ import {
   type Message,
   NO_FENCE,
 } from '../../src/protocol/index.ts';
-import { formatUrgency } from '../../viewer/describe-event.ts';
 import { formatFence } from '../checks/check.ts';
 import type { Participants } from './participants.ts';
 

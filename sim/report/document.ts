@@ -54,7 +54,7 @@ export function pageFile(name: string): string {
 
 /** Reads one of the viewer's style sheets. */
 export function viewerFile(name: string): string {
-  return readFileSync(new URL(`../../viewer/${name}`, import.meta.url), 'utf8');
+  return readFileSync(new URL(`../../monitor/viewer/${name}`, import.meta.url), 'utf8');
 }
 
 function policy(script: string | null, style: string): string {

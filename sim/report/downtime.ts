@@ -2,9 +2,10 @@
  * When each member was down or frozen. A member counts as running at all other times, including
  * before its first record, because the trace may begin in the middle of a run.
  */
+
+import { isOfWorld, textOf, textsOf, WORLD } from '../../monitor/viewer/fields.ts';
+import type { Span } from '../../monitor/viewer/span.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
-import { isOfWorld, textOf, textsOf, WORLD } from '../../viewer/fields.ts';
-import type { Span } from '../../viewer/span.ts';
 
 interface DowntimeSpan extends Span {
   readonly member: string;

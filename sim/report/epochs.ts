@@ -1,7 +1,8 @@
 /** The leader and epoch that each member follows over time. They differ during a partition. */
+
+import { isOfWorld, numberOf, textOf, WORLD } from '../../monitor/viewer/fields.ts';
+import type { Span } from '../../monitor/viewer/span.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
-import { isOfWorld, numberOf, textOf, WORLD } from '../../viewer/fields.ts';
-import type { Span } from '../../viewer/span.ts';
 
 export interface EpochSpan extends Span {
   readonly member: string;

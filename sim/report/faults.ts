@@ -1,7 +1,8 @@
 /** Extracts the injected faults and their durations from a trace. */
+
+import { isOfWorld, numberOf, textOf, textsOf } from '../../monitor/viewer/fields.ts';
+import type { Span } from '../../monitor/viewer/span.ts';
 import type { TraceRecord, WorldEvent } from '../../src/runtime/trace.ts';
-import { isOfWorld, numberOf, textOf, textsOf } from '../../viewer/fields.ts';
-import type { Span } from '../../viewer/span.ts';
 import { lastsUntil } from '../faults/faults.ts';
 
 export interface FaultSpan extends Span {

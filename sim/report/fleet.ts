@@ -1,6 +1,6 @@
 /** The part of a report that a fleet's owner reads: problems, advice, batteries, pads and waits. */
 
-import { formatCount, formatDuration, formatPercent, plural } from '../../src/runtime/format.ts';
+import { formatCount, formatDuration, formatPercent, plural } from '../../src/common/format.ts';
 import type { BatteryLog } from '../battery-log/log.ts';
 import type { RobotHistory, ZoneHistory } from '../history/history.ts';
 import { Charts, logChart } from './charts.ts';

@@ -2,10 +2,11 @@
  * Extracts frames and the outcome of each copy from a trace. Each copy is drawn as an arrow from
  * its sender to where it was received, refused or lost. A replayed frame has an extra, long arrow.
  */
+
+import { isOfWorld, numberOf, textOf } from '../../monitor/viewer/fields.ts';
+import type { OutcomeGroup } from '../../monitor/viewer/model.ts';
 import type { Message } from '../../src/protocol/index.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
-import { isOfWorld, numberOf, textOf } from '../../viewer/fields.ts';
-import type { OutcomeGroup } from '../../viewer/model.ts';
 import { isSame } from '../replay/compare.ts';
 
 interface SentFrame {

@@ -1,7 +1,8 @@
 /** The text of a report: verdict and outcomes at the top, and the cards above the diagram. */
-import { formatCount, formatSeconds, formatValue, plural } from '../../src/runtime/format.ts';
-import type { Span } from '../../viewer/span.ts';
-import { spanText } from '../../viewer/times.ts';
+
+import type { Span } from '../../monitor/viewer/span.ts';
+import { spanText } from '../../monitor/viewer/times.ts';
+import { formatCount, formatSeconds, formatValue, plural } from '../../src/common/format.ts';
 import {
   describeCauses,
   describeExceptions,

@@ -2,10 +2,11 @@
  * Limits the records of a long run to what fits in one page: those nearest to one moment. Most
  * records are frames, one per receiver, so dropping those first keeps far more of the run.
  */
+
+import { describeEvent } from '../../monitor/viewer/describe-event.ts';
+import { WORLD } from '../../monitor/viewer/fields.ts';
+import type { Span } from '../../monitor/viewer/span.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
-import { describeEvent } from '../../viewer/describe-event.ts';
-import { WORLD } from '../../viewer/fields.ts';
-import type { Span } from '../../viewer/span.ts';
 
 /** The times within which nothing was left out. Null if that is the whole run. */
 export interface Kept {

@@ -1,9 +1,10 @@
 /** Builds the lanes of the diagram: faults, leaders, and each pad's beliefs, leases and token. */
-import { plural } from '../../src/runtime/format.ts';
+
+import { numberIn } from '../../monitor/viewer/hues.ts';
+import { type Bar, type Lane, laneOf } from '../../monitor/viewer/model.ts';
+import { rowsOf, type Span } from '../../monitor/viewer/span.ts';
+import { plural } from '../../src/common/format.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
-import { numberIn } from '../../viewer/hues.ts';
-import { type Bar, type Lane, laneOf } from '../../viewer/model.ts';
-import { rowsOf, type Span } from '../../viewer/span.ts';
 import { downtimesOf } from './downtime.ts';
 import { type EpochSpan, epochsOf, leadershipsOf } from './epochs.ts';
 import { type FaultSpan, faultsOf } from './faults.ts';

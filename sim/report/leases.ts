@@ -1,7 +1,8 @@
 /** Extracts from a trace the leases that each acceptor has granted. */
+
+import { fenceOf, isOfWorld, textOf, WORLD } from '../../monitor/viewer/fields.ts';
+import type { Span } from '../../monitor/viewer/span.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
-import { fenceOf, isOfWorld, textOf, WORLD } from '../../viewer/fields.ts';
-import type { Span } from '../../viewer/span.ts';
 
 interface Lease extends Span {
   readonly pad: string;

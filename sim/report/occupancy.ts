@@ -4,9 +4,10 @@
  * A belief begins with `enter` and is extended by `renew`. It ends with `exit`, with the expiry of
  * its lease, or with the robot's process.
  */
+
+import { fenceOf, isOfWorld, numberOf, textOf, WORLD } from '../../monitor/viewer/fields.ts';
+import type { Span } from '../../monitor/viewer/span.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
-import { fenceOf, isOfWorld, numberOf, textOf, WORLD } from '../../viewer/fields.ts';
-import type { Span } from '../../viewer/span.ts';
 
 export interface Belief extends Span {
   readonly pad: string;

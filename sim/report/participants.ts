@@ -1,6 +1,7 @@
 /** The members of a report, by name and by roster index (src/protocol/roster.ts). */
+
+import { textOf, WORLD } from '../../monitor/viewer/fields.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
-import { textOf, WORLD } from '../../viewer/fields.ts';
 
 export interface Participants {
   readonly robots: readonly string[];

@@ -4,7 +4,7 @@ import { buildSync } from 'esbuild';
 
 export function pageScript(): string {
   const { outputFiles } = buildSync({
-    entryPoints: [fileURLToPath(new URL('../../viewer/report.tsx', import.meta.url))],
+    entryPoints: [fileURLToPath(new URL('../../monitor/viewer/report.tsx', import.meta.url))],
     bundle: true,
     minify: true,
     jsx: 'automatic',

@@ -3,10 +3,18 @@
  * the holder's HOLD lists new requests. Only the newest token counts: that of the highest epoch
  * and, within an epoch, a controller's rather than the leader's.
  */
+
+import {
+  fenceOf,
+  isOfWorld,
+  numberOf,
+  textOf,
+  textsOf,
+  WORLD,
+} from '../../monitor/viewer/fields.ts';
+import type { Span } from '../../monitor/viewer/span.ts';
 import { type Hold, isControllerFence } from '../../src/protocol/index.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
-import { fenceOf, isOfWorld, numberOf, textOf, textsOf, WORLD } from '../../viewer/fields.ts';
-import type { Span } from '../../viewer/span.ts';
 import { type WaitEvent, WaitTracker } from '../run/waits.ts';
 import type { Participants } from './participants.ts';
 

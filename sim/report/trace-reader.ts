@@ -2,11 +2,12 @@
  * Turns the records of any trace into the input of a diagram: those of the simulator, of members,
  * or of the monitor's history. Memory use does not grow with the trace.
  */
+
+import { isOfWorld, numberOf, textOf, WORLD } from '../../monitor/viewer/fields.ts';
+import { localOffsetMs, spanText } from '../../monitor/viewer/times.ts';
+import { formatDuration } from '../../src/common/format.ts';
 import { allRobots, type Message, memberIds, type Roster } from '../../src/protocol/index.ts';
-import { formatDuration } from '../../src/runtime/format.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
-import { isOfWorld, numberOf, textOf, WORLD } from '../../viewer/fields.ts';
-import { localOffsetMs, spanText } from '../../viewer/times.ts';
 import { withNamedFields } from '../replay/older-messages.ts';
 import { validateIncarnation } from '../replay/shapes.ts';
 import { describeMessage } from './describe-message.ts';

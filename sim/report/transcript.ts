@@ -1,7 +1,8 @@
 /** The transcript: one line for each record that is of interest to a reader, in order of time. */
+
+import { describeEvent } from '../../monitor/viewer/describe-event.ts';
+import { textOf, WORLD } from '../../monitor/viewer/fields.ts';
 import type { RecordName, TraceRecord } from '../../src/runtime/trace.ts';
-import { describeEvent } from '../../viewer/describe-event.ts';
-import { textOf, WORLD } from '../../viewer/fields.ts';
 import type { FrameRef } from './frames.ts';
 import type { Participants } from './participants.ts';
 

@@ -1,5 +1,5 @@
 /** Entry point for the scenario type and its text form. */
 
-export { formatExactDuration } from './duration.ts';
+export { formatExactDuration } from '../faults/duration.ts';
 export { memberIds, padAndCorridorIds, timingNumbers } from './scenario.ts';
 export { failureComment, scenarioText } from './write.ts';

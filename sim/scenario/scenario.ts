@@ -18,9 +18,9 @@ import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { type TimingProfile, timingOf } from '../../src/radio/timing.ts';
 import type { ChargingSettings } from '../../src/roles/charging/index.ts';
 import type { FaultName, ScenarioEvent } from '../faults/faults.ts';
+import { MAX_DRIFT, MAX_REPLAYS } from '../faults/fields.ts';
 import type { FleetOptions } from '../world/fleet.ts';
 import type { Bodies } from '../world/swarm-options.ts';
-import { MAX_DRIFT, MAX_REPLAYS } from './fields.ts';
 
 /** Every radio has a timing profile of the same name. */
 export type RadioName = TimingProfile;

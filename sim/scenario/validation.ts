@@ -3,10 +3,10 @@
  * are out of order or impossible at their time.
  */
 
+import { formatExactDuration } from '../faults/duration.ts';
 import { isFrameFault, kindOf, membersNamedIn, type ScenarioEvent } from '../faults/faults.ts';
-import { formatExactDuration } from './duration.ts';
+import { ScriptState } from '../faults/script-state.ts';
 import { type Gain, LIMITS, type MemberCounts, memberIds, type Scenario } from './scenario.ts';
-import { ScriptState } from './script-state.ts';
 
 export interface ValidationIssue {
   /** Key and position in the scenario file: `script`, 3, `to`. */

@@ -6,13 +6,13 @@
 
 import type { StallPattern } from '../../src/radio/profile.ts';
 import { MINUTES_PER_DAY, WEEKDAYS } from '../../src/roles/charging/index.ts';
+import { formatExactDuration } from '../faults/duration.ts';
 import { eventText, faultNames } from '../faults/faults.ts';
+import { listText, mappingText } from '../faults/fields.ts';
 import type { Failure } from '../world/failure.ts';
 import type { RobotOverrides } from '../world/fleet.ts';
 import type { Bodies } from '../world/swarm-options.ts';
 import { stallsOf } from './defaults.ts';
-import { formatExactDuration } from './duration.ts';
-import { listText, mappingText } from './fields.ts';
 import type { Gain, Scenario } from './scenario.ts';
 
 /** The failure that a shrunk scenario reproduces. */

@@ -5,7 +5,7 @@
  * change of `place` or `fault`.
  */
 import type { Alarm, AlarmCode, PadIndex } from '../protocol/index.ts';
-import type { GaugeKindName } from './battery/facts.ts';
+import type { GaugeKindName } from './charging/levels.ts';
 
 /** The time for a program's first report. Cameras and machine learning take long to load. */
 export const START_WITHIN_MS = 60_000;

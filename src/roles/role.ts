@@ -7,9 +7,10 @@ import type { ChargingSettings, LevelOverrides } from './charging/levels.ts';
 import type { PadReason } from './decisions/pad.ts';
 import type { RestReason } from './decisions/rest.ts';
 import type { RequestReason } from './decisions/situation.ts';
-import type { MemberStatus, Wait } from './member/describe.ts';
+import type { MemberStatus } from './member/describe.ts';
 import type { CommandInput } from './member/orders.ts';
-import type { Phase } from './robot/robot-state.ts';
+import type { Wait } from './queue/wait-status.ts';
+import type { Phase } from './status.ts';
 
 /** The reasons of the decisions that have led to a phase. */
 export interface Reasons {

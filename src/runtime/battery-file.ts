@@ -1,8 +1,9 @@
 /** Encodes and validates what a robot has learned about its battery (checked-file.ts). */
+
+import { between, byName, FLAG, fields, list, maybe, orNull, type Shape } from '../common/shape.ts';
 import type { Learned } from '../roles/index.ts';
 import type { Crypto } from '../wire/crypto.ts';
 import { decodeChecked, encodeChecked, type Format } from './checked-file.ts';
-import { between, byName, FLAG, fields, list, maybe, orNull, type Shape } from './shape.ts';
 
 const PERCENT = between(0, 100);
 const TIME = between(Number.MIN_VALUE, Number.MAX_SAFE_INTEGER);

@@ -6,9 +6,10 @@
  * release that introduces a format version therefore reads it but keeps writing the old one. The
  * next release writes the new version (docs/inside/code.md).
  */
+
+import { formatIssue, type Shape } from '../common/shape.ts';
 import { characters, hex, utf8 } from '../wire/bytes.ts';
 import type { Crypto } from '../wire/crypto.ts';
-import { formatIssue, type Shape } from './shape.ts';
 
 /** One kind of file. Code only sees values that are migrated to the newest version. */
 export interface Format {

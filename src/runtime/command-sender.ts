@@ -1,7 +1,7 @@
 /** The port through which the monitor and the tools send an operator's command. */
 
+import { plainLine } from '../common/plain-text.ts';
 import type { CommandArguments } from '../wire/command-signature.ts';
-import { plainLine } from './plain-text.ts';
 
 export interface CommandPayload extends CommandArguments {
   readonly transaction: string;

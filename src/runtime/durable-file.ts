@@ -1,8 +1,5 @@
 /** Encodes and validates a member's durable state as a checked file (checked-file.ts). */
-import type { Durable } from '../protocol/index.ts';
-import type { Crypto } from '../wire/crypto.ts';
-import { decodeChecked, encodeChecked, type Format, type Newer } from './checked-file.ts';
-import type { Store } from './ports.ts';
+
 import {
   byIndex,
   DURATION,
@@ -15,7 +12,11 @@ import {
   type Shape,
   TEXT,
   WHOLE,
-} from './shape.ts';
+} from '../common/shape.ts';
+import type { Durable } from '../protocol/index.ts';
+import type { Crypto } from '../wire/crypto.ts';
+import { decodeChecked, encodeChecked, type Format, type Newer } from './checked-file.ts';
+import type { Store } from './ports.ts';
 
 const FENCE = fields({ epoch: WHOLE, counter: WHOLE });
 const DOCKING = fields({

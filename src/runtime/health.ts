@@ -4,6 +4,8 @@
  *
  * This is only an observer. No decision of the member depends on it.
  */
+
+import { median } from '../common/median.ts';
 import {
   type Admit,
   compareFences,
@@ -17,7 +19,6 @@ import {
   type Refuse,
   type Roster,
 } from '../protocol/index.ts';
-import { median } from './median.ts';
 
 export interface HealthReport {
   /** Frames that were sent again because no answer came. */

@@ -2,8 +2,9 @@
  * Charges, waits and commands in an owner's words, shared by the members' logs and the monitor's
  * logbook. Each text omits its subject, which is the robot or pad.
  */
+
+import { formatWholeSeconds } from '../common/format.ts';
 import type { OrderName, Reasons, WaitReason } from '../roles/index.ts';
-import { formatWholeSeconds } from './format.ts';
 import { exitText, waitText } from './reason-text.ts';
 import type { EventRecord } from './trace.ts';
 

@@ -1,8 +1,9 @@
 /** Encodes and validates the slot ledger as a checked file (checked-file.ts). */
+
+import { byIndex, FLAG, fields, orNull, WHOLE } from '../common/shape.ts';
 import type { SlotLedger } from '../protocol/index.ts';
 import type { Crypto } from '../wire/crypto.ts';
 import { decodeChecked, encodeChecked, type Format, type Newer } from './checked-file.ts';
-import { byIndex, FLAG, fields, orNull, WHOLE } from './shape.ts';
 
 const FORMAT: Format = {
   name: 'roost-places',

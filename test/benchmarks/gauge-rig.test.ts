@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { type Pack, tryGauge } from '../../benchmarks/gauge-rig.ts';
 import { sampled } from '../support/campaign.ts';
+import { type Pack, tryGauge } from './gauge-rig.ts';
 
 const EXACT: Pack = { gauge: 'smooth', workMs: 7_200_000, chargeMs: 3_600_000 };
 

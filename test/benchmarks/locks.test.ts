@@ -3,11 +3,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { figure } from '../../benchmarks/figures.ts';
-import { comparison, markdown } from '../../benchmarks/locks/comparison.ts';
-import { GUARANTEES } from '../../benchmarks/locks/guarantees.ts';
-import { type Line, overlaps, waits } from '../../benchmarks/locks/trace.ts';
-import { bytesShown } from '../../benchmarks/locks/wire.ts';
+import { figure } from './figures.ts';
+import { comparison, markdown } from './locks/comparison.ts';
+import { GUARANTEES } from './locks/guarantees.ts';
+import { type Line, overlaps, waits } from './locks/trace.ts';
+import { bytesShown } from './locks/wire.ts';
 
 /** `12 r1 enter` is a line at 12 ms. */
 function trace(...lines: readonly string[]): Line[] {

@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from 'commander';
 import { expect, test } from 'vitest';
-import { listenAddress } from '../../bin/arguments.ts';
+import { listenAddress } from '../../tools/cli/arguments.ts';
 
 test.each([
   ['9464', { host: '127.0.0.1', port: 9464 }],

@@ -3,11 +3,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { brokerUrl, commaSeparated, rejectTypographicDashes } from '../../bin/arguments.ts';
-import { run as init } from '../../bin/commands/init/action.ts';
-import { mergeFiles } from '../../bin/commands/sim/merge.ts';
 import { loadSwarm } from '../../firmware/config/load.ts';
 import { emptySummary } from '../../sim/campaign/summary.ts';
+import { brokerUrl, commaSeparated, rejectTypographicDashes } from '../../tools/cli/arguments.ts';
+import { run as init } from '../../tools/init/action.ts';
+import { mergeFiles } from '../../tools/sim/merge.ts';
 import { scratchFolder } from '../support/scratch.ts';
 
 const folder = scratchFolder();

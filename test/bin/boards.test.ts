@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { shippedBoardFile } from '../../firmware/config/default-boards.ts';
+import { shippedBoardFile } from '../../firmware/settings/default-boards.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { roostHere } from './roost-here.ts';
 import type { Outcome } from './run-roost.ts';

@@ -1,9 +1,9 @@
 import { CommanderError } from 'commander';
 import { expect, test } from 'vitest';
-import { EXIT, ExitError, exitCodeOf } from '../../bin/errors.ts';
-import { configError } from '../../firmware/config/config-error.ts';
 import { BoardError } from '../../firmware/platform/board-error.ts';
+import { configError } from '../../firmware/settings/config-error.ts';
 import { StoreError } from '../../firmware/store/store-error.ts';
+import { EXIT, ExitError, exitCodeOf } from '../../tools/cli/errors.ts';
 
 const system = (code: string, path?: string) =>
   Object.assign(new Error(code), { code, ...(path === undefined ? {} : { path }) });

@@ -1,9 +1,9 @@
 /** What a new user reads. An updated snapshot accepts any number, so these tests judge its form. */
 
 import { beforeAll, expect, test } from 'vitest';
-import { stoppedText } from '../../bin/commands/shutdown/action.ts';
-import { failureText, summaryText } from '../../bin/commands/sim/summary-text.ts';
 import { emptySummary } from '../../sim/campaign/index.ts';
+import { stoppedText } from '../../tools/shutdown/action.ts';
+import { failureText, summaryText } from '../../tools/sim/summary-text.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { unreadableNumbers } from '../support/unreadable.ts';
 import { roostHere } from './roost-here.ts';

@@ -4,8 +4,8 @@
  */
 import { stop } from 'esbuild';
 import { vi } from 'vitest';
-import { fail } from '../../bin/errors.ts';
 import { buildProgram } from '../../bin/program.ts';
+import { fail } from '../../tools/cli/errors.ts';
 import { cleanEnvironment, type Outcome, type RunOptions } from './run-roost.ts';
 
 class Ended extends Error {

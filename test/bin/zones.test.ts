@@ -3,12 +3,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { zonesSummary } from '../../bin/commands/check/zones-summary.ts';
-import { newKeyText } from '../../firmware/config/key.ts';
 import { loadSwarm, loadZones } from '../../firmware/config/load.ts';
+import { newKeyText } from '../../firmware/settings/key.ts';
 import { telemetryUrls } from '../../firmware/telemetry/telemetry-url.ts';
 import { newFold } from '../../monitor/host/new-fold.ts';
 import { brokerUsers } from '../../tools/broker/mosquitto/users.ts';
+import { zonesSummary } from '../../tools/check/zones-summary.ts';
 import { etcFilesOf } from '../../tools/flash/etc/etc-files.ts';
 import { scratchFolder } from '../support/scratch.ts';
 

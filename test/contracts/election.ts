@@ -1,13 +1,13 @@
 /**
- * The contract tests for every election algorithm (tour/baselines/election), with no
+ * The contract tests for every election algorithm (sim/tour/baselines/election), with no
  * failures except that of the leader.
  */
 
 import { describe, expect, test } from 'vitest';
-import type { Candidate } from '../../tour/baselines/election/candidates.ts';
-import { type ElectionRun, startElectionRun } from '../../tour/election/election-run.ts';
-import { PROFILES } from '../../tour/profiles.ts';
-import type { RunSetup } from '../../tour/world.ts';
+import type { Candidate } from '../../sim/tour/baselines/election/candidates.ts';
+import { type ElectionRun, startElectionRun } from '../../sim/tour/election/election-run.ts';
+import { PROFILES } from '../../sim/tour/profiles.ts';
+import type { RunSetup } from '../../sim/tour/world.ts';
 import { sampled } from '../support/campaign.ts';
 
 const SIZES = [3, 4, 5, 9, 16, 33, 64];

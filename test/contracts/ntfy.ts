@@ -1,9 +1,9 @@
 /** What the monitor relies on in an ntfy server. The real one and its double must both pass. */
 
 import { expect, test } from 'vitest';
-import { notifyUrlText } from '../../bin/commands/init/hub.ts';
 import { createNotification, type Notification } from '../../monitor/notify/notification.ts';
 import { type NtfyTopic, ntfyTopic } from '../../monitor/notify/ntfy.ts';
+import { notifyUrlText } from '../../tools/init/hub.ts';
 import type { NtfyMessage, NtfySettings } from '../support/ntfy-double.ts';
 
 export interface NtfyUnderTest {

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { excerpt, shownCommands } from '../../scripts/shown-commands.ts';
-import { EXPERIMENTS } from '../../tour/experiments/experiments.ts';
+import { EXPERIMENTS } from '../../sim/tour/experiments/experiments.ts';
 import { roostHere } from '../bin/roost-here.ts';
 import { sampled } from '../support/campaign.ts';
 import { WHOLE } from '../support/whole.ts';

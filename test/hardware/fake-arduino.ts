@@ -1,7 +1,7 @@
 /**
  * An Arduino with Firmata, as far as the bytes on its serial line show it: StandardFirmata, or Roost's own
  * with its dead-man (the frames of hardware/link/dead-man-frames.ts). It runs on time that is moved by hand, so that
- * a minute of faults takes some milliseconds; the emulated Arduino (emulators/board) runs the real firmware.
+ * a minute of faults takes some milliseconds; the emulated Arduino (sim/emulators/board) runs the real firmware.
  */
 
 import type { Level } from '../../hardware/board/board.ts';

@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { build, type Plugin } from 'esbuild';
-import { leanPlugin } from '../../tools/flash/build/lean.ts';
-import { namedPlugin } from '../../tools/flash/build/named.ts';
+import { leanPlugin } from '../../tools/release/build/lean.ts';
+import { namedPlugin } from '../../tools/release/build/named.ts';
 
 /** What packages give to modules as they are, and not to a bundle. */
 const BANNER =

@@ -3,7 +3,7 @@
 import { mkdirSync, mkdtempSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { ConfigError } from '../../firmware/config/config-error.ts';
+import { ConfigError } from '../../firmware/settings/config-error.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { RELEASES } from './releases.ts';
 import { resolveSetup, SETUPS, writeSetup } from './setups.ts';

@@ -1,8 +1,8 @@
 /** Stated and estimated charging times, judged by the true charge from the first visit on. */
 import { describe, expect, test } from 'vitest';
-import { PACKS, type Pack, trialOf } from '../../benchmarks/gauge-rig.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { taperFactor } from '../../sim/world/battery-kinds.ts';
+import { PACKS, type Pack, trialOf } from '../benchmarks/gauge-rig.ts';
 import { sampled } from '../support/campaign.ts';
 import { batteryDay, MINUTE_MS } from './battery-day.ts';
 

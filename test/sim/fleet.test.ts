@@ -1,6 +1,5 @@
 /** What a run tells of its robots and pads, and of what it did not check. */
 import { describe, expect, test } from 'vitest';
-import { runSeed } from '../../bin/commands/sim/run-seed.ts';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { FleetLedger } from '../../sim/campaign/ledger.ts';
 import { mergeSummaries } from '../../sim/campaign/summary.ts';
@@ -10,6 +9,7 @@ import { scenarioWith } from '../../sim/scenario/defaults.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
+import { runSeed } from '../../tools/sim/run-seed.ts';
 import { makeLab } from './lab.ts';
 
 const MINUTE_MS = 60_000;

@@ -10,7 +10,7 @@ import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { timingOf } from '../../src/radio/timing.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
-import { shownStateOf } from '../../tools/members/zone-states.ts';
+import { shownStateOf } from '../../tools/client/zone-states.ts';
 import { makeStage, type StageOptions } from './stage.ts';
 
 const DOCKED_MS = 180_000;

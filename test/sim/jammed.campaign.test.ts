@@ -1,10 +1,10 @@
 /** What a robot that is jammed far from the dock costs the others, if no person ever comes. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { swarmZones } from '../../bin/commands/sim/swarm-file.ts';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { parseScenario } from '../../sim/file/read.ts';
 import { run } from '../../sim/run/run.ts';
+import { swarmZones } from '../../tools/sim/swarm-file.ts';
 import { roost } from '../bin/run-roost.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { seedBlock } from '../support/seed.ts';

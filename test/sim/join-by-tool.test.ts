@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { rollCallMs } from '../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { timingOf } from '../../src/radio/timing.ts';
+import { shownStateOf } from '../../tools/client/zone-states.ts';
 import { differences, nextChange } from '../../tools/members/differences.ts';
 import { disagreementOf } from '../../tools/members/histories.ts';
 import { repairFor } from '../../tools/members/repair.ts';
-import { shownStateOf } from '../../tools/members/zone-states.ts';
 import { makeStage } from './stage.ts';
 
 const DOCKED_MS = 180_000;

@@ -4,14 +4,14 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { planOf } from '../../bin/commands/sim/plan.ts';
-import { ConfigError } from '../../firmware/config/config-error.ts';
 import { isMapping, loadZones } from '../../firmware/config/index.ts';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
+import { ConfigError } from '../../firmware/settings/config-error.ts';
 import { parseScenario } from '../../sim/file/read.ts';
 import type { FaultName, Scenario } from '../../sim/index.ts';
 import { run } from '../../sim/run/run.ts';
 import { RandomStream } from '../../sim/world/random-stream.ts';
+import { planOf } from '../../tools/sim/plan.ts';
 import { roostHere } from '../bin/roost-here.ts';
 
 const MINUTE_MS = 60_000;

@@ -5,8 +5,8 @@ import { rollCallMs } from '../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { timingOf } from '../../src/radio/timing.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
+import { shownStateOf } from '../../tools/client/zone-states.ts';
 import { repairFor } from '../../tools/members/repair.ts';
-import { shownStateOf } from '../../tools/members/zone-states.ts';
 import { makeStage } from './stage.ts';
 
 describe.each(['lan', 'lora-sf9'] as const)('a repair over %s', (profile) => {

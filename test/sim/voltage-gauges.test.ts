@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { PACKS, type Pack, trialOf, tryGauge } from '../../benchmarks/gauge-rig.ts';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { StopHolds } from '../../sim/checks/stop-holds.ts';
 import { decodeLearned } from '../../src/runtime/battery-file.ts';
+import { PACKS, type Pack, trialOf, tryGauge } from '../benchmarks/gauge-rig.ts';
 import { sampled } from '../support/campaign.ts';
 import { batteryDay, PACK } from './battery-day.ts';
 

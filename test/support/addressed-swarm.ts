@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeNewSecret } from '../../firmware/config/key.ts';
+import { writeNewSecret } from '../../firmware/settings/key.ts';
 import { newMasterText } from '../../tools/keys/master.ts';
 import { roostHere } from '../bin/roost-here.ts';
 import { absentBroker, linkSwarm } from '../tools/link-swarm.ts';

@@ -5,8 +5,9 @@
  * `any` would hide them from the compiler. Biome checks for import cycles.
  */
 
-import { posix } from 'node:path';
+import { matchesGlob, posix } from 'node:path';
 import { GUARD_NAMES } from '../../src/protocol/index.ts';
+import { ENTRY_POINTS } from './entry-points.ts';
 import { blankNonCode, importsOf, lineOf } from './source-text.ts';
 
 interface Layer {
@@ -16,13 +17,9 @@ interface Layer {
   readonly packages: 'any' | readonly string[];
   /** The layer uses no clock, random source or I/O. */
   readonly pure: boolean;
-  /** The only files that other layers may import. Without it, they may import any file. */
-  readonly entryPoint?: RegExp;
-  /** The layers that may bypass the entry points. */
-  readonly openTo?: readonly string[];
 }
 
-const SRC = ['src/protocol', 'src/radio', 'src/roles', 'src/wire', 'src/runtime'];
+const SRC = ['src/common', 'src/protocol', 'src/radio', 'src/roles', 'src/wire', 'src/runtime'];
 const PAGE_PACKAGES = [
   'preact',
   'preact/hooks',
@@ -30,80 +27,48 @@ const PAGE_PACKAGES = [
   'uplot',
   'uplot/dist/uPlot.min.css',
 ];
-const PARTS = [...SRC, 'hardware', 'firmware', 'viewer', 'sim', 'tour', 'emulators', 'monitor'];
+const PARTS = [...SRC, 'hardware', 'firmware', 'monitor', 'sim'];
 
 const pure = { pure: true, packages: [] } as const;
 const part = { pure: false, packages: 'any' } as const;
-/** Tests and benchmarks exercise single parts, so they may import internal files. */
-const withEntryPoints = {
-  entryPoint: /\/index\.ts$|^src\/roles\/member\/orders\.ts$/,
-  openTo: ['test', 'benchmarks'],
-} as const;
 
 /** A file belongs to the layer with the longest matching path. */
 export const LAYERS: Readonly<Record<string, Layer>> = {
-  'src/protocol': {
-    ...pure,
-    imports: [],
-    // The page and the command line's options need single files, and must not load the protocol.
-    entryPoint: /^src\/protocol\/(?:index|fix|pad-guards)\.ts$/,
-    openTo: ['test/src/protocol'],
-  },
+  'src/common': { ...pure, imports: [] },
+  'src/protocol': { ...pure, imports: [] },
   'src/radio': { ...pure, imports: ['src/protocol'] },
-  'src/roles': { ...pure, ...withEntryPoints, imports: ['src/protocol'] },
+  'src/roles': { ...pure, imports: ['src/protocol'] },
   'src/wire': { ...pure, imports: ['src/protocol'], packages: ['cbor-x'] },
   'src/runtime': { ...pure, imports: SRC },
-  // Board descriptions, shared by the drivers, the emulator and the wiring pictures.
+  // Board descriptions, shared by the drivers and the emulator.
   'hardware/board': { ...pure, packages: ['zod'], imports: [] },
   hardware: { ...part, imports: [...SRC, 'hardware/board'] },
-  firmware: {
-    ...part,
-    ...withEntryPoints,
-    // A user's program loads only the parts of the library that it uses.
-    entryPoint:
-      /\/index\.ts$|^firmware\/(?:config\/choices|library\/(?:open-board|scope|started-by|voltage))\.ts$/,
-    imports: [...SRC, 'hardware'],
-  },
-  // Runs on the administrator's computer. Only the command line uses it.
-  tools: { ...part, imports: [...SRC, 'hardware', 'firmware'] },
-  // The trace viewer, shared by simulator reports and the monitor page.
-  viewer: { ...part, packages: ['preact', 'preact/hooks'], imports: SRC },
+  firmware: { ...part, imports: [...SRC, 'hardware'] },
   // Simulated programs run behind the firmware's real adapter, and report through its gateway.
   sim: {
     ...part,
-    ...withEntryPoints,
-    imports: [...SRC, 'hardware/board', 'hardware/program', 'firmware/telemetry/gateway', 'viewer'],
-    // The tour and the emulators build their own worlds from the simulator's parts.
-    openTo: [...withEntryPoints.openTo, 'tour', 'emulators'],
+    imports: [
+      ...SRC,
+      ...['hardware/board', 'hardware/program', 'firmware/telemetry/gateway', 'monitor/viewer'],
+    ],
   },
-  // Textbook algorithms for `roost compare`. Every command loads names.ts for its options.
-  tour: {
-    ...part,
-    ...withEntryPoints,
-    entryPoint: /\/index\.ts$|^tour\/names\.ts$/,
-    imports: [...SRC, 'sim', 'viewer'],
-  },
-  // The Arduino and the radio modules, behind pseudo-terminals.
-  emulators: { ...part, ...withEntryPoints, imports: [...SRC, 'hardware/board', 'sim'] },
   // Scenario files use the same YAML reader as swarm.yaml.
-  'sim/file': {
-    ...part,
-    ...withEntryPoints,
-    imports: [...SRC, 'hardware/board', 'firmware', 'sim'],
-  },
+  'sim/file': { ...part, imports: [...SRC, 'hardware/board', 'firmware', 'sim'] },
+  // The trace viewer, shared by simulator reports and the monitor page.
+  'monitor/viewer': { ...part, packages: ['preact', 'preact/hooks'], imports: SRC },
   // The state of a swarm: computed in the monitor and the terminal, displayed in the browser.
   'monitor/view': { ...pure, imports: SRC },
   // Runs in a browser, and gets all its data from the monitor.
-  'monitor/page': { ...part, packages: PAGE_PACKAGES, imports: ['monitor/view', 'viewer'] },
+  'monitor/page': { ...part, packages: PAGE_PACKAGES, imports: ['monitor/view', 'monitor/viewer'] },
   // Builds the page in Node.js. The page may not import it.
   'monitor/page/build.ts': { ...part, imports: ['monitor/manual'] },
   'monitor/manual': { ...part, imports: [] },
   // Connects the monitor to a broker, files and keys.
-  'monitor/host': { ...part, imports: PARTS },
+  'monitor/host': { ...part, imports: [...SRC, 'hardware', 'firmware', 'monitor'] },
   monitor: { ...part, imports: [...SRC, 'monitor/view'] },
+  tools: { ...part, imports: PARTS },
   bin: { ...part, imports: [...PARTS, 'tools'] },
-  benchmarks: { ...part, imports: [...PARTS, 'tools', 'bin', 'test'] },
-  test: { ...part, imports: [...PARTS, 'tools', 'bin', 'benchmarks', 'scripts'] },
+  test: { ...part, imports: [...PARTS, 'tools', 'bin', 'scripts'] },
   scripts: { ...part, imports: ['bin', 'scripts/package', 'scripts/promised'] },
   // Builds the npm package.
   'scripts/package': { ...part, imports: [...PARTS, 'tools'] },
@@ -247,12 +212,37 @@ function importProblem(
   }
   const allowed = layer.imports.some((other) => target.startsWith(`${other}/`));
   if (!allowed) return `${name} may not import ${targetLayer} ('${specifier}')`;
-  const { entryPoint, openTo = [] } = LAYERS[targetLayer]!;
-  // sim/file is a layer of its own only for its imports; it is still part of the simulator.
-  const isInside = path.startsWith('sim/') && target.startsWith('sim/');
-  if (isInside || openTo.some((folder) => path.startsWith(`${folder}/`))) return null;
-  if (entryPoint === undefined || entryPoint.test(target)) return null;
-  return `'${specifier}' is internal to ${targetLayer}: import it through an index.ts`;
+  return mayEnter(path, target) ? null : `'${specifier}' is internal to ${targetLayer}: ${ENTER}`;
+}
+
+const ENTER = 'import an entry point (test/support/entry-points.ts)';
+
+/** Tests exercise single parts, so they may import internal files, except those of the protocol. */
+function mayEnter(path: string, target: string): boolean {
+  const owner = Object.keys(ENTRY_POINTS).find((name) => target.startsWith(`${name}/`));
+  if (owner === undefined || path.startsWith(`${owner}/`)) return true;
+  if (path.startsWith(owner === 'src/protocol' ? 'test/src/protocol/' : 'test/')) return true;
+  return ENTRY_POINTS[owner]!.some((pattern) => matchesGlob(target, `${owner}/${pattern}.ts`));
+}
+
+/** The folders, at any depth, that import themselves through their siblings. */
+export function folderCycles(files: readonly (readonly [path: string, text: string])[]): string[] {
+  const imported = new Map<string, Set<string>>();
+  for (const [path, text] of files)
+    for (const { specifier } of importsOf(text)) {
+      if (!specifier?.startsWith('.')) continue;
+      const from = posix.dirname(path).split('/');
+      const to = posix.dirname(posix.join(...from, specifier)).split('/');
+      const depth = from.findIndex((name, at) => name !== to[at]) + 1;
+      if (depth === 0 || depth > to.length) continue;
+      const [one, other] = [from, to].map((names) => names.slice(0, depth).join('/'));
+      imported.getOrInsertComputed(one!, () => new Set()).add(other!);
+    }
+  return [...imported.keys()].filter((folder) => {
+    const reached = new Set(imported.get(folder));
+    for (const one of reached) for (const next of imported.get(one) ?? []) reached.add(next);
+    return reached.has(folder);
+  });
 }
 
 function impurities(path: string, text: string): string[] {

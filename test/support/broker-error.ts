@@ -1,7 +1,7 @@
 /** The product's own message for a broker error, so that slow tests need not quote it. */
 
 import { describeBrokerError } from '../../firmware/mqtt/broker-errors.ts';
-import { type BrokerAddress, parseBrokerUrl } from '../../firmware/mqtt/broker-url.ts';
+import { type BrokerAddress, parseBrokerUrl } from '../../firmware/settings/broker-url.ts';
 
 export const CONNECTION_REFUSED = { code: 'ECONNREFUSED' };
 export const NOT_AUTHORIZED = { code: 5 };

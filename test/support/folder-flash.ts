@@ -2,18 +2,18 @@
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { newKeyText, writeNewSecret } from '../../firmware/config/key.ts';
+import { newKeyText, writeNewSecret } from '../../firmware/settings/key.ts';
 import { type FlashReport, factsLine, planBoard } from '../../tools/flash/board/board-plan.ts';
 import { surveyBoard } from '../../tools/flash/board/board-survey.ts';
 import { flashBoard } from '../../tools/flash/board/flash-board.ts';
+import type { FlashReporter } from '../../tools/flash/context.ts';
 import { etcFilesOf } from '../../tools/flash/etc/etc-files.ts';
-import type { LocalRelease } from '../../tools/flash/release/release-source.ts';
-import { parseSums } from '../../tools/flash/release/sums.ts';
+import type { LocalRelease } from '../../tools/flash/release-source.ts';
 import { readBoard } from '../../tools/flash/run/connections.ts';
-import type { FlashReporter } from '../../tools/flash/run/context.ts';
 import { printSteps } from '../../tools/flash/run/present.ts';
-import type { BoardShell } from '../../tools/flash/shell/board-shell.ts';
-import { runProgram } from '../../tools/flash/shell/run-program.ts';
+import { parseSums } from '../../tools/release/sums.ts';
+import type { BoardShell } from '../../tools/shell/board-shell.ts';
+import { runProgram } from '../../tools/shell/run-program.ts';
 import type { FakeRelease, GuardBoard } from './guard-board.ts';
 
 /** Writes a swarm whose robot r1 has `board`, and its key. Returns the swarm file's path. */

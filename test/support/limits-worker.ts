@@ -5,15 +5,15 @@ import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { parentPort, workerData } from 'node:worker_threads';
-import { mergeFiles } from '../../bin/commands/sim/merge.ts';
-import { loadKey } from '../../firmware/config/key.ts';
-import { parseSource, readSource } from '../../firmware/config/source.ts';
 import { brokerCredentials } from '../../firmware/mqtt/broker-access.ts';
+import { loadKey } from '../../firmware/settings/key.ts';
+import { parseSource, readSource } from '../../firmware/settings/source.ts';
 import { parseCommand } from '../../firmware/telemetry/command.ts';
 import { parseObject } from '../../firmware/telemetry/vda5050/instant-actions.ts';
 import { answerCommand } from '../../monitor/web/command-route.ts';
 import type { WebMonitor } from '../../monitor/web/monitor-port.ts';
 import { linesOf } from '../../sim/replay/lines.ts';
+import { mergeFiles } from '../../tools/sim/merge.ts';
 
 const MB = 1024 * 1024;
 

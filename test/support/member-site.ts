@@ -15,7 +15,7 @@ import {
 import { join } from 'node:path';
 import { connectAsync } from 'mqtt';
 import { onTestFinished } from 'vitest';
-import { newKeyText, writeNewSecret } from '../../firmware/config/key.ts';
+import { newKeyText, writeNewSecret } from '../../firmware/settings/key.ts';
 import { newMasterText } from '../../tools/keys/master.ts';
 import { ROOST, roost, run } from '../bin/run-roost.ts';
 import { STEPPED_PROGRAM, steppedBoard } from '../integration/processes/stepped-robot.ts';

@@ -8,7 +8,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { newKeyText, writeNewSecret } from '../../firmware/config/key.ts';
+import { newKeyText, writeNewSecret } from '../../firmware/settings/key.ts';
 import { newMasterText } from '../../tools/keys/master.ts';
 import { makeRelease } from './fake-release.ts';
 import { BOARD_SYSTEMCTL, endUnits } from './ssh-board-units.ts';

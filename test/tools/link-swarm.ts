@@ -4,8 +4,8 @@ import { createSocket, type Socket } from 'node:dgram';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { writeNewKey } from '../../firmware/config/key.ts';
 import { loadSwarm } from '../../firmware/config/load.ts';
+import { writeNewKey } from '../../firmware/settings/key.ts';
 import { roostHere } from '../bin/roost-here.ts';
 import { freePort } from '../support/free-port.ts';
 

@@ -1,6 +1,6 @@
 /** How bench commands interact with the operator: on a panel, over a pipe, or as JSON. */
 
-import { type Answers, isAnswered, type PhysicalFacts, unconfirmedText } from '../confirm.ts';
+import { type Answers, isAnswered, type PhysicalFacts, unconfirmedText } from '../cli/questions.ts';
 import type { BenchReadings } from './boards/readings.ts';
 
 export interface Dialog {

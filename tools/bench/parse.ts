@@ -2,7 +2,7 @@
 
 import type { Wheels } from '../../hardware/drivers/drive.ts';
 import { LED_BEATS, type LedPattern } from '../../hardware/drivers/led-patterns.ts';
-import { durationAmbiguity, parseDuration } from '../../src/runtime/duration.ts';
+import { durationAmbiguity, parseDuration } from '../../src/common/duration.ts';
 
 export type Role = 'robot' | 'pad';
 

@@ -1,6 +1,6 @@
 /** Bench commands that run a robot's motors. Each asks for confirmation and is time-limited. */
 
-import { formatSeconds } from '../../src/runtime/format.ts';
+import { formatSeconds } from '../../src/common/format.ts';
 import type { RobotReadings } from './boards/readings.ts';
 import type { MoveResult, RobotBench } from './boards/robot-bench.ts';
 import type { BenchContext } from './context.ts';

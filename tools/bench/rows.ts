@@ -6,7 +6,7 @@ import type {
   PadBoard,
   RobotBoard,
 } from '../../hardware/board/board.ts';
-import { formatSeconds, plural } from '../../src/runtime/format.ts';
+import { formatSeconds, plural } from '../../src/common/format.ts';
 import type {
   AmpsReading,
   BoardReading,

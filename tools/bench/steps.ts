@@ -4,7 +4,7 @@
  */
 
 import type { LedPattern } from '../../hardware/drivers/led-patterns.ts';
-import { formatSeconds, plural } from '../../src/runtime/format.ts';
+import { formatSeconds, plural } from '../../src/common/format.ts';
 import { type BenchContext, waitFor } from './context.ts';
 import { confirm, DONE, failed, type Outcome } from './dialog.ts';
 

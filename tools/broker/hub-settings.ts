@@ -15,7 +15,7 @@ import {
   udpAddressesOf,
 } from '../../firmware/config/index.ts';
 import type { BrokerAddress } from '../../firmware/mqtt/index.ts';
-import { bracketed } from '../../src/runtime/format.ts';
+import { bracketed } from '../../src/common/format.ts';
 
 /** Top-level settings of a swarm file, as they are written. */
 export type Settings = Readonly<Record<string, unknown>>;

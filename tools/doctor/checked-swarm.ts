@@ -21,8 +21,8 @@ import {
 } from '../../src/protocol/index.ts';
 import { usesHub } from '../broker/hub-settings.ts';
 import { checkKeys } from '../keys/check-keys.ts';
+import { signatureWarnings } from '../swarm-file/signature-warnings.ts';
 import { boardWarnings } from './board-warnings.ts';
-import { signatureWarnings } from './signature-warnings.ts';
 
 /** Returns all zones. Throws a ConfigError that lists all problems. */
 export function checkedZones(file: string, set: readonly string[]): readonly SwarmConfig[] {

@@ -11,8 +11,8 @@ import {
   shownUrl,
 } from '../../firmware/mqtt/index.ts';
 import { radioBrokerUrls } from '../../firmware/radio/index.ts';
+import { plural } from '../../src/common/format.ts';
 import { memberIds } from '../../src/protocol/index.ts';
-import { plural } from '../../src/runtime/format.ts';
 import { brokerUrlsOf } from '../broker/urls.ts';
 import type { RunningMember } from './board/installed.ts';
 import { type BrokerLogin, brokerRow, brokersApart } from './broker.ts';

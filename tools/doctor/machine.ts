@@ -2,7 +2,7 @@
 
 import { uptime } from 'node:os';
 import { oldestNode, pinnedNode } from '../../firmware/index.ts';
-import { formatDuration } from '../../src/runtime/format.ts';
+import { formatDuration } from '../../src/common/format.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 
 interface Machine {

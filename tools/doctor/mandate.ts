@@ -3,8 +3,8 @@
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { swarmCommand } from '../../firmware/index.ts';
 import { isJoint, listedPads, type Roster } from '../../src/protocol/index.ts';
-import { readZoneStates } from '../members/zone-connection.ts';
-import { needsController, newestRoster, type ZoneStates } from '../members/zone-states.ts';
+import { readZoneStates } from '../client/zone-connection.ts';
+import { needsController, newestRoster, type ZoneStates } from '../client/zone-states.ts';
 import { ok, type Row, warn } from './row.ts';
 
 const CHECK = 'without hub';

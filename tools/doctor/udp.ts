@@ -22,8 +22,8 @@ import {
   type UdpAddress,
   unicastTransport,
 } from '../../firmware/radio/index.ts';
+import { formatSeconds } from '../../src/common/format.ts';
 import { memberCount, memberId } from '../../src/protocol/index.ts';
-import { formatSeconds } from '../../src/runtime/format.ts';
 import { textOf } from './board/files.ts';
 import { codecOf } from './radio-echo.ts';
 import { failed, ok, type Row, warn } from './row.ts';

@@ -2,20 +2,20 @@
 
 import { usesHub } from '../broker/hub-settings.ts';
 import { leavers } from '../hub/leavers.ts';
-import type { MonitorPage } from '../hub/monitor.ts';
 import { NewSecrets } from '../hub/secrets.ts';
+import type { BoardShell } from '../shell/board-shell.ts';
+import { readSwarmFile, selectedZones, textOf } from '../swarm-file/swarm-file.ts';
 import type { FlashReport } from './board/board-plan.ts';
-import { openReleaseSource } from './release/release-source.ts';
+import type { ShellRun } from './context.ts';
+import type { MonitorPage } from './hub/monitor.ts';
+import { openReleaseSource } from './release-source.ts';
 import { type Applied, applyStep } from './run/apply.ts';
 import { Connections } from './run/connections.ts';
-import type { ShellRun } from './run/context.ts';
 import { loadAll, loadOne, type Targets } from './run/load.ts';
 import { planFlash } from './run/plan.ts';
 import { confirmPlan, printSteps } from './run/present.ts';
 import { withProgress } from './run/progress.ts';
 import { type Session, surveySwarm } from './run/survey.ts';
-import type { BoardShell } from './shell/board-shell.ts';
-import { readSwarmFile, selectedZones, textOf } from './swarm-file.ts';
 
 export interface FlashOutcome {
   readonly reports: readonly FlashReport[];

@@ -1,6 +1,6 @@
 /** The oldest release that can share a swarm with this one is 0.7.0. */
 
-import { FlashError } from './flash-error.ts';
+import { FlashError } from '../shell/flash-error.ts';
 
 /** `releases` are the versions or IDs that the board runs and would get. */
 export function requireSupported(

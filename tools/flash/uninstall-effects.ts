@@ -3,8 +3,8 @@
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { swarmCommand } from '../../firmware/index.ts';
 import { isPassive, listedPads, listedRobots } from '../../src/protocol/index.ts';
+import type { ShownState, Witnesses, ZoneStates } from '../client/zone-states.ts';
 import { listedVoters } from '../members/differences.ts';
-import type { ShownState, Witnesses, ZoneStates } from '../members/zone-states.ts';
 
 export interface ObservedZone {
   readonly config: SwarmConfig;

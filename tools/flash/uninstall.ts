@@ -3,17 +3,18 @@
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { commandFor, swarmCommand } from '../../firmware/index.ts';
 import { listedRobots } from '../../src/protocol/index.ts';
-import { hasBroker, removeBroker } from '../hub/broker-service.ts';
-import { runAsRoot } from '../hub/survey.ts';
-import { readZoneStates } from '../members/zone-connection.ts';
+import { readZoneStates } from '../client/zone-connection.ts';
+import { errorSummary } from '../shell/board-shell.ts';
+import { FlashError, unlessInterrupted } from '../shell/flash-error.ts';
+import { namedBoards } from '../swarm-file/flashing-order.ts';
+import { allZones, selectedZones } from '../swarm-file/swarm-file.ts';
 import { isRunning, requireBoardOf } from './board/facts.ts';
-import { FlashError } from './flash-error.ts';
-import { type ConnectedBoard, Connections } from './run/connections.ts';
-import { confirmOrCancel, type ShellRun, unlessInterrupted } from './run/context.ts';
-import { namedBoards } from './run/flashing-order.ts';
+import type { ConnectedBoard } from './board/guard.ts';
+import { confirmOrCancel, type ShellRun } from './context.ts';
+import { hasBroker, removeBroker } from './hub/broker-service.ts';
+import { runAsRoot } from './hub/survey.ts';
+import { Connections } from './run/connections.ts';
 import { requireMembers } from './run/load.ts';
-import { errorSummary } from './shell/board-shell.ts';
-import { allZones, selectedZones } from './swarm-file.ts';
 import { harmsOf, isAtPad, type ObservedZone } from './uninstall-effects.ts';
 
 export interface UninstallReport {

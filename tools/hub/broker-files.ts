@@ -13,7 +13,7 @@ import { withSections } from '../broker/mosquitto/acl.ts';
 import { configurationText } from '../broker/mosquitto/configuration.ts';
 import { passwordLine, SALT_BYTES } from '../broker/mosquitto/passwords.ts';
 import { brokerUsers } from '../broker/mosquitto/users.ts';
-import type { EtcFile } from '../flash/etc/named-files.ts';
+import type { EtcFile } from '../shell/tar-stream.ts';
 
 /** A separate instance of Mosquitto, so that the owner's broker is unaffected. */
 export const BROKER_UNIT = 'roost-broker.service';

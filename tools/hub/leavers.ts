@@ -11,11 +11,10 @@ import { ADMINISTRATOR_USER, brokerCredentials } from '../../firmware/mqtt/index
 import { allRobots, hasController, memberOf } from '../../src/protocol/index.ts';
 import { openCleanBroker } from '../broker/clean/broker.ts';
 import { leftoversOf, usualTopics } from '../broker/clean/leftovers.ts';
+import { pollUntil, REAL_TIME } from '../cli/polling.ts';
+import type { ZoneConnection } from '../client/zone-connection.ts';
+import { newestRoster, type ShownState, GATHER_MS } from '../client/zone-states.ts';
 import { stillRevoked } from '../keys/administrator.ts';
-import { GATHER_MS } from '../members/ask-leader.ts';
-import type { ZoneConnection } from '../members/zone-connection.ts';
-import { newestRoster, type ShownState } from '../members/zone-states.ts';
-import { pollUntil, REAL_TIME } from '../polling.ts';
 import { passwordPath } from './secrets.ts';
 
 const STATES_MS = 30_000;

@@ -23,8 +23,8 @@ import { renewCertificates } from '../broker/mosquitto/broker-certificates.ts';
 import { LOOPBACK_HOSTS } from '../broker/mosquitto/configuration.ts';
 import { newPassword } from '../broker/mosquitto/passwords.ts';
 import { brokerUsers } from '../broker/mosquitto/users.ts';
-import { namedBoards } from '../flash/run/flashing-order.ts';
 import { masterPathBeside, newMasterText } from '../keys/master.ts';
+import { namedBoards } from '../swarm-file/flashing-order.ts';
 import { newTokenLine } from './monitor-files.ts';
 
 export function passwordPath({ broker }: SwarmConfig, id: string): string {

@@ -8,7 +8,7 @@
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { shellWord } from '../../firmware/index.ts';
-import { PLAIN_SESSION } from '../flash/ssh/greeting.ts';
+import { PLAIN_SESSION } from '../shell/ssh/greeting.ts';
 
 export interface SshTarget {
   /** `user@host`, `host`, or a name of ~/.ssh/config. */

@@ -37,8 +37,8 @@ import {
   memberIds,
   NAME_PATTERN,
 } from '../../src/protocol/index.ts';
-import { appendEntry, appendPair, flowText } from './append-entry.ts';
-import { BOM, loadEdited, parsed, readEditable, write } from './edit-file.ts';
+import { appendEntry, appendPair, flowText } from '../swarm-file/append-entry.ts';
+import { BOM, loadEdited, parsed, readEditable, write } from '../swarm-file/edit-file.ts';
 
 interface AddressRequest {
   /** The swarm file as the user named it. */

@@ -2,8 +2,8 @@
 
 import { UserError } from '../../firmware/index.ts';
 import { saveLock } from '../../firmware/member/index.ts';
-import { errorMessage } from '../../src/runtime/format.ts';
-import { type Confirm, unconfirmedText } from '../confirm.ts';
+import { errorMessage } from '../../src/common/format.ts';
+import { type Confirm, unconfirmedText } from '../cli/questions.ts';
 import type { MembersPlan } from './plan.ts';
 
 /** Load the swarm file again afterward. Rejects, and records nothing, unless removals are confirmed. */

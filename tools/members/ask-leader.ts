@@ -5,30 +5,14 @@
  */
 import { swarmCommand } from '../../firmware/index.ts';
 import { memberOrderText } from '../../firmware/telemetry/index.ts';
-import type { Roster } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import type { ReceivedReply } from '../../src/runtime/command-sender.ts';
-import { type Confirm, unconfirmedText } from '../confirm.ts';
-import { POLL_INTERVAL_MS, type PollingClock, REAL_TIME } from '../polling.ts';
+import { POLL_INTERVAL_MS, REAL_TIME } from '../cli/polling.ts';
+import { type Confirm, unconfirmedText } from '../cli/questions.ts';
+import { GATHER_MS, leaderOf, newestRoster, type ZoneClient } from '../client/zone-states.ts';
 import { forkedText } from './histories.ts';
 import { awaitAgreement, isForked, joinHistories } from './join-histories.ts';
 import { type Repair, repairFor } from './repair.ts';
-import { leaderOf, newestRoster, type Witnesses, type ZoneStates } from './zone-states.ts';
-
-export interface ZoneClient {
-  /** A simulated zone has its own time. */
-  readonly clock?: PollingClock;
-  /** The configured roster. */
-  readonly roster: Roster;
-  /** How long a robot listens for the others before it makes a repair. */
-  readonly rollCallMs: number;
-  readonly states: ZoneStates;
-  readonly witnesses?: Witnesses;
-  /** Resolves when a node of a broker cluster has accepted the connection, or all have failed. */
-  triedAllNodes?(): Promise<void>;
-  /** Sends the command to a robot. Resolves to null if the robot does not answer. */
-  ask(id: string, change: string): Promise<ReceivedReply | null>;
-}
 
 type Outcome =
   | { readonly done: true; readonly version: number; readonly robots: readonly string[] }
@@ -41,8 +25,6 @@ type Outcome =
 
 /** A robot logs each refusal. */
 const RETRY_MS = 400;
-/** The states of all running robots arrive within this time. */
-export const GATHER_MS = 1500;
 /** Transient errors, which another leader or a retry can resolve. */
 const TRANSIENT_ERROR =
   /does not lead|no robot leads now|another change is under way|still starting/;

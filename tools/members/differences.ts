@@ -11,10 +11,10 @@ import {
   type Roster,
 } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
+import { newestRoster, type ZoneStates } from '../client/zone-states.ts';
 import { JOIN_LINE, joinOrder, returningAfterJoin } from './histories.ts';
 import { isTemporary, temporaryRank, toRerank } from './ranks.ts';
 import { repairFor } from './repair.ts';
-import { newestRoster, type ZoneStates } from './zone-states.ts';
 
 export interface Wanted {
   readonly roster: Roster;

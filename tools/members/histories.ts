@@ -10,7 +10,7 @@ import {
   rosterOf,
   type ShownState,
   type ZoneStates,
-} from './zone-states.ts';
+} from '../client/zone-states.ts';
 
 /**
  * A state names only its whole history, so `earlier` and `later` may hide a conflict. A `superseded`

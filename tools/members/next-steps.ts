@@ -10,10 +10,10 @@ import {
 } from '../../firmware/config/index.ts';
 import { commandFor, quoted, swarmCommand } from '../../firmware/index.ts';
 import { isLoopbackHost, memberAddresses } from '../../firmware/radio/index.ts';
+import { formatDuration } from '../../src/common/format.ts';
 import { hasController, memberOf, padOf } from '../../src/protocol/index.ts';
-import { formatDuration } from '../../src/runtime/format.ts';
-import { flashingOrder } from '../flash/run/flashing-order.ts';
-import { knownAddress } from '../flash/ssh/known-address.ts';
+import { knownAddress } from '../shell/ssh/known-address.ts';
+import { flashingOrder } from '../swarm-file/flashing-order.ts';
 
 export interface Step {
   readonly why: string;

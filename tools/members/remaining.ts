@@ -1,9 +1,9 @@
 /** Explains how a zone still differs from its swarm file once no further change is possible. */
 import { commandFor } from '../../firmware/index.ts';
 import { hasController, listedPads, majority } from '../../src/protocol/index.ts';
+import { newestRoster, type ZoneStates } from '../client/zone-states.ts';
 import { changeLine, differences, listedVoters, type Wanted } from './differences.ts';
 import { temporaryRank, withOtherRank } from './ranks.ts';
-import { newestRoster, type ZoneStates } from './zone-states.ts';
 
 export interface MemberProblem {
   readonly code: 'failed' | 'not-running' | 'removed' | 'other-rank' | 'unconfirmed';

@@ -2,9 +2,14 @@
 import { swarmCommand } from '../../firmware/index.ts';
 import { majority, type Roster, robotsAccept } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
-import type { Question } from '../confirm.ts';
+import type { Question } from '../cli/questions.ts';
+import {
+  NO_WITNESSES,
+  newestRoster,
+  type Witnesses,
+  type ZoneStates,
+} from '../client/zone-states.ts';
 import { isListed, knowsMore, relationTo } from './histories.ts';
-import { NO_WITNESSES, newestRoster, type Witnesses, type ZoneStates } from './zone-states.ts';
 
 export interface Repair {
   /** The robot that makes the change; null until all running robots have the newest roster. */

@@ -9,8 +9,6 @@ import { SlotDriver } from '../../../src/runtime/slot-driver.ts';
 import { encodeSlotLedger } from '../../../src/runtime/slots-file.ts';
 import { FrameCodec } from '../../../src/wire/frame.ts';
 import { openRobot } from '../../body/open-body.ts';
-import { IDENTICAL_ID } from '../../config/shared-id.ts';
-import type { SwarmConfig } from '../../config/swarm-config.ts';
 import { memberCredentials } from '../../mqtt/broker-access.ts';
 import { monotonicClock } from '../../platform/clock.ts';
 import { nodeCrypto } from '../../platform/crypto.ts';
@@ -20,6 +18,8 @@ import { realTimeline } from '../../platform/timeline.ts';
 import { clockTimer } from '../../platform/timer.ts';
 import { openRadio } from '../../radio/open-radio.ts';
 import { MemberService } from '../../service/member-service.ts';
+import { IDENTICAL_ID } from '../../settings/shared-id.ts';
+import type { SwarmConfig } from '../../settings/swarm-config.ts';
 import { loadStartKeys } from '../start-keys.ts';
 import { openLedgerFile } from './ledger-file.ts';
 

@@ -8,10 +8,10 @@ import type { Clock, Random, Timer } from '../../../src/runtime/ports.ts';
 import { SlotDriver } from '../../../src/runtime/slot-driver.ts';
 import type { FrameCodec } from '../../../src/wire/frame.ts';
 import type { ServiceFrame } from '../../../src/wire/service-frames.ts';
-import { sharedId } from '../../config/shared-id.ts';
-import type { SwarmConfig } from '../../config/swarm-config.ts';
 import { nodeCrypto } from '../../platform/crypto.ts';
 import type { Log } from '../../platform/log.ts';
+import { sharedId } from '../../settings/shared-id.ts';
+import type { SwarmConfig } from '../../settings/swarm-config.ts';
 import { type LedgerFileOptions, openLedgerFile } from './ledger-file.ts';
 
 interface MemberSlotsOptions extends Pick<LedgerFileOptions, 'files' | 'timers'> {

@@ -1,8 +1,8 @@
 /** Parses and classifies the `host:port` addresses of the UDP transport. */
 
 import { isIPv4, isIPv6, SocketAddress } from 'node:net';
-import { bracketed } from '../../../src/runtime/format.ts';
-import type { LinkConfigs } from '../../config/swarm-config.ts';
+import { bracketed } from '../../../src/common/format.ts';
+import type { LinkConfigs } from '../../settings/swarm-config.ts';
 
 export const EXAMPLE_PORT = 7440;
 

@@ -1,8 +1,8 @@
 /** Completes the addresses of a UDP link from the rest of the swarm file. */
 
-import { bracketed } from '../../../src/runtime/format.ts';
-import { boardOf } from '../../config/board-of.ts';
-import { isMapping } from '../../config/path.ts';
+import { bracketed } from '../../../src/common/format.ts';
+import { boardOf } from '../../settings/board-of.ts';
+import { isMapping } from '../../settings/path.ts';
 import { SSH_HOST, type ZoneBoards } from '../transport.ts';
 import { formatAddress, isLoopbackHost, parseUdpAddress } from './address.ts';
 import { membersIn } from './validation.ts';

@@ -16,7 +16,7 @@ import {
   padOf,
 } from '../../../src/protocol/index.ts';
 import type { Radio } from '../../../src/runtime/ports.ts';
-import type { LinkConfigs } from '../../config/swarm-config.ts';
+import type { LinkConfigs } from '../../settings/swarm-config.ts';
 import { removedMembers } from '../removed-members.ts';
 import { localMembers, type OpenRadioOptions } from '../transport.ts';
 import { formatAddress, type UdpAddress, udpAddressOf } from './address.ts';

@@ -1,10 +1,10 @@
 /** Validates the addresses of a UDP link against the members of the swarm file. */
 
 import { isPassive, NAME_PATTERN } from '../../../src/protocol/index.ts';
-import type { Finding } from '../../config/finding.ts';
-import { nearest, suggestion } from '../../config/nearest.ts';
-import { invalidValue, isMapping, type Path, pathText, valueAt } from '../../config/path.ts';
-import { writtenGuard } from '../../config/written-guard.ts';
+import type { Finding } from '../../settings/finding.ts';
+import { nearest, suggestion } from '../../settings/nearest.ts';
+import { invalidValue, isMapping, type Path, pathText, valueAt } from '../../settings/path.ts';
+import { writtenGuard } from '../../settings/written-guard.ts';
 import {
   EXAMPLE_PORT,
   formatAddress,

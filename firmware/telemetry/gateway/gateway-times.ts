@@ -1,8 +1,8 @@
 /** What host tools need to know about the pace of a zone's gateway. */
 
 import { memberCount } from '../../../src/protocol/index.ts';
-import type { SwarmConfig } from '../../config/swarm-config.ts';
 import { sharedProfile } from '../../radio/radio-fit.ts';
+import type { SwarmConfig } from '../../settings/swarm-config.ts';
 import { type ReportTimes, reportTimes } from './reports/times.ts';
 
 /** Null if the zone has no gateway. */

@@ -1,20 +1,20 @@
 /** Asks members for their program's output, through the broker. */
 
 import { randomBytes } from 'node:crypto';
+import { plural } from '../../../src/common/format.ts';
+import { plainLines } from '../../../src/common/plain-text.ts';
+import { between, fields, list, oneOf, orNull, TEXT, WHOLE } from '../../../src/common/shape.ts';
 import { isRobot, memberOf } from '../../../src/protocol/index.ts';
-import { plural } from '../../../src/runtime/format.ts';
-import { plainLines } from '../../../src/runtime/plain-text.ts';
-import { between, fields, list, oneOf, orNull, TEXT, WHOLE } from '../../../src/runtime/shape.ts';
 import {
   OUTPUT_KINDS,
   type OutputLine,
   type ProgramOutput,
 } from '../../../src/runtime/software.ts';
 import type { KeyRing } from '../../../src/wire/keyring.ts';
-import { ConfigError } from '../../config/config-error.ts';
-import { connectsToTelemetry, type SwarmConfig } from '../../config/swarm-config.ts';
 import { brokerCredentials, MONITOR_USER } from '../../mqtt/broker-access.ts';
 import { openClusterLink } from '../../mqtt/cluster-link.ts';
+import { ConfigError } from '../../settings/config-error.ts';
+import { connectsToTelemetry, type SwarmConfig } from '../../settings/swarm-config.ts';
 import { ringReader, zonesOfMembers } from '../command-signer.ts';
 import type { OutputCursor, OutputPage } from './buffer.ts';
 import { outputTopic, parseMessage, seal, unseal } from './messages.ts';

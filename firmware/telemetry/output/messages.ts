@@ -5,7 +5,7 @@
  */
 
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
-import { fields, type Shape, TEXT, WHOLE } from '../../../src/runtime/shape.ts';
+import { fields, type Shape, TEXT, WHOLE } from '../../../src/common/shape.ts';
 import { type KeyRing, keyOf, type RingKey, sendingKey } from '../../../src/wire/keyring.ts';
 import { nodeCrypto } from '../../platform/crypto.ts';
 import { type CommandOutcome, replyOf } from '../command.ts';

@@ -3,7 +3,7 @@
  * All other code in this folder serves both versions.
  */
 
-import type { VdaVersion } from '../../config/swarm-config.ts';
+import type { VdaVersion } from '../../settings/swarm-config.ts';
 
 export interface Dialect {
   /** The version in each message header. */

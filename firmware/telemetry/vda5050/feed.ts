@@ -6,10 +6,10 @@
  * telemetry already uses one.
  */
 
-import { serialNumber } from '../../config/serial-number.ts';
-import type { VdaVersion } from '../../config/swarm-config.ts';
 import { type ClusterLinkOptions, isCluster, openClusterLink } from '../../mqtt/cluster-link.ts';
 import { startInterval, systemTimers } from '../../platform/timer.ts';
+import { serialNumber } from '../../settings/serial-number.ts';
+import type { VdaVersion } from '../../settings/swarm-config.ts';
 import type { Telemetry, TelemetryPlatform } from '../telemetry.ts';
 import { dialectOf } from './dialect.ts';
 import { type CommandRunner, instantActionsHandler } from './handle-instant-actions.ts';

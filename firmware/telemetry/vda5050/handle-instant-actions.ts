@@ -3,7 +3,7 @@
  * concern only this feed, and all others are refused in the state, as the standard requires.
  */
 
-import { errorMessage } from '../../../src/runtime/format.ts';
+import { errorMessage } from '../../../src/common/format.ts';
 import type { CommandOutcome } from '../command.ts';
 import type { Dialect } from './dialect.ts';
 import type { ActionVerb, InstantActionTracker } from './instant-action-tracker.ts';

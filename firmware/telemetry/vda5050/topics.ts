@@ -3,8 +3,8 @@
  * suggests (2.1 section 6.3, 3.0 section 4.2).
  */
 
-import { DEFAULT_SERIAL_TEMPLATE, serialNumber } from '../../config/serial-number.ts';
-import { VDA_VERSIONS, type VdaVersion } from '../../config/swarm-config.ts';
+import { DEFAULT_SERIAL_TEMPLATE, serialNumber } from '../../settings/serial-number.ts';
+import { VDA_VERSIONS, type VdaVersion } from '../../settings/swarm-config.ts';
 import { dialectOf } from './dialect.ts';
 
 export const MANUFACTURER = 'roost';

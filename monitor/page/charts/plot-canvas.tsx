@@ -7,8 +7,8 @@
 import { useEffect, useRef } from 'preact/hooks';
 import uPlot from 'uplot';
 import 'uplot/dist/uPlot.min.css';
-import type { Span } from '../../../viewer/span.ts';
-import { clockTime, localOffsetMs } from '../../../viewer/times.ts';
+import type { Span } from '../../viewer/span.ts';
+import { clockTime, localOffsetMs } from '../../viewer/times.ts';
 import type { Values } from './columns.ts';
 import type { Plot } from './plots.ts';
 

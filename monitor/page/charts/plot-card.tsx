@@ -4,11 +4,11 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Span } from '../../../viewer/span.ts';
-import { clockTime, dayAndTime, localOffsetMs } from '../../../viewer/times.ts';
-import { useSize } from '../../../viewer/use-size.ts';
 import { formatWholeSeconds } from '../../view/format.ts';
 import { missedMs } from '../../view/gaps.ts';
+import type { Span } from '../../viewer/span.ts';
+import { clockTime, dayAndTime, localOffsetMs } from '../../viewer/times.ts';
+import { useSize } from '../../viewer/use-size.ts';
 import { PlotCanvas } from './plot-canvas.tsx';
 import type { Line, Plot } from './plots.ts';
 

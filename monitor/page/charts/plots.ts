@@ -1,10 +1,10 @@
 /** Chart definitions: the lines, colours and units of each chart, built from the monitor's series. */
 
-import { GROUPS, groupOf } from '../../../viewer/kinds.ts';
-import { duration } from '../../../viewer/times.ts';
 import type { NameOf } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
 import type { HistoryGap } from '../../view/wire.ts';
+import { GROUPS, groupOf } from '../../viewer/kinds.ts';
+import { duration } from '../../viewer/times.ts';
 import {
   type Columns,
   type Figures,

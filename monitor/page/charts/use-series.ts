@@ -4,9 +4,9 @@
  */
 
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { Span } from '../../../viewer/span.ts';
 import { errorMessage } from '../../view/format.ts';
 import type { SeriesAnswer, SeriesName } from '../../view/wire.ts';
+import type { Span } from '../../viewer/span.ts';
 import type { Store } from '../store.ts';
 import { appendColumns, type Columns, NOTHING, withBreaks } from './columns.ts';
 

@@ -1,10 +1,10 @@
 /** One robot's lane: its activities as colored bars, under a line for its battery level. */
 
-import { lengthOf, type Span } from '../../../viewer/span.ts';
 import { formatWholeSeconds, lengthText } from '../../view/format.ts';
 import { isPartial, missedMs } from '../../view/gaps.ts';
 import { isCurrent } from '../../view/members.ts';
 import type { Activity, HistoryActivity, SeriesAnswer } from '../../view/wire.ts';
+import { lengthOf, type Span } from '../../viewer/span.ts';
 import { joiner, NOTHING } from '../charts/columns.ts';
 import { lookup } from '../lookup.ts';
 import { MemberLink } from '../member-name.tsx';

@@ -4,9 +4,9 @@
  */
 import { useSignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
-import { lengthOf, type Span } from '../../../viewer/span.ts';
-import { localOffsetMs, spanText, ticksOf } from '../../../viewer/times.ts';
 import type { ActivitiesAnswer, SeriesAnswer } from '../../view/wire.ts';
+import { lengthOf, type Span } from '../../viewer/span.ts';
+import { localOffsetMs, spanText, ticksOf } from '../../viewer/times.ts';
 import { lookup } from '../lookup.ts';
 import { RangeButtons } from '../range-buttons.tsx';
 import { navigate } from '../route.ts';

@@ -5,9 +5,9 @@
  * length `last`. `at` is the selected instant, and `window` the length of the visible range around
  * it. All are milliseconds, and invalid values are ignored.
  */
-import type { ViewState } from '../../../viewer/actions.ts';
-import type { Moment } from '../../../viewer/model-index.ts';
-import { lengthOf, middleOf, type Span, spanAround } from '../../../viewer/span.ts';
+import type { ViewState } from '../../viewer/actions.ts';
+import type { Moment } from '../../viewer/model-index.ts';
+import { lengthOf, middleOf, type Span, spanAround } from '../../viewer/span.ts';
 import { PRESETS, SHORTEST_MS } from './span.ts';
 
 export interface TimelinePosition {

@@ -2,8 +2,8 @@
  * Says when the history begins, so that an empty range before it is not mistaken for inactivity.
  */
 import { useComputed } from '@preact/signals';
-import type { Span } from '../../../viewer/span.ts';
-import { dayAndTime, localOffsetMs } from '../../../viewer/times.ts';
+import type { Span } from '../../viewer/span.ts';
+import { dayAndTime, localOffsetMs } from '../../viewer/times.ts';
 import type { Store } from '../store.ts';
 
 interface Props {

@@ -4,14 +4,7 @@
  *
  * The monitor knows only when it received each frame itself, not which members received it.
  */
-import { describeEvent } from '../../../viewer/describe-event.ts';
-import { numberIn } from '../../../viewer/hues.ts';
-import { groupOf } from '../../../viewer/kinds.ts';
-import { markerOf } from '../../../viewer/markers.ts';
-import { type Bar, type Lane, laneOf, type Model } from '../../../viewer/model.ts';
-import { rowsOf, type Span, spanAround } from '../../../viewer/span.ts';
-import { StringTable } from '../../../viewer/string-table.ts';
-import { duration } from '../../../viewer/times.ts';
+
 import { chargeText } from '../../view/format.ts';
 import { durationText, gapText, isPartial } from '../../view/gaps.ts';
 import { type NameOf, namesOf, withNames } from '../../view/members.ts';
@@ -27,6 +20,14 @@ import type {
   HistoryStay,
   TimelineAnswer,
 } from '../../view/wire.ts';
+import { describeEvent } from '../../viewer/describe-event.ts';
+import { numberIn } from '../../viewer/hues.ts';
+import { groupOf } from '../../viewer/kinds.ts';
+import { markerOf } from '../../viewer/markers.ts';
+import { type Bar, type Lane, laneOf, type Model } from '../../viewer/model.ts';
+import { rowsOf, type Span, spanAround } from '../../viewer/span.ts';
+import { StringTable } from '../../viewer/string-table.ts';
+import { duration } from '../../viewer/times.ts';
 import { epochsOf } from './epochs.ts';
 import type { LaneSelection } from './lane-selection.ts';
 

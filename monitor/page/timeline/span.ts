@@ -1,5 +1,5 @@
 /** Clamps time ranges to what the history can answer: not too long, and not in the future. */
-import { lengthOf, type Span } from '../../../viewer/span.ts';
+import { lengthOf, type Span } from '../../viewer/span.ts';
 
 const DAY_MS = 86_400_000;
 export const SHORTEST_MS = 10;

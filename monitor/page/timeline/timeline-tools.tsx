@@ -2,7 +2,7 @@
  * The timeline's toolbar: range presets, live follow, zone, page of pads, link and trace export.
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Span } from '../../../viewer/span.ts';
+import type { Span } from '../../viewer/span.ts';
 import { RangeButtons } from '../range-buttons.tsx';
 import type { LaneFilter, LaneSelection } from './lane-selection.ts';
 import { PRESETS, rounded } from './span.ts';

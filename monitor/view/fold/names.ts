@@ -2,8 +2,9 @@
  * The members' display names. A published name overrides the swarm file, because a member can be
  * renamed while the monitor runs. The file covers members that publish none.
  */
+
+import { nameKey } from '../../../src/common/display-name.ts';
 import { type Fix, partsOf } from '../../../src/protocol/fix.ts';
-import { nameKey } from '../../../src/runtime/display-name.ts';
 import { fixFields } from '../alarm-records.ts';
 import { type NameOf, withNames } from '../members.ts';
 import type { AlarmView } from '../view.ts';

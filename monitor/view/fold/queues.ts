@@ -6,7 +6,7 @@
  * stays. Unless the occupant reports when its charge ends, it is expected to take the median remainder
  * of the stays that lasted longer than its own so far.
  */
-import { median } from '../../../src/runtime/median.ts';
+import { median } from '../../../src/common/median.ts';
 import type { WaitView } from '../view.ts';
 import { isDown, isLive, type MemberFacts, type PadFacts, type RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';

@@ -1,7 +1,7 @@
 /** Raises and clears a robot's alarms about its gauge and about a worn battery. */
 import type { AlarmCode } from '../../protocol/index.ts';
+import type { ActiveAlarms } from '../active-alarms.ts';
 import type { BodyReport } from '../body.ts';
-import type { ActiveAlarms } from '../member/active-alarms.ts';
 import type { Estimator } from './estimator.ts';
 import { SAME_LEVEL } from './gauge.ts';
 

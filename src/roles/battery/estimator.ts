@@ -4,10 +4,11 @@
  */
 import type { PadIndex } from '../../protocol/index.ts';
 import type { BodyCommand, BodyReport } from '../body.ts';
+import type { StatedBattery } from '../charging/levels.ts';
 import { ChargeReview } from './charge-review.ts';
 import { ChargeTime } from './charge-time.ts';
 import { CycleWatch } from './cycle-watch.ts';
-import type { BatteryFacts, StatedBattery } from './facts.ts';
+import type { BatteryFacts } from './facts.ts';
 import type { BatteryForecast } from './forecast.ts';
 import { FullLevel } from './full-level.ts';
 import { Gauge, LOAD_SETTLES, SUDDEN } from './gauge.ts';

@@ -2,8 +2,10 @@
  * Tells a gauge that follows the voltage from a fuel gauge. Unless that is stated, its rise on a pad
  * looks like a recalibration until the reading falls back, so the first charge ends early.
  */
+
+import type { GaugeKindName, StatedBattery } from '../charging/levels.ts';
 import type { ChargeTimer } from './charge-timer.ts';
-import type { BatteryFacts, GaugeKindName, StatedBattery } from './facts.ts';
+import type { BatteryFacts } from './facts.ts';
 import { type Gauge, JUMP, SAME_LEVEL, SUDDEN } from './gauge.ts';
 import type { Learned } from './learned.ts';
 import type { Settling } from './settling.ts';

@@ -1,6 +1,5 @@
 /** The charging settings, for code that reads or checks them. */
 
-export { ChargeDetector } from '../battery/charge-detector.ts';
 export * from './levels.ts';
 export { POLICY_NAMES, type PolicyName } from './policy.ts';
 export * from './schedule.ts';

@@ -1,7 +1,16 @@
 /** The battery thresholds of a swarm, and what they mean for a robot's urgency and parking. */
 import type { PadIndex, Urgency } from '../../protocol/index.ts';
-import type { StatedBattery } from '../battery/facts.ts';
 import { MAX_URGENCY, type PolicyName } from './policy.ts';
+
+/** A `voltage` reads too high on a charger and too low under load. A `fuel` gauge can be believed. */
+export const GAUGE_KINDS = ['voltage', 'fuel'] as const;
+export type GaugeKindName = (typeof GAUGE_KINDS)[number];
+
+export interface StatedBattery {
+  readonly gauge?: GaugeKindName | undefined;
+  /** From empty to full at the full current, that is without the taper. */
+  readonly chargeMs?: number | undefined;
+}
 
 /** Longer than contact bounce, and than the voltage sag when motors start. */
 export const SETTLE_MS = 3000;

@@ -1,6 +1,5 @@
 /** Declares and builds a member's state in its telemetry form, with ids in place of indices. */
 import {
-  type Alarm,
   type History,
   historyName,
   isJoin,
@@ -20,7 +19,8 @@ import {
 import type { BatteryFacts } from '../battery/facts.ts';
 import type { DockState, Problems } from '../body.ts';
 import type { RestReason } from '../decisions/rest.ts';
-import type { Phase } from '../robot/robot-state.ts';
+import type { Wait } from '../queue/wait-status.ts';
+import type { AlarmStatus, Phase } from '../status.ts';
 
 /** What a member has overheard of one pad. */
 export interface PadStatus {
@@ -40,36 +40,6 @@ export interface PadStatus {
   readonly needsController?: boolean;
   /** The robots that this acceptor knows to have left or been removed. */
   readonly cleared?: readonly string[];
-}
-
-/** Why a robot that has requested a pad is not yet approaching it. */
-export type WaitReason =
-  | 'queue' // other robots come first, or its turn is about to begin
-  | 'joining' // its disk is new, and it waits for others to answer
-  | 'not-a-member' // it has not been added to the swarm, or was removed
-  | 'members-disagree' // robots guard the pad, and admit no robot during a fork
-  | 'pad-starting' // the pad is in quarantine after a start
-  | 'occupant-silent' // the docked robot no longer renews, and its lease has to run out
-  | 'pad-blocked' // something stands on the pad without a lease
-  | 'pad-fault' // the pad is not safe to use
-  | 'pad-out-of-service' // an operator has put the pad on hold, or drains it
-  | 'pad-unreachable' // the pad's controller does not answer
-  | 'no-majority'; // robots guard the pad, and too few of them answer
-
-export interface Wait {
-  readonly pad: PadIndex;
-  readonly reason: WaitReason;
-  /** The position in the pad's queue; 1 is next. */
-  readonly position: number;
-  /** For `pad-starting` and `occupant-silent`: the maximum remaining time, if time ends the wait. */
-  readonly secondsLeft?: number;
-}
-
-export interface AlarmStatus extends Alarm {
-  readonly pad?: string;
-  readonly robot?: string;
-  /** Robots that may cause a failed move, because they rest without having made way. */
-  readonly resting?: readonly string[];
 }
 
 type ProtocolStatus = {

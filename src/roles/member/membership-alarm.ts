@@ -6,7 +6,7 @@ import {
   isRobotMember,
   type Member,
 } from '../../protocol/index.ts';
-import type { ActiveAlarms } from './active-alarms.ts';
+import type { ActiveAlarms } from '../active-alarms.ts';
 
 /** The protocol reports each of these once, when it finds out. */
 const CAUSES = new Set(codesWith('voteless'));

@@ -18,8 +18,8 @@ import {
   type PadIndex,
   padOf,
 } from '../../protocol/index.ts';
+import { ActiveAlarms } from '../active-alarms.ts';
 import type { PadCommand, PadReport } from '../body.ts';
-import { ActiveAlarms } from '../member/active-alarms.ts';
 import {
   describeMember,
   type MemberStatus,

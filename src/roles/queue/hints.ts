@@ -9,7 +9,7 @@ import {
   type PadIndex,
   robotCount,
 } from '../../protocol/index.ts';
-import type { Phase } from '../robot/robot-state.ts';
+import type { Phase } from '../status.ts';
 import type { Prospect } from './outlook.ts';
 
 /** A hint expires after this many missed repetitions, because its robot may be off. */

@@ -20,8 +20,30 @@ import {
   type Timing,
 } from '../../protocol/index.ts';
 import { START_WITHIN_MS } from '../body.ts';
-import type { Wait, WaitReason } from '../member/describe.ts';
 import type { PadOutlook } from './outlook.ts';
+
+/** Why a robot that has requested a pad is not yet approaching it. */
+export type WaitReason =
+  | 'queue' // other robots come first, or its turn is about to begin
+  | 'joining' // its disk is new, and it waits for others to answer
+  | 'not-a-member' // it has not been added to the swarm, or was removed
+  | 'members-disagree' // robots guard the pad, and admit no robot during a fork
+  | 'pad-starting' // the pad is in quarantine after a start
+  | 'occupant-silent' // the docked robot no longer renews, and its lease has to run out
+  | 'pad-blocked' // something stands on the pad without a lease
+  | 'pad-fault' // the pad is not safe to use
+  | 'pad-out-of-service' // an operator has put the pad on hold, or drains it
+  | 'pad-unreachable' // the pad's controller does not answer
+  | 'no-majority'; // robots guard the pad, and too few of them answer
+
+export interface Wait {
+  readonly pad: PadIndex;
+  readonly reason: WaitReason;
+  /** The position in the pad's queue; 1 is next. */
+  readonly position: number;
+  /** For `pad-starting` and `occupant-silent`: the maximum remaining time, if time ends the wait. */
+  readonly secondsLeft?: number;
+}
 
 const REASON_BY_REFUSAL: Readonly<Partial<Record<RefuseReason, WaitReason>>> = {
   quarantine: 'pad-starting',

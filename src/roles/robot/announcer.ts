@@ -1,8 +1,8 @@
 /** Announces what a robot has decided: hints for the other robots, and alarms for people. */
 import { type Member, memberId } from '../../protocol/index.ts';
+import type { ActiveAlarms } from '../active-alarms.ts';
 import type { BatteryAlarms } from '../battery/battery-alarms.ts';
 import { prospectInQueue } from '../decisions/leave.ts';
-import type { ActiveAlarms } from '../member/active-alarms.ts';
 import type { MembershipAlarm } from '../member/membership-alarm.ts';
 import type { View } from '../member/step.ts';
 import type { HintSender } from '../queue/hints.ts';

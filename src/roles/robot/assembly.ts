@@ -11,12 +11,12 @@ import {
   type Message,
   notesOf,
 } from '../../protocol/index.ts';
+import { ActiveAlarms } from '../active-alarms.ts';
 import { BatteryAlarms } from '../battery/battery-alarms.ts';
 import { Estimator } from '../battery/estimator.ts';
 import type { Learned } from '../battery/learned.ts';
 import type { BodyReport } from '../body.ts';
 import { type ChargingSettings, SETTLE_MS } from '../charging/levels.ts';
-import { ActiveAlarms } from '../member/active-alarms.ts';
 import { MembershipAlarm } from '../member/membership-alarm.ts';
 import type { Step } from '../member/step.ts';
 import { HintSender } from '../queue/hints.ts';

@@ -1,5 +1,6 @@
 /** Applies the decision to leave, and records what each visit has shown: backoffs, alarms and rates. */
 import type { AlarmCode, LeaveReason, Member, PadIndex } from '../../protocol/index.ts';
+import type { ActiveAlarms } from '../active-alarms.ts';
 import {
   type ChargeProgress,
   type ChargeVerdict,
@@ -12,7 +13,6 @@ import type { Learned } from '../battery/learned.ts';
 import type { Activity } from '../battery/rates.ts';
 import { midpointOf, WORTHWHILE_PERCENT } from '../charging/levels.ts';
 import { decideLeave, goalAt } from '../decisions/leave.ts';
-import type { ActiveAlarms } from '../member/active-alarms.ts';
 import type { View } from '../member/step.ts';
 import { EVERY_PAD, type PadFailures } from '../queue/pad-failures.ts';
 import type { DemandRecord } from './demand.ts';

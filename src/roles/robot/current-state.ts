@@ -2,9 +2,9 @@
 import type { RestReason } from '../decisions/rest.ts';
 import type { Step, View } from '../member/step.ts';
 import type { Reasons } from '../role.ts';
+import type { Phase } from '../status.ts';
 import {
   isQueued,
-  type Phase,
   type Queued,
   type RobotState,
   shownOf,

@@ -1,6 +1,6 @@
 /** A robot's state, for telemetry. */
 import type { Member } from '../../protocol/index.ts';
-import type { ActiveAlarms } from '../member/active-alarms.ts';
+import type { ActiveAlarms } from '../active-alarms.ts';
 import { describeMember, type MemberStatus, statusFields } from '../member/describe.ts';
 import type { View } from '../member/step.ts';
 import type { WaitStatus } from '../queue/wait-status.ts';

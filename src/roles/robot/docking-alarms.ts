@@ -1,9 +1,9 @@
 /** Raises and clears the alarms of a robot that does not get onto its pad. */
 
 import { alarmText, type PadIndex } from '../../protocol/index.ts';
+import type { ActiveAlarms } from '../active-alarms.ts';
 import type { Problems } from '../body.ts';
 import type { Situation } from '../decisions/situation.ts';
-import type { ActiveAlarms } from '../member/active-alarms.ts';
 import type { Turn } from './robot-state.ts';
 
 /** Consecutive turns without finding the contacts after which the robot raises an alarm. */

@@ -1,9 +1,10 @@
 /** Notes a report of the body: filters it, and passes it to each part that follows the body. */
 import type { MemberInput } from '../../protocol/index.ts';
+import type { ActiveAlarms } from '../active-alarms.ts';
 import type { Activity } from '../battery/rates.ts';
 import type { BodyCommand, BodyReport } from '../body.ts';
-import type { ActiveAlarms } from '../member/active-alarms.ts';
 import type { Step, View } from '../member/step.ts';
+import type { Phase } from '../status.ts';
 import type { BatteryMemory } from './battery-memory.ts';
 import type { Cable } from './cable.ts';
 import type { ChargeSession } from './charge-session.ts';
@@ -13,7 +14,6 @@ import type { DockDoubt } from './dock-doubt.ts';
 import type { LiveSituation } from './live-situation.ts';
 import type { Occupancy } from './occupancy.ts';
 import type { RobotMotion } from './robot-motion.ts';
-import type { Phase } from './robot-state.ts';
 import type { Sensors } from './sensors.ts';
 
 interface Parts {

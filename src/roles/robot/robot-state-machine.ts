@@ -14,13 +14,13 @@ import {
   type MemberInput,
   type PadIndex,
 } from '../../protocol/index.ts';
+import type { ActiveAlarms } from '../active-alarms.ts';
 import type { BodyReport } from '../body.ts';
 import { isCalledOff } from '../decisions/leave.ts';
 import { decidePad, likelyPad, mayReplace } from '../decisions/pad.ts';
 import { decideRequest, urgencyIn } from '../decisions/request.ts';
 import { decideRest } from '../decisions/rest.ts';
 import { type Demand, isFull, metNeed, type RequestReason } from '../decisions/situation.ts';
-import type { ActiveAlarms } from '../member/active-alarms.ts';
 import type { Step, View } from '../member/step.ts';
 import { aheadAt, type PadOutlook, works } from '../queue/outlook.ts';
 import type { Reasons } from '../role.ts';

@@ -71,10 +71,6 @@ export interface Staying {
 export type RobotState = Free | Queued | AtPad | Departing | Stranded | Stray | Staying;
 export type StateName = RobotState['name'];
 
-/** A robot's public phase. A stray robot keeps the phase that it had, and one that stays is parked. */
-export type Phase = Exclude<StateName, 'stray' | 'staying' | 'stranded'>;
-
-/** The states that may follow each state. A change of a state's data is not a transition. */
 export const TRANSITIONS: Readonly<Record<StateName, readonly StateName[]>> = {
   working: ['requesting', 'parked', 'stray', 'staying', 'leaving', 'fault'],
   parked: ['requesting', 'working', 'stray', 'staying', 'leaving', 'fault'],

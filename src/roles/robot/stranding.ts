@@ -9,10 +9,10 @@ import {
   type PadIndex,
   type PadUse,
 } from '../../protocol/index.ts';
+import type { ActiveAlarms } from '../active-alarms.ts';
 import { WORTHWHILE_PERCENT } from '../charging/levels.ts';
 import { mayClaim } from '../decisions/pad.ts';
 import { isFull } from '../decisions/situation.ts';
-import type { ActiveAlarms } from '../member/active-alarms.ts';
 import type { View } from '../member/step.ts';
 import type { ChargeSession } from './charge-session.ts';
 import type { DemandRecord } from './demand.ts';

@@ -1,7 +1,7 @@
 /** The errors of `roost ether`, and the ports that it chooses. */
 
 import { describe, expect, test } from 'vitest';
-import { portsOf, SHARED_RADIOS } from '../../../bin/commands/ether/action.ts';
+import { portsOf, SHARED_RADIOS } from '../../../tools/ether/action.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { linkSwarm } from '../../tools/link-swarm.ts';
 

@@ -2,8 +2,8 @@
 import { InvalidArgumentError } from 'commander';
 import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { localTime } from '../../../bin/commands/logs/lines.ts';
-import { parseSince } from '../../../bin/commands/logs/since.ts';
+import { localTime } from '../../../tools/logs/lines.ts';
+import { parseSince } from '../../../tools/logs/since.ts';
 import { SEED } from '../../support/seed.ts';
 
 const NOW_MS = Date.parse('2026-10-26T09:00+01:00');

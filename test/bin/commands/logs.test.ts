@@ -1,7 +1,7 @@
 /** What `roost logs` prints. test/integration/bin/monitor.test.ts runs the command. */
 import { expect, test } from 'vitest';
-import { lineOf, newEntries } from '../../../bin/commands/logs/lines.ts';
 import type { LogbookEntry } from '../../../monitor/view/logbook.ts';
+import { lineOf, newEntries } from '../../../tools/logs/lines.ts';
 
 const ALARM: LogbookEntry = {
   id: 'alarm:1',

@@ -7,8 +7,8 @@ import { get } from 'node:https';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { openCertificate } from '../../../bin/commands/monitor/certificate.ts';
-import { EXIT } from '../../../bin/errors.ts';
+import { EXIT } from '../../../tools/cli/errors.ts';
+import { openCertificate } from '../../../tools/monitor/certificate.ts';
 import { ask, FakeMonitor, startTestWeb } from '../../monitor/web/stage.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

@@ -3,8 +3,8 @@
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { openTokens } from '../../../bin/commands/monitor/tokens.ts';
 import { loadSwarm } from '../../../firmware/config/index.ts';
+import { openTokens } from '../../../tools/monitor/tokens.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { roostHere } from '../roost-here.ts';
 

@@ -1,12 +1,12 @@
 /** Messages that commands print only with running members. test/integration/processes shows when they appear. */
 
 import { expect, test } from 'vitest';
-import { unusableProgramText } from '../../../bin/commands/demo/own-program.ts';
-import { ownRobotText } from '../../../bin/commands/demo/virtual-stage.ts';
-import { changeText } from '../../../bin/commands/member/action.ts';
-import { brokerState } from '../../../bin/commands/monitor/action.ts';
-import { duplicateIdText, newcomerHint } from '../../../bin/commands/robot/identity.ts';
-import { stoppedText } from '../../../bin/commands/shutdown/action.ts';
+import { unusableProgramText } from '../../../tools/demo/own-program.ts';
+import { ownRobotText } from '../../../tools/demo/virtual-stage.ts';
+import { changeText } from '../../../tools/member/action.ts';
+import { brokerState } from '../../../tools/monitor/action.ts';
+import { duplicateIdText, newcomerHint } from '../../../tools/robot/identity.ts';
+import { stoppedText } from '../../../tools/shutdown/action.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { linkSwarm } from '../../tools/link-swarm.ts';
 

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { adviceText } from '../../../bin/terminal/advice.ts';
-import { withInvokedCommand } from '../../../bin/terminal/shell.ts';
 import { commandFor, setInvocation, swarmCommand } from '../../../firmware/index.ts';
 import { advise, FLASH_ALL, roost, UP } from '../../../src/protocol/fix.ts';
+import { adviceText } from '../../../tools/cli/advice.ts';
+import { withInvokedCommand } from '../../../tools/cli/shell.ts';
 
 const INVOCATION = {
   config: 'my farm.yaml',

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
-import { confirmation } from '../../../bin/terminal/confirm.ts';
-import { unconfirmedText } from '../../../tools/confirm.ts';
+import { confirmation } from '../../../tools/cli/confirm.ts';
+import { unconfirmedText } from '../../../tools/cli/questions.ts';
 
 function typing(keys: string, isTTY = true) {
   const stream = () => Object.assign(new PassThrough(), { isTTY });

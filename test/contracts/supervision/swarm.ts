@@ -3,7 +3,7 @@
  * drives r1. The other robot, r2, is by default a virtual one without defects.
  */
 
-import { chargingOf, timingWith } from '../../../firmware/config/defaults.ts';
+import { chargingOf, timingWith } from '../../../firmware/settings/defaults.ts';
 import { freshDurable, memberId, type PadIndex, type Roster } from '../../../src/protocol/index.ts';
 import { sharersOf, withDockedLease } from '../../../src/radio/timing.ts';
 import type { BodyCommand } from '../../../src/roles/body.ts';

@@ -4,12 +4,12 @@ import { chmodSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:f
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { loadKey } from '../../../firmware/config/key.ts';
 import { loadSwarm, loadZones } from '../../../firmware/config/load.ts';
-import { inline } from '../../../firmware/config/path.ts';
-import { readYaml } from '../../../firmware/config/read-yaml.ts';
 import { brokerCredentials } from '../../../firmware/mqtt/broker-access.ts';
-import { mayHaveRawPassword, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
+import { mayHaveRawPassword, parseBrokerUrl } from '../../../firmware/settings/broker-url.ts';
+import { loadKey } from '../../../firmware/settings/key.ts';
+import { inline } from '../../../firmware/settings/path.ts';
+import { readYaml } from '../../../firmware/settings/read-yaml.ts';
 import { inCodePage, SAVED_AS } from '../../support/saved-as.ts';
 import { complaints, withLines } from './complaint.ts';
 

@@ -6,10 +6,10 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compileSwarm } from '../../../firmware/config/compile.ts';
 import { compiledPath, readCompiled } from '../../../firmware/config/compiled.ts';
-import { ConfigError } from '../../../firmware/config/config-error.ts';
-import { robotCharging } from '../../../firmware/config/defaults.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import { ConfigError } from '../../../firmware/settings/config-error.ts';
+import { robotCharging } from '../../../firmware/settings/defaults.ts';
+import type { SwarmConfig } from '../../../firmware/settings/swarm-config.ts';
 import { SEED } from '../../support/seed.ts';
 import { complaints, withLines } from './complaint.ts';
 

@@ -4,9 +4,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { compileSwarm } from '../../../firmware/config/compile.ts';
-import { robotCharging } from '../../../firmware/config/defaults.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import { robotCharging } from '../../../firmware/settings/defaults.ts';
+import type { SwarmConfig } from '../../../firmware/settings/swarm-config.ts';
 import { complaints, withLines } from './complaint.ts';
 
 const { folder, aboutSet } = complaints();

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { compileSwarm } from '../../../firmware/config/compile.ts';
 import { compiledPath, compiledText, readCompiled } from '../../../firmware/config/compiled.ts';
-import { shippedBoardFile } from '../../../firmware/config/default-boards.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { loadMemberSwarm } from '../../../firmware/config/load-member.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
+import { shippedBoardFile } from '../../../firmware/settings/default-boards.ts';
+import type { SwarmConfig } from '../../../firmware/settings/swarm-config.ts';
 import { normalize } from '../../support/messages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

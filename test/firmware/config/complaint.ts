@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { ConfigError } from '../../../firmware/config/config-error.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
+import { ConfigError } from '../../../firmware/settings/config-error.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const LINES: Readonly<Record<string, string>> = {

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { loadZones, resolveMemberId } from '../../../firmware/config/index.ts';
-import { isDisplayName, nameKey } from '../../../src/runtime/display-name.ts';
-import { isPrintable } from '../../../src/runtime/plain-text.ts';
+import { isDisplayName, nameKey } from '../../../src/common/display-name.ts';
+import { isPrintable } from '../../../src/common/plain-text.ts';
 import { anyCharacter } from '../../support/any-character.ts';
 import { complaints, withLines } from './complaint.ts';
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { formatKeyFile, type KeyFile, parseKeyFile } from '../../../firmware/config/key-text.ts';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
+import { formatKeyFile, type KeyFile, parseKeyFile } from '../../../firmware/settings/key-text.ts';
 import { MAX_KEYS } from '../../../src/wire/keyring.ts';
 
 const name = fc.stringMatching(/^[A-Za-z0-9_-]{1,32}$/);

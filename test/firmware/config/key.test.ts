@@ -1,8 +1,8 @@
 import { chmodSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { ConfigError } from '../../../firmware/config/config-error.ts';
-import { loadKey, newKeyText, writeNewKey } from '../../../firmware/config/key.ts';
+import { ConfigError } from '../../../firmware/settings/config-error.ts';
+import { loadKey, newKeyText, writeNewKey } from '../../../firmware/settings/key.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const folder = scratchFolder();

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { distance, nearest } from '../../../firmware/config/nearest.ts';
+import { distance, nearest } from '../../../firmware/settings/nearest.ts';
 
 test.each([
   ['', '', 0],

@@ -3,8 +3,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ConfigError } from '../../../firmware/config/config-error.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
+import { ConfigError } from '../../../firmware/settings/config-error.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const file = join(scratchFolder(), 'swarm.yaml');

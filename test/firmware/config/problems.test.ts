@@ -3,8 +3,8 @@
 import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { ConfigError } from '../../../firmware/config/config-error.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
+import type { ConfigError } from '../../../firmware/settings/config-error.ts';
 import { normalize } from '../../support/messages.ts';
 import { complaints, withLines } from './complaint.ts';
 

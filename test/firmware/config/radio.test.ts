@@ -4,8 +4,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
 import { radioWarnings, sharedProfile } from '../../../firmware/radio/radio-fit.ts';
+import type { SwarmConfig } from '../../../firmware/settings/swarm-config.ts';
 import { timingOf, withDockedLease } from '../../../src/radio/timing.ts';
 import { complaints, withLines } from './complaint.ts';
 

@@ -3,12 +3,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { turtlebotEntry } from '../../../bin/commands/init/turtlebot4.ts';
 import { openRobot } from '../../../firmware/body/index.ts';
-import { ConfigError } from '../../../firmware/config/config-error.ts';
 import { loadSwarm, writeNewKey } from '../../../firmware/config/index.ts';
+import { ConfigError } from '../../../firmware/settings/config-error.ts';
 import { parseScenario } from '../../../sim/file/read.ts';
 import { etcFilesOf } from '../../../tools/flash/etc/etc-files.ts';
+import { turtlebotEntry } from '../../../tools/init/turtlebot4.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { withLines } from './complaint.ts';

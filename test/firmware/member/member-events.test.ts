@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { AlarmLimit } from '../../../firmware/member/member-events.ts';
-import { ActiveAlarms } from '../../../src/roles/member/active-alarms.ts';
+import { ActiveAlarms } from '../../../src/roles/active-alarms.ts';
 import { Operator, topicOf } from './operator.ts';
 import { MINUTE_MS, withSwarm } from './virtual-swarm.ts';
 

@@ -1,10 +1,10 @@
 /** Transparent radio modules on one shared channel: the ether of `roost ether`, in virtual time and without ptys. */
 
-import { Ether } from '../../../emulators/ether/ether.ts';
-import { makeModule, ptyCommandsOf } from '../../../emulators/ether/modules/make.ts';
-import { type SwarmConfig, serialLink } from '../../../firmware/config/swarm-config.ts';
 import { sharedProfile } from '../../../firmware/radio/radio-fit.ts';
 import type { Port, PortListener } from '../../../firmware/radio/serial/port.ts';
+import { type SwarmConfig, serialLink } from '../../../firmware/settings/swarm-config.ts';
+import { Ether } from '../../../sim/emulators/ether/ether.ts';
+import { makeModule, ptyCommandsOf } from '../../../sim/emulators/ether/modules/make.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 
 export const SERIAL_RADIO = '{ serial: { driver: transparent, module: sik, path: ./ports/%id } }';

@@ -1,10 +1,10 @@
 import { chmodSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { ConfigError } from '../../../firmware/config/config-error.ts';
-import { loadKey, newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
-import { formatKeyFile, type KeyFile } from '../../../firmware/config/key-text.ts';
 import { loadStartKeys } from '../../../firmware/member/start-keys.ts';
+import { ConfigError } from '../../../firmware/settings/config-error.ts';
+import { loadKey, newKeyText, writeNewSecret } from '../../../firmware/settings/key.ts';
+import { formatKeyFile, type KeyFile } from '../../../firmware/settings/key-text.ts';
 import type { KeyRing } from '../../../src/wire/keyring.ts';
 import { memberFile, openAdministrator } from '../../../tools/keys/administrator.ts';
 import { checkKeys } from '../../../tools/keys/check-keys.ts';

@@ -4,8 +4,8 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import { memoryFolder } from '../../../firmware/config/shared-id.ts';
 import { Travel } from '../../../firmware/member/travel.ts';
+import { memoryFolder } from '../../../firmware/settings/shared-id.ts';
 import { normalize } from '../../support/messages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

@@ -11,12 +11,12 @@ import { expect, onTestFinished } from 'vitest';
 import type { MakeBody } from '../../../firmware/body/open-body.ts';
 import { findMember } from '../../../firmware/config/find-member.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import { type SwarmConfig, serialLink } from '../../../firmware/config/swarm-config.ts';
 import {
   type MemberEnd,
   type RunningMember,
   startMember,
 } from '../../../firmware/member/member.ts';
+import { type SwarmConfig, serialLink } from '../../../firmware/settings/swarm-config.ts';
 import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
 import type { GuardName } from '../../../src/protocol/index.ts';

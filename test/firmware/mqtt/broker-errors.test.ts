@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readAuthority } from '../../../firmware/mqtt/authority.ts';
 import { openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
-import { parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
+import { parseBrokerUrl } from '../../../firmware/settings/broker-url.ts';
 import {
   brokerError,
   CONNECTION_REFUSED,

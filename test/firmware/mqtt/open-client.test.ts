@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { generate } from 'mqtt-packet';
 import { expect, onTestFinished, test } from 'vitest';
-import { type BrokerAddress, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
 import { clientOpener } from '../../../firmware/mqtt/open-client.ts';
+import { type BrokerAddress, parseBrokerUrl } from '../../../firmware/settings/broker-url.ts';
 
 const CONNACK = generate({ cmd: 'connack', returnCode: 0, sessionPresent: false });
 

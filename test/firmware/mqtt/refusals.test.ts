@@ -2,11 +2,11 @@
 
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
-import { NO_CREDENTIALS } from '../../../firmware/mqtt/broker-url.ts';
 import { type ClusterLinkOptions, openClusterLink } from '../../../firmware/mqtt/cluster-link.ts';
 import { largestPayload } from '../../../firmware/mqtt/probe.ts';
 import { type OutgoingMessage, Refusals } from '../../../firmware/mqtt/refusals.ts';
 import { openMqttRadio } from '../../../firmware/radio/mqtt-radio.ts';
+import { NO_CREDENTIALS } from '../../../firmware/settings/broker-url.ts';
 import { QuirkyBroker } from '../../support/quirky-broker.ts';
 import { until } from '../../support/until.ts';
 

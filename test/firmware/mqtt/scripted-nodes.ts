@@ -3,7 +3,7 @@
 import { onTestFinished, vi } from 'vitest';
 import { describeBrokerError } from '../../../firmware/mqtt/broker-errors.ts';
 import type { BrokerLinkOptions, OpenLink } from '../../../firmware/mqtt/broker-link.ts';
-import { type BrokerAddress, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
+import { type BrokerAddress, parseBrokerUrl } from '../../../firmware/settings/broker-url.ts';
 
 export const URLS = ['a', 'b', 'c'].map((node) => `mqtt://user:secret@${node}`);
 

@@ -1,11 +1,11 @@
 /** `openRadio` returns before the transport's implementation is loaded. */
 
 import { expect, test, vi } from 'vitest';
-import type { SwarmConfig } from '../../../firmware/config/swarm-config.ts';
 import type { BrokerLinkOptions } from '../../../firmware/mqtt/broker-link.ts';
-import { NO_CREDENTIALS } from '../../../firmware/mqtt/broker-url.ts';
 import { systemRandom } from '../../../firmware/platform/random.ts';
 import { openRadio } from '../../../firmware/radio/open-radio.ts';
+import { NO_CREDENTIALS } from '../../../firmware/settings/broker-url.ts';
+import type { SwarmConfig } from '../../../firmware/settings/swarm-config.ts';
 
 function open() {
   const link = { publish: vi.fn(() => true), assure: () => true, close: vi.fn(async () => {}) };

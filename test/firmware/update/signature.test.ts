@@ -4,7 +4,7 @@ import { createPrivateKey } from 'node:crypto';
 import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { publicKeyBytes } from '../../../firmware/config/public-key.ts';
+import { publicKeyBytes } from '../../../firmware/settings/public-key.ts';
 import {
   newReleaseKeyText,
   publicKeyOf,

@@ -14,7 +14,7 @@ import { newReleaseKeyText, publicKeyText } from '../../../firmware/update/signa
 import { UpdateFolder } from '../../../firmware/update/update-folder.ts';
 import { type LocalProgram, localProgram } from '../../../tools/flash/ota/local-program.ts';
 import { orderOf, Sender } from '../../../tools/flash/ota/sender.ts';
-import type { LocalRelease } from '../../../tools/flash/release/release-source.ts';
+import type { LocalRelease } from '../../../tools/flash/release-source.ts';
 
 export const KEY = createPrivateKey(newReleaseKeyText());
 export const PUBLIC_KEY = publicKeyText(KEY);

@@ -16,7 +16,7 @@ import { BoardInstallation, readResult } from '../../../firmware/update/installa
 import type { BoardFacts } from '../../../firmware/update/order-policy.ts';
 import { publicKeyOf } from '../../../firmware/update/signature.ts';
 import { takeUpdate } from '../../../firmware/update/take.ts';
-import type { LocalRelease } from '../../../tools/flash/release/release-source.ts';
+import type { LocalRelease } from '../../../tools/flash/release-source.ts';
 import { normalize, rejectionOf } from '../../support/messages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { makeOrder, type OrderWish, PUBLIC_KEY, sha256, writeRelease } from './stage.ts';

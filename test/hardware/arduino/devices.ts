@@ -1,7 +1,7 @@
 /** Devices on the pins and the bus of an emulated Arduino, modeled from their data sheets. */
 
-import type { Arduino, I2cDevice } from '../../../emulators/board/mcu/arduino.ts';
 import type { Level, Pin } from '../../../hardware/board/board.ts';
+import type { Arduino, I2cDevice } from '../../../sim/emulators/board/mcu/arduino.ts';
 
 const CYCLE_MS = 1 / 16_000;
 

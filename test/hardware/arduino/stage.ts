@@ -1,8 +1,8 @@
 /** An emulated Arduino with RoostFirmata, spoken to in raw bytes, and what it says taken apart. */
 
-import { Arduino } from '../../../emulators/board/mcu/arduino.ts';
-import { firmwareHex } from '../../../emulators/board/mcu/firmware.ts';
 import type { Level, Pin } from '../../../hardware/board/board.ts';
+import { Arduino } from '../../../sim/emulators/board/mcu/arduino.ts';
+import { firmwareHex } from '../../../sim/emulators/board/mcu/firmware.ts';
 
 export const HIGH = 1;
 export const LOW = 0;

@@ -1,8 +1,8 @@
 /** What happens when RoostFirmata itself gets stuck: the chip is reset, and all pins let go. */
 
 import { describe, expect, it } from 'vitest';
-import { firmwareHex } from '../../../emulators/board/mcu/firmware.ts';
 import { flashOf } from '../../../hardware/board/intel-hex.ts';
+import { firmwareHex } from '../../../sim/emulators/board/mcu/firmware.ts';
 import { hexOf } from './hex-of.ts';
 import { ArduinoRig, LOW, say } from './stage.ts';
 

@@ -8,7 +8,7 @@ import {
   defaultBoardFile,
   isShippedBoard,
   shippedBoardFile,
-} from '../../../firmware/config/default-boards.ts';
+} from '../../../firmware/settings/default-boards.ts';
 
 const folder = join(import.meta.dirname, '../../../hardware/boards');
 

@@ -1,8 +1,8 @@
 /** Firmware files: what is read of them, and what is wrong with those that are none. */
 
 import { expect, it } from 'vitest';
-import { firmwareHex } from '../../../emulators/board/mcu/firmware.ts';
 import { flashOf } from '../../../hardware/board/intel-hex.ts';
+import { firmwareHex } from '../../../sim/emulators/board/mcu/firmware.ts';
 import { hexOf } from '../arduino/hex-of.ts';
 
 const END = ':00000001FF';

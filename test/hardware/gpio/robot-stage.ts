@@ -1,15 +1,15 @@
 /**
- * A robot's body on the GPIO plugin, in the physical world of the virtual boards (emulators/board): its pins are wired
+ * A robot's body on the GPIO plugin, in the physical world of the virtual boards (sim/emulators/board): its pins are wired
  * to motors and a dock contact, and its battery is read as the kernel shows an INA219.
  */
 
-import type { Robot } from '../../../emulators/board/physics/robot.ts';
-import { World } from '../../../emulators/board/physics/world.ts';
-import { RobotWiring } from '../../../emulators/board/wiring/robot-wiring.ts';
 import type { HwmonFiles } from '../../../hardware/drivers/hwmon.ts';
 import { openGpio } from '../../../hardware/link/gpio.ts';
 import { devicePin } from '../../../hardware/link/pins.ts';
 import { openRobotBody } from '../../../hardware/robot-body.ts';
+import type { Robot } from '../../../sim/emulators/board/physics/robot.ts';
+import { World } from '../../../sim/emulators/board/physics/world.ts';
+import { RobotWiring } from '../../../sim/emulators/board/wiring/robot-wiring.ts';
 import { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import type { Body } from '../../../src/runtime/ports.ts';

@@ -1,13 +1,13 @@
 /** A pad's body on fake pins, with what hangs on them: a relay with its feedback, a contact, a current sensor. */
 
-import { Arduino } from '../../../emulators/board/mcu/arduino.ts';
-import { firmwareHex } from '../../../emulators/board/mcu/firmware.ts';
 import type { Level, PadBoard } from '../../../hardware/board/board.ts';
 import { openPadBody } from '../../../hardware/pad-body.ts';
+import { Arduino } from '../../../sim/emulators/board/mcu/arduino.ts';
+import { firmwareHex } from '../../../sim/emulators/board/mcu/firmware.ts';
 import type { PadCommand, PadReport } from '../../../src/roles/body.ts';
 import type { PadBody } from '../../../src/runtime/ports.ts';
 import type { PadHands, PadUnderTest } from '../../contracts/pad-body.ts';
-import { type EmulatedPort, emulatedPort } from '../../emulators/board/mcu/port.ts';
+import { type EmulatedPort, emulatedPort } from '../../sim/emulators/board/mcu/port.ts';
 import { FakeArduino, type FakeArduinoOptions, ROOST } from '../fake-arduino.ts';
 import { FakeIo } from '../fake-io.ts';
 import { HandTime } from '../hand-time.ts';

@@ -1,19 +1,11 @@
 /**
- * A robot's body on a board in the physical world of the virtual boards (emulators/board), on time that is moved by
+ * A robot's body on a board in the physical world of the virtual boards (sim/emulators/board), on time that is moved by
  * hand: a fake IO plugin whose pins are wired to the world, the GPIO plugin on a fake of its package, or an
  * emulated Arduino with real firmware.
  */
 
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
-import { applyWorldCommand, type WorldCommand } from '../../../emulators/board/faults.ts';
-import { firmwareHex } from '../../../emulators/board/mcu/firmware.ts';
-import type { Robot } from '../../../emulators/board/physics/robot.ts';
-import type { Change } from '../../../emulators/board/physics/world.ts';
-import { type EmulatorSetup, makeEmulatorSetup } from '../../../emulators/board/setup.ts';
-import { Stage as BoardStage } from '../../../emulators/board/stage.ts';
-import type { VirtualBoard } from '../../../emulators/board/virtual-board.ts';
-import type { RobotWiring } from '../../../emulators/board/wiring/robot-wiring.ts';
 import type { RobotBoard } from '../../../hardware/board/board.ts';
 import { robotBoardOf } from '../../../hardware/board/complete.ts';
 import { robotBoardSchema } from '../../../hardware/board/schema.ts';
@@ -21,10 +13,18 @@ import type { HwmonFiles } from '../../../hardware/drivers/hwmon.ts';
 import { GpioIo } from '../../../hardware/gpio/gpio-io.ts';
 import { devicePin } from '../../../hardware/link/pins.ts';
 import { openRobotBody } from '../../../hardware/robot-body.ts';
+import { applyWorldCommand, type WorldCommand } from '../../../sim/emulators/board/faults.ts';
+import { firmwareHex } from '../../../sim/emulators/board/mcu/firmware.ts';
+import type { Robot } from '../../../sim/emulators/board/physics/robot.ts';
+import type { Change } from '../../../sim/emulators/board/physics/world.ts';
+import { type EmulatorSetup, makeEmulatorSetup } from '../../../sim/emulators/board/setup.ts';
+import { Stage as BoardStage } from '../../../sim/emulators/board/stage.ts';
+import type { VirtualBoard } from '../../../sim/emulators/board/virtual-board.ts';
+import type { RobotWiring } from '../../../sim/emulators/board/wiring/robot-wiring.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import type { Body } from '../../../src/runtime/ports.ts';
 import type { BodyUnderTest } from '../../contracts/body.ts';
-import { type EmulatedPort, emulatedPort } from '../../emulators/board/mcu/port.ts';
+import { type EmulatedPort, emulatedPort } from '../../sim/emulators/board/mcu/port.ts';
 import { FakeIo } from '../fake-io.ts';
 import { FakeGpiox } from '../gpio/fake-gpiox.ts';
 import { HandTime } from '../hand-time.ts';

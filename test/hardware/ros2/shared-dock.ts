@@ -1,8 +1,8 @@
 /** Two ROS 2 robots and a factory dock, with the settings of `init` and a TurtleBot 4's battery. */
 
 import { parse } from 'yaml';
-import { TURTLEBOT_CHARGING, turtlebotEntry } from '../../../bin/commands/init/turtlebot4.ts';
 import { openRos2Body } from '../../../hardware/ros2/ros2-body.ts';
+import { TURTLEBOT_CHARGING, turtlebotEntry } from '../../../tools/init/turtlebot4.ts';
 import { play } from '../../contracts/supervision/suite.ts';
 import type { Swarm } from '../../contracts/supervision/swarm.ts';
 import { MINUTE_MS } from '../../contracts/supervision/time.ts';

@@ -3,7 +3,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { addressOf } from '../../../tools/flash/ssh/known-address.ts';
+import { addressOf } from '../../../tools/shell/ssh/known-address.ts';
 import { addressedSwarm } from '../../support/addressed-swarm.ts';
 import { advisedCommands, argumentsOf } from '../../support/advice.ts';
 import { makeRelease } from '../../support/fake-release.ts';

@@ -3,10 +3,10 @@
 import { globSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { EXIT } from '../../../bin/errors.ts';
 import { onFile } from '../../../firmware/index.ts';
 import { fixText } from '../../../src/protocol/fix.ts';
 import { ALARM_CODES, ALARM_GROUPS, alarmFix } from '../../../src/protocol/index.ts';
+import { EXIT } from '../../../tools/cli/errors.ts';
 import { addressedSwarm } from '../../support/addressed-swarm.ts';
 import { advisedCommands, argumentsOf } from '../../support/advice.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -17,8 +17,8 @@ const loadOnly = vi.hoisted(() => async () => {
   const { loadZones } = await import('../../../firmware/config/index.ts');
   return { run: ({ config }: { config: string }) => void loadZones(config) };
 });
-vi.mock('../../../bin/commands/up/action.ts', loadOnly);
-vi.mock('../../../bin/commands/top/action.ts', loadOnly);
+vi.mock('../../../tools/up/action.ts', loadOnly);
+vi.mock('../../../tools/top/action.ts', loadOnly);
 
 const scratch = scratchFolder();
 
@@ -46,7 +46,7 @@ const ofMonitor = advisedCommands(
   sourceOf('monitor/{view,notify,hub}/**/*.ts', 'src/runtime/reason-text.ts'),
 );
 /** Leaves out mentions of a command, and usage lines with placeholders. */
-const ofFlash = sourceOf('{tools,bin/commands}/{flash,members}/**/*.ts')
+const ofFlash = sourceOf('tools/{flash,members,shell,swarm-file}/**/*.ts')
   .split(/(?:\b(?:run|with|see|or):? |")(?=roost (?:flash (?:r1 )?--|top|up))/)
   .slice(1)
   .map((text) => advisedCommands(text.replaceAll("'", '"'))[0]!)

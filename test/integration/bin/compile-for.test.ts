@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { compiledPath } from '../../../firmware/config/compiled.ts';
-import { writeNewKey } from '../../../firmware/config/key.ts';
+import { writeNewKey } from '../../../firmware/settings/key.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { run } from '../../bin/run-roost.ts';
 import { startAedes } from '../../support/aedes-broker.ts';

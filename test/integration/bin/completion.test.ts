@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { completionScript } from '../../../bin/commands/completion/scripts.ts';
-import { commandSpecsOf } from '../../../bin/commands/completion/spec.ts';
 import { buildProgram } from '../../../bin/program.ts';
+import { completionScript } from '../../../tools/completion/scripts.ts';
+import { commandSpecsOf } from '../../../tools/completion/spec.ts';
 import { roost } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

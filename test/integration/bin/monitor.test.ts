@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { connectAsync, type MqttClient } from 'mqtt';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { writeNewKey } from '../../../firmware/config/key.ts';
+import { writeNewKey } from '../../../firmware/settings/key.ts';
 import { History } from '../../../monitor/history/history.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { ROOST } from '../../bin/run-roost.ts';

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { newKeyText } from '../../../firmware/config/key.ts';
+import { newKeyText } from '../../../firmware/settings/key.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { cleanEnvironment, ROOST } from '../../bin/run-roost.ts';

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import { newKeyText } from '../../../firmware/config/key.ts';
+import { newKeyText } from '../../../firmware/settings/key.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
 import { cleanEnvironment, ROOST, roost } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { generate, parser } from 'mqtt-packet';
 import { expect, onTestFinished, test } from 'vitest';
-import { EXIT } from '../../../bin/errors.ts';
+import { EXIT } from '../../../tools/cli/errors.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { linkSwarm } from '../../tools/link-swarm.ts';
 

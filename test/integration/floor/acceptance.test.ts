@@ -3,7 +3,7 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { plural } from '../../../src/runtime/format.ts';
+import { plural } from '../../../src/common/format.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { FIRST_PERCENT, type Instruction, stepsWith, untilOnline } from './instructions.ts';
 import { Site } from './site.ts';

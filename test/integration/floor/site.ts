@@ -6,8 +6,6 @@
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { intentionsOf } from '../../../bin/commands/demo/floor-swarm.ts';
-import { exampleFile } from '../../../bin/commands/init/example-file.ts';
 import { loadSwarm } from '../../../firmware/config/index.ts';
 import { HUB_BROKER_FOLDER } from '../../../firmware/mqtt/index.ts';
 import type { Notification } from '../../../monitor/notify/notification.ts';
@@ -15,7 +13,9 @@ import type { SwarmView } from '../../../monitor/view/view.ts';
 import { Floor, layOut } from '../../../sim/floor/index.ts';
 import type { Layout } from '../../../sim/floor/layout.ts';
 import type { Rover } from '../../../sim/floor/rover.ts';
+import { intentionsOf } from '../../../tools/demo/floor-swarm.ts';
 import { brokerFiles, CONFINED_DATA } from '../../../tools/hub/broker-files.ts';
+import { exampleFile } from '../../../tools/init/example-file.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { SEED } from '../../support/seed.ts';
 import { Namespaces } from '../processes/namespaces.ts';

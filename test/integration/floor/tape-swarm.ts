@@ -3,9 +3,9 @@
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { intentionsOf } from '../../../bin/commands/demo/floor-swarm.ts';
 import { loadSwarm } from '../../../firmware/config/index.ts';
 import { watchSwarm } from '../../../monitor/host/watch-swarm.ts';
+import { intentionsOf } from '../../../tools/demo/floor-swarm.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
 import { run } from '../processes/run.ts';
 import { openTapeFloor } from './tape.ts';

@@ -4,15 +4,15 @@
  */
 
 import { join } from 'node:path';
-import { firmwareHex } from '../../../emulators/board/index.ts';
-import type { FirmwareName } from '../../../emulators/board/mcu/firmware.ts';
-import { Pacer } from '../../../emulators/board/mcu/pace.ts';
-import type { World } from '../../../emulators/board/physics/world.ts';
-import { BoardPort } from '../../../emulators/board/port.ts';
-import { VirtualBoard } from '../../../emulators/board/virtual-board.ts';
-import type { Inputs, Outputs, Wiring } from '../../../emulators/board/wiring/wiring.ts';
 import { realTimeline } from '../../../firmware/platform/timeline.ts';
 import { CHEMISTRIES } from '../../../hardware/board/chemistry.ts';
+import { firmwareHex } from '../../../sim/emulators/board/index.ts';
+import type { FirmwareName } from '../../../sim/emulators/board/mcu/firmware.ts';
+import { Pacer } from '../../../sim/emulators/board/mcu/pace.ts';
+import type { World } from '../../../sim/emulators/board/physics/world.ts';
+import { BoardPort } from '../../../sim/emulators/board/port.ts';
+import { VirtualBoard } from '../../../sim/emulators/board/virtual-board.ts';
+import type { Inputs, Outputs, Wiring } from '../../../sim/emulators/board/wiring/wiring.ts';
 import type { Intentions } from '../../../sim/floor/index.ts';
 import { Judge } from '../../../sim/floor/judge.ts';
 import { layOut, type Point, ROBOT_RADIUS } from '../../../sim/floor/layout.ts';

@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { duplicateIdText } from '../../../bin/commands/robot/identity.ts';
+import { duplicateIdText } from '../../../tools/robot/identity.ts';
 import type { RunningProcess } from './run.ts';
 import { finalError, messagePattern } from './stable-text.ts';
 import { type Swarm, withSwarm } from './swarm.ts';

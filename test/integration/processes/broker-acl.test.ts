@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { type BrokerCredentials, NO_CREDENTIALS } from '../../../firmware/mqtt/broker-access.ts';
 import { describeBrokerError } from '../../../firmware/mqtt/broker-errors.ts';
 import { openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
-import { type BrokerAddress, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
+import { type BrokerAddress, parseBrokerUrl } from '../../../firmware/settings/broker-url.ts';
 import { ORDER_NAMES } from '../../../src/roles/index.ts';
 import { undeliveredStage } from '../../../tools/doctor/broker.ts';
 import type { Row } from '../../../tools/doctor/row.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { describeBrokerError } from '../../../firmware/mqtt/broker-errors.ts';
-import { type BrokerAddress, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
+import { type BrokerAddress, parseBrokerUrl } from '../../../firmware/settings/broker-url.ts';
 import { ROOST, roost, run } from '../../bin/run-roost.ts';
 import { startMosquitto } from '../../support/mosquitto.ts';
 import { until } from '../../support/until.ts';

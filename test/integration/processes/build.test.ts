@@ -17,11 +17,11 @@ import { dirname, join } from 'node:path';
 import { Ajv } from 'ajv';
 import addFormats from 'ajv-formats';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { diskFullText } from '../../../bin/commands/build/action.ts';
-import { run as absentCommand } from '../../../tools/flash/build/absent.ts';
-import { PAGE_FOLDER } from '../../../tools/flash/build/assets.ts';
-import { damagedError } from '../../../tools/flash/build/build-release.ts';
-import { readRelease } from '../../../tools/flash/release/read-release.ts';
+import { diskFullText } from '../../../tools/build/action.ts';
+import { run as absentCommand } from '../../../tools/release/build/absent.ts';
+import { PAGE_FOLDER } from '../../../tools/release/build/assets.ts';
+import { damagedError } from '../../../tools/release/build/build-release.ts';
+import { readRelease } from '../../../tools/release/read-release.ts';
 import { freePort } from '../../support/free-port.ts';
 import { installPackage } from '../../support/installed-package.ts';
 import { brokenLinks } from '../../support/links.ts';
@@ -115,7 +115,7 @@ test('the output directory has exactly the files that the JSON lists', () => {
       sha256,
     ]);
   }
-  // test/tools/flash/build/contents.test.ts names the groups.
+  // test/tools/release/build/contents.test.ts names the groups.
   expect(built.contents.filter(({ bytes }) => bytes > 0)).toHaveLength(7);
   expect(built.contents.reduce((sum, { bytes }) => sum + bytes, 0)).toBe(built.bytes);
   process.stdout.write(

@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { describe, test } from 'vitest';
-import { writeNewKey } from '../../../firmware/config/key.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
+import { writeNewKey } from '../../../firmware/settings/key.ts';
 import { listeningRow } from '../../../tools/doctor/radio-echo.ts';
 import { roost } from '../../bin/run-roost.ts';
 import { type Swarm, withSwarm } from './swarm.ts';

@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { connectAsync } from 'mqtt';
 import { type TestContext, test } from 'vitest';
-import type { FlashCommand } from '../../../bin/commands/flash/command.ts';
-import { createFlashReporter, terminalRun } from '../../../bin/commands/flash/terminal-run.ts';
 import { loadSwarm, type SwarmConfig } from '../../../firmware/config/index.ts';
-import { writeNewKey } from '../../../firmware/config/key.ts';
+import { writeNewKey } from '../../../firmware/settings/key.ts';
+import { type ShownState, shownStateOf } from '../../../tools/client/zone-states.ts';
+import type { FlashCommand } from '../../../tools/flash/command.ts';
 import { updateMembers } from '../../../tools/flash/run/members.ts';
-import { type ShownState, shownStateOf } from '../../../tools/members/zone-states.ts';
+import { createFlashReporter, terminalRun } from '../../../tools/flash/terminal-run.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import {
   editSequence,

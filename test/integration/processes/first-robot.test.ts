@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { unusableProgramText } from '../../../bin/commands/demo/own-program.ts';
-import { ownRobotText } from '../../../bin/commands/demo/virtual-stage.ts';
+import { unusableProgramText } from '../../../tools/demo/own-program.ts';
+import { ownRobotText } from '../../../tools/demo/virtual-stage.ts';
 import { ROOST, roost } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';

@@ -14,8 +14,8 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
+import { newKeyText, writeNewSecret } from '../../../firmware/settings/key.ts';
 import { liveSettingsOf } from '../../../firmware/update/index.ts';
 import { ROOST, roost } from '../../bin/run-roost.ts';
 import { makeRelease } from '../../support/fake-release.ts';

@@ -3,7 +3,7 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
+import { newKeyText, writeNewSecret } from '../../../firmware/settings/key.ts';
 import type { GuardName } from '../../../src/protocol/index.ts';
 import { newMasterText } from '../../../tools/keys/master.ts';
 import { type Outcome, ROOST, roost } from '../../bin/run-roost.ts';

@@ -17,7 +17,6 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { outcomeText, outdatedText } from '../../../bin/commands/flash/ota.ts';
 import { type BrokerLink, openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
 import { version as ownVersion } from '../../../firmware/platform/manifest.ts';
 import { NOT_NEWER } from '../../../firmware/update/order-policy.ts';
@@ -34,7 +33,8 @@ import {
   withheldProgramText,
 } from '../../../tools/flash/ota/send-update.ts';
 import { orderOf, Sender } from '../../../tools/flash/ota/sender.ts';
-import { readRelease } from '../../../tools/flash/release/read-release.ts';
+import { outcomeText, outdatedText } from '../../../tools/flash/ota.ts';
+import { readRelease } from '../../../tools/release/read-release.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import {
   etcTar,

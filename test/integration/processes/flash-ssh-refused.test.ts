@@ -3,7 +3,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { openSshShell } from '../../../tools/flash/ssh/ssh-shell.ts';
+import { openSshShell } from '../../../tools/shell/ssh/ssh-shell.ts';
 import { roost } from '../../bin/run-roost.ts';
 import {
   board,

@@ -7,7 +7,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { lockedText } from '../../../tools/flash/board/board-lock.ts';
 import { withBoardState } from '../../../tools/flash/board/flash-board.ts';
 import { cutNotice, rollbackText } from '../../../tools/flash/board/trial.ts';
-import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { FlashError } from '../../../tools/shell/flash-error.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { until } from '../../support/until.ts';
 import {

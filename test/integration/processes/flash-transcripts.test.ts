@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { newKeyText } from '../../../firmware/config/key.ts';
+import { newKeyText } from '../../../firmware/settings/key.ts';
 import { roost } from '../../bin/run-roost.ts';
 import { recordedSite } from '../../support/recorded-site.ts';
 import { scratchFolder } from '../../support/scratch.ts';

@@ -15,9 +15,9 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { writeNewKey } from '../../../firmware/config/key.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { fullText } from '../../../firmware/member/slots/acquire-slot.ts';
+import { writeNewKey } from '../../../firmware/settings/key.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { until } from '../../support/until.ts';

@@ -2,10 +2,10 @@
 
 import { readFileSync, rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { duplicateIdText } from '../../../bin/commands/robot/identity.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { lockPath } from '../../../firmware/config/members-lock.ts';
 import { memberOf } from '../../../src/protocol/index.ts';
+import { duplicateIdText } from '../../../tools/robot/identity.ts';
 import { roost } from '../../bin/run-roost.ts';
 import { ADDED_LATE, judge } from './judge.ts';
 import { logMessages, messagePattern } from './stable-text.ts';

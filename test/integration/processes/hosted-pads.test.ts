@@ -4,9 +4,9 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path';
 import { connectAsync } from 'mqtt';
 import { expect, onTestFinished, test } from 'vitest';
-import { EXIT } from '../../../bin/errors.ts';
-import { writeNewKey } from '../../../firmware/config/key.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
+import { writeNewKey } from '../../../firmware/settings/key.ts';
+import { EXIT } from '../../../tools/cli/errors.ts';
 import { ROOST, roost } from '../../bin/run-roost.ts';
 import { installMember } from '../../released/install-member.ts';
 import { LATEST_RELEASE } from '../../released/releases.ts';

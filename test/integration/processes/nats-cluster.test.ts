@@ -2,9 +2,9 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { EXIT } from '../../../bin/errors.ts';
 import { type Command, describeCommand } from '../../../firmware/telemetry/command.ts';
 import type { MemberView, SwarmView } from '../../../monitor/view/view.ts';
+import { EXIT } from '../../../tools/cli/errors.ts';
 import { type Outcome, roost } from '../../bin/run-roost.ts';
 import { type NatsNode, startNatsCluster } from '../../support/nats-cluster.ts';
 import { startMonitor } from './monitored.ts';

@@ -4,8 +4,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectAsync } from 'mqtt';
 import { expect, onTestFinished, test } from 'vitest';
-import { brokerState } from '../../../bin/commands/monitor/action.ts';
 import { problemSensorTopics } from '../../../firmware/telemetry/index.ts';
+import { brokerState } from '../../../tools/monitor/action.ts';
 import {
   DISCOVERY_TOPIC,
   discoverySchema,

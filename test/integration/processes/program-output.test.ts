@@ -4,7 +4,7 @@ import { appendFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectAsync } from 'mqtt';
 import { expect, test } from 'vitest';
-import { newKeyText } from '../../../firmware/config/key.ts';
+import { newKeyText } from '../../../firmware/settings/key.ts';
 import { ROOST, roost } from '../../bin/run-roost.ts';
 import { axeFindings, launchChromium, openPage, picture } from '../../support/browser.ts';
 import { startMonitor, TOKEN } from './monitored.ts';

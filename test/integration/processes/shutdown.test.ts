@@ -1,7 +1,7 @@
 /** `roost shutdown` against real members. test/firmware/member/upkeep.test.ts covers the order of stopping. */
 
 import { expect, test } from 'vitest';
-import { stoppedText } from '../../../bin/commands/shutdown/action.ts';
+import { stoppedText } from '../../../tools/shutdown/action.ts';
 import { roost } from '../../bin/run-roost.ts';
 import { PATIENT, withSwarm } from './swarm.ts';
 

@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach } from 'vitest';
-import { newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
+import { newKeyText, writeNewSecret } from '../../../firmware/settings/key.ts';
 import { newMasterText } from '../../../tools/keys/master.ts';
 import { type Outcome, roost } from '../../bin/run-roost.ts';
 import { type FakeReleaseOptions, makeRelease } from '../../support/fake-release.ts';

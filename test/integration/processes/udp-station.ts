@@ -6,9 +6,9 @@
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import { NO_CREDENTIALS } from '../../../firmware/mqtt/broker-url.ts';
 import { realTimeline } from '../../../firmware/platform/timeline.ts';
 import { openRadio } from '../../../firmware/radio/open-radio.ts';
+import { NO_CREDENTIALS } from '../../../firmware/settings/broker-url.ts';
 
 const [file, id] = process.argv.slice(2);
 const timeline = realTimeline();

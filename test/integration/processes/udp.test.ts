@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { duplicateIdText } from '../../../bin/commands/robot/identity.ts';
+import { duplicateIdText } from '../../../tools/robot/identity.ts';
 import { roost } from '../../bin/run-roost.ts';
 import { loopbackAddresses } from '../../support/udp-ports.ts';
 import { ADDED_LATE, judge } from './judge.ts';

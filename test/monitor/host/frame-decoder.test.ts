@@ -3,11 +3,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { writeNewKey } from '../../../firmware/config/key.ts';
-import { formatKeyFile } from '../../../firmware/config/key-text.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import { loadKeyFile } from '../../../firmware/member/start-keys.ts';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
+import { writeNewKey } from '../../../firmware/settings/key.ts';
+import { loadKeyFile } from '../../../firmware/settings/key-file.ts';
+import { formatKeyFile } from '../../../firmware/settings/key-text.ts';
 import { frameDecoder } from '../../../monitor/host/frame-decoder.ts';
 import type { FrameDecoder } from '../../../monitor/server/ports.ts';
 import type { Message } from '../../../src/protocol/index.ts';

@@ -13,10 +13,10 @@ import type {
   HistoryStay,
   TimelineAnswer,
 } from '../../../monitor/view/wire.ts';
+import { ModelIndex } from '../../../monitor/viewer/model-index.ts';
+import { lineText } from '../../../monitor/viewer/sentences.ts';
+import { lengthOf, spanAround } from '../../../monitor/viewer/span.ts';
 import { receivedWord } from '../../../src/runtime/received.ts';
-import { ModelIndex } from '../../../viewer/model-index.ts';
-import { lineText } from '../../../viewer/sentences.ts';
-import { lengthOf, spanAround } from '../../../viewer/span.ts';
 import { fakeHistory } from '../../support/fake-history.ts';
 import { fakeSwarm } from '../../support/fake-swarm.ts';
 

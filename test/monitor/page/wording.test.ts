@@ -482,7 +482,7 @@ describe('the protocol timeline', () => {
 
   test('of a report explains that a simulator event has no causes', async () => {
     const model = JSON.stringify(buildModel(brokenInput()).model);
-    const page = await runPage('viewer/report.tsx', {}, { model });
+    const page = await runPage('monitor/viewer/report.tsx', {}, { model });
     expect(page.text('.v-facts')).toMatchInlineSnapshot(
       `"This is a simulator event, which no member can observe. Select a member's event to see its possible causes and effects."`,
     );

@@ -1,8 +1,8 @@
 /** Real members in virtual time: what owners see of a pad with `guard: hub`. */
 import { expect, test } from 'vitest';
 import { defaultReplyTimeout } from '../../../monitor/host/reply-timeout.ts';
+import { shownStateOf } from '../../../tools/client/zone-states.ts';
 import { mandateRow } from '../../../tools/doctor/mandate.ts';
-import { shownStateOf } from '../../../tools/members/zone-states.ts';
 import { Operator } from '../../firmware/member/operator.ts';
 import { MINUTE_MS, type VirtualSwarm, withSwarm } from '../../firmware/member/virtual-swarm.ts';
 import { Watcher } from './watcher.ts';

@@ -13,7 +13,7 @@ import type { Role, RoleInput, RoleOutput } from '../../../src/roles/index.ts';
 import type { Program } from './programs.ts';
 
 export type Code = typeof import('../../../firmware/config/load.ts') &
-  typeof import('../../../firmware/config/defaults.ts') &
+  typeof import('../../../firmware/settings/defaults.ts') &
   typeof import('../../../hardware/program/own-robot.ts') &
   typeof import('../../../hardware/program/read-report.ts') &
   typeof import('../../../src/protocol/index.ts') &
@@ -21,7 +21,7 @@ export type Code = typeof import('../../../firmware/config/load.ts') &
 
 const MODULES = [
   'firmware/config/load.ts',
-  'firmware/config/defaults.ts',
+  'firmware/settings/defaults.ts',
   'hardware/program/own-robot.ts',
   'hardware/program/read-report.ts',
   'src/protocol/index.ts',

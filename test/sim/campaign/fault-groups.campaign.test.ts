@@ -1,7 +1,7 @@
 /** The faults that `--faults all` leaves out, unless the area `seeds` already plays them often enough. */
 import { test } from 'vitest';
-import { scenarioOf } from '../../../bin/commands/sim/run-seed.ts';
 import { FAULT_NAMES, FAULTS, type FaultName } from '../../../sim/faults/faults.ts';
+import { scenarioOf } from '../../../tools/sim/run-seed.ts';
 import { seedBlock } from '../../support/seed.ts';
 import { FIXED_STORMS, readCover } from '../seeds/fixed.ts';
 import { taskOf } from '../seeds/storm.ts';

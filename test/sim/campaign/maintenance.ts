@@ -9,9 +9,9 @@ import type { Host } from '../../../sim/world/host.ts';
 import { RandomStream } from '../../../sim/world/random-stream.ts';
 import { majority, type Roster } from '../../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../../src/radio/timing.ts';
+import { shownStateOf } from '../../../tools/client/zone-states.ts';
 import { differences, nextChange } from '../../../tools/members/differences.ts';
 import { repairFor } from '../../../tools/members/repair.ts';
-import { shownStateOf } from '../../../tools/members/zone-states.ts';
 import { declareMoved, makeStage, type Stage } from '../stage.ts';
 
 const STEP_MS = 500;

@@ -1,7 +1,7 @@
 /** Runs campaigns of random faults as `roost sim --seeds` does. */
 import { expect } from 'vitest';
-import { runCampaign } from '../../../bin/commands/sim/campaign.ts';
-import { failureText } from '../../../bin/commands/sim/summary-text.ts';
+import { runCampaign } from '../../../tools/sim/campaign.ts';
+import { failureText } from '../../../tools/sim/summary-text.ts';
 import { COMMIT, type Storm, taskOf } from '../seeds/storm.ts';
 
 /** Fails with the commands that repeat the violations, or if the robots hardly charged. */

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { summaryText } from '../../../bin/commands/sim/summary-text.ts';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { emptySummary, mergeSummaries, missedTransitions } from '../../../sim/campaign/summary.ts';
 import { run } from '../../../sim/run/run.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import { TRANSITIONS } from '../../../src/roles/index.ts';
+import { summaryText } from '../../../tools/sim/summary-text.ts';
 
 const play = () => run(scenarioWith({ robots: 2, forMs: 200_000 }), { crypto: nodeCrypto });
 

@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { installChecks } from '../../../sim/checks/checks.ts';
 import { servedWithinMs } from '../../../sim/checks/eventual-admission.ts';
-import { resumesWithinMs } from '../../../sim/checks/resumption.ts';
+import { formatDuration } from '../../../src/common/format.ts';
 import { incarnationOf } from '../../../src/protocol/index.ts';
-import { formatDuration } from '../../../src/runtime/format.ts';
+import { resumesWithinMs } from '../../../src/runtime/recovery-time.ts';
 import { at, Scene } from './scene.ts';
 
 describe('L1 and L3, after a heal', () => {

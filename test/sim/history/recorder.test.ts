@@ -1,10 +1,10 @@
 /** The history agrees with the run's own counts, does not change the run, and stays small. */
 
 import { expect, test } from 'vitest';
-import { runPart } from '../../../bin/commands/sim/run-seed.ts';
 import type { Spans } from '../../../sim/history/history.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { runPart } from '../../../tools/sim/run-seed.ts';
 import { inCampaign } from '../../support/campaign.ts';
 
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);

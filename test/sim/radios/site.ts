@@ -2,7 +2,6 @@
 
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { planOf } from '../../../bin/commands/sim/plan.ts';
 import { loadSwarm } from '../../../firmware/config/index.ts';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { CALM } from '../../../sim/air/impairments.ts';
@@ -14,6 +13,7 @@ import type { Observer } from '../../../sim/world/observer.ts';
 import { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { Swarm } from '../../../sim/world/swarm.ts';
 import { frameAirMs } from '../../../src/radio/profile.ts';
+import { planOf } from '../../../tools/sim/plan.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 
 export const MINUTE_MS = 60_000;

@@ -1,6 +1,8 @@
 /** Frames, the transcript, and where to look first. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { describeEvent } from '../../../monitor/viewer/describe-event.ts';
+import { groupOf } from '../../../monitor/viewer/kinds.ts';
 import { buildModel, focusOf } from '../../../sim/report/build-model.ts';
 import { describeMessage } from '../../../sim/report/describe-message.ts';
 import { framesOf } from '../../../sim/report/frames.ts';
@@ -9,8 +11,6 @@ import { participantsOf } from '../../../sim/report/participants.ts';
 import { lastBefore, mainEvents } from '../../../sim/report/story.ts';
 import type { Message, MessageKind } from '../../../src/protocol/index.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
-import { describeEvent } from '../../../viewer/describe-event.ts';
-import { groupOf } from '../../../viewer/kinds.ts';
 import { brokenInput, brokenRecords, fence, PADS, ROBOTS, rhythm, TraceWriter } from './sample.ts';
 
 const beat: Message = { kind: 'beat', epoch: 1, idle: false, pads: [] };

@@ -1,8 +1,8 @@
 /** What the two papers prove of their clocks, for random executions. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import * as vector from '../../../monitor/viewer/vector-time.ts';
 import * as lamport from '../../../sim/run/lamport.ts';
-import * as vector from '../../../viewer/vector-time.ts';
 import { type Event, execution, MEMBERS, pastsOf } from './execution.ts';
 
 function lamportTimesOf(events: readonly Event[]): number[] {

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { formatExactDuration } from '../../../sim/scenario/duration.ts';
-import { parseDuration, parseTime } from '../../../src/runtime/duration.ts';
+import { formatExactDuration } from '../../../sim/faults/duration.ts';
+import { parseDuration, parseTime } from '../../../src/common/duration.ts';
 
 test.each<[ms: number, text: string]>([
   [0, '0s'],

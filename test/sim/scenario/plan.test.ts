@@ -4,12 +4,12 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command, CommanderError } from 'commander';
 import { describe, expect, test } from 'vitest';
-import { type Plan, planOf, repeatCommand } from '../../../bin/commands/sim/plan.ts';
-import { addScenarioOptions } from '../../../bin/commands/sim/scenario-options.ts';
-import { exitCodeOf } from '../../../bin/errors.ts';
 import { ALL_FAULTS } from '../../../sim/faults/faults.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import { timingOf } from '../../../src/radio/timing.ts';
+import { exitCodeOf } from '../../../tools/cli/errors.ts';
+import { type Plan, planOf, repeatCommand } from '../../../tools/sim/plan.ts';
+import { addScenarioOptions } from '../../../tools/sim/scenario-options.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const folder = scratchFolder();

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { ConfigError } from '../../../firmware/config/config-error.ts';
+import { ConfigError } from '../../../firmware/settings/config-error.ts';
 import { readScenario } from '../../../sim/file/read.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

@@ -4,10 +4,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
 import { expect, test } from 'vitest';
-import { planOf, repeatCommand } from '../../../bin/commands/sim/plan.ts';
-import { addScenarioOptions } from '../../../bin/commands/sim/scenario-options.ts';
-import { exitCodeOf } from '../../../bin/errors.ts';
 import { LAN_TIMING, WIFI_TIMING } from '../../../src/radio/timing.ts';
+import { exitCodeOf } from '../../../tools/cli/errors.ts';
+import { planOf, repeatCommand } from '../../../tools/sim/plan.ts';
+import { addScenarioOptions } from '../../../tools/sim/scenario-options.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const folder = scratchFolder();

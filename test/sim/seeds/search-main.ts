@@ -1,8 +1,8 @@
 /** `scripts/nightly seeds`: reads the options of the search, and prints its results. */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { failureText } from '../../../bin/commands/sim/summary-text.ts';
-import { parseDuration } from '../../../src/runtime/duration.ts';
+import { parseDuration } from '../../../src/common/duration.ts';
+import { failureText } from '../../../tools/sim/summary-text.ts';
 import { SEED } from '../../support/seed.ts';
 import { formatTallies, type RunSeed, search } from './search.ts';
 import { SeedThread } from './seed-thread.ts';

@@ -1,11 +1,11 @@
 /** Runs seeds in a thread, so that a seed that never ends can be stopped. */
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import type { SeedTask } from '../../../bin/commands/sim/run-seed.ts';
-import type { Job } from '../../../bin/commands/sim/worker.ts';
 import type { Summary } from '../../../sim/campaign/summary.ts';
+import type { SeedTask } from '../../../tools/sim/run-seed.ts';
+import type { Job } from '../../../tools/sim/worker.ts';
 
-const WORKER = new URL('../../../bin/commands/sim/worker.ts', import.meta.url);
+const WORKER = new URL('../../../tools/sim/worker.ts', import.meta.url);
 const POLL_MS = 500;
 
 export class SeedThread {

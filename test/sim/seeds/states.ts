@@ -1,8 +1,9 @@
 /** Plays a seed, and lists the states that it reaches. */
-import { scenarioOf } from '../../../bin/commands/sim/run-seed.ts';
+
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { type RunResult, run } from '../../../sim/run/run.ts';
 import type { Observer } from '../../../sim/world/observer.ts';
+import { scenarioOf } from '../../../tools/sim/run-seed.ts';
 import { type Storm, taskOf } from './storm.ts';
 
 export interface PlayedSeed {

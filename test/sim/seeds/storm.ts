@@ -1,10 +1,10 @@
 /** A kind of random run, as `roost sim --seeds` plays it. */
 import { join } from 'node:path';
-import { commitOf } from '../../../bin/commands/sim/commit.ts';
-import type { SeedTask } from '../../../bin/commands/sim/run-seed.ts';
 import type { Mix } from '../../../sim/campaign/mix-owners.ts';
 import { type FaultName, faultsOf } from '../../../sim/faults/faults.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
+import { commitOf } from '../../../tools/sim/commit.ts';
+import type { SeedTask } from '../../../tools/sim/run-seed.ts';
 
 export interface Storm {
   readonly mix: Mix;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { ActiveAlarms } from '../../../src/roles/active-alarms.ts';
 import { BatteryAlarms } from '../../../src/roles/battery/battery-alarms.ts';
 import { Estimator } from '../../../src/roles/battery/estimator.ts';
-import { ActiveAlarms } from '../../../src/roles/member/active-alarms.ts';
 import { config, RobotActor } from './stage.ts';
 
 test('battery-worn outlasts a dropped limit, and clears when the level meets the need', () => {

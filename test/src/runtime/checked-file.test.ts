@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
+import { fields, WHOLE } from '../../../src/common/shape.ts';
 import { freshDurable } from '../../../src/protocol/index.ts';
 import {
   decodeChecked,
@@ -10,7 +11,6 @@ import {
   type Step,
 } from '../../../src/runtime/checked-file.ts';
 import { decodeDurable } from '../../../src/runtime/durable-file.ts';
-import { fields, WHOLE } from '../../../src/runtime/shape.ts';
 
 /** From version 1 to 2 a name changed, from 2 to 3 a count became a list. */
 const STEPS: readonly Step[] = [

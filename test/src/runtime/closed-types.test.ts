@@ -10,7 +10,7 @@ import { type MemberStatus, statusFields } from '../../../src/roles/index.ts';
 import { stateFields } from '../../../src/runtime/member-state.ts';
 import { rowOf, type WordTable } from '../../../src/runtime/received.ts';
 import type { EventName, TraceEvent, TraceRecord } from '../../../src/runtime/trace.ts';
-import type { ShownState } from '../../../tools/members/zone-states.ts';
+import type { ShownState } from '../../../tools/client/zone-states.ts';
 
 test('a writer cannot misspell a phase, a key or an event', () => {
   expectTypeOf((isOn: boolean, emit: (event: TraceEvent) => void) => {

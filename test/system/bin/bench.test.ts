@@ -5,7 +5,7 @@ import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { shippedBoardFile } from '../../../firmware/config/default-boards.ts';
+import { shippedBoardFile } from '../../../firmware/settings/default-boards.ts';
 import { LATE_MS } from '../../../tools/bench/pad-commands.ts';
 import { ROOST, roost } from '../../bin/run-roost.ts';
 import { type BoardLine, type Boards, startBoards } from '../../integration/processes/boards.ts';

@@ -7,7 +7,7 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import type { ReleaseTree } from '../../../tools/flash/release/tree.ts';
+import type { ReleaseTree } from '../../../tools/release/tree.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { run } from '../../integration/processes/run.ts';
 import { type Launch, withSwarm } from '../../integration/processes/swarm.ts';

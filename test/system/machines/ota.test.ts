@@ -4,10 +4,10 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
-import { etcTar } from '../../../tools/flash/board/tar-stream.ts';
+import { newKeyText, writeNewSecret } from '../../../firmware/settings/key.ts';
 import { etcFilesOf } from '../../../tools/flash/etc/etc-files.ts';
 import { PROGRAM_LIST, programList } from '../../../tools/flash/program/program-files.ts';
+import { etcTar } from '../../../tools/shell/tar-stream.ts';
 import { ROOST, roost } from '../../bin/run-roost.ts';
 import { type RunningProcess, run } from '../../integration/processes/run.ts';
 import { freePort } from '../../support/free-port.ts';

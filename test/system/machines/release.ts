@@ -4,8 +4,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buildRelease, packageFile } from '../../../tools/flash/build/build-release.ts';
-import type { ReleaseTree } from '../../../tools/flash/release/tree.ts';
+import { buildRelease, packageFile } from '../../../tools/release/build/build-release.ts';
+import type { ReleaseTree } from '../../../tools/release/tree.ts';
 import { ARCH } from '../../support/fake-release.ts';
 
 interface RealRelease {

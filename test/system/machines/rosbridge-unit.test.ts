@@ -1,8 +1,8 @@
 /** The shipped rosbridge unit under systemd, with a TurtleBot 4's setup script and a stand-in for ros2. */
 
 import { expect, test } from 'vitest';
-import { exampleFile } from '../../../bin/commands/init/example-file.ts';
-import { INSTALL_UNIT, ROSBRIDGE_UNIT } from '../../../bin/commands/init/turtlebot4.ts';
+import { exampleFile } from '../../../tools/init/example-file.ts';
+import { INSTALL_UNIT, ROSBRIDGE_UNIT } from '../../../tools/init/turtlebot4.ts';
 import { makeMachine } from './machine.ts';
 
 const SETUP = `export ROS_DISCOVERY_SERVER="127.0.0.1:11811;"

@@ -2,15 +2,15 @@
 
 import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
+import { newKeyText, writeNewSecret } from '../../../firmware/settings/key.ts';
 import { sha256 } from '../../../firmware/update/sha256.ts';
-import { etcTar } from '../../../tools/flash/board/tar-stream.ts';
 import { etcFilesOf } from '../../../tools/flash/etc/etc-files.ts';
 import { readCard } from '../../../tools/flash/sd/card.ts';
 import type { CardPackage } from '../../../tools/flash/sd/card-request.ts';
 import { planCard } from '../../../tools/flash/sd/plan.ts';
 import { wifiOf } from '../../../tools/flash/sd/wifi.ts';
 import { writeCard } from '../../../tools/flash/sd/write-card.ts';
+import { etcTar } from '../../../tools/shell/tar-stream.ts';
 import { type CardKind, fakeCard, SSH_KEY } from '../../tools/flash/sd/fake-card.ts';
 import { realRelease } from './release.ts';
 

@@ -13,8 +13,8 @@ import {
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { readBoardFile } from '../../../firmware/config/board-file.ts';
-import { ConfigError } from '../../../firmware/config/config-error.ts';
-import { shippedBoardFile } from '../../../firmware/config/default-boards.ts';
+import { ConfigError } from '../../../firmware/settings/config-error.ts';
+import { shippedBoardFile } from '../../../firmware/settings/default-boards.ts';
 import { systemFiles } from '../../../firmware/store/files.ts';
 import { StoreError } from '../../../firmware/store/store-error.ts';
 import { writeBoardNumber } from '../../../tools/bench/board-writer.ts';

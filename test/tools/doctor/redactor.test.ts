@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Redactor } from '../../../tools/doctor/report/redactor.ts';
+import { Redactor } from '../../../tools/cli/redactor.ts';
 import { SettingsFilter } from '../../../tools/doctor/report/settings.ts';
 import { SEED } from '../../support/seed.ts';
 

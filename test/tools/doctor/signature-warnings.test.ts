@@ -2,7 +2,7 @@ import { appendFileSync, mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/index.ts';
-import { signatureWarnings } from '../../../tools/doctor/signature-warnings.ts';
+import { signatureWarnings } from '../../../tools/swarm-file/signature-warnings.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

@@ -1,5 +1,5 @@
-import type { BoardShell } from '../../../tools/flash/shell/board-shell.ts';
-import { runProgram } from '../../../tools/flash/shell/run-program.ts';
+import type { BoardShell } from '../../../tools/shell/board-shell.ts';
+import { runProgram } from '../../../tools/shell/run-program.ts';
 
 /** A real shell for a board that is a folder. `cut` breaks the commands that are running. */
 export function folderShell(root: string): BoardShell & { commands: number; cut(): void } {

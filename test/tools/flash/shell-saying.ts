@@ -1,4 +1,4 @@
-import type { BoardShell } from '../../../tools/flash/shell/board-shell.ts';
+import type { BoardShell } from '../../../tools/shell/board-shell.ts';
 
 /** A board on which every command succeeds with this output. */
 export function shellSaying(stdout: string): BoardShell {

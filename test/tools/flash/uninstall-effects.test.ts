@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { selectedZone } from '../../../tools/flash/swarm-file.ts';
 import { harmsOf } from '../../../tools/flash/uninstall-effects.ts';
+import { selectedZone } from '../../../tools/swarm-file/swarm-file.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const file = `${scratchFolder()}/swarm.yaml`;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import type { ShownState } from '../../../tools/client/zone-states.ts';
 import { awaitDepartures } from '../../../tools/hub/leavers.ts';
-import type { ShownState } from '../../../tools/members/zone-states.ts';
 
 const CONFIG = {
   leaveMs: 20_000,

@@ -9,8 +9,8 @@ import {
   sshAddressOf,
 } from '../../../firmware/config/index.ts';
 import { udpSetting, usesHub } from '../../../tools/broker/hub-settings.ts';
-import { signatureWarnings } from '../../../tools/doctor/signature-warnings.ts';
-import { planMove } from '../../../tools/hub/move.ts';
+import { planMove } from '../../../tools/flash/hub/move.ts';
+import { signatureWarnings } from '../../../tools/swarm-file/signature-warnings.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const scratch = scratchFolder();

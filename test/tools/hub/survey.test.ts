@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { hubMonitor } from '../../../tools/hub/monitor.ts';
-import { brokerHost, type HubFacts } from '../../../tools/hub/survey.ts';
+import { hubMonitor } from '../../../tools/flash/hub/monitor.ts';
+import { brokerHost, type HubFacts } from '../../../tools/flash/hub/survey.ts';
 
 const HUB: HubFacts = {
   hostname: 'p1',

@@ -11,8 +11,8 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
-import { formatKeyFile, type KeyFile, parseKeyFile } from '../../../firmware/config/key-text.ts';
+import { newKeyText, writeNewSecret } from '../../../firmware/settings/key.ts';
+import { formatKeyFile, type KeyFile, parseKeyFile } from '../../../firmware/settings/key-text.ts';
 import { type FileLayer, systemFiles } from '../../../firmware/store/files.ts';
 import { newestKey, switchedTo } from '../../../src/wire/keyring.ts';
 import {

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { appendEntry, flowText } from '../../../tools/members/append-entry.ts';
+import { appendEntry, flowText } from '../../../tools/swarm-file/append-entry.ts';
 import { SEED } from '../../support/seed.ts';
 
 const ENTRY = { id: 'r4', board: 'virtual' };

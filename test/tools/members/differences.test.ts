@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { numberingOf, renumber } from '../../../firmware/config/index.ts';
 import type { GuardName, Roster } from '../../../src/protocol/index.ts';
+import type { ShownState } from '../../../tools/client/zone-states.ts';
 import { changeLine, nextChange, type Wanted } from '../../../tools/members/differences.ts';
 import { isTemporary } from '../../../tools/members/ranks.ts';
 import { remainingProblems, strandedRobots } from '../../../tools/members/remaining.ts';
 import { repairFor } from '../../../tools/members/repair.ts';
-import type { ShownState } from '../../../tools/members/zone-states.ts';
 
 /** `r1:5` is the robot r1 with rank 5. */
 function fileOf(robots: string, guard: GuardName): Roster {

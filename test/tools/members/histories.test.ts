@@ -2,13 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { makeRoster } from '../../../sim/world/rosters.ts';
 import type { Roster } from '../../../src/protocol/index.ts';
-import { differences, nextChange } from '../../../tools/members/differences.ts';
-import { disagreementOf, joinOrder, relationTo } from '../../../tools/members/histories.ts';
 import {
   type NamedRoster,
   newestRoster,
   type ShownState,
-} from '../../../tools/members/zone-states.ts';
+} from '../../../tools/client/zone-states.ts';
+import { differences, nextChange } from '../../../tools/members/differences.ts';
+import { disagreementOf, joinOrder, relationTo } from '../../../tools/members/histories.ts';
 
 function rosterOf(version: number, members: string, history?: string, epoch = 0): NamedRoster {
   const ids = (digits: string[]) => digits.map((digit) => `r${digit}`);

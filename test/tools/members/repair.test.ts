@@ -5,16 +5,11 @@ import { memberOrderOf, memberOrderText } from '../../../firmware/telemetry/memb
 import { makeRoster } from '../../../sim/world/rosters.ts';
 import type { Roster } from '../../../src/protocol/index.ts';
 import { plainOf } from '../../../src/wire/report.ts';
-import { isAnswered } from '../../../tools/confirm.ts';
-import { changeMembers, GATHER_MS } from '../../../tools/members/ask-leader.ts';
+import { isAnswered } from '../../../tools/cli/questions.ts';
+import { changeMembers } from '../../../tools/members/ask-leader.ts';
+import { leaderOf, type NamedRoster, NO_WITNESSES, type ShownState, GATHER_MS } from '../../../tools/client/zone-states.ts';
 import { differences, nextChange } from '../../../tools/members/differences.ts';
 import { repairFor } from '../../../tools/members/repair.ts';
-import {
-  leaderOf,
-  type NamedRoster,
-  NO_WITNESSES,
-  type ShownState,
-} from '../../../tools/members/zone-states.ts';
 
 /** One letter per robot: it votes (v), has a new card (c), or is off (-). */
 function statesOf(robots: string, more: Partial<ShownState> = {}) {

@@ -12,7 +12,7 @@ import type {
 } from '../../../hardware/link/board-link.ts';
 import type { Connection, LinkPorts } from '../../../hardware/link/connection.ts';
 import { openBoardLink } from '../../../hardware/link/open.ts';
-import { errorMessage } from '../../../src/runtime/format.ts';
+import { errorMessage } from '../../../src/common/format.ts';
 import type { Timer } from '../../../src/runtime/ports.ts';
 import type { BoardReading } from './readings.ts';
 

@@ -12,8 +12,8 @@ import {
 import { CLEARANCE_METERS, type Pose, type Ros2Board } from '../../../hardware/ros2/board.ts';
 import { exampleDockPose, exampleWaitingPose } from '../../../hardware/ros2/example-poses.ts';
 import { metersBetween } from '../../../hardware/ros2/nav2.ts';
-import { withNumbers } from '../../members/append-entry.ts';
-import { loadEdited, parsed, readEditable, write } from '../../members/edit-file.ts';
+import { withNumbers } from '../../swarm-file/append-entry.ts';
+import { loadEdited, parsed, readEditable, write } from '../../swarm-file/edit-file.ts';
 import { compose, rounded } from './pose-tracker.ts';
 
 export interface SavedPose {

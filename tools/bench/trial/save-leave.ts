@@ -8,8 +8,8 @@ import {
   shownPath,
   valueAt,
 } from '../../../firmware/config/index.ts';
-import { withValue } from '../../members/append-entry.ts';
-import { loadEdited, parsed, readEditable, write } from '../../members/edit-file.ts';
+import { withValue } from '../../swarm-file/append-entry.ts';
+import { loadEdited, parsed, readEditable, write } from '../../swarm-file/edit-file.ts';
 
 /**
  * The value also applies to the robots that share this one's entry or anchor. Throws ConfigError and

@@ -17,8 +17,8 @@ import {
 } from '../../../firmware/member/index.ts';
 import { type MemberIndex, memberId } from '../../../src/protocol/index.ts';
 import { decodeSlotLedger } from '../../../src/runtime/slots-file.ts';
-import { readRecord } from '../../flash/base/record.ts';
 import { SWARM_FILE } from '../../flash/etc/etc-files.ts';
+import { readRecord } from '../../swarm-file/record.ts';
 
 /** Whether the folder of this swarm file has flashed the member onto a board. */
 export function isFlashed({ file, swarm }: SwarmConfig, id: string): boolean {

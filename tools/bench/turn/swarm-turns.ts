@@ -16,7 +16,7 @@ import { memberId, type PadIndex, type Roster } from '../../../src/protocol/inde
 import type { BodyReport, WaitReason } from '../../../src/roles/index.ts';
 import type { Body } from '../../../src/runtime/ports.ts';
 import { waitSentence, waitText } from '../../../src/runtime/reason-text.ts';
-import type { Answers } from '../../confirm.ts';
+import type { Answers } from '../../cli/questions.ts';
 import { BenchRole } from './bench-role.ts';
 import {
   confirmWithoutTurn,

@@ -1,6 +1,6 @@
 /** How a test gets a pad before it drives there, and reports where the robot is. */
 
-import { type Answers, isAnswered, unconfirmedText } from '../../confirm.ts';
+import { type Answers, isAnswered, unconfirmedText } from '../../cli/questions.ts';
 import type { Position } from './bench-role.ts';
 
 export interface Whereabouts extends Omit<Position, 'pad'> {

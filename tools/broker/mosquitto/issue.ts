@@ -5,7 +5,7 @@ import { isIP } from 'node:net';
 import { AsnConvert, OctetString } from '@peculiar/asn1-schema';
 import * as x509 from '@peculiar/asn1-x509';
 import { UserError } from '../../../firmware/index.ts';
-import { errorMessage } from '../../../src/runtime/format.ts';
+import { errorMessage } from '../../../src/common/format.ts';
 import type { CertificateRequest } from './certificate-request.ts';
 import { issue as issueWithOpenssl } from './issue-openssl.ts';
 

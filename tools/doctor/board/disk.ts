@@ -4,7 +4,7 @@
  */
 
 import { statfsSync } from 'node:fs';
-import { plural } from '../../../src/runtime/format.ts';
+import { plural } from '../../../src/common/format.ts';
 import { failed, ok, type Row, warn } from '../row.ts';
 import { namesIn, numberOf, textOf } from './files.ts';
 

@@ -5,7 +5,7 @@ import {
   type EvidenceEntry,
   parseEvidence,
 } from '../../../firmware/service/index.ts';
-import { plural } from '../../../src/runtime/format.ts';
+import { plural } from '../../../src/common/format.ts';
 import { ok, type Row, warn } from '../row.ts';
 import { textOf } from './files.ts';
 

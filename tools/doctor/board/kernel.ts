@@ -1,7 +1,7 @@
 /** Checks the free memory, the hardware watchdog, and consoles on the member's serial ports. */
 
 import { basename, join } from 'node:path';
-import { formatCount } from '../../../src/runtime/format.ts';
+import { formatCount } from '../../../src/common/format.ts';
 import { realpath } from '../ports.ts';
 import { ok, type Row, warn } from '../row.ts';
 import { namesIn, type QueryProgram, textOf } from './files.ts';

@@ -3,7 +3,7 @@
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { IDENTICAL_ID } from '../../../firmware/config/index.ts';
 import { radioDevice } from '../../../firmware/radio/index.ts';
-import { systemNeedsOf } from '../../flash/board/system-needs.ts';
+import { systemNeedsOf } from '../../shell/system-needs.ts';
 
 export interface HardwareNeeds {
   readonly gpio: boolean;

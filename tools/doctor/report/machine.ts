@@ -3,9 +3,9 @@
  * works on a board whose release is older or does not start.
  */
 
-import { FlashError } from '../../flash/flash-error.ts';
-import { type BoardShell, errorSummary } from '../../flash/shell/board-shell.ts';
-import { runProgram } from '../../flash/shell/run-program.ts';
+import { type BoardShell, errorSummary } from '../../shell/board-shell.ts';
+import { FlashError } from '../../shell/flash-error.ts';
+import { runProgram } from '../../shell/run-program.ts';
 
 /** Runs a script for `sh`, and resolves to its stdout. Rejects with a FlashError. */
 export type RunScript = (script: string, args?: readonly string[]) => Promise<string>;

@@ -6,11 +6,11 @@ import { gzipSync } from 'node:zlib';
 import { decodeText } from '../../../firmware/config/index.ts';
 import { version } from '../../../firmware/index.ts';
 import { EVIDENCE_FILES } from '../../../firmware/service/index.ts';
-import { plainLines } from '../../../src/runtime/plain-text.ts';
-import { etcTar } from '../../flash/board/tar-stream.ts';
+import { plainLines } from '../../../src/common/plain-text.ts';
+import { Redactor } from '../../cli/redactor.ts';
+import { etcTar } from '../../shell/tar-stream.ts';
 import type { Row } from '../row.ts';
 import { type RunScript, readFiles } from './machine.ts';
-import { Redactor } from './redactor.ts';
 import { learnSecrets, PUBLIC_VARIABLE } from './secrets.ts';
 import { SettingsFilter } from './settings.ts';
 

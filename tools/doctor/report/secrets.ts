@@ -3,8 +3,8 @@
 import { basename, dirname, resolve } from 'node:path';
 import { decodeText } from '../../../firmware/config/index.ts';
 import { SECRET_NAME } from '../../../src/runtime/credentials.ts';
+import { isPlainArgument, type Redactor, unquoted } from '../../cli/redactor.ts';
 import { type RunScript, readFiles } from './machine.ts';
-import { isPlainArgument, type Redactor, unquoted } from './redactor.ts';
 import type { SettingsFilter } from './settings.ts';
 
 /** Files with Wi-Fi passwords, or with variables of the services. */

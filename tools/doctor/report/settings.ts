@@ -5,7 +5,7 @@
 
 import { parseDocument, stringify } from 'yaml';
 import { boardSchemaJson, isMapping, schemaJson } from '../../../firmware/config/index.ts';
-import { isPlainArgument, REDACTED, type Redactor } from './redactor.ts';
+import { isPlainArgument, REDACTED, type Redactor } from '../../cli/redactor.ts';
 
 const INTERPRETER = /^(python[\d.]*|node|bash|sh|env|ros2)$/;
 /** As in `-p SECRET` and `-u user:SECRET`. */

@@ -1,14 +1,7 @@
 /** Finds changes on the boards that the folder lacks, and records what `roost flash` deploys. */
 
 import { IDENTICAL_ID, padsHostedBy, type SwarmConfig } from '../../../firmware/config/index.ts';
-import { errorMessage } from '../../../src/runtime/format.ts';
-import { keptFor, type PreservedSettings } from '../board/facts.ts';
-import { readInstalled } from '../board/installed-board.ts';
-import { type Etc, SWARM_FILE } from '../etc/etc-files.ts';
-import type { ConnectedBoard } from '../run/connections.ts';
-import type { FlashRun } from '../run/context.ts';
-import { describeDifference } from './difference.ts';
-import { type ComparedBoard, newerParts, unknownParts } from './newer-parts.ts';
+import { errorMessage } from '../../../src/common/format.ts';
 import {
   type DeploymentRecord,
   RECORD_FILE,
@@ -16,7 +9,14 @@ import {
   readRecord,
   updateRecord,
   type Versions,
-} from './record.ts';
+} from '../../swarm-file/record.ts';
+import { keptFor, type PreservedSettings } from '../board/facts.ts';
+import type { ConnectedBoard } from '../board/guard.ts';
+import { readInstalled } from '../board/installed-board.ts';
+import type { FlashRun } from '../context.ts';
+import { type Etc, SWARM_FILE } from '../etc/etc-files.ts';
+import { describeDifference } from './difference.ts';
+import { type ComparedBoard, newerParts, unknownParts } from './newer-parts.ts';
 import { confirmUndo, type UndoReview } from './undo.ts';
 import {
   type InstalledVersions,

@@ -2,8 +2,8 @@
 
 import { dirname, join } from 'node:path';
 import type { LiveSettings } from '../../../firmware/update/index.ts';
-import { plural } from '../../../src/runtime/format.ts';
-import { REDACTED, Redactor } from '../../doctor/report/redactor.ts';
+import { plural } from '../../../src/common/format.ts';
+import { REDACTED, Redactor } from '../../cli/redactor.ts';
 import { type Etc, SWARM_FILE } from '../etc/etc-files.ts';
 import { PrivateFiles } from '../program/private-files.ts';
 import { PROGRAM_LIST, programList, REQUIREMENTS_RECORD } from '../program/program-files.ts';

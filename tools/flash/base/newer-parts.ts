@@ -1,6 +1,6 @@
 /** Decides which parts of a board's deployment have changes that the folder lacks. */
 
-import type { DeploymentRecord, RecordedMember, Versions } from './record.ts';
+import type { DeploymentRecord, RecordedMember, Versions } from '../../swarm-file/record.ts';
 import type { InstalledVersions } from './versions.ts';
 
 export interface ComparedBoard {

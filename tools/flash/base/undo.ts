@@ -1,6 +1,6 @@
 /** Asks before `roost flash` undoes changes that the folder lacks. */
 
-import { confirmOrCancel, type FlashRun } from '../run/context.ts';
+import { confirmOrCancel, type FlashRun } from '../context.ts';
 
 export interface UndoReview {
   /** The boards that have such changes, each with lines for the owner. */

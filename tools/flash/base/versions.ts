@@ -6,14 +6,13 @@ import {
   settingsDigest,
   sha256,
 } from '../../../firmware/update/index.ts';
+import { type BoardShell, cutOff } from '../../shell/board-shell.ts';
+import type { EtcFile } from '../../shell/tar-stream.ts';
+import type { Versions } from '../../swarm-file/record.ts';
 import type { Facts } from '../board/facts.ts';
-import { cutOff } from '../board/guard.ts';
 import { isTracked } from '../board/installed-board.ts';
 import { type Etc, SWARM_FILE } from '../etc/etc-files.ts';
-import type { EtcFile } from '../etc/named-files.ts';
 import { PROGRAM_LIST, programVersion } from '../program/program-files.ts';
-import type { BoardShell } from '../shell/board-shell.ts';
-import type { Versions } from './record.ts';
 
 /** The part for the levels, schedule and names, which an update over MQTT changes separately. */
 export const SETTINGS = ':settings';

@@ -1,9 +1,9 @@
 /** Gives a running member the levels, schedule and names of a new deployment. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { BoardShell } from '../../shell/board-shell.ts';
+import { FlashError } from '../../shell/flash-error.ts';
 import type { Etc } from '../etc/etc-files.ts';
-import { FlashError } from '../flash-error.ts';
-import type { BoardShell } from '../shell/board-shell.ts';
 import type { Facts } from './facts.ts';
 import type { Guard } from './guard.ts';
 

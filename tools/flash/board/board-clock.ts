@@ -1,7 +1,7 @@
 /** Advances a board's clock. Without a time server, a new card keeps the date of its image. */
 
-import { formatDuration } from '../../../src/runtime/format.ts';
-import { type BoardShell, errorSummary } from '../shell/board-shell.ts';
+import { formatDuration } from '../../../src/common/format.ts';
+import { type BoardShell, errorSummary } from '../../shell/board-shell.ts';
 import { isClockBehind } from './facts.ts';
 
 interface Reporter {

@@ -11,13 +11,13 @@
 
 import { randomUUID } from 'node:crypto';
 import { PassThrough, Readable } from 'node:stream';
-import { FlashError } from '../flash-error.ts';
 import {
   type BoardShell,
   type CommandResult,
   type RunOptions,
   shellCommand,
-} from '../shell/board-shell.ts';
+} from '../../shell/board-shell.ts';
+import { FlashError } from '../../shell/flash-error.ts';
 
 export interface BoardLock {
   /** The board's shell, which is faster while the lock is held. */

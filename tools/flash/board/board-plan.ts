@@ -1,10 +1,10 @@
 /** Decides how one board is brought up to date, and describes that. All functions are pure. */
 
 import type { Manifest } from '../../../firmware/update/index.ts';
-import { formatBytes } from '../../../src/runtime/format.ts';
+import { formatBytes } from '../../../src/common/format.ts';
 import { WIRE_VERSION } from '../../../src/wire/frame.ts';
 import { describeProgram, type ProgramSummary } from '../program/transfer.ts';
-import type { LocalRelease } from '../release/release-source.ts';
+import type { LocalRelease } from '../release-source.ts';
 import { settingsText } from './apply-settings.ts';
 import { boardChanges, type EtcVersions, hasConfiguration } from './board-change.ts';
 import { checkFit, type Facts, isHealthy, isRunning, radioText } from './facts.ts';

@@ -1,7 +1,7 @@
 /** Checks the versions of the software that Roost needs on a board. */
 
-import { FlashError } from '../flash-error.ts';
-import type { BoardShell } from '../shell/board-shell.ts';
+import type { BoardShell } from '../../shell/board-shell.ts';
+import { FlashError } from '../../shell/flash-error.ts';
 
 /** Node.js needs this glibc, and the hub's password hashes need this Mosquitto. */
 const OLDEST = { glibc: [2, 28], Python: [3, 8], Mosquitto: [2, 0] } as const;

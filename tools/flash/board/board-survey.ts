@@ -4,18 +4,18 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { SUMS_FILE } from '../../../firmware/update/index.ts';
+import type { BoardShell } from '../../shell/board-shell.ts';
+import { warnOfAddress, warnOfHostNames } from '../../shell/host-names.ts';
+import { warnOfSystem } from '../../shell/system-needs.ts';
 import type { Etc } from '../etc/etc-files.ts';
 import { leakWarning } from '../program/notes.ts';
 import { planProgram } from '../program/transfer.ts';
-import type { LocalRelease } from '../release/release-source.ts';
-import type { BoardShell } from '../shell/board-shell.ts';
+import type { LocalRelease } from '../release-source.ts';
 import type { EtcVersions } from './board-change.ts';
 import { type BoardSurvey, leastAction } from './board-plan.ts';
 import type { Facts } from './facts.ts';
 import type { Guard } from './guard.ts';
-import { warnOfAddress, warnOfHostNames } from './host-names.ts';
 import { isTracked } from './installed-board.ts';
-import { warnOfSystem } from './system-needs.ts';
 
 /** The group that gives the member's user access to each kind of device. */
 const GROUPS: readonly (readonly [device: RegExp, group: string])[] = [

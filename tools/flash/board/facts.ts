@@ -2,9 +2,9 @@
 
 import { commandFor } from '../../../firmware/index.ts';
 import type { Manifest } from '../../../firmware/update/index.ts';
-import { formatBytes, formatDuration } from '../../../src/runtime/format.ts';
-import { FlashError } from '../flash-error.ts';
-import type { BoardShell } from '../shell/board-shell.ts';
+import { formatBytes, formatDuration } from '../../../src/common/format.ts';
+import type { BoardShell } from '../../shell/board-shell.ts';
+import { FlashError } from '../../shell/flash-error.ts';
 
 export interface PreservedSettings {
   /** The board also runs the monitor. */

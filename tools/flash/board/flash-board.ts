@@ -5,12 +5,13 @@
  * states the condition in which the board was left.
  */
 
-import { formatSeconds } from '../../../src/runtime/format.ts';
+import { formatSeconds } from '../../../src/common/format.ts';
+import { FlashError } from '../../shell/flash-error.ts';
+import { etcTarStream, releaseTar } from '../../shell/tar-stream.ts';
+import type { FlashReporter } from '../context.ts';
 import type { Etc } from '../etc/etc-files.ts';
-import { FlashError } from '../flash-error.ts';
 import { planProgram } from '../program/transfer.ts';
-import type { LocalRelease } from '../release/release-source.ts';
-import type { FlashReporter } from '../run/context.ts';
+import type { LocalRelease } from '../release-source.ts';
 import { applySettings, settingsText } from './apply-settings.ts';
 import { advanceClock } from './board-clock.ts';
 import {
@@ -24,7 +25,6 @@ import {
 import type { BoardTarget } from './board-survey.ts';
 import { type Facts, isClockBehind } from './facts.ts';
 import type { Guard } from './guard.ts';
-import { etcTarStream, releaseTar } from './tar-stream.ts';
 import { runTrial } from './trial.ts';
 
 interface FlashRequest extends BoardTarget, FlashReporter {

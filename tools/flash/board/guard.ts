@@ -8,15 +8,16 @@
  */
 
 import type { Readable } from 'node:stream';
-import { FlashError } from '../flash-error.ts';
 import {
   type BoardShell,
   type CommandResult,
+  cutOff,
   errorSummary,
   type RunOptions,
-} from '../shell/board-shell.ts';
+} from '../../shell/board-shell.ts';
+import { FlashError } from '../../shell/flash-error.ts';
+import { etcTar } from '../../shell/tar-stream.ts';
 import { type Facts, parseFacts } from './facts.ts';
-import { etcTar } from './tar-stream.ts';
 
 /** The guard's files by name. `slots` is the program. */
 export type GuardFiles = ReadonlyMap<string, Buffer>;
@@ -200,10 +201,6 @@ export class Guard {
   }
 }
 
-export function cutOff({ shown }: BoardShell): FlashError {
-  return new FlashError('unreachable', `${shown}: connection lost`);
-}
-
 /** Parses `good 4`, `rolled-back 4 it ended with exit code 1` or `trial`. */
 export function parseVerdict(text: string): Verdict {
   const [word = '', number = '', ...reason] = text.trim().split(/\s+/);
@@ -211,4 +208,13 @@ export function parseVerdict(text: string): Verdict {
   if (word === 'good') return { end: 'good', deployment };
   if (word === 'rolled-back') return { end: 'rolled-back', deployment, reason: reason.join(' ') };
   return word === 'trial' ? { end: 'trial' } : { end: 'none' };
+}
+
+export interface ConnectedBoard {
+  readonly id: string;
+  readonly shell: BoardShell;
+  readonly guard: Guard;
+  readonly facts: Facts;
+  /** When the facts were read, on this machine's wall clock. */
+  readonly atMs: number;
 }

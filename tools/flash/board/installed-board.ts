@@ -1,13 +1,13 @@
 /** Operations on an already flashed board: reading its status, and rolling it back. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { formatDuration } from '../../../src/runtime/format.ts';
+import { formatDuration } from '../../../src/common/format.ts';
+import { type BoardShell, cutOff, logIndented } from '../../shell/board-shell.ts';
+import { FlashError } from '../../shell/flash-error.ts';
 import { MEMBER_ENV, TRACKED } from '../etc/etc-files.ts';
-import { FlashError } from '../flash-error.ts';
-import { type BoardShell, logIndented } from '../shell/board-shell.ts';
 import { lockBoard } from './board-lock.ts';
 import { type Facts, healthText } from './facts.ts';
-import { cutOff, Guard, type GuardFiles, type Verdict } from './guard.ts';
+import { Guard, type GuardFiles, type Verdict } from './guard.ts';
 
 /** Read-only. Rejects with a FlashError. */
 export async function readBoardStatus(

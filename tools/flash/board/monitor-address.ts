@@ -1,7 +1,7 @@
 /** The address and the options of the monitor that a board serves. */
 
 import { isLoopbackHost } from '../../../firmware/radio/index.ts';
-import type { BoardShell } from '../shell/board-shell.ts';
+import type { BoardShell } from '../../shell/board-shell.ts';
 
 /** The options of a newly enabled monitor. A board has no screen, so its page is for the network. */
 export const NEW_MONITOR_OPTIONS = '--host 0.0.0.0';

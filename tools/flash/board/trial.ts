@@ -5,13 +5,13 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { commandFor } from '../../../firmware/index.ts';
-import { formatDuration } from '../../../src/runtime/format.ts';
+import { formatDuration } from '../../../src/common/format.ts';
+import { type BoardShell, logIndented } from '../../shell/board-shell.ts';
+import { FlashError } from '../../shell/flash-error.ts';
+import { lastLogLines } from '../../shell/journal.ts';
 import type { Etc } from '../etc/etc-files.ts';
-import { FlashError } from '../flash-error.ts';
-import { type BoardShell, logIndented } from '../shell/board-shell.ts';
 import { type Facts, healthText } from './facts.ts';
 import type { Guard, Verdict } from './guard.ts';
-import { lastLogLines } from './journal.ts';
 
 /** How long to keep polling for the verdict after the trial's time is up. */
 const VERDICT_GRACE_MS = 60_000;

@@ -14,7 +14,7 @@ import {
   type SwarmConfig,
   shownPath,
 } from '../../../firmware/config/index.ts';
-import type { EtcFile } from './named-files.ts';
+import type { EtcFile } from '../../shell/tar-stream.ts';
 
 /** The folder of the swarm file on a board. */
 const ETC = '/etc/roost';

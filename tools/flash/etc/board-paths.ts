@@ -14,7 +14,7 @@ import {
   type Path,
   startsWith,
 } from '../../../firmware/config/index.ts';
-import { type SwarmFile, textOf, writtenSettings } from '../swarm-file.ts';
+import { type SwarmFile, textOf, writtenSettings } from '../../swarm-file/swarm-file.ts';
 import { textWithoutBatteries, withoutBatteries } from './without-batteries.ts';
 
 interface BoardPath {

@@ -37,23 +37,19 @@ import { withoutLiveSettings } from '../../../firmware/update/index.ts';
 import { hasController, isRobot, type MemberIndex, memberId } from '../../../src/protocol/index.ts';
 import { usesHub } from '../../broker/hub-settings.ts';
 import { brokerUrlsOf } from '../../broker/urls.ts';
-import { signatureWarnings } from '../../doctor/signature-warnings.ts';
 import { bridgeFiles } from '../../hub/bridge/plan.ts';
 import { boardLockText } from '../../members/plan.ts';
-import { type MemberHost, mdnsHostname } from '../board/host-names.ts';
-import { type SystemNeeds, systemNeedsOf } from '../board/system-needs.ts';
+import { type MemberHost, mdnsHostname } from '../../shell/host-names.ts';
+import { type SystemNeeds, systemNeedsOf } from '../../shell/system-needs.ts';
+import type { EtcFile } from '../../shell/tar-stream.ts';
+import { signatureWarnings } from '../../swarm-file/signature-warnings.ts';
+import { allZones, selectedZone } from '../../swarm-file/swarm-file.ts';
 import type { SecretSources } from '../program/private-files.ts';
 import { NO_PROGRAM, type Program, programOf } from '../program/program-files.ts';
-import { allZones, selectedZone } from '../swarm-file.ts';
 import { accessFiles, assertDeployable } from './access.ts';
 import { type Change, newText } from './board-paths.ts';
 import { boardKey } from './member-key.ts';
-import {
-  type EtcFile,
-  type NamedFiles,
-  type NamedFilesRequest,
-  namedFiles,
-} from './named-files.ts';
+import { type NamedFiles, type NamedFilesRequest, namedFiles } from './named-files.ts';
 
 export const MEMBER_ENV = 'member.env';
 /** Absent from `member.env` if a release that keeps no record (base/record.ts) flashed the board. */

@@ -28,22 +28,14 @@ import {
   memberCredentials,
 } from '../../../firmware/mqtt/index.ts';
 import { TOKENS_FILE, tokensPath, usesHub } from '../../broker/hub-settings.ts';
-import type { SwarmFile } from '../swarm-file.ts';
+import type { EtcFile } from '../../shell/tar-stream.ts';
+import type { SwarmFile } from '../../swarm-file/swarm-file.ts';
 import { BoardPaths, type Change, changedText, newText } from './board-paths.ts';
 import { boardKey } from './member-key.ts';
 import { withoutBatteries } from './without-batteries.ts';
 
 /** The board's file for a key that the administrator takes from the environment. */
 const KEY_FILE = 'swarm.key';
-
-export interface EtcFile {
-  /** Relative to the configuration folder. */
-  readonly path: string;
-  readonly content: Buffer;
-  /** Readable only by the member's user. */
-  readonly isSecret: boolean;
-  readonly isExecutable?: boolean;
-}
 
 export interface NamedFilesRequest extends SwarmFile {
   readonly id: string;

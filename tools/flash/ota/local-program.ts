@@ -1,8 +1,8 @@
 /** A member's program as the administrator has it, ready to be ordered and sent. */
 
 import { type FileList, sha256 } from '../../../firmware/update/index.ts';
+import { byPath } from '../../release/sums.ts';
 import { type ProgramFile, programList, programVersion } from '../program/program-files.ts';
-import { byPath } from '../release/sums.ts';
 
 export interface LocalProgram {
   /** The version that a board with this program reports; null if there are no files. */

@@ -32,8 +32,8 @@ import {
   signSettings,
   type UpdateBoard,
 } from '../../../firmware/update/index.ts';
-import { FlashError } from '../flash-error.ts';
-import type { LocalRelease } from '../release/release-source.ts';
+import { FlashError } from '../../shell/flash-error.ts';
+import type { LocalRelease } from '../release-source.ts';
 import { requireSupported } from '../supported.ts';
 import { type LocalProgram, localProgram } from './local-program.ts';
 import { orderOf, Sender } from './sender.ts';

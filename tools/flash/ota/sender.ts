@@ -17,7 +17,7 @@ import {
   sealChunk,
   signOrder,
 } from '../../../firmware/update/index.ts';
-import type { LocalRelease } from '../release/release-source.ts';
+import type { LocalRelease } from '../release-source.ts';
 import type { LocalProgram } from './local-program.ts';
 
 /** One day: long enough for the slowest link, and short enough to limit a leaked order. */

@@ -15,8 +15,8 @@ import {
   type SwarmConfig,
   shownPath,
 } from '../../../firmware/config/index.ts';
-import { formatBytes } from '../../../src/runtime/format.ts';
-import { recordPath } from '../base/record.ts';
+import { formatBytes } from '../../../src/common/format.ts';
+import { recordPath } from '../../swarm-file/record.ts';
 import type { FileNote, ProgramNotes, Reason } from './notes.ts';
 import { PrivateFiles, realPath, type SecretSources } from './private-files.ts';
 import { gravest, type Secret } from './secret-search.ts';

@@ -15,8 +15,8 @@ import {
 import { ConfigError } from '../../../firmware/index.ts';
 import { sha256 } from '../../../firmware/update/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
-import { byPath } from '../release/sums.ts';
-import { selectedZones } from '../swarm-file.ts';
+import { byPath } from '../../release/sums.ts';
+import { selectedZones } from '../../swarm-file/swarm-file.ts';
 import { Collector, type ProgramFile } from './collector.ts';
 import { commandOf, pythonModuleOf, scriptOf } from './command.ts';
 import {

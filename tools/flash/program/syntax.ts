@@ -1,9 +1,9 @@
 /** Checks a program's changed files with the board's interpreter, without running or storing them. */
 
 import { posix } from 'node:path';
-import { plainLines } from '../../../src/runtime/plain-text.ts';
-import { FlashError } from '../flash-error.ts';
-import type { BoardShell } from '../shell/board-shell.ts';
+import { plainLines } from '../../../src/common/plain-text.ts';
+import type { BoardShell } from '../../shell/board-shell.ts';
+import { FlashError } from '../../shell/flash-error.ts';
 import { pythonModuleOf, scriptOf } from './command.ts';
 import { javaScriptImports, pythonImports, pythonModuleFiles } from './imports.ts';
 import type { Program, ProgramFile } from './program-files.ts';

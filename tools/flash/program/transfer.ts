@@ -1,8 +1,8 @@
 /** Decides which files of a program a board needs. */
 
 import { sha256 } from '../../../firmware/update/index.ts';
-import { formatBytes, formatCount, plural } from '../../../src/runtime/format.ts';
-import type { EtcFile } from '../etc/named-files.ts';
+import { formatBytes, formatCount, plural } from '../../../src/common/format.ts';
+import type { EtcFile } from '../../shell/tar-stream.ts';
 import {
   PROGRAM_LIST,
   type Program,

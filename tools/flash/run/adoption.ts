@@ -3,12 +3,12 @@
 import { boardOf, hubGuardedInText, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { swarmCommand } from '../../../firmware/index.ts';
 import { hasController, isJoint, listedPads } from '../../../src/protocol/index.ts';
+import { readZoneStates } from '../../client/zone-connection.ts';
+import { needsController, type ZoneStates } from '../../client/zone-states.ts';
 import { listedVoters } from '../../members/differences.ts';
-import { readZoneStates } from '../../members/zone-connection.ts';
-import { needsController, type ZoneStates } from '../../members/zone-states.ts';
+import type { ConnectedBoard } from '../board/guard.ts';
 import { readInstalled } from '../board/installed-board.ts';
 import { SWARM_FILE } from '../etc/etc-files.ts';
-import type { ConnectedBoard } from './connections.ts';
 
 export interface Adoption {
   /** The boards whose swarm file still says `controller` instead of `hub`. */

@@ -3,21 +3,21 @@
 import { shownPath } from '../../../firmware/config/index.ts';
 import { hostAndPort, mainBroker } from '../../broker/hub-settings.ts';
 import { brokerFiles } from '../../hub/broker-files.ts';
-import { applyBroker, installMosquitto, removeBroker } from '../../hub/broker-service.ts';
+import { discardHubSecrets, renewHubCertificates } from '../../hub/secrets.ts';
+import type { BoardShell } from '../../shell/board-shell.ts';
+import { FlashError } from '../../shell/flash-error.ts';
+import { advanceClock } from '../board/board-clock.ts';
+import { networkAddress } from '../board/monitor-address.ts';
+import type { FlashReporter } from '../context.ts';
+import { applyBroker, installMosquitto, removeBroker } from '../hub/broker-service.ts';
 import {
   BRIDGE_CONNECTED,
   bridgeStatus,
   type MonitorPage,
   monitorPage,
   startMonitor,
-} from '../../hub/monitor.ts';
-import { discardHubSecrets, renewHubCertificates } from '../../hub/secrets.ts';
-import { ANONYMOUS_FILE, acceptsAnonymous, canReach } from '../../hub/survey.ts';
-import { advanceClock } from '../board/board-clock.ts';
-import { networkAddress } from '../board/monitor-address.ts';
-import { FlashError } from '../flash-error.ts';
-import type { BoardShell } from '../shell/board-shell.ts';
-import type { FlashReporter } from './context.ts';
+} from '../hub/monitor.ts';
+import { ANONYMOUS_FILE, acceptsAnonymous, canReach } from '../hub/survey.ts';
 import type { HubSurvey } from './hub-survey.ts';
 import type { HubStep } from './steps.ts';
 import type { Session } from './survey.ts';

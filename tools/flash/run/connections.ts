@@ -1,22 +1,12 @@
 /** The shells and locks of a run. They last until its end, so no board asks for a password twice. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { BoardShell } from '../../shell/board-shell.ts';
 import { type BoardLock, lockBoard } from '../board/board-lock.ts';
-import type { Facts } from '../board/facts.ts';
-import { Guard } from '../board/guard.ts';
+import { type ConnectedBoard, Guard } from '../board/guard.ts';
 import { shippedGuard } from '../board/guard-files.ts';
-import type { BoardShell } from '../shell/board-shell.ts';
-import type { ShellRun } from './context.ts';
+import type { ShellRun } from '../context.ts';
 import { withUnavailable } from './progress.ts';
-
-export interface ConnectedBoard {
-  readonly id: string;
-  readonly shell: BoardShell;
-  readonly guard: Guard;
-  readonly facts: Facts;
-  /** When the facts were read, on this machine's wall clock. */
-  readonly atMs: number;
-}
 
 type ConnectionRun = Pick<ShellRun, 'options' | 'reporter' | 'open'>;
 

@@ -4,10 +4,10 @@
  */
 
 import type { SwarmConfig, ZoneLock } from '../../../firmware/config/index.ts';
-import type { Question } from '../../confirm.ts';
+import type { Question } from '../../cli/questions.ts';
+import { newestRoster, type Witnesses, type ZoneStates } from '../../client/zone-states.ts';
 import { listedVoters, nextChange, wantedOf } from '../../members/differences.ts';
 import { repairFor } from '../../members/repair.ts';
-import { newestRoster, type Witnesses, type ZoneStates } from '../../members/zone-states.ts';
 import { type BoardSurvey, replacedMembers } from '../board/board-plan.ts';
 import { lockoutQuestion } from './lock-out.ts';
 

@@ -19,22 +19,22 @@ import {
   udpSetting,
   usesHub,
 } from '../../broker/hub-settings.ts';
-import { hasBroker } from '../../hub/broker-service.ts';
 import { deletedMembers, isRevoked, leavers } from '../../hub/leavers.ts';
-import { hubMonitor } from '../../hub/monitor.ts';
-import { type Move, planMove } from '../../hub/move.ts';
 import type { NewSecrets } from '../../hub/secrets.ts';
-import { brokerHost, type HubFacts, surveyHub } from '../../hub/survey.ts';
+import type { BoardShell } from '../../shell/board-shell.ts';
+import { FlashError } from '../../shell/flash-error.ts';
+import { addressOf } from '../../shell/ssh/known-address.ts';
+import { namedBoards } from '../../swarm-file/flashing-order.ts';
+import { allZones, writtenSettings } from '../../swarm-file/swarm-file.ts';
 import { checkMosquitto } from '../board/board-software.ts';
 import { keptFor, type PreservedSettings } from '../board/facts.ts';
+import type { ConnectedBoard } from '../board/guard.ts';
+import type { FlashOptions } from '../context.ts';
 import type { Network } from '../etc/network.ts';
-import { FlashError } from '../flash-error.ts';
-import type { BoardShell } from '../shell/board-shell.ts';
-import { addressOf } from '../ssh/known-address.ts';
-import { allZones, writtenSettings } from '../swarm-file.ts';
-import type { ConnectedBoard } from './connections.ts';
-import type { FlashOptions } from './context.ts';
-import { namedBoards } from './flashing-order.ts';
+import { hasBroker } from '../hub/broker-service.ts';
+import { hubMonitor } from '../hub/monitor.ts';
+import { type Move, planMove } from '../hub/move.ts';
+import { brokerHost, type HubFacts, surveyHub } from '../hub/survey.ts';
 
 interface HubRequest {
   readonly options: FlashOptions;

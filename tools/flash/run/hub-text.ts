@@ -2,8 +2,8 @@
 
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { commandFor } from '../../../firmware/index.ts';
+import { plainLines } from '../../../src/common/plain-text.ts';
 import { listedRobots } from '../../../src/protocol/index.ts';
-import { plainLines } from '../../../src/runtime/plain-text.ts';
 import { mainBroker } from '../../broker/hub-settings.ts';
 import { BROKER_BACKUPS } from '../../hub/broker-files.ts';
 import type { BoardSurvey } from '../board/board-plan.ts';

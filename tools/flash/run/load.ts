@@ -3,13 +3,13 @@
 import { findMember, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { usesHub } from '../../broker/hub-settings.ts';
 import type { NewSecrets } from '../../hub/secrets.ts';
+import { namedBoards } from '../../swarm-file/flashing-order.ts';
+import { namedHub, selectedZone, selectedZones } from '../../swarm-file/swarm-file.ts';
+import type { FlashOptions, FlashRun } from '../context.ts';
 import type { Etc } from '../etc/etc-files.ts';
-import { etcOf } from '../etc/member-etc.ts';
 import { reportNotes } from '../program/notes.ts';
 import type { Program, ProgramFile } from '../program/program-files.ts';
-import { namedHub, selectedZone, selectedZones } from '../swarm-file.ts';
-import type { FlashOptions, FlashRun } from './context.ts';
-import { namedBoards } from './flashing-order.ts';
+import { etcOf } from './member-etc.ts';
 import { completeSecrets } from './secrets.ts';
 
 /** The boards to flash in one zone. */

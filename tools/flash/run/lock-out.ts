@@ -5,22 +5,23 @@ import { isDeepStrictEqual } from 'node:util';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { swarmCommand } from '../../../firmware/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
+import { errorMessage } from '../../../src/common/format.ts';
 import {
   listedPads,
   listedRobots,
   type Roster,
   robotsAccept,
 } from '../../../src/protocol/index.ts';
-import { errorMessage } from '../../../src/runtime/format.ts';
 import { newPassword } from '../../broker/mosquitto/passwords.ts';
-import { type Question, unconfirmedText } from '../../confirm.ts';
+import { type Question, unconfirmedText } from '../../cli/questions.ts';
+import { openZoneConnection } from '../../client/zone-connection.ts';
 import { awaitDepartures, leavers } from '../../hub/leavers.ts';
 import { passwordPath } from '../../hub/secrets.ts';
 import { wantedOf } from '../../members/differences.ts';
 import { localLock } from '../../members/plan.ts';
-import { openZoneConnection } from '../../members/zone-connection.ts';
-import { allZones } from '../swarm-file.ts';
-import { type FlashRun, type ShellRun, unlessInterrupted } from './context.ts';
+import { unlessInterrupted } from '../../shell/flash-error.ts';
+import { allZones } from '../../swarm-file/swarm-file.ts';
+import type { FlashRun, ShellRun } from '../context.ts';
 
 /** Returns the members whose accounts the hub must delete now. `replaced` no longer have a board. */
 export async function lockOut(

@@ -7,11 +7,11 @@ import { askSwarm } from '../../members/ask-swarm.ts';
 import { type ReachedBoard, requireAcceptedByBoards } from '../../members/new-swarm.ts';
 import { type MembersPlan, planForBoards } from '../../members/plan.ts';
 import { failureText, isUnconfirmed, reconcileMembers } from '../../members/reconcile.ts';
+import type { BoardShell } from '../../shell/board-shell.ts';
+import { FlashError, unlessInterrupted } from '../../shell/flash-error.ts';
 import { hasState, readInstalled } from '../board/installed-board.ts';
+import type { FlashRun } from '../context.ts';
 import { SWARM_FILE } from '../etc/etc-files.ts';
-import { FlashError } from '../flash-error.ts';
-import type { BoardShell } from '../shell/board-shell.ts';
-import { type FlashRun, unlessInterrupted } from './context.ts';
 
 /** Changes nothing. Rejects with a ConfigError if the edit requires a new swarm. */
 export async function surveyMembers(

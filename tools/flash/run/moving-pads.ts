@@ -7,12 +7,12 @@ import {
   type SwarmConfig,
 } from '../../../firmware/config/index.ts';
 import { commandFor, swarmCommand } from '../../../firmware/index.ts';
+import { readZoneStates } from '../../client/zone-connection.ts';
 import { localLock } from '../../members/plan.ts';
-import { readZoneStates } from '../../members/zone-connection.ts';
-import { readRecord } from '../base/record.ts';
+import { FlashError } from '../../shell/flash-error.ts';
+import { readRecord } from '../../swarm-file/record.ts';
 import { type Facts, isRunning } from '../board/facts.ts';
 import { SWARM_FILE } from '../etc/etc-files.ts';
-import { FlashError } from '../flash-error.ts';
 
 interface Board {
   readonly id: string;

@@ -7,13 +7,13 @@ import type { MembersReview } from '../../members/adopt-plans.ts';
 import type { UndoReview } from '../base/undo.ts';
 import { type BoardChange, boardChanges, planLines } from '../board/board-change.ts';
 import { type BoardSurvey, planBoard, replacedMembers } from '../board/board-plan.ts';
-import { isHub } from '../etc/member-etc.ts';
+import type { FlashOptions } from '../context.ts';
 import type { Separation } from '../etc/network.ts';
 import type { Adoption } from './adoption.ts';
-import type { FlashOptions } from './context.ts';
 import { foreseeQuestions, type KeptState, type RunningZone } from './foresee.ts';
 import type { HubSurvey } from './hub-survey.ts';
 import { hubLines, moveWarnings, overwriteStatements } from './hub-text.ts';
+import { isHub } from './member-etc.ts';
 import type { FlashPlan, InZone, Review, Step } from './steps.ts';
 
 export interface Survey {

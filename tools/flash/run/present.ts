@@ -1,5 +1,6 @@
 /** Shows a plan to the owner: as questions, or as a dry run. */
 
+import { unlessInterrupted } from '../../shell/flash-error.ts';
 import { confirmUndo } from '../base/undo.ts';
 import {
   actionLines,
@@ -8,12 +9,7 @@ import {
   factsLine,
   plannedReport,
 } from '../board/board-plan.ts';
-import {
-  confirmOrCancel,
-  type FlashReporter,
-  type FlashRun,
-  unlessInterrupted,
-} from './context.ts';
+import { confirmOrCancel, type FlashReporter, type FlashRun } from '../context.ts';
 import { confirmRemovals } from './members.ts';
 import type { FlashPlan, Review } from './steps.ts';
 

@@ -1,7 +1,7 @@
 /** Adds to a FlashError of `--all` which boards of the zone are done. Other errors pass unchanged. */
 
-import { FlashError } from '../flash-error.ts';
-import type { FlashOptions } from './context.ts';
+import { FlashError } from '../../shell/flash-error.ts';
+import type { FlashOptions } from '../context.ts';
 
 interface Progress {
   readonly ids: readonly string[];

@@ -12,10 +12,11 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { commandFor, quoted, swarmCommand } from '../../../firmware/index.ts';
+import { FlashError } from '../../shell/flash-error.ts';
 import type { FlashReport } from '../board/board-plan.ts';
 import { type Facts, healthText, isConnected, isRunning } from '../board/facts.ts';
-import { FlashError } from '../flash-error.ts';
-import { type ConnectedBoard, readBoard } from './connections.ts';
+import type { ConnectedBoard } from '../board/guard.ts';
+import { readBoard } from './connections.ts';
 import { withProgress } from './progress.ts';
 
 interface RolloutRequest {

@@ -7,8 +7,8 @@ import { MONITOR_USER } from '../../../firmware/mqtt/index.ts';
 import { TOKENS_FILE, usesHub } from '../../broker/hub-settings.ts';
 import { type NewSecrets, passwordPath } from '../../hub/secrets.ts';
 import { ignoreSecrets } from '../../keys/ignore-secrets.ts';
-import { allZones, namedHub } from '../swarm-file.ts';
-import type { FlashOptions, FlashRun } from './context.ts';
+import { allZones, namedHub } from '../../swarm-file/swarm-file.ts';
+import type { FlashOptions, FlashRun } from '../context.ts';
 
 /** Throws a ConfigError instead of giving a board new credentials that the broker will not get. */
 export function completeSecrets(

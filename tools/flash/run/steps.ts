@@ -1,6 +1,6 @@
 /** A flashing plan is plain data. `plan.ts` makes it, and `apply.ts` carries it out. */
 
-import type { Question } from '../../confirm.ts';
+import type { Question } from '../../cli/questions.ts';
 import type { MembersReview } from '../../members/adopt-plans.ts';
 import type { UndoReview } from '../base/undo.ts';
 import type { BoardPlan } from '../board/board-plan.ts';

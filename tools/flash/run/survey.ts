@@ -3,19 +3,22 @@
 import { dirname } from 'node:path';
 import { lockKey } from '../../../firmware/config/index.ts';
 import type { Manifest } from '../../../firmware/update/index.ts';
+import { readZoneStates } from '../../client/zone-connection.ts';
 import type { NewSecrets } from '../../hub/secrets.ts';
 import { reviewMembers } from '../../members/adopt-plans.ts';
 import { localLock, type MembersPlan } from '../../members/plan.ts';
-import { readZoneStates } from '../../members/zone-connection.ts';
+import { FlashError, unlessInterrupted } from '../../shell/flash-error.ts';
+import { type SwarmFile, selectedZone } from '../../swarm-file/swarm-file.ts';
 import { DeploymentBase } from '../base/deployment-base.ts';
 import type { UndoReview } from '../base/undo.ts';
 import { checkBoardPlan, factsLine, planBoard } from '../board/board-plan.ts';
 import { checkSoftware } from '../board/board-software.ts';
 import { surveyBoard } from '../board/board-survey.ts';
 import { checkFacts } from '../board/facts.ts';
+import type { ConnectedBoard } from '../board/guard.ts';
 import { hasState, readInstalled } from '../board/installed-board.ts';
+import type { ShellRun } from '../context.ts';
 import type { Etc } from '../etc/etc-files.ts';
-import { etcOf } from '../etc/member-etc.ts';
 import {
   hasNewerKey,
   type Network,
@@ -23,17 +26,15 @@ import {
   type Separation,
   separations,
 } from '../etc/network.ts';
-import { FlashError } from '../flash-error.ts';
 import { nativeModuleProblems } from '../program/native-modules.ts';
 import { checkSyntax } from '../program/syntax.ts';
-import type { ReleaseSource } from '../release/release-source.ts';
+import type { ReleaseSource } from '../release-source.ts';
 import { requireSupported } from '../supported.ts';
-import { type SwarmFile, selectedZone } from '../swarm-file.ts';
 import { type Adoption, surveyAdoption } from './adoption.ts';
-import type { ConnectedBoard, Connections } from './connections.ts';
-import { type ShellRun, unlessInterrupted } from './context.ts';
+import type { Connections } from './connections.ts';
 import { compareHub, type HubSurvey, keptSettings } from './hub-survey.ts';
 import { reportFiles, type Targets, type ZoneTarget } from './load.ts';
+import { etcOf } from './member-etc.ts';
 import { surveyMembers } from './members.ts';
 import { inHandoverOrder, isRenamed, requireStopped } from './moving-pads.ts';
 import type { Survey, ZoneSurvey } from './plan.ts';

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { configError, shownPath } from '../../../firmware/config/index.ts';
 import { sha256 } from '../../../firmware/update/index.ts';
-import { openReleaseSource, type PackageChoice } from '../release/release-source.ts';
+import { openReleaseSource, type PackageChoice } from '../release-source.ts';
 import type { CardPackage } from './card-request.ts';
 
 /** Only 64-bit Raspberry Pi OS is supported. card.ts refuses other cards. */
@@ -24,7 +24,7 @@ export async function cardPackage(
       `this package is built for ${arch}, but a Raspberry Pi needs ${CARD_ARCH}`,
       `build one with roost build --arch ${CARD_ARCH}, or omit --image`,
     );
-  const { packageBytes } = await import('../build/packages.ts');
+  const { packageBytes } = await import('../../release/build/packages.ts');
   const content = image?.endsWith('.deb')
     ? readFileSync(image)
     : await packageBytes(release, 'deb');

@@ -2,7 +2,7 @@
  * What to write to an SD card, and the interface of the writers for each Raspberry Pi OS release.
  */
 
-import type { SystemNeeds } from '../board/system-needs.ts';
+import type { SystemNeeds } from '../../shell/system-needs.ts';
 import type { Card } from './card.ts';
 import type { CardSettings } from './settings.ts';
 

@@ -2,7 +2,7 @@
 
 import { isIP } from 'node:net';
 import { parseSshAddress } from '../../../firmware/config/index.ts';
-import { mdnsHostname } from '../board/host-names.ts';
+import { mdnsHostname } from '../../shell/host-names.ts';
 import { type CardSettings, canCreateUser } from './settings.ts';
 
 type Login = Pick<CardSettings, 'host' | 'user'>;

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { shellWord } from '../../../firmware/index.ts';
-import type { SystemNeeds } from '../board/system-needs.ts';
+import type { SystemNeeds } from '../../shell/system-needs.ts';
 import type { Card } from './card.ts';
 import type { CardRequest, PlannedFile } from './card-request.ts';
 import { withoutTokens } from './cmdline.ts';

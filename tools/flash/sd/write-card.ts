@@ -19,7 +19,7 @@ import { setImmediate } from 'node:timers/promises';
 import { configError, shownPath } from '../../../firmware/config/index.ts';
 import { flushFolder } from '../../../firmware/store/index.ts';
 import { sha256, sha256OfFile } from '../../../firmware/update/index.ts';
-import { FlashError } from '../flash-error.ts';
+import { FlashError } from '../../shell/flash-error.ts';
 import type { Card } from './card.ts';
 import type { PlannedFile } from './card-request.ts';
 import { PAYLOAD_FOLDER, REPORT_NAME } from './paths.ts';

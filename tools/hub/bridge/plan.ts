@@ -12,7 +12,7 @@ import {
 } from '../../../firmware/mqtt/index.ts';
 import { BRIDGE_USER, bridgeRoutes, type Route } from '../../broker/bridge-routes.ts';
 import { mainBroker } from '../../broker/hub-settings.ts';
-import type { EtcFile } from '../../flash/etc/named-files.ts';
+import type { EtcFile } from '../../shell/tar-stream.ts';
 
 export const BRIDGE_FILE = 'roost-bridge.json';
 const CA_FILE = 'roost-bridge.crt';

@@ -1,8 +1,8 @@
 /** A line, key by key. */
 
 import { expect, test } from 'vitest';
-import { LineEditor } from '../../../../bin/commands/bench/line-editor.ts';
-import type { Key } from '../../../../bin/terminal/full-screen.ts';
+import { LineEditor } from '../../../../tools/bench/line-editor.ts';
+import type { Key } from '../../../../tools/cli/full-screen.ts';
 
 function typed(editor: LineEditor, text: string): void {
   for (const character of text) editor.press(character, { name: character });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { calibrateWork, parseTypedCommand } from '../../../../bin/commands/bench/manual-test.ts';
+import { calibrateWork, parseTypedCommand } from '../../../../tools/bench/manual-test.ts';
 
 const PADS = ['p1', 'p2'];
 const WAIT = { do: 'wait', pad: 'p2', ahead: 1 };

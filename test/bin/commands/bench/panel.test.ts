@@ -1,19 +1,14 @@
 /** The panel as text, exactly as a terminal shows it. */
 
 import { expect, test } from 'vitest';
-import {
-  type PanelView,
-  panelLines,
-  promptLine,
-  wrapped,
-} from '../../../../bin/commands/bench/panel.ts';
-import { rowsText } from '../../../../bin/commands/bench/plain-output.ts';
 import type { DeadManState } from '../../../../hardware/link/board-link.ts';
 import type {
   BoardReading,
   PadReadings,
   RobotReadings,
 } from '../../../../tools/bench/boards/readings.ts';
+import { type PanelView, panelLines, promptLine, wrapped } from '../../../../tools/bench/panel.ts';
+import { rowsText } from '../../../../tools/bench/plain-output.ts';
 import { formatAmps, padRows, robotRows } from '../../../../tools/bench/rows.ts';
 import { PAD_UNO } from '../../../hardware/pad/boards.ts';
 import { shippedBoard } from '../../../hardware/robot/stage.ts';

@@ -7,7 +7,7 @@ import {
   type RelayMessage,
   relayLine,
   SILENCE_MS,
-} from '../../../../bin/commands/bench/relay.ts';
+} from '../../../../tools/bench/relay.ts';
 import { SEED } from '../../../support/seed.ts';
 
 function connect() {

@@ -3,8 +3,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { boardSetupOf } from '../../../../bin/commands/board/action.ts';
-import { firmwareHex } from '../../../../emulators/board/mcu/firmware.ts';
+import { firmwareHex } from '../../../../sim/emulators/board/mcu/firmware.ts';
+import { boardSetupOf } from '../../../../tools/board/action.ts';
 import { normalize } from '../../../support/messages.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';

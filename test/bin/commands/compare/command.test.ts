@@ -1,14 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import * as election from '../../../../tour/election/compare.ts';
-import * as faultRuns from '../../../../tour/exclusion/faults.ts';
-import { EXPERIMENTS } from '../../../../tour/experiments/experiments.ts';
-import { PROFILE_NAMES, TOPICS } from '../../../../tour/names.ts';
-import { PROFILES } from '../../../../tour/profiles.ts';
-import { INJECTED_FAULTS } from '../../../../tour/rows.ts';
+import * as election from '../../../../sim/tour/election/compare.ts';
+import * as faultRuns from '../../../../sim/tour/exclusion/faults.ts';
+import { EXPERIMENTS } from '../../../../sim/tour/experiments/experiments.ts';
+import { PROFILE_NAMES, TOPICS } from '../../../../sim/tour/names.ts';
+import { PROFILES } from '../../../../sim/tour/profiles.ts';
+import { INJECTED_FAULTS } from '../../../../sim/tour/rows.ts';
+import { comparison, outcomes } from '../../../sim/tour/report/sample.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
-import { comparison, outcomes } from '../../../tour/report/sample.ts';
 import { roostHere } from '../../roost-here.ts';
 
 const scratch = scratchFolder();
@@ -21,7 +21,7 @@ test('the command line offers every topic and every profile', () => {
 });
 
 test('--json has a row for each algorithm', async () => {
-  // test/tour/exclusion/faults.test.ts runs the fault experiments.
+  // test/sim/tour/exclusion/faults.test.ts runs the fault experiments.
   const faults = vi
     .spyOn(faultRuns, 'outcomesOf')
     .mockImplementation(({ name }) =>
@@ -62,7 +62,7 @@ test('--pictures writes the diagrams and prints their paths', async () => {
 });
 
 test('elections --report writes a page with the command that repeats it', async () => {
-  // test/tour/election measures the elections.
+  // test/sim/tour/election measures the elections.
   const rows = vi.spyOn(election, 'electionRows').mockReturnValue([...comparison().elections]);
   onTestFinished(() => rows.mockRestore());
   const report = join(scratch, 'report.html');

@@ -3,10 +3,10 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { floorSwarmFile } from '../../../../bin/commands/demo/floor-swarm.ts';
-import { PROGRAM_LEAVE_MS } from '../../../../bin/commands/init/new-swarm.ts';
 import { loadSwarm } from '../../../../firmware/config/index.ts';
 import { Floor, layOut } from '../../../../sim/floor/index.ts';
+import { floorSwarmFile } from '../../../../tools/demo/floor-swarm.ts';
+import { PROGRAM_LEAVE_MS } from '../../../../tools/init/new-swarm.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roost } from '../../run-roost.ts';
 

@@ -3,8 +3,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { hubAlarmRow } from '../../../../bin/commands/doctor/hub-rows.ts';
 import { loadSwarm } from '../../../../firmware/config/index.ts';
+import { hubAlarmRow } from '../../../../tools/doctor/hub-rows.ts';
 import type { Row } from '../../../../tools/doctor/row.ts';
 import { topicUrl } from '../../../contracts/ntfy.ts';
 import { scratchFolder } from '../../../support/scratch.ts';

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { outcomeText, outdatedText } from '../../../../bin/commands/flash/ota.ts';
+import { outcomeText, outdatedText } from '../../../../tools/flash/ota.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { absentBroker, linkSwarm } from '../../../tools/link-swarm.ts';
 import { roostHere } from '../../roost-here.ts';

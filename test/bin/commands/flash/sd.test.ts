@@ -3,8 +3,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { askSecret } from '../../../../bin/commands/flash/ask-secret.ts';
-import { newKeyText, writeNewSecret } from '../../../../firmware/config/key.ts';
+import { newKeyText, writeNewSecret } from '../../../../firmware/settings/key.ts';
+import { askSecret } from '../../../../tools/cli/ask-secret.ts';
 import { makeRelease } from '../../../support/fake-release.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { fakeCard, SSH_KEY } from '../../../tools/flash/sd/fake-card.ts';

@@ -3,10 +3,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { summary } from '../../../../bin/commands/flash/boards.ts';
-import type { FlashCommand } from '../../../../bin/commands/flash/command.ts';
-import { programRows } from '../../../../bin/commands/flash/status.ts';
-import { writeNewKey } from '../../../../firmware/config/key.ts';
+import { writeNewKey } from '../../../../firmware/settings/key.ts';
+import { summary } from '../../../../tools/flash/boards.ts';
+import type { FlashCommand } from '../../../../tools/flash/command.ts';
+import { programRows } from '../../../../tools/flash/status.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const scratch = scratchFolder();

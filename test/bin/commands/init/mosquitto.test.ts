@@ -3,7 +3,7 @@
 import { X509Certificate } from 'node:crypto';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { run } from '../../../../bin/commands/init/action.ts';
+import { run } from '../../../../tools/init/action.ts';
 import { type Lines, stage, swarmFile } from '../../../tools/broker/mosquitto/stage.ts';
 import { roostHere } from '../../roost-here.ts';
 

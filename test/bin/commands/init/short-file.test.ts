@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { loadSwarm, loadZones } from '../../../../firmware/config/index.ts';
 import { usesHub } from '../../../../tools/broker/hub-settings.ts';
-import { etcOf } from '../../../../tools/flash/etc/member-etc.ts';
+import { etcOf } from '../../../../tools/flash/run/member-etc.ts';
 import { stage } from '../../../tools/broker/mosquitto/stage.ts';
 import { roostHere } from '../../roost-here.ts';
 

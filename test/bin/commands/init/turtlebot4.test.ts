@@ -2,10 +2,10 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { hubSteps } from '../../../../bin/commands/init/hub.ts';
-import { turtlebotFiles } from '../../../../bin/commands/init/turtlebot4.ts';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
 import { warningsOf } from '../../../../tools/doctor/checked-swarm.ts';
+import { hubSteps } from '../../../../tools/init/hub.ts';
+import { turtlebotFiles } from '../../../../tools/init/turtlebot4.ts';
 import { roost } from '../../run-roost.ts';
 
 const EXAMPLE_POSE = expect.stringMatching(/^r1 and r2 will not start.* --record p1/);

@@ -10,10 +10,10 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { writeNewKey } from '../../../../firmware/config/key.ts';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
 import { withListedMembers } from '../../../../firmware/config/stored-numbering.ts';
 import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
+import { writeNewKey } from '../../../../firmware/settings/key.ts';
 import { type Durable, freshDurable, memberIds } from '../../../../src/protocol/index.ts';
 import { encodeDurable } from '../../../../src/runtime/durable-file.ts';
 import { scratchFolder } from '../../../support/scratch.ts';

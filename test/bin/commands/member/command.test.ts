@@ -4,15 +4,15 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { writeNewKey } from '../../../../firmware/config/key.ts';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
 import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
+import { writeNewKey } from '../../../../firmware/settings/key.ts';
 import { makeRoster } from '../../../../sim/world/rosters.ts';
 import { freshDurable } from '../../../../src/protocol/index.ts';
 import { encodeDurable } from '../../../../src/runtime/durable-file.ts';
 import { changeMembers } from '../../../../tools/members/ask-leader.ts';
+import type { ShownState } from '../../../../tools/client/zone-states.ts';
 import { storedRoster } from '../../../../tools/members/stored-roster.ts';
-import type { ShownState } from '../../../../tools/members/zone-states.ts';
 import { Cluster } from '../../../src/protocol/cluster.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'roost-members-'));

@@ -2,12 +2,12 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { batteryOf, batteryWarnings } from '../../../../bin/commands/plan/battery.ts';
-import { planOf } from '../../../../bin/commands/sim/plan.ts';
-import type { ScenarioFlags } from '../../../../bin/commands/sim/scenario-options.ts';
 import { loadSwarm, writeNewKey } from '../../../../firmware/config/index.ts';
 import { profileOf } from '../../../../sim/world/fleet.ts';
 import { addToFile } from '../../../../tools/members/add-to-file.ts';
+import { batteryOf, batteryWarnings } from '../../../../tools/plan/battery.ts';
+import { planOf } from '../../../../tools/sim/plan.ts';
+import type { ScenarioFlags } from '../../../../tools/sim/scenario-options.ts';
 import { voltageLog } from '../../../sim/battery-log/synthetic.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { measure } from '../../../../bin/commands/sim/advice/problems.ts';
-import { rough } from '../../../../bin/commands/sim/pacing.ts';
-import { planOf } from '../../../../bin/commands/sim/plan.ts';
-import { runPart } from '../../../../bin/commands/sim/run-seed.ts';
+import { measure } from '../../../../tools/sim/advice/problems.ts';
+import { rough } from '../../../../tools/sim/pacing.ts';
+import { planOf } from '../../../../tools/sim/plan.ts';
+import { runPart } from '../../../../tools/sim/run-seed.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';
 

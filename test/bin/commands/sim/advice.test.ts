@@ -8,10 +8,10 @@ import {
   isBetter,
   type Measures,
   problemsIn,
-} from '../../../../bin/commands/sim/advice/problems.ts';
-import { remediesFor } from '../../../../bin/commands/sim/advice/remedies.ts';
-import { planOf } from '../../../../bin/commands/sim/plan.ts';
-import { runPart } from '../../../../bin/commands/sim/run-seed.ts';
+} from '../../../../tools/sim/advice/problems.ts';
+import { remediesFor } from '../../../../tools/sim/advice/remedies.ts';
+import { planOf } from '../../../../tools/sim/plan.ts';
+import { runPart } from '../../../../tools/sim/run-seed.ts';
 import { inCampaign } from '../../../support/campaign.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';

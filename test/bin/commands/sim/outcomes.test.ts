@@ -2,11 +2,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import * as advice from '../../../../bin/commands/sim/advice/advise.ts';
-import { summaryText } from '../../../../bin/commands/sim/summary-text.ts';
 import { outcomeFigures } from '../../../../sim/campaign/outcomes.ts';
 import { emptySummary, mergeSummaries, type Summary } from '../../../../sim/campaign/summary.ts';
 import type { Outcomes } from '../../../../sim/world/outcomes.ts';
+import * as advice from '../../../../tools/sim/advice/advise.ts';
+import { summaryText } from '../../../../tools/sim/summary-text.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';
 

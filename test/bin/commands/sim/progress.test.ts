@@ -2,7 +2,7 @@
 
 import { stripVTControlCharacters } from 'node:util';
 import { afterEach, expect, test, vi } from 'vitest';
-import { progressOn } from '../../../../bin/commands/sim/progress.ts';
+import { progressOn } from '../../../../tools/sim/progress.ts';
 
 afterEach(() => vi.useRealTimers());
 

@@ -2,10 +2,10 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { planOf } from '../../../../bin/commands/sim/plan.ts';
-import { runPart } from '../../../../bin/commands/sim/run-seed.ts';
-import type { ScenarioFlags } from '../../../../bin/commands/sim/scenario-options.ts';
 import { timingNumbers } from '../../../../sim/scenario/scenario.ts';
+import { planOf } from '../../../../tools/sim/plan.ts';
+import { runPart } from '../../../../tools/sim/run-seed.ts';
+import type { ScenarioFlags } from '../../../../tools/sim/scenario-options.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';
 import { pad, QUICK, robots, writeSwarm } from './swarm-files.ts';

@@ -1,8 +1,8 @@
 /** A run of several zones is the same on one thread and on several. */
 import { expect, test } from 'vitest';
-import { runCampaign } from '../../../../bin/commands/sim/campaign.ts';
-import type { SeedTask } from '../../../../bin/commands/sim/run-seed.ts';
 import { scenarioWith } from '../../../../sim/scenario/defaults.ts';
+import { runCampaign } from '../../../../tools/sim/campaign.ts';
+import type { SeedTask } from '../../../../tools/sim/run-seed.ts';
 
 test('zones run on several threads as on one', async () => {
   const scenario = scenarioWith({ zones: 3, robots: 3, speed: 600, forMs: 5000 });

@@ -4,13 +4,13 @@
  */
 
 import { setImmediate } from 'node:timers/promises';
-import { applyWorldCommand } from '../../../../emulators/board/faults.ts';
-import type { Robot } from '../../../../emulators/board/physics/robot.ts';
-import { type EmulatorSetup, makeEmulatorSetup } from '../../../../emulators/board/setup.ts';
-import type { RobotWiring } from '../../../../emulators/board/wiring/robot-wiring.ts';
 import type { RobotBoard } from '../../../../hardware/board/board.ts';
 import { devicePin } from '../../../../hardware/link/pins.ts';
 import { openRobotBody } from '../../../../hardware/robot-body.ts';
+import { applyWorldCommand } from '../../../../sim/emulators/board/faults.ts';
+import type { Robot } from '../../../../sim/emulators/board/physics/robot.ts';
+import { type EmulatorSetup, makeEmulatorSetup } from '../../../../sim/emulators/board/setup.ts';
+import type { RobotWiring } from '../../../../sim/emulators/board/wiring/robot-wiring.ts';
 import type { PadIndex } from '../../../../src/protocol/index.ts';
 import type { Body, Timer } from '../../../../src/runtime/ports.ts';
 import { FakeIo } from '../../../hardware/fake-io.ts';

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { parseBoard } from '../../../../firmware/config/board-file.ts';
-import { ConfigError } from '../../../../firmware/config/config-error.ts';
-import { type BoardRole, shippedBoardFile } from '../../../../firmware/config/default-boards.ts';
+import { ConfigError } from '../../../../firmware/settings/config-error.ts';
+import { type BoardRole, shippedBoardFile } from '../../../../firmware/settings/default-boards.ts';
 
 export const SHIPPED = ['robot-uno', 'robot-uno-ina219', 'robot-pi', 'pad-uno', 'pad-pi'] as const;
 

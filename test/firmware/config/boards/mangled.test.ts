@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { parseBoard } from '../../../../firmware/config/board-file.ts';
-import { ConfigError } from '../../../../firmware/config/config-error.ts';
+import { ConfigError } from '../../../../firmware/settings/config-error.ts';
 import type { PadBoard, RobotBoard } from '../../../../hardware/board/board.ts';
 import { MODELS } from '../../../../hardware/board/pins.ts';
 import { sampled } from '../../../support/campaign.ts';

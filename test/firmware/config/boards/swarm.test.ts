@@ -3,8 +3,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { defaultBoardFile } from '../../../../firmware/config/default-boards.ts';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
+import { defaultBoardFile } from '../../../../firmware/settings/default-boards.ts';
 import { boardWarnings } from '../../../../tools/doctor/board-warnings.ts';
 import { complaints, withLines } from '../complaint.ts';
 import { shippedText } from './complaints.ts';

@@ -4,8 +4,8 @@ import {
   decodeText,
   describeOddCharacter,
   oddCharacters,
-} from '../../../../firmware/config/text/decode.ts';
-import { textOf } from '../../../../firmware/config/text/read-file.ts';
+} from '../../../../firmware/settings/text/decode.ts';
+import { textOf } from '../../../../firmware/settings/text/read-file.ts';
 import { inCodePage, SAVED_AS } from '../../../support/saved-as.ts';
 
 const lines = (text: string) => text.replaceAll('\r\n', '\n').trimEnd();

@@ -1,10 +1,10 @@
 /** The feed on a scripted connection, in virtual time. */
 
 import { describe, expect, test, vi } from 'vitest';
-import { serialNumber } from '../../../../firmware/config/serial-number.ts';
-import { VDA_VERSIONS } from '../../../../firmware/config/swarm-config.ts';
 import { systemRandom } from '../../../../firmware/platform/random.ts';
 import { systemTimers } from '../../../../firmware/platform/timer.ts';
+import { serialNumber } from '../../../../firmware/settings/serial-number.ts';
+import { VDA_VERSIONS } from '../../../../firmware/settings/swarm-config.ts';
 import type { CommandOutcome } from '../../../../firmware/telemetry/command.ts';
 import { dialectOf } from '../../../../firmware/telemetry/vda5050/dialect.ts';
 import { createVdaFeed, type VdaFeedOptions } from '../../../../firmware/telemetry/vda5050/feed.ts';

@@ -1,8 +1,8 @@
 /** A fleet tool that listens to one robot, checks all that it says, and sends it instant actions. */
 
 import { connect as connectMqtt, type MqttClient } from 'mqtt';
-import { serialNumber } from '../../../../firmware/config/serial-number.ts';
-import type { VdaVersion } from '../../../../firmware/config/swarm-config.ts';
+import { serialNumber } from '../../../../firmware/settings/serial-number.ts';
+import type { VdaVersion } from '../../../../firmware/settings/swarm-config.ts';
 import { dialectOf } from '../../../../firmware/telemetry/vda5050/dialect.ts';
 import { vdaTopics } from '../../../../firmware/telemetry/vda5050/topics.ts';
 import { problemsOf } from './official.ts';

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import formats from 'ajv-formats';
-import { VDA_VERSIONS, type VdaVersion } from '../../../../firmware/config/swarm-config.ts';
+import { VDA_VERSIONS, type VdaVersion } from '../../../../firmware/settings/swarm-config.ts';
 
 type SchemaName = 'connection' | 'state' | 'instantActions';
 

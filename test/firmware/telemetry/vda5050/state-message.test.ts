@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { VDA_VERSIONS, type VdaVersion } from '../../../../firmware/config/swarm-config.ts';
+import { VDA_VERSIONS, type VdaVersion } from '../../../../firmware/settings/swarm-config.ts';
 import { dialectOf } from '../../../../firmware/telemetry/vda5050/dialect.ts';
 import { InstantActionTracker } from '../../../../firmware/telemetry/vda5050/instant-action-tracker.ts';
 import { MessageErrors } from '../../../../firmware/telemetry/vda5050/message-errors.ts';

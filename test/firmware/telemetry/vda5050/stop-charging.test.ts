@@ -1,7 +1,7 @@
 /** What `stopCharging` withdraws, and the parking actions, with real members in virtual time. */
 
 import { describe, expect, test } from 'vitest';
-import type { VdaVersion } from '../../../../firmware/config/swarm-config.ts';
+import type { VdaVersion } from '../../../../firmware/settings/swarm-config.ts';
 import { dialectOf } from '../../../../firmware/telemetry/vda5050/dialect.ts';
 import { vdaTopics } from '../../../../firmware/telemetry/vda5050/topics.ts';
 import { inCampaign, sampled } from '../../../support/campaign.ts';

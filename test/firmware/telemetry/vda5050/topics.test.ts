@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { serialNumber } from '../../../../firmware/config/serial-number.ts';
-import { VDA_VERSIONS } from '../../../../firmware/config/swarm-config.ts';
+import { serialNumber } from '../../../../firmware/settings/serial-number.ts';
+import { VDA_VERSIONS } from '../../../../firmware/settings/swarm-config.ts';
 import {
   vdaOwnerOf,
   vdaRetainedTopics,

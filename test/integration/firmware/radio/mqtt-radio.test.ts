@@ -2,12 +2,12 @@ import dns from 'node:dns';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectMqtt, type MqttClient } from 'mqtt';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { parseBrokerUrl } from '../../../../firmware/mqtt/broker-url.ts';
 import {
   MQTT_MTU_BYTES,
   type MqttRadioOptions,
   openMqttRadio,
 } from '../../../../firmware/radio/mqtt-radio.ts';
+import { parseBrokerUrl } from '../../../../firmware/settings/broker-url.ts';
 import {
   type Air,
   allUp,

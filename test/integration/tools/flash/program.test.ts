@@ -13,8 +13,8 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { etcTar } from '../../../../tools/flash/board/tar-stream.ts';
 import { programList } from '../../../../tools/flash/program/program-files.ts';
+import { etcTar } from '../../../../tools/shell/tar-stream.ts';
 import { flashFolderBoard, writeProgramSwarm } from '../../../support/folder-flash.ts';
 import {
   type FakeRelease,

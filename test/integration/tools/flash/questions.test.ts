@@ -9,11 +9,11 @@ import {
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { saveLock } from '../../../../firmware/member/index.ts';
+import type { ShellRun } from '../../../../tools/flash/context.ts';
 import { flashSwarm } from '../../../../tools/flash/flash-swarm.ts';
-import type { ShellRun } from '../../../../tools/flash/run/context.ts';
-import { openSshShell } from '../../../../tools/flash/ssh/ssh-shell.ts';
-import { selectedZones } from '../../../../tools/flash/swarm-file.ts';
 import { planForBoards } from '../../../../tools/members/plan.ts';
+import { openSshShell } from '../../../../tools/shell/ssh/ssh-shell.ts';
+import { selectedZones } from '../../../../tools/swarm-file/swarm-file.ts';
 import { recordedSite } from '../../../support/recorded-site.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 

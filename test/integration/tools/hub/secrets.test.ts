@@ -1,9 +1,9 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { FlashCommand } from '../../../../bin/commands/flash/command.ts';
 import { loadZones } from '../../../../firmware/config/index.ts';
-import { etcOf } from '../../../../tools/flash/etc/member-etc.ts';
+import type { FlashCommand } from '../../../../tools/flash/command.ts';
+import { etcOf } from '../../../../tools/flash/run/member-etc.ts';
 import { brokerFiles } from '../../../../tools/hub/broker-files.ts';
 import { NewSecrets } from '../../../../tools/hub/secrets.ts';
 import { roost, run } from '../../../bin/run-roost.ts';

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { MAX_SETTINGS_BYTES } from '../../../../firmware/config/text/read-file.ts';
+import { MAX_SETTINGS_BYTES } from '../../../../firmware/settings/text/read-file.ts';
 import { run } from '../../../bin/run-roost.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 

@@ -5,8 +5,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { firmwareHex } from '../../../../emulators/board/mcu/firmware.ts';
 import { FLASH_BYTES, flashOf } from '../../../../hardware/board/intel-hex.ts';
+import { firmwareHex } from '../../../../sim/emulators/board/mcu/firmware.ts';
 
 /** The one of Debian 12. Others make as good a firmware, but another one. */
 const COMPILER = '5.4.0';

@@ -6,12 +6,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
-import { Arduino } from '../../../../emulators/board/mcu/arduino.ts';
-import { type FirmwareName, firmwareHex } from '../../../../emulators/board/mcu/firmware.ts';
-import { Pacer } from '../../../../emulators/board/mcu/pace.ts';
-import { PortPath } from '../../../../emulators/pty/port-path.ts';
-import { Pty } from '../../../../emulators/pty/pty.ts';
 import { realTimeline } from '../../../../firmware/platform/timeline.ts';
+import { Arduino } from '../../../../sim/emulators/board/mcu/arduino.ts';
+import { type FirmwareName, firmwareHex } from '../../../../sim/emulators/board/mcu/firmware.ts';
+import { Pacer } from '../../../../sim/emulators/board/mcu/pace.ts';
+import { PortPath } from '../../../../sim/emulators/pty/port-path.ts';
+import { Pty } from '../../../../sim/emulators/pty/pty.ts';
 import { Pca9685, PulseMeter } from '../../../hardware/arduino/devices.ts';
 
 const ROOT = new URL('../../../../', import.meta.url);

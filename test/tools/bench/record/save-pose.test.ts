@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { turtlebotEntry } from '../../../../bin/commands/init/turtlebot4.ts';
 import { asListed, loadSwarm, writeNewKey } from '../../../../firmware/config/index.ts';
 import { savePose } from '../../../../tools/bench/record/save-pose.ts';
+import { turtlebotEntry } from '../../../../tools/init/turtlebot4.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const folder = scratchFolder();

@@ -1,7 +1,7 @@
 /** Which retained messages belong to nobody any more, and which are none of our business. */
 
 import { describe, expect, test } from 'vitest';
-import type { TelemetryConfig } from '../../../../firmware/config/swarm-config.ts';
+import type { TelemetryConfig } from '../../../../firmware/settings/swarm-config.ts';
 import {
   leftoverFilters,
   leftoversOf,

@@ -4,7 +4,7 @@ import {
   newerParts,
   unknownParts,
 } from '../../../../tools/flash/base/newer-parts.ts';
-import { DeploymentRecord, type Versions } from '../../../../tools/flash/base/record.ts';
+import { DeploymentRecord, type Versions } from '../../../../tools/swarm-file/record.ts';
 
 const PART = 'program.list';
 const member = (id: string) => ({ swarm: 'farm', id });

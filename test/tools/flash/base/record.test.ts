@@ -2,7 +2,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { DeploymentRecord, readRecord, recordPath } from '../../../../tools/flash/base/record.ts';
+import { DeploymentRecord, readRecord, recordPath } from '../../../../tools/swarm-file/record.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const scratch = scratchFolder();

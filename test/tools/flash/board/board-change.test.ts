@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { newKeyText, writeNewSecret } from '../../../../firmware/config/key.ts';
+import { newKeyText, writeNewSecret } from '../../../../firmware/settings/key.ts';
 import { boardChanges, planLines } from '../../../../tools/flash/board/board-change.ts';
 import { parseFacts } from '../../../../tools/flash/board/facts.ts';
 import { type Etc, etcFilesOf } from '../../../../tools/flash/etc/etc-files.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { advanceClock } from '../../../../tools/flash/board/board-clock.ts';
-import type { BoardShell } from '../../../../tools/flash/shell/board-shell.ts';
+import type { BoardShell } from '../../../../tools/shell/board-shell.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const scratch = scratchFolder();

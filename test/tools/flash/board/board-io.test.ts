@@ -7,13 +7,13 @@ import { buffer } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
 import { warnOfDevices } from '../../../../tools/flash/board/board-survey.ts';
 import { parseVerdict } from '../../../../tools/flash/board/guard.ts';
-import { parseFailedLog } from '../../../../tools/flash/board/journal.ts';
-import { etcTar, releaseTar } from '../../../../tools/flash/board/tar-stream.ts';
 import {
   type BoardShell,
   errorSummary,
   shellCommand,
-} from '../../../../tools/flash/shell/board-shell.ts';
+} from '../../../../tools/shell/board-shell.ts';
+import { parseFailedLog } from '../../../../tools/shell/journal.ts';
+import { etcTar, releaseTar } from '../../../../tools/shell/tar-stream.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const scratch = scratchFolder();

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { formatBytes } from '../../../../src/runtime/format.ts';
+import { formatBytes } from '../../../../src/common/format.ts';
 import {
   checkFacts,
   checkFit,

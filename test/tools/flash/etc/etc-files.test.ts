@@ -3,11 +3,11 @@
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { newKeyText, writeNewSecret } from '../../../../firmware/config/key.ts';
-import { formatKeyFile, parseKeyFile } from '../../../../firmware/config/key-text.ts';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
 import { loadStartKeys } from '../../../../firmware/member/start-keys.ts';
 import { memberCredentials } from '../../../../firmware/mqtt/broker-access.ts';
+import { newKeyText, writeNewSecret } from '../../../../firmware/settings/key.ts';
+import { formatKeyFile, parseKeyFile } from '../../../../firmware/settings/key-text.ts';
 import { type Etc, etcFilesOf } from '../../../../tools/flash/etc/etc-files.ts';
 import { newMasterText } from '../../../../tools/keys/master.ts';
 import { normalize, thrownBy } from '../../../support/messages.ts';

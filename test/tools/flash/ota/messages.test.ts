@@ -1,7 +1,6 @@
 /** The messages of an update over MQTT. test/integration/processes/flash-ota.test.ts shows when they appear. */
 
 import { expect, test } from 'vitest';
-import type { FlashError } from '../../../../tools/flash/flash-error.ts';
 import {
   describePhase,
   offlineText,
@@ -11,6 +10,7 @@ import {
   throwUnlessGood,
   withheldProgramText,
 } from '../../../../tools/flash/ota/send-update.ts';
+import type { FlashError } from '../../../../tools/shell/flash-error.ts';
 
 test('the intermediate phases have progress lines', () => {
   const phases = ['receiving', 'checking', 'trial'] as const;

@@ -3,8 +3,8 @@
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeEach } from 'vitest';
-import { newKeyText } from '../../../../firmware/config/key.ts';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
+import { newKeyText } from '../../../../firmware/settings/key.ts';
 import { programOf } from '../../../../tools/flash/program/program-files.ts';
 import { newMasterText } from '../../../../tools/keys/master.ts';
 import { scratchFolder } from '../../../support/scratch.ts';

@@ -3,8 +3,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { serialAddon } from '../../../../tools/flash/build/native.ts';
 import { nativeModuleProblems } from '../../../../tools/flash/program/native-modules.ts';
+import { serialAddon } from '../../../../tools/release/build/native.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const folder = scratchFolder();

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { errorMessage } from '../../../../src/runtime/format.ts';
+import { errorMessage } from '../../../../src/common/format.ts';
 import { useFarm } from './farm.ts';
 
 const { at, put, paths } = useFarm();

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { linkSync, symlinkSync } from 'node:fs';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { newKeyText } from '../../../../firmware/config/key.ts';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
+import { newKeyText } from '../../../../firmware/settings/key.ts';
 import { newReleaseKeyText } from '../../../../firmware/update/signature.ts';
 import { etcFilesOf } from '../../../../tools/flash/etc/etc-files.ts';
 import { localProgram } from '../../../../tools/flash/ota/local-program.ts';

@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { create } from 'tar';
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { readRelease } from '../../../../tools/flash/release/read-release.ts';
+import { readRelease } from '../../../../tools/release/read-release.ts';
 import { writeSums } from '../../../support/guard-board.ts';
 import { normalize } from '../../../support/messages.ts';
 import { scratchFolder } from '../../../support/scratch.ts';

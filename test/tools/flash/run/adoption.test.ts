@@ -4,10 +4,10 @@ import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadSwarm } from '../../../../firmware/config/index.ts';
-import { newKeyText, writeNewSecret } from '../../../../firmware/config/key.ts';
+import { newKeyText, writeNewSecret } from '../../../../firmware/settings/key.ts';
+import type { ShownState } from '../../../../tools/client/zone-states.ts';
 import { etcFilesOf } from '../../../../tools/flash/etc/etc-files.ts';
 import { planAdoption } from '../../../../tools/flash/run/adoption.ts';
-import type { ShownState } from '../../../../tools/members/zone-states.ts';
 import { withLines } from '../../../firmware/config/complaint.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 

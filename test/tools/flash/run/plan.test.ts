@@ -5,7 +5,7 @@ import { checkBoardPlan, planBoard } from '../../../../tools/flash/board/board-p
 import { parseFacts } from '../../../../tools/flash/board/facts.ts';
 import type { HubSurvey } from '../../../../tools/flash/run/hub-survey.ts';
 import { planFlash, type Survey, type ZoneSurvey } from '../../../../tools/flash/run/plan.ts';
-import { selectedZone } from '../../../../tools/flash/swarm-file.ts';
+import { selectedZone } from '../../../../tools/swarm-file/swarm-file.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 type Board = ZoneSurvey['boards'][number];

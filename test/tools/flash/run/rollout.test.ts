@@ -3,11 +3,12 @@
 import { describe, expect, test } from 'vitest';
 import type { Roster } from '../../../../src/protocol/index.ts';
 import type { FlashReport } from '../../../../tools/flash/board/board-plan.ts';
-import { FlashError } from '../../../../tools/flash/flash-error.ts';
-import { type ConnectedBoard, Connections } from '../../../../tools/flash/run/connections.ts';
-import { flashingOrder } from '../../../../tools/flash/run/flashing-order.ts';
+import type { ConnectedBoard } from '../../../../tools/flash/board/guard.ts';
+import { Connections } from '../../../../tools/flash/run/connections.ts';
 import { rollOut } from '../../../../tools/flash/run/rollout.ts';
-import type { BoardShell, RunOptions } from '../../../../tools/flash/shell/board-shell.ts';
+import type { BoardShell, RunOptions } from '../../../../tools/shell/board-shell.ts';
+import { FlashError } from '../../../../tools/shell/flash-error.ts';
+import { flashingOrder } from '../../../../tools/swarm-file/flashing-order.ts';
 
 const WELL = { pid: '7', radio: 'joined', store: 'ok', body: 'ok' };
 

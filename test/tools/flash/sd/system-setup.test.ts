@@ -10,12 +10,12 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type SystemNeeds, warnOfSystem } from '../../../../tools/flash/board/system-needs.ts';
 import { etcFilesOf } from '../../../../tools/flash/etc/etc-files.ts';
 import { readCard } from '../../../../tools/flash/sd/card.ts';
 import { planCard } from '../../../../tools/flash/sd/plan.ts';
 import { systemScript } from '../../../../tools/flash/sd/system-setup.ts';
-import type { BoardShell } from '../../../../tools/flash/shell/board-shell.ts';
+import type { BoardShell } from '../../../../tools/shell/board-shell.ts';
+import { type SystemNeeds, warnOfSystem } from '../../../../tools/shell/system-needs.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { fakeCard, fakeRequest } from './fake-card.ts';
 

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { lockBoard } from '../../../../tools/flash/board/board-lock.ts';
-import { openSshShell } from '../../../../tools/flash/ssh/ssh-shell.ts';
+import { openSshShell } from '../../../../tools/shell/ssh/ssh-shell.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const folder = scratchFolder();

@@ -1,10 +1,10 @@
 // Addresses, what ssh says when it does not come through, and how a user becomes root.
 
 import { describe, expect, test } from 'vitest';
-import type { CommandResult } from '../../../../tools/flash/shell/board-shell.ts';
-import { boardAddress, namesMembers } from '../../../../tools/flash/ssh/address.ts';
-import { sshError } from '../../../../tools/flash/ssh/ssh-error.ts';
-import { rootAccess, type SudoPrefix, sudoPrefix } from '../../../../tools/flash/ssh/sudo.ts';
+import type { CommandResult } from '../../../../tools/shell/board-shell.ts';
+import { boardAddress, namesMembers } from '../../../../tools/shell/ssh/address.ts';
+import { sshError } from '../../../../tools/shell/ssh/ssh-error.ts';
+import { rootAccess, type SudoPrefix, sudoPrefix } from '../../../../tools/shell/ssh/sudo.ts';
 
 describe('an address', () => {
   test.each([

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { connect as connectMqtt, type MqttClient } from 'mqtt';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { loadSwarm } from '../../../../../firmware/config/load.ts';
-import type { SwarmConfig } from '../../../../../firmware/config/swarm-config.ts';
+import type { SwarmConfig } from '../../../../../firmware/settings/swarm-config.ts';
 import type { Command } from '../../../../../firmware/telemetry/command.ts';
 import { homeAssistantAnnouncer } from '../../../../../firmware/telemetry/home-assistant/announcer.ts';
 import { loadIntegrations } from '../../../../../firmware/telemetry/integrations.ts';

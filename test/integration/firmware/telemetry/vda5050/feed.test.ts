@@ -9,7 +9,7 @@ import {
   onTestFinished,
   test,
 } from 'vitest';
-import { VDA_VERSIONS, type VdaVersion } from '../../../../../firmware/config/swarm-config.ts';
+import { VDA_VERSIONS, type VdaVersion } from '../../../../../firmware/settings/swarm-config.ts';
 import type { CommandOutcome } from '../../../../../firmware/telemetry/command.ts';
 import type { Telemetry } from '../../../../../firmware/telemetry/telemetry.ts';
 import { dialectOf } from '../../../../../firmware/telemetry/vda5050/dialect.ts';

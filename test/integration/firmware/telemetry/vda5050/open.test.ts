@@ -2,7 +2,7 @@
 
 import { connect as connectMqtt, type MqttClient } from 'mqtt';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { SwarmConfig, VdaVersion } from '../../../../../firmware/config/swarm-config.ts';
+import type { SwarmConfig, VdaVersion } from '../../../../../firmware/settings/swarm-config.ts';
 import type { Command } from '../../../../../firmware/telemetry/command.ts';
 import { loadIntegrations } from '../../../../../firmware/telemetry/integrations.ts';
 import { openTelemetry } from '../../../../../firmware/telemetry/open-telemetry.ts';

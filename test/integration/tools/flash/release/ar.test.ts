@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readAr, writeAr } from '../../../../../tools/flash/release/ar.ts';
+import { readAr, writeAr } from '../../../../../tools/release/ar.ts';
 import { scratchFolder } from '../../../../support/scratch.ts';
 
 const scratch = scratchFolder();

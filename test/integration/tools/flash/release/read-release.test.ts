@@ -18,9 +18,9 @@ import {
   PACKAGE_KINDS,
   packageBytes,
   packageName,
-} from '../../../../../tools/flash/build/packages.ts';
-import { readRelease } from '../../../../../tools/flash/release/read-release.ts';
-import { type ReleaseTree, readTree } from '../../../../../tools/flash/release/tree.ts';
+} from '../../../../../tools/release/build/packages.ts';
+import { readRelease } from '../../../../../tools/release/read-release.ts';
+import { type ReleaseTree, readTree } from '../../../../../tools/release/tree.ts';
 import { makeRelease } from '../../../../support/fake-release.ts';
 import { scratchFolder } from '../../../../support/scratch.ts';
 

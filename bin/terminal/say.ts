@@ -1,8 +1,0 @@
-/** Prints a command's messages for the user on stderr, apart from its data. */
-
-import { plainLines } from '../../src/runtime/plain-text.ts';
-import { withInvokedCommand } from './shell.ts';
-
-export function say(text: string): void {
-  process.stderr.write(`roost: ${withInvokedCommand(plainLines(text))}\n`);
-}

@@ -1,0 +1,211 @@
+/** The events of `roost board`, and their output as text or as JSON lines. */
+import { formatSeconds, plural } from '../../../src/common/format.ts';
+import type { Change } from './physics/world.ts';
+
+export interface BoardStatistics {
+  readonly id: string;
+  /** How often a program has opened the port. */
+  readonly opened: number;
+  readonly resets: number;
+  readonly bytesFromHost: number;
+  readonly bytesToHost: number;
+  /** Bytes that came too fast for the firmware, since its last start. */
+  readonly overruns: number;
+}
+
+export interface Statistics {
+  readonly elapsedMs: number;
+  /** Time that the boards missed because this process stalled. */
+  readonly missedMs: number;
+  /** Robots that ran into one that stood on a pad. */
+  readonly bumps: number;
+  readonly boards: readonly BoardStatistics[];
+  readonly robots: readonly {
+    readonly id: string;
+    readonly percent: number;
+    readonly chargedAh: number;
+    readonly drainedAh: number;
+  }[];
+  readonly pads: readonly {
+    readonly id: string;
+    readonly closures: number;
+    readonly closedMs: number;
+  }[];
+}
+
+interface ReadyBoard {
+  readonly id: string;
+  readonly role: 'robot' | 'pad';
+  readonly path: string;
+}
+
+/** An event of the emulator. `board` is the id of a member. */
+export type BoardEmulatorEvent =
+  | { readonly event: 'ready'; readonly boards: readonly ReadyBoard[] }
+  | Physical
+  | { readonly event: 'coil'; readonly board: string; readonly on: boolean }
+  | { readonly event: 'led'; readonly board: string; readonly lit: boolean }
+  | { readonly event: 'open' | 'closed' | 'start'; readonly board: string }
+  /** The process stalled for too long to catch up, so the boards missed this much time. */
+  | { readonly event: 'missed'; readonly ms: number }
+  | { readonly event: 'trouble'; readonly board: string; readonly reason: string }
+  | {
+      readonly event: 'answer';
+      readonly command: string;
+      readonly ok: boolean;
+      readonly text: string;
+      readonly statistics?: Statistics;
+    }
+  | { readonly event: 'end'; readonly statistics: Statistics };
+
+/** A change in the physical world. */
+type Physical =
+  | { readonly event: 'relay' | 'contact'; readonly board: string; readonly closed: boolean }
+  | {
+      readonly event: 'motors';
+      readonly board: string;
+      /** From -100 (full reverse) to 100 (full forward). */
+      readonly left: number;
+      readonly right: number;
+    }
+  | {
+      readonly event: 'charging';
+      readonly board: string;
+      readonly pad: string | null;
+      readonly on: boolean;
+      readonly percent: number;
+    }
+  | {
+      readonly event: 'stand';
+      readonly board: string;
+      readonly at: 'outside' | 'pad' | 'beside';
+      readonly pad: string | null;
+    }
+  | { readonly event: 'bump'; readonly board: string; readonly into: string }
+  | { readonly event: 'empty'; readonly board: string };
+
+/** Converts a change in the world to an event. */
+export function eventOfChange(change: Change): BoardEmulatorEvent {
+  switch (change.what) {
+    case 'relay':
+      return { event: 'relay', board: change.pad, closed: change.closed };
+    case 'contact':
+      return { event: 'contact', board: change.id, closed: change.closed };
+    case 'motors':
+      return { event: 'motors', board: change.robot, left: change.left, right: change.right };
+    case 'charging': {
+      const { robot, pad, on } = change;
+      return { event: 'charging', board: robot, pad, on, percent: change.percent };
+    }
+    case 'stand': {
+      const { stand } = change;
+      const pad = stand.at === 'outside' ? null : stand.pad;
+      return { event: 'stand', board: change.robot, at: stand.at, pad };
+    }
+    case 'bump':
+      return { event: 'bump', board: change.robot, into: change.into };
+    case 'empty':
+      return { event: 'empty', board: change.robot };
+  }
+}
+
+/** One line of JSON; `monoMs` is time of CLOCK_MONOTONIC, as in the traces of members. */
+export function jsonLine(event: BoardEmulatorEvent, monoMs: number): string {
+  return JSON.stringify({
+    schemaVersion: 1,
+    mono: Math.round(monoMs * 1000) / 1000,
+    ...event,
+  });
+}
+
+/** One or more lines of text. `atMs` is relative to the start. */
+export function textLine(event: BoardEmulatorEvent, atMs: number): string {
+  switch (event.event) {
+    case 'ready':
+      return event.boards.map(({ id, path }) => `${id}  ${path}`).join('\n');
+    case 'answer':
+      return event.text;
+    case 'end':
+      return statisticsText(event.statistics);
+    case 'missed':
+      return `${timeText(atMs)}this machine is overloaded: the emulation skipped ${event.ms} ms`;
+    default:
+      return `${timeText(atMs)}${event.board} ${describeEvent(event)}`;
+  }
+}
+
+type Line = Exclude<BoardEmulatorEvent, { readonly event: 'ready' | 'answer' | 'missed' | 'end' }>;
+
+function timeText(atMs: number): string {
+  return `${(atMs / 1000).toFixed(3).padStart(9)}  `;
+}
+
+function describeEvent(event: Line): string {
+  switch (event.event) {
+    case 'relay':
+      return event.closed ? 'relay closed' : 'relay opened';
+    case 'coil':
+      return event.on ? 'relay coil on' : 'relay coil off';
+    case 'contact':
+      return event.closed ? 'contact closed' : 'contact opened';
+    case 'motors':
+      return driving(event.left, event.right);
+    case 'charging':
+      return `${event.on ? 'started' : 'stopped'} charging at ${event.percent} %`;
+    case 'stand':
+      return standing(event.at, event.pad);
+    case 'bump':
+      return `collided with ${event.into}, which is on the pad`;
+    case 'empty':
+      return 'battery empty';
+    case 'led':
+      return event.lit ? 'LED on' : 'LED off';
+    case 'open':
+      return 'serial port opened';
+    case 'closed':
+      return 'serial port closed';
+    case 'start':
+      return 'restarted';
+    case 'trouble':
+      return `error: ${event.reason}`;
+  }
+}
+
+function driving(left: number, right: number): string {
+  if (left === 0 && right === 0) return 'motors stopped';
+  return `motors running: left ${left} %, right ${right} %`;
+}
+
+function standing(at: 'outside' | 'pad' | 'beside', pad: string | null): string {
+  if (at === 'outside') return 'is clear of the pad';
+  return at === 'pad' ? `arrived at ${pad}` : `missed the contacts of ${pad}`;
+}
+
+export function statisticsText(statistics: Statistics): string {
+  const { elapsedMs, missedMs, bumps } = statistics;
+  const lines = [`${formatSeconds(elapsedMs, 1)}, ${plural(bumps, 'robot collision')}`];
+  if (missedMs >= 1)
+    lines.push(
+      `the emulation skipped ${missedMs.toFixed(0)} ms because this machine was overloaded`,
+    );
+  for (const { id, percent, chargedAh, drainedAh } of statistics.robots) {
+    lines.push(
+      `${id} battery at ${percent} %, ${ampHours(chargedAh)} charged, ${ampHours(drainedAh)} used`,
+    );
+  }
+  for (const { id, closures, closedMs } of statistics.pads) {
+    lines.push(`${id} relay closed ${times(closures)}, for ${formatSeconds(closedMs, 1)} in total`);
+  }
+  for (const board of statistics.boards) {
+    const { id, opened, resets, bytesFromHost, bytesToHost, overruns } = board;
+    const lost = overruns > 0 ? `, ${overruns} lost to UART overruns` : '';
+    lines.push(
+      `${id} serial port opened ${times(opened)}, board restarted ${times(resets)}, ` +
+        `${bytesFromHost} bytes received, ${bytesToHost} sent${lost}`,
+    );
+  }
+  return lines.join('\n');
+}
+
+const ampHours = (value: number) => `${value.toFixed(3)} Ah`;
+const times = (count: number) => (count === 1 ? 'once' : `${count} times`);

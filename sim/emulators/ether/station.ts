@@ -1,0 +1,141 @@
+/**
+ * One station of the ether: a module and the UART to its computer. Bytes travel in both directions
+ * at the UART's speed.
+ */
+
+import { uartMs } from '../../../src/radio/airtime.ts';
+import type { SharedProfile } from '../../../src/radio/profile.ts';
+import type { Timeline } from '../../../src/radio/timeline.ts';
+import { readAtSpeed } from './line-speed.ts';
+import type { ModulePorts, Packet, RadioModule } from './module.ts';
+
+/** The size of the computer's serial driver buffers. */
+const HOST_ROOM_BYTES = 16_384;
+
+interface StationOptions {
+  readonly timeline: Timeline;
+  readonly profile: SharedProfile;
+  readonly makeModule: (ports: ModulePorts) => RadioModule;
+  readonly toHost: (bytes: Uint8Array) => void;
+  readonly transmit: (packet: Packet) => void;
+  readonly retuned: () => void;
+  readonly onOverrun: (bytes: number) => void;
+}
+
+export class Station {
+  readonly module: RadioModule;
+  /** Whether the module is connected and powered. */
+  isPlugged = false;
+  /** The baud rate that the computer has set. Null means unknown, and is treated as correct. */
+  hostBaud: number | null = null;
+  private readonly fromHost: Uart;
+  private readonly towardsHost: Uart;
+
+  constructor(options: StationOptions) {
+    const { timeline, profile, makeModule, toHost, transmit, retuned, onOverrun } = options;
+    const baud = () => this.module.baud;
+    this.fromHost = new Uart({
+      timeline,
+      baud: () => this.hostBaud ?? this.module.baud,
+      roomBytes: HOST_ROOM_BYTES,
+      onBytes: (bytes) => this.module.onHostBytes(bytes),
+      onOverrun,
+    });
+    const roomBytes = profile.uart.bufferBytes;
+    this.towardsHost = new Uart({ timeline, baud, roomBytes, onBytes: toHost, onOverrun });
+    this.module = makeModule({
+      timeline,
+      toHost: (bytes) => this.towardsHost.push(this.readByHost(bytes)),
+      transmit: (packet) => {
+        if (this.isPlugged) transmit(packet);
+      },
+      retuned,
+      hostSilentAtMs: () => this.fromHost.silentAtMs,
+    });
+  }
+
+  onBytesFromHost(bytes: Uint8Array): void {
+    if (this.isPlugged) this.fromHost.push(this.readByModule(bytes));
+  }
+
+  plug(): void {
+    if (this.isPlugged) return;
+    this.isPlugged = true;
+    this.module.powerOn();
+  }
+
+  unplug(): void {
+    this.isPlugged = false;
+    this.hostBaud = null;
+    this.fromHost.reset();
+    this.towardsHost.reset();
+  }
+
+  private readByModule(bytes: Uint8Array): Uint8Array {
+    const { hostBaud, module } = this;
+    return hostBaud === null ? bytes : readAtSpeed(bytes, hostBaud, module.baud);
+  }
+
+  private readByHost(bytes: Uint8Array): Uint8Array {
+    const { hostBaud, module } = this;
+    return hostBaud === null ? bytes : readAtSpeed(bytes, module.baud, hostBaud);
+  }
+}
+
+/** Bytes are delivered in chunks, because a real receiver sees the first bytes early too. */
+const PIECE_BYTES = 32;
+
+interface UartOptions {
+  readonly timeline: Timeline;
+  /** The baud rate. It is read for each chunk, because a module may change it. */
+  readonly baud: () => number;
+  /** The buffer size. Excess bytes are lost as an overrun. */
+  readonly roomBytes: number;
+  readonly onBytes: (bytes: Uint8Array) => void;
+  readonly onOverrun: (bytes: number) => void;
+}
+
+/**
+ * One direction of a UART. A pty delivers bytes instantly, so this class adds their time on the
+ * wire.
+ */
+class Uart {
+  /** When the last pushed byte will have arrived. */
+  silentAtMs = Number.NEGATIVE_INFINITY;
+  private readonly options: UartOptions;
+  private waitingBytes = 0;
+  /** Incremented on each reset, to discard the bytes that were in transit. */
+  private generation = 0;
+
+  constructor(options: UartOptions) {
+    this.options = options;
+  }
+
+  push(bytes: Uint8Array): void {
+    const { roomBytes, onOverrun } = this.options;
+    const taken = bytes.subarray(0, Math.max(0, roomBytes - this.waitingBytes));
+    if (taken.length < bytes.length) onOverrun(bytes.length - taken.length);
+    for (let at = 0; at < taken.length; at += PIECE_BYTES) {
+      this.pushPiece(taken.slice(at, at + PIECE_BYTES));
+    }
+  }
+
+  /** Discards all bytes in transit, as when the cable is pulled. */
+  reset(): void {
+    this.generation += 1;
+    this.waitingBytes = 0;
+    this.silentAtMs = Number.NEGATIVE_INFINITY;
+  }
+
+  private pushPiece(piece: Uint8Array): void {
+    const { timeline, baud, onBytes } = this.options;
+    const { generation } = this;
+    this.waitingBytes += piece.length;
+    this.silentAtMs = Math.max(timeline.nowMs, this.silentAtMs) + uartMs(baud(), piece.length);
+    timeline.at(this.silentAtMs, () => {
+      if (this.generation !== generation) return;
+      this.waitingBytes -= piece.length;
+      onBytes(piece);
+    });
+  }
+}

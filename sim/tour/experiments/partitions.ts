@@ -1,0 +1,124 @@
+/**
+ * The partition experiment. Neither half of a split swarm can tell whether the other is dead. If
+ * both continued, two robots would be on the pad.
+ *
+ * So at most one half may continue: the majority, because it is unique. It must also recover what
+ * the other half holds, which is the token or the pad's admission.
+ */
+
+import { median } from '../../../src/common/median.ts';
+import type { Crypto } from '../../../src/wire/crypto.ts';
+import { LinkCuts } from '../../faults/cuts.ts';
+import { type Cell, columns } from '../../report/columns.ts';
+import { RandomStream } from '../../world/random-stream.ts';
+import { type Contender, contenders, roost } from '../baselines/exclusion/contenders.ts';
+import { textbookGroup } from '../baselines/exclusion/textbook-group.ts';
+import { ExclusionRun } from '../exclusion/exclusion-run.ts';
+import { timeText } from '../tables.ts';
+import { type Experiment, SEED } from './experiment.ts';
+import { twoCoordinators } from './two-coordinators.ts';
+import { worldOf } from './world.ts';
+
+export type Half = 'majority' | 'minority';
+
+interface Outcome {
+  /** Visits to the pad during the partition, by the robot's half. */
+  readonly visits: Readonly<Record<Half, number>>;
+  /** Whether two robots were never on the pad at once. */
+  readonly safe: boolean;
+  /** The time from healing until every robot has been on the pad; null if longer than the cut. */
+  readonly allServedMs: number | null;
+}
+
+const ROBOTS = 5;
+const MAJORITY = 3;
+const STAY_MS = 1000;
+const CUT_MS = 20_000;
+
+/** Runs under full load, with a partition that starts during a visit and later heals. */
+export function cutInTwo(
+  contender: Contender,
+  seed: number,
+  padIn: Half,
+  occupantIn: Half = padIn,
+): Outcome {
+  const world = worldOf(ROBOTS, seed);
+  const { schedule } = world;
+  const contest = new ExclusionRun(contender, world, {
+    wants: 'all',
+    stayMs: STAY_MS,
+    pauseMs: STAY_MS,
+  });
+  const halfOf = (station: number): Half => {
+    if (station === ROBOTS) return padIn;
+    return station < MAJORITY ? 'majority' : 'minority';
+  };
+  const random = new RandomStream(seed, 'cut');
+  schedule.run(10_000 + random.between(0, ROBOTS * STAY_MS));
+  const before = contest.entries.length;
+  const hasEntered = (): boolean =>
+    contest.entries.length > before && halfOf(contest.entries.at(-1)!.robot) === occupantIn;
+  schedule.run(schedule.nowMs + CUT_MS, hasEntered);
+  schedule.run(schedule.nowMs + random.between(0.2, 0.8) * STAY_MS);
+  const cutAtMs = schedule.nowMs;
+  const heal = new LinkCuts(contest.group.air, ROBOTS + 1).cut(
+    (from, to) => halfOf(from) !== halfOf(to),
+  );
+  schedule.run(cutAtMs + CUT_MS);
+  heal();
+  const healedAtMs = schedule.nowMs;
+  schedule.run(healedAtMs + CUT_MS);
+
+  const visits = { majority: 0, minority: 0 };
+  const served = new Map<number, number>();
+  for (const { robot, enteredMs } of contest.entries)
+    if (enteredMs > healedAtMs) served.set(robot, served.get(robot) ?? enteredMs - healedAtMs);
+    else if (enteredMs > cutAtMs) visits[halfOf(robot)] += 1;
+  const allServedMs = served.size === ROBOTS ? Math.max(...served.values()) : null;
+  return { visits, safe: contest.overlapMs === null, allServedMs };
+}
+
+export function baselines(crypto: Crypto): readonly Contender[] {
+  const names = ['centralised', 'Suzuki-Kasami', 'Roost'];
+  const { name } = twoCoordinators;
+  const both: Contender = {
+    name,
+    maxRobots: ROBOTS,
+    // On a reliable link, its heartbeats would block on unreachable robots.
+    make: (world, listener) =>
+      textbookGroup(twoCoordinators, { ...world, acknowledged: false }, listener),
+  };
+  const guarded = { ...roost(crypto, { guard: 'robots' }), name: 'Roost, pad without controller' };
+  return [both, ...contenders(crypto).filter((baseline) => names.includes(baseline.name)), guarded];
+}
+
+const CUTS = 3;
+const HALVES: readonly Half[] = ['majority', 'minority'];
+
+export const partitions: Experiment = {
+  name: 'partitions',
+  run(crypto) {
+    const rows = baselines(crypto).flatMap((baseline) => {
+      const [majority, minority] = HALVES.map((padIn) => summaryOf(baseline, padIn));
+      if (`${majority}` === `${minority}`) return [[baseline.name, 'either', ...majority!]];
+      return [
+        [baseline.name, 'majority', ...majority!],
+        [baseline.name, 'minority', ...minority!],
+      ];
+    });
+    const head = ['algorithm', 'pad side', ...HALVES, 'safe', 'recovery time'];
+    const halves = `${MAJORITY} and ${ROBOTS - MAJORITY} robots`;
+    return `Entries on each side during a ${timeText(CUT_MS)} partition into groups of ${halves}, with the pad and its occupant on one side:\n\n${columns(head, rows)}`;
+  },
+};
+
+/** Summarizes several partitions: the median of visits, and the worst case of the rest. */
+function summaryOf(baseline: Contender, padIn: Half): Cell[] {
+  const outcomes = Array.from({ length: CUTS }, (_, cut) => cutInTwo(baseline, SEED + cut, padIn));
+  const servedMs = outcomes.flatMap(({ allServedMs }) => allServedMs ?? []);
+  return [
+    ...HALVES.map((half) => median(outcomes.map(({ visits }) => visits[half]))),
+    outcomes.every(({ safe }) => safe) ? 'yes' : 'no',
+    servedMs.length < CUTS ? 'stuck' : timeText(Math.max(...servedMs)),
+  ];
+}

@@ -1,0 +1,126 @@
+/**
+ * Renders a comparison as one HTML file without scripts: each algorithm's costs, its wait times,
+ * and its behaviour under faults.
+ */
+import { readFileSync } from 'node:fs';
+import { documentOf } from '../../report/document.ts';
+import { escapeHtml } from '../../report/html.ts';
+import type { Medium } from '../baselines/medium.ts';
+import { ELECTION_FAULTS, type ElectionRow, type ExclusionRow, INJECTED_FAULTS } from '../rows.ts';
+import { barsHtml, dataTableHtml, panelsHtml } from './charts.ts';
+import { type FaultRow, faultsTableHtml, type OutcomeLabels } from './faults-table.ts';
+import { type Compared, ELECTION_METRICS, EXCLUSION_METRICS, type Metric } from './metrics.ts';
+
+export interface ComparisonInput {
+  readonly title: string;
+  /** The command that reproduces the comparison. */
+  readonly command: string;
+  /** A recommendation, or null if there is none. */
+  readonly advice: string | null;
+  /** Paragraphs separated by blank lines. */
+  readonly text: string;
+  readonly exclusion: readonly ExclusionRow[];
+  readonly elections: readonly ElectionRow[];
+}
+
+interface ProfileRow extends FaultRow {
+  readonly profile: string;
+  readonly medium: Medium;
+}
+
+/** A section of the report: mutual exclusion or elections. */
+interface Subject<Row> {
+  readonly title: string;
+  readonly metrics: readonly Metric<Row>[];
+  readonly faults: Readonly<Record<string, string>>;
+  readonly outcomes: OutcomeLabels;
+}
+
+const EXCLUSION: Subject<ExclusionRow> = {
+  title: 'Mutual exclusion',
+  metrics: EXCLUSION_METRICS,
+  faults: INJECTED_FAULTS,
+  outcomes: {
+    fine: 'Recovered. The value is the time from the fault until the next robot entered the pad.',
+    stuck: ['stuck', 'At least one waiting robot was never admitted.'],
+    unsafe: ['unsafe', 'Two robots held the pad at the same time.'],
+  },
+};
+
+const ELECTIONS: Subject<ElectionRow> = {
+  title: 'Leader election',
+  metrics: ELECTION_METRICS,
+  faults: ELECTION_FAULTS,
+  outcomes: {
+    fine: 'Recovered. The value is the time until all members agreed on a leader.',
+    stuck: ['no agreement', 'The members never agreed on a leader.'],
+    unsafe: ['two leaders', 'Two leaders had followers at the same time, or in the same term.'],
+  },
+};
+
+const MEDIA = {
+  broadcast: 'broadcast (one frame reaches all members)',
+  unicast: 'unicast (one frame per receiver)',
+} as const;
+
+/** @returns The whole document. */
+export function renderComparison(input: ComparisonInput): string {
+  const { title, command, advice, text, exclusion, elections } = input;
+  const paragraphs = text.split(/\n\s*\n/).filter((paragraph) => paragraph.trim() !== '');
+  const body = `<header>
+<p class="eyebrow">Roost simulator: algorithm comparison</p>
+<h1>${escapeHtml(title)}</h1>
+${advice === null ? '' : `<p class="advice">${escapeHtml(advice)}</p>`}
+${paragraphs.map((paragraph) => `<p class="text">${escapeHtml(paragraph)}</p>`).join('\n')}
+<section class="card" aria-labelledby="repeat"><h2 id="repeat">Reproduce this comparison</h2>
+<div class="command"><code>${escapeHtml(command)}</code></div></section>
+</header>
+<main>
+${subjectHtml(EXCLUSION, exclusion)}
+${subjectHtml(ELECTIONS, elections)}
+</main>
+<footer><p>All algorithms ran on the same simulated network with the same faults. All times are simulated.</p></footer>`;
+  const style = readFileSync(new URL('comparison.css', import.meta.url), 'utf8');
+  return documentOf({ title, style, script: null, body });
+}
+
+function subjectHtml<Row extends ProfileRow>(subject: Subject<Row>, rows: readonly Row[]): string {
+  const byProfile = Map.groupBy(rows, ({ profile, medium }) => `${profile}: ${MEDIA[medium]}`);
+  return [...byProfile]
+    .map(([heading, own]) => {
+      const sorted = own.toSorted((one, other) => one.robots - other.robots);
+      const charts = subject.metrics.map((metric) => chartHtml(metric, sorted));
+      const faults = faultsTableHtml(sorted, subject.faults, subject.outcomes);
+      return `<section><h2>${subject.title} <small>${escapeHtml(heading)}</small></h2>
+${faults && `<section class="card"><h3>Fault tolerance</h3>\n${faults}</section>`}
+<div class="charts${isOverRobots(sorted) ? '' : ' narrow'}">${charts.join('\n')}</div></section>`;
+    })
+    .join('\n');
+}
+
+function chartHtml<Row extends Compared>(metric: Metric<Row>, rows: readonly Row[]): string {
+  const { title, meaning, series } = metric;
+  if (!rows.some((row) => series[0].of(row) !== null)) return '';
+  const chart = isOverRobots(rows)
+    ? `${keyHtml(metric, rows)}\n${panelsHtml(metric, rows)}\n${dataTableHtml(metric, rows)}`
+    : barsHtml(metric, rows);
+  return `<section class="card chart"><h3>${escapeHtml(title)}</h3>
+<p>${escapeHtml(meaning)}</p>
+${chart}</section>`;
+}
+
+function isOverRobots(rows: readonly Compared[]): boolean {
+  return rows.some(({ robots }) => robots !== rows[0]!.robots);
+}
+
+function keyHtml<Row extends Compared>({ series }: Metric<Row>, rows: readonly Row[]): string {
+  const labels = Map.groupBy(series, ({ look }) => look);
+  const key = [...labels].map(([look, all]) => [look, all.map(({ label }) => label).join('; ')]);
+  if (rows.some(({ algorithm }) => algorithm !== rows[0]!.algorithm))
+    key.push(['others', 'Other algorithms']);
+  const signs = key.map(
+    ([look, label]) =>
+      `<li><svg width="24" height="8" aria-hidden="true"><g class="${look}"><line x1="1" x2="23" y1="4" y2="4"/></g></svg>${label}</li>`,
+  );
+  return `<ul class="key">${signs.join('')}</ul>`;
+}

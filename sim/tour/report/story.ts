@@ -1,0 +1,35 @@
+/** The data of a space-time diagram: messages as arrows, and the stations' states as bars. */
+import type { Span } from '../../../monitor/viewer/span.ts';
+
+export interface Arrow {
+  /** The same for all copies of one message. */
+  readonly message: string;
+  readonly kind: string;
+  /** Indices into `stations`. */
+  readonly from: number;
+  readonly to: number;
+  readonly sentMs: number;
+  readonly heardMs: number;
+}
+
+export interface Bar {
+  readonly station: number;
+  readonly look: 'thick' | 'thin';
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+export interface SpaceTime {
+  readonly title: string;
+  readonly stations: readonly string[];
+  readonly arrows: readonly Arrow[];
+  readonly bars: readonly Bar[];
+  readonly span: Span;
+  /** A message's typical latency, which sets the diagram's scale. */
+  readonly hopMs: number;
+  /** The legend's labels for bars and arrows. */
+  readonly labels: Readonly<Record<Bar['look'] | Tone, string>>;
+}
+
+/** Whether a message requests something, grants it, or only informs. */
+export type Tone = 'asks' | 'allows' | 'tells';

@@ -1,0 +1,80 @@
+/** The operator at this process's own streams, and the changes to their swarm file. */
+
+import { PassThrough, type Readable } from 'node:stream';
+import { configuredLeaveMs } from '../../firmware/body/index.ts';
+import { loadSwarm, type SwarmConfig, shownPath } from '../../firmware/config/index.ts';
+import { ConfigError, swarmCommand } from '../../firmware/index.ts';
+import type { Pose } from '../../hardware/ros2/board.ts';
+import { confirmation } from '../cli/confirm.ts';
+import { say } from '../cli/say.ts';
+import { type SavedPose, savePose } from './record/save-pose.ts';
+import type { BenchOptions, Operator } from './request.ts';
+import { saveLeaveMs } from './trial/save-leave.ts';
+import { recommendedLeaveMs } from './trial/verdict.ts';
+
+export class LocalOperator implements Operator {
+  readonly isPresent = process.stdin.isTTY === true && process.stderr.isTTY === true;
+  private readonly options: BenchOptions;
+  /** Null on a flashed board, which has only a copy that the next flash replaces. */
+  private readonly original: SwarmConfig | null;
+  private commands: PassThrough | null = null;
+
+  constructor(options: BenchOptions, original: SwarmConfig | null) {
+    this.options = options;
+    this.original = original;
+  }
+
+  input(): Readable {
+    this.commands ??= process.stdin.pipe(new PassThrough());
+    return this.commands;
+  }
+
+  write(text: string): void {
+    process.stdout.write(text);
+  }
+
+  async confirm(statement: string): Promise<boolean> {
+    const { commands } = this;
+    if (commands) process.stdin.unpipe(commands);
+    const isConfirmed = await confirmation()({ statement });
+    if (commands) process.stdin.pipe(commands);
+    return isConfirmed;
+  }
+
+  async savePose(pad: string | null, pose: Pose): Promise<SavedPose> {
+    const { original, options } = this;
+    if (original === null) return { robots: [], warnings: [notSaved('the pose', options.id)] };
+    const saved = savePose(original, options.id, pad, pose);
+    if (!options.json)
+      this.write(
+        `Saved for ${saved.robots.join(', ')} in ${shownPath(original.file)}. Update any copies of that file.\n`,
+      );
+    return saved;
+  }
+
+  /** Never lowers the value, which may allow for a worse day than that of the test. */
+  async offerLeaveMs(measuredMs: number): Promise<void> {
+    const { id, save, yes, json } = this.options;
+    if (!save && (!this.isPresent || yes || json)) return;
+    if (this.original === null) return save ? say(notSaved('leaveMs', id)) : undefined;
+    const leaveMs = recommendedLeaveMs(measuredMs);
+    const file = shownPath(this.original.file);
+    try {
+      // The values of --set are not in the file.
+      const config = loadSwarm(this.original.file, { member: id });
+      if ((configuredLeaveMs(config, id) ?? 0) >= leaveMs) return;
+      const offer = `the bench can set leaveMs: ${leaveMs} for ${id} in ${file}`;
+      if (!save && !(await this.confirm(offer))) return;
+      saveLeaveMs(config, id, leaveMs);
+      const flash = swarmCommand('flash', '--all', { config: file });
+      say(`saved leaveMs: ${leaveMs}; to update the boards, run: ${flash}`);
+    } catch (error) {
+      if (save || !(error instanceof ConfigError)) throw error;
+      say(`warning: ${error.message}`);
+    }
+  }
+}
+
+function notSaved(what: string, id: string): string {
+  return `${what} is not saved, because this board has only a copy of the swarm file; run the bench on your computer with --ssh, or enter it under the board of ${id} in the original, and flash again`;
+}

@@ -1,0 +1,145 @@
+/** `roost build`: firmware packages for boards. */
+
+import { createHash } from 'node:crypto';
+import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { shownPath } from '../../firmware/config/index.ts';
+import { formatBytes, plural } from '../../src/common/format.ts';
+import { EXIT, ExitError } from '../cli/errors.ts';
+import { ARCHITECTURES, type Architecture } from '../flash/command.ts';
+import { buildRelease, packageFile } from '../release/build/build-release.ts';
+import {
+  type ContentGroup,
+  contentFiles,
+  contentGroups,
+  contentsText,
+} from '../release/build/contents.ts';
+import { SBOM_FILE } from '../release/build/layout.ts';
+import { PACKAGE_KINDS } from '../release/build/packages.ts';
+import { FlashError } from '../shell/flash-error.ts';
+
+interface BuildCommand {
+  /** Defaults to all architectures. */
+  readonly arch?: Architecture | undefined;
+  /** The output folder, created if missing. */
+  readonly out: string;
+  readonly json?: boolean | undefined;
+}
+
+interface WrittenFile {
+  readonly path: string;
+  readonly bytes: number;
+  readonly sha256: string;
+}
+
+interface BuiltRelease {
+  readonly id: string;
+  readonly arch: Architecture;
+  /** Size of the unpacked release. */
+  readonly bytes: number;
+  readonly contents: readonly ContentGroup[];
+  readonly files: readonly WrittenFile[];
+}
+
+export async function run({ arch, out, json }: BuildCommand): Promise<void> {
+  makeFolder(out);
+  const releases: BuiltRelease[] = [];
+  for (const one of arch === undefined ? ARCHITECTURES : [arch]) {
+    const release = await buildOne(one, out);
+    releases.push(release);
+    if (!json) process.stdout.write(releaseText(release));
+  }
+  if (json) process.stdout.write(`${JSON.stringify({ schemaVersion: 1, releases })}\n`);
+}
+
+function makeFolder(out: string): void {
+  try {
+    mkdirSync(out, { recursive: true });
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code !== 'EEXIST' && code !== 'ENOTDIR') throw error;
+    throw new ExitError(
+      `--out ${shownPath(out)}: not a directory; specify a directory for the packages`,
+      EXIT.config,
+    );
+  }
+}
+
+async function buildOne(arch: Architecture, out: string): Promise<BuiltRelease> {
+  const tree = await buildRelease({ arch, log }).catch((error: unknown) => {
+    if (error instanceof FlashError)
+      throw new ExitError(error.message, EXIT.unreachable, { cause: error });
+    throw error;
+  });
+  const { version } = tree.manifest;
+  const contents = await contentFiles(tree);
+  const files: WrittenFile[] = [];
+  log(`packaging ${tree.id} for ${arch}`);
+  for (const kind of PACKAGE_KINDS) {
+    const file = await packageFile(tree, kind);
+    files.push(write(out, file.slice(file.lastIndexOf('/') + 1), readFileSync(file)));
+  }
+  const stem = `roost-${version}-${arch}`;
+  files.push(write(out, `${stem}.cdx.json`, readFileSync(join(tree.folder, SBOM_FILE))));
+  files.push(write(out, `${stem}.contents.txt`, Buffer.from(contentsText(tree, contents))));
+  const groups = contentGroups(contents);
+  const bytes = groups.reduce((sum, group) => sum + group.bytes, 0);
+  return { id: tree.id, arch, bytes, contents: groups, files };
+}
+
+export function diskFullText(path: string, bytes: number): string {
+  return (
+    `${shownPath(path)}: not enough disk space for this file (${formatBytes(bytes)}); free some space, ` +
+    'or choose another directory with --out'
+  );
+}
+
+/** Writes atomically, because a truncated package would pass for a complete one. */
+function write(out: string, name: string, bytes: Buffer): WrittenFile {
+  const path = join(out, name);
+  const next = `${path}.next`;
+  try {
+    writeFileSync(next, bytes);
+    renameSync(next, path);
+  } catch (error) {
+    rmSync(next, { force: true });
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'ENOSPC') throw new ExitError(diskFullText(path, bytes.length), EXIT.config);
+    if (statSync(path, { throwIfNoEntry: false })?.isDirectory())
+      throw new ExitError(
+        `${shownPath(path)}: a directory with this name already exists; move or remove it`,
+        EXIT.config,
+      );
+    throw error;
+  }
+  return {
+    path: shownPath(path),
+    bytes: bytes.length,
+    sha256: createHash('sha256').update(bytes).digest('hex'),
+  };
+}
+
+function log(line: string): void {
+  process.stderr.write(`roost: ${line}\n`);
+}
+
+/** Labels for the text output. The groups' own names are part of the JSON output. */
+const GROUP_LABELS: Readonly<Record<string, string>> = {
+  runtime: 'Node.js runtime',
+  'native parts': 'native modules',
+  program: 'Roost code',
+  'page of the monitor': 'monitor web page',
+  'boards and firmwares': 'board files and Arduino firmware',
+  'units and guard': 'systemd units and update scripts',
+};
+
+function releaseText({ id, arch, bytes, contents, files }: BuiltRelease): string {
+  const rows = contents.map((group) => {
+    const count = plural(group.files, 'file');
+    return `  ${(GROUP_LABELS[group.name] ?? group.name).padEnd(32)} ${formatBytes(group.bytes).padStart(10)}  ${count}`;
+  });
+  const paths = files.map(
+    (file) => `  ${formatBytes(file.bytes).padStart(10)}  ${file.sha256}  ${file.path}`,
+  );
+  return `${[`release ${id} for ${arch}: ${formatBytes(bytes)} installed`, ...rows, 'files written (size, SHA-256, path):', ...paths].join('\n')}\n`;
+}

@@ -1,0 +1,166 @@
+/** `roost hold`, `park` and `resume` with `--all`: one command to every member that it applies to. */
+
+import { loadZones, type SwarmConfig } from '../../firmware/config/index.ts';
+import { onFile } from '../../firmware/index.ts';
+import { defaultReplyTimeout } from '../../monitor/host/reply-timeout.ts';
+import { hasNoTrace } from '../../monitor/server/shut-down.ts';
+import { isRemoved, memberOf } from '../../monitor/view/members.ts';
+import type { SwarmView } from '../../monitor/view/view.ts';
+import { disabledText, type OperatorVerb, PAD_ORDERS } from '../../src/roles/index.ts';
+import { ExitError } from '../cli/errors.ts';
+import { say } from '../cli/say.ts';
+import { type CommandConnection, openCommandConnection } from './connection.ts';
+import { deliver, EXIT_CODES, type OperatorCommand, type Reply, whyNotReady } from './deliver.ts';
+import { Progress } from './progress.ts';
+import { findTarget, type Target, targetsOf } from './targets.ts';
+
+interface Result extends Target, Reply {
+  /** It is no failure: the member is disabled, acknowledged, or a slot that no robot has drawn. */
+  readonly isExcused: boolean;
+}
+
+/** Per zone. A leader, which executes the commands for bare pads, accepts no more at once. */
+const MAX_CONCURRENT = 16;
+const HEADINGS: Partial<Record<OperatorVerb, string>> = {
+  hold: 'On hold',
+  park: 'Parked',
+  resume: 'Resumed',
+};
+
+export async function run(without: readonly string[], command: OperatorCommand): Promise<void> {
+  const { verb } = command;
+  const zones = loadZones(command.config, { set: command.set });
+  const skipped = without.map((typed) => findTarget(zones, typed, command).id);
+  const timeoutMs = command.timeoutMs ?? defaultReplyTimeout(zones);
+  const swarm = openCommandConnection(zones, verb, {
+    replyWithinMs: timeoutMs,
+    ignoresAlarms: false,
+  });
+  try {
+    const failure = await whyNotReady(swarm);
+    const before = swarm.view();
+    const recipients = failure ? [] : recipientsByZone(zones, before, skipped);
+    const progress = zones.some(({ telemetry }) => telemetry?.gateway) ? new Progress(verb) : null;
+    const sent = recipients.map((targets, at) =>
+      sendToZone(swarm, zones[at]!, targets, { ...command, timeoutMs }, progress),
+    );
+    const results = (await Promise.all(sent).finally(() => progress?.close())).flat();
+    const { outcome, error } = failure ?? summaryOf(results, command);
+    const members = results.map(({ id, outcome, error, code, warning }) => ({
+      id,
+      outcome,
+      error,
+      code,
+      warning,
+    }));
+    const document = { schemaVersion: 1, verb, ok: outcome === 'ok', outcome, error, members };
+    if (command.json) process.stdout.write(`${JSON.stringify(document)}\n`);
+    else printResults(results, command);
+    const done = results.filter((result) => result.outcome === 'ok');
+    for (const { warning } of done) if (warning) say(`warning: ${warning}`);
+    if (verb !== 'resume' && !command.json) {
+      const unaddressed = recipients
+        .flat()
+        .filter(({ id }) => !results.some((one) => one.id === id));
+      noteEarlierHolds([...done, ...unaddressed], before, command);
+    }
+    if (error !== null) throw new ExitError(error, EXIT_CODES[outcome]);
+  } finally {
+    await swarm.close();
+  }
+}
+
+/** Corridors stay open, so that robots can leave their pads. A visitor is in one list only. */
+function recipientsByZone(
+  zones: readonly SwarmConfig[],
+  view: SwarmView,
+  skipped: readonly string[],
+): Target[][] {
+  const taken = new Set(skipped);
+  return zones.map((zone) => {
+    const targets = targetsOf(zone).filter(({ id }) => {
+      const member = memberOf(view, id);
+      if (member && (isRemoved(member) || ('corridor' in member && member.corridor))) return false;
+      return zone.boards.has(id) && !taken.has(id);
+    });
+    for (const { id } of targets) taken.add(id);
+    return targets;
+  });
+}
+
+/** Pads close last and open first, so that no robot asks for a closed pad. */
+async function sendToZone(
+  swarm: CommandConnection,
+  { anonymous }: SwarmConfig,
+  targets: readonly Target[],
+  command: OperatorCommand & { readonly timeoutMs: number },
+  progress: Progress | null,
+): Promise<Result[]> {
+  const results: Result[] = [];
+  const send = async (target: Target): Promise<Result> => {
+    const resumed =
+      command.verb === 'resume' ? results.filter(({ outcome }) => outcome === 'ok') : [];
+    const isDisabled = (): boolean => !!swarm.view().robots[target.id]?.disabled;
+    // A robot cannot tell this `resume` from one that names it.
+    const reply: Reply =
+      command.verb === 'resume' && isDisabled()
+        ? { outcome: 'refused', error: disabledText(target.id) }
+        : await deliver(
+            swarm,
+            target,
+            command,
+            resumed.map(({ id }) => id),
+          );
+    progress?.finish(target.label);
+    const member = memberOf(swarm.view(), target.id);
+    const isSpare = anonymous && target.kind === 'robot' && hasNoTrace(member);
+    const staysDisabled = reply.outcome === 'refused' && isDisabled();
+    return { ...target, ...reply, isExcused: isSpare || staysDisabled || member?.looked === true };
+  };
+  const robots = targets.filter(({ kind }) => kind === 'robot');
+  const pads = targets.filter(({ kind }) => kind !== 'robot' && PAD_ORDERS.includes(command.verb));
+  progress?.expect([...robots, ...pads].map(({ label }) => label));
+  for (const group of command.verb === 'hold' ? [robots, pads] : [pads, robots])
+    for (let from = 0; from < group.length; from += MAX_CONCURRENT)
+      results.push(...(await Promise.all(group.slice(from, from + MAX_CONCURRENT).map(send))));
+  return results;
+}
+
+function summaryOf(results: readonly Result[], { verb }: OperatorCommand): Reply {
+  const failed = results.filter(({ outcome, isExcused }) => outcome !== 'ok' && !isExcused);
+  const [worst] = failed.toSorted((a, b) => EXIT_CODES[b.outcome] - EXIT_CODES[a.outcome]);
+  if (!worst) return { outcome: 'ok', error: null };
+  return {
+    outcome: worst.outcome,
+    error: `${verb} was not confirmed by ${labelsOf(failed)}; run the command again later, or skip a member with --without`,
+  };
+}
+
+function printResults(results: readonly Result[], { verb }: OperatorCommand): void {
+  const done = results.filter(({ outcome }) => outcome === 'ok');
+  if (done.length > 0) process.stdout.write(`${HEADINGS[verb]}: ${labelsOf(done)}\n`);
+  for (const { label, outcome, error, isExcused } of results) {
+    if (outcome === 'refused') say(`${label} refused: ${error}`);
+    else if (error !== null) say(isExcused ? `skipped ${label}, which is not running` : error);
+  }
+}
+
+/** Such a hold has its own reason, and should not end with the others in the morning. */
+function noteEarlierHolds(
+  members: readonly Target[],
+  before: SwarmView,
+  { config }: OperatorCommand,
+): void {
+  const held = members
+    .filter(({ id }) => !before.robots[id]?.disabled)
+    .filter(({ id }) => before.robots[id]?.held ?? (before.pads[id]?.service ?? 'open') !== 'open');
+  if (held.length === 0 || held.length === members.length) return;
+  const ids = held.map(({ id }) => id).join(',');
+  say(
+    `already on hold: ${labelsOf(held)}; to resume only the others, run: roost resume --all --without ${ids}${onFile(config)}`,
+  );
+}
+
+function labelsOf(targets: readonly Target[]): string {
+  return targets.map(({ label }) => label).join(', ');
+}

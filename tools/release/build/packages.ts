@@ -1,0 +1,111 @@
+/** Packages a release as a tarball, or as a Debian package whose scripts pass it to the guard. */
+
+import { createHash } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { SUMS_FILE } from '../../../firmware/update/index.ts';
+import { writeAr } from '../ar.ts';
+import type { ReleaseTree } from '../tree.ts';
+import { type ArchiveEntry, tarGz, tarZst, withFolders } from './archive.ts';
+import { isProgram } from './layout.ts';
+
+export const PACKAGE_KINDS = ['deb', 'tar.gz'] as const;
+export type PackageKind = (typeof PACKAGE_KINDS)[number];
+
+/**
+ * Where the Debian package installs the release. The guard links it from there to where it runs.
+ */
+const DEB_FOLDER = 'usr/lib/roost/release';
+const DOC_FOLDER = 'usr/share/doc/roost';
+/** The checkout, or the folder of assets in the npm package. */
+const ROOT = join(import.meta.dirname, '../../..');
+const SCRIPTS = ['postinst', 'postrm', 'prerm'];
+
+export function packageName(
+  { manifest: { version, arch } }: ReleaseTree,
+  kind: PackageKind,
+): string {
+  return kind === 'deb'
+    ? `roost_${debVersion(version)}_${arch}.deb`
+    : `roost-${version}-${arch}.tar.gz`;
+}
+
+/** The bytes of a package. The output is reproducible. */
+export function packageBytes(tree: ReleaseTree, kind: PackageKind): Promise<Buffer> {
+  const { version, arch } = tree.manifest;
+  return kind === 'deb'
+    ? deb(tree)
+    : tarGz(withFolders(entriesOf(tree, `roost-${version}-${arch}`)));
+}
+
+function entriesOf({ folder, files }: ReleaseTree, below: string): ArchiveEntry[] {
+  return [...files.map(({ path }) => path), SUMS_FILE].map((path) => ({
+    path: `${below}/${path}`,
+    content: join(folder, path),
+    isProgram: isProgram(path),
+  }));
+}
+
+async function deb(tree: ReleaseTree): Promise<Buffer> {
+  const copyright = {
+    path: `./${DOC_FOLDER}/copyright`,
+    content: join(ROOT, 'LICENSE'),
+    isProgram: false,
+  };
+  const files = [...entriesOf(tree, `./${DEB_FOLDER}`), copyright];
+  return writeAr([
+    { name: 'debian-binary', bytes: Buffer.from('2.0\n') },
+    { name: 'control.tar.zst', bytes: await tarZst(await controlEntries(tree, files)) },
+    { name: 'data.tar.zst', bytes: await tarZst(withFolders(files)) },
+  ]);
+}
+
+async function controlEntries(
+  tree: ReleaseTree,
+  files: readonly ArchiveEntry[],
+): Promise<ArchiveEntry[]> {
+  const kib = files.reduce(
+    (sum, { content }) => sum + Math.ceil(statSync(content as string).size / 1024),
+    0,
+  );
+  const sums = await Promise.all(
+    files.map(async ({ path, content }) => {
+      const md5 = createHash('md5')
+        .update(await readFile(content as string))
+        .digest('hex');
+      return `${md5}  ${path.slice(2)}\n`;
+    }),
+  );
+  return [
+    { path: './', content: null, isProgram: false },
+    { path: './control', content: Buffer.from(controlText(tree, kib)), isProgram: false },
+    { path: './md5sums', content: Buffer.from(sums.join('')), isProgram: false },
+    ...SCRIPTS.map((name) => ({
+      path: `./${name}`,
+      content: readFileSync(join(ROOT, 'firmware/system/debian', name)),
+      isProgram: true,
+    })),
+  ];
+}
+
+function controlText({ id, manifest: { version, arch } }: ReleaseTree, kib: number): string {
+  return `Package: roost
+Version: ${debVersion(version)}
+Architecture: ${arch}
+Maintainer: The Roost authors <roost@localhost>
+Installed-Size: ${kib}
+Depends: libatomic1, libc6 (>= 2.28), libgcc-s1, libstdc++6 (>= 8), systemd, passwd, util-linux
+Section: electronics
+Priority: optional
+Roost-Release: ${id}
+Description: firmware that lets a swarm of robots share charging pads
+ Runs a Roost robot or pad controller on this board, using the bundled Node.js runtime. Configure it
+ with roost flash. A new release that fails its health check is rolled back automatically.
+`;
+}
+
+/** Debian uses a tilde to sort a pre-release before the release. */
+function debVersion(version: string): string {
+  return version.replace('-', '~');
+}

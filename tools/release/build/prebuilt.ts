@@ -1,0 +1,98 @@
+/**
+ * Builds the part of a release that needs the sources: the bundle, monitor page, serial port addon,
+ * systemd units, guard and bill of materials. It needs no network.
+ *
+ * The npm package contains the result and replaces this module with one that points to it
+ * (scripts/package/prebuilt.ts), so a checkout and its package assemble the same release.
+ */
+
+import { readdirSync } from 'node:fs';
+import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { version } from '../../../firmware/index.ts';
+import { MANIFEST_FILE, type Manifest } from '../../../firmware/update/index.ts';
+import { WIRE_VERSION } from '../../../src/wire/frame.ts';
+import { hashFiles, sumsText } from '../sums.ts';
+import { assetCopies, type Copy, PAGE_FOLDER } from './assets.ts';
+import { bundle } from './bundle.ts';
+import { cachedBuild } from './cache.ts';
+import { CHECKOUT, fingerprint } from './checkout.ts';
+import { BOARD } from './kinds.ts';
+import { COMMON_FOLDER, LICENSES_FILE, PREBUILT_SUMS, SBOM_FILE } from './layout.ts';
+import { licensesText } from './licenses.ts';
+import { serialAddon } from './native.ts';
+import { buildPage } from './page.ts';
+import { partsOf, pinnedPart } from './parts.ts';
+import { pinsFor, RUNTIMES } from './pins.ts';
+import { sbomText } from './sbom.ts';
+
+/** The folders of firmware/system that a release contains. */
+const SYSTEM_FOLDERS = ['bin', 'systemd', 'guard'];
+
+/** Returns a folder with the layout of layout.ts, cached by a fingerprint of the sources. */
+export async function prebuiltFolder(log: (line: string) => void): Promise<string> {
+  return cachedBuild(`prebuilt-${(await fingerprint()).slice(0, 16)}`, {
+    isValid: (folder) => isIntact(folder).catch(() => false),
+    write: (folder) => {
+      log('building the release from source');
+      return writePrebuilt(folder);
+    },
+  });
+}
+
+async function isIntact(folder: string): Promise<boolean> {
+  const listed = await readFile(join(folder, PREBUILT_SUMS), 'utf8');
+  const files = await hashFiles(folder);
+  return listed === sumsText(files.filter(({ path }) => path !== PREBUILT_SUMS));
+}
+
+async function writePrebuilt(folder: string): Promise<void> {
+  const common = join(folder, COMMON_FOLDER);
+  const [{ files, metafile }, pagePackages] = await Promise.all([
+    bundle(BOARD),
+    buildPage(join(common, PAGE_FOLDER)),
+  ]);
+  const parts = partsOf({ metafile, pagePackages });
+  await writeFiles(common, [...assetCopies(BOARD.assets), ...systemCopies()], {
+    ...Object.fromEntries(files),
+    [LICENSES_FILE]: licensesText(parts),
+  });
+  for (const arch of Object.keys(RUNTIMES) as Manifest['arch'][]) {
+    await writeFiles(join(folder, arch), [serialAddon(arch)], {
+      [MANIFEST_FILE]: `${JSON.stringify(manifestOf(arch))}\n`,
+      [SBOM_FILE]: await sbomText(arch, [...parts, ...pinsFor(arch).map(pinnedPart)]),
+    });
+  }
+  await writeFile(join(folder, PREBUILT_SUMS), sumsText(await hashFiles(folder)));
+}
+
+function manifestOf(arch: Manifest['arch']): Manifest {
+  return {
+    schemaVersion: 1,
+    name: 'roost',
+    version,
+    arch,
+    node: RUNTIMES[arch].version,
+    wire: WIRE_VERSION,
+  };
+}
+
+function systemCopies(): Copy[] {
+  return SYSTEM_FOLDERS.flatMap((name) => {
+    const from = join(CHECKOUT, 'firmware/system', name);
+    return readdirSync(from).map((file) => ({ path: `${name}/${file}`, from: join(from, file) }));
+  });
+}
+
+/** Copies and writes files by their paths relative to `folder`, creating folders as needed. */
+export async function writeFiles(
+  folder: string,
+  copies: readonly Copy[],
+  contents: Readonly<Record<string, string | Uint8Array>>,
+): Promise<void> {
+  for (const path of [...copies.map((copy) => copy.path), ...Object.keys(contents)])
+    await mkdir(dirname(join(folder, path)), { recursive: true });
+  for (const { path, from } of copies) await copyFile(from, join(folder, path));
+  for (const [path, content] of Object.entries(contents))
+    await writeFile(join(folder, path), content);
+}

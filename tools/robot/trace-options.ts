@@ -1,0 +1,12 @@
+/** Validates `--trace` and `--trace-frames` for the commands that take both. */
+
+import { EXIT, ExitError } from '../cli/errors.ts';
+
+/** `--trace-frames` without `--trace` is a usage error. */
+export function validateTraceOptions(options: {
+  readonly trace?: string | undefined;
+  readonly traceFrames?: boolean | undefined;
+}): void {
+  if (options.traceFrames && options.trace === undefined)
+    throw new ExitError('--trace-frames requires --trace', EXIT.usage);
+}

@@ -1,0 +1,250 @@
+/** `roost rotate`: distributes a new key to a running swarm over its radio. */
+
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { findMember, resolveMemberId, shownPath } from '../../firmware/config/index.ts';
+import {
+  controllerOf,
+  hasController,
+  type MemberIndex,
+  majority,
+  memberId,
+  type Roster,
+} from '../../src/protocol/index.ts';
+import { newestKey } from '../../src/wire/keyring.ts';
+import { EXIT, ExitError } from '../cli/errors.ts';
+import { say } from '../cli/say.ts';
+import {
+  type Administrator,
+  isUnfinished,
+  openAdministrator,
+  stillRevoked,
+  withNextKey,
+  withReadmitted,
+} from '../keys/administrator.ts';
+import { keyRecipients, type RotationEnd, rotate } from '../keys/rotation.ts';
+import { requirePerMemberKeys } from '../keys/shared-key.ts';
+import { openZoneRadio } from '../keys/zone-radio.ts';
+import { loadRunningSwarm } from '../members/ask-swarm.ts';
+import { withKeyFileLock } from './change-lock.ts';
+
+export interface RotateOptions {
+  readonly config: string;
+  readonly set: readonly string[];
+  readonly master?: string;
+  /** Members not to wait for. */
+  readonly without?: readonly string[];
+  /** Milliseconds to wait for answers before continuing without the missing members. */
+  readonly patience?: number;
+  /** Milliseconds for which the old key is still accepted after the switch. */
+  readonly overlap?: number;
+  /** Distributes the current key again. */
+  readonly again?: boolean;
+  readonly json?: boolean;
+}
+
+const OVERLAP_BEATS = 10;
+/** TLS and MQTT take five round trips, possibly after an unreachable address. */
+const LINK_TIMEOUT_MS = 20_000;
+const MIN_TIMEOUT_MS = 120_000;
+/** Every member is asked at least this often before it counts as unreachable. */
+const MIN_ROUNDS = 4;
+
+export async function run(options: RotateOptions): Promise<void> {
+  await changeKey(options, []);
+}
+
+/** Rotates the key. The members in `revoke` do not get the new one. */
+export async function changeKey(options: RotateOptions, revoke: readonly string[]): Promise<void> {
+  const idOf = (typed: string): string => resolveMemberId(options.config, typed, options.set);
+  const selection = { set: options.set, member: revoke[0] && idOf(revoke[0]) };
+  const config = await loadRunningSwarm(options.config, selection, say);
+  requirePerMemberKeys(config, [0]);
+  const revoked = revoke.map((id) => findMember(config, idOf(id)));
+  const notAwaited = new Set((options.without ?? []).map((id) => findMember(config, idOf(id))));
+  const administrator = openAdministrator(config, options.master ?? null);
+  await withKeyFileLock(administrator, async () => {
+    await planNextKey(administrator, config, revoked, options);
+    const end = await distribute(administrator, config, notAwaited, options);
+    report(end, administrator, options);
+  });
+  if (config.hub !== undefined && revoke.length > 0)
+    say(
+      `to revoke the broker account too, delete ${revoke.join(', ')} from the swarm file, and run: roost flash --all`,
+    );
+}
+
+/**
+ * Rotates the key after the lines of `removed` were deleted, so that they do not receive it. Their
+ * key-encryption keys change too, because a later member may have the same ID.
+ */
+export async function rotateWithout(
+  removed: readonly string[],
+  options: RotateOptions,
+): Promise<void> {
+  const config = await loadRunningSwarm(options.config, { set: options.set }, say);
+  requirePerMemberKeys(config, [0]);
+  const notAwaited = new Set((options.without ?? []).map((id) => findMember(config, id)));
+  const administrator = openAdministrator(config, null);
+  await withKeyFileLock(administrator, async () => {
+    await administrator.save(removed.reduce(withReadmitted, administrator.file));
+    await planNextKey(administrator, config, [], options);
+    const end = await distribute(administrator, config, notAwaited, options);
+    if (end.how !== 'done') throw new ExitError(...refusalOf(end, config.roster));
+    const missing = end.missing.map((member) => memberId(config.roster, member));
+    if (missing.length > 0)
+      say(`warning: the new key did not reach ${missing.join(', ')}; flash each of them`);
+    say('the swarm has a new key; update your backup of this folder');
+  });
+}
+
+function distribute(
+  administrator: Administrator,
+  config: SwarmConfig,
+  notAwaited: ReadonlySet<MemberIndex>,
+  options: RotateOptions,
+): Promise<RotationEnd> {
+  const stepMs = 2 * config.timing.slotMs;
+  const members = keyRecipients(administrator).length;
+  const usualMs = Math.max(MIN_TIMEOUT_MS, MIN_ROUNDS * members * stepMs);
+  return rotate({
+    administrator,
+    swarm: config.swarm,
+    zone: config.zone,
+    openRadio: (listener) => openZoneRadio(config, listener, say),
+    stepMs,
+    linkTimeoutMs: Math.min(LINK_TIMEOUT_MS, options.patience ?? LINK_TIMEOUT_MS),
+    timeoutMs: options.patience ?? usualMs,
+    goOn: options.patience !== undefined,
+    notAwaited,
+    onProgress: say,
+  });
+}
+
+/** Saves the next key in the administrator's file before any member receives it. */
+async function planNextKey(
+  administrator: Administrator,
+  config: SwarmConfig,
+  revoke: readonly MemberIndex[],
+  options: RotateOptions,
+): Promise<void> {
+  const { file, roster } = administrator;
+  const before = newestKey(file.ring);
+  if (options.again) {
+    say(`distributing key ${before.id} again`);
+    reportRevoked(administrator);
+    return;
+  }
+  const still = stillRevoked(file, roster);
+  if (revoke.length > 0) {
+    refuseRepeated(revoke, still, administrator);
+    warnOfTooFew([...still, ...revoke], roster);
+  }
+  const revoked = [...new Set([...still, ...revoke])].sort((a, b) => a - b);
+  const overlapMs = options.overlap ?? OVERLAP_BEATS * config.timing.beatMs;
+  const next = withNextKey(file, revoked, Math.round(overlapMs));
+  if (next === file) {
+    say(`resuming the unfinished rotation to key ${before.id}`);
+    reportRevoked(administrator);
+    return;
+  }
+  if (isUnfinished(file.ring)) say(`skipping the unfinished rotation to key ${before.id}`);
+  await administrator.save(next);
+  say(`generated key ${before.id + 1} and saved it to ${shownPath(administrator.path)}`);
+  reportRevoked(administrator);
+}
+
+/** A revocation persists even if its rotation was interrupted, so show it in case of a mistake. */
+function reportRevoked({ file, roster }: Administrator): void {
+  const ids = newestKey(file.ring).revoked.map((member) => memberId(roster, member));
+  if (ids.length > 0)
+    say(
+      `this key excludes ${ids.join(', ')}; to readmit a revoked member, run: roost join ID --readmit`,
+    );
+}
+
+/** An unfinished revocation may be resumed, but a finished one is not repeated. */
+function refuseRepeated(
+  revoke: readonly MemberIndex[],
+  still: readonly MemberIndex[],
+  { file, roster }: Administrator,
+): void {
+  if (isUnfinished(file.ring) || !revoke.every((member) => still.includes(member))) return;
+  const names = revoke.map((member) => memberId(roster, member)).join(', ');
+  throw new ExitError(
+    `already revoked: ${names}; to send the current key to members that missed it, run: roost rotate --again`,
+    EXIT.usage,
+  );
+}
+
+function warnOfTooFew(revoked: readonly MemberIndex[], roster: Roster): void {
+  const pads = roster.pads.filter(
+    (entry, pad) => hasController(entry) && revoked.includes(controllerOf(roster, pad)),
+  );
+  if (pads.length > 0)
+    say(
+      `warning: robots cannot charge at ${pads.map(({ id }) => id).join(', ')} while the pad controller is revoked`,
+    );
+  const count = roster.robots.length;
+  const left = roster.robots.filter((_, robot) => !revoked.includes(robot)).length;
+  if (left >= majority(count)) return;
+  say(
+    `warning: this leaves ${left} of ${count} robots, too few to elect a leader, so charging will stop the next time a token is lost. ` +
+      'Create a new swarm from the remaining robots',
+  );
+}
+
+function report(end: RotationEnd, administrator: Administrator, options: RotateOptions): void {
+  const { roster } = administrator;
+  if (end.how !== 'done') throw new ExitError(...refusalOf(end, roster));
+  const ids = (members: readonly MemberIndex[]) =>
+    members.map((member) => memberId(roster, member));
+  const { keyId } = end;
+  const [switched, unconfirmed, missing] = [end.switched, end.unconfirmed, end.missing].map(ids);
+  if (options.json) {
+    const document = { schemaVersion: 1, key: keyId, switched, unconfirmed, missing };
+    process.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
+  } else
+    process.stdout.write(
+      `key ${keyId} is in use by: ${switched!.join(', ') || 'no members yet'}\n`,
+    );
+  if (unconfirmed!.length > 0)
+    say(
+      `switch not confirmed by ${unconfirmed!.join(', ')}; a member that has the key switches when it hears another member use it`,
+    );
+  if (missing!.length > 0)
+    say(
+      `the key did not reach ${missing!.join(', ')}; once all members are online, run: roost rotate --again`,
+    );
+}
+
+function refusalOf(
+  end: Exclude<RotationEnd, { how: 'done' }>,
+  roster: Roster,
+): [message: string, code: (typeof EXIT)[keyof typeof EXIT]] {
+  const ids = (members: readonly MemberIndex[]) =>
+    members.map((member) => memberId(roster, member)).join(', ');
+  const same = 'the old key is still in use';
+  switch (end.how) {
+    case 'silent': {
+      const names = ids(end.silent);
+      const hint =
+        'start the missing members (each needs a key from roost join to respond), ' +
+        `or continue without them (--without ${names.replaceAll(', ', ',')}, or --patience 30s)`;
+      return [`no response from ${names}, so ${same}; ${hint}`, EXIT.timeout];
+    }
+    case 'too-few':
+      return [
+        `only ${end.having} of ${roster.robots.length} robots responded, too few to elect a leader, so ${same}; ` +
+          `start ${ids(end.silent)}`,
+        EXIT.timeout,
+      ];
+    case 'refused':
+      return [
+        `key ${end.newest} on ${ids(end.by)} does not match the administrator's key file, so ${same}; ` +
+          'restore the latest copy of that file, or install new member keys with roost join',
+        EXIT.config,
+      ];
+    case 'no-radio':
+      return [`cannot open the radio: ${end.reason}`, EXIT.unreachable];
+  }
+}

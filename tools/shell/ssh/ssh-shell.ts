@@ -1,0 +1,193 @@
+/**
+ * A `BoardShell` over the system's ssh, so that the user's host aliases, keys, agents, jump hosts
+ * and passwords all work.
+ *
+ * All commands share one connection (ControlMaster), so only the first one prompts and handshakes.
+ * The connection ends on `close`, or a minute after this process exits.
+ */
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { quoted } from '../../../firmware/index.ts';
+import {
+  type BoardShell,
+  type CommandResult,
+  errorSummary,
+  type RunOptions,
+} from '../board-shell.ts';
+import { FlashError } from '../flash-error.ts';
+import { runProgram } from '../run-program.ts';
+import {
+  afterGreeting,
+  markedCommand,
+  PLAIN_SESSION,
+  skippingGreeting,
+  withoutMark,
+} from './greeting.ts';
+import { type ChangedHostKey, changedHostKey, replaceHostKey } from './host-key.ts';
+import { sshError } from './ssh-error.ts';
+import {
+  type PromptOptions,
+  type RootAccess,
+  rootAccess,
+  type SudoPrefix,
+  sudoPrefix,
+} from './sudo.ts';
+
+interface SshOptions extends PromptOptions {
+  /** Overrides the ssh program, as ROOST_SSH does. */
+  readonly program?: string | undefined;
+  /** Asks whether a changed host key may replace the known one. By default, it may not. */
+  readonly confirmHostKey?: (key: ChangedHostKey) => Promise<boolean>;
+  /** Receives ssh's own output while it connects. */
+  readonly onStderr: (text: string) => void;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** The exit code of ssh when ssh itself fails. */
+const SSH_FAILED = 255;
+
+const SETTINGS = [
+  'ConnectTimeout=15',
+  'ServerAliveInterval=5',
+  'ServerAliveCountMax=4',
+  'ControlMaster=auto',
+  'ControlPersist=60',
+  // Compression shrinks a 100 MB release to a third.
+  'Compression=yes',
+  'LogLevel=ERROR',
+  ...PLAIN_SESSION,
+];
+
+/** Connects and determines how to become root on the board. Rejects with a FlashError. */
+export async function openSshShell(options: SshOptions): Promise<BoardShell> {
+  const connection = new Connection(options);
+  try {
+    const seen = await connection.run(
+      'id -u; command -v sudo >/dev/null && { sudo -n true 2>/dev/null && echo free || echo asks; } || echo none',
+    );
+    if (seen.code !== 0)
+      throw new FlashError(
+        'unreachable',
+        `${options.address}: cannot run shell commands on the board: ${errorSummary(seen)}`,
+      );
+    const root = await rootAccess(seen.stdout, options, (argv, first) =>
+      connection.send(argv, { first }),
+    );
+    connection.root = root;
+    return connection;
+  } catch (error) {
+    await connection.close();
+    throw error;
+  }
+}
+
+class Connection implements BoardShell {
+  readonly shown: string;
+  root: RootAccess | null = null;
+  private readonly options: SshOptions;
+  /** A private folder for the control socket, whose path must be short. */
+  private readonly folder = mkdtempSync(join(tmpdir(), 'roost-ssh-'));
+  private isOpen = false;
+  private isFirstAttempt = true;
+
+  constructor(options: SshOptions) {
+    this.options = options;
+    this.shown = options.address;
+  }
+
+  manualCommand(command: string): string {
+    // sudo needs a terminal to ask for its password.
+    const terminal = this.root?.by === 'password' ? ' -t' : '';
+    // A board on which the user is root may not have sudo.
+    const remote =
+      this.root?.by === 'being-root'
+        ? command.replace(/^sudo -u (\S+) /, 'runuser -u $1 -- ').replace(/^sudo (?!-)/, '')
+        : command;
+    const isPlain = remote.split(' ').every((word) => quoted(word) === word);
+    return `ssh${terminal} ${quoted(this.options.address)} ${isPlain ? remote : quoted(remote)}`;
+  }
+
+  async run(
+    script: string,
+    { args = [], asRoot = false, input, onLine, isCleanup = false }: RunOptions = {},
+  ): Promise<CommandResult> {
+    const { argv, first }: SudoPrefix = asRoot ? sudoPrefix(this.root) : { argv: [], first: '' };
+    return this.send([...argv, 'sh', '-c', script, 'roost', ...args], {
+      first,
+      isCleanup,
+      ...(input ? { input } : {}),
+      ...(onLine ? { onLine } : {}),
+    });
+  }
+
+  async send(
+    argv: readonly string[],
+    more: Pick<RunOptions, 'input' | 'onLine' | 'isCleanup'> & { readonly first?: string } = {},
+  ): Promise<CommandResult> {
+    const { address, onStderr } = this.options;
+    const signal = more.isCleanup ? undefined : this.options.signal;
+    if (signal?.aborted) throw new FlashError('interrupted', `${address}: interrupted`);
+    const { isOpen: wasOpen, isFirstAttempt } = this;
+    this.isFirstAttempt = false;
+    const command = markedCommand(argv);
+    const ran = await runProgram([this.program(), ...this.settings(), '--', address, command], {
+      ...more,
+      ...(more.onLine && { onLine: skippingGreeting(more.onLine) }),
+      env: { ...process.env, LC_ALL: 'C' },
+      signal,
+      // Show stderr to the user only while connecting. Later it belongs to the command.
+      ...(wasOpen ? {} : { onStderr: (text) => onStderr(withoutMark(text)) }),
+    });
+    const end = { ...ran, stdout: afterGreeting(ran.stdout), stderr: afterGreeting(ran.stderr) };
+    if (signal?.aborted) throw new FlashError('interrupted', `${address}: interrupted`);
+    if (end.code !== SSH_FAILED) {
+      this.isOpen = true;
+      return { ...end, isCut: end.code === null };
+    }
+    // A new card cannot explain a key that changes in the middle of a command.
+    if (isFirstAttempt && (await this.offerNewHostKey(end.stderr))) return this.send(argv, more);
+    if (!wasOpen) throw sshError(address, end.stderr);
+    this.isOpen = false;
+    return { ...end, isCut: true };
+  }
+
+  async close(): Promise<void> {
+    const { address } = this.options;
+    if (this.isOpen)
+      await runProgram([this.program(), ...this.settings(), '-O', 'exit', '--', address], {}).catch(
+        () => {},
+      );
+    rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  /** Returns whether the key was replaced. */
+  private async offerNewHostKey(stderr: string): Promise<boolean> {
+    const { address, confirmHostKey, signal } = this.options;
+    const key = changedHostKey(stderr);
+    if (key === null || !(await confirmHostKey?.(key))) return false;
+    await replaceHostKey(key, async (setting) => {
+      const args = ['-o', setting, ...this.settings(), '--', address, 'true'];
+      const end = await runProgram([this.program(), ...args], { signal });
+      if (signal?.aborted) throw new FlashError('interrupted', `${address}: interrupted`);
+      return end.stderr;
+    });
+    return true;
+  }
+
+  private program(): string {
+    return this.options.program ?? (process.env.ROOST_SSH || 'ssh');
+  }
+
+  private settings(): string[] {
+    const { isInteractive } = this.options;
+    // Without a terminal, a prompt would block forever.
+    const all = [
+      ...SETTINGS,
+      `ControlPath=${join(this.folder, 'c')}`,
+      `BatchMode=${isInteractive ? 'no' : 'yes'}`,
+    ];
+    return all.flatMap((one) => ['-o', one]);
+  }
+}

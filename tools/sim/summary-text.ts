@@ -1,0 +1,197 @@
+/** Formats the failures and the summary of simulated runs as text. */
+
+import type { UncheckedGuarantee } from '../../sim/campaign/index.ts';
+import {
+  describeCauses,
+  describeExceptions,
+  formatShare,
+  missedStates,
+  missedTransitions,
+  outcomeWarning,
+  type SeedFailure,
+  type Summary,
+  verdictText,
+} from '../../sim/campaign/index.ts';
+import { SOMETIMES, verdictOf } from '../../sim/checks/index.ts';
+import {
+  formatBytes,
+  formatCount,
+  formatDuration,
+  formatValue,
+  plural,
+} from '../../src/common/format.ts';
+import { fleetLines } from './fleet-text.ts';
+import { adviceLines, assumptionLines, capacityLines, type Overview } from './overview.ts';
+
+/** From this many runs on, a campaign is expected to have visited the rare states. */
+const CAMPAIGN_RUNS = 100;
+
+/** An ordinary handover leaves a pad empty for less than this, which is not worth a line. */
+const HANDOVER_MS = 10_000;
+
+const LABEL_WIDTH = 20;
+const VALUE_WIDTH = 7;
+
+const VERDICT_LABELS = {
+  crash: 'an internal error occurred',
+  safety: 'a safety guarantee was violated',
+  liveness: 'a liveness guarantee was violated',
+} as const;
+
+export function failureText(failure: SeedFailure, commit: string | null): string {
+  const { seed, promise, at, what, command } = failure;
+  const on = commit === null ? '' : ` (commit ${commit})`;
+  return [
+    `seed ${seed}: ${promise} at ${formatDuration(at)}: ${VERDICT_LABELS[verdictOf(promise)]}`,
+    ...what.split('\n').map((line) => `  ${line}`),
+    `  repeat: ${command}${on}`,
+    '',
+  ].join('\n');
+}
+
+export interface SummaryOptions {
+  /** All faults were enabled, so every rare state was reachable. */
+  readonly allFaults: boolean;
+  /** Speed-up of the simulated bodies. Missing if each run chose its own. */
+  readonly speed?: number | undefined;
+  /** Only for real robots. */
+  readonly overview?: Overview;
+}
+
+export function summaryText(
+  summary: Summary,
+  { allFaults, speed = 1, overview }: SummaryOptions,
+): string {
+  const { seeds, simulatedSeconds, worstResumptionMs } = summary;
+  const length = formatDuration((1000 * simulatedSeconds) / seeds);
+  const lines = [
+    ...outcomeLines(summary, overview),
+    ...(overview ? [...capacityLines(overview), ...adviceLines(overview)] : []),
+    '',
+    `${plural(seeds, 'run')} of ${length}${seeds === 1 ? '' : ' on average'}: ${verdicts(summary)}`,
+    ...summary.notChecked.map(notCheckedLine(seeds)),
+  ];
+  if (worstResumptionMs > 0)
+    lines.push(
+      `after faults ended, the next robot was admitted within ${formatDuration(worstResumptionMs, Math.ceil)}`,
+    );
+  if (seeds < CAMPAIGN_RUNS) lines.push(...fleetLines(summary, speed, overview?.zones));
+  lines.push('', ...detailLines(summary));
+  if (allFaults && seeds >= CAMPAIGN_RUNS)
+    lines.push(...rareStates(summary), transitionsLine(summary));
+  if (overview && seeds > 1)
+    lines.push('to see waiting times and advice, run a single seed with --seed');
+  if (overview) lines.push(...assumptionLines(overview));
+  return `${lines.join('\n')}\n`;
+}
+
+function outcomeLines(summary: Summary, overview: Overview | undefined): string[] {
+  const { outcomes, seeds, runsWithOutcomes, workShare } = summary;
+  const atWork = workShare === null ? [] : [row('time at work', formatShare(workShare))];
+  if (runsWithOutcomes === 0)
+    return ['no outcomes are available, because these runs are from an older release', ...atWork];
+  return [
+    row('dockings', outcomes.dockings),
+    row('charges completed', outcomes.chargesCompleted),
+    row('charges interrupted', outcomes.chargesInterrupted),
+    ...describeCauses(summary).map(([cause, count]) => `${row('', count)}  ${cause}`),
+    row('empty batteries', outcomes.ranEmpty),
+    ...(outcomes.avoidablyEmpty
+      ? [`${row('', outcomes.avoidablyEmpty)}  avoidable with an ideal central dispatcher`]
+      : []),
+    ...(outcomes.falseReady > 0
+      ? [
+          `${row('false ready', outcomes.falseReady)}  a robot was reported ready with too little charge for its job`,
+        ]
+      : []),
+    ...(outcomes.falseAlarms > 0 ? [row('false alarms', outcomes.falseAlarms)] : []),
+    ...(outcomes.sentToOccupiedPad ? [row('sent onto a robot', outcomes.sentToOccupiedPad)] : []),
+    ...exceptionLines(summary),
+    ...(outcomes.personNeeded
+      ? [`${row('a person was needed', outcomes.personNeeded)}  to free a pad`]
+      : []),
+    ...closedPadLines(summary),
+    ...atWork,
+    ...(overview?.figures.map(([label, value]) => row(label, value)) ?? []),
+    ...(runsWithOutcomes < seeds
+      ? [
+          `the counts cover ${formatCount(runsWithOutcomes)} of ${formatCount(seeds)} runs, because the others are from an older release`,
+        ]
+      : []),
+  ];
+}
+
+function closedPadLines({ outcomes }: Summary): string[] {
+  const { closedPadMs = 0, longestClosedPadMs = 0 } = outcomes;
+  if (longestClosedPadMs < HANDOVER_MS) return [];
+  const longest = formatDuration(longestClosedPadMs);
+  return [
+    `${row('empty pad closed', formatDuration(closedPadMs))}  while a robot was waiting, at most ${longest} at a time`,
+  ];
+}
+
+function exceptionLines(summary: Summary): string[] {
+  return describeExceptions(summary).map(
+    ([text, count], index) => `${row(index === 0 ? 'exceptions' : '', count)}  ${text}`,
+  );
+}
+
+function detailLines(summary: Summary): string[] {
+  const { entries, framesPerEntry, deliveries, cpuSeconds, traceHash } = summary;
+  const each =
+    framesPerEntry === null ? '' : ` (about ${plural(Math.round(framesPerEntry), 'frame')} each)`;
+  return [
+    `radio: ${plural(entries, 'turn')} granted${each}, ${plural(deliveries, 'frame')} received`,
+    ...wearLines(summary),
+    `simulator: ${formatDuration(1000 * cpuSeconds)} of CPU time${traceHash === null ? '' : `, trace hash ${traceHash}`}`,
+  ];
+}
+
+/** In a run of less than an hour, the writes of the start would dominate the daily figure. */
+function wearLines({ disk, simulatedSeconds, seeds }: Summary): string[] {
+  if (disk.flushesPerDay === 0 || simulatedSeconds / seeds < 3600) return [];
+  const flushes = plural(disk.flushesPerDay, 'flush', 'flushes');
+  return [`disk: ${flushes} (${formatBytes(disk.bytesPerDay)}) per day on the busiest member`];
+}
+
+function row(label: string, value: number | string): string {
+  return `${label.padEnd(LABEL_WIDTH)}${formatValue(value).padStart(VALUE_WIDTH)}`;
+}
+
+function notCheckedLine(seeds: number): (unchecked: UncheckedGuarantee) => string {
+  return ({ promise, why, runs }) =>
+    `not checked${seeds === 1 ? '' : ` in ${formatCount(runs)} of ${formatCount(seeds)} runs`}: ${promise}, because ${why}`;
+}
+
+function verdicts(summary: Summary): string {
+  const { failures } = summary;
+  if (failures.length === 0) return verdictText(summary);
+  const counts = (['crash', 'safety', 'liveness'] as const)
+    .map((verdict) => ({
+      verdict,
+      count: failures.filter(({ promise }) => verdictOf(promise) === verdict).length,
+    }))
+    .filter(({ count }) => count > 0)
+    .map(({ verdict, count }) =>
+      plural(count, verdict === 'crash' ? 'internal error' : `${verdict} violation`),
+    );
+  const failed = `${formatCount(failures.length)} failed (${counts.join(', ')})`;
+  const warning = outcomeWarning(summary);
+  return warning === null ? failed : `${failed}; ${warning}`;
+}
+
+function rareStates(summary: Summary): string[] {
+  const missed = missedStates(summary);
+  const all = Object.keys(SOMETIMES).length;
+  if (missed.length === 0) return [`all ${all} rare states were reached`];
+  return [
+    `${missed.length} of ${all} rare states were never reached, so these runs did not test them:`,
+    ...missed.map((name) => `  ${name}: ${SOMETIMES[name]}`),
+  ];
+}
+
+function transitionsLine(summary: Summary): string {
+  const missed = missedTransitions(summary);
+  if (missed.length === 0) return "every transition between a robot's states was taken";
+  return `no robot took these transitions between its states: ${missed.join(', ')}`;
+}
