@@ -9,14 +9,22 @@
 
 import { isUtf8 } from 'node:buffer';
 import { randomBytes } from 'node:crypto';
-import { closeSync, existsSync, fsyncSync, openSync, unlinkSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  openSync,
+  readdirSync,
+  statSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
 import { KEY_BYTES, sendingKey } from '../../src/wire/keyring.ts';
 import { quoted } from '../platform/shell-word.ts';
 import { flushFolder } from '../store/files.ts';
 import { boardOf } from './board-of.ts';
 import { type ConfigError, configError } from './config-error.ts';
-import { chmodCommand, isExposed } from './exposed-secrets.ts';
 import { KEY_TEXT_START, type KeyFile, parseKeyFile } from './key-text.ts';
 import { shownPath } from './shown-path.ts';
 import type { KeyConfig, SwarmConfig } from './swarm-config.ts';
@@ -241,4 +249,42 @@ export function writeNewSecret(path: string, text: string): void {
     closeSync(descriptor);
   }
   flushFolder(dirname(path));
+}
+
+const SECRET_NAME = /\.(key|master|password|passwd|tokens)$|^notify\.url$/;
+/** Where Roost and its manual put secrets, relative to the swarm file. */
+const FOLDERS = ['.', 'keys', 'broker', 'broker/passwords'];
+
+/** A restored backup has usually lost the modes of all its secrets, so one command must fix them all. */
+function isExposed(mode: number): boolean {
+  // Windows uses access control lists, and reports the same mode for all files.
+  return (mode & 0o077) !== 0 && process.platform !== 'win32';
+}
+
+/** The command that protects `path`, and the other secrets in its swarm's folder. */
+function chmodCommand(path: string): string {
+  const root = ['.', '..', '../..']
+    .map((up) => resolve(dirname(path), up))
+    .find((folder) =>
+      ['swarm.yaml', 'swarm.schema.json'].some((name) => existsSync(join(folder, name))),
+    );
+  const others =
+    root === undefined ? [] : FOLDERS.flatMap((folder) => exposedIn(join(root, folder)));
+  const words = [path, ...others].map((one) => quoted(shownPath(one)));
+  return `chmod 600 ${[...new Set(words)].join(' ')}`;
+}
+
+function exposedIn(folder: string): string[] {
+  try {
+    return readdirSync(folder)
+      .filter((name) => SECRET_NAME.test(name))
+      .map((name) => join(folder, name))
+      .filter((path) => {
+        const stats = statSync(path, { throwIfNoEntry: false });
+        return stats?.isFile() && stats.size <= MAX_SECRET_BYTES && isExposed(stats.mode);
+      });
+  } catch {
+    // Most swarms lack some of these folders.
+    return [];
+  }
 }

@@ -5,16 +5,29 @@
  */
 
 import { plural } from '../../src/common/format.ts';
-import { formatWholeSeconds } from '../view/format.ts';
+import { blockers } from '../view/blockers.ts';
+import { formatWholeSeconds, phaseLabel } from '../view/format.ts';
+import { isPassive } from '../view/guards.ts';
 import { isRemoved, namesOf } from '../view/members.ts';
 import { compareIds } from '../view/order.ts';
 import { outageOf } from '../view/outage.ts';
 import { outdatedMembers } from '../view/outdated.ts';
 import type { MemberView, PadView, RobotView, SwarmView } from '../view/view.ts';
 import { alarmLines } from './alarm-lines.ts';
-import { fitList, lineOf, type Paint, type Part, type Size, truncate, widthOf } from './fit.ts';
-import { padLine } from './pad-lines.ts';
+import {
+  fitList,
+  lineOf,
+  nameCell,
+  type Paint,
+  type Part,
+  padEnd,
+  type RowFrame,
+  type Size,
+  truncate,
+  widthOf,
+} from './fit.ts';
 import { headLine, robotLine, statusLabel } from './robot-lines.ts';
+import { softwareParts } from './software-parts.ts';
 import type { Sort, TopState } from './state.ts';
 
 export interface Screen {
@@ -204,4 +217,56 @@ function turn({ pad, wait }: RobotView): number {
   if (pad !== null) return 0;
   if (wait === null) return Number.MAX_SAFE_INTEGER;
   return wait.place ?? Number.MAX_SAFE_INTEGER - 1;
+}
+
+const STATUS_CELLS = 18;
+
+/** Formats one line per pad, with its occupant and its queue. */
+function padLine(pad: PadView, frame: RowFrame, paint: Paint): string {
+  const { id, fault, online } = pad;
+  const [tone, status] = statusOf(pad, frame);
+  const problem = online === false ? null : (fault ?? pad.alarms?.[0]?.text ?? null);
+  return lineOf(
+    [
+      nameCell(id, frame),
+      [tone, `${padEnd(status, STATUS_CELLS)} `],
+      problem ? ['bad', problem] : ['waits', nextText(pad, frame)],
+      ...softwareParts(pad, frame),
+    ],
+    frame.width,
+    paint,
+  );
+}
+
+function statusOf(pad: PadView, { view, nowMs, nameOf }: RowFrame): Part {
+  const { occupant, lost, online, unknown, looked, guard, service, waking, fault, contact } = pad;
+  if (pad.retired && !occupant) return ['faint', 'Retired'];
+  if (unknown === 'gateway') return ['faint', 'Unknown'];
+  if (unknown || online === false)
+    return [looked ? 'faint' : 'bad', unknown ? 'No data' : 'Offline'];
+  if (waking) return ['busy', 'Waking a robot'];
+  if (lost.length > 0) return ['bad', `${lost.map(nameOf).join(', ')} (offline)`];
+  if (occupant?.isSinceUnknown) return ['good', nameOf(occupant.robot)];
+  if (occupant)
+    return [
+      'good',
+      `${nameOf(occupant.robot)} for ${formatWholeSeconds(nowMs - occupant.sinceMs)}`,
+    ];
+  const blocker = blockers(view).get(pad.id);
+  if (blocker?.isCertain) return ['bad', `Blocked by ${nameOf(blocker.robot)}`];
+  if (blocker || pad.leftBehind !== undefined) return ['bad', 'May be occupied'];
+  if (fault !== null) return ['bad', 'Fault'];
+  if (pad.isStarting) return ['faint', 'Starting'];
+  if (online === null && !isPassive({ guard })) return ['faint', 'Unknown'];
+  if (service !== 'open') return ['faint', phaseLabel(service)];
+  return contact ? ['waits', 'Occupied'] : ['faint', 'Free'];
+}
+
+function nextText({ queue }: PadView, { nameOf }: RowFrame): string {
+  if (queue.length === 0) return '';
+  const waiting = queue.map(
+    ({ robot, expectedMs }) =>
+      `${nameOf(robot)}${expectedMs === null ? '' : ` in ${formatWholeSeconds(expectedMs)}`}`,
+  );
+  return `Next: ${waiting.join(', ')}`;
 }

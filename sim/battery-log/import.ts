@@ -1,8 +1,9 @@
 /** Imports the text of a battery log, and notes what it found and what it had to assume. */
 
+import { plural } from '../../src/common/format.ts';
 import type { BatteryRecording } from '../world/battery-recording.ts';
-import { type Clock, readWithClock } from './clock.ts';
-import type { Columns } from './columns.ts';
+import { type Clock, readWithClock, SPECIFY_UNIT } from './clock.ts';
+import type { Column, Columns } from './columns.ts';
 import { assumedCharge, curveOf } from './curves.ts';
 import { voltageEvidence } from './gauge.ts';
 import { depthOf, gaugeLevels, type LeveledPart, ofKind, voltageLevels } from './levels.ts';
@@ -11,17 +12,25 @@ import {
   LogError,
   type LogPart,
   type LogSettings,
+  type Notes,
   type PartKind,
   type Sample,
 } from './log.ts';
 import { packOf, percentScale, type Scale, voltageScale } from './pack.ts';
 import { voltageProgress } from './progress.ts';
-import { outlineOf, samplesOf } from './samples.ts';
-import { highest, selection } from './series.ts';
+import {
+  differences,
+  highest,
+  interpolate,
+  median,
+  quantile,
+  selection,
+  shareOf,
+} from './series.ts';
 import { SETTLE_S, type Split, split } from './split.ts';
 import { gaugeTexts, levelTexts, partsTexts, readingsText } from './texts.ts';
+import { inOrder } from './times.ts';
 import { type Values, valuesIn } from './values.ts';
-import { workingVoltsOf } from './working-volts.ts';
 
 const MIN_DEPTH_POINTS = 10;
 /** A voltage recovers by nearly this much without a charger. */
@@ -125,4 +134,107 @@ function extentOf({ kind, samples, fromPercent, toPercent }: LeveledPart): Omit<
     fromPercent: Math.round(fromPercent),
     toPercent: Math.round(toPercent),
   };
+}
+
+const MIN_READINGS = 4;
+const MIN_GAP_S = 600;
+/** The simulator needs no finer resolution. */
+const MIN_STEP_S = 0.9;
+const PLOT_STRETCHES = 4000;
+
+function samplesOf(values: Values, { unitS, kind }: Clock, notes: Notes): Sample[] {
+  const { columns, times, readings } = values;
+  const { rows, seconds } = inOrder(
+    times.values.map((value) => value * unitS),
+    kind,
+    notes,
+  );
+  const [currents, flags] = [filled(values.currents, rows), filled(values.flags, rows)];
+  const usable = rows.filter((row) => !Number.isNaN(readings[row]));
+  requireOneBattery(
+    usable.map((row) => readings[row]!),
+    columns.reading,
+  );
+  const kept = distinct(usable, seconds, columns.time);
+  const steps = differences(kept.map((row) => seconds[row]!));
+  const longest = Math.max(MIN_GAP_S, 5 * quantile(steps, 0.9));
+  return kept.map((row, at) => ({
+    seconds: seconds[row]! - seconds[kept[0]!]!,
+    reading: readings[row]!,
+    current: currents[row] ?? Number.NaN,
+    flag: flags[row] ?? Number.NaN,
+    followsGap: at > 0 && steps[at - 1]! > longest,
+    row,
+    trend: readings[row]!,
+  }));
+}
+
+/** The extremes of each short stretch, and its first gap. Every robot of a fleet may have a log. */
+function outlineOf(samples: readonly Sample[]): Sample[] {
+  const stretchS = samples.at(-1)!.seconds / PLOT_STRETCHES;
+  const stretches = Map.groupBy(samples, ({ seconds }) => Math.floor(seconds / stretchS));
+  return [...stretches.values()].flatMap((stretch) => {
+    const sorted = stretch.toSorted((a, b) => a.reading - b.reading);
+    const kept = [sorted[0], sorted.at(-1), stretch.find(({ followsGap }) => followsGap)];
+    return stretch.filter((sample) => kept.includes(sample));
+  });
+}
+
+/** Some logs have a row for each sensor, or write a value only when it changes. */
+function filled(values: readonly number[], rows: readonly number[]): number[] {
+  const all = [...values];
+  for (const [at, row] of rows.entries())
+    if (at > 0 && Number.isNaN(all[row])) all[row] = all[rows[at - 1]!]!;
+  return all;
+}
+
+function requireOneBattery(readings: readonly number[], { label }: Column): void {
+  const leap = (quantile(readings, 0.99) - quantile(readings, 0.01)) / 8;
+  const steps = differences(readings);
+  const turns = shareOf(steps, (step, at) => Math.abs(step) > leap && step * steps[at + 1]! < 0);
+  if (steps.length < 20 || turns < 0.45) return;
+  // A changing load makes jumps too, but they are smaller and do not repeat every few rows.
+  const changeOver = (rows: number): number =>
+    median(readings.slice(rows).map((reading, at) => Math.abs(reading - readings[at]!)));
+  const jump = changeOver(1);
+  if (jump < 2 * leap && [2, 3, 4, 5, 6, 7, 8].every((rows) => changeOver(rows) > jump / 5)) return;
+  throw new LogError(
+    'several-robots',
+    `${label} jumps up and down from row to row, so it shows several batteries, only noise, or only the ends of charges`,
+    'log one battery at least every few minutes, or add a column "robot" and select one with robot=NAME',
+  );
+}
+
+function distinct(
+  rows: readonly number[],
+  seconds: readonly number[],
+  { label }: Column,
+): number[] {
+  const kept: number[] = [];
+  for (const row of rows)
+    if (kept.length === 0 || seconds[row]! - seconds[kept.at(-1)!]! >= MIN_STEP_S) kept.push(row);
+  if (kept.length >= MIN_READINGS) return kept;
+  throw new LogError(
+    'too-few-readings',
+    `the log has only ${plural(kept.length, 'reading')} at different seconds of ${label}`,
+    `log a whole discharge, or ${SPECIFY_UNIT}`,
+  );
+}
+
+const AFTER_S = 300;
+/** A discharge from a lower level gives too low a value, which would make the robot read high. */
+const MIN_START_PERCENT = 97;
+
+/** Returns null if no discharge starts full. The highest of several values errs on the safe side. */
+function workingVoltsOf(parts: readonly LeveledPart[]): number | null {
+  const volts = ofKind(parts, 'discharge')
+    .filter(({ fromPercent }) => fromPercent >= MIN_START_PERCENT)
+    .map(({ seconds, samples }) =>
+      interpolate(
+        seconds,
+        samples.map(({ trend }) => trend),
+        AFTER_S,
+      ),
+    );
+  return volts.length > 0 ? Number(highest(volts).toFixed(2)) : null;
 }

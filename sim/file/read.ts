@@ -4,31 +4,44 @@
  */
 
 import { dirname } from 'node:path';
-import type { Setting } from '../../firmware/config/index.ts';
+import { suggestion } from '../../firmware/config/choices.ts';
 import {
   chargingOf,
   checkAgainst,
+  describe,
   type FileHints,
+  type Finding,
   isMapping,
   locate,
   misleadingValues,
+  type Path,
   parseSource,
+  pathText,
   problemText,
   readSource,
+  type Setting,
   type Source,
+  valueAt,
   withCause,
   withoutReported,
 } from '../../firmware/config/index.ts';
 import { ConfigError } from '../../firmware/index.ts';
 import { parseTime } from '../../src/common/duration.ts';
 import { USUAL_PACE } from '../../src/roles/index.ts';
-import { type FaultName, faultsOf, type ScenarioEvent } from '../faults/faults.ts';
+import {
+  type FaultName,
+  faultsOf,
+  isFrameFaultName,
+  EVENT_NAMES as NAMES,
+  readEvent,
+  type ScenarioEvent,
+} from '../faults/faults.ts';
 import { scenarioWith } from '../scenario/defaults.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { Bodies } from '../world/swarm-options.ts';
+import { EVENT_SCHEMAS, FIELD_KEYS } from './event-schemas.ts';
 import { fleetIn } from './fleet.ts';
 import { type ScenarioFile, scenarioShape } from './schema.ts';
-import { readScript } from './script.ts';
 import { stallsIn } from './stalls.ts';
 import { timingIn, validateScenario } from './validation.ts';
 
@@ -147,4 +160,60 @@ function bodiesOf({
     restShare: rest ?? restShare,
     differ: differ ?? 0,
   };
+}
+
+interface ReadScript {
+  /** Null for each entry that is invalid. */
+  readonly events: readonly (ScenarioEvent | null)[];
+  readonly findings: readonly Finding[];
+}
+
+/**
+ * Reads the script of a scenario. Each entry is validated against the schema of its own event, so
+ * that error messages fit what the author meant.
+ * `root` is the whole file. A script that is not a list is left to the file's schema.
+ */
+function readScript(root: unknown): ReadScript {
+  const list = valueAt(root, ['script']);
+  if (!Array.isArray(list)) return { events: [], findings: [] };
+  const read = list.map((_, index) => readOne(root, ['script', index]));
+  return {
+    events: read.map((result) => (Array.isArray(result) ? null : result)),
+    findings: read.flatMap((result) => (Array.isArray(result) ? result : [])),
+  };
+}
+
+function readOne(root: unknown, path: Path): ScenarioEvent | Finding[] {
+  const value = valueAt(root, path);
+  const text = pathText(path);
+  if (!isMapping(value)) {
+    const what = `${text} must be a mapping, but is ${describe(value)}`;
+    return [{ path, what, fix: 'use the form - { at: 10s, crash: r2, for: 3s }' }];
+  }
+  const [name, ...others] = NAMES.filter((candidate) => Object.hasOwn(value, candidate));
+  if (name === undefined) return [missingEventName(value, path)];
+  if (others.length > 0) {
+    const what = `${text} contains more than one event: ${[name, ...others].join(' and ')}`;
+    return [{ path, what, fix: 'use a separate entry for each event' }];
+  }
+  const given = checkAgainst(EVENT_SCHEMAS[name], root, path);
+  if (!Array.isArray(given)) return readEvent(name, given);
+  return isFrameFaultName(name) ? given.map(explainFrameFaultTime) : given;
+}
+
+function missingEventName(value: Readonly<Record<string, unknown>>, path: Path): Finding {
+  const unknown = Object.keys(value).find((key) => !FIELD_KEYS.has(key));
+  if (unknown === undefined) {
+    const what = `${pathText(path)} has no event name`;
+    return { path, what, fix: `add one of: ${NAMES.join(', ')}` };
+  }
+  const what = `unknown key '${unknown}' in ${pathText(path)}`;
+  return { path: [...path, unknown], atKey: true, what, fix: suggestion(unknown, NAMES) };
+}
+
+/** Explains that a frame fault has no time, instead of reporting an unknown key. */
+function explainFrameFaultTime(finding: Finding): Finding {
+  if (finding.path.at(-1) !== 'at') return finding;
+  const what = `${pathText(finding.path)} is not allowed, because a frame fault occurs when the frame is sent`;
+  return { ...finding, what, fix: 'remove it' };
 }

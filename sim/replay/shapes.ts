@@ -19,7 +19,6 @@ import { GAUGE_KINDS, VERBS, WAY_STATES } from '../../src/roles/index.ts';
 import { LEARNED } from '../../src/runtime/battery-file.ts';
 import { DURABLE } from '../../src/runtime/durable-file.ts';
 import type { Incarnation } from '../../src/runtime/incarnation.ts';
-import { assertNone, type Omitted } from './omitted.ts';
 
 const word = z.int().min(0).max(0xffffffff);
 const count = z.int().min(0);
@@ -243,3 +242,33 @@ function check<T>(schema: z.ZodType<T>, value: unknown): Checked<T> {
   const message = (issue?.message ?? 'invalid value').replace(/^Invalid input: /, '');
   return { problem: path === '' ? message : `${path}: ${message}` };
 }
+
+/** Each field and each literal value of `T`, such as `(command).member.how=probe`. */
+type Paths<T, Prefix extends string = ''> = T extends string
+  ? string extends T
+    ? never
+    : `${Prefix}=${T}`
+  : T extends readonly (infer Item)[]
+    ? Paths<Item, `${Prefix}[]`>
+    : T extends object
+      ? FieldPaths<T, `${Prefix}${VariantOf<T>}`>
+      : never;
+
+type FieldPaths<T, Prefix extends string> = {
+  [Key in keyof T & string]-?: `${Prefix}.${Key}` | Paths<T[Key], `${Prefix}.${Key}`>;
+}[keyof T & string];
+
+type VariantOf<T> = T extends { type: infer Name extends string }
+  ? `(${Name})`
+  : T extends { role: infer Name extends string }
+    ? `(${Name})`
+    : '';
+
+/** The paths of `Type` that `Parsed` lacks. */
+type Omitted<Type, Parsed> = Exclude<Paths<Type>, Paths<Parsed>>;
+
+/**
+ * Lets the compiler compare a schema with its type. `satisfies` misses optional fields and variants.
+ * Fails to compile unless its type argument is `never`.
+ */
+function assertNone<_Paths extends never>(): void {}

@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { build, type Plugin } from 'esbuild';
+import { namedPlugin } from '../../tools/release/build/bundle.ts';
 import { leanPlugin } from '../../tools/release/build/lean.ts';
-import { namedPlugin } from '../../tools/release/build/named.ts';
 
 /** What packages give to modules as they are, and not to a bundle. */
 const BANNER =

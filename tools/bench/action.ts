@@ -16,15 +16,17 @@ import {
   shownPath,
   type WiredBoardConfig,
 } from '../../firmware/config/index.ts';
-import { commandFor } from '../../firmware/index.ts';
+import { ConfigError, commandFor, StoreError } from '../../firmware/index.ts';
+import type { MemberEnd } from '../../firmware/member/index.ts';
 import { acquireIdentity, IdentityTaken } from '../../firmware/store/index.ts';
+import { errorMessage } from '../../src/common/format.ts';
 import { isRobot } from '../../src/protocol/index.ts';
 import { EXIT, type ExitCode, ExitError, usageError } from '../cli/errors.ts';
 import { FACT_OPTIONS, type PhysicalFacts } from '../cli/questions.ts';
+import { say } from '../cli/say.ts';
 import { onFile } from '../cli/shell.ts';
 import { knownAddress } from '../shell/ssh/known-address.ts';
 import { BoardAway } from './boards/board-session.ts';
-import { confirmWithoutSwarm, joinSwarm } from './join.ts';
 import { Lifetime } from './lifetime.ts';
 import { LocalOperator } from './operator.ts';
 import { isCommandName, parseBench, type Role } from './parse.ts';
@@ -35,8 +37,9 @@ import { benchRemotely } from './remote.ts';
 import { BENCH_FACTS, type BenchOptions, type Operator, type TestContext } from './request.ts';
 import { benchRos2 } from './ros2.ts';
 import { adoptService, type BoardService, becomeServiceUser, pauseService } from './service.ts';
-import { isFlashed, joinObstacle } from './turn/membership.ts';
-import { NO_TURNS, TurnCanceled } from './turn/turns.ts';
+import { isFlashed, joinObstacle, loadMembership, ownId } from './turn/membership.ts';
+import { SwarmTurns } from './turn/swarm-turns.ts';
+import { confirmWithoutTurn, NO_TURNS, TurnCanceled } from './turn/turns.ts';
 import { benchWired } from './wired.ts';
 
 /** The test that the arguments ask for. */
@@ -221,4 +224,58 @@ function validateCommand(line: string, role: Role): void {
     throw usageError(
       `${command.do} is available only in an interactive session; all outputs are already off`,
     );
+}
+
+type Test = Pick<TestContext, 'id' | 'config' | 'set' | 'withoutTurn' | 'operator'>;
+
+/** Rejects with TurnCanceled. */
+function confirmWithoutSwarm(test: Test, obstacle: string): Promise<void> {
+  const confirm = (statement: string): Promise<boolean> => test.operator.confirm(statement);
+  return confirmWithoutTurn(test.id, obstacle, { answers: test, say, confirm });
+}
+
+/** The result has the zone to which the robot may have traveled. */
+async function joinSwarm(
+  test: Test,
+  lifetime: Lifetime,
+  { restartsService }: { readonly restartsService: boolean },
+): Promise<Pick<TestContext, 'config' | 'turns'>> {
+  const { id, config, set, withoutTurn, operator } = test;
+  try {
+    const member = ownId(config, id);
+    const identity = member === id ? null : await acquireIdentity(config.state, member);
+    lifetime.onEnd(() => identity?.release());
+    const membership = await loadMembership(config.file, member, set);
+    const turns = await SwarmTurns.join({
+      ...membership,
+      testedId: id,
+      answers: test,
+      mayAsk: operator.isPresent && !withoutTurn,
+      say,
+      confirm: (statement) => operator.confirm(statement),
+      onEnded: (end) => lifetime.fail(errorOf(id, end)),
+    });
+    lifetime.signal.addEventListener('abort', () => turns.interrupt());
+    lifetime.onEnd(() => turns.close());
+    if (!restartsService) lifetime.onEnd(() => reportBlockedPads(member, turns));
+    return { config: asListed(membership.config), turns };
+  } catch (error) {
+    if (![ConfigError, StoreError, IdentityTaken].some((kind) => error instanceof kind))
+      throw error;
+    await confirmWithoutSwarm(test, `it cannot join the swarm (${errorMessage(error)})`);
+    return { config, turns: NO_TURNS };
+  }
+}
+
+function errorOf(id: string, end: MemberEnd): Error {
+  if (end.how === 'failed') return end.error;
+  return new ExitError(`${id} was told to leave the swarm, so the test has ended`, EXIT.timeout);
+}
+
+function reportBlockedPads(id: string, { blockedPads: pads, hearsSwarm }: SwarmTurns): void {
+  if (pads.length === 0 || !hearsSwarm) return;
+  const releases = pads.map((pad) => commandFor('release', pad.id, `--moved ${id}`)).join('; ');
+  say(
+    `${id} may still be at ${pads.map((pad) => pad.id).join(' or ')}, so the other robots wait. Start ${id}, which then undocks, or move it away and run: ${releases}`,
+  );
 }

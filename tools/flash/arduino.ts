@@ -3,10 +3,15 @@
  * firmware before and after.
  */
 
-import { describe, type Identity } from '../../hardware/link/identity.ts';
+import { bodyOf } from '../../firmware/body/index.ts';
+import { findMember, serialLink, shownPath } from '../../firmware/config/index.ts';
+import { describe, type Identity, OWN_FIRMWARE } from '../../hardware/link/identity.ts';
 import { holderOf, type PortHolder } from '../../hardware/serial/port-holder.ts';
 import { confirmation } from '../cli/confirm.ts';
+import { EXIT, ExitError } from '../cli/errors.ts';
 import { FlashError } from '../shell/flash-error.ts';
+import { selectedZone } from '../swarm-file/swarm-file.ts';
+import { type Image, imageOf } from './arduino/image.ts';
 import { openBoardPort } from './arduino/port.ts';
 import { probeFirmware } from './arduino/probe.ts';
 import {
@@ -16,9 +21,9 @@ import {
   type Step,
 } from './arduino/program.ts';
 import { ProgrammerError } from './arduino/programmer-error.ts';
-import { type ArduinoPlan, arduinoPlan } from './arduino-plan.ts';
-import { createArduinoReporter } from './arduino-reporter.ts';
 import type { FlashCommand } from './command.ts';
+import { firmwareText } from './firmware-text.ts';
+import { realPath } from './program/private-files.ts';
 import { type FlashResult, runAndReport } from './result.ts';
 
 export async function run(command: FlashCommand): Promise<void> {
@@ -154,5 +159,150 @@ export function stateAfter(step: Step): string {
     case 'verify':
     case 'ask':
       return 'the firmware was written but not verified; run the same command again';
+  }
+}
+
+interface ArduinoPlan {
+  readonly path: string;
+  /** `roost`, `standard` or the path of a HEX file. */
+  readonly firmware: string;
+  /** The firmware's name in messages. */
+  readonly title: string;
+  readonly image: Image;
+  /** The name that the firmware reports over Firmata, or null if it need not speak Firmata. */
+  readonly expected: string | null;
+}
+
+const TITLES: Readonly<Record<string, string>> = {
+  roost: OWN_FIRMWARE,
+  standard: 'StandardFirmata',
+};
+
+/**
+ * Chooses the firmware for an Arduino. The default is Roost's own, which switches all outputs off
+ * when the computer stops sending. If a member is named, it must have an Arduino, and the port of
+ * its radio module is refused.
+ * Throws FlashError, ConfigError, or ExitError for conflicting options.
+ */
+function arduinoPlan(command: FlashCommand): ArduinoPlan {
+  const path = command.arduino!;
+  checkOptions(command);
+  if (command.firmware === undefined) checkMember(command, path);
+  const firmware = command.firmware ?? 'roost';
+  const expected = TITLES[firmware] ?? null;
+  return { path, firmware, title: expected ?? firmware, expected, image: read(firmware) };
+}
+
+function checkOptions({ all, rollback, ota, ssh, sd, here, image, monitor }: FlashCommand): void {
+  if (rollback) {
+    throw new ExitError(
+      '--rollback cannot be used with --arduino, because an Arduino stores only one firmware; choose the firmware with --firmware',
+      EXIT.usage,
+    );
+  }
+  const other = [
+    [all, '--all'],
+    [ota, '--ota'],
+    [ssh, '--ssh'],
+    [sd, '--sd'],
+    [here, '--here'],
+    [image, '--image'],
+    [monitor, '--monitor'],
+  ].find(([given]) => given !== undefined && given !== false);
+  if (other !== undefined) {
+    throw new ExitError(
+      `${other[1]} cannot be used with --arduino; flash the Arduino first, then flash its host computer with a separate command`,
+      EXIT.usage,
+    );
+  }
+}
+
+function checkMember({ id, config: file, set }: FlashCommand, path: string): void {
+  if (id === undefined) return;
+  const config = selectedZone({ config: file, set }, { member: id });
+  findMember(config, id);
+  const radio = serialLink(config.links)?.serial.path.replaceAll('%id', id);
+  const where = shownPath(config.file);
+  // Links such as those in /dev/serial/by-id give one device several names.
+  if (radio !== undefined && realPath(radio) === realPath(path)) {
+    throw new FlashError(
+      'refused',
+      `${path} is the radio module of ${id} according to ${where}; specify the port of its Arduino instead`,
+    );
+  }
+  const board = config.boards.get(id)!;
+  if (board.kind === 'firmata') return;
+  const what = bodyOf(board).label(board);
+  throw new FlashError(
+    'refused',
+    `${id} does not use an Arduino (its board in ${where} is ${what}); set board: { johnny-five: firmata, port: ... }, ` +
+      `or omit the ID: roost flash --arduino ${path}`,
+  );
+}
+
+function read(firmware: string): Image {
+  try {
+    return imageOf(firmwareText(firmware));
+  } catch (error) {
+    const text = (error as Error).message;
+    throw new ExitError(text.startsWith('firmware ') ? text : `${firmware}: ${text}`, EXIT.config);
+  }
+}
+
+interface ArduinoReporter {
+  log(line: string): void;
+  progress(step: Step, doneBytes: number, ofBytes: number, title: string): void;
+  /** Clears the byte count. */
+  end(): void;
+}
+
+/** Minimum time between redraws of the byte count. */
+const REDRAW_MS = 50;
+
+/** Progress of flashing an Arduino, on stderr: a line per step, and a byte count on a terminal. */
+function createArduinoReporter(stream: NodeJS.WriteStream = process.stderr): ArduinoReporter {
+  let step: Step | null = null;
+  let isDrawn = false;
+  let drawnAtMs = 0;
+  const end = (): void => {
+    if (isDrawn) stream.write('\r\x1b[K');
+    isDrawn = false;
+  };
+  const log = (line: string): void => {
+    end();
+    stream.write(`roost: ${line}\n`);
+  };
+  return {
+    log,
+    end,
+    progress(next, doneBytes, ofBytes, title) {
+      if (step !== next) {
+        step = next;
+        drawnAtMs = 0;
+        log(stepText(next, title));
+      }
+      if (!stream.isTTY || ofBytes === 0) return;
+      if (doneBytes < ofBytes && performance.now() - drawnAtMs < REDRAW_MS) return;
+      drawnAtMs = performance.now();
+      stream.write(`\r\x1b[K  ${doneBytes} of ${ofBytes} bytes`);
+      isDrawn = true;
+    },
+  };
+}
+
+export function stepText(step: Step, title: string): string {
+  switch (step) {
+    case 'look':
+      return 'detecting the installed firmware';
+    case 'reach':
+      return 'resetting the board and connecting to the boot loader';
+    case 'compare':
+      return `comparing the flash memory with ${title}`;
+    case 'write':
+      return `writing ${title}`;
+    case 'verify':
+      return 'verifying the flash memory';
+    case 'ask':
+      return 'checking that the new firmware responds';
   }
 }

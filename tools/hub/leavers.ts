@@ -13,7 +13,7 @@ import { openCleanBroker } from '../broker/clean/broker.ts';
 import { leftoversOf, usualTopics } from '../broker/clean/leftovers.ts';
 import { pollUntil, REAL_TIME } from '../cli/polling.ts';
 import type { ZoneConnection } from '../client/zone-connection.ts';
-import { newestRoster, type ShownState, GATHER_MS } from '../client/zone-states.ts';
+import { GATHER_MS, newestRoster, type ShownState } from '../client/zone-states.ts';
 import { stillRevoked } from '../keys/administrator.ts';
 import { passwordPath } from './secrets.ts';
 

@@ -20,9 +20,9 @@ import { EXIT, ExitError } from '../cli/errors.ts';
 import type { Answers } from '../cli/questions.ts';
 import { say } from '../cli/say.ts';
 import { withInvokedCommand } from '../cli/shell.ts';
-import { changeMembers } from '../members/ask-leader.ts';
 import { openZoneConnection } from '../client/zone-connection.ts';
 import { addToFile } from '../members/add-to-file.ts';
+import { changeMembers } from '../members/ask-leader.ts';
 import { loadRunningSwarm } from '../members/ask-swarm.ts';
 import { nextSteps, nextStepsText } from '../members/next-steps.ts';
 

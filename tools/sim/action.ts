@@ -1,5 +1,6 @@
 /** `roost sim`: runs the real protocol code over simulated radios and checks its invariants. */
 
+import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname } from 'node:path';
@@ -12,7 +13,6 @@ import { say } from '../cli/say.ts';
 import { advise, NO_ADVICE } from './advice/advise.ts';
 import { runCampaign } from './campaign.ts';
 import { capacityOf } from './capacity.ts';
-import { commitOf } from './commit.ts';
 import { mergeFiles } from './merge.ts';
 import type { Outputs } from './one-run.ts';
 import { figuresOf, type Overview } from './overview.ts';
@@ -244,4 +244,19 @@ function givenParts(command: SimCommand): MixedPart[] {
   if (command.speed !== undefined) parts.push('speed');
   if (command.timing !== undefined) parts.push('timing');
   return parts;
+}
+
+/** A short hash, with `-dirty` for uncommitted changes. Null outside a checkout. */
+export function commitOf(folder: string): string | null {
+  try {
+    // Tags are excluded, because another clone can lack them.
+    const describe = ['describe', '--always', '--dirty', '--exclude=*'];
+    const text = execFileSync('git', ['-C', folder, ...describe], {
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'ignore'],
+    });
+    return text.trim();
+  } catch {
+    return null;
+  }
 }

@@ -5,12 +5,14 @@
  */
 
 import { advise, FLASH_ALL } from '../../../src/protocol/fix.ts';
+import type { AlarmCode } from '../../../src/protocol/index.ts';
+import type { MonitorCode } from '../alarm-records.ts';
 import type { AlarmContext, ExpiringCertificate } from './alarm-context.ts';
 import { bridgeDown } from './bridge-conditions.ts';
 import { type Condition, condition } from './condition.ts';
-import { isUnconfirmed, type PadFacts, type RobotFacts } from './facts.ts';
+import { isUnconfirmed, isUp, type PadFacts, type RobotFacts } from './facts.ts';
 import { leftBehind } from './left-behind.ts';
-import { deferInMaintenance } from './maintenance.ts';
+import { isInMaintenance, UPDATE_REASON } from './maintenance-steps.ts';
 import { clockDrift, ownAlarms } from './member-conditions.ts';
 import { offlineCondition, outageCondition } from './offline-conditions.ts';
 import {
@@ -24,6 +26,7 @@ import {
   updateStall,
 } from './pad-conditions.ts';
 import { unansweredRobot, unansweringPad, updatePassedOver } from './radio-conditions.ts';
+import { alarmOf, NEW_CARD_CODES } from './take-alarms.ts';
 import { unheardRobots } from './unheard-robots.ts';
 import { criticalBattery, refusedWait } from './wait-conditions.ts';
 import { ZoneAnalysis } from './zone-analysis.ts';
@@ -131,4 +134,46 @@ function hostileInput(reasons: readonly string[]): Condition {
     text: `Invalid messages are being published on this swarm's topics (${reasons.join(', ')})`,
     fix: 'After an update, install the same version on all robots, pads and the monitor. Otherwise, check which clients may publish to the broker (docs/reference/without-hub.md).',
   });
+}
+
+/** None of these is about safety, a blocked pad or a battery. */
+const EXPECTED: ReadonlySet<string> = new Set<AlarmCode | MonitorCode>([
+  ...NEW_CARD_CODES,
+  'not-a-member',
+  'no-majority',
+  'no-leader',
+  'stale-leader',
+  'key-mismatch',
+  'wire-version-mismatch',
+  'member-never-connected',
+  'member-stopped',
+]);
+
+/** While maintenance makes progress, the alarms that belong to it are shown, but not notified. */
+function deferInMaintenance(found: Condition, analysis: ZoneAnalysis): Condition {
+  const { zone, context } = analysis;
+  const isUnderWay = zone !== null && isInMaintenance(zone, context.nowMs);
+  return isUnderWay && isExpected(found, analysis) ? { ...found, deferred: true } : found;
+}
+
+function isExpected({ code, member: id, pad }: Condition, zone: ZoneAnalysis): boolean {
+  const { robots, pads } = zone.context.registry;
+  const member = robots.get(id ?? '') ?? pads.get(id ?? '');
+  // The owner sees this error in the terminal, and the board is about to roll back.
+  if (code === 'program-unavailable' && member?.software?.trial) return isUp(member);
+  if (!EXPECTED.has(code)) return false;
+  if (!member) return true;
+  if (member.kind === 'robots') {
+    // A robot that is no member yet has no separate alarm for its battery.
+    const isFlat = (member.battery ?? 100) <= zone.rulesOf(member).criticalBelow;
+    if (pad !== null || isFlat || alarmOf(member, 'battery-critical')) return false;
+  }
+  if (code !== 'member-stopped' || member.stopped === UPDATE_REASON) return true;
+  // A renamed robot is stopped until its new ID is added.
+  return (
+    member.kind === 'robots' &&
+    [...zone.zone!.members].some(
+      (one) => !one.member && isUp(one) && !one.roster?.removed?.includes(one.id),
+    )
+  );
 }

@@ -1,5 +1,5 @@
 /** Alarm conditions that a member reports itself, and those of its clock. */
-import { advise, roost } from '../../../src/protocol/fix.ts';
+import { advise, type Fix, roost } from '../../../src/protocol/fix.ts';
 import { alarmFix, alarmRecord, withBystanders } from '../../../src/protocol/index.ts';
 import { type AlarmId, alarmId, REPORTED, subjectFields } from '../alarm-records.ts';
 import { ON_PAD_CODES, STRANDED_CODES } from '../alarm-traits.ts';
@@ -17,7 +17,6 @@ import {
   type RobotFacts,
 } from './facts.ts';
 import { isAccountedFor } from './left-behind.ts';
-import { padToTell, removalAdvice } from './removal-advice.ts';
 import { alarmOf, FAILED_TURN_CODES, faultOrAlarmIds } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
@@ -245,4 +244,22 @@ export function clockDrift(member: MemberFacts, { context }: ZoneAnalysis): Cond
     text: `The clock of ${id} ${jump.byMs < 0 ? 'paused for' : 'jumped forward by'} ${seconds} s`,
     fix: `Disable suspend on the computer of ${id}. A member whose clock pauses can overrun a lease.`,
   });
+}
+
+/** The pad to tell that the robot was moved. Any pad passes that on to a running robot. */
+function padToTell(robot: RobotFacts, zone: ZoneAnalysis): PadFacts | undefined {
+  const blocked = zone.blockedBy(robot);
+  const pads = blocked.length > 0 ? blocked : zone.padsOf(robot);
+  const running = pads.filter((pad) => !isDown(pad));
+  const mayHold = ({ occupant }: PadFacts): boolean => (occupant?.robot ?? robot.id) === robot.id;
+  return running.find(mayHold) ?? running[0] ?? pads[0];
+}
+
+/** Empty if the robot is away from the pads. */
+function removalAdvice(robot: RobotFacts, zone: ZoneAnalysis): Fix {
+  const isAway = (robot.place ?? 'away') === 'away' && zone.blockedBy(robot).length === 0;
+  const pad = isAway ? undefined : padToTell(robot, zone);
+  if (!pad) return '';
+  const release = roost('release', pad.id, robot.id);
+  return advise` To free the pad, you can also move ${robot.id} out of the way and run ${release}.`;
 }

@@ -2,13 +2,14 @@
 import { median } from '../../../src/common/median.ts';
 import type { Candidate } from '../baselines/election/candidates.ts';
 import type { RingOrder } from '../baselines/election/watch.ts';
+import type { Medium } from '../baselines/medium.ts';
 import type { Comparison } from '../exclusion/compare.ts';
 import { FAULT_GROUP_SIZE } from '../exclusion/faults.ts';
+import type { Theory } from '../exclusion/theory.ts';
 import type { ElectionRow } from '../rows.ts';
 import type { RunSetup } from '../world.ts';
 import { type ElectionRun, startElectionRun, TIMEOUT_BEATS, worstOrder } from './election-run.ts';
 import { electionOutcomes } from './faults.ts';
-import { electionTheory } from './theory.ts';
 
 export interface ElectionComparison extends Omit<Comparison, 'contenders'> {
   readonly candidates: readonly Candidate[];
@@ -101,4 +102,38 @@ function succession({ reign, schedule, timing }: ElectionRun, leader: number): S
   // Count the frames that are still in flight.
   schedule.run(schedule.nowMs + timing.slotMs);
   return { frames: reign.group.frames - before, ms };
+}
+
+type Formula = (robots: number) => Theory;
+
+const RING: Formula = (n) => ({ formula: '(N - 1) (N + 2) / 2', frames: ((n - 1) * (n + 2)) / 2 });
+const DICE: Formula = () => ({ formula: 'about N log N, no bound', frames: null });
+
+const FORMULAS: Readonly<Record<string, Readonly<Record<Medium, Formula>>>> = {
+  // Each robot asks all above it, including the dead one, and answers all below. Then the winner
+  // announces itself.
+  Bully: {
+    unicast: (n) => ({ formula: 'N^2 - N - 1', frames: n ** 2 - n - 1 }),
+    broadcast: (n) => ({ formula: 'N (N - 1) / 2 + 1', frames: (n * (n - 1)) / 2 + 1 }),
+  },
+  // In reverse order the ids travel 1, 2 .. N - 1 hops, and the winner's goes around once more.
+  'Chang-Roberts': { unicast: RING, broadcast: RING },
+  'Itai-Rodeh': { unicast: DICE, broadcast: DICE },
+  Raft: {
+    unicast: (n) => ({ formula: '3 N - 4 unless votes are split', frames: 3 * n - 4 }),
+    broadcast: (n) => ({ formula: 'N unless votes are split', frames: n }),
+  },
+  // Every frame goes to all members, including the pad.
+  Roost: {
+    unicast: (n) => ({ formula: 'N (N + 1)', frames: n * (n + 1) }),
+    broadcast: (n) => ({ formula: 'N + 1', frames: n + 1 }),
+  },
+};
+
+/**
+ * The theoretical worst-case cost of an election among N robots after the highest has crashed,
+ * without loss: messages with unicast, frames with broadcast.
+ */
+export function electionTheory(algorithm: string, robots: number, medium: Medium): Theory {
+  return FORMULAS[algorithm]![medium](robots);
 }

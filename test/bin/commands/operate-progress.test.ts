@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Progress } from '../../../tools/operate/progress.ts';
+import { Progress } from '../../../tools/operate/all.ts';
 
 test('a slow command names the members that it waits for, once for each change', () => {
   vi.useFakeTimers();

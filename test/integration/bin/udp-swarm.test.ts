@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Row } from '../../../tools/doctor/row.ts';
-import { plainLine } from '../../../tools/up/plain-lines.ts';
+import { plainLine } from '../../../tools/up/run-swarm.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { cleanEnvironment, ROOST } from '../../bin/run-roost.ts';
 import { record } from '../../firmware/telemetry/gateway/reports/stage.ts';

@@ -9,8 +9,8 @@ import { loadSwarm, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { writeNewKey } from '../../../firmware/settings/key.ts';
 import { type ShownState, shownStateOf } from '../../../tools/client/zone-states.ts';
 import type { FlashCommand } from '../../../tools/flash/command.ts';
+import { createFlashReporter, terminalRun } from '../../../tools/flash/result.ts';
 import { updateMembers } from '../../../tools/flash/run/members.ts';
-import { createFlashReporter, terminalRun } from '../../../tools/flash/terminal-run.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import {
   editSequence,

@@ -25,13 +25,16 @@ import {
   rollCallMs,
 } from '../../../src/protocol/index.ts';
 import type { Confirm } from '../../../tools/cli/questions.ts';
-import { changeMembers } from '../../../tools/members/ask-leader.ts';
 import type { ZoneConnection } from '../../../tools/client/zone-connection.ts';
-import { type ShownState, shownStateOf, GATHER_MS } from '../../../tools/client/zone-states.ts';
+import { GATHER_MS, type ShownState, shownStateOf } from '../../../tools/client/zone-states.ts';
 import { adoptPlans } from '../../../tools/members/adopt-plans.ts';
+import { changeMembers } from '../../../tools/members/ask-leader.ts';
 import { type BoardFiles, boardLockText, planForBoards } from '../../../tools/members/plan.ts';
-import { type Reconciled, reconcileMembers } from '../../../tools/members/reconcile.ts';
-import type { MemberProblem } from '../../../tools/members/remaining.ts';
+import {
+  type MemberProblem,
+  type Reconciled,
+  reconcileMembers,
+} from '../../../tools/members/reconcile.ts';
 import { declareMoved, makeStage, type Stage } from '../stage.ts';
 import {
   type EditSequence,

@@ -1,8 +1,8 @@
 /** What lasts: lives, beliefs, leases, epochs, tokens, waits and faults, each from its records. */
 import { describe, expect, test } from 'vitest';
 import { downtimesOf } from '../../../sim/report/downtime.ts';
-import { epochsOf, leadershipsOf } from '../../../sim/report/epochs.ts';
 import { faultsOf } from '../../../sim/report/faults.ts';
+import { epochsOf, leadershipsOf } from '../../../sim/report/lanes.ts';
 import { grantsOf, leasesOf } from '../../../sim/report/leases.ts';
 import { beliefsOf, clashesOf } from '../../../sim/report/occupancy.ts';
 import { participantsOf } from '../../../sim/report/participants.ts';

@@ -1,6 +1,6 @@
 /** The Lamport times in the traces of simulated swarms. */
 import { describe, expect, test } from 'vitest';
-import { LogicalTimes } from '../../../sim/run/logical-times.ts';
+import { LogicalTimes } from '../../../sim/run/recording.ts';
 import type { TraceEvent, TraceRecord } from '../../../src/runtime/trace.ts';
 import { storm } from '../replay/storms.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Mix } from '../../../sim/campaign/mix-owners.ts';
 import { type FaultName, faultsOf } from '../../../sim/faults/faults.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
-import { commitOf } from '../../../tools/sim/commit.ts';
+import { commitOf } from '../../../tools/sim/action.ts';
 import type { SeedTask } from '../../../tools/sim/run-seed.ts';
 
 export interface Storm {

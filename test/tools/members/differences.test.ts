@@ -5,7 +5,7 @@ import type { GuardName, Roster } from '../../../src/protocol/index.ts';
 import type { ShownState } from '../../../tools/client/zone-states.ts';
 import { changeLine, nextChange, type Wanted } from '../../../tools/members/differences.ts';
 import { isTemporary } from '../../../tools/members/ranks.ts';
-import { remainingProblems, strandedRobots } from '../../../tools/members/remaining.ts';
+import { remainingProblems, strandedRobots } from '../../../tools/members/reconcile.ts';
 import { repairFor } from '../../../tools/members/repair.ts';
 
 /** `r1:5` is the robot r1 with rank 5. */

@@ -6,8 +6,14 @@ import { makeRoster } from '../../../sim/world/rosters.ts';
 import type { Roster } from '../../../src/protocol/index.ts';
 import { plainOf } from '../../../src/wire/report.ts';
 import { isAnswered } from '../../../tools/cli/questions.ts';
+import {
+  GATHER_MS,
+  leaderOf,
+  type NamedRoster,
+  NO_WITNESSES,
+  type ShownState,
+} from '../../../tools/client/zone-states.ts';
 import { changeMembers } from '../../../tools/members/ask-leader.ts';
-import { leaderOf, type NamedRoster, NO_WITNESSES, type ShownState, GATHER_MS } from '../../../tools/client/zone-states.ts';
 import { differences, nextChange } from '../../../tools/members/differences.ts';
 import { repairFor } from '../../../tools/members/repair.ts';
 

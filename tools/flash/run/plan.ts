@@ -1,18 +1,25 @@
 /** Turns a survey into a plan. It reads and changes nothing. */
 
-import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import type { SwarmConfig, ZoneLock } from '../../../firmware/config/index.ts';
+import { commandFor } from '../../../firmware/index.ts';
 import { connectsToBroker } from '../../../firmware/mqtt/index.ts';
-import { usesHub } from '../../broker/hub-settings.ts';
+import { plainLines } from '../../../src/common/plain-text.ts';
+import { listedRobots } from '../../../src/protocol/index.ts';
+import { mainBroker, usesHub } from '../../broker/hub-settings.ts';
+import type { Question } from '../../cli/questions.ts';
+import { newestRoster, type Witnesses, type ZoneStates } from '../../client/zone-states.ts';
+import { BROKER_BACKUPS } from '../../hub/broker-files.ts';
 import type { MembersReview } from '../../members/adopt-plans.ts';
+import { listedVoters, nextChange, wantedOf } from '../../members/differences.ts';
+import { repairFor } from '../../members/repair.ts';
 import type { UndoReview } from '../base/undo.ts';
 import { type BoardChange, boardChanges, planLines } from '../board/board-change.ts';
 import { type BoardSurvey, planBoard, replacedMembers } from '../board/board-plan.ts';
 import type { FlashOptions } from '../context.ts';
 import type { Separation } from '../etc/network.ts';
 import type { Adoption } from './adoption.ts';
-import { foreseeQuestions, type KeptState, type RunningZone } from './foresee.ts';
 import type { HubSurvey } from './hub-survey.ts';
-import { hubLines, moveWarnings, overwriteStatements } from './hub-text.ts';
+import { lockoutQuestion } from './lock-out.ts';
 import { isHub } from './member-etc.ts';
 import type { FlashPlan, InZone, Review, Step } from './steps.ts';
 
@@ -176,4 +183,111 @@ function memberSteps({ hub, lockedOut }: Survey, { boards }: ZoneSurvey): Step[]
   if (lockedOut.length > 0) return [{ kind: 'clear-retained', ids: lockedOut }];
   if (hub === null) return [{ kind: 'update-members' }];
   return [{ kind: 'update-members' }, { kind: 'lock-out', replaced: replacedMembers(boards) }];
+}
+
+/** A zone with its planned numbering, and what its members report before the first change. */
+interface RunningZone {
+  readonly config: SwarmConfig;
+  readonly lock: ZoneLock;
+  readonly states: ZoneStates;
+  readonly witnesses?: Witnesses | undefined;
+}
+
+interface KeptState {
+  /** The member was uninstalled from this board, which still has its state. */
+  readonly hasKeptState?: boolean;
+}
+
+/**
+ * Predicts what a repair or a lockout will ask once the boards are flashed, so that the owner can
+ * answer first. A condition that arises later is still asked, because it protects the pads.
+ */
+export function foreseeQuestions(
+  { config: { roster }, lock, states, witnesses }: RunningZone,
+  boards: readonly (Pick<BoardSurvey, 'id' | 'facts'> & KeptState)[],
+  { locksOut }: { readonly locksOut: boolean },
+): Question[] {
+  if (states.size === 0) return [];
+  const newest = newestRoster(states, roster);
+  const replaced = replacedMembers(boards);
+  const after = new Map([...states].filter(([id]) => !replaced.includes(id)));
+  for (const { id, facts, hasKeptState } of boards) {
+    if (!listedVoters(roster).some((robot) => robot.id === id)) continue;
+    const isSameCard = facts.id === id || hasKeptState;
+    const standing = isSameCard ? (states.get(id)?.standing ?? 'member') : 'outsider';
+    after.set(id, { leader: null, epoch: 0, ...states.get(id), standing });
+  }
+  const wanted = wantedOf(roster, lock);
+  const order = nextChange(wanted, after);
+  const repair = order && repairFor(order, after, roster, witnesses);
+  const unaware = wanted.leaving.filter(
+    (id) => Object.hasOwn(newest.robots, id) && !states.has(id) && !replaced.includes(id),
+  );
+  return [
+    repair?.refusal === null ? repair.question : null,
+    locksOut ? lockoutQuestion(roster, unaware) : null,
+  ].filter((question) => question !== null);
+}
+
+function hubLines({ id, facts, move, formerHubs }: HubSurvey, path: string): string[] {
+  return [
+    ...(move?.lines ?? []).map((line) => `${path}: set ${line}`),
+    ...(facts.hasMosquitto ? [] : [`${id}: install the Debian package mosquitto`]),
+    ...(facts.accounts === null ? [`${id}: set up the broker and the monitor`] : []),
+    ...(facts.accounts !== null && !facts.isBrokerRunning ? [`${id}: start the broker`] : []),
+    ...formerHubs.map((former) => `${former}: remove the broker and the monitor`),
+  ];
+}
+
+/** What the owner must agree to, because it discards an edit. */
+function overwriteStatements(hub: HubSurvey, path: string): string[] {
+  const { id, facts, before, isBrokerEdited } = hub;
+  const statements: string[] = [];
+  if (isBrokerEdited)
+    statements.push(
+      `${path} names the broker ${before!.shown}, which flashing replaces with that of the hub ${id}. ` +
+        `To reach Home Assistant or a plug there, add bridge: "${before!.shown}"`,
+    );
+  if (facts.edited.length > 0)
+    statements.push(
+      `the broker's files were edited on ${id} (${plainLines(facts.edited.join(', '))}). Flashing replaces them, and keeps a copy in ${BROKER_BACKUPS}`,
+    );
+  return statements;
+}
+
+function moveWarnings(hub: HubSurvey, boards: readonly BoardSurvey[]): string[] {
+  const { zones, isNewUrl, formerHubs } = hub;
+  const url = mainBroker(zones[0]!)!.shown;
+  const monitors = boards.filter(
+    ({ id, facts }) => id !== hub.id && facts.kept.monitor && !formerHubs.includes(id),
+  );
+  return [
+    ...new Set(isNewUrl ? zones.flatMap((zone) => manualSteps(zone, url)) : []),
+    ...monitors.map(
+      ({ id }) =>
+        `${id} runs a second monitor, which repeats notifications; stop it with: ${commandFor('flash', id, '--no-monitor')}`,
+    ),
+  ];
+}
+
+/** The clients that `roost flash --all` cannot move to the broker at `url`. */
+function manualSteps(zone: SwarmConfig, url: string): string[] {
+  const { telemetry, boards, roster, anonymous, bridge } = zone;
+  const bridgeable = [
+    ...(telemetry!.homeAssistant ? ['Home Assistant'] : []),
+    ...[...boards].flatMap(([id, one]) =>
+      one.kind === 'plug' && !one.broker ? `the smart plug of ${id}` : [],
+    ),
+  ];
+  const robots = anonymous
+    ? ['each robot']
+    : listedRobots(roster).flatMap(({ id, visitor }) => (visitor ? id : []));
+  return [
+    ...(bridge ? [] : bridgeable).map(
+      (client) =>
+        `set bridge to the broker of ${client}, or connect it to ${url} (see docs/run/hub.md)`,
+    ),
+    ...(telemetry!.vda5050 ? [`connect your fleet manager to ${url} (see docs/run/hub.md)`] : []),
+    ...robots.map((robot) => `${robot} stays on the previous broker until it is flashed`),
+  ];
 }

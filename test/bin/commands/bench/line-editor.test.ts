@@ -1,7 +1,7 @@
 /** A line, key by key. */
 
 import { expect, test } from 'vitest';
-import { LineEditor } from '../../../../tools/bench/line-editor.ts';
+import { LineEditor } from '../../../../tools/bench/terminal.ts';
 import type { Key } from '../../../../tools/cli/full-screen.ts';
 
 function typed(editor: LineEditor, text: string): void {

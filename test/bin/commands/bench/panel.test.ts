@@ -7,9 +7,14 @@ import type {
   PadReadings,
   RobotReadings,
 } from '../../../../tools/bench/boards/readings.ts';
-import { type PanelView, panelLines, promptLine, wrapped } from '../../../../tools/bench/panel.ts';
 import { rowsText } from '../../../../tools/bench/plain-output.ts';
 import { formatAmps, padRows, robotRows } from '../../../../tools/bench/rows.ts';
+import {
+  type PanelView,
+  panelLines,
+  promptLine,
+  wrapped,
+} from '../../../../tools/bench/terminal.ts';
 import { PAD_UNO } from '../../../hardware/pad/boards.ts';
 import { shippedBoard } from '../../../hardware/robot/stage.ts';
 import { ROBOT } from '../../../tools/bench/boards/stage.ts';

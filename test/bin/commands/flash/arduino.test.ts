@@ -3,8 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { portInUseError, stateAfter } from '../../../../tools/flash/arduino.ts';
-import { stepText } from '../../../../tools/flash/arduino-reporter.ts';
+import { portInUseError, stateAfter, stepText } from '../../../../tools/flash/arduino.ts';
 import { normalize } from '../../../support/messages.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createFlashReporter } from '../../../../tools/flash/terminal-run.ts';
+import { createFlashReporter } from '../../../../tools/flash/result.ts';
 
 /** r1 succeeds, and r2 fails. */
 function flashTwo(options: { verbose?: boolean }, isTTY = false): string {

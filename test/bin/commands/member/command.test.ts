@@ -10,8 +10,8 @@ import { writeNewKey } from '../../../../firmware/settings/key.ts';
 import { makeRoster } from '../../../../sim/world/rosters.ts';
 import { freshDurable } from '../../../../src/protocol/index.ts';
 import { encodeDurable } from '../../../../src/runtime/durable-file.ts';
-import { changeMembers } from '../../../../tools/members/ask-leader.ts';
 import type { ShownState } from '../../../../tools/client/zone-states.ts';
+import { changeMembers } from '../../../../tools/members/ask-leader.ts';
 import { storedRoster } from '../../../../tools/members/stored-roster.ts';
 import { Cluster } from '../../../src/protocol/cluster.ts';
 

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { commitOf } from '../../../../tools/sim/commit.ts';
+import { commitOf } from '../../../../tools/sim/action.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const cwd = scratchFolder();

@@ -1,7 +1,7 @@
 /** What `roost up` and `roost demo` print without a terminal. */
 import { beforeAll, expect, test, vi } from 'vitest';
 import type { RobotView } from '../../../../monitor/view/view.ts';
-import { plainLine, WaitLines } from '../../../../tools/up/plain-lines.ts';
+import { plainLine, WaitLines } from '../../../../tools/up/run-swarm.ts';
 import { record } from '../../../firmware/telemetry/gateway/reports/stage.ts';
 import { robot, view } from '../../../monitor/top/a-view.ts';
 

@@ -1,8 +1,7 @@
 /** What `roost up` prints for an admission, and when it exits. */
 
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { plainLine } from '../../../../tools/up/plain-lines.ts';
-import { endWith } from '../../../../tools/up/run-swarm.ts';
+import { endWith, plainLine } from '../../../../tools/up/run-swarm.ts';
 import { record } from '../../../firmware/telemetry/gateway/reports/stage.ts';
 import { unreadableNumbers } from '../../../support/unreadable.ts';
 

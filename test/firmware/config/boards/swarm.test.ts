@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
 import { defaultBoardFile } from '../../../../firmware/settings/default-boards.ts';
-import { boardWarnings } from '../../../../tools/doctor/board-warnings.ts';
+import { boardWarnings } from '../../../../tools/doctor/checked-swarm.ts';
 import { complaints, withLines } from '../complaint.ts';
 import { shippedText } from './complaints.ts';
 

@@ -1,7 +1,7 @@
 /** The world and its boards in one time. */
 import { expect, test } from 'vitest';
+import { Stage, type StageBoard } from '../../../../sim/emulators/board/emulator.ts';
 import { makeEmulatorSetup } from '../../../../sim/emulators/board/setup.ts';
-import { Stage, type StageBoard } from '../../../../sim/emulators/board/stage.ts';
 
 function stageWith(makeBoard: (nowMs: () => number) => StageBoard) {
   const { world } = makeEmulatorSetup({

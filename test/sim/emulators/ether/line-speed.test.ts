@@ -1,7 +1,7 @@
 /** What a UART makes of bytes at the wrong speed. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { readAtSpeed } from '../../../../sim/emulators/ether/line-speed.ts';
+import { readAtSpeed } from '../../../../sim/emulators/ether/station.ts';
 import { hex, unhex } from './stage.ts';
 
 const BAUDS = [1200, 2400, 4800, 9600, 19_200, 38_400, 57_600, 115_200];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findDoubts, type ObservedMove } from '../../../../tools/bench/trial/evidence.ts';
+import { findDoubts, type ObservedMove } from '../../../../tools/bench/trial/cases.ts';
 import { LINE_WORDING, WARNINGS } from '../../../../tools/bench/trial/wording.ts';
 
 const DOCKING: ObservedMove = {

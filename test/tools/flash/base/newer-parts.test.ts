@@ -3,7 +3,7 @@ import {
   type ComparedBoard,
   newerParts,
   unknownParts,
-} from '../../../../tools/flash/base/newer-parts.ts';
+} from '../../../../tools/flash/base/deployment-base.ts';
 import { DeploymentRecord, type Versions } from '../../../../tools/swarm-file/record.ts';
 
 const PART = 'program.list';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { lockKey } from '../../../../firmware/config/index.ts';
 import { parseFacts } from '../../../../tools/flash/board/facts.ts';
-import { foreseeQuestions } from '../../../../tools/flash/run/foresee.ts';
+import { foreseeQuestions } from '../../../../tools/flash/run/plan.ts';
 import { planForBoards } from '../../../../tools/members/plan.ts';
 import { selectedZone } from '../../../../tools/swarm-file/swarm-file.ts';
 import { scratchFolder } from '../../../support/scratch.ts';

@@ -7,8 +7,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { tarGz } from '../../../../../tools/release/build/archive.ts';
 import { npmPackage } from '../../../../../tools/release/build/npm-package.ts';
+import { tarGz } from '../../../../../tools/release/build/packages.ts';
 import { type PinnedPackage, RUNTIMES } from '../../../../../tools/release/build/pins.ts';
 import { scratchFolder } from '../../../../support/scratch.ts';
 

@@ -1,9 +1,8 @@
 /** Messages are counted exactly: a run without faults costs what the formula of the paper says. */
 import { expect, test } from 'vitest';
 import type { Candidate } from '../../../../../sim/tour/baselines/election/candidates.ts';
-import { successions } from '../../../../../sim/tour/election/compare.ts';
+import { electionTheory, successions } from '../../../../../sim/tour/election/compare.ts';
 import { worstOrder } from '../../../../../sim/tour/election/election-run.ts';
-import { electionTheory } from '../../../../../sim/tour/election/theory.ts';
 import { setupWith } from '../../../../contracts/election.ts';
 
 export function exactIn(candidate: Candidate, sizes: readonly number[]): void {
