@@ -11,12 +11,13 @@ import { connect, disconnect, exitAfterEnd } from './member-link.ts';
 import type { Motors } from './motors.ts';
 import { PadSession, type SwarmPad } from './pad-session.ts';
 import { ProgramSession } from './program-session.ts';
-import { type DrivenRobot, Robot, type SwarmRobot } from './robot.ts';
+import { Robot, type SwarmRobot } from './robot.ts';
 import { type RunningRobot, runMotors } from './run-robot.ts';
 import { writeToRoost } from './started-by.ts';
 
+export type { Status } from '../../hardware/program/report-keys.ts';
 export type { JoinEnd } from './member-link.ts';
-export type { Motion, Motors, ProgramMotors, Status, WayMotion, Work } from './motors.ts';
+export type { Motion, Motors, ProgramMotors, WayMotion, Work } from './motors.ts';
 export type { Power, SwarmPad } from './pad-session.ts';
 export type { RobotStop, RobotTask, SwarmRobot, Turn } from './robot.ts';
 export type { RunningRobot } from './run-robot.ts';
@@ -52,7 +53,8 @@ export async function runRobot(motors: Motors, voltageLevels: Conversion[]): Pro
     folder: process.env.ROOST_DATA || null,
     voltageLevels,
     warn,
-    join: (getClear) => join(new Robot(getClear, warn)),
+    write: writeToRoost,
+    connect,
     disconnect,
   });
   return exitAfterEnd(robot);
@@ -60,7 +62,7 @@ export async function runRobot(motors: Motors, voltageLevels: Conversion[]): Pro
 
 export async function joinSwarm({ getClear }: JoinRobotOptions): Promise<SwarmRobot> {
   const robot = new Robot(getClear, warn);
-  const joined = join(robot);
+  const joined = robot.joined(connect(new ProgramSession(robot, PORTS)));
   if (!getClear) joined.report({ roostMustUndock: true });
   const watch = robot.watchBattery(PORTS);
   void joined.ended.then(() => watch.close());
@@ -70,10 +72,6 @@ export async function joinSwarm({ getClear }: JoinRobotOptions): Promise<SwarmRo
 export async function joinSwarmAsPad(): Promise<SwarmPad> {
   const session = new PadSession(PORTS);
   return exitAfterEnd(session.joined(connect(session)));
-}
-
-function join(robot: Robot): DrivenRobot {
-  return robot.joined(connect(new ProgramSession(robot, PORTS)));
 }
 
 function warn(text: string): void {

@@ -1,11 +1,11 @@
 /**
- * Calls a program's `isInLane`, and decides whether to believe it. The motors may use that common
- * name for something else, so no failure raises an alarm.
+ * Calls a program's `isInLane`, and keeps the verdict on it. The motors may use that common name for
+ * something else, so no failure raises an alarm.
  */
 
 import { createHash } from 'node:crypto';
 import { errorMessage } from '../../src/common/format.ts';
-import { GLITCH_MS } from './contacts.ts';
+import { GLITCH_MS, type StepReport } from '../../src/roles/index.ts';
 import type { SavedText } from './saved-text.ts';
 import type { WatchPorts } from './silence-watch.ts';
 
@@ -19,9 +19,7 @@ const PROVEN = 'proven';
 const REFUTED = 'it has returned false on a pad; it is tried again once its code has changed';
 
 export class Lane {
-  isProven: boolean;
-  /** How far the function has been checked during this stay on a pad. */
-  checkState: 'due' | 'suspect' | 'done' = 'due';
+  private isProven: boolean;
   private readonly ports: LanePorts;
   private readonly refutation: string;
   private call: (() => unknown) | null;
@@ -40,8 +38,8 @@ export class Lane {
     else if (ports.laneVerdict.text === this.refutation) this.ignore(REFUTED);
   }
 
-  get isUsed(): boolean {
-    return this.call !== null;
+  get state(): StepReport['lane'] {
+    return this.call && (this.isProven ? 'proven' : 'untried');
   }
 
   /** Resolves within a glitch's time, with null if the answer is unknown. */
@@ -59,14 +57,10 @@ export class Lane {
     return answer;
   }
 
-  /** Takes an answer that was given on a pad. */
-  check(answer: boolean | null): void {
-    // The robot may just have been lifted, which the next reading of the contacts would show.
-    this.checkState = answer === false && this.checkState === 'due' ? 'suspect' : 'done';
-    if (answer === null || this.checkState === 'suspect') return;
-    this.isProven = answer;
-    this.ports.laneVerdict.save(answer ? PROVEN : this.refutation);
-    if (!answer) this.ignore(REFUTED);
+  noteVerdict(wasRight: boolean): void {
+    this.isProven = wasRight;
+    this.ports.laneVerdict.save(wasRight ? PROVEN : this.refutation);
+    if (!wasRight) this.ignore(REFUTED);
   }
 
   private async run(): Promise<boolean | null> {

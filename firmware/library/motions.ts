@@ -46,6 +46,7 @@ export class Motions {
   private call: Call | null = null;
   /** Resolves when all motions and stops so far have ended. */
   private idle: Promise<unknown> = Promise.resolve();
+  private lastHalt: Promise<unknown> = this.idle;
   private pendingHalts = 0;
   private pendingStops = 0;
   private isExiting = false;
@@ -67,6 +68,11 @@ export class Motions {
   /** No motion is running, and the motors have stopped after any that was cut short. */
   get isAtRest(): boolean {
     return this.newest === null && this.pendingHalts === 0 && this.faults.stopFailed === null;
+  }
+
+  /** Resolves when the motors have stopped after every motion that was cut short. */
+  get halted(): Promise<unknown> {
+    return this.lastHalt;
   }
 
   /**
@@ -97,7 +103,7 @@ export class Motions {
   async halt(): Promise<void> {
     const { newest } = this;
     this.newest = null;
-    this.idle = Promise.all([this.idle, this.endCall(newest?.abort)]);
+    this.idle = this.lastHalt = Promise.all([this.idle, this.endCall(newest?.abort)]);
     this.pendingHalts += 1;
     await this.idle;
     this.pendingHalts -= 1;

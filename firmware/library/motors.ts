@@ -1,6 +1,6 @@
 /** The functions that a program gives to `runRobot`. */
 
-import type { RobotFields } from '../../hardware/program/messages.ts';
+import type { Status } from '../../hardware/program/report-keys.ts';
 
 export interface Motion {
   /** Once this is aborted, the function must return or throw. Roost has already called `stop`. */
@@ -39,32 +39,6 @@ export interface Motors {
   /** Marks simulated motors, so that nothing learned from them is kept. */
   readonly SIMULATED?: boolean;
 }
-
-/** The library reports these keys itself, from the other functions and the settings. */
-type OwnKey =
-  | 'place'
-  | 'pad'
-  | 'battery'
-  | 'charging'
-  | 'leaveMs'
-  | `roost${'InLane' | 'Working' | 'Simulated' | 'Volts' | 'Way' | 'MustUndock' | 'Close'}`;
-
-/** The report keys that `status` may return. An omitted key counts as null. */
-export type Status = Omit<RobotFields, OwnKey>;
-
-/** A test compares these with the keys of the Python module. */
-export const STATUS_KEYS = Object.keys({
-  fault: true,
-  alarm: true,
-  paused: true,
-  at: true,
-  reachMs: true,
-  activity: true,
-  need: true,
-  roostGauge: true,
-  roostDockSensor: true,
-  roostCable: true,
-} satisfies Record<keyof Status, true>);
 
 /** Motors with the further sensors that Roost polls. */
 export interface ProgramMotors extends Motors {

@@ -1,16 +1,12 @@
 /** Speaks the program protocol for a `Robot`. */
 
 import type { BadField, RobotFields, RobotOrder } from '../../hardware/program/messages.ts';
-import { joinProblems, Reported } from '../../hardware/program/reported.ts';
+import { Reported } from '../../hardware/program/reported.ts';
 import type { DockState } from '../../src/roles/index.ts';
 import type { Clock } from '../../src/runtime/ports.ts';
+import { fullReport } from './reports.ts';
 import type { Robot } from './robot.ts';
-import { Session } from './session.ts';
-
-interface SessionPorts {
-  readonly clock: Clock;
-  write(line: string): void;
-}
+import { Session, type SessionPorts } from './session.ts';
 
 export class ProgramSession extends Session<RobotOrder> {
   private readonly clock: Clock;
@@ -52,12 +48,6 @@ export class ProgramSession extends Session<RobotOrder> {
   }
 
   protected state(): RobotFields {
-    const { reported, clock, place } = this;
-    return {
-      ...Object.fromEntries(reported.badFields.map(({ key }) => [key, null])),
-      ...reported.values,
-      alarm: joinProblems([...reported.problems(clock.nowMs()), reported.values.alarm]),
-      place,
-    };
+    return { ...fullReport(this.reported, this.clock.nowMs()), place: this.place };
   }
 }

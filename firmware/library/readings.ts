@@ -1,9 +1,10 @@
 /** Turns the results of a program's measuring functions into reports. */
 
 import type { RobotFields } from '../../hardware/program/messages.ts';
+import { STATUS_KEYS } from '../../hardware/program/report-keys.ts';
 import type { Clock } from '../../src/runtime/ports.ts';
 import { type Conversion, GaugeKind } from './gauge-kind.ts';
-import { type Motors, type ProgramMotors, STATUS_KEYS } from './motors.ts';
+import type { Motors, ProgramMotors } from './motors.ts';
 import type { Sensor } from './sensors.ts';
 
 export interface ReadingPorts {

@@ -4,7 +4,7 @@
  */
 
 import type { Timer } from '../../src/runtime/ports.ts';
-import type { SavedText } from './saved-text.ts';
+import { countIn, type SavedText } from './saved-text.ts';
 import type { WatchPorts } from './silence-watch.ts';
 
 const LASTING_MS = 20_000;
@@ -28,7 +28,7 @@ export class Restarts {
   constructor(ports: RestartPorts & WatchPorts) {
     this.ports = ports;
     this.startedAtMs = ports.clock.nowMs();
-    this.count = /^\d{1,6}$/.test(ports.restarts.text) ? Number(ports.restarts.text) : 0;
+    this.count = countIn(ports.restarts);
     ports.restarts.save('');
     this.faultTimer = ports.makeTimer(() => this.exit(this.fault!));
   }

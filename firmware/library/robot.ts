@@ -3,18 +3,13 @@
  * and runs one turn on a pad at a time.
  */
 
-import {
-  type BadField,
-  type RobotFields,
-  type RobotOrder,
-  truncateText,
-} from '../../hardware/program/messages.ts';
-import { parseRobotReport } from '../../hardware/program/read-report.ts';
+import type { BadField, RobotFields, RobotOrder } from '../../hardware/program/messages.ts';
+import { truncateText } from '../../hardware/program/report-text.ts';
 import { joinProblems, Reported } from '../../hardware/program/reported.ts';
 import { errorMessage } from '../../src/common/format.ts';
 import { MAX_CRASHES, placeFrom } from '../../src/roles/index.ts';
 import type { JoinEnd, JoinedMember } from './member-link.ts';
-import { readReport, throwIfMistake } from './reports.ts';
+import { robotReportReader, throwIfMistake } from './reports.ts';
 import { SilenceWatch, type WatchPorts } from './silence-watch.ts';
 
 /** A turn on a pad: from the call to approach until the robot is clear of the pad. */
@@ -67,14 +62,6 @@ export interface SwarmRobot {
   close(): Promise<void>;
 }
 
-/** What `runRobot` needs in addition, because it reads the sensors itself. */
-export interface DrivenRobot extends SwarmRobot {
-  /** `weigh` replaces the library's own response to `moved`. */
-  onMoved(weigh: () => void): void;
-  /** The turn or departure in progress no longer matters, so its failure has no consequences. */
-  forgetMoves(): void;
-}
-
 interface ReportSink {
   hear(values: RobotFields, bad?: readonly BadField[]): void;
 }
@@ -100,8 +87,7 @@ function stopOf({ resume, moved, makeWay }: RobotOrder & { do: 'stop' }): RobotS
 
 export class Robot {
   private readonly getClear: (() => unknown) | undefined;
-  private readonly warn: (text: string) => void;
-  private readonly ignoredKeys = new Set<string>();
+  private readonly read: ReturnType<typeof robotReportReader>;
   private body: ReportSink | null = null;
   private readonly reported = new Reported<RobotFields>();
   private watch: SilenceWatch | null = null;
@@ -125,14 +111,12 @@ export class Robot {
   private isDocked = false;
   /** The robot has been carried since it was last told to move. */
   private areMovesForgotten = false;
-  private weighMoved = (): void => this.acceptMoved();
   /** Since the last docking. `getClear` hides these errors from the member, which sees only a miss. */
   private crashes = { count: 0, text: '' };
 
-  /** `warn` receives one warning for each key whose value is ignored. */
   constructor(getClear: (() => unknown) | undefined, warn: (text: string) => void = () => {}) {
     this.getClear = getClear;
-    this.warn = warn;
+    this.read = robotReportReader(warn);
   }
 
   /** Call it once. `make` creates what receives the robot's reports, and passes commands to `say`. */
@@ -149,7 +133,7 @@ export class Robot {
     return this.watch;
   }
 
-  joined({ ended, close }: JoinedMember): DrivenRobot {
+  joined({ ended, close }: JoinedMember): SwarmRobot {
     return {
       ended,
       close,
@@ -166,19 +150,11 @@ export class Robot {
         this.halt = halt;
         if (this.stop) halt({ ...this.stop, resume: false });
       },
-      onMoved: (weigh) => {
-        this.weighMoved = weigh;
-      },
-      forgetMoves: () => this.forgetMoves(),
     };
   }
 
   private report(given: RobotFields): void {
-    const { values, bad, ignored } = readReport(parseRobotReport, given);
-    for (const { key, what, fix } of ignored) {
-      if (!this.ignoredKeys.has(key)) this.warn(`report: ${what}; ${fix}`);
-      this.ignoredKeys.add(key);
-    }
+    const { values, bad } = this.read(given);
     const { place, pad = this.ownDockState?.pad ?? null } = values;
     const isInTurn = this.running !== null && !this.areMovesForgotten;
     if (!isInTurn && place !== undefined) this.ownDockState = { place, pad };
@@ -237,7 +213,7 @@ export class Robot {
         running?.stop();
         if (isIdle && wasCalled) this.isClear();
         queueMicrotask(() => this.halt(stopOf(order)));
-        if (order.moved) queueMicrotask(() => this.weighMoved());
+        if (order.moved) queueMicrotask(() => this.acceptMoved());
         break;
       case 'work':
       case 'wait':
@@ -256,13 +232,8 @@ export class Robot {
       remembered: 'leaving',
     });
     if (place !== 'away') return;
-    this.forgetMoves();
-    this.say({ place, ...(fault === this.blockingFault && { fault: null }) });
-  }
-
-  private forgetMoves(): void {
     this.areMovesForgotten = true;
-    this.leaveError = null;
+    this.say({ place, ...(fault === this.blockingFault && { fault: null }) });
   }
 
   /** Returns whether a turn was started. */

@@ -12,6 +12,11 @@ export interface SavedText {
   save(text: string): void;
 }
 
+/** A damaged file counts as zero. */
+export function countIn({ text }: SavedText): number {
+  return /^\d{1,6}$/.test(text) ? Number(text) : 0;
+}
+
 /** A failed disk or a damaged file must not keep a robot from charging. */
 export async function openSavedText(
   folder: string | null,

@@ -1,7 +1,7 @@
 /** Polls a program's sensor functions. They take turns, because they may share a bus. */
 
+import { GLITCH_MS } from '../../src/roles/index.ts';
 import type { Timer } from '../../src/runtime/ports.ts';
-import { GLITCH_MS } from './contacts.ts';
 import type { WatchPorts } from './silence-watch.ts';
 
 const POLL_MS = 200;
@@ -37,9 +37,9 @@ export class Sensors {
   }
 
   /** Resolves after a round of readings that has not begun yet. */
-  read(when: 'now' | 'next'): Promise<void> {
+  read(): Promise<void> {
     const { promise } = this.nextRound;
-    if (when === 'now') void this.readAll();
+    void this.readAll();
     return promise;
   }
 

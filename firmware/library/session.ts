@@ -1,5 +1,12 @@
 /** The program's side of the program protocol: it sends a full report on each change and each poll. */
 
+import type { Clock } from '../../src/runtime/ports.ts';
+
+export interface SessionPorts {
+  readonly clock: Clock;
+  write(line: string): void;
+}
+
 export abstract class Session<Order> {
   private readonly write: (line: string) => void;
   /** Null until `open`. */

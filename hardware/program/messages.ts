@@ -3,15 +3,9 @@
  * (docs/reference/program.md).
  */
 
-import { plainLine } from '../../src/common/plain-text.ts';
-import type {
-  BodyCommand,
-  DockState,
-  GaugeKindName,
-  WayPermit,
-  WayState,
-} from '../../src/roles/index.ts';
-import { hideCredentials } from '../../src/runtime/credentials.ts';
+import type { BodyCommand, Step, WayPermit } from '../../src/roles/index.ts';
+
+export type { PadFields, ProgramFields, RobotFields, Spot } from './report-keys.ts';
 
 /** Why a member has left the swarm. `twin` means that another process has the same identity. */
 export type EndReason = 'closed' | 'shut-down' | 'twin';
@@ -42,6 +36,9 @@ export type RobotOrder =
   /** Requests a full report. */
   | { readonly do: 'report' };
 
+/** A command to a library that runs a program's functions (function-program.ts). */
+export type LibraryOrder = RobotOrder & { readonly roostStep?: Step };
+
 /** Replaces the indexes of pads with their ids. */
 export function orderOf(command: BodyCommand, pads: readonly string[]): RobotOrder {
   return {
@@ -68,68 +65,6 @@ export type PadOrder =
   | { readonly do: 'power'; readonly on: true; readonly forMs: number }
   | ({ readonly do: 'power'; readonly on: false } & LastOrder)
   | { readonly do: 'report' };
-
-/** A full or partial report from a robot. Omitted fields keep their values. */
-export interface RobotFields {
-  readonly place?: DockState;
-  /** The id of the pad under the robot. Cleared once the robot is away. */
-  readonly pad?: string | null;
-  /** In percent; null if not measured. */
-  readonly battery?: number | null;
-  readonly charging?: boolean | null;
-  /** The battery temporarily accepts no charge, for example while cooling down. */
-  readonly paused?: boolean | null;
-  /** Why the robot cannot drive. */
-  readonly fault?: string | null;
-  /** A problem that needs an operator. */
-  readonly alarm?: string | null;
-  /** The maximum time from `leave` until clear of the pad. */
-  readonly leaveMs?: number | null;
-  /** The travel time to each pad, by pad id. */
-  readonly reachMs?: Readonly<Record<string, number>> | null;
-  /** The robot's coordinates, used only for the monitor's map. */
-  readonly at?: Spot | null;
-  /**
-   * An `idle` robot tops up on a free pad and stays there. A `busy` robot finishes its job first,
-   * unless its battery would become critical. With null, the charging levels alone decide.
-   */
-  readonly activity?: 'idle' | 'busy' | null;
-  /** The charge in percent that the next job needs. A `work` command with `ready` confirms it. */
-  readonly need?: number | null;
-  /** Whether a charging cable is plugged in. With null, Roost infers that from `charging`. */
-  readonly roostCable?: boolean | null;
-  /** `place` comes from a contact switch or a pose, so a current while `away` is not from a pad. */
-  readonly roostDockSensor?: boolean | null;
-  /** Whether a sensor shows the robot on a pad or in its lane. With null, it cannot tell. */
-  readonly roostInLane?: boolean | null;
-  /** The program's work is running. Only `roost bench --check` reads this. */
-  readonly roostWorking?: boolean | null;
-  /** The readings come from simulated motors, so what Roost learns from them is temporary. */
-  readonly roostSimulated?: boolean | null;
-  /** Whether `battery` is computed from a voltage, or comes from a fuel gauge. */
-  readonly roostGauge?: GaugeKindName | null;
-  /** The voltage from which `battery` is computed. Only `roost bench` reads this. */
-  readonly roostVolts?: number | null;
-  /** Whether the robot has moved aside to rest. Only a program that reports this gets `makeWay`. */
-  readonly roostWay?: WayState | null;
-  /** After a restart, the program could not drive off a pad, so no charge outlasts an update. */
-  readonly roostMustUndock?: boolean | null;
-  /** Asks the member to leave the pad and the swarm. */
-  readonly roostClose?: boolean | null;
-}
-
-/** Meters to the right and up, on the map of the pads. */
-export type Spot = readonly [x: number, y: number];
-
-/** A full or partial report from a pad. */
-export interface PadFields {
-  /** Whether the pad is occupied; null without a sensor. */
-  readonly contact?: boolean | null;
-  readonly fault?: string | null;
-  readonly alarm?: string | null;
-  /** Asks the member to leave the swarm. */
-  readonly roostClose?: boolean | null;
-}
 
 /** A user-facing description of an invalid line, and how to fix it. */
 export interface ReportIssue {
@@ -160,21 +95,3 @@ export interface Report<Values> {
 
 /** A parsed line: a report, or the reason why the line is not one. */
 export type Reading<Values> = Report<Values> | { readonly issue: ReportIssue };
-
-/** The monitor keeps this much of an alarm or a fault. */
-const MAX_TEXT_CHARACTERS = 300;
-
-/** The member hides credentials when it takes a report, but would not recognize half of one. */
-export function truncateText(given: string): string {
-  const text = given.length > MAX_TEXT_CHARACTERS ? hideCredentials(given) : given;
-  if (text.length <= MAX_TEXT_CHARACTERS) return text;
-  return `${text.slice(0, MAX_TEXT_CHARACTERS - 1).replace(/[\ud800-\udbff]$/, '')}…`;
-}
-
-const MAX_LOG_CHARACTERS = 100;
-
-/** Escapes and truncates untrusted text for the log, without its credentials. */
-export function forLog(text: string): string {
-  const clean = plainLine(hideCredentials(text));
-  return clean.length > MAX_LOG_CHARACTERS ? `${clean.slice(0, MAX_LOG_CHARACTERS)}...` : clean;
-}

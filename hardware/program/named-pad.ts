@@ -4,7 +4,7 @@
  */
 
 import type { PadIndex } from '../../src/protocol/index.ts';
-import { forLog } from './messages.ts';
+import { forLog } from './report-text.ts';
 
 export class NamedPad {
   private readonly pads: readonly string[];

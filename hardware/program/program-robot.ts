@@ -1,8 +1,9 @@
 /** Opens the body of a robot that a user's program drives, over JSON lines. */
 
 import type { Body } from '../../src/runtime/ports.ts';
+import { FunctionProgram } from './function-program.ts';
 import type { ProgramBody, ProgramConnection, ProgramLinkPorts } from './link.ts';
-import type { RobotFields, RobotOrder } from './messages.ts';
+import type { LibraryOrder, ProgramFields } from './messages.ts';
 import { OwnRobot, type OwnRobotPorts } from './own-robot.ts';
 import { Program } from './program.ts';
 import { readRobotLine } from './read-report.ts';
@@ -24,18 +25,32 @@ export async function openProgramRobot(
   ports: ProgramRobotPorts,
 ): Promise<Body & ProgramBody> {
   const start = new StartupWait(ports);
-  const program = await Program.open<RobotOrder, RobotFields>(connection, readRobotLine, ports, {
-    onUp: () => robot.connected(),
-    onReport(values, _line, bad, isAcknowledgement) {
-      robot.hear(values, bad, isAcknowledgement);
-      start.heard();
-      if (values.roostClose) ports.onCloseRequest?.();
-    },
-    onLost(reason, loss) {
-      robot.lost(reason, loss);
-    },
+  const functions = new FunctionProgram({
+    ...ports,
+    send: (order) => program.send(order),
+    onChange: (values, bad) => robot.hear(values, bad),
   });
-  const robot = new OwnRobot(ports, (order) => program.send(order), program.waitsFor);
+  const program = await Program.open<LibraryOrder, ProgramFields>(
+    connection,
+    readRobotLine,
+    ports,
+    {
+      onUp() {
+        functions.lost();
+        robot.connected();
+      },
+      onReport(values, _line, bad, isAcknowledgement) {
+        robot.hear(functions.hear(values, bad), bad, isAcknowledgement);
+        start.heard();
+        if (values.roostClose) ports.onCloseRequest?.();
+      },
+      onLost(reason, loss) {
+        functions.lost({ isHung: loss === 'hung' });
+        robot.lost(reason, loss);
+      },
+    },
+  );
+  const robot = new OwnRobot(ports, (order) => functions.obey(order), program.waitsFor);
   await start.over;
   return {
     undockMs: robot.undockMs,
@@ -53,6 +68,7 @@ export async function openProgramRobot(
       const untilMs = ports.clock.nowMs() + FINISH_MOVE_MS;
       while (robot.isMoving && ports.clock.nowMs() < untilMs) await pause(ports);
       const { isMoving } = robot;
+      functions.lost();
       program.send({ do: 'stop' });
       const replacing = program.replace();
       if (isMoving) program.endGrace();
@@ -61,6 +77,7 @@ export async function openProgramRobot(
     },
     async close() {
       const ended = ports.endReason?.();
+      functions.lost();
       program.send({ do: 'stop', ...(ended && { ended }) });
       await robot.close();
       await program.close();

@@ -3,7 +3,8 @@
  * stale field is unknown until the program reports a valid value for it.
  */
 
-import { type BadField, truncateText } from './messages.ts';
+import type { BadField } from './messages.ts';
+import { truncateText } from './report-text.ts';
 
 /** A single bad reading is logged, and raises no alarm. */
 export const BAD_FIELD_GRACE_MS = 3000;

@@ -8,7 +8,8 @@
 import { START_WITHIN_MS } from '../../src/roles/index.ts';
 import type { Clock, Timer } from '../../src/runtime/ports.ts';
 import { LINE_OMITTED, LineReader, MAX_LINE_BYTES } from './line-reader.ts';
-import { forLog, type Reading, type Report, type ReportIssue } from './messages.ts';
+import type { Reading, Report, ReportIssue } from './messages.ts';
+import { forLog } from './report-text.ts';
 
 const ASK_EVERY_MS = 2000;
 const MAX_UNKNOWN_KEYS = 20;

@@ -151,7 +151,7 @@ const program = z
       .optional()
       .meta({
         description:
-          'Whether the program keeps its remembered place when it is told that the robot was moved, as older ones do. Default: false.',
+          'Whether the program keeps its remembered place when it is told that the robot was moved. Default: false.',
         examples: [true],
       }),
   })

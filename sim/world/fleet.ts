@@ -14,7 +14,7 @@ export const PROGRAM_SENSORS = ['contacts', 'pad', 'lane'] as const;
 export interface ProgramKind {
   /** Python's `docked()`, `docked_at()` and `in_lane()`. */
   readonly sensors: readonly (typeof PROGRAM_SENSORS)[number][];
-  /** An older program, which keeps its remembered place despite `moved` or a lane sensor. */
+  /** The program keeps its remembered place despite `moved` or a lane sensor. */
   readonly ignoresMoved?: boolean | undefined;
 }
 

@@ -1,51 +1,67 @@
 /**
- * A program with dock() and undock(), as the Python module runs it, behind the firmware's real
- * adapter. Its place comes from tracked-docking.ts, and never from the body's true position.
+ * A program with dock() and undock(), as a library runs it, behind the firmware's real adapter and
+ * docking rules. Its place never comes from the body's true position.
  */
-import { commandOf, type RobotOrder } from '../../hardware/program/messages.ts';
+import { FunctionProgram } from '../../hardware/program/function-program.ts';
+import { commandOf, type LibraryOrder, type RobotOrder } from '../../hardware/program/messages.ts';
 import type { OwnRobot } from '../../hardware/program/own-robot.ts';
-import type { BodyCommand, BodyReport } from '../../src/roles/index.ts';
+import type {
+  BodyReport,
+  Docking,
+  DockState,
+  Move,
+  MoveResult,
+  Step,
+  StepReport,
+} from '../../src/roles/index.ts';
+import type { Timer } from '../../src/runtime/ports.ts';
 import type { ProgramKind } from './fleet.ts';
 import { fieldsOf, makeAdapter, type Program, type ProgramPorts } from './program.ts';
-import { type Move, TrackedDocking } from './tracked-docking.ts';
 
-type Order = Exclude<RobotOrder, { do: 'report' }>;
-
-const STOP: Order = { do: 'stop' };
-const PAUSE = 'the robot pauses between attempts to undock; check it, and run roost resume';
+const STOP = { do: 'stop' } as const;
 /** undock() gives up after this multiple of its usual time. dock() never does. */
 const UNDOCK_PATIENCE = 2;
 /** Added to each wake-up time so that rounding never wakes the program early. */
 const EPSILON_MS = 1e-3;
-const NEVER = Number.POSITIVE_INFINITY;
-
-/** A real call takes time, so one that fails at once and is repeated must not stop the clock. */
-const MAX_INSTANT_CALLS = 10;
-const CALL_MS = 100;
+/** In body time. A real call takes time, so one that fails at once and is repeated must not stop the clock. */
+const CALL_MS = 10;
 
 export class TrackedProgram implements Program {
-  private calledAtMs = -1;
-  private instantCalls = 0;
   readonly adapter: OwnRobot;
   private readonly ports: ProgramPorts;
   private readonly kind: ProgramKind;
-  private docking: TrackedDocking;
-  private order: Order = STOP;
-  /** The function that is running. It has no result before the body has reacted to it. */
-  private call: { readonly move: Move; readonly sinceMs: number; hasBegun: boolean } | null = null;
-  /** What the motors were last told outside a call. */
-  private resting: Order | null = null;
+  private readonly functions: FunctionProgram;
+  /** Looks at the result of the running call. */
+  private readonly callTimer: Timer;
   private report: BodyReport;
-  private wakeAtMs = NEVER;
+  private place: DockState;
+  private step: Step | null = null;
+  private done: Pick<StepReport, 'step' | 'result'> = { step: 0, result: null };
+  private call: { readonly move: Move; readonly sinceMs: number } | null = null;
+  private isLaneRefuted = false;
 
   constructor(ports: ProgramPorts, kind: ProgramKind) {
+    const { body, disk, pads } = ports;
     this.ports = ports;
     this.kind = kind;
-    this.report = ports.body.report();
-    this.docking = this.load();
-    this.adapter = makeAdapter(ports, (order) => this.obey(order));
-    this.step();
-    ports.body.isOutOfControl ||= this.isLost;
+    this.report = body.report();
+    // A file that cannot be written may be out of date.
+    this.place = disk.hasFailed ? 'leaving' : disk.programPlace;
+    this.callTimer = this.makeTimer(() => this.send());
+    this.functions = new FunctionProgram({
+      clock: { nowMs: () => this.bodyMs },
+      makeTimer: (fire) => this.makeTimer(fire),
+      send: (order) => this.obey(order),
+      onChange: (values) => this.adapter.hear({ ...values, ...this.statedLane }),
+      onNotice() {},
+    });
+    this.adapter = makeAdapter(ports, (order: RobotOrder) => {
+      if (order.do === 'report') return;
+      body.announce(commandOf(order, pads));
+      this.functions.obey(kind.ignoresMoved && 'moved' in order ? STOP : order);
+    });
+    this.send();
+    body.isOutOfControl ||= this.isLost;
   }
 
   get isUnsure(): boolean {
@@ -68,8 +84,7 @@ export class TrackedProgram implements Program {
   }
 
   get sensesPad(): boolean {
-    const { body } = this.ports;
-    return this.contacts === true || (this.has('lane') && body.dockState !== 'away');
+    return this.contacts === true || this.lane === true;
   }
 
   get hasNoSensor(): boolean {
@@ -77,24 +92,30 @@ export class TrackedProgram implements Program {
   }
 
   get isPaused(): boolean {
-    return this.docking.isPaused(this.bodyMs);
+    return this.docking.setbacks.fault(this.bodyMs) !== null;
   }
 
   hear(report: BodyReport): void {
     this.report = report;
-    this.step();
+    this.send();
   }
 
   /** A deployment restarts the program, but not the member. */
   replace(): void {
+    const { disk } = this.ports;
     this.adapter.awaitSuccessor();
-    this.docking = this.load();
-    this.order = STOP;
-    this.step();
+    this.functions.lost();
+    this.obey(STOP);
+    this.place = disk.hasFailed ? 'leaving' : disk.programPlace;
+    this.send();
+  }
+
+  private get docking(): Docking {
+    return this.functions.docking!;
   }
 
   private has(sensor: ProgramKind['sensors'][number]): boolean {
-    return this.kind.sensors.includes(sensor);
+    return this.kind.sensors.includes(sensor) && !(sensor === 'lane' && this.isLaneRefuted);
   }
 
   private get bodyMs(): number {
@@ -111,118 +132,91 @@ export class TrackedProgram implements Program {
     return this.has('lane') ? this.ports.body.dockState !== 'away' : null;
   }
 
-  private load(): TrackedDocking {
-    const { disk } = this.ports;
-    // A file that cannot be written may be out of date.
-    return new TrackedDocking(disk.hasFailed ? 'leaving' : disk.programPlace, () => ({
-      contacts: this.contacts,
-      lane: this.kind.ignoresMoved ? null : this.lane,
-    }));
+  /** A program that ignores its lane sensor only reports it. */
+  private get statedLane(): { roostInLane?: boolean | null } {
+    return this.kind.ignoresMoved ? { roostInLane: this.lane } : {};
   }
 
-  private obey(given: RobotOrder): void {
-    if (given.do === 'report') return;
+  private obey({ roostStep: step, ...order }: LibraryOrder): void {
+    if (step?.id === this.step?.id) return;
     const { body, pads } = this.ports;
-    body.announce(commandOf(given, pads));
-    const isIgnored = given.do === 'stop' && given.moved && this.kind.ignoresMoved;
-    const order = isIgnored ? STOP : given;
-    const isRedirected = 'pad' in order && 'pad' in this.order && order.pad !== this.order.pad;
-    if (isRedirected) this.call = null;
-    this.order = order;
-    this.resting = null;
-    this.docking.hear(order);
-    this.drive();
-    this.stepAfterBody();
+    const move = order.do === 'approach' ? 'dock' : order.do === 'leave' ? 'undock' : null;
+    this.step = step ?? null;
+    this.isLaneRefuted ||= step?.verdict === false;
+    this.call = move && { move, sinceMs: this.bodyMs };
+    this.save(move ? 'leaving' : (step?.place ?? this.place));
+    if (order.do !== 'report') body.drive(commandOf(order as typeof STOP, pads));
+    this.callTimer.set(this.bodyMs + (move ? CALL_MS : 0));
   }
 
-  private step(): void {
-    const { docking, ports } = this;
-    this.collect();
-    docking.update(this.bodyMs, this.fault !== null);
-    this.drive();
-    this.setTimer();
-    const { place, alarm } = docking;
-    const { onPad } = ports.body;
-    this.adapter.hear({
-      ...fieldsOf(this.report),
-      place,
-      fault: this.fault,
-      alarm: alarm ?? this.report.alarm,
-      roostDockSensor: this.has('contacts'),
-      ...(this.has('pad') && {
-        pad: place === 'docked' ? (ports.pads[onPad ?? -1] ?? null) : null,
-      }),
-      ...(this.has('lane') && { roostInLane: this.lane }),
-    });
+  private save(place: DockState): void {
+    const { disk } = this.ports;
+    this.place = place;
+    if (!disk.hasFailed) disk.programPlace = place === 'approaching' ? 'leaving' : place;
   }
 
-  private get fault(): string | null {
-    return this.report.fault ?? (this.isPaused ? PAUSE : null);
-  }
-
-  /** Ends the running call if it has a result. */
+  /** Completes the step, unless its call is still running. */
   private collect(): void {
-    const { call, ports } = this;
-    if (!call?.hasBegun) return;
-    const { dockState, defects } = ports.body;
-    const isDone = dockState === (call.move === 'dock' ? 'docked' : 'away');
-    const hasSucceeded = isDone && !defects.isJammed;
-    const hasMissed = dockState !== 'approaching' && !defects.isJammed;
-    const hasFailed = call.move === 'dock' ? hasMissed : ports.schedule.nowMs >= this.givesUpAtMs;
-    if (!hasSucceeded && !hasFailed) return;
+    const { call, ports, step } = this;
+    if (step === null || step.id === this.done.step) return;
+    const isCut = call === null || this.report.fault !== null;
+    const result = isCut ? null : this.resultOf(call.move, this.bodyMs - call.sinceMs);
+    if (call && !isCut && result === null) return;
     this.call = null;
-    this.docking.finish(call.move, hasSucceeded, this.bodyMs);
+    this.done = { step: step.id, result };
+    if (call) ports.body.drive(STOP);
+    if (result?.failure === null) this.save(call!.move === 'dock' ? 'docked' : 'away');
   }
 
-  private get givesUpAtMs(): number {
-    const { call, ports } = this;
-    return call?.move === 'undock' ? call.sinceMs + UNDOCK_PATIENCE * ports.body.undockMs : NEVER;
+  /** Null while the function runs. */
+  private resultOf(move: Move, tookMs: number): MoveResult | null {
+    if (tookMs < CALL_MS) return null;
+    const { body, speed } = this.ports;
+    const { dockState, defects } = body;
+    if (dockState === (move === 'dock' ? 'docked' : 'away') && !defects.isJammed)
+      return { failure: null, tookMs };
+    const leftMs = UNDOCK_PATIENCE * body.undockMs * speed - tookMs;
+    const hasMissed = dockState !== 'approaching' && !defects.isJammed;
+    if (move === 'dock' ? hasMissed : leftMs <= 0)
+      return { failure: `${move}() returned False`, tookMs };
+    if (move === 'undock') this.callTimer.set(this.bodyMs + leftMs);
+    return null;
   }
 
-  /** Starts or cancels the function that should be running. */
-  private drive(): void {
-    const { docking, order } = this;
-    const { body, disk, pads, schedule } = this.ports;
-    const move = this.fault === null ? docking.move : null;
-    if (move === null) {
-      const mayRun = order.do === 'stop' || (docking.place === 'away' && this.fault === null);
-      const resting = mayRun && order.do !== 'approach' && order.do !== 'leave' ? order : STOP;
-      if (resting !== this.resting) body.drive(commandOf(resting, pads));
-      [this.call, this.resting] = [null, resting];
-    } else if (move !== this.call?.move) {
-      this.instantCalls = this.calledAtMs === schedule.nowMs ? this.instantCalls + 1 : 0;
-      this.calledAtMs = schedule.nowMs;
-      if (this.instantCalls > MAX_INSTANT_CALLS) {
-        this.stepAfterBody(CALL_MS);
-        return;
-      }
-      const call = { move, sinceMs: schedule.nowMs, hasBegun: false };
-      [this.call, this.resting] = [call, null];
-      docking.prepare();
-      const leave: BodyCommand = { do: 'leave' };
-      body.drive(move === 'dock' ? commandOf(order, pads) : leave);
-      schedule.after(0, () => {
-        call.hasBegun = true;
-      });
-      this.stepAfterBody();
-    }
-    if (!disk.hasFailed)
-      disk.programPlace = docking.memory === 'approaching' ? 'leaving' : docking.memory;
+  private send(): void {
+    this.collect();
+    const { ports, place, contacts, step } = this;
+    const hasLane = this.has('lane') && !this.kind.ignoresMoved;
+    const isDocked = contacts ?? place === 'docked';
+    const roostMoves: StepReport = {
+      ...this.done,
+      names: { dock: 'dock', undock: 'undock', docked: this.has('contacts') ? 'docked' : null },
+      contacts,
+      trustsContacts: true,
+      lane: hasLane ? 'proven' : null,
+      inLane: step?.lane ? this.lane : null,
+      setbacks: step?.setbacks ?? 0,
+    };
+    const pad = isDocked ? (ports.pads[ports.body.onPad ?? -1] ?? null) : null;
+    const report = { ...fieldsOf(this.report), place, roostMoves, ...(this.has('pad') && { pad }) };
+    this.adapter.hear({ ...this.functions.hear(report, []), ...this.statedLane });
   }
 
-  private stepAfterBody(delayMs = 0): void {
-    this.ports.schedule.after(delayMs, () => this.ports.act(() => this.step()));
-  }
-
-  private setTimer(): void {
+  /** A timer in body time. */
+  private makeTimer(fire: () => void): Timer {
     const { schedule, speed, act } = this.ports;
-    const dueMs = Math.min(this.docking.dueMs(this.bodyMs) / speed, this.givesUpAtMs);
-    if (dueMs >= this.wakeAtMs) return;
-    this.wakeAtMs = dueMs;
-    schedule.at(Math.max(dueMs, schedule.nowMs) + EPSILON_MS, () => {
-      if (this.wakeAtMs !== dueMs) return;
-      this.wakeAtMs = NEVER;
-      act(() => this.step());
-    });
+    let dueMs: number | null = null;
+    return {
+      set(atMs) {
+        if (atMs === dueMs) return;
+        dueMs = atMs;
+        if (atMs === null) return;
+        schedule.at(Math.max(atMs / speed, schedule.nowMs) + EPSILON_MS, () => {
+          if (dueMs !== atMs) return;
+          dueMs = null;
+          act(fire);
+        });
+      },
+    };
   }
 }

@@ -9,6 +9,8 @@ export type { BatteryFacts } from './battery/facts.ts';
 export { isSimulated, type Learned } from './battery/learned.ts';
 export * from './body.ts';
 export { GAUGE_KINDS, type GaugeKindName, type StatedBattery } from './charging/levels.ts';
+export { Docking, type Move, type Readings } from './docking/docking.ts';
+export * from './docking/steps.ts';
 export * from './member/describe.ts';
 export type { MemberOrder } from './member/member-orders.ts';
 export * from './member/orders.ts';

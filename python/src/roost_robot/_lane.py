@@ -1,4 +1,4 @@
-"""Asks in_lane() when its answer matters, and decides whether to believe it."""
+"""Asks in_lane() when its answer matters, and keeps the verdict on it."""
 
 from __future__ import annotations
 
@@ -26,11 +26,10 @@ class Lane(Sensor):
     def __init__(self, function: Callable[[], object] | None, runner: Runner, path: Path) -> None:
         super().__init__("in_lane", function or (lambda: None), runner)
         self.is_used, self.has_warned = function is not None, False
-        # The situation that the answer must describe. Without one, the function is not called.
-        self.situation: str | None = None
+        # Without a question, the function is not called.
+        self.question: str | None = None
+        self.is_at_rest = False
         self.asked_at = -math.inf
-        # The function has been checked during this stay on a pad.
-        self.is_checked = False
         self.verdict = SavedText(path)
         self.refutation = f"refuted {_checksum_file_of(function)}"
         if self.is_used and self.verdict.text == self.refutation:
@@ -42,8 +41,12 @@ class Lane(Sensor):
         return self.verdict.text == _PROVEN
 
     @property
+    def state(self) -> str | None:
+        return ("proven" if self.is_proven else "untried") if self.is_used else None
+
+    @property
     def is_asked(self) -> bool:
-        return self.is_used and self.situation is not None
+        return self.is_used and self.question is not None
 
     @property
     def is_pending(self) -> bool:
@@ -51,27 +54,22 @@ class Lane(Sensor):
 
     @property
     def answer(self) -> bool | None:
-        return self.value if self.is_asked and self.is_fresh else None
+        """A robot that may be moving can be back in the lane at any time."""
+        answer = self.value if self.is_asked and self.is_fresh else None
+        return answer if answer or self.is_at_rest else None
 
-    def ask(self, situation: str | None) -> None:
-        if situation != self.situation:
-            self.situation, self.asked_at = situation, now()
+    def ask(self, question: str | None, *, is_at_rest: bool) -> None:
+        if (question, is_at_rest) != (self.question, self.is_at_rest):
+            self.question, self.is_at_rest, self.asked_at = question, is_at_rest, now()
             self.refresh()
 
-    def check(self, *, on_pad_at: float) -> None:
-        """Call it once on a pad, where the robot was last seen at `on_pad_at`."""
-        self.ask(None if self.is_checked else "on a pad")
-        if not self.is_fresh or on_pad_at < self.read_at:
-            return
-        self.is_checked = True
-        if self.answer is not None:
-            self.verdict.save(_PROVEN if self.answer else self.refutation)
-        if self.answer is False:
+    def note_verdict(self, *, was_right: bool) -> None:
+        self.verdict.save(_PROVEN if was_right else self.refutation)
+        if not was_right:
             self.ignore(_REFUTED)
-        self.ask(None)
 
     def poll(self, *, is_moving: bool) -> None:
-        if self.is_asked and not (self.is_fresh and self.situation == "on a pad"):
+        if self.is_asked and not (self.is_fresh and self.question == "check"):
             super().poll(is_moving=is_moving)
 
     def supervise(self, call: Call) -> None:

@@ -66,6 +66,7 @@ class Link:
 
     def disconnect(self) -> None:
         self.robot.halt()
+        self.robot.steps.forget()
         if self.output is not None:
             os.close(self.output)
         self.output = None
@@ -79,8 +80,7 @@ class Link:
             return
         if do == "report":
             self.last_line = None
-        else:
-            self.robot.hear(command)
+        self.robot.hear(command)
 
     def send_report(self) -> None:
         report = self.robot.report()

@@ -10,16 +10,16 @@ from pathlib import Path
 from typing import Any
 
 from ._call import Call
-from ._docking import Docking, Setbacks
 from ._errors import FIRST_RETRY_S, Failure, describe_error, exit_code, truncate
 from ._functions import find_functions, parameters
 from ._lane import Lane
-from ._memory import Memory
+from ._memory import Memory, SavedText
 from ._restarts import RESTART_S, Restarts
 from ._runner import SENSOR_TIMEOUT_S, Runner
 from ._scope import Scope, Worker
 from ._sensors import CONVERSIONS, STATUS_KEYS, Sensor
 from ._shared import GLITCH_S, GRACE_S, OVERDUE_S, POLL_S, TICK_S, TURN_S, UNWIND_S, WAIT_S, now
+from ._steps import Steps
 from ._voltage import GaugeDetector
 from ._way import Way
 
@@ -69,8 +69,8 @@ class Robot:
         self.lane = Lane(self.functions.get("in_lane"), runner, folder / f"{prefix}-lane")
         self.all_sensors = [*self.sensors.values(), self.lane]
         self.restarts = Restarts(folder / "roost-restarts")
-        self.permission, self.setbacks = _Permission(), Setbacks(folder / "roost-setbacks")
-        self.docking = Docking(self.memory, self.sensors, self.lane, self.setbacks)
+        self.permission, setbacks = _Permission(), SavedText(folder / "roost-setbacks")
+        self.steps = Steps(self.memory, self.sensors, self.lane, setbacks)
         self.way = Way()
         self.gauge = GaugeDetector()
         self.command: dict[str, Any] = {"do": None}
@@ -95,10 +95,18 @@ class Robot:
 
     def hear(self, command: dict[str, Any]) -> None:
         do, motion = command["do"], self.motion
+        is_running = self.steps.move is not None and command == self.command
+        if is_running or self.steps.is_repeated(command):
+            if motion and motion.name == "undock" and motion.age_s >= self.undock_timeout_s:
+                # Roost repeats `leave` after leaveMs. The next attempt gets longer, if it is only slow.
+                self.undock_timeout_s *= 2
+                self.fail(motion.describe_hang())
+            return
+        if do == "report" and "roostStep" in command:
+            self.steps.hear(command)
         if do not in ("work", "wait", "approach", "leave", "stop"):
             return
         is_repeated = do == self.command["do"]
-        is_redirected = do == "approach" and command.get("pad") != self.command.get("pad")
         self.command, self.is_ready_used = command, False
         self.way.hear(command)
         if not (motion and motion.name == "make_way" and "makeWay" in command):
@@ -106,19 +114,15 @@ class Robot:
         self.may_be_moving |= do in ("work", "stop")
         if command.get("resume"):
             self.move_failure.retry_at = -math.inf
-            self.setbacks.clear()
-        self.docking.hear(command)
-        if motion is None or motion.is_cancelled:
-            return
-        if is_redirected or motion.name != self.wanted():
+        self.steps.hear(command)
+        if motion and not motion.is_cancelled and (self.steps.move or motion.name != self.wanted()):
             motion.cancel()
-        elif do == "leave" and is_repeated and motion.age_s >= self.undock_timeout_s:
-            # Roost repeats `leave` after leaveMs. The next attempt gets longer, if it is only slow.
-            self.undock_timeout_s *= 2
-            self.fail(motion.describe_hang())
 
     def halt(self) -> None:
+        """The result of a move that has ended stays valid."""
+        result = self.steps.result
         self.hear({"do": "stop"})
+        self.steps.result = result
 
     def fail(self, text: str) -> None:
         self.move_failure.note(text)
@@ -147,13 +151,13 @@ class Robot:
             return None
         if self.must_make_way():
             return "make_way"
-        return "work" if self.may_work() and "work" in self.functions else self.docking.move
+        return "work" if self.may_work() and "work" in self.functions else self.steps.move
 
     def must_make_way(self) -> bool:
         if not (self.way.is_wanted and "make_way" in self.functions) or self.memory.suspending_hang:
             return False
         has_work = self.command["do"] == "work" and "work" in self.functions and self.has_job()
-        return self.docking.place() == "away" and not has_work
+        return not has_work
 
     def has_job(self) -> bool:
         job = self.sensors.get("next_job")
@@ -163,11 +167,16 @@ class Robot:
         return not job.is_pending and (job.value == 0 or is_ready)
 
     def may_work(self) -> bool:
-        return self.command["do"] == "work" and self.docking.place() == "away" and not self.fault()
+        return self.command["do"] == "work" and not self.fault()
 
     @property
     def is_ending(self) -> bool:
         return self.scope is not None and self.scope.is_cancelled
+
+    @property
+    def is_stopping(self) -> bool:
+        is_cancelled = self.motion is not None and self.motion.is_cancelled
+        return is_cancelled or self.is_ending or self.must_stop or self.stopping is not None
 
     def is_at_rest(self) -> bool:
         is_stopped = not (self.motion or self.is_ending) and self.driven_until <= self.halted_at
@@ -182,14 +191,16 @@ class Robot:
         self.way.note_position((self.reading("status") or {}).get("at"))
         self.collect_motion()
         self.collect_stop()
-        self.docking.update(has_fault=bool(self.fault()), is_at_rest=self.is_at_rest())
-        if self.docking.place() == "docked" or now() - self.suspended_at >= _SUSPENSION_S:
+        if self.fault():
+            self.steps.move = None
+        if self.steps.is_docked or now() - self.suspended_at >= _SUSPENSION_S:
             self.memory.suspending_hang = None
         self.supervise_motion()
         self.supervise_permission()
         self.must_stop |= self.is_port_in_doubt()
         self.supervise_scope()
         self.restart_after_lasting_error()
+        self.steps.update(is_stopping=self.is_stopping, is_at_rest=self.is_at_rest())
         if self.stopping is None and self.exit_code is None:
             self.start_stop_or_motion()
         for sensor in self.all_sensors:
@@ -209,21 +220,21 @@ class Robot:
             self.must_stop |= was_granted or not permission.may_be_used_after(now())
 
     def restart_after_lasting_error(self) -> None:
-        is_moving = self.docking.move is not None
-        is_in_turn = self.docking.place() != "away" or self.command["do"] in ("wait", "approach")
+        is_moving = self.steps.move is not None
+        is_in_turn = self.memory.place != "away" or self.command["do"] in ("wait", "approach")
         is_in_job = "next_job" in self.sensors and self.motion is not None
         cause = self.restarts.find_cause(is_moving=is_moving, is_in_turn=is_in_turn or is_in_job)
         # A restart would end the pause that keeps the robot from walking backward.
-        if cause and self.is_restartable and (cause[0] == "stop" or not self.setbacks.fault):
+        is_paused = self.steps.step.get("isPaused")
+        if cause and self.is_restartable and (cause[0] == "stop" or not is_paused):
             self.restart(*cause)
 
     def is_port_in_doubt(self) -> bool:
         """During a charge, only an extra stop() shows whether the motors failed with the gauge."""
         gauge = self.sensors["battery"]
         is_lost = gauge.error is not None and gauge.last_value is not None
-        is_docked = self.docking.place() == "docked"
         is_due = now() - max(gauge.failed_at, self.stopped_at) >= RESTART_S
-        return self.is_restartable and is_lost and is_docked and is_due
+        return self.is_restartable and is_lost and self.steps.is_docked and is_due
 
     def collect_motion(self) -> None:
         call = self.motion
@@ -252,7 +263,7 @@ class Robot:
         if call.name == "make_way":
             self.way.finish(call, error)
             return
-        self.docking.finish(call)
+        self.steps.finish(call)
         if error is not None:
             self.fail(describe_error(f"{call.name}()", error))
         elif call.name == "undock" and not call.is_cancelled and call.age_s < _UNDOCK_TIMEOUT_S:
@@ -356,7 +367,7 @@ class Robot:
     def prepare(self, name: str) -> bool:
         """Return whether the motion function may start."""
         if name != "work":
-            mover = self.way if name == "make_way" else self.docking
+            mover = self.way if name == "make_way" else self.steps
             return not self.permission.may_be_used_after(self.stopped_at) and mover.prepare()
         if now() < self.work_due_at or self.work_failure.current() or self.memory.suspending_hang:
             return False
@@ -368,19 +379,16 @@ class Robot:
 
     def fault(self) -> str | None:
         status = self.sensors.get("status")
-        errors = [self.move_failure.current(), self.stop_failure.current(), self.setbacks.fault]
+        errors = [self.move_failure.current(), self.stop_failure.current()]
         # A failed status() does not show that the fault has ended.
         return _join([*errors, status and status.last_value and status.last_value.get("fault")])
 
     def report(self) -> dict[str, object] | None:
         """None until the sensors have had time for their first readings."""
-        place = self.docking.place()
         is_starting = self.command["do"] is None and now() - self.started_at < SENSOR_TIMEOUT_S
         if is_starting and any(sensor.is_pending for sensor in self.all_sensors):
             return None
-        if place is None and not self.fault():
-            return None
-        report: dict[str, object] = {} if place is None else {"place": place}
+        report: dict[str, object] = {"place": self.memory.place, "roostMoves": self.steps.report()}
         report.update(battery=self.reading("battery"), charging=self.reading("charging"))
         is_in_work = self.motion is not None and self.motion.name == "work"
         if "status" in self.sensors:
@@ -390,10 +398,8 @@ class Robot:
             is_idle = job.value is None and job.error is None
             report["activity"] = "busy" if is_busy else "idle" if is_idle else None
             report["need"] = None if is_busy else job.value
-        if report.get("roostDockSensor") is None or "docked" in self.sensors:
-            report["roostDockSensor"] = self.docking.is_sensed
         if "docked_at" in self.sensors:
-            report["pad"] = self.reading("docked_at") if place == "docked" else None
+            report["pad"] = self.reading("docked_at") if self.steps.is_docked else None
         if "work" in self.functions:
             has_leftovers = self.scope is not None and self.scope.name == "work"
             report["roostWorking"] = self.is_working or is_in_work or has_leftovers
@@ -401,14 +407,12 @@ class Robot:
             report["roostWorking"] = self.permission.is_granted
         if "make_way" in self.functions:
             report["roostWay"] = self.way.state
-        if "in_lane" in self.functions:
-            report["roostInLane"] = self.docking.in_lane
         if self.gauge.readings and report.get("roostGauge") is None:
             report["roostGauge"] = self.gauge.kind
         if self.gauge.kind:
             report["roostVolts"] = self.gauge.volts
         report["roostSimulated"] = self.is_simulated
-        alarms = [self.docking.alarm, *(sensor.problem for sensor in self.sensors.values())]
+        alarms = [sensor.problem for sensor in self.sensors.values()]
         # The alarm outlasts the pause, so that an error that recurs is one alarm. After a single
         # error, it ends before a notification is due.
         linger_s = 2 * FIRST_RETRY_S if self.work_failure.is_repeated else GLITCH_S

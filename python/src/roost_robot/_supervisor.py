@@ -197,7 +197,7 @@ def _on_thread_error(
     """A thread that dies during a move may be the one that steers."""
 
     def handle(error: Exception) -> None:
-        if robot.docking.place() in ("approaching", "leaving"):
+        if robot.memory.place in ("approaching", "leaving"):
             robot.fail(describe_error("a thread", error))
 
     if isinstance(arguments.exc_value, Exception):

@@ -7,9 +7,9 @@ from contextlib import suppress
 from typing import Any
 
 from ._call import Call
-from ._docking import find_failure
 from ._errors import Failure, describe_error, log
 from ._shared import now
+from ._steps import find_failure
 
 # A robot that queues for a free pad is called within this time, and need not move aside first.
 _CALLED_WITHIN_S = 0.5

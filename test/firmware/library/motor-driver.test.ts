@@ -6,12 +6,12 @@ import { runRobot } from '../../../firmware/library/index.ts';
 import { Lane, type LanePorts } from '../../../firmware/library/lane.ts';
 import { MotorDriver } from '../../../firmware/library/motor-driver.ts';
 import type { Motors, Work } from '../../../firmware/library/motors.ts';
-import { Robot } from '../../../firmware/library/robot.ts';
 import { OwnRobot } from '../../../hardware/program/own-robot.ts';
 import { GROUP_WAIT_MS } from '../../../monitor/notify/alarm-tracker.ts';
 import { RandomStream } from '../../../sim/world/random-stream.ts';
 import type { BodyCommand } from '../../../src/roles/body.ts';
 import { HandTime } from '../../hardware/hand-time.ts';
+import { ruledProgram } from '../../support/ruled-program.ts';
 import { SEED } from '../../support/seed.ts';
 
 const WORK = { do: 'work' } as const;
@@ -31,7 +31,7 @@ async function start(
     wasAtPad = false,
     makesWay = false,
     isDocked = null as boolean | null,
-    disk = { count: 0 },
+    disk = { text: '' },
     verdict = { text: '' },
   } = {},
 ) {
@@ -60,7 +60,7 @@ async function start(
   };
   const warnings: string[] = [];
   const ports = {
-    setbacks: { count: disk.count, save: (count: number) => Object.assign(disk, { count }) },
+    setbacks: { text: disk.text, save: (text: string) => Object.assign(disk, { text }) },
     laneVerdict: { text: verdict.text, save: (text: string) => Object.assign(verdict, { text }) },
     clock: time,
     makeTimer: time.makeTimer,
@@ -73,11 +73,15 @@ async function start(
     exit() {},
     warn: (text: string) => warnings.push(text),
   };
-  const library = new Robot(async () => (await driver).backOff());
-  const body = library.createBody((say) => new OwnRobot(ports, say, 'no program yet'));
-  const robot = library.joined({ ended: new Promise(() => {}), close: async () => {} });
-  const driver: MotorDriver = new MotorDriver(motors, robot, ports);
+  const { rules, write } = ruledProgram(
+    ports,
+    (order) => driver.session.obey(order),
+    (values) => body.hear(values),
+  );
+  const body: OwnRobot = new OwnRobot(ports, (order) => rules.obey(order), 'no program yet');
+  const driver: MotorDriver = new MotorDriver(motors, { ...ports, write });
   driver.start(isDocked);
+  driver.session.open();
   await time.pass(100);
   const command = (given: BodyCommand, ms = 100) => {
     body.command(given);
@@ -254,13 +258,16 @@ test.each([
   },
 );
 
-test.each([{ wasAtPad: true }, { isDocked: true }])(
+test.each([
+  [{ wasAtPad: true }, 'leaving'],
+  [{ isDocked: true }, 'docked'],
+])(
   'a robot that starts with %o neither works nor is away until it has fully backed off',
-  async (position) => {
+  async (position, place) => {
     const { truth, body, command } = await start({}, position);
     await command(LEAVE);
     await command(STOP, 2000);
-    expect([body.report().place, truth.calls]).toEqual(['leaving', ['backOff']]);
+    expect([body.report().place, truth.calls]).toEqual([place, ['backOff']]);
     await command(LEAVE, 1100);
     await command(WORK);
     expect([body.report().place, truth.motor]).toEqual(['away', 'work']);
@@ -288,7 +295,7 @@ test('with roostDockSensor, contacts that have never opened keep the pad', async
   driver.report({ roostDockSensor: true });
   await command(LEAVE, 5000);
   expect(body.report()).toMatchObject({
-    place: 'leaving',
+    place: 'docked',
     alarm: expect.stringContaining('isDocked()'),
   });
 });
@@ -353,7 +360,7 @@ test("the end of the library's fault leaves the one that the program has reporte
 });
 
 test('a restart does not renew the futile undockings', async () => {
-  const disk = { count: 0 };
+  const disk = { text: '' };
   const undockings = [];
   for (let run = 0; run < 3; run += 1) {
     const { truth, driver, command } = await start({ driveTo: fail }, { disk });
@@ -435,7 +442,7 @@ test.each([
 test('a getter named isInLane is not read', () => {
   const motors = Object.create(Object.defineProperty({}, 'isInLane', { get: fail }));
   const ports = { laneVerdict: { text: '' } } as LanePorts;
-  expect(new Lane(motors, ports).isUsed).toBe(false);
+  expect(new Lane(motors, ports).state).toBeNull();
 });
 
 test('an isInLane() that was false on a pad is ignored after a restart, until it changes', async () => {

@@ -3,10 +3,9 @@
 import { expect, test } from 'vitest';
 import { MotorDriver } from '../../../firmware/library/motor-driver.ts';
 import type { ProgramMotors } from '../../../firmware/library/motors.ts';
-import { ProgramSession } from '../../../firmware/library/program-session.ts';
-import { Robot } from '../../../firmware/library/robot.ts';
 import type { RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
 import { HandTime } from '../../hardware/hand-time.ts';
+import { ruledProgram } from '../../support/ruled-program.ts';
 
 function fail(): never {
   throw new Error('the port is closed');
@@ -22,34 +21,31 @@ function start(changes: Partial<ProgramMotors>, { restarts = '' } = {}) {
     ...changes,
   };
   const seen = { report: {} as RobotFields, exitAtMs: null as number | null, saved: restarts };
-  const robot = new Robot(() => driver.backOff());
-  const session = new ProgramSession(robot, {
-    clock: time,
-    write: (line) => Object.assign(seen, { report: JSON.parse(line) }),
-  });
-  const startMs = time.nowMs();
-  const driver: MotorDriver = new MotorDriver(
-    motors,
-    robot.joined({ ended: new Promise(() => {}), async close() {} }),
-    {
-      ...{ clock: time, makeTimer: time.makeTimer, warn() {} },
-      setbacks: { count: 0, save() {} },
-      laneVerdict: { text: '', save() {} },
-      restarting: {
-        restarts: { text: restarts, save: (saved) => Object.assign(seen, { saved }) },
-      },
-      exit: () => Object.assign(seen, { exitAtMs: time.nowMs() - startMs }),
-    },
+  const ports = { clock: time, makeTimer: time.makeTimer, warn() {} };
+  const { rules, write } = ruledProgram(
+    ports,
+    (order) => driver.session.obey(order),
+    (report) => Object.assign(seen, { report }),
   );
+  const startMs = time.nowMs();
+  const driver: MotorDriver = new MotorDriver(motors, {
+    ...{ ...ports, write },
+    setbacks: { text: '', save() {} },
+    laneVerdict: { text: '', save() {} },
+    restarting: {
+      restarts: { text: restarts, save: (saved) => Object.assign(seen, { saved }) },
+    },
+    exit: () => Object.assign(seen, { exitAtMs: time.nowMs() - startMs }),
+  });
   driver.start(null);
-  session.open();
+  driver.session.open();
   const pass = async (ms: number): Promise<void> => {
     for (let passedMs = 0; passedMs < ms; passedMs += 100) {
       await new Promise(setImmediate);
       await time.pass(100);
     }
   };
-  const order = (order: RobotOrder) => session.obey(order);
+  const order = (order: RobotOrder) => queueMicrotask(() => rules.obey(order));
   return { motors, seen, pass, order };
 }
 

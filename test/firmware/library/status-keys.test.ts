@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { STATUS_KEYS } from '../../../firmware/library/motors.ts';
+import { STATUS_KEYS } from '../../../hardware/program/report-keys.ts';
 
 const SENSORS = 'python/src/roost_robot/_sensors.py';
 

@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SEED } from '../../support/seed.ts';
+import { until } from '../../support/until.ts';
 import { BLOCKING, PythonProgram, STUBBORN, start } from './program.ts';
 
 const MOTIONS = [
@@ -159,6 +160,8 @@ describe.concurrent('errors', () => {
         await robot.shows({ [name === 'work' ? 'alarm' : 'fault']: robot.markedLine });
         await robot.called(/on stop/);
         expect(robot.reports.at(-1)!.place === 'away').toBe(name === 'work');
+        // A member stops a robot that has a fault.
+        robot.send('stop');
         await robot.shows({ fault: null });
       },
     );
@@ -370,24 +373,16 @@ def docked(): return True
     },
   );
 
-  test('a dock() that keeps raising restarts the program, which does not renew its free undockings', async (context) => {
-    const code = `def undock(): note("undock")
-def dock(pad): raise OSError(5, "gone")
+  test('a dock() that keeps raising restarts the program', async (context) => {
+    const code = `def dock(pad): raise OSError(5, "gone")
 roost._runner.Call.age_s = roost._runner.TICK_S = 0 # calls take no time
 def step_with_commands(robot):
     timed_step(robot)
     finish(robot.motion)
     while robot.memory.file.pending: time.sleep(0.001)
-    for thread in threading.enumerate():
-        if thread.name == "roost-setbacks": thread.join()
-    if not (robot.fault() or robot.docking.move):
-        robot.hear({"do": "approach" if robot.docking.place() == "away" else "leave"})
+    if not (robot.fault() or robot.steps.move): robot.hear({"do": "approach"})
 Robot.step = step_with_commands`;
-    const robot = new PythonProgram(context, BLOCKING + CLOCK + code);
-    for (let run = 0; run < 3; run += 1) expect(await robot.start().exits()).toBe(1);
-    expect(robot.reports.find(({ fault }) => fault)).toMatchObject({ place: 'away' });
-    // Three are free, and the later runs are long enough for pauses of 30 s and 60 s.
-    expect(robot.calls.match(/undock/g)!.length).toBeOneOf([4, 5]);
+    expect(await new PythonProgram(context, BLOCKING + CLOCK + code).start().exits()).toBe(1);
   });
 
   test.for([
@@ -547,6 +542,23 @@ describe.concurrent('the place', () => {
     },
   );
 
+  test('a restart does not renew the free undockings', async (context) => {
+    const robot = await start(context, 'def dock(pad): return False\ndef undock(): note("undock")');
+    const undockings = [];
+    for (let run = 0; run < 2; run += 1) {
+      for (let attempt = 0; attempt < 2; attempt += 1) {
+        robot.send('approach');
+        await robot.shows({ place: 'approaching' });
+        await robot.shows({ place: 'away' });
+      }
+      undockings.push(robot.calls.match(/undock/g)!.length);
+      await until('the count is saved', () => robot.read('data/roost-setbacks') === `${2 + run}`);
+      await robot.kill('SIGTERM');
+      await robot.start().shows({ place: 'away' });
+    }
+    expect(undockings).toEqual([2, 3]);
+  });
+
   test('real motors do not inherit the place of simulated ones', async (context) => {
     const robot = await start(context, 'SIMULATED = True');
     await robot.dock();
@@ -598,7 +610,7 @@ describe.concurrent('the place', () => {
     robot.send('leave');
     await robot.called(/\/undock stop/);
     await robot.shows({ place: 'away' });
-    robot.child.stdin.write('{"do":"leave","undock":true}\n');
+    robot.send('leave', { undock: true });
     await robot.called(/\/undock .* undock/);
   });
 

@@ -1,4 +1,4 @@
-/** Runs the generated drive.py as a real process, with a motors.py that records its calls. */
+/** Runs the generated drive.py as a real process under the docking rules, with a motors.py that records its calls. */
 
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -7,7 +7,11 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import type { TestContext } from 'vitest';
+import { monotonicClock } from '../../../firmware/platform/clock.ts';
+import { clockTimer } from '../../../firmware/platform/timer.ts';
 import { launch } from '../../../hardware/program/launch.ts';
+import type { RobotOrder } from '../../../hardware/program/messages.ts';
+import { ruledProgram } from '../../support/ruled-program.ts';
 import { until } from '../../support/until.ts';
 
 export const ROOT = join(import.meta.dirname, '../../..');
@@ -68,7 +72,9 @@ export class PythonProgram {
   exited!: Promise<unknown[]>;
   reports: Report[] = [];
   log = '';
-  private input!: Writable;
+  /** What the member would log. */
+  readonly notices: string[] = [];
+  private obey!: (order: RobotOrder) => void;
   private readonly motors: string;
 
   constructor({ onTestFinished }: Pick<TestContext, 'onTestFinished'>, motors: string) {
@@ -103,10 +109,27 @@ export class PythonProgram {
 
   attach(output: Readable, input: Writable): void {
     this.reports = [];
-    this.input = input.on('error', () => {});
+    input.on('error', () => {});
+    const clock = monotonicClock();
+    // Like a member, the test gives its commands once the program has reported.
+    const early: RobotOrder[] = [];
+    const { rules, write } = ruledProgram(
+      {
+        clock,
+        makeTimer: (fire) => clockTimer(clock, fire),
+        warn: (text) => this.notices.push(text),
+      },
+      (order) => input.write(`${JSON.stringify(order)}\n`),
+      (values) => {
+        this.reports.push({ ...values });
+        for (const order of early.splice(0)) rules.obey(order);
+      },
+    );
+    this.obey = (order) => (rules.docking ? rules.obey(order) : void early.push(order));
     createInterface({ input: output })
       .on('error', () => {})
-      .on('line', (line) => this.reports.push(line.startsWith('{"') ? JSON.parse(line) : { line }));
+      .on('close', () => queueMicrotask(() => rules.lost()))
+      .on('line', (line) => (line.startsWith('{"') ? write(line) : this.reports.push({ line })));
   }
 
   kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<unknown[]> {
@@ -133,7 +156,7 @@ export class PythonProgram {
   }
 
   send(command: string, keys: object = {}): void {
-    this.input.write(`${JSON.stringify({ do: command, pad: 'p1', ...keys })}\n`);
+    this.obey({ do: command, pad: 'p1', ...keys } as RobotOrder);
   }
 
   get calls(): string {

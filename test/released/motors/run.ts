@@ -1,4 +1,4 @@
-/** Runs a style in virtual time, with the `runRobot` and the roles of any checkout since 0.7.0. */
+/** Runs a style in virtual time, with the `runRobot` and the roles of this checkout. */
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -7,9 +7,10 @@ import { setImmediate as settle } from 'node:timers/promises';
 import { compileFunction } from 'node:vm';
 import { transform } from 'esbuild';
 import type { runRobot } from '../../../bin/index.ts';
-import type { JoinRobotOptions } from '../../../firmware/library/index.ts';
-import type { DrivenRobot, Robot } from '../../../firmware/library/robot.ts';
+import type { Surroundings } from '../../../firmware/library/run-robot.ts';
+import type { StepSession } from '../../../firmware/library/step-session.ts';
 import type { OwnRobot, OwnRobotPorts } from '../../../hardware/program/own-robot.ts';
+import { ruledProgram } from '../../support/ruled-program.ts';
 import { loadCode, Site } from '../days/site.ts';
 import type { Result } from './result.ts';
 import { Rig } from './rig.ts';
@@ -23,7 +24,7 @@ const NOTICE_WITHIN_MS = 5000;
 async function loadRunRobot(
   checkout: string,
   rig: Rig,
-  joinSwarm: (options: JoinRobotOptions) => DrivenRobot,
+  link: Pick<Surroundings, 'write' | 'connect' | 'disconnect'>,
 ): Promise<typeof runRobot> {
   const { MotorDriver } = await import(join(checkout, 'firmware/library/motor-driver.ts'));
   const doubles: Record<string, object> = {
@@ -33,45 +34,46 @@ async function loadRunRobot(
     './motor-driver.ts': {
       // The rig cannot restart a program, so the figures are those of a single run.
       MotorDriver: class extends MotorDriver {
-        constructor(motors: unknown, robot: unknown, ports: object) {
-          super(motors, robot, { ...ports, restarting: undefined });
+        constructor(motors: unknown, ports: object) {
+          super(motors, { ...ports, restarting: undefined });
         }
       },
     },
     './saved-text.ts': { openSavedText: () => ({ text: '', save() {} }) },
-    './setbacks.ts': { openSetbackMemory: () => ({ count: 0, save() {} }) },
   };
   const path = join(checkout, 'firmware/library/run-robot.ts');
   const { code } = await transform(readFileSync(path), { loader: 'ts', format: 'cjs' });
   const module = { exports: {} as { runMotors(...args: unknown[]): ReturnType<typeof runRobot> } };
   const require = (name: string) => doubles[name] ?? createRequire(path)(name);
   compileFunction(code, ['module', 'require', 'process'])(module, require, rig.process);
-  let robot: DrivenRobot;
-  const surroundings = {
-    folder: null,
-    voltageLevels: [],
-    warn() {},
-    join: (getClear: () => unknown) => (robot = joinSwarm({ getClear })),
-    disconnect: () => robot.close(),
-  };
-  // 0.7.0 takes some of the surroundings from the third argument.
-  return (motors) => module.exports.runMotors(motors, surroundings, () => surroundings);
+  const surroundings = { folder: null, voltageLevels: [], warn() {}, ...link };
+  return (motors) => module.exports.runMotors(motors, surroundings);
 }
 
 /** Starts the program as the generated rover.ts does. */
 async function start(checkout: string, rig: Rig, style: Style) {
   const code = await loadCode(checkout);
-  const library = await import(join(checkout, 'firmware/library/robot.ts'));
-  let site!: Site;
+  let session!: StepSession;
   let body!: OwnRobot;
-  const run = await loadRunRobot(checkout, rig, ({ getClear }) => {
-    const robot: Robot = new library.Robot(getClear);
-    const open = (ports: OwnRobotPorts) =>
-      (body = robot.createBody((say) => new code.OwnRobot(ports, say, 'no report yet')));
-    site = new Site(code, { since: '0.5.0' }, [open]);
-    const { promise: ended, resolve } = Promise.withResolvers<'closed'>();
-    // Each style closes away from the pad, where a member leaves the swarm immediately.
-    return robot.joined({ ended, close: async () => resolve('closed') });
+  const { rules, write } = ruledProgram(
+    { clock: { nowMs: () => rig.nowMs }, makeTimer: (fire) => rig.makeTimer(fire), warn() {} },
+    (order) => session.obey(order),
+    (values) => body.hear(values),
+  );
+  const open = (ports: OwnRobotPorts) =>
+    (body = new code.OwnRobot(ports, (order) => rules.obey(order), 'no report yet'));
+  const site = new Site(code, { since: '0.5.0' }, [open]);
+  const { promise, resolve } = Promise.withResolvers<'closed'>();
+  // Each style closes away from the pad, where a member leaves the swarm immediately.
+  const close = async () => resolve('closed');
+  const run = await loadRunRobot(checkout, rig, {
+    write,
+    connect(opened) {
+      session = opened;
+      queueMicrotask(() => session.open());
+      return { ended: promise, close };
+    },
+    disconnect: close,
   });
   const { ended } = await run({ ...rig.motors, ...style.motors?.(rig) });
   void ended.then(() => rig.process.exit(0));

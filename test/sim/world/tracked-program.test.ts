@@ -61,8 +61,9 @@ test.each([
   [{ sensors: ['contacts'] }, 'docked'],
   [{ sensors: [], ignoresMoved: true }, 'docked'],
 ] as const)('after moved, the docked program %j remembers that it is %s', (program, place) => {
-  const { dock, r1 } = makeFloor(program);
+  const { dock, r1, run } = makeFloor(program);
   dock(r1);
   r1.program!.adapter.command({ do: 'stop', moved: true });
+  run(10);
   expect(r1.disk.programPlace).toBe(place);
 });

@@ -3,7 +3,8 @@
  * and reports the program's mistakes with a suggested fix.
  */
 
-import { forLog, type RobotFields } from '../../../hardware/program/messages.ts';
+import type { RobotFields } from '../../../hardware/program/messages.ts';
+import { forLog } from '../../../hardware/program/report-text.ts';
 import { type ProgramHarness, START_MS } from './harness.ts';
 import { MISTAKES, WARNINGS, type Wording } from './wording.ts';
 

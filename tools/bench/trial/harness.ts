@@ -3,8 +3,15 @@
  * records its reports.
  */
 
+import { FunctionProgram } from '../../../hardware/program/function-program.ts';
 import type { ProgramConnection, ProgramLinkPorts } from '../../../hardware/program/link.ts';
-import type { BadField, RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
+import type {
+  BadField,
+  LibraryOrder,
+  ProgramFields,
+  RobotFields,
+  RobotOrder,
+} from '../../../hardware/program/messages.ts';
 import { usesLibrary } from '../../../hardware/program/node-runtime.ts';
 import { Program } from '../../../hardware/program/program.ts';
 import { readRobotLine } from '../../../hardware/program/read-report.ts';
@@ -53,9 +60,10 @@ export class ProgramHarness {
   private readonly options: HarnessOptions;
   private readonly turns: Turns;
   private readonly watch: PlaceWatch;
+  private readonly functions: FunctionProgram;
   private hasEnded = false;
   private reported = new Reported<RobotFields>();
-  private program: Program<RobotOrder, RobotFields> | null = null;
+  private program: Program<LibraryOrder, ProgramFields> | null = null;
   private lostBy: string | null = null;
   private lastStderr = '';
   private lastLine = '';
@@ -67,6 +75,12 @@ export class ProgramHarness {
     this.watch = new PlaceWatch(this.turns.wasAtPad, options.ports, () =>
       this.program?.send({ do: 'report' }),
     );
+    this.functions = new FunctionProgram({
+      ...options.ports,
+      send: (order) => this.program?.send(order),
+      onChange: (values, bad) => this.onReport(values, JSON.stringify(values), bad),
+      onNotice: options.onNotice,
+    });
     this.turns.onLost(() => this.program && this.send({ do: 'leave' }));
   }
 
@@ -115,17 +129,22 @@ export class ProgramHarness {
       if (line.trim() !== '') this.lastStderr = line.trim();
       this.options.onStderr(line);
     };
-    this.program = await Program.open<RobotOrder, RobotFields>(
+    this.program = await Program.open<LibraryOrder, ProgramFields>(
       connection,
       readRobotLine,
       { ...ports, onNotice, onStderr },
       {
         onUp: () => {
           this.reported = new Reported();
+          this.functions.lost();
           this.watch.noteRestart();
         },
-        onReport: (update, line, bad) => this.onReport(update, line, bad),
+        onReport: (update, line, bad) => {
+          const values = this.functions.hear(update, bad);
+          this.onReport(values, update.roostMoves ? JSON.stringify(values) : line, bad);
+        },
         onLost: (reason, loss, crash) => {
+          this.functions.lost({ isHung: loss === 'hung' });
           const last = this.lastStderr === '' ? '' : `; last line on stderr: ${this.lastStderr}`;
           if (loss === 'hung' && this.usesLibrary) this.onLost(this.wording.noAnswer);
           else this.onLost(crash?.exception === this.lastStderr ? crash.exit : reason, last);
@@ -157,7 +176,7 @@ export class ProgramHarness {
     this.sentAtMs = this.options.ports.clock.nowMs();
     this.watch.noteOrder(order);
     this.reportPlace();
-    this.program!.send(order);
+    this.functions.obey(order);
   }
 
   /** Sends a typed command. The answer is shown even if it repeats the previous line. */
@@ -200,6 +219,7 @@ export class ProgramHarness {
   async close(): Promise<number> {
     const { clock } = this.options.ports;
     const fromMs = clock.nowMs();
+    this.functions.lost();
     await this.program?.close();
     this.program = null;
     this.lostBy = null;

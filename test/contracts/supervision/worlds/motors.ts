@@ -3,16 +3,15 @@
 import { createInterface } from 'node:readline';
 import { MotorDriver } from '../../../../firmware/library/motor-driver.ts';
 import type { Motors, ProgramMotors } from '../../../../firmware/library/motors.ts';
-import { ProgramSession } from '../../../../firmware/library/program-session.ts';
-import { Robot } from '../../../../firmware/library/robot.ts';
 import { OwnRobot } from '../../../../hardware/program/own-robot.ts';
+import { ruledProgram } from '../../../support/ruled-program.ts';
 import type { Sloppiness } from '../../moves.ts';
 import { OFF_PAD_MEMORY, type OpenWorld, type WorldOptions } from '../world.ts';
 import { Chassis, LEAVE_MS } from './chassis.ts';
 import { openSocketWorld } from './program.ts';
 
 const MEMORYLESS = {
-  setbacks: { count: 0, save() {} },
+  setbacks: { text: '', save() {} },
   laneVerdict: { text: '', save() {} },
   warn() {},
   exit() {},
@@ -33,15 +32,15 @@ export function motorsWorld(program: Sloppiness): OpenWorld {
       crossingMs: 0,
       ...MEMORYLESS,
     };
-    const robot = new Robot(async () => (await driver).backOff());
-    const body = robot.createBody((say) => new OwnRobot(ports, say, 'no report yet'));
+    const { rules, write } = ruledProgram(
+      ports,
+      (order) => driver.session.obey(order),
+      (values) => body.hear(values),
+    );
+    const body: OwnRobot = new OwnRobot(ports, (order) => rules.obey(order), 'no report yet');
     const close = (): Promise<void> => body.close();
     const { motors, onChange } = motorsOf(chassis, program, options);
-    const driver: MotorDriver = new MotorDriver(
-      motors,
-      robot.joined({ ended: new Promise(() => {}), close }),
-      ports,
-    );
+    const driver: MotorDriver = new MotorDriver(motors, { ...ports, write });
     let lastFault: string | null = null;
     chassis.onChange = () => {
       const { charging = null, fault = null, pad } = chassis.values();
@@ -57,6 +56,8 @@ export function motorsWorld(program: Sloppiness): OpenWorld {
       time.requestFlush();
     };
     driver.start(program.contacts === null ? null : false);
+    driver.session.open();
+    await time.pass(0);
     return { ...chassis.world, body, close };
   };
 }
@@ -66,14 +67,6 @@ export function programMotorsWorld(program: Sloppiness): OpenWorld {
   return (worldOptions) =>
     openSocketWorld(worldOptions, (chassis, socket, options) => {
       const { time } = options;
-      const robot = new Robot(async () => (await driver).backOff());
-      const session = new ProgramSession(robot, {
-        clock: time,
-        write(line) {
-          if (socket.writable) socket.write(line);
-          time.requestFlush();
-        },
-      });
       const { motors: plain, onChange } = motorsOf(chassis, program, options);
       const motors: ProgramMotors = {
         ...plain,
@@ -87,11 +80,14 @@ export function programMotorsWorld(program: Sloppiness): OpenWorld {
           ...(program.cable && { roostCable: true }),
         }),
       };
-      const driver: MotorDriver = new MotorDriver(
-        motors,
-        robot.joined({ ended: new Promise(() => {}), async close() {} }),
-        { clock: time, makeTimer: time.makeAsyncTimer, ...MEMORYLESS },
-      );
+      const driver = new MotorDriver(motors, {
+        ...{ clock: time, makeTimer: time.makeAsyncTimer, ...MEMORYLESS },
+        write(line) {
+          if (socket.writable) socket.write(line);
+          time.requestFlush();
+        },
+      });
+      const { session } = driver;
       chassis.onChange = () => {
         onChange();
         time.requestFlush();

@@ -76,7 +76,7 @@ class PythonProgram {
       .on('line', (line) => {
         const command: RobotOrder = JSON.parse(line);
         if (command.do === 'report') this.lastReport = '';
-        else this.commands.push(command);
+        this.commands.push(command);
         this.requestTick();
       });
     const { flush } = options.time;
