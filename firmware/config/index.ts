@@ -123,8 +123,8 @@ export {
   identicalMembersInText,
   numberingInText,
 } from './installed-numbering.ts';
-export { combinedNumbering } from './known-numbering.ts';
 export { type LoadOptions, loadSwarm, loadZones } from './load.ts';
+export { namesIn } from './locations.ts';
 export {
   lockKey,
   lockPath,
@@ -137,7 +137,6 @@ export {
   zoneLocks,
 } from './members-lock.ts';
 export { notifyPaths } from './notify-entry.ts';
-export { numberingOfStates } from './number-sources.ts';
 export { zoneSharers } from './radio-entry.ts';
 export { resolveMemberId } from './resolve-member.ts';
 export { derivedRank } from './roster.ts';
@@ -159,9 +158,10 @@ export {
   measuredEntry,
   unmeasuredBatteryHints,
 } from './stated-battery.ts';
-export type { StoredNumbering } from './stored-numbering.ts';
+export { numberingOfStates, type StoredNumbering, statesOf } from './stored-numbering.ts';
 export { validateTimes } from './validate.ts';
 export { validateCharging } from './validate-charging.ts';
 export { misleadingValues, simulatedAmongReal } from './warnings.ts';
+export { combinedNumbering } from './zone-numbers.ts';
 export { withoutZone } from './zone-setting.ts';
 export { NOT_OF_ZONES, readZones } from './zones.ts';

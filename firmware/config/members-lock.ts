@@ -4,15 +4,26 @@
  */
 
 import { createHash } from 'node:crypto';
-import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
 import { byName, fields, list, maybe, oneOf, TEXT } from '../../src/common/shape.ts';
 import { isNumbering, type Numbering } from '../settings/numbering.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
+import { writeAtomically } from '../store/replace-file.ts';
 
 export const MEMBERS_LOCK = 'members.lock';
 /** Marks the state directory that a lock with an `origin` describes. */
-export const ORIGIN_FILE = 'members.origin';
+const ORIGIN_FILE = 'members.origin';
 const FORMAT = 'roost-members 1';
 
 export interface ZoneLock {
@@ -43,20 +54,11 @@ const ZONE = fields({
 });
 const LOCK = fields({ format: oneOf(FORMAT), zones: byName(ZONE) });
 
-export function lockKey({
-  swarm,
-  zone,
-}: {
-  readonly swarm: string;
-  readonly zone: string;
-}): string {
+export function lockKey({ swarm, zone }: Pick<SwarmConfig, 'swarm' | 'zone'>): string {
   return `${swarm}/${zone}`;
 }
 
-interface LockPlaces {
-  readonly file: string;
-  readonly state: string;
-}
+type LockPlaces = Pick<SwarmConfig, 'file' | 'state'>;
 
 export function lockPath({ file }: Pick<LockPlaces, 'file'>): string {
   return join(dirname(file), MEMBERS_LOCK);
@@ -131,4 +133,35 @@ export function parseLock(text: string): MembersLock | null {
 export function lockText(zones: MembersLock): string {
   const note = 'Roost maintains this file. Edit the swarm file instead.';
   return `${JSON.stringify({ format: FORMAT, note, zones }, null, 1)}\n`;
+}
+
+interface LockedZone {
+  readonly config: SwarmConfig;
+  readonly lock: ZoneLock;
+}
+
+/**
+ * Records the numbering beside the swarm file, or in the state directory if that folder is
+ * read-only. A configuration that is loaded afterward uses it.
+ */
+export function saveLock({ config, lock }: LockedZone): void {
+  if (config.anonymous) return;
+  const found = readLocks(config);
+  const keys = found.intact.flatMap((zones) => Object.keys(zones));
+  const zones = Object.fromEntries(keys.map((key) => [key, zoneLocks(found, key)[0]!]));
+  const text = lockText({ ...zones, [lockKey(config)]: lock });
+  const inState = (name: string): string => {
+    mkdirSync(config.state, { recursive: true, mode: 0o700 });
+    return join(config.state, name);
+  };
+  if (lock.origin === originOf(config)) writeFileSync(inState(ORIGIN_FILE), `${lock.origin}\n`);
+  try {
+    writeAtomically(lockPath(config), text);
+  } catch {
+    writeAtomically(inState(MEMBERS_LOCK), text);
+    return;
+  }
+  const earlier = join(config.state, MEMBERS_LOCK);
+  if (existsSync(earlier) && realpathSync(earlier) !== realpathSync(lockPath(config)))
+    rmSync(earlier);
 }

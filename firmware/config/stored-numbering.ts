@@ -1,6 +1,6 @@
-/** The numbering in a member's state file. */
+/** Reads the numbering in members' state files. */
 
-import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Durable, ListedMember, MemberIndex, Roster } from '../../src/protocol/index.ts';
 import { decodeDurable } from '../../src/runtime/durable-file.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
@@ -15,6 +15,8 @@ import {
   type Numbering,
   numberingOf,
 } from '../settings/numbering.ts';
+import type { SwarmConfig } from '../settings/swarm-config.ts';
+import { type Disk, systemDisk } from '../store/disk.ts';
 
 /** Durable states by member id. */
 export type States = ReadonlyMap<string, Durable>;
@@ -25,13 +27,36 @@ export interface StoredNumbering extends KnownNumbering {
 }
 
 /** Null if the file is missing or unusable, which its member reports when it starts. */
-export function readState(path: string): Durable | null {
+export function readState(path: string, disk: Disk = systemDisk): Durable | null {
   try {
-    const stored = decodeDurable(nodeCrypto, readFileSync(path));
-    return stored.state === 'intact' ? stored.durable : null;
+    const stored = disk.exists(path) ? decodeDurable(nodeCrypto, disk.read(path)) : null;
+    return stored?.state === 'intact' ? stored.durable : null;
   } catch {
     return null;
   }
+}
+
+type ZoneFolder = Pick<SwarmConfig, 'state' | 'zone'>;
+
+/** The intact states of these members on this machine. A visitor has one for each zone. */
+export function statesOf(
+  { state, zone }: ZoneFolder,
+  members: readonly Pick<ListedMember, 'id' | 'kind'>[],
+  disk?: Disk,
+): States {
+  const states = new Map<string, Durable>();
+  for (const { id, kind } of members) {
+    const durable = readState(join(state, kind === 'visitor' ? zone : '', `${id}.state`), disk);
+    if (durable) states.set(id, durable);
+  }
+  return states;
+}
+
+export function storedStates(
+  config: ZoneFolder & Pick<SwarmConfig, 'roster'>,
+  disk?: Disk,
+): States {
+  return statesOf(config, numberingOf(config.roster), disk);
 }
 
 /** The state with this roster recorded. A tool has assigned its first `given` indices. */
@@ -73,7 +98,7 @@ export function isListDoubtful(owner: string, { listed = [], standing, peers }: 
 }
 
 /** What helps to read the list of release 0.4.0, which does not say what each member is. */
-export interface ListContext {
+interface ListContext {
   readonly file: Numbering;
   /** Members as the lock or the swarm describes them. */
   readonly described: Numbering;
@@ -89,6 +114,31 @@ export function storedNumbering(
 ): StoredNumbering | null {
   const all = [...states].flatMap(([id, durable]) => numberingIn(id, durable, context) ?? []);
   return agreed(all.filter(({ isDoubtful }) => !isDoubtful)) ?? agreed(all);
+}
+
+/** Like `storedNumbering`, with the help of the swarm file's order and of `known` numberings. */
+export function numberingOfStates(
+  states: States,
+  folder: ZoneFolder,
+  file: Numbering,
+  known: readonly ({ readonly members: Numbering } | null | undefined)[],
+): StoredNumbering | null {
+  const deleted = [...states.values()]
+    .flatMap(({ listed = [] }) => listed)
+    .filter(({ id, kind }) => kind === undefined && !file.some((one) => one.id === id));
+  return storedNumbering(states, {
+    file,
+    described: known.flatMap((one) => one?.members ?? []),
+    states: statesOf(folder, [...new Map(deleted.map((one) => [one.id, one])).values()]),
+  });
+}
+
+/** What the state of one member says, read with the help of a loaded configuration. */
+export function ownNumbering(config: SwarmConfig, id: string): StoredNumbering | null {
+  const { roster, fileRoster = roster } = config;
+  const members = numberingOf(roster);
+  const self = members.filter((one) => one.id === id);
+  return numberingOfStates(statesOf(config, self), config, numberingOf(fileRoster), [{ members }]);
 }
 
 function numberingIn(

@@ -1,14 +1,19 @@
-/** Asks a zone's members for their numbering, through the telemetry broker. */
+/**
+ * Asks a zone's members for their numbering, through the telemetry broker, and words what a member
+ * or a tool reports if nothing but the order of the lines is left.
+ */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { byName, fields, list, maybe, TEXT } from '../../src/common/shape.ts';
 import { isRobot, memberIds } from '../../src/protocol/index.ts';
 import type { MemberStatus } from '../../src/roles/index.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
-import { readLocks } from '../config/members-lock.ts';
+import { lockPath, readLocks } from '../config/members-lock.ts';
 import type { BrokerCredentials } from '../mqtt/broker-access.ts';
 import { openClusterLink } from '../mqtt/cluster-link.ts';
+import { type ConfigError, configError } from '../settings/config-error.ts';
 import { agreed, isCompatible, type KnownNumbering } from '../settings/numbering.ts';
+import { shownPath } from '../settings/shown-path.ts';
 import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { parseReport } from '../telemetry/numbering-report.ts';
 import { availabilityTopic, numberingTopic, stateTopic } from '../telemetry/topics.ts';
@@ -136,4 +141,46 @@ function differs(state: ShownMembers, { roster }: SwarmConfig): boolean {
   const pads = roster.pads.filter(({ id }) => shown.some((one) => one.id === id));
   const robots = Object.keys(state.roster?.robots ?? {});
   return !isCompatible(shown, pads) || robots.some((id) => !ids.includes(id));
+}
+
+const COPY_LOCK =
+  'copy members.lock from the computer that last ran roost up or roost flash, or from a board (/opt/roost/current/etc)';
+
+/** A lock exists only if the swarm has run, so the order of the lines would be a guess. */
+export function damagedLockError(config: SwarmConfig): ConfigError | null {
+  const [damaged] = readLocks(config).damaged;
+  if (damaged === undefined) return null;
+  const ask = config.telemetry ? ', or try again while another member is online' : '';
+  return configError(
+    shownPath(damaged),
+    "the members' numbers are unknown, because this file is damaged and no member has reported them",
+    `${COPY_LOCK}${ask}. For a new swarm, delete the file`,
+  );
+}
+
+/** Null unless members are running that do not report their numbers. */
+export function silentSwarmError(config: SwarmConfig, answer: SwarmAnswer): ConfigError | null {
+  const { silent, differing } = answer;
+  if (silent.length === 0) return null;
+  const where = shownPath(lockPath(config));
+  const some = (ids: readonly string[]): string =>
+    ids.length > 3 ? `${ids.slice(0, 3).join(', ')} and others` : ids.join(', ');
+  return differing.length > 0
+    ? configError(
+        where,
+        `this file is missing, and the swarm file's order differs from the numbers in use on ${some(differing)}`,
+        COPY_LOCK,
+      )
+    : configError(
+        where,
+        `this file is missing, and no numbers were received from ${some(silent)}, so the swarm file's order applies`,
+        `if lines were ever added, moved or deleted, ${COPY_LOCK}`,
+      );
+}
+
+/** For a member that may be running under another's number. Null if a tool has numbered it. */
+export function missingLockHint({ givenNumbers, anonymous }: SwarmConfig): string | null {
+  return givenNumbers || anonymous
+    ? null
+    : `without members.lock, a member that has no state takes its number from the order of the lines; if they were ever added, moved or deleted, ${COPY_LOCK}, and restart it`;
 }

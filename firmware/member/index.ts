@@ -1,7 +1,9 @@
 /** Entry point for starting a member. A member loads everything exported here. */
 
 export { findMember } from '../config/find-member.ts';
+export { saveLock } from '../config/members-lock.ts';
 export { memberWarnings } from '../config/secret-warnings.ts';
+export { storedStates } from '../config/stored-numbering.ts';
 export { zoneIn } from '../config/zone-setting.ts';
 export { openNotifier } from '../service/notify.ts';
 export { PADS_VARIABLE, padsHostedBy } from '../settings/board-of.ts';
@@ -11,13 +13,18 @@ export { IDENTICAL_ID } from '../settings/shared-id.ts';
 export { shownPath } from '../settings/shown-path.ts';
 export { acquireIdentity, IdentityTaken } from '../store/identity-lock.ts';
 export { loadIntegrations } from '../telemetry/integrations.ts';
-export { askNumbering, NO_ANSWER, type SwarmAnswer } from './ask-numbering.ts';
+export {
+  askNumbering,
+  damagedLockError,
+  missingLockHint,
+  NO_ANSWER,
+  type SwarmAnswer,
+  silentSwarmError,
+} from './ask-numbering.ts';
 export { type MemberEnd, type RunningMember, startMember } from './member.ts';
 export { MemberGroup } from './member-group.ts';
 export { systemPlatform } from './platform.ts';
-export { saveLock } from './save-lock.ts';
 export { loadStartConfig } from './start-config.ts';
 export { loadStartKeys, memberMismatch } from './start-keys.ts';
-export { checkStoredMembers, knownMembers, storedStates } from './stored-members.ts';
+export { checkStoredMembers, knownMembers } from './stored-members.ts';
 export { Travel, type ZoneMembership } from './travel.ts';
-export { damagedLockError, missingLockHint, silentSwarmError } from './unknown-numbers.ts';

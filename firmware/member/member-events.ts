@@ -2,10 +2,10 @@
 
 import { isRecord, type TraceEvent, traceRecord } from '../../src/runtime/trace.ts';
 import type { Log } from '../platform/log.ts';
+import { missingLockHint } from './ask-numbering.ts';
 import type { MemberTelemetry } from './member-telemetry.ts';
 import { EventLog } from './report-events.ts';
 import type { MemberResources, ResourceOptions } from './resources.ts';
-import { missingLockHint } from './unknown-numbers.ts';
 
 interface MemberEventsOptions extends Pick<ResourceOptions, 'config' | 'self' | 'log'> {
   readonly resources: MemberResources;

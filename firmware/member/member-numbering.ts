@@ -4,13 +4,14 @@ import { errorMessage } from '../../src/common/format.ts';
 import { type Durable, type MemberIndex, memberId } from '../../src/protocol/index.ts';
 import type { StateStore } from '../../src/runtime/durable-file.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
+import { lockKey, originOf, readLocks, saveLock, zoneLocks } from '../config/members-lock.ts';
 import { storedNumbering, withListedMembers } from '../config/stored-numbering.ts';
 import type { Log } from '../platform/log.ts';
+import { isCompatible, numberingOf } from '../settings/numbering.ts';
 import type { SwarmConfig } from '../settings/swarm-config.ts';
 import { systemDisk } from '../store/disk.ts';
 import type { NumberingReport, NumberingSource } from '../telemetry/numbering-report.ts';
 import type { MemberResources } from './resources.ts';
-import { lockOwnNumbers } from './save-lock.ts';
 
 interface MemberNumberingOptions {
   readonly config: SwarmConfig;
@@ -69,4 +70,13 @@ export class MemberNumbering implements NumberingSource {
     const stored = storedNumbering(new Map([[id, inUse]]));
     return stored && { members: stored.members, isGiven: stored.isGiven, isDeployed };
   }
+}
+
+/** Records the numbers with which a member has joined, unless the zone has a lock. */
+export function lockOwnNumbers(config: SwarmConfig, id: string, durable: Durable): void {
+  const found = readLocks(config);
+  if (found.damaged.length > 0 || zoneLocks(found, lockKey(config)).length > 0) return;
+  const own = storedNumbering(new Map([[id, durable]]));
+  if (own?.isDoubtful === false && isCompatible(own.members, numberingOf(config.roster)))
+    saveLock({ config, lock: { members: own.members, files: [], origin: originOf(config) } });
 }

@@ -1,13 +1,12 @@
 /**
  * Compares a swarm file with the members that state files remember.
  *
- * A member normally takes its numbers from its state (config/known-numbering.ts). Where the file's
+ * A member normally takes its numbers from its state (config/zone-numbers.ts). Where the file's
  * order applies instead and moves a member, its peers mistake it for another. Most such files work
  * once every member has been restarted, so they get a warning. A file that puts a pad at the index
  * of an added robot never works, and is refused.
  */
 
-import { join } from 'node:path';
 import {
   type Durable,
   type MemberIndex,
@@ -16,36 +15,19 @@ import {
   padOf,
   type Roster,
 } from '../../src/protocol/index.ts';
-import { decodeDurable } from '../../src/runtime/durable-file.ts';
-import { isListDoubtful, type States, withListedMembers } from '../config/stored-numbering.ts';
+import {
+  isListDoubtful,
+  type States,
+  storedStates,
+  withListedMembers,
+} from '../config/stored-numbering.ts';
 import { commandFor, swarmCommand } from '../platform/command-line.ts';
-import { nodeCrypto } from '../platform/crypto.ts';
 import { configError } from '../settings/config-error.ts';
-import { memoryFolder } from '../settings/shared-id.ts';
 import { shownPath } from '../settings/shown-path.ts';
 import type { SwarmConfig } from '../settings/swarm-config.ts';
-import { type Disk, systemDisk } from '../store/disk.ts';
+import type { Disk } from '../store/disk.ts';
 
 type Swarm = Pick<SwarmConfig, 'file' | 'roster' | 'anonymous' | 'state' | 'zone'>;
-
-/** The intact states on this machine. A member reports an unreadable state when it starts. */
-export function storedStates(
-  config: Swarm,
-  disk: Disk = systemDisk,
-  ids: readonly string[] = memberIds(config.roster),
-): States {
-  const states = new Map<string, Durable>();
-  for (const id of ids) {
-    const path = join(memoryFolder(config, memberOf(config.roster, id) ?? 0), `${id}.state`);
-    try {
-      const stored = disk.exists(path) ? decodeDurable(nodeCrypto, disk.read(path)) : null;
-      if (stored?.state === 'intact') states.set(id, stored.durable);
-    } catch {
-      // The file belongs to another user, for example.
-    }
-  }
-  return states;
-}
 
 /**
  * Returns a warning if the swarm file contradicts one of the states, and otherwise null. Throws a

@@ -19,7 +19,7 @@ import {
 } from '../../firmware/config/index.ts';
 import type { SwarmAnswer } from '../../firmware/member/index.ts';
 import { isJoint, isPassive, listedPads } from '../../src/protocol/index.ts';
-import { type BoardFiles, localLock } from './plan.ts';
+import { type BoardFiles, deployedNumbering, localLock } from './plan.ts';
 
 export interface ReachedBoard extends BoardFiles {
   /** Whether a member has saved state on the board. */
@@ -28,8 +28,7 @@ export interface ReachedBoard extends BoardFiles {
 
 /** Throws a ConfigError if the edit conflicts with the boards that `members.lock` describes. */
 export function requireAcceptedByLock(config: SwarmConfig): void {
-  const lock = localLock(config);
-  refuse(config, obstacleFor(config, lock?.deployed ? lock.members : lock?.boards));
+  refuse(config, obstacleFor(config, deployedNumbering(localLock(config))));
 }
 
 /**

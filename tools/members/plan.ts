@@ -1,6 +1,6 @@
 /** Compares a swarm file with the members that the swarm has had, and records the new numbering. */
 
-import { readdirSync } from 'node:fs';
+import { basename } from 'node:path';
 import {
   agreed,
   asListed,
@@ -13,6 +13,7 @@ import {
   lockText,
   MEMBERS_LOCK,
   type Numbering,
+  namesIn,
   numberingInText,
   numberingOf,
   numberingOfStates,
@@ -22,6 +23,7 @@ import {
   renumber,
   type StoredNumbering,
   type SwarmConfig,
+  statesOf,
   type ZoneLock,
   zoneLocks,
 } from '../../firmware/config/index.ts';
@@ -75,14 +77,11 @@ export function planForBoards(
   const locks = boards.flatMap(({ lock }) => (lock === null ? [] : [parseLock(lock)]));
   // Earlier releases flashed no lock.
   const older = boards.filter(({ lock }) => lock === null);
-  const local = localLock(config);
-  // A trial with `roost up` says nothing about the boards.
-  const cached = local?.deployed ? local.members : local?.boards;
   const sources = [
     agreedBy(locks.map((lock) => lock?.[lockKey(config)]?.members)),
     context.answer?.known,
     agreedBy(older.map(({ swarmFile }) => numberingInText(swarmFile ?? '', config))),
-    ...knownFrom(cached),
+    ...knownFrom(deployedNumbering(localLock(config))),
   ];
   const known = extended(sources.flatMap((one) => one ?? []));
   const plan = planFrom(config, known, { ...context, deploys: true });
@@ -108,6 +107,11 @@ export function planForStates(config: SwarmConfig, context: PlanContext = {}): M
 
 export function localLock(config: SwarmConfig): ZoneLock | undefined {
   return zoneLocks(readLocks(config), lockKey(config))[0];
+}
+
+/** The numbering of the boards, about which a trial with `roost up` says nothing. */
+export function deployedNumbering(lock: ZoneLock | undefined): Numbering | undefined {
+  return lock?.deployed ? lock.members : lock?.boards;
 }
 
 /** Only this machine's lock knows which returns and ranks have yet to be applied. */
@@ -146,7 +150,7 @@ function planFrom(
   const reranked = members.filter(
     (one, at) => one.rank !== (known[at]?.rank ?? one.rank) || before?.reranked?.includes(one.id),
   );
-  const boards = local?.deployed ? local.members : local?.boards;
+  const boards = deployedNumbering(local);
   if (typeof renumbered === 'string')
     warnings.push(`${renumbered}, which requires a new swarm (see docs/run/fleet.md)`);
   return {
@@ -191,22 +195,20 @@ function numberingOnMachine(
   const file = numberingOf(asListed(config).roster);
   const own = storedStates(config);
   if (own.size === 0) return null;
-  const request = { state: config.state, zone: config.zone, file, locks, swarm };
-  const stored = numberingOfStates(own, request);
+  const stored = numberingOfStates(own, config, file, [swarm, ...locks]);
   if (stored) return stored;
-  const states = storedStates(config, undefined, idsWithState(config.state));
+  const states = statesOf(config, membersWithState(config.state));
   const listed = recoveredIds([...own.values()], states, file).map((id) => ({ id }));
   const completed = new Map([...own].map(([id, durable]) => [id, { listed, ...durable }]));
-  const { members = file } = numberingOfStates(completed, request) ?? {};
+  const { members = file } = numberingOfStates(completed, config, file, [swarm, ...locks]) ?? {};
   return { members, isGiven: false, isDoubtful: true };
 }
 
-function idsWithState(folder: string): string[] {
-  try {
-    return readdirSync(folder).flatMap((name) => /^(.+)\.state$/.exec(name)?.[1] ?? []);
-  } catch {
-    return [];
-  }
+/** Includes members whose lines are gone. */
+function membersWithState(folder: string): { readonly id: string }[] {
+  return namesIn(folder).flatMap((name) =>
+    name.endsWith('.state') ? { id: basename(name, '.state') } : [],
+  );
 }
 
 /** The ids by roster index, from the state of a release that stored no list. */

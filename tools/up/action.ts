@@ -3,9 +3,13 @@
 import { join, resolve } from 'node:path';
 import { availableMemory } from 'node:process';
 import { bodyOf } from '../../firmware/body/index.ts';
-import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { loadZones, resolveMemberId, shownPath } from '../../firmware/config/index.ts';
-import { storedStates } from '../../firmware/member/index.ts';
+import {
+  loadZones,
+  resolveMemberId,
+  type SwarmConfig,
+  shownPath,
+  statesOf,
+} from '../../firmware/config/index.ts';
 import { transportOf } from '../../firmware/radio/index.ts';
 import { telemetryUrls } from '../../firmware/telemetry/index.ts';
 import { isPassive, listedRobots } from '../../src/protocol/index.ts';
@@ -107,13 +111,7 @@ function lostMajority({ config, lock, removed }: MembersPlan): string[] {
   const robots = lock.members.filter(
     ({ id, kind, unlisted }) => kind === 'robot' && (!unlisted || removed.includes(id)),
   );
-  const local = [
-    ...storedStates(
-      config,
-      undefined,
-      robots.map(({ id }) => id),
-    ).keys(),
-  ];
+  const local = [...statesOf(config, robots).keys()];
   const gone = local.filter((id) => removed.includes(id));
   return 2 * gone.length >= local.length ? gone : [];
 }

@@ -5,7 +5,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { compileSwarm } from '../../../firmware/config/compile.ts';
 import { compiledPath, compiledText, readCompiled } from '../../../firmware/config/compiled.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
-import { loadMemberSwarm } from '../../../firmware/config/load-member.ts';
+import { loadMemberSwarm } from '../../../firmware/member/start-config.ts';
 import { shippedBoardFile } from '../../../firmware/settings/default-boards.ts';
 import type { SwarmConfig } from '../../../firmware/settings/swarm-config.ts';
 import { normalize } from '../../support/messages.ts';

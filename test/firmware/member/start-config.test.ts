@@ -14,7 +14,7 @@ import { compiledPath } from '../../../firmware/config/compiled.ts';
 import { compileSwarm, loadSwarm, lockText, numberingOf } from '../../../firmware/config/index.ts';
 import { readState } from '../../../firmware/config/stored-numbering.ts';
 import { loadStartConfig } from '../../../firmware/member/index.ts';
-import { lockOwnNumbers } from '../../../firmware/member/save-lock.ts';
+import { lockOwnNumbers } from '../../../firmware/member/member-numbering.ts';
 import { withNumbering } from '../../../firmware/member/stored-members.ts';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { systemDisk } from '../../../firmware/store/disk.ts';
