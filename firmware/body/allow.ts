@@ -5,7 +5,7 @@
 
 import { posix } from 'node:path';
 import type * as z from 'zod';
-import type { SchemaKit } from '../settings/schema-kit.ts';
+import { optional, reject, rule, type SchemaKit } from '../settings/schema-kit.ts';
 import { type AllowConfig, DEVICE_NAMES } from '../settings/swarm-config.ts';
 import type { ResolveContext } from './kind.ts';
 
@@ -58,58 +58,45 @@ function groupProblem(group: string): string | null {
     : null;
 }
 
-function checkedString({ z }: SchemaKit, problemOf: (value: string) => string | null) {
-  return z.string().check(({ value, issues }) => {
-    const message = problemOf(value);
-    if (message !== null) issues.push({ code: 'custom', input: value, message, continue: true });
-  });
-}
-
-export function groupSchema(kit: SchemaKit) {
-  return checkedString(kit, groupProblem);
+export function groupSchema({ z }: SchemaKit) {
+  return z.string().check(rule(groupProblem));
 }
 
 /** The program could replace a folder inside a writable one by a link to any other folder. */
-function rejectNested({ value, issues }: z.core.ParsePayload<string[]>): void {
-  if (issues.length > 0) return;
-  const folders = value.map(normalizeFolder);
+function rejectNested(context: z.core.ParsePayload<string[]>): void {
+  if (context.issues.length > 0) return;
+  const folders = context.value.map(normalizeFolder);
   for (const [index, folder] of folders.entries()) {
     const outer = folders.find((other) => other !== folder && isWithin(folder, other));
-    if (outer === undefined) continue;
-    const message = `${outer} already includes this directory; remove this entry`;
-    issues.push({ code: 'custom', path: [index], input: folder, message, continue: true });
+    if (outer)
+      reject(context, `${outer} already includes this directory; remove this entry`, [index]);
   }
 }
 
 export function allowSchema(kit: SchemaKit): z.ZodRawShape {
   const { z } = kit;
-  const devices = z.array(checkedString(kit, deviceProblem));
-  const folders = z.array(checkedString(kit, folderProblem)).check(rejectNested);
+  const devices = z.array(z.string().check(rule(deviceProblem)));
+  const folders = z.array(z.string().check(rule(folderProblem))).check(rejectNested);
   return {
-    allow: z
-      .strictObject({
-        devices: devices.optional().meta({
-          description: `The devices that the program may use: device types (${DEVICE_NAMES.join(', ')}) or paths under /dev.`,
-          examples: [['camera', 'can', '/dev/lidar']],
-        }),
-        groups: z
-          .array(groupSchema(kit))
-          .optional()
-          .meta({
-            description: 'Additional Linux groups that the program runs with.',
-            examples: [['lp']],
-          }),
-        folders: folders.optional().meta({
-          description: 'The directories on the board that the program may write to.',
-          examples: [['/srv/maps']],
-        }),
-      })
-      .optional()
-      .meta({
-        description:
-          'The devices, groups and directories that your program may use on a board, beyond what the sandbox of the Roost service allows.',
-        examples: [{ devices: ['camera'] }],
+    allow: optional(
+      z.strictObject({
+        devices: optional(
+          devices,
+          `The devices that the program may use: device types (${DEVICE_NAMES.join(', ')}) or paths under /dev.`,
+          ['camera', 'can', '/dev/lidar'],
+        ),
+        groups: optional(
+          z.array(groupSchema(kit)),
+          'Additional Linux groups that the program runs with.',
+          ['lp'],
+        ),
+        folders: optional(folders, 'The directories on the board that the program may write to.', [
+          '/srv/maps',
+        ]),
       }),
+      'The devices, groups and directories that your program may use on a board, beyond what the sandbox of the Roost service allows.',
+      { devices: ['camera'] },
+    ),
   };
 }
 

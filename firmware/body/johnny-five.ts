@@ -10,7 +10,7 @@ import type { Connection } from '../../hardware/link/connection.ts';
 import { listedRobots } from '../../src/protocol/index.ts';
 import { BoardError } from '../platform/board-error.ts';
 import { isShippedBoard } from '../settings/default-boards.ts';
-import type { SchemaKit } from '../settings/schema-kit.ts';
+import { optional, type SchemaKit } from '../settings/schema-kit.ts';
 import { shownPath } from '../settings/shown-path.ts';
 import type { SwarmConfig, WiredBoardConfig } from '../settings/swarm-config.ts';
 import { type BodyContext, portsOf, usablePads } from './context.ts';
@@ -20,32 +20,22 @@ import type { BodyKind } from './kind.ts';
 export const GPIO_DEVICE = '/dev/gpiochip0';
 
 const schema = ({ z }: SchemaKit) => ({
-  'johnny-five': z
-    .enum(['firmata', 'gpio'])
-    .optional()
-    .meta({
-      description:
-        'How the hardware is connected: through an Arduino on USB (firmata), or to the pins of this Raspberry Pi (gpio).',
-      examples: ['firmata'],
-    }),
-  port: z
-    .string()
-    .min(1)
-    .optional()
-    .meta({
-      description: "The serial port of the Arduino. %id is replaced with the member's ID.",
-      examples: ['/dev/ttyACM0'],
-    }),
-  file: z
-    .string()
-    .min(1)
-    .optional()
-    .meta({
-      description:
-        "The board file, which describes the wiring. %id is replaced with the member's ID. " +
-        'Defaults to the standard wiring for a robot or pad.',
-      examples: ['./boards/r1.yaml'],
-    }),
+  'johnny-five': optional(
+    z.enum(['firmata', 'gpio']),
+    'How the hardware is connected: through an Arduino on USB (firmata), or to the pins of this Raspberry Pi (gpio).',
+    'firmata',
+  ),
+  port: optional(
+    z.string().min(1),
+    "The serial port of the Arduino. %id is replaced with the member's ID.",
+    '/dev/ttyACM0',
+  ),
+  file: optional(
+    z.string().min(1),
+    "The board file, which describes the wiring. %id is replaced with the member's ID. " +
+      'Defaults to the standard wiring for a robot or pad.',
+    './boards/r1.yaml',
+  ),
 });
 
 export const johnnyFiveBody: BodyKind<WiredBoardConfig> = {

@@ -5,44 +5,31 @@ import { listedRobots } from '../../src/protocol/index.ts';
 import { linksIn, radioBrokerUrls } from '../radio/transports.ts';
 import type { Finding } from '../settings/finding.ts';
 import { isMapping, membersAt, valueAt } from '../settings/path.ts';
-import type { SchemaKit } from '../settings/schema-kit.ts';
+import { optional, type SchemaKit } from '../settings/schema-kit.ts';
 import type { PlugBoardConfig, SwarmConfig } from '../settings/swarm-config.ts';
 import type { BodyKind, EntryOf } from './kind.ts';
 
 const schema = ({ z, brokerUrl }: SchemaKit) => ({
-  plug: z
-    .enum(['shelly', 'tasmota'])
-    .optional()
-    .meta({
-      description: 'The type of smart plug that switches the charger over MQTT.',
-      examples: ['shelly'],
-    }),
-  topic: z
-    .string()
-    .regex(/^[^\s+#]+$/, { error: "use the plug's MQTT topic, without spaces, + or #" })
-    .optional()
-    .meta({
-      description:
-        "The MQTT topic that is configured in the plug. %id is replaced with the member's ID.",
-      examples: ['plug-barn'],
-    }),
-  outlet: z
-    .int()
-    .min(1)
-    .max(32)
-    .optional()
-    .meta({
-      description: 'The number of the outlet on the plug. Defaults to 1, the first outlet.',
-      examples: [1],
-    }),
-  minWatts: z
-    .number()
-    .positive()
-    .optional()
-    .meta({
-      description: `The minimum power, in watts, at which a robot counts as charging. Defaults to ${MIN_WATTS}.`,
-      examples: [3],
-    }),
+  plug: optional(
+    z.enum(['shelly', 'tasmota']),
+    'The type of smart plug that switches the charger over MQTT.',
+    'shelly',
+  ),
+  topic: optional(
+    z.string().regex(/^[^\s+#]+$/, { error: "use the plug's MQTT topic, without spaces, + or #" }),
+    "The MQTT topic that is configured in the plug. %id is replaced with the member's ID.",
+    'plug-barn',
+  ),
+  outlet: optional(
+    z.int().min(1).max(32),
+    'The number of the outlet on the plug. Defaults to 1, the first outlet.',
+    1,
+  ),
+  minWatts: optional(
+    z.number().positive(),
+    `The minimum power, in watts, at which a robot counts as charging. Defaults to ${MIN_WATTS}.`,
+    3,
+  ),
   broker: brokerUrl(
     "The URL of the plug's MQTT broker. Defaults to the first MQTT link in radio.",
   ).optional(),

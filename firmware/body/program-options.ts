@@ -2,7 +2,7 @@
 
 import type * as z from 'zod';
 import { HOME, homeProblem, linkHint } from '../settings/path.ts';
-import type { SchemaKit } from '../settings/schema-kit.ts';
+import { optional, rule, type SchemaKit } from '../settings/schema-kit.ts';
 import type { ProgramFilesConfig } from '../settings/swarm-config.ts';
 import type { ResolveContext } from './kind.ts';
 
@@ -12,19 +12,16 @@ export interface FilesEntry {
 }
 
 /** Rejects a leading `~`, because no shell expands these values. */
-export function rejectHome(context: z.core.ParsePayload<string>): void {
-  const message = homeProblem(context.value);
-  if (message !== null) context.issues.push({ code: 'custom', input: '', message, continue: true });
-}
+export const rejectHome = rule(homeProblem);
 
 /** Unlike a command, a deployed path cannot be absolute, so expanding `~` would not help. */
-function rejectDeployedHome(context: z.core.ParsePayload<string>): void {
-  const home = HOME.exec(context.value)?.[0];
-  if (home === undefined) return;
-  const message =
+function deployedHomeProblem(path: string): string | null {
+  const home = HOME.exec(path)?.[0];
+  if (home === undefined) return null;
+  return (
     `'${home}' is not expanded here, and the path must be relative to the swarm file's directory; ` +
-    `if it is outside, ${linkHint(context.value)}`;
-  context.issues.push({ code: 'custom', input: '', message, continue: true });
+    `if it is outside, ${linkHint(path)}`
+  );
 }
 
 /** A program and its arguments. */
@@ -38,22 +35,19 @@ export function filesSchema({ z }: SchemaKit): z.ZodRawShape {
   const path = z
     .string()
     .regex(/\S/, { error: 'specify a path, or remove the entry' })
-    .check(rejectDeployedHome);
+    .check(rule(deployedHomeProblem));
   return {
-    files: z
-      .array(path)
-      .optional()
-      .meta({
-        description:
-          'Additional files and directories that roost flash deploys with your program, relative to the ' +
-          "swarm file. %id is replaced with the member's ID.",
-        examples: [['./lib', './maps/%id.json']],
-      }),
-    requirements: path.optional().meta({
-      description:
-        'A pip requirements file that lists the Python packages that your program needs.',
-      examples: ['./requirements.txt'],
-    }),
+    files: optional(
+      z.array(path),
+      'Additional files and directories that roost flash deploys with your program, relative to the ' +
+        "swarm file. %id is replaced with the member's ID.",
+      ['./lib', './maps/%id.json'],
+    ),
+    requirements: optional(
+      path,
+      'A pip requirements file that lists the Python packages that your program needs.',
+      './requirements.txt',
+    ),
   };
 }
 

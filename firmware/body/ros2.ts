@@ -7,7 +7,7 @@ import { listedRobots, memberId } from '../../src/protocol/index.ts';
 import { robotCharging } from '../settings/defaults.ts';
 import type { Finding } from '../settings/finding.ts';
 import { isMapping, membersAt, type Path, valueAt } from '../settings/path.ts';
-import type { SchemaKit } from '../settings/schema-kit.ts';
+import { described, optional, type SchemaKit } from '../settings/schema-kit.ts';
 import type { Ros2BoardConfig, SwarmConfig } from '../settings/swarm-config.ts';
 import { ownRobotPorts, usablePads } from './context.ts';
 import type { BodyKind, EntryOf } from './kind.ts';
@@ -20,10 +20,7 @@ function schema(kit: SchemaKit) {
   const { z } = kit;
   const rosName = (error: string) => z.string().regex(/^\/?[\w%]+(\/[\w%]+)*$/, { error });
   const coordinate = (axis: string, example: number) =>
-    z.number().meta({
-      description: `The ${axis} coordinate in the map frame, in meters.`,
-      examples: [example],
-    });
+    described(z.number(), `The ${axis} coordinate in the map frame, in meters.`, example);
   const inRadians = { error: 'use radians from -6.3 to 6.3 (90 degrees is 1.57)' };
   const rosPose = () =>
     z.strictObject({
@@ -40,89 +37,62 @@ function schema(kit: SchemaKit) {
         }),
     });
   return {
-    ros2: z
-      .string()
-      .regex(/^wss?:\/\/[^\s/]+/, {
+    ros2: optional(
+      z.string().regex(/^wss?:\/\/[^\s/]+/, {
         error: 'use the URL of rosbridge, such as ws://localhost:9090',
-      })
-      .optional()
-      .meta({
-        description:
-          "The URL of rosbridge, through which Roost controls Nav2 and the robot's docking.",
-        examples: ['ws://localhost:9090'],
       }),
+      "The URL of rosbridge, through which Roost controls Nav2 and the robot's docking.",
+      'ws://localhost:9090',
+    ),
     ...leaveMsSchema(kit, 'robot'),
-    docks: z
-      .record(
+    docks: optional(
+      z.record(
         z.string(),
         z
           .string()
           .min(1)
           .meta({ examples: ['north_wall'] }),
-      )
-      .optional()
-      .meta({
-        description:
-          "The dock name in Nav2's docking server for each pad. Defaults to the ID of the pad.",
-        examples: [{ p1: 'north_wall' }],
-      }),
-    battery: rosName('use a ROS topic name, such as /battery_state')
-      .optional()
-      .meta({
-        description:
-          'The topic on which the ROS 2 robot publishes its battery state (sensor_msgs/msg/BatteryState).',
-        examples: ['/battery_state'],
-      }),
-    namespace: rosName('use a ROS namespace, such as /r3')
-      .optional()
-      .meta({
-        description: "The namespace of the ROS 2 robot's topics and actions.",
-        examples: ['/r3'],
-      }),
-    backwards: z
-      .boolean()
-      .optional()
-      .meta({
-        description: 'Whether the ROS 2 robot reverses into its dock.',
-        examples: [true],
-      }),
-    dockPoses: z
-      .record(z.string(), rosPose().meta({ examples: [{ x: 2.5, y: -1, yaw: 1.57 }] }))
-      .refine((poses) => typeof Object(poses).x !== 'number', {
-        error:
-          'each pose must be listed under a pad ID; for example, use dockPoses: { p1: { x: 2.5, y: -1, yaw: 1.57 } }',
-        when: () => true,
-      })
-      .optional()
-      .meta({
-        description:
-          "The dock pose for each pad that is not in the database of Nav2's docking server. A TurtleBot 4 needs one for every pad.",
-        examples: [{ p1: { x: 2.5, y: -1, yaw: 1.57 } }],
-      }),
-    dockType: z
-      .string()
-      .min(1)
-      .optional()
-      .meta({
-        description:
-          "The name of the dock plugin. Required if Nav2's docking server has more than one.",
-        examples: ['simple_charging_dock'],
-      }),
-    waitingPose: rosPose()
-      .optional()
-      .meta({
-        description:
-          'Where the ROS 2 robot goes when it leaves a pad, queues or parks, to make room for other robots.',
-        examples: [{ x: 0.5, y: 2, yaw: 0 }],
-      }),
-    detectDocking: z
-      .boolean()
-      .optional()
-      .meta({
-        description:
-          'Whether a ROS 2 robot counts as docked whenever its battery starts charging. By default, this applies only at one of its dockPoses.',
-        examples: [false],
-      }),
+      ),
+      "The dock name in Nav2's docking server for each pad. Defaults to the ID of the pad.",
+      { p1: 'north_wall' },
+    ),
+    battery: optional(
+      rosName('use a ROS topic name, such as /battery_state'),
+      'The topic on which the ROS 2 robot publishes its battery state (sensor_msgs/msg/BatteryState).',
+      '/battery_state',
+    ),
+    namespace: optional(
+      rosName('use a ROS namespace, such as /r3'),
+      "The namespace of the ROS 2 robot's topics and actions.",
+      '/r3',
+    ),
+    backwards: optional(z.boolean(), 'Whether the ROS 2 robot reverses into its dock.', true),
+    dockPoses: optional(
+      z
+        .record(z.string(), rosPose().meta({ examples: [{ x: 2.5, y: -1, yaw: 1.57 }] }))
+        .refine((poses) => typeof Object(poses).x !== 'number', {
+          error:
+            'each pose must be listed under a pad ID; for example, use dockPoses: { p1: { x: 2.5, y: -1, yaw: 1.57 } }',
+          when: () => true,
+        }),
+      "The dock pose for each pad that is not in the database of Nav2's docking server. A TurtleBot 4 needs one for every pad.",
+      { p1: { x: 2.5, y: -1, yaw: 1.57 } },
+    ),
+    dockType: optional(
+      z.string().min(1),
+      "The name of the dock plugin. Required if Nav2's docking server has more than one.",
+      'simple_charging_dock',
+    ),
+    waitingPose: optional(
+      rosPose(),
+      'Where the ROS 2 robot goes when it leaves a pad, queues or parks, to make room for other robots.',
+      { x: 0.5, y: 2, yaw: 0 },
+    ),
+    detectDocking: optional(
+      z.boolean(),
+      'Whether a ROS 2 robot counts as docked whenever its battery starts charging. By default, this applies only at one of its dockPoses.',
+      false,
+    ),
   };
 }
 

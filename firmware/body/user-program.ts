@@ -13,7 +13,7 @@ import { UserError } from '../platform/user-error.ts';
 import type { BoardRole } from '../settings/default-boards.ts';
 import type { Finding } from '../settings/finding.ts';
 import { membersAt, pathText, valueAt } from '../settings/path.ts';
-import type { SchemaKit } from '../settings/schema-kit.ts';
+import { optional, type SchemaKit } from '../settings/schema-kit.ts';
 import { sharedId } from '../settings/shared-id.ts';
 import { shownPath } from '../settings/shown-path.ts';
 import type {
@@ -42,15 +42,11 @@ interface CommonEntry extends FilesEntry {
 export function leaveMsSchema({ z }: SchemaKit, role: BoardRole): z.ZodRawShape {
   if (role === 'pad') return {};
   return {
-    leaveMs: z
-      .int()
-      .positive()
-      .optional()
-      .meta({
-        description:
-          'The longest time that the robot needs to clear the pad after it is told to leave, in milliseconds.',
-        examples: [4000],
-      }),
+    leaveMs: optional(
+      z.int().positive(),
+      'The longest time that the robot needs to clear the pad after it is told to leave, in milliseconds.',
+      4000,
+    ),
   };
 }
 
@@ -89,14 +85,12 @@ export const programBody: BodyKind<ProgramBoardConfig, CommonEntry & { program: 
   schema(kit, role) {
     const example = role === 'robot' ? ['python3', './drive.py'] : ['./pad.sh'];
     return {
-      program: commandSchema(kit)
-        .optional()
-        .meta({
-          description:
-            'Your program and its arguments. Roost starts it in the directory of the swarm file, and exchanges ' +
-            "JSON lines with it over stdin and stdout. %id is replaced with the member's ID.",
-          examples: [example],
-        }),
+      program: optional(
+        commandSchema(kit),
+        'Your program and its arguments. Roost starts it in the directory of the swarm file, and exchanges ' +
+          "JSON lines with it over stdin and stdout. %id is replaced with the member's ID.",
+        example,
+      ),
       ...leaveMsSchema(kit, role),
       ...filesSchema(kit),
       ...allowSchema(kit),
@@ -122,23 +116,16 @@ export const socketBody: BodyKind<
   ...COMMON,
   options: [...COMMON.options, 'group'],
   schema: (kit, role) => ({
-    socket: kit.z
-      .string()
-      .min(1)
-      .check(rejectHome)
-      .optional()
-      .meta({
-        description:
-          "The Unix socket that your program connects to. %id is replaced with the member's ID.",
-        examples: ['./run/%id.sock'],
-      }),
-    group: groupSchema(kit)
-      .optional()
-      .meta({
-        description:
-          'The Linux group that may connect to the socket. Set it if your program runs as a different user.',
-        examples: ['rover'],
-      }),
+    socket: optional(
+      kit.z.string().min(1).check(rejectHome),
+      "The Unix socket that your program connects to. %id is replaced with the member's ID.",
+      './run/%id.sock',
+    ),
+    group: optional(
+      groupSchema(kit),
+      'The Linux group that may connect to the socket. Set it if your program runs as a different user.',
+      'rover',
+    ),
     ...leaveMsSchema(kit, role),
     ...filesSchema(kit),
   }),
@@ -162,20 +149,14 @@ export const ownBody: BodyKind<ProgramBoardConfig, CommonEntry & { run: string[]
   kinds: [],
   options: [...programBody.options, 'run'],
   schema: (kit) => ({
-    own: kit.z
-      .literal(true)
-      .optional()
-      .meta({
-        description:
-          'Marks run as a program that uses the Roost library, even if the command does not name its script.',
-        examples: [true],
-      }),
-    run: commandSchema(kit)
-      .optional()
-      .meta({
-        description: 'The same as program, for a board with own: true.',
-        examples: [['./start.sh']],
-      }),
+    own: optional(
+      kit.z.literal(true),
+      'Marks run as a program that uses the Roost library, even if the command does not name its script.',
+      true,
+    ),
+    run: optional(commandSchema(kit), 'The same as program, for a board with own: true.', [
+      './start.sh',
+    ]),
   }),
   editorRules: { own: { required: ['run'] } },
   resolve: (entry, context) => ({

@@ -4,7 +4,7 @@ import { memberId } from '../../src/protocol/index.ts';
 import type { VirtualBodyOptions } from '../../src/roles/index.ts';
 import type { BoardRole } from '../settings/default-boards.ts';
 import { MAX_BODY_SPEED, robotCharging } from '../settings/defaults.ts';
-import type { SchemaKit } from '../settings/schema-kit.ts';
+import { described, optional, type SchemaKit } from '../settings/schema-kit.ts';
 import type { VirtualBoardConfig } from '../settings/swarm-config.ts';
 import { type BodyContext, portsOf } from './context.ts';
 import type { BodyKind } from './kind.ts';
@@ -14,26 +14,22 @@ interface VirtualEntry {
 }
 
 function schema({ z }: SchemaKit, role: BoardRole) {
-  const speed = z
-    .number()
-    .positive()
-    .max(MAX_BODY_SPEED)
-    .optional()
-    .meta({
-      description: 'How many times faster than real time the simulation runs. Defaults to 1.',
-      examples: [600],
-    });
-  const battery = z
-    .number()
-    .min(0)
-    .max(100)
-    .meta({ description: 'The initial battery level, in percent.', examples: [40] })
-    .optional();
+  const speed = optional(
+    z.number().positive().max(MAX_BODY_SPEED),
+    'How many times faster than real time the simulation runs. Defaults to 1.',
+    600,
+  );
+  const battery = described(
+    z.number().min(0).max(100),
+    'The initial battery level, in percent.',
+    40,
+  ).optional();
   return {
-    virtual: z
-      .strictObject(role === 'robot' ? { speed, battery } : { speed })
-      .optional()
-      .meta({ description: 'Simulated hardware.', examples: [{ speed: 600 }] }),
+    virtual: optional(
+      z.strictObject(role === 'robot' ? { speed, battery } : { speed }),
+      'Simulated hardware.',
+      { speed: 600 },
+    ),
   };
 }
 

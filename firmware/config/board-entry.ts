@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { BODIES, boardMapping } from '../body/bodies.ts';
 import type { BoardEntry, BodyKind, EntryIssue, Wiring } from '../body/kind.ts';
 import type { BoardRole } from '../settings/default-boards.ts';
+import { described, reject } from '../settings/schema-kit.ts';
 import type { BoardConfig } from '../settings/swarm-config.ts';
 import { brokerUrl } from './broker-entry.ts';
 
@@ -23,21 +24,19 @@ export function boardEntry(role: BoardRole) {
     .check((context) => {
       // Do not also report a misspelled key as missing.
       if (context.issues.length > 0) return;
-      for (const { key, message } of entryIssues(context.value, bodies)) {
-        const path = key === null ? [] : [key];
-        const { value: input } = context;
-        context.issues.push({ code: 'custom', path, input, message, continue: true });
-      }
+      for (const { key, message } of entryIssues(context.value, bodies))
+        reject(context, message, key === null ? [] : [key]);
     })
     .meta(editorRules(bodies));
   const short = bodies.filter(({ shorthand }) => shorthand !== undefined).map(({ name }) => name);
-  return z.union([z.enum(short), long]).meta({
-    description:
-      'The hardware that this member controls. Use virtual for simulated hardware, johnny-five for ' +
+  return described(
+    z.union([z.enum(short), long]),
+    'The hardware that this member controls. Use virtual for simulated hardware, johnny-five for ' +
       'an Arduino or Raspberry Pi pins, program or socket for your own program, ' +
       `or ${role === 'robot' ? 'ros2 for a Nav2 robot' : 'plug for a smart plug'}.`,
-    examples: ['virtual', { 'johnny-five': 'firmata', port: '/dev/ttyACM0' }],
-  });
+    'virtual',
+    { 'johnny-five': 'firmata', port: '/dev/ttyACM0' },
+  );
 }
 
 /** The rules of `entryIssues` as JSON Schema, for editors. */

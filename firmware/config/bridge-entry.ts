@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { shownUrl } from '../settings/broker-url.ts';
 import type { Finding } from '../settings/finding.ts';
 import { valueAt } from '../settings/path.ts';
+import { optional } from '../settings/schema-kit.ts';
 import { brokerUrl, optionalText } from './broker-entry.ts';
 
 const URL_EXAMPLE = 'mqtt://homeassistant.local:1883';
@@ -25,14 +26,11 @@ const mapping = z
   })
   .meta({ examples: [{ mqtt: URL_EXAMPLE }] });
 
-export const bridgeSchema = z
-  .union([url, mapping])
-  .optional()
-  .meta({
-    description:
-      'An existing broker, to which the hub relays the topics of Home Assistant and of smart plugs.',
-    examples: [URL_EXAMPLE],
-  });
+export const bridgeSchema = optional(
+  z.union([url, mapping]),
+  'An existing broker, to which the hub relays the topics of Home Assistant and of smart plugs.',
+  URL_EXAMPLE,
+);
 
 /** `value` may be invalid: values of the wrong type are skipped. */
 export function validateBridge(value: unknown): Finding[] {

@@ -8,6 +8,7 @@ import { linksIn } from '../radio/transports.ts';
 import { type BrokerAddress, isSecure, parseBrokerUrl } from '../settings/broker-url.ts';
 import type { Finding } from '../settings/finding.ts';
 import { isMapping, type Path, valueAt } from '../settings/path.ts';
+import { described, optional, reject } from '../settings/schema-kit.ts';
 
 const OWN = "%id is replaced with the member's ID.";
 const EXAMPLE = {
@@ -18,34 +19,26 @@ const EXAMPLE = {
 
 /** The schema of a broker's URL. */
 export function brokerUrl(description: string) {
-  return z
-    .string()
-    .check((context) => {
+  return described(
+    z.string().check((context) => {
       const address = parseBrokerUrl(context.value);
-      if (typeof address !== 'string') return;
-      context.issues.push({ code: 'custom', input: '', message: address, continue: true });
-    })
-    .meta({ description, examples: ['mqtt://localhost:1883'] });
+      if (typeof address === 'string') reject(context, address);
+    }),
+    description,
+    'mqtt://localhost:1883',
+  );
 }
 
 export function optionalText(description: string, example: string): z.ZodOptional<z.ZodString> {
-  return z
-    .string()
-    .min(1)
-    .optional()
-    .meta({ description, examples: [example] });
+  return optional(z.string().min(1), description, example);
 }
 
-export const brokerSchema = z
-  .strictObject({
-    user: z
-      .string()
-      .min(1)
-      .optional()
-      .meta({
-        description: `The username that members use to log in to the broker. ${OWN}`,
-        examples: [EXAMPLE.user],
-      }),
+export const brokerSchema = described(
+  z.strictObject({
+    user: optionalText(
+      `The username that members use to log in to the broker. ${OWN}`,
+      EXAMPLE.user,
+    ),
     passwordFile: optionalText(
       `The file that contains the member's broker password on one line, with mode 0600. ${OWN}`,
       EXAMPLE.passwordFile,
@@ -54,12 +47,10 @@ export const brokerSchema = z
       "The CA certificate that verifies the broker's certificate. Defaults to the system's trusted CAs.",
       EXAMPLE.caFile,
     ),
-  })
-  .meta({
-    description:
-      'The credentials for the radio and telemetry brokers. roost init --mosquitto generates them.',
-    examples: [EXAMPLE],
-  });
+  }),
+  'The credentials for the radio and telemetry brokers. roost init --mosquitto generates them.',
+  EXAMPLE,
+);
 
 /** The settings that may hold the URL of a broker to which `broker` applies. */
 export function brokerUrlPaths(value: unknown): Path[] {

@@ -8,6 +8,7 @@ import {
   POLICY_NAMES,
   type Scope,
 } from '../../src/roles/charging/index.ts';
+import { optional } from '../settings/schema-kit.ts';
 import { daysSchema, timeOfDay } from './schedule-entry.ts';
 import { timeZoneSchema } from './time-zone-entry.ts';
 
@@ -40,23 +41,18 @@ function numbersIn<S extends Scope>(scope: S) {
 
 const windowLevels = numbersIn('window');
 const levels = { ...windowLevels, ...numbersIn('robot') };
-const offDock = z
-  .enum(OFF_DOCK_SOURCES)
-  .optional()
-  .meta({
-    description:
-      'Where a charging current away from the pads comes from: a cable, for which the robot stops, ' +
-      'or an onboard source such as a solar panel, with which it keeps working. Defaults to cable.',
-    examples: ['cable'],
-  });
+const offDock = optional(
+  z.enum(OFF_DOCK_SOURCES),
+  'Where a charging current away from the pads comes from: a cable, for which the robot stops, ' +
+    'or an onboard source such as a solar panel, with which it keeps working. Defaults to cable.',
+  'cable',
+);
 
-export const robotChargingSchema = z
-  .strictObject({ ...levels, offDock })
-  .optional()
-  .meta({
-    description: "Charging levels for this robot, in percent. They override the swarm's levels.",
-    examples: [{ requestBelow: 45, chargeTo: 80 }],
-  });
+export const robotChargingSchema = optional(
+  z.strictObject({ ...levels, offDock }),
+  "Charging levels for this robot, in percent. They override the swarm's levels.",
+  { requestBelow: 45, chargeTo: 80 },
+);
 
 const EXAMPLE_WINDOW = { from: '04:00', to: '06:00', topUpBelow: 90, chargeTo: 100 };
 
@@ -71,14 +67,11 @@ export const scheduleSchema = z
         ),
         days: daysSchema.optional(),
         ...windowLevels,
-        park: z
-          .boolean()
-          .optional()
-          .meta({
-            description:
-              'Parks the robots during the window: they stop working, and are kept charged.',
-            examples: [true],
-          }),
+        park: optional(
+          z.boolean(),
+          'Parks the robots during the window: they stop working, and are kept charged.',
+          true,
+        ),
       })
       .meta({ examples: [EXAMPLE_WINDOW] }),
   )
@@ -92,34 +85,25 @@ export const scheduleSchema = z
     maxItems: MAX_WINDOWS,
   });
 
-export const chargingSchema = z
-  .strictObject({
+export const chargingSchema = optional(
+  z.strictObject({
     ...levels,
-    policy: z
-      .enum(POLICY_NAMES)
-      .optional()
-      .meta({
-        description:
-          'Which robot charges next: the one with the lowest battery (level), the earliest request (fifo), ' +
-          'the least runtime left (urgency), or the most working time lost to waiting (fair). Defaults to level.',
-        examples: ['urgency'],
-      }),
-    standbyPower: z
-      .boolean()
-      .optional()
-      .meta({
-        description:
-          'Whether a pad stays on under an idle robot that is charged. With false, the battery does not rise above chargeTo. Defaults to true.',
-        examples: [false],
-      }),
+    policy: optional(
+      z.enum(POLICY_NAMES),
+      'Which robot charges next: the one with the lowest battery (level), the earliest request (fifo), ' +
+        'the least runtime left (urgency), or the most working time lost to waiting (fair). Defaults to level.',
+      'urgency',
+    ),
+    standbyPower: optional(
+      z.boolean(),
+      'Whether a pad stays on under an idle robot that is charged. With false, the battery does not rise above chargeTo. Defaults to true.',
+      false,
+    ),
     offDock,
     ...numbersIn('swarm'),
     schedule: scheduleSchema.optional(),
     timeZone: timeZoneSchema.optional(),
-  })
-  .optional()
-  .meta({
-    description:
-      'When robots charge, and which robot goes first. By default, a robot requests a pad at 35 %, charges to 90 %, and is critical at 10 %.',
-    examples: [{ requestBelow: 35, chargeTo: 90, criticalBelow: 10 }],
-  });
+  }),
+  'When robots charge, and which robot goes first. By default, a robot requests a pad at 35 %, charges to 90 %, and is critical at 10 %.',
+  { requestBelow: 35, chargeTo: 90, criticalBelow: 10 },
+);

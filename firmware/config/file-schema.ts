@@ -5,18 +5,16 @@
  */
 
 import * as z from 'zod';
+import { described, optional } from '../settings/schema-kit.ts';
 import { robotsEntry } from './identical-robots.ts';
 import { robotBoard, robotSchema, swarmSchema } from './schema.ts';
 import { jsonSchemaText } from './schema-json.ts';
 
-const ids = z
-  .string()
-  .regex(/\d\.\.\d+$/)
-  .meta({
-    description:
-      'A range of IDs for members with the same settings. For example, r1..50 expands to r1 through r50.',
-    examples: ['r1..50'],
-  });
+const ids = described(
+  z.string().regex(/\d\.\.\d+$/),
+  'A range of IDs for members with the same settings. For example, r1..50 expands to r1 through r50.',
+  'r1..50',
+);
 
 const { robots, pads, ...others } = swarmSchema.shape;
 const { id } = robotSchema.shape;
@@ -83,21 +81,18 @@ const fileSchema = z
   .strictObject({
     swarm,
     zone: zone.optional().meta({ ...zone.meta() }),
-    zones: z
-      .record(
+    zones: optional(
+      z.record(
         z.string(),
         z
           .strictObject({ ...ofZones, ...lists })
           .partial()
           .nullable(),
-      )
-      .optional()
-      .meta({
-        description:
-          'The zones of the swarm, by name. Use this instead of zone. The settings of a zone override the ' +
-          'top-level settings, and %zone is replaced with the name of the zone.',
-        examples: [{ east: {}, west: {} }],
-      }),
+      ),
+      'The zones of the swarm, by name. Use this instead of zone. The settings of a zone override the ' +
+        'top-level settings, and %zone is replaced with the name of the zone.',
+      { east: {}, west: {} },
+    ),
     ...ofZones,
     ...lists,
     hub,

@@ -9,13 +9,14 @@ import * as z from 'zod';
 import { MAX_ROBOTS } from '../../src/protocol/index.ts';
 import type { Finding } from '../settings/finding.ts';
 import { isMapping, type Path, valueAt } from '../settings/path.ts';
+import { described } from '../settings/schema-kit.ts';
 import { IDENTICAL_ID } from '../settings/shared-id.ts';
 
-const count = z
-  .int()
-  .min(1)
-  .max(MAX_ROBOTS)
-  .meta({ description: 'The number of slots for identical robots.', examples: [12] });
+const count = described(
+  z.int().min(1).max(MAX_ROBOTS),
+  'The number of slots for identical robots.',
+  12,
+);
 
 /** The schema of `robots:`: a list of `robot`, or a count. */
 export function robotsEntry<Robot extends z.ZodType, Board extends z.ZodType>(
@@ -26,11 +27,11 @@ export function robotsEntry<Robot extends z.ZodType, Board extends z.ZodType>(
   const long = z
     .strictObject({ count, board })
     .meta({ examples: [{ count: 12, board: 'virtual' }] });
-  return z.union([list, count, long]).meta({
-    description:
-      'The robots of the zone, listed in the same order on every member. For identical robots, specify the number of slots instead.',
-    examples: [[{ id: 'r1', rank: 1, board: 'virtual' }]],
-  });
+  return described(
+    z.union([list, count, long]),
+    'The robots of the zone, listed in the same order on every member. For identical robots, specify the number of slots instead.',
+    [{ id: 'r1', rank: 1, board: 'virtual' }],
+  );
 }
 
 interface ExpandedRobots {

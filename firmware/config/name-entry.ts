@@ -3,14 +3,12 @@
 import * as z from 'zod';
 import { isDisplayName, MAX_NAME_LENGTH } from '../../src/common/display-name.ts';
 import { NAME_PATTERN } from '../../src/protocol/index.ts';
+import { described } from '../settings/schema-kit.ts';
 
 const NAME_HINT = 'use 1 to 32 letters, digits, - or _';
 
 export function name(description: string, example: string): z.ZodString {
-  return z
-    .string()
-    .regex(NAME_PATTERN, { error: NAME_HINT })
-    .meta({ description, examples: [example] });
+  return described(z.string().regex(NAME_PATTERN, { error: NAME_HINT }), description, example);
 }
 
 export function displayName(role: 'robot' | 'pad', example: string): z.ZodOptional<z.ZodString> {

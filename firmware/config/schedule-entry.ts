@@ -7,6 +7,7 @@ import {
   WEEKDAYS,
   type Weekday,
 } from '../../src/roles/charging/index.ts';
+import { described } from '../settings/schema-kit.ts';
 
 export function timeOfDay(description: string, example: string) {
   return z
@@ -45,20 +46,20 @@ const DAY_RANGES = new Map([
   ['weekend', 'sat-sun'],
 ]);
 
-export const daysSchema = z
-  .array(
-    z
-      .string()
-      .refine((day): day is Weekday => (WEEKDAYS as readonly string[]).includes(day), {
-        error: ({ input }) => dayHint(String(input)),
-      })
-      .meta({ enum: [...WEEKDAYS], examples: ['mon'] }),
-  )
-  .min(1)
-  .meta({
-    description: 'The days of the week on which the window starts. Defaults to every day.',
-    examples: [['mon', 'tue', 'wed', 'thu', 'fri']],
-  });
+export const daysSchema = described(
+  z
+    .array(
+      z
+        .string()
+        .refine((day): day is Weekday => (WEEKDAYS as readonly string[]).includes(day), {
+          error: ({ input }) => dayHint(String(input)),
+        })
+        .meta({ enum: [...WEEKDAYS], examples: ['mon'] }),
+    )
+    .min(1),
+  'The days of the week on which the window starts. Defaults to every day.',
+  ['mon', 'tue', 'wed', 'thu', 'fri'],
+);
 
 function dayHint(text: string): string {
   const meant = daysMeantBy(text);

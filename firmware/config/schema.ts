@@ -6,11 +6,12 @@
 import * as z from 'zod';
 import { GUARD_NAMES, MAX_OVERTAKES, type Timing } from '../../src/protocol/index.ts';
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
+import { described, optional } from '../settings/schema-kit.ts';
 import { SIGNED_NAMES } from '../settings/swarm-config.ts';
 import { batteryEntry } from './battery-entry.ts';
 import { boardEntry } from './board-entry.ts';
 import { bridgeSchema } from './bridge-entry.ts';
-import { brokerSchema } from './broker-entry.ts';
+import { brokerSchema, optionalText } from './broker-entry.ts';
 import { chargingSchema, robotChargingSchema } from './charging-entry.ts';
 import { robotsEntry } from './identical-robots.ts';
 import { displayName, name } from './name-entry.ts';
@@ -30,44 +31,30 @@ export const robotSchema = z
   .strictObject({
     id: name('The ID of the robot. It must be unique among all robots, pads and corridors.', 'r1'),
     name: displayName('robot', 'Rosie'),
-    rank: z
-      .int()
-      .min(0)
-      .max(MAX_RANK)
-      .optional()
-      .meta({
-        description:
-          'The priority of the robot in leader elections. Ranks must be unique, and the highest one leads. The default is derived from the ID.',
-        examples: [1],
-      }),
-    added: z
-      .boolean()
-      .optional()
-      .meta({
-        description:
-          'Marks a robot that was added to a running swarm. It becomes a member when you run roost member add.',
-        examples: [true],
-      }),
-    visitor: z
-      .boolean()
-      .optional()
-      .meta({
-        description:
-          'Marks a robot that only passes through this zone. A visitor can charge here, but does not vote or lead.',
-        examples: [true],
-      }),
+    rank: optional(
+      z.int().min(0).max(MAX_RANK),
+      'The priority of the robot in leader elections. Ranks must be unique, and the highest one leads. The default is derived from the ID.',
+      1,
+    ),
+    added: optional(
+      z.boolean(),
+      'Marks a robot that was added to a running swarm. It becomes a member when you run roost member add.',
+      true,
+    ),
+    visitor: optional(
+      z.boolean(),
+      'Marks a robot that only passes through this zone. A visitor can charge here, but does not vote or lead.',
+      true,
+    ),
     board: robotBoard,
     ssh: memberSshSchema,
     charging: robotChargingSchema,
     battery: batteryEntry('this robot'),
-    pads: z
-      .array(name('The ID of a pad.', 'p1'))
-      .min(1)
-      .optional()
-      .meta({
-        description: 'The pads that this robot can use. Defaults to all pads.',
-        examples: [['p1']],
-      }),
+    pads: optional(
+      z.array(name('The ID of a pad.', 'p1')).min(1),
+      'The pads that this robot can use. Defaults to all pads.',
+      ['p1'],
+    ),
   })
   .meta({ examples: [{ id: 'r1', rank: 1, board: 'virtual' }] });
 
@@ -83,15 +70,12 @@ const pad = z
     ).optional(),
     board: boardEntry('pad'),
     ssh: memberSshSchema,
-    guard: z
-      .enum(GUARD_NAMES)
-      .optional()
-      .meta({
-        description:
-          'What admits robots to the pad. With hub, for an unwired pad: the hub and one robot, or all robots. ' +
-          "With controller: the pad's controller. With robots: a majority of the robots. Defaults to controller.",
-        examples: ['hub'],
-      }),
+    guard: optional(
+      z.enum(GUARD_NAMES),
+      'What admits robots to the pad. With hub, for an unwired pad: the hub and one robot, or all robots. ' +
+        "With controller: the pad's controller. With robots: a majority of the robots. Defaults to controller.",
+      'hub',
+    ),
     waitUntilClear: z
       .boolean()
       .refine((waits) => waits, {
@@ -105,49 +89,34 @@ const pad = z
         const: true,
         deprecated: true,
       }),
-    through: z
-      .array(name('The ID of a corridor.', 'way-1'))
-      .min(1)
-      .optional()
-      .meta({
-        description: 'The corridors that a robot must pass through to reach this pad.',
-        examples: [['way-1']],
+    through: optional(
+      z.array(name('The ID of a corridor.', 'way-1')).min(1),
+      'The corridors that a robot must pass through to reach this pad.',
+      ['way-1'],
+    ),
+    place: optional(
+      z.tuple([metres, metres]),
+      'The position of the pad on the map in roost monitor, as [x, y] in meters. x points right and y points up.',
+      [4, 2.5],
+    ),
+    lane: optional(
+      z.strictObject({
+        to: described(
+          z.tuple([metres, metres]),
+          'The far end of the lane, as [x, y] in meters.',
+          [4, 3.5],
+        ),
+        width: described(z.number().positive().max(100), 'The width of the lane in meters.', 0.4),
       }),
-    place: z
-      .tuple([metres, metres])
-      .optional()
-      .meta({
-        description:
-          'The position of the pad on the map in roost monitor, as [x, y] in meters. x points right and y points up.',
-        examples: [[4, 2.5]],
-      }),
-    lane: z
-      .strictObject({
-        to: z.tuple([metres, metres]).meta({
-          description: 'The far end of the lane, as [x, y] in meters.',
-          examples: [[4, 3.5]],
-        }),
-        width: z
-          .number()
-          .positive()
-          .max(100)
-          .meta({ description: 'The width of the lane in meters.', examples: [0.4] }),
-      })
-      .optional()
-      .meta({
-        description:
-          'The strip in front of the pad that robots keep clear. Only the map shows it, if the pad has a place.',
-        examples: [{ to: [4, 3.5], width: 0.4 }],
-      }),
-    relay: z
-      .boolean()
-      .optional()
-      .meta({
-        description:
-          "Makes the pad's controller repeat each frame for members that are out of range of each " +
-          'other. Requires a serial radio and mains power.',
-        examples: [true],
-      }),
+      'The strip in front of the pad that robots keep clear. Only the map shows it, if the pad has a place.',
+      { to: [4, 3.5], width: 0.4 },
+    ),
+    relay: optional(
+      z.boolean(),
+      "Makes the pad's controller repeat each frame for members that are out of range of each " +
+        'other. Requires a serial radio and mains power.',
+      true,
+    ),
   })
   .meta({ examples: [{ id: 'p1', board: 'virtual', guard: 'controller' }] });
 
@@ -157,44 +126,30 @@ const corridor = z
       'The ID of the corridor. It must be unique, and must sort after the IDs of the pads that it leads to.',
       'way-1',
     ),
-    guard: z
-      .enum(['controller', 'robots'])
-      .optional()
-      .meta({
-        description:
-          'What admits robots to the corridor: a majority of the robots, or a separate controller process. Defaults to robots.',
-        examples: ['robots'],
-      }),
+    guard: optional(
+      z.enum(['controller', 'robots']),
+      'What admits robots to the corridor: a majority of the robots, or a separate controller process. Defaults to robots.',
+      'robots',
+    ),
   })
   .meta({ examples: [{ id: 'way-1' }] });
 
 function duration(description: string, example: number) {
-  return z
-    .number()
-    .positive()
-    .optional()
-    .meta({ description, examples: [example] });
+  return optional(z.number().positive(), description, example);
 }
 
-const profile = z.enum(TIMING_PROFILES).meta({
-  description: 'The name of a timing profile.',
-  examples: ['lan'],
-});
+const profile = described(z.enum(TIMING_PROFILES), 'The name of a timing profile.', 'lan');
 
 const timingNumbers = {
   beatMs: duration(
     "The interval between the leader's heartbeats while a pad is being handed over, in milliseconds.",
     300,
   ),
-  idleFactor: z
-    .number()
-    .min(1)
-    .optional()
-    .meta({
-      description:
-        'The factor by which the heartbeat interval grows while no pad is being handed over.',
-      examples: [4],
-    }),
+  idleFactor: optional(
+    z.number().min(1),
+    'The factor by which the heartbeat interval grows while no pad is being handed over.',
+    4,
+  ),
   slotMs: duration(
     'The length of a reply slot, in milliseconds. It must exceed the time that a frame takes to reach all members.',
     25,
@@ -203,43 +158,29 @@ const timingNumbers = {
     'The initial delay before an unanswered frame is sent again, in milliseconds.',
     60,
   ),
-  staggerMs: z
-    .number()
-    .min(0)
-    .optional()
-    .meta({
-      description:
-        'The delay between the replies of different members to the same frame, in milliseconds. Use 0 if the link can carry simultaneous replies.',
-      examples: [0],
-    }),
+  staggerMs: optional(
+    z.number().min(0),
+    'The delay between the replies of different members to the same frame, in milliseconds. Use 0 if the link can carry simultaneous replies.',
+    0,
+  ),
   leaseMs: duration(
     "How long a robot's permission to use a pad lasts without renewal, in milliseconds.",
     2000,
   ),
-  dockedLeaseMs: z
-    .int()
-    .positive()
-    .max(MAX_DOCKED_LEASE_MS)
-    .optional()
-    .meta({
-      description:
-        'How long the lease of a docked robot lasts without renewal, in milliseconds. This limits the longest network outage during which the robot keeps charging.',
-      examples: [180_000],
-    }),
+  dockedLeaseMs: optional(
+    z.int().positive().max(MAX_DOCKED_LEASE_MS),
+    'How long the lease of a docked robot lasts without renewal, in milliseconds. This limits the longest network outage during which the robot keeps charging.',
+    180_000,
+  ),
   stableMs: duration(
     'How long a higher-ranked robot waits after it rejoins before it takes over as leader, in milliseconds.',
     3000,
   ),
-  drift: z
-    .number()
-    .min(0)
-    .max(0.05)
-    .optional()
-    .meta({
-      description:
-        'The maximum rate error of any clock, as a fraction. For example, 0.001 is 0.1 %.',
-      examples: [0.001],
-    }),
+  drift: optional(
+    z.number().min(0).max(0.05),
+    'The maximum rate error of any clock, as a fraction. For example, 0.001 is 0.1 %.',
+    0.001,
+  ),
 } satisfies Record<keyof Timing, z.ZodType>;
 
 export const swarmSchema = z.strictObject({
@@ -250,24 +191,17 @@ export const swarmSchema = z.strictObject({
   ),
   key: z
     .strictObject({
-      file: z
-        .string()
-        .min(1)
-        .optional()
-        .meta({
-          description: 'The file that contains the key, with mode 0600. roost keygen creates it.',
-          examples: ['./swarm.key'],
-        }),
-      env: z
-        .string()
-        .regex(/^[A-Za-z_][A-Za-z0-9_]*$/, {
+      file: optionalText(
+        'The file that contains the key, with mode 0600. roost keygen creates it.',
+        './swarm.key',
+      ),
+      env: optional(
+        z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, {
           error: 'use the name of an environment variable, such as ROOST_KEY',
-        })
-        .optional()
-        .meta({
-          description: 'The environment variable that contains the key, in hex or base64.',
-          examples: ['ROOST_KEY'],
         }),
+        'The environment variable that contains the key, in hex or base64.',
+        'ROOST_KEY',
+      ),
     })
     .refine((key) => (key.file === undefined) !== (key.env === undefined), {
       error: 'use either { file: ./swarm.key } or { env: ROOST_KEY }',
@@ -287,71 +221,48 @@ export const swarmSchema = z.strictObject({
   bridge: bridgeSchema,
   radio: radioSchema,
   telemetry: telemetrySchema,
-  signedCommands: z
-    .array(z.enum(SIGNED_NAMES).meta({ description: 'A command.', examples: ['stop'] }))
-    .optional()
-    .meta({
-      description:
-        'The commands that members accept only if they are signed with the swarm key. A repair, which changes the members without a vote, always needs a signature.',
-      examples: [['stop']],
-    }),
+  signedCommands: optional(
+    z.array(described(z.enum(SIGNED_NAMES), 'A command.', 'stop')),
+    'The commands that members accept only if they are signed with the swarm key. A repair, which changes the members without a vote, always needs a signature.',
+    ['stop'],
+  ),
   broker: brokerSchema.optional(),
   update: updateSchema.optional(),
   notify: notifySchema,
-  timing: z
-    .union([profile, z.strictObject({ profile: profile.optional(), ...timingNumbers })])
-    .optional()
-    .meta({
-      description:
-        'A timing profile, or a mapping that overrides individual values of a profile. Defaults to the profile of the radio module, or to lan on a network.',
-      examples: ['lan', { profile: 'lan', leaseMs: 3000 }],
-    }),
+  timing: optional(
+    z.union([profile, z.strictObject({ profile: profile.optional(), ...timingNumbers })]),
+    'A timing profile, or a mapping that overrides individual values of a profile. Defaults to the profile of the radio module, or to lan on a network.',
+    'lan',
+    { profile: 'lan', leaseMs: 3000 },
+  ),
   robots: robotsEntry(robotSchema, robotBoard),
-  pads: z
-    .array(pad)
-    .min(1)
-    .meta({
-      description: 'The charging pads of the zone, listed in the same order on every member.',
-      examples: [[{ id: 'p1', board: 'virtual', guard: 'controller' }]],
-    }),
-  corridors: z
-    .array(corridor)
-    .min(1)
-    .optional()
-    .meta({
-      description:
-        'Passages on the way to the pads that fit only one robot at a time, listed in the same order on every member.',
-      examples: [[{ id: 'way-1' }]],
-    }),
+  pads: described(
+    z.array(pad).min(1),
+    'The charging pads of the zone, listed in the same order on every member.',
+    [{ id: 'p1', board: 'virtual', guard: 'controller' }],
+  ),
+  corridors: optional(
+    z.array(corridor).min(1),
+    'Passages on the way to the pads that fit only one robot at a time, listed in the same order on every member.',
+    [{ id: 'way-1' }],
+  ),
   charging: chargingSchema,
   battery: batteryEntry('the robots'),
-  queue: z
-    .strictObject({
-      maxOvertakes: z
-        .int()
-        .min(0)
-        .max(MAX_OVERTAKES)
-        .optional()
-        .meta({
-          description:
-            'The maximum number of times that a waiting robot can be overtaken by more urgent robots. Defaults to 4.',
-          examples: [4],
-        }),
-    })
-    .optional()
-    .meta({
-      description: 'Settings for the queue of robots that are waiting for a pad.',
-      examples: [{ maxOvertakes: 4 }],
+  queue: optional(
+    z.strictObject({
+      maxOvertakes: optional(
+        z.int().min(0).max(MAX_OVERTAKES),
+        'The maximum number of times that a waiting robot can be overtaken by more urgent robots. Defaults to 4.',
+        4,
+      ),
     }),
-  state: z
-    .string()
-    .min(1)
-    .optional()
-    .meta({
-      description:
-        'The directory in which members store their persistent state. Defaults to ./state.',
-      examples: ['./state'],
-    }),
+    'Settings for the queue of robots that are waiting for a pad.',
+    { maxOvertakes: 4 },
+  ),
+  state: optionalText(
+    'The directory in which members store their persistent state. Defaults to ./state.',
+    './state',
+  ),
 });
 
 /** One zone as it is written in the file. */

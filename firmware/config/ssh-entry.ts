@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { boardOf } from '../settings/board-of.ts';
+import { optional } from '../settings/schema-kit.ts';
 import type { SwarmConfig } from '../settings/swarm-config.ts';
 
 const PLAIN = /^(?:([A-Za-z0-9_][\w.-]*)@)?([A-Za-z0-9_[][\w.:%\]-]*)$/;
@@ -33,11 +34,7 @@ export function isSshTemplate(text: string): boolean {
 }
 
 function sshEntry(description: string, example: string): z.ZodOptional<z.ZodString> {
-  return z
-    .string()
-    .refine(isSshTemplate, { error: SSH_FORMS })
-    .optional()
-    .meta({ description, examples: [example] });
+  return optional(z.string().refine(isSshTemplate, { error: SSH_FORMS }), description, example);
 }
 
 export const swarmSshSchema = sshEntry(

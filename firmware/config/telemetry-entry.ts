@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { hasController } from '../../src/protocol/index.ts';
 import { linksIn } from '../radio/transports.ts';
 import { shownUrl } from '../settings/broker-url.ts';
+import { optional, reject, rule } from '../settings/schema-kit.ts';
 import { serialNumber } from '../settings/serial-number.ts';
 import { type TelemetryConfig, VDA_VERSIONS } from '../settings/swarm-config.ts';
 import { writtenGuard } from '../settings/written-guard.ts';
@@ -19,17 +20,11 @@ const nodeUrls = z
     const repeated = shown.findIndex((url, index) => shown.indexOf(url) !== index);
     if (repeated < 0) return;
     const message = 'this node is listed twice; list each node of the cluster once';
-    context.issues.push({ code: 'custom', input: '', path: [repeated], message, continue: true });
+    reject(context, message, [repeated]);
   });
 
 /** The standard allows these characters in a serial number (2.1 section 6.3, 3.0 section 4.2). */
 const NOT_IN_SERIAL_NUMBER = /[^A-Za-z0-9_.:-]/u;
-
-const serialTemplate = z.string().check((context) => {
-  const message = serialTemplateProblem(context.value);
-  if (message !== null)
-    context.issues.push({ code: 'custom', input: context.value, message, continue: true });
-});
 
 function serialTemplateProblem(template: string): string | null {
   const [invalid] = NOT_IN_SERIAL_NUMBER.exec(serialNumber('swarm', 'id', template)) ?? [];
@@ -40,47 +35,40 @@ function serialTemplateProblem(template: string): string | null {
   return 'all robots would have the same serial number; include %id, as in "%swarm_%id"';
 }
 
-export const telemetrySchema = z
-  .strictObject({
-    mqtt: z.union([brokerUrl('The URL of the broker.'), nodeUrls]).meta({
-      type: ['string', 'array'],
-      description:
-        'The URL of the MQTT broker that receives status and events. For a cluster, list the URLs of its nodes.',
-      examples: ['mqtt://localhost:1883'],
-    }),
-    gateway: name(
-      'The member that forwards telemetry for members that have only a serial radio. ' +
-        'Without a network link, it defaults to the first pad with a controller.',
-      'p1',
-    ).optional(),
-    homeAssistant: z
-      .boolean()
-      .optional()
-      .meta({
-        description: 'Enables Home Assistant MQTT discovery. Defaults to true only with a bridge.',
-        examples: [true],
-      }),
-    vda5050: z
-      .enum(VDA_VERSIONS)
-      .optional()
-      .meta({
+export const telemetrySchema = optional(
+  z
+    .strictObject({
+      mqtt: z.union([brokerUrl('The URL of the broker.'), nodeUrls]).meta({
+        type: ['string', 'array'],
         description:
-          'The VDA 5050 version in which robots publish their status. Disabled by default.',
-        examples: ['3.0'],
+          'The URL of the MQTT broker that receives status and events. For a cluster, list the URLs of its nodes.',
+        examples: ['mqtt://localhost:1883'],
       }),
-    vda5050SerialNumber: serialTemplate.optional().meta({
-      description:
+      gateway: name(
+        'The member that forwards telemetry for members that have only a serial radio. ' +
+          'Without a network link, it defaults to the first pad with a controller.',
+        'p1',
+      ).optional(),
+      homeAssistant: optional(
+        z.boolean(),
+        'Enables Home Assistant MQTT discovery. Defaults to true only with a bridge.',
+        true,
+      ),
+      vda5050: optional(
+        z.enum(VDA_VERSIONS),
+        'The VDA 5050 version in which robots publish their status. Disabled by default.',
+        '3.0',
+      ),
+      vda5050SerialNumber: optional(
+        z.string().check(rule(serialTemplateProblem)),
         'The template for the VDA 5050 serial number of each robot, with the placeholders %swarm, %zone and %id. Defaults to "%swarm.%id".',
-      examples: ['%swarm_%id'],
-    }),
-  })
-  .nullable()
-  .optional()
-  .meta({
-    description:
-      'Where members publish their status and events, and receive commands. Disabled by default.',
-    examples: [{ mqtt: 'mqtt://localhost:1883' }],
-  });
+        '%swarm_%id',
+      ),
+    })
+    .nullable(),
+  'Where members publish their status and events, and receive commands. Disabled by default.',
+  { mqtt: 'mqtt://localhost:1883' },
+);
 
 interface TelemetryFile {
   readonly telemetry?: z.output<typeof telemetrySchema>;

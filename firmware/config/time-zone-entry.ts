@@ -4,15 +4,13 @@ import * as z from 'zod';
 import type { Finding } from '../settings/finding.ts';
 import { distance } from '../settings/nearest.ts';
 import { valueAt } from '../settings/path.ts';
+import { described } from '../settings/schema-kit.ts';
 
-export const timeZoneSchema = z
-  .string()
-  .refine(isTimeZone, { error: ({ input }) => timeZoneHint(String(input)) })
-  .meta({
-    description:
-      'The IANA time zone of the schedule. Defaults to the system time zone of each robot.',
-    examples: ['Europe/Berlin'],
-  });
+export const timeZoneSchema = described(
+  z.string().refine(isTimeZone, { error: ({ input }) => timeZoneHint(String(input)) }),
+  'The IANA time zone of the schedule. Defaults to the system time zone of each robot.',
+  'Europe/Berlin',
+);
 
 /** Abbreviations are refused: `EST` has no daylight saving time, and `BST` is in Bangladesh. */
 function isTimeZone(name: string): boolean {

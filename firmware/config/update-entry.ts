@@ -7,27 +7,25 @@ import * as z from 'zod';
 import type { Finding } from '../settings/finding.ts';
 import { isMapping, valueAt } from '../settings/path.ts';
 import { publicKeyBytes } from '../settings/public-key.ts';
+import { described } from '../settings/schema-kit.ts';
 
 const EXAMPLE = 'ed25519:MFYMDspwGJYFxLmQtWMEm7kwz5c2ZHM0pEqUQg2MsOY=';
 
-export const updateSchema = z
-  .strictObject({
-    publicKey: z
-      .string()
-      .check((context) => {
-        if (publicKeyBytes(context.value) !== null) return;
-        const message = 'use the ed25519:... value that roost keygen --release printed';
-        context.issues.push({ code: 'custom', input: '', message, continue: true });
-      })
-      .meta({
-        description: 'The public release key, as printed by roost keygen --release.',
-        examples: [EXAMPLE],
-      }),
-  })
-  .meta({
-    description: 'Enables signed updates over MQTT (roost flash --ota). Disabled by default.',
-    examples: [{ publicKey: EXAMPLE }],
-  });
+export const updateSchema = described(
+  z.strictObject({
+    publicKey: described(
+      z
+        .string()
+        .refine((text) => publicKeyBytes(text) !== null, {
+          error: 'use the ed25519:... value that roost keygen --release printed',
+        }),
+      'The public release key, as printed by roost keygen --release.',
+      EXAMPLE,
+    ),
+  }),
+  'Enables signed updates over MQTT (roost flash --ota). Disabled by default.',
+  { publicKey: EXAMPLE },
+);
 
 /** `value` may be invalid. */
 export function validateUpdate(value: unknown): Finding[] {

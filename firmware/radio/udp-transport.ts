@@ -1,5 +1,6 @@
 /** The transport `radio: { udp: ... }`: each member sends every frame directly to all others. */
 
+import { described } from '../settings/schema-kit.ts';
 import type { LinkConfigs } from '../settings/swarm-config.ts';
 import type { Transport } from './transport.ts';
 import { udpAddressOf } from './udp/address.ts';
@@ -35,16 +36,14 @@ export const udpTransport: Transport<LinkConfigs['udp']> = {
   derive: deriveAddresses,
   narrowToZone: keepOwnAddresses,
   settings: ({ z }) => ({
-    schema: z
-      .union([
+    schema: described(
+      z.union([
         z.string().meta({ examples: ['%id.local:7440'] }),
         z.record(z.string(), z.string().meta({ examples: ['r1.local:7440'] })),
-      ])
-      .meta({
-        description:
-          "The UDP addresses of the members. Use one host:port pattern, in which %id is replaced with each member's ID and %host with the host of its ssh address, or map each ID to a host:port.",
-        examples: ['%id.local:7440'],
-      }),
+      ]),
+      "The UDP addresses of the members. Use one host:port pattern, in which %id is replaced with each member's ID and %host with the host of its ssh address, or map each ID to a host:port.",
+      '%id.local:7440',
+    ),
     validate: validateUdp,
     warnings: udpWarnings,
     resolve: (udp: UdpAddresses) => ({ udp }),

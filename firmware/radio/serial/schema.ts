@@ -4,6 +4,7 @@
  */
 
 import * as z from 'zod';
+import { described, optional, reject } from '../../settings/schema-kit.ts';
 import type { SerialConfig } from './config.ts';
 import type { Setting, Settings } from './module-kind.ts';
 import { isTransparent, MODULE_NAMES, MODULES, type ModuleName, moduleOfFile } from './modules.ts';
@@ -31,7 +32,7 @@ function settingsShape(): SettingsShape {
 function settingSchema({ type, description, example }: Setting): z.ZodType {
   const scalars = { integer: z.int, number: z.number, boolean: z.boolean };
   const schema: z.ZodType = typeof type === 'string' ? scalars[type]() : z.enum(type);
-  return schema.optional().meta({ description, examples: [example] });
+  return optional(schema, description, example);
 }
 
 /** For example `9600, 57600 for sik, 115200 for reyax and xbee`. */
@@ -47,85 +48,58 @@ function unique<Item>(items: readonly Item[]): Item[] {
 }
 
 function line<const Names extends readonly [string, ...string[]]>(names: Names, what: string) {
-  return z
-    .enum(names)
-    .optional()
-    .meta({ description: what, examples: [names[0]] });
+  return optional(z.enum(names), what, names[0]);
 }
 
 const shape = {
-  driver: z.enum(unique(KINDS.map(({ driver }) => driver))).meta({
-    description: `The protocol that the radio module uses on the serial port: ${unique(KINDS.map(({ protocol }) => protocol)).join(', ')}.`,
-    examples: ['transparent'],
-  }),
-  path: z
-    .string()
-    .min(1)
-    .meta({
-      description: "The path of the serial port, in which %id is replaced with the member's ID.",
-      examples: ['/dev/ttyUSB0'],
-    }),
-  baud: z
-    .int()
-    .min(1200)
-    .max(1_000_000)
-    .optional()
-    .meta({
-      description: `The baud rate of the serial port. Defaults to ${formatDefaultBauds()}.`,
-      examples: [9600],
-    }),
-  module: z
-    .enum(MODULE_NAMES.filter(isTransparent))
-    .optional()
-    .meta({
-      description: 'The type of radio module, for the transparent driver. Defaults to plain.',
-      examples: ['hc12'],
-    }),
-  dutyPercent: z
-    .number()
-    .min(0.1)
-    .max(100)
-    .optional()
-    .meta({
-      description:
-        'The duty cycle limit, as the percentage of time that a member may transmit. Use 100 for no limit. Defaults to the European ' +
-        "limit for the configured channel if known, and otherwise to the timing profile's limit, which is usually 10.",
-      examples: [1],
-    }),
+  driver: described(
+    z.enum(unique(KINDS.map(({ driver }) => driver))),
+    `The protocol that the radio module uses on the serial port: ${unique(KINDS.map(({ protocol }) => protocol)).join(', ')}.`,
+    'transparent',
+  ),
+  path: described(
+    z.string().min(1),
+    "The path of the serial port, in which %id is replaced with the member's ID.",
+    '/dev/ttyUSB0',
+  ),
+  baud: optional(
+    z.int().min(1200).max(1_000_000),
+    `The baud rate of the serial port. Defaults to ${formatDefaultBauds()}.`,
+    9600,
+  ),
+  module: optional(
+    z.enum(MODULE_NAMES.filter(isTransparent)),
+    'The type of radio module, for the transparent driver. Defaults to plain.',
+    'hc12',
+  ),
+  dutyPercent: optional(
+    z.number().min(0.1).max(100),
+    'The duty cycle limit, as the percentage of time that a member may transmit. Use 100 for no limit. Defaults to the European ' +
+      "limit for the configured channel if known, and otherwise to the timing profile's limit, which is usually 10.",
+    1,
+  ),
   ...settingsShape(),
-  lines: z
-    .strictObject({
+  lines: optional(
+    z.strictObject({
       set: line(
         ['rts', 'dtr'],
         "The serial control line that is wired to the module's configuration pin: SET (HC-12), M1 (E22), or M0 and M1 (E32).",
       ),
       aux: line(['cts', 'dsr'], "The serial control line that is wired to the module's AUX pin."),
-    })
-    .optional()
-    .meta({
-      description: "The serial control lines that are wired to the module's pins.",
-      examples: [{ set: 'rts' }],
     }),
+    "The serial control lines that are wired to the module's pins.",
+    { set: 'rts' },
+  ),
 };
 
 /** All settings are on one level. The check rejects those that the selected module lacks. */
-export const serialSchema = z
-  .strictObject(shape)
-  .check((context) => {
-    for (const { key, message } of validateSettings(context.value)) {
-      context.issues.push({
-        code: 'custom',
-        path: [key],
-        input: context.value,
-        message,
-        continue: true,
-      });
-    }
-  })
-  .meta({
-    description: 'A radio module on a serial port.',
-    examples: [{ driver: 'transparent', path: '/dev/ttyUSB0', module: 'hc12' }],
-  });
+export const serialSchema = described(
+  z.strictObject(shape).check((context) => {
+    for (const { key, message } of validateSettings(context.value)) reject(context, message, [key]);
+  }),
+  'A radio module on a serial port.',
+  { driver: 'transparent', path: '/dev/ttyUSB0', module: 'hc12' },
+);
 
 export type SerialFile = z.output<typeof serialSchema>;
 
