@@ -8,6 +8,7 @@ import { locate, type Setting } from '../settings/finding.ts';
 import { type Path, startsWith, valueAt } from '../settings/path.ts';
 import type { Source } from '../settings/source.ts';
 import type { BatterySetting } from '../settings/swarm-config.ts';
+import { membersOf } from '../settings/written-members.ts';
 
 export function batteryEntry(whose: string) {
   return z
@@ -30,8 +31,7 @@ export function batteryEntry(whose: string) {
 
 /** Where one zone has the setting. The zone's own comes first. */
 export function batteryPaths(zone: unknown): Path[] {
-  const robots = valueAt(zone, ['robots']);
-  const own = Array.isArray(robots) ? robots.map((_, index) => ['robots', index, 'battery']) : [];
+  const own = membersOf(zone, 'robots').map(({ path }) => [...path, 'battery']);
   return [['battery'], ...own].filter((path) => valueAt(zone, path) !== undefined);
 }
 

@@ -12,7 +12,8 @@ import type { Wiring } from '../body/kind.ts';
 import { ConfigError, type Problem } from '../settings/config-error.ts';
 import { type BoardLink, type BoardRole, defaultBoardFile } from '../settings/default-boards.ts';
 import type { Finding } from '../settings/finding.ts';
-import { isMapping, type Path, valueAt } from '../settings/path.ts';
+import { isMapping, type Path, pathText } from '../settings/path.ts';
+import { membersOf, type WrittenMember } from '../settings/written-members.ts';
 import { type BoardOf, readBoardFile } from './board-file.ts';
 import type { Locations } from './locations.ts';
 
@@ -43,13 +44,9 @@ export interface SwarmBoards {
 export function readBoards(value: unknown, now: Locations, then = now): SwarmBoards {
   const read = new BoardReader(now, then);
   const boards = new Map<string, MemberBoard>();
-  for (const [kind, role] of [['robots', 'robot'] as const, ['pads', 'pad'] as const]) {
-    const members = valueAt(value, [kind]);
-    if (!Array.isArray(members)) continue;
-    for (const [index, member] of members.entries()) {
-      const board = read.boardOf(member, [kind, index, 'board'], role);
-      if (board !== null) boards.set(`${kind}.${index}`, board);
-    }
+  for (const { member, path } of membersOf(value, 'robots', 'pads')) {
+    const board = read.boardOf(member, [...path, 'board'], path[0] === 'robots' ? 'robot' : 'pad');
+    if (board !== null) boards.set(pathText(path), board);
   }
   const problems = [...read.problems.values()].flat();
   return { locations: then, boards, findings: read.findings, problems };
@@ -68,8 +65,8 @@ class BoardReader {
   }
 
   /** Null for a member without a board file. */
-  boardOf(member: unknown, path: Path, role: BoardRole): MemberBoard | null {
-    if (!isMapping(member) || !isMapping(member.board)) return null;
+  boardOf(member: WrittenMember['member'], path: Path, role: BoardRole): MemberBoard | null {
+    if (!isMapping(member.board)) return null;
     const { 'johnny-five': link, port, file: given } = member.board;
     if (link !== 'firmata' && link !== 'gpio') return null;
     const id = typeof member.id === 'string' ? member.id : '%id';

@@ -7,9 +7,10 @@ import { bracketed } from '../../src/common/format.ts';
 import { SSH_HOST } from '../radio/transport.ts';
 import { linksIn } from '../radio/transports.ts';
 import type { Finding } from '../settings/finding.ts';
-import { isMapping, membersAt, type Path, valueAt } from '../settings/path.ts';
+import { isMapping, type Path, valueAt } from '../settings/path.ts';
 import type { Source } from '../settings/source.ts';
 import type { HostedPads } from '../settings/swarm-config.ts';
+import { namedMembersOf, writtenSsh } from '../settings/written-members.ts';
 import { brokerUrlPaths } from './broker-entry.ts';
 import { parseSshAddress } from './ssh-entry.ts';
 
@@ -74,14 +75,10 @@ function hubUrlPaths(value: unknown): Path[] {
 
 /** By ID, for the members that have a valid address. */
 function sshHosts(zone: unknown): Map<unknown, string> {
-  const kinds = ['robots', 'pads', 'corridors'] as const;
   const hosts = new Map<unknown, string>();
-  for (const { member } of kinds.flatMap((kind) => membersAt(zone, kind))) {
-    const id = valueAt(member, ['id']);
-    const ssh = valueAt(member, ['ssh']) ?? valueAt(zone, ['ssh']);
-    if (typeof id !== 'string' || typeof ssh !== 'string') continue;
-    const address = parseSshAddress(ssh.replaceAll('%id', id));
-    if (address !== null) hosts.set(id, address.host);
+  for (const one of namedMembersOf(zone)) {
+    const address = parseSshAddress(writtenSsh(zone, one) ?? '');
+    if (address !== null) hosts.set(one.id, address.host);
   }
   return hosts;
 }

@@ -2,23 +2,16 @@
 
 import { isDisplayName, nameKey } from '../../src/common/display-name.ts';
 import type { Finding } from '../settings/finding.ts';
-import { membersAt, type Path, valueAt } from '../settings/path.ts';
+import { type NamedMember, namedMembersOf } from '../settings/written-members.ts';
 
-interface NamedMember {
-  readonly path: Path;
-  readonly id: string;
-  /** Null if it is absent or invalid. The schema reports the latter. */
-  readonly name: string | null;
-}
+/** `name` is null if it is absent or invalid. The schema reports the latter. */
+type Entry = NamedMember & { readonly name: string | null };
 
-export function namesIn(zone: unknown): NamedMember[] {
-  return (['robots', 'pads', 'corridors'] as const)
-    .flatMap((kind) => membersAt(zone, kind))
-    .flatMap(({ path }) => {
-      const [id, name] = [valueAt(zone, [...path, 'id']), valueAt(zone, [...path, 'name'])];
-      if (typeof id !== 'string') return [];
-      return [{ path, id, name: typeof name === 'string' && isDisplayName(name) ? name : null }];
-    });
+export function namesIn(zone: unknown): Entry[] {
+  return namedMembersOf(zone).map((one) => {
+    const { name } = one.member;
+    return { ...one, name: typeof name === 'string' && isDisplayName(name) ? name : null };
+  });
 }
 
 /** Returns the findings of each zone. */
@@ -27,7 +20,7 @@ export function validateNames(zones: readonly unknown[]): Finding[][] {
   const ids = Map.groupBy(entries.flat(), ({ id }) => nameKey(id));
   const idByName = new Map<string, string>();
   const nameById = new Map<string, string>();
-  const validate = ({ path, id, name }: NamedMember): Finding[] => {
+  const validate = ({ path, id, name }: Entry): Finding[] => {
     if (name === null) return [];
     const refuse = (what: string, fix: string): Finding[] => [
       { path: [...path, 'name'], what, fix },
@@ -55,8 +48,6 @@ export function validateNames(zones: readonly unknown[]): Finding[][] {
 export function shareNames(zones: readonly unknown[]): void {
   const named = zones.flatMap(namesIn).filter(({ name }) => name !== null);
   const names = new Map(named.map(({ id, name }) => [id, name]));
-  for (const zone of zones)
-    for (const { id, path } of namesIn(zone))
-      if (path[0] === 'robots' && names.has(id))
-        (valueAt(zone, path) as Record<string, unknown>).name ??= names.get(id);
+  for (const { id, path, member } of zones.flatMap(namesIn))
+    if (path[0] === 'robots' && names.has(id)) member.name ??= names.get(id);
 }

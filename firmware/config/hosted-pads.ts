@@ -5,9 +5,9 @@
 
 import { isPassive } from '../../src/protocol/index.ts';
 import type { Finding } from '../settings/finding.ts';
-import { membersAt, type Path, valueAt } from '../settings/path.ts';
+import { type Path, valueAt } from '../settings/path.ts';
 import type { HostedPads } from '../settings/swarm-config.ts';
-import { writtenGuard } from '../settings/written-guard.ts';
+import { namedMembersOf, writtenGuard, writtenSsh } from '../settings/written-members.ts';
 import { sshDestination } from './ssh-entry.ts';
 
 /** A member that needs a computer. */
@@ -46,16 +46,14 @@ export function sharedAddressWarnings(zone: unknown): Finding[] {
 
 /** The groups of members with the same address. */
 function sharers(zone: unknown): Entry[][] {
-  const entries = (['robots', 'pads'] as const).flatMap((kind) =>
-    membersAt(zone, kind).flatMap(({ member, path }): Entry[] => {
-      const at = (key: string): unknown => valueAt(member, [key]);
-      const [id, ssh] = [at('id'), at('ssh') ?? valueAt(zone, ['ssh'])];
-      if (typeof id !== 'string' || typeof ssh !== 'string') return [];
-      if (isPassive(writtenGuard(member)) || at('visitor') === true) return [];
-      const address = sshDestination(ssh.replaceAll('%id', id));
-      return [{ id, path, address, isPad: kind === 'pads', board: at('board') }];
-    }),
-  );
+  const entries = namedMembersOf(zone, 'robots', 'pads').flatMap((one): Entry[] => {
+    const { id, path, member } = one;
+    const ssh = writtenSsh(zone, one);
+    if (ssh === null || isPassive(writtenGuard(member)) || member.visitor === true) return [];
+    return [
+      { id, path, address: sshDestination(ssh), isPad: path[0] === 'pads', board: member.board },
+    ];
+  });
   const groups = Map.groupBy(entries, ({ address }) => address);
   return [...groups.values()].filter((group) => group.length > 1);
 }

@@ -3,7 +3,7 @@
 import { type GuardName, isJoint } from '../../src/protocol/index.ts';
 import type { Finding } from '../settings/finding.ts';
 import { isMapping, membersAt, valueAt } from '../settings/path.ts';
-import { writtenGuard } from '../settings/written-guard.ts';
+import { writtenGuard } from '../settings/written-members.ts';
 import { isWiredBoard } from './hosted-pads.ts';
 import { withListedRobots } from './identical-robots.ts';
 

@@ -94,7 +94,7 @@ export {
   textOf,
 } from '../settings/text/read-file.ts';
 export { type NotifyFormat, parseWebhookUrl } from '../settings/webhook-url.ts';
-export { writtenGuard } from '../settings/written-guard.ts';
+export { writtenGuard } from '../settings/written-members.ts';
 export { batteryPaths } from './battery-entry.ts';
 export {
   type BatteryField,

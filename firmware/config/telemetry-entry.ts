@@ -7,7 +7,7 @@ import { shownUrl } from '../settings/broker-url.ts';
 import { optional, reject, rule } from '../settings/schema-kit.ts';
 import { serialNumber } from '../settings/serial-number.ts';
 import { type TelemetryConfig, VDA_VERSIONS } from '../settings/swarm-config.ts';
-import { writtenGuard } from '../settings/written-guard.ts';
+import { writtenGuard } from '../settings/written-members.ts';
 import { brokerUrl } from './broker-entry.ts';
 import { name } from './name-entry.ts';
 import { hasNetworkLink } from './radio-entry.ts';

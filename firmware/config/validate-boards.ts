@@ -8,7 +8,7 @@ import type { BodyKind } from '../body/kind.ts';
 import { linksIn } from '../radio/transports.ts';
 import type { Finding } from '../settings/finding.ts';
 import { isMapping, type Path, valueAt } from '../settings/path.ts';
-import { writtenGuard } from '../settings/written-guard.ts';
+import { membersOf, writtenGuard } from '../settings/written-members.ts';
 import type { SwarmBoards } from './boards.ts';
 
 /** How long the slowest body takes to clear a pad, and which setting determines that. */
@@ -86,12 +86,9 @@ export function sharedPorts(value: unknown, { boards, locations }: SwarmBoards):
 
 /** Rejects a board on a pad that the robots guard, since no controller would drive it. */
 export function idleBoards(value: unknown, { boards }: SwarmBoards): Finding[] {
-  const pads = valueAt(value, ['pads']);
-  const own = (Array.isArray(pads) ? pads : []).flatMap((pad, index) => {
-    return externalBodies(pad).length > 0
-      ? [{ path: ['pads', index, 'board'], id: String(valueAt(pad, ['id'])) }]
-      : [];
-  });
+  const own = membersOf(value, 'pads')
+    .filter(({ member }) => externalBodies(member).length > 0)
+    .map(({ path, member }) => ({ path: [...path, 'board'], id: String(member.id) }));
   return [...boards.values(), ...own].flatMap(({ path, id }) => {
     const guard = [...path.slice(0, -1), 'guard'];
     if (path[0] !== 'pads' || hasController(writtenGuard(valueAt(value, path.slice(0, -1)))))

@@ -7,13 +7,10 @@
 import { MAX_PADS, robotsAccept } from '../../src/protocol/index.ts';
 import type { Finding } from '../settings/finding.ts';
 import { suggestion } from '../settings/nearest.ts';
-import { isMapping, type Path, valueAt } from '../settings/path.ts';
-import { writtenGuard } from '../settings/written-guard.ts';
+import { valueAt } from '../settings/path.ts';
+import { type NamedMember, namedMembersOf, writtenGuard } from '../settings/written-members.ts';
 
-interface Named {
-  readonly id: string;
-  readonly path: Path;
-}
+type Named = Pick<NamedMember, 'id' | 'path'>;
 
 /** One entry of a pad's `through`. */
 interface Passage {
@@ -22,8 +19,8 @@ interface Passage {
 }
 
 export function validateCorridors(value: unknown): Finding[] {
-  const corridors = namedIn(value, 'corridors');
-  const pads = namedIn(value, 'pads');
+  const corridors = namedMembersOf(value, 'corridors');
+  const pads = namedMembersOf(value, 'pads');
   const passages = pads.flatMap((pad) => passagesOf(value, pad));
   if (corridors.length === 0 && passages.length === 0) return [];
   return [
@@ -33,14 +30,6 @@ export function validateCorridors(value: unknown): Finding[] {
     ...(corridors.length === 0 ? [] : pads.flatMap((pad) => barePad(value, pad))),
     ...tooManyResources(pads.length, corridors.length),
   ];
-}
-
-function namedIn(value: unknown, kind: 'pads' | 'corridors'): Named[] {
-  const list = valueAt(value, [kind]);
-  if (!Array.isArray(list)) return [];
-  return list.flatMap((entry, index) =>
-    isMapping(entry) && typeof entry.id === 'string' ? [{ id: entry.id, path: [kind, index] }] : [],
-  );
 }
 
 function passagesOf(value: unknown, pad: Named): Passage[] {

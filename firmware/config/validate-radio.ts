@@ -10,7 +10,7 @@ import { linksIn, type WrittenLink } from '../radio/transports.ts';
 import { parseBrokerUrl } from '../settings/broker-url.ts';
 import type { Finding } from '../settings/finding.ts';
 import { isMapping, type Path, pathText, valueAt } from '../settings/path.ts';
-import { writtenGuard } from '../settings/written-guard.ts';
+import { membersOf, writtenGuard } from '../settings/written-members.ts';
 
 /** `value` may be invalid: values of the wrong type are skipped. */
 export function validateRadio(value: unknown): Finding[] {
@@ -75,54 +75,37 @@ function unfitTiming(value: unknown, transportPath: Path): Finding[] {
   const radios = Object.entries(RADIO_PROFILES).filter(([, { medium }]) => medium === 'shared');
   if (!Object.hasOwn(RADIO_PROFILES, name) || radios.some(([radio]) => radio === name)) return [];
   const fix = `use the profile that best matches the module: ${radios.map(([radio]) => radio).join(', ')}`;
-  return [
-    {
-      path,
-      also: [transportPath],
-      what: `the timing profile ${name} cannot be used with a serial radio`,
-      fix,
-    },
-  ];
-}
-
-interface Pad {
-  readonly path: Path;
-  readonly pad: Record<string, unknown>;
-}
-
-function padsOf(value: unknown): Pad[] {
-  const pads = valueAt(value, ['pads']);
-  if (!Array.isArray(pads)) return [];
-  return pads.flatMap((pad, index) => (isMapping(pad) ? [{ path: ['pads', index], pad }] : []));
+  const what = `the timing profile ${name} cannot be used with a serial radio`;
+  return [{ path, also: [transportPath], what, fix }];
 }
 
 function validateGateway(value: unknown): Finding[] {
   if (!isMapping(valueAt(value, ['telemetry']))) return [];
   const gateway = valueAt(value, ['telemetry', 'gateway']);
-  const pads = padsOf(value);
+  const pads = membersOf(value, 'pads');
   if (gateway === undefined) {
-    if (pads.length === 0 || pads.some(({ pad }) => hasController(writtenGuard(pad)))) return [];
+    if (pads.length === 0 || pads.some(({ member: pad }) => hasController(writtenGuard(pad))))
+      return [];
     const what =
       'telemetry over a serial radio needs a gateway, but no pad has a controller to act as one';
     const fix = 'set telemetry.gateway to a member with a network connection, or remove telemetry';
     return [{ path: ['telemetry'], what, fix }];
   }
-  const passive = pads.some(({ pad }) => pad.id === gateway && isPassive(writtenGuard(pad)));
+  const passive = pads.some(
+    ({ member: pad }) => pad.id === gateway && isPassive(writtenGuard(pad)),
+  );
   const path = ['telemetry', 'gateway'];
   if (passive) {
     const what = `pad ${gateway} cannot be the gateway, because it has no controller`;
     return [{ path, what, fix: 'choose a robot, or a pad with a controller' }];
   }
-  const robots = valueAt(value, ['robots']);
-  const ids = [...(Array.isArray(robots) ? robots : []), ...pads.map(({ pad }) => pad)].flatMap(
-    (member) => (isMapping(member) ? [member.id] : []),
-  );
+  const ids = membersOf(value, 'robots', 'pads').map(({ member }) => member.id);
   if (typeof gateway !== 'string' || ids.includes(gateway)) return [];
   return [{ path, what: `unknown member '${gateway}'`, fix: `use one of: ${ids.join(', ')}` }];
 }
 
 function passiveRepeaters(value: unknown): Finding[] {
-  return padsOf(value).flatMap(({ path, pad }) => {
+  return membersOf(value, 'pads').flatMap(({ path, member: pad }) => {
     if (pad.relay !== true || hasController(writtenGuard(pad))) return [];
     const what = `pad ${pad.id} cannot be a repeater, because it has no controller`;
     return [{ path: [...path, 'relay'], what, fix: 'remove relay, or set guard: controller' }];
@@ -130,7 +113,7 @@ function passiveRepeaters(value: unknown): Finding[] {
 }
 
 function networkRepeaters(value: unknown, title: string): Finding[] {
-  return padsOf(value).flatMap(({ path, pad }) => {
+  return membersOf(value, 'pads').flatMap(({ path, member: pad }) => {
     if (pad.relay !== true) return [];
     const what = `relay applies only to serial radios, and this swarm uses ${title}`;
     return [{ path: [...path, 'relay'], what, fix: 'remove relay' }];

@@ -20,7 +20,7 @@ import { linksIn } from '../radio/transports.ts';
 import { DEFAULT_LEAVE_MS, isTooShort, timingWith } from '../settings/defaults.ts';
 import type { Finding } from '../settings/finding.ts';
 import { isMapping, type Path, valueAt } from '../settings/path.ts';
-import { writtenGuard } from '../settings/written-guard.ts';
+import { membersOf, type WrittenMember, writtenGuard } from '../settings/written-members.ts';
 import type { SwarmBoards } from './boards.ts';
 import { validateBroker } from './broker-entry.ts';
 import { validateNames } from './display-names.ts';
@@ -53,26 +53,13 @@ export function validateSwarm(value: unknown, boards: SwarmBoards): Finding[] {
   ];
 }
 
-interface Member {
-  readonly path: Path;
-  readonly member: Record<string, unknown>;
-}
-
-function membersOf(value: unknown, kind: 'robots' | 'pads' | 'corridors'): Member[] {
-  const list = valueAt(value, [kind]);
-  if (!Array.isArray(list)) return [];
-  return list.flatMap((member, index) =>
-    isMapping(member) ? [{ path: [kind, index], member }] : [],
-  );
-}
-
-function guardsOf(members: readonly Member[]): Pick<PadEntry, 'guard'>[] {
+function guardsOf(members: readonly WrittenMember[]): Pick<PadEntry, 'guard'>[] {
   return members.map(({ path, member }) => writtenGuard(member, String(path[0])));
 }
 
 function sameIds(value: unknown): Finding[] {
   return repeated(
-    [...membersOf(value, 'robots'), ...membersOf(value, 'pads'), ...membersOf(value, 'corridors')],
+    membersOf(value),
     'id',
     (id, first) => `the ID '${id}' is already used by ${first}`,
     'give each robot, pad and corridor a unique ID',
@@ -89,12 +76,12 @@ function sameRanks(value: unknown): Finding[] {
 }
 
 function repeated(
-  members: readonly Member[],
+  members: readonly WrittenMember[],
   key: string,
   what: (value: unknown, first: string) => string,
   fix: string,
 ): Finding[] {
-  const first = new Map<unknown, Member>();
+  const first = new Map<unknown, WrittenMember>();
   const findings: Finding[] = [];
   for (const entry of members) {
     const own = entry.member[key];
@@ -113,14 +100,8 @@ function repeated(
 function tooManyPads(value: unknown): Finding[] {
   const pads = membersOf(value, 'pads').length;
   if (pads <= MAX_PADS) return [];
-  const fix = 'split it into two zones';
-  return [
-    {
-      path: ['pads'],
-      what: `a zone can have at most ${MAX_PADS} pads, but this one has ${pads}`,
-      fix,
-    },
-  ];
+  const what = `a zone can have at most ${MAX_PADS} pads, but this one has ${pads}`;
+  return [{ path: ['pads'], what, fix: 'split it into two zones' }];
 }
 
 /** A zone needs at least one founding robot, and roster indices are never reused. */
@@ -130,30 +111,19 @@ function laterRobots(value: unknown): Finding[] {
   if (later.length === 0) return [];
   if (later.length === robots.length) {
     const fix = 'remove added or visitor from the robots that the zone starts with';
-    return [
-      {
-        path: ['robots'],
-        what: 'every robot is marked as added or visitor, so the zone has no initial robots',
-        fix,
-      },
-    ];
+    const what = 'every robot is marked as added or visitor, so the zone has no initial robots';
+    return [{ path: ['robots'], what, fix }];
   }
   const memberCount = robots.length + membersOf(value, 'pads').length;
   if (memberCount <= MAX_ROBOTS) return [];
-  const fix = 'split it into two zones';
-  return [
-    {
-      path: ['robots'],
-      what: `a zone with added robots or visitors can have at most ${MAX_ROBOTS} robots and pads in total, but this one has ${memberCount}`,
-      fix,
-    },
-  ];
+  const what = `a zone with added robots or visitors can have at most ${MAX_ROBOTS} robots and pads in total, but this one has ${memberCount}`;
+  return [{ path: ['robots'], what, fix: 'split it into two zones' }];
 }
 
 /** An added pad takes its roster index from the member that `addedAfter` names. */
 export function addedPads(value: unknown, { anonymous = false } = {}): Finding[] {
   const pads = membersOf(value, 'pads');
-  const others = [...membersOf(value, 'robots'), ...membersOf(value, 'corridors')];
+  const others = membersOf(value, 'robots', 'corridors');
   const initialPads = pads.filter(({ member }) => member.addedAfter === undefined);
   const known = new Set([...others, ...initialPads].map(({ member }) => member.id));
   const hasPassive = guardsOf([...initialPads, ...membersOf(value, 'corridors')]).some(isPassive);
@@ -219,7 +189,7 @@ function validateTiming(value: unknown, boards: SwarmBoards): Finding[] {
 }
 
 function sharersIn(value: unknown): Sharers {
-  const guards = guardsOf([...membersOf(value, 'pads'), ...membersOf(value, 'corridors')]);
+  const guards = guardsOf(membersOf(value, 'pads', 'corridors'));
   const passive = guards.some(robotsAccept);
   const relayed = membersOf(value, 'pads').some(({ member }) => member.relay === true);
   const robots = membersOf(value, 'robots').length;

@@ -7,9 +7,10 @@ import { listedRobots } from '../../src/protocol/index.ts';
 import { BODIES } from '../body/bodies.ts';
 import { mayHaveRawPassword } from '../settings/broker-url.ts';
 import { type Finding, type Setting, typedValue } from '../settings/finding.ts';
-import { HOME, looksLikeKey, membersAt, type Path, pathText, valueAt } from '../settings/path.ts';
+import { HOME, looksLikeKey, type Path, pathText, valueAt } from '../settings/path.ts';
 import type { Source } from '../settings/source.ts';
 import type { BoardConfig, SwarmConfig } from '../settings/swarm-config.ts';
+import { membersOf } from '../settings/written-members.ts';
 import { hasSmallUnit, thousandsDotHint } from '../settings/written-number.ts';
 import { brokerUrlPaths } from './broker-entry.ts';
 import { type Locations, matches } from './locations.ts';
@@ -57,9 +58,7 @@ function numberPaths(value: unknown, path: Path): Path[] {
 
 /** The monitor drops every message with such a name, because any object seems to contain it. */
 function inheritedNames(value: unknown): Finding[] {
-  const members = (['robots', 'pads', 'corridors'] as const).flatMap((kind) =>
-    membersAt(value, kind).map(({ path }): Path => [...path, 'id']),
-  );
+  const members = membersOf(value).map(({ path }): Path => [...path, 'id']);
   return [['zone'], ...members].flatMap((path) => {
     const name = valueAt(value, path);
     if (typeof name !== 'string' || !Object.hasOwn(Object.prototype, name)) return [];
@@ -78,22 +77,15 @@ export function pastedSecrets(value: unknown, { folderOf }: Locations): Finding[
     if (typeof text !== 'string' || !looksLikeKey(text) || matches(folderOf(text), text) > 0)
       return [];
     const what = `${pathText(path)} must be a path, but looks like the secret itself`;
-    return [
-      {
-        path,
-        what,
-        fix: 'save the secret in a file with mode 0600, and use the path of that file',
-      },
-    ];
+    const fix = 'save the secret in a file with mode 0600, and use the path of that file';
+    return [{ path, what, fix }];
   });
 }
 
 function pathsIn(value: unknown): Path[] {
   const options = [...new Set(BODIES.flatMap(({ pathOptions = [] }) => pathOptions))];
-  const boards = ['robots', 'pads'].flatMap((kind) =>
-    (valueAt(value, [kind]) as unknown[]).flatMap((_, index) =>
-      options.map((key) => [kind, index, 'board', key]),
-    ),
+  const boards = membersOf(value, 'robots', 'pads').flatMap(({ path }) =>
+    options.map((key) => [...path, 'board', key]),
   );
   return [...SECRET_FILES, ['broker', 'caFile'], ['state'], ...radioPathsIn(value), ...boards];
 }

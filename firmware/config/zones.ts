@@ -14,7 +14,7 @@ import { suggestion } from '../settings/nearest.ts';
 import { describe, isMapping, type Path, valueAt } from '../settings/path.ts';
 import { serialNumber } from '../settings/serial-number.ts';
 import { parseSource, readSource, type Source } from '../settings/source.ts';
-import { writtenGuard } from '../settings/written-guard.ts';
+import { namedMembersOf, writtenGuard } from '../settings/written-members.ts';
 import type { ZoneSource } from './derived-settings.ts';
 import { shareNames, validateNames } from './display-names.ts';
 import { withHubDefaults } from './hub-defaults.ts';
@@ -243,22 +243,10 @@ function validateZones({ zone, zones }: Record<string, unknown>): Finding[] {
   return findings;
 }
 
-interface Named {
-  readonly id: string;
-  readonly path: Path;
-  /** A robot that only passes through. */
-  readonly visits: boolean;
-}
-
-function membersIn({ value }: Source): Named[] {
-  return LISTS.flatMap((key) => {
-    const list = value[key];
-    if (!Array.isArray(list)) return [];
-    return list.flatMap((entry, index) =>
-      isMapping(entry) && typeof entry.id === 'string'
-        ? [{ id: entry.id, path: [key, index, 'id'], visits: entry.visitor === true }]
-        : [],
-    );
+/** `path` leads to the ID. A robot that `visits` only passes through. */
+function membersIn({ value }: Source) {
+  return namedMembersOf(value, ...LISTS).map(({ id, path, member }) => {
+    return { id, member, path: [...path, 'id'], visits: member.visitor === true };
   });
 }
 
@@ -292,13 +280,10 @@ function refuseDuplicateIds(zones: readonly Source[]): void {
 function validateHub(zones: readonly Source[]): Finding[] {
   const { hub } = zones[0]!.value;
   if (typeof hub !== 'string') return [];
-  const members = zones.flatMap((zone) =>
-    membersIn(zone).map(({ id, path, visits }) => {
-      const entry = valueAt(zone.value, path.slice(0, -1));
-      return { id, isSuitable: !visits && hasController(writtenGuard(entry)) };
-    }),
-  );
-  const suitable = members.filter(({ isSuitable }) => isSuitable).map(({ id }) => id);
+  const members = zones.flatMap(membersIn);
+  const suitable = members
+    .filter(({ member, visits }) => !visits && hasController(writtenGuard(member)))
+    .map(({ id }) => id);
   if (suitable.includes(hub) || members.length === 0) return [];
   const what = members.some(({ id }) => id === hub)
     ? `the hub ${hub} is a visitor or a pad without a controller`

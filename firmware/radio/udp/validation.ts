@@ -4,7 +4,7 @@ import { isPassive, NAME_PATTERN } from '../../../src/protocol/index.ts';
 import type { Finding } from '../../settings/finding.ts';
 import { nearest, suggestion } from '../../settings/nearest.ts';
 import { invalidValue, isMapping, type Path, pathText, valueAt } from '../../settings/path.ts';
-import { writtenGuard } from '../../settings/written-guard.ts';
+import { writtenGuard } from '../../settings/written-members.ts';
 import {
   EXAMPLE_PORT,
   formatAddress,
