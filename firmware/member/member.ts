@@ -26,7 +26,6 @@ import type { RadioOpener } from '../radio/transport.ts';
 import { robotCharging } from '../settings/defaults.ts';
 import { sharedId } from '../settings/shared-id.ts';
 import { type CommandedEnd, Commands } from '../telemetry/commands.ts';
-import { memberHealth } from '../telemetry/health.ts';
 import { loadIntegrations } from '../telemetry/integrations.ts';
 import type { ListenAddress, Metrics, MetricsOptions } from '../telemetry/metrics.ts';
 import type { Integration } from '../telemetry/open-telemetry.ts';
@@ -275,13 +274,13 @@ class MemberProcess implements RunningMember, ResourceListener {
     const { watch, serial } = this.radio.air;
     return {
       counts: () => this.driver.counts,
-      health: () =>
-        memberHealth({
-          health: this.health,
-          clock: this.resources.platform.clock,
-          pads: () => this.describe().pads,
-          unsent: () => serial?.radio.unsent ?? 0,
-        }),
+      health: () => ({
+        ...this.health.report(this.resources.platform.clock.nowMs()),
+        queueLengths: Object.fromEntries(
+          this.describe().pads.map(({ pad, queue }) => [pad, queue.length]),
+        ),
+        unsent: serial?.radio.unsent ?? 0,
+      }),
       ...(watch && { links: () => watch.statuses() }),
     };
   }

@@ -4,7 +4,7 @@
  */
 
 import type { OrderName, PadPhase, Phase } from '../../../src/roles/index.ts';
-import type { AnnouncedMember, Entity } from './entity.ts';
+import { type AnnouncedMember, binarySensor, button, type Entity, sensor } from './entity.ts';
 import {
   ALARM,
   ALARM_CODE,
@@ -40,112 +40,33 @@ export function entitiesOf({ kind, id }: Pick<AnnouncedMember, 'kind' | 'id'>): 
 /** The commands that Home Assistant sends to this kind of member. */
 export function buttonCommands(kind: AnnouncedMember['kind']): OrderName[] {
   return entitiesOf({ kind, id: '' }).flatMap((entity) =>
-    entity.platform === 'button' ? entity.verb : [],
+    entity.platform === 'button' ? entity.key : [],
   );
 }
 
 export function robotEntities(): readonly Entity[] {
   return [
-    {
-      platform: 'sensor',
-      key: 'battery',
-      name: 'Battery',
+    sensor('battery', 'Battery', field('battery'), {
       deviceClass: 'battery',
       unit: '%',
       isMeasured: true,
-      template: field('battery'),
-    },
-    {
-      platform: 'binary_sensor',
-      key: 'charging',
-      name: 'Charging',
-      deviceClass: 'battery_charging',
-      template: CHARGING,
-    },
+    }),
+    binarySensor('charging', 'Charging', CHARGING, { deviceClass: 'battery_charging' }),
     phase(Object.keys(ROBOT_PHASES), 'mdi:robot'),
-    {
-      platform: 'sensor',
-      key: 'queue_place',
-      name: 'Queue position',
+    sensor('queue_place', 'Queue position', QUEUE_POSITION, {
       icon: 'mdi:human-queue',
       isMeasured: true,
-      template: QUEUE_POSITION,
-    },
-    {
-      platform: 'binary_sensor',
-      key: 'held',
-      name: 'On hold',
-      icon: 'mdi:hand-back-right',
-      template: onOff('held'),
-    },
-    {
-      platform: 'binary_sensor',
-      key: 'parked',
-      name: 'Parked',
-      icon: 'mdi:parking',
-      template: isPresent('parkedBy'),
-    },
-    {
-      platform: 'binary_sensor',
-      key: 'disabled',
-      name: 'Disabled',
-      icon: 'mdi:robot-off',
-      template: isPresent('disabled'),
-    },
-    {
-      platform: 'button',
-      key: 'charge',
-      name: 'Charge now',
-      icon: 'mdi:battery-charging',
-      verb: 'charge',
-    },
-    {
-      platform: 'button',
-      key: 'release',
-      name: 'Leave pad',
-      icon: 'mdi:exit-run',
-      verb: 'release',
-    },
-    {
-      platform: 'button',
-      key: 'hold',
-      name: 'Hold',
-      icon: 'mdi:pause',
-      verb: 'hold',
-      isSetting: true,
-    },
-    {
-      platform: 'button',
-      key: 'park',
-      name: 'Park',
-      icon: 'mdi:parking',
-      verb: 'park',
-      isSetting: true,
-    },
-    {
-      platform: 'button',
-      key: 'resume',
-      name: 'Resume',
-      icon: 'mdi:play',
-      verb: 'resume',
-      isSetting: true,
-    },
-    {
-      platform: 'button',
-      key: 'disable',
-      name: 'Take out of service',
-      icon: 'mdi:robot-off',
-      verb: 'disable',
-      isSetting: true,
-    },
-    {
-      platform: 'button',
-      key: 'enable',
-      name: 'Return to service',
-      icon: 'mdi:robot',
-      verb: 'enable',
-      isSetting: true,
-    },
+    }),
+    binarySensor('held', 'On hold', onOff('held'), { icon: 'mdi:hand-back-right' }),
+    binarySensor('parked', 'Parked', isPresent('parkedBy'), { icon: 'mdi:parking' }),
+    binarySensor('disabled', 'Disabled', isPresent('disabled'), { icon: 'mdi:robot-off' }),
+    button('charge', 'Charge now', 'mdi:battery-charging'),
+    button('release', 'Leave pad', 'mdi:exit-run'),
+    button('hold', 'Hold', 'mdi:pause', { isSetting: true }),
+    button('park', 'Park', 'mdi:parking', { isSetting: true }),
+    button('resume', 'Resume', 'mdi:play', { isSetting: true }),
+    button('disable', 'Take out of service', 'mdi:robot-off', { isSetting: true }),
+    button('enable', 'Return to service', 'mdi:robot', { isSetting: true }),
     ...commonEntities(),
   ];
 }
@@ -153,96 +74,33 @@ export function robotEntities(): readonly Entity[] {
 /** There is no release button: releasing a pad needs a reason, which a button cannot give. */
 export function padEntities(id: string): readonly Entity[] {
   return [
-    {
-      platform: 'binary_sensor',
-      key: 'occupied',
-      name: 'Occupied',
-      deviceClass: 'occupancy',
-      template: padOccupied(id),
-    },
-    {
-      platform: 'sensor',
-      key: 'robot',
-      name: 'Robot',
-      icon: 'mdi:robot',
-      template: padRobot(id),
-    },
-    {
-      platform: 'sensor',
-      key: 'queue_length',
-      name: 'Queue',
+    binarySensor('occupied', 'Occupied', padOccupied(id), { deviceClass: 'occupancy' }),
+    sensor('robot', 'Robot', padRobot(id), { icon: 'mdi:robot' }),
+    sensor('queue_length', 'Queue', padQueueLength(id), {
       icon: 'mdi:human-queue',
       unit: 'robots',
       isMeasured: true,
-      template: padQueueLength(id),
-    },
+    }),
     phase(PAD_PHASES, 'mdi:ev-station'),
-    {
-      platform: 'binary_sensor',
-      key: 'power',
-      name: 'Power',
-      deviceClass: 'power',
-      template: onOff('power'),
-    },
+    binarySensor('power', 'Power', onOff('power'), { deviceClass: 'power' }),
     ...commonEntities(),
   ];
 }
 
 function phase(options: readonly string[], icon: string): Entity {
-  const template = field('phase');
-  return {
-    platform: 'sensor',
-    key: 'phase',
-    name: 'Phase',
-    icon,
-    deviceClass: 'enum',
-    options,
-    template,
-  };
+  return sensor('phase', 'Phase', field('phase'), { icon, deviceClass: 'enum', options });
 }
 
 function commonEntities(): readonly Entity[] {
   return [
-    {
-      platform: 'binary_sensor',
-      key: 'problem',
-      name: 'Problem',
-      deviceClass: 'problem',
-      isDiagnostic: true,
-      template: PROBLEM,
-    },
-    {
-      platform: 'sensor',
-      key: 'alarm',
-      name: 'Alarm',
+    binarySensor('problem', 'Problem', PROBLEM, { deviceClass: 'problem', isDiagnostic: true }),
+    sensor('alarm', 'Alarm', ALARM, {
       icon: 'mdi:alert',
       isDiagnostic: true,
-      template: ALARM,
       attributes: ALARM_LIST,
-    },
-    {
-      platform: 'sensor',
-      key: 'alarm_code',
-      name: 'Alarm code',
-      icon: 'mdi:alert-box',
-      isDiagnostic: true,
-      template: ALARM_CODE,
-    },
-    {
-      platform: 'sensor',
-      key: 'leader',
-      name: 'Leader',
-      icon: 'mdi:crown',
-      isDiagnostic: true,
-      template: field('leader'),
-    },
-    {
-      platform: 'sensor',
-      key: 'epoch',
-      name: 'Epoch',
-      icon: 'mdi:counter',
-      isDiagnostic: true,
-      template: field('epoch'),
-    },
+    }),
+    sensor('alarm_code', 'Alarm code', ALARM_CODE, { icon: 'mdi:alert-box', isDiagnostic: true }),
+    sensor('leader', 'Leader', field('leader'), { icon: 'mdi:crown', isDiagnostic: true }),
+    sensor('epoch', 'Epoch', field('epoch'), { icon: 'mdi:counter', isDiagnostic: true }),
   ];
 }

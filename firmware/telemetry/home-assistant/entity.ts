@@ -43,12 +43,42 @@ interface BinarySensorEntity extends EntityBase {
 
 interface ButtonEntity extends EntityBase {
   readonly platform: 'button';
-  readonly verb: OrderName;
+  /** The command that it sends. */
+  readonly key: OrderName;
   /** Listed under the device's configuration instead of its controls. */
   readonly isSetting?: boolean;
 }
 
 export type Entity = SensorEntity | BinarySensorEntity | ButtonEntity;
+
+type Details<Of extends Entity> = Omit<Of, 'platform' | 'key' | 'name' | 'template'>;
+
+export function sensor(
+  key: string,
+  name: string,
+  template: string,
+  more: Details<SensorEntity>,
+): Entity {
+  return { platform: 'sensor', key, name, template, ...more };
+}
+
+export function binarySensor(
+  key: string,
+  name: string,
+  template: string,
+  more: Details<BinarySensorEntity>,
+): Entity {
+  return { platform: 'binary_sensor', key, name, template, ...more };
+}
+
+export function button(
+  key: OrderName,
+  name: string,
+  icon: string,
+  more: Details<ButtonEntity> = {},
+): Entity {
+  return { platform: 'button', key, name, icon, ...more };
+}
 
 /** One entry of `components`. */
 export type Component = Readonly<Record<string, unknown>>;
@@ -102,7 +132,7 @@ export function componentOf(member: AnnouncedMember, entity: Entity, expiryMs: n
     case 'button':
       return {
         ...common,
-        command_topic: commandTopic(member, entity.verb),
+        command_topic: commandTopic(member, entity.key),
         payload_press: PRESSED,
         qos: 1,
         // Members refuse retained commands, which would run again after every reconnect.
