@@ -19,8 +19,7 @@ import {
 } from './ebyte.ts';
 import { COMMON, type Setting, UINT16 } from './module-kind.ts';
 import type { ModuleSetupContext } from './module-setup.ts';
-import type { OutputLine } from './port.ts';
-import { transparentKind } from './transparent.ts';
+import { type ModuleSettings, transparentKind, type Wired } from './transparent.ts';
 
 /** ADDH, ADDL, NETID, REG0 to REG3. */
 const REGISTERS = 7;
@@ -40,19 +39,6 @@ const E22_POWERS = [
   [30, 27, 24, 21],
 ] as const;
 
-export interface E22Settings {
-  readonly kind: 'e22';
-  /** The line that M1 is wired to. M0 is wired to ground. */
-  readonly setLine: OutputLine | null;
-  readonly channel: number | null;
-  readonly network: number | null;
-  readonly address: number | null;
-  readonly airRate: number | null;
-  readonly powerDbm: number | null;
-  /** Listen before talk (REG3, bit 4). */
-  readonly listen: boolean | null;
-}
-
 const LISTEN: Setting<boolean> = {
   type: 'boolean',
   description:
@@ -60,31 +46,27 @@ const LISTEN: Setting<boolean> = {
   example: true,
 };
 
+const SETTINGS = {
+  channel: COMMON.channel({ from: 0, to: 83 }),
+  network: COMMON.network({ from: 0, to: 255 }),
+  address: COMMON.address(UINT16),
+  airRate: COMMON.airRate({ oneOf: E22_AIR_RATES }),
+  powerDbm: COMMON.powerDbm({ oneOf: E22_POWERS.flat() }),
+  /** REG3, bit 4. */
+  listen: LISTEN,
+};
+
+export type E22Settings = ModuleSettings<'e22', typeof SETTINGS> & Wired;
+
 export const E22 = transparentKind({
+  kind: 'e22',
   label: 'an E22',
   defaultBaud: 9600,
   bauds: EBYTE_BAUDS,
-  settings: {
-    channel: COMMON.channel({ from: 0, to: 83 }),
-    network: COMMON.network({ from: 0, to: 255 }),
-    address: COMMON.address(UINT16),
-    airRate: COMMON.airRate({ oneOf: E22_AIR_RATES }),
-    powerDbm: COMMON.powerDbm({ oneOf: E22_POWERS.flat() }),
-    listen: LISTEN,
-  },
+  settings: SETTINGS,
   setPins: 'M1 pin (with M0 grounded)',
   hasAux: true,
   defaultTiming: () => 'lora-sf9',
-  settingsOf: (file): E22Settings => ({
-    kind: 'e22',
-    setLine: file.lines?.set ?? null,
-    channel: file.channel ?? null,
-    network: file.network ?? null,
-    address: file.address ?? null,
-    airRate: file.airRate ?? null,
-    powerDbm: file.powerDbm ?? null,
-    listen: file.listen ?? null,
-  }),
   setUp: setUpE22,
   unknownBandWarning: unknownChannelWarning,
   // The E22-400T22S and the E22-900T22S. No channel is in a European band on both.
@@ -122,15 +104,8 @@ export function e22Registers(
   baud: number,
 ): number[] {
   const { address, network, channel, airRate, powerDbm, listen } = settings;
-  let [high, low, netId, uart, packet, channelByte, mode] = Array.from(present) as [
-    number,
-    number,
-    number,
-    number,
-    number,
-    number,
-    number,
-  ];
+  let [high = 0, low = 0, netId = 0, uart = 0, packet = 0, channelByte = 0, mode = 0] =
+    Array.from(present);
   if (address !== null) [high, low] = [address >> 8, address & 0xff];
   netId = network ?? netId;
   // REG0: baud rate, 8N1, air rate.

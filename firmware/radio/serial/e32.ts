@@ -19,8 +19,7 @@ import {
 } from './ebyte.ts';
 import { COMMON, UINT16 } from './module-kind.ts';
 import type { ModuleSetupContext } from './module-setup.ts';
-import type { OutputLine } from './port.ts';
-import { transparentKind } from './transparent.ts';
+import { type ModuleSettings, transparentKind, type Wired } from './transparent.ts';
 
 const READ = [0xc1, 0xc1, 0xc1];
 /** The header of parameters that survive a power loss. */
@@ -43,37 +42,24 @@ const E32_POWERS = [
 /** 931 MHz on an E32-900. The 433 and 868 MHz models end at channel 31. */
 const E32_LAST_CHANNEL = 69;
 
-export interface E32Settings {
-  readonly kind: 'e32';
-  /** The line that both M0 and M1 are wired to. */
-  readonly setLine: OutputLine | null;
-  readonly channel: number | null;
-  readonly address: number | null;
-  readonly airRate: number | null;
-  readonly powerDbm: number | null;
-}
+const SETTINGS = {
+  channel: COMMON.channel({ from: 0, to: 255 }),
+  address: COMMON.address(UINT16),
+  airRate: COMMON.airRate({ oneOf: E32_AIR_RATES }),
+  powerDbm: COMMON.powerDbm({ oneOf: E32_POWERS.flat() }),
+};
+
+export type E32Settings = ModuleSettings<'e32', typeof SETTINGS> & Wired;
 
 export const E32 = transparentKind({
+  kind: 'e32',
   label: 'an E32',
   defaultBaud: 9600,
   bauds: EBYTE_BAUDS,
-  settings: {
-    channel: COMMON.channel({ from: 0, to: 255 }),
-    address: COMMON.address(UINT16),
-    airRate: COMMON.airRate({ oneOf: E32_AIR_RATES }),
-    powerDbm: COMMON.powerDbm({ oneOf: E32_POWERS.flat() }),
-  },
+  settings: SETTINGS,
   setPins: 'M0 and M1 pins',
   hasAux: true,
   defaultTiming: () => 'lora-sf9',
-  settingsOf: (file): E32Settings => ({
-    kind: 'e32',
-    setLine: file.lines?.set ?? null,
-    channel: file.channel ?? null,
-    address: file.address ?? null,
-    airRate: file.airRate ?? null,
-    powerDbm: file.powerDbm ?? null,
-  }),
   setUp: setUpE32,
   settingWarning({ channel = 0 }) {
     if (channel <= E32_LAST_CHANNEL) return null;
@@ -120,13 +106,7 @@ export function e32Parameters(
   { address, airRate, channel, powerDbm }: E32Settings,
   baud: number,
 ): number[] {
-  let [high, low, speed, channelByte, option] = Array.from(present) as [
-    number,
-    number,
-    number,
-    number,
-    number,
-  ];
+  let [high = 0, low = 0, speed = 0, channelByte = 0, option = 0] = Array.from(present);
   if (address !== null) [high, low] = [address >> 8, address & 0xff];
   // SPED: 8N1, baud rate, air rate.
   const rate = airRate === null ? speed & 7 : E32_AIR_RATES.indexOf(airRate);

@@ -8,8 +8,7 @@
 import { encodeAscii, linesOf, printable } from './inbox.ts';
 import { COMMON, type Setting } from './module-kind.ts';
 import { driveLine, type ModuleSetupContext, noAnswerError, useBaud } from './module-setup.ts';
-import type { OutputLine } from './port.ts';
-import { transparentKind, withRate } from './transparent.ts';
+import { type ModuleSettings, transparentKind, type Wired, withRate } from './transparent.ts';
 
 /** The manual: 40 ms from SET low to the first command, 80 ms from SET high to the first byte. */
 const ENTER_MS = 60;
@@ -29,40 +28,29 @@ const MODES = ['FU1', 'FU3'] as const;
 
 type Hc12Mode = (typeof MODES)[number];
 
-export interface Hc12Settings {
-  readonly kind: 'hc12';
-  /** The line that SET is wired to. Without it the module cannot be configured. */
-  readonly setLine: OutputLine | null;
-  /** 1 to 100. Channel 1 is 433.4 MHz, and channels are 0.4 MHz apart. */
-  readonly channel: number | null;
-  readonly powerDbm: number | null;
-  readonly mode: Hc12Mode | null;
-}
-
 const MODE: Setting<Hc12Mode> = {
   type: MODES,
   description: 'The transmission mode of an HC-12. FU2 and FU4 cannot carry a swarm.',
   example: 'FU3',
 };
 
+const SETTINGS = {
+  /** Channel 1 is 433.4 MHz, and channels are 0.4 MHz apart. */
+  channel: COMMON.channel({ from: 1, to: 100 }),
+  powerDbm: COMMON.powerDbm({ oneOf: HC12_POWERS }),
+  mode: MODE,
+};
+
+export type Hc12Settings = ModuleSettings<'hc12', typeof SETTINGS> & Wired;
+
 export const HC12 = transparentKind({
+  kind: 'hc12',
   label: 'an HC-12',
   defaultBaud: 9600,
   bauds: [1200, 2400, 4800, 9600, 19_200, 38_400, 57_600, 115_200],
-  settings: {
-    channel: COMMON.channel({ from: 1, to: 100 }),
-    powerDbm: COMMON.powerDbm({ oneOf: HC12_POWERS }),
-    mode: MODE,
-  },
+  settings: SETTINGS,
   setPins: 'SET pin',
   defaultTiming: () => 'hc12',
-  settingsOf: (file): Hc12Settings => ({
-    kind: 'hc12',
-    setLine: file.lines?.set ?? null,
-    channel: file.channel ?? null,
-    powerDbm: file.powerDbm ?? null,
-    mode: file.mode ?? null,
-  }),
   setUp: setUpHc12,
   frequenciesMhz: ({ module: { channel } }) => (channel === null ? [] : [433 + 0.4 * channel]),
   airtime: ({ module, baud }, assumed) => withRate(assumed, hc12Rate(module, baud)),

@@ -9,7 +9,7 @@
 import { encodeAscii, linesOf, printable } from './inbox.ts';
 import { COMMON, UINT16 } from './module-kind.ts';
 import { type ModuleSetupContext, noAnswerError } from './module-setup.ts';
-import { transparentKind, withRate } from './transparent.ts';
+import { type ModuleSettings, transparentKind, withRate } from './transparent.ts';
 
 /** A second of silence before and after the plus signs. */
 const GUARD_MS = 1100;
@@ -38,32 +38,23 @@ const SIK_POWERS = [1, 2, 5, 8, 11, 14, 17, 20, 21, 22, 23, 24, 25, 26, 27, 28, 
 /** SiK's time-division multiplexing is designed for this many radios. */
 const SIK_MEMBERS = 2;
 
-export interface SikSettings {
-  readonly kind: 'sik';
-  readonly network: number | null;
-  /** Bits per second on the air. */
-  readonly airRate: number | null;
-  readonly powerDbm: number | null;
-}
+const SETTINGS = {
+  network: COMMON.network(UINT16),
+  airRate: COMMON.airRate({ oneOf: SIK_AIR_RATES }),
+  powerDbm: COMMON.powerDbm({ from: 0, to: 30 }),
+};
+
+export type SikSettings = ModuleSettings<'sik', typeof SETTINGS>;
 
 export const SIK = transparentKind({
+  kind: 'sik',
   label: 'a SiK radio',
   defaultBaud: 57_600,
   bauds: [1200, 2400, 4800, 9600, 19_200, 38_400, 57_600, 115_200],
-  settings: {
-    network: COMMON.network(UINT16),
-    airRate: COMMON.airRate({ oneOf: SIK_AIR_RATES }),
-    powerDbm: COMMON.powerDbm({ from: 0, to: 30 }),
-  },
+  settings: SETTINGS,
   // The radio sends empty packets while it has no data (SiK firmware, tdm.c).
   idleShare: 0.02,
   defaultTiming: () => 'sik',
-  settingsOf: (file): SikSettings => ({
-    kind: 'sik',
-    network: file.network ?? null,
-    airRate: file.airRate ?? null,
-    powerDbm: file.powerDbm ?? null,
-  }),
   setUp: setUpSik,
   settingWarning({ powerDbm = 1 }) {
     if (SIK_POWERS.includes(powerDbm)) return null;

@@ -14,9 +14,9 @@ import { CobsReader, encodeCobs, MAX_COBS_FRAME_BYTES } from '../../../src/wire/
 import { AuxWatch } from './aux-watch.ts';
 import { type ModuleDriver, type Session, type SessionEvents, uartOf } from './driver.ts';
 import { Inbox } from './inbox.ts';
-import type { ModuleFile, ModuleKind, PortConfig, Settings } from './module-kind.ts';
+import type { ModuleKind, PortConfig, PortFile, Settings } from './module-kind.ts';
 import type { ModuleSetupContext } from './module-setup.ts';
-import type { InputLine, Port } from './port.ts';
+import type { InputLine, OutputLine, Port } from './port.ts';
 
 /** The COBS overhead per packet that src/radio/profiles.ts assumes. */
 const COBS_BYTES = 3;
@@ -28,14 +28,24 @@ export interface TransparentConfig<Module = { readonly kind: string }> extends P
   readonly auxLine: InputLine | null;
 }
 
+/** A module's resolved settings. One that is null is absent from the file. */
+export type ModuleSettings<Kind extends string, Own extends Settings> = { readonly kind: Kind } & {
+  readonly [Key in keyof Own]: Own[Key]['example'] | null;
+};
+
+/** What a module with `setPins` has in addition. Without the line, it cannot be configured. */
+export interface Wired {
+  readonly setLine: OutputLine | null;
+}
+
 /** What distinguishes one transparent module from the others. */
-interface TransparentKind<Module, Own extends Settings>
+interface TransparentKind<Module extends { readonly kind: string }, Own extends Settings>
   extends Omit<
     ModuleKind<TransparentConfig<NoInfer<Module>>, Own>,
     'driver' | 'protocol' | 'configOf' | 'open'
   > {
-  /** Resolves the module's settings. Their `kind` is the module's key in modules.ts. */
-  settingsOf(file: ModuleFile<Own>): Module;
+  /** The module's key in modules.ts. */
+  readonly kind: NoInfer<Module>['kind'];
   /** Applies the settings. Resolves to an error message, or to null on success. */
   setUp(settings: Module, context: ModuleSetupContext): Promise<string | null>;
 }
@@ -43,22 +53,26 @@ interface TransparentKind<Module, Own extends Settings>
 type SetUp = (context: ModuleSetupContext) => Promise<string | null>;
 
 /** Completes the record of a module that uses the transparent driver. */
-export function transparentKind<
-  const Module extends { readonly kind: string },
-  Own extends Settings,
->({
-  settingsOf,
+export function transparentKind<Module extends { readonly kind: string }, Own extends Settings>({
+  kind,
   setUp,
-  ...kind
+  ...record
 }: TransparentKind<Module, Own>): ModuleKind<TransparentConfig<Module>, Own> {
+  const settingsOf = (file: PortFile): unknown => ({
+    kind,
+    ...(record.setPins && { setLine: file.lines?.set ?? null }),
+    ...Object.fromEntries(
+      Object.keys(record.settings).map((key) => [key, Reflect.get(file, key) ?? null]),
+    ),
+  });
   return {
-    ...kind,
+    ...record,
     driver: 'transparent',
     protocol: 'raw bytes',
     configOf: (file, port) => ({
       driver: 'transparent',
       ...port,
-      module: settingsOf(file),
+      module: settingsOf(file) as Module,
       auxLine: file.lines?.aux ?? null,
     }),
     open: (config, profile, timeline) =>
@@ -68,12 +82,12 @@ export function transparentKind<
 
 /** A module that Roost does not configure: an ESP-NOW bridge, or a module set up by hand. */
 export const PLAIN = transparentKind({
+  kind: 'plain',
   label: 'a plain module',
   defaultBaud: 9600,
   settings: {},
   defaultTiming: () => 'hc12',
-  settingsOf: () => ({ kind: 'plain' }),
-  setUp: async () => null,
+  setUp: async (_: { readonly kind: 'plain' }) => null,
 });
 
 /** `airtime` at another bit rate. A LoRa air time has no bit rate and is returned unchanged. */
